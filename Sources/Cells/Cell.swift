@@ -6,13 +6,13 @@
 /// emoji.
 package struct Cell: Hashable, Sendable {
   /// Whether a cell holds a whole character or one half of a wide character.
-  enum Part: UInt64 {
+  enum CharacterPart: UInt64 {
     case whole
-    case left
+    case leftHalf
     /// The right half of a wide character.
     ///
     /// If the character has more than five Unicode scalars, this cell stores the rest.
-    case right
+    case rightHalf
   }
 
   /// The maximum number of Unicode scalars in one cell.
@@ -41,7 +41,8 @@ package struct Cell: Hashable, Sendable {
 
   /// Creates a cell from the first five of these scalars.
   init(
-    _ scalars: some Sequence<Unicode.Scalar>, _ part: Part, hasAmbiguousWidth: Bool, _ style: Style
+    _ scalars: some Sequence<Unicode.Scalar>, _ characterPart: CharacterPart,
+    hasAmbiguousWidth: Bool, _ style: Style
   ) {
     var (low, high): (UInt64, UInt64) = (0, 0)
     for (index, scalar) in scalars.prefix(Self.maxScalars).enumerated() {
@@ -50,7 +51,7 @@ package struct Cell: Hashable, Sendable {
     }
     self.lowBits = low
     self.highBits =
-      high | part.rawValue << 42 | (hasAmbiguousWidth ? 1 : 0) << 44 | style.bits << 48
+      high | characterPart.rawValue << 42 | (hasAmbiguousWidth ? 1 : 0) << 44 | style.bits << 48
   }
 
   /// A space in the plain style.
@@ -73,13 +74,13 @@ package struct Cell: Hashable, Sendable {
     return scalar == 0 ? nil : Unicode.Scalar(scalar)
   }
 
-  var part: Part { Part(rawValue: highBits >> 42 & 3) ?? .whole }
+  var characterPart: CharacterPart { CharacterPart(rawValue: highBits >> 42 & 3) ?? .whole }
 
   /// Whether the cell is the first half of a character that is two columns wide.
-  package var isLeftHalf: Bool { highBits >> 42 & 3 == Part.left.rawValue }
+  package var isLeftHalf: Bool { highBits >> 42 & 3 == CharacterPart.leftHalf.rawValue }
 
   /// Whether the cell is the second half of a character that is two columns wide.
-  package var isRightHalf: Bool { highBits >> 42 & 3 == Part.right.rawValue }
+  package var isRightHalf: Bool { highBits >> 42 & 3 == CharacterPart.rightHalf.rawValue }
 
   /// Whether terminals disagree on the character's width; ``CellBuffer/withPortableWidths``
   /// replaces such characters.
@@ -92,7 +93,7 @@ package struct Cell: Hashable, Sendable {
   package var hasCombiningMarks: Bool { lowBits >> 21 != 0 }
 
   /// Whether the cell holds a single ASCII character.
-  var isASCII: Bool { lowBits < 0x80 && part == .whole }
+  var isASCII: Bool { lowBits < 0x80 && characterPart == .whole }
 
   /// Appends the cell's scalars to a string.
   package func write(to text: inout String.UnicodeScalarView) {

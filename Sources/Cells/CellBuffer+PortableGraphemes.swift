@@ -7,11 +7,11 @@ extension CellBuffer {
   package var withPortableWidths: CellBuffer {
     var buffer = self
     for index in cells.indices where cells[index].hasAmbiguousWidth {
-      switch cells[index].part {
-      case .whole: buffer.cells[index] = cells[index].cellWithPortableWidth
-      case .left:
-        (buffer.cells[index], buffer.cells[index + 1]) = cells[index].cellPairWithPortableWidth
-      case .right: break
+      switch cells[index].characterPart {
+      case .whole: buffer.cells[index] = cells[index].narrowReplacement
+      case .leftHalf:
+        (buffer.cells[index], buffer.cells[index + 1]) = cells[index].wideReplacement
+      case .rightHalf: break
       }
     }
     return buffer
@@ -29,14 +29,14 @@ extension Cell {
   }
 
   /// The cell that replaces a one-column character on whose width terminals disagree.
-  fileprivate var cellWithPortableWidth: Cell {
+  fileprivate var narrowReplacement: Cell {
     glyph.width == .one
       ? Cell([glyph] + combiningMarks, .whole, hasAmbiguousWidth: false, style)
       : Cell(whole: "?", style)
   }
 
   /// The two cells that replace a two-column character on whose width terminals disagree.
-  fileprivate var cellPairWithPortableWidth: (Cell, Cell) {
+  fileprivate var wideReplacement: (Cell, Cell) {
     if glyph.isRegionalIndicator {
       func letter(_ indicator: Unicode.Scalar?) -> Cell {
         let letter = indicator.flatMap { Unicode.Scalar($0.value - 0x1F1E6 + 0x41) }
@@ -45,7 +45,7 @@ extension Cell {
       return (letter(glyph), letter(self[1]))
     }
     if glyph.width == .one { return (Cell(whole: glyph, style), Cell(whole: " ", style)) }
-    if glyph.joinsNeighbours || scalars.contains(where: \.isJoiningJamo) {
+    if glyph.joinsNeighbours || scalars.contains(where: \.isHangulVowelOrFinalConsonant) {
       return (Cell(whole: "?", style), Cell(whole: "?", style))
     }
     let grapheme = Grapheme(wide: [glyph] + combiningMarks, hasAmbiguousWidth: false, style)

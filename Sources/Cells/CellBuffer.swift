@@ -25,8 +25,8 @@ package struct CellBuffer: Hashable, Sendable {
     set {
       guard contains(x, y) else { return }
       let index = y * size.columns + x
-      if cells[index].part != .whole { blankStraddlingCharacters(x..<x + 1, y) }
-      cells[index] = newValue.part == .whole ? newValue : Cell(" ", newValue.style)
+      if cells[index].characterPart != .whole { blankStraddlingCharacters(x..<x + 1, y) }
+      cells[index] = newValue.characterPart == .whole ? newValue : Cell(" ", newValue.style)
     }
   }
 
@@ -74,7 +74,7 @@ extension CellBuffer {
   package mutating func fill(_ region: Region, with cell: Cell = .blank) {
     let visibleRegion = region.intersection(self.region)
     guard !visibleRegion.isEmpty else { return }
-    let cell = cell.part == .whole ? cell : Cell(" ", cell.style)
+    let cell = cell.characterPart == .whole ? cell : Cell(" ", cell.style)
     for y in visibleRegion.y..<visibleRegion.endY {
       blankStraddlingCharacters(visibleRegion.x..<visibleRegion.endX, y)
       for x in visibleRegion.x..<visibleRegion.endX { cells[y * size.columns + x] = cell }

@@ -10,7 +10,7 @@ package struct DeliveryGlyphs: Hashable, Sendable {
   /// quorum.
   package var stored: Unicode.Scalar
   /// The symbol for a message that arrived too late to matter, or contained nothing new.
-  package var late: Unicode.Scalar
+  package var notNeeded: Unicode.Scalar
   /// The symbol for a message that arrived and was rejected by a rule.
   package var rejected: Unicode.Scalar
   /// The symbol for a message that was lost in transit.
@@ -20,33 +20,35 @@ package struct DeliveryGlyphs: Hashable, Sendable {
   /// The symbol for a message that the network is holding back.
   package var held: Unicode.Scalar
   /// The right-pointing arrowhead for a message that is still in flight.
-  package var inFlightRight: Unicode.Scalar
-  package var inFlightLeft: Unicode.Scalar
+  package var rightArrowhead: Unicode.Scalar
+  package var leftArrowhead: Unicode.Scalar
   /// The marker that moves along an arrow to show how far the message has travelled.
   package var inFlightPosition: Unicode.Scalar
   /// The symbol for a message whose delivery status has not been looked up yet.
   package var unknown: Unicode.Scalar
   /// The start of the arrow for a message that the network duplicated.
-  package var duplicateStart: Unicode.Scalar
+  package var duplicateArrowTail: Unicode.Scalar
   /// The line of the arrow for a message that the network duplicated.
-  package var duplicatePath: Unicode.Scalar
+  package var duplicateArrowShaft: Unicode.Scalar
   /// The mark for a message that was overtaken by a later message on the same link.
   ///
   /// It is drawn just before a right-pointing arrowhead.
-  package var overtakenRight: Unicode.Scalar
-  package var overtakenLeft: Unicode.Scalar
+  package var overtakenMarkPointingRight: Unicode.Scalar
+  package var overtakenMarkPointingLeft: Unicode.Scalar
 
   static let unicode = DeliveryGlyphs(
-    counted: "✓", stored: "○", late: "≡", rejected: "✗", lost: "⊘", withheld: "◇", held: "■",
-    inFlightRight: "►", inFlightLeft: "◄", inFlightPosition: "•", unknown: "?", duplicateStart: "◎",
-    duplicatePath: "═",
-    overtakenRight: "»", overtakenLeft: "«")
+    counted: "✓", stored: "○", notNeeded: "≡", rejected: "✗", lost: "⊘", withheld: "◇", held: "■",
+    rightArrowhead: "►", leftArrowhead: "◄", inFlightPosition: "•", unknown: "?",
+    duplicateArrowTail: "◎",
+    duplicateArrowShaft: "═",
+    overtakenMarkPointingRight: "»", overtakenMarkPointingLeft: "«")
 
   static let ascii = DeliveryGlyphs(
-    counted: "+", stored: "o", late: "\"", rejected: "x", lost: "/", withheld: "_", held: "%",
-    inFlightRight: ">", inFlightLeft: "<", inFlightPosition: ":", unknown: "?", duplicateStart: "&",
-    duplicatePath: "=",
-    overtakenRight: "^", overtakenLeft: "^")
+    counted: "+", stored: "o", notNeeded: "\"", rejected: "x", lost: "/", withheld: "_", held: "%",
+    rightArrowhead: ">", leftArrowhead: "<", inFlightPosition: ":", unknown: "?",
+    duplicateArrowTail: "&",
+    duplicateArrowShaft: "=",
+    overtakenMarkPointingRight: "^", overtakenMarkPointingLeft: "^")
 }
 
 extension Glyphs {

@@ -102,7 +102,7 @@ package struct Glyphs: Hashable, Sendable {
   // MARK: Text and bars
 
   /// Marks a value that differs between the two sides of a comparison.
-  package var differs: Unicode.Scalar
+  package var notEqualSign: Unicode.Scalar
   /// Marks truncated text.
   package var ellipsis: Unicode.Scalar
   /// The text cursor in an input line.
@@ -126,7 +126,7 @@ extension Glyphs {
     arrowRight: "►", arrowLeft: "◄", arrowUp: "▲", arrowDown: "▼",
     held: "■", dashedHorizontal: "╌", dashedVertical: "┆",
     running: "►", paused: "■", currentPosition: "●", bullet: "•",
-    differs: "≠",
+    notEqualSign: "≠",
     ellipsis: "…", cursor: "█", marginBar: "▌", barFilled: "█", barUnfilled: "░", tallyMark: "▐")
 
   /// The glyphs for terminals that can only show ASCII reliably.
@@ -137,6 +137,6 @@ extension Glyphs {
     arrowRight: ">", arrowLeft: "<", arrowUp: "^", arrowDown: "v",
     held: "%", dashedHorizontal: "~", dashedVertical: ":",
     running: ">", paused: "#", currentPosition: "@", bullet: ",",
-    differs: "!",
+    notEqualSign: "!",
     ellipsis: "~", cursor: "_", marginBar: "|", barFilled: "#", barUnfilled: ".", tallyMark: "#")
 }

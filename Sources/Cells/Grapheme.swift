@@ -21,9 +21,9 @@ struct Grapheme {
   init(whole cell: Cell) { (firstCell, secondCell) = (cell, nil) }
 
   init(wide scalars: some Collection<Unicode.Scalar>, hasAmbiguousWidth: Bool, _ style: Style) {
-    firstCell = Cell(scalars, .left, hasAmbiguousWidth: hasAmbiguousWidth, style)
+    firstCell = Cell(scalars, .leftHalf, hasAmbiguousWidth: hasAmbiguousWidth, style)
     secondCell = Cell(
-      scalars.dropFirst(Cell.maxScalars), .right, hasAmbiguousWidth: hasAmbiguousWidth, style)
+      scalars.dropFirst(Cell.maxScalars), .rightHalf, hasAmbiguousWidth: hasAmbiguousWidth, style)
   }
 }
 
@@ -62,9 +62,9 @@ struct Graphemes: Sequence, IteratorProtocol {
     }
     let width = first.width
     guard width != .none else { return Grapheme(first, style) }
-    let isSyllable = width == .two && second.isJoiningJamo
-    guard isSyllable || second.isCombiningMark else { return Grapheme(first, style) }
-    return combiningSequence(first, width, isSyllable: isSyllable)
+    let isHangulSyllable = width == .two && second.isHangulVowelOrFinalConsonant
+    guard isHangulSyllable || second.isCombiningMark else { return Grapheme(first, style) }
+    return combiningSequence(first, width, isHangulSyllable: isHangulSyllable)
   }
 
   private mutating func advance(over scalar: Unicode.Scalar) {
@@ -91,15 +91,17 @@ struct Graphemes: Sequence, IteratorProtocol {
   /// Reads the combining marks or Hangul jamo that follow `first`, and returns the combined
   /// grapheme.
   private mutating func combiningSequence(
-    _ first: Unicode.Scalar, _ width: Unicode.Scalar.Width, isSyllable: Bool
+    _ first: Unicode.Scalar, _ width: Unicode.Scalar.Width, isHangulSyllable: Bool
   ) -> Grapheme {
     var scalars = [first]
-    while let mark = lookahead, mark.isCombiningMark || isSyllable && mark.isJoiningJamo {
+    while let mark = lookahead,
+      mark.isCombiningMark || isHangulSyllable && mark.isHangulVowelOrFinalConsonant
+    {
       if scalars.count < Cell.maxScalars { scalars.append(mark) }
       advance(over: mark)
     }
     let hasAmbiguousWidth =
-      width == .ambiguous || isSyllable
+      width == .ambiguous || isHangulSyllable
       || scalars.contains(where: \.properties.isDefaultIgnorableCodePoint)
     if width == .two { return Grapheme(wide: scalars, hasAmbiguousWidth: hasAmbiguousWidth, style) }
     return Grapheme(whole: Cell(scalars, .whole, hasAmbiguousWidth: hasAmbiguousWidth, style))
@@ -135,7 +137,7 @@ extension String {
   }
 
   /// Truncates the text to a number of columns, ending it with an ellipsis if it does not fit.
-  package func cut(columns: Int, ellipsis: String) -> String {
-    self.columns <= columns ? self : prefix(columns: columns - ellipsis.columns) + ellipsis
+  package func truncated(toColumns: Int, ellipsis: String) -> String {
+    self.columns <= toColumns ? self : prefix(columns: toColumns - ellipsis.columns) + ellipsis
   }
 }

@@ -134,9 +134,9 @@ extension Region {
     let (length, remainder) = availableLength.quotientAndRemainder(dividingBy: count)
     var start = 0
     return (0..<count).map { index in
-      let shareLength = length + (index < remainder ? 1 : 0)
-      defer { start += shareLength + gap }
-      return (min(start, total), shareLength)
+      let partLength = length + (index < remainder ? 1 : 0)
+      defer { start += partLength + gap }
+      return (min(start, total), partLength)
     }
   }
 }

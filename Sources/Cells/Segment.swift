@@ -30,7 +30,7 @@ package struct Segment: Hashable, Sendable {
 
   /// Returns the part of the segment that lies outside both `startRegion` and `endRegion`, or nil
   /// if there is no such part.
-  package func between(_ startRegion: Region, and endRegion: Region) -> Segment? {
+  package func trimmed(toExclude startRegion: Region, and endRegion: Region) -> Segment? {
     let cells: [Position] = cells.filter { !startRegion.contains($0) && !endRegion.contains($0) }
     guard let first = cells.first, let last = cells.last else { return nil }
     return Segment(from: first, to: last)
@@ -58,7 +58,7 @@ package struct Segment: Hashable, Sendable {
 
 /// The braille block of Unicode, used as a grid of dots.
 package enum Braille {
-  package static let block: ClosedRange<UInt32> = 0x2800...0x28FF
+  package static let codePoints: ClosedRange<UInt32> = 0x2800...0x28FF
 
   /// The bit for a dot in column 0 or 1 and row 0 to 3.
   package static func bit(column: Int, row: Int) -> UInt32 {
@@ -81,7 +81,7 @@ extension CellBuffer {
       let (x, y): (Int, Int) = segment.dot(at: fraction)
       let existingGlyph: UInt32 = self[x >> 1, y >> 2].glyph.value
       let dots: UInt32 =
-        (Braille.block.contains(existingGlyph) ? existingGlyph : Braille.block.lowerBound)
+        (Braille.codePoints.contains(existingGlyph) ? existingGlyph : Braille.codePoints.lowerBound)
         | Braille.bit(column: x & 1, row: y & 3)
       self[x >> 1, y >> 2] = Cell(whole: Unicode.Scalar(dots) ?? "?", style)
     }

@@ -83,10 +83,11 @@ package struct Theme: Hashable, Sendable {
     if result.emphasis.union(style.emphasis).contains(.recentlyChanged) {
       result.emphasis.insert(.underline)
     }
-    let netReverse = result.emphasis.symmetricDifference(style.emphasis).intersection(.reverse)
+    let combinedReverseVideo = result.emphasis.symmetricDifference(style.emphasis).intersection(
+      .reverse)
     result.emphasis.formUnion(style.emphasis)
     result.emphasis.remove(.reverse)
-    result.emphasis.formUnion(netReverse)
+    result.emphasis.formUnion(combinedReverseVideo)
     result.emphasis.remove(.recentlyChanged)
     return result
   }

@@ -18,7 +18,7 @@ extension Unicode.Scalar {
 
   var width: Width {
     switch value {
-    case 0x20..<0x7F, 0xA0..<0xAD, 0xAE..<0x300, 0x2500..<0x25FD, Braille.block: return .one
+    case 0x20..<0x7F, 0xA0..<0xAD, 0xAE..<0x300, 0x2500..<0x25FD, Braille.codePoints: return .one
     // Dashes, dots, arrows, stars and ticks; the ranges leave out the emoji that lie between them.
     case 0x2010..<0x2028, 0x2190..<0x231A, 0x2605..<0x2614, 0x270C..<0x2728: return .one
     case 0x3041..<0x3097, 0x30A0..<0x3100, 0x3400..<0x4DC0, 0x4E00..<0xA000, 0xAC00..<0xD7A4:
@@ -81,7 +81,9 @@ extension Unicode.Scalar {
 
   /// Whether the scalar is a Hangul vowel or final consonant, which merges into the preceding
   /// syllable.
-  var isJoiningJamo: Bool { (0x1160..<0x1200).contains(value) || (0xD7B0..<0xD800).contains(value) }
+  var isHangulVowelOrFinalConsonant: Bool {
+    (0x1160..<0x1200).contains(value) || (0xD7B0..<0xD800).contains(value)
+  }
 
   /// Whether the scalar extends a preceding emoji: a joiner, emoji selector, skin tone, tag or half
   /// of a flag emoji.

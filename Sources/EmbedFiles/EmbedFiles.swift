@@ -9,19 +9,20 @@ import PackagePlugin
 struct EmbedFiles: BuildToolPlugin {
   func createBuildCommands(context: PluginContext, target: any Target) throws -> [Command] {
     let project: URL = context.package.directoryURL
-    let isProgram: Bool = target.sourceModule?.kind == .executable
-    let folder: URL = project.appending(path: isProgram ? "demos" : "Sources/\(target.name)/Assets")
-    let fileExtensions: [String] = isProgram ? [".pbft"] : [".html", ".css", ".js"]
+    let isExecutable: Bool = target.sourceModule?.kind == .executable
+    let folder: URL = project.appending(
+      path: isExecutable ? "demos" : "Sources/\(target.name)/Assets")
+    let fileExtensions: [String] = isExecutable ? [".pbft"] : [".html", ".css", ".js"]
     let files: [String] = try FileManager.default.subpathsOfDirectory(atPath: folder.path)
       .filter { fileExtensions.contains(where: $0.hasSuffix) }.sorted()
     let output: URL = context.pluginWorkDirectoryURL.appending(path: "Embedded.swift")
-    let reflog: URL? = isProgram ? Self.reflog(of: project) : nil
+    let reflog: URL? = isExecutable ? Self.reflog(of: project) : nil
     return [
       .buildCommand(
         displayName: "Embedding \(files.count) files in \(target.name)",
         executable: URL(fileURLWithPath: "/bin/sh"),
         arguments: [
-          "-c", Self.script, "sh", output.path, folder.path, isProgram ? project.path : "",
+          "-c", Self.script, "sh", output.path, folder.path, isExecutable ? project.path : "",
         ]
           + files,
         inputFiles: files.map { folder.appending(path: $0) } + [reflog].compactMap { $0 },

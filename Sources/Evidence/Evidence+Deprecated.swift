@@ -17,7 +17,7 @@ extension QuorumTable {
   @available(*, deprecated, message: "pass a VoteKind")
   @_disfavoredOverload
   public func block(_ kind: Message.Kind) -> QuorumBlock {
-    block(VoteKind.allCases.first { $0.messageKind == kind } ?? VoteKind.commit)
+    votes(ofKind: VoteKind.allCases.first { $0.messageKind == kind } ?? VoteKind.commit)
   }
 }
 

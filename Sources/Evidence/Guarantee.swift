@@ -16,7 +16,7 @@ public struct Guarantee: Hashable, Sendable {
   public let faults: [Fault]
   /// Whether no protocol rule is disabled, the cluster has enough replicas, and no invariant has
   /// been violated.
-  let isProtocolIntact: Bool
+  let meetsSafetyAssumptions: Bool
 
   /// The guarantees that remain under the current faults.
   package enum Status: Hashable, Sendable {
@@ -47,7 +47,7 @@ public struct Guarantee: Hashable, Sendable {
     package let hasLostState: Bool
     /// Whether the replica has ever been Byzantine; if so, it counts as faulty even after it
     /// follows the protocol again.
-    public let isPermanent: Bool
+    public let wasEverByzantine: Bool
   }
 
   /// The number of faulty members.
@@ -65,7 +65,9 @@ public struct Guarantee: Hashable, Sendable {
   /// quorums still share a non-Byzantine replica.
   package var status: Status {
     guard exceedsTolerance, let faultsTolerated else { return .holds }
-    guard byzantineCount <= byzantineFaultsTolerated, isProtocolIntact else { return .noGuarantee }
+    guard byzantineCount <= byzantineFaultsTolerated, meetsSafetyAssumptions else {
+      return .noGuarantee
+    }
     return faults.count { $0.isCrashed || $0.isRecovering } > faultsTolerated
       ? .noProgress : .mayStall
   }
@@ -76,7 +78,7 @@ public struct Guarantee: Hashable, Sendable {
     faultsTolerated != nil && byzantineFaultsTolerated == 0
   }
   /// The number of replicas that are down or recovering and have never been Byzantine.
-  package var crashCount: Int { faults.count { !$0.isPermanent } }
+  package var crashCount: Int { faults.count { !$0.wasEverByzantine } }
 }
 
 extension World {
@@ -104,10 +106,11 @@ extension World {
         Guarantee.Fault(
           replica: $0, isCrashed: isCrashed($0), behaviours: activeFaults(of: $0).map(\.behaviour),
           isRecovering: !isCrashed($0) && !isFaulty($0), hasTwin: hasTwin($0),
-          hasLostState: hasForgotten($0),
-          isPermanent: isFaulty($0))
+          hasLostState: hasAmnesia($0),
+          wasEverByzantine: isFaulty($0))
       },
-      isProtocolIntact: settings.rulesDisabledByUser.isEmpty && members.cluster.hasEnoughReplicas
+      meetsSafetyAssumptions: settings.rulesDisabledByUser.isEmpty
+        && members.cluster.hasEnoughReplicas
         && gravestViolation == nil)
   }
 }

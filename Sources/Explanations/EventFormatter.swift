@@ -57,7 +57,9 @@ package struct EventFormatter: Hashable, Sendable {
   /// else four hexadecimal digits.
   package func name(of digest: Digest) -> String {
     if digest == Batch.null.digest { return nullRequestName }
-    if let index = labelledDigests.firstIndex(of: digest) { return DigestLetters.name(of: index) }
+    if let index = labelledDigests.firstIndex(of: digest) {
+      return DigestShortNames.name(of: index)
+    }
     return Self.name(ofUnlabelled: digest.firstWord)
   }
 
@@ -82,7 +84,7 @@ package struct EventFormatter: Hashable, Sendable {
     let prefix = UInt64(bitPattern: Int64(number))
     if prefix == Batch.null.digest.firstWord { return nullRequestName }
     if let index = labelledDigests.firstIndex(beginning: prefix) {
-      return DigestLetters.name(of: index)
+      return DigestShortNames.name(of: index)
     }
     return Self.name(ofUnlabelled: prefix)
   }
@@ -130,12 +132,13 @@ package struct EventFormatter: Hashable, Sendable {
   /// Formats microseconds as seconds, with at least `minDecimals` decimal places.
   static func decimalSeconds(_ microseconds: Int, atLeast minDecimals: Int) -> String {
     let magnitude = microseconds.magnitude
-    let fraction = TimeLiteral.fraction(Int(magnitude % 1_000_000), places: 6, atLeast: minDecimals)
+    let fraction = TimeLiteral.fractionDigits(
+      Int(magnitude % 1_000_000), places: 6, atLeast: minDecimals)
     return (microseconds < 0 ? "-" : "") + String(magnitude / 1_000_000) + "." + fraction
   }
 
   /// Joins names into a list, such as `R0, R1 and R2`.
-  static func list(_ names: [String]) -> String { names.listed() }
+  static func list(_ names: [String]) -> String { names.joinedAsList() }
 
   static func list(_ replicas: [ReplicaID]) -> String { list(replicas.map(\.description)) }
 }

@@ -15,7 +15,7 @@ package struct ZipArchive: Sendable {
   private static let entryDate: Int = 1 << 5 | 1
   /// The "version made by" field, which names Unix as the creating system so that unzip tools apply
   /// `fileMode`.
-  private static let versionMadeBy: Int = 3 << 8 | formatVersion
+  private static let creatorSystemAndVersion: Int = 3 << 8 | formatVersion
   /// The Unix mode of every entry: a regular file with the permissions `rw-r--r--`.
   private static let fileMode: Int = 0o100644
 
@@ -30,7 +30,8 @@ package struct ZipArchive: Sendable {
     sharedFields += Self.littleEndian16(name.utf8.count, 0)
 
     centralDirectory +=
-      Self.littleEndian32(0x0201_4b50) + Self.littleEndian16(Self.versionMadeBy) + sharedFields
+      Self.littleEndian32(0x0201_4b50) + Self.littleEndian16(Self.creatorSystemAndVersion)
+      + sharedFields
     centralDirectory +=
       Self.littleEndian16(0, 0, 0) + Self.littleEndian32(Self.fileMode << 16, entryBytes.count)
     centralDirectory += name.utf8

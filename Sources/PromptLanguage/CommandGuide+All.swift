@@ -8,7 +8,8 @@ extension CommandGuide {
 
   /// The help entries grouped by topic, in the order in which `help commands` lists them.
   package static let chapters: [(title: String, guides: [CommandGuide])] = [
-    ("Running", runningGuides), ("Replicas", replicaGuides), ("Byzantine faults", byzantineGuides),
+    ("Running", runControlGuides), ("Replicas", replicaGuides),
+    ("Byzantine faults", byzantineGuides),
     ("Network", networkGuides), ("Time travel", timeTravelGuides), ("Display", displayGuides),
     ("Teaching", teachingGuides), ("Program", programGuides),
   ]
@@ -39,7 +40,7 @@ extension CommandGuide {
     "TAB": "one of " + TabSelection.tabNames.joined(separator: ", "),
   ]
 
-  private static let runningGuides: [CommandGuide] = [
+  private static let runControlGuides: [CommandGuide] = [
     .init("request CLIENT OPERATION", "request $client put x 1;request $client get x"),
     .init("step [COUNT]", "step;step 12"),
     .init("run TIME;run until CONDITION [within TIME]", "run 1s;run until executed 1"),

@@ -45,7 +45,7 @@ package struct CommandGuide: Sendable {
   /// neither.
   ///
   /// Very short names and aliases are not considered.
-  package static func nearestVerb(to word: String) -> String? {
+  package static func closestCommandName(to word: String) -> String? {
     nearestWord(to: word, among: all.map(\.name).filter { $0.count > 2 })
       ?? nearestWord(to: word, among: Phrasing.all.flatMap(\.verbs).filter { $0.count > 3 })
   }

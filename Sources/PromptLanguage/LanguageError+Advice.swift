@@ -7,7 +7,7 @@ internal import Simulation
 /// One is informal wording, which only the interactive prompt accepts. The other is the name of an
 /// unknown replica or client.
 extension LanguageError {
-  package static let advice: ScenarioParser.Advice = {
+  package static let suggestionProvider: ScenarioParser.SuggestionProvider = {
     $0.suggestingCanonicalCommand(for: $1, in: $2)
   }
 
@@ -26,21 +26,21 @@ extension LanguageError {
     else { return self }
     var error: LanguageError = addingSettingHint(in: text, context)
     if case .commands(let commands) = interpreter.outcome, commands[0].isAllowedInScenario {
-      guard commands.count == 1 else { return requiringSeparateLines(for: commands) }
+      guard commands.count == 1 else { return multipleCommandsError(for: commands) }
       error = LanguageError(line: line, column: column, problem: problem)
       error.suggestions = [commands[0].text]
     } else if kind == .unknownCommand, column == interpreter.terms[0].token.column,
-      let guide = CommandGuide(meaning: interpreter.terms[0].token.text),
-      (commandWords + timelineKeywords).contains(guide.name)
+      let intendedCommand = CommandGuide(meaning: interpreter.terms[0].token.text),
+      (commandWords + timelineKeywords).contains(intendedCommand.name)
     {
-      (error.closestValidWord, error.expected) = (guide.name, nil)
-      error.suggestions = Array(interpreter.examples(guide).prefix(1))
+      (error.closestValidWord, error.expected) = (intendedCommand.name, nil)
+      error.suggestions = Array(interpreter.examples(intendedCommand).prefix(1))
     }
     return error
   }
 
   /// Returns the error for a line that expands to several commands where only one is allowed.
-  func requiringSeparateLines(for commands: [PromptCommand]) -> LanguageError {
+  func multipleCommandsError(for commands: [PromptCommand]) -> LanguageError {
     let lines: [String] = commands.prefix(3).map { "`\($0.text)`" }
     return LanguageError(
       line: line, column: column,
@@ -52,7 +52,7 @@ extension LanguageError {
   /// client, if there is such a setting.
   func addingSettingHint(in text: String, _ context: PromptContext) -> LanguageError {
     let vocabulary: Vocabulary = context.vocabulary
-    guard kind == .unknownNode, let terms = Term.all(in: text),
+    guard kind == .unknownNode, let terms = Term.split(line: text),
       let word = terms.first(where: { $0.token.column == column })?.token.text.lowercased()
     else { return self }
     var error: LanguageError = self
@@ -63,11 +63,11 @@ extension LanguageError {
       error.problem =
         "reconfiguration needs \(supportsReconfiguration ? "" : "PBFT and ")the setting spare="
       error.suggestions = [
-        supportsReconfiguration ? context.worldLine(changing: "spare=2") : "world spare=2"
+        supportsReconfiguration ? context.clusterSetupCommand(changing: "spare=2") : "world spare=2"
       ]
     } else if let clientIndex = ClientID.names.firstIndex(of: String(word.prefix { $0 != "/" })) {
       error.problem += " (the setting clients=\(clientIndex + 1) adds it)"
-    } else if let replica = vocabulary.outsideReplica(named: word), replica.index < 16,
+    } else if let replica = vocabulary.replicaOutsideCluster(named: word), replica.index < 16,
       !vocabulary.hasAdministrator
     {
       error.problem += " (the setting n=\(replica.index + 1) adds it)"

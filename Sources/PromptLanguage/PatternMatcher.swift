@@ -28,14 +28,15 @@ struct PatternMatcher {
   /// Returns the action that the pattern stands for, and the values of its placeholders. A match
   /// that expands to no commands is skipped.
   func firstMatch(of phrasing: Phrasing) -> (meaning: Meaning, slots: [[String]])? {
-    let argumentMatchers: [PatternMatcher] = removingVerb(of: phrasing)
-    for form in phrasing.patterns where !argumentMatchers.isEmpty {
+    let argumentMatchers: [PatternMatcher] = makeArgumentMatchers(for: phrasing)
+    for pattern in phrasing.patterns where !argumentMatchers.isEmpty {
       for matcher in argumentMatchers {
-        for (slots, end) in matcher.matches(of: form, at: 0) where matcher.isFinished(at: end) {
-          if case .commands(let template) = form.meaning, context.expand(template, slots).isEmpty {
+        for (slots, end) in matcher.matches(of: pattern, at: 0) where matcher.isFinished(at: end) {
+          if case .commands(let template) = pattern.meaning, context.expand(template, slots).isEmpty
+          {
             continue
           }
-          return (form.meaning, slots)
+          return (pattern.meaning, slots)
         }
       }
     }
@@ -46,7 +47,7 @@ struct PatternMatcher {
   ///
   /// If the verb or its synonyms occur several times, there is one matcher per occurrence, up to
   /// `maxVerbOccurrences`. A command without a verb gets one matcher for the whole line.
-  private func removingVerb(of phrasing: Phrasing) -> [PatternMatcher] {
+  private func makeArgumentMatchers(for phrasing: Phrasing) -> [PatternMatcher] {
     func matcher(_ terms: [Term]) -> PatternMatcher {
       PatternMatcher(
         line: line, terms: terms, context: context, ignoredWords: phrasing.ignoredWords)
@@ -90,9 +91,10 @@ struct PatternMatcher {
 
   private func isFinished(at position: Int) -> Bool { terms[position...].allSatisfy(isSkippable) }
 
-  private func matches(of form: CommandPattern, at start: Int) -> [(slots: [[String]], end: Int)] {
+  private func matches(of pattern: CommandPattern, at start: Int) -> [(slots: [[String]], end: Int)]
+  {
     var partialMatches: [(slots: [[String]], end: Int)] = [([], start)]
-    for element in form.elements where !partialMatches.isEmpty {
+    for element in pattern.elements where !partialMatches.isEmpty {
       partialMatches = partialMatches.flatMap { partialMatch in
         var elementMatches: [Match] = element.choices.flatMap {
           matches(of: $0, at: partialMatch.end)
@@ -114,23 +116,23 @@ struct PatternMatcher {
       return matchSkippingFillers(from: start) { end(of: choice, at: $0).map { ([""], $0) } }
     }
     if let cached = cache.matches[start]?[choice] { return cached }
-    let slotMatches: [Match] =
-      PatternSlot(rawValue: choice).map { slot in
+    let placeholderMatches: [Match] =
+      PatternPlaceholder(rawValue: choice).map { slot in
         matchSkippingFillers(from: start) { match(slot, at: $0) }
       }
       ?? matches(ofPhrase: choice, at: start)
-    cache.matches[start, default: [:]][choice] = slotMatches
-    return slotMatches
+    cache.matches[start, default: [:]][choice] = placeholderMatches
+    return placeholderMatches
   }
 
   private func matches(ofPhrase name: String, at start: Int) -> [Match] {
-    guard let forms = Phrase.patternsByPlaceholder[name] else {
+    guard let patterns = PlaceholderPatterns.patternsByPlaceholder[name] else {
       preconditionFailure("there is no slot \(name)")
     }
     var phraseMatches: [Match] = []
-    for form in forms {
-      guard case .commands(let template) = form.meaning else { continue }
-      for (slots, end) in matches(of: form, at: start) {
+    for pattern in patterns {
+      guard case .commands(let template) = pattern.meaning else { continue }
+      for (slots, end) in matches(of: pattern, at: start) {
         let values: [String] = context.expand(template, slots)
         if !values.isEmpty, !phraseMatches.contains(where: { $0.end == end }) {
           phraseMatches.append((values, end))

@@ -4,8 +4,8 @@ internal import Language
 /// for the canonical command.
 ///
 /// In a pattern, `a|b` is a choice and `[a]` is optional. A lower-case word matches itself, however
-/// it is hyphenated or spaced. A word in capitals is a placeholder, called a slot, which ``Phrase``
-/// or ``PatternSlot`` defines.
+/// it is hyphenated or spaced. A word in capitals is a placeholder, called a slot, which ``PlaceholderPatterns``
+/// or ``PatternPlaceholder`` defines.
 ///
 /// In a template, `$1` is the value of the first slot, `$primary` is a variable of the
 /// ``PromptContext``, and `;` separates commands. If a slot or variable has several values, the
@@ -29,7 +29,8 @@ struct Phrasing: Sendable {
 
   /// All phrasings in order of priority; the first one that matches a line interprets it.
   static let all: [Phrasing] =
-    programPhrasings + settingPhrasings + requestPhrasings + replicaPhrasings + networkPhrasings
+    generalCommandPhrasings + settingPhrasings + requestPhrasings + replicaPhrasings
+    + networkPhrasings
     + timelinePhrasings + displayPhrasings
 
   private static let commonFillerWords: [String] = [
@@ -79,7 +80,7 @@ enum Meaning: Sendable, ExpressibleByStringLiteral {
   ///
   /// The first value is the error message, and the second is a template for the commands to
   /// suggest.
-  case unclear(String, String)
+  case error(String, String)
 
   init(stringLiteral template: String) { self = .commands(template) }
 }

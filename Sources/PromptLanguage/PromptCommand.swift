@@ -36,7 +36,7 @@ package enum PromptCommand: Hashable, Sendable {
     case .statement(.lesson(.show(.compare))): "show compare"
     case .statement(let statement): statement.text
     case .query(let query): query.text
-    case .file(.world(let configuration)): Self.minimalWorldLine(for: configuration)
+    case .file(.world(let configuration)): Self.shortCommandText(for: configuration)
     case .file(let command): command.text
     case .classroom(_, let line): line
     case .screen(let command): command.text
@@ -47,11 +47,11 @@ package enum PromptCommand: Hashable, Sendable {
   /// Returns the text of the `world` command, which starts a cluster with this configuration.
   ///
   /// Settings with default values are omitted, unless the shorter text would parse differently.
-  private static func minimalWorldLine(for configuration: Configuration) -> String {
+  private static func shortCommandText(for configuration: Configuration) -> String {
     let worldCommand: FileCommand = .world(configuration)
-    let minimalLine: String = (["world"] + configuration.nonDefaultSettings).joined(separator: " ")
-    return (try? FileCommand(parsing: minimalLine, in: Vocabulary())) == worldCommand
-      ? minimalLine : worldCommand.text
+    let shortText: String = (["world"] + configuration.nonDefaultSettings).joined(separator: " ")
+    return (try? FileCommand(parsing: shortText, in: Vocabulary())) == worldCommand
+      ? shortText : worldCommand.text
   }
 
   /// Whether a scenario file can contain the command.

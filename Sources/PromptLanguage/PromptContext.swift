@@ -31,13 +31,14 @@ package struct PromptContext: Sendable {
   ///
   /// `$1`, `$2` and so on take their values from `arguments`. A line is repeated for each value of
   /// a variable, and is omitted if the variable has no value in the current cluster.
-  func expand(_ template: String, _ slots: [[String]] = []) -> [String] {
+  func expand(_ template: String, _ arguments: [[String]] = []) -> [String] {
     template.split(separator: ";").flatMap { pattern -> [String] in
       let parts: [Substring] = pattern.split(separator: "$", omittingEmptySubsequences: false)
       return parts.dropFirst().reduce([String(parts[0])]) { lines, part in
-        let slotNumber: Int? = part.first?.wholeNumberValue
-        let name: Substring = slotNumber == nil ? part.prefix(while: \.isLetter) : part.prefix(1)
-        let values: [String] = slotNumber.map { slots[$0 - 1] } ?? values(of: String(name))
+        let argumentNumber: Int? = part.first?.wholeNumberValue
+        let name: Substring =
+          argumentNumber == nil ? part.prefix(while: \.isLetter) : part.prefix(1)
+        let values: [String] = argumentNumber.map { arguments[$0 - 1] } ?? values(of: String(name))
         return lines.flatMap { line in values.map { line + $0 + part[name.endIndex...] } }
       }
     }
@@ -82,7 +83,7 @@ package struct PromptContext: Sendable {
   ///
   /// The command applies `changes`, such as `n=7`. It keeps the other current settings unless
   /// `changes` sets the protocol.
-  func worldLine(changing changes: String) -> String {
+  func clusterSetupCommand(changing changes: String) -> String {
     func name(_ setting: Substring) -> String {
       let name: String = setting.prefix { $0 != "=" }.lowercased()
       return name == "f" ? "n" : name

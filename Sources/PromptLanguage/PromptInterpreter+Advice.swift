@@ -43,7 +43,7 @@ extension PromptInterpreter {
       return error
     }
     for token in terms.filter(\.startsToken).prefix(3).map(\.token) {
-      guard let verb = CommandGuide.nearestVerb(to: token.text) else { continue }
+      guard let verb = CommandGuide.closestCommandName(to: token.text) else { continue }
       let spellingError: LanguageError = LanguageError(
         line: error.line, column: token.column, problem: "unknown command \(token.quotedExcerpt)",
         closestValidWord: verb)
@@ -53,14 +53,14 @@ extension PromptInterpreter {
       return error
     }
     if guide == nil, let conditionFailure = conditionError { return conditionFailure }
-    let likelyGuide: CommandGuide? =
+    let likelyCommand: CommandGuide? =
       guide
       ?? nearestWord(
         to: firstToken.text, among: CommandGuide.all.map(\.name).filter { $0.count > 2 }
       )
       .flatMap(CommandGuide.init(meaning:))
-    error.closestValidWord = likelyGuide?.name
-    error.suggestions = examples(likelyGuide)
+    error.closestValidWord = likelyCommand?.name
+    error.suggestions = examples(likelyCommand)
     return error
   }
 

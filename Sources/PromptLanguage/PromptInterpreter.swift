@@ -20,7 +20,7 @@ struct PromptInterpreter {
 
   /// Creates an interpreter; nil if the line is empty, too long, or cannot be split into tokens.
   init?(_ line: String, in context: PromptContext) {
-    guard let terms = Term.all(in: line), !terms.isEmpty else { return nil }
+    guard let terms = Term.split(line: line), !terms.isEmpty else { return nil }
     (self.line, self.terms, self.context) = (line, terms, context)
   }
 
@@ -40,21 +40,21 @@ struct PromptInterpreter {
       switch meaning {
       case .commands(let template): return parse(context.expand(template, slots))
       case .settings(let template):
-        return parse(context.expand(template, slots).map(context.worldLine))
-      case .unclear(let problem, let template):
+        return parse(context.expand(template, slots).map(context.clusterSetupCommand))
+      case .error(let problem, let template):
         var error: LanguageError = LanguageError(line: 1, column: 1, problem: problem)
         error.suggestions = context.expand(template, slots)
         return .problem(error)
       }
     }
-    return (try? parseRewritingArguments(line)).map { .commands([$0]) } ?? .unknown
+    return (try? parseLeniently(line)).map { .commands([$0]) } ?? .unknown
   }
 
   private func parse(_ lines: [String]) -> Outcome {
     var commands: [PromptCommand] = []
     for line in lines {
       do throws(LanguageError) {
-        commands.append(try parseRewritingArguments(line))
+        commands.append(try parseLeniently(line))
       } catch {
         return .problem(error.addingSettingHint(in: line, context))
       }
@@ -69,13 +69,13 @@ struct PromptInterpreter {
   ///
   /// For example, `watch primary view` is rewritten as `watch R0 view`. Only arguments that the
   /// parser rejects are rewritten, so keys, values and quoted text stay as typed.
-  private func parseRewritingArguments(_ line: String) throws(LanguageError) -> PromptCommand {
+  private func parseLeniently(_ line: String) throws(LanguageError) -> PromptCommand {
     var line: String = line
     for _ in 0..<Self.maxArgumentRewrites {
       do throws(LanguageError) {
         return try PromptCommand(parsing: line, in: context.vocabulary)
       } catch {
-        guard let rewrittenLine = rewritingArgument(line, at: error.column) else { throw error }
+        guard let rewrittenLine = rewriteArgument(in: line, at: error.column) else { throw error }
         line = rewrittenLine
       }
     }
@@ -85,8 +85,8 @@ struct PromptInterpreter {
   /// Rewrites the informal argument at `column` in canonical form, such as `R0` for `primary`.
   ///
   /// Returns nil unless the parser gets further with the rewritten line.
-  private func rewritingArgument(_ line: String, at column: Int) -> String? {
-    guard let terms = Term.all(in: line),
+  private func rewriteArgument(in line: String, at column: Int) -> String? {
+    guard let terms = Term.split(line: line),
       let start = terms.firstIndex(where: { $0.token.column == column })
     else { return nil }
     let matcher: PatternMatcher = PatternMatcher(
@@ -113,7 +113,7 @@ extension PromptCommand {
   /// the line means.
   ///
   /// - Throws: An error with suggested corrections if the line is ambiguous or not understood.
-  package static func interpreting(
+  package static func interpretInformalLine(
     _ line: String, rejectedWith error: LanguageError, in context: PromptContext
   ) throws(LanguageError) -> [PromptCommand] {
     guard let interpreter = PromptInterpreter(line, in: context) else {
@@ -137,30 +137,30 @@ extension Scenario.Statement {
     do throws(LanguageError) {
       try self.init(parsing: text, in: Vocabulary(world.configuration))
     } catch {
-      self = try Self.interpreting(text, rejectedWith: error, in: PromptContext(world))
+      self = try Self.interpretInformalLine(text, rejectedWith: error, in: PromptContext(world))
     }
   }
 
-  private static func interpreting(
+  private static func interpretInformalLine(
     _ text: String, rejectedWith rejection: LanguageError, in context: PromptContext
   ) throws(LanguageError) -> Scenario.Statement {
     let commands: [PromptCommand]
     do throws(LanguageError) {
-      commands = try PromptCommand.interpreting(text, rejectedWith: rejection, in: context)
+      commands = try PromptCommand.interpretInformalLine(text, rejectedWith: rejection, in: context)
     } catch {
       var error: LanguageError = error
       // Keep only the suggestions that are simulation or history commands; others may work only at
       // the prompt.
       error.suggestions.removeAll {
         switch try? Self(parsing: $0, in: context.vocabulary) {
-        case .command, .time: false
+        case .command, .timeCommand: false
         default: true
         }
       }
       throw error
     }
     guard case .statement(let statement)? = commands.first else { throw rejection }
-    guard commands.count == 1 else { throw rejection.requiringSeparateLines(for: commands) }
+    guard commands.count == 1 else { throw rejection.multipleCommandsError(for: commands) }
     return statement
   }
 }

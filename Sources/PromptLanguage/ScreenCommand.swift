@@ -48,9 +48,9 @@ package enum ScreenCommand: Hashable, Sendable {
     } else if parser.consume("log") {
       self = .log(try parser.replica())
     } else if parser.consume("theme") {
-      self = .theme(try parser.name("theme", among: Self.themes))
+      self = .theme(try parser.parseName("theme", among: Self.themes))
     } else if parser.consume("pace") {
-      self = .pace(try parser.name("pace", among: Self.paces))
+      self = .pace(try parser.parseName("pace", among: Self.paces))
     } else if let option = DisplayOption.allCases.first(where: { parser.consume($0.rawValue) }) {
       self = .setOption(option, isOn: try parser.onOrOff())
     } else if let simpleCommand = SimpleCommand.allCases.first(where: {

@@ -23,7 +23,7 @@ struct Term {
   private static let punctuation: Set<String> = ["(", ")", "[", "]", "{", "}", ",", ":", ";", "!"]
 
   /// The terms of a line; nil if it is too long to interpret or cannot be split into tokens.
-  static func all(in line: String) -> [Term]? {
+  static func split(line: String) -> [Term]? {
     guard line.utf8.count <= maxLineLength, var parser = try? Parser(line, in: Vocabulary()) else {
       return nil
     }

@@ -23,7 +23,8 @@ package struct ExportError: Error, CustomStringConvertible {
   init(tooLarge reason: String, _ frames: [Frame], limit: Int) {
     let steps: [Int] = frames.map(\.moment.step).sorted()
     self.init(
-      tooLarge: reason, fitting: (steps[0]...steps[steps.count - 1]).before(steps[limit * 3 / 4]))
+      tooLarge: reason,
+      fitting: (steps[0]...steps[steps.count - 1]).subrange(before: steps[limit * 3 / 4]))
   }
 
   init(noMessagesIn steps: ClosedRange<Int>, _ options: ExportOptions) {
@@ -44,7 +45,7 @@ package struct ExportError: Error, CustomStringConvertible {
 
 extension ClosedRange<Int> {
   /// The steps of this range before the given one; nil if there are none.
-  func before(_ step: Int) -> ClosedRange<Int>? {
+  func subrange(before step: Int) -> ClosedRange<Int>? {
     step > lowerBound ? lowerBound...Swift.min(step - 1, upperBound) : nil
   }
 }

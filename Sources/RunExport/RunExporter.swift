@@ -34,32 +34,35 @@ package struct RunExporter {
   package var stepCount: Int { model.history.stepCount }
 
   package func export(as format: ExportFormat) throws(ExportError) -> Output {
-    guard options.size == nil || format == .cast || format == .animation else {
+    guard options.screenSize == nil || format == .cast || format == .animation else {
       throw ExportError(
         "--size: only a recording has a screen size; leave it out for \(format.rawValue)")
     }
     let plan: ExportPlan =
-      format.followsLesson
-      ? try ExportPlan(throughStopsOf: model, options)
+      format.canReplayLesson
+      ? try ExportPlan(followingLessonOf: model, options)
       : try ExportPlan(alongBranchOf: model, options)
     var output: Output =
       switch format {
       case .html: try webPage(plan)
       case .cast, .animation: try recording(plan, isAnimation: format == .animation)
-      case .svg, .mermaid, .markdown, .plantuml: try diagrams(plan, as: format)
+      case .svg, .mermaid, .markdown, .plantuml: try exportDiagrams(plan, as: format)
       }
     if options.branch == nil, let omittedBranch = plan.omittedBranches.first {
-      let otherCount: Int = plan.omittedBranches.count - 1
+      let otherBranchCount: Int = plan.omittedBranches.count - 1
       output.warning =
-        (otherCount == 0
-          ? "branch \(omittedBranch) is" : "branch \(omittedBranch) and \(otherCount) more are")
+        (otherBranchCount == 0
+          ? "branch \(omittedBranch) is"
+          : "branch \(omittedBranch) and \(otherBranchCount) more are")
         + " left out; --branch \(omittedBranch) exports it"
     }
     return output
   }
 
-  private func diagrams(_ plan: ExportPlan, as format: ExportFormat) throws(ExportError) -> Output {
-    let clusters: [RecordedCluster] = try record(plan, keepingContext: false)[0]
+  private func exportDiagrams(_ plan: ExportPlan, as format: ExportFormat) throws(ExportError)
+    -> Output
+  {
+    let clusters: [ClusterRecording] = try collectMessages(plan, keepingContext: false)[0]
     guard clusters.contains(where: { !$0.diagrams.isEmpty }) else {
       throw ExportError(noMessagesIn: plan.steps, options)
     }
@@ -71,16 +74,18 @@ package struct RunExporter {
       title + (history.branches.count > 1 ? " (branch \(history.branches[part.branch].name))" : "")
     return format == .svg
       ? try Figure(title: title, clusters: clusters, notes: notes).output()
-      : try SequenceListing(title: title, clusters: clusters, notes: notes).output(as: format)
+      : try TextSequenceDiagram(title: title, clusters: clusters, notes: notes).output(as: format)
   }
 
   /// Collects the messages to export.
   ///
   /// - Returns: The messages, grouped first by range of steps (`plan.parts`) and then by cluster.
   /// - Throws: `ExportError` if `--seq` or `--view` selects nothing.
-  func record(_ plan: ExportPlan, keepingContext: Bool) throws(ExportError) -> [[RecordedCluster]] {
-    let parts: [[RecordedCluster]] = plan.parts.map {
-      RecordedCluster.recordAll(in: $0, of: model, options, keepingContext: keepingContext)
+  func collectMessages(_ plan: ExportPlan, keepingContext: Bool) throws(ExportError)
+    -> [[ClusterRecording]]
+  {
+    let parts: [[ClusterRecording]] = plan.parts.map {
+      ClusterRecording.recordClusters(in: $0, of: model, options, keepingContext: keepingContext)
     }
     if options.filtersMessages, parts.joined().allSatisfy(\.diagrams.isEmpty) {
       throw ExportError(noMessagesIn: plan.steps, options)

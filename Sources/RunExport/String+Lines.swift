@@ -8,7 +8,8 @@ extension String {
   /// escapes.
   func lines(ofAtMost columns: Int) -> [String] {
     unicodeScalars.split(separator: "\n").flatMap { paragraph in
-      [Span(String(paragraph).escapingControls)].wrapped(width: Swift.max(columns, 2)).map(\.text)
+      [Span(String(paragraph).escapingControlCharacters)].wrapped(width: Swift.max(columns, 2)).map(
+        \.text)
     }
   }
 }

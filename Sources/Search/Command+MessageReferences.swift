@@ -7,24 +7,25 @@ extension Command {
   ///
   /// The ID is kept if the message is not in flight, or if an older message in flight has the same
   /// description.
-  package func withMessageDescriptions(in world: World) -> Command {
+  package func replacingIDsWithDescriptions(in world: World) -> Command {
     switch self {
-    case .deliver(let message): .deliver(message.asDescription(in: world))
-    case .drop(let message): .drop(message.asDescription(in: world))
-    case .duplicate(let message): .duplicate(message.asDescription(in: world))
-    case .hold(let message): .hold(message.asDescription(in: world))
-    case .release(let message): .release(message.asDescription(in: world))
-    case .alter(let message, let change): .alter(message.asDescription(in: world), change)
-    case .ifAny(let inner): .ifAny(inner.withMessageDescriptions(in: world))
+    case .deliver(let message): .deliver(message.replacingIDWithDescription(in: world))
+    case .drop(let message): .drop(message.replacingIDWithDescription(in: world))
+    case .duplicate(let message): .duplicate(message.replacingIDWithDescription(in: world))
+    case .hold(let message): .hold(message.replacingIDWithDescription(in: world))
+    case .release(let message): .release(message.replacingIDWithDescription(in: world))
+    case .alter(let message, let change):
+      .alter(message.replacingIDWithDescription(in: world), change)
+    case .ifAny(let inner): .ifAny(inner.replacingIDsWithDescriptions(in: world))
     case .among(let protocols, let inner):
-      .among(protocols, inner.withMessageDescriptions(in: world))
+      .among(protocols, inner.replacingIDsWithDescriptions(in: world))
     default: self
     }
   }
 }
 
 extension MessageReference {
-  fileprivate func asDescription(in world: World) -> MessageReference {
+  fileprivate func replacingIDWithDescription(in world: World) -> MessageReference {
     guard case .number(let id) = self else { return self }
     let inFlight: [Envelope] = world.inFlight
     guard let targetEnvelope = inFlight.first(where: { $0.id == id }) else { return self }

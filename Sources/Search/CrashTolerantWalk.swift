@@ -6,7 +6,7 @@ package import Simulation
 /// Messages are reordered, duplicated and lost, the network is partitioned, and timers fire at any
 /// moment. Up to f replicas at once crash, restart or recover lost state.
 package struct CrashTolerantWalk: Sendable {
-  private var trial: Trial
+  private var simulation: Trial
   private var randomSource: RandomSource
 
   package init(
@@ -21,7 +21,7 @@ package struct CrashTolerantWalk: Sendable {
       settings: settings, seed: seed, clientCount: randomSource.number(2...8),
       leastLatency: .milliseconds(randomSource.element(of: [1, 20, 50])),
       mostLatency: .milliseconds(randomSource.element(of: [60, 100, 250])), scheme: .ideal)
-    trial = Trial(configuration)
+    simulation = Trial(configuration)
     self.randomSource = randomSource
   }
 
@@ -29,14 +29,14 @@ package struct CrashTolerantWalk: Sendable {
   package static func outcome(
     of seed: UInt64, in protocol: ReplicationProtocol, rulesOff: RuleSet = [],
     until isOver: () -> Bool = { false }
-  ) -> WalkOutcome {
+  ) -> RandomWalkOutcome {
     var walk = CrashTolerantWalk(seed: seed, of: `protocol`, rulesOff: rulesOff)
     walk.injectFaults()
-    if walk.world.violations.isEmpty { walk.trial.recover(until: isOver) }
-    return WalkOutcome(walk.trial, seed: seed)
+    if walk.world.violations.isEmpty { walk.simulation.checkRecovery(until: isOver) }
+    return RandomWalkOutcome(walk.simulation, seed: seed)
   }
 
-  package var world: World { trial.world }
+  package var world: World { simulation.world }
 
   private var allPrincipals: [Principal] {
     world.machines.map(Principal.replica) + world.clients.map { .client($0.id) }
@@ -70,40 +70,40 @@ package struct CrashTolerantWalk: Sendable {
     .init(5, .restart),
   ]
 
-  private static var roundCount: Int { 160 }
+  private static var actionCount: Int { 160 }
 
   package mutating func injectFaults() {
-    for _ in 0..<Self.roundCount where world.violations.isEmpty { performRandomAction() }
+    for _ in 0..<Self.actionCount where world.violations.isEmpty { performRandomAction() }
   }
 
   private mutating func performRandomAction() {
     let messages = world.inFlight
     let message = messages.isEmpty ? nil : randomSource.element(of: messages)
-    let reference = message.map { MessageReference.number($0.id) }
+    let messageReference = message.map { MessageReference.number($0.id) }
     let replica = randomSource.element(of: world.machines)
-    switch randomSource.draw(from: Self.weightedActions) {
+    switch randomSource.weightedElement(from: Self.weightedActions) {
     case .request:
       let client = ClientID(randomSource.integerBelow(world.configuration.clientCount))
-      trial.attempt(.request(client, .append(key: "x", value: "\(client.index)")))
-    case .deliver: if let reference { trial.attempt(.deliver(reference)) }
-    case .advanceTime: trial.attempt(.run(.milliseconds(randomSource.number(1...200))))
-    case .drop: if let reference { trial.attempt(.drop(reference)) }
-    case .duplicate: if let reference { trial.attempt(.duplicate(reference)) }
+      simulation.attempt(.request(client, .append(key: "x", value: "\(client.index)")))
+    case .deliver: if let messageReference { simulation.attempt(.deliver(messageReference)) }
+    case .advanceTime: simulation.attempt(.run(.milliseconds(randomSource.number(1...200))))
+    case .drop: if let messageReference { simulation.attempt(.drop(messageReference)) }
+    case .duplicate: if let messageReference { simulation.attempt(.duplicate(messageReference)) }
     case .fireTimer:
-      let names: [TimerName] = [.viewChange, .viewChange, .resend, .idle]
-      trial.attempt(.fire(.replica(replica), randomSource.element(of: names)))
+      let timerNames: [TimerName] = [.viewChange, .viewChange, .resend, .idle]
+      simulation.attempt(.fire(.replica(replica), randomSource.element(of: timerNames)))
     case .partition:
-      trial.attempt(
+      simulation.attempt(
         randomSource.chance(60) ? leaderPartition : randomSource.partition(of: allPrincipals))
-    case .heal: trial.attempt(.heal(nil))
+    case .heal: simulation.attempt(.heal(nil))
     case .crash:
       // A recovering replica counts as crashed, and at most f replicas may be down at once.
       let downCount = world.cluster.replicaCount - world.correctReplicas.count
-      if downCount < world.cluster.faultsTolerated { trial.attempt(.crash(replica)) }
+      if downCount < world.cluster.faultsTolerated { simulation.attempt(.crash(replica)) }
     case .restart:
       guard let crashedReplica = world.machines.first(where: world.isCrashed) else { return }
       let losesDisk = world.settings.protocol.hasRecovery && randomSource.chance(50)
-      trial.attempt(losesDisk ? .restartEmpty(crashedReplica) : .restart(crashedReplica))
+      simulation.attempt(losesDisk ? .restartEmpty(crashedReplica) : .restart(crashedReplica))
     }
   }
 }
@@ -124,8 +124,8 @@ extension Trial {
     attempt(.run(.seconds(20)))
     var isLoadRunning = true
     while world.now < end, world.violations.isEmpty, progressFailure != nil {
-      isAbandoned = world.step >= Self.maxSteps || isOver()
-      if isAbandoned { return }
+      wasStoppedEarly = world.step >= Self.maxSteps || isOver()
+      if wasStoppedEarly { return }
       attempt(.run(.seconds(1)))
       // Stop sending new requests once no client is waiting. Until then they are needed, because
       // only a new request makes a lagging replica notice its missing entries. The leader announces

@@ -4,23 +4,23 @@
 /// single elements. No single element can be removed from the result.
 struct DeltaDebugger<Element: Sendable>: Sendable {
   /// The shortest list that has passed the test.
-  private(set) var shortestPassing: [Element]
+  private(set) var shortestPassingList: [Element]
   /// The start and length of the range that the next candidate leaves out.
   private var (omittedStart, omittedCount): (Int, Int)
   /// Whether the current pass has shortened the list.
   private var hasShrunk: Bool = false
 
   init(_ elements: [Element]) {
-    shortestPassing = elements
+    shortestPassingList = elements
     (omittedStart, omittedCount) = (0, max(1, elements.count / 2))
   }
 
   /// The list to test next, or nil when minimisation is complete.
   var candidate: [Element]? {
-    omittedStart < shortestPassing.count
+    omittedStart < shortestPassingList.count
       ? Array(
-        shortestPassing[..<omittedStart]
-          + shortestPassing[min(omittedStart + omittedCount, shortestPassing.count)...])
+        shortestPassingList[..<omittedStart]
+          + shortestPassingList[min(omittedStart + omittedCount, shortestPassingList.count)...])
       : nil
   }
 
@@ -29,7 +29,7 @@ struct DeltaDebugger<Element: Sendable>: Sendable {
   /// Minimisation continues from `usedElements`. Pass the candidate itself, or a sublist if the
   /// test ignored some of its elements.
   mutating func accept(_ usedElements: [Element]) {
-    (shortestPassing, hasShrunk) = (usedElements, true)
+    (shortestPassingList, hasShrunk) = (usedElements, true)
     startNextPassIfDue()
   }
 
@@ -40,7 +40,7 @@ struct DeltaDebugger<Element: Sendable>: Sendable {
   }
 
   private mutating func startNextPassIfDue() {
-    guard omittedStart >= shortestPassing.count, omittedCount > 1 || hasShrunk else { return }
+    guard omittedStart >= shortestPassingList.count, omittedCount > 1 || hasShrunk else { return }
     (omittedStart, omittedCount, hasShrunk) = (0, max(1, omittedCount / 2), false)
   }
 }

@@ -4,13 +4,13 @@ internal import Simulation
 /// Shortens a failing random run by removing commands, provided that the run still fails in the
 /// same way.
 package struct Minimiser: Sendable {
-  private let outcome: WalkOutcome
+  private let originalRun: RandomWalkOutcome
   private let maxReplays: Int
   /// The number of replays so far.
   package private(set) var replayCount = 0
 
-  private init(_ outcome: WalkOutcome, maxReplays: Int) {
-    self.outcome = outcome
+  private init(_ originalRun: RandomWalkOutcome, maxReplays: Int) {
+    self.originalRun = originalRun
     self.maxReplays = maxReplays
   }
 
@@ -20,33 +20,36 @@ package struct Minimiser: Sendable {
   /// After `maxReplays` replays, or when `isOver` returns true, the result is the shortest run
   /// found so far. A run that succeeded, or whose failure does not recur, is returned unchanged.
   package static func minimised(
-    _ outcome: WalkOutcome, maxReplays limit: Int = 2_000, until isOver: () -> Bool = { false }
-  ) -> WalkOutcome {
+    _ outcome: RandomWalkOutcome, maxReplays limit: Int = 2_000,
+    until isOver: () -> Bool = { false }
+  ) -> RandomWalkOutcome {
     guard !outcome.isSuccess else { return outcome }
     var minimiser = Minimiser(outcome, maxReplays: limit)
     return minimiser.search(until: isOver)
   }
 
-  private mutating func search(until isOver: () -> Bool) -> WalkOutcome {
-    let faultCommands = Array(outcome.commands.prefix(outcome.faultCommandCount))
+  private mutating func search(until isOver: () -> Bool) -> RandomWalkOutcome {
+    let faultCommands = Array(
+      originalRun.commands.prefix(originalRun.commandCountWhenFaultsStopped))
     // Message IDs change when commands are removed, so refer to messages by their content.
-    let describedCommands = Self.withMessageDescriptions(faultCommands, in: outcome.configuration)
+    let rewrittenCommands = Self.withMessageDescriptions(
+      faultCommands, in: originalRun.configuration)
     guard
-      var shortestTrial = replay(describedCommands, until: isOver)
+      var shortestTrial = replay(rewrittenCommands, until: isOver)
         ?? replay(faultCommands, until: isOver)
     else {
-      return outcome
+      return originalRun
     }
-    var debugger: DeltaDebugger<Command> = DeltaDebugger(removableCommands(of: shortestTrial))
-    while replayCount < maxReplays, !isOver(), let candidate = debugger.candidate {
-      if let trial = replay(candidate, until: isOver) {
-        shortestTrial = trial
-        debugger.accept(removableCommands(of: trial))
+    var deltaDebugger: DeltaDebugger<Command> = DeltaDebugger(removableCommands(of: shortestTrial))
+    while replayCount < maxReplays, !isOver(), let candidate = deltaDebugger.candidate {
+      if let failingTrial = replay(candidate, until: isOver) {
+        shortestTrial = failingTrial
+        deltaDebugger.accept(removableCommands(of: failingTrial))
       } else {
-        debugger.reject()
+        deltaDebugger.reject()
       }
     }
-    return WalkOutcome(shortestTrial, seed: outcome.seed)
+    return RandomWalkOutcome(shortestTrial, seed: originalRun.seed)
   }
 
   /// Returns the commands that minimisation may remove: those of the fault-injection phase, which
@@ -58,16 +61,17 @@ package struct Minimiser: Sendable {
   /// Replays the commands in a new simulation; returns nil if the failure does not recur.
   private mutating func replay(_ commands: [Command], until isOver: () -> Bool) -> Trial? {
     replayCount += 1
-    var trial = Trial(outcome.configuration, mixed: outcome.isMixed)
-    let invariant = outcome.violations.first?.invariant
+    var trial = Trial(originalRun.configuration, mixed: originalRun.combinesOptionalFeatures)
+    let invariant = originalRun.violations.first?.invariant
     for command in commands {
       trial.attempt(command)
       if trial.world.violations.contains(where: { $0.invariant == invariant }) { return trial }
     }
     // Stop injecting faults and let the cluster recover, unless the original run violated its
     // invariant before that point.
-    guard invariant == nil || outcome.commands.count > outcome.faultCommandCount else { return nil }
-    trial.recover(until: isOver)
+    guard invariant == nil || originalRun.commands.count > originalRun.commandCountWhenFaultsStopped
+    else { return nil }
+    trial.checkRecovery(until: isOver)
     if let invariant {
       return trial.world.violations.contains { $0.invariant == invariant } ? trial : nil
     }
@@ -81,9 +85,9 @@ package struct Minimiser: Sendable {
   ) -> [Command] {
     var trial = Trial(configuration)
     return commands.map { command in
-      let describedCommand = command.withMessageDescriptions(in: trial.world)
-      trial.attempt(describedCommand)
-      return describedCommand
+      let rewrittenCommand = command.replacingIDsWithDescriptions(in: trial.world)
+      trial.attempt(rewrittenCommand)
+      return rewrittenCommand
     }
   }
 }

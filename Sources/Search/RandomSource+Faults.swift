@@ -18,12 +18,12 @@ extension RandomSource {
   /// The fault is sometimes limited to random receivers, sequence numbers or views.
   mutating func faultSpecification(_ kind: FaultKind, in world: World) -> FaultSpecification {
     let replicas = world.machines
-    let optionalKinds: [Message.Kind] = Message.Kind.all(under: world.settings).filter(
-      Message.Kind.optimisationKinds.contains)
+    let optimisationMessageKinds: [Message.Kind] = Message.Kind.all(under: world.settings).filter(
+      Message.Kind.optionalPBFTKinds.contains)
     let parameter: FaultSpecification.Parameter? =
       switch kind.parameterForm {
       case .none: nil
-      case .message: .message(element(of: Self.droppableKinds + optionalKinds))
+      case .message: .message(element(of: Self.droppableKinds + optimisationMessageKinds))
       case .client: .client(element(of: world.clients).id)
       case .time: .time(.milliseconds(number(0...4_000)))
       case .count: .count(number(2...4))
@@ -32,14 +32,15 @@ extension RandomSource {
       case .words(let words): .word(element(of: words))
       }
     let recipients = replicas.filter { _ in chance(50) }.map { Principal.replica($0) }
-    let n = number(1...12)
-    let v = number(0...5)
+    let firstSequence = number(1...12)
+    let firstView = number(0...5)
     return FaultSpecification(
       kind, parameter,
       target: FaultTarget(
         to: chance(40) && !recipients.isEmpty ? recipients : nil,
-        numbers: chance(15) ? SequenceNumber(n)...SequenceNumber(n + 4) : nil,
-        views: chance(15) ? View(v)...View(v + 3) : nil))
+        numbers: chance(15)
+          ? SequenceNumber(firstSequence)...SequenceNumber(firstSequence + 4) : nil,
+        views: chance(15) ? View(firstView)...View(firstView + 3) : nil))
   }
 
   /// Returns a random client fault that the settings allow.

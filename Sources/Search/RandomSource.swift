@@ -52,7 +52,7 @@ package struct RandomSource: Hashable, Sendable {
   }
 
   /// Returns a random value from `table`, with a probability proportional to its weight.
-  mutating func draw<Value>(from table: [WeightedChoice<Value>]) -> Value {
+  mutating func weightedElement<Value>(from table: [WeightedChoice<Value>]) -> Value {
     var remainingWeight = integerBelow(table.reduce(0) { $0 + $1.weight })
     for choice in table.dropLast() {
       if remainingWeight < choice.weight { return choice.value }

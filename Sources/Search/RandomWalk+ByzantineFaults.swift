@@ -18,14 +18,14 @@ extension RandomWalk {
       $0.attempt($0.randomSource.element(of: kinds).suggestion(for: $1, in: $0.world))
     },
     .init(5) { $0.attempt(.honest($1)) },
-    .init(16) { $0.alter(messagesOf: .replica($1)) },
+    .init(16) { $0.alterRandomMessage(from: .replica($1)) },
     .init(4) { $0.attempt(.twin($1, $0.randomTwinGroups(without: .replica($1)))) },
     .init(2) { $0.attempt(.corruptState($1)) },
     .init(3) {
       $0.attempt(.crash($1))
       $0.attempt(.restartEmpty($1))
     },
-    .init(43) { $0.forge($1) },
+    .init(43) { $0.forgeMessage(from: $1) },
   ]
 
   /// The ways in which a Byzantine replica can misbehave continuously, such as staying silent, with
@@ -45,7 +45,7 @@ extension RandomWalk {
   ]
 
   mutating func chooseBehaviour(for replica: ReplicaID) {
-    randomSource.draw(from: Self.byzantineBehaviours)(&self, replica)
+    randomSource.weightedElement(from: Self.byzantineBehaviours)(&self, replica)
   }
 
   mutating func performByzantineAction(by replica: ReplicaID) {
@@ -57,11 +57,11 @@ extension RandomWalk {
     {
       return attempt(.alter(.number(reply.id), .result("LIE")))
     }
-    randomSource.draw(from: Self.byzantineActions)(&self, replica)
+    randomSource.weightedElement(from: Self.byzantineActions)(&self, replica)
   }
 
   /// Alters a random in-flight message of a faulty sender.
-  mutating func alter(messagesOf sender: Principal) {
+  mutating func alterRandomMessage(from sender: Principal) {
     let messages = world.inFlight.filter { $0.from == sender }
     guard !messages.isEmpty else { return }
     if usesFineGrainedFaults, alterEntry(inOneOf: messages) { return }

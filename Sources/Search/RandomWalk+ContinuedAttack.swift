@@ -7,7 +7,7 @@ extension RandomWalk {
   mutating func attack(for duration: Duration) {
     let attacker: ReplicaID = randomSource.element(of: byzantineReplicas)
     if randomSource.chance(25) {
-      forgeForLaterView(attacker)
+      sendForgedMessage(attacker)
     } else {
       performByzantineAction(by: attacker)
     }
@@ -20,7 +20,7 @@ extension RandomWalk {
   /// active in its view.
   mutating func attackViewChange() {
     for attacker in byzantineReplicas where randomSource.chance(70) {
-      sendViewChangesAhead(attacker)
+      sendFutureViewChanges(attacker)
     }
     guard randomSource.chance(80) else { return }
     for replica in trial.correctReplicas where replica.isActive {
@@ -28,7 +28,7 @@ extension RandomWalk {
     }
   }
 
-  private mutating func forgeForLaterView(_ attacker: ReplicaID) {
+  private mutating func sendForgedMessage(_ attacker: ReplicaID) {
     let currentView: View = trial.highestView
     let view: View = View(
       currentView.numberInEpoch + randomSource.number(0...3), in: currentView.epoch)
@@ -50,13 +50,13 @@ extension RandomWalk {
   /// Each view's primary receives a copy that carries only the primary's MAC. Some randomly chosen
   /// backups receive a normal copy, so the other backups depend on them to confirm the message.
   /// Finally, the chosen backups receive a VIEW-CHANGE for an even later view.
-  private mutating func sendViewChangesAhead(_ attacker: ReplicaID) {
+  private mutating func sendFutureViewChanges(_ attacker: ReplicaID) {
     let (currentView, members): (View, Membership) = (trial.highestView, world.members)
     let views: [View] = (1...members.cluster.faultsTolerated + 1).map {
       View(currentView.numberInEpoch + $0, in: currentView.epoch)
     }
     let primaries: [ReplicaID] = views.map(members.primary)
-    let witnesses: [ReplicaID] = members.replicas.filter {
+    let chosenBackups: [ReplicaID] = members.replicas.filter {
       $0 != attacker && !primaries.contains($0) && randomSource.chance(90)
     }
     // If the attacker is already past `currentView`, reset its view by restarting it with an empty
@@ -73,15 +73,15 @@ extension RandomWalk {
       deliverViewChange(of: attacker, for: view, to: [primary])
       attempt(.honest(attacker))
       attempt(.fire(.replica(attacker), .resend))
-      deliverViewChange(of: attacker, for: view, to: witnesses)
+      deliverViewChange(of: attacker, for: view, to: chosenBackups)
     }
     attempt(.silence(attacker))
     let laterView: View = View(currentView.numberInEpoch + views.count + 1, in: currentView.epoch)
-    for witness in witnesses {
+    for backup in chosenBackups {
       attempt(
         .forge(
           Forgery(
-            from: attacker, to: .replica(witness),
+            from: attacker, to: .replica(backup),
             content: .viewChange(laterView, stable: nil, prepared: []))))
     }
     attempt(.run(Duration(microseconds: 2 * world.configuration.mostLatency.microseconds)))

@@ -3,8 +3,8 @@ internal import Simulation
 
 /// Forges individual messages from Byzantine replicas.
 extension RandomWalk {
-  mutating func forge(_ replica: ReplicaID) {
-    if randomSource.chance(4) { return forgeReply(replica) }
+  mutating func forgeMessage(from replica: ReplicaID) {
+    if randomSource.chance(4) { return forgeReply(from: replica) }
     if let fetcher = replicaFetchingState(otherThan: replica), randomSource.chance(40) {
       let sequence = fetcher.transfer.sequence
       return attempt(
@@ -39,7 +39,7 @@ extension RandomWalk {
   }
 
   /// Forges a wrong REPLY to a random client, if that client is waiting for one.
-  private mutating func forgeReply(_ replica: ReplicaID) {
+  private mutating func forgeReply(from replica: ReplicaID) {
     guard let request = world.clients[randomSource.integerBelow(clients.count)].outstandingRequest
     else { return }
     let name = RequestName(request)

@@ -25,7 +25,7 @@ extension RandomWalk {
       // The network can also duplicate an earlier message, which may already have been delivered.
       attempt(.duplicate(.number(max(1, id - randomSource.integerBelow(80)))))
     } else {
-      randomSource.draw(from: Self.messageFaults)(&self, .number(id))
+      randomSource.weightedElement(from: Self.messageFaults)(&self, .number(id))
     }
   }
 

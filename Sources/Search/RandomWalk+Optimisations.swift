@@ -41,13 +41,13 @@ extension RandomWalk {
 
   /// Performs a random action that tests MACs or an optimisation: a key refresh, message loss or a
   /// read request.
-  mutating func injectOptimisationFault(at target: ReplicaID) {
+  mutating func stressOptimisations(at target: ReplicaID) {
     switch randomSource.integerBelow(6) {
     case 0: attempt(.fire(.replica(randomSource.element(of: replicas)), .keyRefresh))
     case 1: loseCommits()
     case 2:
       let kind: Message.Kind = randomSource.element(
-        of: Message.Kind.optimisationKinds + [.viewChange])
+        of: Message.Kind.optionalPBFTKinds + [.viewChange])
       attempt(
         .lose(LinkPattern(from: nil, to: .replica(target), only: MessageFilter(kind)), percent: 100)
       )

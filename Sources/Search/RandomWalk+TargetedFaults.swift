@@ -15,20 +15,21 @@ extension RandomWalk {
     .init(14) { $0.dropOneMessageKind(at: $1) },
     .init(4) { walk, _ in walk.dropOneMessageKind(at: walk.randomSource.element(of: walk.replicas))
     },
-    .init(12) { $0.reconfigure(around: $1) },
+    .init(12) { $0.requestReconfiguration(targeting: $1) },
     .init(4) { $0.abandonProposal(seenBy: $1) },
     .init(3) { walk, _ in walk.voteForFarCheckpoint() },
     .init(4) { $0.attempt($0.world.isCrashed($1) ? .restart($1) : .crash($1)) },
     .init(3) { walk, _ in walk.attempt(.heal(nil)) },
     .init(10) { walk, _ in walk.attempt(.run(.milliseconds(walk.randomSource.number(500...2_500))))
     },
-    .init(22) { walk, _ in walk.randomSource.draw(from: RandomWalk.roundActions)(&walk) },
+    .init(22) { walk, _ in walk.randomSource.weightedElement(from: RandomWalk.roundActions)(&walk)
+    },
   ]
 
   /// Randomises the cluster size, the number of standby replicas, request pipelining and clock
   /// skew.
-  static func mixFeatures(
-    into configuration: inout Configuration, _ randomSource: inout RandomSource
+  static func randomiseFeatures(
+    of configuration: inout Configuration, _ randomSource: inout RandomSource
   ) {
     let replicaCount: Int =
       randomSource.chance(1)
@@ -54,9 +55,9 @@ extension RandomWalk {
   package mutating func injectTargetedFaults() {
     let target: ReplicaID = randomSource.element(of: replicas)
     for _ in 0..<randomSource.number(10...50) where world.violations.isEmpty {
-      randomSource.draw(from: Self.targetedActions)(&self, target)
+      randomSource.weightedElement(from: Self.targetedActions)(&self, target)
       if world.settings.hasOptimisations, randomSource.chance(30) {
-        injectOptimisationFault(at: target)
+        stressOptimisations(at: target)
       }
       attempt(.run(.milliseconds(randomSource.number(0...200))))
     }
@@ -88,7 +89,7 @@ extension RandomWalk {
 
   /// Requests a reconfiguration if possible, often one that makes `target` the primary of the new
   /// epoch.
-  private mutating func reconfigure(around target: ReplicaID) {
+  private mutating func requestReconfiguration(targeting target: ReplicaID) {
     guard let administrator = world.administrator, world.clients[administrator.index].queue.isEmpty,
       let change = randomSource.reconfiguration(of: world, around: target)
     else { return }

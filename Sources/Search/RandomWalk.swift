@@ -39,10 +39,10 @@ package struct RandomWalk: Sendable {
     var configuration = Self.configuration(seed, rulesOff, &randomSource)
     if changesMembers { configuration.settings.spare = randomSource.number(1...4) }
     if isMixed {
-      Self.mixFeatures(into: &configuration, &randomSource)
+      Self.randomiseFeatures(of: &configuration, &randomSource)
       if mayOptimise { Self.enableRandomOptimisations(into: &configuration) }
     }
-    configuration.settings.compatibility = release
+    configuration.settings.emulatedRelease = release
     trial = Trial(configuration, mixed: isMixed, keepingTraceEvents: keepsTraceEvents)
     let cluster = configuration.settings.cluster
     let byzantineCount =
@@ -93,10 +93,10 @@ package struct RandomWalk: Sendable {
     _ seed: UInt64, _ rulesOff: RuleSet, _ randomSource: inout RandomSource
   ) -> Configuration {
     let cluster = randomSource.chance(12) ? Cluster(replicaCount: 7) ?? .four : .four
-    let interval = randomSource.element(of: [2, 2, 3, 5])
-    let logSize = interval * randomSource.element(of: [1, 2, 2, 2, 3])
+    let checkpointInterval = randomSource.element(of: [2, 2, 3, 5])
+    let logSize = checkpointInterval * randomSource.element(of: [1, 2, 2, 2, 3])
     let settings = Settings(
-      cluster: cluster, checkpointInterval: interval, logSize: logSize,
+      cluster: cluster, checkpointInterval: checkpointInterval, logSize: logSize,
       assignAhead: min(logSize, randomSource.number(1...5)),
       batchSize: randomSource.element(of: [1, 1, 3]),
       viewChangeTimeout: .milliseconds(randomSource.element(of: [500, 2_000, 2_000, 5_000])),
@@ -110,7 +110,7 @@ package struct RandomWalk: Sendable {
   }
 
   /// The default number of rounds of fault injection.
-  package static let roundCount = 150
+  package static let defaultRoundCount = 150
 
   /// Performs the randomised run for `seed` and returns the outcome.
   ///
@@ -118,20 +118,20 @@ package struct RandomWalk: Sendable {
   package static func outcome(
     of seed: UInt64, rulesOff: RuleSet = [], changingMembers: Bool = false, mixed: Bool = false,
     until isOver: () -> Bool = { false }
-  ) -> WalkOutcome {
+  ) -> RandomWalkOutcome {
     var walk = RandomWalk(
       seed: seed, rulesOff: rulesOff, changingMembers: changingMembers, mixed: mixed)
-    walk.finish(until: isOver)
+    walk.runToCompletion(until: isOver)
     return walk.outcome
   }
 
   /// Injects faults, then stops them and checks that the cluster recovers.
   ///
   /// The run ends early if an invariant is violated.
-  package mutating func finish(until isOver: () -> Bool = { false }) {
+  package mutating func runToCompletion(until isOver: () -> Bool = { false }) {
     if trial.combinesOptionalFeatures { injectTargetedFaults() } else { injectFaults() }
     guard world.violations.isEmpty else { return }
-    trial.recover(until: isOver)
+    trial.checkRecovery(until: isOver)
   }
 
   /// Whether the run also injects faults that affect only one message kind, one part of a message
@@ -141,7 +141,7 @@ package struct RandomWalk: Sendable {
   /// that results recorded for the other seeds stay reproducible.
   var usesFineGrainedFaults: Bool { seed % 5 == 4 }
 
-  package var outcome: WalkOutcome { WalkOutcome(trial, seed: seed) }
+  package var outcome: RandomWalkOutcome { RandomWalkOutcome(trial, seed: seed) }
 
   package var world: World { trial.world }
   var replicas: [ReplicaID] { world.machines }
@@ -168,7 +168,7 @@ extension RandomWalk {
     .init(1) { $0.attempt(.fire(.replica($0.randomSource.element(of: $0.replicas)), .idle)) },
     .init(2) { $0.attempt(.fire(.client($0.randomSource.element(of: $0.clients)), .retry)) },
     .init(3) { $0.attempt(.run(.milliseconds($0.randomSource.number(100...1_500)))) },
-    .init(2) { if let client = $0.faultyClient { $0.misbehave(client) } },
+    .init(2) { if let client = $0.faultyClient { $0.changeClientBehaviour(client) } },
     .init(18) {
       if !$0.byzantineReplicas.isEmpty {
         $0.performByzantineAction(by: $0.randomSource.element(of: $0.byzantineReplicas))
@@ -178,10 +178,10 @@ extension RandomWalk {
 
   /// Alternates brief periods of simulation with random requests and faults, until `rounds` are
   /// done or an invariant is violated.
-  package mutating func injectFaults(rounds: Int = RandomWalk.roundCount) {
+  package mutating func injectFaults(rounds: Int = RandomWalk.defaultRoundCount) {
     for _ in 0..<rounds {
       attempt(.run(.milliseconds(randomSource.number(0...40))))
-      randomSource.draw(from: Self.roundActions)(&self)
+      randomSource.weightedElement(from: Self.roundActions)(&self)
       if changesMembers, randomSource.chance(8) { changeMembers() }
       if !world.violations.isEmpty { return }
     }
@@ -196,10 +196,10 @@ extension RandomWalk {
     attempt(.request(client, randomOperation(of: client)))
   }
 
-  mutating func misbehave(_ client: ClientID) {
+  mutating func changeClientBehaviour(_ client: ClientID) {
     switch randomSource.integerBelow(10) {
     case 0: attempt(.honestClient(client))
-    case 1..<4: alter(messagesOf: .client(client))
+    case 1..<4: alterRandomMessage(from: .client(client))
     default: attempt(.misbehaveClient(client, randomSource.clientFault(in: world)))
     }
   }
@@ -212,8 +212,8 @@ extension RandomWalk {
       administrator.queue.isEmpty
     else { return }
     let members = world.members
-    let joiningReplicas = pickUpToTwo(of: replicas.filter { !members.contains($0) })
-    let leavingReplicas = pickUpToTwo(of: members.replicas)
+    let joiningReplicas = chooseAtMostTwo(of: replicas.filter { !members.contains($0) })
+    let leavingReplicas = chooseAtMostTwo(of: members.replicas)
     let nextMembers = members.replicas.filter { !leavingReplicas.contains($0) } + joiningReplicas
     guard !(joiningReplicas + leavingReplicas).isEmpty,
       let cluster = Cluster(replicaCount: nextMembers.count),
@@ -229,7 +229,7 @@ extension RandomWalk {
   }
 
   /// Returns zero, one or two randomly chosen elements of `machines`.
-  private mutating func pickUpToTwo(of machines: [ReplicaID]) -> [ReplicaID] {
+  private mutating func chooseAtMostTwo(of machines: [ReplicaID]) -> [ReplicaID] {
     var (remaining, chosen) = (machines, [ReplicaID]())
     for _ in 0..<randomSource.integerBelow(3) where !remaining.isEmpty {
       chosen.append(remaining.remove(at: randomSource.integerBelow(remaining.count)))

@@ -66,7 +66,7 @@ extension Trial {
     var randomSource = RandomSource(world.configuration.seed)
     let correctIDs = world.correctReplicas
     let client = world.clients.first { !world.isFaulty($0.id) }?.id
-    guard livenessFailure == nil, !isAbandoned, world.violations.isEmpty, !correctIDs.isEmpty,
+    guard livenessFailure == nil, !wasStoppedEarly, world.violations.isEmpty, !correctIDs.isEmpty,
       let client
     else {
       return
@@ -91,7 +91,9 @@ extension Trial {
   mutating func checkConvergence(until isOver: () -> Bool = { false }) {
     // Replicas request missing messages when the resend timer fires, so they need not converge if
     // resending is disabled.
-    guard livenessFailure == nil, !isAbandoned, !world.rulesOff.contains(.resend) else { return }
+    guard livenessFailure == nil, !wasStoppedEarly, !world.rulesOff.contains(.resend) else {
+      return
+    }
     let deadline = world.now + .seconds(60)
     while world.now < deadline, !world.holds(.idle) {
       if world.step >= stepLimit || isOver() || !world.violations.isEmpty { return }
@@ -102,24 +104,27 @@ extension Trial {
     }
     guard !hasPendingRequest, world.violations.isEmpty else { return }
     guard let highestSequence = correctReplicas.map(\.lastExecuted).max(),
-      let view = correctReplicas.filter(\.isActive).map(\.view).max()
+      let highestActiveView = correctReplicas.filter(\.isActive).map(\.view).max()
     else { return }
     // If the primary keeps proposing null requests, the cluster never becomes idle and some replica
     // may be just behind. Give it time to reach `highestSequence`.
     if !world.holds(.idle) { attempt(.run(.seconds(10))) }
     for replica in correctReplicas
-    where replica.lastExecuted < highestSequence || replica.view < view || !replica.isActive {
-      if !replica.isActive, replica.view > view {
-        divergences.insert(.loneViewChange)
+    where replica.lastExecuted < highestSequence || replica.view < highestActiveView
+      || !replica.isActive
+    {
+      if !replica.isActive, replica.view > highestActiveView {
+        divergenceCauses.insert(.loneViewChange)
       } else if hasLostMessage(replica.id) {
-        divergences.insert(.messageLoss)
-      } else if replica.lastExecuted >= highestSequence, cannotObtainNewView(view) {
+        divergenceCauses.insert(.messageLoss)
+      } else if replica.lastExecuted >= highestSequence, cannotObtainNewView(highestActiveView) {
         continue
       } else if !combinesOptionalFeatures
         || !(hasConflictingByzantineMessage(replica) || cannotVerifyNextBatch(replica))
       {
         livenessFailure = LivenessFailure(
-          condition: .and(.executed(highestSequence, nil, .allCorrect), .view(view, .allCorrect)),
+          condition: .and(
+            .executed(highestSequence, nil, .allCorrect), .view(highestActiveView, .allCorrect)),
           message: "\(replica.id) is still behind although every link has recovered (\(world))")
         return
       }

@@ -15,10 +15,10 @@ extension Trial {
   ///
   /// For PBFT, the method then isolates one replica for a while and checks that this replica
   /// catches up. Runs that combine optional protocol features skip the isolation.
-  mutating func recover(until isOver: () -> Bool = { false }) {
+  mutating func checkRecovery(until isOver: () -> Bool = { false }) {
     stopFaults()
     if !world.supports(.certificates) { return checkCrashTolerantLiveness(until: isOver) }
-    if combinesOptionalFeatures { return recoverFromMixedFaults(until: isOver) }
+    if combinesOptionalFeatures { return checkRecoveryFromMixedFaults(until: isOver) }
     checkConvergence(until: isOver)
     checkLiveness(until: isOver)
     isolateOneReplica()
@@ -48,9 +48,11 @@ extension Trial {
   /// The step limit for runs that combine optional protocol features.
   ///
   /// These runs use larger clusters, so detecting a stall takes more steps.
-  package static let maxMixedSteps: Int = 3_000_000
+  package static let maxStepsWithOptionalFeatures: Int = 3_000_000
 
-  var stepLimit: Int { combinesOptionalFeatures ? Self.maxMixedSteps : Self.maxSteps }
+  var stepLimit: Int {
+    combinesOptionalFeatures ? Self.maxStepsWithOptionalFeatures : Self.maxSteps
+  }
 
   /// Checks that each correct client's latest request is answered, and is executed by every correct
   /// replica.
@@ -72,8 +74,8 @@ extension Trial {
       incompleteRequestFailure(requests)
         ?? laggingReplicaFailure(behind: highestSequence, since: startTime) != nil
     {
-      isAbandoned = world.step >= stepLimit || isOver()
-      if isAbandoned { return }
+      wasStoppedEarly = world.step >= stepLimit || isOver()
+      if wasStoppedEarly { return }
       attempt(.run(.milliseconds(500)))
     }
     // A safety violation takes precedence over any liveness failure.
@@ -84,12 +86,12 @@ extension Trial {
     guard livenessFailure == nil else { return }
     attempt(.load(every: nil))
     while world.now < deadline, world.violations.isEmpty, unansweredRequest != nil {
-      isAbandoned = world.step >= stepLimit || isOver()
-      if isAbandoned { return }
+      wasStoppedEarly = world.step >= stepLimit || isOver()
+      if wasStoppedEarly { return }
       attempt(.run(.milliseconds(500)))
     }
     if world.violations.isEmpty, let unansweredRequest {
-      livenessFailure = unansweredFailure(unansweredRequest, since: startTime)
+      livenessFailure = unansweredRequestFailure(unansweredRequest, since: startTime)
     }
   }
 
@@ -133,11 +135,11 @@ extension Trial {
   ) -> LivenessFailure? {
     for name in requests {
       guard world.holds(.accepted(name, result: nil)) else {
-        return unansweredFailure(name, since: startTime)
+        return unansweredRequestFailure(name, since: startTime)
       }
       // A fast read (§5.1) is answered without being ordered, so replicas do not record it as
       // executed.
-      if world.isFastRead(name) { continue }
+      if world.usesReadOnlyOptimisation(name) { continue }
       for replica in correctReplicas {
         let reply = replica.state.replies[name.client]
         guard let reply, reply.hasExecuted(name.timestamp) else {
@@ -163,7 +165,9 @@ extension Trial {
     }
   }
 
-  private func unansweredFailure(_ name: RequestName, since startTime: Instant) -> LivenessFailure {
+  private func unansweredRequestFailure(_ name: RequestName, since startTime: Instant)
+    -> LivenessFailure
+  {
     LivenessFailure(
       condition: .accepted(name, result: nil),
       message: "\(name) is still unanswered \(elapsedTimeText(since: startTime))")

@@ -11,20 +11,20 @@ extension Trial {
   /// - A replica that missed a reconfiguration must catch up.
   /// - Clients must reject replies forged in the name of an earlier membership, whose keys the
   ///   replicas have erased.
-  mutating func recoverFromMixedFaults(until isOver: () -> Bool) {
-    var attackedTrial: Trial = self
-    attackedTrial.checkProgressUnderAttack(until: isOver)
-    guard attackedTrial.world.violations.isEmpty, attackedTrial.livenessFailure == nil else {
-      return self = attackedTrial
+  mutating func checkRecoveryFromMixedFaults(until isOver: () -> Bool) {
+    var trialUnderAttack: Trial = self
+    trialUnderAttack.checkProgressUnderAttack(until: isOver)
+    guard trialUnderAttack.world.violations.isEmpty, trialUnderAttack.livenessFailure == nil else {
+      return self = trialUnderAttack
     }
     checkConvergence(until: isOver)
     // The next check needs a client that still believes in the initial membership. Run it before
     // submitting more requests, because a reply tells a client the current membership.
     var forgedReplyTrial: Trial = self
-    forgedReplyTrial.replyWithErasedKeys()
+    forgedReplyTrial.forgeRepliesFromInitialMembers()
     guard forgedReplyTrial.world.violations.isEmpty else { return self = forgedReplyTrial }
     checkLiveness(until: isOver)
-    if livenessFailure == nil, !isAbandoned, world.violations.isEmpty {
+    if livenessFailure == nil, !wasStoppedEarly, world.violations.isEmpty {
       checkCatchUpAfterMissedReconfiguration(until: isOver)
     }
   }
@@ -33,7 +33,7 @@ extension Trial {
   /// such a client.
   ///
   /// The senders are the initial members that have since gone through a reconfiguration.
-  private mutating func replyWithErasedKeys() {
+  private mutating func forgeRepliesFromInitialMembers() {
     guard
       let client = world.clients.first(where: {
         $0.view.epoch == 0 && $0.outstandingRequest == nil && !world.isFaulty($0.id)

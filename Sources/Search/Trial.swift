@@ -12,7 +12,7 @@ package struct Trial: Sendable {
   /// The number of commands performed before the faults stopped; nil while faults are still being
   /// injected.
   var commandCountWhenFaultsStopped: Int?
-  private var eventCounts = WalkStatistics()
+  private var eventCounts = RandomWalkStatistics()
   /// The trace events so far; empty unless `keepsTraceEvents` is true.
   package private(set) var traceEvents: [TraceEvent] = []
   private let keepsTraceEvents: Bool
@@ -20,7 +20,7 @@ package struct Trial: Sendable {
   var livenessFailure: LivenessFailure?
   /// The reasons why correct replicas ended the run in different states, where the protocol allows
   /// that.
-  var divergences: Set<DivergenceCause> = []
+  var divergenceCauses: Set<DivergenceCause> = []
   /// Bit i is set if a lossy link or a command has dropped a message from or to replica i since the
   /// mask was last cleared.
   var messageLossMask: UInt16 = 0
@@ -30,7 +30,7 @@ package struct Trial: Sendable {
   /// They are recorded only if `combinesOptionalFeatures` is true.
   private(set) var viewsWithLateProposals: Set<View> = []
   /// Whether the run was stopped before the liveness check reached a verdict.
-  var isAbandoned = false
+  var wasStoppedEarly = false
   /// Whether the run enables several optional protocol features at once, as `pbftscope soak
   /// --mixed` does.
   ///
@@ -46,15 +46,15 @@ package struct Trial: Sendable {
   }
 
   /// The statistics of this run so far.
-  package var statistics: WalkStatistics {
+  package var statistics: RandomWalkStatistics {
     var statistics = eventCounts
     statistics.runCount = 1
     statistics.stepCount = world.step
     statistics.violationCount = world.violations.count
     statistics.livenessFailureCount = livenessFailure == nil ? 0 : 1
-    statistics.abandonedRunCount = isAbandoned ? 1 : 0
-    statistics.lossDivergenceCount = divergences.contains(.messageLoss) ? 1 : 0
-    statistics.loneViewChangeCount = divergences.contains(.loneViewChange) ? 1 : 0
+    statistics.abandonedRunCount = wasStoppedEarly ? 1 : 0
+    statistics.lagAfterMessageLossCount = divergenceCauses.contains(.messageLoss) ? 1 : 0
+    statistics.loneViewChangeCount = divergenceCauses.contains(.loneViewChange) ? 1 : 0
     return statistics
   }
 
@@ -63,7 +63,7 @@ package struct Trial: Sendable {
     guard let traceEvents = try? world.perform(command) else { return }
     record(command)
     for traceEvent in traceEvents {
-      eventCounts.count(traceEvent)
+      eventCounts.record(traceEvent)
       if combinesOptionalFeatures { recordLateProposal(traceEvent.kind) }
       if case .drop(_, _, let from, let to, .lossy) = traceEvent.kind { recordLoss(from, to) }
       if case .drop(_, _, let from, let to, .dropped) = traceEvent.kind { recordLoss(from, to) }

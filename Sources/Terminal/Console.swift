@@ -49,25 +49,25 @@ package struct Console: ~Copyable {
     return Size(columns: Int(info.columns), rows: Int(info.rows))
   }
 
-  package func setMouse(_ on: Bool) { ct_set_mouse(on) }
+  package func setMouseEnabled(_ on: Bool) { ct_set_mouse(on) }
 
   /// Asks the terminal for its background colour, without waiting for the reply.
   ///
   /// The reply, if any, arrives as an ``Input/background(isLight:)``. Terminals with fewer than 256
   /// colours are not asked.
-  package func askForBackground() { if depth == .indexed256 { ct_query_background() } }
+  package func requestBackgroundColour() { if depth == .indexed256 { ct_query_background() } }
 
   /// Returns the reply to `requestBackgroundColour()` if it has arrived, leaving other inputs
   /// queued.
-  package mutating func takeBackgroundReply() -> Input? {
+  package mutating func takeBackgroundColourReply() -> Input? {
     if readAvailableBytes() {
-      escapeSequenceDeadline = decoder.sequenceTimeout.map { ContinuousClock.now + $0 }
+      escapeSequenceDeadline = decoder.nextByteTimeout.map { ContinuousClock.now + $0 }
     }
-    return decoder.takeBackgroundReply()
+    return decoder.takeBackgroundColourReply()
   }
 
   /// Makes the next frame repaint the whole screen, for example after the user presses Ctrl-L.
-  package mutating func redraw() { displayedFrame = nil }
+  package mutating func setNeedsFullRedraw() { displayedFrame = nil }
 
   /// Restores the terminal to its original state.
   package consuming func close() {}
@@ -174,7 +174,7 @@ extension Console {
     if decoder.hasInputs {
       // Return the already decoded inputs before reading more bytes.
     } else if readAvailableBytes() {
-      escapeSequenceDeadline = decoder.sequenceTimeout.map { ContinuousClock.now + $0 }
+      escapeSequenceDeadline = decoder.nextByteTimeout.map { ContinuousClock.now + $0 }
     } else if let escapeSequenceDeadline, ContinuousClock.now >= escapeSequenceDeadline {
       decoder.handleTimeout()
       self.escapeSequenceDeadline = nil

@@ -15,7 +15,7 @@ package enum ConsoleError: Error, Hashable, Sendable {
   /// TERM is unset or empty.
   case termNotSet
   /// The system has no terminfo entry for this value of TERM.
-  case unknownName(String)
+  case unknownTerminalType(String)
   /// The terminal cannot place its cursor or clear its screen.
   case dumb(String)
   /// A system call failed, with this error message.
@@ -24,13 +24,13 @@ package enum ConsoleError: Error, Hashable, Sendable {
   init?(_ result: CTStart) {
     // Save `errno` before another call can change it.
     let errorCode = errno
-    let name = String(cString: ct_term())
+    let terminalType = String(cString: ct_term())
     switch result {
     case .running: return nil
     case .noTerminal: self = .noTerminal
     case .noName: self = .termNotSet
-    case .unknownName: self = .unknownName(name)
-    case .dumb: self = .dumb(name)
+    case .unknownName: self = .unknownTerminalType(terminalType)
+    case .dumb: self = .dumb(terminalType)
     case .failed: self = .systemError(String(cString: strerror(errorCode)))
     }
   }
@@ -43,7 +43,8 @@ extension ConsoleError: CustomStringConvertible {
     return switch self {
     case .noTerminal: "there is no terminal to draw on\ntry: run it from a terminal window"
     case .termNotSet: "TERM is not set, so the terminal is unknown\n\(termAdvice)"
-    case .unknownName(let name): "this system has no description of TERM=\(name)\n\(termAdvice)"
+    case .unknownTerminalType(let name):
+      "this system has no description of TERM=\(name)\n\(termAdvice)"
     case .dumb(let name): "TERM=\(name) cannot show a full screen\n\(termAdvice)"
     case .systemError(let reason): "the terminal cannot be used: \(reason)"
     }

@@ -55,7 +55,7 @@ struct InputDecoder {
   }
 
   /// Removes and returns the latest background colour report, leaving other inputs queued.
-  mutating func takeBackgroundReply() -> Input? {
+  mutating func takeBackgroundColourReply() -> Input? {
     let index = inputs.lastIndex { if case .background = $0 { true } else { false } }
     return index.map { inputs.remove(at: $0) }
   }
@@ -65,7 +65,7 @@ struct InputDecoder {
 
   /// How long to wait for the next byte of an escape sequence or a paste; nil if neither is in
   /// progress.
-  var sequenceTimeout: Duration? {
+  var nextByteTimeout: Duration? {
     // Use a long timeout during a paste, so that pasted text that arrives late is not mistaken for
     // key presses.
     if pastedText != nil { return .seconds(10) }
@@ -99,7 +99,7 @@ struct InputDecoder {
     switch state {
     case .text: handleTextByte(byte)
     case .escape: beginSequence(byte)
-    case .controlSequence(let parameters): handleControlByte(byte, parameters)
+    case .controlSequence(let parameters): handleControlSequenceByte(byte, parameters)
     case .singleShift:
       state = .text
       queueKey(Key(afterSingleShift: byte))
@@ -107,7 +107,7 @@ struct InputDecoder {
       state = .text
       if (65...69).contains(byte) { queueKey(.function(Int(byte) - 64)) }
     case .mouse(let bytes): handleMouseByte(byte, bytes)
-    case .controlString(let length): handleStringByte(byte, length)
+    case .controlString(let length): handleControlStringByte(byte, length)
     }
   }
 
@@ -168,7 +168,7 @@ struct InputDecoder {
   }
 
   /// Handles a byte of a control string, which ends with BEL or `ESC \`.
-  private mutating func handleStringByte(_ byte: UInt8, _ length: Int) {
+  private mutating func handleControlStringByte(_ byte: UInt8, _ length: Int) {
     if byte == 7 {
       state = .text
       endReply()
@@ -188,7 +188,7 @@ struct InputDecoder {
     replyBytes = []
   }
 
-  private mutating func handleControlByte(_ byte: UInt8, _ parameters: [UInt8]) {
+  private mutating func handleControlSequenceByte(_ byte: UInt8, _ parameters: [UInt8]) {
     switch byte {
     case 0x20..<0x40:
       state =

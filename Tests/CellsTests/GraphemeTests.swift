@@ -151,7 +151,7 @@ extension CellBuffer {
     for width in 0...12 {
       #expect(text.prefix(columns: width).columns <= width)
       #expect(text.suffix(columns: width).columns <= width)
-      #expect(text.cut(columns: width, ellipsis: "~").columns <= max(width, 1))
+      #expect(text.truncated(toColumns: width, ellipsis: "~").columns <= max(width, 1))
       var buffer = CellBuffer(size: Size(columns: 12, rows: 1))
       let usedColumns = buffer.put(text, at: .zero, maxWidth: width, ellipsis: "~")
       #expect(usedColumns == min(width, text.columns) && buffer.inconsistency == nil)
@@ -171,7 +171,7 @@ extension CellBuffer {
   }
 
   @Test func `random drawing operations never split a character`() {
-    for seed in Seeds.part(0, of: 1, outOf: 200) {
+    for seed in Seeds.group(0, of: 1, seedCount: 200) {
       var random = SeededRandom(seed)
       var buffer = CellBuffer(
         size: Size(columns: random.next(below: 14) + 1, rows: random.next(below: 3) + 1))

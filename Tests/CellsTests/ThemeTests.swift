@@ -25,12 +25,12 @@ import Testing
   }
 
   @Test func `reverse video applied twice gives normal video`() {
-    let reversedRoleStyle = Style(Role(1))
+    let styleReversedByTheme = Style(Role(1))
 
-    #expect(theme.attributes(for: reversedRoleStyle.reverse, depth: .none).emphasis == [])
+    #expect(theme.attributes(for: styleReversedByTheme.reverse, depth: .none).emphasis == [])
     #expect(theme.attributes(for: Style.plain.reverse, depth: .none).emphasis == .reverse)
     #expect(
-      theme.attributes(for: reversedRoleStyle.bold, depth: .none).emphasis == [.bold, .reverse])
+      theme.attributes(for: styleReversedByTheme.bold, depth: .none).emphasis == [.bold, .reverse])
   }
 
   @Test func `a cell takes sixteen bytes and needs no reference counting`() {

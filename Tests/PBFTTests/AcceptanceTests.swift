@@ -16,7 +16,7 @@ import Testing
     #expect(effects == [.observed(.judged(testCase.expectedResult))])
     // One change is allowed: the replica records the senders of messages above its high watermark.
     // It learns from f + 1 such senders that it has fallen behind.
-    replica.epochState.sendersAboveWindow = replicaBefore.epochState.sendersAboveWindow
+    replica.epochState.votersAboveHighWatermark = replicaBefore.epochState.votersAboveHighWatermark
     #expect(replica == replicaBefore)
   }
 
@@ -47,7 +47,7 @@ import Testing
           DataMessage(
             .batch(SequenceNumber(1), fixture.batchA.digest), .batch(fixture.batchA),
             replica: ReplicaID(2),
-            by: fixture.key(2))), link: .replica(ReplicaID(2))))
+            by: fixture.signingKey(2))), link: .replica(ReplicaID(2))))
 
     #expect(effects.count == 1)
     #expect(replica.log[SequenceNumber(1)]?.batch == fixture.batchA)
@@ -85,7 +85,8 @@ import Testing
     let effects = replica.step(.timer(.resend, token: Replica.forcedToken))
 
     let fetch = Fetch(
-      .batch(SequenceNumber(1), fixture.batchA.digest), replica: ReplicaID(1), by: fixture.key(1))
+      .batch(SequenceNumber(1), fixture.batchA.digest), replica: ReplicaID(1),
+      by: fixture.signingKey(1))
     for voter in [0, 2, 3] {
       #expect(effects.contains(.send(.fetch(fetch), to: .replica(ReplicaID(voter)))))
     }

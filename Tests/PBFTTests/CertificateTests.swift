@@ -54,7 +54,7 @@ struct InvalidCertificateCase: Sendable, CustomTestStringConvertible {
         [prepareFromR1, fixture.prepare(1, 1, digest, from: 2)]),
       preparedProofCase(
         "a PREPARE signed by another", validPrePrepare,
-        [prepareFromR1, fixture.prepare(0, 1, digest, from: 3, by: fixture.key(2))]),
+        [prepareFromR1, fixture.prepare(0, 1, digest, from: 3, by: fixture.signingKey(2))]),
       preparedProofCase(
         "a PREPARE of nobody here", validPrePrepare,
         [prepareFromR1, fixture.prepare(0, 1, digest, from: 9)]),
@@ -62,7 +62,8 @@ struct InvalidCertificateCase: Sendable, CustomTestStringConvertible {
         "a PRE-PREPARE of a backup", fixture.prePrepare(0, 1, digest, from: 3),
         [prepareFromR1, prepareFromR2]),
       preparedProofCase(
-        "a PRE-PREPARE signed by another", fixture.prePrepare(0, 1, digest, by: fixture.key(2)),
+        "a PRE-PREPARE signed by another",
+        fixture.prePrepare(0, 1, digest, by: fixture.signingKey(2)),
         [prepareFromR1, prepareFromR2]),
       preparedProofCase(
         "a proof of the view asked for", fixture.prePrepare(2, 1, digest),
@@ -101,11 +102,13 @@ struct InvalidCertificateCase: Sendable, CustomTestStringConvertible {
       stableProofCase(
         "a CHECKPOINT signed by another",
         stableProof(
-          twoCheckpoints + [fixture.checkpoint(2, stateDigest, from: 3, by: fixture.key(2))])),
+          twoCheckpoints + [fixture.checkpoint(2, stateDigest, from: 3, by: fixture.signingKey(2))])
+      ),
       stableProofCase(
         "a CHECKPOINT of nobody here",
         stableProof(
-          twoCheckpoints + [fixture.checkpoint(2, stateDigest, from: 9, by: fixture.key(9))])),
+          twoCheckpoints + [fixture.checkpoint(2, stateDigest, from: 9, by: fixture.signingKey(9))])
+      ),
       stableProofCase(
         "a stable checkpoint without a digest", stableProof(twoCheckpoints, digest: nil)),
       stableProofCase(

@@ -40,7 +40,8 @@ import Testing
     let fixture = ReplicaFixture()
     let members = (0..<n).map { ReplicaID($0) }
     let viewChanges = claims.enumerated().map { index, claims in
-      ViewChange(view: View(5), claims: claims, replica: members[index], by: fixture.key(index))
+      ViewChange(
+        view: View(5), claims: claims, replica: members[index], by: fixture.signingKey(index))
     }
     let choice = Selection.choose(
       from: viewChanges, by: Membership(epoch: 1, since: .zero, leading: members), logSize: 4,
@@ -65,14 +66,14 @@ import Testing
   func `a garbage-collected slot is not taken as evidence that no request prepared there`() {
     // Of 7 replicas, R0 and R1 are Byzantine. R2, R3 and R4 executed request A, and the checkpoint
     // after A is stable only at R2.
-    let executedClaims = Self.claims(checkpoints: [0, 1], prepared: (Self.digestA, 0))
-    let checkpointedClaims = Self.claims(stable: 1, checkpoints: [1])
+    let claimsAfterExecuting = Self.claims(checkpoints: [0, 1], prepared: (Self.digestA, 0))
+    let claimsAfterCheckpoint = Self.claims(stable: 1, checkpoints: [1])
     let allClaims = [
-      Self.claims(), Self.claims(), checkpointedClaims, executedClaims, Self.claims(),
+      Self.claims(), Self.claims(), claimsAfterCheckpoint, claimsAfterExecuting, Self.claims(),
       Self.claims(),
     ]
     #expect(selectionSummary(allClaims, replicaCount: 7) == "4 of 5 for n1")
-    #expect(selectionSummary(allClaims + [executedClaims], replicaCount: 7) == "from 1: ")
+    #expect(selectionSummary(allClaims + [claimsAfterExecuting], replicaCount: 7) == "from 1: ")
   }
 
   @Test func `a request that only a Byzantine replica reports as prepared is not re-proposed`() {
@@ -87,18 +88,23 @@ import Testing
   @Test
   func `when two requests are reported as prepared in one view, choosing one needs a quorum`() {
     let byzantineClaims = Self.claims(prepared: (Self.digestB, 0))
-    let preparedClaims = Self.claims(prepared: (Self.digestA, 0))
+    let claimsAfterPreparing = Self.claims(prepared: (Self.digestA, 0))
     let deceivedBackupClaims = Self.claims(prePrepared: [(Self.digestB, 0)])
     #expect(
-      selectionSummary([byzantineClaims, preparedClaims, deceivedBackupClaims]) == "1 of 3 for n1")
+      selectionSummary([byzantineClaims, claimsAfterPreparing, deceivedBackupClaims])
+        == "1 of 3 for n1")
     #expect(
-      selectionSummary([byzantineClaims, preparedClaims, deceivedBackupClaims, preparedClaims])
+      selectionSummary([
+        byzantineClaims, claimsAfterPreparing, deceivedBackupClaims, claimsAfterPreparing,
+      ])
         == "from 0: 1:A")
   }
 
   @Test func `a prepared null request is re-proposed like any other request`() {
-    let preparedClaims = Self.claims(prepared: (Self.nullDigest, 0))
-    #expect(selectionSummary([preparedClaims, preparedClaims, preparedClaims]) == "from 0: 1:null")
+    let claimsAfterPreparing = Self.claims(prepared: (Self.nullDigest, 0))
+    #expect(
+      selectionSummary([claimsAfterPreparing, claimsAfterPreparing, claimsAfterPreparing])
+        == "from 0: 1:null")
   }
 
   @Test func `a request pre-prepared in an earlier view can still be chosen for the new view`() {
@@ -116,7 +122,7 @@ import Testing
     let fixture = ReplicaFixture()
     var replica = fixture.replica(1)
     let unprovenViewChange = ViewChange(
-      view: View(1), claims: Self.claims(), replica: ReplicaID(2), by: fixture.key(2))
+      view: View(1), claims: Self.claims(), replica: ReplicaID(2), by: fixture.signingKey(2))
     #expect(
       replica.deliver(.viewChange(unprovenViewChange))
         == .refused(.stableProof, Values(.have, 0, .need, 3, .n, 0)))

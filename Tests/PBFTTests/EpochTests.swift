@@ -27,7 +27,7 @@ import Testing
   ) -> Checkpoint {
     Checkpoint(
       sequence: SequenceNumber(n), digest: digest, replica: ReplicaID(replica),
-      in: epoch ?? (n > 4 ? 1 : 0), by: fixture.key(replica))
+      in: epoch ?? (n > 4 ? 1 : 0), by: fixture.signingKey(replica))
   }
 
   private static func stableProof(_ n: Int, from replicas: [Int]) -> StableProof {
@@ -42,7 +42,7 @@ import Testing
     disk.write(.checkpoint(fixture.checkpoint(4, state.digest, from: 1), state))
     disk.write(.stable(stableProof(4, from: [0, 1, 2])))
     return Replica(
-      restoring: disk, as: ReplicaID(1), settings: fixture.settings, signer: fixture.key(1))
+      restoring: disk, as: ReplicaID(1), settings: fixture.settings, signer: fixture.signingKey(1))
   }
 
   @Test func `the state digest distinguishes members 1, 2, 3, 4 from members 1, 2, 3, 4, 0`() {

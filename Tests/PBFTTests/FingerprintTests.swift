@@ -89,11 +89,11 @@ import Testing
   @Test func `a message fingerprint depends on the signer but not on the signature scheme`() {
     let fixture = ReplicaFixture()
     var ed25519Fixture = ReplicaFixture()
-    ed25519Fixture.scheme = .ed25519
+    ed25519Fixture.signatureScheme = .ed25519
     let digest = fixture.batchA.digest
     let prepares = [
       fixture.prepare(0, 1, digest, from: 1), fixture.prepare(0, 1, digest, from: 2),
-      fixture.prepare(0, 1, digest, from: 1, by: fixture.key(2)),
+      fixture.prepare(0, 1, digest, from: 1, by: fixture.signingKey(2)),
       fixture.prepare(0, 1, digest, from: 1, by: .broken), fixture.prepare(0, 2, digest, from: 1),
       fixture.prepare(1, 1, digest, from: 1), fixture.prepare(0, 1, fixture.batchB.digest, from: 1),
     ]
@@ -106,13 +106,14 @@ import Testing
         == fingerprintBits(prepares[3]))
 
     // A batch's fingerprint covers both its requests and the validity of their signatures.
-    let forgedBatch = Batch([fixture.request(0, by: fixture.key(ofClient: 1))])
+    let forgedBatch = Batch([fixture.request(0, by: fixture.signingKey(ofClient: 1))])
     #expect(
       forgedBatch.digest == fixture.batchA.digest
         && fingerprintBits(forgedBatch) != fingerprintBits(fixture.batchA))
   }
 
-  @Test func `two copies of a replica have the same fingerprint only while their states are equal`() {
+  @Test func `two copies of a replica have the same fingerprint only while their states are equal`()
+  {
     let fixture = ReplicaFixture()
     var (first, second) = (fixture.replica(1), fixture.replica(1))
     var distinctFingerprints: Set<UInt64> = [fingerprintBits(first)]

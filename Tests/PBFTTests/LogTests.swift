@@ -6,7 +6,7 @@ import Testing
 @Suite struct `A replica's message log` {
   /// Returns a random sequence number: usually near the watermarks, and sometimes an extreme value
   /// that only a Byzantine replica would send.
-  private func randomSequence(near low: Int, _ random: inout SplitMix64) -> SequenceNumber {
+  private func randomSequenceNumber(near low: Int, _ random: inout SplitMix64) -> SequenceNumber {
     let extremes = [Int.min, -1, 0, 1, Int.max - 1, Int.max]
     return SequenceNumber(
       Int.random(in: 0..<10, using: &random) == 0
@@ -15,23 +15,25 @@ import Testing
   }
 
   @Test(arguments: 1...50 as ClosedRange<UInt64>)
-  func `looking up a sequence number succeeds only if it was added and not yet discarded`(_ seed: UInt64) {
+  func `looking up a sequence number succeeds only if it was added and not yet discarded`(
+    _ seed: UInt64
+  ) {
     var random = SplitMix64(seed)
     var log = Log(windowSize: 10)
     var expectedSequences: Set<SequenceNumber> = []
     var maxSlotCount = 0
     for _ in 0..<300 {
-      let n = randomSequence(near: log.lowWatermark.number, &random)
+      let n = randomSequenceNumber(near: log.lowWatermark.number, &random)
       if Int.random(in: 0..<20, using: &random) == 0, n.number < 1_000 {
         if n > log.lowWatermark { expectedSequences = expectedSequences.filter { $0 > n } }
-        log.advance(to: n)
+        log.advanceWatermarks(to: n)
       } else if Bool.random(using: &random) {
         log.addSlotIfMissing(n)
         #expect(log[at: n].sequence == n, "seed \(seed)")
         expectedSequences.insert(n)
       }
       maxSlotCount = max(maxSlotCount, log.slots.count)
-      let queriedSequence = randomSequence(near: log.lowWatermark.number, &random)
+      let queriedSequence = randomSequenceNumber(near: log.lowWatermark.number, &random)
       #expect(
         log[queriedSequence]?.sequence
           == (expectedSequences.contains(queriedSequence) ? queriedSequence : nil),

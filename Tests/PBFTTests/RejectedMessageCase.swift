@@ -27,7 +27,8 @@ struct RejectedMessageCase: Sendable, CustomTestStringConvertible {
   static let prePrepareCases: [RejectedMessageCase] = [
     RejectedMessageCase(
       name: "signed by another than it names",
-      message: .prePrepare(fixture.prePrepare(0, 1, batchA.digest, by: fixture.key(2)), batchA),
+      message: .prePrepare(
+        fixture.prePrepare(0, 1, batchA.digest, by: fixture.signingKey(2)), batchA),
       expectedResult: .refused(.authentic)),
     RejectedMessageCase(
       name: "by nobody of this cluster",
@@ -45,7 +46,7 @@ struct RejectedMessageCase: Sendable, CustomTestStringConvertible {
     RejectedMessageCase(
       name: "with an invented request",
       message: { () -> Message in
-        let forgedBatch = Batch([fixture.request(1, by: fixture.key(0))])
+        let forgedBatch = Batch([fixture.request(1, by: fixture.signingKey(0))])
         return .prePrepare(fixture.prePrepare(0, 1, forgedBatch.digest), forgedBatch)
       }(), expectedResult: .refused(.requestsAuthentic, Values(.client, 1))),
     RejectedMessageCase(
@@ -123,7 +124,7 @@ struct RejectedMessageCase: Sendable, CustomTestStringConvertible {
   static let requestCases: [RejectedMessageCase] = [
     RejectedMessageCase(
       name: "signed by another client",
-      message: .request(fixture.request(1, by: fixture.key(ofClient: 0))),
+      message: .request(fixture.request(1, by: fixture.signingKey(ofClient: 0))),
       expectedResult: .refused(.authentic)),
     RejectedMessageCase(
       name: "older than the one that waits", priorMessages: [.request(fixture.request(0, 2))],
@@ -134,7 +135,7 @@ struct RejectedMessageCase: Sendable, CustomTestStringConvertible {
       message: .reply(
         Reply(
           view: View(0), timestamp: Timestamp(1), client: ClientID(0), replica: ReplicaID(2),
-          result: "", by: fixture.key(2))), expectedResult: .refused(.replyCurrent)),
+          result: "", by: fixture.signingKey(2))), expectedResult: .refused(.replyCurrent)),
   ]
 
   static let viewChangeCases: [RejectedMessageCase] = [
@@ -208,34 +209,37 @@ struct RejectedMessageCase: Sendable, CustomTestStringConvertible {
       message: .data(
         DataMessage(
           .batch(SequenceNumber(1), batchA.digest), .batch(batchA), replica: ReplicaID(2),
-          by: fixture.key(2))), expectedResult: .refused(.dataWanted, Values(.n, 1))),
+          by: fixture.signingKey(2))), expectedResult: .refused(.dataWanted, Values(.n, 1))),
     RejectedMessageCase(
       name: "other than what was asked for",
       priorMessages: [.prePrepare(fixture.prePrepare(0, 1, batchA.digest), nil)],
       message: .data(
         DataMessage(
           .batch(SequenceNumber(1), batchA.digest), .batch(batchB), replica: ReplicaID(2),
-          by: fixture.key(2))),
+          by: fixture.signingKey(2))),
       expectedResult: .refused(
         .dataDigest, Values(.n, 1, .held, digestPrefix(batchA), .offered, digestPrefix(batchB)))),
     RejectedMessageCase(
       name: "an invented request behind a digest",
       priorMessages: [
         .prePrepare(
-          fixture.prePrepare(0, 1, Batch([fixture.request(1, by: fixture.key(0))]).digest), nil)
+          fixture.prePrepare(0, 1, Batch([fixture.request(1, by: fixture.signingKey(0))]).digest),
+          nil)
       ],
       message: { () -> Message in
-        let forgedBatch = Batch([fixture.request(1, by: fixture.key(0))])
+        let forgedBatch = Batch([fixture.request(1, by: fixture.signingKey(0))])
         return .data(
           DataMessage(
             .batch(SequenceNumber(1), forgedBatch.digest), .batch(forgedBatch),
             replica: ReplicaID(0),
-            by: fixture.key(0)))
+            by: fixture.signingKey(0)))
       }(), expectedResult: .refused(.requestsAuthentic, Values(.client, 1))),
     RejectedMessageCase(
       name: "a question for what is not held",
       message: .fetch(
-        Fetch(.batch(SequenceNumber(1), batchA.digest), replica: ReplicaID(2), by: fixture.key(2))),
+        Fetch(
+          .batch(SequenceNumber(1), batchA.digest), replica: ReplicaID(2), by: fixture.signingKey(2)
+        )),
       expectedResult: .refused(.dataHeld, Values(.n, 1, .replica, 2))),
   ]
 

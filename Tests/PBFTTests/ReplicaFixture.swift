@@ -3,24 +3,24 @@ import PBFT
 /// Builds keys, messages and certificates for tests of a single replica.
 struct ReplicaFixture {
   var settings = Settings(checkpointInterval: 2, logSize: 4, assignAhead: 4)
-  var scheme = Scheme.ideal
+  var signatureScheme = Scheme.ideal
 
-  func key(_ replica: Int) -> Signer {
-    Signer(owner: .replica(ReplicaID(replica)), seed: 1, scheme: scheme)
+  func signingKey(_ replica: Int) -> Signer {
+    Signer(owner: .replica(ReplicaID(replica)), seed: 1, scheme: signatureScheme)
   }
 
-  func key(ofClient client: Int) -> Signer {
-    Signer(owner: .client(ClientID(client)), seed: 1, scheme: scheme)
+  func signingKey(ofClient client: Int) -> Signer {
+    Signer(owner: .client(ClientID(client)), seed: 1, scheme: signatureScheme)
   }
 
   func replica(_ number: Int) -> Replica {
-    Replica(ReplicaID(number), settings: settings, signer: key(number))
+    Replica(ReplicaID(number), settings: settings, signer: signingKey(number))
   }
 
   func request(_ client: Int, _ timestamp: Int = 1, by signer: Signer? = nil) -> Request {
     Request(
       .append(key: "x", value: "\(client)\(timestamp)"), timestamp: Timestamp(timestamp),
-      client: ClientID(client), by: signer ?? key(ofClient: client))
+      client: ClientID(client), by: signer ?? signingKey(ofClient: client))
   }
 
   /// A batch with one request from client 0.
@@ -28,7 +28,7 @@ struct ReplicaFixture {
   /// A batch with one request from client 1.
   var batchB: Batch { Batch([request(1)]) }
   /// A batch with one request from client 2.
-  var batchD: Batch { Batch([request(2)]) }
+  var batchC: Batch { Batch([request(2)]) }
 
   func prePrepare(
     _ view: Int, _ n: Int, _ digest: Digest, from replica: Int? = nil, by signer: Signer? = nil
@@ -36,7 +36,7 @@ struct ReplicaFixture {
     let replica = replica ?? view % settings.cluster.replicaCount
     return PrePrepare(
       view: View(view), sequence: SequenceNumber(n), digest: digest, replica: ReplicaID(replica),
-      by: signer ?? key(replica))
+      by: signer ?? signingKey(replica))
   }
 
   func prepare(
@@ -44,13 +44,13 @@ struct ReplicaFixture {
   ) -> Prepare {
     Prepare(
       view: View(view), sequence: SequenceNumber(n), digest: digest, replica: ReplicaID(replica),
-      by: signer ?? key(replica % 13))
+      by: signer ?? signingKey(replica % 13))
   }
 
   func commit(_ view: Int, _ n: Int, _ digest: Digest, from replica: Int) -> Commit {
     Commit(
       view: View(view), sequence: SequenceNumber(n), digest: digest, replica: ReplicaID(replica),
-      by: key(replica))
+      by: signingKey(replica))
   }
 
   func checkpoint(
@@ -58,7 +58,7 @@ struct ReplicaFixture {
   ) -> Checkpoint {
     Checkpoint(
       sequence: SequenceNumber(n), digest: digest, replica: ReplicaID(replica),
-      by: signer ?? key(replica))
+      by: signer ?? signingKey(replica))
   }
 
   func preparedProof(_ view: Int, _ n: Int, _ batch: Batch, from backups: [Int]) -> PreparedProof {
@@ -81,7 +81,7 @@ struct ReplicaFixture {
   ) -> ViewChange {
     ViewChange(
       view: View(view), stable: stable, prepared: prepared, replica: ReplicaID(replica),
-      by: signer ?? key(replica))
+      by: signer ?? signingKey(replica))
   }
 
   func newView(
@@ -91,7 +91,7 @@ struct ReplicaFixture {
     let replica = replica ?? view % settings.cluster.replicaCount
     return NewView(
       view: View(view), viewChanges: viewChanges, prePrepares: prePrepares,
-      replica: ReplicaID(replica), by: key(replica))
+      replica: ReplicaID(replica), by: signingKey(replica))
   }
 }
 

@@ -6,7 +6,7 @@ import Testing
 
   private func reproposalDescriptions(_ viewChanges: [ViewChange]) -> [String] {
     let names = [
-      fixture.batchA.digest: "A", fixture.batchB.digest: "B", fixture.batchD.digest: "D",
+      fixture.batchA.digest: "A", fixture.batchB.digest: "B", fixture.batchC.digest: "D",
       Batch.null.digest: "null",
     ]
     return Selection(from: viewChanges, rulesOff: []).rows.map { row in
@@ -40,7 +40,7 @@ import Testing
   @Test func `a gap between two prepared sequence numbers is filled with a null request`() {
     let proofs = [
       fixture.preparedProof(0, 1, fixture.batchA, from: [1, 2]),
-      fixture.preparedProof(0, 3, fixture.batchD, from: [2, 3]),
+      fixture.preparedProof(0, 3, fixture.batchC, from: [2, 3]),
     ]
     let viewChanges =
       [fixture.viewChange(1, from: 1, proofs)] + [2, 3].map { fixture.viewChange(1, from: $0) }
@@ -51,7 +51,7 @@ import Testing
     let viewChanges = [
       fixture.viewChange(3, from: 1, [fixture.preparedProof(0, 1, fixture.batchA, from: [1, 2])]),
       fixture.viewChange(3, from: 2, [fixture.preparedProof(2, 1, fixture.batchB, from: [0, 1])]),
-      fixture.viewChange(3, from: 3, [fixture.preparedProof(1, 1, fixture.batchD, from: [0, 2])]),
+      fixture.viewChange(3, from: 3, [fixture.preparedProof(1, 1, fixture.batchC, from: [0, 2])]),
     ]
     #expect(reproposalDescriptions(viewChanges) == ["1:B v2 R2"])
     #expect(reproposalDescriptions(viewChanges.reversed()) == ["1:B v2 R2"])

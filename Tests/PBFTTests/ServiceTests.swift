@@ -47,10 +47,10 @@ import Testing
   }
 
   @Test func `the last reply to each client is part of the replicated state`() {
-    var withReply = Snapshot()
-    withReply.replies[ClientID(1)] = ReplyTable.Entry(timestamp: Timestamp(1), result: "r")
-    #expect(withReply.digest != Snapshot().digest)
-    #expect(withReply.replies.entriesByClient.map(\.client) == [ClientID(1)])
+    var stateWithReply = Snapshot()
+    stateWithReply.replies[ClientID(1)] = ReplyTable.Entry(timestamp: Timestamp(1), result: "r")
+    #expect(stateWithReply.digest != Snapshot().digest)
+    #expect(stateWithReply.replies.entriesByClient.map(\.client) == [ClientID(1)])
   }
 }
 

@@ -9,17 +9,18 @@ import Testing
   /// Returns a random vote, which occasionally has a different digest, an older view or an invalid
   /// signature.
   private func randomVote(_ random: inout SplitMix64) -> Vote {
-    func drawsRareCase() -> Bool { Int.random(in: 0..<12, using: &random) == 0 }
+    func oneInTwelveChance() -> Bool { Int.random(in: 0..<12, using: &random) == 0 }
     let replica = ReplicaID(Int.random(in: 0..<13, using: &random))
     return Vote(
-      view: View(drawsRareCase() ? 1 : 2), sequence: SequenceNumber(7),
-      digest: Self.digests[drawsRareCase() ? 1 : 0], replica: replica,
-      signature: drawsRareCase() ? .invalid : Signature(signedBy: .replica(replica)))
+      view: View(oneInTwelveChance() ? 1 : 2), sequence: SequenceNumber(7),
+      digest: Self.digests[oneInTwelveChance() ? 1 : 0], replica: replica,
+      signature: oneInTwelveChance() ? .invalid : Signature(signedBy: .replica(replica)))
   }
 
-  @Test func `a VoteSet holds the same votes as a plain array after random additions and removals`() {
+  @Test func `a VoteSet holds the same votes as a plain array after random additions and removals`()
+  {
     var (uniformCount, mixedCount) = (0, 0)
-    for seed in Seeds.part(0, of: 1, outOf: 300) {
+    for seed in Seeds.group(0, of: 1, seedCount: 300) {
       var random = SplitMix64(seed)
       var (voteSet, expectedVotes) = (VoteSet(), [Vote]())
       for _ in 0..<30 {

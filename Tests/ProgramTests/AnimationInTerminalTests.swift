@@ -1,7 +1,7 @@
 import Testing
 import TmuxSupport
 
-extension RealProgram {
+extension ProgramInTerminal {
   @Suite struct `The Network and Diagram tabs in a terminal` {
     @Test func `the Network and Diagram tabs show an equivocation that ends in a view change`()
       async throws

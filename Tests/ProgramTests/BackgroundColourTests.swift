@@ -5,7 +5,7 @@
 
   @testable import pbftscope
 
-  extension RealProgram {
+  extension ProgramInTerminal {
     /// Tests the program's query for the terminal's background colour, with and without a reply.
     @Suite struct `Detecting the terminal's background colour` {
       private static let backgroundQuery = "\u{1B}]11;?\u{1B}\\\u{1B}[c"
@@ -21,7 +21,8 @@
         let stateFolder = try TemporaryFolder()
         let terminal = try #require(
           PseudoTerminal(
-            arguments + ["--no-tour", "--no-journal"], of: builtProgram("pbftscope"), columns: 80,
+            arguments + ["--no-tour", "--no-journal"], of: builtProgramPath("pbftscope"),
+            columns: 80,
             rows: 24,
             state: stateFolder.path,
             environment: ["COLORFGBG": "", "COLORTERM": ""].merging(environment) { $1 }))
@@ -74,7 +75,7 @@
 
       @Test func `a colour reply that arrives after quitting does not reach the shell`() throws {
         let stateFolder = try TemporaryFolder()
-        let program = builtProgram("pbftscope")
+        let program = builtProgramPath("pbftscope")
         let shellCommand =
           "'\(program)' --no-tour --no-journal; stty -icanon min 0 time 10; echo; echo =$(cat | od -An -c)="
         let terminal = try #require(

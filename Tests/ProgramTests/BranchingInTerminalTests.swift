@@ -7,26 +7,26 @@ import Simulation
 import Testing
 import TmuxSupport
 
-extension RealProgram {
+extension ProgramInTerminal {
   @Suite struct `Branching the history in a terminal` {
     @Test
     func `a session with two history branches is restored after the program is killed`()
       async throws
     {
-      var mirror = try await MirroredTerminal.started(
+      var mirroredTerminal = try await MirroredTerminal.launch(
         demo: "2-primary-crash.pbft", columns: 100, rows: 30)
-      let lessonStopCount = try await mirror.playToTheEnd()
-      let mainHistory = mirror.model.history
+      let lessonStopCount = try await mirroredTerminal.playToTheEnd()
+      let mainHistory = mirroredTerminal.model.history
       #expect(mainHistory.world.replicas[2].view == View(1))
 
       // Go back to before the primary's crash, and crash a backup instead.
-      try await mirror.runCommand("back until R3 prepared 3")
-      let forkStep = mirror.model.history.step
-      #expect(forkStep < mainHistory.end && !mirror.model.world.isCrashed(ReplicaID(0)))
-      try mirror.type("1c")
-      try await mirror.waitUntilScreenMatches()
-      try await mirror.runCommand("run until alice/2 accepted")
-      let branchedHistory = mirror.model.history
+      try await mirroredTerminal.runCommand("back until R3 prepared 3")
+      let forkStep = mirroredTerminal.model.history.step
+      #expect(forkStep < mainHistory.end && !mirroredTerminal.model.world.isCrashed(ReplicaID(0)))
+      try mirroredTerminal.type("1c")
+      try await mirroredTerminal.waitUntilScreenMatches()
+      try await mirroredTerminal.runCommand("run until alice/2 accepted")
+      let branchedHistory = mirroredTerminal.model.history
       #expect(branchedHistory.branches.map(\.name) == ["main", "crash-R1"])
       #expect(
         branchedHistory.branches[1].forkStep == forkStep
@@ -34,26 +34,26 @@ extension RealProgram {
       #expect(branchedHistory.world.replicas[2].view == View(0))
       #expect(branchedHistory.world.replicas[2].lastExecuted == SequenceNumber(3))
 
-      try mirror.type("T")
-      let timeline = try await mirror.waitUntilScreenMatches()
-      #expect(timeline.contains("main") && timeline.contains("crash-R1"))
-      try mirror.type("v")
-      let comparison = try await mirror.waitUntilScreenMatches()
-      #expect(comparison.contains("crash-R1 and main, which split after step \(forkStep)"))
-      #expect(comparison.contains("≠"))
-      try mirror.type("vC")
-      for _ in 0..<3 { try mirror.type("h") }
-      try await mirror.waitUntilScreenMatches()
-      let path = "\(mirror.terminal.stateHome)/story.pbft"
-      try mirror.type(":save \"\(path)\"")
-      try mirror.terminal.press("Enter")
-      try await mirror.terminal.waitForText("saved: ")
-      try mirror.press(.escape, "Escape")
-      let screenBeforeKill = try await mirror.waitUntilScreenMatches()
+      try mirroredTerminal.type("T")
+      let timelineScreen = try await mirroredTerminal.waitUntilScreenMatches()
+      #expect(timelineScreen.contains("main") && timelineScreen.contains("crash-R1"))
+      try mirroredTerminal.type("v")
+      let comparisonScreen = try await mirroredTerminal.waitUntilScreenMatches()
+      #expect(comparisonScreen.contains("crash-R1 and main, which split after step \(forkStep)"))
+      #expect(comparisonScreen.contains("≠"))
+      try mirroredTerminal.type("vC")
+      for _ in 0..<3 { try mirroredTerminal.type("h") }
+      try await mirroredTerminal.waitUntilScreenMatches()
+      let path = "\(mirroredTerminal.terminal.stateHome)/story.pbft"
+      try mirroredTerminal.type(":save \"\(path)\"")
+      try mirroredTerminal.terminal.press("Enter")
+      try await mirroredTerminal.terminal.waitForText("saved: ")
+      try mirroredTerminal.press(.escape, "Escape")
+      let screenBeforeKill = try await mirroredTerminal.waitUntilScreenMatches()
 
-      var resumedMirror = try await mirror.killedAndResumed()
-      let screen = try await resumedMirror.waitUntilScreenMatches()
-      let history = resumedMirror.model.history
+      var resumedProgram = try await mirroredTerminal.killedAndResumed()
+      let screen = try await resumedProgram.waitUntilScreenMatches()
+      let history = resumedProgram.model.history
       for frame in [screenBeforeKill, screen] {
         #expect(frame.contains(history.world.stateHash.short))
         #expect(frame.contains(" crash-R1 step \(history.step)/\(history.end) "))
@@ -61,8 +61,9 @@ extension RealProgram {
       #expect(history.step == history.end - 3)
       // Loading the autosave journal or the saved file must give the same history as the one on
       // screen.
-      for loaded in [try resumedMirror.loadedJournal(), try MirroredTerminal.loadSession(at: path)]
-      {
+      for loaded in [
+        try resumedProgram.loadedJournal(), try MirroredTerminal.loadSession(at: path),
+      ] {
         #expect(loaded.history.step == history.step)
         #expect(loaded.history.branch == history.branch)
         #expect(loaded.history.branches.map(\.name) == history.branches.map(\.name))
@@ -73,10 +74,10 @@ extension RealProgram {
       }
 
       // The resumed program appends to the same journal and survives a second kill.
-      try resumedMirror.type("r")
-      for _ in 0..<3 { try resumedMirror.press(.right, "Right") }
-      try await resumedMirror.waitUntilScreenMatches()
-      let resumedAgain = try await resumedMirror.killedAndResumed()
+      try resumedProgram.type("r")
+      for _ in 0..<3 { try resumedProgram.press(.right, "Right") }
+      try await resumedProgram.waitUntilScreenMatches()
+      let resumedAgain = try await resumedProgram.killedAndResumed()
       #expect(try resumedAgain.loadedJournal().history.world == resumedAgain.model.history.world)
       #expect(try resumedAgain.journalPaths().count == 1)
     }
@@ -87,13 +88,13 @@ extension MirroredTerminal {
   /// Presses Space once for each pause (`stop` line) in the lesson, and returns the number of
   /// pauses.
   fileprivate mutating func playToTheEnd() async throws -> Int {
-    let stopCount = model.lesson?.scenario.stopCount ?? 0
-    for _ in 0..<stopCount {
+    let lessonStopCount = model.lesson?.scenario.lessonStopCount ?? 0
+    for _ in 0..<lessonStopCount {
       try press(.character(" "), "Space")
       try await waitUntilScreenMatches()
     }
-    #expect(model.lesson?.reachedMoments.count == stopCount && stopCount > 5)
-    return stopCount
+    #expect(model.lesson?.stopPositionsToSave.count == lessonStopCount && lessonStopCount > 5)
+    return lessonStopCount
   }
 
   /// Runs `line` in the command palette and waits for the screen to show the result.

@@ -6,18 +6,18 @@ import Simulation
 import Testing
 import TmuxSupport
 
-extension RealProgram {
+extension ProgramInTerminal {
   @Suite struct `Cancelling long operations` {
     /// Starts a run that would take hours, and waits for its progress message.
     private func startLongRun() async throws -> MirroredTerminal {
-      let mirror = try await MirroredTerminal.started(columns: 100, rows: 28)
-      try mirror.terminal.type(":load 300ms")
-      try mirror.terminal.press("Enter")
-      try await mirror.terminal.waitForText("load 300ms")
-      try mirror.terminal.type(":run 99999s")
-      try mirror.terminal.press("Enter")
-      try await mirror.terminal.waitForText("Esc stops")
-      return mirror
+      let mirroredTerminal = try await MirroredTerminal.launch(columns: 100, rows: 28)
+      try mirroredTerminal.terminal.type(":load 300ms")
+      try mirroredTerminal.terminal.press("Enter")
+      try await mirroredTerminal.terminal.waitForText("load 300ms")
+      try mirroredTerminal.terminal.type(":run 99999s")
+      try mirroredTerminal.terminal.press("Enter")
+      try await mirroredTerminal.terminal.waitForText("Esc stops")
+      return mirroredTerminal
     }
 
     /// Returns the step number shown in the timeline row of `screen`.
@@ -28,11 +28,11 @@ extension RealProgram {
     @Test func `pressing Esc stops a long run and discards the keys typed during the run`()
       async throws
     {
-      let mirror = try await startLongRun()
-      try mirror.terminal.type("cnq:quit")
-      try mirror.terminal.press("Enter", "Escape")
-      let screen = try await mirror.terminal.waitForText("stopped at step")
-      let loadedSession = try mirror.loadedJournal()
+      let mirroredTerminal = try await startLongRun()
+      try mirroredTerminal.terminal.type("cnq:quit")
+      try mirroredTerminal.terminal.press("Enter", "Escape")
+      let screen = try await mirroredTerminal.terminal.waitForText("stopped at step")
+      let loadedSession = try mirroredTerminal.loadedJournal()
       #expect(
         loadedSession.history.step == (try stepNumber(on: screen))
           && loadedSession.history.branches.count == 1)
@@ -40,89 +40,94 @@ extension RealProgram {
         loadedSession.scenario.session?.nonSteppingCommands == [
           "request alice append x a", "load 300ms",
         ])
-      try mirror.terminal.press("l")
-      try await mirror.terminal.waitForText("step \(loadedSession.history.step + 1)/")
+      try mirroredTerminal.terminal.press("l")
+      try await mirroredTerminal.terminal.waitForText("step \(loadedSession.history.step + 1)/")
     }
 
     @Test func `pressing Esc cancels a search and leaves the history unchanged`() async throws {
-      let mirror = try await MirroredTerminal.started(columns: 100, rows: 28)
-      try mirror.terminal.type(":search --seconds 9999")
-      try mirror.terminal.press("Enter")
-      try await mirror.terminal.waitForText("of 9999 s; Esc stops")
-      try mirror.terminal.press("Escape")
-      #expect(try stepNumber(on: await mirror.terminal.waitForText("nothing has changed")) == 1)
-      try mirror.terminal.type(":rule committed off")
-      try mirror.terminal.press("Enter", "F")
-      try await mirror.terminal.waitForText("Agreement is violated")
+      let mirroredTerminal = try await MirroredTerminal.launch(columns: 100, rows: 28)
+      try mirroredTerminal.terminal.type(":search --seconds 9999")
+      try mirroredTerminal.terminal.press("Enter")
+      try await mirroredTerminal.terminal.waitForText("of 9999 s; Esc stops")
+      try mirroredTerminal.terminal.press("Escape")
+      #expect(
+        try stepNumber(on: await mirroredTerminal.terminal.waitForText("nothing has changed")) == 1)
+      try mirroredTerminal.terminal.type(":rule committed off")
+      try mirroredTerminal.terminal.press("Enter", "F")
+      try await mirroredTerminal.terminal.waitForText("Agreement is violated")
     }
 
     @Test func `the first Ctrl-C stops a long run, and the second quits`() async throws {
-      let mirror = try await startLongRun()
-      try mirror.terminal.press("C-c")
-      try await mirror.terminal.waitForText("stopped at step")
-      try mirror.terminal.press("C-c")
-      try await mirror.terminal.expectExit(status: 130)
+      let mirroredTerminal = try await startLongRun()
+      try mirroredTerminal.terminal.press("C-c")
+      try await mirroredTerminal.terminal.waitForText("stopped at step")
+      try mirroredTerminal.terminal.press("C-c")
+      try await mirroredTerminal.terminal.expectExit(status: 130)
     }
 
     @Test(arguments: [("TERM", 143), ("HUP", 129)])
     func `SIGTERM or SIGHUP ends a long run, and the steps already shown are autosaved`(
       signal: String, status: Int
     ) async throws {
-      let mirror = try await startLongRun()
-      let displayedStep = try stepNumber(on: try mirror.terminal.screen())
-      let processID = try #require(try mirror.terminal.processID(of: "pbftscope"))
+      let mirroredTerminal = try await startLongRun()
+      let displayedStep = try stepNumber(on: try mirroredTerminal.terminal.screen())
+      let processID = try #require(try mirroredTerminal.terminal.processID(of: "pbftscope"))
       try Tmux.shell("kill -\(signal) \(processID)")
-      try await mirror.terminal.expectExit(status: status)
-      #expect(try mirror.loadedJournal().history.step >= displayedStep)
+      try await mirroredTerminal.terminal.expectExit(status: status)
+      #expect(try mirroredTerminal.loadedJournal().history.step >= displayedStep)
     }
 
     @Test func `a SIGTERM ends the program even if a SIGINT follows at once`() async throws {
-      let mirror = try await startLongRun()
-      let processID = try #require(try mirror.terminal.processID(of: "pbftscope"))
+      let mirroredTerminal = try await startLongRun()
+      let processID = try #require(try mirroredTerminal.terminal.processID(of: "pbftscope"))
       try Tmux.shell("kill -TERM \(processID); kill -INT \(processID)")
-      try await mirror.terminal.expectExit(status: 143)
+      try await mirroredTerminal.terminal.expectExit(status: 143)
     }
 
     @Test(arguments: ["TSTP", "STOP"])
     func `a SIGINT sent while the program is suspended stops the run once the program resumes`(
       signal: String
     ) async throws {
-      let mirror = try await startLongRun()
-      let processID = try #require(try mirror.terminal.processID(of: "pbftscope"))
+      let mirroredTerminal = try await startLongRun()
+      let processID = try #require(try mirroredTerminal.terminal.processID(of: "pbftscope"))
       try Tmux.shell("kill -\(signal) \(processID)")
-      try await mirror.terminal.eventually("the shell is back", mirror.terminal.modes) {
+      try await mirroredTerminal.terminal.eventually(
+        "the shell is back", mirroredTerminal.terminal.modes
+      ) {
         !$0.hasSuffix("pbftscope")
       }
       try Tmux.shell("kill -INT \(processID); kill -CONT \(processID)")
       // Submit `fg` with Ctrl-J. Enter would not work, because SIGSTOP leaves the terminal in raw
       // mode.
-      try mirror.terminal.type("fg")
-      try mirror.terminal.press("C-j")
-      try await mirror.terminal.waitForText("stopped at step")
-      try mirror.terminal.press("q")
-      try await mirror.terminal.expectExit(status: 0)
+      try mirroredTerminal.terminal.type("fg")
+      try mirroredTerminal.terminal.press("C-j")
+      try await mirroredTerminal.terminal.waitForText("stopped at step")
+      try mirroredTerminal.terminal.press("q")
+      try await mirroredTerminal.terminal.expectExit(status: 0)
     }
 
     @Test
     func `closing the terminal during a long run ends the program and keeps the autosave file`()
       async throws
     {
-      let mirror = try await startLongRun()
-      let displayedStep = try stepNumber(on: try mirror.terminal.screen())
-      let processID = try #require(try mirror.terminal.processID(of: "pbftscope"))
-      let journal = try #require(try mirror.journalPaths().first)
-      try mirror.terminal.close()
-      try await mirror.terminal.eventually("the program has ended", { kill(processID, 0) }) {
+      let mirroredTerminal = try await startLongRun()
+      let displayedStep = try stepNumber(on: try mirroredTerminal.terminal.screen())
+      let processID = try #require(try mirroredTerminal.terminal.processID(of: "pbftscope"))
+      let journal = try #require(try mirroredTerminal.journalPaths().first)
+      try mirroredTerminal.terminal.close()
+      try await mirroredTerminal.terminal.eventually(
+        "the program has ended", { kill(processID, 0) }
+      ) {
         $0 != 0
       }
       #expect(try MirroredTerminal.loadSession(at: journal).history.step >= displayedStep)
     }
 
     @Test func `pasted commands run in order even if one of them is a long run`() async throws {
-      let mirror = try await MirroredTerminal.started(columns: 100, rows: 28)
-      try mirror.terminal.type(":")
-      try mirror.terminal.paste("load 300ms\nrun 60s\ncrash R0\n")
-      try await mirror.terminal.waitForText("ran 3 pasted lines (last result: crash R0")
+      let mirroredTerminal = try await MirroredTerminal.launch(columns: 100, rows: 28)
+      try mirroredTerminal.terminal.type(":")
+      try mirroredTerminal.terminal.paste("load 300ms\nrun 60s\ncrash R0\n")
+      try await mirroredTerminal.terminal.waitForText("ran 3 pasted lines (last result: crash R0")
     }
 
     /// Writes a session file that is slow to load, and returns its path.
@@ -138,18 +143,18 @@ extension RealProgram {
     @Test func `cancelling the loading of a large session file keeps the current session open`()
       async throws
     {
-      var mirror = try await MirroredTerminal.started(columns: 100, rows: 28)
-      try mirror.press(.right, "Right")
-      try await mirror.waitUntilScreenMatches()
-      let path = try writeLongSession(mirror.terminal)
-      try mirror.terminal.type(":load \"\(path)\"")
-      try mirror.terminal.press("Enter")
-      try await mirror.terminal.waitForText("reading long.pbft: line 4 of ")
-      try mirror.terminal.type("q")
-      try mirror.terminal.press("Escape")
-      try await mirror.terminal.waitForText("loading was cancelled")
-      try mirror.press(.escape, "Escape")
-      try await mirror.waitUntilScreenMatches()
+      var mirroredTerminal = try await MirroredTerminal.launch(columns: 100, rows: 28)
+      try mirroredTerminal.press(.right, "Right")
+      try await mirroredTerminal.waitUntilScreenMatches()
+      let path = try writeLongSession(mirroredTerminal.terminal)
+      try mirroredTerminal.terminal.type(":load \"\(path)\"")
+      try mirroredTerminal.terminal.press("Enter")
+      try await mirroredTerminal.terminal.waitForText("reading long.pbft: line 4 of ")
+      try mirroredTerminal.terminal.type("q")
+      try mirroredTerminal.terminal.press("Escape")
+      try await mirroredTerminal.terminal.waitForText("loading was cancelled")
+      try mirroredTerminal.press(.escape, "Escape")
+      try await mirroredTerminal.waitUntilScreenMatches()
     }
 
     @Test(arguments: ["", "resume "])

@@ -5,35 +5,35 @@ import Simulation
 import Testing
 import TmuxSupport
 
-extension RealProgram {
+extension ProgramInTerminal {
   @Suite struct `Stepping through the primary-crash demo` {
     @Test(arguments: [(80, 24), (100, 28), (160, 45)])
     func `the replica panes match the simulation at every step of the primary-crash demo`(
       columns: Int, rows: Int
     ) async throws {
-      var mirror = try await MirroredTerminal.started(
+      var mirroredTerminal = try await MirroredTerminal.launch(
         demo: "2-primary-crash.pbft", columns: columns, rows: rows)
 
       // Each press of Space runs the lesson up to its next pause.
-      while !mirror.hasExecuted(3, at: 2, in: 1) {
-        try mirror.press(.character(" "), "Space")
-        if mirror.model.tab != .cluster { try mirror.type("C") }
-        mirror.expectPanes(try await mirror.waitUntilScreenMatches())
+      while !mirroredTerminal.hasExecuted(3, at: 2, in: 1) {
+        try mirroredTerminal.press(.character(" "), "Space")
+        if mirroredTerminal.model.tab != .cluster { try mirroredTerminal.type("C") }
+        mirroredTerminal.expectPanes(try await mirroredTerminal.waitUntilScreenMatches())
       }
-      let lastStep = mirror.model.history.step
+      let lastStep = mirroredTerminal.model.history.step
       #expect(lastStep > 100)
-      try mirror.press(.home, "Home")
-      try await mirror.waitUntilScreenMatches()
-      #expect(mirror.model.history.step == 0)
+      try mirroredTerminal.press(.home, "Home")
+      try await mirroredTerminal.waitUntilScreenMatches()
+      #expect(mirroredTerminal.model.history.step == 0)
 
-      while mirror.model.history.step < lastStep {
-        try mirror.press(.right, "Right")
-        mirror.expectPanes(try await mirror.waitUntilScreenMatches())
+      while mirroredTerminal.model.history.step < lastStep {
+        try mirroredTerminal.press(.right, "Right")
+        mirroredTerminal.expectPanes(try await mirroredTerminal.waitUntilScreenMatches())
       }
-      #expect(mirror.hasExecuted(3, at: 2, in: 1))
-      while mirror.model.history.step > 0 {
-        try mirror.press(.left, "Left")
-        mirror.expectPanes(try await mirror.waitUntilScreenMatches())
+      #expect(mirroredTerminal.hasExecuted(3, at: 2, in: 1))
+      while mirroredTerminal.model.history.step > 0 {
+        try mirroredTerminal.press(.left, "Left")
+        mirroredTerminal.expectPanes(try await mirroredTerminal.waitUntilScreenMatches())
       }
     }
   }

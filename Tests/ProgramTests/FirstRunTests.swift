@@ -1,7 +1,7 @@
 import Testing
 import TmuxSupport
 
-extension RealProgram {
+extension ProgramInTerminal {
   /// Tests the introductory tour, which starts by itself only on the first run.
   @Suite struct `The first run` {
     @Test func `the tour starts only on the first run, and Esc leaves it`() async throws {

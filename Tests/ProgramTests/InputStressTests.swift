@@ -3,41 +3,42 @@ import Cells
 import Testing
 import TmuxSupport
 
-extension RealProgram {
+extension ProgramInTerminal {
   @Suite struct `Stress tests of keyboard, mouse and resize input` {
     @Test func `the screen stays correct when rapid resizes interleave with key presses`()
       async throws
     {
-      var mirror = try await MirroredTerminal.started()
+      var mirroredTerminal = try await MirroredTerminal.launch()
       var random = SeededRandom(seed: 3)
       for _ in 0..<40 {
-        try mirror.resize(
+        try mirroredTerminal.resize(
           columns: 1 + random.integer(below: 180), rows: 1 + random.integer(below: 60))
-        try mirror.press(.right, "Right")
+        try mirroredTerminal.press(.right, "Right")
       }
-      try mirror.resize(columns: 90, rows: 26)
-      try await mirror.waitUntilScreenMatches()
+      try mirroredTerminal.resize(columns: 90, rows: 26)
+      try await mirroredTerminal.waitUntilScreenMatches()
     }
 
     @Test func `the screen stays correct when a key is held down`() async throws {
-      var mirror = try await MirroredTerminal.started()
+      var mirroredTerminal = try await MirroredTerminal.launch()
       for key in ["l", "n", "h", "]", "c", "t"] {
-        try mirror.type(String(repeating: key, count: 60))
-        try await mirror.waitUntilScreenMatches()
+        try mirroredTerminal.type(String(repeating: key, count: 60))
+        try await mirroredTerminal.waitUntilScreenMatches()
       }
     }
 
     @Test func `the screen stays correct after random clicks and scrolling`() async throws {
-      var mirror = try await MirroredTerminal.started()
-      try mirror.type("llllll")
+      var mirroredTerminal = try await MirroredTerminal.launch()
+      try mirroredTerminal.type("llllll")
       var random = SeededRandom(seed: 5)
       // Avoid the last row, where a click could quit the program or start a run.
       for _ in 0..<60 {
         let button = [0, 0, 0, 1, 2, 64, 65][random.integer(below: 7)]
-        try mirror.click(random.integer(below: 80), random.integer(below: 23), button: button)
+        try mirroredTerminal.click(
+          random.integer(below: 80), random.integer(below: 23), button: button)
       }
-      try mirror.click(500, 200)
-      try await mirror.waitUntilScreenMatches()
+      try mirroredTerminal.click(500, 200)
+      try await mirroredTerminal.waitUntilScreenMatches()
     }
 
     @Test
@@ -45,17 +46,17 @@ extension RealProgram {
       `the screen stays correct as letter keys are pressed, with the help window open or closed`()
       async throws
     {
-      var mirror = try await MirroredTerminal.started()
+      var mirroredTerminal = try await MirroredTerminal.launch()
       // The test skips q (quit), s (write files) and S (list demos). It predicts the screen with an
       // in-process model, which cannot write files or list demos.
       let letters = "abcdefghijklmnoprtuvwxyzABCDEFGHIJKLMNOPQRTUVWXYZ"
       for letter in letters {
-        try mirror.type(String(letter))
-        try await mirror.waitUntilScreenMatches()
+        try mirroredTerminal.type(String(letter))
+        try await mirroredTerminal.waitUntilScreenMatches()
       }
-      try mirror.type("?" + letters)
-      try mirror.press(.escape, "Escape")
-      try await mirror.waitUntilScreenMatches()
+      try mirroredTerminal.type("?" + letters)
+      try mirroredTerminal.press(.escape, "Escape")
+      try await mirroredTerminal.waitUntilScreenMatches()
     }
 
     @Test(arguments: [
@@ -65,21 +66,21 @@ extension RealProgram {
     func `invalid input keeps the command palette open until Esc is pressed`(text: String)
       async throws
     {
-      var mirror = try await MirroredTerminal.started()
-      let initialScreen = try mirror.terminal.screen()
+      var mirroredTerminal = try await MirroredTerminal.launch()
+      let initialScreen = try mirroredTerminal.terminal.screen()
 
-      try mirror.type(":" + text)
-      try await mirror.waitUntilScreenMatches()
-      try mirror.press(.enter, "Enter")
-      let screenAfterEnter = try await mirror.waitUntilScreenMatches()
+      try mirroredTerminal.type(":" + text)
+      try await mirroredTerminal.waitUntilScreenMatches()
+      try mirroredTerminal.press(.enter, "Enter")
+      let screenAfterEnter = try await mirroredTerminal.waitUntilScreenMatches()
       #expect(screenAfterEnter.contains("Command"))
-      try mirror.press(.escape, "Escape")
-      try await mirror.waitUntilScreenMatches()
-      #expect(mirror.model.overlay == nil)
+      try mirroredTerminal.press(.escape, "Escape")
+      try await mirroredTerminal.waitUntilScreenMatches()
+      #expect(mirroredTerminal.model.overlay == nil)
 
-      try mirror.type("hl")
-      try await mirror.waitUntilScreenMatches()
-      #expect(try mirror.terminal.screen().count == initialScreen.count)
+      try mirroredTerminal.type("hl")
+      try await mirroredTerminal.waitUntilScreenMatches()
+      #expect(try mirroredTerminal.terminal.screen().count == initialScreen.count)
     }
   }
 }

@@ -7,7 +7,7 @@ import Simulation
 import Testing
 import TmuxSupport
 
-extension RealProgram {
+extension ProgramInTerminal {
   @Suite struct `The autosave journal` {
     // The arguments use ␀ for NUL, because a real NUL would cut off the test's failure message.
     @Test(arguments: ["step 1", "crsh R0\n", "st␀␀␀", "␀␀␀␀"])
@@ -17,41 +17,41 @@ extension RealProgram {
       async throws
     {
       let line = damagedLine.replacing("␀", with: "\u{0}")
-      var mirror = try await MirroredTerminal.started()
-      for _ in 0..<4 { try mirror.press(.right, "Right") }
-      try await mirror.waitUntilScreenMatches()
-      try mirror.kill()
-      let journal = try #require(try mirror.journalPaths().first)
+      var mirroredTerminal = try await MirroredTerminal.launch()
+      for _ in 0..<4 { try mirroredTerminal.press(.right, "Right") }
+      try await mirroredTerminal.waitUntilScreenMatches()
+      try mirroredTerminal.kill()
+      let journal = try #require(try mirroredTerminal.journalPaths().first)
       let intactText = try String(contentsOfFile: journal, encoding: .utf8)
       #expect(intactText.hasSuffix("\n"))
       try (intactText + line).write(toFile: journal, atomically: false, encoding: .utf8)
 
-      var resumedMirror = try await mirror.resumed(
+      var resumedTerminal = try await mirroredTerminal.resumed(
         expecting: "ignored the last line")
 
-      #expect(resumedMirror.model.history.step == 5)
-      try resumedMirror.press(.right, "Right")
-      try await resumedMirror.waitUntilScreenMatches()
+      #expect(resumedTerminal.model.history.step == 5)
+      try resumedTerminal.press(.right, "Right")
+      try await resumedTerminal.waitUntilScreenMatches()
       #expect(try String(contentsOfFile: journal, encoding: .utf8) == intactText + line)
-      #expect(try resumedMirror.journalPaths().count == 2)
-      #expect(try resumedMirror.loadedJournal().report.lines == [])
+      #expect(try resumedTerminal.journalPaths().count == 2)
+      #expect(try resumedTerminal.loadedJournal().report.lines == [])
     }
 
     @Test func `autosave begins at the user's first action, unless --no-journal is given`()
       async throws
     {
-      var mirror = try await MirroredTerminal.started()
-      try mirror.type("?")
-      try await mirror.waitUntilScreenMatches()
-      #expect(try mirror.journalPaths() == [])
-      try mirror.kill()
-      let terminal = mirror.terminal
+      var mirroredTerminal = try await MirroredTerminal.launch()
+      try mirroredTerminal.type("?")
+      try await mirroredTerminal.waitUntilScreenMatches()
+      #expect(try mirroredTerminal.journalPaths() == [])
+      try mirroredTerminal.kill()
+      let terminal = mirroredTerminal.terminal
       try terminal.restart()
       try terminal.runProgram("--no-journal")
       try await terminal.waitForText("q quit")
       try terminal.press("Right", "Right")
       try await terminal.waitForText("step 3")
-      #expect(try mirror.journalPaths() == [])
+      #expect(try mirroredTerminal.journalPaths() == [])
       try terminal.press("q")
       try await terminal.expectExit(status: 0)
       try terminal.runProgram("resume")
@@ -61,11 +61,11 @@ extension RealProgram {
 
     @Test func `a session in use by another process is listed but cannot be resumed`() async throws
     {
-      var mirror = try await MirroredTerminal.started()
-      try mirror.press(.right, "Right")
-      try await mirror.waitUntilScreenMatches()
-      let program = builtProgram("pbftscope")
-      let environment = "XDG_STATE_HOME='\(mirror.terminal.stateHome)'"
+      var mirroredTerminal = try await MirroredTerminal.launch()
+      try mirroredTerminal.press(.right, "Right")
+      try await mirroredTerminal.waitUntilScreenMatches()
+      let program = builtProgramPath("pbftscope")
+      let environment = "XDG_STATE_HOME='\(mirroredTerminal.terminal.stateHome)'"
       let sessionListing = try Tmux.shell("\(environment) '\(program)' resume --list")
       #expect(
         sessionListing.contains(
@@ -75,7 +75,7 @@ extension RealProgram {
       #expect(resumeOutput.contains("is open in a running program"))
       #expect(resumeOutput.hasSuffix("\n2"), "\(resumeOutput)")
 
-      try mirror.kill()
+      try mirroredTerminal.kill()
       let listAfterKill = try Tmux.shell("\(environment) '\(program)' resume --list")
       #expect(
         !listAfterKill.contains("open now") && listAfterKill.contains("step 2"), "\(listAfterKill)")
@@ -134,38 +134,40 @@ extension RealProgram {
     @Test func `autosave catches up as soon as the journal folder is writable again`()
       async throws
     {
-      var mirror = try await MirroredTerminal.started(columns: 200)
-      let folder = mirror.terminal.stateHome + "/pbftscope"
+      var mirroredTerminal = try await MirroredTerminal.launch(columns: 200)
+      let folder = mirroredTerminal.terminal.stateHome + "/pbftscope"
       let movedFolderPath = folder + "-hidden"
       // Temporarily replace the journal folder with a regular file.
       try FileManager.default.moveItem(atPath: folder, toPath: movedFolderPath)
       try "no folder".write(toFile: folder, atomically: false, encoding: .utf8)
-      try mirror.press(.right, "Right")
-      try await mirror.terminal.waitForText("autosave is paused: ")
+      try mirroredTerminal.press(.right, "Right")
+      try await mirroredTerminal.terminal.waitForText("autosave is paused: ")
       try FileManager.default.removeItem(atPath: folder)
       try FileManager.default.moveItem(atPath: movedFolderPath, toPath: folder)
-      try await mirror.terminal.eventually(
+      try await mirroredTerminal.terminal.eventually(
         "it is journalled again",
         {
-          try mirror.press(.right, "Right")
-          return try mirror.journalPaths().count
+          try mirroredTerminal.press(.right, "Right")
+          return try mirroredTerminal.journalPaths().count
         }
       ) { $0 == 1 }
       // The next key press clears the autosave message.
-      try mirror.press(.left, "Left")
-      try await mirror.waitUntilScreenMatches()
-      #expect(try mirror.loadedJournal().history.world == mirror.model.history.world)
+      try mirroredTerminal.press(.left, "Left")
+      try await mirroredTerminal.waitUntilScreenMatches()
+      #expect(
+        try mirroredTerminal.loadedJournal().history.world == mirroredTerminal.model.history.world)
     }
 
     @Test func `a deleted journal is rewritten in full`() async throws {
-      var mirror = try await MirroredTerminal.started()
-      for _ in 0..<3 { try mirror.press(.right, "Right") }
-      try await mirror.waitUntilScreenMatches()
-      try FileManager.default.removeItem(atPath: mirror.terminal.stateHome + "/pbftscope")
-      #expect(try mirror.journalPaths() == [])
-      try mirror.press(.right, "Right")
-      try await mirror.waitUntilScreenMatches()
-      #expect(try mirror.loadedJournal().history.world == mirror.model.history.world)
+      var mirroredTerminal = try await MirroredTerminal.launch()
+      for _ in 0..<3 { try mirroredTerminal.press(.right, "Right") }
+      try await mirroredTerminal.waitUntilScreenMatches()
+      try FileManager.default.removeItem(atPath: mirroredTerminal.terminal.stateHome + "/pbftscope")
+      #expect(try mirroredTerminal.journalPaths() == [])
+      try mirroredTerminal.press(.right, "Right")
+      try await mirroredTerminal.waitUntilScreenMatches()
+      #expect(
+        try mirroredTerminal.loadedJournal().history.world == mirroredTerminal.model.history.world)
     }
 
     @Test func `the journal ends with a complete line when the disk fills up`() async throws {
@@ -236,11 +238,11 @@ extension MirroredTerminal {
     try terminal.runProgram(arguments)
     try await terminal.waitForText(message)
     let model = Model(history: model.history, lesson: model.lesson)
-    var mirror = MirroredTerminal(terminal: terminal, model: model, size: size)
-    try mirror.resize(columns: size.columns, rows: size.rows)
+    var mirroredTerminal = MirroredTerminal(terminal: terminal, model: model, size: size)
+    try mirroredTerminal.resize(columns: size.columns, rows: size.rows)
     // The next key press clears the status message.
-    try mirror.press(.escape, "Escape")
-    try await mirror.waitUntilScreenMatches()
-    return mirror
+    try mirroredTerminal.press(.escape, "Escape")
+    try await mirroredTerminal.waitUntilScreenMatches()
+    return mirroredTerminal
   }
 }

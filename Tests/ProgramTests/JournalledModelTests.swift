@@ -110,7 +110,7 @@ private struct JournalledModel {
 
   /// Enters a command built from the command palette's completions.
   private mutating func enterSuggestedCommand() {
-    let words = [
+    let commandKeywords = [
       "request", "deliver", "drop", "duplicate", "hold", "release", "alter", "load", "crash",
       "restart", "fire", "delay", "cut", "lose", "heal", "partition", "rule", "silence",
       "equivocate", "misbehave", "honest", "twin", "forge", "run", "step", "back", "next", "goto",
@@ -119,7 +119,7 @@ private struct JournalledModel {
     press(.escape)
     press(.escape)
     press(.character(":"))
-    for character in pick(words) + " " { press(.character(character)) }
+    for character in pick(commandKeywords) + " " { press(.character(character)) }
     for _ in 0..<1 + randomInteger(below: 5) {
       for _ in 0..<randomInteger(below: 6) { press(.down) }
       press(.tab)
@@ -156,7 +156,7 @@ private struct JournalledModel {
       let loadedSession = try? SessionReader.read(text, limit: stepLimit)
     else {
       savedSessions.append(
-        SessionWriter.file(scenario, model.history, reached: reachedStops, program: "0.1"))
+        SessionWriter.fileContents(scenario, model.history, reached: reachedStops, program: "0.1"))
       return
     }
     // Bring the current journal up to date before it is replaced.
@@ -178,8 +178,10 @@ private struct JournalledModel {
   // MARK: Journalling
 
   /// The points at which the lesson has paused so far.
-  private var reachedStops: [ReachedStop] {
-    (model.lesson?.reachedMoments ?? []).enumerated().map { ReachedStop($0.offset + 1, $0.element) }
+  private var reachedStops: [ReachedLessonStop] {
+    (model.lesson?.stopPositionsToSave ?? []).enumerated().map {
+      ReachedLessonStop($0.offset + 1, $0.element)
+    }
   }
 
   mutating func updateJournal() {
@@ -187,7 +189,7 @@ private struct JournalledModel {
   }
 
   mutating func checkResumable() throws {
-    let savedFile = SessionWriter.file(
+    let savedFile = SessionWriter.fileContents(
       scenario, model.history, reached: reachedStops, program: "0.1")
     for text in [journal, savedFile] {
       let loadedSession = try SessionReader.read(text, limit: stepLimit)
@@ -197,7 +199,8 @@ private struct JournalledModel {
         throw ReplayMismatch(description: "other stops")
       }
       #expect(
-        SessionWriter.file(scenario, loadedSession.history, reached: reachedStops, program: "0.1")
+        SessionWriter.fileContents(
+          scenario, loadedSession.history, reached: reachedStops, program: "0.1")
           == savedFile)
     }
     if randomInteger(below: 2) == 0 {

@@ -4,14 +4,14 @@ import Terminal
 import Testing
 import TmuxSupport
 
-extension RealProgram {
+extension ProgramInTerminal {
   @Suite struct `Launching the program` {
     @Test func `launching without arguments shows a primary and three backups`()
       async throws
     {
-      let mirror = try await MirroredTerminal.started()
+      let mirroredTerminal = try await MirroredTerminal.launch()
 
-      let screen = try mirror.terminal.screen()
+      let screen = try mirroredTerminal.terminal.screen()
 
       for expectedText in [
         "R0 ★ primary", "R1 backup", "R2 backup", "R3 backup", "y why", "Waiting for", "q quit",
@@ -27,11 +27,11 @@ extension RealProgram {
     func `the program adapts its colours to the terminal type without changing the text`(
       environment: String, escapeSequence: String
     ) async throws {
-      var mirror = try await MirroredTerminal.started(environment: environment)
-      try mirror.type("llll")
-      try await mirror.waitUntilScreenMatches()
+      var mirroredTerminal = try await MirroredTerminal.launch(environment: environment)
+      try mirroredTerminal.type("llll")
+      try await mirroredTerminal.waitUntilScreenMatches()
 
-      let screen = try mirror.terminal.colouredScreen()
+      let screen = try mirroredTerminal.terminal.colouredScreen()
 
       #expect(screen.contains(escapeSequence))
       if escapeSequence == "[1m" { #expect(!screen.contains("[38;5;") && !screen.contains("[33m")) }
@@ -41,17 +41,18 @@ extension RealProgram {
     func `a terminal without line-drawing characters gets plain ASCII`(environment: String)
       async throws
     {
-      var mirror = try await MirroredTerminal.started(environment: environment, glyphs: .ascii)
-      try mirror.type("llll")
+      var mirroredTerminal = try await MirroredTerminal.launch(
+        environment: environment, glyphs: .ascii)
+      try mirroredTerminal.type("llll")
 
-      let screen = try await mirror.waitUntilScreenMatches()
+      let screen = try await mirroredTerminal.waitUntilScreenMatches()
 
       #expect(screen.unicodeScalars.allSatisfy { $0.isASCII })
     }
 
     @Test(arguments: [
       ("-u TERM", ConsoleError.termNotSet), ("TERM=", .termNotSet), ("TERM=dumb", .dumb("dumb")),
-      ("TERM=nonsense", .unknownName("nonsense")),
+      ("TERM=nonsense", .unknownTerminalType("nonsense")),
     ])
     func `an unusable TERM gives a one-line error with a suggestion`(
       environment: String, error: ConsoleError

@@ -2,12 +2,12 @@ import Foundation
 import Testing
 import TmuxSupport
 
-extension RealProgram {
+extension ProgramInTerminal {
   @Suite struct `Presenting a lesson in a terminal` {
     /// Returns each lesson's name and number of pauses, as reported by the `demos` and `check`
     /// commands.
     private static func lessons() throws -> [(name: String, stops: Int)] {
-      let program = "'\(builtProgram("pbftscope"))'"
+      let program = "'\(builtProgramPath("pbftscope"))'"
       let names = try runShell("\(program) demos").output.split(separator: "\n")
         .compactMap { $0.split(separator: " ").first }.filter { !$0.contains("/") }
       return try runShell("\(program) check \(names.joined(separator: " "))").output
@@ -34,7 +34,8 @@ extension RealProgram {
       }
     }
 
-    @Test func `a lesson continues after the user answers a question and crashes a replica as asked`()
+    @Test
+    func `a lesson continues after the user answers a question and crashes a replica as asked`()
       async throws
     {
       let tmux = try Tmux()
@@ -78,7 +79,7 @@ extension RealProgram {
         try await tmux.waitForText(" \(stop)/12 ")
       }
       let notes = try runShell(
-        "XDG_STATE_HOME='\(tmux.stateHome)' '\(builtProgram("pbftscope"))' notes --once"
+        "XDG_STATE_HOME='\(tmux.stateHome)' '\(builtProgramPath("pbftscope"))' notes --once"
       ).output
       #expect(notes.contains("stop 4 of 12") && notes.contains("answer: 2"), "\(notes)")
       #expect(notes.contains("next:"))

@@ -19,7 +19,7 @@ struct MirroredTerminal {
   ///
   /// `demo` is a file in `demos`, a path relative to the repository, or nil for the default
   /// scenario.
-  static func started(
+  static func launch(
     demo: String? = nil, columns: Int = 80, rows: Int = 24, environment: String = "",
     glyphs: Glyphs = .unicode
   ) async throws -> MirroredTerminal {
@@ -27,12 +27,12 @@ struct MirroredTerminal {
     let path = demo.map { repositoryPath($0.contains("/") ? $0 : "demos/\($0)") }
     try terminal.runProgram("--no-motion " + (path.map { "'\($0)'" } ?? ""))
     let size = Size(columns: columns, rows: rows)
-    var mirror = MirroredTerminal(
+    var mirroredTerminal = MirroredTerminal(
       terminal: terminal, model: try initialModel(path, glyphs), size: size)
-    mirror.model.preferences.showsAnimations = false
-    _ = mirror.model.update(.resize(size))
-    try await mirror.waitUntilScreenMatches()
-    return mirror
+    mirroredTerminal.model.preferences.showsAnimations = false
+    _ = mirroredTerminal.model.update(.resize(size))
+    try await mirroredTerminal.waitUntilScreenMatches()
+    return mirroredTerminal
   }
 
   private static func initialModel(_ path: String?, _ glyphs: Glyphs) throws -> Model {
@@ -42,11 +42,11 @@ struct MirroredTerminal {
         history: History(scenario.configuration), lesson: Lesson(scenario), glyphs: glyphs)
       let folder = repositoryPath("demos")
       let scenarioFolder = URL(fileURLWithPath: path).deletingLastPathComponent().path
-      model.library.demos =
+      model.scenarioLibrary.demos =
         try (scenarioFolder == folder ? [] : demos(in: scenarioFolder, .lesson))
         + DemoFile.Kind.allCases.flatMap { try demos(in: "\(folder)/\($0.folder)", $0) }
-      model.openFile = path
-      model.library.isAutosaved = true
+      model.openFilePath = path
+      model.scenarioLibrary.isAutosaved = true
       return model
     }
     var history = History(Configuration())
@@ -66,7 +66,7 @@ struct MirroredTerminal {
         let scenario = try Scenario(parsing: String(contentsOfFile: path, encoding: .utf8))
         return DemoFile(
           name: String(name.dropLast(5)), path: path, title: scenario.title ?? "",
-          stopCount: scenario.stopCount, kind: kind, topics: scenario.metadata.topics)
+          lessonStopCount: scenario.lessonStopCount, kind: kind, topics: scenario.metadata.topics)
       }
   }
 

@@ -14,7 +14,7 @@ private enum SystemWithoutTerminfo {
     """
 }
 
-extension RealProgram {
+extension ProgramInTerminal {
   @Suite(.enabled(if: SystemWithoutTerminfo.isAvailable))
   struct `Running without a terminfo database` {
     @Test(arguments: [

@@ -2,7 +2,7 @@ import Foundation
 import Testing
 import TmuxSupport
 
-extension RealProgram {
+extension ProgramInTerminal {
   @Suite struct `Terminal output without colour` {
     @Test(arguments: ["env NO_COLOR=1", ""])
     func `monochrome output uses bold and reverse video but no colour on any tab`(

@@ -6,9 +6,11 @@ import Simulation
 import Testing
 import TmuxSupport
 
-extension RealProgram {
+extension ProgramInTerminal {
   @Suite struct `The line-based --plain mode in a terminal` {
-    @Test func `the --plain prompt shows the step number and the name of the history branch`() async throws {
+    @Test func `the --plain prompt shows the step number and the name of the history branch`()
+      async throws
+    {
       let terminal = try Tmux(columns: 120, rows: 40)
       try terminal.runProgram("--plain")
       try await terminal.waitForText("step 1 main>")

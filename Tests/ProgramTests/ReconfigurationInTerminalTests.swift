@@ -2,7 +2,7 @@ import Cells
 import Testing
 import TmuxSupport
 
-extension RealProgram {
+extension ProgramInTerminal {
   /// Tests stepping, one event at a time, across a membership change on an 80x24 screen.
   @Suite struct `Reconfiguration in a terminal` {
     @Test(arguments: [
@@ -15,24 +15,24 @@ extension RealProgram {
       // The header abbreviates the epoch and the cluster size when space is short.
       let epochOneHeaderPattern = try Regex(
         "^ (e1|epoch 1,) (n=\(replicaCountAfter)|\(replicaCountAfter) replicas) ")
-      var mirror = try await MirroredTerminal.started(
+      var mirroredTerminal = try await MirroredTerminal.launch(
         demo: "Tests/IntegrationTests/ScenarioFiles/members-\(scenario).pbft", columns: 80, rows: 24
       )
-      try mirror.press(.character(" "), "Space")
-      try await mirror.waitUntilScreenMatches()
-      try mirror.type(":back view")
-      try mirror.press(.enter, "Enter")
-      #expect(try await mirror.waitUntilScreenMatches().contains(epochOneHeaderPattern))
+      try mirroredTerminal.press(.character(" "), "Space")
+      try await mirroredTerminal.waitUntilScreenMatches()
+      try mirroredTerminal.type(":back view")
+      try mirroredTerminal.press(.enter, "Enter")
+      #expect(try await mirroredTerminal.waitUntilScreenMatches().contains(epochOneHeaderPattern))
       for _ in 0..<12 {
-        try mirror.press(.left, "Left")
-        try await mirror.waitUntilScreenMatches()
+        try mirroredTerminal.press(.left, "Left")
+        try await mirroredTerminal.waitUntilScreenMatches()
       }
-      #expect(try await mirror.waitUntilScreenMatches().contains(headerBefore))
+      #expect(try await mirroredTerminal.waitUntilScreenMatches().contains(headerBefore))
       for _ in 0..<24 {
-        try mirror.press(.right, "Right")
-        try await mirror.waitUntilScreenMatches()
+        try mirroredTerminal.press(.right, "Right")
+        try await mirroredTerminal.waitUntilScreenMatches()
       }
-      #expect(try await mirror.waitUntilScreenMatches().contains(epochOneHeaderPattern))
+      #expect(try await mirroredTerminal.waitUntilScreenMatches().contains(epochOneHeaderPattern))
     }
   }
 }

@@ -6,71 +6,71 @@ import Simulation
 import Testing
 import TmuxSupport
 
-extension RealProgram {
+extension ProgramInTerminal {
   @Suite struct `Saving and loading sessions` {
     @Test func `the export command in the command palette writes the run as an SVG figure`()
       async throws
     {
-      var mirror = try await MirroredTerminal.started(
+      var mirroredTerminal = try await MirroredTerminal.launch(
         demo: "2-primary-crash.pbft", columns: 100, rows: 30)
-      try mirror.press(.character(" "), "Space")
-      let path = try mirror.scratchFile("figure.svg")
-      try await mirror.runCommand("export \"\(path)\" --seq 1", expecting: "exported: ")
+      try mirroredTerminal.press(.character(" "), "Space")
+      let path = try mirroredTerminal.scratchFile("figure.svg")
+      try await mirroredTerminal.runCommand("export \"\(path)\" --seq 1", expecting: "exported: ")
       #expect(try String(contentsOfFile: path, encoding: .utf8).contains("Seq 1 in view 0"))
     }
 
     @Test func `a saved session reopens at the step where it was saved`() async throws {
-      var mirror = try await MirroredTerminal.started(
+      var mirroredTerminal = try await MirroredTerminal.launch(
         demo: "2-primary-crash.pbft", columns: 100, rows: 30)
-      try mirror.press(.character(" "), "Space")
-      try mirror.press(.character(" "), "Space")
-      for _ in 0..<5 { try mirror.press(.left, "Left") }
-      try mirror.type("C2c")
-      try mirror.press(.right, "Right")
-      try await mirror.waitUntilScreenMatches()
-      let path = try mirror.scratchFile("session.pbft")
+      try mirroredTerminal.press(.character(" "), "Space")
+      try mirroredTerminal.press(.character(" "), "Space")
+      for _ in 0..<5 { try mirroredTerminal.press(.left, "Left") }
+      try mirroredTerminal.type("C2c")
+      try mirroredTerminal.press(.right, "Right")
+      try await mirroredTerminal.waitUntilScreenMatches()
+      let path = try mirroredTerminal.scratchFile("session.pbft")
 
-      try await mirror.runCommand("save \"\(path)\"", expecting: "saved: ")
-      let savedModel = mirror.model
-      try mirror.press(.right, "Right")
-      try await mirror.waitUntilScreenMatches()
-      try mirror.terminal.press("q")
-      try await mirror.terminal.expectExit(status: 0)
+      try await mirroredTerminal.runCommand("save \"\(path)\"", expecting: "saved: ")
+      let savedModel = mirroredTerminal.model
+      try mirroredTerminal.press(.right, "Right")
+      try await mirroredTerminal.waitUntilScreenMatches()
+      try mirroredTerminal.terminal.press("q")
+      try await mirroredTerminal.terminal.expectExit(status: 0)
 
-      let reopenedMirror = try await savedModel.expectOpened(
-        in: mirror, "'\(path)'", message: "q quit")
-      #expect(reopenedMirror.model.history.step == savedModel.history.step)
-      #expect(reopenedMirror.model.history.branches.count == 2)
+      let reopenedProgram = try await savedModel.expectOpened(
+        in: mirroredTerminal, "'\(path)'", message: "q quit")
+      #expect(reopenedProgram.model.history.step == savedModel.history.step)
+      #expect(reopenedProgram.model.history.branches.count == 2)
       let loaded = try SessionReader.read(String(contentsOfFile: path, encoding: .utf8))
       #expect(loaded.history.world == savedModel.history.world)
       #expect(loaded.reachedStops.count == 2)
       // The lesson continues from the last pause that it reached before the session was saved.
-      var continuedMirror = reopenedMirror
-      try continuedMirror.press(.character(" "), "Space")
-      try await continuedMirror.waitUntilScreenMatches()
+      var continuedProgram = reopenedProgram
+      try continuedProgram.press(.character(" "), "Space")
+      try await continuedProgram.waitUntilScreenMatches()
     }
 
     @Test func `loading a session from the command palette replaces the current session`()
       async throws
     {
-      var mirror = try await MirroredTerminal.started()
-      for _ in 0..<5 { try mirror.press(.right, "Right") }
-      let path = try mirror.scratchFile("session.pbft")
-      try await mirror.runCommand("save \"\(path)\"", expecting: "saved: ")
-      let savedModel = mirror.model
-      for _ in 0..<5 { try mirror.press(.right, "Right") }
-      try await mirror.waitUntilScreenMatches()
+      var mirroredTerminal = try await MirroredTerminal.launch()
+      for _ in 0..<5 { try mirroredTerminal.press(.right, "Right") }
+      let path = try mirroredTerminal.scratchFile("session.pbft")
+      try await mirroredTerminal.runCommand("save \"\(path)\"", expecting: "saved: ")
+      let savedModel = mirroredTerminal.model
+      for _ in 0..<5 { try mirroredTerminal.press(.right, "Right") }
+      try await mirroredTerminal.waitUntilScreenMatches()
 
-      try mirror.type(":load \"\(path)\"")
-      try mirror.terminal.press("Enter")
-      try await mirror.terminal.waitForText("loaded: ")
-      let reloadedMirror = try await savedModel.expectOpened(in: mirror)
+      try mirroredTerminal.type(":load \"\(path)\"")
+      try mirroredTerminal.terminal.press("Enter")
+      try await mirroredTerminal.terminal.waitForText("loaded: ")
+      let reloadedProgram = try await savedModel.expectOpened(in: mirroredTerminal)
 
-      var continuedMirror = reloadedMirror
-      try continuedMirror.press(.right, "Right")
-      try await continuedMirror.waitUntilScreenMatches()
+      var continuedProgram = reloadedProgram
+      try continuedProgram.press(.right, "Right")
+      try await continuedProgram.waitUntilScreenMatches()
       // The session that `load` replaced is still complete in its own autosave journal.
-      let finalSteps = try continuedMirror.journalPaths().map { path in
+      let finalSteps = try continuedProgram.journalPaths().map { path in
         try SessionReader.read(String(contentsOfFile: path, encoding: .utf8)).history.step
       }
       #expect(finalSteps.sorted() == [7, 11])
@@ -80,27 +80,28 @@ extension RealProgram {
       let textWithTitle =
         "title \"By hand\"\n" + (try String(contentsOfFile: path, encoding: .utf8))
       try textWithTitle.write(toFile: path, atomically: false, encoding: .utf8)
-      try mirror.type(":load \"\(path)\"")
-      try mirror.terminal.press("Enter")
-      try await mirror.terminal.waitForText("the file was edited or damaged in lines 1 to 4")
-      try mirror.type(":save \"\(path)\"")
-      try mirror.terminal.press("Enter")
-      try await mirror.terminal.waitForText("saved: ")
+      try mirroredTerminal.type(":load \"\(path)\"")
+      try mirroredTerminal.terminal.press("Enter")
+      try await mirroredTerminal.terminal.waitForText(
+        "the file was edited or damaged in lines 1 to 4")
+      try mirroredTerminal.type(":save \"\(path)\"")
+      try mirroredTerminal.terminal.press("Enter")
+      try await mirroredTerminal.terminal.waitForText("saved: ")
       let checksumPattern = #/checksum ~\w+/#
       #expect(
         try String(contentsOfFile: path, encoding: .utf8).replacing(checksumPattern, with: "")
           == textWithTitle.replacing(checksumPattern, with: ""))
       #expect(try MirroredTerminal.loadSession(at: path).report.lines == [])
 
-      try mirror.type(":load \"\(path)\" to line 5")
-      try mirror.terminal.press("Enter")
-      try await mirror.terminal.waitForText("loaded: ")
+      try mirroredTerminal.type(":load \"\(path)\" to line 5")
+      try mirroredTerminal.terminal.press("Enter")
+      try await mirroredTerminal.terminal.waitForText("loaded: ")
     }
 
     @Test func `loading an invalid file gives an error and changes nothing`() async throws {
-      var mirror = try await MirroredTerminal.started(columns: 160, rows: 30)
-      try mirror.press(.right, "Right")
-      let invalidFilePath = try mirror.scratchFile("bad.pbft")
+      var mirroredTerminal = try await MirroredTerminal.launch(columns: 160, rows: 30)
+      try mirroredTerminal.press(.right, "Right")
+      let invalidFilePath = try mirroredTerminal.scratchFile("bad.pbft")
       let text = "world seed=1\nsession 1 \"0.1\"\nrequest alice get x\nrestart R0\n"
       try text.write(toFile: invalidFilePath, atomically: false, encoding: .utf8)
       for (path, message) in [
@@ -108,8 +109,8 @@ extension RealProgram {
         ("/nowhere", "there is no such file"),
         ("/tmp", "this is a folder"), ("/dev/zero", "this is not a regular file"),
       ] {
-        try await mirror.runCommand("load \"\(path)\"", expecting: message)
-        #expect(mirror.model.history.step == 2)
+        try await mirroredTerminal.runCommand("load \"\(path)\"", expecting: message)
+        #expect(mirroredTerminal.model.history.step == 2)
       }
       #expect(try String(contentsOfFile: invalidFilePath, encoding: .utf8) == text)
     }
@@ -118,106 +119,108 @@ extension RealProgram {
     func `the hint on how to load part of a damaged file is not cut off on a small screen`()
       async throws
     {
-      var mirror = try await MirroredTerminal.started()
-      let invalidFilePath = try mirror.scratchFile("bad.pbft")
+      var mirroredTerminal = try await MirroredTerminal.launch()
+      let invalidFilePath = try mirroredTerminal.scratchFile("bad.pbft")
       let text = "world seed=1\nsession 1 \"0.1\"\nrequest alice get x\nrestart R0\n"
       try text.write(toFile: invalidFilePath, atomically: false, encoding: .utf8)
       let suggestedCommand = "load \"\(invalidFilePath)\" to line 4"
-      try mirror.type(":load \"\(invalidFilePath)\"")
-      try mirror.terminal.press("Enter")
+      try mirroredTerminal.type(":load \"\(invalidFilePath)\"")
+      try mirroredTerminal.terminal.press("Enter")
       // The suggested command wraps over several rows of the command palette, so compare without
       // spaces.
       let message = "can be loaded (3 lines, up to step 1): \(suggestedCommand)".filter {
         $0 != " "
       }
-      try await mirror.terminal.eventually(
-        "\(message) is offered", { try mirror.terminal.screen() }
+      try await mirroredTerminal.terminal.eventually(
+        "\(message) is offered", { try mirroredTerminal.terminal.screen() }
       ) {
         $0.filter { !$0.isWhitespace && $0 != "┃" }.contains(message)
       }
-      try mirror.terminal.press("C-u")
-      try mirror.terminal.type(suggestedCommand)
-      try mirror.terminal.press("Enter")
-      try await mirror.terminal.waitForText("loaded: ")
-      try await mirror.terminal.waitForText("step 1/1")
+      try mirroredTerminal.terminal.press("C-u")
+      try mirroredTerminal.terminal.type(suggestedCommand)
+      try mirroredTerminal.terminal.press("Enter")
+      try await mirroredTerminal.terminal.waitForText("loaded: ")
+      try await mirroredTerminal.terminal.waitForText("step 1/1")
     }
 
     @Test func `saved lesson progress is ignored if it skips an earlier part of the lesson`()
       async throws
     {
-      let mirror = try await MirroredTerminal.started()
-      let scenarioPath = try mirror.scratchFile("page.pbft")
+      let mirroredTerminal = try await MirroredTerminal.launch()
+      let scenarioPath = try mirroredTerminal.scratchFile("page.pbft")
       let text = "stop\nrequest alice get x\nstop\nsession 1 \"0.1\"\nrequest alice get x\n"
       for (reachedLines, expectedCount) in [("reached 2\n", 0), ("reached 1\nreached 2\n", 2)] {
         try (text + reachedLines).write(toFile: scenarioPath, atomically: false, encoding: .utf8)
-        try mirror.terminal.restart()
-        try mirror.terminal.runProgram("'\(scenarioPath)'")
-        try await mirror.terminal.waitForText("q quit")
-        try mirror.terminal.type(":save \"\(scenarioPath)\"")
-        try mirror.terminal.press("Enter")
-        try await mirror.terminal.waitForText("saved: ")
+        try mirroredTerminal.terminal.restart()
+        try mirroredTerminal.terminal.runProgram("'\(scenarioPath)'")
+        try await mirroredTerminal.terminal.waitForText("q quit")
+        try mirroredTerminal.terminal.type(":save \"\(scenarioPath)\"")
+        try mirroredTerminal.terminal.press("Enter")
+        try await mirroredTerminal.terminal.waitForText("saved: ")
         #expect(
           try MirroredTerminal.loadSession(at: scenarioPath).reachedStops.count == expectedCount)
       }
     }
 
     @Test func `saving to a full disk leaves the previous file intact`() async throws {
-      let mirror = try await MirroredTerminal.started(columns: 200)
-      let scenarioPath = try mirror.scratchFile("page.pbft")
+      let mirroredTerminal = try await MirroredTerminal.launch(columns: 200)
+      let scenarioPath = try mirroredTerminal.scratchFile("page.pbft")
       let demo = try String(
         contentsOfFile: repositoryPath("demos/2-primary-crash.pbft"), encoding: .utf8)
       let sessionText = demo + "session 1 \"0.1\"\nrequest alice append x a\nstep 3\n"
       try sessionText.write(toFile: scenarioPath, atomically: false, encoding: .utf8)
-      try mirror.terminal.restart()
-      try await mirror.terminal.waitForText("$")
-      try mirror.terminal.run("ulimit -f 1")
-      try mirror.terminal.runProgram("--no-journal '\(scenarioPath)'")
-      try await mirror.terminal.waitForText("q quit")
-      try mirror.terminal.type(":save \"\(scenarioPath)\"")
-      try mirror.terminal.press("Enter")
-      try await mirror.terminal.waitForText("the output is incomplete: ")
+      try mirroredTerminal.terminal.restart()
+      try await mirroredTerminal.terminal.waitForText("$")
+      try mirroredTerminal.terminal.run("ulimit -f 1")
+      try mirroredTerminal.terminal.runProgram("--no-journal '\(scenarioPath)'")
+      try await mirroredTerminal.terminal.waitForText("q quit")
+      try mirroredTerminal.terminal.type(":save \"\(scenarioPath)\"")
+      try mirroredTerminal.terminal.press("Enter")
+      try await mirroredTerminal.terminal.waitForText("the output is incomplete: ")
       #expect(try String(contentsOfFile: scenarioPath, encoding: .utf8) == sessionText)
       let remainingFiles = try FileManager.default.contentsOfDirectory(
-        atPath: mirror.terminal.stateHome)
+        atPath: mirroredTerminal.terminal.stateHome)
       // Only the autosave folder and the scenario remain: there is no partly written file.
       #expect(remainingFiles.filter { $0 != "pbftscope" } == ["page.pbft"])
     }
 
     @Test func `saving does not overwrite unrelated or externally modified files`() async throws {
-      var mirror = try await MirroredTerminal.started(columns: 160, rows: 30)
-      try mirror.press(.right, "Right")
-      let notesPath = try mirror.scratchFile("mine.txt")
+      var mirroredTerminal = try await MirroredTerminal.launch(columns: 160, rows: 30)
+      try mirroredTerminal.press(.right, "Right")
+      let notesPath = try mirroredTerminal.scratchFile("mine.txt")
       try "my notes\n".write(toFile: notesPath, atomically: false, encoding: .utf8)
-      let otherScenarioPath = try mirror.scratchFile("other.pbft")
+      let otherScenarioPath = try mirroredTerminal.scratchFile("other.pbft")
       try "step\n".write(toFile: otherScenarioPath, atomically: false, encoding: .utf8)
-      let scenarioPath = try mirror.scratchFile("page.pbft")
+      let scenarioPath = try mirroredTerminal.scratchFile("page.pbft")
 
-      try await mirror.runCommand(
+      try await mirroredTerminal.runCommand(
         "save \"\(notesPath)\"", expecting: "already exists with other content")
       #expect(try String(contentsOfFile: notesPath, encoding: .utf8) == "my notes\n")
-      try await mirror.runCommand(
+      try await mirroredTerminal.runCommand(
         "save \"\(otherScenarioPath)\"", expecting: "already exists with other content")
       #expect(try String(contentsOfFile: otherScenarioPath, encoding: .utf8) == "step\n")
-      try await mirror.runCommand(
-        "save \"\(mirror.terminal.stateHome)\"", expecting: "is not a regular file")
-      try await mirror.runCommand("save \"/nowhere/at/all\"", expecting: "cannot be written")
-      let journal = try #require(try mirror.journalPaths().first)
-      try await mirror.runCommand(
+      try await mirroredTerminal.runCommand(
+        "save \"\(mirroredTerminal.terminal.stateHome)\"", expecting: "is not a regular file")
+      try await mirroredTerminal.runCommand(
+        "save \"/nowhere/at/all\"", expecting: "cannot be written")
+      let journal = try #require(try mirroredTerminal.journalPaths().first)
+      try await mirroredTerminal.runCommand(
         "save \"\(journal)\"", expecting: "is the journal of a running pbftscope")
 
-      try await mirror.runCommand("save \"\(scenarioPath)\"", expecting: "saved: ")
+      try await mirroredTerminal.runCommand("save \"\(scenarioPath)\"", expecting: "saved: ")
       #expect(
-        try SessionReader.read(String(contentsOfFile: scenarioPath, encoding: .utf8)).linesPlayed
+        try SessionReader.read(String(contentsOfFile: scenarioPath, encoding: .utf8))
+          .replayedLineCount
           > 0)
-      try mirror.press(.right, "Right")
-      try await mirror.runCommand("save \"\(scenarioPath)\"", expecting: "saved: ")
+      try mirroredTerminal.press(.right, "Right")
+      try await mirroredTerminal.runCommand("save \"\(scenarioPath)\"", expecting: "saved: ")
       // A file that the user has changed since the last save is not overwritten either.
       try "my notes\n".write(toFile: scenarioPath, atomically: false, encoding: .utf8)
-      try await mirror.runCommand(
+      try await mirroredTerminal.runCommand(
         "save \"\(scenarioPath)\"", expecting: "already exists with other content")
       #expect(try String(contentsOfFile: scenarioPath, encoding: .utf8) == "my notes\n")
       let remainingFiles = try FileManager.default.contentsOfDirectory(
-        atPath: mirror.terminal.stateHome)
+        atPath: mirroredTerminal.terminal.stateHome)
       #expect(remainingFiles.sorted() == ["mine.txt", "other.pbft", "page.pbft", "pbftscope"])
     }
   }
@@ -247,20 +250,21 @@ extension Model {
   /// If `arguments` is not nil, the program is first restarted with those arguments. Use the
   /// returned terminal for further key presses and screen checks.
   fileprivate func expectOpened(
-    in mirror: MirroredTerminal, _ arguments: String? = nil, message: String = "loaded: "
+    in mirroredTerminal: MirroredTerminal, _ arguments: String? = nil, message: String = "loaded: "
   ) async throws -> MirroredTerminal {
     if let arguments {
-      try mirror.terminal.restart()
-      try mirror.terminal.runProgram(arguments)
+      try mirroredTerminal.terminal.restart()
+      try mirroredTerminal.terminal.runProgram(arguments)
     }
-    try await mirror.terminal.waitForText(message)
+    try await mirroredTerminal.terminal.waitForText(message)
     let model = Model(history: history, lesson: lesson)
-    var reopenedMirror = MirroredTerminal(
-      terminal: mirror.terminal, model: model, size: mirror.size)
-    try reopenedMirror.resize(columns: mirror.size.columns, rows: mirror.size.rows)
+    var reopenedProgram = MirroredTerminal(
+      terminal: mirroredTerminal.terminal, model: model, size: mirroredTerminal.size)
+    try reopenedProgram.resize(
+      columns: mirroredTerminal.size.columns, rows: mirroredTerminal.size.rows)
     // Press a key to clear the "loaded" message before comparing the screens.
-    if arguments == nil { try reopenedMirror.press(.escape, "Escape") }
-    try await reopenedMirror.waitUntilScreenMatches()
-    return reopenedMirror
+    if arguments == nil { try reopenedProgram.press(.escape, "Escape") }
+    try await reopenedProgram.waitUntilScreenMatches()
+    return reopenedProgram
   }
 }

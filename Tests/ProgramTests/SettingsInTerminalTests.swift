@@ -2,7 +2,7 @@ import Foundation
 import Testing
 import TmuxSupport
 
-extension RealProgram {
+extension ProgramInTerminal {
   @Suite struct `The settings file in a terminal` {
     /// Returns a terminal whose settings file contains `settings`.
     private func terminal(_ settings: String, columns: Int = 100) throws -> Tmux {
@@ -52,10 +52,10 @@ extension RealProgram {
       async throws
     {
       let terminal = try terminal("pace 3\ntheme blue\n", columns: 200)
-      try terminal.run("clear; echo quit | '\(builtProgram("pbftscope"))' --plain --no-journal")
+      try terminal.run("clear; echo quit | '\(builtProgramPath("pbftscope"))' --plain --no-journal")
       try await terminal.waitForText("config: line 1, column 6: there is no pace \"3\"")
       try await terminal.waitForText("config: line 2, column 7: there is no theme \"blue\"")
-      try terminal.run("clear; '\(builtProgram("pbftscope"))' | cat")
+      try terminal.run("clear; '\(builtProgramPath("pbftscope"))' | cat")
       try await terminal.waitForText("config: line 1, column 6: there is no pace \"3\"")
       try await terminal.waitForText("the screen needs a terminal")
     }

@@ -7,16 +7,16 @@ import Simulation
 import Testing
 import TmuxSupport
 
-extension RealProgram {
+extension ProgramInTerminal {
   @Suite struct `The Start tab in a terminal` {
     @Test
     func
       `each demo or cluster opened from the Start tab is autosaved to a separate file`()
       async throws
     {
-      let mirror = try await MirroredTerminal.started(
+      let mirroredTerminal = try await MirroredTerminal.launch(
         demo: "2-primary-crash.pbft", columns: 100, rows: 30)
-      let terminal = mirror.terminal
+      let terminal = mirroredTerminal.terminal
       try terminal.type("2c")
       try await terminal.waitForText("R2 ✗ CRASHED")
 
@@ -66,7 +66,7 @@ extension RealProgram {
       try terminal.type("q")
       try await terminal.expectExit(status: 0)
 
-      let journals = try mirror.journalPaths()
+      let journals = try mirroredTerminal.journalPaths()
       let summaries = try journals.map { path -> String in
         let session = try MirroredTerminal.loadSession(at: path)
         let n = session.history.world.replicas.count

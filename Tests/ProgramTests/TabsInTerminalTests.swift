@@ -3,113 +3,117 @@ import Cells
 import Testing
 import TmuxSupport
 
-extension RealProgram {
+extension ProgramInTerminal {
   /// Checks that the terminal shows exactly what the model draws for each tab.
   @Suite struct `Every tab at several terminal sizes` {
     /// Starts the demo in which the primary crashes, and advances it far enough for every tab to
     /// have content.
     private func startCrashDemo(_ columns: Int, _ rows: Int) async throws -> MirroredTerminal {
-      var mirror = try await MirroredTerminal.started(
+      var mirroredTerminal = try await MirroredTerminal.launch(
         demo: "2-primary-crash.pbft", columns: columns, rows: rows)
       for _ in 0..<6 {
-        try mirror.press(.character(" "), "Space")
-        try await mirror.waitUntilScreenMatches()
+        try mirroredTerminal.press(.character(" "), "Space")
+        try await mirroredTerminal.waitUntilScreenMatches()
       }
-      return mirror
+      return mirroredTerminal
     }
 
     @Test(arguments: [(64, 20), (80, 24), (120, 36)])
     func `each tab opens with its keyboard shortcut and is drawn correctly after key presses`(
       columns: Int, rows: Int
     ) async throws {
-      var mirror = try await startCrashDemo(columns, rows)
+      var mirroredTerminal = try await startCrashDemo(columns, rows)
       for tab in Tab.allCases {
-        try mirror.type(String(tab.shortcutKey))
-        try await mirror.waitUntilScreenMatches()
-        #expect(mirror.model.tab == tab)
+        try mirroredTerminal.type(String(tab.shortcutKey))
+        try await mirroredTerminal.waitUntilScreenMatches()
+        #expect(mirroredTerminal.model.tab == tab)
         for (key, name) in [
           (Key.down, "Down"), (.up, "Up"), (.character("z"), "z"), (.escape, "Escape"),
           (.character("+"), "+"), (.character("-"), "-"), (.character("i"), "i"),
           (.character("i"), "i"),
         ] {
-          try mirror.press(key, name)
-          try await mirror.waitUntilScreenMatches()
+          try mirroredTerminal.press(key, name)
+          try await mirroredTerminal.waitUntilScreenMatches()
         }
         // Esc clears a selection within the tab before it leaves the tab.
-        for _ in 0..<3 where mirror.model.tab != .cluster {
-          try mirror.press(.escape, "Escape")
-          try await mirror.waitUntilScreenMatches()
+        for _ in 0..<3 where mirroredTerminal.model.tab != .cluster {
+          try mirroredTerminal.press(.escape, "Escape")
+          try await mirroredTerminal.waitUntilScreenMatches()
         }
-        #expect(mirror.model.tab == .cluster)
+        #expect(mirroredTerminal.model.tab == .cluster)
       }
-      try mirror.terminal.press("q")
-      try await mirror.terminal.expectExit(status: 0)
+      try mirroredTerminal.terminal.press("q")
+      try await mirroredTerminal.terminal.expectExit(status: 0)
     }
 
     @Test func `text in many writing systems stays aligned on every tab`() async throws {
-      var mirror = try await MirroredTerminal.started(
+      var mirroredTerminal = try await MirroredTerminal.launch(
         demo: "Tests/ScreensTests/Golden/texts.pbft", columns: 90)
-      try mirror.press(.character(" "), "Space")
-      try await mirror.waitUntilScreenMatches()
+      try mirroredTerminal.press(.character(" "), "Space")
+      try await mirroredTerminal.waitUntilScreenMatches()
       for tab in Tab.allCases {
-        try mirror.type(String(tab.shortcutKey))
-        try await mirror.waitUntilScreenMatches()
+        try mirroredTerminal.type(String(tab.shortcutKey))
+        try await mirroredTerminal.waitUntilScreenMatches()
       }
-      try mirror.type(":request bob put 账 \"é主👩‍💻\"")
-      try await mirror.waitUntilScreenMatches()
-      try mirror.press(.backspace, "BSpace")
-      try mirror.press(.backspace, "BSpace")
-      try mirror.press(.enter, "Enter")
-      #expect(try await mirror.waitUntilScreenMatches().contains("put \"账\" \"é主\""))
+      try mirroredTerminal.type(":request bob put 账 \"é主👩‍💻\"")
+      try await mirroredTerminal.waitUntilScreenMatches()
+      try mirroredTerminal.press(.backspace, "BSpace")
+      try mirroredTerminal.press(.backspace, "BSpace")
+      try mirroredTerminal.press(.enter, "Enter")
+      #expect(try await mirroredTerminal.waitUntilScreenMatches().contains("put \"账\" \"é主\""))
       // Switch to the Cluster tab before quitting with q, because on the Start tab that key would
       // start a search.
-      try mirror.terminal.press("C", "q")
-      try await mirror.terminal.expectExit(status: 0)
+      try mirroredTerminal.terminal.press("C", "q")
+      try await mirroredTerminal.terminal.expectExit(status: 0)
     }
 
     @Test
     func `each tab opens with a click on its name and is drawn correctly after mouse input`()
       async throws
     {
-      var mirror = try await startCrashDemo(80, 24)
+      var mirroredTerminal = try await startCrashDemo(80, 24)
       // The tab bar lists Compare only for scenarios with several simulations.
       for tab in Tab.allCases where tab != .compare {
         // At 80 columns, two tabs are hidden behind a "more" button, so reaching a tab can take two
         // clicks.
-        for _ in 0..<2 where mirror.model.tab != tab {
-          let row = mirror.expectedScreen.split(separator: "\n", omittingEmptySubsequences: false)[
-            1]
+        for _ in 0..<2 where mirroredTerminal.model.tab != tab {
+          let row = mirroredTerminal.expectedScreen.split(
+            separator: "\n", omittingEmptySubsequences: false)[
+              1]
           let nameRange = try #require(row.firstRange(of: tab.title) ?? row.firstRange(of: "more"))
-          try mirror.click(row.distance(from: row.startIndex, to: nameRange.lowerBound), 1)
-          try await mirror.waitUntilScreenMatches()
+          try mirroredTerminal.click(
+            row.distance(from: row.startIndex, to: nameRange.lowerBound), 1)
+          try await mirroredTerminal.waitUntilScreenMatches()
         }
-        #expect(mirror.model.tab == tab)
+        #expect(mirroredTerminal.model.tab == tab)
         for y in [3, 6, 10, 14, 18] {
           for button in [0, 64, 65] {
-            try mirror.click(7 * y % 80, y, button: button)
-            try await mirror.waitUntilScreenMatches()
+            try mirroredTerminal.click(7 * y % 80, y, button: button)
+            try await mirroredTerminal.waitUntilScreenMatches()
           }
         }
         // Return to the Cluster tab without pressing Esc more often than needed. An extra Esc
         // causes no redraw to wait for, so it could merge with the next mouse event's escape
         // sequence.
-        while mirror.model.tab != .cluster || mirror.model.overlay != nil {
-          try mirror.press(.escape, "Escape")
-          try await mirror.waitUntilScreenMatches()
+        while mirroredTerminal.model.tab != .cluster || mirroredTerminal.model.overlay != nil {
+          try mirroredTerminal.press(.escape, "Escape")
+          try await mirroredTerminal.waitUntilScreenMatches()
         }
       }
     }
 
     @Test func `pressing "m" turns mouse support off and on`() async throws {
-      var mirror = try await startCrashDemo(80, 24)
-      func mouseFlag() throws -> String { try mirror.terminal.expandFormat("#{mouse_any_flag}") }
-      let initialFlag = try mouseFlag()
-      #expect(initialFlag == "1")
+      var mirroredTerminal = try await startCrashDemo(80, 24)
+      func mouseReportingState() throws -> String {
+        try mirroredTerminal.terminal.expandFormat("#{mouse_any_flag}")
+      }
+      let initialMouseState = try mouseReportingState()
+      #expect(initialMouseState == "1")
       for expected in ["0", "1"] {
-        try mirror.type("m")
-        try await mirror.waitUntilScreenMatches()
-        let actualMouseFlag = try mouseFlag()
-        #expect(actualMouseFlag == expected)
+        try mirroredTerminal.type("m")
+        try await mirroredTerminal.waitUntilScreenMatches()
+        let actualMouseState = try mouseReportingState()
+        #expect(actualMouseState == expected)
       }
     }
   }

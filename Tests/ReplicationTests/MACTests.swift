@@ -23,9 +23,12 @@ import Testing
   ) {
     let honestSigner = signer(0, scheme)
     #expect(acceptingReplicas(for: honestSigner) == [1, 2, 3])
-    #expect(acceptingReplicas(for: honestSigner.failing(for: ReplicaSet([replicas[2]]))) == [1, 3])
-    #expect(acceptingReplicas(for: honestSigner.failing(for: ReplicaSet(replicas))) == [])
-    #expect(acceptingReplicas(for: honestSigner.addressing(replicas[3])) == [3])
+    #expect(
+      acceptingReplicas(for: honestSigner.withInvalidSignatures(for: ReplicaSet([replicas[2]])))
+        == [1, 3])
+    #expect(
+      acceptingReplicas(for: honestSigner.withInvalidSignatures(for: ReplicaSet(replicas))) == [])
+    #expect(acceptingReplicas(for: honestSigner.usingSingleMAC(for: replicas[3])) == [3])
     #expect(acceptingReplicas(for: honestSigner.usingSignatures) == [0, 1, 2, 3])
     #expect(acceptingReplicas(for: honestSigner.withCorruptSignatures) == [])
     #expect(acceptingReplicas(for: signer(1, scheme)) == [])
@@ -48,8 +51,8 @@ import Testing
       for keyNumber in 0..<Authenticator.keyCount {
         var signer = signer(sender, .ideal)
         for other in replicas where other.index != sender { signer.useKey(keyNumber, for: other) }
-        let checks = KeyDirectory(seed: 1).repeatMACChecks(
-          of: signer.sign { content }, over: content, claiming: KeyName(signer.owner, epoch: nil),
+        let checks = KeyDirectory(seed: 1).reverifyMACs(
+          of: signer.sign { content }, over: content, claiming: KeyID(signer.owner, epoch: nil),
           client: nil)
         #expect(checks.allSatisfy { $0.isValid && $0.keyNumber == keyNumber })
         macValues += checks.map(\.tag)
@@ -59,16 +62,17 @@ import Testing
   }
 
   @Test func `a MAC fails verification if the message is altered`() {
-    let name = SessionKeyName(
-      sender: KeyName(.replica(replicas[0]), epoch: nil), receiver: .replica(replicas[1]),
+    let sessionKeyName = SessionKeyName(
+      sender: KeyID(.replica(replicas[0]), epoch: nil), receiver: .replica(replicas[1]),
       keyNumber: 0
     )
-    let key = SessionKey(name, from: KeyDirectory(seed: 1).masterKey)
+    let key = SessionKey(sessionKeyName, from: KeyDirectory(seed: 1).masterKey)
     #expect(key.verifies(key.mac(over: [1, 2]), over: [1, 2]))
     #expect(!key.verifies(key.mac(over: [1, 2]), over: [1, 3]))
   }
 
-  @Test func `with 16 replicas, a multicast carries 15 MACs and a message to a client carries one`() {
+  @Test func `with 16 replicas, a multicast carries 15 MACs and a message to a client carries one`()
+  {
     let allReplicas = (0..<16).map { ReplicaID($0) }
     var signer = Signer(owner: .replica(allReplicas[15]), seed: 1, scheme: .ideal).usingMACs(
       for: allReplicas)

@@ -20,8 +20,8 @@ import Testing
     let world = try playScenario("without=\(rule)").world
     for seed: UInt64 in 1...5 {
       let attack = try #require(world.search(seed: seed).attack, "seed \(seed)")
-      #expect((1...6).contains(attack.moveCount))
-      #expect(try world.expectReplays(attack) <= 1)
+      #expect((1...6).contains(attack.attackerMoveCount))
+      #expect(try world.replayAndVerify(attack) <= 1)
       var worldWithAllRules = try playScenario("").world
       for command in attack.commands.dropLast() + [.run(.seconds(10))] {
         _ = try? worldWithAllRules.perform(command)
@@ -38,7 +38,7 @@ import Testing
   ) throws {
     let world = try playScenario(settings).world
     let attack = try #require(world.search(byzantine: byzantineCount).attack)
-    #expect(try world.expectReplays(attack) == byzantineCount)
+    #expect(try world.replayAndVerify(attack) == byzantineCount)
   }
 
   @Test(arguments: [
@@ -55,7 +55,7 @@ import Testing
   {
     let world = try playScenario(settings, lines.joined(separator: "\n"), "rule committed off")
       .world
-    #expect(try world.expectReplays(#require(world.search().attack)) <= 1)
+    #expect(try world.replayAndVerify(#require(world.search().attack)) <= 1)
   }
 
   @Test(arguments: [
@@ -71,11 +71,10 @@ import Testing
     #expect(search.planCount == 1_000 && search.stepCount > 20_000)
   }
 
-  @Test func `the attack search finds a replayable attack after a membership change`() throws
-  {
+  @Test func `the attack search finds a replayable attack after a membership change`() throws {
     let world = try playScenario("spare=1", "request admin members 0: +R4", "run 5s").world
     let attack = try #require(world.search("R3 refused one-pre-prepare", byzantine: 1).attack)
-    try world.expectReplays(attack)
+    try world.replayAndVerify(attack)
     let line = "misbehave R0 withhold PRE-PREPARE v 1.2"
     #expect(try Command(parsing: line, in: Vocabulary(world.configuration)).text == line)
   }
@@ -84,7 +83,7 @@ import Testing
     let world = try playScenario(
       "protocol=vr heartbeat=100ms T=20s", "cut alice>*", "request alice put x 2"
     ).world
-    try world.expectReplays(#require(world.search("R2 crashed").attack))
+    try world.replayAndVerify(#require(world.search("R2 crashed").attack))
   }
 
   @Test func `replicas that are already faulty count towards the search's fault limit`() throws {
@@ -117,8 +116,8 @@ import Testing
   ) throws {
     let world = try playScenario(settings).world
     let attack = try #require(world.search(goal).attack)
-    try world.expectReplays(attack)
-    #expect(attack.moveCount <= maxMoves)
+    try world.replayAndVerify(attack)
+    #expect(attack.attackerMoveCount <= maxMoves)
   }
 
   @Test
@@ -130,7 +129,7 @@ import Testing
     for command in try #require(initialWorld.search("violated prepared-unique").attack).commands {
       _ = try world.perform(command)
     }
-    try world.expectReplays(#require(world.search().attack))
+    try world.replayAndVerify(#require(world.search().attack))
   }
 
   @Test func `running the attack search in parallel or incrementally does not change its result`()
@@ -139,9 +138,9 @@ import Testing
     let world = try playScenario("without=durable-view").world
     let singleJobSearch = try world.search()
     let attack = try #require(singleJobSearch.attack)
-    #expect(attack.planNumber > 2 * PlanBatch.size)
+    #expect(attack.attemptNumber > 2 * AttackPlanBatch.size)
     var incrementalSearch = try AttackSearch(for: attack.goal, from: world, limits: SearchLimits())
-    while !incrementalSearch.isOver { incrementalSearch.proceed() }
+    while !incrementalSearch.isOver { incrementalSearch.advanceSearch() }
     for otherSearch in [try world.search(jobs: 2), try world.search(jobs: 7), incrementalSearch] {
       #expect(otherSearch.attack == attack && otherSearch.planCount == singleJobSearch.planCount)
     }
@@ -162,14 +161,15 @@ import Testing
     #expect(shards.map(\.stepCount).reduce(0, +) == unshardedSearch.stepCount)
   }
 
-  @Test func `mutating a candidate attack leaves about three quarters of its random seeds unchanged`() {
+  @Test
+  func `mutating a candidate attack leaves about three quarters of its random seeds unchanged`() {
     var random = RandomSource(1)
-    let seeds = PlanSeeds(&random)
+    let seeds = AttackPlanSeeds(&random)
     let unchangedCount = (0..<100).map { _ in
       let mutatedSeeds = seeds.mutated(&random)
-      return PlanSeeds.Decision.allCases.count { mutatedSeeds[$0] == seeds[$0] }
+      return AttackPlanSeeds.RandomChoice.allCases.count { mutatedSeeds[$0] == seeds[$0] }
     }.reduce(0, +)
-    #expect((70...80).contains(unchangedCount / PlanSeeds.Decision.allCases.count))
+    #expect((70...80).contains(unchangedCount / AttackPlanSeeds.RandomChoice.allCases.count))
   }
 
   @Test(arguments: ["", "0/4", "5/4", "1/0", "1", "1/2/3", "a/b", "-1/4", "1/2000000"])
@@ -187,7 +187,7 @@ import Testing
           debugger.reject()
         }
       }
-      #expect(debugger.shortestPassing == requiredElements)
+      #expect(debugger.shortestPassingList == requiredElements)
     }
   }
 }

@@ -9,9 +9,9 @@ import Testing
 
 @Suite struct `A series of random runs (Campaign)` {
   @Test func `the statistics of a series of random runs do not depend on the order of the seeds`() {
-    var campaign = Campaign()
+    var campaign = FuzzCampaign()
     campaign.run(seeds: 1...8)
-    var reorderedCampaign = Campaign()
+    var reorderedCampaign = FuzzCampaign()
     reorderedCampaign.run(seeds: [1, 3, 5, 7, 2, 4, 6, 8])
     #expect(reorderedCampaign.statistics == campaign.statistics)
     #expect(campaign.statistics.runCount == 8 && campaign.failure == nil)
@@ -22,24 +22,26 @@ import Testing
   func `random runs give the same result in parallel as in sequence`(jobs: Int) throws {
     // With this rule off, the first seeds pass and several later seeds fail, so the parallel search
     // must pick the earliest failure.
-    var sequentialCampaign = Campaign(rulesOff: [.committed])
+    var sequentialCampaign = FuzzCampaign(rulesOff: [.committed])
     sequentialCampaign.run(seeds: 1...300) { $0.failure != nil }
-    var campaign = Campaign(rulesOff: [.committed])
+    var campaign = FuzzCampaign(rulesOff: [.committed])
     campaign.search(from: 1, jobs: jobs)
     let failure = try #require(campaign.failure)
     #expect(
       failure.scenario == sequentialCampaign.failure?.scenario
         && campaign.statistics == sequentialCampaign.statistics)
     #expect(failure.statistics == sequentialCampaign.failure?.statistics)
-    #expect(failure.faultCommandCount == sequentialCampaign.failure?.faultCommandCount)
+    #expect(
+      failure.commandCountWhenFaultsStopped
+        == sequentialCampaign.failure?.commandCountWhenFaultsStopped)
     #expect(UInt64(campaign.statistics.runCount) == failure.seed)
-    var campaignNearMaxSeed = Campaign()
-    campaignNearMaxSeed.search(from: .max - 2, jobs: jobs)
-    #expect(campaignNearMaxSeed.statistics.runCount == 3)
+    var runsOfLastThreeSeeds = FuzzCampaign()
+    runsOfLastThreeSeeds.search(from: .max - 2, jobs: jobs)
+    #expect(runsOfLastThreeSeeds.statistics.runCount == 3)
   }
 
   @Test func `a series of random runs ends when its stop condition becomes true`() {
-    var campaign = Campaign()
+    var campaign = FuzzCampaign()
     campaign.search(from: 1, jobs: 1) { $0.statistics.runCount == 2 }
     #expect(campaign.statistics.runCount == 2)
   }
@@ -53,7 +55,7 @@ import Testing
       longRun.statistics.abandonedRunCount == 1 && longRun.statistics.stepCount >= Trial.maxSteps)
     #expect(longRun.isSuccess && longRun.problemDescriptions.isEmpty)
     var pollCount = 0
-    var campaign = Campaign(rulesOff: disabledRules)
+    var campaign = FuzzCampaign(rulesOff: disabledRules)
     campaign.run(seeds: 16_000...) { _ in
       pollCount += 1
       return pollCount > 10
@@ -68,7 +70,7 @@ import Testing
   ) throws {
     var disabledRules = RuleSet()
     disabledRules.insert(rule)
-    var campaign = Campaign(rulesOff: disabledRules)
+    var campaign = FuzzCampaign(rulesOff: disabledRules)
     campaign.run(seeds: 1...300) { $0.failure != nil }
     let failure = try #require(campaign.failure, "300 walks without \(rule.name) went well")
     let minimisedFailure = Minimiser.minimised(failure, maxReplays: 600)
@@ -88,7 +90,7 @@ import Testing
   @Test func `a liveness failure found by random runs is minimised to a replayable scenario`()
     throws
   {
-    var campaign = Campaign(rulesOff: [.resend, .reconnect])
+    var campaign = FuzzCampaign(rulesOff: [.resend, .reconnect])
     campaign.run(seeds: 1...300) { $0.failure != nil }
     let failure = try #require(campaign.failure, "300 walks without resend went well")
     let problem = try #require(failure.livenessFailure)
@@ -106,7 +108,7 @@ import Testing
   func `random runs find a lagging replica if replicas do not catch up after reconnecting`()
     throws
   {
-    var campaign = Campaign(rulesOff: [.reconnect])
+    var campaign = FuzzCampaign(rulesOff: [.reconnect])
     campaign.run(seeds: 1...100) { $0.failure != nil }
     let failure = try #require(campaign.failure, "100 walks without reconnect went well")
     #expect(failure.livenessFailure?.contains("still behind") == true)
@@ -114,7 +116,7 @@ import Testing
   }
 
   @Test func `the minimisation of a failing run can be stopped early`() throws {
-    var campaign = Campaign(rulesOff: [.committed])
+    var campaign = FuzzCampaign(rulesOff: [.committed])
     campaign.run(seeds: 1...300) { $0.failure != nil }
     let failure = try #require(campaign.failure)
     var pollCount = 0
@@ -135,7 +137,7 @@ import Testing
       minimisedOutcome.commands == outcome.commands
         && minimisedOutcome.statistics == outcome.statistics)
     #expect(minimisedOutcome.scenario == outcome.scenario)
-    #expect(minimisedOutcome.faultCommandCount == outcome.faultCommandCount)
+    #expect(minimisedOutcome.commandCountWhenFaultsStopped == outcome.commandCountWhenFaultsStopped)
     #expect(outcome.scenario.commands == outcome.commands)
   }
 }

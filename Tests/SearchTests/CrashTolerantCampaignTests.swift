@@ -10,7 +10,7 @@ import Testing
   func `random VR and Multi-Paxos runs stay safe and answer every request after faults end`(
     replicationProtocol: ReplicationProtocol
   ) {
-    var campaign = Campaign(of: replicationProtocol)
+    var campaign = FuzzCampaign(of: replicationProtocol)
     campaign.run(seeds: 1...400) { $0.failure != nil }
     let problems = campaign.failure?.problemDescriptions ?? []
     #expect(problems.isEmpty, "seed \(campaign.failure?.seed ?? 0): \(problems)")
@@ -33,7 +33,7 @@ import Testing
   func `random runs find a violation when a VR or Multi-Paxos safety rule is off`(
     rule: Rule, replicationProtocol: ReplicationProtocol
   ) throws {
-    var campaign = Campaign(of: replicationProtocol, rulesOff: [rule])
+    var campaign = FuzzCampaign(of: replicationProtocol, rulesOff: [rule])
     campaign.run(seeds: 1...4_000) { $0.statistics.violationCount > 0 }
     let failure = try #require(campaign.failure, "\(rule.name) is missed by nobody")
     #expect(!failure.violations.isEmpty, "\(rule.name): \(failure.problemDescriptions)")

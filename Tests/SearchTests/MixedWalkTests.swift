@@ -22,9 +22,9 @@ import Testing
     // Two more regression seeds. With 44_464, a proposal arrives so late that its timestamp is too
     // far from the receiver's clock. With 41_439, only one correct replica has executed a batch.
     let rareCaseSeed: UInt64 = part == 0 ? 44_464 : 41_439
-    for seed in Seeds.part(part, of: 2, outOf: 300) + [conflictSeed, rareCaseSeed] {
+    for seed in Seeds.group(part, of: 2, seedCount: 300) + [conflictSeed, rareCaseSeed] {
       var walk = RandomWalk(seed: seed, mixed: true, optimised: seed != conflictSeed)
-      walk.finish()
+      walk.runToCompletion()
       for problem in walk.outcome.problemDescriptions { fail(problem, seed) }
       if walk.outcome.statistics.abandonedRunCount > 0 { fail("given up", seed) }
       if walk.world.members.epoch > 0 {
@@ -48,14 +48,15 @@ import Testing
   func `a random run that emulates release 0.3 detects that release's stalled view change`()
     throws
   {
-    var legacyWalk = RandomWalk(seed: 13, mixed: true, like: .third)
-    legacyWalk.finish()
-    #expect(legacyWalk.outcome.livenessFailure?.contains("from view 2.0 to view 2.3") == true)
+    var oldReleaseRun = RandomWalk(seed: 13, mixed: true, like: .third)
+    oldReleaseRun.runToCompletion()
+    #expect(oldReleaseRun.outcome.livenessFailure?.contains("from view 2.0 to view 2.3") == true)
     // A failing run is saved as a scenario, so each of its commands must survive printing and
     // parsing.
     let lines =
-      ["world " + legacyWalk.world.configuration.text] + legacyWalk.trial.commands.map(\.text)
+      ["world " + oldReleaseRun.world.configuration.text] + oldReleaseRun.trial.commands.map(\.text)
     let savedScenario = try Scenario(parsing: lines.joined(separator: "\n"))
-    #expect(savedScenario.lines.map(\.statement) == legacyWalk.trial.commands.map { .command($0) })
+    #expect(
+      savedScenario.lines.map(\.statement) == oldReleaseRun.trial.commands.map { .command($0) })
   }
 }

@@ -11,10 +11,10 @@ import Testing
     -> [String]
   {
     let condition = try history.world.condition(text)
-    var analysis = try NeededFaults(for: condition, in: history)
+    var analysis = try NeededFaultsSearch(for: condition, in: history)
     while !analysis.isOver { try analysis.proceed(for: workPerCall) }
     var minimisedHistory = History(history.world.configuration)
-    for command in analysis.commands { try minimisedHistory.perform(command) }
+    for command in analysis.bestReplayCommands { try minimisedHistory.perform(command) }
     #expect(minimisedHistory.world.holds(condition))
     for fault in analysis.faults {
       #expect(history.recordedAction(after: fault.step - 1) == .command(fault.command))
@@ -32,7 +32,8 @@ import Testing
     #expect(try neededFaults("R1 view 1", in: history, workPerCall: workPerCall) == ["crash R0"])
   }
 
-  @Test func `fault minimisation preserves the order of a crash and deliveries at the same instant`()
+  @Test
+  func `fault minimisation preserves the order of a crash and deliveries at the same instant`()
     throws
   {
     let history = try playScenario(
@@ -67,7 +68,8 @@ import Testing
     #expect(try neededFaults("alice/1 accepted", in: history) == [])
   }
 
-  @Test func `a disabled rule is listed among the causes of the violation that it allowed`() throws {
+  @Test func `a disabled rule is listed among the causes of the violation that it allowed`() throws
+  {
     var history = try playScenario("", "delay R3>bob 1ms", "rule prepared off")
     for command in try #require(history.world.search().attack).commands {
       try history.perform(command)

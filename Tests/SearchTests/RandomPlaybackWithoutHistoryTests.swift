@@ -33,17 +33,17 @@ import Testing
 
   @Test(arguments: 0..<4)
   func `random scenarios give the same result with and without a stored history`(part: Int) {
-    var historyFreeCount = 0
-    for seed in Seeds.part(part, of: 4, outOf: 120) {
+    var runsWithoutHistory = 0
+    for seed in Seeds.group(part, of: 4, seedCount: 120) {
       var walk = RandomWalk(seed: seed)
-      walk.finish()
+      walk.runToCompletion()
       let scenario = walk.outcome.scenario
       var historyFreeScenario = scenario
       historyFreeScenario.lines.removeAll {
         Scenario(configuration: Configuration(), lines: [$0]).needsPastRecords
       }
       for scenario in [scenario, historyFreeScenario] {
-        if !scenario.needsPastRecords { historyFreeCount += 1 }
+        if !scenario.needsPastRecords { runsWithoutHistory += 1 }
         if PlaybackResult(scenario, keepingPast: true)
           != PlaybackResult(scenario, keepingPast: false)
         {
@@ -51,6 +51,6 @@ import Testing
         }
       }
     }
-    #expect(historyFreeCount > 0 || Seeds.fromEnvironment != nil)
+    #expect(runsWithoutHistory > 0 || Seeds.fromEnvironment != nil)
   }
 }

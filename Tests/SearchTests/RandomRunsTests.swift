@@ -7,29 +7,29 @@ import Testing
 @testable import pbftscope
 
 @Suite struct `Random runs (§3, §4.5)` {
-  static let partCount = 8
+  static let seedGroupCount = 8
   static let seedCount = 1000
 
-  @Test(arguments: 0..<partCount)
+  @Test(arguments: 0..<seedGroupCount)
   func `random runs stay safe during faults and complete all requests afterwards`(part: Int) {
     var executionCount = 0
     var enteredViewCount = 0
-    for seed in Seeds.part(part, of: Self.partCount, outOf: Self.seedCount) {
-      var walk = RandomWalk(seed: seed, keepingTraceEvents: true)
-      walk.finish()
-      let outcome = walk.outcome
+    for seed in Seeds.group(part, of: Self.seedGroupCount, seedCount: Self.seedCount) {
+      var randomRun = RandomWalk(seed: seed, keepingTraceEvents: true)
+      randomRun.runToCompletion()
+      let outcome = randomRun.outcome
       for problem in outcome.problemDescriptions { fail(problem, seed) }
       if outcome.statistics.abandonedRunCount > 0 {
         fail("given up after \(outcome.statistics.stepCount) steps", seed)
       }
       let violations = outcome.violations
-      let referenceChecker = ReferenceProtocolChecker(walk)
-      let violatedInReference = referenceChecker.violatedInvariants(in: walk.world.cluster)
+      let referenceChecker = ReferenceProtocolChecker(randomRun)
+      let expectedViolations = referenceChecker.violatedInvariants(in: randomRun.world.cluster)
       let violatedInvariants = Invariant.allCases.filter { invariant in
         violations.contains { $0.invariant == invariant }
       }
-      if violatedInReference != violatedInvariants {
-        fail("the facts say \(violatedInReference), the judge says \(violatedInvariants)", seed)
+      if expectedViolations != violatedInvariants {
+        fail("the facts say \(expectedViolations), the judge says \(violatedInvariants)", seed)
       }
       executionCount += referenceChecker.executionCount
       enteredViewCount += referenceChecker.enteredViewCount
@@ -46,12 +46,12 @@ import Testing
     for seed in UInt64(1)...300 {
       var disabledRules = RuleSet()
       disabledRules.insert(rule)
-      var walk = RandomWalk(seed: seed, rulesOff: disabledRules, keepingTraceEvents: true)
-      walk.injectFaults()
+      var randomRun = RandomWalk(seed: seed, rulesOff: disabledRules, keepingTraceEvents: true)
+      randomRun.injectFaults()
       let violatedInvariants = Invariant.allCases.filter { invariant in
-        walk.world.violations.contains { $0.invariant == invariant }
+        randomRun.world.violations.contains { $0.invariant == invariant }
       }
-      if ReferenceProtocolChecker(walk).violatedInvariants(in: walk.world.cluster)
+      if ReferenceProtocolChecker(randomRun).violatedInvariants(in: randomRun.world.cluster)
         != violatedInvariants
       {
         fail("the facts disagree with the judge without \(rule.name)", seed)

@@ -18,9 +18,9 @@ import Testing
       randomRun.injectFaults()
       // The same seed must produce the same commands.
       if seed < 4 {
-        var repeatedWalk = RandomWalk(seed: seed)
-        repeatedWalk.injectFaults()
-        #expect(repeatedWalk.trial.commands == randomRun.trial.commands, "PBFT_SEED=\(seed)")
+        var repeatedRun = RandomWalk(seed: seed)
+        repeatedRun.injectFaults()
+        #expect(repeatedRun.trial.commands == randomRun.trial.commands, "PBFT_SEED=\(seed)")
       }
       #expect(
         randomRun.byzantineReplicas.count <= randomRun.world.cluster.faultsTolerated,

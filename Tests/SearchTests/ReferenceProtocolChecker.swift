@@ -59,9 +59,9 @@ struct ReferenceProtocolChecker {
         executionCount += 1
         executedSlots.insert(
           SlotRecord(replica: replica, view: View(0), sequence: n, digest: digest))
-      case .observed(_, .view(let view, true, let viewEntry?)):
+      case .observed(_, .view(let view, true, let newViewDetails?)):
         enteredViewCount += 1
-        newViewSelections[view, default: []].append(viewEntry.selection)
+        newViewSelections[view, default: []].append(newViewDetails.selection)
       default: break
       }
     }

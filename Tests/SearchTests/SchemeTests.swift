@@ -8,15 +8,16 @@ import Testing
     var sampleMessages: [Message.Kind: Message] = [:]
     var badSignatureCount = 0
     for seed in UInt64(1)...16 {
-      var walk = RandomWalk(seed: seed, changingMembers: true, keepingTraceEvents: true)
-      walk.injectFaults()
-      var configuration = walk.world.configuration
+      var randomWalk = RandomWalk(seed: seed, changingMembers: true, keepingTraceEvents: true)
+      randomWalk.injectFaults()
+      var configuration = randomWalk.world.configuration
       configuration.scheme = .ed25519
-      var ed25519Trial = Trial(configuration, keepingTraceEvents: true)
-      for command in walk.trial.commands { ed25519Trial.attempt(command) }
-      let areEqual = ed25519Trial.traceEvents == walk.trial.traceEvents
-      #expect(areEqual && ed25519Trial.world.stateHash == walk.world.stateHash, "seed \(seed)")
-      for case .receive(_, let message, _, _, let result) in ed25519Trial.traceEvents.map(\.kind) {
+      var ed25519Run = Trial(configuration, keepingTraceEvents: true)
+      for command in randomWalk.trial.commands { ed25519Run.attempt(command) }
+      let eventsMatch = ed25519Run.traceEvents == randomWalk.trial.traceEvents
+      #expect(
+        eventsMatch && ed25519Run.world.stateHash == randomWalk.world.stateHash, "seed \(seed)")
+      for case .receive(_, let message, _, _, let result) in ed25519Run.traceEvents.map(\.kind) {
         if result.rule == .authentic { badSignatureCount += 1 }
         if message.keyEpoch ?? 0 == 0 { sampleMessages[message.kind] = message }
       }

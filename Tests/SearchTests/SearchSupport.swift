@@ -28,15 +28,15 @@ extension World {
     var search = try AttackSearch(
       for: condition(goal), from: self,
       limits: SearchLimits(
-        maxByzantine: byzantine, maxMovesPerPlan: moves, planLimit: plans, seed: seed))
-    search.finish(shard: shard, jobs: jobs)
+        maxByzantine: byzantine, maxMovesPerPlan: moves, maxPlans: plans, seed: seed))
+    search.runToCompletion(shard: shard, jobs: jobs)
     return search
   }
 
   /// Replays an attack, checks that it reaches its goal, and returns the peak number of faulty
   /// replicas.
   @discardableResult
-  func expectReplays(_ attack: Attack) throws -> Int {
+  func replayAndVerify(_ attack: Attack) throws -> Int {
     var (world, peakFaultCount) = (self, faultCount)
     for command in attack.commands {
       _ = try world.perform(command)

@@ -13,7 +13,7 @@ public enum Seeds {
   /// Splits the seeds `1...count` into `parts` groups for parallel tests, and returns group `part`.
   ///
   /// If `PBFT_SEED` is set, group 0 holds only that seed and the other groups are empty.
-  public static func part(_ part: Int, of parts: Int, outOf count: Int) -> [UInt64] {
+  public static func group(_ part: Int, of parts: Int, seedCount count: Int) -> [UInt64] {
     if let fromEnvironment { return part == 0 ? [fromEnvironment] : [] }
     return stride(from: part, to: count, by: parts).map { UInt64($0) + 1 }
   }

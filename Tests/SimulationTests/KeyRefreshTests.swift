@@ -18,7 +18,7 @@ import Testing
     for command in commands { events += try history.perform(command) }
   }
 
-  private var keyCounters: [Int] { history.world.replicas.map(\.keyCounter) }
+  private var keyRefreshCounts: [Int] { history.world.replicas.map(\.keyCounter) }
 
   private var oldKeyRejectionCount: Int {
     events.count {
@@ -35,9 +35,9 @@ import Testing
     throws
   {
     try perform(.run(.seconds(30)), writeRequest, .run(.seconds(9)))
-    #expect(keyCounters == [0, 0, 0, 0])
+    #expect(keyRefreshCounts == [0, 0, 0, 0])
     try perform(.run(.seconds(60)))
-    #expect(keyCounters == [1, 1, 1, 1])
+    #expect(keyRefreshCounts == [1, 1, 1, 1])
     #expect(history.world.holds(.idle))
   }
 
@@ -59,15 +59,17 @@ import Testing
       .fire(.replica(r3), .keyRefresh), .run(.seconds(1)), .crash(r3), writeRequest,
       .run(.seconds(15)),
       .restart(r3), .run(.seconds(5)))
-    #expect(keyCounters == [1, 1, 1, 2])
+    #expect(keyRefreshCounts == [1, 1, 1, 2])
     #expect(history.world.holds(.executed(1, by: r3)))
   }
 
-  @Test mutating func `requests keep executing after so many key refreshes that key IDs are reused`() throws
+  @Test
+  mutating func `requests keep executing after so many key refreshes that key IDs are reused`()
+    throws
   {
     try perform(.load(every: .milliseconds(900)), .run(.seconds(200)), .load(every: nil))
     try perform(.run(.seconds(30)))
-    #expect(keyCounters.allSatisfy { $0 > Authenticator.keyCount })
+    #expect(keyRefreshCounts.allSatisfy { $0 > Authenticator.keyCount })
     #expect(history.world.replicas.allSatisfy { $0.view == v0 && $0.lastExecuted.number > 200 })
   }
 

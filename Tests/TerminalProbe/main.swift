@@ -47,9 +47,9 @@ func run(_ console: inout Console) -> QuitReason? {
         return reason
       case .key(.character("q")): return nil
       case .key(.character("H")): isHung = true
-      case .key(.character("m")): console.setMouse(false)
-      case .key(.character("M")): console.setMouse(true)
-      case .key(.control("l")): console.redraw()
+      case .key(.character("m")): console.setMouseEnabled(false)
+      case .key(.character("M")): console.setMouseEnabled(true)
+      case .key(.control("l")): console.setNeedsFullRedraw()
       case .key(.character("t")): log.append("waited \(console.wait(milliseconds: 50))")
       case .key(.character(let letter)) where letter.isUppercase: simulateFailure(letter)
       default: break

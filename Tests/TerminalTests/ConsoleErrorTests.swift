@@ -2,11 +2,11 @@ import Terminal
 import Testing
 import TmuxSupport
 
-extension RealTerminal {
+extension RealTerminalTests {
   @Suite struct `Errors when opening the console` {
     @Test(arguments: [
       ("-u TERM", ConsoleError.termNotSet), ("TERM=", .termNotSet),
-      ("TERM=nonsense", .unknownName("nonsense")), ("TERM=dumb", .dumb("dumb")),
+      ("TERM=nonsense", .unknownTerminalType("nonsense")), ("TERM=dumb", .dumb("dumb")),
     ])
     func `an unusable TERM gives an error and leaves the terminal modes unchanged`(
       environment: String, error: ConsoleError
@@ -32,14 +32,15 @@ extension RealTerminal {
     }
 
     @Test func `an unknown xterm variant is treated as a 256-colour xterm`() async throws {
-      let terminal = try await Probe.started(environment: "TERM=xterm-newer-than-all")
+      let terminal = try await ProbeProgram.startInTerminal(
+        environment: "TERM=xterm-newer-than-all")
 
       #expect(try terminal.screen().contains("indexed256"))
     }
 
     @Test func `the error for an unknown TERM suggests a value to try`() {
       #expect(
-        ConsoleError.unknownName("nonsense").description == """
+        ConsoleError.unknownTerminalType("nonsense").description == """
           this system has no description of TERM=nonsense
           try: TERM=xterm-256color pbftscope
           """)

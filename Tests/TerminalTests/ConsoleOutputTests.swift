@@ -2,10 +2,10 @@ import Foundation
 import Testing
 import TmuxSupport
 
-extension RealTerminal {
+extension RealTerminalTests {
   @Suite struct `Console output` {
     @Test func `the terminal shows exactly the frame that was drawn`() async throws {
-      let terminal = try await Probe.started()
+      let terminal = try await ProbeProgram.startInTerminal()
 
       let screen = try terminal.screen()
 
@@ -26,7 +26,7 @@ extension RealTerminal {
     func `glyphs fall back to ASCII if the locale or terminal lacks Unicode`(
       environment: String, expectedGlyph: String
     ) async throws {
-      let terminal = try await Probe.started(environment: environment)
+      let terminal = try await ProbeProgram.startInTerminal(environment: environment)
 
       #expect(try terminal.screen().contains(expectedGlyph + expectedGlyph + expectedGlyph))
     }
@@ -38,7 +38,7 @@ extension RealTerminal {
     func `colour sequences match the terminal's colour depth`(
       environment: String, depth: String, escapeSequence: String
     ) async throws {
-      let terminal = try await Probe.started(environment: environment)
+      let terminal = try await ProbeProgram.startInTerminal(environment: environment)
 
       let screen = try terminal.colouredScreen()
 
@@ -60,7 +60,7 @@ extension RealTerminal {
       try Data((terminfoEntry + "\n").utf8).write(to: source)
       try Tmux.shell("tic -x -o '\(folder.path)' '\(source.path)'")
 
-      let terminal = try await Probe.started(
+      let terminal = try await ProbeProgram.startInTerminal(
         environment:
           "TERM=probe-direct TERMINFO_DIRS=\(folder.path):/usr/share/terminfo:/lib/terminfo")
 
@@ -88,11 +88,12 @@ extension RealTerminal {
 
     @Test func `the screen size comes from the terminal, not from LINES and COLUMNS`() async throws
     {
-      _ = try await Probe.started(columns: 70, rows: 20, environment: "LINES=30 COLUMNS=90")
+      _ = try await ProbeProgram.startInTerminal(
+        columns: 70, rows: 20, environment: "LINES=30 COLUMNS=90")
     }
 
     @Test func `the screen is correct after rapid resizes down to a single cell`() async throws {
-      let terminal = try await Probe.started()
+      let terminal = try await ProbeProgram.startInTerminal()
 
       for step in 0..<12 {
         try terminal.resize(
@@ -105,8 +106,10 @@ extension RealTerminal {
       try await terminal.waitForText("resize 64x20")
     }
 
-    @Test func `pressing Ctrl-L clears text that another process wrote to the terminal`() async throws {
-      let terminal = try await Probe.started()
+    @Test func `pressing Ctrl-L clears text that another process wrote to the terminal`()
+      async throws
+    {
+      let terminal = try await ProbeProgram.startInTerminal()
       try Tmux.shell("printf 'broadcast message' > \(terminal.expandFormat("#{pane_tty}"))")
       try await terminal.waitForText("broadcast")
 
@@ -118,8 +121,8 @@ extension RealTerminal {
 
     #if os(Linux)
       @Test func `an idle program never wakes up`() async throws {
-        let terminal = try await Probe.started()
-        let processID = try #require(try terminal.probeID())
+        let terminal = try await ProbeProgram.startInTerminal()
+        let processID = try #require(try terminal.probeProcessID())
         func contextSwitches() throws -> String {
           try Tmux.shell("grep ctxt_switches /proc/\(processID)/status")
         }

@@ -12,7 +12,7 @@ import Testing
     var decoder = InputDecoder(isLatin1: isLatin1)
     for piece in pieces {
       decoder.feed(piece)
-      if decoder.sequenceTimeout != nil { decoder.handleTimeout() }
+      if decoder.nextByteTimeout != nil { decoder.handleTimeout() }
     }
     return decoder.takeInputs()
   }
@@ -52,7 +52,8 @@ import Testing
     }
   }
 
-  @Test func `a non-ASCII byte is a character in Latin-1 mode, but invalid UTF-8 is otherwise ignored`() {
+  @Test
+  func `a non-ASCII byte is a character in Latin-1 mode, but invalid UTF-8 is otherwise ignored`() {
     #expect(inputs([0xE9], isLatin1: true) == [.key(.character("é"))])
     #expect(inputs([0xE9]).isEmpty)
     // These invalid UTF-8 sequences are an overlong encoding of a space, a lone surrogate, and a
@@ -95,7 +96,7 @@ import Testing
         decoder.feed(bytes[..<splitIndex])
         // A short pause between any two bytes must not make the decoder abandon the terminal's
         // reply.
-        if let timeout = decoder.sequenceTimeout { #expect(timeout >= .milliseconds(500)) }
+        if let timeout = decoder.nextByteTimeout { #expect(timeout >= .milliseconds(500)) }
         decoder.feed(bytes[splitIndex...])
         #expect(
           decoder.takeInputs() == [
@@ -127,8 +128,8 @@ import Testing
   @Test func `reading the terminal's background-colour report leaves key presses in the queue`() {
     var decoder = InputDecoder()
     decoder.feed("ab\u{1B}]11;rgb:f/f/f\u{7}c".utf8)
-    #expect(decoder.takeBackgroundReply() == .background(isLight: true))
-    #expect(decoder.takeBackgroundReply() == nil)
+    #expect(decoder.takeBackgroundColourReply() == .background(isLight: true))
+    #expect(decoder.takeBackgroundColourReply() == nil)
     #expect(decoder.takeInputs() == ["a", "b", "c"].map { .key(.character($0)) })
   }
 
@@ -139,7 +140,7 @@ import Testing
       var decoder = InputDecoder()
       decoder.feed(Array(introducer.utf8) + overlongPayload)
       #expect(decoder.takeInputs().allSatisfy { $0 == .key(.character("1")) })
-      #expect(decoder.sequenceTimeout == nil)
+      #expect(decoder.nextByteTimeout == nil)
     }
   }
 
@@ -169,7 +170,7 @@ import Testing
     for splitIndex in 6..<(bytes.count - 1) {
       var decoder = InputDecoder()
       decoder.feed(bytes[..<splitIndex])
-      #expect(decoder.sequenceTimeout == .seconds(10), "cut after \(splitIndex)")
+      #expect(decoder.nextByteTimeout == .seconds(10), "cut after \(splitIndex)")
     }
     #expect(
       inputs(Array("\u{1B}[200~never ended".utf8), Array("q".utf8)) == [

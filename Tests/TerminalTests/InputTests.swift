@@ -1,7 +1,7 @@
 import Testing
 import TmuxSupport
 
-extension RealTerminal {
+extension RealTerminalTests {
   @Suite struct `Keyboard and mouse input in a real terminal` {
     @Test(arguments: [
       ("a", "key a"), ("é", "key é"), ("Up", "key up"), ("Down", "key down"),
@@ -15,7 +15,7 @@ extension RealTerminal {
     func `each key press is decoded as the corresponding key`(key: String, input: String)
       async throws
     {
-      let terminal = try await Probe.started()
+      let terminal = try await ProbeProgram.startInTerminal()
 
       try terminal.press(key)
 
@@ -23,7 +23,7 @@ extension RealTerminal {
     }
 
     @Test func `a burst of keys arrives whole and in order`() async throws {
-      let terminal = try await Probe.started(rows: 60)
+      let terminal = try await ProbeProgram.startInTerminal(rows: 60)
 
       try terminal.type("abcdefghijklmnoprs1234567890")
 
@@ -36,7 +36,7 @@ extension RealTerminal {
     func `an unsupported escape sequence is not decoded as Esc plus letters`(
       bytes: String
     ) async throws {
-      let terminal = try await Probe.started()
+      let terminal = try await ProbeProgram.startInTerminal()
 
       try terminal.send(bytes)
       try terminal.press("z")
@@ -46,7 +46,7 @@ extension RealTerminal {
     }
 
     @Test func `two consecutive Esc bytes are decoded as two Esc presses`() async throws {
-      let terminal = try await Probe.started()
+      let terminal = try await ProbeProgram.startInTerminal()
 
       try terminal.send("\u{1B}\u{1B}")
 
@@ -56,7 +56,7 @@ extension RealTerminal {
     @Test func `pasted text is not treated as key presses, so a pasted q does not quit`()
       async throws
     {
-      let terminal = try await Probe.started()
+      let terminal = try await ProbeProgram.startInTerminal()
 
       try terminal.paste("crash R0\nquit\n")
       try terminal.press("z")
@@ -77,7 +77,7 @@ extension RealTerminal {
     func `a mouse escape sequence is decoded into a button, an action and a position`(
       report: String, input: String
     ) async throws {
-      let terminal = try await Probe.started()
+      let terminal = try await ProbeProgram.startInTerminal()
 
       try terminal.send("\u{1B}[<\(report)")
 
@@ -87,7 +87,7 @@ extension RealTerminal {
     @Test func `the legacy mouse encoding is decoded under TERM=screen-256color`()
       async throws
     {
-      let terminal = try await Probe.started(environment: "TERM=screen-256color")
+      let terminal = try await ProbeProgram.startInTerminal(environment: "TERM=screen-256color")
 
       try terminal.send("\u{1B}[M %&")
 
@@ -95,30 +95,31 @@ extension RealTerminal {
     }
 
     @Test func `mouse reporting can be turned off and on again`() async throws {
-      let terminal = try await Probe.started()
-      func mouseFlag() throws -> String { try terminal.expandFormat("#{mouse_any_flag}") }
-      #expect(try mouseFlag() == "1")
+      let terminal = try await ProbeProgram.startInTerminal()
+      func mouseReportingFlag() throws -> String { try terminal.expandFormat("#{mouse_any_flag}") }
+      #expect(try mouseReportingFlag() == "1")
       // The terminal reports motions only while a button is held.
       #expect(try terminal.expandFormat("#{mouse_button_flag}#{mouse_all_flag}") == "10")
 
       try terminal.press("m")
-      try await terminal.eventually("the mouse is free", mouseFlag) { $0 == "0" }
+      try await terminal.eventually("the mouse is free", mouseReportingFlag) { $0 == "0" }
 
       try terminal.press("M")
-      try await terminal.eventually("the mouse is taken", mouseFlag) { $0 == "1" }
+      try await terminal.eventually("the mouse is taken", mouseReportingFlag) { $0 == "1" }
     }
 
     @Test func `waiting for input times out if no key is pressed`() async throws {
-      let terminal = try await Probe.started()
+      let terminal = try await ProbeProgram.startInTerminal()
 
       try terminal.press("t")
 
       try await terminal.waitForText("waited [Cells.Input.tick]")
     }
 
-    @Test func `drawing and keyboard input work even when stdin and stdout are pipes`() async throws {
+    @Test func `drawing and keyboard input work even when stdin and stdout are pipes`() async throws
+    {
       let terminal = try Tmux()
-      try terminal.run("clear; echo scenario | '\(Probe.path)' | cat")
+      try terminal.run("clear; echo scenario | '\(ProbeProgram.path)' | cat")
       try await terminal.waitForText("probe 80x24")
 
       try terminal.press("a")

@@ -16,7 +16,7 @@ import TmuxSupport
 
   /// Returns the name of the non-static C function or variable that `line` defines, or nil if it
   /// defines none.
-  func definition(in line: Substring) -> Substring? {
+  func definedName(in line: Substring) -> Substring? {
     guard let first = line.first, first.isLetter || first == "_",
       !["static ", "typedef ", "enum "].contains(where: line.hasPrefix)
     else { return nil }
@@ -35,7 +35,7 @@ import TmuxSupport
       let codeLines = try lines(of: file).map {
         $0[..<($0.firstRange(of: "//")?.lowerBound ?? $0.endIndex)]
       }
-      let definedNames = codeLines.compactMap(definition)
+      let definedNames = codeLines.compactMap(definedName)
       #expect(!definedNames.isEmpty, "found no definitions in \(file)")
       for name in definedNames {
         if let lowerLayerFile = firstFileByIdentifier[name] {

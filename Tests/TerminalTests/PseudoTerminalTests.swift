@@ -5,7 +5,7 @@
 
   @testable import pbftscope
 
-  extension RealTerminal {
+  extension RealTerminalTests {
     /// Tests cases that tmux cannot produce: invalid bytes, extreme window sizes and a terminal
     /// that stops reading the program's output.
     @Suite struct `A raw pseudo-terminal` {
@@ -17,15 +17,15 @@
       func `a key press is still decoded after any stray byte or partial UTF-8 character`(
         locale: String
       ) throws {
-        let probe = try HeadlessProbe(locale: locale)
+        let inputLogger = try InputLoggerProcess(locale: locale)
         for byte in UInt8.min...UInt8.max where !Self.commandBytes.contains(byte) {
           for prefix: [UInt8] in [[], [0xC3], [0xE4, 0xB8]] {
-            probe.terminal.send(prefix)
-            probe.terminal.read(for: .milliseconds(1))
-            probe.terminal.send([byte])
-            probe.terminal.read(for: .milliseconds(1))
-            probe.terminal.type("\u{1B}[C")
-            try probe.waitForLoggedInput("key right", after: "\(prefix) \(byte)")
+            inputLogger.terminal.send(prefix)
+            inputLogger.terminal.read(for: .milliseconds(1))
+            inputLogger.terminal.send([byte])
+            inputLogger.terminal.read(for: .milliseconds(1))
+            inputLogger.terminal.type("\u{1B}[C")
+            try inputLogger.waitForLoggedInput("key right", after: "\(prefix) \(byte)")
           }
         }
       }
@@ -37,35 +37,37 @@
         defer { try? FileManager.default.removeItem(atPath: folder) }
         // `localedef` exits with a non-zero status to warn that this locale is incomplete.
         try Tmux.shell("localedef -i POSIX -f ISO-8859-1 '\(folder)/latin1' 2> /dev/null || true")
-        let probe = try HeadlessProbe(locale: "latin1", ["LOCPATH": folder])
-        probe.terminal.send([0xE9])
-        try probe.waitForLoggedInput("key é", after: "the byte E9")
+        let inputLogger = try InputLoggerProcess(locale: "latin1", ["LOCPATH": folder])
+        inputLogger.terminal.send([0xE9])
+        try inputLogger.waitForLoggedInput("key é", after: "the byte E9")
       }
 
       @Test func `the program survives window sizes from 0 to 65,535`() throws {
-        let probe = try HeadlessProbe()
+        let inputLogger = try InputLoggerProcess()
         let dimensions: [UInt16] = [
           0, 1, 2, 7, 24, 63, 80, 120, 200, 255, 256, 300, 500, 999, 1_000, 1_001, 5_000, 32_767,
           32_768,
           65_535,
         ]
         for (columns, rows) in dimensions.flatMap({ side in dimensions.map { (side, $0) } }) {
-          probe.resize(columns, rows)
-          probe.terminal.read(for: .milliseconds(1))
+          inputLogger.resize(columns, rows)
+          inputLogger.terminal.read(for: .milliseconds(1))
         }
-        probe.resize(80, 24)
-        try probe.waitForLoggedInput("resize 80x24", after: "the last size")
+        inputLogger.resize(80, 24)
+        try inputLogger.waitForLoggedInput("resize 80x24", after: "the last size")
       }
 
       @Test(arguments: [SIGTERM, SIGINT, SIGUSR1])
-      func `a signal ends the program even if the terminal has stopped reading its output`(signal: Int32) throws {
-        let probe = try HeadlessProbe()
+      func `a signal ends the program even if the terminal has stopped reading its output`(
+        signal: Int32
+      ) throws {
+        let inputLogger = try InputLoggerProcess()
         // Each key redraws the screen, and the test never reads that output.
-        for keyIndex in 0..<2_000 { probe.terminal.type(keyIndex % 2 == 0 ? "\u{C}" : "a") }
+        for keyIndex in 0..<2_000 { inputLogger.terminal.type(keyIndex % 2 == 0 ? "\u{C}" : "a") }
 
-        kill(probe.terminal.processID, signal)
+        kill(inputLogger.terminal.processID, signal)
 
-        #expect(probe.terminal.terminatingSignal(within: Tmux.timeout) == signal)
+        #expect(inputLogger.terminal.terminatingSignal(within: Tmux.timeout) == signal)
       }
     }
   }
@@ -73,7 +75,7 @@
   /// The `TerminalProbe` helper program, running in a pseudo-terminal without a display.
   ///
   /// The program logs each decoded input to a file.
-  private final class HeadlessProbe {
+  private final class InputLoggerProcess {
     let terminal: PseudoTerminal
     private let folder: URL
     private var consumedLogByteCount = 0
@@ -83,7 +85,7 @@
       try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
       terminal = try #require(
         PseudoTerminal(
-          ["--record", folder.path + "/record"], of: Probe.path, columns: 80, rows: 24,
+          ["--record", folder.path + "/record"], of: ProbeProgram.path, columns: 80, rows: 24,
           state: folder.path, environment: environment.merging(["LC_ALL": locale]) { $1 }))
       #expect(terminal.read(for: Tmux.timeout, until: "probe 80x24"))
     }

@@ -1,7 +1,7 @@
 import Testing
 import TmuxSupport
 
-extension RealTerminal {
+extension RealTerminalTests {
   @Suite struct `Restoring the terminal on exit` {
     /// A test case: the key that ends the program, the expected exit status, and the message
     /// expected on screen.
@@ -45,7 +45,7 @@ extension RealTerminal {
       signal: String, status: Int, message: String
     ) async throws {
       try await expectRestored(status: status, message: message) { terminal in
-        let processID = try #require(try terminal.probeID())
+        let processID = try #require(try terminal.probeProcessID())
         try Tmux.shell("kill -\(signal) \(processID)")
       }
     }
@@ -54,9 +54,9 @@ extension RealTerminal {
     func `the terminal is restored after a crash signal with Swift backtraces enabled`(
       signal: String, status: Int
     ) async throws {
-      let prefix = "SWIFT_BACKTRACE=enable=yes,interactive=no"
-      try await expectRestored(status: status, message: "", prefix: prefix) { terminal in
-        let processID = try #require(try terminal.probeID())
+      let backtraceSetting = "SWIFT_BACKTRACE=enable=yes,interactive=no"
+      try await expectRestored(status: status, message: "", prefix: backtraceSetting) { terminal in
+        let processID = try #require(try terminal.probeProcessID())
         try Tmux.shell("kill -\(signal) \(processID)")
       }
     }
@@ -73,7 +73,7 @@ extension RealTerminal {
     ) async throws {
       let terminal = try Tmux()
       try await terminal.waitForText("$")
-      let modes = try terminal.modes()
+      let initialModes = try terminal.modes()
       let initialSttySettings = try terminal.sttySettings()
       // Disable core dumps, which some systems would write for each crash.
       try terminal.runProbe(prefix: "ulimit -c 0; \(prefix)")
@@ -84,7 +84,9 @@ extension RealTerminal {
 
       try await terminal.expectExit(status: status)
       #expect(try message.isEmpty || terminal.screen().contains(message))
-      try await terminal.eventually("its modes are as before", terminal.modes) { $0 == modes }
+      try await terminal.eventually("its modes are as before", terminal.modes) {
+        $0 == initialModes
+      }
       try await terminal.eventually("its line is as before", terminal.sttySettings) {
         $0 == initialSttySettings
       }
@@ -93,12 +95,12 @@ extension RealTerminal {
     @Test func `pressing Ctrl-Z restores the terminal, and fg resumes the program`() async throws {
       let terminal = try Tmux()
       try await terminal.waitForText("$")
-      let modes = try terminal.modes()
+      let initialModes = try terminal.modes()
       try terminal.runProbe()
       try await terminal.waitForText("probe 80x24")
 
       try terminal.press("C-z")
-      try await terminal.eventually("the shell has it", terminal.modes) { $0 == modes }
+      try await terminal.eventually("the shell has it", terminal.modes) { $0 == initialModes }
       try terminal.resize(columns: 70, rows: 20)
       try terminal.run("fg")
 
@@ -109,7 +111,7 @@ extension RealTerminal {
       try terminal.press("a")
       try await terminal.waitForText("key a")
       try terminal.press("q")
-      try await terminal.eventually("the shell has it", terminal.modes) { $0 == modes }
+      try await terminal.eventually("the shell has it", terminal.modes) { $0 == initialModes }
     }
 
     /// Signals that a process can catch and that terminate it by default.
@@ -127,10 +129,10 @@ extension RealTerminal {
     ) async throws {
       let terminal = try Tmux()
       try await terminal.waitForText("$")
-      let (modes, initialSttySettings) = (try terminal.modes(), try terminal.sttySettings())
+      let (initialModes, initialSttySettings) = (try terminal.modes(), try terminal.sttySettings())
       try terminal.runProbe(prefix: "ulimit -c 0;")
       try await terminal.waitForText("probe 80x24")
-      let processID = try #require(try terminal.probeID())
+      let processID = try #require(try terminal.probeProcessID())
 
       if suspendMethod == "STOP" {
         try Tmux.shell("kill -STOP \(processID)")
@@ -148,10 +150,12 @@ extension RealTerminal {
         "it has ended",
         {
           try terminal.press("Enter")
-          return try terminal.probeID()
+          return try terminal.probeProcessID()
         }
       ) { $0 == nil }
-      try await terminal.eventually("its modes are as before", terminal.modes) { $0 == modes }
+      try await terminal.eventually("its modes are as before", terminal.modes) {
+        $0 == initialModes
+      }
       try await terminal.eventually("its line is as before", terminal.sttySettings) {
         $0 == initialSttySettings
       }
@@ -162,12 +166,12 @@ extension RealTerminal {
     {
       let terminal = try Tmux()
       try await terminal.waitForText("$")
-      let modes = try terminal.modes()
+      let initialModes = try terminal.modes()
       try terminal.runProbe()
       try await terminal.waitForText("probe 80x24")
 
       try terminal.press("C-z")
-      try await terminal.eventually("the shell has it", terminal.modes) { $0 == modes }
+      try await terminal.eventually("the shell has it", terminal.modes) { $0 == initialModes }
       try terminal.run("clear; bg; echo typed; fg")
 
       try await terminal.eventually("the program has it", terminal.modes) {
@@ -197,14 +201,14 @@ extension RealTerminal {
       let terminal = try Tmux()
       try terminal.run(
         "clear; bash -c 'ulimit -n 2048; for i in {10..1100}; do eval \"exec $i< /dev/null\"; done; "
-          + "exec \(Probe.path)'")
+          + "exec \(ProbeProgram.path)'")
       try await terminal.waitForText("probe 80x24")
       try terminal.press("a")
       try await terminal.waitForText("key a")
     }
 
     @Test func `output to standard error is held back until the program exits`() async throws {
-      let terminal = try await Probe.started()
+      let terminal = try await ProbeProgram.startInTerminal()
 
       try terminal.press("W")
       try await terminal.waitForText("key W")
@@ -219,7 +223,7 @@ extension RealTerminal {
       let terminal = try Tmux()
       // With `trap : INT`, the shell still runs the final `echo` after Ctrl-C. Pressing Ctrl-C too
       // often only prints extra prompts.
-      try terminal.run(#"trap : INT; clear; '\#(Probe.path)'; echo "left with $?""#)
+      try terminal.run(#"trap : INT; clear; '\#(ProbeProgram.path)'; echo "left with $?""#)
       try await terminal.waitForText("probe 80x24")
       try terminal.press("H")
       // The helper program displays the key press and then hangs on purpose.
@@ -242,7 +246,7 @@ extension RealTerminal {
       let terminal = try Tmux()
       try terminal.runProbe(prefix: prefix)
       try await terminal.waitForText("probe 80x24")
-      let processID = try #require(try terminal.probeID())
+      let processID = try #require(try terminal.probeProcessID())
 
       try terminal.close()
 

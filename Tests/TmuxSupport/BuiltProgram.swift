@@ -2,7 +2,7 @@ internal import Foundation
 
 /// Returns the path of one of the package's executables, searching upwards from the test binary so
 /// that any build folder works.
-public func builtProgram(_ name: String) -> String {
+public func builtProgramPath(_ name: String) -> String {
   for argument in CommandLine.arguments where argument.contains("/") {
     var folder = URL(fileURLWithPath: argument).deletingLastPathComponent()
     while folder.path != "/" {

@@ -17,7 +17,7 @@ extension CrashTolerantReplica {
     timers.viewChange.update(
       leaderTimeout, progress: executed.number + timers.heartbeatCount, &effects)
     timers.resend.update(resendPeriod, &effects)
-    timers.idle.update(idlePeriod, progress: executed.number + logEnd.number, &effects)
+    timers.idle.update(idleCommitDelay, progress: executed.number + logEnd.number, &effects)
     replicaTimers = timers
   }
 
@@ -35,7 +35,7 @@ extension CrashTolerantReplica {
   }
 
   /// The time until an idle leader sends a COMMIT; nil if it sends none.
-  private var idlePeriod: Duration? {
+  private var idleCommitDelay: Duration? {
     guard isLeader else { return nil }
     return executed > lastAnnouncedCommit ? Self.commitDelay : settings.heartbeat
   }
@@ -45,16 +45,16 @@ extension CrashTolerantReplica {
   mutating func timerFired(_ name: TimerName, _ token: Int, _ effects: inout [Effect]) {
     switch name {
     case .viewChange where replicaTimers.viewChange.fire(token):
-      if !isOff(.timeout) { timeOut(&effects) }
+      if !isOff(.timeout) { handleViewChangeTimeout(&effects) }
     case .resend where replicaTimers.resend.fire(token):
-      reportRule(
+      reportRuleResult(
         .accepted(.resend, Values(.executed, executed.number, .view, currentView.number)), &effects)
       resend(&effects)
     case .idle where replicaTimers.idle.fire(token):
       guard isLeader else { return }
       lastAnnouncedCommit = executed
       effects.append(.broadcast(makeMessage(.commit(executed))))
-    default: reportRule(.nothingNew(.timerCurrent, Values(.replica, id.index)), &effects)
+    default: reportRuleResult(.nothingNew(.timerCurrent, Values(.replica, id.index)), &effects)
     }
   }
 

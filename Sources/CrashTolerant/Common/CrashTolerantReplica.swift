@@ -32,13 +32,13 @@ protocol CrashTolerantReplica {
   // MARK: Requests
 
   /// The reason why the replica currently ignores all requests, or nil if it handles them.
-  var requestRejection: RuleResult? { get }
+  var reasonToIgnoreRequests: RuleResult? { get }
   /// The leader to which requests are relayed, or nil if no leader is known.
   var knownLeader: ReplicaID? { get }
 
   /// Returns whether the unexecuted part of the log holds this request or a later request from the
   /// same client.
-  func isOrdered(_ request: Request) -> Bool
+  func isAlreadyProposed(_ request: Request) -> Bool
 
   /// Proposes a request, and returns its sequence number.
   mutating func propose(_ request: Request, _ effects: inout [Effect]) -> SequenceNumber
@@ -56,7 +56,7 @@ protocol CrashTolerantReplica {
   func isLagging(_ replica: ReplicaID) -> Bool
 
   /// Handles the expiry of the view-change timer.
-  mutating func timeOut(_ effects: inout [Effect])
+  mutating func handleViewChangeTimeout(_ effects: inout [Effect])
 
   /// Resends unanswered messages when the resend timer expires.
   mutating func resend(_ effects: inout [Effect])
@@ -77,21 +77,21 @@ extension CrashTolerantReplica {
   }
 
   /// Returns the view numbers of the message and of this replica, for inclusion in a `RuleResult`.
-  func viewValues(_ message: CrashTolerantMessage) -> Values {
+  func comparedViewNumbers(_ message: CrashTolerantMessage) -> Values {
     Values(.view, message.view.number, .ownView, currentView.number)
   }
 
-  func reportRule(_ result: @autoclosure () -> RuleResult, _ effects: inout [Effect]) {
+  func reportRuleResult(_ result: @autoclosure () -> RuleResult, _ effects: inout [Effect]) {
     executor.report(result(), &effects)
   }
 
   /// Handles any message, and then updates the timers.
   mutating func handle(
-    _ message: Message, _ link: Principal, _ effects: inout [Effect]
+    _ message: Message, _ sender: Principal, _ effects: inout [Effect]
   ) -> RuleResult {
     let result: RuleResult =
       switch message {
-      case .request(let request): requestRejection ?? process(request, link, &effects)
+      case .request(let request): reasonToIgnoreRequests ?? process(request, sender, &effects)
       case .benign(let message): executor.rejection(of: message) ?? process(message, &effects)
       default: .refused(.authentic)
       }
@@ -107,16 +107,16 @@ extension CrashTolerantReplica {
   /// Proposes a new request at the leader, or relays it at any other replica (VR Revisited §4.1,
   /// Paxos Made Simple §3).
   private mutating func process(
-    _ request: Request, _ link: Principal, _ effects: inout [Effect]
+    _ request: Request, _ sender: Principal, _ effects: inout [Effect]
   ) -> RuleResult {
     let view: View = currentView
-    if let result = executor.checkFreshness(request, in: view, &effects) { return result }
+    if let result = executor.handleIfForgedOrStale(request, in: view, &effects) { return result }
     guard isLeader else {
       let leader: ReplicaID? = knownLeader
-      return executor.forward(request, link, to: leader, in: view, &effects)
+      return executor.forward(request, sender, to: leader, in: view, &effects)
     }
-    guard !isOrdered(request) else {
-      return .nothingNew(.requestNewest, RequestExecutor.duplicateRequestValues(request))
+    guard !isAlreadyProposed(request) else {
+      return .nothingNew(.requestNewest, RequestExecutor.timestampsToReport(forDuplicate: request))
     }
     return .accepted(.requestAtPrimary, Values(.n, propose(request, &effects).number))
   }
@@ -124,7 +124,7 @@ extension CrashTolerantReplica {
   /// Proposes the waiting requests that are not yet in the log; called when this replica becomes
   /// leader.
   mutating func proposeWaitingRequests(_ effects: inout [Effect]) {
-    for request in executor.waitingRequests where !isOrdered(request) {
+    for request in executor.waitingRequests where !isAlreadyProposed(request) {
       _ = propose(request, &effects)
     }
   }
@@ -132,7 +132,7 @@ extension CrashTolerantReplica {
 
 extension RuleResult {
   /// Returns `accepted` if a view or ballot has the votes that a rule requires, otherwise `notYet`.
-  static func tally(_ rule: Rule, have: Int, need: Int, in view: View) -> RuleResult {
+  static func checkingQuorum(_ rule: Rule, have: Int, need: Int, in view: View) -> RuleResult {
     let values: Values = Values(.have, have, .need, need, .view, view.number)
     return RuleResult(rule, have >= need ? .accepted : .notYet, values)
   }

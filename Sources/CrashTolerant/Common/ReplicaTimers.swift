@@ -9,7 +9,7 @@ struct ReplicaTimer: Hashable, Sendable {
   /// ignored.
   private var token = 0
   /// The `progress` value that was passed to `update` when the timer was last started.
-  private var progressWhenSet = 0
+  private var progressAtLastStart = 0
 
   init(_ name: TimerName) { self.name = name }
 
@@ -19,9 +19,9 @@ struct ReplicaTimer: Hashable, Sendable {
   /// restarts only if that counter has increased.
   mutating func update(_ duration: Duration?, progress: Int = 0, _ effects: inout [Effect]) {
     guard let duration else { return stop(&effects) }
-    guard !isSet || progress > progressWhenSet else { return }
+    guard !isSet || progress > progressAtLastStart else { return }
     token += 1
-    (isSet, progressWhenSet) = (true, progress)
+    (isSet, progressAtLastStart) = (true, progress)
     effects.append(.setTimer(name, token: token, after: duration))
   }
 
@@ -64,7 +64,7 @@ struct ReplicaTimers: Hashable, Sendable {
 
 extension ReplicaTimer: Fingerprintable {
   func combine(into fingerprint: inout Fingerprint) {
-    fingerprint.combine(name, isSet, token, progressWhenSet)
+    fingerprint.combine(name, isSet, token, progressAtLastStart)
   }
 }
 

@@ -41,20 +41,22 @@ struct RequestExecutor: Hashable, Sendable {
   ///
   /// In VR Revisited §4.1, only the leader replies. Here, every replica replies to a repeated
   /// request, because the leader may have crashed unnoticed.
-  func checkFreshness(_ request: Request, in view: View, _ effects: inout [Effect]) -> RuleResult? {
+  func handleIfForgedOrStale(_ request: Request, in view: View, _ effects: inout [Effect])
+    -> RuleResult?
+  {
     guard request.isAuthentic(for: id) || isOff(.authentic) else { return .refused(.authentic) }
     guard let lastReply = state.replies[request.client], request.timestamp <= lastReply.timestamp
     else {
       return nil
     }
-    let values = Values(
+    let comparedTimestamps = Values(
       .timestamp, request.timestamp.number, .lastTimestamp, lastReply.timestamp.number)
     guard request.timestamp == lastReply.timestamp else {
-      return .nothingNew(.requestFresh, values)
+      return .nothingNew(.requestFresh, comparedTimestamps)
     }
     // Resend the reply, which may have been lost.
     reply(to: request, lastReply.result, in: view, &effects)
-    return .accepted(.requestFresh, values)
+    return .accepted(.requestFresh, comparedTimestamps)
   }
 
   /// Queues a request at a non-leader, and forwards it if it came directly from a client and the
@@ -71,12 +73,14 @@ struct RequestExecutor: Hashable, Sendable {
       effects.append(.send(.request(request), to: .replica(leader)))
       return .accepted(.relayRequest, Values(.replica, leader.index))
     }
-    guard isNew else { return .nothingNew(.requestNewest, Self.duplicateRequestValues(request)) }
+    guard isNew else {
+      return .nothingNew(.requestNewest, Self.timestampsToReport(forDuplicate: request))
+    }
     return leader.map { .kept(.relayRequest, Values(.replica, $0.index)) }
       ?? .kept(.requestDuringViewChange, Values(.ownView, view.number))
   }
 
-  static func duplicateRequestValues(_ request: Request) -> Values {
+  static func timestampsToReport(forDuplicate request: Request) -> Values {
     Values(.timestamp, request.timestamp.number, .heldTimestamp, request.timestamp.number)
   }
 

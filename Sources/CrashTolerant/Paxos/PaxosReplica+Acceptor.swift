@@ -9,7 +9,7 @@ extension PaxosReplica {
     let ballot = message.view
     // Each ballot has one owner (Paxos Made Simple §2.5).
     guard settings.primary(of: ballot) == message.replica else {
-      return .refused(.ballotOwner, ballotOwnerValues(message))
+      return .refused(.ballotOwner, ownerMismatchDetails(message))
     }
     guard ballot >= promisedBallot else { return reject(.promiseHigher, message, &effects) }
     let isNew = ballot > promisedBallot
@@ -18,19 +18,19 @@ extension PaxosReplica {
     // §2.2, §3).
     let acceptedEntries =
       isOff(.promiseTells) ? [] : Array(entries[firstEntryIndex(from: start)...])
-    reportRule(
+    reportRuleResult(
       RuleResult(
         .promiseTells, acceptedEntries.isEmpty ? .notYet : .accepted,
         Values(.n, start.number, .have, acceptedEntries.count)), &effects)
     send(.promise(acceptedEntries), to: message.replica, &effects)
     return isNew
-      ? .accepted(.promiseHigher, viewValues(message))
-      : .nothingNew(.promiseHigher, viewValues(message))
+      ? .accepted(.promiseHigher, comparedViewNumbers(message))
+      : .nothingNew(.promiseHigher, comparedViewNumbers(message))
   }
 
   /// Returns the values to report when a sender does not own its ballot: the sender, the real owner
   /// and the ballot.
-  func ballotOwnerValues(_ message: CrashTolerantMessage) -> Values {
+  func ownerMismatchDetails(_ message: CrashTolerantMessage) -> Values {
     Values(
       .replica, message.replica.index, .need, settings.primary(of: message.view).index, .view,
       message.view.number)
@@ -55,7 +55,7 @@ extension PaxosReplica {
     _ rule: Rule, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
     if !isOff(.nackTells) { send(.nack, to: message.replica, &effects) }
-    return .refused(rule, viewValues(message))
+    return .refused(rule, comparedViewNumbers(message))
   }
 
   /// Handles an ACCEPT (phase 2a); sequence numbers may arrive in any order.
@@ -65,7 +65,7 @@ extension PaxosReplica {
     _ effects: inout [Effect]
   ) -> RuleResult {
     guard settings.primary(of: message.view) == message.replica else {
-      return .refused(.ballotOwner, ballotOwnerValues(message))
+      return .refused(.ballotOwner, ownerMismatchDetails(message))
     }
     // An acceptor rejects ballots below the ballot that it has promised (Paxos Made Simple §2.2).
     guard message.view >= promisedBallot || isOff(.promiseKept) else {
@@ -85,7 +85,8 @@ extension PaxosReplica {
     // Acceptors trust a ballot's owner to propose only one value per sequence number, and do not
     // check this.
     return isRedundant == true
-      ? .nothingNew(.oneValuePerBallot, values) : .accepted(.promiseKept, self.viewValues(message))
+      ? .nothingNew(.oneValuePerBallot, values)
+      : .accepted(.promiseKept, self.comparedViewNumbers(message))
   }
 
   /// Logs a value accepted in a ballot and writes it to disk, replacing any earlier entry at n.

@@ -14,7 +14,7 @@ extension PaxosReplica {
     role = .candidate
     (votes, pendingCatchUp) = ([], nil)
     write(.view(promisedBallot, isNormal: true, lastNormal: promisedBallot), &effects)
-    reportRule(
+    reportRuleResult(
       .accepted(
         .ballotOwner, Values(.replica, id.index, .need, id.index, .view, promisedBallot.number)),
       &effects)
@@ -29,13 +29,15 @@ extension PaxosReplica {
   }
 
   /// Counts a PROMISE (phase 1b), and becomes leader if it completes a majority.
-  mutating func countPromise(
+  mutating func handlePromise(
     _ acceptedEntries: [AcceptedEntry], _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
     guard message.view == promisedBallot, settings.primary(of: promisedBallot) == id else {
-      return .refused(.majorityPromises, viewValues(message))
+      return .refused(.majorityPromises, comparedViewNumbers(message))
     }
-    guard role == .candidate else { return .nothingNew(.majorityPromises, viewValues(message)) }
+    guard role == .candidate else {
+      return .nothingNew(.majorityPromises, comparedViewNumbers(message))
+    }
     promises.removeAll { $0.replica == message.replica }
     promises.append(
       Promise(
@@ -48,7 +50,7 @@ extension PaxosReplica {
   }
 
   private var promiseTally: RuleResult {
-    .tally(
+    .checkingQuorum(
       .majorityPromises, have: promises.count, need: settings.voteThresholds.newView,
       in: promisedBallot)
   }
@@ -60,12 +62,12 @@ extension PaxosReplica {
   private mutating func becomeLeaderIfElected(_ effects: inout [Effect]) {
     guard promiseTally.verdict == .accepted else { return }
     role = .leader
-    reportRule(promiseTally, &effects)
+    reportRuleResult(promiseTally, &effects)
     effects.append(.observed(.view(promisedBallot, active: true, nil)))
     // Store the entries that a PROMISE reports as already chosen, without waiting for new votes.
     for entry in promises.flatMap(\.acceptedEntries)
     where entry.isChosen && entry.sequence > executed {
-      adopt(entry, &effects)
+      storeChosenEntry(entry, &effects)
     }
     let highestAccepted = promises.flatMap(\.acceptedEntries).map(\.sequence).max() ?? executed
     nextSequence = max(highestAccepted, logEnd, executed).next
@@ -86,14 +88,14 @@ extension PaxosReplica {
   /// If there is none, it proposes a no-op, unless the rule `no-op-fills` is disabled.
   private mutating func repropose(_ n: SequenceNumber, _ effects: inout [Effect]) {
     if let selectedEntry = entryToRepropose(at: n) {
-      reportRule(
+      reportRuleResult(
         .accepted(.highestBallotValue, Values(.n, n.number, .view, selectedEntry.ballot.number)),
         &effects)
-      reportRule(.notYet(.noOpFills, Values(.n, n.number)), &effects)
+      reportRuleResult(.notYet(.noOpFills, Values(.n, n.number)), &effects)
       propose(selectedEntry.batch, at: n, &effects)
     } else if !isOff(.noOpFills) {
-      reportRule(.notYet(.highestBallotValue, Values(.n, n.number)), &effects)
-      reportRule(.accepted(.noOpFills, Values(.n, n.number)), &effects)
+      reportRuleResult(.notYet(.highestBallotValue, Values(.n, n.number)), &effects)
+      reportRuleResult(.accepted(.noOpFills, Values(.n, n.number)), &effects)
       propose(.null, at: n, &effects)
     }
   }
@@ -115,12 +117,14 @@ extension PaxosReplica {
   }
 
   /// Handles a NACK, stepping down if it names a higher ballot.
-  mutating func stepDown(
-    for message: CrashTolerantMessage, _ effects: inout [Effect]
+  mutating func handleNack(
+    _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
-    guard message.view > promisedBallot else { return .nothingNew(.nackTells, viewValues(message)) }
+    guard message.view > promisedBallot else {
+      return .nothingNew(.nackTells, comparedViewNumbers(message))
+    }
     observeHigherBallot(message.view, &effects)
-    return .accepted(.nackTells, viewValues(message))
+    return .accepted(.nackTells, comparedViewNumbers(message))
   }
 
   /// Steps down on seeing a higher ballot, without promising that ballot (Paxos Made Simple §2.2).
@@ -132,9 +136,11 @@ extension PaxosReplica {
   }
 
   mutating func stepDown(supersededBy ballot: View, _ effects: inout [Effect]) {
-    let values = Values(.view, ballot.number, .ownView, promisedBallot.number)
-    guard role != .follower else { return reportRule(.nothingNew(.stepDown, values), &effects) }
-    reportRule(.accepted(.stepDown, values), &effects)
+    let ballotNumbers = Values(.view, ballot.number, .ownView, promisedBallot.number)
+    guard role != .follower else {
+      return reportRuleResult(.nothingNew(.stepDown, ballotNumbers), &effects)
+    }
+    reportRuleResult(.accepted(.stepDown, ballotNumbers), &effects)
     resign()
   }
 

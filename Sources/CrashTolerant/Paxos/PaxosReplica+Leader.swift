@@ -6,13 +6,13 @@ public import PBFT
 /// (Paxos Made Simple §3).
 extension PaxosReplica {
   /// Always nil, because a Multi-Paxos replica has no state in which it ignores all requests.
-  var requestRejection: RuleResult? { nil }
+  var reasonToIgnoreRequests: RuleResult? { nil }
 
   var knownLeader: ReplicaID? { role == .candidate || leader == id ? nil : leader }
 
   /// Returns whether an unexecuted entry holds this request or a later request from the same
   /// client.
-  func isOrdered(_ request: Request) -> Bool {
+  func isAlreadyProposed(_ request: Request) -> Bool {
     unexecutedEntries.contains { $0.batch.containsOrSupersedes(request) }
   }
 
@@ -47,26 +47,28 @@ extension PaxosReplica {
   ) -> RuleResult {
     guard isLeader, message.view == promisedBallot || isOff(.acceptedByMajority) else {
       // Votes from different ballots are not counted together (Paxos Made Simple §2.2).
-      return .refused(.acceptedByMajority, viewValues(message))
+      return .refused(.acceptedByMajority, comparedViewNumbers(message))
     }
     guard let index = votes.firstIndex(where: { $0.sequence == n }) else {
-      let values = Values(.n, n.number, .executed, executed.number)
-      guard n <= executed else { return .refused(.acceptedByMajority, values) }
+      let reportedValues = Values(.n, n.number, .executed, executed.number)
+      guard n <= executed else { return .refused(.acceptedByMajority, reportedValues) }
       // A follower that repeats its ACCEPTED has not learnt that the value is chosen.
       send(.commit(executed), to: message.replica, &effects)
-      return .nothingNew(.acceptedByMajority, values)
+      return .nothingNew(.acceptedByMajority, reportedValues)
     }
     let isRepeated = votes[index].senders.contains(message.replica)
     votes[index].senders.insert(message.replica)
     let voteCount = votes[index].senders.count
-    let values = Values(.have, voteCount, .need, settings.voteThresholds.quorum, .n, n.number)
+    let reportedValues = Values(
+      .have, voteCount, .need, settings.voteThresholds.quorum, .n, n.number)
     guard n > executed else {
       if isRepeated { send(.commit(executed), to: message.replica, &effects) }
-      return .nothingNew(.acceptedByMajority, values)
+      return .nothingNew(.acceptedByMajority, reportedValues)
     }
     chooseAcceptedValues(&effects)
     return RuleResult(
-      .acceptedByMajority, voteCount >= settings.voteThresholds.quorum ? .accepted : .notYet, values
+      .acceptedByMajority, voteCount >= settings.voteThresholds.quorum ? .accepted : .notYet,
+      reportedValues
     )
   }
 

@@ -12,18 +12,18 @@ extension PaxosReplica {
   mutating func learn(
     upTo committed: SequenceNumber, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
-    let values = Values(
+    let ruleValues = Values(
       .n, committed.number, .executed, executed.number, .view, message.view.number)
     if message.view > promisedBallot { observeHigherBallot(message.view, &effects) }
-    guard committed > executed else { return .nothingNew(.commitOwnBallot, values) }
+    guard committed > executed else { return .nothingNew(.commitOwnBallot, ruleValues) }
     for index in firstEntryIndex(from: executed.next)..<entries.count
     where entries[index].sequence <= committed && !entries[index].isChosen
       && (entries[index].ballot == message.view || isOff(.commitOwnBallot))
     {
-      markChosen(at: index, .accepted(.commitOwnBallot, values), &effects)
+      markChosen(at: index, .accepted(.commitOwnBallot, ruleValues), &effects)
     }
     execute(&effects)
-    guard executed < committed else { return .accepted(.commitOwnBallot, values) }
+    guard executed < committed else { return .accepted(.commitOwnBallot, ruleValues) }
     if let pendingCatchUp {
       self.pendingCatchUp?.lastNeeded = max(pendingCatchUp.lastNeeded, committed)
     } else {
@@ -32,7 +32,7 @@ extension PaxosReplica {
       self.pendingCatchUp = pendingCatchUp
       send(pendingCatchUp, &effects)
     }
-    return .notYet(.commitOwnBallot, values)
+    return .notYet(.commitOwnBallot, ruleValues)
   }
 
   func send(_ pendingCatchUp: CatchUpRequest, _ effects: inout [Effect]) {
@@ -57,19 +57,19 @@ extension PaxosReplica {
   mutating func learn(
     _ entries: [AcceptedEntry], _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
-    let previouslyExecuted = executed
+    let previousLastExecuted = executed
     for entry in entries where entry.sequence > executed && isWithinGapLimit(entry.sequence) {
-      adopt(entry, &effects)
+      storeChosenEntry(entry, &effects)
     }
     execute(&effects)
     if let pendingCatchUp, executed >= pendingCatchUp.lastNeeded { self.pendingCatchUp = nil }
-    let values = Values(.n, executed.number, .executed, previouslyExecuted.number)
-    return executed > previouslyExecuted
-      ? .accepted(.commitTold, values) : .nothingNew(.commitTold, values)
+    let ruleValues = Values(.n, executed.number, .executed, previousLastExecuted.number)
+    return executed > previousLastExecuted
+      ? .accepted(.commitTold, ruleValues) : .nothingNew(.commitTold, ruleValues)
   }
 
   /// Stores an entry that another replica reports as chosen.
-  mutating func adopt(_ entry: AcceptedEntry, _ effects: inout [Effect]) {
+  mutating func storeChosenEntry(_ entry: AcceptedEntry, _ effects: inout [Effect]) {
     guard self[entry.sequence].map({ !$0.isChosen }) ?? true else { return }
     storeEntry(entry.batch, at: entry.sequence, in: entry.ballot, isChosen: true, &effects)
     reportChosen(

@@ -38,13 +38,13 @@ extension PaxosReplica {
     votes.first { $0.sequence == executed }.map { !$0.senders.contains(replica) } ?? false
   }
 
-  mutating func timeOut(_ effects: inout [Effect]) {
+  mutating func handleViewChangeTimeout(_ effects: inout [Effect]) {
     guard role == .follower else { return }
     let nextBallot: View = View(id.index, in: highestRound + 1)
-    reportRule(
+    reportRuleResult(
       .accepted(.timeout, Values(.ownView, promisedBallot.number, .view, nextBallot.number)),
       &effects)
-    reportRule(
+    reportRuleResult(
       RuleResult(
         .duelBackOff, electionCountSinceProgress > 0 ? .accepted : .notYet,
         Values(.view, nextBallot.number, .have, electionCountSinceProgress)), &effects)

@@ -154,25 +154,25 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
 
   mutating func process(_ message: CrashTolerantMessage, _ effects: inout [Effect]) -> RuleResult {
     switch message.content {
-    case .ask(let start): return handlePrepare(from: start, message, &effects)
-    case .promise(let reportedEntries): return countPromise(reportedEntries, message, &effects)
+    case .ask(let firstSequence): return handlePrepare(from: firstSequence, message, &effects)
+    case .promise(let reportedEntries): return handlePromise(reportedEntries, message, &effects)
     case .accept(let batch, let n, let commitNumber):
       return accept(batch, at: n, commitNumber, message, &effects)
     case .accepted(let n): return countAccepted(n, message, &effects)
     case .commit(let commitNumber): return learn(upTo: commitNumber, message, &effects)
-    case .nack: return stepDown(for: message, &effects)
-    case .catchUp(let start): return answerCatchUp(from: start, message, &effects)
+    case .nack: return handleNack(message, &effects)
+    case .catchUp(let firstSequence): return answerCatchUp(from: firstSequence, message, &effects)
     case .learn(let entries): return learn(entries, message, &effects)
     case .prepare, .prepareOk, .startViewChange, .doViewChange, .startView, .getState, .newState,
       .recovery, .recoveryResponse:
-      return .refused(.ballotOwner, viewValues(message))
+      return .refused(.ballotOwner, comparedViewNumbers(message))
     }
   }
 
   /// Handles one event and appends the resulting effects.
   public mutating func step(_ event: Event, into effects: inout [Effect]) {
     switch event {
-    case .receive(let message, let link): _ = receive(message, over: link, into: &effects)
+    case .receive(let message, let sender): _ = receive(message, over: sender, into: &effects)
     case .timer(let name, let token): timerFired(name, token, &effects)
     case .restart:
       replicaTimers.resetAfterCrash()
@@ -196,10 +196,10 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
   func write(_ record: CrashTolerantRecord, _ effects: inout [Effect]) {
     guard !isOff(.promiseDurable) else { return }
     if case .entry(let entry) = record {
-      let values = Values(.n, entry.sequence.number, .view, entry.ballot.number)
-      reportRule(.accepted(.promiseDurable, values), &effects)
+      let reportedValues = Values(.n, entry.sequence.number, .view, entry.ballot.number)
+      reportRuleResult(.accepted(.promiseDurable, reportedValues), &effects)
     } else {
-      reportRule(.accepted(.promiseDurable, Values(.view, promisedBallot.number)), &effects)
+      reportRuleResult(.accepted(.promiseDurable, Values(.view, promisedBallot.number)), &effects)
     }
     effects.append(.write(.benign(record)))
   }

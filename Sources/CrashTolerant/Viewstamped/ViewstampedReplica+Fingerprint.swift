@@ -22,7 +22,9 @@ extension ViewstampedReplica.BufferedPrepare: Fingerprintable {
 }
 
 extension ViewstampedReplica.StateRequest: Fingerprintable {
-  func combine(into fingerprint: inout Fingerprint) { fingerprint.combine(view, start, replica) }
+  func combine(into fingerprint: inout Fingerprint) {
+    fingerprint.combine(view, afterSequence, replica)
+  }
 }
 
 extension ViewstampedReplica.Recovery: Fingerprintable {

@@ -5,7 +5,7 @@ public import PBFT
 extension ViewstampedReplica {
   /// The reason to ignore client requests while the replica is recovering; nil otherwise (VR
   /// Revisited §4.3).
-  var requestRejection: RuleResult? {
+  var reasonToIgnoreRequests: RuleResult? {
     status == .recovering ? .refused(.recoveringSilent, Values(.replica, id.index)) : nil
   }
 
@@ -16,7 +16,7 @@ extension ViewstampedReplica {
   ///
   /// If a view change drops the request from the log, the result becomes false, so the request can
   /// be proposed again.
-  func isOrdered(_ request: Request) -> Bool {
+  func isAlreadyProposed(_ request: Request) -> Bool {
     entries.dropFirst(executed.number).contains { $0.containsOrSupersedes(request) }
   }
 
@@ -65,9 +65,9 @@ extension ViewstampedReplica {
       return handleViewMismatch(message, committed, &effects)
     }
     guard !isLeader || acceptsLatePrepare else {
-      return .refused(.notFromPrimary, viewValues(message))
+      return .refused(.notFromPrimary, comparedViewNumbers(message))
     }
-    let values = Values(.n, n.number, .executed, executed.number, .have, logEnd.number)
+    let ruleValues = Values(.n, n.number, .executed, executed.number, .have, logEnd.number)
     if n > logEnd.next {
       // Acknowledgements are cumulative, so entry n is appended only after entry n - 1 (VR
       // Revisited §4.1).
@@ -81,7 +81,7 @@ extension ViewstampedReplica {
           .send(makeResponse(.prepareOk(n), to: message), to: .replica(message.replica)))
       }
       requestState(view, after: logEnd, &effects)
-      return .kept(.logInOrder, values)
+      return .kept(.logInOrder, ruleValues)
     }
     let isNew = n == logEnd.next
     if isNew {
@@ -94,7 +94,7 @@ extension ViewstampedReplica {
     effects.append(
       .send(makeResponse(.prepareOk(logEnd), to: message), to: .replica(message.replica)))
     executeCommitted(committed, &effects)
-    return isNew ? .accepted(.logInOrder, values) : .nothingNew(.logInOrder, values)
+    return isNew ? .accepted(.logInOrder, ruleValues) : .nothingNew(.logInOrder, ruleValues)
   }
 
   /// Discards the buffered PREPAREs whose sequence numbers are already in the log.
@@ -124,11 +124,11 @@ extension ViewstampedReplica {
     guard isInActiveView(message), !isLeader else {
       return handleViewMismatch(message, committed, &effects)
     }
-    let values = Values(.n, committed.number, .executed, executed.number)
+    let ruleValues = Values(.n, committed.number, .executed, executed.number)
     if committed > logEnd { requestState(view, after: logEnd, &effects) }
-    guard committed > executed else { return .nothingNew(.commitTold, values) }
+    guard committed > executed else { return .nothingNew(.commitTold, ruleValues) }
     executeCommitted(committed, &effects)
-    return .accepted(.commitTold, values)
+    return .accepted(.commitTold, ruleValues)
   }
 
   func isInActiveView(_ message: CrashTolerantMessage) -> Bool {
@@ -142,14 +142,14 @@ extension ViewstampedReplica {
   ) -> RuleResult {
     if message.view < view {
       return .refused(
-        status == .viewChange ? .viewChangingSilent : .sameView, viewValues(message))
+        status == .viewChange ? .viewChangingSilent : .sameView, comparedViewNumbers(message))
     }
     guard message.view > view || status == .viewChange else {
-      return .refused(.sameView, viewValues(message))
+      return .refused(.sameView, comparedViewNumbers(message))
     }
     // This replica has missed the START-VIEW, so it requests the log instead (VR Revisited §5.2).
     requestState(message.view, after: executed, &effects)
-    return .kept(.sameView, viewValues(message))
+    return .kept(.sameView, comparedViewNumbers(message))
   }
 
   /// Executes the log entries up to `committed`, or to the end of the log if that comes first.
@@ -184,15 +184,16 @@ extension ViewstampedReplica {
     }
     let previouslyAcknowledged = highestAcknowledged[message.replica.index]
     highestAcknowledged[message.replica.index] = max(previouslyAcknowledged, n)
-    let backupCount = acknowledgementCount(for: n)
-    let values = Values(.have, backupCount, .need, requiredAcknowledgements, .n, n.number)
+    let acknowledgingBackupCount = acknowledgementCount(for: n)
+    let ruleValues = Values(
+      .have, acknowledgingBackupCount, .need, requiredAcknowledgements, .n, n.number)
     guard n > executed else {
       // A backup that repeats an acknowledgement may have missed the commit, so send it a COMMIT.
       if n <= previouslyAcknowledged { send(.commit(executed), to: message.replica, &effects) }
-      return .nothingNew(.prepareOkCounts, values)
+      return .nothingNew(.prepareOkCounts, ruleValues)
     }
     commit(&effects)
-    return .accepted(.prepareOkCounts, values)
+    return .accepted(.prepareOkCounts, ruleValues)
   }
 
   /// Returns the number of backups that have acknowledged all entries up to n.
@@ -207,13 +208,13 @@ extension ViewstampedReplica {
   mutating func commit(_ effects: inout [Effect]) {
     while executed < logEnd {
       let n = executed.next
-      let backupCount = acknowledgementCount(for: n)
-      guard backupCount >= requiredAcknowledgements else { return }
+      let acknowledgingBackupCount = acknowledgementCount(for: n)
+      guard acknowledgingBackupCount >= requiredAcknowledgements else { return }
       execute(
         n,
         .accepted(
           .committedByMajority,
-          Values(.have, backupCount, .need, requiredAcknowledgements, .n, n.number)),
+          Values(.have, acknowledgingBackupCount, .need, requiredAcknowledgements, .n, n.number)),
         &effects)
     }
   }

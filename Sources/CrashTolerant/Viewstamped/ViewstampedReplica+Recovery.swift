@@ -6,7 +6,8 @@ extension ViewstampedReplica {
   /// Sends a GET-STATE for the view's log entries after `start`, unless the same request is already
   /// pending.
   mutating func requestState(_ view: View, after start: SequenceNumber, _ effects: inout [Effect]) {
-    let isAlreadyRequested = stateRequest.map { $0.view == view && $0.start == start } ?? false
+    let isAlreadyRequested =
+      stateRequest.map { $0.view == view && $0.afterSequence == start } ?? false
     guard !isAlreadyRequested else { return }
     if view > self.view, isOff(.transferKeepsLog) {
       // The paper truncates the log at this point, before the replacement entries arrive (VR
@@ -15,7 +16,7 @@ extension ViewstampedReplica {
     }
     let primary = settings.primary(of: view)
     let stateRequest = StateRequest(
-      view: view, start: start,
+      view: view, afterSequence: start,
       replica: primary == id ? settings.replica(after: id, skipping: id) : primary)
     self.stateRequest = stateRequest
     send(stateRequest, &effects)
@@ -24,7 +25,7 @@ extension ViewstampedReplica {
   func send(_ stateRequest: StateRequest, _ effects: inout [Effect]) {
     effects.append(
       .send(
-        executor.message(.getState(after: stateRequest.start), in: stateRequest.view),
+        executor.message(.getState(after: stateRequest.afterSequence), in: stateRequest.view),
         to: .replica(stateRequest.replica)))
   }
 
@@ -38,9 +39,9 @@ extension ViewstampedReplica {
     guard isInActiveView(message) else {
       // A sender in an older view has missed the START-VIEW, so resend it (not in the paper).
       if isLeader, message.view < view { send(.startView(ownLog), to: message.replica, &effects) }
-      return .refused(.stateFromNormal, viewValues(message))
+      return .refused(.stateFromNormal, comparedViewNumbers(message))
     }
-    reportRule(.accepted(.stateFromNormal, viewValues(message)), &effects)
+    reportRuleResult(.accepted(.stateFromNormal, comparedViewNumbers(message)), &effects)
     let missingEntries = entries.dropFirst(max(start.number, 0))
     send(
       .newState(ViewLog(after: start, Array(missingEntries), committed: executed)),
@@ -57,10 +58,11 @@ extension ViewstampedReplica {
   mutating func handleNewState(
     _ log: ViewLog, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
-    let values = Values(.n, log.end.number, .executed, executed.number)
-    guard let stateRequest, stateRequest.view == message.view, stateRequest.start == log.start
+    let reportedValues = Values(.n, log.end.number, .executed, executed.number)
+    guard let stateRequest, stateRequest.view == message.view,
+      stateRequest.afterSequence == log.start
     else {
-      return .nothingNew(.transferKeepsLog, values)
+      return .nothingNew(.transferKeepsLog, reportedValues)
     }
     self.stateRequest = nil
     if message.view == view, status == .normal {
@@ -70,14 +72,14 @@ extension ViewstampedReplica {
       }
       discardObsoletePrepares()
     } else {
-      guard log.start <= logEnd else { return .refused(.transferKeepsLog, values) }
+      guard log.start <= logEnd else { return .refused(.transferKeepsLog, reportedValues) }
       view = message.view
       adoptLog(Array(self.entries.prefix(log.start.number)) + log.batches, &effects)
       becomeNormal(&effects)
     }
     if !isPrimary { send(.prepareOk(logEnd), to: primary, &effects) }
     executeCommitted(log.committed, &effects)
-    return .accepted(.transferKeepsLog, values)
+    return .accepted(.transferKeepsLog, reportedValues)
   }
 
   // MARK: Recovery
@@ -97,14 +99,14 @@ extension ViewstampedReplica {
   mutating func answerRecovery(
     _ nonce: Int, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
-    guard status == .normal else { return .refused(.stateFromNormal, viewValues(message)) }
+    guard status == .normal else { return .refused(.stateFromNormal, comparedViewNumbers(message)) }
     guard message.view <= view else {
       // The sender was in a later view before it lost its state. Change to that view so that the
       // sender can rejoin. If the sender is that view's primary, go one view further (not in the
       // paper).
       let senderIsPrimary = settings.primary(of: message.view) == message.replica
       startViewChange(to: senderIsPrimary ? message.view.next : message.view, &effects)
-      return .kept(.viewSurvives, viewValues(message))
+      return .kept(.viewSurvives, comparedViewNumbers(message))
     }
     send(.recoveryResponse(nonce: nonce, isPrimary ? ownLog : nil), to: message.replica, &effects)
     return .accepted(.statusHelps, Values(.replica, message.replica.index, .have, 1))
@@ -131,19 +133,23 @@ extension ViewstampedReplica {
     let primaryResponse = recovery.responses.first {
       $0.view == highestView && $0.replica == settings.primary(of: highestView)
     }
-    let values = Values(.have, responseCount, .need, requiredCount, .view, highestView.number)
+    let reportedValues = Values(
+      .have, responseCount, .need, requiredCount, .view, highestView.number)
     guard responseCount >= requiredCount, let log = primaryResponse?.log else {
-      return .notYet(.recoveryQuorum, values)
+      return .notYet(.recoveryQuorum, reportedValues)
     }
-    let viewValues = Values(.view, highestView.number, .ownView, recovery.minimumView.number)
-    guard highestView >= recovery.minimumView else { return .notYet(.viewSurvives, viewValues) }
-    reportRule(.accepted(.viewSurvives, viewValues), &effects)
+    let reportedViewNumbers = Values(
+      .view, highestView.number, .ownView, recovery.minimumView.number)
+    guard highestView >= recovery.minimumView else {
+      return .notYet(.viewSurvives, reportedViewNumbers)
+    }
+    reportRuleResult(.accepted(.viewSurvives, reportedViewNumbers), &effects)
     self.recovery = nil
     view = highestView
     adoptLog(log.batches, &effects)
     becomeNormal(&effects)
     if logEnd > log.committed { send(.prepareOk(logEnd), to: primary, &effects) }
     executeCommitted(log.committed, &effects)
-    return .accepted(.recoveryQuorum, values)
+    return .accepted(.recoveryQuorum, reportedValues)
   }
 }

@@ -33,9 +33,9 @@ extension ViewstampedReplica {
     replica != id && highestAcknowledged[replica.index] < executed
   }
 
-  mutating func timeOut(_ effects: inout [Effect]) {
+  mutating func handleViewChangeTimeout(_ effects: inout [Effect]) {
     guard status != .recovering else { return }
-    reportRule(
+    reportRuleResult(
       .accepted(.timeout, Values(.ownView, view.number, .view, view.next.number)), &effects)
     startViewChange(to: view.next, &effects)
   }

@@ -8,7 +8,7 @@ extension ViewstampedReplica {
     self.view = view
     status = .viewChange
     if isOff(.lastNormalOnNormal) { lastNormalView = view }
-    reportRule(.notYet(.lastNormalOnNormal, lastNormalViewValues), &effects)
+    reportRuleResult(.notYet(.lastNormalOnNormal, currentAndLastNormalView), &effects)
     viewChangeSenders = ReplicaSet()
     doViewChanges = []
     hasIssuedDoViewChange = false
@@ -21,18 +21,18 @@ extension ViewstampedReplica {
     persistView(&effects)
     effects.append(.observed(.view(view, active: false, nil)))
     effects.append(.broadcast(makeMessage(.startViewChange)))
-    submitLogIfReady(&effects)
+    submitDoViewChangeIfReady(&effects)
   }
 
   /// Submits this replica's DO-VIEW-CHANGE once a quorum has joined the view change.
   ///
   /// Waiting ensures that other replicas still know of the new view if this one crashes (VR
   /// Revisited §4.2, §8.2). With the rule `two-exchanges` disabled, the replica does not wait.
-  mutating func submitLogIfReady(_ effects: inout [Effect]) {
+  mutating func submitDoViewChangeIfReady(_ effects: inout [Effect]) {
     guard status == .viewChange, !hasIssuedDoViewChange else { return }
-    let tally = startViewChangeTally
+    let tally = joinedReplicasTally
     guard tally.verdict == .accepted || isOff(.twoExchanges) else {
-      return reportRule(tally, &effects)
+      return reportRuleResult(tally, &effects)
     }
     hasIssuedDoViewChange = true
     if isPrimary {
@@ -44,8 +44,8 @@ extension ViewstampedReplica {
   }
 
   /// The result of checking whether a quorum, counting this replica, has joined the view change.
-  private var startViewChangeTally: RuleResult {
-    .tally(
+  private var joinedReplicasTally: RuleResult {
+    .checkingQuorum(
       .twoExchanges, have: viewChangeSenders.count, need: settings.voteThresholds.quorum - 1,
       in: view)
   }
@@ -69,8 +69,10 @@ extension ViewstampedReplica {
     _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult? {
     if message.view > view {
-      guard !isOff(.oneVoiceCalls) else { return .refused(.oneVoiceCalls, viewValues(message)) }
-      reportRule(.accepted(.oneVoiceCalls, viewValues(message)), &effects)
+      guard !isOff(.oneVoiceCalls) else {
+        return .refused(.oneVoiceCalls, comparedViewNumbers(message))
+      }
+      reportRuleResult(.accepted(.oneVoiceCalls, comparedViewNumbers(message)), &effects)
       startViewChange(to: message.view, &effects)
     }
     if message.view == view, status == .viewChange {
@@ -79,7 +81,7 @@ extension ViewstampedReplica {
     }
     // The sender has missed the start of the current view, so the primary resends START-VIEW.
     if isLeader { send(.startView(ownLog), to: message.replica, &effects) }
-    return .nothingNew(.oneVoiceCalls, viewValues(message))
+    return .nothingNew(.oneVoiceCalls, comparedViewNumbers(message))
   }
 
   /// Handles a START-VIEW-CHANGE.
@@ -87,8 +89,8 @@ extension ViewstampedReplica {
     -> RuleResult
   {
     if let result = joinViewChange(message, &effects) { return result }
-    let tally = startViewChangeTally
-    submitLogIfReady(&effects)
+    let tally = joinedReplicasTally
+    submitDoViewChangeIfReady(&effects)
     return tally
   }
 
@@ -97,17 +99,17 @@ extension ViewstampedReplica {
     _ doViewChange: DoViewChange, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
     if let result = joinViewChange(message, &effects) { return result }
-    guard isPrimary else { return .refused(.fromPrimary, viewValues(message)) }
+    guard isPrimary else { return .refused(.fromPrimary, comparedViewNumbers(message)) }
     store(doViewChange)
     let tally = doViewChangeTally
-    submitLogIfReady(&effects)
+    submitDoViewChangeIfReady(&effects)
     startViewIfReady(&effects)
     return tally
   }
 
   /// The result of checking that the new primary has a quorum of DO-VIEW-CHANGEs.
   private var doViewChangeTally: RuleResult {
-    .tally(
+    .checkingQuorum(
       .doViewChangeQuorum, have: doViewChanges.count, need: settings.voteThresholds.newView,
       in: view)
   }
@@ -122,14 +124,14 @@ extension ViewstampedReplica {
     }
     let highestCommitted =
       isOff(.highestCommit) ? executed : doViewChanges.map(\.log.committed).max() ?? executed
-    reportRule(doViewChangeTally, &effects)
+    reportRuleResult(doViewChangeTally, &effects)
     for doViewChange in doViewChanges {
       let isChosen = doViewChange.replica == chosenDoViewChange.replica
-      reportRule(
-        RuleResult(.latestNormalView, isChosen ? .accepted : .notYet, doViewChange.rankingValues),
+      reportRuleResult(
+        RuleResult(.latestNormalView, isChosen ? .accepted : .notYet, doViewChange.rankingCriteria),
         &effects
       )
-      reportRule(
+      reportRuleResult(
         RuleResult(
           .highestCommit, doViewChange.log.committed == highestCommitted ? .accepted : .notYet,
           Values(.replica, doViewChange.replica.index, .n, doViewChange.log.committed.number)),
@@ -167,24 +169,24 @@ extension ViewstampedReplica {
   mutating func handleStartView(
     _ log: ViewLog, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
-    let values = viewValues(message)
+    let viewNumbers = comparedViewNumbers(message)
     // A late duplicate must not erase the entries appended since the view began (not in the paper).
     let startsNewView = message.view > view || (message.view == view && status == .viewChange)
     guard startsNewView || (message.view == view && !isLeader && isOff(.startViewOnce)) else {
       return message.view < view
-        ? .refused(.sameView, values) : .nothingNew(.startViewOnce, values)
+        ? .refused(.sameView, viewNumbers) : .nothingNew(.startViewOnce, viewNumbers)
     }
     view = message.view
     adoptLog(log.batches, &effects)
     becomeNormal(&effects)
     if logEnd > log.committed { send(.prepareOk(logEnd), to: primary, &effects) }
     executeCommitted(log.committed, &effects)
-    return .accepted(.startViewOnce, values)
+    return .accepted(.startViewOnce, viewNumbers)
   }
 
   /// The current view and the last view in which the replica operated normally, for reporting in a
   /// `RuleResult`.
-  private var lastNormalViewValues: Values {
+  private var currentAndLastNormalView: Values {
     Values(.view, view.number, .ownView, lastNormalView.number)
   }
 
@@ -194,7 +196,7 @@ extension ViewstampedReplica {
   mutating func becomeNormal(_ effects: inout [Effect]) {
     status = .normal
     lastNormalView = view
-    reportRule(.accepted(.lastNormalOnNormal, lastNormalViewValues), &effects)
+    reportRuleResult(.accepted(.lastNormalOnNormal, currentAndLastNormalView), &effects)
     bufferedPrepares = []
     stateRequest = nil
     replicaTimers.viewChange.stop(&effects)
@@ -217,7 +219,7 @@ extension ViewstampedReplica {
 
 extension ViewstampedReplica.DoViewChange {
   /// The sender, last normal view and log length, by which the new primary ranks DO-VIEW-CHANGEs.
-  fileprivate var rankingValues: Values {
+  fileprivate var rankingCriteria: Values {
     Values(.replica, replica.index, .view, lastNormalView.number, .n, log.end.number)
   }
 }

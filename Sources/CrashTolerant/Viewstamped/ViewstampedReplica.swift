@@ -75,7 +75,7 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
   /// An unanswered GET-STATE.
   struct StateRequest: Hashable, Sendable {
     let view: View
-    let start: SequenceNumber
+    let afterSequence: SequenceNumber
     /// The replica to which the GET-STATE was last sent.
     var replica: ReplicaID
   }
@@ -186,14 +186,14 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
     case .recovery(let nonce): return answerRecovery(nonce, message, &effects)
     case .recoveryResponse: return .nothingNew(.recoveryNonce)
     case .ask, .promise, .accept, .accepted, .nack, .catchUp, .learn:
-      return .refused(.sameView, viewValues(message))
+      return .refused(.sameView, comparedViewNumbers(message))
     }
   }
 
   /// Handles a message, timer, restart or reconnection, and appends the resulting effects.
   public mutating func step(_ event: Event, into effects: inout [Effect]) {
     switch event {
-    case .receive(let message, let link): _ = receive(message, over: link, into: &effects)
+    case .receive(let message, let sender): _ = receive(message, over: sender, into: &effects)
     case .timer(let name, let token): timerFired(name, token, &effects)
     case .restart: resumeAfterRestart(&effects)
     case .reconnected:

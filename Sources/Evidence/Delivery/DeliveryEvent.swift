@@ -15,7 +15,7 @@ struct DeliveryEvent: Sendable {
     /// The recipient processes a message that it had buffered (§4.4).
     ///
     /// The associated value says whether the message was accepted.
-    case judgedLater(RuleResult)
+    case processedAfterBuffering(RuleResult)
   }
 
   /// The message's ID and sender; nil for `processedAfterBuffering`, whose trace event records
@@ -33,28 +33,34 @@ struct DeliveryEvent: Sendable {
   /// Extracts the delivery change from a trace event; fails if the event is not about a message.
   init?(_ event: TraceEvent) {
     switch event.kind.unwrappingTwin {
-    case .send(let id, let m, let from, let node, let due):
+    case .send(let id, let tracedMessage, let from, let node, let due):
       (idAndSender, message, to, change) = (
-        (id, from), m, node, .sent(DeliveryStatus(due: due), original: nil)
+        (id, from), tracedMessage, node, .sent(DeliveryStatus(due: due), original: nil)
       )
-    case .duplicate(let id, let original, let m, let from, let node, let due):
+    case .duplicate(let id, let original, let tracedMessage, let from, let node, let due):
       (idAndSender, message, to, change) = (
-        (id, from), m, node, .sent(DeliveryStatus(due: due), original: original)
+        (id, from), tracedMessage, node, .sent(DeliveryStatus(due: due), original: original)
       )
-    case .hold(let id, let m, let from, let node):
-      (idAndSender, message, to, change) = ((id, from), m, node, .statusChanged(.held))
-    case .release(let id, let m, let from, let node, let due):
+    case .hold(let id, let tracedMessage, let from, let node):
+      (idAndSender, message, to, change) = ((id, from), tracedMessage, node, .statusChanged(.held))
+    case .release(let id, let tracedMessage, let from, let node, let due):
       (idAndSender, message, to, change) = (
-        (id, from), m, node, .statusChanged(DeliveryStatus(due: due))
+        (id, from), tracedMessage, node, .statusChanged(DeliveryStatus(due: due))
       )
-    case .drop(let id, let m, let from, let node, let loss):
-      (idAndSender, message, to, change) = ((id, from), m, node, .statusChanged(.lost(loss)))
-    case .receive(let id, let m, let from, let node, let result):
-      (idAndSender, message, to, change) = ((id, from), m, node, .statusChanged(.judged(result)))
-    case .alter(let id, let m, let from, let node, _):
-      (idAndSender, message, to, change) = ((id, from), m, node, .altered)
-    case .observed(let node, .judgedLater(let m, let result)):
-      (idAndSender, message, to, change) = (nil, m, node, .judgedLater(result))
+    case .drop(let id, let tracedMessage, let from, let node, let loss):
+      (idAndSender, message, to, change) = (
+        (id, from), tracedMessage, node, .statusChanged(.lost(loss))
+      )
+    case .receive(let id, let tracedMessage, let from, let node, let result):
+      (idAndSender, message, to, change) = (
+        (id, from), tracedMessage, node, .statusChanged(.judged(result))
+      )
+    case .alter(let id, let tracedMessage, let from, let node, _):
+      (idAndSender, message, to, change) = ((id, from), tracedMessage, node, .altered)
+    case .observed(let node, .judgedLater(let tracedMessage, let result)):
+      (idAndSender, message, to, change) = (
+        nil, tracedMessage, node, .processedAfterBuffering(result)
+      )
     default: return nil
     }
     (isAtTwin, step, time) = (event.kind.isAtTwin, event.step, event.time)
@@ -64,7 +70,7 @@ struct DeliveryEvent: Sendable {
   var status: DeliveryStatus? {
     switch change {
     case .sent(let status, _), .statusChanged(let status): status
-    case .judgedLater(let result): .judged(result)
+    case .processedAfterBuffering(let result): .judged(result)
     case .altered: nil
     }
   }

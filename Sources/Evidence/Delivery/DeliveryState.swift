@@ -13,14 +13,14 @@ package struct DeliveryState: Hashable, Sendable {
   /// `resultAfterBuffering`.
   package var status: DeliveryStatus = .unknown
   /// The result of processing a message that the recipient had first buffered; nil until then.
-  private(set) var laterVerdict: RuleResult?
+  private(set) var resultAfterBuffering: RuleResult?
   /// The actual or scheduled arrival time; nil if the message is held or was lost in transit.
   private(set) var arrivalTime: Instant?
   /// The simulation step at which `status` or `resultAfterBuffering` was last set.
-  private(set) var step: Int = 0
-  private(set) var time: Instant = .start
+  private(set) var lastUpdateStep: Int = 0
+  private(set) var lastUpdateTime: Instant = .start
   /// Whether the recipient is the second copy (the twin) of a replica that runs twice.
-  private(set) var isAtTwin: Bool = false
+  private(set) var recipientIsTwin: Bool = false
   private var recipient: Principal?
 
   package init() {}
@@ -29,17 +29,19 @@ package struct DeliveryState: Hashable, Sendable {
     (message, recipient) = (event.message, event.to)
     switch event.change {
     case .altered: return isAltered = true
-    case .judgedLater(let result): laterVerdict = result
+    case .processedAfterBuffering(let result): resultAfterBuffering = result
     case .sent(let newStatus, _), .statusChanged(let newStatus):
-      (status, isAtTwin) = (newStatus, event.isAtTwin)
+      (status, recipientIsTwin) = (newStatus, event.isAtTwin)
       arrivalTime =
         newStatus.hasArrived || newStatus == .lost(.crashed) ? event.time : newStatus.arrivalTime
     }
-    (step, time) = (event.step, event.time)
+    (lastUpdateStep, lastUpdateTime) = (event.step, event.time)
   }
 
   /// The current delivery status, which includes the outcome of processing a buffered message.
-  package var latestStatus: DeliveryStatus { laterVerdict.map(DeliveryStatus.judged) ?? status }
+  package var latestStatus: DeliveryStatus {
+    resultAfterBuffering.map(DeliveryStatus.judged) ?? status
+  }
 
   /// The reason why the recipient buffered the message; nil unless the message is still buffered.
   var bufferingReason: RuleResult? {
@@ -51,8 +53,8 @@ package struct DeliveryState: Hashable, Sendable {
 
   /// Returns whether the message is still buffered and `event` reports that its recipient has now
   /// processed it.
-  func isDecided(by verdict: DeliveryEvent) -> Bool {
-    recipient == verdict.to && bufferingReason != nil && verdict.step >= step
-      && isAtTwin == verdict.isAtTwin && message == verdict.message
+  func leavesBuffer(in event: DeliveryEvent) -> Bool {
+    recipient == event.to && bufferingReason != nil && event.step >= lastUpdateStep
+      && recipientIsTwin == event.isAtTwin && message == event.message
   }
 }

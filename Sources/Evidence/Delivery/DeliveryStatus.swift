@@ -31,7 +31,7 @@ public enum DeliveryStatus: Hashable, Sendable {
     case inFlight, held, counted, kept, rejected, lost
     /// The message arrived but had no effect, for example as a duplicate or after the quorum was
     /// reached.
-    case late
+    case notNeeded
     /// A faulty sender withheld the message.
     case withheld
     /// The message has not been sent, or no longer exists.
@@ -43,7 +43,7 @@ public enum DeliveryStatus: Hashable, Sendable {
     /// Whether the status is known and the message is neither in flight nor held.
     package var isFinal: Bool { !isPending && self != .unknown }
     /// Whether the message has reached its recipient.
-    package var hasArrived: Bool { [.counted, .kept, .late, .rejected].contains(self) }
+    package var hasArrived: Bool { [.counted, .kept, .notNeeded, .rejected].contains(self) }
   }
 
   package var category: Category {
@@ -99,17 +99,17 @@ extension RuleResult {
   }
 
   /// Whether the message was rejected because of its signature or MACs rather than its content.
-  package var rejectsMAC: Bool {
+  package var isAuthenticationFailure: Bool {
     verdict == .refused && [.authentic, .keyCurrent, .ownWords].contains(rule)
   }
 
   /// The delivery category that corresponds to this result.
   package var deliveryCategory: DeliveryStatus.Category {
     switch verdict {
-    case .accepted: isSurplusVote ? .late : .counted
+    case .accepted: isSurplusVote ? .notNeeded : .counted
     case .kept: .kept
     case .refused: .rejected
-    case .notYet, .nothingNew: .late
+    case .notYet, .nothingNew: .notNeeded
     }
   }
 }

@@ -57,7 +57,7 @@ extension History {
       // message was really sent in an earlier step.
       if case .command(.alter(_, .withheld))? = traceEvents.first?.kind { return nil }
       for traceEvent in traceEvents {
-        if let outgoingMessage = traceEvent.kind.outgoingCopy, outgoingMessage.id == id {
+        if let outgoingMessage = traceEvent.kind.outgoingMessage, outgoingMessage.id == id {
           (step, originalID) = (traceEvent.step, outgoingMessage.of)
           self.traceEvents = traceEvents
           return
@@ -125,7 +125,8 @@ extension History {
     _ steps: ClosedRange<Int>, _ segments: [BranchSegment], _ tracker: DeliveryTracker
   ) -> Bool {
     let copies = tracker.sentMessage.copies
-    if tracker.isBufferedForLaterView, marks(in: steps, along: segments).contains(.viewChange) {
+    if tracker.isBufferedForLaterView, eventFlags(in: steps, along: segments).contains(.viewChange)
+    {
       return true
     }
     if copies.contains(where: \.isBufferedForRecheck) { return true }
@@ -140,7 +141,7 @@ extension History {
         }
       }
     }
-    return hasCommand(in: steps, along: segments, where: tracker.mayBeTargeted)
+    return hasCommand(in: steps, along: segments, where: tracker.mayBeReferenced)
   }
 }
 
@@ -159,20 +160,23 @@ private struct DeliveryTracker {
   /// The copies of a multicast are consecutive sends by one node in one step. They may differ in
   /// content if that node is faulty.
   init?(_ id: Int, _ traceEvents: [TraceEvent]) {
-    let outgoingMessages = traceEvents.compactMap(\.kind.outgoingCopy)
+    let outgoingMessages = traceEvents.compactMap(\.kind.outgoingMessage)
     guard let requestedCopy = outgoingMessages.first(where: { $0.id == id }),
       let firstEvent = traceEvents.first
     else {
       return nil
     }
-    let senderCopies = outgoingMessages.filter { $0.from == requestedCopy.from && $0.of == nil }
-    guard let index = senderCopies.firstIndex(where: { $0.id == id }) else { return nil }
+    let messagesFromSender = outgoingMessages.filter {
+      $0.from == requestedCopy.from && $0.of == nil
+    }
+    guard let index = messagesFromSender.firstIndex(where: { $0.id == id }) else { return nil }
     var multicastRange = index...index
     func areInSameMulticast(_ earlierIndex: Int, _ laterIndex: Int) -> Bool {
-      senderCopies.indices.contains(earlierIndex) && senderCopies.indices.contains(laterIndex)
+      messagesFromSender.indices.contains(earlierIndex)
+        && messagesFromSender.indices.contains(laterIndex)
         && Self.areInSameMulticast(
-          (senderCopies[earlierIndex].message, senderCopies[earlierIndex].to),
-          (senderCopies[laterIndex].message, senderCopies[laterIndex].to))
+          (messagesFromSender[earlierIndex].message, messagesFromSender[earlierIndex].to),
+          (messagesFromSender[laterIndex].message, messagesFromSender[laterIndex].to))
     }
     while areInSameMulticast(multicastRange.lowerBound - 1, multicastRange.lowerBound) {
       multicastRange = (multicastRange.lowerBound - 1)...multicastRange.upperBound
@@ -180,8 +184,8 @@ private struct DeliveryTracker {
     while areInSameMulticast(multicastRange.upperBound, multicastRange.upperBound + 1) {
       multicastRange = multicastRange.lowerBound...(multicastRange.upperBound + 1)
     }
-    let copies = senderCopies[multicastRange].map {
-      SentCopy(id: $0.id, to: $0.to, original: nil, originalMessage: $0.message)
+    let copies = messagesFromSender[multicastRange].map {
+      SentCopy(id: $0.id, to: $0.to, originalID: nil, originalMessage: $0.message)
     }
     sentMessage = SentMessage(
       from: requestedCopy.from, step: firstEvent.step, time: firstEvent.time, copies: copies,
@@ -230,7 +234,7 @@ private struct DeliveryTracker {
           sentMessage.copies[$0].isBufferedForRecheck
         }
         for index in awaitedViews.map(\.index) + bufferedIndices
-        where sentMessage.copies[index].state.isDecided(by: event) {
+        where sentMessage.copies[index].state.leavesBuffer(in: event) {
           sentMessage.copies[index].add(traceEvent, event)
         }
         continue
@@ -239,7 +243,7 @@ private struct DeliveryTracker {
         sentMessage.copies[index].add(traceEvent, event)
         indexByID[id] = sentMessage.copies.count
         sentMessage.copies.append(
-          SentCopy(id: id, to: event.to, original: original, originalMessage: event.message))
+          SentCopy(id: id, to: event.to, originalID: original, originalMessage: event.message))
       }
       guard let index = indexByID[id] else { continue }
       sentMessage.copies[index].add(traceEvent, event)
@@ -264,14 +268,14 @@ private struct DeliveryTracker {
       awaitedViews.removeAll { index, awaitedView in
         let copy = sentMessage.copies[index]
         return copy.to == .replica(replica) && awaitedView <= view
-          && copy.state.isAtTwin == traceEvent.kind.isAtTwin
+          && copy.state.recipientIsTwin == traceEvent.kind.isAtTwin
       }
     }
   }
 
   /// Returns whether `command`, such as `drop` or `hold`, may refer to a copy of the tracked
   /// message.
-  func mayBeTargeted(by command: Command) -> Bool {
+  func mayBeReferenced(by command: Command) -> Bool {
     switch command {
     case .deliver(let name), .drop(let name), .duplicate(let name), .hold(let name),
       .release(let name), .alter(let name, _):
@@ -281,8 +285,9 @@ private struct DeliveryTracker {
         pattern.from == sentMessage.from || pattern.from == nil
           ? pattern.filter.kind == sentMessage.copies.first?.originalMessage.kind : false
       }
-    case .each(let action, let pattern): mayBeTargeted(by: action.command(on: .described(pattern)))
-    case .ifAny(let inner), .among(_, let inner): mayBeTargeted(by: inner)
+    case .each(let action, let pattern):
+      mayBeReferenced(by: action.command(on: .described(pattern)))
+    case .ifAny(let inner), .among(_, let inner): mayBeReferenced(by: inner)
     default: false
     }
   }

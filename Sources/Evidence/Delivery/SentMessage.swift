@@ -23,7 +23,7 @@ public struct SentCopy: Hashable, Sendable {
   public let id: Int
   public let to: Principal
   /// For a duplicate made by the network, the ID of the duplicated message; otherwise nil.
-  public let original: Int?
+  public let originalID: Int?
   /// The message as it was sent, before any alteration.
   public let originalMessage: Message
   /// Every event that concerns the copy, in order, including its duplication.
@@ -45,8 +45,8 @@ public struct SentCopy: Hashable, Sendable {
 
   /// The outcome and time of the message's delayed processing; nil unless the recipient buffered
   /// the message and processed it later.
-  public var judgedLater: (finding: RuleResult, time: Instant)? {
-    state.laterVerdict.map { ($0, state.time) }
+  public var deferredResult: (finding: RuleResult, time: Instant)? {
+    state.resultAfterBuffering.map { ($0, state.lastUpdateTime) }
   }
 
   /// The current content of the copy, after any alterations.
@@ -77,7 +77,7 @@ extension TraceEvent.Kind {
   /// The message that this event sends, duplicates or withholds; nil for other events.
   ///
   /// For a duplicate, the tuple's second element is the ID of the original message.
-  var outgoingCopy: (id: Int, of: Int?, message: Message, from: Principal, to: Principal)? {
+  var outgoingMessage: (id: Int, of: Int?, message: Message, from: Principal, to: Principal)? {
     switch self {
     case .send(let id, let message, let from, let to, _): (id, nil, message, from, to)
     case .duplicate(let id, let original, let message, let from, let to, _):

@@ -25,8 +25,8 @@ extension Guarantee.Fault {
   @available(*, deprecated, renamed: "behaviours")
   public var misbehaviours: [ActiveFault.Behaviour] { behaviours }
 
-  @available(*, deprecated, renamed: "isPermanent")
-  public var isForGood: Bool { isPermanent }
+  @available(*, deprecated, renamed: "wasEverByzantine")
+  public var isForGood: Bool { wasEverByzantine }
 }
 
 extension MessageCostTracker {
@@ -40,6 +40,9 @@ extension QuorumColumn {
 }
 
 extension QuorumTable {
+  @available(*, deprecated, renamed: "votes(ofKind:)")
+  public func block(_ kind: VoteKind) -> QuorumBlock { votes(ofKind: kind) }
+
   @available(*, deprecated, renamed: "hasSingleView")
   public var isOfOneView: Bool { hasSingleView }
 
@@ -61,6 +64,12 @@ extension RequestCost.Operations {
 }
 
 extension SentCopy {
+  @available(*, deprecated, renamed: "originalID")
+  public var original: Int? { originalID }
+
+  @available(*, deprecated, renamed: "deferredResult")
+  public var judgedLater: (finding: RuleResult, time: Instant)? { deferredResult }
+
   @available(*, deprecated, renamed: "originalMessage")
   public var sent: Message { originalMessage }
 

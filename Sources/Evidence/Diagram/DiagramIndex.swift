@@ -1,7 +1,7 @@
 internal import PBFT
 package import Simulation
 
-/// The messages of a ``MessageLog``, sorted into diagrams.
+/// The messages of a ``MessageDiagramLog``, sorted into diagrams.
 package struct DiagramIndex: Sendable {
   package typealias Subject = MessageDiagram.Subject
 
@@ -20,37 +20,40 @@ package struct DiagramIndex: Sendable {
   package private(set) var currentSubject: Subject?
   /// For each diagram, the indices of its messages in `records`.
   private var recordIndices: [Subject: [Int]] = [:]
-  private let records: ArraySlice<MessageLog.Record>
+  private let records: ArraySlice<MessageDiagramLog.Record>
   private let step: Int
 
-  package init(_ log: MessageLog, in world: World) {
+  package init(_ log: MessageDiagramLog, in world: World) {
     (records, step) = (log.pastRecords, log.step)
     // A sequence number's diagram also shows its requests, their replies and its checkpoint. This
     // maps each request or checkpoint to the diagram that contains it.
-    var parentSubjects: [Subject: Subject] = [:]
+    var containingDiagrams: [Subject: Subject] = [:]
     var batches: [Digest: Batch] = [:]
     var (activeSubjects, subjectsWithActiveReplies): (Set<Subject>, Set<Subject>) = ([], [])
-    var housekeepingBurst: Burst = Burst(maxGap: .seconds(5), makeSubject: Subject.housekeeping)
-    var catchUpBurst: Burst = Burst(maxGap: .seconds(1), makeSubject: Subject.catchUp)
+    var routineMessageGrouper: MessageGrouper = MessageGrouper(
+      maxGap: .seconds(5), makeSubject: Subject.maintenanceTraffic)
+    var catchUpMessageGrouper: MessageGrouper = MessageGrouper(
+      maxGap: .seconds(1), makeSubject: Subject.catchUp)
     for index in records.indices {
-      let record: MessageLog.Record = records[index]
-      let state: MessageLog.Record.State = record.state(at: step)
+      let record: MessageDiagramLog.Record = records[index]
+      let state: MessageDiagramLog.Record.State = record.state(at: step)
       let kind: Message.Kind = state.message.kind
       // Keep routine messages out of the main diagrams. They are STATUS and NEW-KEY messages,
       // resent requests, other resent messages that the recipient has not counted, and forwarded
       // decisions (DECIDED) that arrived too late.
-      let isHousekeeping: Bool =
+      let isRoutineMessage: Bool =
         kind == .decided
-        ? state.status.category == .late
+        ? state.status.category == .notNeeded
         : kind == .status || kind == .newKey
           || record.isResend && (state.status.category != .counted || kind == .request)
-      guard !isHousekeeping, var subject = record.subject,
-        kind != .decided || parentSubjects[subject] != nil
+      guard !isRoutineMessage, var subject = record.diagramSubject,
+        kind != .decided || containingDiagrams[subject] != nil
       else {
         if log.keepsAllMessages {
           add(
             index,
-            to: isHousekeeping ? housekeepingBurst.subject(record) : catchUpBurst.subject(record))
+            to: isRoutineMessage
+              ? routineMessageGrouper.subject(record) : catchUpMessageGrouper.subject(record))
         }
         continue
       }
@@ -58,7 +61,7 @@ package struct DiagramIndex: Sendable {
         var batch: Batch? = state.message.proposedBatch
         if let batch { batches[batch.digest] = batch }
         if recordIndices[subject] == nil {
-          parentSubjects[.checkpoint(n)] = subject
+          containingDiagrams[.checkpoint(n)] = subject
           recordIndices[subject] = []
           subjects.append(subject)
           // A NEW-VIEW re-proposes only the digest, so look up the batch from an earlier proposal.
@@ -66,12 +69,12 @@ package struct DiagramIndex: Sendable {
         }
         for request in batch?.requests ?? [] {
           let requestSubject: Subject = .request(request.client, request.timestamp)
-          parentSubjects[requestSubject] = subject
+          containingDiagrams[requestSubject] = subject
           if let requestRecordIndices = recordIndices.removeValue(forKey: requestSubject) {
             recordIndices[subject]? += requestRecordIndices
           }
         }
-      } else if let parentSubject = parentSubjects[subject] {
+      } else if let containingDiagram = containingDiagrams[subject] {
         // The request has already been proposed, so this copy is a retransmission. Leave it out of
         // the proposal's diagram.
         if case .request(let request) = state.message {
@@ -80,7 +83,7 @@ package struct DiagramIndex: Sendable {
           }
           continue
         }
-        subject = parentSubject
+        subject = containingDiagram
       } else if recordIndices[subject] == nil {
         subjects.append(subject)
       }
@@ -95,18 +98,18 @@ package struct DiagramIndex: Sendable {
       }
     }
     subjects = subjects.filter { recordIndices[$0] != nil }
-    let violatedSubject: Subject? = log.violatedSequence(at: step).flatMap { n in
+    let diagramWithViolation: Subject? = log.sequenceNumberOfViolation(at: step).flatMap { n in
       subjects.last { $0.sequence == n }
     }
     currentSubject =
-      violatedSubject ?? Self.choose(among: subjects.filter(activeSubjects.contains))
+      diagramWithViolation ?? Self.subjectToShow(among: subjects.filter(activeSubjects.contains))
       ?? subjects.first(
         where: subjectsWithActiveReplies.contains) ?? subjects.last
   }
 
   /// Groups consecutive messages into one diagram, until the time between two messages exceeds
   /// `maxGap` or the diagram is full.
-  private struct Burst {
+  private struct MessageGrouper {
     static let maxMessages: Int = 200
 
     let maxGap: Duration
@@ -114,7 +117,7 @@ package struct DiagramIndex: Sendable {
     var sendTimeRange: ClosedRange<Instant>?
     var messageCount: Int = 0
 
-    mutating func subject(_ record: MessageLog.Record) -> Subject {
+    mutating func subject(_ record: MessageDiagramLog.Record) -> Subject {
       var start: Instant = record.sendTime
       if let sendTimeRange,
         record.sendTime <= sendTimeRange.upperBound
@@ -138,7 +141,7 @@ package struct DiagramIndex: Sendable {
   /// otherwise the oldest diagram.
   ///
   /// The diagrams of requests that have not been proposed yet are skipped.
-  package static func choose(among activeSubjects: [Subject]) -> Subject? {
+  package static func subjectToShow(among activeSubjects: [Subject]) -> Subject? {
     if let viewChange = activeSubjects.last(where: {
       if case .viewChange = $0 { true } else { false }
     }) {
@@ -156,7 +159,7 @@ package struct DiagramIndex: Sendable {
   {
     let arrows: [MessageDiagram.Arrow] = (recordIndices[subject] ?? []).sorted().compactMap {
       index in
-      let state: MessageLog.Record.State = records[index].state(at: step)
+      let state: MessageDiagramLog.Record.State = records[index].state(at: step)
       return state.step < firstStep ? nil : records[index].arrow(in: state)
     }
     var columns: [Message.Kind] = subject.columns(for: arrows.map(\.message), under: world.settings)
@@ -190,8 +193,8 @@ package struct DiagramIndex: Sendable {
     }
     return MessageDiagram(
       subject: subject, nodes: clients + world.machines.map(Principal.replica), columns: columns,
-      arrows: arrows, digests: digests, timeRange: start...end, usualLatency: latency,
-      repliesDuringCommit: world.settings.executesTentatively && !subject.isBackgroundTraffic
+      arrows: arrows, digests: digests, timeRange: start...end, assumedLatency: latency,
+      hasRepliesInCommitColumn: world.settings.executesTentatively && !subject.isBackgroundTraffic
         && (!columns.suffix(from: columns.firstIndex(of: .commit) ?? 0).contains(.reply)
           || arrows.contains { $0.message.replyKind == .tentative })
     )

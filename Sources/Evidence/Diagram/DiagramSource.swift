@@ -20,10 +20,10 @@ package struct DiagramSource: Sendable {
     }
   }
 
-  package private(set) var log: MessageLog = .keepingAllMessages
+  package private(set) var log: MessageDiagramLog = .keepingAllMessages
   package private(set) var sequenceDiagramRows: SequenceDiagramChunk
   /// The highest view in which a replica was active when recording began.
-  package let firstView: View
+  package let initialView: View
   private let principals: [Principal]
   /// The changes to each node's fault status, indexed like `principals`.
   private var healthChanges: [[Health]]
@@ -36,7 +36,7 @@ package struct DiagramSource: Sendable {
   package init(_ history: History, at step: Int) {
     let world: World = history.world
     sequenceDiagramRows = SequenceDiagramChunk(from: step + 1)
-    firstView =
+    initialView =
       world.machines.compactMap(world.viewStatus).filter(\.isActive).map(\.view).max() ?? View(0)
     principals = world.machines.map(Principal.replica) + world.clients.map { .client($0.id) }
     healthChanges = principals.map { [Health(of: $0, in: world, at: step)] }

@@ -16,7 +16,7 @@ extension Message {
 
   /// Whether the message is for sequence number `n`, or carries a prepared request, proposal or log
   /// entry for it.
-  package func concerns(_ n: SequenceNumber) -> Bool {
+  package func refers(to n: SequenceNumber) -> Bool {
     switch self {
     case .viewChange(let message): message.preparedDigests.contains { $0.sequence == n }
     case .newView(let message): message.prePrepares.contains { $0.sequence == n }

@@ -26,7 +26,7 @@ package struct MessageDiagram: Hashable, Sendable {
     /// A burst of STATUS, NEW-KEY and needlessly resent messages that starts at the given time.
     ///
     /// Only exports show this diagram.
-    case housekeeping(Instant)
+    case maintenanceTraffic(Instant)
 
     /// The view that a sequence-number or view-change diagram shows; nil for other diagrams.
     package var view: View? {
@@ -46,7 +46,7 @@ package struct MessageDiagram: Hashable, Sendable {
     package var isBackgroundTraffic: Bool {
       switch self {
       case .request, .sequence, .viewChange, .checkpoint: false
-      case .retransmission, .catchUp, .housekeeping: true
+      case .retransmission, .catchUp, .maintenanceTraffic: true
       }
     }
   }
@@ -97,15 +97,15 @@ package struct MessageDiagram: Hashable, Sendable {
   package let timeRange: ClosedRange<Instant>
   /// The assumed latency of a held or lost message, which sets the length of its arrow on the time
   /// axis.
-  let usualLatency: Duration
+  let assumedLatency: Duration
   /// Whether tentative replies are drawn in the COMMIT column.
   ///
   /// Like COMMITs, they are sent right after the prepare phase (§5.1).
-  package let repliesDuringCommit: Bool
+  package let hasRepliesInCommitColumn: Bool
 
   /// Whether the diagram shows a read-only request that the client has not resent as a regular
   /// request.
-  package var isRead: Bool { columns == [.read, .reply] }
+  package var isReadOnlyRequest: Bool { columns == [.read, .reply] }
 
   /// The index of a message's column.
   package func column(of message: Message) -> Int? {
@@ -123,7 +123,7 @@ package struct MessageDiagram: Hashable, Sendable {
       return span(ofColumn: column(of: arrow.message) ?? 0)
     }
     return position(
-      of: arrow.sendTime)...position(of: arrow.arrivalTime ?? arrow.sendTime + usualLatency)
+      of: arrow.sendTime)...position(of: arrow.arrivalTime ?? arrow.sendTime + assumedLatency)
   }
 
   package func span(ofColumn index: Int) -> ClosedRange<Double> {
@@ -136,13 +136,13 @@ package struct MessageDiagram: Hashable, Sendable {
 
   /// Returns the digest that an arrow carries, if it is one of several in ``digests``; otherwise
   /// nil.
-  package func competingDigest(of arrow: Arrow) -> Digest? {
+  package func digestInConflict(of arrow: Arrow) -> Digest? {
     digests.count > 1 ? digests.first { $0 == arrow.message.digest } : nil
   }
 
   /// Whether an arrow proposes or votes for a rival batch: any of ``digests`` except the first.
   package func isConflicting(_ arrow: Arrow) -> Bool {
-    competingDigest(of: arrow).map { $0 != digests[0] } ?? false
+    digestInConflict(of: arrow).map { $0 != digests[0] } ?? false
   }
 }
 
@@ -173,19 +173,19 @@ extension MessageDiagram.Subject {
   func columns(for messages: [Message], under settings: Settings) -> [Message.Kind] {
     switch self {
     case .checkpoint: return [.checkpoint]
-    case .retransmission, .catchUp, .housekeeping: return messages.map(\.kind).uniqued()
+    case .retransmission, .catchUp, .maintenanceTraffic: return messages.map(\.kind).uniqued()
     case .viewChange:
       return settings.usesMACs
         ? [.viewChange, .viewChangeAck, .newView] : settings.protocol.viewChangeKinds
     case .request, .sequence:
-      var orderingKinds: [Message.Kind] = settings.protocol.normalCaseKinds
+      var normalCaseColumns: [Message.Kind] = settings.protocol.normalCaseKinds
       if settings.executesTentatively, !messages.contains(where: { $0.replyKind == .committed }) {
-        orderingKinds.removeLast()
+        normalCaseColumns.removeLast()
       }
       let readMessageCount: Int = messages.count { $0.kind == .read || $0.replyKind == .read }
       return readMessageCount == 0
-        ? orderingKinds
-        : [.read, .reply] + (readMessageCount == messages.count ? [] : orderingKinds)
+        ? normalCaseColumns
+        : [.read, .reply] + (readMessageCount == messages.count ? [] : normalCaseColumns)
     }
   }
 }

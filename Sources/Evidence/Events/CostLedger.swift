@@ -14,7 +14,7 @@ struct CostLedger: Sendable {
       ///
       /// `contentHash` is nil if the node is not the message's author, as when it forwards the
       /// message.
-      case send(identity: Int32?, macCount: UInt8, reply: Reply.Kind?)
+      case send(contentHash: Int32?, macCount: UInt8, replyKind: Reply.Kind?)
       /// The network duplicates the message with this ID.
       case duplicate(of: Int32)
       case receive(isSigned: Bool, isRejected: Bool)
@@ -25,7 +25,7 @@ struct CostLedger: Sendable {
 
     let step: Int32
     /// The event's position within its step.
-    let position: Int32
+    let indexInStep: Int32
     /// The ID of the message, which is different for each recipient; zero if the entry is not about
     /// a message in transit.
     let id: Int32
@@ -55,15 +55,15 @@ struct CostLedger: Sendable {
       -> Entry
     {
       Entry(
-        step: Int32(clamping: event.step), position: position, id: Int32(truncatingIfNeeded: id),
+        step: Int32(clamping: event.step), indexInStep: position, id: Int32(truncatingIfNeeded: id),
         kind: kind, node: node, action: action)
     }
     switch event.kind.unwrappingTwin {
     case .send(let id, let message, let from, _, _):
-      let reply: Reply.Kind? = if case .reply(let reply) = message { reply.kind } else { nil }
+      let replyKind: Reply.Kind? = if case .reply(let reply) = message { reply.kind } else { nil }
       let action: Entry.Action = .send(
-        identity: message.author == from ? message.contentHash : nil,
-        macCount: UInt8(message.macCount), reply: reply)
+        contentHash: message.author == from ? message.contentHash : nil,
+        macCount: UInt8(message.macCount), replyKind: replyKind)
       record(entry(action, from, message.kind, id: id), under: message)
     case .duplicate(let id, let original, let message, let from, _, _):
       let action: Entry.Action = .duplicate(of: Int32(truncatingIfNeeded: original))
@@ -116,19 +116,19 @@ struct CostLedger: Sendable {
 
   mutating func discardEntries(after step: Int) {
     guard lastStep > step else { return }
-    keep(0...step)
+    discardEntries(outside: 0...step)
     lastStep = step
   }
 
   mutating func discardEntries(before step: Int) {
-    keep(step...Int.max)
+    discardEntries(outside: step...Int.max)
     batchesByRequest = batchesByRequest.filter { entriesByRequest[$0.key] != nil }
   }
 
   /// Removes all entries outside `steps`.
   ///
   /// The result does not depend on the dictionaries' iteration order.
-  private mutating func keep(_ steps: ClosedRange<Int>) {
+  private mutating func discardEntries(outside steps: ClosedRange<Int>) {
     func entriesInRange(_ entries: [Entry]) -> [Entry]? {
       let keptEntries: [Entry] = entries.filter { steps.contains(Int($0.step)) }
       return keptEntries.isEmpty ? nil : keptEntries
@@ -148,21 +148,23 @@ struct CostLedger: Sendable {
     var cost: RequestCost = RequestCost()
     var entries: [Entry] = (entriesByRequest[request] ?? []).filter { $0.step <= step }
     for batch in batchesByRequest[request] ?? [] {
-      let votes: [Entry] = (entriesByDigest[batch.digest] ?? []).filter { $0.step <= step }
-      if !votes.isEmpty {
+      let batchEntries: [Entry] = (entriesByDigest[batch.digest] ?? []).filter { $0.step <= step }
+      if !batchEntries.isEmpty {
         cost.messages.batchSize = max(cost.messages.batchSize, batch.requests.count)
       }
-      entries += votes
+      entries += batchEntries
     }
-    entries.sort { ($0.step, $0.position) < ($1.step, $1.position) }
+    entries.sort { ($0.step, $0.indexInStep) < ($1.step, $1.indexInStep) }
     var authenticatedMessageHashes: Set<Int32> = []
-    var chain: MessageChain = MessageChain()
+    var messageChain: MessageDelayCounter = MessageDelayCounter()
     for entry in entries {
-      chain.add(entry)
+      messageChain.add(entry)
       switch entry.action {
-      case .send(let identity, let macCount, _):
+      case .send(let contentHash, let macCount, _):
         cost.messages.add(entry.kind)
-        guard let identity, authenticatedMessageHashes.insert(identity).inserted else { continue }
+        guard let contentHash, authenticatedMessageHashes.insert(contentHash).inserted else {
+          continue
+        }
         if macCount == 0 {
           cost.signatures.computed += 1
         } else {
@@ -177,7 +179,7 @@ struct CostLedger: Sendable {
         let hasChangedView: Bool =
           cost.messages.requests > 0
           && viewEntrySteps.contains { entries[0].step <= $0 && $0 <= entry.step }
-        cost.messageDelays = hasChangedView ? nil : chain.messageDelayCount(at: entry.node)
+        cost.messageDelays = hasChangedView ? nil : messageChain.messageDelayCount(at: entry.node)
       case .request, .duplicate: break
       }
     }

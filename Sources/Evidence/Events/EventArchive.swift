@@ -37,9 +37,9 @@ public struct EventArchive: Sendable {
   /// long run.
   ///
   /// Only an archive of votes and replies fills this index.
-  private var eventIndicesByTopic: [Topic: [Int]] = [:]
+  private var eventIndicesByKey: [IndexKey: [Int]] = [:]
 
-  enum Topic: Hashable, Sendable {
+  enum IndexKey: Hashable, Sendable {
     case sequence(SequenceNumber)
     case replies(RequestName)
   }
@@ -60,14 +60,14 @@ public struct EventArchive: Sendable {
     let lastCommonStep = cursor.lastCommonStep(with: history)
     while let last = traceEvents.last, last.step > lastCommonStep {
       traceEvents.removeLast()
-      if let topic = topic(of: last) { eventIndicesByTopic[topic]?.removeLast() }
+      if let key = indexKey(of: last) { eventIndicesByKey[key]?.removeLast() }
     }
     var cursor = cursor
-    cursor.follow(history, atMost: maxIntervals) { stepEvents in
+    cursor.processNewSteps(of: history, atMost: maxIntervals) { stepEvents in
       for traceEvent in stepEvents
       where shouldArchive(traceEvent.kind.unwrappingTwin, among: stepEvents) {
-        if let topic = topic(of: traceEvent) {
-          eventIndicesByTopic[topic, default: []].append(traceEvents.count)
+        if let key = indexKey(of: traceEvent) {
+          eventIndicesByKey[key, default: []].append(traceEvents.count)
         }
         traceEvents.append(traceEvent)
       }
@@ -82,13 +82,13 @@ public struct EventArchive: Sendable {
 
   /// Returns the archived vote and reply events for the given sequence numbers and requests, in
   /// order, up to `step`.
-  func voteEvents(about topics: [Topic], upTo step: Int) -> [TraceEvent] {
-    Set(topics).flatMap { eventIndicesByTopic[$0] ?? [] }.sorted().map { traceEvents[$0] }.filter {
+  func voteEvents(about keys: [IndexKey], upTo step: Int) -> [TraceEvent] {
+    Set(keys).flatMap { eventIndicesByKey[$0] ?? [] }.sorted().map { traceEvents[$0] }.filter {
       $0.step <= step
     }
   }
 
-  private func topic(of traceEvent: TraceEvent) -> Topic? {
+  private func indexKey(of traceEvent: TraceEvent) -> IndexKey? {
     guard subject == .strayVotes else { return nil }
     let message: Message? =
       if case .observed(_, .judgedLater(let bufferedMessage, _)) = traceEvent.kind.unwrappingTwin {
@@ -99,7 +99,7 @@ public struct EventArchive: Sendable {
     if case .reply(let reply) = message {
       return .replies(RequestName(reply.client, reply.timestamp))
     }
-    return message?.sequence.map(Topic.sequence)
+    return message?.sequence.map(IndexKey.sequence)
   }
 
   private func shouldArchive(_ kind: TraceEvent.Kind, among stepEvents: [TraceEvent]) -> Bool {
@@ -114,8 +114,8 @@ public struct EventArchive: Sendable {
         .hold(_, let message, _, _), .release(_, let message, _, _, _),
         .alter(_, let message, _, _, _), .duplicate(_, _, let message, _, _, _):
         if case .receive = kind, message.kind == .viewChangeAck { return true }
-        if case .benign(let crashTolerantMessage) = message {
-          return crashTolerantMessage.isViewChangeMessage
+        if case .benign(let vrOrPaxosMessage) = message {
+          return vrOrPaxosMessage.isViewChangeMessage
         }
         return message.kind == .viewChange || message.kind == .newView
       case .observed(_, .view), .observed(_, .rolledBack), .crash, .restart: return true

@@ -9,14 +9,16 @@ extension History {
   /// Only indices below `end` are searched.
   package func lastRecentEventIndex(at node: Principal, before end: Int) -> Int? {
     recentEvents[..<end].lastIndex { event in
-      guard let cause = event.first?.kind else { return false }
-      return if case .command = cause { true } else { cause.participant == node }
+      guard let triggeringEvent = event.first?.kind else { return false }
+      return if case .command = triggeringEvent { true } else {
+        triggeringEvent.participant == node
+      }
     }
   }
 
   /// The IDs of the recent messages that were sent in answer to a STATUS (a retransmission
   /// request), excluding other STATUS messages.
-  package var statusAnswerIDs: Set<Int> {
+  package var idsOfAnswersToStatus: Set<Int> {
     var answerIDs: Set<Int> = []
     for event in recentEvents where event.count > 1 {
       guard case .receive(_, .status, _, _, _) = event[0].kind.unwrappingTwin else { continue }

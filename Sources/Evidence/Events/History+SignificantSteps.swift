@@ -9,7 +9,7 @@ extension History {
 
   /// Whether the current step was housekeeping, such as a STATUS exchange that changed no protocol
   /// state.
-  package var isAfterHousekeeping: Bool { isHousekeeping(step, recentEvents[...]) }
+  package var isCurrentStepHousekeeping: Bool { isHousekeeping(step, recentEvents[...]) }
 
   /// Returns the last of `steps` that affected the protocol or for which `isStop` returns true.
   ///
@@ -30,12 +30,13 @@ extension History {
   /// `events` holds one array of trace events per step, and ends with the array for `step`.
   private func isHousekeeping(_ step: Int, _ events: ArraySlice<[TraceEvent]>) -> Bool {
     guard let stepEvents = events.last else { return false }
-    guard let cause = stepEvents.first else { return skippedCommand(at: step) == nil }
+    guard let triggeringEvent = stepEvents.first else { return skippedCommand(at: step) == nil }
     if stepEvents.contains(where: \.kind.changesState) { return false }
-    switch cause.kind.unwrappingTwin {
+    switch triggeringEvent.kind.unwrappingTwin {
     case .drop: return true
     case .timerFired(_, .resend), .receive(_, .status, _, _, _):
-      return !Self.repairsLoss(stepEvents, after: events.dropLast().suffix(Self.maxLookbackSteps))
+      return !Self.resendsLostMessage(
+        stepEvents, after: events.dropLast().suffix(Self.maxLookbackSteps))
     case .receive(_, let message, _, let recipient, let result):
       if result.verdict == .nothingNew { return true }
       return result.rule == .relayRequest
@@ -47,29 +48,32 @@ extension History {
   /// Returns whether a step resends a lost message.
   ///
   /// A resend that the network drops immediately does not count.
-  private static func repairsLoss(
+  private static func resendsLostMessage(
     _ stepEvents: [TraceEvent], after earlierSteps: ArraySlice<[TraceEvent]>
   )
     -> Bool
   {
-    var resentMessages: Set<AddressedContent> = []
+    var resentMessages: Set<TransmissionKey> = []
     for traceEvent in stepEvents {
-      guard let copy = AddressedContent(traceEvent.kind) else { continue }
+      guard let messageKey = TransmissionKey(traceEvent.kind) else { continue }
       if traceEvent.kind.isResend(after: stepEvents[0].kind) {
-        resentMessages.insert(copy)
+        resentMessages.insert(messageKey)
       } else {
-        resentMessages.remove(copy)
+        resentMessages.remove(messageKey)
       }
     }
     for traceEvent in earlierSteps.reversed().lazy.flatMap({ $0.reversed() })
     where !resentMessages.isEmpty {
-      guard let copy = AddressedContent(traceEvent.kind), resentMessages.remove(copy) != nil else {
+      guard let messageKey = TransmissionKey(traceEvent.kind),
+        resentMessages.remove(messageKey) != nil
+      else {
         continue
       }
       // A resend to a replica that is still down would be lost again. So if a crash caused the
       // loss, count the resend only if that replica asked for it.
-      if case .drop(_, _, _, _, let loss) = traceEvent.kind,
-        loss != .crashed || stepEvents[0].kind.messageWithID?.message.author == copy.recipient
+      if case .drop(_, _, _, _, let dropReason) = traceEvent.kind,
+        dropReason != .crashed
+          || stepEvents[0].kind.messageWithID?.message.author == messageKey.recipient
       {
         return true
       }
@@ -110,7 +114,7 @@ extension TraceEvent.Kind {
 /// A key that matches a resent message with its earlier transmissions to the same recipient.
 ///
 /// It ignores who forwarded the message and how it was authenticated.
-private struct AddressedContent: Hashable {
+private struct TransmissionKey: Hashable {
   let kind: Message.Kind
   let author: Principal
   let view: View?

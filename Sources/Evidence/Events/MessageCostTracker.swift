@@ -22,7 +22,7 @@ public struct MessageCostTracker: Sendable {
   public mutating func follow(_ history: History, atMost maxIntervals: Int? = nil) {
     ledger.discardEntries(after: cursor.lastCommonStep(with: history))
     var cursor = cursor
-    cursor.follow(history, atMost: maxIntervals) { ledger.add($0) }
+    cursor.processNewSteps(of: history, atMost: maxIntervals) { ledger.add($0) }
     self.cursor = cursor
   }
 

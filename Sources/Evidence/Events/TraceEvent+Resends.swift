@@ -12,21 +12,21 @@ extension TraceEvent.Kind {
     case .timerFired(_, .resend):
       // In PBFT the resend timer repeats only the VIEW-CHANGE; any other message that it triggers
       // is new.
-      if case .benign = message { return Self.kindsResentByTimer.contains(message.kind) }
+      if case .benign = message { return Self.messageKindsResentOnTimeout.contains(message.kind) }
       return message.kind == .viewChange
     case .receive(_, .status, _, _, _), .receive(_, .newKey, _, _, _):
-      return Self.kindsResentOnRequest.contains(message.kind)
+      return Self.messageKindsResentOnDemand.contains(message.kind)
     default: return false
     }
   }
 
   /// The Viewstamped Replication and Multi-Paxos messages that the resend timer repeats.
-  private static let kindsResentByTimer: [Message.Kind] = [
+  private static let messageKindsResentOnTimeout: [Message.Kind] = [
     .prepare, .prepareOk, .accept, .accepted, .startViewChange, .doViewChange, .recovery,
   ]
 
   /// The PBFT messages that a replica repeats when it receives a STATUS or NEW-KEY.
-  private static let kindsResentOnRequest: [Message.Kind] = [
+  private static let messageKindsResentOnDemand: [Message.Kind] = [
     .prePrepare, .prepare, .commit, .checkpoint, .viewChange, .viewChangeAck, .newView,
   ]
 }

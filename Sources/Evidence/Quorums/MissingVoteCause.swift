@@ -6,7 +6,7 @@ package enum MissingVoteCause: Hashable, Sendable {
   case crashed, misbehaves
   /// The recipient is a Byzantine replica that runs as two copies, and the sender is connected only
   /// to the other copy.
-  case connectedToOtherTwin
+  case connectedToOtherCopy
   /// The sender accepted this digest, which differs from the recipient's.
   case acceptedOtherDigest(Digest)
   /// The vote was sent, but is neither in flight nor in the recipient's log.
@@ -15,7 +15,7 @@ package enum MissingVoteCause: Hashable, Sendable {
   case changingView(View)
   case inOtherView(View)
   case proposedNothing
-  case withoutProposal, withoutRequests
+  case lacksPrePrepare, lacksRequests
   case notPrepared, notSent
 }
 
@@ -28,22 +28,23 @@ extension QuorumTable {
     of voteStatus: VoteStatus, isSent: Bool, in column: QuorumColumn, _ world: World
   ) -> MissingVoteCause {
     // If the sender runs as two copies (twins), use the copy that is connected to this recipient.
-    let isTwin =
+    let isFromSecondCopy =
       voteStatus.isOwn
       ? column.isTwin
       : !world.isConnected(.replica(column.replica), to: voteStatus.sender, isTwin: false)
     let senderColumn =
-      columns.first { $0.replica == voteStatus.sender && $0.isTwin == isTwin }
+      columns.first { $0.replica == voteStatus.sender && $0.isTwin == isFromSecondCopy }
       ?? columns[voteStatus.sender.index]
     guard let sender = world.replicaState(of: senderColumn), !world.isCrashed(sender.id) else {
       return .crashed
     }
     if world.firstActiveFault(of: sender.id) != nil { return .misbehaves }
     if !world.isConnected(.replica(sender.id), to: column.replica, isTwin: column.isTwin) {
-      return .connectedToOtherTwin
+      return .connectedToOtherCopy
     }
-    let isVote = voteStatus.kind == .prepare || voteStatus.kind == .commit
-    if isVote, sender.enteredView == column.view, let senderDigest = senderColumn.acceptedDigest,
+    let isPrepareOrCommit = voteStatus.kind == .prepare || voteStatus.kind == .commit
+    if isPrepareOrCommit, sender.enteredView == column.view,
+      let senderDigest = senderColumn.acceptedDigest,
       senderDigest != column.acceptedDigest
     {
       return .acceptedOtherDigest(senderDigest)
@@ -53,8 +54,8 @@ extension QuorumTable {
     if !sender.isActive { return .changingView(sender.view) }
     if sender.enteredView != column.view { return .inOtherView(sender.enteredView) }
     if voteStatus.kind == .prePrepare { return .proposedNothing }
-    if senderColumn.acceptedDigest == nil { return .withoutProposal }
-    if !senderColumn.hasRequests { return .withoutRequests }
+    if senderColumn.acceptedDigest == nil { return .lacksPrePrepare }
+    if !senderColumn.hasRequests { return .lacksRequests }
     return voteStatus.kind == .commit && !senderColumn.prepares.isReached ? .notPrepared : .notSent
   }
 }
@@ -63,7 +64,7 @@ extension QuorumColumn {
   /// Returns whether the replica cannot use a vote because the vote is for a later view.
   ///
   /// The result is false for a vote that the replica has buffered, and for a CHECKPOINT.
-  package func isLeftBehind(by voteStatus: VoteStatus) -> Bool {
+  package func isInEarlierView(than voteStatus: VoteStatus) -> Bool {
     guard let view = voteStatus.view, view > self.view else { return false }
     return voteStatus.state != .later && voteStatus.kind != .checkpoint
   }

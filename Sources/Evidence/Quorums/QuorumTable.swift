@@ -38,7 +38,7 @@ public struct QuorumTable: Hashable, Sendable {
   public var isDiscarded: Bool { columns.allSatisfy { $0.isDiscarded || !$0.isMember } }
 
   /// Returns the section of the table that holds one kind of vote, such as the PREPAREs.
-  public func block(_ kind: VoteKind) -> QuorumBlock {
+  public func votes(ofKind kind: VoteKind) -> QuorumBlock {
     switch kind {
     case .prePrepare: proposals
     case .prepare: prepares
@@ -59,26 +59,31 @@ public struct QuorumTable: Hashable, Sendable {
     checkpoint = builder.checkpoint
     // A Byzantine replica can run as two copies. The second copy has its own log and messages, so
     // it gets its own column.
-    let receivers: [Replica] = Array(world.pbftReplicas)
-    let twins = receivers.compactMap { world.twin(of: $0.id) }
-    let twinBuilders = twins.map { QuorumTableBuilder(sequence, world, strays, toTwin: $0.id) }
+    let receivingReplicas: [Replica] = Array(world.pbftReplicas)
+    let secondCopies = receivingReplicas.compactMap { world.twin(of: $0.id) }
+    let secondCopyBuilders = secondCopies.map {
+      QuorumTableBuilder(sequence, world, strays, toTwin: $0.id)
+    }
     let columns =
-      receivers.map { builder.column($0) } + zip(twinBuilders, twins).map { $0.column($1) }
+      receivingReplicas.map { builder.column($0) }
+      + zip(secondCopyBuilders, secondCopies).map { $0.column($1) }
     self.columns = columns
     let replicas = world.machines
-    func block(_ kind: VoteKind) -> QuorumBlock {
+    func makeVoteBlock(_ kind: VoteKind) -> QuorumBlock {
       QuorumBlock(
         voteKind: kind,
         rows: replicas.map { sender in
           QuorumBlock.Row(
             sender: sender,
-            statuses: receivers.map { builder.voteStatus(kind, from: sender, at: $0) }
-              + zip(twinBuilders, twins).map { $0.voteStatus(kind, from: sender, at: $1) })
+            statuses: receivingReplicas.map { builder.voteStatus(kind, from: sender, at: $0) }
+              + zip(secondCopyBuilders, secondCopies).map {
+                $0.voteStatus(kind, from: sender, at: $1)
+              })
         }.filter { row in row.statuses.contains { $0.state != .unexpected } })
     }
-    (proposals, prepares) = (block(.prePrepare), block(.prepare))
-    (commits, checkpoints) = (block(.commit), block(.checkpoint))
-    batches = (builder.batches + twinBuilders.flatMap(\.batches)).uniqued()
+    (proposals, prepares) = (makeVoteBlock(.prePrepare), makeVoteBlock(.prepare))
+    (commits, checkpoints) = (makeVoteBlock(.commit), makeVoteBlock(.checkpoint))
+    batches = (builder.batches + secondCopyBuilders.flatMap(\.batches)).uniqued()
     let seenDigests =
       [proposals, prepares, commits].flatMap { block in
         block.rows.flatMap { row in
@@ -110,15 +115,16 @@ public struct QuorumTable: Hashable, Sendable {
     let votes: [TraceEvent] = archive.voteEvents(
       about: [.sequence(sequence), .sequence(checkpoint)], upTo: world.step)
     // The nil element stands for the ordinary replicas.
-    let twinIDs: [ReplicaID?] = [nil] + world.machines.filter(world.hasTwin)
-    let requests: [Request] = twinIDs.flatMap {
+    let secondCopyIDs: [ReplicaID?] = [nil] + world.machines.filter(world.hasTwin)
+    let requests: [Request] = secondCopyIDs.flatMap {
       QuorumTableBuilder(sequence, world, votes, toTwin: $0).batches
     }.flatMap(\.requests)
-    let names: [RequestName] =
+    let requestNames: [RequestName] =
       requests.map { RequestName($0) } + world.clients.compactMap(\.latestRead)
     self.init(
       sequence, in: world,
-      strays: votes + archive.voteEvents(about: names.map { .replies($0) }, upTo: world.step))
+      strays: votes + archive.voteEvents(about: requestNames.map { .replies($0) }, upTo: world.step)
+    )
   }
 
   /// Returns the sequence number to show by default.
@@ -127,9 +133,10 @@ public struct QuorumTable: Hashable, Sendable {
   /// there is none, it is the last.
   public static func defaultSequence(in world: World) -> SequenceNumber {
     let usedSequences = sequenceNumbers(in: world)
-    let correctSummaries = world.correctReplicas.map(world.summary)
-    let executedByAll = correctSummaries.map(\.lastExecuted).min() ?? .zero
-    return usedSequences.first { $0 > executedByAll } ?? usedSequences.last ?? SequenceNumber(1)
+    let correctReplicaSummaries = world.correctReplicas.map(world.summary)
+    let lastSequenceExecutedByAll = correctReplicaSummaries.map(\.lastExecuted).min() ?? .zero
+    return usedSequences.first { $0 > lastSequenceExecutedByAll } ?? usedSequences.last
+      ?? SequenceNumber(1)
   }
 
   /// Returns the sequence numbers that a table can show, from the lowest low watermark to the
@@ -149,10 +156,10 @@ public struct QuorumTable: Hashable, Sendable {
     let firstSequence = usedSequences[0].number
     // List consecutive sequence numbers, used or not, for at most 8,000 after the first. Beyond
     // that, list only the used ones, because a forged sequence number can be very large.
-    let lastNearbySequence =
+    let consecutiveRangeEnd =
       usedSequences.last { $0.number <= firstSequence + 8_000 }?.number ?? firstSequence
-    return (firstSequence...lastNearbySequence).map { SequenceNumber($0) }
-      + usedSequences.filter { $0.number > lastNearbySequence }.reduce(into: []) { numbers, n in
+    return (firstSequence...consecutiveRangeEnd).map { SequenceNumber($0) }
+      + usedSequences.filter { $0.number > consecutiveRangeEnd }.reduce(into: []) { numbers, n in
         if numbers.last != n { numbers.append(n) }
       }
   }

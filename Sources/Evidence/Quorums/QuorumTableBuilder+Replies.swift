@@ -35,8 +35,8 @@ extension QuorumTableBuilder {
         voteStatus.view = shownReply.message.view
       } else if let inFlightReply {
         voteStatus.markInFlight(inFlightReply)
-      } else if !isRead, let entry = replica.state.replies[client.id],
-        entry.timestamp >= name.timestamp
+      } else if !isRead, let cachedReply = replica.state.replies[client.id],
+        cachedReply.timestamp >= name.timestamp
       {
         voteStatus.state = .absent(isSent: true)
       }
@@ -47,32 +47,33 @@ extension QuorumTableBuilder {
       }
       statuses.append(voteStatus)
     }
-    let countedIndices = statuses.indices.filter { statuses[$0].state.isCounted }
+    let countedReplyIndices = statuses.indices.filter { statuses[$0].state.isCounted }
     let isAccepted = client.lastAcceptedReply.map { $0.timestamp >= name.timestamp } ?? false
     let fullReplies: [Reply] = sentReplies.compactMap { $0 }.filter { !$0.isDigest }
     let results: [String?] = sentReplies.map { reply in
       reply.flatMap { fullReplies.first(where: $0.hasSameResult)?.result }
     }
     if world.settings.hasOptimisations {
-      let replyCount: ReplyCount = ReplyCount(
-        countedIndices.compactMap { sentReplies[$0] }, at: client, isRead: isRead)
-      for index in countedIndices
-      where !replyCount.replies.contains(where: { $0 == sentReplies[index] }) {
+      let replyTally: ReplyQuorumProgress = ReplyQuorumProgress(
+        countedReplyIndices.compactMap { sentReplies[$0] }, at: client, isRead: isRead)
+      for index in countedReplyIndices
+      where !replyTally.replies.contains(where: { $0 == sentReplies[index] }) {
         statuses[index].state = .otherDigest
       }
       return ReplyRow(
         request: name, statuses: statuses, results: results,
-        tally: QuorumTally(have: replyCount.replies.count, need: replyCount.requiredCount),
+        tally: QuorumTally(have: replyTally.replies.count, need: replyTally.requiredCount),
         isAccepted: isAccepted,
-        isRead: isRead, replies: sentReplies, countedReplies: replyCount)
+        isReadOnlyRequest: isRead, replies: sentReplies, countedReplies: replyTally)
     }
     // Only the replies with the most common result count.
-    func count(_ result: String?) -> Int { countedIndices.count { results[$0] == result } }
-    let highestCount = countedIndices.map { count(results[$0]) }.max() ?? 0
-    let mostCommonResult = countedIndices.first { count(results[$0]) == highestCount }.flatMap {
+    func count(_ result: String?) -> Int { countedReplyIndices.count { results[$0] == result } }
+    let highestCount = countedReplyIndices.map { count(results[$0]) }.max() ?? 0
+    let mostCommonResult = countedReplyIndices.first { count(results[$0]) == highestCount }.flatMap
+    {
       results[$0]
     }
-    for index in countedIndices where results[index] != mostCommonResult {
+    for index in countedReplyIndices where results[index] != mostCommonResult {
       statuses[index].state = .otherDigest
     }
     return ReplyRow(

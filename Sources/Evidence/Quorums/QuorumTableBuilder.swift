@@ -16,17 +16,17 @@ struct QuorumTableBuilder {
   /// to clients.
   let inFlight: [Envelope]
   /// The votes for `sequence` or `checkpoint` that were rejected or lost, oldest first.
-  private let uncountedVotes: [UncountedVote]
+  private let uncountedVotes: [MessageOutcome]
   /// The indices in `inFlight`, grouped by message kind, sender and recipient.
   ///
   /// The dictionary is never iterated, so its order does not matter.
-  private var inFlightIndices: [Route: [Int]] = [:]
-  private var uncountedVoteIndices: [Route: [Int]] = [:]
+  private var inFlightIndices: [MessageKey: [Int]] = [:]
+  private var uncountedVoteIndices: [MessageKey: [Int]] = [:]
   /// The replies to clients that were accepted, ignored, rejected or lost.
-  let replies: [UncountedVote]
+  let replies: [MessageOutcome]
 
   /// The kind, sender and recipient of a message.
-  private struct Route: Hashable {
+  private struct MessageKey: Hashable {
     let kind: Message.Kind
     let from: Principal
     let to: Principal
@@ -42,7 +42,7 @@ struct QuorumTableBuilder {
 
   /// What happened to a message that is no longer in flight, such as a lost vote or an accepted
   /// reply.
-  struct UncountedVote {
+  struct MessageOutcome {
     let message: Message
     let to: Principal
     let state: VoteStatus.State
@@ -73,23 +73,24 @@ struct QuorumTableBuilder {
       envelope.toTwin == (twinID != nil) && isRelevant(envelope.message)
         && (twinID.map { envelope.to == .replica($0) } ?? true)
     }
-    var (votes, replies): ([UncountedVote], [UncountedVote]) = ([], [])
+    var (votes, replies): ([MessageOutcome], [MessageOutcome]) = ([], [])
     for traceEvent in pastEvents {
-      guard let uncountedMessage = Self.uncountedVote(traceEvent, of: twinID),
-        isRelevant(uncountedMessage.message)
+      guard let outcome = Self.messageOutcome(traceEvent, of: twinID),
+        isRelevant(outcome.message)
       else { continue }
-      if uncountedMessage.message.kind == .reply {
-        replies.append(uncountedMessage)
+      if outcome.message.kind == .reply {
+        replies.append(outcome)
       } else {
-        votes.append(uncountedMessage)
+        votes.append(outcome)
       }
     }
     (uncountedVotes, self.replies) = (votes, replies)
     for (index, envelope) in inFlight.enumerated() {
-      inFlightIndices[Route(envelope.message, to: envelope.to), default: []].append(index)
+      inFlightIndices[MessageKey(envelope.message, to: envelope.to), default: []].append(index)
     }
     for (index, uncounted) in uncountedVotes.enumerated() {
-      uncountedVoteIndices[Route(uncounted.message, to: uncounted.to), default: []].append(index)
+      uncountedVoteIndices[MessageKey(uncounted.message, to: uncounted.to), default: []].append(
+        index)
     }
   }
 
@@ -101,7 +102,8 @@ struct QuorumTableBuilder {
     return remainder == 0 ? sequence : sequence + (interval - remainder)
   }
 
-  private static func uncountedVote(_ traceEvent: TraceEvent, of twin: ReplicaID?) -> UncountedVote?
+  private static func messageOutcome(_ traceEvent: TraceEvent, of twin: ReplicaID?)
+    -> MessageOutcome?
   {
     guard let event = DeliveryEvent(traceEvent), let status = event.status,
       event.isAtTwin == (twin != nil),
@@ -118,7 +120,7 @@ struct QuorumTableBuilder {
     // Skip all other messages, such as votes that are in flight, logged or ignored as duplicates.
     default: return nil
     }
-    return UncountedVote(message: event.message, to: event.to, state: state, time: event.time)
+    return MessageOutcome(message: event.message, to: event.to, state: state, time: event.time)
   }
 
   // MARK: Columns
@@ -154,14 +156,14 @@ struct QuorumTableBuilder {
   // MARK: Vote statuses
 
   func voteStatus(_ kind: VoteKind, from sender: ReplicaID, at recipient: Replica) -> VoteStatus {
-    var voteStatus = storedVoteStatus(kind, from: sender, at: recipient)
-    let route = Route(voteStatus, to: recipient.id)
+    var voteStatus = voteStatusFromReplicaState(kind, from: sender, at: recipient)
+    let messageKey = MessageKey(voteStatus, to: recipient.id)
     // Ignore messages from earlier views.
     func isNotStale(_ message: Message) -> Bool {
       (message.view ?? recipient.enteredView) >= recipient.enteredView
     }
-    let uncountedVotes = (uncountedVoteIndices[route] ?? []).map { self.uncountedVotes[$0] }.filter
-    { isNotStale($0.message) }
+    let uncountedVotes = (uncountedVoteIndices[messageKey] ?? []).map { self.uncountedVotes[$0] }
+      .filter { isNotStale($0.message) }
     switch voteStatus.state {
     case .absent, .unexpected: break
     default:
@@ -174,7 +176,9 @@ struct QuorumTableBuilder {
       }
       return voteStatus
     }
-    let inFlightVote = inFlightIndices[route]?.map { inFlight[$0] }.first { isNotStale($0.message) }
+    let inFlightVote = inFlightIndices[messageKey]?.map { inFlight[$0] }.first {
+      isNotStale($0.message)
+    }
     if let inFlightVote {
       voteStatus.markInFlight(inFlightVote)
       voteStatus.digest = inFlightVote.message.digest
@@ -189,7 +193,9 @@ struct QuorumTableBuilder {
 
   /// Returns the status of a vote from replica state alone, ignoring messages in flight and past
   /// events.
-  private func storedVoteStatus(_ kind: VoteKind, from sender: ReplicaID, at recipient: Replica)
+  private func voteStatusFromReplicaState(
+    _ kind: VoteKind, from sender: ReplicaID, at recipient: Replica
+  )
     -> VoteStatus
   {
     var voteStatus = VoteStatus(
@@ -221,8 +227,8 @@ struct QuorumTableBuilder {
       if kind == .prePrepare, recipient.log[sequence]?.batch == nil {
         voteStatus.state = .withoutRequests
       }
-      voteStatus.isSurplus =
-        !countedVotes.isEmpty && isSurplus(kind, of: sender, in: recipient, prePrepare)
+      voteStatus.arrivedAfterQuorum =
+        !countedVotes.isEmpty && arrivedAfterQuorum(kind, of: sender, in: recipient, prePrepare)
       return voteStatus
     }
     if kind == .prePrepare,
@@ -249,7 +255,7 @@ struct QuorumTableBuilder {
       return voteStatus
     }
     let senderState =
-      voteStatus.isOwn ? recipient : world.copy(of: sender, connectedTo: .replica(recipient.id))
+      voteStatus.isOwn ? recipient : world.instance(of: sender, connectedTo: .replica(recipient.id))
     voteStatus.state = .absent(isSent: hasSent(kind, senderState, in: recipient.enteredView))
     return voteStatus
   }
@@ -286,7 +292,7 @@ struct QuorumTableBuilder {
 
   /// Whether the quorum was already complete when the sender's PREPARE or COMMIT arrived; false for
   /// other kinds of vote.
-  private func isSurplus(
+  private func arrivedAfterQuorum(
     _ kind: VoteKind, of sender: ReplicaID, in recipient: Replica, _ prePrepare: PrePrepare?
   ) -> Bool {
     guard let slot = recipient.log[sequence] else { return false }

@@ -16,7 +16,7 @@ public struct VoteStatus: Hashable, Sendable {
   /// A second vote from the same sender for another digest, with the reason for its rejection.
   public internal(set) var conflictingVote: ConflictingVote?
   /// Whether the vote counts but arrived after the quorum was complete (§4.2).
-  package internal(set) var isSurplus = false
+  package internal(set) var arrivedAfterQuorum = false
   /// The ID of the in-flight message that carries the vote, if any.
   public internal(set) var messageID: Int?
   /// The time at which the vote was rejected, was lost or arrived too late.
@@ -161,11 +161,11 @@ public struct ReplyRow: Hashable, Sendable {
   public let tally: QuorumTally
   public let isAccepted: Bool
   /// Whether the replies answer a read-only request, which has no sequence number (§5.1).
-  package var isRead: Bool = false
+  package var isReadOnlyRequest: Bool = false
   /// The reply of each replica, where that is known.
   package var replies: [Reply?] = []
   /// The replies that count towards the client's quorum.
   ///
   /// The value is set only if the cluster uses an optimisation, such as tentative execution (§5).
-  package var countedReplies: ReplyCount?
+  package var countedReplies: ReplyQuorumProgress?
 }

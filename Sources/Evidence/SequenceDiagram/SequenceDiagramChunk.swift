@@ -72,9 +72,9 @@ package struct SequenceDiagramChunk: Sendable {
       }
       deliveryEvents[id, default: []].append(event)
     }
-    let isAnswerToStatus = traceEvents.contains { ResendCause($0) == .statusMessage }
+    let hasReceivedStatusMessage = traceEvents.contains { ResendCause($0) == .statusMessage }
     for index in firstRowIndex..<diagramRows.count {
-      diagramRows[index].statusRole = .init(diagramRows[index], isAnswerToStatus)
+      diagramRows[index].statusExchangeRole = .init(diagramRows[index], hasReceivedStatusMessage)
     }
   }
 
@@ -155,7 +155,7 @@ package struct SequenceDiagramChunk: Sendable {
     }
     if outcome.state.bufferingReason != nil {
       for verdict in bufferedMessageVerdicts
-      where verdict.step <= step && outcome.state.isDecided(by: verdict) {
+      where verdict.step <= step && outcome.state.leavesBuffer(in: verdict) {
         outcome.state.apply(verdict)
       }
     }

@@ -28,7 +28,7 @@ package struct SequenceDiagramRow: Sendable {
   package var recipientCopies: [Copy] = []
   /// The row's role in an exchange of STATUS messages and their answers; nil if it is not part of
   /// one.
-  package var statusRole: StatusGroup.Role?
+  package var statusExchangeRole: StatusGroup.Role?
 
   package var message: Message? {
     switch content {
@@ -67,8 +67,8 @@ package struct DeliveryOutcome: Hashable, Sendable {
 
   package var category: DeliveryStatus.Category { state.latestStatus.category }
   /// The time at which the delivery status became final; nil until then.
-  package var time: Instant? { category.isFinal ? state.time : nil }
-  package var step: Int? { category.isFinal ? state.step : nil }
+  package var time: Instant? { category.isFinal ? state.lastUpdateTime : nil }
+  package var step: Int? { category.isFinal ? state.lastUpdateStep : nil }
 }
 
 extension TraceEvent.Kind {

@@ -99,23 +99,23 @@ extension StatusGroup {
 
 extension [SequenceDiagramRow] {
   /// The rows, with consecutive rows of STATUS exchanges collapsed into one.
-  package var withStatusFolded: [SequenceDiagramRow] {
-    var foldedRows: [SequenceDiagramRow] = []
+  package var collapsingStatusExchanges: [SequenceDiagramRow] {
+    var collapsedRows: [SequenceDiagramRow] = []
     for diagramRow in self {
-      guard let group = diagramRow.statusGroup, let last = foldedRows.last,
+      guard let group = diagramRow.statusGroup, let last = collapsedRows.last,
         var mergedGroup = last.statusGroup
       else {
-        foldedRows.append(diagramRow)
+        collapsedRows.append(diagramRow)
         continue
       }
       mergedGroup.add(group)
       var mergedRow = SequenceDiagramRow(
         position: last.position, time: last.time, from: nil,
         content: .collapsedStatusExchange(mergedGroup))
-      mergedRow.statusRole = last.statusRole
-      foldedRows[foldedRows.count - 1] = mergedRow
+      mergedRow.statusExchangeRole = last.statusExchangeRole
+      collapsedRows[collapsedRows.count - 1] = mergedRow
     }
-    return foldedRows
+    return collapsedRows
   }
 }
 
@@ -124,9 +124,9 @@ extension SequenceDiagramRow {
   /// part of a STATUS exchange.
   fileprivate var statusGroup: StatusGroup? {
     if case .collapsedStatusExchange(let group) = content { return group }
-    guard let statusRole else { return nil }
+    guard let statusExchangeRole else { return nil }
     var group = StatusGroup()
-    group.add(statusRole, of: from, at: position.step)
+    group.add(statusExchangeRole, of: from, at: position.step)
     return group
   }
 }

@@ -5,7 +5,7 @@ package import Simulation
 /// The progress of one replica on one sequence number, in any protocol.
 package struct SequenceProgress: Hashable, Sendable {
   /// Extra information about a replica's progress on a sequence number, beyond its phase.
-  package enum Remark: Hashable, Sendable {
+  package enum Detail: Hashable, Sendable {
     /// Votes arrived before the proposal.
     case earlyVotes(Int)
     /// The replica has no proposal in its current view, but has a prepared certificate from the
@@ -32,7 +32,7 @@ package struct SequenceProgress: Hashable, Sendable {
     case unverified
     /// The replica executed the request because f + 1 replicas reported it as committed, in DECIDED
     /// messages.
-    case forwarded
+    case reportedCommitted
   }
 
   package let sequence: SequenceNumber
@@ -41,7 +41,7 @@ package struct SequenceProgress: Hashable, Sendable {
   package var phase: Milestone?
   /// The votes collected towards the next phase; nil if this replica is not counting votes.
   package var votes: VoteCount?
-  package var remark: Remark?
+  package var detail: Detail?
   /// The view or Paxos ballot in which the replica reached `phase`.
   ///
   /// The value is set only if the request is uncommitted and the replica has since moved to a later
@@ -52,16 +52,16 @@ package struct SequenceProgress: Hashable, Sendable {
 extension World {
   package func progress(of n: SequenceNumber, at id: ReplicaID) -> SequenceProgress {
     var progress: SequenceProgress =
-      pbft(id).map { self.progress(of: n, at: $0) } ?? loggedProgress(of: n, at: id)
+      pbft(id).map { self.progress(of: n, at: $0) } ?? nonPBFTProgress(of: n, at: id)
     if let executedDigest = executedDigest(at: n, by: id) {
       if let loggedDigest = progress.digest, loggedDigest != executedDigest {
-        progress.remark = .replacedBy(loggedDigest)
+        progress.detail = .replacedBy(loggedDigest)
       }
       progress.digest = executedDigest
     } else if (progress.votes != nil && isProposalWithheld(at: n, by: id))
       || hasUnsentProposal(at: n, id)
     {
-      (progress.votes, progress.remark) = (nil, .withheld)
+      (progress.votes, progress.detail) = (nil, .withheld)
     }
     return progress
   }
@@ -73,25 +73,25 @@ extension World {
     let voteCount: Int = slot.prepareVotes.count + slot.commitVotes.count
     if n <= replica.lastExecuted {
       progress.phase = .executed
-      if n <= replica.lowWatermark { progress.remark = .discarded }
+      if n <= replica.lowWatermark { progress.detail = .discarded }
     } else if slot.phase == .committed {
       progress.phase = .committed
-      if replica.lastExecuted.next < n { progress.remark = .waitsFor(replica.lastExecuted.next) }
+      if replica.lastExecuted.next < n { progress.detail = .waitsFor(replica.lastExecuted.next) }
     } else if slot.phase == .prepared {
       (progress.phase, progress.votes) = (.prepared, VoteCount(.commit, slot.commits))
     } else if slot.phase == .prePrepared {
       (progress.phase, progress.votes) = (.prePrepared, VoteCount(.prepare, slot.prepares))
     } else if slot.prePrepare != nil {
-      progress.remark = .fetching
+      progress.detail = .fetching
     } else if let proof = slot.certificate {
-      (progress.digest, progress.remark) = (proof.digest, .preparedIn(proof.view))
+      (progress.digest, progress.detail) = (proof.digest, .preparedIn(proof.view))
     } else if voteCount > 0 {
-      progress.remark = .earlyVotes(voteCount)
+      progress.detail = .earlyVotes(voteCount)
     }
     // A replica accepts no votes while it changes view (§4.4).
     if !replica.isActive { progress.votes = nil }
     if replica.settings.hasOptimisations { addOptimisationDetails(to: &progress, at: replica) }
-    if progress.phase == .prePrepared || progress.phase == .prepared, progress.remark == nil,
+    if progress.phase == .prePrepared || progress.phase == .prepared, progress.detail == nil,
       let view = slot.prePrepare?.view, view < replica.view
     {
       progress.earlierView = view
@@ -103,31 +103,34 @@ extension World {
   private func addOptimisationDetails(to progress: inout SequenceProgress, at replica: Replica) {
     let n: SequenceNumber = progress.sequence
     guard n > replica.lastExecuted else {
-      if replica.wasForwarded(n) { progress.remark = .forwarded }
+      if replica.wasForwarded(n) { progress.detail = .reportedCommitted }
       return
     }
     if let tentative = replica.tentativeExecution, tentative.sequence == n {
-      (progress.digest, progress.remark) = (tentative.batch.digest, .tentative)
-    } else if let rollback = replica.rollback(of: n) {
-      (progress.digest, progress.remark) = (rollback.batch.digest, .rolledBack(rollback.view))
+      (progress.digest, progress.detail) = (tentative.batch.digest, .tentative)
+    } else if let rollback = replica.rolledBackExecution(at: n) {
+      (progress.digest, progress.detail) = (rollback.batch.digest, .rolledBack(rollback.view))
     } else if let proposal = replica.unverifiedProposal(at: n) {
-      (progress.digest, progress.remark) = (proposal.batch.digest, .unverified)
+      (progress.digest, progress.detail) = (proposal.batch.digest, .unverified)
       progress.votes = VoteCount(
-        .prepare, have: replica.voucherCount(for: proposal.batch, at: n) - 1,
-        need: replica.settings.voteThresholds.weakQuorum - 1)
+        .prepare, receivedCount: replica.vouchingReplicaCount(for: proposal.batch, at: n) - 1,
+        requiredCount: replica.settings.voteThresholds.weakQuorum - 1)
     }
     let decidedDigests: [Digest] = replica.forwardedDecisions.filter { $0.sequence == n }.map(
       \.digest)
     if progress.votes == nil, progress.phase != .committed,
-      let highestCount = decidedDigests.map({ digest in decidedDigests.count { $0 == digest } })
-        .max()
+      let largestMatchingCount = decidedDigests.map({ digest in
+        decidedDigests.count { $0 == digest }
+      })
+      .max()
     {
       progress.votes = VoteCount(
-        .decided, have: highestCount, need: replica.settings.voteThresholds.weakQuorum)
+        .decided, receivedCount: largestMatchingCount,
+        requiredCount: replica.settings.voteThresholds.weakQuorum)
     }
   }
 
-  private func loggedProgress(of n: SequenceNumber, at id: ReplicaID) -> SequenceProgress {
+  private func nonPBFTProgress(of n: SequenceNumber, at id: ReplicaID) -> SequenceProgress {
     let row: NodeSummary.LogRow? = logRow(at: n, of: id)
     var progress: SequenceProgress = SequenceProgress(sequence: n, digest: row?.digest)
     if n <= lastExecuted(of: id) {
@@ -137,7 +140,8 @@ extension World {
       progress.phase = zip(phases, row.cells).filter { $0.1 == .reached }.last?.0
       for case .tally(let receivedCount, let neededCount) in row.cells {
         progress.votes = VoteCount(
-          `protocol`?.voteKind ?? .accepted, have: receivedCount, need: neededCount)
+          `protocol`?.voteKind ?? .accepted, receivedCount: receivedCount,
+          requiredCount: neededCount)
       }
       if progress.phase == phases.first { progress.earlierView = earlierView(of: n, at: id) }
     }
@@ -150,12 +154,14 @@ extension World {
   /// In VR, this is the last normal view, and is returned only during a view change. In
   /// Multi-Paxos, it is the entry's ballot, if the replica has promised a higher one.
   private func earlierView(of n: SequenceNumber, at id: ReplicaID) -> View? {
-    if let replica = viewstamped(id), replica.status == .viewChange,
+    if let replica = viewstampedReplica(id), replica.status == .viewChange,
       replica.lastNormalView < replica.view
     {
       return replica.lastNormalView
     }
-    if let replica = paxos(id), let ballot = replica[n]?.ballot, ballot < replica.promisedBallot {
+    if let replica = paxosReplica(id), let ballot = replica[n]?.ballot,
+      ballot < replica.promisedBallot
+    {
       return ballot
     }
     return nil
@@ -196,13 +202,13 @@ extension Replica {
   }
 
   /// Whether the replica has received the named read-only request and cannot answer it yet (§5.1).
-  package func isHolding(read name: RequestName) -> Bool {
+  package func hasPendingRead(named name: RequestName) -> Bool {
     pendingReads.contains { RequestName($0.request) == name }
   }
 
   /// The sequence numbers above h that the replica executed because others reported them as
   /// committed, in DECIDED messages.
-  package var forwardedSequences: [SequenceNumber] {
+  package var sequencesReportedCommitted: [SequenceNumber] {
     guard settings.forwardsDecisions else { return [] }
     let firstSequence: Int = max(lowWatermark.number, lastExecuted.number - settings.logSize) + 1
     return stride(from: firstSequence, through: lastExecuted.number, by: 1).map(SequenceNumber.init)

@@ -6,15 +6,17 @@ package import Simulation
 package struct VoteCount: Hashable, Sendable {
   package let kind: Message.Kind
   /// The number of votes received, capped at `requiredCount`.
-  package let have: Int
-  package let need: Int
+  package let receivedCount: Int
+  package let requiredCount: Int
 
-  package init(_ kind: Message.Kind, have: Int, need: Int) {
-    (self.kind, self.have, self.need) = (kind, min(have, need), need)
+  package init(_ kind: Message.Kind, receivedCount: Int, requiredCount: Int) {
+    (self.kind, self.receivedCount, self.requiredCount) = (
+      kind, min(receivedCount, requiredCount), requiredCount
+    )
   }
 
   package init(_ kind: Message.Kind, _ tally: QuorumTally) {
-    self.init(kind, have: tally.have, need: tally.need)
+    self.init(kind, receivedCount: tally.have, requiredCount: tally.need)
   }
 }
 
@@ -25,38 +27,43 @@ extension World {
   package func viewChangeVotes(at id: ReplicaID) -> VoteCount? {
     guard viewStatus(of: id)?.isActive == false else { return nil }
     if let replica = pbft(id) { return VoteCount(.viewChange, viewChangeTally(with: replica)) }
-    if let replica = paxos(id) {
+    if let replica = paxosReplica(id) {
       return VoteCount(
-        .promise, have: replica.promises.count, need: settings.voteThresholds.newView)
+        .promise, receivedCount: replica.promises.count,
+        requiredCount: settings.voteThresholds.newView)
     }
     // In Viewstamped Replication, only the new primary collects the replicas' logs (VR Revisited,
     // §4.2).
-    guard let replica = viewstamped(id), replica.status == .viewChange, replica.isPrimary else {
+    guard let replica = viewstampedReplica(id), replica.status == .viewChange, replica.isPrimary
+    else {
       return nil
     }
     return VoteCount(
-      .doViewChange, have: replica.doViewChanges.count, need: settings.voteThresholds.newView)
+      .doViewChange, receivedCount: replica.doViewChanges.count,
+      requiredCount: settings.voteThresholds.newView)
   }
 
   /// Whether a client has enough matching replies, but each holds only a digest instead of the full
   /// result (§5.1).
   package func hasOnlyDigests(at client: Client) -> Bool {
     settings.usesDigestReplies
-      && ReplyCount(client.replies, at: client, isRead: client.isReading).hasOnlyDigests
+      && ReplyQuorumProgress(client.replies, at: client, isRead: client.isReading).hasOnlyDigests
   }
 
   /// Returns how many matching replies a client holds for its request, and how many it needs (§4.1,
   /// §5.1).
   package func replyVotes(at client: Client) -> VoteCount {
     if settings.hasOptimisations {
-      let replyCount: ReplyCount = ReplyCount(client.replies, at: client, isRead: client.isReading)
-      return VoteCount(.reply, have: replyCount.replies.count, need: replyCount.requiredCount)
+      let replyCount: ReplyQuorumProgress = ReplyQuorumProgress(
+        client.replies, at: client, isRead: client.isReading)
+      return VoteCount(
+        .reply, receivedCount: replyCount.replies.count, requiredCount: replyCount.requiredCount)
     }
     let matchCounts: [Int] = client.replies.map { reply in
       client.replies.count { $0.result == reply.result }
     }
     return VoteCount(
-      .reply, have: matchCounts.max() ?? 0,
-      need: settings.voteRequirement(for: .replies).effectiveCount)
+      .reply, receivedCount: matchCounts.max() ?? 0,
+      requiredCount: settings.voteRequirement(for: .replies).effectiveCount)
   }
 }

@@ -47,7 +47,7 @@ struct CrashTolerantViewChange: Sendable {
         TrackedMessage(
           message, from: message.replica, variantIndex: 0, event.time, event.step, replicaCount,
           canResendWithNewMACs: false))
-      messages[index].markHeldBySender(event.time, event.step)
+      messages[index].markLoggedBySender(event.time, event.step)
     }
     messages[index].record(status, from: event, at: recipient)
   }

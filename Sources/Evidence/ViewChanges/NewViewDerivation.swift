@@ -17,17 +17,17 @@ package struct NewViewRow: Hashable, Sendable {
   /// Whether the NEW-VIEW's proposal differs from the one that follows from V.
   ///
   /// It is false if there is no NEW-VIEW yet, or if V does not determine the proposals.
-  package let isWrong: Bool
+  package let hasWrongProposal: Bool
   /// What the VIEW-CHANGEs claim to have prepared at this sequence number.
   ///
   /// With MACs, such unproven claims replace prepared certificates. With signatures, this property
   /// is nil.
-  package let claims: ClaimDecision.Row?
+  package let preparedClaims: ClaimDecision.Row?
 
   package struct Proof: Hashable, Sendable {
     package let view: View
     package let digest: Digest
-    package internal(set) var holders: [ReplicaID]
+    package internal(set) var reportingReplicas: [ReplicaID]
   }
 }
 
@@ -38,13 +38,13 @@ package struct NewViewDerivation: Sendable {
   /// The VIEW-CHANGEs on which the NEW-VIEW is based (the paper's set V).
   package let viewChanges: [ViewChange]
   /// The set O as computed from V; empty while ``areProposalsDetermined`` is false.
-  package let selection: Selection
+  package let expectedProposals: Selection
   /// The outcome of the procedure that chooses the proposals when the cluster uses MACs.
   ///
   /// It is nil if the cluster uses signatures.
-  package let decision: ClaimDecision?
+  package let macDecision: ClaimDecision?
   /// Whether the VIEW-CHANGEs suffice to determine the proposals; with MACs, more may be needed.
-  package let isDecided: Bool
+  package let areProposalsDetermined: Bool
   package let newView: TrackedMessage<NewView>?
   package let rows: [NewViewRow]
   /// The rules that were disabled when O was computed.
@@ -66,14 +66,16 @@ package struct NewViewDerivation: Sendable {
       settings.usesMACs
       ? ClaimDecision(
         viewChanges, members: settings.members, logSize: settings.logSize, rulesOff: rulesOff) : nil
-    let decidedSelection: Selection? =
+    let determinedProposals: Selection? =
       switch decision?.choice {
       case nil: Selection(from: viewChanges, rulesOff: rulesOff)
       case .decided(let selection): selection
       case .waits: nil
       }
-    let selection: Selection = decidedSelection ?? Selection(from: [], rulesOff: rulesOff)
-    (self.selection, self.decision, isDecided) = (selection, decision, decidedSelection != nil)
+    let selection: Selection = determinedProposals ?? Selection(from: [], rulesOff: rulesOff)
+    (self.expectedProposals, self.macDecision, areProposalsDetermined) = (
+      selection, decision, determinedProposals != nil
+    )
     let sentProposals = newView?.content.prePrepares
     var sequences = Set(selection.rows.prefix(Self.maxRows).map(\.sequence))
     for proposal in sentProposals?.prefix(Self.maxRows) ?? [] {
@@ -93,9 +95,9 @@ package struct NewViewDerivation: Sendable {
         sequence: n, proofs: Self.proofs(of: n, in: viewChanges),
         expectedProposal: expectedProposal,
         proposedDigest: proposedDigest,
-        isWrong: sentProposals != nil && decidedSelection != nil
+        hasWrongProposal: sentProposals != nil && determinedProposals != nil
           && proposedDigest != expectedProposal?.digest,
-        claims: decision?.rows.first { $0.sequence == n })
+        preparedClaims: decision?.rows.first { $0.sequence == n })
     }
   }
 
@@ -108,23 +110,25 @@ package struct NewViewDerivation: Sendable {
         if let index = proofs.firstIndex(where: {
           $0.view == proof.view && $0.digest == proof.digest
         }) {
-          proofs[index].holders.append(viewChange.replica)
+          proofs[index].reportingReplicas.append(viewChange.replica)
         } else {
           proofs.append(
-            NewViewRow.Proof(view: proof.view, digest: proof.digest, holders: [viewChange.replica]))
+            NewViewRow.Proof(
+              view: proof.view, digest: proof.digest, reportingReplicas: [viewChange.replica]))
         }
       }
     }
-    for index in proofs.indices { proofs[index].holders.sort() }
-    return proofs.sorted { ($1.view, $0.holders[0]) < ($0.view, $1.holders[0]) }
+    for index in proofs.indices { proofs[index].reportingReplicas.sort() }
+    return proofs.sorted { ($1.view, $0.reportingReplicas[0]) < ($0.view, $1.reportingReplicas[0]) }
   }
 
   /// Whether the NEW-VIEW proposes exactly the set O that follows from V; true if there is no
   /// NEW-VIEW yet.
   package var isCorrect: Bool {
     guard let sentProposals = newView?.content.prePrepares else { return true }
-    return isDecided && sentProposals.map(\.sequence) == selection.rows.map(\.sequence)
-      && sentProposals.map(\.digest) == selection.rows.map(\.digest)
+    return areProposalsDetermined
+      && sentProposals.map(\.sequence) == expectedProposals.rows.map(\.sequence)
+      && sentProposals.map(\.digest) == expectedProposals.rows.map(\.digest)
   }
 }
 
@@ -137,7 +141,7 @@ extension ViewChangeRecord {
     newViews.isEmpty
       ? [
         NewViewDerivation(
-          from: provisionalViewChanges(in: world), nil, rulesOff: world.rulesOff,
+          from: viewChangesForNewView(in: world), nil, rulesOff: world.rulesOff,
           under: world.settings(of: view))
       ]
       : newViews.map { derivation(of: $0, in: world) }
@@ -156,7 +160,9 @@ extension ViewChangeRecord {
   /// It may lack them because a PRE-PREPARE in a NEW-VIEW carries only the digest. The result is
   /// false if it has already executed `n`, is still active in an earlier view, or has moved to a
   /// later view.
-  package func needsRequests(of digest: Digest, at n: SequenceNumber, in world: World) -> Bool {
+  package func primaryMustFetchRequests(of digest: Digest, at n: SequenceNumber, in world: World)
+    -> Bool
+  {
     guard let replica = newPrimary(in: world) else { return false }
     guard digest != Batch.null.digest, replica.view == view || !replica.isActive,
       replica.view <= view,

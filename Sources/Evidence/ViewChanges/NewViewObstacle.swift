@@ -37,8 +37,8 @@ extension Replica {
     let decision: ClaimDecision = ClaimDecision(
       usableViewChanges, members: settings.members, logSize: settings.logSize,
       rulesOff: settings.rulesOff)
-    if case .decided(let selection) = decision.choice {
-      return missingBatches(of: selection).first.map { .missingBody($0.sequence, $0.digest) }
+    if case .decided(let newViewContents) = decision.choice {
+      return missingBatches(of: newViewContents).first.map { .missingBody($0.sequence, $0.digest) }
     }
     guard let undecidedRow = decision.rows.first(where: { $0.outcome == .waits }) else {
       return .checkpoint(holders: decision.weakQuorum, quorum: decision.quorum)
@@ -53,7 +53,7 @@ extension Replica {
   }
 
   /// The low watermark or, with MACs, the checkpoint chosen by the NEW-VIEW if that is higher.
-  package var startOfView: SequenceNumber {
+  package var viewStartSequence: SequenceNumber {
     guard settings.usesMACs, let newView else { return lowWatermark }
     let decision: ClaimDecision = ClaimDecision(
       newView.viewChanges, members: settings.members, logSize: settings.logSize,

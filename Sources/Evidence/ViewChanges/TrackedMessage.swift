@@ -13,10 +13,10 @@ package struct DeliveryRecord: Hashable, Sendable {
 
   /// Whether the replica has accepted or rejected the message, so that an identical retransmission
   /// would change nothing.
-  var isSettled: Bool { status.category == .counted || status.category == .rejected }
+  var isFinal: Bool { status.category == .counted || status.category == .rejected }
 
   /// Whether the message arrived from another replica and was accepted.
-  package var isCounted: Bool { status.hasArrived && status.category == .counted }
+  package var isReceivedAndAccepted: Bool { status.hasArrived && status.category == .counted }
 }
 
 /// A message with its delivery status at every replica.
@@ -32,12 +32,12 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
   /// The delivery outcome at each replica, indexed by replica.
   ///
   /// A retransmission does not overwrite a final acceptance or rejection.
-  package private(set) var arrivals: [DeliveryRecord]
+  package private(set) var deliveryOutcomes: [DeliveryRecord]
   /// The ID and recipient of each recorded transmission of the message.
-  package private(set) var copies: [(id: Int, to: ReplicaID)] = []
+  package private(set) var transmissions: [(id: Int, to: ReplicaID)] = []
   /// The transmissions in flight, indexed by recipient; `arrives` is nil while the network holds a
   /// transmission back.
-  private var inFlightCopies: [[(id: Int, arrives: Instant?)]]
+  private var inFlightTransmissions: [[(id: Int, arrives: Instant?)]]
 
   /// Whether the message can be resent with fresh MACs, so that a replica that rejected it once may
   /// still accept it.
@@ -51,8 +51,8 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
     self.canResendWithNewMACs = canResendWithNewMACs
     (self.content, self.sender, self.variantIndex) = (content, sender, variantIndex)
     (self.time, self.step) = (time, step)
-    arrivals = Array(repeating: DeliveryRecord(), count: replicaCount)
-    inFlightCopies = Array(repeating: [], count: replicaCount)
+    deliveryOutcomes = Array(repeating: DeliveryRecord(), count: replicaCount)
+    inFlightTransmissions = Array(repeating: [], count: replicaCount)
   }
 
   /// Returns the message's delivery status at a replica.
@@ -62,28 +62,29 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
   /// - The in-flight transmission that will arrive next.
   /// - The outcome of the latest transmission.
   package func deliveryRecord(at replica: ReplicaID) -> DeliveryRecord {
-    var arrival = arrivals[replica.index]
-    if isSettled(arrival) { return arrival }
-    let pendingTransmissions = inFlightCopies[replica.index]
-    guard let firstCopy = pendingTransmissions.first else { return arrival }
-    let scheduledCopies = pendingTransmissions.compactMap { copy in
+    var outcome = deliveryOutcomes[replica.index]
+    if isFinal(outcome) { return outcome }
+    let pendingTransmissions = inFlightTransmissions[replica.index]
+    guard let firstTransmission = pendingTransmissions.first else { return outcome }
+    let scheduledTransmissions = pendingTransmissions.compactMap { copy in
       copy.arrives.map { (copy.id, $0) }
     }
-    if let (id, arrivalTime) = scheduledCopies.min(by: { $0.1 < $1.1 }) {
-      (arrival.id, arrival.status) = (id, .onItsWay(arrives: arrivalTime))
+    if let (id, arrivalTime) = scheduledTransmissions.min(by: { $0.1 < $1.1 }) {
+      (outcome.id, outcome.status) = (id, .onItsWay(arrives: arrivalTime))
     } else {
-      (arrival.id, arrival.status) = (firstCopy.id, .held)
+      (outcome.id, outcome.status) = (firstTransmission.id, .held)
     }
-    return arrival
+    return outcome
   }
 
-  private func isSettled(_ arrival: DeliveryRecord) -> Bool {
-    arrival.isSettled && !(canResendWithNewMACs && arrival.status.rejection?.rejectsMAC == true)
+  private func isFinal(_ outcome: DeliveryRecord) -> Bool {
+    outcome.isFinal
+      && !(canResendWithNewMACs && outcome.status.rejection?.isAuthenticationFailure == true)
   }
 
   /// Whether a faulty sender created the message but sent it to no replica.
   package var isWithheld: Bool {
-    arrivals.indices.allSatisfy { index in
+    deliveryOutcomes.indices.allSatisfy { index in
       let status = deliveryRecord(at: ReplicaID(index)).status
       return status == .unsent || status == .lost(.withheld)
     }
@@ -91,7 +92,7 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
 
   /// Whether the sender has logged the message but sent it to no other replica.
   var isOnlyAtSender: Bool {
-    arrivals.indices.allSatisfy { index in
+    deliveryOutcomes.indices.allSatisfy { index in
       let status: DeliveryStatus = deliveryRecord(at: ReplicaID(index)).status
       return index == sender.index
         ? status == .own : status == .unsent || status == .lost(.withheld)
@@ -103,23 +104,23 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
   /// Pass the status `.gone` if the transmission was altered into a different message.
   mutating func record(_ status: DeliveryStatus, from event: DeliveryEvent, at to: ReplicaID) {
     if let id = event.idAndSender?.id {
-      inFlightCopies[to.index].removeAll { $0.id == id }
+      inFlightTransmissions[to.index].removeAll { $0.id == id }
       // A faulty replica can run as two instances (twins). A delivery to the second instance does
       // not count for the first.
       if status == .gone || event.isAtTwin { return }
-      if !copies.contains(where: { $0.id == id }) { copies.append((id, to)) }
-      if status.isPending { inFlightCopies[to.index].append((id, status.arrivalTime)) }
+      if !transmissions.contains(where: { $0.id == id }) { transmissions.append((id, to)) }
+      if status.isPending { inFlightTransmissions[to.index].append((id, status.arrivalTime)) }
     }
-    guard !isSettled(arrivals[to.index]) else { return }
-    (arrivals[to.index].time, arrivals[to.index].step) = (event.time, event.step)
+    guard !isFinal(deliveryOutcomes[to.index]) else { return }
+    (deliveryOutcomes[to.index].time, deliveryOutcomes[to.index].step) = (event.time, event.step)
     guard !status.isPending else { return }
-    arrivals[to.index].status = status
-    arrivals[to.index].id = event.idAndSender?.id ?? arrivals[to.index].id
+    deliveryOutcomes[to.index].status = status
+    deliveryOutcomes[to.index].id = event.idAndSender?.id ?? deliveryOutcomes[to.index].id
   }
 
   /// Records that the sender has logged its own message, which needs no delivery.
-  mutating func markHeldBySender(_ time: Instant, _ step: Int) {
-    arrivals[sender.index] = DeliveryRecord(status: .own, time: time, step: step)
+  mutating func markLoggedBySender(_ time: Instant, _ step: Int) {
+    deliveryOutcomes[sender.index] = DeliveryRecord(status: .own, time: time, step: step)
   }
 
   /// Records that a restarted replica has lost this message, if it had accepted the message from
@@ -127,7 +128,7 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
   ///
   /// A replica writes only its own messages to disk.
   mutating func recordRestart(_ replica: ReplicaID, _ time: Instant, _ step: Int) {
-    guard arrivals[replica.index].isCounted else { return }
-    arrivals[replica.index] = DeliveryRecord(status: .gone, time: time, step: step)
+    guard deliveryOutcomes[replica.index].isReceivedAndAccepted else { return }
+    deliveryOutcomes[replica.index] = DeliveryRecord(status: .gone, time: time, step: step)
   }
 }

@@ -42,13 +42,15 @@ extension ViewChangeRecord {
     if replica.view < view {
       // With f + 1 VIEW-CHANGEs from others for higher views, a replica joins the smallest of those
       // views (§4.5.2).
-      let higherViewCount = replica.viewChanges.count { $0.replica != id && $0.view > replica.view }
+      let laterViewChangeCount = replica.viewChanges.count {
+        $0.replica != id && $0.view > replica.view
+      }
       return .inLowerView(
-        replica.view, isActive: replica.isActive, have: higherViewCount,
+        replica.view, isActive: replica.isActive, have: laterViewChangeCount,
         need: settings.voteRequirement(for: .join))
     }
     if replica.isActive {
-      return .active(since: viewEntries[id.index]?.time, leads: replica.isPrimary)
+      return .active(since: viewChangeCompletions[id.index]?.time, leads: replica.isPrimary)
     }
     if let obstacle = replica.newViewObstacle { return .cannotBuildNewView(obstacle) }
     if replica.isPrimary {
@@ -122,7 +124,7 @@ extension ViewChangeRecord {
 
   /// Returns the VIEW-CHANGEs (the paper's set V) from which the new primary would build its
   /// NEW-VIEW now.
-  package func provisionalViewChanges(in world: World) -> [ViewChange] {
+  package func viewChangesForNewView(in world: World) -> [ViewChange] {
     let settings: Settings = world.settings(of: view)
     let candidates: [ViewChange] = viewChangesHeldByPrimary(in: world)
     let fromPrimary = candidates.filter { $0.replica == settings.primary(of: view) }.prefix(1)
@@ -149,11 +151,14 @@ extension ViewChangeRecord {
       result = replica.viewChanges.filter { $0.view == view }
     } else {
       result =
-        viewChanges.filter { $0.arrivals[primary.index].isCounted }
-        .sorted { $0.arrivals[primary.index].step < $1.arrivals[primary.index].step }
+        viewChanges.filter { $0.deliveryOutcomes[primary.index].isReceivedAndAccepted }
+        .sorted {
+          $0.deliveryOutcomes[primary.index].step < $1.deliveryOutcomes[primary.index].step
+        }
         .map(\.content)
-      if initiations[primary.index] != nil {
-        result += viewChanges.filter { $0.arrivals[primary.index].status == .own }.map(\.content)
+      if viewChangeStarts[primary.index] != nil {
+        result += viewChanges.filter { $0.deliveryOutcomes[primary.index].status == .own }.map(
+          \.content)
       }
     }
     return result
@@ -168,7 +173,7 @@ extension ViewChangeRecord {
     let deliveryCategories = otherReplicas.flatMap { other in
       newViews.map { $0.deliveryRecord(at: other).status.category }
     }
-    return otherReplicas.allSatisfy { viewEntries[$0.index] == nil }
+    return otherReplicas.allSatisfy { viewChangeCompletions[$0.index] == nil }
       && deliveryCategories.contains(.rejected)
       && !deliveryCategories.contains(.inFlight)
   }

@@ -5,7 +5,7 @@ package import Simulation
 extension ViewChangeRecord {
   package enum Origin: Hashable, Sendable {
     /// The replica created the VIEW-CHANGE when it left its view.
-    case replica(Initiation)
+    case replica(ViewChangeStart)
     /// The VIEW-CHANGE came from the replica's twin, a second running copy with the same identity.
     ///
     /// A twin changes view independently, so the message is not a forgery.
@@ -19,23 +19,27 @@ extension ViewChangeRecord {
   package func origin(of message: TrackedMessage<ViewChange>, in world: World) -> Origin {
     guard message.content.isFromClaimedSender else { return .forged }
     let hasTwin: Bool =
-      initiatedByTwin.contains(message.sender) || world.twin(of: message.sender) != nil
-    guard let initiation = initiations[message.sender.index], initiation.step <= message.step else {
+      participatingSecondCopies.contains(message.sender) || world.twin(of: message.sender) != nil
+    guard let viewChangeStart = viewChangeStarts[message.sender.index],
+      viewChangeStart.step <= message.step
+    else {
       return hasTwin ? .twin : .forged
     }
-    let genuineVersions: [ViewChange] = genuineViewChanges.filter { $0.replica == message.sender }
+    let genuineVersions: [ViewChange] = untamperedViewChanges.filter {
+      $0.replica == message.sender
+    }
     guard world.isFaulty(message.sender), !genuineVersions.isEmpty,
       !genuineVersions.contains(where: { $0.digest == message.content.digest })
-    else { return .replica(initiation) }
+    else { return .replica(viewChangeStart) }
     if hasTwin { return .twin }
-    return genuineVersions.contains(where: message.content.claimsNoMore) ? .altered : .forged
+    return genuineVersions.contains(where: message.content.reportsSubset) ? .altered : .forged
   }
 }
 
 extension ViewChange {
   /// Returns whether this VIEW-CHANGE has the same stable checkpoint as `other` and reports nothing
   /// that `other` does not.
-  fileprivate func claimsNoMore(than other: ViewChange) -> Bool {
+  fileprivate func reportsSubset(of other: ViewChange) -> Bool {
     // With MACs, a VIEW-CHANGE carries `claims`: the sets P, Q and C without proofs.
     guard let claims, let otherClaims = other.claims else {
       return stable == other.stable && prepared.allSatisfy { other.prepared.contains($0) }

@@ -14,16 +14,16 @@ package struct ViewChangeRecord: Sendable {
   /// The messages of the view change in VR or Multi-Paxos.
   private(set) var crashTolerantViewChange: CrashTolerantViewChange
   /// When and why each replica started changing to the view, indexed by replica.
-  package private(set) var initiations: [Initiation?]
+  package private(set) var viewChangeStarts: [ViewChangeStart?]
   /// When each replica entered the view, and which re-proposals it accepted, indexed by replica.
-  package private(set) var viewEntries: [ViewEntry?]
+  package private(set) var viewChangeCompletions: [ViewChangeCompletion?]
   /// The crash time of each replica that is down, indexed by replica.
   package private(set) var crashTimes: [Instant?]
   /// When each replica first requested or entered a view higher than this one, indexed by replica.
-  package private(set) var departures: [Departure?]
+  package private(set) var movesToLaterViews: [MoveToLaterView?]
 
   /// When and why a replica asked for the view.
-  package struct Initiation: Hashable, Sendable {
+  package struct ViewChangeStart: Hashable, Sendable {
     package let time: Instant
     package let step: Int
     package let cause: Cause
@@ -38,14 +38,14 @@ package struct ViewChangeRecord: Sendable {
     }
   }
 
-  package struct ViewEntry: Hashable, Sendable {
+  package struct ViewChangeCompletion: Hashable, Sendable {
     package let time: Instant
     package let step: Int
     /// The batches that the new view re-proposes: the NEW-VIEW's set O.
-    package let selection: Selection?
+    package let reproposals: Selection?
   }
 
-  package struct Departure: Hashable, Sendable {
+  package struct MoveToLaterView: Hashable, Sendable {
     package let view: View
     package let time: Instant
   }
@@ -64,10 +64,10 @@ package struct ViewChangeRecord: Sendable {
   private var lastRollback: (replica: ReplicaID, execution: TentativeExecution, step: Int)?
   /// The VIEW-CHANGEs as the replicas created them, before any Byzantine tampering, whether or not
   /// they were sent.
-  private(set) var genuineViewChanges: [ViewChange] = []
+  private(set) var untamperedViewChanges: [ViewChange] = []
   /// The Byzantine replicas that run as two copies, and whose second copy has requested or entered
   /// this view.
-  private(set) var initiatedByTwin: Set<ReplicaID> = []
+  private(set) var participatingSecondCopies: Set<ReplicaID> = []
   private let usesMACs: Bool
   private let primary: ReplicaID
   /// The steps at which rules were enabled or disabled.
@@ -77,7 +77,7 @@ package struct ViewChangeRecord: Sendable {
   private var deliveryStates: [Int: DeliveryState] = [:]
   /// Each replica's latest timeout or NEW-VIEW rejection, either of which can make it leave its
   /// view.
-  private var latestViewChangeTriggers: [(step: Int, cause: Initiation.Cause)?]
+  private var latestViewChangeTriggers: [(step: Int, cause: ViewChangeStart.Cause)?]
 
   /// Builds the record from the events up to the current step and the replicas' current state.
   package init(of view: View, _ pastEvents: some Sequence<TraceEvent>, in world: World) {
@@ -85,10 +85,10 @@ package struct ViewChangeRecord: Sendable {
     replicaCount = world.settings.machineCount
     usesMACs = world.settings.usesMACs
     primary = world.settings(of: view).primary(of: view)
-    initiations = Array(repeating: nil, count: replicaCount)
-    viewEntries = Array(repeating: nil, count: replicaCount)
+    viewChangeStarts = Array(repeating: nil, count: replicaCount)
+    viewChangeCompletions = Array(repeating: nil, count: replicaCount)
     crashTimes = Array(repeating: nil, count: replicaCount)
-    departures = Array(repeating: nil, count: replicaCount)
+    movesToLaterViews = Array(repeating: nil, count: replicaCount)
     latestViewChangeTriggers = Array(repeating: nil, count: replicaCount)
     crashTolerantViewChange = CrashTolerantViewChange(view: view, replicaCount: replicaCount)
     for traceEvent in pastEvents where traceEvent.step <= world.step { record(traceEvent) }
@@ -112,16 +112,16 @@ package struct ViewChangeRecord: Sendable {
       latestViewChangeTriggers[to.index] = (traceEvent.step, .rejection(rejectedNewView.view))
     case .timerFired(.replica(let replica), .viewChange):
       latestViewChangeTriggers[replica.index] = (traceEvent.step, .timeout)
-    case .observed(.replica(let replica), .view(let view, let isActive, let entrance)):
-      recordViewEvent(view, isActive, entrance?.selection, replica, traceEvent)
+    case .observed(.replica(let replica), .view(let view, let isActive, let newViewDetails)):
+      recordViewTransition(view, isActive, newViewDetails?.selection, replica, traceEvent)
     case .write(_, .viewChange(let content)) where content.view == view:
-      genuineViewChanges.append(content)
+      untamperedViewChanges.append(content)
     case .ofTwin(.observed(.replica(let replica), .view(view, _, _))):
-      initiatedByTwin.insert(replica)
+      participatingSecondCopies.insert(replica)
     case .crash(let replica): crashTimes[replica.index] = traceEvent.time
     case .restart(let replica):
       crashTimes[replica.index] = nil
-      if replica == primary, viewEntries[replica.index] == nil { acknowledgements = [] }
+      if replica == primary, viewChangeCompletions[replica.index] == nil { acknowledgements = [] }
       for index in viewChanges.indices where viewChanges[index].sender != replica {
         viewChanges[index].recordRestart(replica, traceEvent.time, traceEvent.step)
       }
@@ -144,8 +144,8 @@ package struct ViewChangeRecord: Sendable {
     !rulesOff(at: step, in: world).contains(.newViewComputed)
   }
 
-  private mutating func recordViewEvent(
-    _ view: View, _ isActive: Bool, _ selection: Selection?, _ replica: ReplicaID,
+  private mutating func recordViewTransition(
+    _ view: View, _ isActive: Bool, _ reproposals: Selection?, _ replica: ReplicaID,
     _ traceEvent: TraceEvent
   ) {
     let (time, step) = (traceEvent.time, traceEvent.step)
@@ -154,16 +154,18 @@ package struct ViewChangeRecord: Sendable {
       lastRollback = nil
     }
     if view > self.view {
-      if departures[replica.index] == nil {
-        departures[replica.index] = Departure(view: view, time: time)
+      if movesToLaterViews[replica.index] == nil {
+        movesToLaterViews[replica.index] = MoveToLaterView(view: view, time: time)
       }
     } else if view == self.view, isActive {
-      viewEntries[replica.index] = ViewEntry(time: time, step: step, selection: selection)
-    } else if view == self.view, initiations[replica.index] == nil {
-      let cause: Initiation.Cause? = latestViewChangeTriggers[replica.index].flatMap {
+      viewChangeCompletions[replica.index] = ViewChangeCompletion(
+        time: time, step: step, reproposals: reproposals)
+    } else if view == self.view, viewChangeStarts[replica.index] == nil {
+      let cause: ViewChangeStart.Cause? = latestViewChangeTriggers[replica.index].flatMap {
         $0.step == step ? $0.cause : nil
       }
-      initiations[replica.index] = Initiation(time: time, step: step, cause: cause ?? .joining)
+      viewChangeStarts[replica.index] = ViewChangeStart(
+        time: time, step: step, cause: cause ?? .joining)
     }
   }
 
@@ -179,7 +181,8 @@ package struct ViewChangeRecord: Sendable {
       for index in newViews.indices { newViews[index].record(.gone, from: event, at: to) }
     // Ignore the delayed processing of a buffered message, unless it is a NEW-VIEW authenticated
     // with MACs. Replicas buffer no other view-change message.
-    case .judgedLater where !usesMACs || event.message.kind != .newView || event.isAtTwin: return
+    case .processedAfterBuffering
+    where !usesMACs || event.message.kind != .newView || event.isAtTwin: return
     default: break
     }
     switch event.message {
@@ -236,25 +239,28 @@ package struct ViewChangeRecord: Sendable {
   /// Also records that each sender holds its own VIEW-CHANGE.
   private mutating func addUnsentViewChanges(_ world: World) {
     for replica in world.pbftReplicas {
-      guard let initiation = initiations[replica.id.index] else { continue }
+      guard let viewChangeStart = viewChangeStarts[replica.id.index] else { continue }
       // The disk writes have already supplied some VIEW-CHANGEs, but a replica may have no disk, so
       // add those in its log. The log alone is not enough either, because a replica deletes its
       // VIEW-CHANGE when it enters the view.
-      genuineViewChanges += replica.viewChanges.filter {
+      untamperedViewChanges += replica.viewChanges.filter {
         $0.replica == replica.id && $0.view == view
       }
       var indices: [Int] = []
-      for viewChange in genuineViewChanges where viewChange.replica == replica.id {
-        indices.append(findOrAdd(viewChange, initiation.time, initiation.step))
+      for viewChange in untamperedViewChanges where viewChange.replica == replica.id {
+        indices.append(findOrAdd(viewChange, viewChangeStart.time, viewChangeStart.step))
       }
       if indices.isEmpty,
-        let sentIndex = viewChanges.firstIndex(where: {
-          $0.sender == replica.id && $0.content.isFromClaimedSender && $0.step >= initiation.step
+        let sentViewChangeIndex = viewChanges.firstIndex(where: {
+          $0.sender == replica.id && $0.content.isFromClaimedSender
+            && $0.step >= viewChangeStart.step
         })
       {
-        indices = [sentIndex]
+        indices = [sentViewChangeIndex]
       }
-      for index in indices { viewChanges[index].markHeldBySender(initiation.time, initiation.step) }
+      for index in indices {
+        viewChanges[index].markLoggedBySender(viewChangeStart.time, viewChangeStart.step)
+      }
     }
     for newView in newViews {
       for viewChange in newView.content.viewChanges

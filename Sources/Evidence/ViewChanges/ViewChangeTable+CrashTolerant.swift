@@ -10,18 +10,19 @@ internal import Simulation
 extension ViewChangeTable {
   mutating func fillForCrashTolerant(in world: World) {
     let replicationProtocol: ReplicationProtocol = world.settings.protocol
-    let (announcementKind, reportKind): (Message.Kind, Message.Kind) = (
+    let (firstPhaseKind, voteKind): (Message.Kind, Message.Kind) = (
       replicationProtocol.viewChangeKinds[0], replicationProtocol.viewChangeVoteKind
     )
-    let announcementRecipients: [ReplicaID] = recipients(in: world).filter {
+    let firstPhaseRecipients: [ReplicaID] = recipients(in: world).filter {
       !replicationProtocol.hasBallots || $0 != primary
     }
     deliveryColumns =
-      (primary.map { [Column(kind: reportKind, recipient: $0)] } ?? [])
-      + announcementRecipients.map { Column(kind: announcementKind, recipient: $0) }
+      (primary.map { [Column(kind: voteKind, recipient: $0)] } ?? [])
+      + firstPhaseRecipients.map { Column(kind: firstPhaseKind, recipient: $0) }
     viewChangeRows = members.map { id in
-      var row: Row = Row(id: .report(id, version: 0), sender: id, status: status(of: id, in: world))
-      for kind in [announcementKind, reportKind] {
+      var row: Row = Row(
+        id: .viewChange(id, version: 0), sender: id, status: status(of: id, in: world))
+      for kind in [firstPhaseKind, voteKind] {
         guard let message = record.crashTolerantViewChange.message(kind, from: id) else { continue }
         row.deliveries.merge(deliveries(of: message, kind, under: kind)) { $1 }
         row.step = message.step
@@ -29,7 +30,7 @@ extension ViewChangeTable {
       }
       return row
     }
-    var resultRow: Row = Row(id: .result(0), sender: primary ?? members[0], status: .provisional)
+    var resultRow: Row = Row(id: .newView(0), sender: primary ?? members[0], status: .provisional)
     if let primary {
       if replicationProtocol.hasBallots {
         fillElection(&resultRow, by: primary, in: world)
@@ -38,16 +39,16 @@ extension ViewChangeTable {
       }
     }
     newViewRows = [resultRow]
-    let hasReport: Bool = viewChangeRows.contains { $0.hasEntries && $0.sender != primary }
-    completedStageCount = resultRow.status == .sent ? 3 : hasReport ? 2 : hasBegun ? 1 : 0
+    let hasVoteFromBackup: Bool = viewChangeRows.contains { $0.hasEntries && $0.sender != primary }
+    completedStageCount = resultRow.status == .sent ? 3 : hasVoteFromBackup ? 2 : hasBegun ? 1 : 0
   }
 
   private mutating func fillViewChange(
     _ resultRow: inout Row, by primary: ReplicaID, in world: World
   ) {
-    if let replica = world.viewstamped(primary), replica.view == view {
+    if let replica = world.viewstampedReplica(primary), replica.view == view {
       for doViewChange in replica.doViewChanges {
-        updateReport(of: doViewChange.replica) {
+        updateRow(of: doViewChange.replica) {
           $0.fill(from: .doViewChange(doViewChange.log, lastNormal: doViewChange.lastNormalView))
         }
       }
@@ -61,44 +62,44 @@ extension ViewChangeTable {
     resultRow.fill(from: message.content.content)
     (resultRow.status, resultRow.step) = (.sent, message.step)
     resultRow.deliveries = deliveries(of: message, .startView, under: .startViewChange)
-    markUnusedReports(before: message.step)
+    markUnusedVotes(before: message.step)
   }
 
   private mutating func fillElection(
     _ resultRow: inout Row, by candidate: ReplicaID, in world: World
   ) {
-    if let replica = world.paxos(candidate), replica.promisedBallot == view,
+    if let replica = world.paxosReplica(candidate), replica.promisedBallot == view,
       !replica.promises.isEmpty
     {
       for promise in replica.promises where promise.replica == candidate {
-        updateReport(of: candidate) { $0.fill(from: .promise(promise.acceptedEntries)) }
+        updateRow(of: candidate) { $0.fill(from: .promise(promise.acceptedEntries)) }
       }
       resultRow.hasEntries = true
       for n in replica.promises.flatMap(\.acceptedEntries).map(\.sequence) {
         resultRow.entries[n] = replica.entryFromPromises(at: n).map { .proposed($0.batch.digest) }
       }
     }
-    guard let election = record.viewEntries[candidate.index] else { return }
+    guard let election = record.viewChangeCompletions[candidate.index] else { return }
     (resultRow.status, resultRow.step, resultRow.hasEntries) = (.sent, election.step, true)
     resultRow.entries.merge(record.crashTolerantViewChange.reproposals.mapValues(Entry.proposed)) {
       $1
     }
-    markUnusedReports(before: election.step)
+    markUnusedVotes(before: election.step)
   }
 
-  private mutating func updateReport(of id: ReplicaID, _ change: (inout Row) -> Void) {
+  private mutating func updateRow(of id: ReplicaID, _ change: (inout Row) -> Void) {
     if let index = viewChangeRows.firstIndex(where: { $0.sender == id }) {
       change(&viewChangeRows[index])
     }
   }
 
-  private mutating func markUnusedReports(before step: Int) {
+  private mutating func markUnusedVotes(before step: Int) {
     for index in viewChangeRows.indices
     where viewChangeRows[index].hasEntries && viewChangeRows[index].sender != primary {
       let deliveryRecord: DeliveryRecord? = viewChangeRows[index].deliveries[deliveryColumns[0]]?
         .record
-      viewChangeRows[index].isUnused =
-        deliveryRecord.map { !$0.isCounted || $0.step > step } ?? true
+      viewChangeRows[index].isUnusedByPrimary =
+        deliveryRecord.map { !$0.isReceivedAndAccepted || $0.step > step } ?? true
     }
   }
 }

@@ -11,31 +11,31 @@ extension ViewChangeTable {
         row(for: $0, in: world)
       }
       return sentRows.isEmpty
-        ? [Row(id: .report(id, version: 0), sender: id, status: status(of: id, in: world))]
+        ? [Row(id: .viewChange(id, version: 0), sender: id, status: status(of: id, in: world))]
         : sentRows
     }
     newViewRows = derivations.indices.map { newViewRow($0, in: world) }
     let hasQuorum: Bool =
-      derivations[0].isDecided
+      derivations[0].areProposalsDetermined
       && derivations[0].viewChanges.count >= world.settings(of: view).voteThresholds.newView
     completedStageCount =
       newViewRows[0].status == .sent
       ? 3
       : newViewRows[0].status == .withheld || hasQuorum
-        ? 2 : record.initiations.contains { $0 != nil } ? 1 : 0
+        ? 2 : record.viewChangeStarts.contains { $0 != nil } ? 1 : 0
   }
 
   private func row(for message: TrackedMessage<ViewChange>, in world: World) -> Row {
     let content: ViewChange = message.content
     let status: Status =
       switch record.origin(of: message, in: world) {
-      case .replica(let initiation): Status(initiation.cause)
+      case .replica(let viewChangeStart): Status(viewChangeStart.cause)
       case .twin: .sentByTwin
       case .forged: .forged
       case .altered: .altered
       }
     var row: Row = Row(
-      id: .report(message.sender, version: message.variantIndex), sender: message.sender,
+      id: .viewChange(message.sender, version: message.variantIndex), sender: message.sender,
       status: status,
       hasEntries: true,
       checkpoint: content.lowWatermark,
@@ -50,12 +50,12 @@ extension ViewChangeTable {
     for proof in content.prepared {
       row.entries[proof.sequence] = .reported(proof.digest, proof.view)
     }
-    let isInV: Bool = derivations.contains {
+    let isUsedForNewView: Bool = derivations.contains {
       $0.viewChanges.contains { $0.digest == content.digest }
     }
-    row.isUnused = !record.newViews.isEmpty && !isInV
-    if world.settings.usesMACs, record.newViews.isEmpty, !isInV,
-      row.deliveries[deliveryColumns[0]]?.record.isCounted == true
+    row.isUnusedByPrimary = !record.newViews.isEmpty && !isUsedForNewView
+    if world.settings.usesMACs, record.newViews.isEmpty, !isUsedForNewView,
+      row.deliveries[deliveryColumns[0]]?.record.isReceivedAndAccepted == true
     {
       row.deliveries[deliveryColumns[0]]?.needsAcknowledgement =
         record.acknowledgers(of: content, in: world).count
@@ -65,20 +65,21 @@ extension ViewChangeTable {
   }
 
   private func newViewRow(_ index: Int, in world: World) -> Row {
-    let derivation: NewViewDerivation = derivations[index]
+    let newViewDerivation: NewViewDerivation = derivations[index]
     var row: Row = Row(
-      id: .result(index), sender: deliveryColumns[0].recipient, status: .provisional)
-    if let newView = derivation.newView {
+      id: .newView(index), sender: deliveryColumns[0].recipient, status: .provisional)
+    if let newView = newViewDerivation.newView {
       row = Row(
-        id: .result(index), sender: newView.sender, status: newView.isWithheld ? .withheld : .sent,
+        id: .newView(index), sender: newView.sender, status: newView.isWithheld ? .withheld : .sent,
         deliveries: deliveries(of: newView, .newView, under: .viewChange), step: newView.step)
     }
-    row.hasEntries = !derivation.viewChanges.isEmpty
+    row.hasEntries = !newViewDerivation.viewChanges.isEmpty
     guard row.hasEntries else { return row }
     row.checkpoint =
-      derivation.decision.map { $0.chosenCheckpoint?.entry.sequence } ?? derivation.selection.minS
-    for derivedRow in derivation.rows {
-      row.entries[derivedRow.sequence] = derivation.entry(for: derivedRow)
+      newViewDerivation.macDecision.map { $0.chosenCheckpoint?.entry.sequence }
+      ?? newViewDerivation.expectedProposals.minS
+    for derivedRow in newViewDerivation.rows {
+      row.entries[derivedRow.sequence] = newViewDerivation.entry(for: derivedRow)
     }
     return row
   }
@@ -90,10 +91,10 @@ extension NewViewDerivation {
   /// Until a NEW-VIEW is sent, the cell shows the expected proposal or is `.undecided`. The result
   /// is nil if the sequence number neither has nor needs a proposal.
   package func entry(for row: NewViewRow) -> ViewChangeTable.Entry? {
-    if row.isWrong { return .wrongProposal(row.proposedDigest) }
+    if row.hasWrongProposal { return .wrongProposal(row.proposedDigest) }
     if newView != nil { return row.proposedDigest.map { .proposed($0) } }
-    if isDecided { return row.expectedProposal.map { .proposed($0.digest) } }
-    return switch row.claims?.outcome {
+    if areProposalsDetermined { return row.expectedProposal.map { .proposed($0.digest) } }
+    return switch row.preparedClaims?.outcome {
     case .chosen(let entry): .proposed(entry.digest)
     case .null: .proposed(Batch.null.digest)
     case .waits, nil: .undecided

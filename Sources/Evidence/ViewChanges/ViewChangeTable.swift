@@ -12,11 +12,11 @@ package struct ViewChangeTable: Sendable {
     ///
     /// A Byzantine replica may send several different messages; `version` is the zero-based index
     /// among them.
-    case report(ReplicaID, version: Int)
+    case viewChange(ReplicaID, version: Int)
     /// The row of a NEW-VIEW, or of the new leader's proposals in VR or Multi-Paxos.
     ///
     /// A Byzantine primary may send conflicting NEW-VIEWs, so these rows are numbered from 0.
-    case result(Int)
+    case newView(Int)
   }
 
   /// The reason why a row's message was sent, or why the row has no message.
@@ -84,7 +84,7 @@ package struct ViewChangeTable: Sendable {
     package var lastNormalView: View?
     package var entries: [SequenceNumber: Entry] = [:]
     /// Whether the new primary computed its proposals without this row's message.
-    package var isUnused: Bool = false
+    package var isUnusedByPrimary: Bool = false
     package var deliveries: [Column: Delivery] = [:]
     /// The step at which the row's message was sent.
     package var step: Int?
@@ -147,7 +147,9 @@ package struct ViewChangeTable: Sendable {
     for id in members where hasBegun && !world.isCrashed(id) {
       voteCounts[id] = voteCount(at: id, in: world)
     }
-    let enteredMembers: [ReplicaID] = members.filter { record.viewEntries[$0.index] != nil }
+    let enteredMembers: [ReplicaID] = members.filter {
+      record.viewChangeCompletions[$0.index] != nil
+    }
     let hasLaterView: Bool = hasBegun && world.highestViews.requested > view
     let awaitsCorrectMember: Bool = members.contains {
       !enteredMembers.contains($0) && !world.isCrashed($0) && !world.isFaulty($0)
@@ -157,13 +159,13 @@ package struct ViewChangeTable: Sendable {
     {
       completedStageCount = 4
     }
-    let departedMembers: [ReplicaID] = members.filter {
-      record.departures[$0.index] != nil && !enteredMembers.contains($0)
+    let membersThatSkippedView: [ReplicaID] = members.filter {
+      record.movesToLaterViews[$0.index] != nil && !enteredMembers.contains($0)
     }
     isAbandoned =
       hasBegun && completedStageCount < 4
-      && (departedMembers.contains { $0 == primary }
-        || members.count - departedMembers.count < settings.voteThresholds.quorum)
+      && (membersThatSkippedView.contains { $0 == primary }
+        || members.count - membersThatSkippedView.count < settings.voteThresholds.quorum)
   }
 
   /// The table with the new primary's proposals removed, for an exercise in which the student
@@ -178,8 +180,8 @@ package struct ViewChangeTable: Sendable {
   private func voteCount(at id: ReplicaID, in world: World) -> VoteCount? {
     if let replica = world.pbft(id), replica.view < view {
       return VoteCount(
-        .viewChange, have: replica.viewChanges.count { $0.view == view },
-        need: world.settings(of: view).voteThresholds.quorum)
+        .viewChange, receivedCount: replica.viewChanges.count { $0.view == view },
+        requiredCount: world.settings(of: view).voteThresholds.quorum)
     }
     return world.summary(of: id).view == view ? world.viewChangeVotes(at: id) : nil
   }
@@ -192,10 +194,12 @@ package struct ViewChangeTable: Sendable {
   /// Returns a replica's row status from what the replica really did, ignoring any messages forged
   /// in its name.
   func status(of id: ReplicaID, in world: World) -> Status {
-    if let initiation = record.initiations[id.index] { return Status(initiation.cause) }
-    if record.viewEntries[id.index] != nil { return .entered }
+    if let viewChangeStart = record.viewChangeStarts[id.index] {
+      return Status(viewChangeStart.cause)
+    }
+    if record.viewChangeCompletions[id.index] != nil { return .entered }
     if world.isCrashed(id) { return .crashed }
-    return record.departures[id.index].map { .movedOn($0.view) } ?? .notStarted
+    return record.movesToLaterViews[id.index].map { .movedOn($0.view) } ?? .notStarted
   }
 
   /// Returns a message's delivery status for each column whose kind is `columnKind`.
@@ -210,7 +214,7 @@ package struct ViewChangeTable: Sendable {
 }
 
 extension ViewChangeTable.Status {
-  init(_ cause: ViewChangeRecord.Initiation.Cause) {
+  init(_ cause: ViewChangeRecord.ViewChangeStart.Cause) {
     switch cause {
     case .timeout: self = .timedOut
     case .joining: self = .joined

@@ -11,9 +11,9 @@ package enum AwaitedCondition: Hashable, Sendable {
   case votes(Message.Kind, SequenceNumber, View, at: ReplicaID)
   /// Enough matching DECIDED messages, in which other replicas report the sequence number as
   /// committed.
-  case decisions(SequenceNumber, at: ReplicaID)
+  case decidedMessages(SequenceNumber, at: ReplicaID)
   /// A sequence number reaching a stage, such as prepared or executed, at a replica.
-  case milestone(Milestone, SequenceNumber, at: ReplicaID)
+  case stageReached(Milestone, SequenceNumber, at: ReplicaID)
   case proposal(SequenceNumber, View, at: ReplicaID)
   case request(RequestName, View, at: ReplicaID)
   /// Enough matching replies to a request.
@@ -25,7 +25,7 @@ package enum AwaitedCondition: Hashable, Sendable {
   /// A view-change timeout while the primary is faulty.
   ///
   /// Until the timeout, each PRE-PREPARE or NEW-VIEW that a backup accepts counts as progress.
-  case primaryOrTimeout(ReplicaID, View)
+  case timeoutUnderFaultyPrimary(ReplicaID, View)
   /// Enough VIEW-CHANGEs (PBFT), DO-VIEW-CHANGEs (VR) or PROMISEs (Multi-Paxos) at a replica.
   case viewChanges(View, at: ReplicaID, need: Int)
   /// VIEW-CHANGE-ACKs for the VIEW-CHANGE of one replica, or of any replica if `of` is nil.
@@ -46,12 +46,12 @@ package enum AwaitedCondition: Hashable, Sendable {
   /// condition.
   package var node: Principal? {
     switch self {
-    case .votes(_, _, _, let id), .decisions(_, let id), .milestone(_, _, let id),
+    case .votes(_, _, _, let id), .decidedMessages(_, let id), .stageReached(_, _, let id),
       .proposal(_, _, let id), .request(_, _, let id), .viewChanges(_, let id, _),
       .acknowledgements(_, _, let id), .newView(_, let id):
       .replica(id)
     case .replies(let name), .result(let name): .client(name.client)
-    case .timeout, .primaryOrTimeout, .replicasInView: nil
+    case .timeout, .timeoutUnderFaultyPrimary, .replicasInView: nil
     }
   }
 
@@ -62,13 +62,13 @@ package enum AwaitedCondition: Hashable, Sendable {
     case .votes(let kind, let n, let view, let id):
       if world.lastExecuted(of: id) >= n { return .done }
       return world.isActive(id, in: view) ? world.voteWaitStatus(kind, n, at: id) : .abandoned
-    case .decisions(let n, let id):
+    case .decidedMessages(let n, let id):
       let decisions: [Decided] =
         world.pbft(id)?.forwardedDecisions.filter { $0.sequence == n } ?? []
       let matchingCount: Int =
         decisions.map { decision in decisions.count { $0.digest == decision.digest } }.max() ?? 0
       return world.lastExecuted(of: id) >= n ? .done : .pending(matchingCount)
-    case .milestone(let milestone, let n, let id):
+    case .stageReached(let milestone, let n, let id):
       return world.lastExecuted(of: id) >= n || world.hasReached(milestone, n, at: id)
         ? .done : .pending(0)
     case .proposal(let n, let view, let id):
@@ -82,12 +82,12 @@ package enum AwaitedCondition: Hashable, Sendable {
     case .replies(let name), .result(let name):
       let client: Client = world.clients[name.client.index]
       guard client.outstandingRequest?.timestamp == name.timestamp else { return .done }
-      let groupSizes: [Int] = client.replies.map {
+      let matchingReplyCounts: [Int] = client.replies.map {
         client.replyGroup(of: $0, among: client.replies).replies.count
       }
-      return .pending(self == .result(name) ? 0 : groupSizes.max() ?? 0)
+      return .pending(self == .result(name) ? 0 : matchingReplyCounts.max() ?? 0)
     case .timeout: return world.hasTimedOut(by: event) ? .done : .pending(0)
-    case .primaryOrTimeout(let primary, let view):
+    case .timeoutUnderFaultyPrimary(let primary, let view):
       return world.hasTimedOut(by: event)
         ? .done : .pending(world.backupProgress(under: primary, in: view))
     case .viewChanges(let view, let id, let requiredCount):
@@ -130,8 +130,12 @@ extension World {
     guard let replica = pbft(id) else {
       // A Multi-Paxos leader that steps down keeps its ballot, but stops counting votes.
       guard isLeading(id) else { return .abandoned }
-      let nextPhase: NodeSummary.Cell? = logRow(at: n, of: id)?.cells.first { $0 != .reached }
-      return if case .tally(let voteCount, _)? = nextPhase { .pending(voteCount) } else { .done }
+      let firstUnreachedPhase: NodeSummary.Cell? = logRow(at: n, of: id)?.cells.first {
+        $0 != .reached
+      }
+      return if case .tally(let voteCount, _)? = firstUnreachedPhase { .pending(voteCount) } else {
+        .done
+      }
     }
     guard replica.phase(of: n) < (kind == .prepare ? .prepared : .committed) else { return .done }
     let slot: Slot? = replica.log[n]
@@ -151,7 +155,7 @@ extension World {
   fileprivate func viewChangeCount(for view: View, at id: ReplicaID) -> Int {
     guard let replica = pbft(id) else {
       guard viewStatus(of: id)?.view == view else { return 0 }
-      return viewstamped(id)?.doViewChanges.count ?? paxos(id)?.promises.count ?? 0
+      return viewstampedReplica(id)?.doViewChanges.count ?? paxosReplica(id)?.promises.count ?? 0
     }
     // The primary needs VIEW-CHANGEs for exactly this view; a backup also counts those for higher
     // views (§4.5.2).

@@ -258,8 +258,8 @@ extension World {
     guard n > .zero, replica.index < machines.count else { return nil }
     var analyser = WaitAnalyser(self)
     if !supports(.certificates) { return analyser.whyPhaseNotReached(milestone, n, replica) }
-    guard let reason = analyser.whyNot(milestone, n, replica) else { return nil }
-    let partitionReason = milestone == .prePrepared ? nil : analyser.attributedToPartition(reason)
+    guard let reason = analyser.whyNotReached(milestone, n, replica) else { return nil }
+    let partitionReason = milestone == .prePrepared ? nil : analyser.addingPartitionCause(reason)
     return analyser.withFallbackRemedy(partitionReason ?? reason)
   }
 }

@@ -67,7 +67,7 @@ extension WaitAnalyser {
 
   /// Explains why a backup cannot yet verify a VIEW-CHANGE inside the NEW-VIEW for `view`; nil if
   /// none awaits verification.
-  func whyUnconfirmed(_ view: View, at replica: Replica) -> Reason? {
+  func whyNewViewUnverified(_ view: View, at replica: Replica) -> Reason? {
     guard let unverifiedViewChange = replica.unconfirmedViewChanges(for: view).first else {
       return nil
     }
@@ -82,12 +82,12 @@ extension WaitAnalyser {
     causes +=
       acksInFlight.isEmpty
       ? runningMembers.filter { $0.id != replica.id && $0.id != primary }.map {
-        linkFault(.viewChangeAck, .replica($0.id), recipient)
+        linkFaultReason(.viewChangeAck, .replica($0.id), recipient)
           ?? whyNotResent(recipient, .replica($0.id))
       }
       : acksInFlight.map(inFlightReason)
-    if let timer = timerReason(recipient, .viewChange), acksInFlight.isEmpty {
-      causes.append(timer)
+    if let timeoutReason = timerReason(recipient, .viewChange), acksInFlight.isEmpty {
+      causes.append(timeoutReason)
     }
     return Reason(
       .unconfirmed(

@@ -28,7 +28,7 @@ extension WaitAnalyser {
         ])
     }
     let digest: Digest = Batch([request]).digest
-    let unexecutedLog: NodeSummary? = world.nodeSummary(
+    let unexecutedLog: NodeSummary? = world.crashTolerantSummary(
       of: leader,
       last: max(0, leaderSummary.lastLoggedSequence.number - leaderSummary.lastExecuted.number))
     guard let n = unexecutedLog?.logRows.last(where: { $0.digest == digest })?.sequence else {
@@ -73,11 +73,12 @@ extension WaitAnalyser {
       return Reason(.misbehaves(leader, faultBehaviour), remedy: .honest(leader))
     }
     // A follower that lacks the entry fetches it once it receives the COMMIT.
-    let fetchFault: Reason? =
+    let faultBlockingFetch: Reason? =
       world.logRow(at: n, of: id) == nil
-      ? linkFault(fetchKind, to, from) ?? linkFault(responseKind, from, to) : nil
-    return linkFault(.commit, from, to) ?? fetchFault ?? timerReason(from, .idle) ?? timerReason(
-      to, .resend)
+      ? linkFaultReason(fetchKind, to, from) ?? linkFaultReason(responseKind, from, to) : nil
+    return linkFaultReason(.commit, from, to) ?? faultBlockingFetch ?? timerReason(from, .idle)
+      ?? timerReason(
+        to, .resend)
       ?? timerReason(from, .resend)
       ?? Reason(.noTimer(from, .idle, .unaware), remedy: .fire(from, .idle))
   }
@@ -85,7 +86,7 @@ extension WaitAnalyser {
   /// Explains why the leader has not executed sequence number `n`.
   private mutating func whyUndecided(_ n: SequenceNumber, _ leader: ReplicaID) -> Reason {
     guard let logRow = world.logRow(at: n, of: leader),
-      let proposalKind = kind(.propose), let voteKind = kind(.vote)
+      let proposalKind = messageKind(for: .propose), let voteKind = messageKind(for: .vote)
     else {
       let requests = world.clients.compactMap(\.outstandingRequest)
       return withFallbackRemedy(
@@ -111,13 +112,15 @@ extension WaitAnalyser {
       if let reason = whyRecovering(follower) { return reason }
       if let viewStatus = world.viewStatus(of: follower),
         viewStatus != ViewStatus(view(of: leader), isActive: true),
-        let electionKind = kind(.elect)
+        let electionKind = messageKind(for: .elect)
       {
         // The follower is not active in the leader's view, so it accepts no proposal; a link fault
         // may be the cause.
-        let faults = [linkFault(electionKind, to, from), linkFault(proposalKind, from, to)]
-          .compactMap(
-            \.self)
+        let faults = [
+          linkFaultReason(electionKind, to, from), linkFaultReason(proposalKind, from, to),
+        ]
+        .compactMap(
+          \.self)
         return Reason(
           .elsewhere(follower, viewStatus.view, isActive: viewStatus.isActive),
           faults + (timerReason(to, .resend).map { [$0] } ?? []))
@@ -129,12 +132,12 @@ extension WaitAnalyser {
           $0.from == to && $0.to == from && $0.message.kind == voteKind
             && $0.message.sequence ?? .zero >= n
         }
-        .map(inFlightReason) ?? linkFault(voteKind, to, from)
+        .map(inFlightReason) ?? linkFaultReason(voteKind, to, from)
       }
       return whyMissing(
         proposalKind, from: from, to: to, isSent: false, where: { $0.sequence == n }
       ) {
-        $0.linkFault(proposalKind, from, to) ?? $0.whyNotResent(from, to)
+        $0.linkFaultReason(proposalKind, from, to) ?? $0.whyNotResent(from, to)
       }
     }
     return withFallbackRemedy(
@@ -145,7 +148,7 @@ extension WaitAnalyser {
   /// or voting.
   ///
   /// If several kinds serve that purpose, returns the first.
-  func kind(_ role: Message.Kind.Role) -> Message.Kind? {
+  func messageKind(for role: Message.Kind.Role) -> Message.Kind? {
     let replicationProtocol = world.settings.protocol
     return Message.Kind.all(in: replicationProtocol).first {
       $0.role(in: replicationProtocol) == role

@@ -13,12 +13,12 @@ extension WaitAnalyser {
     let liveReplicas: [ReplicaSummary] = summaries.filter { !world.isCrashed($0.id) }
     let view: View = (liveReplicas.isEmpty ? summaries : liveReplicas).map(\.view).max() ?? View(0)
     let primary: ReplicaSummary = world.summary(of: world.settings.primary(of: view))
-    let timerReasons: [Reason] =
+    let pendingTimerReasons: [Reason] =
       liveReplicas.compactMap { timerReason(.replica($0.id), .viewChange) }
       + requests.compactMap { timerReason(.client($0.client), .retry) }
     if world.isCrashed(primary.id) {
       return Reason(
-        .primary(primary.id, view, .crashed), remedy: .restart(primary.id), timerReasons)
+        .primary(primary.id, view, .crashed), remedy: .restart(primary.id), pendingTimerReasons)
     }
     let obstacles: [Reason] =
       electionFaults(among: liveReplicas.map(\.id))
@@ -34,26 +34,27 @@ extension WaitAnalyser {
       let backup: ReplicaID? = liveReplicas.first { !isRecovering($0.id) }?.id
       let requestLinkFaults: [Reason] =
         backup.map { id in
-          requests.compactMap { linkFault(.request, .client($0.client), .replica(id)) }
+          requests.compactMap { linkFaultReason(.request, .client($0.client), .replica(id)) }
         } ?? []
       return withFallbackRemedy(
         Reason(
           .primary(primary.id, view, problem),
-          remedy: timerReasons.isEmpty ? backup.map { .fire(.replica($0), .viewChange) } : nil,
+          remedy: pendingTimerReasons.isEmpty
+            ? backup.map { .fire(.replica($0), .viewChange) } : nil,
           obstacles + requestLinkFaults
-            + (timerReasons.isEmpty ? [noClientRequestReason] : timerReasons)))
+            + (pendingTimerReasons.isEmpty ? [noClientRequestReason] : pendingTimerReasons)))
     }
     // Ignore messages to crashed replicas, because they have no effect.
-    let usefulMessages: [Envelope] = inFlight.filter { envelope in
+    let messagesToLiveReplicas: [Envelope] = inFlight.filter { envelope in
       guard case .replica = envelope.from, case .replica(let to) = envelope.to else { return false }
       return envelope.message.view == view && !world.isCrashed(to)
     }
     let nextMessage: Envelope? =
-      usefulMessages.first { $0.to == .replica(primary.id) } ?? usefulMessages.first
+      messagesToLiveReplicas.first { $0.to == .replica(primary.id) } ?? messagesToLiveReplicas.first
     return withFallbackRemedy(
       Reason(
         problem.map { .primary(primary.id, view, $0) } ?? electionProgress(of: primary),
-        (nextMessage.map { [inFlightReason($0)] } ?? []) + obstacles + timerReasons))
+        (nextMessage.map { [inFlightReason($0)] } ?? []) + obstacles + pendingTimerReasons))
   }
 
   /// Explains what a VR replica that lost its disk is waiting for (VR Revisited §4.3); nil if the
@@ -69,8 +70,8 @@ extension WaitAnalyser {
         ($0.from, $0.to, $0.message.kind) == (peer, recoveringReplica, .recoveryResponse)
           || ($0.from, $0.to, $0.message.kind) == (recoveringReplica, peer, .recovery)
       }
-      return envelope.map(inFlightReason) ?? linkFault(.recovery, recoveringReplica, peer)
-        ?? linkFault(.recoveryResponse, peer, recoveringReplica)
+      return envelope.map(inFlightReason) ?? linkFaultReason(.recovery, recoveringReplica, peer)
+        ?? linkFaultReason(.recoveryResponse, peer, recoveringReplica)
     }
     return withFallbackRemedy(
       Reason(.recovering(id), causes + (timerReason(recoveringReplica, .resend).map { [$0] } ?? []))
@@ -78,7 +79,7 @@ extension WaitAnalyser {
   }
 
   private func isRecovering(_ id: ReplicaID) -> Bool {
-    world.viewstamped(id)?.status == .recovering
+    world.viewstampedReplica(id)?.status == .recovering
   }
 
   /// The kind of message that votes for a new leader: DO-VIEW-CHANGE or PROMISE.
@@ -86,7 +87,8 @@ extension WaitAnalyser {
 
   private func electionProgress(of candidate: ReplicaSummary) -> Reason.Fact {
     let voteCount: Int =
-      world.viewstamped(candidate.id)?.doViewChanges.count ?? world.paxos(candidate.id)?.promises
+      world.viewstampedReplica(candidate.id)?.doViewChanges.count ?? world.paxosReplica(
+        candidate.id)?.promises
       .count ?? 0
     return .election(
       electionVoteKind, candidate.view, at: candidate.id, have: voteCount,
@@ -96,8 +98,8 @@ extension WaitAnalyser {
   private func electionFaults(among replicas: [ReplicaID]) -> [Reason] {
     replicas.flatMap { from in
       replicas.filter { $0 != from }.compactMap { to in
-        kind(.elect).flatMap { linkFault($0, .replica(from), .replica(to)) }
-          ?? linkFault(electionVoteKind, .replica(from), .replica(to))
+        messageKind(for: .elect).flatMap { linkFaultReason($0, .replica(from), .replica(to)) }
+          ?? linkFaultReason(electionVoteKind, .replica(from), .replica(to))
       }
     }
   }

@@ -12,7 +12,7 @@ extension WaitAnalyser {
     if let nextMembers = replica.provenNextMembers {
       return Reason(
         .epochEnds(replica.id, epoch: replica.view.epoch, at: nextMembers.since),
-        [nextResendReason(for: replica)])
+        [whyNotRetried(by: replica)])
     }
     return whyNoEpochProof(at: .replica(replica.id), in: replica.settings.members)
   }
@@ -35,7 +35,7 @@ extension WaitAnalyser {
     if replica.transfer != nil { return whyTransferWaits(replica) }
     let causes: [Reason] =
       replica.lastExecuted < lastSequence
-      ? whyNot(.executed, replica.lastExecuted.next, replica.id).map { [$0] } ?? []
+      ? whyNotReached(.executed, replica.lastExecuted.next, replica.id).map { [$0] } ?? []
       : whyNotStable(replica)
     return Reason(.epochEnds(replica.id, epoch: world.members.epoch, at: lastSequence), causes)
   }
@@ -43,11 +43,12 @@ extension WaitAnalyser {
   /// Explains why a replica or client has not received an EPOCH message, which would prove that
   /// `knownMembers` has been replaced by a new membership.
   func whyNoEpochProof(at laggingNode: Principal, in knownMembers: Membership) -> Reason {
-    let fact: Reason.Fact = .epochUnknown(laggingNode, epoch: knownMembers.epoch + 1)
-    let proofHolders: [ReplicaID] = world.summaries.filter {
+    let missingProofFact: Reason.Fact = .epochUnknown(laggingNode, epoch: knownMembers.epoch + 1)
+    let replicasWithProof: [ReplicaID] = world.summaries.filter {
       $0.view.epoch > knownMembers.epoch && world.firstActiveFault(of: $0.id) == nil
     }.map(\.id)
-    let liveHolders: [Principal] = proofHolders.filter { !world.isCrashed($0) }.map { .replica($0) }
+    let runningReplicasWithProof: [Principal] = replicasWithProof.filter { !world.isCrashed($0) }
+      .map { .replica($0) }
     let proof: Envelope? = inFlight.first {
       if case .epoch(let epoch) = $0.message {
         $0.to == laggingNode && epoch.number > knownMembers.epoch
@@ -55,23 +56,27 @@ extension WaitAnalyser {
         false
       }
     }
-    if let proof { return Reason(fact, [inFlightReason(proof)]) }
-    guard !liveHolders.isEmpty else { return Reason(fact, proofHolders.map(crashReason)) }
-    let faults: [Reason?] = liveHolders.map {
-      linkFault(.epoch, $0, laggingNode) ?? linkFault(.epoch, laggingNode, $0)
+    if let proof { return Reason(missingProofFact, [inFlightReason(proof)]) }
+    guard !runningReplicasWithProof.isEmpty else {
+      return Reason(missingProofFact, replicasWithProof.map(crashReason))
     }
-    let reachableHolders: [Principal] = zip(liveHolders, faults).filter { $1 == nil }.map(\.0)
-    guard !reachableHolders.isEmpty else {
-      return Reason(fact, faults.prefix(1).compactMap(\.self))
+    let linkFaultReasons: [Reason?] = runningReplicasWithProof.map {
+      linkFaultReason(.epoch, $0, laggingNode) ?? linkFaultReason(.epoch, laggingNode, $0)
+    }
+    let reachableReplicasWithProof: [Principal] = zip(runningReplicasWithProof, linkFaultReasons)
+      .filter { $1 == nil }.map(\.0)
+    guard !reachableReplicasWithProof.isEmpty else {
+      return Reason(missingProofFact, linkFaultReasons.prefix(1).compactMap(\.self))
     }
     let proofRequest: Envelope? = inFlight.first {
-      $0.from == laggingNode && reachableHolders.contains($0.to) && $0.message.kind == .epoch
+      $0.from == laggingNode && reachableReplicasWithProof.contains($0.to)
+        && $0.message.kind == .epoch
     }
     return Reason(
-      fact,
+      missingProofFact,
       [
         proofRequest.map(inFlightReason)
-          ?? nextContact(between: laggingNode, in: knownMembers, and: reachableHolders)
+          ?? whyNoContact(between: laggingNode, in: knownMembers, and: reachableReplicasWithProof)
       ])
   }
 
@@ -80,25 +85,25 @@ extension WaitAnalyser {
   ///
   /// A client makes contact by retrying its request. A replica makes contact by sending a STATUS
   /// message, but only to the members that it knows about.
-  private func nextContact(
-    between laggingNode: Principal, in knownMembers: Membership, and proofHolders: [Principal]
+  private func whyNoContact(
+    between laggingNode: Principal, in knownMembers: Membership, and replicasWithProof: [Principal]
   )
     -> Reason
   {
     guard case .replica(let id) = laggingNode else {
-      return linkFault(.reply, proofHolders[0], laggingNode)
-        ?? whyNotResent(laggingNode, proofHolders[0])
+      return linkFaultReason(.reply, replicasWithProof[0], laggingNode)
+        ?? whyNotResent(laggingNode, replicasWithProof[0])
     }
-    if behaviour(of: id, affecting: .status) != nil {
-      return nextResendReason(for: pbftReplica(id))
+    if firstFault(of: id, affecting: .status) != nil {
+      return whyNotRetried(by: pbftReplica(id))
     }
-    if let knownHolder = knownMembers.replicas.map(Principal.replica).first(
-      where: proofHolders.contains)
+    if let knownMemberWithProof = knownMembers.replicas.map(Principal.replica).first(
+      where: replicasWithProof.contains)
     {
-      return whyNotResent(laggingNode, knownHolder)
+      return whyNotResent(laggingNode, knownMemberWithProof)
     }
-    if world.members.contains(id) { return whyNotResent(proofHolders[0], laggingNode) }
+    if world.members.contains(id) { return whyNotResent(replicasWithProof[0], laggingNode) }
     return knownMembers.replicas.first(where: world.isCrashed).map(crashReason)
-      ?? nextResendReason(for: pbftReplica(id))
+      ?? whyNotRetried(by: pbftReplica(id))
   }
 }

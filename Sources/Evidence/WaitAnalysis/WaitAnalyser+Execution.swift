@@ -7,18 +7,20 @@ internal import Simulation
 /// batches.
 extension WaitAnalyser {
   /// Explains why sequence number `n` has not reached the given phase at a replica; nil if it has.
-  mutating func whyNot(_ milestone: Milestone, _ n: SequenceNumber, _ id: ReplicaID) -> Reason? {
-    guard let voteReason = blockingPhaseReason(milestone, n, id) else { return nil }
+  mutating func whyNotReached(_ milestone: Milestone, _ n: SequenceNumber, _ id: ReplicaID)
+    -> Reason?
+  {
+    guard let baseReason = blockingPhaseReason(milestone, n, id) else { return nil }
     guard world.settings.hasOptimisations, milestone == .executed, !world.isCrashed(id) else {
-      return voteReason
+      return baseReason
     }
     // If the missing execution was already explained earlier in the analysis, `baseReason` has no
     // causes. Do not explain it again.
-    if case .notYet(id, .executed, n) = voteReason.fact, voteReason.causes.isEmpty {
-      return voteReason
+    if case .notYet(id, .executed, n) = baseReason.fact, baseReason.causes.isEmpty {
+      return baseReason
     }
     let replica: Replica = pbftReplica(id)
-    let reason: Reason = addingMissingDecidedMessages(to: voteReason, n, replica)
+    let reason: Reason = addingMissingDecidedMessages(to: baseReason, n, replica)
     if replica.tentativeExecution?.sequence == n { return Reason(.tentative(id, n), [reason]) }
     guard let rollback = replica.rolledBack, rollback.sequence == n else { return reason }
     return Reason(.rolledBack(id, n, rollback.view), [reason])
@@ -30,23 +32,23 @@ extension WaitAnalyser {
   /// votes. The explanation is unchanged if DECIDED messages cannot help, for example because too
   /// few replicas have executed `n`.
   private mutating func addingMissingDecidedMessages(
-    to voteReason: Reason, _ n: SequenceNumber, _ replica: Replica
+    to baseReason: Reason, _ n: SequenceNumber, _ replica: Replica
   )
     -> Reason
   {
     guard world.settings.forwardsDecisions, n == replica.lastExecuted.next,
       n <= replica.highWatermark,
       replica.transfer == nil, replica.isMember, replica.view.epoch == world.members.epoch
-    else { return voteReason }
+    else { return baseReason }
     let replicasAhead: [Replica] = runningMembers.filter {
       !world.isFaulty($0.id) && $0.lastExecuted >= n && $0.lowWatermark < n
     }
     let requiredCount: Int = replica.settings.voteThresholds.weakQuorum
-    guard replicasAhead.count >= requiredCount else { return voteReason }
+    guard replicasAhead.count >= requiredCount else { return baseReason }
     let canReceiveVotes: Bool =
       replica.isActive && replicasAhead.contains { $0.view == replica.view }
     let decisions: [Decided] = replica.forwardedDecisions.filter { $0.sequence == n }
-    if canReceiveVotes, decisions.isEmpty, hasMessageInFlight(voteReason) { return voteReason }
+    if canReceiveVotes, decisions.isEmpty, hasMessageInFlight(baseReason) { return baseReason }
     let matchingCount: Int =
       decisions.map { decision in decisions.count { $0.digest == decision.digest } }.max() ?? 0
     let causes: [Reason] =
@@ -59,8 +61,8 @@ extension WaitAnalyser {
     // so report the missing DECIDED messages as the main reason.
     return canReceiveVotes
       ? Reason(
-        voteReason.fact, remedy: voteReason.remedy, voteReason.causes + [Reason(fact, causes)])
-      : Reason(fact, causes + [voteReason])
+        baseReason.fact, remedy: baseReason.remedy, baseReason.causes + [Reason(fact, causes)])
+      : Reason(fact, causes + [baseReason])
   }
 
   /// Explains why `holder`, which has executed `n`, has not forwarded the committed batch to
@@ -77,6 +79,7 @@ extension WaitAnalyser {
     let envelope: Envelope? = inFlight.first {
       $0.from == from && $0.to == to && $0.message.kind == .decided && $0.message.sequence == n
     }
-    return envelope.map(inFlightReason) ?? linkFault(.decided, from, to) ?? whyNotResent(to, from)
+    return envelope.map(inFlightReason) ?? linkFaultReason(.decided, from, to)
+      ?? whyNotResent(to, from)
   }
 }

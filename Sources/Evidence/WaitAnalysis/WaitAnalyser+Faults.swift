@@ -4,7 +4,7 @@ internal import Simulation
 /// Finds the fault of a Byzantine replica that can explain a missing or wrong message.
 extension WaitAnalyser {
   /// Returns the first of the replica's faults that can affect a message of one of `kinds`, if any.
-  func behaviour(of id: ReplicaID, affecting kinds: Message.Kind..., to receiver: Principal? = nil)
+  func firstFault(of id: ReplicaID, affecting kinds: Message.Kind..., to receiver: Principal? = nil)
     -> ActiveFault.Behaviour?
   {
     world.activeFaults(of: id).map(\.behaviour).first { behaviour in
@@ -18,7 +18,7 @@ extension WaitAnalyser {
   func byzantineCauses(_ id: ReplicaID, in kind: Message.Kind, to receiver: Principal? = nil)
     -> [Reason]
   {
-    behaviour(of: id, affecting: kind, to: receiver).map {
+    firstFault(of: id, affecting: kind, to: receiver).map {
       [Reason(.misbehaves(id, $0), remedy: .honest(id))]
     } ?? []
   }

@@ -27,11 +27,15 @@ extension WaitAnalyser {
     guard let keyNumber = message.authenticator.keyNumber(for: id),
       keyNumber != pbftReplica(id).signer.currentKeyNumber, !world.rulesOff.contains(.keyCurrent)
     else { return nil }
-    let newKey: Envelope? = inFlight.first {
+    let newKeyMessage: Envelope? = inFlight.first {
       $0.from == receiver && $0.to == sender && $0.message.kind == .newKey
     }
     return reason(
-      .oldKey, [newKey.map(inFlightReason) ?? linkFault(.newKey, receiver, sender) ?? resendReason])
+      .oldKey,
+      [
+        newKeyMessage.map(inFlightReason) ?? linkFaultReason(.newKey, receiver, sender)
+          ?? resendReason
+      ])
   }
 
   /// Whether two requests are the same, ignoring their MACs.

@@ -18,7 +18,7 @@ extension WaitAnalyser {
     /// The mask includes `receiver` itself.
     func senderMask(reaching receiver: ReplicaID, _ kind: Message.Kind) -> UInt16 {
       runningIDs.reduce(0) {
-        $1 == receiver || isOpen(.replica($1), .replica(receiver), kind) ? $0 | bit($1) : $0
+        $1 == receiver || canDeliver(.replica($1), .replica(receiver), kind) ? $0 | bit($1) : $0
       }
     }
     return !runningIDs.contains { primary in
@@ -42,14 +42,14 @@ extension WaitAnalyser {
   private func mask(_ replicas: [ReplicaID]) -> UInt16 { replicas.reduce(0) { $0 | bit($1) } }
 
   /// Whether at least some messages of `kind` get through the link.
-  private func isOpen(_ from: Principal, _ to: Principal, _ kind: Message.Kind) -> Bool {
-    let link = world.links.faultEffects(for: kind, on: Link(from, to))
-    return !link.isCut && !link.isHeld && link.lossPercent < 100
+  private func canDeliver(_ from: Principal, _ to: Principal, _ kind: Message.Kind) -> Bool {
+    let linkFaults = world.links.faultEffects(for: kind, on: Link(from, to))
+    return !linkFaults.isCut && !linkFaults.isHeld && linkFaults.lossPercent < 100
   }
 
   /// Whether a client's retransmitted request can reach any member.
   func canReachAnyMember(_ client: Principal) -> Bool {
-    world.members.replicas.contains { isOpen(client, .replica($0), .request) }
+    world.members.replicas.contains { canDeliver(client, .replica($0), .request) }
   }
 
   /// Adds the network partition as the first cause of `reason`, which explains why a request is
@@ -58,7 +58,7 @@ extension WaitAnalyser {
   /// Causes that concern timers are removed, because no timeout can overcome a partition. Returns
   /// nil if no partition blocks progress, if `reason` is itself a crash, or if it refers to a
   /// message that is still in flight.
-  func attributedToPartition(_ reason: Reason) -> Reason? {
+  func addingPartitionCause(_ reason: Reason) -> Reason? {
     if case .down = reason.fact { return nil }
     guard !hasMessageInFlight(reason), isPartitioned else { return nil }
     let reasonWithoutTimers = Self.withoutTimers(reason)

@@ -28,21 +28,21 @@ extension WaitAnalyser {
   mutating func whyNoResult(_ request: Request, _ client: Client, finalExecutors: [ReplicaID])
     -> Reason
   {
-    let bestReplies: Client.ReplyGroup? = replyGroupClosestToQuorum(of: client)
-    if let bestReplies, bestReplies.isEnough { return whyNoFullResult(request, client) }
-    let tentativeReplicas: [Replica] = tentativeExecutors(of: request)
+    let leadingReplyGroup: Client.ReplyGroup? = replyGroupClosestToQuorum(of: client)
+    if let leadingReplyGroup, leadingReplyGroup.isEnough { return whyNoFullResult(request, client) }
+    let tentativelyExecutedBy: [Replica] = tentativeExecutors(of: request)
     let pendingReply: Envelope? = replyInFlight(to: request) {
       $0.kind != .read && !world.isFaulty($0.replica)
     }
-    let mixedViewCauses: [Reason] = mixedViewReasons(at: client)
+    let viewMismatchCauses: [Reason] = replyViewMismatchReasons(at: client)
     // The client can get enough replies only after the replicas have ordered the request.
     let isOrdered: Bool =
-      !finalExecutors.isEmpty || tentativeReplicas.contains { $0.view == quorumView }
-    guard isOrdered || pendingReply != nil || !mixedViewCauses.isEmpty else {
+      !finalExecutors.isEmpty || tentativelyExecutedBy.contains { $0.view == highestViewWithQuorum }
+    guard isOrdered || pendingReply != nil || !viewMismatchCauses.isEmpty else {
       return whyNotOrdered(request)
     }
     let group: Client.ReplyGroup? =
-      bestReplies ?? pendingReply.flatMap { expectedGroup(of: $0, at: client) }
+      leadingReplyGroup ?? pendingReply.flatMap { singleReplyGroup(of: $0, at: client) }
     let rule: Rule =
       group?.rule
       ?? (finalExecutors.isEmpty
@@ -52,24 +52,25 @@ extension WaitAnalyser {
       rule == .replyQuorum || world.rulesOff.contains(rule)
       ? quorumSizes.replies : quorumSizes.quorum
     let fact: Reason.Fact = .replies(
-      client.id, have: bestReplies?.replies.count ?? 0, need: requiredCount)
-    if let reason = whyInEarlierEpoch(client, request) { return Reason(fact, [reason]) }
-    var causes: [Reason] = quorumCause(rule, need: requiredCount, of: client) + mixedViewCauses
+      client.id, have: leadingReplyGroup?.replies.count ?? 0, need: requiredCount)
+    if let reason = whyOutdatedClientWaits(client, request) { return Reason(fact, [reason]) }
+    var causes: [Reason] =
+      reasonsForLargerQuorum(rule, need: requiredCount, of: client) + viewMismatchCauses
     // The client depends on replicas that have yet to execute the request in two cases: too few
     // replicas have executed it, or the client needs more than f + 1 replies and no correct
     // replica's reply is in flight.
-    let needsLaggingReplicas: Bool =
-      finalExecutors.count + tentativeReplicas.count < requiredCount
+    let dependsOnLaggingReplicas: Bool =
+      finalExecutors.count + tentativelyExecutedBy.count < requiredCount
       || (requiredCount > quorumSizes.replies && pendingReply == nil)
     // If tentative replies come from several views, only those from the latest view can still form
     // a quorum.
     let latestView: View? = client.replies.filter { $0.kind == .tentative }.map(\.view).max()
     let countedReplicas: [ReplicaID] = client.replies.filter { reply in
-      bestReplies?.replies.first?.hasSameResult(as: reply) == true
-        && (reply.kind != .tentative || reply.view == latestView || mixedViewCauses.isEmpty)
+      leadingReplyGroup?.replies.first?.hasSameResult(as: reply) == true
+        && (reply.kind != .tentative || reply.view == latestView || viewMismatchCauses.isEmpty)
     }.map(\.replica)
     for replica in members where !countedReplicas.contains(replica.id) {
-      if let mismatch = mismatchedReplyReason(of: replica.id, than: bestReplies, at: client) {
+      if let mismatch = mismatchedReplyReason(of: replica.id, than: leadingReplyGroup, at: client) {
         causes.append(mismatch)
       } else if let reason = whyInEarlierEpoch(replica) {
         causes.append(reason)
@@ -78,8 +79,8 @@ extension WaitAnalyser {
           != nil
       {
         causes.append(whyReplyMissing(to: request, from: replica.id, isRead: false))
-      } else if isOrdered, needsLaggingReplicas {
-        causes.append(whyNotExecutedNext(at: replica))
+      } else if isOrdered, dependsOnLaggingReplicas {
+        causes.append(whyNextSequenceIsNotExecuted(at: replica))
       }
     }
     if !isOrdered { causes.append(whyNotOrdered(request)) }
@@ -109,9 +110,9 @@ extension WaitAnalyser {
     return reason
   }
 
-  private mutating func whyNotExecutedNext(at replica: Replica) -> Reason {
+  private mutating func whyNextSequenceIsNotExecuted(at replica: Replica) -> Reason {
     let n: SequenceNumber = replica.lastExecuted.next
-    let reason: Reason? = whyNot(.executed, n, replica.id)
+    let reason: Reason? = whyNotReached(.executed, n, replica.id)
     if let reason, [.tentative, .rolledBack, .down].contains(reason.fact.topic) { return reason }
     return Reason(.notYet(replica.id, .executed, n), reason.map { [$0] } ?? [])
   }
@@ -120,7 +121,7 @@ extension WaitAnalyser {
   ///
   /// Returns nil if the client knows the current members, or if the rule that checks a reply's
   /// epoch is disabled.
-  func whyInEarlierEpoch(_ client: Client, _ request: Request) -> Reason? {
+  func whyOutdatedClientWaits(_ client: Client, _ request: Request) -> Reason? {
     guard client.view.epoch < world.members.epoch, !world.rulesOff.contains(.repliesOfEpoch) else {
       return nil
     }
@@ -143,12 +144,12 @@ extension WaitAnalyser {
 
   /// Wraps the in-flight reply in a `ReplyGroup`, which tells how many matching replies the client
   /// will need; nil if the message is not a reply.
-  private func expectedGroup(of envelope: Envelope, at client: Client) -> Client.ReplyGroup? {
+  private func singleReplyGroup(of envelope: Envelope, at client: Client) -> Client.ReplyGroup? {
     guard case .reply(let reply) = envelope.message else { return nil }
     return client.replyGroup(of: reply, among: [reply])
   }
 
-  private func quorumCause(_ rule: Rule, need: Int, of client: Client) -> [Reason] {
+  private func reasonsForLargerQuorum(_ rule: Rule, need: Int, of client: Client) -> [Reason] {
     guard need > client.settings.voteThresholds.replies else { return [] }
     let cause: Reason.ReplyQuorumCause =
       switch rule {
@@ -159,7 +160,7 @@ extension WaitAnalyser {
     return [Reason(.replyQuorum(cause))]
   }
 
-  private func mixedViewReasons(at client: Client) -> [Reason] {
+  private func replyViewMismatchReasons(at client: Client) -> [Reason] {
     let tentativeReplies: [Reply] = client.replies.filter { $0.kind == .tentative }
     let views: [View] = Set(tentativeReplies.map(\.view)).sorted()
     guard views.count > 1, !world.rulesOff.contains(.tentativeSameView) else { return [] }
@@ -172,20 +173,20 @@ extension WaitAnalyser {
   /// Returns nil if there is no such group, if the replica has not replied, or if its reply is
   /// tentative and will be replaced.
   private func mismatchedReplyReason(
-    of id: ReplicaID, than bestReplies: Client.ReplyGroup?, at client: Client
+    of id: ReplicaID, than leadingReplyGroup: Client.ReplyGroup?, at client: Client
   )
     -> Reason?
   {
-    guard let referenceReply = bestReplies?.replies.first,
+    guard let referenceReply = leadingReplyGroup?.replies.first,
       let reply = client.replies.first(where: { $0.replica == id })
     else { return nil }
-    let isSame: Bool = reply.hasSameResult(as: referenceReply)
+    let hasSameResult: Bool = reply.hasSameResult(as: referenceReply)
     // A tentative reply from another view is not a lasting mismatch: the replica sends a new reply
     // when it executes the request again.
-    if reply.kind == .tentative, isSame || behaviour(of: id, affecting: .reply) == nil {
+    if reply.kind == .tentative, hasSameResult || firstFault(of: id, affecting: .reply) == nil {
       return nil
     }
-    return Reason(.otherResult(id, isOtherVersion: isSame), byzantineCauses(id, in: .reply))
+    return Reason(.otherResult(id, isOtherVersion: hasSameResult), byzantineCauses(id, in: .reply))
   }
 
   private mutating func whyReplyMissing(to request: Request, from id: ReplicaID, isRead: Bool)
@@ -200,11 +201,11 @@ extension WaitAnalyser {
   }
 
   private func retryReason(of client: Client, _ purpose: Reason.RetryPurpose) -> Reason {
-    let owner: Principal = .client(client.id)
-    let timer: Reason =
-      timerReason(owner, .retry)
-      ?? Reason(.noTimer(owner, .retry, .unaware), remedy: .fire(owner, .retry))
-    return Reason(.retries(client.id, purpose), [timer])
+    let clientNode: Principal = .client(client.id)
+    let retryTimerReason: Reason =
+      timerReason(clientNode, .retry)
+      ?? Reason(.noTimer(clientNode, .retry, .unaware), remedy: .fire(clientNode, .retry))
+    return Reason(.retries(client.id, purpose), [retryTimerReason])
   }
 
   // MARK: Digest replies
@@ -213,28 +214,28 @@ extension WaitAnalyser {
   private mutating func whyNoFullResult(_ request: Request, _ client: Client) -> Reason {
     let clientNode: Principal = .client(client.id)
     let replier: ReplicaID = client.settings.replier(for: request.timestamp, of: client.id)
-    let isWrong: Bool = client.replies.contains { $0.replica == replier }
-    let fact: Reason.Fact = .fullResult(client.id, from: replier, isWrong: isWrong)
-    let faultCauses: [Reason] = isWrong ? byzantineCauses(replier, in: .reply) : []
+    let replierSentWrongResult: Bool = client.replies.contains { $0.replica == replier }
+    let fact: Reason.Fact = .fullResult(client.id, from: replier, isWrong: replierSentWrongResult)
+    let faultCauses: [Reason] = replierSentWrongResult ? byzantineCauses(replier, in: .reply) : []
     let fullReply: Envelope? = replyInFlight(to: request) {
       !$0.isDigest && ($0.kind == .read) == client.isReading
     }
     if let fullReply { return Reason(fact, faultCauses + [inFlightReason(fullReply)]) }
-    if let reason = whyInEarlierEpoch(client, request) {
+    if let reason = whyOutdatedClientWaits(client, request) {
       return Reason(fact, faultCauses + [reason])
     }
-    guard !isWrong, client.retryCount == 0 else {
+    guard !replierSentWrongResult, client.retryCount == 0 else {
       let resentRequest: Envelope? = inFlight.first { $0.from == clientNode && $0.due != nil }
       let faults: [Reason] = runningMembers.compactMap {
-        linkFault(.request, clientNode, .replica($0.id))
-          ?? linkFault(.reply, .replica($0.id), clientNode)
+        linkFaultReason(.request, clientNode, .replica($0.id))
+          ?? linkFaultReason(.reply, .replica($0.id), clientNode)
       }
-      let purpose: Reason.RetryPurpose =
+      let retryPurpose: Reason.RetryPurpose =
         client.isReading && client.retryCount > 0 ? .orderedRead : .fullResult
       return Reason(
         fact,
         faultCauses + faults + [
-          resentRequest.map(inFlightReason) ?? retryReason(of: client, purpose)
+          resentRequest.map(inFlightReason) ?? retryReason(of: client, retryPurpose)
         ])
     }
     let replica: Replica = pbftReplica(replier)
@@ -243,7 +244,7 @@ extension WaitAnalyser {
       ? whyNoAnswer(to: request, from: replica)
       : hasExecuted(request, replica) || world.isCrashed(replier)
         ? whyReplyMissing(to: request, from: replier, isRead: false)
-        : whyNotExecutedNext(at: replica)
+        : whyNextSequenceIsNotExecuted(at: replica)
     return Reason(fact, [cause, retryReason(of: client, .fullResult)])
   }
 
@@ -251,21 +252,21 @@ extension WaitAnalyser {
 
   /// Explains why a client has too few matching replies to its READ.
   mutating func whyReadWaits(_ request: Request, _ client: Client) -> Reason {
-    let bestReplies: Client.ReplyGroup? = replyGroupClosestToQuorum(of: client)
-    if let bestReplies, bestReplies.isEnough { return whyNoFullResult(request, client) }
+    let leadingReplyGroup: Client.ReplyGroup? = replyGroupClosestToQuorum(of: client)
+    if let leadingReplyGroup, leadingReplyGroup.isEnough { return whyNoFullResult(request, client) }
     let quorumSizes: Thresholds = client.settings.voteThresholds
     let requiredCount: Int =
       world.rulesOff.contains(.readQuorum) ? quorumSizes.replies : quorumSizes.quorum
     let fact: Reason.Fact = .replies(
-      client.id, have: bestReplies?.replies.count ?? 0, need: requiredCount)
-    var causes: [Reason] = quorumCause(.readQuorum, need: requiredCount, of: client)
-    if let reason = whyInEarlierEpoch(client, request) {
+      client.id, have: leadingReplyGroup?.replies.count ?? 0, need: requiredCount)
+    var causes: [Reason] = reasonsForLargerQuorum(.readQuorum, need: requiredCount, of: client)
+    if let reason = whyOutdatedClientWaits(client, request) {
       causes.append(reason)
     } else {
       for replica in members
-      where bestReplies?.replies.contains(where: { $0.replica == replica.id }) != true {
+      where leadingReplyGroup?.replies.contains(where: { $0.replica == replica.id }) != true {
         causes.append(
-          mismatchedReplyReason(of: replica.id, than: bestReplies, at: client)
+          mismatchedReplyReason(of: replica.id, than: leadingReplyGroup, at: client)
             ?? whyNoAnswer(to: request, from: replica))
       }
     }
@@ -292,19 +293,20 @@ extension WaitAnalyser {
     // A replica keeps no record of the READs that it has answered, so either the READ or its reply
     // may have been lost.
     return readInFlight.map(inFlightReason) ?? invalidMACCauses(of: request, at: [replica.id]).first
-      ?? byzantineCauses(replica.id, in: .reply, to: client).first ?? linkFault(.read, client, to)
-      ?? linkFault(
+      ?? byzantineCauses(replica.id, in: .reply, to: client).first ?? linkFaultReason(
+        .read, client, to)
+      ?? linkFaultReason(
         .reply, to, client)
       ?? whyInEarlierEpoch(replica) ?? Reason(.readLost(replica.id))
   }
 
   private mutating func causes(of obstacle: Reason.ReadObstacle, at replica: Replica) -> [Reason] {
     switch obstacle {
-    case .uncommitted(let n): return whyNot(.committed, n, replica.id).map { [$0] } ?? []
+    case .uncommitted(let n): return whyNotReached(.committed, n, replica.id).map { [$0] } ?? []
     case .rolledBack:
       return blockingPhaseReason(.executed, replica.lastExecuted.next, replica.id).map { [$0] }
         ?? []
-    case .changingView: return [whyInOtherView(replica, from: quorumView)]
+    case .changingView: return [whyInOtherView(replica, from: highestViewWithQuorum)]
     case .missingState: return [whyTransferWaits(replica)]
     case .endOfEpoch(let n): return [whyEpochHasNotEnded(at: n, seenFrom: replica.id)]
     }

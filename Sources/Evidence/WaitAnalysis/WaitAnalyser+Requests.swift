@@ -23,7 +23,7 @@ extension WaitAnalyser {
       replicasThatExecuted.count
       >= (world.settings.needsReplyQuorum ? quorumSizes.quorum : quorumSizes.weakQuorum)
       || replicasThatExecuted.count + tentativeExecutors(of: request).count >= quorumSizes.quorum
-    if !canAnswer, let partitionReason = attributedToPartition(reason) { return partitionReason }
+    if !canAnswer, let partitionReason = addingPartitionCause(reason) { return partitionReason }
     // Here link faults are blocking a reconfiguration. A view change would not help, so do not
     // mention its timer.
     if reason.hasLinkFault, case .epochEnds = reason.fact { return reason }
@@ -37,8 +37,8 @@ extension WaitAnalyser {
     }
     // If none of the missing messages is in flight, mention the view-change timer, whose expiry may
     // restore progress.
-    if !hasPendingEvent(reason), let timer = earliestViewChangeTimerReason {
-      extraCauses.append(timer)
+    if !hasPendingEvent(reason), let viewChangeTimerCause = earliestViewChangeTimerReason {
+      extraCauses.append(viewChangeTimerCause)
     }
     extraCauses = extraCauses.filter { !contains($0, in: reason) }
     return withFallbackRemedy(
@@ -81,7 +81,7 @@ extension WaitAnalyser {
     }.max()
     let fact: Reason.Fact = .replies(
       client.id, have: matchingCount ?? 0, need: client.settings.voteThresholds.replies)
-    if let reason = whyInEarlierEpoch(client, request) { return Reason(fact, [reason]) }
+    if let reason = whyOutdatedClientWaits(client, request) { return Reason(fact, [reason]) }
     var causes: [Reason] = []
     for id in world.members.replicas where !client.replies.contains(where: { $0.replica == id }) {
       if let reason = whyInEarlierEpoch(pbftReplica(id)) {
@@ -96,7 +96,7 @@ extension WaitAnalyser {
               if case .reply(let reply) = $0 { reply.timestamp == request.timestamp } else { false }
             }, unsent: { $0.crashReason(id) }))
       } else if executors.count < world.settings.voteThresholds.weakQuorum,
-        let reason = whyNot(.executed, pbftReplica(id).lastExecuted.next, id)
+        let reason = whyNotReached(.executed, pbftReplica(id).lastExecuted.next, id)
       {
         causes.append(
           Reason(.notYet(id, .executed, pbftReplica(id).lastExecuted.next), [reason]))
@@ -122,7 +122,7 @@ extension WaitAnalyser {
   /// current membership.
   ///
   /// A crashed replica counts towards the view that it was in when it crashed.
-  var quorumView: View? {
+  var highestViewWithQuorum: View? {
     var highestView: View?
     let views: [View] = members.compactMap { $0.isActive ? $0.view : nil }
     for view in views where view.epoch == world.members.epoch {
@@ -143,9 +143,10 @@ extension WaitAnalyser {
     {
       return whyEpochHasNotEnded(at: lastSequenceOfEpoch)
     }
-    guard let view = quorumView else { return whyNoActiveView() }
+    guard let view = highestViewWithQuorum else { return whyNoActiveView() }
     let primary = pbftReplica(world.settings(of: view).primary(of: view))
-    if let (n, id) = mostAdvancedSlot(of: request, in: view), let reason = whyNot(.executed, n, id)
+    if let (n, id) = mostAdvancedSlot(of: request, in: view),
+      let reason = whyNotReached(.executed, n, id)
     {
       return reason
     }
@@ -162,18 +163,19 @@ extension WaitAnalyser {
         whyNoViewChangeStarts(in: view, request))
     }
     guard primary.waitingRequests.contains(where: { isSameRequest($0.request, request) }) else {
-      let deliveryCauses = whyPrimaryLacksRequest(request, at: primary.id)
-      let isProgressing = deliveryCauses.contains(where: hasPendingEvent)
+      let missingRequestCauses = whyPrimaryLacksRequest(request, at: primary.id)
+      let isProgressing = missingRequestCauses.contains(where: hasPendingEvent)
       return Reason(
         .requestMissing(RequestName(request), primary.id, view),
-        isProgressing ? deliveryCauses : deliveryCauses + whyNoViewChangeStarts(in: view, request))
+        isProgressing
+          ? missingRequestCauses : missingRequestCauses + whyNoViewChangeStarts(in: view, request))
     }
     return whyNotProposed(primary)
   }
 
   func primaryProblem(of primary: Replica, in view: View) -> Reason.PrimaryProblem? {
     if world.isCrashed(primary.id) { return .crashed }
-    if let faultBehaviour = behaviour(of: primary.id, affecting: .prePrepare, .newView) {
+    if let faultBehaviour = firstFault(of: primary.id, affecting: .prePrepare, .newView) {
       return .misbehaves(faultBehaviour)
     }
     if primary.view != view || !primary.isActive {
@@ -215,12 +217,12 @@ extension WaitAnalyser {
       return [inFlightReason(envelope)]
     }
     var causes: [Reason] = invalidMACCauses(of: request, at: [primary])
-    if let fault = linkFault(.request, .client(request.client), to) { causes.append(fault) }
+    if let fault = linkFaultReason(.request, .client(request.client), to) { causes.append(fault) }
     for replica in runningMembers where replica.id != primary {
       guard replica.waitingRequests.contains(where: { isSameRequest($0.request, request) }) else {
         continue
       }
-      if let fault = linkFault(.request, .replica(replica.id), to) { causes.append(fault) }
+      if let fault = linkFaultReason(.request, .replica(replica.id), to) { causes.append(fault) }
     }
     let client = Principal.client(request.client)
     if canReachAnyMember(client) || causes.isEmpty {
@@ -234,7 +236,7 @@ extension WaitAnalyser {
   /// Returns the timer that will start a view change, or explains why no backup's timer is running
   /// (§4.4).
   mutating func whyNoViewChangeStarts(in view: View, _ request: Request) -> [Reason] {
-    if let timer = earliestViewChangeTimerReason { return [timer] }
+    if let viewChangeTimerCause = earliestViewChangeTimerReason { return [viewChangeTimerCause] }
     let client = Principal.client(request.client)
     let backups = runningMembers.filter {
       $0.id != world.settings(of: view).primary(of: view) && $0.view == view && $0.isActive
@@ -260,18 +262,18 @@ extension WaitAnalyser {
   private mutating func whyNotProposed(_ primary: Replica) -> Reason {
     if primary.transfer != nil { return whyTransferWaits(primary) }
     if let slot = primary.log.slots.first(where: { $0.prePrepare != nil && $0.batch == nil }) {
-      return whyRequestsUnknown(slot, at: primary)
+      return whyOnlyDigestKnown(slot, at: primary)
     }
     let n = max(primary.lastAssigned, primary.lowWatermark).next
-    if let end = primary.pendingMembers?.since, n > end {
-      return whyEpochHasNotEnded(at: end, seenFrom: primary.id)
+    if let lastSequenceOfEpoch = primary.pendingMembers?.since, n > lastSequenceOfEpoch {
+      return whyEpochHasNotEnded(at: lastSequenceOfEpoch, seenFrom: primary.id)
     }
     if n > primary.highWatermark {
       return Reason(
         .windowFull(primary.id, n, high: primary.highWatermark), whyNotStable(primary))
     }
     if n > primary.lastExecuted + world.settings.assignAhead,
-      let reason = whyNot(.executed, primary.lastExecuted.next, primary.id)
+      let reason = whyNotReached(.executed, primary.lastExecuted.next, primary.id)
     {
       return Reason(
         .flowControl(

@@ -14,7 +14,7 @@ extension WaitAnalyser {
     if milestone == .prepared && phase >= .prepared { return nil }
     if milestone == .committed && phase >= .committed { return nil }
     // Do not repeat an explanation that this analysis has already given.
-    guard answeredQuestions.insert(.milestone(milestone, n, id)).inserted else {
+    guard answeredQuestions.insert(.whyPhaseNotReached(milestone, n, id)).inserted else {
       return Reason(.notYet(id, milestone, n))
     }
     if world.isCrashed(id) { return crashReason(id) }
@@ -34,12 +34,12 @@ extension WaitAnalyser {
     }
     // A replica that has missed a reconfiguration may still commit `n` in its old epoch, if
     // messages for `n` are on their way to it.
-    let canComplete: Bool =
+    let mayCommitInOwnEpoch: Bool =
       replica.isMember && members.epoch == replica.view.epoch
       && inFlight.contains {
         $0.to == .replica(id) && $0.message.sequence == n && $0.message.view == replica.view
       }
-    if !canComplete, let reason = whyInEarlierEpoch(replica) { return reason }
+    if !mayCommitInOwnEpoch, let reason = whyInEarlierEpoch(replica) { return reason }
     guard replica.isMember else {
       return Reason(.hasLeft(id, epoch: replica.view.epoch), remedy: joinCommand(for: id))
     }
@@ -58,20 +58,21 @@ extension WaitAnalyser {
       let nextToExecute = replica.lastExecuted.next
       return Reason(
         .waitsForLower(id, n, lower: nextToExecute),
-        whyNot(.executed, nextToExecute, id).map { [$0] } ?? [])
+        whyNotReached(.executed, nextToExecute, id).map { [$0] } ?? [])
     }
     if let reason = whyBehind(n, replica) { return reason }
     // If a quorum has moved on to a later view, the replica must enter that view to make progress.
-    let laterQuorumView = quorumView.flatMap {
+    let newerViewWithQuorum = highestViewWithQuorum.flatMap {
       $0 > replica.view && $0.epoch == replica.view.epoch ? $0 : nil
     }
-    guard replica.isActive, laterQuorumView == nil else {
-      let viewReason = whyInOtherView(replica, from: laterQuorumView)
+    guard replica.isActive, newerViewWithQuorum == nil else {
+      let wrongViewReason = whyInOtherView(replica, from: newerViewWithQuorum)
       // A view change alone cannot help if there is no request to order.
-      return hasRequest(for: n)
-        ? viewReason
+      return hasRequestToOrder(at: n)
+        ? wrongViewReason
         : Reason(
-          viewReason.fact, remedy: viewReason.remedy, [noClientRequestReason] + viewReason.causes)
+          wrongViewReason.fact, remedy: wrongViewReason.remedy,
+          [noClientRequestReason] + wrongViewReason.causes)
     }
     switch phase {
     case .empty: return whyNotPrePrepared(n, replica)
@@ -97,7 +98,7 @@ extension WaitAnalyser {
       return Reason(.windowFull(replica.id, n, high: replica.highWatermark), whyNotStable(replica))
     }
     if let slot = replica.log[n], slot.prePrepare != nil {
-      return whyRequestsUnknown(slot, at: replica)
+      return whyOnlyDigestKnown(slot, at: replica)
     }
     if let reason = whyUnverified(n, replica) { return reason }
     let primary = pbftReplica(replica.primary)
@@ -130,12 +131,12 @@ extension WaitAnalyser {
   private mutating func whyNothingProposed(_ n: SequenceNumber, _ primary: Replica) -> Reason {
     if n <= primary.lowWatermark {
       return Reason(
-        .waitsForLower(primary.id, n, lower: primary.lowWatermark), [nextResendReason(for: primary)]
+        .waitsForLower(primary.id, n, lower: primary.lowWatermark), [whyNotRetried(by: primary)]
       )
     }
     var causes: [Reason] = []
     if n > primary.lastExecuted + world.settings.assignAhead {
-      if let reason = whyNot(.executed, primary.lastExecuted.next, primary.id) {
+      if let reason = whyNotReached(.executed, primary.lastExecuted.next, primary.id) {
         causes.append(
           Reason(
             .flowControl(
@@ -158,16 +159,16 @@ extension WaitAnalyser {
     // Suggest a request from an idle client. If all are busy, suggest waiting for a reply, because
     // a client normally sends one request at a time (§4.1).
     let idleClient = world.clients.first { $0.outstandingRequest == nil }?.id
-    let runUntilAnswered = world.clients.first?.outstandingRequest.map {
+    let waitForReplyCommand = world.clients.first?.outstandingRequest.map {
       Command.runUntil(.accepted(RequestName($0), result: nil), within: nil)
     }
     return Reason(
       .nothingRequested,
-      remedy: idleClient.map { .request($0, .append(key: "x", value: "1")) } ?? runUntilAnswered)
+      remedy: idleClient.map { .request($0, .append(key: "x", value: "1")) } ?? waitForReplyCommand)
   }
 
   /// Whether any client is waiting for a reply, or `n` has already been assigned.
-  private func hasRequest(for n: SequenceNumber) -> Bool {
+  private func hasRequestToOrder(at n: SequenceNumber) -> Bool {
     world.clients.contains { $0.outstandingRequest != nil }
       || world.pbftReplicas.contains { n <= $0.lastExecuted || $0.log[n]?.prePrepare != nil }
   }
@@ -185,9 +186,9 @@ extension WaitAnalyser {
   ///
   /// Either its resend timer has yet to expire, the timer is not running, or the replica is
   /// Byzantine.
-  func nextResendReason(for replica: Replica) -> Reason {
+  func whyNotRetried(by replica: Replica) -> Reason {
     // A Byzantine replica may never send its STATUS or FETCH.
-    if let faultBehaviour = behaviour(of: replica.id, affecting: .status, .fetch) {
+    if let faultBehaviour = firstFault(of: replica.id, affecting: .status, .fetch) {
       return Reason(.misbehaves(replica.id, faultBehaviour), remedy: .honest(replica.id))
     }
     return timerReason(.replica(replica.id), .resend)
@@ -198,7 +199,7 @@ extension WaitAnalyser {
 
   /// Explains the wait of a replica that knows only a PRE-PREPARE's digest and is fetching its
   /// requests (§4.4).
-  mutating func whyRequestsUnknown(_ slot: Slot, at replica: Replica) -> Reason {
+  mutating func whyOnlyDigestKnown(_ slot: Slot, at replica: Replica) -> Reason {
     Reason(
       .requestsUnknown(replica.id, slot.sequence), [whyBatchMissing(slot.sequence, for: replica)])
   }
@@ -206,15 +207,17 @@ extension WaitAnalyser {
   /// Explains why a replica lacks a batch: its FETCH or the DATA response is in flight, or it has
   /// yet to ask again.
   func whyBatchMissing(_ n: SequenceNumber, for replica: Replica) -> Reason {
-    let to = Principal.replica(replica.id)
+    let requester = Principal.replica(replica.id)
     let dataMessage = inFlight.first {
-      $0.to == to && $0.message.kind == .data && $0.message.sequence == n
+      $0.to == requester && $0.message.kind == .data && $0.message.sequence == n
     }
-    let fetchMessages: [Envelope] = inFlight.filter { $0.from == to && $0.message.kind == .fetch }
+    let fetchMessages: [Envelope] = inFlight.filter {
+      $0.from == requester && $0.message.kind == .fetch
+    }
     let fetchMessage: Envelope? =
       fetchMessages.first { envelope in runningMembers.contains { envelope.to == .replica($0.id) } }
       ?? fetchMessages.first
-    return (dataMessage ?? fetchMessage).map(inFlightReason) ?? nextResendReason(for: replica)
+    return (dataMessage ?? fetchMessage).map(inFlightReason) ?? whyNotRetried(by: replica)
   }
 
   // MARK: Votes
@@ -276,7 +279,7 @@ extension WaitAnalyser {
           return analyser.whyInOtherView(sender)
         }
         let milestone: Milestone = kind == .prepare ? .prePrepared : .prepared
-        let cause = analyser.whyNot(milestone, n, sender.id)
+        let cause = analyser.whyNotReached(milestone, n, sender.id)
         return Reason(.notYet(sender.id, milestone, n), cause.map { [$0] } ?? [])
       })
   }
@@ -288,13 +291,13 @@ extension WaitAnalyser {
   ///
   /// The result is empty if this has already been explained.
   mutating func whyNotStable(_ replica: Replica) -> [Reason] {
-    guard answeredQuestions.insert(.checkpoint(replica.id)).inserted else { return [] }
+    guard answeredQuestions.insert(.whyCheckpointNotStable(replica.id)).inserted else { return [] }
     let interval = world.settings.checkpointInterval
     guard
       let ownCheckpoint = replica.ownCheckpoints.last(where: { $0.sequence > replica.lowWatermark })
     else {
       let n = SequenceNumber((replica.lowWatermark.number / interval + 1) * interval)
-      let reason = whyNot(.executed, replica.lastExecuted.next, replica.id)
+      let reason = whyNotReached(.executed, replica.lastExecuted.next, replica.id)
       return [Reason(.notYet(replica.id, .executed, n), reason.map { [$0] } ?? [])]
     }
     let receivedCheckpoints = replica.checkpoints.filter { $0.sequence == ownCheckpoint.sequence }
@@ -311,7 +314,7 @@ extension WaitAnalyser {
           where: { $0.sequence == ownCheckpoint.sequence },
           unsent: { analyser in
             let nextToExecute = sender.lastExecuted.next
-            let reason = analyser.whyNot(.executed, nextToExecute, sender.id)
+            let reason = analyser.whyNotReached(.executed, nextToExecute, sender.id)
             return Reason(.notYet(sender.id, .executed, nextToExecute), reason.map { [$0] } ?? [])
           }))
     }
@@ -330,30 +333,33 @@ extension WaitAnalyser {
     guard let transfer = replica.transfer else {
       return Reason(.notYet(replica.id, .executed, replica.lowWatermark))
     }
-    let (source, to) = (Principal.replica(transfer.source), Principal.replica(replica.id))
+    let (source, requester) = (Principal.replica(transfer.source), Principal.replica(replica.id))
     let dataMessage = inFlight.first {
-      $0.to == to && $0.message.kind == .data && $0.message.sequence == transfer.sequence
+      $0.to == requester && $0.message.kind == .data && $0.message.sequence == transfer.sequence
     }
     let fetchRecipients: [Principal] = transfer.sourcesToAsk(under: replica.settings).map(
       Principal.replica)
     let fetchMessage = inFlight.first {
-      $0.from == to && fetchRecipients.contains($0.to) && $0.message.kind == .fetch
+      $0.from == requester && fetchRecipients.contains($0.to) && $0.message.kind == .fetch
     }
-    let retryReason = nextResendReason(for: replica)
+    let pendingRetry = whyNotRetried(by: replica)
     let causes: [Reason]
     if let envelope = dataMessage ?? fetchMessage {
       causes = [inFlightReason(envelope)]
     } else if world.isCrashed(transfer.source) {
-      causes = [crashReason(transfer.source), retryReason]
-    } else if let faultBehaviour = behaviour(of: transfer.source, affecting: .data, to: to) {
+      causes = [crashReason(transfer.source), pendingRetry]
+    } else if let faultBehaviour = firstFault(of: transfer.source, affecting: .data, to: requester)
+    {
       causes = [
         Reason(.misbehaves(transfer.source, faultBehaviour), remedy: .honest(transfer.source)),
-        retryReason,
+        pendingRetry,
       ]
-    } else if let fault = linkFault(.fetch, to, source) ?? linkFault(.data, source, to) {
-      causes = [fault, retryReason]
+    } else if let fault = linkFaultReason(.fetch, requester, source)
+      ?? linkFaultReason(.data, source, requester)
+    {
+      causes = [fault, pendingRetry]
     } else {
-      causes = [retryReason]
+      causes = [pendingRetry]
     }
     return Reason(
       .transfer(
@@ -378,25 +384,29 @@ extension WaitAnalyser {
       $0.to == .replica(replica.id) && $0.message.sequence == n
         && [.prePrepare, .prepare, .commit].contains($0.message.kind)
     }
-    guard let holder = checkpointHolders.max(by: { $0.lowWatermark < $1.lowWatermark }),
+    guard
+      let mostAdvancedReplica = checkpointHolders.max(by: { $0.lowWatermark < $1.lowWatermark }),
       !hasVoteInFlight
     else { return nil }
     if world.rulesOff.contains(.stateTransfer) {
       // No state transfer is needed while a quorum of replicas have not discarded `n` from their
       // logs.
-      let retainingCount = runningMembers.count { $0.lowWatermark < n }
-      return retainingCount >= world.settings.voteThresholds.quorum
+      let untruncatedLogCount = runningMembers.count { $0.lowWatermark < n }
+      return untruncatedLogCount >= world.settings.voteThresholds.quorum
         ? nil
         : Reason(
-          .outdated(replica.id, n, checkpoint: holder.lowWatermark, at: holder.id, isKnown: true),
+          .outdated(
+            replica.id, n, checkpoint: mostAdvancedReplica.lowWatermark, at: mostAdvancedReplica.id,
+            isKnown: true),
           [ruleOffReason(.stateTransfer)])
     }
     let knowsCheckpoint = replica.fetchableCheckpoint.map { $0 >= n } ?? false
     return Reason(
       .outdated(
-        replica.id, n, checkpoint: holder.lowWatermark, at: holder.id, isKnown: knowsCheckpoint),
+        replica.id, n, checkpoint: mostAdvancedReplica.lowWatermark, at: mostAdvancedReplica.id,
+        isKnown: knowsCheckpoint),
       knowsCheckpoint
-        ? [nextResendReason(for: replica)]
+        ? [whyNotRetried(by: replica)]
         : whyCheckpointUnknown(covering: n, replica, checkpointHolders))
   }
 
@@ -414,9 +424,9 @@ extension WaitAnalyser {
     }
     if let envelope { return [inFlightReason(envelope)] }
     let faults = checkpointHolders.compactMap { holder in
-      linkFault(.status, principal, .replica(holder.id))
-        ?? linkFault(.checkpoint, .replica(holder.id), principal)
+      linkFaultReason(.status, principal, .replica(holder.id))
+        ?? linkFaultReason(.checkpoint, .replica(holder.id), principal)
     }
-    return faults + [nextResendReason(for: replica)]
+    return faults + [whyNotRetried(by: replica)]
   }
 }

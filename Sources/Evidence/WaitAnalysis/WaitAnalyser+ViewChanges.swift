@@ -9,35 +9,37 @@ extension WaitAnalyser {
   /// It examines the most common view among the correct replicas. If view changes are under way
   /// only to other views, it examines the highest of those instead.
   mutating func whyNoActiveView() -> Reason {
-    let firstView: View = View(0, in: world.members.epoch)
-    let runningInEpoch: [Replica] = runningMembers.filter { $0.view >= firstView }
-    var mostCommon: (view: View, count: Int) = (firstView, 0)
-    for replica in runningInEpoch where !world.isFaulty(replica.id) {
-      let count = runningInEpoch.count { $0.view == replica.view && !world.isFaulty($0.id) }
+    let firstViewOfEpoch: View = View(0, in: world.members.epoch)
+    let replicasInEpoch: [Replica] = runningMembers.filter { $0.view >= firstViewOfEpoch }
+    var bestCandidate: (view: View, count: Int) = (firstViewOfEpoch, 0)
+    for replica in replicasInEpoch where !world.isFaulty(replica.id) {
+      let count = replicasInEpoch.count { $0.view == replica.view && !world.isFaulty($0.id) }
       // On a tie, prefer a view that some replica is still changing to.
-      let weight = 2 * count + (replica.isActive ? 0 : 1)
-      if weight > mostCommon.count || (weight == mostCommon.count && replica.view > mostCommon.view)
+      let viewScore = 2 * count + (replica.isActive ? 0 : 1)
+      if viewScore > bestCandidate.count
+        || (viewScore == bestCandidate.count && replica.view > bestCandidate.view)
       {
-        mostCommon = (replica.view, weight)
+        bestCandidate = (replica.view, viewScore)
       }
     }
-    let targetViews = runningInEpoch.filter { !$0.isActive && !world.isFaulty($0.id) }.map(\.view)
+    let targetViews = replicasInEpoch.filter { !$0.isActive && !world.isFaulty($0.id) }.map(\.view)
     let view =
-      targetViews.contains(mostCommon.view) ? mostCommon.view : targetViews.max() ?? mostCommon.view
+      targetViews.contains(bestCandidate.view)
+      ? bestCandidate.view : targetViews.max() ?? bestCandidate.view
     // The first view after a membership change starts without a view change.
-    return view == firstView && firstView.epoch > 0
-      ? whyFewActive(in: view) : whyViewChangeWaits(to: view)
+    return view == firstViewOfEpoch && firstViewOfEpoch.epoch > 0
+      ? whyTooFewActiveReplicas(in: view) : whyViewChangeWaits(to: view)
   }
 
   /// Explains why the change to `view` has not completed.
   mutating func whyViewChangeWaits(to view: View) -> Reason {
     let primary = pbftReplica(world.settings(of: view).primary(of: view))
     let obstacle: NewViewObstacle? = primary.view == view ? primary.newViewObstacle : nil
-    guard answeredQuestions.insert(.view(view)).inserted else {
+    guard answeredQuestions.insert(.whyViewNotStarted(view)).inserted else {
       return obstacle.map { Reason(.newViewWaits(primary.id, view, $0)) }
         ?? viewChangeCountReason(at: primary, view, [])
     }
-    if primary.view == view, primary.isActive { return whyFewActive(in: view) }
+    if primary.view == view, primary.isActive { return whyTooFewActiveReplicas(in: view) }
     if let problem = primaryProblem(of: primary, in: view) {
       switch problem {
       case .crashed, .misbehaves:
@@ -75,8 +77,8 @@ extension WaitAnalyser {
   /// Explains why a replica has too few VIEW-CHANGEs to start its timer for the NEW-VIEW.
   ///
   /// The result is empty if this has already been explained.
-  mutating func whyFewViewChanges(_ replica: Replica) -> [Reason] {
-    guard answeredQuestions.insert(.viewChanges(replica.id)).inserted else { return [] }
+  mutating func whyTooFewViewChanges(_ replica: Replica) -> [Reason] {
+    guard answeredQuestions.insert(.whyTooFewViewChanges(replica.id)).inserted else { return [] }
     return [
       viewChangeCountReason(at: replica, replica.view, whyNoViewChanges(replica.view, at: replica))
     ]
@@ -118,7 +120,7 @@ extension WaitAnalyser {
   }
 
   /// Explains why too few replicas are active in `view`, with a cause for each inactive member.
-  private mutating func whyFewActive(in view: View) -> Reason {
+  private mutating func whyTooFewActiveReplicas(in view: View) -> Reason {
     let activeCount = runningMembers.count { $0.view == view && $0.isActive }
     var causes: [Reason] = []
     for replica in members
@@ -134,7 +136,7 @@ extension WaitAnalyser {
   ///
   /// The result names their timer, or says why no timer is running.
   private mutating func whyNoNewViewTimeout(for view: View) -> Reason {
-    if let timer = earliestViewChangeTimerReason { return timer }
+    if let timerReason = earliestViewChangeTimerReason { return timerReason }
     guard let replica = runningMembers.first(where: { $0.view == view && !$0.isActive }) else {
       guard let first = runningMembers.first else {
         return crashReason(world.settings(of: view).primary(of: view))
@@ -151,7 +153,7 @@ extension WaitAnalyser {
     if world.isCrashed(replica.id) { return crashReason(replica.id) }
     if let reason = whyInEarlierEpoch(replica) { return reason }
     let targetView = max(replica.view, expectedView ?? replica.view)
-    if let reason = whyUnconfirmed(targetView, at: replica) { return reason }
+    if let reason = whyNewViewUnverified(targetView, at: replica) { return reason }
     let primary = pbftReplica(world.settings(of: targetView).primary(of: targetView))
     if primary.view == targetView, primary.isActive, primary.id != replica.id,
       replica.view < targetView || !replica.isActive
@@ -162,7 +164,7 @@ extension WaitAnalyser {
         unsent: { $0.crashReason(primary.id) })
       return Reason(.awaitsNewView(replica.id, targetView, of: primary.id), [reason])
     }
-    guard answeredQuestions.insert(.inactive(replica.id)).inserted else {
+    guard answeredQuestions.insert(.whyInDifferentView(replica.id)).inserted else {
       return Reason(.elsewhere(replica.id, replica.view, isActive: replica.isActive))
     }
     let cause =

@@ -24,11 +24,11 @@ struct WaitAnalyser {
   ///
   /// The analyser records each question that it answers, to avoid circular explanations.
   enum Question: Hashable {
-    case milestone(Milestone, SequenceNumber, ReplicaID)
-    case checkpoint(ReplicaID)
-    case view(View)
-    case inactive(ReplicaID)
-    case viewChanges(ReplicaID)
+    case whyPhaseNotReached(Milestone, SequenceNumber, ReplicaID)
+    case whyCheckpointNotStable(ReplicaID)
+    case whyViewNotStarted(View)
+    case whyInDifferentView(ReplicaID)
+    case whyTooFewViewChanges(ReplicaID)
   }
 
   init(_ world: World) {
@@ -74,7 +74,7 @@ struct WaitAnalyser {
       if let faultCause = byzantineCauses(sender, in: kind, to: to).first { return faultCause }
     }
     guard isSent else { return unsent(&self) }
-    if let fault = linkFault(kind, from, to, message) { return fault }
+    if let fault = linkFaultReason(kind, from, to, message) { return fault }
     if let message, let reason = whyMACRejected(message, from: from, to: to) { return reason }
     if let message, let result = rejection(of: message, from, to) {
       return Reason(
@@ -114,8 +114,10 @@ struct WaitAnalyser {
           .copy(status, id: envelope.id)),
         remedy: remedy)
     }
-    if let due = envelope.due { return makeReason(.onItsWay(arrives: due), runCommand(until: due)) }
-    return envelope.heldByLink
+    if let due = envelope.due {
+      return makeReason(.onItsWay(arrives: due), commandToRun(until: due))
+    }
+    return envelope.isHeldByLinkFault
       ? Reason(
         .message(
           envelope.message.kind, from: envelope.from, to: envelope.to, .heldOnLink(id: envelope.id)),
@@ -125,21 +127,21 @@ struct WaitAnalyser {
 
   /// Returns a `Reason` if the link is currently cut or lossy for messages of `kind`, otherwise
   /// nil.
-  func linkFault(
+  func linkFaultReason(
     _ kind: Message.Kind, _ from: Principal, _ to: Principal, _ message: Message? = nil
   ) -> Reason? {
-    let linkTreatment =
+    let faultEffects =
       message.map { world.links.faultEffects(for: $0, on: Link(from, to)) }
       ?? world.links.faultEffects(for: kind, on: Link(from, to))
-    if let separation = twinDisconnectionReason(from, to) { return separation }
+    if let disconnectionReason = whyDisconnected(from, to) { return disconnectionReason }
     let linkState = world.links.state(of: Link(from, to))
     let problem: Reason.DeliveryProblem
-    if linkTreatment.isCut {
+    if faultEffects.isCut {
       problem = .cut(ofSome: !linkState.isCut)
-    } else if linkTreatment.lossPercent > 0 {
+    } else if faultEffects.lossPercent > 0 {
       problem = .lossy(
-        percent: linkTreatment.lossPercent,
-        ofSome: linkState.lossPercent != linkTreatment.lossPercent)
+        percent: faultEffects.lossPercent,
+        ofSome: linkState.lossPercent != faultEffects.lossPercent)
     } else {
       return nil
     }
@@ -152,7 +154,7 @@ struct WaitAnalyser {
   ///
   /// A twin is a second instance of a Byzantine replica. The analyser examines only the original
   /// instance.
-  private func twinDisconnectionReason(_ first: Principal, _ second: Principal) -> Reason? {
+  private func whyDisconnected(_ first: Principal, _ second: Principal) -> Reason? {
     for (endpoint, peer) in [(first, second), (second, first)] {
       guard case .replica(let replica) = endpoint,
         !world.isConnected(peer, to: replica, isTwin: false)
@@ -190,7 +192,7 @@ struct WaitAnalyser {
     // A link fault may block the request to resend. Check this for STATUS only under PBFT, because
     // the other protocols have no such message.
     if kind == .request || world.supports(.certificates),
-      let fault = linkFault(kind, requester, responder)
+      let fault = linkFaultReason(kind, requester, responder)
     {
       return fault
     }
@@ -214,10 +216,10 @@ struct WaitAnalyser {
       return nil
     }
     return Reason(
-      .timer(owner, name, due: pendingTimer.due), remedy: runCommand(until: pendingTimer.due))
+      .timer(owner, name, due: pendingTimer.due), remedy: commandToRun(until: pendingTimer.due))
   }
 
-  func runCommand(until instant: Instant) -> Command {
+  func commandToRun(until instant: Instant) -> Command {
     .run(Duration(microseconds: max(0, instant.microseconds - world.now.microseconds)))
   }
 
@@ -229,7 +231,7 @@ struct WaitAnalyser {
     if world.isCrashed(id) { return crashReason(id) }
     if let reason = whyInEarlierEpoch(replica) { return reason }
     if world.rulesOff.contains(.timeout) { return ruleOffReason(.timeout) }
-    if let timer = timerReason(owner, .viewChange) { return timer }
+    if let pendingTimerReason = timerReason(owner, .viewChange) { return pendingTimerReason }
     var inactiveReason = TimerState.InactiveReason.unset
     if case .rests(let reportedReason) = replica.timerState { inactiveReason = reportedReason }
     let idleReason = Reason.TimerIdleReason.rests(inactiveReason)
@@ -240,7 +242,7 @@ struct WaitAnalyser {
         timerReason(owner, .resend)
         ?? Reason(.noTimer(owner, .resend, .unaware), remedy: .fire(owner, .resend))
       return Reason(
-        .noTimer(owner, .viewChange, idleReason), whyFewViewChanges(replica) + [resendReason])
+        .noTimer(owner, .viewChange, idleReason), whyTooFewViewChanges(replica) + [resendReason])
     }
     let causes =
       inactiveReason == .nothingWaits ? request.map { whyNotReceived($0, at: id) } ?? [] : []
@@ -257,7 +259,7 @@ struct WaitAnalyser {
     if let envelope = inFlightMessage(of: request, to: id) { return [inFlightReason(envelope)] }
     let retryTimerReasons =
       canReachAnyMember(client) ? timerReason(client, .retry).map { [$0] } ?? [] : []
-    return (linkFault(.request, client, to).map { [$0] } ?? [])
+    return (linkFaultReason(.request, client, to).map { [$0] } ?? [])
       + invalidMACCauses(of: request, at: [id])
       + retryTimerReasons
   }
@@ -269,7 +271,7 @@ struct WaitAnalyser {
   func withFallbackRemedy(_ reason: Reason) -> Reason {
     guard reason.remedies.isEmpty else { return reason }
     if let due = world.nextEvent?.due {
-      let nextEventReason = Reason(.next(due), remedy: runCommand(until: due))
+      let nextEventReason = Reason(.next(due), remedy: commandToRun(until: due))
       return Reason(reason.fact, remedy: reason.remedy, reason.causes + [nextEventReason])
     }
     let requester = runningMembers.first?.id ?? ReplicaID(0)

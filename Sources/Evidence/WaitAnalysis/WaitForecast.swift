@@ -13,25 +13,27 @@ package struct WaitForecast: Sendable {
   package private(set) var viewExitEvent: PendingEvent?
   /// Whether the awaited condition becomes true within ``eventLimit(in:)`` events; false if it is
   /// true already.
-  package private(set) var isCompleted: Bool = false
+  package private(set) var willConditionBeMet: Bool = false
 
   /// Returns the maximum number of events to simulate; the limit keeps the screen responsive when
   /// the cluster is stalled.
   package static func eventLimit(in world: World) -> Int { 400 + 100 * world.cluster.replicaCount }
 
   package init(of awaited: AwaitedCondition, in world: World) {
-    guard case .pending(var previousCount) = awaited.status(in: world, after: nil) else { return }
-    var futureWorld: World = world.trialCopy(for: .idle)
+    guard case .pending(var previousProgress) = awaited.status(in: world, after: nil) else {
+      return
+    }
+    var futureWorld: World = world.fastCopy(for: .idle)
     let node: Principal? = awaited.node
     for _ in 0..<Self.eventLimit(in: world) {
       guard let event = futureWorld.processOneEvent() else { return }
       guard node == nil || event.node == node else { continue }
       switch awaited.status(in: futureWorld, after: event) {
-      case .pending(let count):
-        if count > previousCount, firstProgressEvent == nil { firstProgressEvent = event }
-        previousCount = count
+      case .pending(let progress):
+        if progress > previousProgress, firstProgressEvent == nil { firstProgressEvent = event }
+        previousProgress = progress
       case .done:
-        (firstProgressEvent, isCompleted) = (firstProgressEvent ?? event, true)
+        (firstProgressEvent, willConditionBeMet) = (firstProgressEvent ?? event, true)
         return
       case .abandoned:
         viewExitEvent = event

@@ -6,7 +6,7 @@ package struct Remedies: Hashable, Sendable {
   /// The suggested commands, most promising first.
   package let commands: [Command]
   /// Whether the first command ended the stall by itself in a test run on a copy of the simulation.
-  package let isFirstSufficient: Bool
+  package let firstCommandEndsStall: Bool
 }
 
 /// Finds the commands that unblock a stalled request or sequence number, by trying them on a copy
@@ -35,9 +35,9 @@ extension World {
   package func remedies(for reason: Reason, until goals: [Condition]) -> Remedies {
     var scratchWorld = self
     // Use simulated signatures, which are much faster than real ones and give the same outcome.
-    scratchWorld.use(.ideal)
+    scratchWorld.useSignatureScheme(.ideal)
     for goal in goals where scratchWorld.reaches(goal) {
-      return Remedies(commands: [.runUntil(goal, within: nil)], isFirstSufficient: true)
+      return Remedies(commands: [.runUntil(goal, within: nil)], firstCommandEndsStall: true)
     }
     let commands = reason.remedies.filter { if case .run = $0 { false } else { true } }
     // If `reason` names one faulty link, other links may be faulty too, so also try healing all
@@ -55,7 +55,7 @@ extension World {
     return Remedies(
       commands: (sufficientCommand.map { [$0] } ?? [])
         + reason.remedies.filter { $0 != sufficientCommand },
-      isFirstSufficient: sufficientCommand != nil)
+      firstCommandEndsStall: sufficientCommand != nil)
   }
 
   private func reaches(_ goal: Condition) -> Bool {

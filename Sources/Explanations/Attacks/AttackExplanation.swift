@@ -26,7 +26,7 @@ package struct AttackExplanation: Sendable {
   /// Explains an attack by replaying it from the state `start`.
   package init(_ attack: Attack, from start: World) {
     var world: World = start
-    world.use(.ideal)
+    world.useSignatureScheme(.ideal)
     let steps: [ReplayedStep] = attack.commands.map { command in
       let (startStep, hadImminentMessage): (Int, Bool) = (world.step, world.hasImminentMessage)
       let events: [TraceEvent] = (try? world.perform(command)) ?? []
@@ -47,22 +47,23 @@ package struct AttackExplanation: Sendable {
     let (lastIndex, lastOffset): (Int, Int) = (
       steps.count - 1, max(world.step - steps[steps.count - 1].startStep, 1)
     )
-    for range in Self.ranges(of: attack.steps) {
+    for range in Self.groupedStepRanges(of: attack.steps) {
       let rangeEndIndex: Int = range.upperBound - 1
-      let moveSteps: [ReplayedStep] = range.filter { attack.steps[$0].moveID != nil }.map {
-        steps[$0]
-      }
-      if moveSteps.isEmpty {
-        clauses += writer.outcomes(of: steps[rangeEndIndex].events).map {
+      let attackerSteps: [ReplayedStep] = range.filter { attack.steps[$0].attackerMoveID != nil }
+        .map {
+          steps[$0]
+        }
+      if attackerSteps.isEmpty {
+        clauses += writer.effectClauses(of: steps[rangeEndIndex].events).map {
           ($0.text, rangeEndIndex, $0.step - steps[rangeEndIndex].startStep)
         }
       } else {
-        clauses.append((writer.describeMove(moveSteps), rangeEndIndex, 1))
+        clauses.append((writer.describeAttackerAction(attackerSteps), rangeEndIndex, 1))
       }
     }
     let finalClause: String =
-      violation.map { Self.clause($0, in: world) }
-      ?? Self.finalSentenceOpening(of: steps[lastIndex], in: world)
+      violation.map { Self.violationText($0, in: world) }
+      ?? Self.goalSentencePrefix(of: steps[lastIndex], in: world)
       + "`\(attack.goal.text)` is true"
     sentences = (clauses + [(finalClause, lastIndex, lastOffset)]).enumerated().map {
       index, clause in
@@ -75,7 +76,7 @@ package struct AttackExplanation: Sendable {
 
   /// Describes a violation as "the invariant X is violated …", or simply as "agreement is violated
   /// …".
-  private static func clause(_ violation: Violation, in world: World) -> String {
+  private static func violationText(_ violation: Violation, in world: World) -> String {
     (violation.invariant == .agreement ? "" : "the invariant ")
       + world.formatter.sentence(violation)
   }
@@ -84,7 +85,7 @@ package struct AttackExplanation: Sendable {
   /// reached.
   ///
   /// It is normally just "now". After a `run until` command, it first describes the last event.
-  private static func finalSentenceOpening(of step: ReplayedStep, in world: World) -> String {
+  private static func goalSentencePrefix(of step: ReplayedStep, in world: World) -> String {
     guard case .runUntil = step.command else { return "now " }
     return Narrator(world).clauses(step.events.filter { $0.step == world.step })[0] + ". Now "
   }
@@ -104,12 +105,12 @@ package struct AttackExplanation: Sendable {
   /// between actions.
   ///
   /// If an action is repeated after a wait, both occurrences and the wait form one range.
-  private static func ranges(of steps: [Attack.Step]) -> [Range<Int>] {
+  private static func groupedStepRanges(of steps: [Attack.Step]) -> [Range<Int>] {
     var ranges: [Range<Int>] = []
     for (index, step) in steps.enumerated() {
-      if let last = ranges.last, steps[last.lowerBound].moveID == step.moveID {
+      if let last = ranges.last, steps[last.lowerBound].attackerMoveID == step.attackerMoveID {
         ranges[ranges.count - 1] = last.lowerBound..<index + 1
-      } else if ranges.count > 1, steps[index - 1].moveID == nil,
+      } else if ranges.count > 1, steps[index - 1].attackerMoveID == nil,
         steps[ranges[ranges.count - 2].lowerBound] == step
       {
         ranges.removeLast()

@@ -5,14 +5,15 @@ internal import Simulation
 /// Describes the effects of an attack's commands.
 extension AttackSentences {
   /// A clause that describes one effect of the attack, with the step at which the effect occurred.
-  typealias Outcome = (text: String, step: Int)
+  typealias EffectClause = (text: String, step: Int)
 
   /// Describes the attack's effects in chronological order.
   ///
   /// The effects are timeouts, new views, the first equivocation, and the progress of the sequence
   /// number under attack.
-  func outcomes(of events: [TraceEvent]) -> [Outcome] {
-    (timeouts(in: events) + newViews(in: events) + equivocations(in: events) + progress(in: events))
+  func effectClauses(of events: [TraceEvent]) -> [EffectClause] {
+    (timeoutClauses(in: events) + newViewClauses(in: events) + equivocationClauses(in: events)
+      + progressClauses(in: events))
       .sorted {
         $0.step < $1.step
       }
@@ -20,7 +21,7 @@ extension AttackSentences {
 
   /// Describes the view-change timeouts, grouped by the requested view, as in `R1 and R2 time out
   /// and ask for view 1`.
-  func timeouts(in events: [TraceEvent]) -> [Outcome] {
+  func timeoutClauses(in events: [TraceEvent]) -> [EffectClause] {
     var expiredTimers: [(replica: ReplicaID, view: View?, step: Int)] = []
     for event in events {
       switch event.kind {
@@ -42,7 +43,7 @@ extension AttackSentences {
 
   /// Returns a clause such as `R1 becomes the primary in view 1 and proposes B at seq 1` for each
   /// new view.
-  private func newViews(in events: [TraceEvent]) -> [Outcome] {
+  private func newViewClauses(in events: [TraceEvent]) -> [EffectClause] {
     events.compactMap { event in
       guard case .observed(.replica(let replica), .view(let view, active: true, _)) = event.kind,
         world.settings.primary(of: view) == replica
@@ -67,9 +68,9 @@ extension AttackSentences {
 
   /// Describes the first step that sends conflicting proposals, as in `R0 equivocates: seq 1 is A
   /// for R1, B for R2`.
-  private func equivocations(in events: [TraceEvent]) -> [Outcome] {
+  private func equivocationClauses(in events: [TraceEvent]) -> [EffectClause] {
     let narrator: Narrator = Narrator(world)
-    let candidates: [Outcome] = Dictionary(grouping: events, by: \.step).compactMap {
+    let candidates: [EffectClause] = Dictionary(grouping: events, by: \.step).compactMap {
       step, events in
       narrator.equivocationDescriptions(in: events).map { ($0[0], step) }
     }
@@ -80,35 +81,36 @@ extension AttackSentences {
   /// each request at the sequence number under attack.
   ///
   /// Only correct replicas are listed.
-  private func progress(in events: [TraceEvent]) -> [Outcome] {
-    var milestones: [(digest: Digest, replica: ReplicaID, isExecuted: Bool, step: Int)] = []
+  private func progressClauses(in events: [TraceEvent]) -> [EffectClause] {
+    var progressEvents: [(digest: Digest, replica: ReplicaID, isExecuted: Bool, step: Int)] = []
     for event in events {
       guard case .observed(.replica(let replica), let observation) = event.kind,
         !world.isFaulty(replica)
       else { continue }
       switch observation {
       case .phase(.prepared, _, attackedSequence, let digest, _):
-        milestones.append((digest, replica, false, event.step))
+        progressEvents.append((digest, replica, false, event.step))
       case .executedBatch(attackedSequence, let digest):
-        milestones.append((digest, replica, true, event.step))
+        progressEvents.append((digest, replica, true, event.step))
       default: break
       }
     }
-    return grouped(milestones, by: \.digest).map { digest, digestMilestones in
-      let executedReplicas: [ReplicaID] = digestMilestones.filter(\.isExecuted).map(\.replica)
-      let preparedReplicas: [ReplicaID] = digestMilestones.filter { !$0.isExecuted }.map(\.replica)
+    return grouped(progressEvents, by: \.digest).map { digest, requestEvents in
+      let replicasThatExecuted: [ReplicaID] = requestEvents.filter(\.isExecuted).map(\.replica)
+      let replicasThatPrepared: [ReplicaID] = requestEvents.filter { !$0.isExecuted }.map(\.replica)
       let text: String =
-        preparedReplicas.allSatisfy(executedReplicas.contains)
-        ? "\(clause(executedReplicas, "execute")) \(requestPhrase(digest))"
-        : "\(clause(preparedReplicas, "prepare")) \(requestPhrase(digest))"
-          + (executedReplicas.isEmpty ? "" : ", and \(clause(executedReplicas, "execute")) it")
-      let lastStep: Int = digestMilestones[digestMilestones.count - 1].step
+        replicasThatPrepared.allSatisfy(replicasThatExecuted.contains)
+        ? "\(clause(replicasThatExecuted, "execute")) \(requestPhrase(digest))"
+        : "\(clause(replicasThatPrepared, "prepare")) \(requestPhrase(digest))"
+          + (replicasThatExecuted.isEmpty
+            ? "" : ", and \(clause(replicasThatExecuted, "execute")) it")
+      let lastStep: Int = requestEvents[requestEvents.count - 1].step
       // An execution event has no view, so use the view of the request's latest phase change at
       // that replica.
       let view: View? = allEvents.reversed().lazy.compactMap {
-        guard $0.step <= digestMilestones[0].step,
+        guard $0.step <= requestEvents[0].step,
           case .observed(
-            .replica(digestMilestones[0].replica), .phase(_, let view, attackedSequence, digest, _)) =
+            .replica(requestEvents[0].replica), .phase(_, let view, attackedSequence, digest, _)) =
             $0
             .kind
         else { return nil }

@@ -19,16 +19,16 @@ struct AttackSentences {
 
   /// Describes one action of the attacker, such as injecting a fault, forcing a view change or
   /// sending a request.
-  func describeMove(_ steps: [Step]) -> String {
+  func describeAttackerAction(_ steps: [Step]) -> String {
     let commands: [Command] = steps.map(\.command)
     if let clause = requestClause(steps) ?? forgeryClause(commands) { return clause }
     let links: [LinkPattern] = commands.compactMap(\.affectedLinks)
     return switch commands[0] {
     case .fire(.replica, _):
-      timeouts(in: steps.flatMap(\.events)).map(\.text).joined(separator: ", and ")
+      timeoutClauses(in: steps.flatMap(\.events)).map(\.text).joined(separator: ", and ")
         + (steps[0].hadImminentMessage ? " while messages are still in flight" : "")
-    case .cut(let first) where first.bothWays:
-      "\(endpointName(first.from)) is cut off from all messages\(scopeSuffix(first.filter))"
+    case .cut(let cutLinks) where cutLinks.bothWays:
+      "\(endpointName(cutLinks.from)) is cut off from all messages\(viewAndSequenceSuffix(cutLinks.filter))"
     case .cut: "every \(messagesPhrase(links)) is lost"
     case .holdLink: "every \(messagesPhrase(links)) is held back"
     case .heal(let link?): "every held \(messagesPhrase([link])) is released"
@@ -77,10 +77,10 @@ struct AttackSentences {
     }.first
     let operationText: String =
       (operations.first ?? sentRequest?.operation).map { " `\($0.text)`" } ?? ""
-    let name: String =
+    let requestPhrase: String =
       sentRequest.flatMap(requestLabel).map { "request \($0)" } ?? "the request\(operationText)"
     let mainClause: String =
-      "\(client) \(operations.isEmpty ? "resends" : "sends") \(name)\(isToAll ? " to all replicas" : "")"
+      "\(client) \(operations.isEmpty ? "resends" : "sends") \(requestPhrase)\(isToAll ? " to all replicas" : "")"
     return mainClause + deliveryNote + lossNote
   }
 
@@ -108,9 +108,9 @@ struct AttackSentences {
     guard let sender else { return nil }
     let parts: [String] = grouped(forgedMessages, by: \.kind).map { kind, copies in
       let recipientPhrases: [String] = grouped(copies, by: \.request).map { request, copies in
-        "for \(request) to \(copies.map(\.to.description).listed())"
+        "for \(request) to \(copies.map(\.to.description).joinedAsList())"
       }
-      return "a \(kind.rawValue) \(recipientPhrases.listed())"
+      return "a \(kind.rawValue) \(recipientPhrases.joinedAsList())"
     }
     let verbPhrase: String =
       forgedMessages.count < commands.count ? "withholds its own proposals and sends" : "sends"
@@ -129,12 +129,12 @@ struct AttackSentences {
   /// R1`.
   private func messagesPhrase(_ links: [LinkPattern]) -> String {
     let receivers: [String] = links.compactMap(\.to?.description)
-    return (links[0].filter.kind?.rawValue ?? "message") + scopeSuffix(links[0].filter)
+    return (links[0].filter.kind?.rawValue ?? "message") + viewAndSequenceSuffix(links[0].filter)
       + (links[0].from.map { " from \($0)" } ?? "")
-      + (receivers.isEmpty ? "" : " to \(receivers.listed())")
+      + (receivers.isEmpty ? "" : " to \(receivers.joinedAsList())")
   }
 
-  private func scopeSuffix(_ filter: MessageFilter) -> String {
+  private func viewAndSequenceSuffix(_ filter: MessageFilter) -> String {
     (filter.views.map { " of \(formatter.label($0.lowerBound))" } ?? "")
       + (filter.sequences.map { " for \($0.lowerBound.label)" } ?? "")
   }

@@ -8,7 +8,7 @@ extension SearchLimits {
   package init(_ options: [SearchCommand.Option: Int]) {
     self.init(
       maxByzantine: options[.byzantine], maxMovesPerPlan: options[.moves],
-      planLimit: options[.plans],
+      maxPlans: options[.plans],
       maxSeconds: options[.seconds], seed: options[.seed].map(UInt64.init))
   }
 }
@@ -30,13 +30,13 @@ extension AttackSearch {
       return "none among \(planCountText) reaches `\(goal.text)` "
         + "(at most \(pluralised(limits.maxMovesPerPlan, "move")) and \(byzantineCountText))"
     }
-    return attack.moveCount == 0
+    return attack.attackerMoveCount == 0
       ? "`\(goal.text)` becomes true without any fault"
-      : "found `\(goal.text)` in \(pluralised(attack.moveCount, "move")), after trying \(planCountText)"
+      : "found `\(goal.text)` in \(pluralised(attack.attackerMoveCount, "move")), after trying \(planCountText)"
   }
 }
 
-extension NeededFaults {
+extension NeededFaultsSearch {
   /// A sentence that says how many of the injected faults are needed to make `condition` true; it
   /// has no full stop.
   package var summary: String {
@@ -44,7 +44,7 @@ extension NeededFaults {
     guard totalCount > 0 else {
       return "`\(condition.text)` becomes true without any fault on this branch"
     }
-    let needsPhrase: String =
+    let verbPhrase: String =
       switch (neededCount, totalCount) {
       case (0, 1): "does not need the only fault"
       case (1, 1): "needs the only fault"
@@ -53,11 +53,11 @@ extension NeededFaults {
       case (0, _): "needs none of the \(totalCount) faults"
       default: "needs \(neededCount) of the \(totalCount) faults"
       }
-    return "`\(condition.text)` \(needsPhrase) on this branch"
+    return "`\(condition.text)` \(verbPhrase) on this branch"
   }
 
   /// The faults, one per line, under the headings "Needed" and "Not needed".
-  package var lines: [String] {
+  package var faultListLines: [String] {
     [("Needed:", true), ("Not needed:", false)].flatMap { (heading: String, isNeeded: Bool) in
       let rows: [String] = faults.filter { $0.isNeeded == isNeeded }.map {
         "  step \($0.step): \($0.command.text)"

@@ -4,12 +4,12 @@ internal import PBFT
 package import Simulation
 
 /// The content of one protocol's column in the Compare tab.
-package struct ComparedColumn: Sendable {
-  package enum Remark: Sendable { case safety, inapplicableCommand, client, guarantee }
+package struct ComparisonColumn: Sendable {
+  package enum RemarkKind: Sendable { case safety, inapplicableCommand, client, guarantee }
 
   /// The column's full content as a table, for the line-based `--plain` mode.
   package let table: TextTable
-  package let remarks: [(kind: Remark, text: String)]
+  package let remarks: [(kind: RemarkKind, text: String)]
 }
 
 /// Formats one simulation as a column of the Compare tab.
@@ -21,7 +21,7 @@ extension EventFormatter {
   /// formatter, not from `world`, so that they match in every column.
   package func column(
     of world: World, inapplicableCommand: MirroredSimulation.InapplicableCommand?, last count: Int
-  ) -> ComparedColumn {
+  ) -> ComparisonColumn {
     let rows = (0..<world.lastSequence.number).suffix(count).map { index in
       ["\(index + 1)"] + world.machines.map { cell(SequenceNumber(index + 1), $0, in: world) }
     }
@@ -35,13 +35,13 @@ extension EventFormatter {
     }
     let safetyRemark =
       world.gravestViolation.map { violation in
-        let witnessTexts = violation.witnesses.map {
+        let replicaAndRequestTexts = violation.witnesses.map {
           "\($0.replica) \($0.digest.map(name) ?? "nothing")"
         }
         return
-          "VIOLATED \(violation.invariant.name) at seq \(violation.sequence.number): \(Self.list(witnessTexts))"
+          "VIOLATED \(violation.invariant.name) at seq \(violation.sequence.number): \(Self.list(replicaAndRequestTexts))"
       } ?? "safe: nothing violated"
-    var remarks: [(kind: ComparedColumn.Remark, text: String)] = [(.safety, safetyRemark)]
+    var remarks: [(kind: ComparisonColumn.RemarkKind, text: String)] = [(.safety, safetyRemark)]
     if let inapplicableCommand {
       remarks.append(
         (.inapplicableCommand, "not in this cluster: \(inapplicableCommand.command.text)"))
@@ -51,7 +51,7 @@ extension EventFormatter {
     let table: TextTable = TextTable(
       "\(world.protocolName), \(viewLabels.primaryLabel)", ["seq"] + names, rows: rows,
       remarks: remarks.map(\.text) + ["messages so far: \(world.copiesSent)"])
-    return ComparedColumn(table: table, remarks: remarks)
+    return ComparisonColumn(table: table, remarks: remarks)
   }
 
   /// Summarises the faults, as in `1 faulty, 1 tolerated` or `1 Byzantine, 0 tolerated: no
@@ -72,7 +72,7 @@ extension EventFormatter {
     guard progress.phase != nil else { return "" }
     let words: [String?] = [
       progress.digest.map { name(of: $0) }, phaseWord(progress),
-      progress.earlierView.map { phrase(in: $0) },
+      progress.earlierView.map { inViewPhrase($0) },
     ]
     return words.compactMap { $0 }.joined(separator: " ")
   }

@@ -29,7 +29,7 @@ extension EventFormatter {
   package func shortLabel(_ view: View) -> String { "\(terms.viewLetter)\(view.name)" }
 
   /// Returns a phrase such as `in view 1` or, for Multi-Paxos, `in ballot 1.1`.
-  package func phrase(in view: View) -> String { "in \(terms.view) \(view.name)" }
+  package func inViewPhrase(_ view: View) -> String { "in \(terms.view) \(view.name)" }
 
   /// Formats a log that a message carries, as in `{seq 1 A, seq 2 B}`.
   func shortLabel(_ log: ViewLog) -> String {
@@ -52,11 +52,11 @@ extension EventFormatter {
 
   private func fields(_ content: CrashTolerantMessage.Content) -> [MessageField] {
     switch content {
-    case .prepare(let batch, let n, let committed), .accept(let batch, let n, let committed):
+    case .prepare(let batch, let n, let commitNumber), .accept(let batch, let n, let commitNumber):
       [
         MessageField(.sequence, "\(n.number)"), MessageField(.requests, requestsText(batch)),
         field(.requestDigest, batch.digest),
-        MessageField(.other("k", "executed"), "\(committed.number)"),
+        MessageField(.other("k", "executed"), "\(commitNumber.number)"),
       ]
     case .prepareOk(let n), .accepted(let n): [MessageField(.sequence, "\(n.number)")]
     case .commit(let n): [MessageField(.other("k", "executed"), "\(n.number)")]

@@ -8,9 +8,9 @@ extension EventFormatter {
   /// Returns tables that show a leader change in VR or Multi-Paxos, including the logs or promises
   /// that the new leader has received.
   package func leaderChangeTables(in world: World) -> [TextTable] {
-    let acceptors: [PaxosReplica] = world.machines.compactMap(world.paxos)
+    let acceptors: [PaxosReplica] = world.machines.compactMap(world.paxosReplica)
     guard acceptors.isEmpty else { return electionTables(among: acceptors, in: world) }
-    return viewChangeTables(among: world.machines.compactMap(world.viewstamped), in: world)
+    return viewChangeTables(among: world.machines.compactMap(world.viewstampedReplica), in: world)
   }
 
   // MARK: Viewstamped Replication
@@ -104,13 +104,15 @@ extension EventFormatter {
     guard replica.role == .leader, let first = sequences.min(), let last = sequences.max() else {
       return [promisesTable]
     }
-    let rankWord = replica.settings.rulesOff.contains(.highestBallotValue) ? "lowest" : "highest"
+    let highestOrLowest =
+      replica.settings.rulesOff.contains(.highestBallotValue) ? "lowest" : "highest"
     let reproposalRows = (first.number...last.number).map { number in
       let selectedEntry = replica.entryFromPromises(at: SequenceNumber(number))
       return [
         "\(number)", selectedEntry.map { name(of: $0.batch.digest) } ?? "no-op",
         selectedEntry.map {
-          $0.isChosen ? "already chosen" : "from ballot \($0.ballot.name), the \(rankWord) reported"
+          $0.isChosen
+            ? "already chosen" : "from ballot \($0.ballot.name), the \(highestOrLowest) reported"
         } ?? "no promise reports a value",
       ]
     }

@@ -16,10 +16,10 @@ extension EventFormatter {
         + "\(sentence(result))"
     case .drop(_, let message, let from, let to, let loss):
       return
-        "\(messageLabel(message, sentBy: from)) from \(from) to \(to) is lost: \(reason(loss, from, to))"
-    case .duplicate(_, let original, let message, let from, let to, _):
+        "\(messageLabel(message, sentBy: from)) from \(from) to \(to) is lost: \(lossExplanation(loss, from, to))"
+    case .duplicate(_, let originalID, let message, let from, let to, _):
       return
-        "\(messageLabel(message, sentBy: from)) from \(from) to \(to) is duplicated (a copy of #\(original))"
+        "\(messageLabel(message, sentBy: from)) from \(from) to \(to) is duplicated (a copy of #\(originalID))"
     case .hold(_, let message, let from, let to):
       return "\(messageLabel(message, sentBy: from)) from \(from) to \(to) is held back"
     case .release(_, let message, let from, let to, _):
@@ -27,9 +27,9 @@ extension EventFormatter {
     case .alter(let id, let message, let from, let to, let alteration):
       return "#\(id) from \(from) to \(to) is altered (\(alteration.text)) and now reads "
         + messageLabel(message, sentBy: from)
-    case .observed(let owner, let observation): return sentence(observation, of: owner)
+    case .observed(let node, let observation): return sentence(observation, of: node)
     case .write(let replica, let record):
-      return "\(replica) writes \(contents(of: record, at: replica)) to disk"
+      return "\(replica) writes \(recordDescription(of: record, at: replica)) to disk"
     case .ofTwin(let kind):
       let innerEvent = TraceEvent(step: traceEvent.step, time: traceEvent.time, kind: kind)
       return "(second copy) " + sentence(innerEvent)
@@ -63,8 +63,8 @@ extension EventFormatter {
     case .fault(.corruptState(let replica)):
       return "a value in \(replica)'s memory is corrupted, so \(replica) counts as faulty"
     case .fault(.misbehave(let replica, let fault)):
-      return sentence(replica, fault)
-    case .fault(.twin(let replica, let groups)): return twinSentence(replica, groups)
+      return faultAnnouncement(replica, fault)
+    case .fault(.twin(let replica, let groups)): return duplicatedReplicaSentence(replica, groups)
     case .fault(.partition(let groups)):
       let firstGroupText = Self.list(groups.first?.map(\.description) ?? [])
       return
@@ -85,7 +85,7 @@ extension EventFormatter {
     }
   }
 
-  private func twinSentence(_ replica: ReplicaID, _ groups: [[Principal]]) -> String {
+  private func duplicatedReplicaSentence(_ replica: ReplicaID, _ groups: [[Principal]]) -> String {
     let mainClause =
       "from now on \(replica) runs as two copies that share one key and follow the protocol"
     guard groups.count == 2 else { return "\(mainClause); both talk to every node" }
@@ -120,7 +120,7 @@ extension EventFormatter {
   }
 
   /// Returns a clause that explains why a message was lost.
-  package func reason(
+  package func lossExplanation(
     _ loss: TraceEvent.Loss, _ from: Principal, _ to: Principal
   ) -> String {
     switch loss {

@@ -5,7 +5,7 @@ internal import Simulation
 extension EventFormatter {
   /// Announces a new fault, as in `from now on R0 withholds every COMMIT (withhold), towards R1 and
   /// R2`.
-  func sentence(_ replica: ReplicaID, _ fault: FaultSpecification) -> String {
+  func faultAnnouncement(_ replica: ReplicaID, _ fault: FaultSpecification) -> String {
     "from now on \(replica) \(behaviourPhrase(fault))"
   }
 

@@ -11,7 +11,8 @@ extension EventFormatter {
     let headline: String = "\(violation.invariant.name) is violated"
     let problem: String = violationClause(for: violation.invariant)
     let n = violation.sequence
-    let witnessDigests: String = violation.witnesses.map { (witness: Violation.Witness) -> String in
+    let replicaDigestsText: String = violation.witnesses.map {
+      (witness: Violation.Witness) -> String in
       "\(witness.replica) has \(witness.digest.map(name(of:)) ?? "nothing")"
     }.joined(separator: ", ")
     let request = violation.request.map(\.description) ?? "a request"
@@ -19,27 +20,27 @@ extension EventFormatter {
     switch violation.invariant {
     case .preparedUnique, .committedMeansPrepared, .committedSurvives, .heldOnce,
       .decidedMeansHeld, .decidedSurvives:
-      let onlyPrefix = violation.invariant == .decidedMeansHeld ? "only " : ""
+      let qualifier = violation.invariant == .decidedMeansHeld ? "only " : ""
       return
-        "\(headline) at \(n.label) in \(label(violation.view)): \(problem) (\(onlyPrefix)\(witnessDigests))"
+        "\(headline) at \(n.label) in \(label(violation.view)): \(problem) (\(qualifier)\(replicaDigestsText))"
     case .restartConsistent:
       let sequenceSuffix: String = n > .zero ? " at \(n.label)" : ""
       return
         "\(headline)\(sequenceSuffix) in \(label(violation.view)): after a restart, "
         + "\(contradiction(violation))"
     case .checkpointsEqual, .agreement:
-      return "\(headline) at \(n.label): \(problem) (\(witnessDigests))"
+      return "\(headline) at \(n.label): \(problem) (\(replicaDigestsText))"
     case .stableHeld:
       let digest = firstWitness?.digest.map { " \(name(of: $0))" } ?? ""
       let otherWitnessReplicas = violation.witnesses.dropFirst().map(\.replica)
       let replica: String = firstWitness.map(\.replica.description) ?? "a replica"
-      let otherHoldersClause: String =
+      let otherReplicasClause: String =
         otherWitnessReplicas.isEmpty
         ? "no other correct replica took it"
         : "only \(Self.list(otherWitnessReplicas)) also took it"
       return
         "\(headline) at \(n.label): \(replica) treats the checkpoint\(digest) as stable, but "
-        + "\(otherHoldersClause) (f + 1 = \(cluster.weakQuorum) correct replicas needed)"
+        + "\(otherReplicasClause) (f + 1 = \(cluster.weakQuorum) correct replicas needed)"
     case .oneResult:
       let results: String = violation.witnesses.map(executionClause).joined(separator: ", ")
       return "\(headline) for \(request): \(problem) (\(results))"
@@ -70,10 +71,10 @@ extension EventFormatter {
       let client: String = violation.request?.client.description ?? "a client"
       let acceptedResultText: String = violation.acceptedResult.map(quotedIfNeeded) ?? "a result"
       let operation: String = violation.operation.map { " (\($0))" } ?? ""
-      let predecessorNote: String =
+      let earlierOperationClause: String =
         violation.predecessor.map { ", sent after \(completionClause(of: $0))" } ?? ""
       return
-        "\(headline): \(client) accepted \(acceptedResultText) for \(request)\(operation)\(predecessorNote); "
+        "\(headline): \(client) accepted \(acceptedResultText) for \(request)\(operation)\(earlierOperationClause); "
         + "no order of the operations explains this"
     }
   }
@@ -105,7 +106,7 @@ extension EventFormatter {
   /// are none.
   ///
   /// An example is `2 results are not checked yet`.
-  package func clause(_ backlog: LinearizabilityBacklog) -> String? {
+  package func uncheckedSummary(of backlog: LinearizabilityBacklog) -> String? {
     var parts: [String] = []
     if let key = backlog.abandonedKeys.first {
       let count: Int = backlog.abandonedKeys.count
@@ -156,19 +157,20 @@ extension EventFormatter {
   private func clause(_ fault: Guarantee.Fault) -> String {
     let crashPhrase = fault.isCrashed ? "has crashed" : fault.isRecovering ? "is recovering" : nil
     let behaviourPhrases =
-      fault.behaviours.map(verb) + (fault.hasTwin ? ["runs as two copies"] : [])
+      fault.behaviours.map(misbehaviourPhrase) + (fault.hasTwin ? ["runs as two copies"] : [])
     let pastFaultPhrase =
-      fault.isPermanent && behaviourPhrases.isEmpty
+      fault.wasEverByzantine && behaviourPhrases.isEmpty
       ? fault.hasLostState ? "has lost its state" : "misbehaved earlier" : nil
-    let words = behaviourPhrases + [pastFaultPhrase, crashPhrase].compactMap { $0 }
-    return "\(fault.replica) \(words.joined(separator: " and "))"
+    let phrases = behaviourPhrases + [pastFaultPhrase, crashPhrase].compactMap { $0 }
+    return "\(fault.replica) \(phrases.joined(separator: " and "))"
   }
 
   /// Returns a verb phrase for a Byzantine behaviour, such as `is silent`.
-  func verb(_ behaviour: ActiveFault.Behaviour) -> String {
+  func misbehaviourPhrase(_ behaviour: ActiveFault.Behaviour) -> String {
     switch behaviour {
     case .silence: "is silent"
-    case .equivocation(let plan): plan.partner.map { "colludes with \($0)" } ?? "equivocates"
+    case .equivocation(let plan):
+      plan.colludingPrimary.map { "colludes with \($0)" } ?? "equivocates"
     case .misconduct(let specification): specification.kind.title(under: settings)
     }
   }
@@ -176,7 +178,7 @@ extension EventFormatter {
   /// How many correct replicas must prepare a request before it commits.
   ///
   /// The text is a formula such as `f + 1 = 2` where that applies, and otherwise a plain number.
-  private var requiredPreparersText: String {
+  private var requiredReplicaCountText: String {
     cluster.blockingSetSize == cluster.weakQuorum
       ? "f + 1 = \(cluster.weakQuorum)" : "\(cluster.blockingSetSize)"
   }
@@ -186,7 +188,7 @@ extension EventFormatter {
     switch invariant {
     case .preparedUnique: "correct replicas prepared different requests in the same view"
     case .committedMeansPrepared:
-      "a request was committed before \(requiredPreparersText) correct replicas prepared it"
+      "a request was committed before \(requiredReplicaCountText) correct replicas prepared it"
     case .committedSurvives: "a new view lost a committed request"
     case .agreement: "correct replicas executed different requests"
     case .oneResult: "correct replicas got different results for the same request"

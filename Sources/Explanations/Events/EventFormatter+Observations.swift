@@ -5,7 +5,7 @@ internal import PBFT
 /// and as sentences.
 extension EventFormatter {
   /// Returns the keyword that identifies this kind of observation in the plain-text trace.
-  func plainKind(_ observation: Observation) -> String {
+  func traceKeyword(_ observation: Observation) -> String {
     switch observation {
     case .judged, .judgedLater: "judge"
     case .held: "rule"
@@ -28,7 +28,7 @@ extension EventFormatter {
   /// trace.
   ///
   /// The trace prints them after the name of the replica or client.
-  func plainFields(_ observation: Observation, of owner: Principal) -> [String] {
+  func traceFields(_ observation: Observation, of owner: Principal) -> [String] {
     switch observation {
     case .judged(let ruleResult), .held(let ruleResult): traceFields(ruleResult)
     case .judgedLater(let message, let ruleResult):
@@ -47,8 +47,8 @@ extension EventFormatter {
         "\(proof.sequence) \(proof.digest.map(name(of:)) ?? "-")", "h \(low.number)",
         "H \(high.number)",
       ]
-    case .view(let view, let active, let viewEntry):
-      ["\(view) \(active ? "active" : "changing")"] + traceFields(viewEntry?.selection)
+    case .view(let view, let active, let newViewDetails):
+      ["\(view) \(active ? "active" : "changing")"] + traceFields(newViewDetails?.selection)
     case .accepted(let timestamp, let result, let replicas):
       [
         "\(owner)/\(timestamp.number)", "= \(quotedIfNeeded(result))",
@@ -73,11 +73,11 @@ extension EventFormatter {
   /// Returns the trace fields for a new view's re-proposals: min-s, max-s and the set O.
   private func traceFields(_ selection: Selection?) -> [String] {
     guard let selection else { return [] }
-    let expectedRows = selection.rows.map { "\($0.sequence) \(name(of: $0.digest))" }
-    let adoptedRows = selection.reproposals.map { "\($0.sequence) \(name(of: $0.digest))" }
-    return ["min-s \(selection.minS.number)", "max-s \(selection.maxS.number)"] + adoptedRows
+    let expectedProposals = selection.rows.map { "\($0.sequence) \(name(of: $0.digest))" }
+    let actualProposals = selection.reproposals.map { "\($0.sequence) \(name(of: $0.digest))" }
+    return ["min-s \(selection.minS.number)", "max-s \(selection.maxS.number)"] + actualProposals
       + (selection.unverifiedPrePrepares == nil
-        ? [] : ["O should be {\(expectedRows.joined(separator: ", "))}"])
+        ? [] : ["O should be {\(expectedProposals.joined(separator: ", "))}"])
   }
 
   /// Returns a sentence that describes a protocol event reported by a replica or client.
@@ -112,9 +112,9 @@ extension EventFormatter {
         + "\(low.number) and H = \(high.number)"
     case .transferred(let n, _):
       return "\(owner) installs the state of the checkpoint at \(n.label)"
-    case .view(let view, let active, let viewEntry):
+    case .view(let view, let active, let newViewDetails):
       return active
-        ? "\(owner) \(terms.enterViewVerb) \(label(view))\(reproposalClause(viewEntry?.selection))"
+        ? "\(owner) \(terms.enterViewVerb) \(label(view))\(reproposalClause(newViewDetails?.selection))"
         : "\(owner) \(terms.startViewChangePhrase) \(label(view))"
     case .accepted(let timestamp, let result, let replicas):
       return
@@ -169,20 +169,22 @@ extension EventFormatter {
   /// nil.
   private func reproposalClause(_ selection: Selection?) -> String {
     guard let selection else { return "" }
-    var rows = selection.reproposals.prefix(20).map {
+    var listedProposals = selection.reproposals.prefix(20).map {
       "\($0.sequence.label) \(name(of: $0.digest))"
     }
-    let unlistedCount = selection.reproposals.count + selection.omittedRowCount - rows.count
-    if unlistedCount > 0 { rows.append("and \(unlistedCount) more") }
-    let reproposedText: String = rows.isEmpty ? "nothing" : rows.joined(separator: ", ")
+    let unlistedCount =
+      selection.reproposals.count + selection.omittedRowCount - listedProposals.count
+    if unlistedCount > 0 { listedProposals.append("and \(unlistedCount) more") }
+    let reproposedText: String =
+      listedProposals.isEmpty ? "nothing" : listedProposals.joined(separator: ", ")
     let omissionNote: String =
       selection.omittedRowCount > 0
       ? "; the NEW-VIEW omits \(selection.omittedRowCount) of them" : ""
-    let expectedRows = selection.rows.prefix(20).map {
+    let expectedProposals = selection.rows.prefix(20).map {
       "\($0.sequence.label) \(name(of: $0.digest))"
     }
     let expectedText: String =
-      expectedRows.isEmpty ? "nothing" : expectedRows.joined(separator: ", ")
+      expectedProposals.isEmpty ? "nothing" : expectedProposals.joined(separator: ", ")
     let mismatchNote: String =
       selection.unverifiedPrePrepares == nil
       ? "" : ". A correct NEW-VIEW would re-propose \(expectedText)"

@@ -6,13 +6,13 @@ extension EventFormatter {
   /// Formats a trace event as a line with stable columns: step, time in seconds, kind, nodes and
   /// details.
   package func traceLine(_ traceEvent: TraceEvent) -> String {
-    let kind = plainKind(traceEvent.kind)
-    let (nodes, details) = plainFields(traceEvent.kind)
+    let kind = traceKeyword(traceEvent.kind)
+    let (nodes, details) = traceFields(traceEvent.kind)
     let time = Self.decimalSeconds(traceEvent.time.microseconds, atLeast: 3)
-    let decimalCount = time.split(separator: ".").last?.count ?? 3
+    let decimalPlaces = time.split(separator: ".").last?.count ?? 3
     let fixedColumns = [
       "\(traceEvent.step)".leftPadded(5),
-      time.leftPadded(decimalCount + 5) + "".padded(6 - decimalCount),
+      time.leftPadded(decimalPlaces + 5) + "".padded(6 - decimalPlaces),
       kind.padded(9), nodes.padded(11),
     ]
     let text = (fixedColumns + details).joined(separator: "  ")
@@ -20,7 +20,7 @@ extension EventFormatter {
   }
 
   /// The trace's name for this kind of event.
-  private func plainKind(_ kind: TraceEvent.Kind) -> String {
+  private func traceKeyword(_ kind: TraceEvent.Kind) -> String {
     switch kind {
     case .command: "command"
     case .send: "send"
@@ -30,8 +30,8 @@ extension EventFormatter {
     case .hold: "hold"
     case .release: "release"
     case .alter: "alter"
-    case .ofTwin(let kind): plainKind(kind)
-    case .observed(_, let observation): plainKind(observation)
+    case .ofTwin(let kind): traceKeyword(kind)
+    case .observed(_, let observation): traceKeyword(observation)
     case .timerSet, .timerFired, .timerStopped: "timer"
     case .crash: "crash"
     case .restart: "restart"
@@ -42,7 +42,7 @@ extension EventFormatter {
   }
 
   /// Returns the nodes involved in an event, and the remaining fields of its trace line.
-  private func plainFields(_ kind: TraceEvent.Kind) -> (nodes: String, details: [String]) {
+  private func traceFields(_ kind: TraceEvent.Kind) -> (nodes: String, details: [String]) {
     switch kind {
     case .command(let command), .fault(let command): ("-", [command.text])
     case .send(let id, let message, let from, let to, let arrivalTime):
@@ -52,12 +52,12 @@ extension EventFormatter {
       )
     case .receive(let id, let message, let from, let to, let result):
       ("\(to) <- \(from)", [traceLabelWithID(id, message, from)] + traceFields(result))
-    case .drop(let id, let message, let from, let to, let loss):
-      ("\(from) -> \(to)", [traceLabelWithID(id, message, from), loss.rawValue])
-    case .duplicate(let id, let original, let message, let from, let to, let arrivalTime):
+    case .drop(let id, let message, let from, let to, let lossReason):
+      ("\(from) -> \(to)", [traceLabelWithID(id, message, from), lossReason.rawValue])
+    case .duplicate(let id, let originalID, let message, let from, let to, let arrivalTime):
       (
         "\(from) -> \(to)",
-        [traceLabelWithID(id, message, from), "of #\(original)", Self.dueTimeText(arrivalTime)]
+        [traceLabelWithID(id, message, from), "of #\(originalID)", Self.dueTimeText(arrivalTime)]
       )
     case .hold(let id, let message, let from, let to):
       ("\(from) -> \(to)", [traceLabelWithID(id, message, from)])
@@ -65,9 +65,9 @@ extension EventFormatter {
       ("\(from) -> \(to)", [traceLabelWithID(id, message, from), Self.dueTimeText(arrivalTime)])
     case .alter(let id, let message, let from, let to, let alteration):
       ("\(from) -> \(to)", [traceLabelWithID(id, message, from), alteration.text])
-    case .ofTwin(let kind): markedAsTwin(plainFields(kind))
+    case .ofTwin(let kind): appendingSecondCopyLabel(traceFields(kind))
     case .observed(let principal, let observation):
-      ("\(principal)", plainFields(observation, of: principal))
+      ("\(principal)", traceFields(observation, of: principal))
     case .timerSet(let principal, let timer, let due):
       ("\(principal)", ["\(timer.keyword) set", Self.dueTimeText(due)])
     case .timerFired(let principal, let timer): ("\(principal)", ["\(timer.keyword) fired"])
@@ -87,7 +87,7 @@ extension EventFormatter {
     }
   }
 
-  private func markedAsTwin(_ fields: (nodes: String, details: [String])) -> (
+  private func appendingSecondCopyLabel(_ fields: (nodes: String, details: [String])) -> (
     nodes: String, details: [String]
   ) {
     (fields.nodes, fields.details + ["second copy"])
@@ -123,24 +123,24 @@ extension EventFormatter {
   func traceFields(_ result: RuleResult) -> [String] {
     [
       result.verdict.keyword,
-      ([result.rule.name] + traceWords(result.values)).joined(separator: " "),
+      ([result.rule.name] + formattedTraceValues(result.values)).joined(separator: " "),
     ]
   }
 
-  private func traceWords(_ values: Values) -> [String] {
-    let hasTally = values[.have] != nil && values[.need] != nil
+  private func formattedTraceValues(_ values: Values) -> [String] {
+    let hasVoteCount = values[.have] != nil && values[.need] != nil
     var words: [String] = []
-    if hasTally, let voteCount = values[.have], let requiredCount = values[.need] {
+    if hasVoteCount, let voteCount = values[.have], let requiredCount = values[.need] {
       words.append("\(voteCount) of \(requiredCount)")
     }
     for (name, number) in values.namedNumbers
-    where !(hasTally && [.have, .need, .n].contains(name)) {
-      words.append(traceWord(name, number))
+    where !(hasVoteCount && [.have, .need, .n].contains(name)) {
+      words.append(formattedTraceValue(name, number))
     }
     return words
   }
 
-  private func traceWord(_ name: Quantity, _ number: Int) -> String {
+  private func formattedTraceValue(_ name: Quantity, _ number: Int) -> String {
     switch name {
     case .none: ""
     case .n: "n=\(number)"

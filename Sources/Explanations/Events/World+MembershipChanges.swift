@@ -56,7 +56,7 @@ extension World {
   /// only four members, it replaces the replica instead of removing it, where possible.
   package func suggestedChange(of replica: ReplicaID) -> MembershipChange {
     let change = membershipChange(toggling: replica)
-    let isTooSmall = !change.leaving.isEmpty && members.cluster.replicaCount <= 4
-    return isTooSmall ? replacement(of: replica) ?? change : change
+    let wouldLeaveTooFewMembers = !change.leaving.isEmpty && members.cluster.replicaCount <= 4
+    return wouldLeaveTooFewMembers ? replacement(of: replica) ?? change : change
   }
 }

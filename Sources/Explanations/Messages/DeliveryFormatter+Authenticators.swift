@@ -27,21 +27,23 @@ extension DeliveryFormatter {
   }
 
   /// Whether the message has MACs instead of a signature.
-  package var hasMACs: Bool { !sentCopy.message.authenticator.isEmpty }
+  package var hasMACs: Bool { !recipientCopy.message.authenticator.isEmpty }
 
   /// The status of the recipient's MAC, and the number of the session key used for it; nil if the
   /// message has no MAC for the recipient.
   package var recipientMAC: (keyNumber: Int, status: MACEntry.Status)? {
-    entries(of: sentCopy.message, computesTags: false).first { $0.receiver == sentCopy.to }
-      .map { ($0.keyNumber, $0.status) }
+    entries(of: recipientCopy.message, computesTags: false).first {
+      $0.receiver == recipientCopy.to
+    }
+    .map { ($0.keyNumber, $0.status) }
   }
 
   /// A description of the message's authenticator, including whether this recipient can verify its
   /// MAC.
   package var authenticatorText: AuthenticatorText {
-    let message: Message = sentCopy.message
+    let message: Message = recipientCopy.message
     let entries: [MACEntry] = entries(of: message, computesTags: true)
-    let status: MACEntry.Status? = entries.first { $0.receiver == sentCopy.to }?.status
+    let status: MACEntry.Status? = entries.first { $0.receiver == recipientCopy.to }?.status
     let rule: Rule = status == .oldKey ? .keyCurrent : .authentic
     let rejectionSentence: String =
       world.rulesOff.contains(rule)
@@ -49,13 +51,15 @@ extension DeliveryFormatter {
       : "Rule \(rule.name) rejects the message. "
     let headline: String =
       switch status {
-      case .valid: "The MAC for \(sentCopy.to) shows that the message is from \(message.author). "
-      case .oldKey: "The MAC for \(sentCopy.to) uses a key that \(sentCopy.to) has replaced. "
-      case nil: "The authenticator has no MAC for \(sentCopy.to). "
+      case .valid:
+        "The MAC for \(recipientCopy.to) shows that the message is from \(message.author). "
+      case .oldKey:
+        "The MAC for \(recipientCopy.to) uses a key that \(recipientCopy.to) has replaced. "
+      case nil: "The authenticator has no MAC for \(recipientCopy.to). "
       case .invalid:
         message.signedBy.flatMap { $0 == message.author ? nil : $0 }.map {
           "The message claims to come from \(message.author), but its MACs use \($0)'s keys. "
-        } ?? "The MAC for \(sentCopy.to) is invalid. "
+        } ?? "The MAC for \(recipientCopy.to) is invalid. "
       }
     let detail: String =
       status == .valid ? "It proves nothing to anybody else (section 5.2). " : rejectionSentence
@@ -66,12 +70,14 @@ extension DeliveryFormatter {
 
   /// Descriptions of the authenticators that clients attached to the requests in a PRE-PREPARE.
   package var embeddedAuthenticators: [AuthenticatorText] {
-    guard case .prePrepare(_, let batch?) = sentCopy.message else { return [] }
+    guard case .prePrepare(_, let batch?) = recipientCopy.message else { return [] }
     return batch.requests.filter { !$0.signature.authenticator.isEmpty }.map { request in
       let entries: [MACEntry] = entries(of: .request(request), computesTags: true)
-      let isValid: Bool = entries.contains { $0.receiver == sentCopy.to && $0.status == .valid }
+      let isValid: Bool = entries.contains {
+        $0.receiver == recipientCopy.to && $0.status == .valid
+      }
       let headline: String =
-        "The embedded REQUEST \(request) has \(isValid ? "a valid" : "no valid") MAC for \(sentCopy.to). "
+        "The embedded REQUEST \(request) has \(isValid ? "a valid" : "no valid") MAC for \(recipientCopy.to). "
       return AuthenticatorText(
         heading: SignatureText(
           isValid: isValid, headline: headline, detail: "The authenticator of \(request.client):"),
@@ -82,7 +88,9 @@ extension DeliveryFormatter {
   /// A description of whether the recipient can verify the MACs of the VIEW-CHANGEs inside a
   /// NEW-VIEW; nil for other messages.
   var embeddedViewChangesText: SignatureText? {
-    guard case .newView(let newView) = sentCopy.message, case .replica(let id) = sentCopy.to else {
+    guard case .newView(let newView) = recipientCopy.message,
+      case .replica(let id) = recipientCopy.to
+    else {
       return nil
     }
     // Two VIEW-CHANGEs need no check: the recipient's own and the primary's. The MAC of the
@@ -132,7 +140,7 @@ extension DeliveryFormatter {
     // The keys of clients never change.
     guard case .replica = message.author, case .replica(let id) = receiver else { return false }
     let receiverCopy: SentCopy? =
-      receiver == sentCopy.to ? sentCopy : sentMessage.copies.first { $0.to == receiver }
+      receiver == recipientCopy.to ? recipientCopy : sentMessage.copies.first { $0.to == receiver }
     if case .judged(let result)? = receiverCopy?.status {
       return result.rule == .keyCurrent && result.verdict == .refused
     }

@@ -15,7 +15,7 @@ extension DeliveryFormatter {
   /// A description of who the message claims to be from, who actually signed it, and whether it is
   /// therefore rejected.
   package var signatureText: SignatureText {
-    let message = sentCopy.message
+    let message = recipientCopy.message
     let author = message.author
     if isUnsigned {
       return SignatureText(
@@ -55,11 +55,11 @@ extension DeliveryFormatter {
   /// A sentence saying that the sender relays another node's message; nil if the message is not
   /// relayed.
   package var relayNote: String? {
-    let author = sentCopy.message.author
-    guard author != sentMessage.from, sentCopy.message.isFromClaimedSender else { return nil }
+    let author = recipientCopy.message.author
+    guard author != sentMessage.from, recipientCopy.message.isFromClaimedSender else { return nil }
     if isUnsigned { return "\(sentMessage.from) relays the message." }
     guard !hasMACs else {
-      return sentCopy.message.kind == .request
+      return recipientCopy.message.kind == .request
         ? "\(sentMessage.from) relays the request with \(author)'s original authenticator."
         : "\(sentMessage.from) relays the message, but under rule own-words a MAC counts only when "
           + "\(author) itself delivers it."
@@ -86,14 +86,14 @@ extension DeliveryFormatter {
   package var verificationRows: [(label: String, value: String)] {
     guard let signatureCheck else { return [] }
     let keyLabel: String =
-      sentCopy.message.keyEpoch.map {
+      recipientCopy.message.keyEpoch.map {
         world.settings.isReconfigurable ? "key for epoch \($0)" : "key"
       }
       ?? "long-term key"
     return [
       (
         "result",
-        "\(signatureCheck.isValid ? "valid" : "invalid") under \(sentCopy.message.author)'s \(keyLabel)"
+        "\(signatureCheck.isValid ? "valid" : "invalid") under \(recipientCopy.message.author)'s \(keyLabel)"
       ),
       ("public key", Self.hexadecimal(signatureCheck.publicKey)),
       ("signature", Self.hexadecimal(signatureCheck.signature)),
@@ -102,7 +102,7 @@ extension DeliveryFormatter {
 
   private var signatureCheck: SignatureCheck? {
     guard !isUnsigned, world.configuration.scheme == .ed25519 else { return nil }
-    return sentCopy.message.signatureCheck(in: KeyDirectory(seed: world.configuration.seed))
+    return recipientCopy.message.signatureCheck(in: KeyDirectory(seed: world.configuration.seed))
   }
 
   /// Formats bytes as hexadecimal in groups of eight bytes, so that a line can break between
@@ -116,8 +116,10 @@ extension DeliveryFormatter {
   /// A description of the signatures on the messages nested inside this message; nil if there are
   /// none.
   package var embeddedSignaturesText: SignatureText? {
-    if world.settings.usesMACs, sentCopy.message.kind == .newView { return embeddedViewChangesText }
-    let innerMessages = Self.embeddedMessages(in: sentCopy.message)
+    if world.settings.usesMACs, recipientCopy.message.kind == .newView {
+      return embeddedViewChangesText
+    }
+    let innerMessages = Self.embeddedMessages(in: recipientCopy.message)
     guard !innerMessages.isEmpty else { return nil }
     let invalidNames = innerMessages.filter { !$0.isAuthentic }.map(\.name)
     guard invalidNames.isEmpty else {

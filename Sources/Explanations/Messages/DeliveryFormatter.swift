@@ -7,7 +7,7 @@ package struct DeliveryFormatter: Sendable {
   let formatter: EventFormatter
   let world: World
   let sentMessage: SentMessage
-  let sentCopy: SentCopy
+  let recipientCopy: SentCopy
   /// The recipient of the message.
   ///
   /// The `twin` fault runs a replica as two instances; the endpoint says which instance receives
@@ -15,10 +15,11 @@ package struct DeliveryFormatter: Sendable {
   let recipient: LinkEndpoint
 
   package init(
-    _ sentCopy: SentCopy, of sentMessage: SentMessage, to recipient: LinkEndpoint, in world: World,
+    _ recipientCopy: SentCopy, of sentMessage: SentMessage, to recipient: LinkEndpoint,
+    in world: World,
     _ formatter: EventFormatter
   ) {
-    (self.sentCopy, self.sentMessage, self.recipient) = (sentCopy, sentMessage, recipient)
+    (self.recipientCopy, self.sentMessage, self.recipient) = (recipientCopy, sentMessage, recipient)
     (self.world, self.formatter) = (world, formatter)
   }
 
@@ -28,7 +29,7 @@ package struct DeliveryFormatter: Sendable {
   package struct VerdictText: Sendable {
     package let ruleResult: RuleResult
     /// The start of the sentence, such as `R2 rejects the message at 0.21 s under rule`.
-    package let prefix: String
+    package let textBeforeRuleName: String
     /// The end of the sentence, which says why the recipient handled the message that way.
     package let reason: String
   }
@@ -38,16 +39,16 @@ package struct DeliveryFormatter: Sendable {
   /// The message may be in flight, held back in the network, lost, or buffered for a later view. In
   /// other cases the value is nil.
   package var statusSentence: String? {
-    switch sentCopy.status {
+    switch recipientCopy.status {
     case .onItsWay(let due):
       "The message is in flight from \(sentMessage.from) and arrives at \(due.roundedSecondsText) s."
     case .held: "The message from \(sentMessage.from) is held back. Press w to release it."
-    case .lost(let loss):
-      "\(recipient) never receives the message, which was lost at \(sentCopy.finalStatusTime?.roundedSecondsText ?? "") s "
-        + "(\(formatter.reason(loss, sentMessage.from, sentCopy.to)))."
+    case .lost(let lossReason):
+      "\(recipient) never receives the message, which was lost at \(recipientCopy.finalStatusTime?.roundedSecondsText ?? "") s "
+        + "(\(formatter.lossExplanation(lossReason, sentMessage.from, recipientCopy.to)))."
     case .judged(let result):
-      result.rule == .higherViewKept && sentCopy.judgedLater == nil
-        ? sentCopy.message.view.map {
+      result.rule == .higherViewKept && recipientCopy.deferredResult == nil
+        ? recipientCopy.message.view.map {
           "\(recipient) will process the message when it enters view \($0.name)."
         } : nil
     case .unsent, .own, .gone, .unknown: nil
@@ -57,31 +58,36 @@ package struct DeliveryFormatter: Sendable {
   /// Descriptions of how the recipient handled the message: on arrival and, if it buffered the
   /// message, again later.
   package var verdicts: [VerdictText] {
-    guard case .judged(let result) = sentCopy.status else { return [] }
-    let arrivalText = verdictText(result, Self.verb(result.verdict), at: sentCopy.finalStatusTime)
-    guard let laterVerdict = sentCopy.judgedLater else { return [arrivalText] }
-    let verb = "later \(Self.verb(laterVerdict.finding.verdict))"
+    guard case .judged(let result) = recipientCopy.status else { return [] }
+    let arrivalText = verdictText(
+      result, Self.presentTenseVerbPhrase(result.verdict), at: recipientCopy.finalStatusTime)
+    guard let laterVerdict = recipientCopy.deferredResult else { return [arrivalText] }
+    let verb = "later \(Self.presentTenseVerbPhrase(laterVerdict.finding.verdict))"
     return [arrivalText, verdictText(laterVerdict.finding, verb, at: laterVerdict.time)]
   }
 
   /// What would happen if the message were delivered now, found by trying it in a copy of the
   /// simulation.
   package enum Prediction: Sendable {
-    case judged(VerdictText)
+    case received(VerdictText)
     case lost(String)
   }
 
   package var prediction: Prediction? {
-    guard sentCopy.status.isPending else { return nil }
+    guard recipientCopy.status.isPending else { return nil }
     var futureWorld = world
-    guard let events = try? futureWorld.perform(.deliver(.number(sentCopy.id))) else { return nil }
+    guard let events = try? futureWorld.perform(.deliver(.number(recipientCopy.id))) else {
+      return nil
+    }
     for traceEvent in events {
       switch traceEvent.kind.unwrappingTwin {
-      case .receive(sentCopy.id, _, _, _, let result):
-        let verb = "would \(Self.infinitive(result.verdict)) if it arrived now,"
-        return .judged(verdictText(result, verb, at: nil))
-      case .drop(sentCopy.id, _, let from, let to, let loss):
-        return .lost("If it arrived now, it would be lost (\(formatter.reason(loss, from, to))).")
+      case .receive(recipientCopy.id, _, _, _, let result):
+        let verb = "would \(Self.infinitiveVerbPhrase(result.verdict)) if it arrived now,"
+        return .received(verdictText(result, verb, at: nil))
+      case .drop(recipientCopy.id, _, let from, let to, let lossReason):
+        return .lost(
+          "If it arrived now, it would be lost (\(formatter.lossExplanation(lossReason, from, to)))."
+        )
       default: continue
       }
     }
@@ -93,11 +99,11 @@ package struct DeliveryFormatter: Sendable {
   {
     let timeSuffix = instant.map { " at \($0.roundedSecondsText) s" } ?? ""
     return VerdictText(
-      ruleResult: result, prefix: "\(recipient) \(verb)\(timeSuffix) under rule ",
+      ruleResult: result, textBeforeRuleName: "\(recipient) \(verb)\(timeSuffix) under rule ",
       reason: formatter.verdictExplanation(of: result))
   }
 
-  fileprivate static func verb(_ verdict: Verdict) -> String {
+  fileprivate static func presentTenseVerbPhrase(_ verdict: Verdict) -> String {
     switch verdict {
     case .accepted: "accepts the message"
     case .kept: "buffers the message"
@@ -107,7 +113,7 @@ package struct DeliveryFormatter: Sendable {
     }
   }
 
-  private static func infinitive(_ verdict: Verdict) -> String {
+  private static func infinitiveVerbPhrase(_ verdict: Verdict) -> String {
     switch verdict {
     case .accepted: "accept the message"
     case .kept: "buffer the message"
@@ -125,9 +131,10 @@ extension EventFormatter {
   {
     switch status {
     case .judged(let result):
-      "\(recipient) \(DeliveryFormatter.verb(result.verdict)) under rule \(result.rule.name): "
+      "\(recipient) \(DeliveryFormatter.presentTenseVerbPhrase(result.verdict)) under rule \(result.rule.name): "
         + "\(verdictExplanation(of: result))."
-    case .lost(let loss): "The message is lost: \(reason(loss, sender, recipient))."
+    case .lost(let lossReason):
+      "The message is lost: \(lossExplanation(lossReason, sender, recipient))."
     case .held: "The message is held back."
     case .onItsWay, .unsent, .own, .gone, .unknown: "The message is in flight."
     }

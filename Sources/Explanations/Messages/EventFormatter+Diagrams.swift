@@ -6,7 +6,7 @@ package import Simulation
 /// The titles and labels of diagrams, on the screen and in exported files.
 extension EventFormatter {
   package func title(of diagram: MessageDiagram) -> String {
-    if diagram.isRead, case .request(let client, let timestamp) = diagram.subject {
+    if diagram.isReadOnlyRequest, case .request(let client, let timestamp) = diagram.subject {
       return "Read-only request \(timestamp.number) of \(client)"
     }
     return title(of: diagram.subject)
@@ -22,14 +22,15 @@ extension EventFormatter {
     case .retransmission(let client, let timestamp):
       "Request \(timestamp.number) of \(client) again"
     case .catchUp: "Catching up"
-    case .housekeeping: "Housekeeping"
+    case .maintenanceTraffic: "Housekeeping"
     }
   }
 
   /// The heading of each column.
   package func headings(of diagram: MessageDiagram) -> [String] {
     diagram.columns.map {
-      $0 == .commit && diagram.repliesDuringCommit ? "commit & reply" : $0.rawValue.lowercased()
+      $0 == .commit && diagram.hasRepliesInCommitColumn
+        ? "commit & reply" : $0.rawValue.lowercased()
     }
   }
 
@@ -46,18 +47,18 @@ extension EventFormatter {
       return [
         "\(name) \(timer.keyword) timer expires", "\(name) \(timer.keyword) timer", "\(name) timer",
       ]
-    case .observed(_, .view(let view, let active, _)):
+    case .observed(_, .view(let view, let isActive, _)):
       return [
-        "\(name) \(active ? "enters" : "requests") \(terms.view) \(view.name)",
-        "\(active ? "enters" : "requests") \(shortLabel(view))",
+        "\(name) \(isActive ? "enters" : "requests") \(terms.view) \(view.name)",
+        "\(isActive ? "enters" : "requests") \(shortLabel(view))",
       ]
     case .observed(.client(let client), .accepted(let timestamp, let result, _)):
       let request: String = "\(client)/\(timestamp.number)"
       return ["\(request) accepted: \(result)", "\(request) accepted", request]
     case .observed(_, .rolledBack(let rolledBackExecution)):
-      let action: String = "rolls back \(rolledBackExecution.sequence.label)"
+      let rollbackText: String = "rolls back \(rolledBackExecution.sequence.label)"
       return [
-        "\(name) \(action) \(self.name(of: rolledBackExecution.batch.digest))", action,
+        "\(name) \(rollbackText) \(self.name(of: rolledBackExecution.batch.digest))", rollbackText,
         "rolls back",
       ]
     case .violation(let violation):

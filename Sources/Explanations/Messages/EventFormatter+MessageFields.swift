@@ -68,7 +68,7 @@ extension EventFormatter {
   ) -> String? {
     guard !field.isNested else { return nil }
     if case .benign = message { return field.kind == .type ? purpose(of: message.kind) : nil }
-    if let meaning = meaningUnderOptimisations(of: field, in: message) { return meaning }
+    if let meaning = optimisationFieldHelp(of: field, in: message) { return meaning }
     return switch field.kind {
     case .type: purpose(of: message.kind)
     case .view, .ballot:
@@ -97,7 +97,7 @@ extension EventFormatter {
     return switch kind {
     case .viewChange, .viewChangeAck: "the requested view; its primary would be \(primary)"
     case .newView: "the new view; its primary is \(primary)"
-    default: "the \(terms.viewOwner) of this \(terms.view) is \(primary)"
+    default: "the \(terms.termForViewLeader) of this \(terms.view) is \(primary)"
     }
   }
 

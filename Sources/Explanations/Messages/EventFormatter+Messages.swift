@@ -7,35 +7,47 @@ extension EventFormatter {
     let kind = message.kind.rawValue
     switch message {
     case .request(let request): return "\(kind) \(request) \(request.operation.text)"
-    case .prePrepare(let m, _):
-      return "\(kind) \(m.view) \(label(m.sequence)) \(name(of: m.digest))"
-    case .prepare(let m): return "\(kind) \(m.view) \(label(m.sequence)) \(name(of: m.digest))"
-    case .commit(let m): return "\(kind) \(m.view) \(label(m.sequence)) \(name(of: m.digest))"
-    case .reply(let m):
-      return "\(kind) \(shortLabel(m.view)) \(m.client)/\(m.timestamp.number) \(resultText(of: m))"
-    case .checkpoint(let m): return "\(kind) \(label(m.sequence)) \(name(of: m.digest))"
-    case .viewChange(let m):
-      if let claims = m.claims { return "\(kind) \(m.view) \(shortLabel(claims))" }
-      let proofLabels = m.prepared.map { "\(label($0.sequence)) \($0.view) \(name(of: $0.digest))" }
+    case .prePrepare(let prePrepare, _):
       return
-        "\(kind) \(m.view) C \(label(m.stable.sequence)) P {\(proofLabels.joined(separator: ", "))}"
-    case .newView(let m):
-      let sendersText = m.viewChanges.map(\.replica.description).joined(separator: " ")
-      return "\(kind) \(m.view) V {\(sendersText)} O {\(shortLabel(m.prePrepares))}"
-    case .status(let m):
-      return "\(kind) \(m.view) h \(m.lowWatermark.number) executed \(m.lastExecuted.number)"
-    case .fetch(let m): return "\(kind) \(shortLabel(m.item))"
-    case .data(let m): return "\(kind) \(shortLabel(m.item))"
-    case .epoch(let m):
-      let members = m.proofs.last.map { " {\(replicaListText($0.members.primaryOrder))}" } ?? ""
-      return "\(kind) \(m.number)\(members)"
-    case .benign(let m): return shortLabel(m)
-    case .read(let m):
-      return "\(kind) \(m.request) \(m.request.operation.text)"
-        + (m.wantsFullReplies ? " (full replies)" : "")
-    case .viewChangeAck(let m): return "\(kind) \(m.view) for \(m.subject)"
-    case .newKey(let m): return "\(kind) \(m.counter)"
-    case .decided(let m): return "\(kind) \(label(m.sequence)) \(name(of: m.digest))"
+        "\(kind) \(prePrepare.view) \(label(prePrepare.sequence)) \(name(of: prePrepare.digest))"
+    case .prepare(let prepare):
+      return "\(kind) \(prepare.view) \(label(prepare.sequence)) \(name(of: prepare.digest))"
+    case .commit(let commit):
+      return "\(kind) \(commit.view) \(label(commit.sequence)) \(name(of: commit.digest))"
+    case .reply(let reply):
+      return
+        "\(kind) \(shortLabel(reply.view)) \(reply.client)/\(reply.timestamp.number) \(resultText(of: reply))"
+    case .checkpoint(let checkpoint):
+      return "\(kind) \(label(checkpoint.sequence)) \(name(of: checkpoint.digest))"
+    case .viewChange(let viewChange):
+      if let claims = viewChange.claims {
+        return "\(kind) \(viewChange.view) \(shortLabel(claims))"
+      }
+      let proofLabels = viewChange.prepared.map {
+        "\(label($0.sequence)) \($0.view) \(name(of: $0.digest))"
+      }
+      return
+        "\(kind) \(viewChange.view) C \(label(viewChange.stable.sequence)) P {\(proofLabels.joined(separator: ", "))}"
+    case .newView(let newView):
+      let sendersText = newView.viewChanges.map(\.replica.description).joined(separator: " ")
+      return "\(kind) \(newView.view) V {\(sendersText)} O {\(shortLabel(newView.prePrepares))}"
+    case .status(let status):
+      return
+        "\(kind) \(status.view) h \(status.lowWatermark.number) executed \(status.lastExecuted.number)"
+    case .fetch(let fetch): return "\(kind) \(shortLabel(fetch.item))"
+    case .data(let data): return "\(kind) \(shortLabel(data.item))"
+    case .epoch(let epoch):
+      let membersText =
+        epoch.proofs.last.map { " {\(replicaListText($0.members.primaryOrder))}" } ?? ""
+      return "\(kind) \(epoch.number)\(membersText)"
+    case .benign(let crashTolerantMessage): return shortLabel(crashTolerantMessage)
+    case .read(let read):
+      return "\(kind) \(read.request) \(read.request.operation.text)"
+        + (read.wantsFullReplies ? " (full replies)" : "")
+    case .viewChangeAck(let ack): return "\(kind) \(ack.view) for \(ack.subject)"
+    case .newKey(let newKey): return "\(kind) \(newKey.counter)"
+    case .decided(let decision):
+      return "\(kind) \(label(decision.sequence)) \(name(of: decision.digest))"
     }
   }
 
@@ -70,51 +82,60 @@ extension EventFormatter {
 
   private func contentFields(_ message: Message) -> [MessageField] {
     switch message {
-    case .request(let m):
+    case .request(let request):
       [
-        MessageField(.operation, m.operation.text),
-        MessageField(.timestamp, "\(m.timestamp.number)"),
-        MessageField(.client, "\(m.client)"), field(.requestDigest, m.digest),
+        MessageField(.operation, request.operation.text),
+        MessageField(.timestamp, "\(request.timestamp.number)"),
+        MessageField(.client, "\(request.client)"), field(.requestDigest, request.digest),
       ]
-    case .prePrepare(let m, let batch):
-      voteFields(m.view, m.sequence, m.digest) + [MessageField(.requests, requestsText(batch))]
-    case .prepare(let m): voteFields(m.view, m.sequence, m.digest)
-    case .commit(let m): voteFields(m.view, m.sequence, m.digest)
-    case .reply(let m):
+    case .prePrepare(let prePrepare, let batch):
+      voteFields(prePrepare.view, prePrepare.sequence, prePrepare.digest) + [
+        MessageField(.requests, requestsText(batch))
+      ]
+    case .prepare(let prepare): voteFields(prepare.view, prepare.sequence, prepare.digest)
+    case .commit(let commit): voteFields(commit.view, commit.sequence, commit.digest)
+    case .reply(let reply):
       [
-        MessageField(`protocol`.hasBallots ? .ballot : .view, m.view.name),
-        MessageField(.timestamp, "\(m.timestamp.number)"),
-        MessageField(.client, "\(m.client)"),
-      ] + resultFields(of: m)
-    case .checkpoint(let m):
-      [MessageField(.sequence, "\(m.sequence.number)"), field(.stateDigest, m.digest)]
-    case .viewChange(let m): viewChangeFields(m)
-    case .newView(let m): newViewFields(m)
-    case .status(let m): statusFields(m)
-    case .fetch(let m):
-      [MessageField(.other(nil, "asks for"), shortLabel(m.item)), field(.digest, m.item.digest)]
-    case .data(let m):
+        MessageField(`protocol`.hasBallots ? .ballot : .view, reply.view.name),
+        MessageField(.timestamp, "\(reply.timestamp.number)"),
+        MessageField(.client, "\(reply.client)"),
+      ] + resultFields(of: reply)
+    case .checkpoint(let checkpoint):
       [
-        MessageField(.other(nil, "answers"), shortLabel(m.item)),
-        field(.other("d", "requested"), m.item.digest),
-      ] + dataFields(m)
-    case .epoch(let m):
-      [MessageField(.other("e", "epoch"), "\(m.number)")] + m.proofs.flatMap(epochFields)
-    case .benign(let m): fields(m)
-    case .read(let m):
-      contentFields(.request(m.request))
-        + (m.wantsFullReplies
+        MessageField(.sequence, "\(checkpoint.sequence.number)"),
+        field(.stateDigest, checkpoint.digest),
+      ]
+    case .viewChange(let viewChange): viewChangeFields(viewChange)
+    case .newView(let newView): newViewFields(newView)
+    case .status(let status): statusFields(status)
+    case .fetch(let fetch):
+      [
+        MessageField(.other(nil, "asks for"), shortLabel(fetch.item)),
+        field(.digest, fetch.item.digest),
+      ]
+    case .data(let data):
+      [
+        MessageField(.other(nil, "answers"), shortLabel(data.item)),
+        field(.other("d", "requested"), data.item.digest),
+      ] + dataFields(data)
+    case .epoch(let epoch):
+      [MessageField(.other("e", "epoch"), "\(epoch.number)")]
+        + epoch.proofs.flatMap(reconfigurationFields)
+    case .benign(let crashTolerantMessage): fields(crashTolerantMessage)
+    case .read(let read):
+      contentFields(.request(read.request))
+        + (read.wantsFullReplies
           ? [MessageField(.other(nil, "asks for"), "the full result from every replica")] : [])
-    case .viewChangeAck(let m):
+    case .viewChangeAck(let ack):
       [
-        MessageField(.view, m.view.name), MessageField(.author, "\(m.subject)"),
-        field(.digest, m.digest),
+        MessageField(.view, ack.view.name), MessageField(.author, "\(ack.subject)"),
+        field(.digest, ack.digest),
       ]
-    case .newKey(let m): [MessageField(.counter, "\(m.counter)")]
-    case .decided(let m):
+    case .newKey(let newKey): [MessageField(.counter, "\(newKey.counter)")]
+    case .decided(let decision):
       [
-        MessageField(.sequence, "\(m.sequence.number)"), field(.digest, m.digest),
-        MessageField(.requests, requestsText(m.batch)),
+        MessageField(.sequence, "\(decision.sequence.number)"), field(.digest, decision.digest),
+        MessageField(.requests, requestsText(decision.batch)),
       ]
     }
   }
@@ -123,7 +144,7 @@ extension EventFormatter {
   ///
   /// They give the new members, the last sequence number of the old membership, and the
   /// checkpoint's signers and digest.
-  private func epochFields(_ proof: EpochProof) -> [MessageField] {
+  private func reconfigurationFields(_ proof: EpochProof) -> [MessageField] {
     let members = proof.members
     let digest = Snapshot.digest(of: proof.service, [members])
     return [

@@ -39,12 +39,14 @@ extension EventFormatter {
   ///
   /// For example, `P {seq 1 v0 A}` says that request A prepared at sequence number 1 in view 0.
   func shortLabel(_ claims: Claims) -> String {
-    func list(_ entries: [Claims.Entry]) -> String {
+    func entriesText(_ entries: [Claims.Entry]) -> String {
       entries.map { "\(label($0.sequence)) \($0.view) \(name(of: $0.digest))" }
         .joined(separator: ", ")
     }
-    let checkpoints: String = claims.checkpoints.map { label($0.sequence) }.joined(separator: ", ")
-    return "C {\(checkpoints)} P {\(list(claims.prepared))} Q {\(list(claims.prePrepared))}"
+    let checkpointsText: String = claims.checkpoints.map { label($0.sequence) }.joined(
+      separator: ", ")
+    return
+      "C {\(checkpointsText)} P {\(entriesText(claims.prepared))} Q {\(entriesText(claims.prePrepared))}"
   }
 
   /// Returns one field each for *h*, *C*, *P* and *Q* of a MAC-authenticated VIEW-CHANGE.
@@ -69,7 +71,7 @@ extension EventFormatter {
   ///
   /// The text lists the replicas that claim to have prepared or pre-prepared the request. If none
   /// claims to have prepared it, the text says so or names it as the null request.
-  func justificationFromClaims(of proposal: PrePrepare, in message: NewView) -> String {
+  func macProposalExplanation(of proposal: PrePrepare, in message: NewView) -> String {
     func claimants(_ set: KeyPath<Claims, [Claims.Entry]>) -> [ReplicaID] {
       message.viewChanges.filter { viewChange in
         (viewChange.claims?[keyPath: set] ?? []).contains {
@@ -98,21 +100,21 @@ extension EventFormatter {
     let receiversWithInvalidMAC: [ReplicaID] = message.authenticator.receivers.filter {
       !message.isAuthentic(for: $0)
     }
-    let note: String =
+    let problemSuffix: String =
       !message.isFromClaimedSender
       ? ", but the message names \(message.author) as its sender"
       : receiversWithInvalidMAC.isEmpty
         ? "" : ", with invalid MACs for \(Self.list(receiversWithInvalidMAC))"
-    return MessageField(.authenticator, macAuthorName + note)
+    return MessageField(.authenticator, macAuthorName + problemSuffix)
   }
 
   /// Returns the help text for a message field that is specific to MACs or another optimisation;
   /// nil if there is no such text.
-  func meaningUnderOptimisations(of field: MessageField, in message: Message) -> String? {
+  func optimisationFieldHelp(of field: MessageField, in message: Message) -> String? {
     switch (message, field.kind) {
     case (.viewChange(let viewChange), _) where viewChange.claims != nil:
       Self.macViewChangeFieldMeanings[field.kind]
-    case (.prePrepare(let proposal, _), .requests) where !proposal.isSigned:
+    case (.prePrepare(let proposal, _), .requests) where !proposal.hasDigitalSignature:
       "not covered by the MACs; their digest must equal d"
     case (.reply(let reply), .execution):
       reply.kind == .read

@@ -35,7 +35,7 @@ extension EventFormatter {
     var fields = [MessageField(.view, "\(message.view.name)")]
     for change in message.viewChanges {
       let wrongViewNote = change.view == message.view ? "" : ", but for \(label(change.view))"
-      let verb: String = change.isSigned ? "signed" : "authenticated"
+      let verb: String = change.hasDigitalSignature ? "signed" : "authenticated"
       let forgeryNote = change.isFromClaimedSender ? "" : ", not \(verb) by \(change.replica)"
       fields.append(
         MessageField(
@@ -64,7 +64,7 @@ extension EventFormatter {
   /// its sequence number, or be the null request if there is no certificate.
   private func justification(of prePrepare: PrePrepare, in message: NewView) -> String {
     if message.viewChanges.contains(where: { $0.claims != nil }) {
-      return justificationFromClaims(of: prePrepare, in: message)
+      return macProposalExplanation(of: prePrepare, in: message)
     }
     let proofs = message.viewChanges.flatMap { change in
       change.prepared.filter { $0.sequence == prePrepare.sequence }.map { (change.replica, $0) }

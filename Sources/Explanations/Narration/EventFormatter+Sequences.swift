@@ -7,7 +7,7 @@ internal import Simulation
 extension EventFormatter {
   /// Names the phase of a sequence number in at most twelve characters.
   package func phaseWord(_ progress: SequenceProgress) -> String {
-    switch progress.remark {
+    switch progress.detail {
     case .withheld: "not sent"
     case .fetching: "digest only"
     case .preparedIn: "was prepared"
@@ -18,8 +18,8 @@ extension EventFormatter {
     }
   }
 
-  package func remarkText(_ progress: SequenceProgress) -> String? {
-    switch progress.remark {
+  package func phaseDetailText(_ progress: SequenceProgress) -> String? {
+    switch progress.detail {
     case .earlyVotes(let count): pluralised(count, "early vote")
     case .preparedIn(let view): "in view \(view.name)"
     case .fetching: "fetching"
@@ -28,7 +28,7 @@ extension EventFormatter {
     case .replacedBy(let digest): "now holds \(name(of: digest))"
     case .rolledBack(let view): "from view \(view.name)"
     case .unverified: "invalid MAC"
-    case .forwarded: "via DECIDED"
+    case .reportedCommitted: "via DECIDED"
     case .withheld, .tentative, nil: nil
     }
   }
@@ -36,11 +36,11 @@ extension EventFormatter {
   /// Describes a sequence number's progress, as in `seq 1 A prepared (2 of 3 COMMITs)`.
   package func sentence(_ progress: SequenceProgress) -> String {
     let detail: String? =
-      progress.votes.map { "\($0.have) of \($0.need) \($0.kind.pluralName)" }
-      ?? remarkText(progress)
+      progress.votes.map { "\($0.receivedCount) of \($0.requiredCount) \($0.kind.pluralName)" }
+      ?? phaseDetailText(progress)
     return [
       "seq \(progress.sequence.number)", progress.digest.map(name), phaseWord(progress),
-      detail.map { "(\($0))" }, progress.earlierView.map(phrase(in:)),
+      detail.map { "(\($0))" }, progress.earlierView.map(inViewPhrase),
     ]
     .compactMap { $0 }.joined(separator: " ")
   }

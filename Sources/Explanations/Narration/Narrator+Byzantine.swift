@@ -13,21 +13,21 @@ extension Narrator {
     var recipients: [Principal] = []
     var sendCount: Int = 0
     /// The arrival time, if the message takes longer than the maximum latency; otherwise nil.
-    var lateArrival: Instant?
+    var delayedArrivalTime: Instant?
   }
 
   private func multicasts(in stepEvents: [TraceEvent]) -> [Multicast] {
     var multicasts: [Multicast] = []
     for traceEvent in stepEvents {
-      guard case .send(_, let message, let from, let to, let due) = traceEvent.kind,
+      guard case .send(_, let message, let from, let to, let arrivalTime) = traceEvent.kind,
         world.isFaultySender(from)
       else { continue }
       let index: Int = multicasts.firstIndex { $0.message == message } ?? multicasts.count
       if index == multicasts.count { multicasts.append(Multicast(message: message, sender: from)) }
       if !multicasts[index].recipients.contains(to) { multicasts[index].recipients.append(to) }
       multicasts[index].sendCount += 1
-      if let due, due > traceEvent.time + world.configuration.mostLatency {
-        multicasts[index].lateArrival = due
+      if let arrivalTime, arrivalTime > traceEvent.time + world.configuration.mostLatency {
+        multicasts[index].delayedArrivalTime = arrivalTime
       }
     }
     return multicasts
@@ -38,18 +38,18 @@ extension Narrator {
   ///
   /// An example is `R0 equivocates: seq 1 is A for R1 and R2, B for R3`.
   func equivocationDescriptions(in stepEvents: [TraceEvent]) -> [String]? {
-    let ownMulticasts: [Multicast] = multicasts(in: stepEvents).filter {
+    let unforgedMulticasts: [Multicast] = multicasts(in: stepEvents).filter {
       $0.message.author == $0.sender
     }
-    for multicast in ownMulticasts {
+    for multicast in unforgedMulticasts {
       let message: Message = multicast.message
-      let recipientsByRequest: [(name: String, recipients: [Principal])] = ownMulticasts.compactMap
-      { other in
-        guard other.message.kind == message.kind, other.message.view == message.view,
-          other.message.sequence == message.sequence, let digest = other.message.requestDigest
-        else { return nil }
-        return (formatter.name(of: digest), other.recipients)
-      }
+      let recipientsByRequest: [(name: String, recipients: [Principal])] =
+        unforgedMulticasts.compactMap { other in
+          guard other.message.kind == message.kind, other.message.view == message.view,
+            other.message.sequence == message.sequence, let digest = other.message.requestDigest
+          else { return nil }
+          return (formatter.name(of: digest), other.recipients)
+        }
       guard let n = message.sequence,
         recipientsByRequest.contains(where: { $0.name != recipientsByRequest[0].name })
       else {
@@ -60,7 +60,7 @@ extension Narrator {
         "\(multicast.sender) equivocates: \(isProposal ? "" : "in its \(message.kind.rawValue), ")seq \(n.number) is "
       return [
         openingText
-          + recipientsByRequest.map { "\($0.name) for \(names($0.recipients))" }.joined(
+          + recipientsByRequest.map { "\($0.name) for \(recipientsText($0.recipients))" }.joined(
             separator: ", "),
         openingText + EventFormatter.list(recipientsByRequest.map(\.name)),
       ]
@@ -85,10 +85,14 @@ extension Narrator {
       return "sends \(contentText(multicast.message))"
         + (multicast.message.isFromClaimedSender
           ? "" : " in the name of \(multicast.message.author)")
-        + " to \(names(multicast.recipients))" + (repeatCount > 1 ? " \(repeatCount) times" : "")
+        + " to \(recipientsText(multicast.recipients))"
+        + (repeatCount > 1 ? " \(repeatCount) times" : "")
         + invalidMACPhrase(in: multicast)
-        + (multicast.lateArrival.map { ", delayed until \(formatter.seconds($0))" } ?? "")
-    } + withheldMessages.map { "withholds \($0.kind.rawValue) from \(names($0.recipients))" }
+        + (multicast.delayedArrivalTime.map { ", delayed until \(formatter.seconds($0))" } ?? "")
+    }
+      + withheldMessages.map {
+        "withholds \($0.kind.rawValue) from \(recipientsText($0.recipients))"
+      }
   }
 
   /// Returns a phrase such as ` with an invalid MAC for R1`; empty if no replica gets an invalid
@@ -102,10 +106,11 @@ extension Narrator {
     }
     if rejectingRecipients.isEmpty { return "" }
     return " with an invalid MAC"
-      + (rejectingRecipients == multicast.recipients ? "" : " for \(names(rejectingRecipients))")
+      + (rejectingRecipients == multicast.recipients
+        ? "" : " for \(recipientsText(rejectingRecipients))")
   }
 
-  private func names(_ nodes: [Principal]) -> String {
+  private func recipientsText(_ nodes: [Principal]) -> String {
     nodes.count > 4 ? "\(nodes.count) replicas" : EventFormatter.list(nodes.map(\.description))
   }
 
@@ -120,12 +125,12 @@ extension Narrator {
     switch message {
     case .reply(let reply):
       return reply.isDigest ? "a digest REPLY" : "REPLY \(quoted(reply.result))"
-    case .viewChange(let change):
+    case .viewChange(let viewChange):
       let preparedEntries: [(SequenceNumber, Digest)] =
-        change.claims?.prepared.map { ($0.sequence, $0.digest) }
-        ?? change.prepared.map { ($0.sequence, $0.digest) }
+        viewChange.claims?.prepared.map { ($0.sequence, $0.digest) }
+        ?? viewChange.prepared.map { ($0.sequence, $0.digest) }
       fields += [
-        "checkpoint \(change.lowWatermark.number)", "prepared " + entriesText(preparedEntries),
+        "checkpoint \(viewChange.lowWatermark.number)", "prepared " + entriesText(preparedEntries),
       ]
     case .newView(let newView):
       fields += [

@@ -8,11 +8,12 @@ internal import Simulation
 extension Narrator {
   /// Explains why a replica resends messages in response to a STATUS or NEW-KEY message.
   func reasonForResending(in stepEvents: [TraceEvent]) -> String? {
-    guard let cause = stepEvents.first?.kind,
-      case .receive(_, let message, let from, _, _) = cause.unwrappingTwin
+    guard let triggeringEvent = stepEvents.first?.kind,
+      case .receive(_, let message, let from, _, _) = triggeringEvent.unwrappingTwin
     else { return nil }
-    let resentMessages: [Message] = stepEvents.filter { $0.kind.isResend(after: cause) }.compactMap(
-      \.kind.messageWithID?.message)
+    let resentMessages: [Message] = stepEvents.filter { $0.kind.isResend(after: triggeringEvent) }
+      .compactMap(
+        \.kind.messageWithID?.message)
     guard let first = resentMessages.first else { return nil }
     guard case .status = message else { return "\(from) now rejects MACs under its old key" }
     let viewChangeKinds: [Message.Kind] = [.viewChange, .viewChangeAck, .newView]

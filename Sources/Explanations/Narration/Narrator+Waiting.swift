@@ -7,26 +7,26 @@ internal import Simulation
 extension Narrator {
   /// A condition that the cluster is waiting for, with alternative descriptions of it from longest
   /// to shortest.
-  package struct Wait {
+  package struct WaitExplanation {
     package let condition: AwaitedCondition
-    let phrases: [String]
+    let alternativeTexts: [String]
     /// The chain of reasons why the condition is not met yet.
     let reason: Reason?
   }
 
   /// Alternative texts for the screen's "Waiting for" line, from longest to shortest; empty if
   /// nothing is awaited.
-  package var awaitedDescriptions: [String] {
+  package var waitingForTexts: [String] {
     guard world.supports(.inspection) else {
       return world.clients.compactMap(\.outstandingRequest).prefix(1).map {
         "a reply to \($0.client)"
       }
     }
-    let variantsByRequest: [[String]] = waitingRequests.prefix(2).map(descriptionVariants)
-    guard let firstVariants = variantsByRequest.first else { return replicaWaitDescriptions }
-    return variantsByRequest.dropFirst().filter { $0 != firstVariants }.map {
-      "\(firstVariants[0]). Also for \($0[0])"
-    } + firstVariants
+    let textsByRequest: [[String]] = waitingRequests.prefix(2).map(descriptionVariants)
+    guard let firstRequestTexts = textsByRequest.first else { return replicaWaitDescriptions }
+    return textsByRequest.dropFirst().filter { $0 != firstRequestTexts }.map {
+      "\(firstRequestTexts[0]). Also for \($0[0])"
+    } + firstRequestTexts
   }
 
   /// The unanswered requests, roughly in order of execution.
@@ -45,18 +45,19 @@ extension Narrator {
   }
 
   private func descriptionVariants(_ waiting: WaitingRequest) -> [String] {
-    if let twinProgress = world.twinProgress(with: waiting.request).first {
+    if let secondCopyProgress = world.twinProgress(with: waiting.request).first {
       return [
-        "a reply to \(waiting.request.client); \(formatter.sentence(twinProgress))",
+        "a reply to \(waiting.request.client); \(formatter.sentence(secondCopyProgress))",
         "a reply to \(waiting.request.client)",
       ]
     }
-    return descriptionVariants(wait(of: waiting))
+    return descriptionVariants(waitExplanation(for: waiting))
   }
 
-  private func descriptionVariants(_ wait: Wait) -> [String] {
-    let phraseSuffixes: [String] = endings(of: wait)
-    return wait.phrases.flatMap { phrase in phraseSuffixes.map { phrase + $0 } } + wait.phrases
+  private func descriptionVariants(_ wait: WaitExplanation) -> [String] {
+    let phraseSuffixes: [String] = waitingLineSuffixes(for: wait)
+    return wait.alternativeTexts.flatMap { phrase in phraseSuffixes.map { phrase + $0 } }
+      + wait.alternativeTexts
   }
 
   /// A text that explains in full why each unanswered request is waiting, and then lists the
@@ -66,18 +67,20 @@ extension Narrator {
   /// client.
   package var reasonsForWaiting: String {
     guard world.supports(.inspection) else {
-      return awaitedDescriptions.first ?? "no client is waiting for a result"
+      return waitingForTexts.first ?? "no client is waiting for a result"
     }
     let requestExplanations: [String] = world.waitingRequests().map { waiting in
-      let twinSentences: [String] = world.twinProgress(with: waiting.request).map(
+      let secondCopySentences: [String] = world.twinProgress(with: waiting.request).map(
         formatter.sentence)
       return "\(waiting.request): "
-        + EventFormatter.joinedAsSentences(twinSentences + [formatter.sentence(waiting.reason)])
+        + EventFormatter.joinedAsSentences(
+          secondCopySentences + [formatter.sentence(waiting.reason)])
     }
-    let clauses: [String] =
+    let explanations: [String] =
       requestExplanations.isEmpty ? ["no client is waiting for a result"] : requestExplanations
     return EventFormatter.joinedAsSentences(
-      (suggestsCommands ? clauses : clauses.withoutRemedies) + NetworkSummary(world).sentences)
+      (suggestsCommands ? explanations : explanations.withoutSuggestedCommands)
+        + NetworkSummary(world).faultDescriptions)
   }
 
   /// Descriptions of what the replicas still wait for once every client has its result.
@@ -105,7 +108,9 @@ extension Narrator {
           "\(id) to execute seq \(n.number)"
         ]
       return descriptionVariants(
-        Wait(condition: .milestone(.executed, n, at: id), phrases: phrases, reason: reason))
+        WaitExplanation(
+          condition: .stageReached(.executed, n, at: id), alternativeTexts: phrases, reason: reason)
+      )
     }
     for id in replicas {
       guard let nextCheckpoint = world.pbft(id).flatMap(world.nextCheckpointTally),
@@ -122,7 +127,7 @@ extension Narrator {
   }
 
   /// Returns the condition that an unanswered request is currently waiting for.
-  package func wait(of waiting: WaitingRequest) -> Wait {
+  package func waitExplanation(for waiting: WaitingRequest) -> WaitExplanation {
     var reason: Reason = waiting.reason
     // "Executed tentatively" or "rolled back" does not tell the user which message is missing. If
     // such a reason has a single cause, report that cause instead.
@@ -133,8 +138,10 @@ extension Narrator {
     let replyPhrase: String = "a reply to \(name.client)"
     let (condition, phrases): DescribedCondition =
       awaitedCondition(reason, for: name)
-      ?? (.replies(name), ["\(replyPhrase): \(formatter.brief(reason.fact))", replyPhrase])
-    return Wait(condition: condition, phrases: phrases, reason: reason)
+      ?? (
+        .replies(name), ["\(replyPhrase): \(formatter.briefDescription(reason.fact))", replyPhrase]
+      )
+    return WaitExplanation(condition: condition, alternativeTexts: phrases, reason: reason)
   }
 
   private typealias DescribedCondition = (subject: AwaitedCondition, phrases: [String])
@@ -144,7 +151,7 @@ extension Narrator {
   ///
   /// Returns nil if `reason` implies no specific condition.
   private func awaitedCondition(_ reason: Reason, for name: RequestName) -> DescribedCondition? {
-    let primaryTerm: String = formatter.terms.primary
+    let wordForPrimary: String = formatter.terms.primary
     switch reason.fact {
     case .votes(let kind, let n, let id, let voteCount, let requiredCount):
       let missingVotesText: String = missingCountPhrase(kind, voteCount, requiredCount)
@@ -169,17 +176,17 @@ extension Narrator {
     case .requestMissing(let request, let id, let view):
       return (
         .request(request, view, at: id),
-        ["\(request.client)'s request at the \(primaryTerm) \(id)", "the request at \(id)"]
+        ["\(request.client)'s request at the \(wordForPrimary) \(id)", "the request at \(id)"]
       )
     case .primary(let id, _, .crashed):
       guard hasPendingEvent(reason) else {
         return reason.causes.first.flatMap { awaitedCondition($0, for: name) }
       }
-      return (.timeout, ["a timeout, as the \(primaryTerm) \(id) has crashed", "a timeout"])
+      return (.timeout, ["a timeout, as the \(wordForPrimary) \(id) has crashed", "a timeout"])
     case .primary(let id, let view, .misbehaves):
       return (
-        .primaryOrTimeout(id, view),
-        ["the faulty \(primaryTerm) \(id), or a timeout", "\(id) or a timeout"]
+        .timeoutUnderFaultyPrimary(id, view),
+        ["the faulty \(wordForPrimary) \(id), or a timeout", "\(id) or a timeout"]
       )
     case .fewActive(let view, _, let requiredCount):
       return (
@@ -192,13 +199,13 @@ extension Narrator {
       return (.proposal(n, view, at: id), ["\(id) to propose seq \(n.number)"])
     case .notYet(let id, let phase, let n):
       return reason.causes.first.flatMap { awaitedCondition($0, for: name) }
-        ?? (.milestone(phase, n, at: id), ["seq \(n.number) to be \(phase.name) at \(id)"])
+        ?? (.stageReached(phase, n, at: id), ["seq \(n.number) to be \(phase.name) at \(id)"])
     case .tentative, .rolledBack:
       return reason.causes.first { $0.fact != .split }.flatMap { awaitedCondition($0, for: name) }
     case .fullResult(let client, _, _): return (.result(name), ["the full result at \(client)"])
     case .decisions(let id, let n, let decisionCount, let requiredCount):
       return (
-        .decisions(n, at: id),
+        .decidedMessages(n, at: id),
         [
           "\(missingCountPhrase(.decided, decisionCount, requiredCount)) for seq \(n.number) at \(id)"
         ]
@@ -219,7 +226,7 @@ extension Narrator {
         return nil
       }
       return (
-        .milestone(.executed, world.lastExecuted(of: id).next, at: id),
+        .stageReached(.executed, world.lastExecuted(of: id).next, at: id),
         ["\(id) to fetch the state at seq \(n.number)", "\(id) to fetch the state"]
       )
     default: return nil
@@ -230,7 +237,7 @@ extension Narrator {
     switch fact {
     case .unverifiedRequest(let id, let n, _, _):
       return (
-        .milestone(.prePrepared, n, at: id),
+        .stageReached(.prePrepared, n, at: id),
         ["a backup to vouch for seq \(n.number), whose request \(id) cannot verify"]
       )
     case .unconfirmed(let id, let view, let author, let ackCount, let requiredCount):

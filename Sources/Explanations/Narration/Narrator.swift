@@ -32,41 +32,45 @@ package struct Narrator {
     }
     // For a command, describe its first effect, which is the next trace event.
     if case .command = cause.kind, stepEvents.count > 1 { cause = stepEvents[1] }
-    if let equivocation = equivocationDescriptions(in: stepEvents) { return equivocation }
+    if let descriptions = equivocationDescriptions(in: stepEvents) { return descriptions }
     guard let actor = cause.kind.participant else { return describeExternalEvent(cause) }
     let isFaulty: Bool = world.isFaultySender(actor)
-    let outcomeClauses: [String] = outcomes(of: stepEvents, at: actor, isFaulty: isFaulty)
-    guard let action = triggerClause(cause.kind.unwrappingTwin, hasOutcome: !outcomeClauses.isEmpty)
+    let outcomeClauses: [String] = describeOutcomes(of: stepEvents, at: actor, isFaulty: isFaulty)
+    guard
+      let triggerText = triggerClause(
+        cause.kind.unwrappingTwin, hasOutcome: !outcomeClauses.isEmpty)
     else {
       return describeExternalEvent(cause)
     }
     let name: String = if case .ofTwin = cause.kind { "\(actor)'s second copy" } else { "\(actor)" }
     func sentence(_ parts: [String]) -> String { "\(name) \(EventFormatter.list(parts))" }
-    let sendClauses: [String] = sendingClauses(in: stepEvents, after: cause.kind.unwrappingTwin)
+    let sendClauses: [String] = describeSentMessages(
+      in: stepEvents, after: cause.kind.unwrappingTwin)
     let reason: String =
       (mismatchClause(in: cause) ?? reasonForResending(in: stepEvents)
       ?? reason(for: cause.kind.unwrappingTwin, hasOutcome: !outcomeClauses.isEmpty)).map {
         ": \($0)"
       }
       ?? ""
-    let shortestVariants: [String] = [
-      sentence(outcomeClauses.isEmpty ? [action] : Array(outcomeClauses.suffix(1)))
+    let shortestSentences: [String] = [
+      sentence(outcomeClauses.isEmpty ? [triggerText] : Array(outcomeClauses.suffix(1)))
     ]
-    let faultySends: [String] = isFaulty ? faultySendClauses(in: stepEvents) : []
-    guard faultySends.isEmpty else {
+    let misbehaviourClauses: [String] = isFaulty ? faultySendClauses(in: stepEvents) : []
+    guard misbehaviourClauses.isEmpty else {
       return [
-        sentence([action] + outcomeClauses + faultySends), sentence(faultySends),
-        sentence([faultySends[0]]),
+        sentence([triggerText] + outcomeClauses + misbehaviourClauses),
+        sentence(misbehaviourClauses),
+        sentence([misbehaviourClauses[0]]),
       ]
-        + shortestVariants
+        + shortestSentences
     }
-    let fullSentence: String = sentence([action] + outcomeClauses + sendClauses)
-    let resendVariants: [String] =
+    let fullSentence: String = sentence([triggerText] + outcomeClauses + sendClauses)
+    let resendSentences: [String] =
       stepEvents.contains { $0.kind.isResend(after: cause.kind) }
       ? [sentence(sendClauses) + reason, sentence(sendClauses)] : []
-    return [fullSentence + reason] + resendVariants.prefix(1) + [fullSentence]
-      + resendVariants.dropFirst()
-      + (outcomeClauses.isEmpty ? [] : [sentence(outcomeClauses + sendClauses)]) + shortestVariants
+    return [fullSentence + reason] + resendSentences.prefix(1) + [fullSentence]
+      + resendSentences.dropFirst()
+      + (outcomeClauses.isEmpty ? [] : [sentence(outcomeClauses + sendClauses)]) + shortestSentences
   }
 
   /// Describes what triggered a step at a node, such as "times out"; nil if `cause` is not a
@@ -92,29 +96,33 @@ package struct Narrator {
   ///
   /// For a forwarded message, the text also names the original sender.
   package func name(_ message: Message, sentBy sender: Principal) -> String {
-    let kind: String =
+    let messageName: String =
       (message.author == sender ? "" : "\(message.author)'s ") + message.kind.rawValue
-    if case .viewChangeAck(let ack) = message { return "\(kind) for \(ack.subject)'s VIEW-CHANGE" }
+    if case .viewChangeAck(let ack) = message {
+      return "\(messageName) for \(ack.subject)'s VIEW-CHANGE"
+    }
     if case .reply(let reply) = message, reply.kind == .tentative || reply.isDigest {
       return (reply.kind == .tentative ? "tentative " : "") + (reply.isDigest ? "digest " : "")
-        + kind
+        + messageName
     }
-    if let digest = message.requestDigest { return "\(kind) for \(formatter.name(of: digest))" }
+    if let digest = message.requestDigest {
+      return "\(messageName) for \(formatter.name(of: digest))"
+    }
     if message.kind.role(in: formatter.protocol) == .elect, let view = message.view {
-      return "\(kind) for \(formatter.terms.view) \(view.name)"
+      return "\(messageName) for \(formatter.terms.view) \(view.name)"
     }
-    return message.sequence.map { "\(kind) for seq \($0.number)" } ?? kind
+    return message.sequence.map { "\(messageName) for seq \($0.number)" } ?? messageName
   }
 
   /// Returns clauses that describe a step's effects on a node.
   ///
   /// Joining a view change and rolling back an execution each get a clause. Of the other state
   /// changes, only the most important is described.
-  private func outcomes(of stepEvents: [TraceEvent], at actor: Principal, isFaulty: Bool)
+  private func describeOutcomes(of stepEvents: [TraceEvent], at actor: Principal, isFaulty: Bool)
     -> [String]
   {
-    var mostImportant: (rank: Int, text: String)?
-    var joinClauses: [String] = []
+    var topRankedOutcome: (rank: Int, text: String)?
+    var viewChangeClauses: [String] = []
     var rollbackClauses: [String] = []
     let isProposing: Bool = stepEvents.contains {
       $0.kind.messageWithID?.message.author == actor
@@ -125,14 +133,14 @@ package struct Narrator {
       switch traceEvent.kind.unwrappingTwin {
       case .observed(actor, .held(let ruleResult))
       where ruleResult.rule == .join && ruleResult.verdict == .accepted:
-        joinClauses = [
+        viewChangeClauses = [
           "joins \(ruleResult.values[.have] ?? 0) \(ruleResult.values[.have] == 1 ? "other" : "others") "
             + "in the view change"
         ]
       case .observed(actor, .rolledBack(let rolledBackExecution)):
         rollbackClauses = ["rolls back seq \(rolledBackExecution.sequence.number)"]
       case .observed(actor, .executedBatch(let n, _))
-      where stepEvents.contains(where: { Self.confirmsTentative(n, $0) }):
+      where stepEvents.contains(where: { Self.commitsTentativeExecution(n, $0) }):
         candidate = (3, "commits its tentative execution of seq \(n.number)")
       case .observed(actor, .phase(_, _, let n, let digest, _)) where isProposing:
         // A faulty primary may log one proposal and send another, so describe the logged proposal
@@ -146,13 +154,15 @@ package struct Narrator {
         candidate = (1, "starts its timer")
       default: break
       }
-      if let candidate, candidate.rank >= mostImportant?.rank ?? 0 { mostImportant = candidate }
+      if let candidate, candidate.rank >= topRankedOutcome?.rank ?? 0 {
+        topRankedOutcome = candidate
+      }
     }
-    return joinClauses + rollbackClauses + (mostImportant.map { [$0.text] } ?? [])
+    return viewChangeClauses + rollbackClauses + (topRankedOutcome.map { [$0.text] } ?? [])
   }
 
   /// Whether an event reports that a tentative execution has become final.
-  private static func confirmsTentative(_ n: SequenceNumber, _ event: TraceEvent) -> Bool {
+  private static func commitsTentativeExecution(_ n: SequenceNumber, _ event: TraceEvent) -> Bool {
     guard case .observed(_, .held(let result)) = event.kind.unwrappingTwin else { return false }
     return result.rule == .rollBack && result.verdict == .notYet && result.values[.n] == n.number
   }
@@ -167,7 +177,7 @@ package struct Narrator {
     case .view(let view, let isActive, _):
       (
         6,
-        "\(isActive ? "enters" : formatter.terms.requestViewVerb) "
+        "\(isActive ? "enters" : formatter.terms.startViewChangeVerb) "
           + "\(formatter.terms.view) \(view.name)"
       )
     case .epoch(let members): (7, "enters epoch \(members.epoch)")
@@ -186,7 +196,8 @@ package struct Narrator {
   }
 
   /// Describes the messages sent in a step: one clause for resent messages and one for new ones.
-  private func sendingClauses(in stepEvents: [TraceEvent], after cause: TraceEvent.Kind) -> [String]
+  private func describeSentMessages(in stepEvents: [TraceEvent], after cause: TraceEvent.Kind)
+    -> [String]
   {
     let allSends: [TraceEvent.Kind] = stepEvents.map(\.kind).filter {
       if case .send = $0 { true } else { false }
@@ -245,19 +256,19 @@ package struct Narrator {
     else { return nil }
     let recipients: [String] = events.compactMap(\.kind.recipient).uniqued().sorted().map(
       \.description)
-    let countedMessagesText: String = "\(events.count) \(kind.pluralName)"
+    let countAndKindText: String = "\(events.count) \(kind.pluralName)"
     return [
-      "\(countedMessagesText) to \(EventFormatter.list(recipients)) are \(outcomes[0])",
-      "\(countedMessagesText) are \(outcomes[0])",
+      "\(countAndKindText) to \(EventFormatter.list(recipients)) are \(outcomes[0])",
+      "\(countAndKindText) are \(outcomes[0])",
     ]
   }
 
   /// Describes an event that no node caused: a message loss, a fault, or another command.
   private func describeExternalEvent(_ cause: TraceEvent) -> [String] {
     switch cause.kind {
-    case .drop(_, let message, let from, let to, let loss):
+    case .drop(_, let message, let from, let to, let lossReason):
       let lossClause: String = "\(name(message, sentBy: from)) from \(from) to \(to) is lost"
-      return ["\(lossClause): \(formatter.reason(loss, from, to))", lossClause]
+      return ["\(lossClause): \(formatter.lossExplanation(lossReason, from, to))", lossClause]
     case .hold(_, let message, let from, let to):
       return ["\(name(message, sentBy: from)) from \(from) to \(to) is held back"]
     case .release(_, let message, let from, let to, _):
@@ -272,7 +283,7 @@ package struct Narrator {
     case .fault(.equivocate(let id, let plan)):
       return [
         "\(id) is now Byzantine and "
-          + (plan.partner.map { "colludes with \($0)" } ?? "will equivocate")
+          + (plan.colludingPrimary.map { "colludes with \($0)" } ?? "will equivocate")
       ]
     case .fault(.silence(let id)): return ["\(id) is now Byzantine and sends nothing"]
     case .fault(.honest(let id)): return ["\(id) follows the protocol again"]
@@ -284,7 +295,9 @@ package struct Narrator {
       return ["new \(describeTraffic(links)) will take \(delay.text) longer"]
     case .fault(.partition)
     where !NetworkSummary(world).partitionSides.isEmpty && cause.step == world.step:
-      return ["the network splits: " + NetworkSummary(world).sentences[0], "the network splits"]
+      return [
+        "the network splits: " + NetworkSummary(world).faultDescriptions[0], "the network splits",
+      ]
     case .fault(let command): return [formatter.sentence(cause), "now in effect: \(command.text)"]
     default: return [formatter.sentence(cause)]
     }

@@ -68,11 +68,12 @@ extension Command {
     func effectLabel(_ effect: String, _ links: LinkPattern, hasNoEffect: Bool = false)
       -> LinkEffect
     {
-      let words = LinkPattern(from: nil, to: nil, only: links.filter).text.split(separator: " ")
+      let filterWords = LinkPattern(from: nil, to: nil, only: links.filter).text.split(
+        separator: " ")
       // A delay of 0 s or a rate of 0% exempts these messages from a broader fault on the link, so
       // the label is "normal".
       return .other(
-        ([hasNoEffect ? "normal" : effect] + words.filter { $0 != "*>*" }.map(String.init))
+        ([hasNoEffect ? "normal" : effect] + filterWords.filter { $0 != "*>*" }.map(String.init))
           .joined(separator: " "))
     }
     return switch self {

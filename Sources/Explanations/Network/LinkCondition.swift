@@ -53,7 +53,7 @@ extension [LinkCondition] {
   /// One label that describes all the faults, such as `COMMITs cut`.
   ///
   /// The value is nil unless they all affect the same single message type in the same way.
-  package var messagesLabel: String? {
+  package var commonFaultLabel: String? {
     guard let first, first.messageFilter.kind != nil, allSatisfy(first.hasSameOutcome) else {
       return nil
     }

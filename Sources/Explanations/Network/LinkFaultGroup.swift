@@ -7,11 +7,11 @@ internal import Simulation
 /// The faults may come from different commands.
 struct LinkFaultGroup {
   /// The group's first fault, which represents all of them.
-  private let condition: LinkCondition
-  private var links: Set<Ends> = []
+  private let firstFault: LinkCondition
+  private var links: Set<DirectedLink> = []
 
   /// The sender and the receiver of a link.
-  private struct Ends: Hashable {
+  private struct DirectedLink: Hashable {
     let from: LinkEndpoint
     let to: LinkEndpoint
   }
@@ -20,31 +20,32 @@ struct LinkFaultGroup {
   static func groups(of conditions: [LinkCondition]) -> [LinkFaultGroup] {
     var groups: [LinkFaultGroup] = []
     for condition in conditions {
-      let links: Set<Ends> = Set(condition.links.map { Ends(from: $0.ends.from, to: $0.ends.to) })
-      if let index = groups.firstIndex(where: { $0.condition.hasSameOutcome(as: condition) }) {
+      let links: Set<DirectedLink> = Set(
+        condition.links.map { DirectedLink(from: $0.ends.from, to: $0.ends.to) })
+      if let index = groups.firstIndex(where: { $0.firstFault.hasSameOutcome(as: condition) }) {
         groups[index].links.formUnion(links)
       } else if !links.isEmpty {
-        groups.append(LinkFaultGroup(condition: condition, links: links))
+        groups.append(LinkFaultGroup(firstFault: condition, links: links))
       }
     }
     return groups
   }
 
   /// A description that omits the endpoints, such as `COMMITs lost`.
-  var shortText: String { "\(affectedMessagesNoun) \(condition.outcome.rawValue)" }
+  var shortText: String { "\(affectedMessagesNoun) \(firstFault.outcome.rawValue)" }
 
   /// Describes the group, as in `COMMITs to R3 lost`.
   ///
   /// `ends` lists every endpoint of the network, and `names` formats a list of endpoints.
   func text(among ends: [LinkEndpoint], names: ([LinkEndpoint]) -> String) -> String {
     // Clients have no links to each other, and neither do two instances of the same replica.
-    let allLinks: [Ends] = ends.flatMap { from in
+    let allLinks: [DirectedLink] = ends.flatMap { from in
       ends.filter { $0.principal != from.principal && ($0.isReplica || from.isReplica) }
-        .map { Ends(from: from, to: $0) }
+        .map { DirectedLink(from: from, to: $0) }
     }
-    let faultyLinks: [Ends] = allLinks.filter(links.contains)
+    let faultyLinks: [DirectedLink] = allLinks.filter(links.contains)
     guard faultyLinks != allLinks else {
-      return condition.messageFilter == .everything ? "all " + shortText : shortText
+      return firstFault.messageFilter == .everything ? "all " + shortText : shortText
     }
     let senders: [LinkEndpoint] = ends.filter { end in faultyLinks.contains { $0.from == end } }
     let receivers: [LinkEndpoint] = ends.filter { end in faultyLinks.contains { $0.to == end } }
@@ -69,13 +70,13 @@ struct LinkFaultGroup {
         senders == receivers
         ? "between \(names(senders))" : "from \(names(senders)) to \(names(receivers))"
     } else {
-      return condition.messageFilter == .everything ? "some " + shortText : shortText
+      return firstFault.messageFilter == .everything ? "some " + shortText : shortText
     }
-    return "\(affectedMessagesNoun) \(directionPhrase) \(condition.outcome.rawValue)"
+    return "\(affectedMessagesNoun) \(directionPhrase) \(firstFault.outcome.rawValue)"
   }
 
   private var affectedMessagesNoun: String {
-    links.count == 1 && condition.messageFilter == .everything
-      ? "link" : condition.affectedMessagesNoun
+    links.count == 1 && firstFault.messageFilter == .everything
+      ? "link" : firstFault.affectedMessagesNoun
   }
 }

@@ -12,17 +12,17 @@ extension NetworkSummary {
 
   private var linkLabels: [String] {
     guard !faults.isEmpty else { return [] }
-    let faultGroups: [LinkFaultGroup] = otherFaultGroups
-    let detailedText: String = phrases(otherFaults).joined(separator: ", ")
+    let faultGroups: [LinkFaultGroup] = nonPartitionFaultGroups
+    let detailedText: String = describeLinkFaults(otherFaults).joined(separator: ", ")
     guard !partitionSides.isEmpty else {
-      guard let mostSevereText = faultGroups.first?.shortText else {
+      guard let worstFaultText = faultGroups.first?.shortText else {
         return ["link " + detailedText, "links"]
       }
       let shortestText: String =
-        mostSevereText + (faultGroups.count > 1 ? " +\(faultGroups.count - 1) more" : "")
+        worstFaultText + (faultGroups.count > 1 ? " +\(faultGroups.count - 1) more" : "")
       return [
         "link " + detailedText,
-        faultGroups.map { $0.text(among: endpoints, names: Self.compactList) }.joined(
+        faultGroups.map { $0.text(among: endpoints, names: Self.joinedNamesWithRanges) }.joined(
           separator: ", "),
         faultGroups.count > 2 ? shortestText : faultGroups.map(\.shortText).joined(separator: ", "),
         shortestText,
@@ -37,19 +37,19 @@ extension NetworkSummary {
       "partition " + groups.map(names).joined(separator: " | ")
     }
     return [
-      partitionLabel(partitionSides, Self.fullList) + otherFaultSuffixes[0],
-      partitionLabel(replicaGroups, Self.fullList) + otherFaultSuffixes[1],
-      partitionLabel(replicaGroups, Self.compactList) + otherFaultSuffixes[1],
+      partitionLabel(partitionSides, Self.joinedNames) + otherFaultSuffixes[0],
+      partitionLabel(replicaGroups, Self.joinedNames) + otherFaultSuffixes[1],
+      partitionLabel(replicaGroups, Self.joinedNamesWithRanges) + otherFaultSuffixes[1],
       "partition" + otherFaultSuffixes[1],
       "partition", "links",
     ]
   }
 
   /// The faults that are not part of the partition.
-  private var otherFaultGroups: [LinkFaultGroup] {
+  private var nonPartitionFaultGroups: [LinkFaultGroup] {
     let nonPartitionFaults: Set<ActiveLinkFault> = Set(otherFaults)
     return LinkFaultGroup.groups(
-      of: conditions.map { condition in
+      of: faultsByCommand.map { condition in
         var trimmedCondition: LinkCondition = condition
         trimmedCondition.links.removeAll {
           !nonPartitionFaults.contains(
@@ -61,19 +61,21 @@ extension NetworkSummary {
 
   private var timeoutLabels: [String] {
     guard !timeoutOverrides.isEmpty else { return [] }
-    let overriddenReplicas = timeoutOverrides.map { LinkEndpoint(principal: .replica($0.replica)) }
+    let replicasWithCustomTimeout = timeoutOverrides.map {
+      LinkEndpoint(principal: .replica($0.replica))
+    }
     return [
       timeoutOverrides.map { "\($0.replica) \($0.text)" }.joined(separator: ", "),
-      "timeout \(Self.compactList(overriddenReplicas))", "T",
+      "timeout \(Self.joinedNamesWithRanges(replicasWithCustomTimeout))", "T",
     ]
   }
 
   /// Descriptions of the network's faults: the partition first, then the other link faults, then
   /// each replica whose timeout is overridden.
-  package var sentences: [String] {
-    let partition = partitionSides.map(Self.fullList).joined(separator: " | ")
+  package var faultDescriptions: [String] {
+    let partition = partitionSides.map(Self.joinedNames).joined(separator: " | ")
     return (partitionSides.isEmpty ? [] : ["partition \(partition)"])
-      + phrases(otherFaults).map { "link \($0)" }
+      + describeLinkFaults(otherFaults).map { "link \($0)" }
       + timeoutOverrides.map { "\($0.replica) has its own view-change timeout (\($0.text))" }
   }
 
@@ -86,21 +88,22 @@ extension NetworkSummary {
   /// first; empty if it has neither.
   package func labels(of id: ReplicaID) -> [String] {
     let principal = Principal.replica(id)
-    let timeoutVariants = timeoutOverrides.first { $0.replica == id }.map { [$0.text, "T"] } ?? []
+    let timeoutTexts = timeoutOverrides.first { $0.replica == id }.map { [$0.text, "T"] } ?? []
     let faultyLinkCount = Set(
       faults.filter { $0.from.principal == principal || $0.to.principal == principal }.map {
         [$0.from, $0.to]
       }
     ).count
-    guard faultyLinkCount > 0 else { return timeoutVariants }
+    guard faultyLinkCount > 0 else { return timeoutTexts }
     let replicas = endpoints.filter(\.isReplica)
-    let linkVariants = [
-      faultsText(of: principal, endpoints, Self.fullList),
-      faultsText(of: principal, replicas, Self.fullList),
-      faultsText(of: principal, replicas, Self.compactList), pluralised(faultyLinkCount, "link"),
+    let linkFaultTexts = [
+      faultsText(of: principal, endpoints, Self.joinedNames),
+      faultsText(of: principal, replicas, Self.joinedNames),
+      faultsText(of: principal, replicas, Self.joinedNamesWithRanges),
+      pluralised(faultyLinkCount, "link"),
       "links",
     ].filter { !$0.isEmpty }
-    return Self.joinVariants([linkVariants, timeoutVariants], ", ")
+    return Self.joinVariants([linkFaultTexts, timeoutTexts], ", ")
   }
 
   /// Describes the link faults between a replica and `others`.
@@ -130,7 +133,7 @@ extension NetworkSummary {
         endpointFaults.contains(ActiveLinkFault(from: $0, to: endpoint, effect: effect))
       }
       let bidirectional = outgoing.filter(incoming.contains)
-      func endsLabel(_ preposition: String, _ peers: [LinkEndpoint]) -> String? {
+      func describeEffect(_ preposition: String, _ peers: [LinkEndpoint]) -> String? {
         if peers.isEmpty { return nil }
         guard peers.count == others.count else {
           return effect.description + preposition + names(peers)
@@ -140,9 +143,9 @@ extension NetworkSummary {
           : effect.description + preposition + "all"
       }
       return [
-        endsLabel(" ", bidirectional),
-        endsLabel(" to ", outgoing.filter { !bidirectional.contains($0) }),
-        endsLabel(" from ", incoming.filter { !bidirectional.contains($0) }),
+        describeEffect(" ", bidirectional),
+        describeEffect(" to ", outgoing.filter { !bidirectional.contains($0) }),
+        describeEffect(" from ", incoming.filter { !bidirectional.contains($0) }),
       ].compactMap { $0 }
     }.joined(separator: ", ")
   }
@@ -151,7 +154,7 @@ extension NetworkSummary {
   ///
   /// For example, `R0>* +500ms` means that all links from R0 are delayed, and `R1<>R2 cut` means
   /// that both directions are cut.
-  private func phrases(_ faults: [ActiveLinkFault]) -> [String] {
+  private func describeLinkFaults(_ faults: [ActiveLinkFault]) -> [String] {
     func outgoingLinks(_ endpoint: LinkEndpoint) -> [(LinkEndpoint, LinkEndpoint)] {
       endpoints.filter { $0.principal != endpoint.principal }.map { (endpoint, $0) }
     }
@@ -167,19 +170,20 @@ extension NetworkSummary {
       /// listed.
       ///
       /// Returns nil if any of the links lacks the current fault or is already listed.
-      func listOnce(_ name: String, _ links: [(LinkEndpoint, LinkEndpoint)]) -> String? {
+      func describeIfAllFaulty(_ name: String, _ links: [(LinkEndpoint, LinkEndpoint)]) -> String? {
         let linkFaults = links.lazy.map { ActiveLinkFault(from: $0, to: $1, effect: fault.effect) }
         guard linkFaults.allSatisfy({ unlistedFaults.contains($0) }) else { return nil }
         unlistedFaults.subtract(linkFaults)
         return "\(name) \(fault.effect)"
       }
-      return listOnce("*>*", allLinks)
-        ?? listOnce("\(from)<>*", outgoingLinks(from) + incomingLinks(from))
-        ?? listOnce("\(to)<>*", outgoingLinks(to) + incomingLinks(to)) ?? listOnce(
+      return describeIfAllFaulty("*>*", allLinks)
+        ?? describeIfAllFaulty("\(from)<>*", outgoingLinks(from) + incomingLinks(from))
+        ?? describeIfAllFaulty("\(to)<>*", outgoingLinks(to) + incomingLinks(to))
+        ?? describeIfAllFaulty(
           "\(from)>*", outgoingLinks(from))
-        ?? listOnce("*>\(to)", incomingLinks(to)) ?? listOnce(
+        ?? describeIfAllFaulty("*>\(to)", incomingLinks(to)) ?? describeIfAllFaulty(
           "\(from)<>\(to)", [(from, to), (to, from)])
-        ?? listOnce("\(from)>\(to)", [(from, to)])
+        ?? describeIfAllFaulty("\(from)>\(to)", [(from, to)])
     }
   }
 
@@ -198,12 +202,12 @@ extension NetworkSummary {
     }
   }
 
-  private static func fullList(_ endpoints: [LinkEndpoint]) -> String {
+  private static func joinedNames(_ endpoints: [LinkEndpoint]) -> String {
     endpoints.map(\.description).joined(separator: " ")
   }
 
   /// Lists endpoints, abbreviating three or more consecutive replicas as a range such as `R0-R6`.
-  private static func compactList(_ endpoints: [LinkEndpoint]) -> String {
+  private static func joinedNamesWithRanges(_ endpoints: [LinkEndpoint]) -> String {
     var runs: [[LinkEndpoint]] = []
     for endpoint in endpoints {
       if !endpoint.isTwin, let previous = runs.last?.last, !previous.isTwin,
@@ -215,7 +219,7 @@ extension NetworkSummary {
         runs.append([endpoint])
       }
     }
-    return runs.map { $0.count < 3 ? fullList($0) : "\($0[0])-\($0[$0.count - 1])" }
+    return runs.map { $0.count < 3 ? joinedNames($0) : "\($0[0])-\($0[$0.count - 1])" }
       .joined(separator: " ")
   }
 }

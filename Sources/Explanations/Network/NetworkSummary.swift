@@ -17,12 +17,12 @@ package struct NetworkSummary: Equatable, Sendable {
   package let endpoints: [LinkEndpoint]
   package let timeoutOverrides: [TimeoutOverride]
   /// The link faults grouped by the command that caused them, the most severe first.
-  let conditions: [LinkCondition]
+  let faultsByCommand: [LinkCondition]
 
   package init(_ world: World) {
     faults = world.activeLinkFaults
     otherFaults = faults
-    conditions = world.linkConditions
+    faultsByCommand = world.linkConditions
     timeoutOverrides = world.timeoutOverrides
     let replicas = world.machines.flatMap { id in
       [LinkEndpoint(principal: .replica(id))]
@@ -34,20 +34,20 @@ package struct NetworkSummary: Equatable, Sendable {
   }
 
   private mutating func findPartitionSides(_ replicas: [LinkEndpoint], _ clients: [LinkEndpoint]) {
-    var cutReceiversBySender: [LinkEndpoint: Set<LinkEndpoint>] = [:]
+    var unreachableNodesBySender: [LinkEndpoint: Set<LinkEndpoint>] = [:]
     for fault in faults where fault.isCut {
-      cutReceiversBySender[fault.from, default: []].insert(fault.to)
+      unreachableNodesBySender[fault.from, default: []].insert(fault.to)
     }
-    guard !cutReceiversBySender.isEmpty else { return }
+    guard !unreachableNodesBySender.isEmpty else { return }
     func isCut(_ from: LinkEndpoint, _ to: LinkEndpoint) -> Bool {
-      cutReceiversBySender[from]?.contains(to) == true
+      unreachableNodesBySender[from]?.contains(to) == true
     }
     func areConnected(_ first: LinkEndpoint, _ second: LinkEndpoint) -> Bool {
       !isCut(first, second) && !isCut(second, first)
     }
     // A replica and its clone (see the `twin` command) have no link to cut, so they always count as
     // disconnected here.
-    func areApart(_ first: LinkEndpoint, _ second: LinkEndpoint) -> Bool {
+    func areDisconnected(_ first: LinkEndpoint, _ second: LinkEndpoint) -> Bool {
       first.principal == second.principal || (isCut(first, second) && isCut(second, first))
     }
     var groups: [[LinkEndpoint]] = []
@@ -60,7 +60,7 @@ package struct NetworkSummary: Equatable, Sendable {
     }
     let isPartition = groups.indices.allSatisfy { index in
       groups[..<index].joined().allSatisfy { earlier in
-        groups[index].allSatisfy { areApart($0, earlier) }
+        groups[index].allSatisfy { areDisconnected($0, earlier) }
       }
     }
     guard groups.count > 1, isPartition else { return }
@@ -70,7 +70,7 @@ package struct NetworkSummary: Equatable, Sendable {
         replicaGroups[$0].allSatisfy { areConnected(client, $0) }
       }
       let unreachableGroups = replicaGroups.indices.filter {
-        replicaGroups[$0].allSatisfy { areApart(client, $0) }
+        replicaGroups[$0].allSatisfy { areDisconnected(client, $0) }
       }
       if reachableGroups.count == 1, unreachableGroups.count == replicaGroups.count - 1 {
         groups[reachableGroups[0]].append(client)
@@ -79,10 +79,12 @@ package struct NetworkSummary: Equatable, Sendable {
     self.partitionSides = groups
     func group(of end: LinkEndpoint) -> Int? { groups.firstIndex { $0.contains(end) } }
     otherFaults = faults.filter { fault in
-      guard fault.isCut, let from = group(of: fault.from), let to = group(of: fault.to) else {
+      guard fault.isCut, let senderSide = group(of: fault.from),
+        let recipientSide = group(of: fault.to)
+      else {
         return true
       }
-      return from == to
+      return senderSide == recipientSide
     }
   }
 }

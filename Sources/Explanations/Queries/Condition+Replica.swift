@@ -5,7 +5,7 @@ extension Condition {
   /// Returns the same condition, but about `replica` instead of the replicas that it names.
   ///
   /// A condition that concerns no replica, such as one on the time, is unchanged.
-  package func applied(to replica: ReplicaID) -> Condition {
+  package func scoped(to replica: ReplicaID) -> Condition {
     let scope = Scope.replica(replica)
     return switch self {
     case .phase(let phase, let n, let digest, _): .phase(phase, n, digest, scope)
@@ -30,12 +30,12 @@ extension Condition {
         LinkPattern(from: .replica(replica), to: pattern.to, only: pattern.filter), relation, number
       )
     case .timer(_, let name): .timer(.replica(replica), name)
-    case .disk(let inner): .disk(inner.applied(to: replica))
+    case .disk(let inner): .disk(inner.scoped(to: replica))
     case .accepted, .violated, .idle, .time: self
-    case .not(let inner): .not(inner.applied(to: replica))
-    case .among(let protocols, let inner): .among(protocols, inner.applied(to: replica))
-    case .and(let left, let right): .and(left.applied(to: replica), right.applied(to: replica))
-    case .or(let left, let right): .or(left.applied(to: replica), right.applied(to: replica))
+    case .not(let inner): .not(inner.scoped(to: replica))
+    case .among(let protocols, let inner): .among(protocols, inner.scoped(to: replica))
+    case .and(let left, let right): .and(left.scoped(to: replica), right.scoped(to: replica))
+    case .or(let left, let right): .or(left.scoped(to: replica), right.scoped(to: replica))
     }
   }
 }

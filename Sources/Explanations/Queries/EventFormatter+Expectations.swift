@@ -16,18 +16,18 @@ extension EventFormatter {
     case .or(let left, _): return whyNot(left, in: world)
     case .among(_, let inner): return whyNot(inner, in: world)
     case .not(let inner): return whyTrue(inner, in: world)
-    case .phase(let phase, let n, let name, let scope):
+    case .phase(let phase, let n, let expectedDigest, let scope):
       let milestone = Milestone.allCases.first { $0.name == phase.name }
-      return whyNotReached(milestone, n, scope, condition, name, in: world)
-    case .executed(let n, let name, let scope):
-      return whyNotReached(.executed, n, scope, condition, name, in: world)
+      return whyNotReached(milestone, n, scope, condition, expectedDigest, in: world)
+    case .executed(let n, let expectedDigest, let scope):
+      return whyNotReached(.executed, n, scope, condition, expectedDigest, in: world)
     case .tentative(let n, _, let scope), .rolledBack(let n, _, let scope):
       guard world.settings.executesTentatively else {
         return ["replicas execute tentatively only in a cluster with `tentative=on`"]
       }
       guard n > .zero, let replica = failingReplica(condition, scope, in: world) else { return [] }
       return ["at \(replica): " + sentence(world.progress(of: n, at: replica))]
-    case .accepted(let name, _): return answer(.client(name.client), in: world)
+    case .accepted(let requestName, _): return answer(.client(requestName.client), in: world)
     case .view(let view, let scope), .changing(let view, let scope):
       guard let replica = failingReplica(condition, scope, in: world),
         let status = world.viewStatus(of: replica)
@@ -59,8 +59,8 @@ extension EventFormatter {
         "\(replica) has \(value.map { "\(key) = \(quotedIfNeeded($0))" } ?? "no value for \(key)")"
       ]
     case .refused(let rule, let scope):
-      let alternativeConditions: [Condition] = [.nothingNew(rule, scope), .notYet(rule, scope)]
-      return alternativeConditions.filter(world.holds).map {
+      let otherVerdictConditions: [Condition] = [.nothingNew(rule, scope), .notYet(rule, scope)]
+      return otherVerdictConditions.filter(world.holds).map {
         "the rule gave a verdict other than `refused`; write `\($0.text)` instead"
       }
     case .measure, .notYet, .nothingNew, .acceptedRule, .sent, .contains, .disk, .crashed, .faulty,
@@ -76,17 +76,17 @@ extension EventFormatter {
   /// request.
   private func whyNotReached(
     _ milestone: Milestone?, _ n: SequenceNumber, _ scope: Scope, _ condition: Condition,
-    _ name: DigestName?, in world: World
+    _ expectedDigest: DigestName?, in world: World
   ) -> [String] {
     guard let milestone, n > .zero, let replica = failingReplica(condition, scope, in: world) else {
       return []
     }
-    if name != nil, world.hasReached(milestone, n, at: replica) {
+    if expectedDigest != nil, world.hasReached(milestone, n, at: replica) {
       return world.digest(at: n, of: replica).map {
         ["\(replica) has \(self.name(of: $0)) at \(n.label)"]
       } ?? []
     }
-    return answer(.milestone(replica, milestone, n), in: world)
+    return answer(.replicaPhase(replica, milestone, n), in: world)
   }
 
   /// Returns the replica that `scope` names, or else the first correct replica at which the
@@ -96,7 +96,7 @@ extension EventFormatter {
     if case .replica(let replica) = scope {
       return replica.index < world.machines.count ? replica : nil
     }
-    return world.correctReplicas.first { !world.holds(condition.applied(to: $0)) }
+    return world.correctReplicas.first { !world.holds(condition.scoped(to: $0)) }
   }
 
   /// Explains why a condition is true; empty if no reason is known.
@@ -108,9 +108,9 @@ extension EventFormatter {
       guard let milestone = Milestone.allCases.first(where: { $0.name == phase.name }),
         world.hasReached(milestone, n, at: replica)
       else { return [] }
-      return answer(.milestone(replica, milestone, n), in: world)
+      return answer(.replicaPhase(replica, milestone, n), in: world)
     case .executed(let n, _, .replica(let replica)) where n > .zero:
-      return answer(.milestone(replica, .executed, n), in: world)
+      return answer(.replicaPhase(replica, .executed, n), in: world)
     case .and(let left, _): return whyTrue(left, in: world)
     case .or(let left, let right): return whyTrue(world.holds(left) ? left : right, in: world)
     default: return []
@@ -170,15 +170,16 @@ extension EventFormatter {
   /// Returns one line that tells a learner why a condition is false, naming only the first cause.
   ///
   /// The line is empty if no reason is known.
-  package func briefly(whyNot condition: Condition, in world: World) -> String {
-    whyNot(condition, in: world).withoutRemedies.prefix(2).map(\.trimmed).joined(separator: " ")
+  package func briefReason(whyNot condition: Condition, in world: World) -> String {
+    whyNot(condition, in: world).withoutSuggestedCommands.prefix(2).map(\.trimmed).joined(
+      separator: " ")
   }
 }
 
 extension [String] {
   /// The explanation lines without their suggested commands, so that a student has to find the fix
   /// unaided.
-  package var withoutRemedies: [String] {
+  package var withoutSuggestedCommands: [String] {
     map { $0.replacing(#/ \((try |start with )?`[^`]*`\)/#, with: "") }
   }
 }

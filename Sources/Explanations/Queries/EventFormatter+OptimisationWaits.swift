@@ -25,13 +25,13 @@ extension EventFormatter {
     case .mixedViews(let client, let views):
       return "\(client) has tentative replies from views \(Self.list(views.map(\.name))), and only "
         + "those of one view count together"
-    case .otherResult(let replica, let isOtherVersion):
-      return isOtherVersion
+    case .otherResult(let replica, let readOtherKeyVersion):
+      return readOtherKeyVersion
         ? "\(replica) has read the same value from another version of the key, which does not match"
         : "\(replica) has replied with a different result"
-    case .fullResult(let client, let replier, let isWrong):
+    case .fullResult(let client, let replier, let isFullResultWrong):
       return "\(client) has enough matching digests, but "
-        + (isWrong
+        + (isFullResultWrong
           ? "the full result from \(replier) does not match them"
           : "not the full result from \(replier)")
     case .retries(let client, .orderedRead):
@@ -43,12 +43,12 @@ extension EventFormatter {
         + (requiredCount == 1 ? "1 committed reply" : "\(requiredCount) committed replies")
     case .readLost(let replica): return "the READ to \(replica) or its answer is lost"
     case .readWaits(let replica, let obstacle):
-      return "\(replica) holds back its answer until \(resolutionClause(of: obstacle))"
+      return "\(replica) holds back its answer until \(awaitedEventText(for: obstacle))"
     default: return nil
     }
   }
 
-  private func resolutionClause(of obstacle: Reason.ReadObstacle) -> String {
+  private func awaitedEventText(for obstacle: Reason.ReadObstacle) -> String {
     switch obstacle {
     case .uncommitted(let n): "its tentative execution of \(n.label) commits"
     case .rolledBack(let n): "it has executed \(n.label), for which it may have replied before"
@@ -89,7 +89,7 @@ extension EventFormatter {
           backupCount: currentCount - 1, missingCount: max(requiredCount - currentCount, 1))
     case .newViewWaits(let primary, let view, let obstacle):
       return "\(primary), the primary of view \(view.name), \(verbPhrase(obstacle))"
-        + countsSuffix(obstacle)
+        + voteCountDetails(obstacle)
     case .acknowledgements(let author, let primary, let currentCount, let requiredCount):
       return
         "\(primary) has \(currentCount) of \(requiredCount) required VIEW-CHANGE-ACK\(requiredCount == 1 ? "" : "s") "
@@ -107,14 +107,14 @@ extension EventFormatter {
   ///
   /// The counts match those on the Quorums tab.
   private func vouchingClause(backupCount: Int, missingCount: Int) -> String {
-    let vouchersText: String =
+    let vouchingReplicasText: String =
       backupCount == 0
       ? "the primary vouches"
       : "the primary and \(backupCount) backup\(backupCount == 1 ? "" : "s") vouch"
     let missingVotesText: String =
       missingCount == 1 ? "PREPARE from another backup is" : "PREPAREs from other backups are"
     return
-      "only \(vouchersText) for it; \(missingCount) \(backupCount == 0 ? "" : "more ")\(missingVotesText) needed"
+      "only \(vouchingReplicasText) for it; \(missingCount) \(backupCount == 0 ? "" : "more ")\(missingVotesText) needed"
   }
 
   /// Describes why a new primary cannot send NEW-VIEW yet, as a verb phrase to follow the primary's
@@ -124,7 +124,7 @@ extension EventFormatter {
     case .acknowledgements(let currentCount, let requiredCount):
       "has \(currentCount) of \(requiredCount) required acknowledged VIEW-CHANGEs"
     case .checkpoint: "cannot choose a checkpoint yet"
-    case .undecided(let row, _, _): "cannot decide \(row.sequence.label) yet"
+    case .undecided(let sequenceTally, _, _): "cannot decide \(sequenceTally.sequence.label) yet"
     case .missingBody(let n, let digest):
       "must fetch \(name(of: digest)) before it can re-propose it at \(n.label)"
     }
@@ -134,30 +134,30 @@ extension EventFormatter {
   /// 3 required replicas allow null`.
   ///
   /// The text is empty unless the primary is unable to choose a checkpoint or a request.
-  func countsSuffix(_ obstacle: NewViewObstacle) -> String {
+  func voteCountDetails(_ obstacle: NewViewObstacle) -> String {
     switch obstacle {
     case .checkpoint(let requiredHolderCount, let quorum):
       return
         ": none is both held by \(requiredHolderCount) replicas and not yet passed by \(quorum)"
-    case .undecided(let row, let requiredVoucherCount, let quorum):
-      var shortageClauses: [String] = []
-      for candidate in row.candidates {
+    case .undecided(let sequenceTally, let requiredSupporterCount, let quorum):
+      var unmetThresholdTexts: [String] = []
+      for candidate in sequenceTally.candidates {
         let candidateText: String =
           "\(name(of: candidate.entry.digest)) (view \(candidate.entry.view.name))"
-        if candidate.vouchingReplicas.count < requiredVoucherCount {
-          shortageClauses.append(
-            "\(candidate.vouchingReplicas.count) of \(requiredVoucherCount) required replicas vouch for \(candidateText)"
+        if candidate.vouchingReplicas.count < requiredSupporterCount {
+          unmetThresholdTexts.append(
+            "\(candidate.vouchingReplicas.count) of \(requiredSupporterCount) required replicas vouch for \(candidateText)"
           )
         }
         if candidate.nonConflictingReplicas.count < quorum {
-          shortageClauses.append(
+          unmetThresholdTexts.append(
             "\(candidate.nonConflictingReplicas.count) of \(quorum) required replicas have no conflict with \(candidateText)"
           )
         }
       }
-      shortageClauses.append(
-        "\(row.unpreparedReplicas.count) of \(quorum) required replicas allow null")
-      return ": " + shortageClauses.joined(separator: "; ")
+      unmetThresholdTexts.append(
+        "\(sequenceTally.unpreparedReplicas.count) of \(quorum) required replicas allow null")
+      return ": " + unmetThresholdTexts.joined(separator: "; ")
     case .acknowledgements, .missingBody: return ""
     }
   }

@@ -9,22 +9,22 @@ extension EventFormatter {
   package func answer(_ query: Query, in world: World) -> [String] {
     guard world.supports(.inspection) else { return [world.pbftOnlyMessage] }
     switch query {
-    case .progress:
+    case .pendingRequests:
       let lines = world.waitingRequests().flatMap(lines)
       return lines.isEmpty ? ["no client is waiting for a result"] : lines
     case .client(let client):
       let lines = world.waitingRequests().filter { $0.request.client == client }.flatMap(lines)
       return lines.isEmpty ? ["\(client) has no outstanding request"] : lines
-    case .milestone(let replica, let milestone, let n):
+    case .replicaPhase(let replica, let phase, let n):
       guard replica.index < world.machines.count else { return ["there is no replica \(replica)"] }
-      guard let reason = world.whyNot(milestone, n, at: replica) else {
+      guard let reason = world.whyNot(phase, n, at: replica) else {
         return [
-          world.pbft(replica).map { explainReachedPhase(milestone, n, $0) }
-            ?? "\(replica) has \(milestone.name) \(n.label)\(digestSuffix(n, at: replica, in: world))"
+          world.pbft(replica).map { explainReachedPhase(phase, n, $0) }
+            ?? "\(replica) has \(phase.name) \(n.label)\(digestSuffix(n, at: replica, in: world))"
         ]
       }
-      let remedies = world.remedies(for: reason, milestone, n, at: replica)
-      return ["\(replica) has not \(milestone.name) \(n.label)\(Self.suggestion(remedies)):"]
+      let remedies = world.remedies(for: reason, phase, n, at: replica)
+      return ["\(replica) has not \(phase.name) \(n.label)\(Self.suggestion(remedies)):"]
         + lines(reason, remedies).map { "  " + $0 }
     }
   }
@@ -41,7 +41,7 @@ extension EventFormatter {
   /// suggestion.
   private static func suggestion(_ remedies: Remedies) -> String {
     remedies.commands.first.map {
-      " (\(remedies.isFirstSufficient ? "try " : "start with ")`\($0.text)`)"
+      " (\(remedies.firstCommandEndsStall ? "try " : "start with ")`\($0.text)`)"
     } ?? ""
   }
 
@@ -79,10 +79,11 @@ extension EventFormatter {
     }
     // A lagging replica can learn a committed batch from its peers (in DECIDED messages) and
     // execute it without collecting votes. Its log may then hold a different proposal.
-    let hasSkippedVotes: Bool =
+    let hasExecutedWithoutVotes: Bool =
       replica.settings.forwardsDecisions && n <= replica.lastExecuted
       && replica.phase(of: n) < .committed
-    guard let slot = replica.log[n], let acceptedPrePrepare = slot.prePrepare, !hasSkippedVotes
+    guard let slot = replica.log[n], let acceptedPrePrepare = slot.prePrepare,
+      !hasExecutedWithoutVotes
     else {
       return "\(statement); its last executed sequence number is \(replica.lastExecuted.number)"
     }
@@ -94,9 +95,9 @@ extension EventFormatter {
     {
       let votesText = "\(kind)s from \(Self.list(voters.sorted()))"
       if voters.count < requirement.effectiveCount {
-        let isOff = replica.settings.rulesOff.contains(rule)
+        let isRuleDisabled = replica.settings.rulesOff.contains(rule)
         let note: String =
-          isOff ? " with only \(votesText), because the rule \(rule.name) is disabled" : ""
+          isRuleDisabled ? " with only \(votesText), because the rule \(rule.name) is disabled" : ""
         return "\(statement) (\(proposalText))\(note)"
       }
       return "\(statement) (\(proposalText)): it has \(votesText) (\(requirement) needed)"

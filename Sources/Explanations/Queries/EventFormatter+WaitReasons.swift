@@ -19,7 +19,7 @@ extension EventFormatter {
   ///
   /// If the reason or its causes suggest commands other than `run`, the first such command is
   /// appended.
-  package func headline(_ reason: Reason) -> String {
+  package func topLevelDescription(_ reason: Reason) -> String {
     let factText = clauses(of: Reason(reason.fact), under: nil).map(\.text).joined()
     let suggestedCommand = reason.remedies.first(where: Self.isWorthSuggesting)
     return factText + (suggestedCommand.map { " (try `\($0.text)`)" } ?? "")
@@ -27,7 +27,7 @@ extension EventFormatter {
 
   /// Describes one reason for waiting briefly, writing `primary R0` instead of `R0, the primary of
   /// view 0,`.
-  package func brief(_ fact: Reason.Fact) -> String {
+  package func briefDescription(_ fact: Reason.Fact) -> String {
     switch fact {
     case .requestMissing(let request, let primary, _):
       "\(terms.primary) \(primary) has not received \(request)"
@@ -67,21 +67,21 @@ extension EventFormatter {
   /// Flattens a reason and its causes into clauses, omitting clauses that add no information.
   private func clauses(of reason: Reason, under parent: Reason.Fact?) -> [Clause] {
     var clauses: [Clause] = []
-    add(reason, under: parent, depth: 0, to: &clauses)
+    appendClauses(of: reason, under: parent, depth: 0, to: &clauses)
     return clauses
   }
 
   private typealias Clause = (text: String, depth: Int, isExplained: Bool)
 
-  private func add(
-    _ reason: Reason, under parent: Reason.Fact?, depth: Int, to clauses: inout [Clause]
+  private func appendClauses(
+    of reason: Reason, under parent: Reason.Fact?, depth: Int, to clauses: inout [Clause]
   ) {
     // Omit a clause such as "R1 has not prepared seq 1" if its only cause is too few votes. The
     // vote count already implies it.
     if case .notYet(let replica, _, _) = reason.fact, reason.causes.count == 1,
       case .votes(_, _, replica, _, _) = reason.causes[0].fact
     {
-      return add(reason.causes[0], under: parent, depth: depth, to: &clauses)
+      return appendClauses(of: reason.causes[0], under: parent, depth: depth, to: &clauses)
     }
     var text = clause(reason.fact, under: parent) + sufficientVotersSuffix(reason)
     if let suggestedCommand = reason.remedy, Self.isWorthSuggesting(suggestedCommand) {
@@ -91,7 +91,9 @@ extension EventFormatter {
     guard !clauses.contains(where: { $0.text == text && ($0.isExplained || reason.causes.isEmpty) })
     else { return }
     clauses.append((text, depth, !reason.causes.isEmpty))
-    for cause in reason.causes { add(cause, under: reason.fact, depth: depth + 1, to: &clauses) }
+    for cause in reason.causes {
+      appendClauses(of: cause, under: reason.fact, depth: depth + 1, to: &clauses)
+    }
   }
 
   /// Formats a message count, as in `1 of 3 required COMMITs`.
@@ -163,10 +165,10 @@ extension EventFormatter {
       clause(kind, from, to, problem, under: parent)
     case .down(let replica): "\(replica) has crashed"
     case .recovering(let replica): "\(replica) is recovering its state"
-    case .misbehaves(let replica, let fault): "\(replica) \(verb(fault))"
-    case .timer(let owner, let name, let due):
-      "\(owner)'s \(name.keyword) timer expires at \(seconds(due))"
-    case .noTimer(let owner, let name, let idleReason): idleTimerClause(owner, name, idleReason)
+    case .misbehaves(let replica, let fault): "\(replica) \(misbehaviourPhrase(fault))"
+    case .timer(let owner, let name, let expiryTime):
+      "\(owner)'s \(name.keyword) timer expires at \(seconds(expiryTime))"
+    case .noTimer(let owner, let name, let idleReason): inactiveTimerClause(owner, name, idleReason)
     case .nothingRequested: "no client has sent another request"
     case .ruleOff(let rule): "the rule \(rule.name) is disabled"
     case .apart(let replica, let peer): "\(peer) talks only to the second copy of \(replica)"
@@ -181,18 +183,18 @@ extension EventFormatter {
     case .election(let kind, let view, let replica, let receivedCount, let requiredCount):
       "\(primaryPhrase(replica, view)) has \(Self.tallyText(receivedCount, of: requiredCount, kind))"
     case .split: "the link faults prevent any new request from committing"
-    case .next(let due): "the next event is at \(seconds(due))"
-    case .viewChanges, .notAsked, .elsewhere, .awaitsNewView, .fewActive: viewClause(fact)
-    default: optimisationClause(fact) ?? sequenceClause(fact)
+    case .next(let eventTime): "the next event is at \(seconds(eventTime))"
+    case .viewChanges, .notAsked, .elsewhere, .awaitsNewView, .fewActive: viewChangeClause(fact)
+    default: optimisationClause(fact) ?? sequenceNumberClause(fact)
     }
   }
 
-  private func sequenceClause(_ fact: Reason.Fact) -> String {
+  private func sequenceNumberClause(_ fact: Reason.Fact) -> String {
     switch fact {
     case .votes(let kind, let n, let replica, let receivedCount, let requiredCount):
       "\(replica) has \(Self.tallyText(receivedCount, of: requiredCount, kind)) for \(n.label)"
-    case .notYet(let replica, let milestone, let n):
-      "\(replica) has not \(milestone.name) \(n.label)"
+    case .notYet(let replica, let phase, let n):
+      "\(replica) has not \(phase.name) \(n.label)"
     case .votedOtherwise(let replica, let n):
       "\(replica) has accepted a different request for \(n.label)"
     case .notProposed(let primary, let view, let n):
@@ -206,23 +208,23 @@ extension EventFormatter {
         + "\(replica)"
     case .windowFull(let replica, let n, let highWatermark):
       "\(n.label) is above \(replica)'s high watermark (H = \(highWatermark.number))"
-    case .flowControl(let primary, let n, let lastExecutedSequence, let assignAhead):
-      "\(primary) cannot propose \(n.label) yet, because its window (W = \(assignAhead)) ends at "
-        + "seq \(lastExecutedSequence.number + assignAhead)"
+    case .flowControl(let primary, let n, let lastExecutedSequence, let windowSize):
+      "\(primary) cannot propose \(n.label) yet, because its window (W = \(windowSize)) ends at "
+        + "seq \(lastExecutedSequence.number + windowSize)"
     case .transfer(let replica, let n, let source, let attempt):
       "\(replica) is fetching the state at \(n.label) from \(source)"
-        + (attempt == 1 || settings.usesLegacy(.askingOneSourceAtATime)
+        + (attempt == 1 || settings.usesLegacy(.fetchingStateFromOneReplica)
           ? "" : " or any other holder")
         + " (attempt \(attempt))"
-    case .outdated(let replica, let n, let checkpoint, let holder, let isKnown):
-      "\(holder) has discarded \(n.label), so \(replica) needs the state of \(holder)'s stable "
+    case .outdated(let replica, let n, let checkpoint, let checkpointHolder, let isCheckpointKnown):
+      "\(checkpointHolder) has discarded \(n.label), so \(replica) needs the state of \(checkpointHolder)'s stable "
         + "checkpoint at \(checkpoint.label) or later"
-        + (isKnown ? "" : "; \(replica) has too few CHECKPOINTs to fetch it")
+        + (isCheckpointKnown ? "" : "; \(replica) has too few CHECKPOINTs to fetch it")
     default: ""
     }
   }
 
-  private func viewClause(_ fact: Reason.Fact) -> String {
+  private func viewChangeClause(_ fact: Reason.Fact) -> String {
     switch fact {
     case .viewChanges(let replica, let view, let isPrimary, let receivedCount, let requiredCount):
       (isPrimary ? primaryPhrase(replica, view) : "\(replica)")
@@ -241,7 +243,7 @@ extension EventFormatter {
   }
 
   private func primaryPhrase(_ primary: ReplicaID, _ view: View) -> String {
-    "\(primary), the \(terms.viewOwner) of \(label(view)),"
+    "\(primary), the \(terms.termForViewLeader) of \(label(view)),"
   }
 
   private func viewStatusClause(_ replica: ReplicaID, _ view: View, _ isActive: Bool) -> String {
@@ -253,13 +255,13 @@ extension EventFormatter {
     case .crashed: "has crashed"
     case .recovering: "is recovering and needs the log of another primary"
     case .steppedDown: "has stepped down"
-    case .misbehaves(let fault): verb(fault)
+    case .misbehaves(let fault): misbehaviourPhrase(fault)
     case .elsewhere(let view, let isActive):
       "is \(isActive ? "in" : "changing to") \(terms.view) \(view.name)"
     }
   }
 
-  private func idleTimerClause(
+  private func inactiveTimerClause(
     _ owner: Principal, _ name: TimerName, _ idleReason: Reason.TimerIdleReason
   )
     -> String
@@ -301,17 +303,18 @@ extension EventFormatter {
       Self.isRecipientNamed(of: kind, by: parent)
       ? "\(from)'s \(kind.rawValue)" : "\(kind.rawValue) from \(from) to \(to)"
     return switch problem {
-    case .copy(.onItsWay(let due), let id): "\(message) (#\(id ?? 0)) arrives at \(seconds(due))"
+    case .copy(.onItsWay(let arrivalTime), let id):
+      "\(message) (#\(id ?? 0)) arrives at \(seconds(arrivalTime))"
     case .copy(.held, let id): "\(message) (#\(id ?? 0)) is held back"
     case .copy(.judged(let result), _): "\(message) was rejected: \(sentence(result))"
     case .copy: "\(message) is lost"
     case .heldOnLink: "\(message) is held back on link \(from)>\(to)"
-    case .cut(let isFiltered):
+    case .cut(let affectsOnlySomeMessages):
       "\(message) is lost, because link \(from)>\(to) is cut"
-        + (isFiltered ? " for such messages" : "")
-    case .lossy(let percent, let isFiltered):
+        + (affectsOnlySomeMessages ? " for such messages" : "")
+    case .lossy(let percent, let affectsOnlySomeMessages):
       "\(message) is lost on link \(from)>\(to), which loses \(percent)%"
-        + (isFiltered ? " of such messages" : " of its messages")
+        + (affectsOnlySomeMessages ? " of such messages" : " of its messages")
     }
   }
 

@@ -17,7 +17,7 @@ extension QuorumFormatter {
 
   private func missingRequirement(of n: SequenceNumber, _ columnIndex: Int) -> String {
     let column = table.columns[columnIndex]
-    let acceptedLabel = column.acceptedDigest.map(requestLabel) ?? "nothing"
+    let acceptedRequestLabel = column.acceptedDigest.map(requestLabel) ?? "nothing"
     func requirement(_ step: VoteRequirement.Step) -> VoteRequirement {
       world.settings(at: n).voteRequirement(for: step)
     }
@@ -25,14 +25,14 @@ extension QuorumFormatter {
       world.progress(of: n, at: $0)
     }
     let tentativePrefix: String =
-      switch progress?.remark {
+      switch progress?.detail {
       case .tentative: "has executed \(n.label) tentatively and "
       case .rolledBack: "has rolled back \(n.label) and "
       default: ""
       }
     let executedText: String =
       "has executed \(n.label)"
-      + (progress?.remark == .forwarded ? " after f + 1 matching DECIDED messages" : "")
+      + (progress?.detail == .reportedCommitted ? " after f + 1 matching DECIDED messages" : "")
     switch world.missingRequirement(of: n, in: column) {
     case .notMember(let members):
       return "is not a member of epoch \(members.epoch), the membership that orders \(n.label)"
@@ -46,7 +46,7 @@ extension QuorumFormatter {
         + "with CHECKPOINTs from \(signers.joined(separator: ", ")) (section 4.3)"
     case .executedOtherDigest(let executedDigest):
       return
-        "executed \(requestLabel(executedDigest)) at \(n.label), although it has now accepted \(acceptedLabel)"
+        "executed \(requestLabel(executedDigest)) at \(n.label), although it has now accepted \(acceptedRequestLabel)"
     case .nothing: return executedText
     case .checkpoints:
       return
@@ -54,21 +54,22 @@ extension QuorumFormatter {
         + "CHECKPOINTs for \(table.checkpoint.label)"
         + missingVotesSuffix(table.checkpoints, columnIndex)
     case .proposal:
-      if progress?.remark == .unverified, let votes = progress?.votes {
-        return "cannot verify the client's MAC in the PRE-PREPARE, and has \(votes.have) of "
-          + "\(votes.need) PREPAREs (f) that would vouch for the request"
+      if progress?.detail == .unverified, let votes = progress?.votes {
+        return
+          "cannot verify the client's MAC in the PRE-PREPARE, and has \(votes.receivedCount) of "
+          + "\(votes.requiredCount) PREPAREs (f) that would vouch for the request"
       }
       return tentativePrefix + "needs the view \(column.view.name) PRE-PREPARE"
         + missingVotesSuffix(table.proposals, columnIndex)
     case .requests:
-      return "has only the digest of \(acceptedLabel) and is fetching the request"
+      return "has only the digest of \(acceptedRequestLabel) and is fetching the request"
     case .votes(let kind):
       let tally = column.tally(kind)
       // During a view change, a replica accepts no PREPAREs or COMMITs (§4.4).
       let nextView: View = world.replicaState(of: column)?.view ?? column.view
-      if case .rolledBack(let previousView)? = progress?.remark, !column.isActive {
+      if case .rolledBack(let previousView)? = progress?.detail, !column.isActive {
         return "has rolled back \(n.label) and left view \(previousView.name). "
-          + "\(acceptedLabel) must prepare again in view \(nextView.name)"
+          + "\(acceptedRequestLabel) must prepare again in view \(nextView.name)"
       }
       let viewChangeNote: String =
         column.isActive
@@ -78,10 +79,11 @@ extension QuorumFormatter {
       let quorumNote: String = quorum.isStandard ? "" : " (the quorum is \(quorum.thresholdText))"
       let missingCount: Int = tally.need - tally.have
       return tentativePrefix
-        + "needs \(missingCount) more \(kind.messageKind.rawValue)\(missingCount == 1 ? "" : "s") for \(acceptedLabel)"
-        + "\(quorumNote)\(missingVotesSuffix(table.block(kind), columnIndex))\(viewChangeNote)"
+        + "needs \(missingCount) more \(kind.messageKind.rawValue)\(missingCount == 1 ? "" : "s") for \(acceptedRequestLabel)"
+        + "\(quorumNote)\(missingVotesSuffix(table.votes(ofKind: kind), columnIndex))\(viewChangeNote)"
     case .newView(let view):
-      return "has committed \(acceptedLabel) and is waiting for the NEW-VIEW for view \(view.name)"
+      return
+        "has committed \(acceptedRequestLabel) and is waiting for the NEW-VIEW for view \(view.name)"
     case .lowerSequence(let lowerSequence):
       return "has committed \(n.label) but must execute \(lowerSequence.label) first (section 4.2)"
     }
@@ -94,7 +96,7 @@ extension QuorumFormatter {
     var groups: [(reason: String, names: [String])] = []
     // Votes in flight that can still count form one group, labelled with the earliest arrival time.
     let inFlight = block.rows.map { $0.statuses[columnIndex] }.filter {
-      $0.state.deliveryStatus?.arrivalTime != nil && !column.isLeftBehind(by: $0)
+      $0.state.deliveryStatus?.arrivalTime != nil && !column.isInEarlierView(than: $0)
         && !isForOtherRequest($0, column)
     }
     func sortKey(_ voteStatus: VoteStatus) -> (Int, Int) {
@@ -133,7 +135,7 @@ extension QuorumFormatter {
   /// Returns a short reason why a vote is not counted, to follow its sender's name; nil if there is
   /// none to show.
   private func reason(_ voteStatus: VoteStatus, _ column: QuorumColumn) -> String? {
-    if column.isLeftBehind(by: voteStatus) {
+    if column.isInEarlierView(than: voteStatus) {
       return "in view \((voteStatus.view ?? column.view).name)"
     }
     switch voteStatus.state {
@@ -174,7 +176,7 @@ extension QuorumFormatter {
     switch cause {
     case .crashed: "crashed"
     case .misbehaves: "faulty"
-    case .connectedToOtherTwin: "connected to \(column.replica)\(column.isTwin ? "" : "'") only"
+    case .connectedToOtherCopy: "connected to \(column.replica)\(column.isTwin ? "" : "'") only"
     case .acceptedOtherDigest(let digest): "accepted \(requestLabel(digest))"
     case .lost:
       voteStatus.kind == .checkpoint
@@ -183,8 +185,8 @@ extension QuorumFormatter {
     case .changingView(let view): "changing to view \(view.name)"
     case .inOtherView(let view): "in view \(view.name)"
     case .proposedNothing: "nothing proposed yet"
-    case .withoutProposal: "no PRE-PREPARE yet"
-    case .withoutRequests: "only the digest known"
+    case .lacksPrePrepare: "no PRE-PREPARE yet"
+    case .lacksRequests: "only the digest known"
     case .notPrepared: "not prepared"
     case .notSent: "not sent"
     }

@@ -30,31 +30,31 @@ extension QuorumFormatter {
         countedReplies.replies.contains(where: senderReply.hasSameResult)
       else { return nil }
       let reason: String =
-        row.isRead
+        row.isReadOnlyRequest
         ? "it reports another write of the key than the other answers"
-        : countedReplies.rule == .tentativeQuorum
+        : countedReplies.quorumRule == .tentativeQuorum
           ? "the other tentative replies are not from view \(senderReply.view.name)"
           : "the committed replies are enough"
       return "\(client) has the \(reply) but does not count it, because \(reason)"
-    case .absent where row.isRead:
+    case .absent where row.isReadOnlyRequest:
       let replica: Replica? = world.pbft(status.sender)
-      guard replica?.isHolding(read: row.request) == true,
-        let obstacle = replica?.reasonToDeferReads
+      guard replica?.hasPendingRead(named: row.request) == true,
+        let deferralReason = replica?.reasonToDeferReads
       else { return "\(client) has no \(reply): \(status.sender) has not answered the READ" }
-      return "\(status.sender) cannot answer the READ yet: \(formatter.reason(obstacle))"
+      return "\(status.sender) cannot answer the READ yet: \(formatter.reason(deferralReason))"
     default: return nil
     }
   }
 
   /// Describes the reply quorum, as in `3 replies needed (2f + 1 in one view)`.
-  private func requirementText(_ countedReplies: ReplyCount) -> String {
+  private func requirementText(_ countedReplies: ReplyQuorumProgress) -> String {
     let formula: String =
-      world.rulesOff.contains(countedReplies.rule)
-      ? "rule \(countedReplies.rule.name) is disabled"
+      world.rulesOff.contains(countedReplies.quorumRule)
+      ? "rule \(countedReplies.quorumRule.name) is disabled"
       : countedReplies.cluster.replacingFormulas(
-        in: countedReplies.rule == .replyQuorum ? "f + 1" : "2f + 1")
+        in: countedReplies.quorumRule == .replyQuorum ? "f + 1" : "2f + 1")
     let requiresSameView: Bool =
-      countedReplies.rule == .tentativeQuorum && !world.rulesOff.contains(.tentativeSameView)
+      countedReplies.quorumRule == .tentativeQuorum && !world.rulesOff.contains(.tentativeSameView)
     return
       "\(countedReplies.requiredCount) replies needed (\(formula)\(requiresSameView ? " in one view" : ""))"
   }

@@ -20,7 +20,7 @@ package struct QuorumFormatter: Sendable {
 
   /// Returns a sentence about one vote as `column.replica` sees it: counted, buffered, lost and so
   /// on.
-  package func sentence(_ voteStatus: VoteStatus, at column: QuorumColumn) -> String {
+  package func describeVote(_ voteStatus: VoteStatus, at column: QuorumColumn) -> String {
     let n = voteStatus.kind == .checkpoint ? table.checkpoint : table.sequence
     let viewText: String =
       voteStatus.kind == .checkpoint ? "" : " \(voteStatus.view ?? column.view)"
@@ -31,22 +31,23 @@ package struct QuorumFormatter: Sendable {
     let ownerPhrase = voteStatus.isOwn ? "its own" : "\(voteStatus.sender)'s"
     let voteText = "\(ownerPhrase) \(voteStatus.kind.rawValue)\(viewText) \(n.label)\(digestText)"
     let id = column.replica
-    let secondVoteNote =
+    let secondVoteSuffix =
       voteStatus.conflictingVote.map {
         ". A second vote, for \(formatter.phrase(for: $0.digest)), was rejected by rule "
           + $0.result.rule.name
       } ?? ""
     switch voteStatus.state {
     case .counts(let count):
-      let surplusNote = voteStatus.isSurplus ? ", but the quorum was already reached" : ""
+      let quorumReachedSuffix =
+        voteStatus.arrivedAfterQuorum ? ", but the quorum was already reached" : ""
       return
-        "\(id) counts \(voteText)\(count > 1 ? " \(count) times" : "")\(surplusNote)\(secondVoteNote)"
+        "\(id) counts \(voteText)\(count > 1 ? " \(count) times" : "")\(quorumReachedSuffix)\(secondVoteSuffix)"
     case .otherDigest:
       let reason =
         voteStatus.kind == .checkpoint
         ? "its own state differs"
         : "it accepted " + (column.acceptedDigest.map(requestLabel) ?? "nothing")
-      return "\(id) stores \(voteText) but does not count it, because \(reason)\(secondVoteNote)"
+      return "\(id) stores \(voteText) but does not count it, because \(reason)\(secondVoteSuffix)"
     case .early where voteStatus.kind == .prePrepare:
       return
         "\(id) buffers \(voteText) until other backups vouch for a request whose MAC is invalid here"
@@ -56,14 +57,14 @@ package struct QuorumFormatter: Sendable {
         ? "it has executed \(n.label) itself (2002 paper, section 4.4)"
         : world.replicaState(of: column)?.unverifiedProposal(at: n) == nil
           ? "the PRE-PREPARE arrives" : "it accepts the PRE-PREPARE"
-      return "\(id) buffers \(voteText) until \(reason)\(secondVoteNote)"
+      return "\(id) buffers \(voteText) until \(reason)\(secondVoteSuffix)"
     case .later:
       return
         "\(id) buffers \(voteText) until it enters view \((voteStatus.view ?? column.view).name)"
     case .withoutRequests:
       return "\(id) has \(voteText) but knows only the digest, so it is fetching the request"
     case .copy(let deliveryStatus):
-      return sentence(deliveryStatus, of: voteText, voteStatus, to: id)
+      return describeDelivery(deliveryStatus, of: voteText, voteStatus, to: id)
     case .absent(let isSent):
       let reason = describe(
         table.missingVoteCause(of: voteStatus, isSent: isSent, in: column, world), voteStatus,
@@ -86,7 +87,7 @@ package struct QuorumFormatter: Sendable {
     }
   }
 
-  private func sentence(
+  private func describeDelivery(
     _ deliveryStatus: DeliveryStatus, of vote: String, _ voteStatus: VoteStatus, to id: ReplicaID
   ) -> String {
     let messageLabel = voteStatus.messageID.map { "#\($0)" } ?? "the message"
@@ -111,7 +112,7 @@ package struct QuorumFormatter: Sendable {
   // MARK: A reply
 
   /// Describes the status of a replica's reply to a request.
-  package func sentence(_ voteStatus: VoteStatus, replyTo request: RequestName) -> String {
+  package func describeReply(_ voteStatus: VoteStatus, replyTo request: RequestName) -> String {
     let row = table.replies.first { $0.request == request }
     let resultText = row?.results[voteStatus.sender.index].map { " \"\($0)\"" } ?? ""
     let senderReply: Reply? = row?.replies[voteStatus.sender.index]

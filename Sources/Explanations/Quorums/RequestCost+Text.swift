@@ -12,8 +12,8 @@ extension RequestCost {
   /// Summaries of the cryptographic work, such as `13 signatures made, 32 checked`.
   ///
   /// There is one for signatures and one for MACs; an unused kind is omitted.
-  package var operationTexts: [String] {
-    usedOperations.map {
+  package var cryptoSummaries: [String] {
+    nonzeroCryptoCounts.map {
       "\(pluralised($0.counts.computed, $0.noun)) made, \($0.counts.verified) checked"
     }
   }
@@ -24,18 +24,18 @@ extension RequestCost {
     let messageCountText: String = pluralised(messages.total, "message")
     let longText: String = "\(delayText), \(messageCountText)"
     let shortText: String = (messageDelays.map { "\($0) delays, " } ?? "") + messageCountText
-    let operationsText: String = operationTexts.map { ", " + $0 }.joined()
-    let shortOperationsText: String = usedOperations.map {
+    let cryptoSuffix: String = cryptoSummaries.map { ", " + $0 }.joined()
+    let shortCryptoSuffix: String = nonzeroCryptoCounts.map {
       ", " + pluralised($0.counts.computed, $0.noun)
     }.joined()
     return [
-      longText + operationsText, shortText + operationsText, longText + shortOperationsText,
-      shortText + shortOperationsText, shortText,
+      longText + cryptoSuffix, shortText + cryptoSuffix, longText + shortCryptoSuffix,
+      shortText + shortCryptoSuffix, shortText,
     ]
       + (messageDelays.map { ["\($0) delays"] } ?? [])
   }
 
-  private var usedOperations: [(noun: String, counts: Operations)] {
+  private var nonzeroCryptoCounts: [(noun: String, counts: Operations)] {
     [(noun: "signature", counts: signatures), (noun: "MAC", counts: macs)].filter {
       $0.counts.computed + $0.counts.verified > 0
     }

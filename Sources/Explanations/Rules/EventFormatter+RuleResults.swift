@@ -7,11 +7,11 @@ extension EventFormatter {
   /// A missing sentence is replaced by a default.
   struct VerdictSentences {
     var accepted: String?
-    var kept: String?
+    var buffered: String?
     /// The reason why the rule rejects a message.
     var refused: String?
     /// The reason why the rule is not satisfied yet; if nil, the `refused` sentence is used.
-    var notYet: String?
+    var notYetSatisfied: String?
     /// The sentence that explains why the rule ignores a message or a timeout.
     var ignored: String = "the message contains nothing new"
     /// Alternative short rejection reasons for a table cell, from longest to shortest.
@@ -34,10 +34,10 @@ extension EventFormatter {
     let verdictSentences = sentences(of: rule, valueFormatter)
     switch result.verdict {
     case .accepted: return verdictSentences.accepted ?? "the rule \(rule.name) is satisfied"
-    case .kept: return verdictSentences.kept ?? "the rule \(rule.name) buffers the message"
+    case .kept: return verdictSentences.buffered ?? "the rule \(rule.name) buffers the message"
     case .refused: return verdictSentences.refused ?? "the rule \(rule.name) is not satisfied"
     case .notYet:
-      return verdictSentences.notYet ?? verdictSentences.refused
+      return verdictSentences.notYetSatisfied ?? verdictSentences.refused
         ?? "the rule \(rule.name) is not satisfied yet"
     case .nothingNew: return verdictSentences.ignored
     }

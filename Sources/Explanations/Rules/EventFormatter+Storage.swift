@@ -5,27 +5,27 @@ internal import Simulation
 extension EventFormatter {
   /// Describes a record that a replica writes to disk, as a noun phrase such as `its VIEW-CHANGE
   /// for view 1`.
-  func contents(of record: StableRecord, at replica: ReplicaID) -> String {
+  func recordDescription(of record: StableRecord, at replica: ReplicaID) -> String {
     let digestLabel: String = record.digest.map(name(of:)) ?? ""
     let viewLabel: String = record.view.map { label($0) } ?? ""
     let sequenceLabel: String = record.sequence.map { $0.label } ?? ""
-    let slotText: String = "\(digestLabel) at \(sequenceLabel) in \(viewLabel)"
+    let proposalText: String = "\(digestLabel) at \(sequenceLabel) in \(viewLabel)"
     switch record {
     case .prePrepared(let prePrepare, _):
-      return "its \(prePrepare.replica == replica ? "PRE-PREPARE" : "PREPARE") for \(slotText)"
-    case .prepared: return "its prepared certificate for \(slotText)"
-    case .committed: return "the commit of \(slotText)"
+      return "its \(prePrepare.replica == replica ? "PRE-PREPARE" : "PREPARE") for \(proposalText)"
+    case .prepared: return "its prepared certificate for \(proposalText)"
+    case .committed: return "the commit of \(proposalText)"
     case .viewChange: return "its VIEW-CHANGE for \(viewLabel)"
     case .newView: return "the NEW-VIEW for \(viewLabel)"
     case .checkpoint: return "the state of its checkpoint at \(sequenceLabel)"
     case .stable: return "the stable checkpoint at \(sequenceLabel)"
     case .epoch(let proof): return "the proof of epoch \(proof.members.epoch)"
-    case .benign(let record): return contents(of: record)
+    case .benign(let record): return recordDescription(of: record)
     case .decided: return "the decision for \(digestLabel) at \(sequenceLabel)"
     }
   }
 
-  private func contents(of record: CrashTolerantRecord) -> String {
+  private func recordDescription(of record: CrashTolerantRecord) -> String {
     switch record {
     case .entry(let entry):
       "\(name(of: entry.batch.digest)) at \(entry.sequence.label) in \(label(entry.ballot))"
@@ -88,14 +88,14 @@ extension EventFormatter {
       return "\(replica) omits \(name(of: digest)) from Q, although it pre-prepared it before"
     }
     if let kind = violation.contradictingMessageKind {
-      let earlierText =
+      let earlierContent =
         earlierWitness.digest.map(name(of:)) ?? earlierWitness.result.map(quotedIfNeeded)
         ?? "nothing"
-      let laterText =
+      let laterContent =
         laterWitness.digest.map(name(of:)) ?? laterWitness.result.map(quotedIfNeeded) ?? "nothing"
-      let requestSuffix = kind == .reply ? violation.request.map { " to \($0)" } ?? "" : ""
+      let answeredRequestText = kind == .reply ? violation.request.map { " to \($0)" } ?? "" : ""
       return
-        "\(replica) sent a different \(kind.rawValue)\(requestSuffix) (\(earlierText) before, \(laterText) now)"
+        "\(replica) sent a different \(kind.rawValue)\(answeredRequestText) (\(earlierContent) before, \(laterContent) now)"
     }
     switch (earlierWitness.digest, laterWitness.digest) {
     case (let earlierDigest?, let laterDigest?):

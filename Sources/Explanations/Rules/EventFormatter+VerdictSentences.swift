@@ -38,21 +38,24 @@ extension EventFormatter {
         refused: "\(tallyText), so there is no quorum yet")
     case .requestFresh:
       let lastTimestampText = facts.lastTimestampText
-      let t = facts.timestampText
+      let timestampText = facts.timestampText
       let staleText =
-        facts[.lastTimestamp] == nil ? "\(t) is not new" : "\(t) is not above \(lastTimestampText)"
+        facts[.lastTimestamp] == nil
+        ? "\(timestampText) is not new" : "\(timestampText) is not above \(lastTimestampText)"
       return VerdictSentences(
-        accepted: "the request with \(t) was already executed, so the replica resends its reply",
+        accepted:
+          "the request with \(timestampText) was already executed, so the replica resends its reply",
         refused: staleText,
         ignored: "\(facts.timestampText) is not above \(facts.lastTimestampText)",
         briefRejections: ["old request"])
     case .requestNewest:
-      let t = facts.timestampText
+      let timestampText = facts.timestampText
       let waitingRequest =
         facts[.heldTimestamp].map { "a request with timestamp \($0)" } ?? "a request"
       return VerdictSentences(
-        accepted: "\(t) is the client's newest",
-        refused: "the client already has \(waitingRequest) waiting, and \(t) is not newer",
+        accepted: "\(timestampText) is the client's newest",
+        refused:
+          "the client already has \(waitingRequest) waiting, and \(timestampText) is not newer",
         ignored: facts[.heldTimestamp] == facts[.timestamp]
           ? "this request is already waiting"
           : "the client already has a newer request waiting, with timestamp "
@@ -60,21 +63,21 @@ extension EventFormatter {
     case .requestAtPrimary:
       return VerdictSentences(
         accepted: "the \(terms.primary) proposes the request as \(facts.sequenceText)",
-        kept: "the \(terms.primary) cannot propose the request now, so the request waits",
+        buffered: "the \(terms.primary) cannot propose the request now, so the request waits",
         refused: RuleValueFormatter.replicaName(facts[.replica]).map {
           "only the \(terms.primary) \($0) assigns sequence numbers"
         }
           ?? "only the \(terms.primary) assigns sequence numbers")
     case .relayRequest:
-      let primary =
+      let primaryText =
         RuleValueFormatter.replicaName(facts[.replica]).map { "the primary \($0)" } ?? "the primary"
       return VerdictSentences(
-        accepted: "the backup forwards the request to \(primary)",
-        kept: "the backup keeps the request and does not forward it to \(primary)",
+        accepted: "the backup forwards the request to \(primaryText)",
+        buffered: "the backup keeps the request and does not forward it to \(primaryText)",
         refused: "the receiver is the primary, so it does not forward the request")
     case .requestDuringViewChange:
       return VerdictSentences(
-        kept: "a view change is in progress, so the request waits for the new view",
+        buffered: "a view change is in progress, so the request waits for the new view",
         refused: "a view change is in progress, so the request is dropped",
         briefRejections: ["changing \(terms.view)"])
     case .flowControl:
@@ -83,7 +86,7 @@ extension EventFormatter {
       return VerdictSentences(
         accepted:
           "\(facts.sequenceText) is within the window of requests in progress and not above \(facts.highWatermarkText)",
-        kept: waitingText, refused: waitingText)
+        buffered: waitingText, refused: waitingText)
     case .assignNumber:
       return VerdictSentences(
         accepted: "the primary assigns \(facts.sequenceText) and multicasts a PRE-PREPARE",
@@ -107,11 +110,11 @@ extension EventFormatter {
           + "NEW-VIEW", briefRejections: ["changing \(terms.view)"])
     case .sameView:
       return VerdictSentences(
-        kept: "the receiver missed the start of \(facts.viewText), so it asks for the log",
+        buffered: "the receiver missed the start of \(facts.viewText), so it asks for the log",
         refused: facts.viewMismatchReason, briefRejections: ["wrong \(terms.view)"])
     case .higherViewKept:
       return VerdictSentences(
-        kept: "\(facts.viewMismatchReason), so it buffers the message",
+        buffered: "\(facts.viewMismatchReason), so it buffers the message",
         refused: "\(facts.viewMismatchReason), so it drops the message",
         briefRejections: ["later view"])
     case .bufferBound:
@@ -137,10 +140,10 @@ extension EventFormatter {
         briefRejections: ["second vote"]
       )
     case .fromPrimary:
-      let primaryText =
+      let sentenceStart =
         RuleValueFormatter.replicaName(facts[.need]).map { "\($0) is" } ?? "another replica is"
       return VerdictSentences(
-        refused: "\(primaryText) the primary of \(facts.viewText), not \(facts.replicaText)",
+        refused: "\(sentenceStart) the primary of \(facts.viewText), not \(facts.replicaText)",
         briefRejections: ["not from the primary", "wrong sender"])
     case .digestMatches:
       return VerdictSentences(
@@ -181,13 +184,14 @@ extension EventFormatter {
         refused: digestMismatchSentence("COMMIT", facts))
     case .voteBeforeProposal:
       return VerdictSentences(
-        kept: "the PRE-PREPARE for \(facts.sequenceText) has not arrived, so the vote is buffered",
+        buffered:
+          "the PRE-PREPARE for \(facts.sequenceText) has not arrived, so the vote is buffered",
         refused:
           "the PRE-PREPARE for \(facts.sequenceText) has not arrived, so the vote is dropped",
         briefRejections: ["before the PRE-PREPARE", "too early"])
     case .voteForOtherDigest:
       return VerdictSentences(
-        kept:
+        buffered:
           "the vote for \(facts.digestText(.offered)) is stored but not counted, because the accepted "
           + "PRE-PREPARE is for \(facts.digestText(.held))"
       )
@@ -225,7 +229,7 @@ extension EventFormatter {
       return VerdictSentences(
         accepted:
           "\(facts.sequenceText) is committed and all lower sequence numbers have been executed",
-        kept: waitingText,
+        buffered: waitingText,
         refused: waitingText)
     case .exactlyOnce:
       return VerdictSentences(
@@ -245,7 +249,7 @@ extension EventFormatter {
         briefRejections: ["second reply"])
     case .replyQuorum:
       let quorumNote =
-        facts.hasEnoughVotes ? ", \(facts.faultBoundClause); the client accepts the result" : ""
+        facts.hasEnoughVotes ? ", \(facts.faultyVotersClause); the client accepts the result" : ""
       let tallyText = facts.voteCountText(.replies, "matching replies")
       return VerdictSentences(
         accepted: "\(tallyText)\(quorumNote)",
@@ -255,10 +259,10 @@ extension EventFormatter {
         accepted: "the client got no result in time, so it sends the request to all replicas",
         refused: "\(facts.requestText) has its result, so the client does not resend it")
     case .checkpointInterval:
-      let interval: String = "the checkpoint interval (\(facts.equationText("K", .interval)))"
+      let intervalText: String = "the checkpoint interval (\(facts.equationText("K", .interval)))"
       return VerdictSentences(
-        accepted: "\(facts.sequenceText) is a multiple of \(interval)",
-        refused: "\(facts.sequenceText) is not a multiple of \(interval)",
+        accepted: "\(facts.sequenceText) is a multiple of \(intervalText)",
+        refused: "\(facts.sequenceText) is not a multiple of \(intervalText)",
         briefRejections: ["not at a checkpoint", "wrong seq"])
     case .checkpointNew:
       return VerdictSentences(
@@ -284,7 +288,8 @@ extension EventFormatter {
       let waitingText =
         "the replica has a checkpoint proof for \(facts.sequenceText) but has not executed that far"
       return VerdictSentences(
-        accepted: "the replica has executed up to \(facts.sequenceText) itself", kept: waitingText,
+        accepted: "the replica has executed up to \(facts.sequenceText) itself",
+        buffered: waitingText,
         refused: waitingText)
     case .garbageCollection:
       let lastDiscardedLabel: String = facts[.low].map { "seq \($0)" } ?? facts.sequenceText
@@ -300,7 +305,7 @@ extension EventFormatter {
         accepted:
           "\(facts.voteCountText(.vouching, "replicas")) report the checkpoint at \(facts.sequenceText), so the "
           + "replica fetches that state\(lagNote)",
-        kept:
+        buffered:
           "the replica lacks the state at \(facts.sequenceText), so the READ waits until it is fetched",
         refused:
           "\(facts.sequenceText) is not above \(facts.highWatermarkText), so the replica can catch up without a state "
@@ -310,7 +315,7 @@ extension EventFormatter {
       let tallyText = facts.voteCountText(.vouching, "replicas")
       return VerdictSentences(
         accepted:
-          "\(tallyText) report the checkpoint at \(facts.sequenceText), \(facts.faultBoundClause)",
+          "\(tallyText) report the checkpoint at \(facts.sequenceText), \(facts.faultyVotersClause)",
         refused:
           "\(tallyText) report the checkpoint at \(facts.sequenceText), and all of them could be faulty"
       )
@@ -336,7 +341,7 @@ extension EventFormatter {
         "the receiver has nothing that \(facts.replicaText) is missing"
       let resendText: String = "the receiver resends what \(facts.replicaText) is missing"
       guard let count = facts[.have] else {
-        return VerdictSentences(accepted: resendText, kept: ruleDisabledText)
+        return VerdictSentences(accepted: resendText, buffered: ruleDisabledText)
       }
       if `protocol`.toleratesOnlyCrashes {
         return VerdictSentences(accepted: count == 0 ? nothingMissingText : resendText)
@@ -346,7 +351,7 @@ extension EventFormatter {
         accepted: count == 0
           ? nothingMissingText
           : "the receiver resends \(messageCountText) that \(facts.replicaText) is missing",
-        kept: ruleDisabledText, refused: nothingMissingText)
+        buffered: ruleDisabledText, refused: nothingMissingText)
     case .timerOnRequest:
       let request = facts.requestText
       return VerdictSentences(
@@ -433,7 +438,7 @@ extension EventFormatter {
     case .joinWeak:
       let tallyText = facts.voteCountText(.join, "other replicas")
       return VerdictSentences(
-        accepted: "\(tallyText) request a higher view, \(facts.faultBoundClause)",
+        accepted: "\(tallyText) request a higher view, \(facts.faultyVotersClause)",
         refused: "\(tallyText) request a higher view, and all of them could be faulty")
     case .newViewTimer:
       let tallyText: String = facts.voteCountText(
@@ -519,12 +524,13 @@ extension EventFormatter {
           + "\(facts.ownViewText)"
       )
     case .durableNewView:
-      let stateText: String =
+      let stateAfterRestart: String =
         facts[.view] == facts[.ownView] ? "waiting for it again" : "back in \(facts.ownViewText)"
       return VerdictSentences(
         accepted: "the NEW-VIEW for \(facts.viewText) is on disk",
         refused:
-          "the NEW-VIEW for \(facts.viewText) was not on disk, so the replica is \(stateText)")
+          "the NEW-VIEW for \(facts.viewText) was not on disk, so the replica is \(stateAfterRestart)"
+      )
     case .durableCheckpoint:
       return VerdictSentences(
         accepted: "the state of the checkpoint at \(facts.sequenceText) is on disk",
@@ -532,12 +538,12 @@ extension EventFormatter {
           "the replica lost the state of its checkpoint at \(facts.sequenceText), which was not on disk"
       )
     case .durableExecuted:
-      let executedText = facts[.executed].map { "up to seq \($0)" } ?? "further"
+      let executedRangeText = facts[.executed].map { "up to seq \($0)" } ?? "further"
       return VerdictSentences(
         accepted: "the execution of \(facts.sequenceText) is recorded on disk",
         refused:
           "the disk records execution only up to \(facts.sequenceText), but the replica had executed "
-          + "\(executedText)"
+          + "\(executedRangeText)"
       )
     case .reconnect:
       return VerdictSentences(
@@ -565,7 +571,7 @@ extension EventFormatter {
     case .changeAtCheckpoint:
       return VerdictSentences(
         accepted: "the new members take over after the checkpoint at \(facts.sequenceText)",
-        kept:
+        buffered:
           "the new members take over after \(facts.sequenceText), so the request waits for them",
         refused: "the current members order requests up to \(facts.sequenceText)")
     case .oldVotesVoid:
@@ -604,7 +610,7 @@ extension EventFormatter {
         ?? "the receiver is in \(facts.ownViewText), and \(facts.viewText) belongs to a different epoch"
       return VerdictSentences(
         accepted: "from \(facts.viewText) onwards, only votes from members of the new epoch count",
-        kept: "\(epochMismatch), so the receiver asks for proof of the new membership",
+        buffered: "\(epochMismatch), so the receiver asks for proof of the new membership",
         refused: epochMismatch,
         ignored:
           "the epoch of \(facts.viewText) has ended, and the sequence number is already decided",
@@ -613,7 +619,7 @@ extension EventFormatter {
       let tallyText = facts.voteCountText(.stable, "CHECKPOINTs from the previous members")
       return VerdictSentences(
         accepted: "the new membership is proven, so the receiver moves to \(facts.viewText)",
-        kept: "\(tallyText), but the receiver can still execute \(facts.sequenceText) itself",
+        buffered: "\(tallyText), but the receiver can still execute \(facts.sequenceText) itself",
         refused: "\(tallyText), so the membership of \(facts.viewText) is not proven",
         ignored: "the receiver has already reached \(facts.viewText)",
         briefRejections: ["invalid proof", "bad proof"])
@@ -666,7 +672,7 @@ extension EventFormatter {
       let forwarderName: String = facts[.replica] == nil ? "a client" : facts.replicaText
       return VerdictSentences(
         accepted: "each VIEW-CHANGE in the NEW-VIEW is confirmed to come from its author",
-        kept:
+        buffered:
           "the receiver cannot verify \(facts.replicaText)'s VIEW-CHANGE in the NEW-VIEW, so it waits "
           + "for other replicas to acknowledge it",
         refused:
@@ -690,13 +696,14 @@ extension EventFormatter {
       let problem: String = "\(facts.clientText)'s MAC is invalid here"
       return VerdictSentences(
         accepted: "\(problem), but \(tallyText) vouch for the request at \(facts.sequenceText)",
-        kept: "\(problem), and only \(tallyText) vouch for the request, so the PRE-PREPARE waits")
+        buffered:
+          "\(problem), and only \(tallyText) vouch for the request, so the PRE-PREPARE waits")
     case .prePreparedSet:
       let countText: String =
         facts[.have].map { pluralised($0, "pre-prepared digest") } ?? "its digests"
       return VerdictSentences(
         accepted: "the VIEW-CHANGE reports \(countText) in Q",
-        notYet: "Q is empty, because nothing is pre-prepared above the stable checkpoint")
+        notYetSatisfied: "Q is empty, because nothing is pre-prepared above the stable checkpoint")
     case .claimsInWindow:
       return VerdictSentences(
         accepted: "the claims in the VIEW-CHANGE are well formed",
@@ -705,15 +712,16 @@ extension EventFormatter {
     case .viewChangeAck:
       let tallyText: String = facts.countWithThreshold(
         "acknowledgement", of: "of \(facts.replicaText)'s VIEW-CHANGE")
-      let usableTallyText: String = facts.voteCountText(.newView, "acknowledged VIEW-CHANGEs")
+      let acknowledgedViewChangesText: String = facts.voteCountText(
+        .newView, "acknowledged VIEW-CHANGEs")
       return VerdictSentences(
         accepted: facts[.have] == 0
           ? "the sender confirms \(facts.replicaText)'s VIEW-CHANGE, but no other backup has yet"
           : tallyText,
         refused:
           "the receiver expects no acknowledgement of a VIEW-CHANGE from \(facts.replicaText)",
-        notYet: facts[.replica] == nil
-          ? "\(usableTallyText), so the new primary waits for more"
+        notYetSatisfied: facts[.replica] == nil
+          ? "\(acknowledgedViewChangesText), so the new primary waits for more"
           : "\(tallyText), so the receiver cannot rely on it yet",
         ignored:
           "the receiver already has this acknowledgement, or no longer waits for \(facts.viewText)")
@@ -723,18 +731,19 @@ extension EventFormatter {
       let tallyText: String = facts.voteCountText(.newView, "VIEW-CHANGEs")
       return VerdictSentences(
         accepted: "\(tallyText) report nothing that conflicts with \(batchText)",
-        notYet:
+        notYetSatisfied:
           "only \(tallyText) report nothing that conflicts with \(batchText), so it is not chosen")
     case .vouchedPrepared:
       let batchText: String = "the batch claimed for \(facts.sequenceText) in \(facts.viewText)"
       let tallyText: String = facts.voteCountText(.vouching, "replicas")
       return VerdictSentences(
         accepted: "\(tallyText) have pre-prepared \(batchText), so the claim is not invented",
-        notYet: "only \(tallyText) have pre-prepared \(batchText), so the claim could be invented")
+        notYetSatisfied:
+          "only \(tallyText) have pre-prepared \(batchText), so the claim could be invented")
     case .bodyHeld:
       return VerdictSentences(
         accepted: "the new primary holds the requests that it re-proposes at \(facts.sequenceText)",
-        notYet:
+        notYetSatisfied:
           "the new primary has only the digest for \(facts.sequenceText), so it fetches the requests"
       )
     case .nullBelow:
@@ -742,31 +751,31 @@ extension EventFormatter {
       return VerdictSentences(
         accepted:
           "\(tallyText) show that nothing prepared at \(facts.sequenceText), so no batch committed there",
-        notYet:
+        notYetSatisfied:
           "only \(tallyText) show that nothing prepared at \(facts.sequenceText), so the new primary waits for more"
       )
     case .preparedNullKept:
       return VerdictSentences(
         accepted:
           "the null request at \(facts.sequenceText) may have committed, so it is re-proposed",
-        notYet:
+        notYetSatisfied:
           "no batch is chosen at \(facts.sequenceText) or above, so the new view leaves it unused")
     case .decisionVouched:
       let tallyText: String = facts.voteCountText(
         .vouching, "matching DECIDED messages for \(facts.sequenceText)")
       return VerdictSentences(
         accepted: "\(tallyText), so the batch has committed",
-        kept: "\(tallyText), and all of them could be from faulty replicas",
+        buffered: "\(tallyText), and all of them could be from faulty replicas",
         refused: "decision forwarding is off, so the receiver does not use DECIDED messages",
         ignored: "the receiver has already executed \(facts.sequenceText) or counted this sender")
     case .tentativePrepared:
-      let lowerSequenceLabel: String =
+      let uncommittedSequenceLabel: String =
         facts[.executed].map { SequenceNumber($0).next.label } ?? "a lower one"
       return VerdictSentences(
         accepted:
           "everything below \(facts.sequenceText) has committed, so it is executed tentatively",
-        notYet:
-          "\(facts.sequenceText) cannot be executed tentatively, because \(lowerSequenceLabel) has not committed"
+        notYetSatisfied:
+          "\(facts.sequenceText) cannot be executed tentatively, because \(uncommittedSequenceLabel) has not committed"
       )
     case .tentativeQuorum:
       let tallyText: String = facts.voteCountText(.quorum, "matching replies")
@@ -774,18 +783,18 @@ extension EventFormatter {
       return VerdictSentences(
         accepted: facts.hasEnoughVotes
           ? "\(tallyText), which is enough for a tentative result" : tooFewText,
-        notYet: tooFewText)
+        notYetSatisfied: tooFewText)
     case .tentativeSameView:
       return VerdictSentences(
         accepted: "the tentative replies that count are all from one view",
-        notYet:
+        notYetSatisfied:
           "the tentative reply from \(facts.viewText) does not count together with those from other "
           + "views")
     case .rollBack:
       return VerdictSentences(
         accepted:
           "\(facts.sequenceText) has not committed here, so its tentative execution is undone",
-        notYet: "\(facts.sequenceText) has committed, so its tentative execution is final")
+        notYetSatisfied: "\(facts.sequenceText) has committed, so its tentative execution is final")
     case .digestReply:
       let replierName: String =
         facts[.replica] == nil ? "the designated replica" : facts.replicaText
@@ -794,7 +803,8 @@ extension EventFormatter {
         refused:
           "\(replierName) did not send the result that the digests agree on, so the client asks all "
           + "replicas for it",
-        notYet: "enough digests match, but the full result from \(replierName) has not arrived",
+        notYetSatisfied:
+          "enough digests match, but the full result from \(replierName) has not arrived",
         briefRejections: ["wrong digest"])
     case .onlyReads:
       return VerdictSentences(
@@ -805,11 +815,11 @@ extension EventFormatter {
     case .readCommitted:
       return VerdictSentences(
         accepted: "the replica answers the READ without ordering it",
-        kept:
+        buffered:
           "\(facts.sequenceText) is executed only tentatively, so the READ waits until it commits")
     case .readAfterRollBack:
       return VerdictSentences(
-        kept: facts[.n] == nil
+        buffered: facts[.n] == nil
           ? "the replica is changing to \(facts.ownViewText), so the READ waits for the NEW-VIEW"
           : "a client may have accepted a tentative result for \(facts.sequenceText), so the READ waits until "
             + "the replica has executed that far again")
@@ -820,15 +830,16 @@ extension EventFormatter {
         ? "the full result did not arrive in time" : "only \(tallyText) arrived in time"
       return VerdictSentences(
         accepted: tallyText, refused: "\(problem), so the client resends it as an ordered request",
-        notYet: "\(tallyText), so the result could still be stale",
+        notYetSatisfied: "\(tallyText), so the result could still be stale",
         ignored: "answers to a READ and replies to an ordered request do not count together")
     case .writeQuorum:
       let tallyText: String = facts.voteCountText(.quorum, "matching replies")
       return VerdictSentences(
-        accepted: tallyText, notYet: "\(tallyText), so a later read could still miss this request")
+        accepted: tallyText,
+        notYetSatisfied: "\(tallyText), so a later read could still miss this request")
     case .noReadsAtChange:
       return VerdictSentences(
-        kept:
+        buffered:
           "the replica's epoch ends at \(facts.sequenceText) and the new members may have executed more, so "
           + "the READ waits")
     case .majority:
@@ -843,7 +854,7 @@ extension EventFormatter {
     case .logInOrder:
       return VerdictSentences(
         accepted: "the log is complete up to \(facts.sequenceText)",
-        kept:
+        buffered:
           "\(facts.sequenceText) arrived out of order, so the replica buffers it and requests the missing entries",
         ignored: "the log already contains \(facts.sequenceText)")
     case .prepareOkCounts:
@@ -926,7 +937,7 @@ extension EventFormatter {
       return VerdictSentences(
         accepted:
           "\(facts.viewText) is not below \(facts.ownViewText), the highest view the replica entered before",
-        kept:
+        buffered:
           "the sender had reached \(facts.viewText), which is above \(facts.ownViewText), so this replica starts a view change",
         refused:
           "\(facts.viewText) is below \(facts.ownViewText), which the replica entered before, so the other "
@@ -962,12 +973,12 @@ extension EventFormatter {
           "the acceptor has promised \(facts.ownBallotText), so it rejects proposals in \(facts.ballotText)",
         briefRejections: ["higher ballot promised", "old ballot"])
     case .promiseDurable:
-      let recordText =
+      let valueOrPromiseText =
         facts[.n].map { "the value accepted for seq \($0) in \(facts.ballotText)" }
         ?? "the promise for \(facts.ballotText)"
       return VerdictSentences(
-        accepted: "\(recordText) is saved to disk",
-        refused: "\(recordText) is not saved to disk, so a restart loses it")
+        accepted: "\(valueOrPromiseText) is saved to disk",
+        refused: "\(valueOrPromiseText) is not saved to disk, so a restart loses it")
     case .promiseTells:
       return VerdictSentences(
         accepted:
@@ -1039,13 +1050,13 @@ extension EventFormatter {
   /// later stable checkpoint. If either count is too low, `facts` holds that count.
   private func checkpointChoiceSentences(_ facts: RuleValueFormatter) -> VerdictSentences {
     let checkpointPhrase: String = "the checkpoint at \(facts.sequenceText)"
-    let holdersText: String =
+    let checkpointTallyText: String =
       "\(facts.voteCountText(.vouching, "replicas")) hold \(checkpointPhrase)"
-    let isAboutHolders: Bool = (facts[.need] ?? 0) <= cluster.weakQuorum
+    let isWeakQuorumCheck: Bool = (facts[.need] ?? 0) <= cluster.weakQuorum
     return VerdictSentences(
-      accepted: "\(holdersText), so the new view starts from it",
-      notYet: isAboutHolders
-        ? "only \(holdersText), so it could be invented"
+      accepted: "\(checkpointTallyText), so the new view starts from it",
+      notYetSatisfied: isWeakQuorumCheck
+        ? "only \(checkpointTallyText), so it could be invented"
         : "only \(facts.voteCountText(.newView, "replicas")) still have their log above \(checkpointPhrase), so "
           + "the new view cannot start from it")
   }

@@ -24,7 +24,7 @@ package enum RuleCatalogue {
     ]
     if let reason = rule.redundancyReason { lines.append("The reason is that \(reason).") }
     if let settings = rule.enablingSettings { lines.append("It is used only with \(settings).") }
-    if let kinds = messageKinds(checkedBy: rule) { lines.append("It applies to \(kinds).") }
+    if let kinds = messageKindsText(checkedBy: rule) { lines.append("It applies to \(kinds).") }
     lines.append(
       rule.reasonCannotBeDisabled(in: effectiveProtocol).map {
         "It cannot be disabled because \($0)."
@@ -35,15 +35,15 @@ package enum RuleCatalogue {
 
   /// Lists the kinds of PBFT message that a rule checks, as in `PRE-PREPAREs and PREPAREs`; nil if
   /// it checks none.
-  package static func messageKinds(checkedBy rule: Rule) -> String? {
-    let allKinds = Message.Kind.all(in: .pbft) + Message.Kind.optimisationKinds
+  package static func messageKindsText(checkedBy rule: Rule) -> String? {
+    let allKinds = Message.Kind.all(in: .pbft) + Message.Kind.optionalPBFTKinds
     let kinds = allKinds.filter { Rule.path(for: $0).contains(rule) }
     if kinds.isEmpty { return nil }
     // Some rules apply to all messages except REQUESTs and READs, because those two come from
     // clients and name no replica.
-    let replicaKinds = allKinds.filter { $0 != .request && $0 != .read }
+    let kindsSentByReplicas = allKinds.filter { $0 != .request && $0 != .read }
     if kinds == allKinds { return "all messages" }
-    if kinds == replicaKinds { return "all messages except REQUESTs and READs" }
+    if kinds == kindsSentByReplicas { return "all messages except REQUESTs and READs" }
     return EventFormatter.list(kinds.map { plural($0) })
   }
 

@@ -85,9 +85,11 @@ struct RuleValueFormatter {
       return "\(requirement.effectiveCount) \(votes)\(normalThresholdNote)"
     }
     if actualCount > requirement.effectiveCount {
-      let equation: String = formula.map { "\($0) = " } ?? ""
-      let note: String = requirement.isStandard ? "" : ", normally \(requirement.standardCount)"
-      return "\(actualCount) \(votes) (\(equation)\(requirement.effectiveCount) needed\(note))"
+      let formulaPrefix: String = formula.map { "\($0) = " } ?? ""
+      let normalThresholdSuffix: String =
+        requirement.isStandard ? "" : ", normally \(requirement.standardCount)"
+      return
+        "\(actualCount) \(votes) (\(formulaPrefix)\(requirement.effectiveCount) needed\(normalThresholdSuffix))"
     }
     guard let formula else {
       return
@@ -108,7 +110,7 @@ struct RuleValueFormatter {
   /// A clause that says whether all of the required votes could come from faulty replicas.
   ///
   /// That is possible if a disabled rule lowers the required count to f or fewer.
-  var faultBoundClause: String {
+  var faultyVotersClause: String {
     let f = formatter.cluster.faultsTolerated
     return (values[.need] ?? f + 1) > f
       ? "and at most f = \(f) of them can be faulty" : "but all of them could be faulty"

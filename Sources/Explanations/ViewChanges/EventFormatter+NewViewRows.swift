@@ -9,28 +9,28 @@ extension EventFormatter {
   /// Returns alternative texts, from longest to shortest, so that the caller can pick one that
   /// fits.
   package func reasons(_ row: NewViewRow, _ rulesOff: RuleSet) -> [String] {
-    if row.isWrong { return mismatchReasons(row) }
-    guard let computedEntry = row.expectedProposal else {
+    if row.hasWrongProposal { return mismatchReasons(row) }
+    guard let expectedProposal = row.expectedProposal else {
       return [
         "V has no certificate for \(row.sequence.label), which stays empty because null-request is disabled",
         "stays empty, as null-request is disabled", "null-request is disabled",
       ]
     }
-    guard case .proof(let view, let holders) = computedEntry.reason else {
+    guard case .proof(let view, let certificateSenders) = expectedProposal.reason else {
       return [
         "V has no certificate for \(row.sequence.label), so a null request fills the gap and later requests can execute",
         "no certificate, so a null request fills the gap", "null request fills the gap",
       ]
     }
-    let requestText = phrase(for: computedEntry.digest)
-    let conflictingProofs = row.proofs.filter { $0.digest != computedEntry.digest }
+    let requestText = phrase(for: expectedProposal.digest)
+    let conflictingProofs = row.proofs.filter { $0.digest != expectedProposal.digest }
     if rulesOff.contains(.highestView), row.proofs.count > 1 {
       return [
         "highest-view is disabled, so the lowest view (view \(view.name)) wins",
         "highest-view is disabled",
       ]
     }
-    let holderNames = holders.sorted().map(\.description).joined(separator: " ")
+    let senderNames = certificateSenders.sorted().map(\.description).joined(separator: " ")
     if let conflictingProof = conflictingProofs.first {
       let overriddenRequestText =
         "\(phrase(for: conflictingProof.digest)) from view \(conflictingProof.view.name)"
@@ -40,7 +40,7 @@ extension EventFormatter {
           "conflict in view \(view.name), first in V wins",
         ]
         : [
-          "the certificate from the highest view (view \(view.name), sent by \(holderNames)) overrides \(overriddenRequestText)",
+          "the certificate from the highest view (view \(view.name), sent by \(senderNames)) overrides \(overriddenRequestText)",
           "the certificate from view \(view.name) overrides \(overriddenRequestText)",
           "view \(view.name) overrides \(overriddenRequestText)", "the highest view (\(view)) wins",
         ]
@@ -52,16 +52,16 @@ extension EventFormatter {
         "\(requestText) in every view",
       ]
     }
-    if holders.count == 1 {
+    if certificateSenders.count == 1 {
       return [
-        "one certificate (from \(holderNames)) is enough, as \(requestText) may have committed in view \(view.name)",
+        "one certificate (from \(senderNames)) is enough, as \(requestText) may have committed in view \(view.name)",
         "one certificate is enough, as \(requestText) may have committed in view \(view.name)",
         "one certificate is enough, as \(requestText) may have committed",
         "one certificate is enough",
       ]
     }
     return [
-      "\(requestText) is the only prepared request (view \(view.name), reported by \(holderNames))",
+      "\(requestText) is the only prepared request (view \(view.name), reported by \(senderNames))",
       "\(requestText) is the only prepared request", "only \(requestText) prepared",
     ]
   }

@@ -5,16 +5,16 @@ internal import Simulation
 
 /// The notes below the view-change table for Viewstamped Replication and Multi-Paxos.
 extension ViewChangeCaptions {
-  func crashTolerantNotes(selecting selected: SequenceNumber?) -> [ViewChangeNote] {
-    let resultRow: ViewChangeTable.Row = table.newViewRows[0]
-    var notes: [ViewChangeNote] = [ViewChangeNote(.progress, [crashTolerantProgressText + "."])]
-    let lastSequence: SequenceNumber? = resultRow.entries.keys.max()
-    for n in resultRow.entries.keys.sorted()
+  func vrOrPaxosNotes(selecting selected: SequenceNumber?) -> [ViewChangeNote] {
+    let newViewRow: ViewChangeTable.Row = table.newViewRows[0]
+    var notes: [ViewChangeNote] = [ViewChangeNote(.progress, [vrOrPaxosProgressText + "."])]
+    let lastSequence: SequenceNumber? = newViewRow.entries.keys.max()
+    for n in newViewRow.entries.keys.sorted()
     where n == selected || n == lastSequence || replicationProtocol.hasBallots {
       notes.append(
         ViewChangeNote(
           n == selected ? .selected : n == lastSequence ? .choice : .background,
-          ["\(notePrefix(n)): \(reason(n))."]))
+          ["\(notePrefix(n)): \(reasonForChosenValue(n))."]))
     }
     return notes
       + formatter.leaderChangeTables(in: world).flatMap(\.remarks).map {
@@ -22,13 +22,13 @@ extension ViewChangeCaptions {
       }
   }
 
-  private var crashTolerantProgressText: String {
+  private var vrOrPaxosProgressText: String {
     guard table.hasBegun, let primary = table.primary else {
       return
         "No \(replicationProtocol.hasBallots ? "election" : "view change") yet. One \(replicationProtocol.terms.backup)'s timeout starts it"
     }
     let replicasInNewView: [ReplicaID] = table.members.filter {
-      table.record.viewEntries[$0.index] != nil
+      table.record.viewChangeCompletions[$0.index] != nil
     }
     if table.newViewRows[0].status == .sent {
       let laggingReplicas: [ReplicaID] = table.members.filter {
@@ -48,12 +48,12 @@ extension ViewChangeCaptions {
     }
     let voteCount: Int =
       world.summary(of: primary).view == table.view
-      ? world.viewChangeVotes(at: primary)?.have ?? 0 : 0
+      ? world.viewChangeVotes(at: primary)?.receivedCount ?? 0 : 0
     return
       "\(primary) has \(voteCount) of the \(newViewQuorum.effectiveCount) \(replicationProtocol.viewChangeVoteKind.pluralName) it needs, counting its own"
   }
 
-  private func reason(_ n: SequenceNumber) -> String {
+  private func reasonForChosenValue(_ n: SequenceNumber) -> String {
     guard replicationProtocol.hasBallots else {
       return world.rulesOff.contains(.latestNormalView)
         ? "the longest log is taken, as latest-normal-view is disabled"

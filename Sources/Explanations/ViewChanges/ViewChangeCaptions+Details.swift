@@ -26,10 +26,11 @@ extension ViewChangeCaptions {
   package func details(of id: ViewChangeTable.RowID) -> [String] {
     guard let pbftFormatter else { return table.rows.filter { $0.id == id }.flatMap(deliveryLines) }
     return switch id {
-    case .report(let sender, let version):
-      table.record.viewChanges.filter { $0.sender == sender && $0.variantIndex == version }.flatMap(
-        pbftFormatter.lines)
-    case .result(let index):
+    case .viewChange(let sender, let variantIndex):
+      table.record.viewChanges.filter { $0.sender == sender && $0.variantIndex == variantIndex }
+        .flatMap(
+          pbftFormatter.lines)
+    case .newView(let index):
       table.derivations.dropFirst(index).prefix(1).flatMap(pbftFormatter.lines)
     }
   }

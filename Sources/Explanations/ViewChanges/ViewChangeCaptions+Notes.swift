@@ -30,8 +30,9 @@ extension ViewChangeCaptions {
   ///
   /// The note about the selected sequence number has the highest priority.
   package func notes(selecting selected: SequenceNumber?) -> [ViewChangeNote] {
-    guard let pbftFormatter else { return crashTolerantNotes(selecting: selected) + timeoutNotes }
-    let notesOnWaiting: [ViewChangeNote] = table.hasBegun ? waitingNotes(pbftFormatter) : []
+    guard let pbftFormatter else { return vrOrPaxosNotes(selecting: selected) + timeoutNotes }
+    let notesOnWaiting: [ViewChangeNote] =
+      table.hasBegun ? notesOnWaitingReplicas(pbftFormatter) : []
     var notes: [ViewChangeNote] = [
       ViewChangeNote(
         .progress,
@@ -44,8 +45,8 @@ extension ViewChangeCaptions {
     }
     notes += pbftFormatter.viewChangeRejections.map { ViewChangeNote(.rejection, [$0 + "."]) }
     notes += notesOnWaiting + timeoutNotes
-    if let derivation = table.derivations.first {
-      notes += proposalNotes(derivation, pbftFormatter, selected)
+    if let newViewDerivation = table.derivations.first {
+      notes += proposalNotes(newViewDerivation, pbftFormatter, selected)
     }
     notes += pbftFormatter.rollbackTexts.map { ViewChangeNote(.background, $0.map { $0 + "." }) }
     let detailLines: [String] =
@@ -58,12 +59,12 @@ extension ViewChangeCaptions {
   /// Returns notes on what the new primary and the backups are waiting for.
   ///
   /// Most notes about backups are omitted while the primary is still collecting VIEW-CHANGEs.
-  private func waitingNotes(_ pbftFormatter: ViewChangeFormatter) -> [ViewChangeNote] {
+  private func notesOnWaitingReplicas(_ pbftFormatter: ViewChangeFormatter) -> [ViewChangeNote] {
     var notes: [ViewChangeNote] = []
     var waitingBackups: [(replica: ReplicaID, awaited: String)] = []
     let isPrimaryCollecting: Bool =
       !world.isCrashed(pbftFormatter.primary)
-      && table.record.initiations[pbftFormatter.primary.index] != nil
+      && table.record.viewChangeStarts[pbftFormatter.primary.index] != nil
     for id in table.members {
       let progressSentence: String = "\(id) \(pbftFormatter.progressPhrase(id))."
       switch table.record.progress(of: id, in: world) {
@@ -98,20 +99,20 @@ extension ViewChangeCaptions {
           (id, pluralised(requirement.effectiveCount - voteCount, "more VIEW-CHANGE")))
       // A backup whose NEW-VIEW is in flight needs no note here, because the progress summary
       // already mentions it.
-      case .waitsForNewView(let arrival)
-      where arrival.map({ $0.status.arrivalTime == nil }) ?? !isPrimaryCollecting:
-        waitingBackups.append((id, awaitedEventText(arrival, from: pbftFormatter.primary)))
+      case .waitsForNewView(let newViewDelivery)
+      where newViewDelivery.map({ $0.status.arrivalTime == nil }) ?? !isPrimaryCollecting:
+        waitingBackups.append((id, awaitedEventText(newViewDelivery, from: pbftFormatter.primary)))
       default: break
       }
     }
     for awaitedText in waitingBackups.map(\.awaited).uniqued() {
       let waitingReplicas: [ReplicaID] = waitingBackups.filter { $0.awaited == awaitedText }.map(
         \.replica)
-      let sentenceStarts: [String] =
+      let openingPhrases: [String] =
         waitingReplicas.count == 1
         ? ["\(waitingReplicas[0]) waits"]
         : ["\(EventFormatter.list(waitingReplicas)) wait", "\(waitingReplicas.count) backups wait"]
-      notes.append(ViewChangeNote(.waiting, sentenceStarts.map { "\($0) for \(awaitedText)." }))
+      notes.append(ViewChangeNote(.waiting, openingPhrases.map { "\($0) for \(awaitedText)." }))
     }
     let silentReplicas: [ReplicaID] = table.viewChangeRows.filter { !$0.hasEntries }.map(\.sender)
     // In a larger cluster some rows may be off screen, so name the replicas that sent no
@@ -131,12 +132,14 @@ extension ViewChangeCaptions {
   }
 
   /// Describes what a backup without a valid NEW-VIEW is waiting for.
-  private func awaitedEventText(_ arrival: DeliveryRecord?, from primary: ReplicaID) -> String {
+  private func awaitedEventText(_ newViewDelivery: DeliveryRecord?, from primary: ReplicaID)
+    -> String
+  {
     let timeoutText: String = "a timeout and view \(table.view.next.name)"
-    if world.isCrashed(primary), arrival?.status.isPending != true {
+    if world.isCrashed(primary), newViewDelivery?.status.isPending != true {
       return "\(timeoutText), as \(primary) has crashed"
     }
-    return switch arrival?.status.category {
+    return switch newViewDelivery?.status.category {
     case .held: "the NEW-VIEW, which is held back"
     case .lost: "a resent NEW-VIEW, or else \(timeoutText)"
     case .rejected: "a valid NEW-VIEW, or else \(timeoutText)"
@@ -170,12 +173,12 @@ extension ViewChangeCaptions {
   }
 
   private func proposalNotes(
-    _ derivation: NewViewDerivation, _ pbftFormatter: ViewChangeFormatter,
+    _ newViewDerivation: NewViewDerivation, _ pbftFormatter: ViewChangeFormatter,
     _ selected: SequenceNumber?
   )
     -> [ViewChangeNote]
   {
-    guard !derivation.viewChanges.isEmpty else {
+    guard !newViewDerivation.viewChanges.isEmpty else {
       let missingMessageText: String =
         world.settings.usesMACs ? "acknowledged VIEW-CHANGE" : "VIEW-CHANGE to compute O from"
       let text: String =
@@ -184,36 +187,44 @@ extension ViewChangeCaptions {
         ? [ViewChangeNote(.choice, [text])] : []
     }
     var notes: [ViewChangeNote] = []
-    if let decision = derivation.decision, derivation.viewChanges.count >= decision.quorum {
-      notes += pbftFormatter.checkpointChoiceReasons(decision, of: derivation.viewChanges.count).map
-      {
+    if let primaryDecision = newViewDerivation.macDecision,
+      newViewDerivation.viewChanges.count >= primaryDecision.quorum
+    {
+      notes += pbftFormatter.checkpointChoiceReasons(
+        primaryDecision, of: newViewDerivation.viewChanges.count
+      ).map {
         ViewChangeNote(
-          decision.chosenCheckpoint == nil ? .problem : .background, $0.map(\.sentenceCased))
+          primaryDecision.chosenCheckpoint == nil ? .problem : .background, $0.map(\.sentenceCased))
       }
     }
-    if derivation.rows.isEmpty, derivation.isDecided, derivation.newView != nil {
+    if newViewDerivation.rows.isEmpty, newViewDerivation.areProposalsDetermined,
+      newViewDerivation.newView != nil
+    {
       notes.append(ViewChangeNote(.choice, [pbftFormatter.nothingToProposeText + "."]))
     }
-    if let selected, !derivation.rows.contains(where: { $0.sequence == selected }) {
+    if let selected, !newViewDerivation.rows.contains(where: { $0.sequence == selected }) {
       let reason: String =
-        selected <= derivation.selection.minS
+        selected <= newViewDerivation.expectedProposals.minS
         ? "the stable checkpoint covers it" : "V does not report it"
       notes.append(
         ViewChangeNote(.selected, ["\(selected.label) is not re-proposed, because \(reason)."]))
     }
-    let hasDispute: Bool = derivation.rows.contains(where: isDisputed)
-    for row in derivation.rows {
+    let hasDispute: Bool = newViewDerivation.rows.contains(where: isDisputed)
+    for row in newViewDerivation.rows {
       let importance: ViewChangeNote.Importance =
         row.sequence == selected
         ? .selected
-        : row.isWrong
+        : row.hasWrongProposal
           ? .problem
-          : isDisputed(row) || row == derivation.rows.last && !hasDispute ? .choice : .background
+          : isDisputed(row) || row == newViewDerivation.rows.last && !hasDispute
+            ? .choice : .background
       let prefix: String = notePrefix(row.sequence)
       notes.append(
         ViewChangeNote(
-          importance, pbftFormatter.reasons(row, derivation).map { "\(prefix): \($0)." }))
-      notes += pbftFormatter.objections(row, derivation).map {
+          importance,
+          pbftFormatter.newViewEntryExplanations(row, newViewDerivation).map { "\(prefix): \($0)." }
+        ))
+      notes += pbftFormatter.candidateRejectionTexts(row, newViewDerivation).map {
         ViewChangeNote(importance, $0.map { $0 + "." })
       }
     }
@@ -225,11 +236,11 @@ extension ViewChangeCaptions {
   /// A proposal is disputed if the VIEW-CHANGEs conflict or offer no usable request, or if the
   /// NEW-VIEW proposes the wrong request.
   func isDisputed(_ row: NewViewRow) -> Bool {
-    guard let claims = row.claims else {
-      return row.isWrong || Set(row.proofs.map(\.digest)).count != 1
+    guard let viewChangeClaims = row.preparedClaims else {
+      return row.hasWrongProposal || Set(row.proofs.map(\.digest)).count != 1
     }
-    return row.isWrong || claims.candidates.count != 1
-      || claims.outcome != .chosen(claims.candidates[0].entry)
+    return row.hasWrongProposal || viewChangeClaims.candidates.count != 1
+      || viewChangeClaims.outcome != .chosen(viewChangeClaims.candidates[0].entry)
   }
 
   /// Returns the start of a note about sequence number `n`, such as `seq 5 gets B`.

@@ -37,7 +37,7 @@ package struct ViewChangeCaptions: Sendable {
   ///
   /// The suffixes (`facts`) describe the new primary and its quorum. They are ordered from longest
   /// to shortest, and the last is empty.
-  package var title: (name: String, facts: [String]) {
+  package var title: (name: String, suffixes: [String]) {
     let voteKindText: String = replicationProtocol.viewChangeVoteKind.pluralName
     guard let primary = table.primary else {
       return (
@@ -51,7 +51,7 @@ package struct ViewChangeCaptions: Sendable {
     let primaryText: String =
       (world.settings.usesMACs ? " with MACs" : "")
       + ": \(replicationProtocol.hasBallots ? "candidate" : "new primary") \(primary)"
-    let longSuffixes: [String] =
+    let suffixesWithFormulas: [String] =
       pbftFormatter.map {
         [
           "\(primaryText) (\($0.primaryFormula)) needs \(newViewQuorum) \(voteKindText)",
@@ -60,7 +60,7 @@ package struct ViewChangeCaptions: Sendable {
       } ?? []
     return (
       name,
-      longSuffixes + [
+      suffixesWithFormulas + [
         "\(primaryText) needs \(newViewQuorum.effectiveCount) \(voteKindText)",
         "\(primaryText) needs \(newViewQuorum.effectiveCount)", primaryText, "",
       ]
@@ -106,7 +106,7 @@ package struct ViewChangeCaptions: Sendable {
   ///
   /// If `namesSequences` is true, the heading includes the word "seq". Use this when the columns
   /// are too narrow to show that word themselves.
-  package func entryHeading(namesSequences: Bool) -> [String] {
+  package func sequenceColumnsHeading(namesSequences: Bool) -> [String] {
     let (verb, viewTerm): (String, String) =
       switch replicationProtocol {
       case .pbft: (world.settings.usesMACs ? "claimed" : "prepared", "view")
@@ -149,7 +149,9 @@ package struct ViewChangeCaptions: Sendable {
 
   /// Returns a short label for a row's status, such as `timed out`; the label may be empty.
   package func statusLabel(for row: ViewChangeTable.Row) -> String {
-    if row.isUnused, !row.isFalsified { return pbftFormatter == nil ? "not used" : "not in V" }
+    if row.isUnusedByPrimary, !row.isFalsified {
+      return pbftFormatter == nil ? "not used" : "not in V"
+    }
     return switch row.status {
     case .timedOut: "timed out"
     case .joined: "joined"
@@ -181,7 +183,7 @@ package struct ViewChangeCaptions: Sendable {
     case (_, .kept): startsNewView ? "checking" : "buffered"
     case (_, .rejected): "rejected"
     case (_, .lost): "lost"
-    case (_, .late): "too late"
+    case (_, .notNeeded): "too late"
     case (_, .withheld): "withheld"
     case (_, .absent), (_, .unknown): ""
     }

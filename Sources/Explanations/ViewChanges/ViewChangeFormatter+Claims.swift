@@ -10,7 +10,7 @@ extension ViewChangeFormatter {
   ///
   /// The form "3 of 3" is avoided because readers would mistake the threshold for the number of
   /// replicas.
-  package static func tally(_ actualCount: Int, _ requiredCount: Int) -> String {
+  package static func countWithThreshold(_ actualCount: Int, _ requiredCount: Int) -> String {
     "\(actualCount) (need \(requiredCount))"
   }
 
@@ -116,14 +116,14 @@ extension ViewChangeFormatter {
           "\(reason): held by \(listWithThreshold(candidate.holders, decision.weakQuorum))", reason,
         ]
       }
-      let supportText: String =
-        "held by \(Self.tally(candidate.holders.count, decision.weakQuorum)), "
-        + "not yet passed by \(Self.tally(candidate.replicasAtOrBelow.count, decision.quorum))"
+      let replicaCountsText: String =
+        "held by \(Self.countWithThreshold(candidate.holders.count, decision.weakQuorum)), "
+        + "not yet passed by \(Self.countWithThreshold(candidate.replicasAtOrBelow.count, decision.quorum))"
       return [
         "\(prefix): held by \(listWithThreshold(candidate.holders, decision.weakQuorum)), "
           + "not yet passed by \(listWithThreshold(candidate.replicasAtOrBelow, decision.quorum))",
-        "\(prefix): \(supportText)",
-        "\(isChosen ? symbols.done : symbols.refused) checkpoint \(checkpointLabel): \(supportText)",
+        "\(prefix): \(replicaCountsText)",
+        "\(isChosen ? symbols.done : symbols.refused) checkpoint \(checkpointLabel): \(replicaCountsText)",
       ]
     }
   }
@@ -135,15 +135,17 @@ extension ViewChangeFormatter {
   )
     -> [String]
   {
-    guard let claims = row.claims else { return ["V does not justify this entry", "not in V"] }
+    guard let claims = row.preparedClaims else {
+      return ["V does not justify this entry", "not in V"]
+    }
     switch claims.outcome {
     case .waits:
       return [
         "no claim has enough support and null is not safe, so another VIEW-CHANGE is needed",
         "another VIEW-CHANGE is needed", "needs another VIEW-CHANGE", "needs more claims",
       ]
-    case .null where derivation.isDecided && row.expectedProposal == nil:
-      return row.sequence > derivation.selection.maxS
+    case .null where derivation.areProposalsDetermined && row.expectedProposal == nil:
+      return row.sequence > derivation.expectedProposals.maxS
         ? ["nothing can have committed here or above, so O ends earlier", "nothing to re-propose"]
         : ["stays empty, as null-request is disabled", "null-request is disabled"]
     case .null:
@@ -151,7 +153,7 @@ extension ViewChangeFormatter {
         "nothing can have committed here, so a null request fills the gap", "null fills the gap",
       ]
     case .chosen(let entry):
-      if derivation.isDecided, row.expectedProposal == nil {
+      if derivation.areProposalsDetermined, row.expectedProposal == nil {
         return [disabledRuleText(.preparedNullKept)]
       }
       if let chosen = claims.candidates.first(where: { $0.entry == entry }) {
@@ -181,7 +183,7 @@ extension ViewChangeFormatter {
   )
     -> [String]
   {
-    guard let decision = derivation.decision else { return [""] }
+    guard let decision = derivation.macDecision else { return [""] }
     let digest: Digest = candidate.entry.digest
     let request: String = formatter.isMadeUp(digest) ? "it" : formatter.name(of: digest)
     if candidate.vouchingReplicas.count < decision.weakQuorum,
@@ -200,14 +202,14 @@ extension ViewChangeFormatter {
     if candidate.nonConflictingReplicas.count < decision.quorum,
       !derivation.rulesOff.contains(.noConflict)
     {
-      let unsupportiveViewChanges: [ViewChange] = derivation.viewChanges.filter {
+      let possiblyConflictingViewChanges: [ViewChange] = derivation.viewChanges.filter {
         !candidate.nonConflictingReplicas.contains($0.replica)
       }
-      let conflictingReplicas: [ReplicaID] = unsupportiveViewChanges.filter {
+      let conflictingReplicas: [ReplicaID] = possiblyConflictingViewChanges.filter {
         $0.lowWatermark < candidate.entry.sequence
       }.map(\.replica)
       guard !conflictingReplicas.isEmpty else {
-        let replicaList: String = list(unsupportiveViewChanges.map(\.replica).sorted())
+        let replicaList: String = list(possiblyConflictingViewChanges.map(\.replica).sorted())
         return [
           "\(replicaList) discarded this seq and cannot rule out a conflict",
           "\(replicaList) discarded it",
@@ -228,7 +230,9 @@ extension ViewChangeFormatter {
   ///
   /// If no candidate is chosen, a last line lists the replicas whose VIEW-CHANGEs support proposing
   /// the null request.
-  package func supportLines(_ row: ClaimDecision.Row, _ decision: ClaimDecision) -> [String] {
+  package func supportingReplicaLines(_ row: ClaimDecision.Row, _ decision: ClaimDecision)
+    -> [String]
+  {
     let candidateLines: [String] = Self.candidates(row).map { candidate in
       "\(formatter.phrase(for: candidate.entry.digest)) from view \(candidate.entry.view.name), "
         + "claimed by \(list(candidate.claimants)): no conflict at "

@@ -28,18 +28,18 @@ extension ViewChangeFormatter {
   /// Describes why a VIEW-CHANGE was sent, which checkpoint and prepared requests it reports, and
   /// which replicas have received it.
   package func lines(_ message: TrackedMessage<ViewChange>) -> [String] {
-    let origin: String =
+    let originText: String =
       switch viewChangeRecord.origin(of: message, in: world) {
-      case .replica(let initiation):
-        "\(message.copies.isEmpty ? "made" : "sent") at \(initiation.time.roundedSecondsText) s, "
-          + initiation.cause.phrase
+      case .replica(let viewChangeStart):
+        "\(message.transmissions.isEmpty ? "made" : "sent") at \(viewChangeStart.time.roundedSecondsText) s, "
+          + viewChangeStart.cause.phrase
       case .twin: "sent at \(message.time.roundedSecondsText) s"
       case .forged: "sent at \(message.time.roundedSecondsText) s, forged"
       case .altered: "sent at \(message.time.roundedSecondsText) s, without part of the true report"
       }
     let contentLines: [String] =
       message.content.claims.map { details(of: message, $0) } ?? certificateLines(in: message)
-    return ([origin] + contentLines + [deliverySummary(of: message, to: members)]).map {
+    return ([originText] + contentLines + [deliverySummary(of: message, to: members)]).map {
       "VIEW-CHANGE from \(senderLabel(message)): \($0)"
     }
   }
@@ -47,12 +47,12 @@ extension ViewChangeFormatter {
   private func certificateLines(in message: TrackedMessage<ViewChange>) -> [String] {
     let stableCheckpoint = message.content.stable
     let signers: [ReplicaID] = stableCheckpoint.checkpoints.map(\.replica).sorted()
-    let proof: String =
+    let checkpointProofText: String =
       signers.isEmpty
       ? "C is empty, because the initial state needs no proof"
       : "C has CHECKPOINTs from \(list(signers)) for state digest "
         + (stableCheckpoint.digest.map { String($0.description.prefix(8)) } ?? "(none)")
-    var lines: [String] = ["h = \(stableCheckpoint.sequence.number), \(proof)"]
+    var lines: [String] = ["h = \(stableCheckpoint.sequence.number), \(checkpointProofText)"]
     if message.content.prepared.isEmpty {
       lines.append("P is empty, because no request above h has prepared")
     }
@@ -95,10 +95,12 @@ extension ViewChangeFormatter {
         "NEW-VIEW: " + deliverySummary(of: message, to: members.filter { $0 != message.sender }))
     }
     lines += newViewRejections(derivation)
-    if derivation.rows.isEmpty, derivation.isDecided { lines.append(nothingToProposeText) }
+    if derivation.rows.isEmpty, derivation.areProposalsDetermined {
+      lines.append(nothingToProposeText)
+    }
     lines += derivation.rows.flatMap { self.lines($0, derivation) }
     let lastSequence: SequenceNumber =
-      derivation.decision?.rows.last?.sequence ?? derivation.selection.maxS
+      derivation.macDecision?.rows.last?.sequence ?? derivation.expectedProposals.maxS
     if let lastShownRow = derivation.rows.last, lastSequence > lastShownRow.sequence {
       lines.append("and so on up to \(lastSequence.label)")
     }
@@ -132,23 +134,26 @@ extension ViewChangeFormatter {
         message.isWithheld
         ? "\(title) withheld by \(message.sender)"
         : "\(title) from \(message.sender) at \(message.time.roundedSecondsText) s"
-    } else if !derivation.isDecided {
+    } else if !derivation.areProposalsDetermined {
       prefix = "No NEW-VIEW yet"
     } else {
-      let isTooLate: Bool = world.isCrashed(primary) || world.summary(of: primary).view > view
-      prefix = isTooLate ? "If \(primary) had sent NEW-VIEW" : "If \(primary) sent NEW-VIEW now"
+      let primaryCanNoLongerSend: Bool =
+        world.isCrashed(primary) || world.summary(of: primary).view > view
+      prefix =
+        primaryCanNoLongerSend
+        ? "If \(primary) had sent NEW-VIEW" : "If \(primary) sent NEW-VIEW now"
     }
-    let listsOnlyAcknowledged: Bool = derivation.decision != nil && derivation.newView == nil
-    return "\(prefix): V = \(listsOnlyAcknowledged ? "acknowledged " : "")VIEW-CHANGEs of "
+    let showsAcknowledgedLabel: Bool = derivation.macDecision != nil && derivation.newView == nil
+    return "\(prefix): V = \(showsAcknowledgedLabel ? "acknowledged " : "")VIEW-CHANGEs of "
       + "\(spaceSeparatedNames(derivation.viewChanges.map(\.replica).sorted())), O = PRE-PREPAREs"
   }
 
   private func sequenceRangeLines(_ derivation: NewViewDerivation) -> [String] {
-    if let decision = derivation.decision {
+    if let decision = derivation.macDecision {
       return checkpointChoiceReasons(decision, of: derivation.viewChanges.count).map { $0[0] }
     }
     let (low, high): (Int, Int) = (
-      derivation.selection.minS.number, derivation.selection.maxS.number
+      derivation.expectedProposals.minS.number, derivation.expectedProposals.maxS.number
     )
     return [
       "min-s = \(low), the latest stable checkpoint in V",
@@ -169,19 +174,22 @@ extension ViewChangeFormatter {
         "O has \(formatter.phrase(for: digest)) at \(label)"
       default: "O has nothing at \(label)"
       }
-    let reason: String = reasons(row, derivation)[0]
-    guard let decision = derivation.decision else {
+    let reason: String = newViewEntryExplanations(row, derivation)[0]
+    guard let decision = derivation.macDecision else {
       let certificateTexts: [String] = row.proofs.map {
-        "\(formatter.name(of: $0.digest)) \($0.view) \(spaceSeparatedNames($0.holders))"
+        "\(formatter.name(of: $0.digest)) \($0.view) \(spaceSeparatedNames($0.reportingReplicas))"
       }
-      let source: String =
+      let certificateSummary: String =
         certificateTexts.isEmpty
         ? "no certificate" : "certificates " + certificateTexts.joined(separator: "; ")
-      return ["\(prefix) (\(source)): \(reason)"]
+      return ["\(prefix) (\(certificateSummary)): \(reason)"]
     }
-    let supportTexts: [String] = row.claims.map { self.supportLines($0, decision) } ?? []
+    let candidateSupportLines: [String] =
+      row.preparedClaims.map { self.supportingReplicaLines($0, decision) } ?? []
     return ["\(prefix): \(reason)"]
-      + (supportTexts + objections(row, derivation).map { $0[0] }).map { "\(label): \($0)" }
+      + (candidateSupportLines + candidateRejectionTexts(row, derivation).map { $0[0] }).map {
+        "\(label): \($0)"
+      }
   }
 
   /// Describes the NEW-VIEW's proposal for one sequence number in detail.
@@ -204,8 +212,8 @@ extension ViewChangeFormatter {
   ///
   /// This applies only to a view change with MACs. Each inner array words one explanation at
   /// several lengths, longest first.
-  func objections(_ row: NewViewRow, _ derivation: NewViewDerivation) -> [[String]] {
-    guard let claims = row.claims else { return [] }
+  func candidateRejectionTexts(_ row: NewViewRow, _ derivation: NewViewDerivation) -> [[String]] {
+    guard let claims = row.preparedClaims else { return [] }
     return claims.candidates.filter { claims.outcome != .chosen($0.entry) }.map { candidate in
       let claim: String =
         "\(list(candidate.claimants))'s claim of \(formatter.phrase(for: candidate.entry.digest))"
@@ -214,7 +222,7 @@ extension ViewChangeFormatter {
   }
 }
 
-extension ViewChangeRecord.Initiation.Cause {
+extension ViewChangeRecord.ViewChangeStart.Cause {
   fileprivate var phrase: String {
     switch self {
     case .timeout: "after its timer expired"

@@ -51,13 +51,13 @@ extension ViewChangeFormatter {
     let rejections: [(replica: ReplicaID, reason: String)] = members.compactMap { id in
       newView.deliveryRecord(at: id).status.rejection.map { (id, formatter.sentence($0)) }
     }
-    let texts: [String] = rejections.map(\.reason).uniqued().map { reason in
+    let rejectionTexts: [String] = rejections.map(\.reason).uniqued().map { reason in
       "rejected by \(list(rejections.filter { $0.reason == reason }.map(\.replica))): \(reason)"
     }
     let flawText: String =
-      derivation.isDecided
+      derivation.areProposalsDetermined
       ? "O differs from the set that V requires" : "the claims in V do not decide O"
-    return texts.isEmpty && !derivation.isCorrect ? [flawText] : texts
+    return rejectionTexts.isEmpty && !derivation.isCorrect ? [flawText] : rejectionTexts
   }
 
   /// Returns alternative wordings, long and short, that explain one sequence number's entry in a
@@ -65,25 +65,35 @@ extension ViewChangeFormatter {
   ///
   /// If the entry is correct and the new primary lacked the request, the first wordings also
   /// mention that the primary fetches it.
-  package func reasons(_ row: NewViewRow, _ derivation: NewViewDerivation) -> [String] {
+  package func newViewEntryExplanations(_ row: NewViewRow, _ derivation: NewViewDerivation)
+    -> [String]
+  {
     let reasons: [String] =
-      derivation.decision.flatMap { row.isWrong ? nil : proposalExplanations(row, $0, derivation) }
+      derivation.macDecision.flatMap {
+        row.hasWrongProposal ? nil : proposalExplanations(row, $0, derivation)
+      }
       ?? formatter.reasons(row, derivation.rulesOff)
-    guard !row.isWrong, let digest = row.expectedProposal?.digest else { return reasons }
-    let name = formatter.name(of: digest)
+    guard !row.hasWrongProposal, let digest = row.expectedProposal?.digest else { return reasons }
+    let requestLabel = formatter.name(of: digest)
     // With MACs, the new primary fetches missing requests before it sends the NEW-VIEW. The fetch
     // may therefore have happened at any step since the primary began the view change.
-    let lastStep: Int = derivation.newView?.step ?? -1
-    let firstStep: Int =
-      settings.usesMACs ? viewChangeRecord.initiations[primary.index]?.step ?? lastStep : lastStep
+    let newViewStep: Int = derivation.newView?.step ?? -1
+    let earliestFetchStep: Int =
+      settings.usesMACs
+      ? viewChangeRecord.viewChangeStarts[primary.index]?.step ?? newViewStep : newViewStep
     let hasFetched = viewChangeRecord.batchFetches.contains {
-      $0.step >= firstStep && $0.step <= lastStep && $0.by == primary && $0.digest == digest
+      $0.step >= earliestFetchStep && $0.step <= newViewStep && $0.by == primary
+        && $0.digest == digest
     }
     let fetchNote: (long: String, short: String)
-    if viewChangeRecord.needsRequests(of: digest, at: row.sequence, in: world) {
-      fetchNote = ("has only the digest of \(name) and fetches the request", "fetches \(name)")
+    if viewChangeRecord.primaryMustFetchRequests(of: digest, at: row.sequence, in: world) {
+      fetchNote = (
+        "has only the digest of \(requestLabel) and fetches the request", "fetches \(requestLabel)"
+      )
     } else if hasFetched {
-      fetchNote = ("had only the digest of \(name) and fetched the request", "fetched \(name)")
+      fetchNote = (
+        "had only the digest of \(requestLabel) and fetched the request", "fetched \(requestLabel)"
+      )
     } else {
       return reasons
     }
@@ -120,7 +130,7 @@ extension ViewChangeFormatter {
       switch result.deliveryCategory {
       case .rejected: "rejected it at \(time) s"
       case .kept where result.rule == .ownWords: "cannot verify it yet"
-      case .late: "received it but no longer needed it"
+      case .notNeeded: "received it but no longer needed it"
       default: "counted it at \(time) s"
       }
     }

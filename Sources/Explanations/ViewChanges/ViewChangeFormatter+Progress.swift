@@ -25,7 +25,7 @@ extension ViewChangeFormatter {
           : "sent the NEW-VIEW and became the primary of \(viewName)\(timeSuffix)"
       }
       if let acceptedNewView = viewChangeRecord.newViews.first(where: {
-        $0.deliveryRecord(at: id).isCounted
+        $0.deliveryRecord(at: id).isReceivedAndAccepted
       }) {
         let verificationPhrase =
           !viewChangeRecord.isNewViewVerified(
@@ -35,7 +35,7 @@ extension ViewChangeFormatter {
         return "\(verificationPhrase) and entered \(viewName)\(timeSuffix)"
       }
       return "entered \(viewName)\(timeSuffix)"
-    case .inLowerView(let currentView, let isActive, let voteCount, let requirement):
+    case .inLowerView(let currentView, let isActive, let voteCount, let voteThreshold):
       guard world.settings(of: currentView).members.contains(id) else {
         return "is a new member and has not reached epoch \(view.epoch) yet"
       }
@@ -48,15 +48,15 @@ extension ViewChangeFormatter {
         return hasBegun ? "\(status) and has not requested \(viewName)" : status
       }
       return isOff(.join)
-        ? "\(status) and has \(voteCount) of \(requirement) VIEW-CHANGEs, but rule join is disabled"
-        : "\(status) and has \(voteCount) of the \(requirement.effectiveCount) VIEW-CHANGEs needed to join"
-    case .collectingViewChanges(let voteCount, let requirement):
-      guard voteCount < requirement.effectiveCount else {
+        ? "\(status) and has \(voteCount) of \(voteThreshold) VIEW-CHANGEs, but rule join is disabled"
+        : "\(status) and has \(voteCount) of the \(voteThreshold.effectiveCount) VIEW-CHANGEs needed to join"
+    case .collectingViewChanges(let voteCount, let voteThreshold):
+      guard voteCount < voteThreshold.effectiveCount else {
         return
-          "has \(voteCount) of \(requirement.effectiveCount) VIEW-CHANGEs but sends no NEW-VIEW\(faultySuffix(id))"
+          "has \(voteCount) of \(voteThreshold.effectiveCount) VIEW-CHANGEs but sends no NEW-VIEW\(faultySuffix(id))"
       }
       return
-        "has \(voteCount) of \(requirement.effectiveCount) VIEW-CHANGEs and waits for \(missingSendersText(id, requirement.effectiveCount - voteCount))"
+        "has \(voteCount) of \(voteThreshold.effectiveCount) VIEW-CHANGEs and waits for \(missingSendersText(id, voteThreshold.effectiveCount - voteCount))"
     case .cannotBuildNewView(let obstacle):
       let needsMoreViewChanges: Bool =
         switch obstacle {
@@ -69,10 +69,10 @@ extension ViewChangeFormatter {
     case .verifyingViewChanges(let authors):
       return
         "cannot verify \(viewChangesPhrase(of: authors)) in the NEW-VIEW and waits for VIEW-CHANGE-ACKs"
-    case .waitsForViewChanges(let voteCount, let requirement):
+    case .waitsForViewChanges(let voteCount, let voteThreshold):
       return
-        "has \(voteCount) of \(requirement.effectiveCount) VIEW-CHANGEs and waits for \(missingSendersText(id, requirement.effectiveCount - voteCount))"
-    case .waitsForNewView(let arrival): return newViewWaitPhrase(arrival, id)
+        "has \(voteCount) of \(voteThreshold.effectiveCount) VIEW-CHANGEs and waits for \(missingSendersText(id, voteThreshold.effectiveCount - voteCount))"
+    case .waitsForNewView(let newViewDelivery): return newViewWaitPhrase(newViewDelivery, id)
     }
   }
 
@@ -91,7 +91,9 @@ extension ViewChangeFormatter {
       if let arrivalTime = entry.arrival?.status.arrivalTime {
         return (arrivalTime, "\(entry.sender) (arrives at \(arrivalTime.roundedSecondsText) s)")
       }
-      return (nil, "\(entry.sender) (\(missingReason(for: entry.sender, entry.arrival?.status)))")
+      return (
+        nil, "\(entry.sender) (\(reasonNotCounted(for: entry.sender, entry.arrival?.status)))"
+      )
     }
     let inFlight = entries.filter { $0.due != nil }.sorted {
       ($0.due ?? .start, $0.text) < ($1.due ?? .start, $1.text)
@@ -102,7 +104,8 @@ extension ViewChangeFormatter {
   }
 
   /// Explains in a few words why a sender's VIEW-CHANGE has not been counted.
-  private func missingReason(for sender: ReplicaID, _ deliveryStatus: DeliveryStatus?) -> String {
+  private func reasonNotCounted(for sender: ReplicaID, _ deliveryStatus: DeliveryStatus?) -> String
+  {
     switch deliveryStatus?.category {
     case .held: return "held back"
     case .lost, .withheld: return "lost"
@@ -115,10 +118,10 @@ extension ViewChangeFormatter {
     }
   }
 
-  private func newViewWaitPhrase(_ arrival: DeliveryRecord?, _ id: ReplicaID) -> String {
-    switch arrival?.status {
+  private func newViewWaitPhrase(_ newViewDelivery: DeliveryRecord?, _ id: ReplicaID) -> String {
+    switch newViewDelivery?.status {
     case .judged(let result) where result.verdict == .refused:
-      return "rejected the NEW-VIEW at \(arrival?.time.roundedSecondsText ?? "") s: "
+      return "rejected the NEW-VIEW at \(newViewDelivery?.time.roundedSecondsText ?? "") s: "
         + formatter.sentence(result)
     case .onItsWay(let arrivalTime):
       return "waits for the NEW-VIEW, which arrives at \(arrivalTime.roundedSecondsText) s"

@@ -7,10 +7,12 @@ extension ViewChangeFormatter {
   /// A description of each batch that was rolled back, as alternative texts from longest to
   /// shortest.
   var rollbackTexts: [[String]] {
-    let entries: [Claims.Entry] = viewChangeRecord.rollbacks.map { Self.entry($0.execution) }
+    let entries: [Claims.Entry] = viewChangeRecord.rollbacks.map {
+      Self.batchIdentity($0.execution)
+    }
     return entries.uniqued().map { entry in
       let matchingRollbacks = viewChangeRecord.rollbacks.filter {
-        Self.entry($0.execution) == entry
+        Self.batchIdentity($0.execution) == entry
       }
       let replicas: [ReplicaID] = matchingRollbacks.map(\.replica).sorted()
       let batchText: String = "\(formatter.name(of: entry.digest)) at \(entry.sequence.label)"
@@ -23,7 +25,7 @@ extension ViewChangeFormatter {
     }
   }
 
-  private static func entry(_ execution: TentativeExecution) -> Claims.Entry {
+  private static func batchIdentity(_ execution: TentativeExecution) -> Claims.Entry {
     Claims.Entry(execution.sequence, execution.batch.digest, in: execution.view)
   }
 }

@@ -76,7 +76,7 @@ extension ViewChangeFormatter {
     let backOffText: String =
       isOff(.backOff)
       ? "the timeout never grows, because rule back-off is disabled"
-      : replica.settings.usesLegacy(.backOffByViews)
+      : replica.settings.usesLegacy(.doublingTimeoutPerView)
         ? "each further view doubles the timeout: \(backOffTimeoutsText(replica))"
         : "the timeout doubles each time a view change fails: \(backOffTimeoutsText(replica))"
     var texts: [String] = [

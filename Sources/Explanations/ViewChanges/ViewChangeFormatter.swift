@@ -72,17 +72,21 @@ package struct ViewChangeFormatter: Sendable {
   /// If `withPrimary` is false, the text omits how many VIEW-CHANGEs the new primary holds.
   func progressSummary(byName: Bool = true, withPrimary: Bool = true) -> String {
     guard hasBegun else {
-      return "No view change yet. \(triggerExplanation)"
+      return "No view change yet. \(timeoutExplanation)"
     }
-    let ids = members
-    let requesters = ids.filter { viewChangeRecord.initiations[$0.index] != nil }
-    let replicasInView = ids.filter { viewChangeRecord.viewEntries[$0.index] != nil }
+    let memberIDs = members
+    let requesters = memberIDs.filter { viewChangeRecord.viewChangeStarts[$0.index] != nil }
+    let replicasInView = memberIDs.filter {
+      viewChangeRecord.viewChangeCompletions[$0.index] != nil
+    }
     if let newView = viewChangeRecord.newViews.first {
       return newViewSummary(newView, replicasInView, byName)
     }
-    let replicasInLaterViews = ids.filter { viewChangeRecord.departures[$0.index] != nil }
+    let replicasInLaterViews = memberIDs.filter {
+      viewChangeRecord.movesToLaterViews[$0.index] != nil
+    }
     if let nextView = replicasInLaterViews.compactMap({
-      viewChangeRecord.departures[$0.index]?.view
+      viewChangeRecord.movesToLaterViews[$0.index]?.view
     }).min(),
       replicasInLaterViews.count >= settings.voteThresholds.weakQuorum
     {
@@ -94,32 +98,32 @@ package struct ViewChangeFormatter: Sendable {
       return "A message names this view, but no replica following the protocol has requested it."
     }
     let joinThreshold = voteRequirement(.join)
-    let countAtPrimary: Int =
+    let viewChangeCountAtPrimary: Int =
       settings.usesMACs
       ? viewChangeRecord.viewChangesHeldByPrimary(in: world).count
-      : viewChangeRecord.provisionalViewChanges(in: world).count
-    let requestedText =
+      : viewChangeRecord.viewChangesForNewView(in: world).count
+    let requestersClause =
       "\(replicaNames(requesters, byName, list)) \(requesters.count == 1 ? "has" : "have") requested \(viewName)"
     if requesters.count < joinThreshold.effectiveCount {
       return isOff(.join)
-        ? "\(requestedText). No other replica will join, because rule join is disabled."
-        : "\(requestedText). Others join only when they have \(joinThreshold) VIEW-CHANGEs."
+        ? "\(requestersClause). No other replica will join, because rule join is disabled."
+        : "\(requestersClause). Others join only when they have \(joinThreshold) VIEW-CHANGEs."
     }
-    if !withPrimary { return "\(requestedText)." }
+    if !withPrimary { return "\(requestersClause)." }
     if case .cannotBuildNewView(let obstacle) = viewChangeRecord.progress(of: primary, in: world) {
-      return "\(requestedText). \(primary) \(describe(obstacle))."
+      return "\(requestersClause). \(primary) \(describe(obstacle))."
     }
     let newViewQuorum = voteRequirement(.newView)
-    if countAtPrimary >= newViewQuorum.effectiveCount {
+    if viewChangeCountAtPrimary >= newViewQuorum.effectiveCount {
       return
-        "\(requestedText). \(primary) has \(countAtPrimary) of \(newViewQuorum.effectiveCount) VIEW-CHANGEs but has sent no NEW-VIEW."
+        "\(requestersClause). \(primary) has \(viewChangeCountAtPrimary) of \(newViewQuorum.effectiveCount) VIEW-CHANGEs but has sent no NEW-VIEW."
     }
     // Running replicas in an earlier view may still join.
     let canOthersJoin = world.pbftReplicas.contains { !world.isCrashed($0.id) && $0.view < view }
     let joinClause =
       canOthersJoin && !isOff(.join) ? ", enough for others to join (\(joinThreshold))" : ""
     return
-      "\(requestedText)\(joinClause). \(primary) has \(countAtPrimary) of the \(newViewQuorum.effectiveCount) VIEW-CHANGEs it needs."
+      "\(requestersClause)\(joinClause). \(primary) has \(viewChangeCountAtPrimary) of the \(newViewQuorum.effectiveCount) VIEW-CHANGEs it needs."
   }
 
   /// Lists the replicas by name.
@@ -137,14 +141,14 @@ package struct ViewChangeFormatter: Sendable {
     let sentCount = viewChangeRecord.newViews.count { !$0.isWithheld }
     guard sentCount > 0 else { return "\(primary) has built a NEW-VIEW but withholds it." }
     let newViewsText: String = sentCount > 1 ? "\(sentCount) different NEW-VIEWs" : "NEW-VIEW"
-    let enteredReplicasText: String =
+    let replicasInViewText: String =
       replicasInView.isEmpty ? "No replica" : replicaNames(replicasInView, byName, list)
     var parts: [String] = [
       "\(newViewsText) sent" + (byName ? " at \(newView.time.roundedSecondsText) s" : "")
     ]
-    let notEntered = members.filter { !replicasInView.contains($0) }
+    let replicasNotInView = members.filter { !replicasInView.contains($0) }
     func replicas(withDelivery matches: (DeliveryStatus.Category) -> Bool) -> [ReplicaID] {
-      notEntered.filter { id in
+      replicasNotInView.filter { id in
         !world.isCrashed(id)
           && viewChangeRecord.newViews.contains {
             matches($0.deliveryRecord(at: id).status.category)
@@ -153,17 +157,17 @@ package struct ViewChangeFormatter: Sendable {
     }
     let awaitingDelivery = replicas { $0 == .inFlight }
     let rejectingReplicas = replicas { $0 == .rejected }
-    let lateRecipients = replicas { $0 == .late }.filter {
+    let lateRecipients = replicas { $0 == .notNeeded }.filter {
       !rejectingReplicas.contains($0) && !awaitingDelivery.contains($0)
     }
-    let verifyingReplicas: [ReplicaID] = notEntered.filter {
+    let verifyingReplicas: [ReplicaID] = replicasNotInView.filter {
       if case .verifyingViewChanges = viewChangeRecord.progress(of: $0, in: world) {
         true
       } else {
         false
       }
     }
-    let replicasWithoutNewView = notEntered.filter {
+    let replicasWithoutNewView = replicasNotInView.filter {
       !(awaitingDelivery + rejectingReplicas + lateRecipients + verifyingReplicas).contains($0)
         && !world.isCrashed($0)
     }
@@ -184,10 +188,10 @@ package struct ViewChangeFormatter: Sendable {
       parts.append(
         "not received by \(replicaNames(replicasWithoutNewView, byName, spaceSeparatedNames))")
     }
-    return parts.joined(separator: ", ") + ". \(enteredReplicasText) entered \(viewName)."
+    return parts.joined(separator: ", ") + ". \(replicasInViewText) entered \(viewName)."
   }
 
-  private var triggerExplanation: String {
+  private var timeoutExplanation: String {
     let timeoutText = secondsText(settings.viewChangeTimeout)
     let timeoutOverridesText = world.timeoutOverrides.map { ", or \($0.text) at \($0.replica)" }
       .joined()

@@ -78,7 +78,7 @@ extension World {
 
   private func primaryStatusText(_ primary: ReplicaID, of view: View) -> String {
     if isCrashed(primary) { return "\(primaryTitle(primary)) crashed" }
-    if let primaryView = viewStatus(of: primary)?.view, primaryView > view {
+    if let currentViewOfPrimary = viewStatus(of: primary)?.view, currentViewOfPrimary > view {
       return "former \(primaryTitle(primary))"
     }
     return leads(primary, view) ? primaryTitle(primary) : "next \(primaryTitle(primary))"

@@ -2,7 +2,7 @@ internal import Language
 
 extension String {
   /// The characters with which a spreadsheet starts a formula, and their full-width forms.
-  private static let formulaSigns: Set<Unicode.Scalar> = Set("=+-@＝＋－＠".unicodeScalars)
+  private static let formulaPrefixes: Set<Unicode.Scalar> = Set("=+-@＝＋－＠".unicodeScalars)
 
   /// The text escaped as a single-line CSV field.
   ///
@@ -12,9 +12,9 @@ extension String {
   package var escapedForCSV: String {
     var field: String.UnicodeScalarView = String.UnicodeScalarView()
     var (mayStartCell, needsQuotes): (Bool, Bool) = (true, false)
-    for scalar in escapingControls.unicodeScalars {
+    for scalar in escapingControlCharacters.unicodeScalars {
       let isLeadingBlank: Bool = field.isEmpty && scalar.properties.isWhitespace
-      if isLeadingBlank || (mayStartCell && Self.formulaSigns.contains(scalar)) {
+      if isLeadingBlank || (mayStartCell && Self.formulaPrefixes.contains(scalar)) {
         field.append("'")
       }
       let isSeparator: Bool = scalar == ";" || scalar == "\t"

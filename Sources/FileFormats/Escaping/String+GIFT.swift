@@ -12,7 +12,7 @@ extension String {
         output += "\\n"
         continue
       }
-      for escapedScalar in String(scalar).escapingControls.unicodeScalars {
+      for escapedScalar in String(scalar).escapingControlCharacters.unicodeScalars {
         if "~=#{}:\\".unicodeScalars.contains(escapedScalar) { output += "\\" }
         output.unicodeScalars.append(escapedScalar)
       }

@@ -14,7 +14,7 @@ extension String {
       // Indentation would start a code block.
       case " " where index == startIndex, "\t" where index == startIndex:
         output += "&#\(scalar.value);"
-      case _ where scalar.isLayoutControl: output += "\\" + String(scalar).escapingControls
+      case _ where scalar.isLayoutControl: output += "\\" + String(scalar).escapingControlCharacters
       default:
         if index == blockMarkerIndex || "\\`*_[]<>#|&~$".unicodeScalars.contains(scalar) {
           output += "\\"

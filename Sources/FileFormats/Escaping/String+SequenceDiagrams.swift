@@ -30,14 +30,14 @@ extension String {
   ) -> String {
     var output: String = ""
     var previousScalar: Unicode.Scalar?
-    for scalar in escapingControls.unicodeScalars {
+    for scalar in escapingControlCharacters.unicodeScalars {
       let isWordPart: Bool = scalar.properties.isAlphabetic || ("0"..."9").contains(scalar)
-      let isPlain: Bool =
+      let isSafeUnescaped: Bool =
         isWordPart
         ? scalar.isASCII || keepsNonASCII
         : punctuation.unicodeScalars.contains(scalar) && previousScalar != nil
           && previousScalar != scalar
-      if isPlain { output.unicodeScalars.append(scalar) } else { output += code(scalar) }
+      if isSafeUnescaped { output.unicodeScalars.append(scalar) } else { output += code(scalar) }
       previousScalar = scalar
     }
     return output

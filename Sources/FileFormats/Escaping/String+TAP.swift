@@ -7,7 +7,7 @@ extension String {
   /// failure into a pass.
   package var escapedForTAP: String {
     var output: String = ""
-    for scalar in escapingControls.unicodeScalars {
+    for scalar in escapingControlCharacters.unicodeScalars {
       if scalar == "\\" || scalar == "#" { output += "\\" }
       output.unicodeScalars.append(scalar)
     }

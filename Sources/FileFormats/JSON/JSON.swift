@@ -24,7 +24,7 @@ package enum JSON: Sendable, Equatable {
   ///
   /// If an object has a duplicate key, the last value is kept.
   package init(parsing bytes: [UInt8], valueLimit: Int = JSON.valueLimit) throws(JSONError) {
-    var reader: JSONReader = JSONReader(bytes, valueLimit: valueLimit)
+    var reader: JSONReader = JSONReader(bytes, maxValueCount: valueLimit)
     self = try reader.parseDocument()
   }
 

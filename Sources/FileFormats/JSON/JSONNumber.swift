@@ -22,13 +22,13 @@ package struct JSONNumber: Hashable, Sendable {
     }
     let significantDigits: String = String(
       decoding: digits[firstNonzeroIndex...lastNonzeroIndex], as: UTF8.self)
-    let power: Int = exponent + (digits.count - 1 - lastNonzeroIndex)
-    let integerDigitCount: Int = lastNonzeroIndex - firstNonzeroIndex + 1 + power
+    let normalisedExponent: Int = exponent + (digits.count - 1 - lastNonzeroIndex)
+    let integerDigitCount: Int = lastNonzeroIndex - firstNonzeroIndex + 1 + normalisedExponent
     let magnitude: String =
-      if power > Self.maxPaddingZeros || integerDigitCount < -Self.maxPaddingZeros {
-        "\(significantDigits)e\(power)"
-      } else if power >= 0 {
-        significantDigits + String(repeating: "0", count: power)
+      if normalisedExponent > Self.maxPaddingZeros || integerDigitCount < -Self.maxPaddingZeros {
+        "\(significantDigits)e\(normalisedExponent)"
+      } else if normalisedExponent >= 0 {
+        significantDigits + String(repeating: "0", count: normalisedExponent)
       } else if integerDigitCount > 0 {
         "\(significantDigits.prefix(integerDigitCount)).\(significantDigits.dropFirst(integerDigitCount))"
       } else {

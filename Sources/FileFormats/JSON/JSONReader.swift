@@ -6,23 +6,25 @@ internal import Cells
 /// unambiguous.
 struct JSONReader {
   private let bytes: [UInt8]
-  private let valueLimit: Int
+  private let maxValueCount: Int
   private var offset: Int = 0
   private var valueCount: Int = 0
 
   /// The maximum number of significant digits in an exponent, which prevents arithmetic overflow.
-  private static let exponentDigitLimit: Int = 9
+  private static let maxExponentDigits: Int = 9
 
   /// The maximum number of keys in an object; a line of a trace has a few dozen.
-  private static let keyLimit: Int = 1_000
+  private static let maxKeysPerObject: Int = 1_000
 
-  init(_ bytes: [UInt8], valueLimit: Int) { (self.bytes, self.valueLimit) = (bytes, valueLimit) }
+  init(_ bytes: [UInt8], maxValueCount: Int) {
+    (self.bytes, self.maxValueCount) = (bytes, maxValueCount)
+  }
 
   /// Parses the whole input as one JSON value, and throws if anything but white space follows it.
   mutating func parseDocument() throws(JSONError) -> JSON {
     let result: JSON = try parseValue(depth: 0)
     skipWhiteSpace()
-    guard next == nil else { throw failure("unexpected text after the value") }
+    guard nextByte == nil else { throw parseError("unexpected text after the value") }
     return result
   }
 
@@ -30,21 +32,21 @@ struct JSONReader {
   private mutating func parseValue(depth: Int) throws(JSONError) -> JSON {
     skipWhiteSpace()
     valueCount += 1
-    guard valueCount <= valueLimit else {
-      throw failure("the number of values exceeds the limit of \(valueLimit)")
+    guard valueCount <= maxValueCount else {
+      throw parseError("the number of values exceeds the limit of \(maxValueCount)")
     }
-    switch next {
+    switch nextByte {
     case "{", "[":
       guard depth < JSON.depthLimit else {
-        throw failure("the nesting exceeds the limit of \(JSON.depthLimit) levels")
+        throw parseError("the nesting exceeds the limit of \(JSON.depthLimit) levels")
       }
-      return next == "{" ? try parseObject(depth: depth + 1) : try parseArray(depth: depth + 1)
+      return nextByte == "{" ? try parseObject(depth: depth + 1) : try parseArray(depth: depth + 1)
     case "\"": return .string(try parseString())
     case "t": return try parseLiteral("true", .bool(true))
     case "f": return try parseLiteral("false", .bool(false))
     case "n": return try parseLiteral("null", .null)
     default:
-      guard next == "-" || isAtDigit else { throw failure("expected a value") }
+      guard nextByte == "-" || isAtDigit else { throw parseError("expected a value") }
       return .decimal(try parseNumber())
     }
   }
@@ -58,9 +60,9 @@ struct JSONReader {
     if consumeToken("}") { return .object(members) }
     repeat {
       skipWhiteSpace()
-      guard next == "\"" else { throw failure("expected a key in double quotes") }
+      guard nextByte == "\"" else { throw parseError("expected a key in double quotes") }
       let name: String = try parseString()
-      guard consumeToken(":") else { throw failure("expected a colon") }
+      guard consumeToken(":") else { throw parseError("expected a colon") }
       let member: (String, JSON) = (name, try parseValue(depth: depth))
       let key: [UInt8] = Array(name.utf8)
       if let index: Int = memberIndexByKey[key] {
@@ -69,11 +71,12 @@ struct JSONReader {
         memberIndexByKey[key] = members.count
         members.append(member)
       }
-      guard members.count <= Self.keyLimit else {
-        throw failure("the number of keys in an object exceeds the limit of \(Self.keyLimit)")
+      guard members.count <= Self.maxKeysPerObject else {
+        throw parseError(
+          "the number of keys in an object exceeds the limit of \(Self.maxKeysPerObject)")
       }
     } while consumeToken(",")
-    guard consumeToken("}") else { throw failure("expected a comma or }") }
+    guard consumeToken("}") else { throw parseError("expected a comma or }") }
     return .object(members)
   }
 
@@ -82,12 +85,12 @@ struct JSONReader {
     var values: [JSON] = []
     if consumeToken("]") { return .array(values) }
     repeat { values.append(try parseValue(depth: depth)) } while consumeToken(",")
-    guard consumeToken("]") else { throw failure("expected a comma or ]") }
+    guard consumeToken("]") else { throw parseError("expected a comma or ]") }
     return .array(values)
   }
 
   private mutating func parseLiteral(_ word: String, _ value: JSON) throws(JSONError) -> JSON {
-    guard bytes[offset...].starts(with: word.utf8) else { throw failure("expected a value") }
+    guard bytes[offset...].starts(with: word.utf8) else { throw parseError("expected a value") }
     offset += word.utf8.count
     return value
   }
@@ -96,17 +99,17 @@ struct JSONReader {
     let isNegative: Bool = consumeIfNext("-")
     let integerPart: ArraySlice<UInt8> = consumeIfNext("0") ? [] : try parseDigits()
     let fraction: ArraySlice<UInt8> = consumeIfNext(".") ? try parseDigits() : []
-    let power: Int = consumeIfNext("e") || consumeIfNext("E") ? try parseExponent() : 0
+    let exponent: Int = consumeIfNext("e") || consumeIfNext("E") ? try parseExponent() : 0
     return JSONNumber(
       isNegative: isNegative, digits: Array(integerPart) + fraction,
-      exponent: power - fraction.count)
+      exponent: exponent - fraction.count)
   }
 
   private mutating func parseExponent() throws(JSONError) -> Int {
     let isNegative: Bool = !consumeIfNext("+") && consumeIfNext("-")
     let start: Int = offset
     let significantDigits: ArraySlice<UInt8> = try parseDigits().drop { $0 == UInt8(ascii: "0") }
-    guard significantDigits.count <= Self.exponentDigitLimit else {
+    guard significantDigits.count <= Self.maxExponentDigits else {
       throw JSONError(problem: "the exponent is too large", offset: start)
     }
     let magnitude: Int = significantDigits.reduce(0) { $0 * 10 + Int($1 - UInt8(ascii: "0")) }
@@ -114,7 +117,7 @@ struct JSONReader {
   }
 
   private mutating func parseDigits() throws(JSONError) -> ArraySlice<UInt8> {
-    guard isAtDigit else { throw failure("expected a digit") }
+    guard isAtDigit else { throw parseError("expected a digit") }
     let start: Int = offset
     while isAtDigit { offset += 1 }
     return bytes[start..<offset]
@@ -125,7 +128,7 @@ struct JSONReader {
     offset += 1
     var content: [UInt8] = []
     while !consumeIfNext("\"") {
-      guard offset < bytes.count else { throw failure("expected a closing quote") }
+      guard offset < bytes.count else { throw parseError("expected a closing quote") }
       if consumeIfNext("\\") {
         content += String(try parseEscape()).utf8
       } else {
@@ -143,7 +146,7 @@ struct JSONReader {
   private mutating func parseEscape() throws(JSONError) -> Unicode.Scalar {
     if consumeIfNext("u") { return try parseUnicodeEscape() }
     let scalar: Unicode.Scalar =
-      switch next {
+      switch nextByte {
       case "\"": "\""
       case "\\": "\\"
       case "/": "/"
@@ -152,7 +155,7 @@ struct JSONReader {
       case "n": "\n"
       case "r": "\r"
       case "t": "\t"
-      default: throw failure("unknown escape sequence")
+      default: throw parseError("unknown escape sequence")
       }
     offset += 1
     return scalar
@@ -161,38 +164,40 @@ struct JSONReader {
   /// Reads what follows `\u`, including the second half of a surrogate pair.
   private mutating func parseUnicodeEscape() throws(JSONError) -> Unicode.Scalar {
     let start: Int = offset - 2
-    var code: Int = try parseCodeUnit()
-    if (0xd800..<0xdc00).contains(code), consumeIfNext("\\"), consumeIfNext("u") {
+    var codePoint: Int = try parseCodeUnit()
+    if (0xd800..<0xdc00).contains(codePoint), consumeIfNext("\\"), consumeIfNext("u") {
       let lowSurrogate: Int = try parseCodeUnit()
       if (0xdc00..<0xe000).contains(lowSurrogate) {
-        code = 0x10000 + (code - 0xd800) * 0x400 + lowSurrogate - 0xdc00
+        codePoint = 0x10000 + (codePoint - 0xd800) * 0x400 + lowSurrogate - 0xdc00
       }
     }
-    guard let scalar: Unicode.Scalar = Unicode.Scalar(code) else {
+    guard let scalar: Unicode.Scalar = Unicode.Scalar(codePoint) else {
       throw JSONError(problem: "unpaired surrogate", offset: start)
     }
     return scalar
   }
 
   private mutating func parseCodeUnit() throws(JSONError) -> Int {
-    var unit: Int = 0
+    var codeUnit: Int = 0
     for _ in 0..<4 {
-      guard let digit: Int = next.flatMap({ Character($0).hexDigitValue }) else {
-        throw failure("expected a hexadecimal digit")
+      guard let digit: Int = nextByte.flatMap({ Character($0).hexDigitValue }) else {
+        throw parseError("expected a hexadecimal digit")
       }
-      unit = unit * 16 + digit
+      codeUnit = codeUnit * 16 + digit
       offset += 1
     }
-    return unit
+    return codeUnit
   }
 
   /// The next byte as a scalar, for comparison with ASCII; nil at the end.
-  private var next: Unicode.Scalar? { offset < bytes.count ? Unicode.Scalar(bytes[offset]) : nil }
+  private var nextByte: Unicode.Scalar? {
+    offset < bytes.count ? Unicode.Scalar(bytes[offset]) : nil
+  }
 
-  private var isAtDigit: Bool { next.map { $0 >= "0" && $0 <= "9" } ?? false }
+  private var isAtDigit: Bool { nextByte.map { $0 >= "0" && $0 <= "9" } ?? false }
 
   private mutating func consumeIfNext(_ scalar: Unicode.Scalar) -> Bool {
-    guard next == scalar else { return false }
+    guard nextByte == scalar else { return false }
     offset += 1
     return true
   }
@@ -206,7 +211,7 @@ struct JSONReader {
     while consumeIfNext(" ") || consumeIfNext("\t") || consumeIfNext("\n") || consumeIfNext("\r") {}
   }
 
-  private func failure(_ problem: String) -> JSONError {
+  private func parseError(_ problem: String) -> JSONError {
     JSONError(problem: problem, offset: offset)
   }
 }

@@ -19,25 +19,25 @@ extension Recording {
         let schedule: [(start: Int, isShown: Bool)] = changes.map { ($0.start, $0.cells == cells) }
         let displayAttribute: String = schedule.last?.isShown == true ? "" : " display=\"none\""
         body.append("<g transform=\"translate(0 \(y * CellMetrics.height))\"\(displayAttribute)>")
-        body += (changes.count > 1 ? [animation(schedule)] : []) + content + ["</g>"]
+        body += (changes.count > 1 ? [animateElement(schedule)] : []) + content + ["</g>"]
       }
     }
-    return "<!-- \(exportSignature) -->\n"
+    return "<!-- \(exportMarker) -->\n"
       + SVG.document(
         size, theme: theme, title: title, description: description, body: SVG.withFont(body))
   }
 
   /// Returns an SVG `animate` element that shows and hides its parent element at the scheduled
   /// times.
-  private func animation(_ schedule: [(start: Int, isShown: Bool)]) -> String {
+  private func animateElement(_ schedule: [(start: Int, isShown: Bool)]) -> String {
     let visibilityChanges: [(start: Int, isShown: Bool)] = schedule.indices
       .filter { $0 == 0 || schedule[$0].isShown != schedule[$0 - 1].isShown }.map { schedule[$0] }
-    let values: [String] = visibilityChanges.map { $0.isShown ? "inline" : "none" }
-    let times: [String] = visibilityChanges.map {
+    let displayValues: [String] = visibilityChanges.map { $0.isShown ? "inline" : "none" }
+    let keyTimes: [String] = visibilityChanges.map {
       "0." + "\($0.start * 100_000 / durationInMilliseconds)".leftPadded(5, with: "0")
     }
     return "<animate attributeName=\"display\" calcMode=\"discrete\" repeatCount=\"indefinite\" "
-      + "dur=\"\(durationInMilliseconds)ms\" values=\"\(values.joined(separator: ";"))\" "
-      + "keyTimes=\"\(times.joined(separator: ";"))\"/>"
+      + "dur=\"\(durationInMilliseconds)ms\" values=\"\(displayValues.joined(separator: ";"))\" "
+      + "keyTimes=\"\(keyTimes.joined(separator: ";"))\"/>"
   }
 }

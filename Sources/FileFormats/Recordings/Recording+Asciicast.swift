@@ -7,33 +7,35 @@ extension Recording {
   package var asciicast: String {
     let header: [(String, JSON)] = [
       ("version", .number(2)), ("width", .number(size.columns)), ("height", .number(size.rows)),
-      ("generator", .string(exportSignature)), ("title", .string(title)),
+      ("generator", .string(exportMarker)), ("title", .string(title)),
       ("env", .object([("TERM", .string("xterm-256color"))])),
     ]
     var lines: [String] = [JSON.object(header).text]
-    func add(_ time: Int, _ code: String, _ data: String) {
+    func appendEvent(_ time: Int, _ code: String, _ data: String) {
       let seconds: String = "\(time / 1_000).\("\(time % 1_000)".leftPadded(3, with: "0"))"
       lines.append("[\(seconds),\"\(code)\",\(JSON.string(data).text)]")
     }
-    add(0, "o", "\u{1b}[?25l\u{1b}[2J")
+    appendEvent(0, "o", "\u{1b}[?25l\u{1b}[2J")
     for frame in frames {
-      add(frame.startTime, "o", frame.changedRows.map { output(of: $0.cells, row: $0.y) }.joined())
+      appendEvent(
+        frame.startTime, "o",
+        frame.changedRows.map { terminalOutput(of: $0.cells, row: $0.y) }.joined())
       // Write the chapter marker after the frame, so that a player that pauses at the marker has
       // already drawn that frame.
-      if let marker = frame.marker { add(frame.startTime, "m", marker) }
+      if let marker = frame.chapterTitle { appendEvent(frame.startTime, "m", marker) }
     }
-    add(durationInMilliseconds, "o", "\u{1b}[0m\u{1b}[\(size.rows);1H\u{1b}[?25h")
+    appendEvent(durationInMilliseconds, "o", "\u{1b}[0m\u{1b}[\(size.rows);1H\u{1b}[?25h")
     return lines.joined(separator: "\n") + "\n"
   }
 
   /// The control sequences and text that paint one row.
-  private func output(of cells: CellBuffer, row y: Int) -> String {
+  private func terminalOutput(of cells: CellBuffer, row y: Int) -> String {
     var output: String = "\u{1b}[\(y + 1);1H"
     var currentAttributes: TextAttributes?
     for cell in cells.withPortableWidths.row(0) {
       let attributes: TextAttributes = theme.attributes(for: cell.style, depth: .indexed256)
       if attributes != currentAttributes, !cell.isRightHalf {
-        output += Self.selectGraphicRendition(attributes)
+        output += Self.escapeSequence(for: attributes)
         currentAttributes = attributes
       }
       cell.write(to: &output.unicodeScalars)
@@ -41,7 +43,7 @@ extension Recording {
     return output
   }
 
-  private static func selectGraphicRendition(_ attributes: TextAttributes) -> String {
+  private static func escapeSequence(for attributes: TextAttributes) -> String {
     let emphases: [(Emphasis, String)] = [(.bold, "1"), (.underline, "4"), (.reverse, "7")]
     var codes: [String] = ["0"] + emphases.filter { attributes.emphasis.contains($0.0) }.map(\.1)
     if case .index(let index) = attributes.foreground { codes.append("38;5;\(index)") }

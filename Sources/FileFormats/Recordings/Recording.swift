@@ -8,7 +8,7 @@ package struct Recording: Sendable {
     /// The time at which the frame appears, in milliseconds from the start of the recording.
     let startTime: Int
     let changedRows: [(y: Int, cells: CellBuffer)]
-    let marker: String?
+    let chapterTitle: String?
   }
 
   let title: String
@@ -25,13 +25,14 @@ package struct Recording: Sendable {
   /// Appends a frame that shows `screen`, which must have the recording's size, for the given time.
   ///
   /// A frame with a `chapterTitle` is a point that a player can jump to.
-  package mutating func append(_ screen: CellBuffer, milliseconds: Int, marker: String? = nil) {
+  package mutating func append(_ screen: CellBuffer, milliseconds: Int, chapterTitle: String? = nil)
+  {
     let changedRowIndices: [Int] = (0..<size.rows).filter { lastScreen?.row($0) != screen.row($0) }
     frames.append(
       Frame(
         startTime: self.durationInMilliseconds,
         changedRows: changedRowIndices.map { ($0, screen.rows($0..<$0 + 1)) },
-        marker: marker))
+        chapterTitle: chapterTitle))
     self.durationInMilliseconds += milliseconds
     lastScreen = screen
   }

@@ -95,7 +95,7 @@ struct SVGCanvas {
         }
       }
       for run in previousRowRuns {
-        if let matchIndex = runs.firstIndex(where: { $0.isBelow(run) }) {
+        if let matchIndex = runs.firstIndex(where: { $0.canMerge(withRunAbove: run) }) {
           runs[matchIndex].top = run.top
         } else {
           rectangles.append(run)
@@ -106,7 +106,7 @@ struct SVGCanvas {
     rectangles.sort { ($0.top, $0.startColumn) < ($1.top, $1.startColumn) }
     if rectangles.isEmpty { return }
     backgrounds =
-      ["<g shape-rendering=\"crispEdges\">"] + rectangles.map(\.rectangle) + ["</g>"]
+      ["<g shape-rendering=\"crispEdges\">"] + rectangles.map(\.svgElement) + ["</g>"]
   }
 
   private struct BackgroundRun {
@@ -116,12 +116,12 @@ struct SVGCanvas {
     var top: Int
     let bottom: Int
 
-    func isBelow(_ other: BackgroundRun) -> Bool {
+    func canMerge(withRunAbove other: BackgroundRun) -> Bool {
       top == other.bottom && startColumn == other.startColumn && endColumn == other.endColumn
         && colour == other.colour
     }
 
-    var rectangle: String {
+    var svgElement: String {
       "<rect x=\"\(startColumn * CellMetrics.width)\" y=\"\(top * CellMetrics.height)\" "
         + "width=\"\((endColumn - startColumn) * CellMetrics.width)\" "
         + "height=\"\((bottom - top) * CellMetrics.height)\" fill=\"\(colour)\"/>"

@@ -58,11 +58,11 @@ struct SVGLayer {
     } else if !cell.hasCombiningMarks, let shape = GlyphShapes.path(of: cell.glyph, left, top) {
       shapePathData += shape
     } else {
-      write(cell, rightHalf, x, y)
+      appendText(cell, rightHalf, x, y)
     }
   }
 
-  private mutating func write(_ cell: Cell, _ rightHalf: Cell?, _ x: Int, _ y: Int) {
+  private mutating func appendText(_ cell: Cell, _ rightHalf: Cell?, _ x: Int, _ y: Int) {
     let kind: Word.Kind =
       rightHalf != nil ? .wide : cell.glyph.isRightToLeft ? .rightToLeft : .narrow
     let lastWord = words.last
@@ -83,9 +83,9 @@ struct SVGLayer {
           fixedCoordinate: fixedCoordinate,
           start: start, end: end))
     }
-    let arms = boxGlyph.arms
+    let lineDirections = boxGlyph.lineDirections
     if boxGlyph.isDashed {
-      let isHorizontal = arms.contains(.left)
+      let isHorizontal = lineDirections.contains(.left)
       let (fixedCoordinate, start) = isHorizontal ? (centreY, left) : (centreX, top)
       let length = isHorizontal ? CellMetrics.width : CellMetrics.height
       for dashStart in stride(from: start, to: start + length, by: 9) {
@@ -93,15 +93,15 @@ struct SVGLayer {
       }
       return
     }
-    if !arms.isDisjoint(with: [.left, .right]) {
+    if !lineDirections.isDisjoint(with: [.left, .right]) {
       addStroke(
-        true, centreY, arms.contains(.left) ? left : centreX,
-        arms.contains(.right) ? left + CellMetrics.width : centreX)
+        true, centreY, lineDirections.contains(.left) ? left : centreX,
+        lineDirections.contains(.right) ? left + CellMetrics.width : centreX)
     }
-    if !arms.isDisjoint(with: [.up, .down]) {
+    if !lineDirections.isDisjoint(with: [.up, .down]) {
       addStroke(
-        false, centreX, arms.contains(.up) ? top : centreY,
-        arms.contains(.down) ? top + CellMetrics.height : centreY)
+        false, centreX, lineDirections.contains(.up) ? top : centreY,
+        lineDirections.contains(.down) ? top + CellMetrics.height : centreY)
     }
   }
 

@@ -11,17 +11,18 @@ extension CrashTolerantMessage {
 extension CrashTolerantMessage.Content {
   fileprivate var fields: [(String, JSON)] {
     switch self {
-    case .prepare(let batch, let n, let committed), .accept(let batch, let n, let committed):
+    case .prepare(let batch, let n, let lastCommitted),
+      .accept(let batch, let n, let lastCommitted):
       [
         ("sequence", .number(n.number)), ("digest", .digest(batch.digest)),
         ("requests", .array(batch.requests.map { .object($0.fields) })),
-        ("committed", .number(committed.number)),
+        ("committed", .number(lastCommitted.number)),
       ]
     case .prepareOk(let n), .accepted(let n): [("sequence", .number(n.number))]
     case .commit(let n): [("committed", .number(n.number))]
     case .startViewChange, .nack: []
-    case .doViewChange(let log, let lastNormal):
-      [("lastNormal", .view(lastNormal))] + log.fields
+    case .doViewChange(let log, let lastNormalView):
+      [("lastNormal", .view(lastNormalView))] + log.fields
     case .startView(let log), .newState(let log): log.fields
     case .getState(let n): [("after", .number(n.number))]
     case .ask(let n), .catchUp(let n): [("first", .number(n.number))]

@@ -244,10 +244,10 @@ extension Selection {
           .object([("sequence", .number($0.sequence.number)), ("digest", .digest($0.digest))])
         })
     }
-    return computedFields + (receivedProposals.map { [("believed", $0)] } ?? [])
+    return computedNewViewFields + (receivedProposals.map { [("believed", $0)] } ?? [])
   }
 
-  private var computedFields: [(String, JSON)] {
+  private var computedNewViewFields: [(String, JSON)] {
     [
       ("minS", .number(minS.number)), ("maxS", .number(maxS.number)),
       (
@@ -257,9 +257,9 @@ extension Selection {
             var fields: [(String, JSON)] = [
               ("sequence", .number(row.sequence.number)), ("digest", .digest(row.digest)),
             ]
-            if case .proof(let view, let holders) = row.reason {
+            if case .proof(let view, let certificateSenders) = row.reason {
               fields.append(("provedIn", .view(view)))
-              fields.append(("provedBy", .array(holders.map { .name($0) })))
+              fields.append(("provedBy", .array(certificateSenders.map { .name($0) })))
             } else {
               fields.append(("provedIn", .null))
             }

@@ -6,15 +6,15 @@ internal import Simulation
 extension Trace {
   /// Converts an event that a replica or client reported into the kind and the fields of a trace
   /// line.
-  static func content(
-    of observation: Observation, at owner: Principal
+  static func kindAndFields(
+    of observation: Observation, at node: Principal
   ) -> (String, [(String, JSON)]) {
-    let replicaField = ("replica", JSON.name(owner))
+    let replicaField = ("replica", JSON.name(node))
     switch observation {
-    case .judged(let result): return ("judged", [("at", .name(owner))] + result.fields)
+    case .judged(let result): return ("judged", [("at", .name(node))] + result.fields)
     case .judgedLater(let message, let result):
-      return ("judged", [("at", .name(owner))] + message.fields + result.fields)
-    case .held(let result): return ("rule", [("at", .name(owner))] + result.fields)
+      return ("judged", [("at", .name(node))] + message.fields + result.fields)
+    case .held(let result): return ("rule", [("at", .name(node))] + result.fields)
     case .phase(let phase, let view, let n, let digest, let result):
       let leadingFields = [replicaField, ("view", .view(view))]
       return (
@@ -37,23 +37,24 @@ extension Trace {
       return ("stable", [replicaField] + checkpointFields + watermarks)
     case .transferred(let n, let digest):
       return ("transfer", [replicaField] + sequenceFields(n, digest))
-    case .view(let view, let isActive, let viewEntry):
+    case .view(let view, let isActive, let acceptedNewView):
       let fields = [
         replicaField, ("view", .view(view)),
         ("status", .string(isActive ? "active" : "changing")),
       ]
-      let selection = viewEntry.map { [("selection", JSON.object($0.selection.fields))] } ?? []
-      return ("view", fields + selection)
+      let reproposalFields =
+        acceptedNewView.map { [("selection", JSON.object($0.selection.fields))] } ?? []
+      return ("view", fields + reproposalFields)
     case .accepted(let timestamp, let result, let replicas):
       return (
         "accept",
         [
-          ("client", .name(owner)), ("timestamp", .number(timestamp.number)),
+          ("client", .name(node)), ("timestamp", .number(timestamp.number)),
           ("result", .string(result)), ("from", .array(replicas.map { .name($0) })),
         ]
       )
     case .requested(let request): return ("request", request.fields)
-    case .epoch(let members): return ("epoch", [("at", .name(owner))] + members.fields)
+    case .epoch(let members): return ("epoch", [("at", .name(node))] + members.fields)
     case .executedTentatively(let execution):
       return ("tentative", [replicaField] + execution.fields)
     case .rolledBack(let execution): return ("rollback", [replicaField] + execution.fields)

@@ -20,7 +20,7 @@ package enum Trace {
       ("version", .number(version)),
       ("program", .string(program)),
     ]
-    if let tag = settings.protocol.formatTag { fields.append(("protocol", .string(tag))) }
+    if let tag = settings.protocol.nameUnlessDefault { fields.append(("protocol", .string(tag))) }
     fields += [
       ("seed", .string(String(configuration.seed))),
       ("n", .number(settings.cluster.replicaCount)),
@@ -68,8 +68,8 @@ package enum Trace {
     if configuration.timerSpread != 5 {
       fields.append(("timerSpread", .number(configuration.timerSpread)))
     }
-    if let release = settings.compatibility {
-      fields.append(("compat", .string(release.commitHash)))
+    if let compatibleRelease = settings.emulatedRelease {
+      fields.append(("compat", .string(compatibleRelease.commitHash)))
     }
     if settings.spare > 0 { fields.append(("spare", .number(settings.spare))) }
     if let idleInterval = settings.idleInterval {
@@ -115,8 +115,10 @@ package enum Trace {
       return ("send", envelopeFields(id, message, from, to) + [("arrives", .time(arrivalTime))])
     case .receive(let id, let message, let from, let to, let result):
       return ("receive", envelopeFields(id, message, from, to) + result.fields)
-    case .drop(let id, let message, let from, let to, let loss):
-      return ("drop", envelopeFields(id, message, from, to) + [("why", .string(loss.rawValue))])
+    case .drop(let id, let message, let from, let to, let dropReason):
+      return (
+        "drop", envelopeFields(id, message, from, to) + [("why", .string(dropReason.rawValue))]
+      )
     case .duplicate(let id, let original, let message, let from, let to, let arrivalTime):
       return (
         "duplicate",
@@ -133,7 +135,7 @@ package enum Trace {
     case .ofTwin(let kind):
       let (name, fields) = content(of: kind)
       return (name, fields + [("copy", .number(2))])
-    case .observed(let owner, let observation): return content(of: observation, at: owner)
+    case .observed(let owner, let observation): return kindAndFields(of: observation, at: owner)
     case .timerSet(let owner, let name, let due):
       return ("timer", timerFields(owner, name, "set") + [("for", .time(due))])
     case .timerFired(let owner, let name): return ("timer", timerFields(owner, name, "fired"))

@@ -7,7 +7,7 @@ package enum ClassroomCommand: Hashable, Sendable {
   /// `answer R2`: an answer to the question on the screen.
   case answer(String)
   /// `hands 12 3 0 5`: records how many students raised their hands for each choice.
-  case hands([Int])
+  case showOfHands([Int])
   /// `hint`: the next hint for the task on the screen.
   case hint
   /// `solution`: shows the shortest known solution of a task that the student has solved.
@@ -56,7 +56,7 @@ package enum ClassroomCommand: Hashable, Sendable {
             as: "a valid number of hands", expectedInputText, in: 0...Self.maxRaisedHands)
         )
       } while !parser.isAtEnd
-      self = .hands(handCounts)
+      self = .showOfHands(handCounts)
     } else {
       parser.skip()
       guard !parser.isAtEnd else { throw parser.unexpected("an answer, such as R2 or 3") }

@@ -30,7 +30,7 @@ package enum ExportFormat: String, Hashable, Sendable, CaseIterable {
   /// history.
   ///
   /// The other formats show a single branch.
-  package var followsLesson: Bool { self == .html || self == .cast || self == .animation }
+  package var canReplayLesson: Bool { self == .html || self == .cast || self == .animation }
 
   /// The format that a file's extension selects.
   package init?(path: String) {
@@ -44,7 +44,7 @@ package enum ExportFormat: String, Hashable, Sendable, CaseIterable {
   }
 
   /// The advice shown when a file's extension matches no format.
-  package static var extensionAdvice: String {
+  package static var unknownExtensionHelp: String {
     let usualExtensions: [String] = allCases.compactMap(\.extensions.first).map { ".\($0)" }
     return "expected a name that ends in \(usualExtensions.dropLast().joined(separator: ", ")) or "
       + "\(usualExtensions[usualExtensions.count - 1]), or the option --format"

@@ -10,9 +10,9 @@ package struct ExportOptions: Hashable, Sendable {
   package var view: View?
   package var branch: String?
   /// The screen size for an exported terminal recording, such as `80x24`.
-  package var size: String?
+  package var screenSize: String?
   /// Whether the export includes STATUS messages, retransmissions and routine timeouts.
-  package var includesHousekeeping: Bool = false
+  package var includesBackgroundTraffic: Bool = false
 
   package init() {}
 
@@ -31,10 +31,10 @@ package struct ExportOptions: Hashable, Sendable {
     let values: [(name: String, value: String?)] = [
       ("format", format?.rawValue), ("from", firstStep.map(String.init)),
       ("to", lastStep.map(String.init)), ("seq", sequence.map { "\($0.number)" }),
-      ("view", view?.name), ("branch", branch), ("size", size),
+      ("view", view?.name), ("branch", branch), ("size", screenSize),
     ]
     return values.compactMap { name, value in value.map { "--\(name) \($0)" } }
-      + (includesHousekeeping ? ["--housekeeping"] : [])
+      + (includesBackgroundTraffic ? ["--housekeeping"] : [])
   }
 
   static let completions: [Completion] = [
@@ -71,9 +71,9 @@ extension Parser {
       } else if consume(option: "branch") {
         options.branch = try word("the name of a branch, such as main").text
       } else if consume(option: "size") {
-        options.size = try word("columns and rows, such as 80x24").text
+        options.screenSize = try word("columns and rows, such as 80x24").text
       } else if consume(option: "housekeeping") {
-        options.includesHousekeeping = true
+        options.includesBackgroundTraffic = true
       } else {
         throw unexpected("an option: \(names.joined(separator: ", "))", among: names)
       }

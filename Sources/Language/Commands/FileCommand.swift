@@ -39,7 +39,7 @@ package enum FileCommand: Hashable, Sendable {
   /// Parses a file command.
   package init(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
     self = try Parser(text, in: vocabulary).parseLine { parser throws(LanguageError) in
-      try parser.fileCommand()
+      try parser.parseFileCommand()
     }
   }
 
@@ -60,10 +60,10 @@ package enum FileCommand: Hashable, Sendable {
 }
 
 extension Parser {
-  fileprivate mutating func fileCommand() throws(LanguageError) -> FileCommand {
-    if consume("save") { return .save(try path()) }
-    if consume("export") { return .export(try exportPath(), try exportOptions()) }
-    if consume("open") { return try open() }
+  fileprivate mutating func parseFileCommand() throws(LanguageError) -> FileCommand {
+    if consume("save") { return .save(try parseQuotedPath()) }
+    if consume("export") { return .export(try parseExportPath(), try exportOptions()) }
+    if consume("open") { return try parseOpenArgument() }
     if let keywordToken = next, consume("world") {
       guard !isAtEnd else { throw unexpected("a setting such as n=7") }
       return .world(try settings(base: Configuration(), at: keywordToken))
@@ -72,18 +72,18 @@ extension Parser {
       throw unexpected(
         "save, load or open, followed by a file name", among: ["save", "load", "open"])
     }
-    let path = try path()
+    let path = try parseQuotedPath()
     guard consume("to") else { return .load(path, toLine: nil) }
     guard consume("line") else {
       throw unexpected("the word line and a line number", among: ["line"])
     }
-    return .load(path, toLine: try lineNumber())
+    return .load(path, toLine: try parseLineNumber())
   }
 
   /// Parses the argument of `open`: a demo name such as `2-primary-crash`, a quoted file name, or
   /// `again`.
-  private mutating func open() throws(LanguageError) -> FileCommand {
-    guard let name = next, name.kind == .word else { return .open(try path()) }
+  private mutating func parseOpenArgument() throws(LanguageError) -> FileCommand {
+    guard let name = next, name.kind == .word else { return .open(try parseQuotedPath()) }
     skip()
     if name.text.lowercased() == "again" { return .openAgain }
     return .open(name.text)
@@ -91,29 +91,31 @@ extension Parser {
 
   /// Parses the file name of `export`, which needs no quotation marks if it is one word with an
   /// extension.
-  private mutating func exportPath() throws(LanguageError) -> String {
-    guard let name = next, name.kind == .word, name.text.contains(".") else { return try path() }
+  private mutating func parseExportPath() throws(LanguageError) -> String {
+    guard let name = next, name.kind == .word, name.text.contains(".") else {
+      return try parseQuotedPath()
+    }
     skip()
     return name.text
   }
 
-  private mutating func path() throws(LanguageError) -> String {
-    let expectedDescription = "a file name in quotation marks"
-    guard let token = next, token.kind == .quoted else { throw unexpected(expectedDescription) }
+  private mutating func parseQuotedPath() throws(LanguageError) -> String {
+    let expectedInput = "a file name in quotation marks"
+    guard let token = next, token.kind == .quoted else { throw unexpected(expectedInput) }
     // The path is not Unicode-normalised, because a file system may distinguish characters that
     // look the same.
     let path = token.text
     try checkLength(path, maxBytes: FileCommand.maxPathLength, at: token)
     skip()
-    if path.isEmpty { throw parseError("the file name is empty", at: token, expectedDescription) }
+    if path.isEmpty { throw parseError("the file name is empty", at: token, expectedInput) }
     if path.unicodeScalars.contains("\0") {
       throw parseError(
-        "a file name cannot contain the character U+0000", at: token, expectedDescription)
+        "a file name cannot contain the character U+0000", at: token, expectedInput)
     }
     return path
   }
 
-  private mutating func lineNumber() throws(LanguageError) -> Int {
+  private mutating func parseLineNumber() throws(LanguageError) -> Int {
     try number(as: "a line number", "a line number, such as 56", in: 1...maxNumber)
   }
 }
@@ -125,8 +127,8 @@ extension Completer {
     let fileNameCompletion = Completion("\"", "a file name in quotation marks")
     switch (keyword, arguments.last?.lowercased()) {
     case ("open", nil):
-      let againCompletion = Completion("again", "restart the current scenario or session")
-      return context.scenarios + [againCompletion, fileNameCompletion]
+      let openAgainCompletion = Completion("again", "restart the current scenario or session")
+      return context.scenarios + [openAgainCompletion, fileNameCompletion]
     case ("open", _): return []
     case ("save", nil), ("export", nil): return [fileNameCompletion]
     case ("export", "--format"):

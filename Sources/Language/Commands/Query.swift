@@ -7,11 +7,11 @@ package import Simulation
 /// `because`.
 package enum Query: Hashable, Sendable {
   /// `why`: asks what each pending request is waiting for.
-  case progress
+  case pendingRequests
   /// `why alice`: asks what the given client is waiting for.
   case client(ClientID)
   /// `why R3 prepared 2`: why a replica has or has not reached a phase for a sequence number.
-  case milestone(ReplicaID, Milestone, SequenceNumber)
+  case replicaPhase(ReplicaID, Milestone, SequenceNumber)
 
   /// Returns whether a line starts with `why`.
   package static func isWhyQuery(_ text: String) -> Bool {
@@ -29,9 +29,9 @@ package enum Query: Hashable, Sendable {
   /// The canonical text, which parses back to the same query.
   package var text: String {
     switch self {
-    case .progress: "why"
+    case .pendingRequests: "why"
     case .client(let client): "why \(client)"
-    case .milestone(let replica, let milestone, let n):
+    case .replicaPhase(let replica, let milestone, let n):
       "why \(replica) \(milestone.name) \(n.number)"
     }
   }
@@ -41,23 +41,24 @@ extension Parser {
   mutating func query() throws(LanguageError) -> Query {
     let expected = "a question: why, why alice, why R3 prepared 2"
     guard consume("why") else { throw unexpected(expected, among: ["why"]) }
-    guard !isAtEnd else { return .progress }
+    guard !isAtEnd else { return .pendingRequests }
     switch try principal() {
     case .client(let client): return .client(client)
-    case .replica(let replica): return .milestone(replica, try milestone(), try positiveSequence())
+    case .replica(let replica):
+      return .replicaPhase(replica, try milestone(), try positiveSequenceNumber())
     }
   }
 
   mutating func milestone() throws(LanguageError) -> Milestone {
-    let milestones: [Milestone] = Milestone.all(in: vocabulary.protocol)
-    let phaseNames = milestones.map(\.name)
+    let phases: [Milestone] = Milestone.all(in: vocabulary.protocol)
+    let phaseNames = phases.map(\.name)
     return try word(as: "a phase", phaseNames.joined(separator: ", "), among: phaseNames) { text in
-      milestones.first { $0.name == text.lowercased() }
+      phases.first { $0.name == text.lowercased() }
     }
   }
 
   /// Parses a sequence number and rejects zero.
-  mutating func positiveSequence() throws(LanguageError) -> SequenceNumber {
+  mutating func positiveSequenceNumber() throws(LanguageError) -> SequenceNumber {
     let token = next
     let n = try sequence()
     if n <= .zero, let token { throw parseError("sequence numbers start at 1", at: token) }
@@ -69,7 +70,7 @@ extension Completer {
   /// Returns the completions for the arguments of `why`.
   func whyCompletions(_ arguments: [String]) -> [Completion] {
     switch arguments.count {
-    case 0: principals
+    case 0: principalCompletions
     case 1 where context.vocabulary.replica(named: arguments[0]) != nil:
       Milestone.all(in: context.vocabulary.protocol).map {
         Completion($0.name, "explain why this phase has or has not been reached")

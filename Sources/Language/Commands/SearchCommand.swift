@@ -9,12 +9,12 @@ package enum SearchCommand: Hashable, Sendable {
   /// Finds which of the current run's injected faults are necessary to make a condition true.
   ///
   /// The user types, for example, `needed violated agreement`.
-  case needed(Condition)
+  case findNecessaryFaults(Condition)
   /// Replays the current run without the command that was given at `step`, as in `retract 12`.
   ///
   /// If `step` is nil, the command right after the current step is omitted. If there is no such
   /// command, the latest fault is omitted.
-  case retract(step: Int?)
+  case replayWithoutCommand(step: Int?)
 
   /// A numeric option of `search`, such as `--moves 4`; `explanation` describes each one.
   package enum Option: String, Sendable, CaseIterable {
@@ -48,8 +48,8 @@ package enum SearchCommand: Hashable, Sendable {
       "search \(goal.text)"
         + Option.allCases.compactMap { option in options[option].map { " --\(option) \($0)" } }
         .joined()
-    case .needed(let condition): "needed \(condition.text)"
-    case .retract(let step): "retract" + (step.map { " \($0)" } ?? "")
+    case .findNecessaryFaults(let condition): "needed \(condition.text)"
+    case .replayWithoutCommand(let step): "retract" + (step.map { " \($0)" } ?? "")
     }
   }
 }
@@ -57,10 +57,12 @@ package enum SearchCommand: Hashable, Sendable {
 extension Parser {
   fileprivate mutating func searchCommand() throws(LanguageError) -> SearchCommand {
     if consume("retract") {
-      return .retract(
+      return .replayWithoutCommand(
         step: isAtEnd ? nil : try number(as: "a step", "the step of a command, such as 12"))
     }
-    if consume("needed") { return .needed(isAtEnd ? SearchCommand.defaultGoal : try condition()) }
+    if consume("needed") {
+      return .findNecessaryFaults(isAtEnd ? SearchCommand.defaultGoal : try condition())
+    }
     skip()
     // Parse the condition from the tokens before the first option. Otherwise a condition with an
     // optional argument could consume the option as that argument.

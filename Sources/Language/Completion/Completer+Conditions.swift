@@ -7,7 +7,7 @@ extension Completer {
   /// `isRunUntil` is true in a `run until` command, where a `within` time limit may follow the
   /// condition.
   func conditionCompletions(_ words: [String], isRunUntil: Bool) -> [Completion] {
-    if let last = words.last?.lowercased(), last == "within" { return durations }
+    if let last = words.last?.lowercased(), last == "within" { return durationCompletions }
     if words.contains(where: { $0.lowercased() == "within" }) { return [] }
     // The keywords `not yet`, `nothing new` and `refused` take the same arguments. Replace the
     // first two with `refused`, so that one case handles all three.
@@ -23,15 +23,16 @@ extension Completer {
     let lastOperatorIndex = words.lastIndex { ["and", "or", "not", "("].contains($0) }
     let clause = Array(words[(lastOperatorIndex.map { $0 + 1 } ?? 0)...])
     guard let first = clause.first else { return firstWordCompletions }
-    let continuations = operatorCompletions(isRunUntil)
+    let completionsAfterClause = operatorCompletions(isRunUntil)
     if first.contains("/") {
       return clause.count == 1
-        ? [Completion("accepted", "the client has accepted a result")] : continuations
+        ? [Completion("accepted", "the client has accepted a result")] : completionsAfterClause
     }
     let replicaNames = context.vocabulary.replicas.map { $0.description.lowercased() }
-    if clients.contains(where: { $0.text == first }) {
+    if clientCompletions.contains(where: { $0.text == first }) {
       if clause.count > 1 {
-        return predicateCompletions(Array(clause.dropFirst()), ofReplica: true, continuations)
+        return predicateCompletions(
+          Array(clause.dropFirst()), ofReplica: true, completionsAfterClause)
       }
       return [
         Completion("sent", "has sent messages of this type: sent REQUEST"),
@@ -39,10 +40,10 @@ extension Completer {
       ]
     }
     guard replicaNames.contains(first) else {
-      return predicateCompletions(clause, ofReplica: false, continuations)
+      return predicateCompletions(clause, ofReplica: false, completionsAfterClause)
     }
     if clause.count == 1 { return replicaStateKeywords + predicates }
-    return predicateCompletions(Array(clause.dropFirst()), ofReplica: true, continuations)
+    return predicateCompletions(Array(clause.dropFirst()), ofReplica: true, completionsAfterClause)
   }
 
   private func operatorCompletions(_ isRunUntil: Bool) -> [Completion] {
@@ -57,7 +58,7 @@ extension Completer {
         Completion("idle", "no message is in flight and no timer is running"),
         Completion("time", "simulated time has reached this value: time 3s"),
         Completion("not", "negate the condition"),
-      ] + principals + context.requests.map { Completion("\($0)", "a request") }
+      ] + principalCompletions + context.requests.map { Completion("\($0)", "a request") }
   }
 
   private var replicaStateKeywords: [Completion] {
@@ -97,7 +98,7 @@ extension Completer {
   ///
   /// The caller removes any replica or client name from the start of `clause`.
   private func predicateCompletions(
-    _ clause: [String], ofReplica: Bool, _ continuations: [Completion]
+    _ clause: [String], ofReplica: Bool, _ completionsAfterClause: [Completion]
   ) -> [Completion] {
     let scopeCompletions =
       ofReplica ? [] : [Completion("at", "choose the replicas: at all correct, at any correct")]
@@ -116,56 +117,63 @@ extension Completer {
     case "refused" where count == 1, "accepted" where count == 1:
       return Rule.allCases.map { Completion($0.name, $0.title) }
     case "violated" where count == 1:
-      return Invariant.allCases.map { Completion($0.name, "an invariant") } + continuations
-    case "violated", "idle", "crashed", "faulty": return continuations
-    case "time": return count == 1 ? durations : continuations
-    case "holds": return count < 3 ? [] : scopeCompletions + continuations
+      return Invariant.allCases.map { Completion($0.name, "an invariant") } + completionsAfterClause
+    case "violated", "idle", "crashed", "faulty": return completionsAfterClause
+    case "time": return count == 1 ? durationCompletions : completionsAfterClause
+    case "holds": return count < 3 ? [] : scopeCompletions + completionsAfterClause
     case "executed", "prepared", "pre-prepared", "committed", "tentative", "rolled-back":
       if count == 1 { return [Completion("1", "a sequence number")] }
-      return (count == 2 ? digests : []) + scopeCompletions + continuations
+      return (count == 2 ? digestCompletions : []) + scopeCompletions + completionsAfterClause
     case "view", "changing", "stable":
       if count == 1 {
         return [Completion("1", "at least this number"), Completion("=", "exactly: = 1")]
       }
-      return clause.last == "=" ? [Completion("1", "a number")] : scopeCompletions + continuations
-    case "refused", "accepted": return scopeCompletions + continuations
-    case "timer": return count == 1 ? timers : continuations
+      return clause.last == "="
+        ? [Completion("1", "a number")] : scopeCompletions + completionsAfterClause
+    case "refused", "accepted": return scopeCompletions + completionsAfterClause
+    case "timer": return count == 1 ? timerNameCompletions : completionsAfterClause
     case "disk":
       guard count == 1 else {
-        return predicateCompletions(Array(clause.dropFirst()), ofReplica: ofReplica, continuations)
+        return predicateCompletions(
+          Array(clause.dropFirst()), ofReplica: ofReplica, completionsAfterClause)
       }
-      let diskKeywords = ["pre-prepared", "prepared", "committed", "view", "changing", "stable"]
-      return predicates.filter { diskKeywords.contains($0.text) }
+      let storedStateKeywords = [
+        "pre-prepared", "prepared", "committed", "view", "changing", "stable",
+      ]
+      return predicates.filter { storedStateKeywords.contains($0.text) }
     case "sent":
-      return sentArgumentCompletions(Array(clause.dropFirst()), hasSender: ofReplica, continuations)
+      return sentArgumentCompletions(
+        Array(clause.dropFirst()), hasSender: ofReplica, completionsAfterClause)
     case "c", "p", "v", "o":
       guard let set = ViewChangeSet(rawValue: word.uppercased()) else { return [] }
       if count == 1 { return entryCompletions(of: set) + [Completion("empty", "the set is empty")] }
-      return (count == 2 && set.isKeyedBySequence && clause[1] != "empty" ? digests : [])
+      return (count == 2 && set.isKeyedBySequence && clause[1] != "empty" ? digestCompletions : [])
         + scopeCompletions
-        + continuations
+        + completionsAfterClause
     default: return []
     }
   }
   /// Returns the completions for the arguments of a `sent` condition.
   private func sentArgumentCompletions(
-    _ rest: [String], hasSender: Bool, _ continuations: [Completion]
+    _ rest: [String], hasSender: Bool, _ completionsAfterClause: [Completion]
   )
     -> [Completion]
   {
     var rest = rest[...]
-    guard rest.popFirst() != nil else { return messageKinds }
+    guard rest.popFirst() != nil else { return messageKindCompletions }
     let isLink = rest.first.map { $0.contains(">") && !$0.contains("=") } ?? false
-    let isAfterKind = rest.isEmpty
+    let endsWithMessageKind = rest.isEmpty
     if isLink { rest.removeFirst() }
-    let filters = filterCompletions(&rest)
+    let messageFilterCompletions = viewAndSequenceCompletions(&rest)
     let comparisonCompletions = [
       Completion("<=", "at most: <= 9"), Completion("=", "exactly: = 9"),
     ]
     if let last = rest.last {
-      return last.hasSuffix("=") ? [Completion("9", "a number of messages")] : continuations
+      return last.hasSuffix("=")
+        ? [Completion("9", "a number of messages")] : completionsAfterClause
     }
-    return (isAfterKind && !hasSender ? links : []) + filters + comparisonCompletions
-      + continuations
+    return (endsWithMessageKind && !hasSender ? linkCompletions : []) + messageFilterCompletions
+      + comparisonCompletions
+      + completionsAfterClause
   }
 }

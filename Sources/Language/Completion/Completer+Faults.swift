@@ -4,9 +4,9 @@ internal import Simulation
 extension Completer {
   /// Returns the completions for a command such as `misbehave R0 withhold COMMIT to R1,R2 n 1..3 v
   /// 0`.
-  func faultSpecification(_ rest: [String]) -> [Completion] {
-    guard let nodeName = rest.first else { return principals }
-    if clients.contains(where: { $0.text == nodeName.lowercased() }) {
+  func faultCompletions(_ rest: [String]) -> [Completion] {
+    guard let nodeName = rest.first else { return principalCompletions }
+    if clientCompletions.contains(where: { $0.text == nodeName.lowercased() }) {
       return clientFaultCompletions(rest)
     }
     guard rest.count > 1 else {
@@ -16,7 +16,8 @@ extension Completer {
     guard let kind = FaultKind.allCases.first(where: { $0.keyword == name }) else { return [] }
     let arguments = rest.dropFirst(2).map { $0.lowercased() }
     guard let firstArgument = arguments.first else {
-      return parameters(of: kind) + (needsParameter(kind) ? [] : faultScopeCompletions(after: []))
+      return parameterCompletions(of: kind)
+        + (needsParameter(kind) ? [] : faultScopeCompletions(after: []))
     }
     let parameterKeywords: [String] =
       if case .words(let parameterKeywords) = kind.parameterForm { parameterKeywords } else { [] }
@@ -31,22 +32,22 @@ extension Completer {
     }
   }
 
-  private func parameters(of kind: FaultKind) -> [Completion] {
+  private func parameterCompletions(of kind: FaultKind) -> [Completion] {
     let help = kind.parameterHelp
     switch kind.parameterForm {
     case .none: return []
-    case .message: return messageKinds
-    case .client: return clients.map { Completion($0.text, help) }
+    case .message: return messageKindCompletions
+    case .client: return clientCompletions.map { Completion($0.text, help) }
     case .time: return ["500ms", "1s", "1.8s"].map { Completion($0, help) }
     case .count: return ["2", "3", "10"].map { Completion($0, help) }
     case .view: return ["v1", "v2", "v5"].map { Completion($0, help) }
-    case .replica: return replicas.map { Completion($0.text, help) }
+    case .replica: return replicaCompletions.map { Completion($0.text, help) }
     case .words(let words): return words.map { Completion($0, help) }
     }
   }
 
   /// Completes a partly typed list, such as `R1,`, with each name that it does not contain yet.
-  func list(of names: [Completion]) -> [Completion] {
+  func listCompletions(from names: [Completion]) -> [Completion] {
     guard let lastCommaIndex = partialWord.lastIndex(of: ",") else { return names }
     let typedPrefix = String(partialWord[...lastCommaIndex])
     let listedNames = typedPrefix.lowercased().split(separator: ",").map(String.init)
@@ -57,7 +58,7 @@ extension Completer {
   /// Returns the completions for the clauses that limit a fault, as in `to R1,R2 n 1..3 v 0`.
   private func faultScopeCompletions(after words: [String]) -> [Completion] {
     switch words.last {
-    case "to": return list(of: principals)
+    case "to": return listCompletions(from: principalCompletions)
     case "n": return ["1", "1..3"].map { Completion($0, "these sequence numbers") }
     case "v": return ["0", "0..2"].map { Completion($0, "these views") }
     default:

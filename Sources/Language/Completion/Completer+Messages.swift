@@ -15,18 +15,22 @@ extension Completer {
   /// Returns the completions for a pattern that selects messages, such as `COMMIT R1>R2 v0 n1..3`.
   ///
   /// Once the pattern is complete, `continuations` are offered too.
-  func trafficCompletions(_ rest: [String], _ continuations: [Completion] = []) -> [Completion] {
+  func messagePatternCompletions(_ rest: [String], _ continuations: [Completion] = [])
+    -> [Completion]
+  {
     var rest = rest[...]
     let hasKind = rest.first.map(Self.isMessageKind) ?? false
     if hasKind { rest.removeFirst() }
-    guard rest.popFirst() != nil else { return links + (hasKind ? [] : messageKinds) }
-    return filterCompletions(&rest) + (rest.isEmpty ? continuations : [])
+    guard rest.popFirst() != nil else {
+      return linkCompletions + (hasKind ? [] : messageKindCompletions)
+    }
+    return viewAndSequenceCompletions(&rest) + (rest.isEmpty ? continuations : [])
   }
 
   /// Consumes the view and sequence filters (such as `v0` and `n1`) at the start of `rest`.
   ///
   /// If no words remain, returns completions for the filters that have not been typed.
-  func filterCompletions(_ rest: inout ArraySlice<String>) -> [Completion] {
+  func viewAndSequenceCompletions(_ rest: inout ArraySlice<String>) -> [Completion] {
     var filters = [
       Completion("v0", "a view, or a range of views: v0..2"),
       Completion("n1", "a sequence number, or a range: n1..3"),
@@ -53,26 +57,30 @@ extension Completer {
     }
     if rest.contains(where: { $0.lowercased() == "if" }) { return [] }
     guard let first = rest.first else {
-      return context.messages.map { Completion("#\($0.messageID)", $0.description) } + messageKinds
+      return context.messages.map { Completion("#\($0.messageID)", $0.description) }
+        + messageKindCompletions
     }
     if first.hasPrefix("#") { return rest.count == 1 ? [ifAnyCompletion] : [] }
     guard Self.isMessageKind(first) else { return otherCompletions() }
     let alternatives = otherCompletions()
-    let trafficCompletions = trafficCompletions(rest, [ifAnyCompletion])
-    return trafficCompletions + alternatives.filter { !trafficCompletions.contains($0) }
+    let patternCompletions = messagePatternCompletions(rest, [ifAnyCompletion])
+    return patternCompletions + alternatives.filter { !patternCompletions.contains($0) }
   }
 
   /// Returns the completions that select one message or, after the keyword `each`, all matching
   /// messages.
-  func messageSelection(_ rest: [String], or otherCompletions: () -> [Completion] = { [] })
+  func messageSelectionCompletions(
+    _ rest: [String], or otherCompletions: () -> [Completion] = { [] }
+  )
     -> [Completion]
   {
     guard rest.first?.lowercased() == "each" else {
-      let eachCompletion: Completion = Completion(
+      let eachKeywordCompletion: Completion = Completion(
         "each", "every matching copy in flight: each NEW-VIEW")
-      return messageCompletions(rest, or: otherCompletions) + (rest.isEmpty ? [eachCompletion] : [])
+      return messageCompletions(rest, or: otherCompletions)
+        + (rest.isEmpty ? [eachKeywordCompletion] : [])
     }
-    guard rest.count > 1 else { return messageKinds }
+    guard rest.count > 1 else { return messageKindCompletions }
     return Self.isMessageKind(rest[1]) ? messageCompletions(Array(rest.dropFirst())) : []
   }
 
@@ -100,17 +108,18 @@ extension Completer {
 
   /// Returns the completions that select an entry of the set C, P, V or O of a view change.
   func entryCompletions(of set: ViewChangeSet) -> [Completion] {
-    set.isKeyedBySequence ? [Completion("1", "the entry for this sequence number")] : replicas
+    set.isKeyedBySequence
+      ? [Completion("1", "the entry for this sequence number")] : replicaCompletions
   }
 
   private func valueCompletions(for word: String) -> [Completion] {
     switch word.lowercased() {
     case "view": [Completion("1", "a view")]
     case "n": [Completion("1", "a sequence number")]
-    case "digest": digests
-    case "sender": replicas
+    case "digest": digestCompletions
+    case "sender": replicaCompletions
     case "result": [Completion("LIE", "a result")]
-    case "repeat": durations
+    case "repeat": durationCompletions
     default: []
     }
   }
@@ -135,7 +144,7 @@ extension Completer {
 /// Completions for the stable checkpoint and the prepared certificates that a forged VIEW-CHANGE
 /// claims.
 extension Completer {
-  func forgedViewChangeContents(after words: ArraySlice<String>) -> [Completion] {
+  func forgedViewChangeCompletions(after words: ArraySlice<String>) -> [Completion] {
     let preparedCompletion = Completion(
       "prepared", "claim a prepared certificate in P: prepared n1 v0 A")
     let words = words.map { $0.lowercased() }
@@ -148,10 +157,10 @@ extension Completer {
       ]
     }
     switch (words[lastKeywordIndex], words.count - lastKeywordIndex - 1) {
-    case ("from", 0): return replicas
-    case ("from", _): return replicas + [preparedCompletion]
+    case ("from", 0): return replicaCompletions
+    case ("from", _): return replicaCompletions + [preparedCompletion]
     case (_, 0): return [Completion("n10", "a sequence number")]
-    case ("stable", 1), ("prepared", 2): return digests
+    case ("stable", 1), ("prepared", 2): return digestCompletions
     case ("prepared", 1): return [Completion("v0", "a view")]
     case ("stable", _):
       return [Completion("from", "the claimed senders of the CHECKPOINTs"), preparedCompletion]

@@ -2,26 +2,26 @@ internal import PBFT
 internal import Simulation
 
 extension Completer {
-  var replicas: [Completion] {
+  var replicaCompletions: [Completion] {
     context.vocabulary.replicas.map { Completion($0.description, "a replica") }
   }
 
   /// The rules that can be switched off.
-  var rules: [Completion] {
+  var ruleCompletions: [Completion] {
     Rule.allCases.filter { $0.reasonCannotBeDisabled == nil }.map { Completion($0.name, $0.title) }
   }
 
-  var clients: [Completion] {
+  var clientCompletions: [Completion] {
     context.vocabulary.clients.map { Completion($0.description, "a client") }
   }
 
-  var principals: [Completion] { replicas + clients }
+  var principalCompletions: [Completion] { replicaCompletions + clientCompletions }
 
-  var durations: [Completion] {
+  var durationCompletions: [Completion] {
     ["100ms", "500ms", "1s", "2s"].map { Completion($0, "a time") }
   }
 
-  var timers: [Completion] {
+  var timerNameCompletions: [Completion] {
     [
       Completion(TimerName.viewChange.keyword, "on expiry, the replica starts a view change"),
       Completion(
@@ -34,7 +34,7 @@ extension Completer {
   }
 
   /// The completions for the `timers` command, which reschedules the running view-change timers.
-  var timerSpreadOptions: [Completion] {
+  var timersCommandCompletions: [Completion] {
     [
       Completion("tie", "the timers all expire at the same instant"),
       Completion("spread", "the timers expire one after another: spread 300ms"),
@@ -42,8 +42,8 @@ extension Completer {
   }
 
   /// The completions for a link such as `R1>R2`: first the sender, then the recipient.
-  var links: [Completion] {
-    let endpoints = principals + [Completion("*", "any replica or client")]
+  var linkCompletions: [Completion] {
+    let endpoints = principalCompletions + [Completion("*", "any replica or client")]
     if let arrowIndex = partialWord.lastIndex(of: ">") {
       let typedPrefix = String(partialWord[...arrowIndex])
       return endpoints.filter {
@@ -52,10 +52,12 @@ extension Completer {
       .map { Completion(typedPrefix + $0.text, "to \($0.explanation)") }
     }
     return endpoints.map { Completion("\($0.text)>", "from \($0.explanation)") }
-      + principals.map { Completion("\($0.text)<>", "\($0.explanation), in both directions") }
+      + principalCompletions.map {
+        Completion("\($0.text)<>", "\($0.explanation), in both directions")
+      }
   }
 
-  var messageKinds: [Completion] {
+  var messageKindCompletions: [Completion] {
     let replicationProtocol = context.vocabulary.protocol
     return (Message.Kind.all(in: replicationProtocol) + context.optionalMessageKinds).map {
       Completion($0.rawValue, Self.explanation(of: $0, in: replicationProtocol.terms))
@@ -95,11 +97,11 @@ extension Completer {
     }
   }
 
-  var digests: [Completion] {
-    let letterCompletions = (0..<max(0, min(context.digestCount, 26))).map {
-      Completion(DigestLetters.name(of: $0), "the digest with this letter")
+  var digestCompletions: [Completion] {
+    let digestLabelCompletions = (0..<max(0, min(context.requestLabelCount, 26))).map {
+      Completion(DigestShortNames.name(of: $0), "the digest with this letter")
     }
-    return letterCompletions
+    return digestLabelCompletions
       + context.requests.map { Completion("\($0)", "the digest of this request alone") }
       + [
         Completion("null", "the digest of the null request"),
@@ -110,9 +112,9 @@ extension Completer {
   /// Returns the completions for a `misbehave` command that makes a client faulty.
   ///
   /// Its arguments are the client, the fault and the fault's parameter.
-  func clientFaultCompletions(_ rest: [String]) -> [Completion] {
-    switch rest.count {
-    case 0: return clients
+  func clientFaultCompletions(_ typedArguments: [String]) -> [Completion] {
+    switch typedArguments.count {
+    case 0: return clientCompletions
     case 1:
       return [
         Completion("only-to", "send requests to one replica only"),
@@ -125,46 +127,49 @@ extension Completer {
         Completion("bad-mac", "send invalid MACs to some replicas (auth=macs)"),
         Completion("write-as-read", "send each write as a READ (reads=fast)"),
       ]
-    case 2 where rest[1].lowercased() == "bad-mac":
+    case 2 where typedArguments[1].lowercased() == "bad-mac":
       return [Completion("to", "for these replicas: to R1,R2")]
-    case 3 where rest[1].lowercased() == "bad-mac":
+    case 3 where typedArguments[1].lowercased() == "bad-mac":
       let backupsCompletion: Completion = Completion(
         "backups", "all replicas except the current primary")
-      return list(of: replicas) + (partialWord.contains(",") ? [] : [backupsCompletion])
-    case 2 where rest[1].lowercased() == "only-to": return replicas
-    case 2 where rest[1].lowercased() == "slow": return durations
+      return listCompletions(from: replicaCompletions)
+        + (partialWord.contains(",") ? [] : [backupsCompletion])
+    case 2 where typedArguments[1].lowercased() == "only-to": return replicaCompletions
+    case 2 where typedArguments[1].lowercased() == "slow": return durationCompletions
     default: return []
     }
   }
 
-  func forgeryCompletions(_ rest: [String]) -> [Completion] {
-    if rest.isEmpty { return links.filter { !$0.text.contains("*") && !$0.text.contains("<") } }
-    var rest = Array(rest.dropFirst())
-    let mayImpersonate = rest.isEmpty
-    if rest.first?.lowercased() == "as" {
-      if rest.count == 1 { return replicas }
-      rest.removeFirst(2)
+  func forgeryCompletions(_ typedArguments: [String]) -> [Completion] {
+    if typedArguments.isEmpty {
+      return linkCompletions.filter { !$0.text.contains("*") && !$0.text.contains("<") }
     }
-    guard let kindName = rest.first else {
-      return messageKinds
+    var typedArguments = Array(typedArguments.dropFirst())
+    let mayImpersonate = typedArguments.isEmpty
+    if typedArguments.first?.lowercased() == "as" {
+      if typedArguments.count == 1 { return replicaCompletions }
+      typedArguments.removeFirst(2)
+    }
+    guard let kindName = typedArguments.first else {
+      return messageKindCompletions
         + (mayImpersonate ? [Completion("as", "impersonate another replica")] : [])
     }
     guard let kind = Message.Kind(rawValue: kindName.uppercased()) else { return [] }
-    if kind == .viewChange, rest.count > 1 {
-      return forgedViewChangeContents(after: rest.dropFirst(2))
+    if kind == .viewChange, typedArguments.count > 1 {
+      return forgedViewChangeCompletions(after: typedArguments.dropFirst(2))
     }
-    return fieldCompletions(of: kind, rest.count - 1)
+    return fieldCompletions(of: kind, typedArguments.count - 1)
   }
 
   /// Returns the completions for the field at `position` in a forged message.
   private func fieldCompletions(of kind: Message.Kind, _ position: Int) -> [Completion] {
     let viewCompletions = [Completion("v0", "a view"), Completion("v1", "a view")]
     let sequenceCompletions = [Completion("n1", "a sequence number")]
-    let requests = context.requests.map { Completion("\($0)", "a request") }
-    if context.vocabulary.protocol.usesGenericForgery(for: kind) {
+    let requestCompletions = context.requests.map { Completion("\($0)", "a request") }
+    if context.vocabulary.protocol.usesCrashTolerantSyntax(for: kind) {
       return position == 0
         ? viewCompletions
-        : digests
+        : digestCompletions
           + (position == 1
             ? sequenceCompletions + [
               Completion("of", "the view or ballot that the entries come from")
@@ -172,10 +177,11 @@ extension Completer {
     }
     let completionsByField: [[Completion]] =
       switch kind {
-      case .request: [requests]
-      case .prePrepare, .prepare, .commit: [viewCompletions, sequenceCompletions, digests]
-      case .checkpoint, .fetch, .data, .decided: [sequenceCompletions, digests]
-      case .reply: [viewCompletions, requests, [Completion("LIE", "a result")]]
+      case .request: [requestCompletions]
+      case .prePrepare, .prepare, .commit:
+        [viewCompletions, sequenceCompletions, digestCompletions]
+      case .checkpoint, .fetch, .data, .decided: [sequenceCompletions, digestCompletions]
+      case .reply: [viewCompletions, requestCompletions, [Completion("LIE", "a result")]]
       case .viewChange: [viewCompletions]
       case .newView:
         [
@@ -186,7 +192,7 @@ extension Completer {
           ],
         ]
       case .status: [viewCompletions]
-      case .epoch: [[Completion("1", "an epoch number")], replicas, replicas]
+      case .epoch: [[Completion("1", "an epoch number")], replicaCompletions, replicaCompletions]
       default: []
       }
     return completionsByField.indices.contains(position) ? completionsByField[position] : []

@@ -3,7 +3,7 @@ internal import Simulation
 extension Completer {
   /// Returns the completions for the arguments of a timeline command, such as `back`; nil for any
   /// other command.
-  func timeCommand(_ keyword: String, _ rest: [String]) -> [Completion]? {
+  func timeCommandCompletions(_ keyword: String, _ rest: [String]) -> [Completion]? {
     switch keyword {
     case "step": return rest.isEmpty ? [Completion("12", "a number of events")] : []
     case "back": return backCompletions(rest)
@@ -13,13 +13,14 @@ extension Completer {
       if rest.first?.lowercased() == "off" {
         return conditionCompletions(Array(rest.dropFirst()), isRunUntil: false)
       }
-      let offCompletion = Completion(
+      let offKeywordCompletion = Completion(
         "off", "remove all breakpoints, or the one with this condition")
-      return (rest.isEmpty ? [offCompletion] : []) + conditionCompletions(rest, isRunUntil: false)
+      return (rest.isEmpty ? [offKeywordCompletion] : [])
+        + conditionCompletions(rest, isRunUntil: false)
     case "watch":
-      let offCompletion = Completion("off", "stop watching all values, or one value")
+      let offKeywordCompletion = Completion("off", "stop watching all values, or one value")
       if rest.first?.lowercased() == "off" { return watchExpression(Array(rest.dropFirst())) }
-      return (rest.isEmpty ? [offCompletion] : []) + watchExpression(rest)
+      return (rest.isEmpty ? [offKeywordCompletion] : []) + watchExpression(rest)
     case "name": return []
     case "note": return rest.isEmpty ? [Completion("\"", "a sentence in quotation marks")] : []
     case "forget": return rest.isEmpty ? branchCompletions : []
@@ -45,11 +46,11 @@ extension Completer {
       return conditionCompletions(Array(rest.dropFirst()), isRunUntil: false)
     }
     guard let targets = navigationTargetCompletions(rest) else { return [] }
-    let untilAndStepCompletions = [
+    let fixedCompletions = [
       Completion("until", "go back to the last step where a condition became true"),
       Completion("12", "a number of steps"),
     ]
-    return rest.isEmpty ? untilAndStepCompletions + durations + targets : targets
+    return rest.isEmpty ? fixedCompletions + durationCompletions + targets : targets
   }
 
   /// Returns the completions for the kind of event that `next` or `back` jumps to, such as `view`
@@ -65,7 +66,7 @@ extension Completer {
         ]
     }
     if rest[0].lowercased() == "change" { return watchExpression(Array(rest.dropFirst())) }
-    return rest.count == 1 && rest[0].lowercased() == "at" ? replicas : nil
+    return rest.count == 1 && rest[0].lowercased() == "at" ? replicaCompletions : nil
   }
 
   private static func explanation(of target: NavigationTarget) -> String {

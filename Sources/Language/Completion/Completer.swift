@@ -12,62 +12,75 @@ struct Completer {
   func candidates() -> [Completion] {
     guard let keyword = words.first?.lowercased() else { return commandCompletions }
     let argumentWords = Array(words.dropFirst())
-    if let completions = timeCommand(keyword, argumentWords) ?? fileCommand(keyword, argumentWords)
+    if let completions = timeCommandCompletions(keyword, argumentWords)
+      ?? fileCommand(keyword, argumentWords)
     {
       return completions
     }
     switch keyword {
     case "run":
       guard let firstArgument = argumentWords.first else {
-        return [Completion("until", "run until a condition becomes true")] + durations
+        return [Completion("until", "run until a condition becomes true")] + durationCompletions
       }
       return firstArgument.lowercased() == "until"
         ? conditionCompletions(Array(argumentWords.dropFirst()), isRunUntil: true) : []
     case "expect", "control", "needed":
       return conditionCompletions(argumentWords, isRunUntil: false)
     case "search": return search(argumentWords)
-    case "deliver", "drop", "release": return messageSelection(argumentWords)
+    case "deliver", "drop", "release": return messageSelectionCompletions(argumentWords)
     case "duplicate":
       return argumentWords.isEmpty
-        ? messageCompletions(argumentWords) + links
-        : messageCompletions(argumentWords) { self.trafficCompletions(argumentWords, percentages) }
+        ? messageCompletions(argumentWords) + linkCompletions
+        : messageCompletions(argumentWords) {
+          self.messagePatternCompletions(argumentWords, percentages)
+        }
     case "hold":
       if argumentWords.first?.lowercased() == "every" {
-        return trafficCompletions(Array(argumentWords.dropFirst()))
+        return messagePatternCompletions(Array(argumentWords.dropFirst()))
       }
-      let everyCompletion = Completion("every", "hold back all future messages: every COMMIT R1>R2")
+      let holdAllCompletion = Completion(
+        "every", "hold back all future messages: every COMMIT R1>R2")
       return argumentWords.isEmpty
-        ? messageSelection(argumentWords) + links + [everyCompletion]
-        : messageSelection(argumentWords) { self.trafficCompletions(argumentWords) }
+        ? messageSelectionCompletions(argumentWords) + linkCompletions + [holdAllCompletion]
+        : messageSelectionCompletions(argumentWords) {
+          self.messagePatternCompletions(argumentWords)
+        }
     case "alter": return alterationCompletions(argumentWords)
     case "request": return requestCompletions(argumentWords)
     case "load":
-      let offCompletion = Completion("off", "stop the automatic requests")
+      let stopLoadCompletion = Completion("off", "stop the automatic requests")
       let fileNameCompletion = Completion("\"", "load a session from a file")
-      return argumentWords.isEmpty ? durations + [offCompletion, fileNameCompletion] : []
-    case "crash", "silence", "corrupt": return argumentWords.isEmpty ? replicas : []
-    case "honest": return argumentWords.isEmpty ? principals : []
-    case "twin": return argumentWords.isEmpty ? replicas : partitionCompletions(argumentWords)
+      return argumentWords.isEmpty
+        ? durationCompletions + [stopLoadCompletion, fileNameCompletion] : []
+    case "crash", "silence", "corrupt": return argumentWords.isEmpty ? replicaCompletions : []
+    case "honest": return argumentWords.isEmpty ? principalCompletions : []
+    case "twin":
+      return argumentWords.isEmpty ? replicaCompletions : partitionCompletions(argumentWords)
     case "restart":
       let amnesiaCompletion = Completion(
         "amnesia", "restart with an empty disk; the replica stays faulty")
-      return argumentWords.isEmpty ? replicas : argumentWords.count == 1 ? [amnesiaCompletion] : []
-    case "fire": return argumentWords.isEmpty ? principals : argumentWords.count == 1 ? timers : []
+      return argumentWords.isEmpty
+        ? replicaCompletions : argumentWords.count == 1 ? [amnesiaCompletion] : []
+    case "fire":
+      return argumentWords.isEmpty
+        ? principalCompletions : argumentWords.count == 1 ? timerNameCompletions : []
     case "timers":
-      if argumentWords.isEmpty { return timerSpreadOptions }
-      return argumentWords.count == 1 && argumentWords[0].lowercased() == "spread" ? durations : []
-    case "cut", "heal": return trafficCompletions(argumentWords)
-    case "delay", "jitter": return trafficCompletions(argumentWords, durations)
-    case "lose": return trafficCompletions(argumentWords, percentages)
+      if argumentWords.isEmpty { return timersCommandCompletions }
+      return argumentWords.count == 1 && argumentWords[0].lowercased() == "spread"
+        ? durationCompletions : []
+    case "cut", "heal": return messagePatternCompletions(argumentWords)
+    case "delay", "jitter": return messagePatternCompletions(argumentWords, durationCompletions)
+    case "lose": return messagePatternCompletions(argumentWords, percentages)
     case "timeout":
-      return argumentWords.isEmpty ? replicas : argumentWords.count == 1 ? durations : []
+      return argumentWords.isEmpty
+        ? replicaCompletions : argumentWords.count == 1 ? durationCompletions : []
     case "partition": return partitionCompletions(argumentWords)
     case "rule":
-      if argumentWords.isEmpty { return rules }
+      if argumentWords.isEmpty { return ruleCompletions }
       return argumentWords.count == 1
         ? [Completion("off", "disable the rule"), Completion("on", "enable the rule again")] : []
     case "equivocate": return equivocationCompletions(argumentWords)
-    case "misbehave": return faultSpecification(argumentWords)
+    case "misbehave": return faultCompletions(argumentWords)
     case "forge": return forgeryCompletions(argumentWords)
     case "world": return settingCompletions
     case "why": return whyCompletions(argumentWords)
@@ -126,7 +139,7 @@ struct Completer {
 
   private func requestCompletions(_ rest: [String]) -> [Completion] {
     switch rest.count {
-    case 0: return clients
+    case 0: return clientCompletions
     case 1:
       return [
         Completion("append", "append to a key's value: append x a"),
@@ -142,20 +155,20 @@ struct Completer {
 
   private func partitionCompletions(_ argumentWords: [String]) -> [Completion] {
     let listedNames = Set(argumentWords.map { $0.lowercased() })
-    let unlistedNodes = principals.filter { !listedNames.contains($0.text.lowercased()) }
+    let unlistedNodes = principalCompletions.filter { !listedNames.contains($0.text.lowercased()) }
     return argumentWords.isEmpty || argumentWords.last == "|"
       ? unlistedNodes : unlistedNodes + [Completion("|", "start the next group")]
   }
 
   private func equivocationCompletions(_ argumentWords: [String]) -> [Completion] {
-    if argumentWords.isEmpty { return replicas }
+    if argumentWords.isEmpty { return replicaCompletions }
     if argumentWords.last?.lowercased() == "votes" { return [] }
     if argumentWords.dropFirst().first?.lowercased() == "with" {
-      return argumentWords.count == 2 ? replicas : []
+      return argumentWords.count == 2 ? replicaCompletions : []
     }
     if let separatorIndex = partialWord.lastIndex(where: { $0 == ">" || $0 == "," }) {
       let typedPrefix = String(partialWord[...separatorIndex])
-      return replicas.map { Completion(typedPrefix + $0.text, $0.explanation) }
+      return replicaCompletions.map { Completion(typedPrefix + $0.text, $0.explanation) }
     }
     return context.requests.map { Completion("\($0)>", "propose \($0) to these replicas") }
       + [Completion("votes", "also vote for the proposal that each group received")]

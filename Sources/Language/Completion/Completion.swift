@@ -33,7 +33,7 @@ package struct CompletionContext: Hashable, Sendable {
   package var messages: [InFlightMessage]
   package var requests: [RequestName]
   /// The number of letters (A, B and so on) that currently name requests.
-  package var digestCount: Int
+  package var requestLabelCount: Int
   /// The names of the timeline's branches.
   package var branchNames: [String]
   /// The scenarios that can be opened by name, each with its title.
@@ -44,13 +44,13 @@ package struct CompletionContext: Hashable, Sendable {
 
   package init(
     vocabulary: Vocabulary = Vocabulary(), messages: [InFlightMessage] = [],
-    requests: [RequestName] = [], digestCount: Int = 0, branchNames: [String] = [],
+    requests: [RequestName] = [], requestLabelCount: Int = 0, branchNames: [String] = [],
     scenarios: [Completion] = [], optionalMessageKinds: [Message.Kind] = []
   ) {
     self.vocabulary = vocabulary
     self.messages = messages
     self.requests = requests
-    self.digestCount = digestCount
+    self.requestLabelCount = requestLabelCount
     self.branchNames = branchNames
     self.scenarios = scenarios
     self.optionalMessageKinds = optionalMessageKinds

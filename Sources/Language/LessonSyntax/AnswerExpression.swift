@@ -4,12 +4,12 @@ package import Simulation
 /// An expression that is evaluated on the cluster to give the answer to a question.
 package enum AnswerExpression: Hashable, Sendable {
   /// `whether R1 prepared 1`: whether the condition holds.
-  case whether(Condition)
+  case conditionHolds(Condition)
   /// `who prepared 1 A`: the replicas that satisfy the condition.
   ///
   /// The stored condition uses R0 as a placeholder. Evaluation replaces R0 with each member in
   /// turn.
-  case who(Condition)
+  case replicasSatisfying(Condition)
   /// `R1 view`, `R1 h` or `R1 phase 3`: any value of a replica that the `watch` command accepts.
   case watchExpression(WatchExpression)
   /// `primary 5`: the replica that leads this view.
@@ -45,8 +45,8 @@ extension AnswerExpression {
   /// The kind of value that the expression evaluates to.
   package var kind: AnswerValue.Kind {
     switch self {
-    case .whether: .truth
-    case .who: .replicas
+    case .conditionHolds: .boolean
+    case .replicasSatisfying: .replicas
     case .watchExpression(let watchExpression):
       switch watchExpression.quantity {
       case .view, .low, .high, .executed: .number

@@ -3,7 +3,7 @@ package import PBFT
 /// The value that a question asks for, or that a student gives as an answer.
 package enum AnswerValue: Hashable, Sendable {
   /// `yes` or `no`.
-  case truth(Bool)
+  case boolean(Bool)
   case number(Int)
   case replica(ReplicaID)
   /// A sorted list of replicas, written as `R1 R3` or `none`.
@@ -32,12 +32,12 @@ package enum AnswerValue: Hashable, Sendable {
 extension AnswerValue {
   /// What kind of value is asked for.
   package enum Kind: Hashable, Sendable, CaseIterable {
-    case truth, number, replica, replicas, digest, proposals, rule, word
+    case boolean, number, replica, replicas, digest, proposals, rule, word
 
     /// A description of valid input, for the error about an answer of the wrong kind.
     package var expectedInputText: String {
       switch self {
-      case .truth: "yes or no"
+      case .boolean: "yes or no"
       case .number: "a number, such as 3"
       case .replica: "a replica, such as R2"
       case .replicas: "replicas, such as R1 R3, or none"
@@ -51,7 +51,7 @@ extension AnswerValue {
 
   package var kind: Kind {
     switch self {
-    case .truth: .truth
+    case .boolean: .boolean
     case .number: .number
     case .replica: .replica
     case .replicas: .replicas
@@ -65,7 +65,7 @@ extension AnswerValue {
   /// The value as it is displayed and typed.
   package var text: String {
     switch self {
-    case .truth(let isTrue): isTrue ? "yes" : "no"
+    case .boolean(let isTrue): isTrue ? "yes" : "no"
     // The number may encode a Paxos ballot or a view after a reconfiguration. `View` prints those
     // in two parts, such as `1.2`, and prints ordinary numbers unchanged.
     case .number(let number): View(number).name
@@ -104,13 +104,13 @@ extension Parser {
     }
     let word = token.text.lowercased()
     switch kind {
-    case .truth:
+    case .boolean:
       let isTrue = ["yes", "y", "true"].contains(word)
       guard isTrue || ["no", "n", "false"].contains(word) else {
         throw invalidAnswerError(token, kind)
       }
       skip()
-      return .truth(isTrue)
+      return .boolean(isTrue)
     case .number:
       if token.text.contains("."), token.text.first?.isNumber == true {
         return .number(try view().number)
@@ -148,7 +148,7 @@ extension Parser {
   /// it is invalid.
   private static func nameOfDigest(_ word: String) -> String? {
     word == "null" || word == "none"
-      ? word : DigestLetters.index(of: word).map(DigestLetters.name)
+      ? word : DigestShortNames.index(of: word).map(DigestShortNames.name)
   }
 
   /// Parses a list of replicas: `R1 R3`, `R1, R3`, `R1 and R3` or `none`.

@@ -10,18 +10,18 @@ package enum CourseTopic: String, Hashable, Sendable, CaseIterable {
   case voteCounts = "vote-counts"
   case prePrepareChecks = "pre-prepare-checks"
   case twoPhases = "two-phases"
-  case noCommit = "no-commit"
+  case withoutCommitPhase = "no-commit"
   case equivocation, signatures, replies, retransmission, checkpoints, watermarks, leader
   case viewChange = "view-change"
   case newView = "new-view"
   case nullRequests = "null-requests"
-  case highestView = "highest-view"
+  case highestViewWins = "highest-view"
   case newViewChecks = "new-view-checks"
   case exactlyOnce = "exactly-once"
   case viewChangeTriggers = "view-change-triggers"
   case asynchrony
   case slowPrimary = "slow-primary"
-  case excludedBackup = "excluded-backup"
+  case backupIgnoredByPrimary = "excluded-backup"
   case recovery, membership, macs, nondeterminism, tentative
   case otherProtocols = "other-protocols"
 
@@ -35,7 +35,7 @@ package enum CourseTopic: String, Hashable, Sendable, CaseIterable {
     "recomputing": .newViewChecks,
     "once-only": .exactlyOnce,
     "joining": .viewChangeTriggers,
-    "dark": .excludedBackup,
+    "dark": .backupIgnoredByPrimary,
     "others": .otherProtocols,
   ]
 
@@ -59,7 +59,7 @@ package enum CourseTopic: String, Hashable, Sendable, CaseIterable {
     case .voteCounts: "When is a request prepared, committed and executed?"
     case .prePrepareChecks: "Which conditions must a PRE-PREPARE meet?"
     case .twoPhases: "What breaks without the PRE-PREPARE and PREPARE phases?"
-    case .noCommit: "What breaks without the COMMIT phase?"
+    case .withoutCommitPhase: "What breaks without the COMMIT phase?"
     case .equivocation: "What happens when the primary equivocates?"
     case .signatures: "What stops a Byzantine replica from impersonating another?"
     case .replies: "Why does a client wait for f + 1 matching replies, not 1 or 2f + 1?"
@@ -71,13 +71,13 @@ package enum CourseTopic: String, Hashable, Sendable, CaseIterable {
     case .viewChange: "What does a VIEW-CHANGE contain, and why?"
     case .newView: "How does the new primary compute min-s, max-s and the set O?"
     case .nullRequests: "Why are there null requests?"
-    case .highestView: "Which of two prepared certificates for one sequence number wins?"
+    case .highestViewWins: "Which of two prepared certificates for one sequence number wins?"
     case .newViewChecks: "Why do backups verify the NEW-VIEW? What could a faulty primary do?"
     case .exactlyOnce: "Is a request executed twice if a new view re-proposes it?"
     case .viewChangeTriggers: "When does a backup start a view change, and when does it join one?"
     case .asynchrony: "What does asynchrony break? Why does the timeout double?"
     case .slowPrimary: "What harm can a faulty primary do without being replaced?"
-    case .excludedBackup: "How does a backup catch up if the primary leaves it out?"
+    case .backupIgnoredByPrimary: "How does a backup catch up if the primary leaves it out?"
     case .recovery: "What must a replica store on disk to restart safely?"
     case .membership: "How is a replica replaced while the cluster keeps running?"
     case .macs: "Why use MACs instead of signatures? What can they not prove?"
@@ -93,15 +93,16 @@ package enum CourseTopic: String, Hashable, Sendable, CaseIterable {
     case .tolerance, .asynchrony: "3"
     case .leader: "4"
     case .quorumIntersection: "4.5.1"
-    case .messageCost, .prepareQuorum, .voteCounts, .prePrepareChecks, .twoPhases, .noCommit,
+    case .messageCost, .prepareQuorum, .voteCounts, .prePrepareChecks, .twoPhases,
+      .withoutCommitPhase,
       .equivocation:
       "4.2"
     case .signatures: "2"
     case .replies, .retransmission: "4.1"
     case .checkpoints, .watermarks: "4.3"
-    case .exactlyOnce, .viewChange, .newView, .nullRequests, .highestView, .newViewChecks,
+    case .exactlyOnce, .viewChange, .newView, .nullRequests, .highestViewWins, .newViewChecks,
       .slowPrimary,
-      .excludedBackup:
+      .backupIgnoredByPrimary:
       "4.4"
     case .viewChangeTriggers: "4.5.2"
     case .nondeterminism: "4.6"
@@ -112,5 +113,5 @@ package enum CourseTopic: String, Hashable, Sendable, CaseIterable {
   }
 
   /// Whether the topic has no lesson, exercise or quiz question.
-  package var isUncovered: Bool { self == .nondeterminism }
+  package var lacksTeachingMaterial: Bool { self == .nondeterminism }
 }

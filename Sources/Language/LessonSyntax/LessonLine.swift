@@ -11,11 +11,11 @@ package enum LessonLine: Hashable, Sendable {
   /// `focus R1`: selects the named replica.
   case focus(ReplicaID)
   /// `big on`: switches on big mode, the enlarged layout for projectors.
-  case largeLayout(Bool)
+  case bigMode(Bool)
   /// `point R1 prepared 1`: highlights an item on screen during the lesson's next pause.
   ///
   /// The value is nil for `point off`, which removes all highlights.
-  case point(HighlightTarget?)
+  case highlight(HighlightTarget?)
   /// `speaker "…"`: a note that only the presenter sees.
   case presenterNote(String)
   /// `ask "…"`: pauses the lesson to ask the learner a question.
@@ -28,20 +28,20 @@ package enum LessonLine: Hashable, Sendable {
   /// sequence number 1.
   case answer(AnswerExpression)
   /// `because "…"`: explains why a question's answer is correct.
-  case because(AnswerExplanation)
+  case answerExplanation(AnswerExplanation)
   /// `reveal "…"`: pauses the lesson to show the correct answer.
   case reveal(String?)
   /// `free "…"` lets the learner experiment freely; `task "…"` does so with goals that are scored.
   case freePlay(String), task(String)
   /// `when CONDITION say "…"`: shows the text once the condition holds.
-  case when(Condition, String)
+  case conditionalText(Condition, String)
   /// `until R2 executed 3`: the condition that the learner should try to make true while
   /// experimenting.
-  case until(Condition, text: String? = nil)
+  case targetCondition(Condition, text: String? = nil)
   case goal(Goal)
   /// `allow crash restart`: restricts the learner to these commands, in addition to `step` and
   /// `run`.
-  case allow([String])
+  case allowedCommands([String])
   case limit(Limit)
   case hint(String)
   /// `solution crash R0`: one command of the task's shortest known solution.
@@ -129,10 +129,11 @@ extension LessonLine {
   /// pause.
   package var belongsToPreviousStop: Bool {
     switch self {
-    case .choice, .answer, .because, .when, .until, .goal, .allow, .limit, .hint, .solution,
+    case .choice, .answer, .answerExplanation, .conditionalText, .targetCondition, .goal,
+      .allowedCommands, .limit, .hint, .solution,
       .presenterNote:
       true
-    case .show, .focus, .largeLayout, .point, .ask, .reveal, .freePlay, .task: false
+    case .show, .focus, .bigMode, .highlight, .ask, .reveal, .freePlay, .task: false
     }
   }
 
@@ -141,22 +142,22 @@ extension LessonLine {
     switch self {
     case .show(let tabSelection): "show \(tabSelection.text)"
     case .focus(let replica): "focus \(replica)"
-    case .largeLayout(let isOn): "big \(isOn ? "on" : "off")"
-    case .point(let target): "point \(target?.text ?? "off")"
+    case .bigMode(let isOn): "big \(isOn ? "on" : "off")"
+    case .highlight(let target): "point \(target?.text ?? "off")"
     case .presenterNote(let text): "speaker \(quoted(text))"
     case .ask(let text): "ask \(quoted(text))"
     case .choice(let choice): choice.line
     case .answer(let expression): "answer \(expression.text)"
-    case .because(.text(let text)): "because \(quoted(text))"
-    case .because(.query(let query)): "because \(query.text)"
+    case .answerExplanation(.text(let text)): "because \(quoted(text))"
+    case .answerExplanation(.query(let query)): "because \(query.text)"
     case .reveal(let text): "reveal" + (text.map { " " + quoted($0) } ?? "")
     case .freePlay(let text): "free \(quoted(text))"
     case .task(let text): "task \(quoted(text))"
-    case .when(let condition, let text): "when \(condition.text) say \(quoted(text))"
-    case .until(let condition, let text):
+    case .conditionalText(let condition, let text): "when \(condition.text) say \(quoted(text))"
+    case .targetCondition(let condition, let text):
       "until " + (text.map { quoted($0) + " " } ?? "") + condition.text
     case .goal(let goal): goal.line
-    case .allow(let words): "allow \(words.joined(separator: " "))"
+    case .allowedCommands(let words): "allow \(words.joined(separator: " "))"
     case .limit(.commands(let count)): "limit \(pluralised(count, "command"))"
     case .limit(.faults(let count)): "limit \(pluralised(count, "fault"))"
     case .limit(.time(let time)): "limit \(time.text)"

@@ -12,15 +12,15 @@ extension Parser {
     guard let token = next, token.kind != .punctuation else {
       throw unexpected(expectedText, among: expressionWords)
     }
-    if token.kind == .quoted { return try literalAnswer(.word(try narration())) }
+    if token.kind == .quoted { return try literalAnswer(.word(try quotedProse())) }
     let word = token.text.lowercased()
     switch word {
     case "whether":
       skip()
-      return .whether(try condition())
+      return .conditionHolds(try condition())
     case "who":
       skip()
-      return .who(try simpleCondition(of: ReplicaID(0)))
+      return .replicasSatisfying(try simpleCondition(of: ReplicaID(0)))
     case "primary":
       skip()
       return .primary(try view())
@@ -30,7 +30,7 @@ extension Parser {
     case "rule":
       skip()
       return try literalAnswer(.rule(try rule()))
-    case "yes", "no": return try literalAnswer(try answerValue(.truth))
+    case "yes", "no": return try literalAnswer(try answerValue(.boolean))
     default: break
     }
     if let size = AnswerExpression.ClusterSize(rawValue: token.text) {
@@ -55,9 +55,11 @@ extension Parser {
   private mutating func expression(of replica: ReplicaID) throws(LanguageError) -> AnswerExpression
   {
     if isAtEnd || nextIs("if") { return try literalAnswer(.replica(replica)) }
-    if consume("has") { return .votes(replica, try voteKind(), try positiveSequence()) }
-    if consume("lacks") { return .missingVotes(replica, try voteKind(), try positiveSequence()) }
-    if consume("request") { return .digest(replica, try positiveSequence()) }
+    if consume("has") { return .votes(replica, try voteKind(), try positiveSequenceNumber()) }
+    if consume("lacks") {
+      return .missingVotes(replica, try voteKind(), try positiveSequenceNumber())
+    }
+    if consume("request") { return .digest(replica, try positiveSequenceNumber()) }
     if nextIs("o") {
       skip()
       return .proposals(replica)
@@ -99,10 +101,10 @@ extension AnswerExpression {
   /// The expression in scenario syntax, without the keyword `answer`.
   package var text: String {
     switch self {
-    case .whether(let condition): "whether \(condition.text)"
+    case .conditionHolds(let condition): "whether \(condition.text)"
     // `who prepared 1` is stored as `R0 prepared 1`, where R0 stands for any replica. Remove that
     // placeholder.
-    case .who(let condition): "who \(condition.text.dropFirst("R0 ".count))"
+    case .replicasSatisfying(let condition): "who \(condition.text.dropFirst("R0 ".count))"
     case .watchExpression(let watchExpression): watchExpression.text
     case .primary(let view): "primary \(view.name)"
     case .sentMessageCount(let pattern): "copies \(pattern.text)"

@@ -2,7 +2,7 @@ internal import PBFT
 internal import Simulation
 
 /// The keywords that start a `LessonLine`.
-let lessonWords = [
+let lessonKeywords = [
   "show", "focus", "big", "point", "speaker", "ask", "choice", "answer", "because", "reveal",
   "free", "task", "when", "until", "goal", "keep", "allow", "limit", "hint", "solution",
 ]
@@ -12,48 +12,50 @@ extension Parser {
   mutating func lessonLine() throws(LanguageError) -> LessonLine? {
     guard let token = next, token.kind == .word else { return nil }
     let word = token.text.lowercased()
-    guard lessonWords.contains(word) else { return nil }
+    guard lessonKeywords.contains(word) else { return nil }
     skip()
     switch word {
     case "show": return .show(try tabSelection())
     case "focus": return .focus(try replica())
-    case "big": return .largeLayout(try onOrOff())
-    case "point": return .point(consume("off") ? nil : try highlightTarget())
-    case "speaker": return .presenterNote(try narration())
-    case "ask": return .ask(try narration())
+    case "big": return .bigMode(try onOrOff())
+    case "point": return .highlight(consume("off") ? nil : try highlightTarget())
+    case "speaker": return .presenterNote(try quotedProse())
+    case "ask": return .ask(try quotedProse())
     case "choice": return .choice(try choice())
     case "answer": return .answer(try expression())
-    case "because": return .because(nextIs("why") ? .query(try query()) : .text(try narration()))
-    case "reveal": return .reveal(isAtEnd ? nil : try narration())
-    case "free": return .freePlay(try narration())
-    case "task": return .task(try narration())
+    case "because":
+      return .answerExplanation(nextIs("why") ? .query(try query()) : .text(try quotedProse()))
+    case "reveal": return .reveal(isAtEnd ? nil : try quotedProse())
+    case "free": return .freePlay(try quotedProse())
+    case "task": return .task(try quotedProse())
     case "when":
       let condition = try condition()
       guard consume("say") else {
         throw unexpected("`say` with a quoted text, `and` or `or`", among: ["say"])
       }
-      return .when(condition, try narration())
+      return .conditionalText(condition, try quotedProse())
     case "until":
-      let text: String? = next?.kind == .quoted ? try narration() : nil
-      return .until(try condition(), text: text)
+      let text: String? = next?.kind == .quoted ? try quotedProse() : nil
+      return .targetCondition(try condition(), text: text)
     case "goal", "keep": return .goal(try goal(mustHoldThroughout: word == "keep"))
-    case "allow": return .allow(try allowedCommands())
+    case "allow": return .allowedCommands(try allowedCommands())
     case "limit": return .limit(try limit())
-    case "hint": return .hint(try narration())
+    case "hint": return .hint(try quotedProse())
     default: return .solution(try command())
     }
   }
 
   /// Parses the arguments of `choice`, such as `"R1 leads" if R1 view 1 because "…"`.
   private mutating func choice() throws(LanguageError) -> LessonLine.Choice {
-    let text = try narration()
+    let text = try quotedProse()
     var correctness: LessonLine.Choice.Correctness?
     if consume("right") {
       correctness = .alwaysCorrect
     } else if consume("if") {
       correctness = .correctIf(try condition())
     }
-    return LessonLine.Choice(text, correctness, because: consume("because") ? try narration() : nil)
+    return LessonLine.Choice(
+      text, correctness, because: consume("because") ? try quotedProse() : nil)
   }
 
   /// Parses an exercise goal, such as `2 "Alice has her answer" alice/1 accepted`.
@@ -69,7 +71,7 @@ extension Parser {
       points = number
       skip()
     }
-    let text = next?.kind == .quoted ? try narration() : nil
+    let text = next?.kind == .quoted ? try quotedProse() : nil
     return LessonLine.Goal(
       try condition(), points: points, text: text, mustHoldThroughout: mustHoldThroughout)
   }

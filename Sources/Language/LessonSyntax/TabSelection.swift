@@ -73,8 +73,8 @@ extension HighlightTarget {
 extension Parser {
   /// Parses the arguments of `show`.
   mutating func tabSelection() throws(LanguageError) -> TabSelection {
-    let expectedText = "a tab: \(TabSelection.tabNames.joined(separator: ", "))"
-    let token = try word(expectedText, among: TabSelection.tabNames)
+    let expectedSyntax = "a tab: \(TabSelection.tabNames.joined(separator: ", "))"
+    let token = try word(expectedSyntax, among: TabSelection.tabNames)
     switch token.text.lowercased() {
     case "cluster": return .cluster
     case "network": return .network
@@ -88,7 +88,7 @@ extension Parser {
     case "rules": return .rules(isAtEnd ? nil : try rule())
     default:
       throw parseError(
-        "there is no tab \(token.quotedExcerpt)", at: token, expectedText,
+        "there is no tab \(token.quotedExcerpt)", at: token, expectedSyntax,
         among: TabSelection.tabNames)
     }
   }
@@ -106,6 +106,6 @@ extension Parser {
       throw unexpected("timer retry", among: ["timer"])
     }
     return isAtEnd
-      ? .replica(replica) : .milestone(replica, try milestone(), try positiveSequence())
+      ? .replica(replica) : .milestone(replica, try milestone(), try positiveSequenceNumber())
   }
 }

@@ -52,15 +52,19 @@ package struct LanguageError: Error, Hashable, Sendable, CustomStringConvertible
 /// Returns the case-insensitive edit distance of two words, counting a swap of adjacent letters as
 /// one edit.
 func editDistance(_ first: String, _ second: String) -> Int {
-  let a = Array(first.lowercased().unicodeScalars)
-  let b = Array(second.lowercased().unicodeScalars)
+  let firstScalars = Array(first.lowercased().unicodeScalars)
+  let secondScalars = Array(second.lowercased().unicodeScalars)
   var twoRowsAbove: [Int] = []
-  var rowAbove = Array(0...b.count)
-  for i in a.indices {
+  var rowAbove = Array(0...secondScalars.count)
+  for i in firstScalars.indices {
     var row = [i + 1]
-    for j in b.indices {
-      var cost = min(row[j] + 1, rowAbove[j + 1] + 1, rowAbove[j] + (a[i] == b[j] ? 0 : 1))
-      if i > 0, j > 0, a[i] == b[j - 1], a[i - 1] == b[j] {
+    for j in secondScalars.indices {
+      var cost = min(
+        row[j] + 1, rowAbove[j + 1] + 1, rowAbove[j] + (firstScalars[i] == secondScalars[j] ? 0 : 1)
+      )
+      if i > 0, j > 0, firstScalars[i] == secondScalars[j - 1],
+        firstScalars[i - 1] == secondScalars[j]
+      {
         cost = min(cost, twoRowsAbove[j - 1] + 1)
       }
       row.append(cost)
@@ -68,7 +72,7 @@ func editDistance(_ first: String, _ second: String) -> Int {
     twoRowsAbove = rowAbove
     rowAbove = row
   }
-  return rowAbove[b.count]
+  return rowAbove[secondScalars.count]
 }
 
 /// Returns the word whose spelling is closest to `misspelling`, or nil if none is close.

@@ -14,7 +14,7 @@ struct Lexer {
   private let firstColumn: Int
   /// Whether curly quotation marks and non-ASCII spaces are read as ordinary characters, rather
   /// than as quotes and separators.
-  private let ignoresTypography: Bool
+  private let usesOnlyASCIIDelimiters: Bool
   private var index = 0
   /// Whether the line contains a comment.
   private(set) var hasComment: Bool
@@ -27,13 +27,14 @@ struct Lexer {
   /// fewer than ten.
   private static let maxCombiningMarks = 30
 
-  init(_ text: String, lineNumber: Int, firstColumn: Int = 1, ignoresTypography: Bool = false) {
+  init(_ text: String, lineNumber: Int, firstColumn: Int = 1, usesOnlyASCIIDelimiters: Bool = false)
+  {
     let allScalars: Substring.UnicodeScalarView = text[...].unicodeScalars
     let command: Substring.UnicodeScalarView =
-      ignoresTypography ? allScalars : Typography.command(in: text)
+      usesOnlyASCIIDelimiters ? allScalars : TextNormalizer.command(in: text)
     scalars = Array(command)
     self.lineNumber = lineNumber
-    self.ignoresTypography = ignoresTypography
+    self.usesOnlyASCIIDelimiters = usesOnlyASCIIDelimiters
     self.firstColumn = firstColumn + allScalars[..<command.startIndex].count
     // Saving a parsed file drops its Markdown code fences, just as it drops its comments, so count
     // a fence as a comment.
@@ -53,9 +54,11 @@ struct Lexer {
     var tokens: [Token] = []
     while index < scalars.count {
       let scalar = scalars[index]
-      if isSeparatingSpace(scalar) || (!ignoresTypography && Typography.isInvisible(scalar)) {
+      if isSeparatingSpace(scalar)
+        || (!usesOnlyASCIIDelimiters && TextNormalizer.isInvisible(scalar))
+      {
         index += 1
-      } else if isComment(isFirst: tokens.isEmpty) {
+      } else if startsComment(isFirstToken: tokens.isEmpty) {
         hasComment = true
         break
       } else if Self.isControl(scalar) {
@@ -74,8 +77,8 @@ struct Lexer {
     return tokens
   }
 
-  private func isComment(isFirst: Bool) -> Bool {
-    if isFirst, scalars[index] == "＃" { return true }
+  private func startsComment(isFirstToken: Bool) -> Bool {
+    if isFirstToken, scalars[index] == "＃" { return true }
     guard scalars[index] == "#", index == 0 || isSeparatingSpace(scalars[index - 1]) else {
       return false
     }
@@ -119,7 +122,7 @@ struct Lexer {
       index += 1
     }
     var text: String.UnicodeScalarView = String(decoding: bytes, as: UTF8.self).unicodeScalars
-    while !ignoresTypography, let last = text.last, Typography.isInvisible(last) {
+    while !usesOnlyASCIIDelimiters, let last = text.last, TextNormalizer.isInvisible(last) {
       text.removeLast()
     }
     return Token(kind: .word, text: String(text), column: startColumn)
@@ -179,7 +182,7 @@ struct Lexer {
   ///
   /// A `’` inside a word is an apostrophe.
   private var closingSingleQuoteIndex: Int? {
-    guard !ignoresTypography else { return nil }
+    guard !usesOnlyASCIIDelimiters else { return nil }
     let end: Int = min(scalars.count, index + 2 * Scenario.maxTextLength)
     return (index + 1..<end).first { scalars[$0] == "’" && endsWord($0) }
   }
@@ -249,11 +252,11 @@ struct Lexer {
   }
 
   private func isSeparatingSpace(_ scalar: Unicode.Scalar) -> Bool {
-    Typography.isSpace(scalar) && (!ignoresTypography || scalar.isASCII)
+    TextNormalizer.isSpace(scalar) && (!usesOnlyASCIIDelimiters || scalar.isASCII)
   }
 
   private func isQuote(_ scalar: Unicode.Scalar) -> Bool {
-    scalar == "\"" || (!ignoresTypography && Typography.isCurlyQuote(scalar))
+    scalar == "\"" || (!usesOnlyASCIIDelimiters && TextNormalizer.isCurlyQuote(scalar))
   }
 
   /// Returns whether the scalar is a control character other than a tab.

@@ -57,7 +57,8 @@ package enum TimeLiteral {
       ? (name: "s", size: 1_000_000 as UInt, places: 6)
       : magnitude >= 1_000 ? (name: "ms", size: 1_000, places: 3) : (name: "us", size: 1, places: 0)
     let sign = microseconds < 0 ? "-" : ""
-    let decimals = fraction(Int(magnitude % timeUnit.size), places: timeUnit.places, atLeast: 0)
+    let decimals = fractionDigits(
+      Int(magnitude % timeUnit.size), places: timeUnit.places, atLeast: 0)
     return sign + String(magnitude / timeUnit.size) + (decimals.isEmpty ? "" : "." + decimals)
       + timeUnit.name
   }
@@ -66,7 +67,9 @@ package enum TimeLiteral {
   ///
   /// For example, 50 with 3 places gives `05`. Trailing zeros are removed as long as
   /// `minimumDigits` digits remain.
-  package static func fraction(_ number: Int, places: Int, atLeast minimumDigits: Int) -> String {
+  package static func fractionDigits(_ number: Int, places: Int, atLeast minimumDigits: Int)
+    -> String
+  {
     var digits = (number == 0 ? "" : String(number)).leftPadded(places, with: "0")
     while digits.count > minimumDigits, digits.hasSuffix("0") { digits.removeLast() }
     return digits

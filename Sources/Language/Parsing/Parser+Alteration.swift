@@ -23,7 +23,7 @@ extension Parser {
     case "stale": return .stale
     case "corrupt": return .corrupt
     default:
-      if let alteration = try commonAlteration(token) { return alteration }
+      if let alteration = try messageOrEntryAlteration(token) { return alteration }
       throw parseError(
         "\(token.quotedExcerpt) is not an alteration", at: token, expected, among: keywords)
     }
@@ -34,7 +34,7 @@ extension Parser {
     let keywords = Alteration.entryKeywords
     let expected = "an alteration of the entry: \(keywords.joined(separator: ", "))"
     let token = try word(expected, among: keywords)
-    if let alteration = try commonAlteration(token) { return alteration }
+    if let alteration = try messageOrEntryAlteration(token) { return alteration }
     throw parseError(
       "\(token.quotedExcerpt) is not an alteration of a set entry", at: token, expected,
       among: keywords)
@@ -44,7 +44,9 @@ extension Parser {
   /// set.
   ///
   /// Returns nil if the token is not the keyword of such an alteration.
-  private mutating func commonAlteration(_ token: Token) throws(LanguageError) -> Alteration? {
+  private mutating func messageOrEntryAlteration(_ token: Token) throws(LanguageError)
+    -> Alteration?
+  {
     switch token.text.lowercased() {
     case "view": .view(try view())
     case "n": .sequence(try sequence())

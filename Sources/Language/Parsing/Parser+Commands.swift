@@ -22,7 +22,7 @@ extension Parser {
     case "duplicate": return try duplicateCommand()
     case "hold": return try hold()
     case "release": return try messageCommand(.release)
-    case "alter": return try applyingIfAnySuffix(try alterCommand())
+    case "alter": return try parseIfAnyClause(after: try alterCommand())
     case "request": return .request(try client(), try operation())
     case "load": return .load(every: consume("off") ? nil : try positiveDuration())
     case "crash": return .crash(try replica())
@@ -31,7 +31,7 @@ extension Parser {
       return consume("amnesia") ? .restartEmpty(replica) : .restart(replica)
     case "corrupt": return .corruptState(try replica())
     case "fire": return .fire(try principal(), try timer())
-    case "timers": return .spreadTimers(by: try timerSpread())
+    case "timers": return .spreadTimers(by: try gapBetweenTimers())
     case "delay": return .delay(try trafficPattern(), by: try duration())
     case "jitter": return .jitter(try trafficPattern(), upTo: try duration())
     case "cut": return .cut(try trafficPattern())
@@ -99,12 +99,12 @@ extension Parser {
 
   private mutating func positiveDuration() throws(LanguageError) -> Duration {
     guard let token = next else { throw unexpected("a time such as 300ms, or off") }
-    let time = try duration()
-    if time.microseconds == 0 {
+    let interval = try duration()
+    if interval.microseconds == 0 {
       throw parseError(
         "the interval between requests cannot be 0", at: token, "a time such as 300ms, or off")
     }
-    return time
+    return interval
   }
 
   mutating func timer() throws(LanguageError) -> TimerName {
@@ -118,7 +118,7 @@ extension Parser {
   /// Parses the arguments of `timers` (`tie`, `spread` or `spread 250ms`).
   ///
   /// Returns the gap to leave between timer expiries, which is zero for `tie`.
-  private mutating func timerSpread() throws(LanguageError) -> Duration {
+  private mutating func gapBetweenTimers() throws(LanguageError) -> Duration {
     if consume("tie") { return .seconds(0) }
     guard consume("spread") else { throw unexpected("tie or spread", among: ["tie", "spread"]) }
     return isAtEnd ? World.defaultTimerGap : try duration()

@@ -51,19 +51,19 @@ extension Parser {
 
   /// Parses `A and B`, which binds more tightly than `or`.
   private mutating func conjunction() throws(LanguageError) -> Condition {
-    var condition = try factor()
+    var condition = try unaryCondition()
     while nextIs("and") {
       try consumeOperator()
-      condition = .and(condition, try factor())
+      condition = .and(condition, try unaryCondition())
     }
     return condition
   }
 
   /// Parses `not A`, `(A)` or a condition without operators.
-  private mutating func factor() throws(LanguageError) -> Condition {
-    if nextIs("not"), !isAtNotYetVerdict {
+  private mutating func unaryCondition() throws(LanguageError) -> Condition {
+    if nextIs("not"), !nextWordsAreNotYet {
       try consumeOperator()
-      return .not(try factor())
+      return .not(try unaryCondition())
     }
     if nextIs(sign: "(") {
       try consumeOperator()
@@ -88,7 +88,7 @@ extension Parser {
     guard let token = next, token.kind == .word else {
       throw unexpected(expectedConditionText, among: conditionWords)
     }
-    if token.text.contains("/") { return try acceptedCondition() }
+    if token.text.contains("/") { return try resultAcceptedCondition() }
     if let client = vocabulary.client(named: token.text) { return try simpleCondition(of: client) }
     guard vocabulary.looksLikeReplica(token.text) else { return try predicate(of: nil) }
     return try simpleCondition(of: try replica())
@@ -99,7 +99,7 @@ extension Parser {
     if consume("crashed") { return .crashed(replica) }
     if consume("faulty") { return .faulty(replica) }
     if consume("timer") { return .timer(.replica(replica), try timer()) }
-    if let word = next, !isAtNotYetVerdict, consume("not") {
+    if let word = next, !nextWordsAreNotYet, consume("not") {
       throw parseError(
         "`not` must come before the replica", at: word,
         "a condition such as not \(replica) prepared 1")
@@ -117,7 +117,7 @@ extension Parser {
       among: ["sent", "timer"])
   }
 
-  private mutating func acceptedCondition() throws(LanguageError) -> Condition {
+  private mutating func resultAcceptedCondition() throws(LanguageError) -> Condition {
     let request = try requestName()
     if !consume("accepted") { throw unexpected("accepted", among: ["accepted"]) }
     guard let token = next, token.kind != .punctuation,
@@ -144,9 +144,11 @@ extension Parser {
     if let phase = phases.first(where: { $0.name == word }) {
       return .phase(phase, try sequence(), try digestIfAny(), try scope(replica))
     }
-    if let measure = Measure(rawValue: word) { return try condition(on: measure, replica) }
+    if let numericProperty = Measure(rawValue: word) {
+      return try condition(on: numericProperty, replica)
+    }
     if let set = ViewChangeSet(rawValue: token.text.uppercased()) {
-      return try setContentsCondition(of: set, replica)
+      return try viewChangeSetCondition(of: set, replica)
     }
     switch word {
     case "tentative": return .tentative(try sequence(), try digestIfAny(), try scope(replica))
@@ -187,7 +189,7 @@ extension Parser {
   /// Whether the next words are `not yet`.
   ///
   /// They start the condition `not yet RULE`, so this `not` is not the negation operator.
-  private var isAtNotYetVerdict: Bool { nextIs("not") && secondToken?.text.lowercased() == "yet" }
+  private var nextWordsAreNotYet: Bool { nextIs("not") && secondToken?.text.lowercased() == "yet" }
 
   /// Whether the next token is a sequence number.
   ///
@@ -205,8 +207,8 @@ extension Parser {
     on measure: Measure, _ replica: ReplicaID?
   ) throws(LanguageError) -> Condition {
     let relation = try relation() ?? .atLeast
-    let isView = measure == .view || measure == .changing
-    let number = isView ? try view().number : try sequence().number
+    let expectsViewNumber = measure == .view || measure == .changing
+    let number = expectsViewNumber ? try view().number : try sequence().number
     if relation != .atLeast { return .measure(measure, relation, number, try scope(replica)) }
     switch measure {
     case .executed:

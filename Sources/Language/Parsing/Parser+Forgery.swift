@@ -6,7 +6,7 @@ extension ReplicationProtocol {
   /// crash-tolerant protocols.
   ///
   /// VR and Multi-Paxos share one syntax for every message except REQUEST and REPLY.
-  package func usesGenericForgery(for kind: Message.Kind) -> Bool {
+  package func usesCrashTolerantSyntax(for kind: Message.Kind) -> Bool {
     toleratesOnlyCrashes && kind != .request && kind != .reply
   }
 }
@@ -28,16 +28,18 @@ extension Parser {
   /// Parses the replica that a forgery impersonates, which need not exist in this cluster.
   private mutating func claimedSender() throws(LanguageError) -> ReplicaID {
     if let token = next, token.kind == .word,
-      let outsider = vocabulary.outsideReplica(named: token.text)
+      let nonexistentReplica = vocabulary.replicaOutsideCluster(named: token.text)
     {
       skip()
-      return outsider
+      return nonexistentReplica
     }
     return try replica()
   }
 
   private mutating func content(of kind: Message.Kind) throws(LanguageError) -> Forgery.Content {
-    if vocabulary.protocol.usesGenericForgery(for: kind) { return try genericContent(kind) }
+    if vocabulary.protocol.usesCrashTolerantSyntax(for: kind) {
+      return try crashTolerantContent(kind)
+    }
     return switch kind {
     case .request: .request(try requestName())
     case .prePrepare: .prePrepare(try view(), try sequence(), try digestName())
@@ -57,7 +59,7 @@ extension Parser {
       consume("state") ? .dataState(try sequence()) : .data(try sequence(), try digestName())
     case .epoch: try epoch()
     case .decided: .decided(try sequence(), try digestName())
-    default: try genericContent(kind)
+    default: try crashTolerantContent(kind)
     }
   }
 
@@ -66,7 +68,7 @@ extension Parser {
   /// For example, `v1 n2 of v9 alice/1` is a message for view 1 and sequence number 2. It carries
   /// alice's first request as a log entry from view 9. Several requests may be listed. Only the
   /// first field is required.
-  private mutating func genericContent(_ kind: Message.Kind) throws(LanguageError)
+  private mutating func crashTolerantContent(_ kind: Message.Kind) throws(LanguageError)
     -> Forgery.Content
   {
     let view = try view()
@@ -76,10 +78,10 @@ extension Parser {
     {
       sequence = try self.sequence()
     }
-    let originView = consume("of") ? try self.view() : nil
+    let logEntryView = consume("of") ? try self.view() : nil
     var digests: [DigestName] = []
     while !isAtEnd { digests.append(try digestName()) }
-    return .told(kind, Forgery.CrashTolerantFields(view, sequence, of: originView, digests))
+    return .told(kind, Forgery.CrashTolerantFields(view, sequence, of: logEntryView, digests))
   }
 
   /// Parses a forged EPOCH message, which announces a new membership.

@@ -7,7 +7,7 @@ extension Parser {
   /// Parses a link pattern with optional message filters, such as `R1>R2` or `COMMIT *>R2 v0
   /// n1..3`.
   mutating func trafficPattern() throws(LanguageError) -> LinkPattern {
-    let kind = try kindIfAny()
+    let kind = try optionalMessageKind()
     return try link(kind, compactFiltersOnly: false)
   }
 
@@ -17,7 +17,7 @@ extension Parser {
   }
 
   /// Parses the optional message kind before a link.
-  private mutating func kindIfAny() throws(LanguageError) -> Message.Kind? {
+  private mutating func optionalMessageKind() throws(LanguageError) -> Message.Kind? {
     guard let token = next, token.kind == .word else { return nil }
     let isEndpoint =
       vocabulary.looksLikeReplica(token.text) || vocabulary.looksLikeClient(token.text)
@@ -66,8 +66,9 @@ extension Parser {
     var views: ClosedRange<View>?
     var sequences: ClosedRange<SequenceNumber>?
     while let token = next, token.kind == .word, let firstLetter = token.text.lowercased().first {
-      let isView: Bool = firstLetter == vocabulary.protocol.terms.viewLetter && token.text.count > 1
-      let filterPrefix = isView ? "v" : firstLetter
+      let hasViewPrefix: Bool =
+        firstLetter == vocabulary.protocol.terms.viewLetter && token.text.count > 1
+      let filterPrefix = hasViewPrefix ? "v" : firstLetter
       guard filterPrefix == "v" || filterPrefix == "n" else { break }
       let digits = token.text.dropFirst()
       guard digits.isEmpty ? !compactFiltersOnly : digits.first?.isNumber == true else { break }
@@ -142,7 +143,7 @@ extension Parser {
   /// *>R2 v0`.
   mutating func messageCommand(_ action: CopyAction) throws(LanguageError) -> Command {
     guard consume("each") else {
-      return try applyingIfAnySuffix(action.command(on: try messageReference()))
+      return try parseIfAnyClause(after: action.command(on: try messageReference()))
     }
     let expectedText: String = "a message type such as NEW-VIEW, optionally followed by a link"
     let token: Token = try word(expectedText, among: Message.Kind.allCases.map(\.rawValue))
@@ -152,7 +153,7 @@ extension Parser {
       hasLink
       ? try link(kind, compactFiltersOnly: false)
       : LinkPattern(from: nil, to: nil, only: try filter(of: kind))
-    return try applyingIfAnySuffix(.each(action, pattern))
+    return try parseIfAnyClause(after: .each(action, pattern))
   }
 
   func messageKind(_ token: Token, _ expected: String) throws(LanguageError) -> Message.Kind {
@@ -165,7 +166,7 @@ extension Parser {
   }
 
   /// Parses an optional `if any`, which lets the command do nothing if no message matches.
-  mutating func applyingIfAnySuffix(_ command: Command) throws(LanguageError) -> Command {
+  mutating func parseIfAnyClause(after command: Command) throws(LanguageError) -> Command {
     guard consume("if") else { return command }
     guard consume("any") else { throw unexpected("`any` after `if`", among: ["any"]) }
     return .ifAny(command)
@@ -183,9 +184,9 @@ extension Parser {
   /// The default is 100%.
   mutating func loseCommand() throws(LanguageError) -> Command {
     let leadingPercent = nextIsPercentage ? try percent() : nil
-    let traffic = try trafficPattern()
-    if let leadingPercent { return .lose(traffic, percent: leadingPercent) }
-    return .lose(traffic, percent: isAtEnd ? 100 : try percent())
+    let linkPattern = try trafficPattern()
+    if let leadingPercent { return .lose(linkPattern, percent: leadingPercent) }
+    return .lose(linkPattern, percent: isAtEnd ? 100 : try percent())
   }
 
   /// Parses the arguments of `duplicate`.
@@ -198,12 +199,12 @@ extension Parser {
       return .duplicateLink(try trafficPattern(), percent: percent)
     }
     if let token = next, token.kind == .word, token.text.hasPrefix("#") {
-      return try applyingIfAnySuffix(.duplicate(try messageReference()))
+      return try parseIfAnyClause(after: .duplicate(try messageReference()))
     }
     let firstToken = next
-    let traffic = try trafficPattern()
-    if nextIsPercentage { return .duplicateLink(traffic, percent: try percent()) }
-    guard traffic.filter.kind != nil else {
+    let linkPattern = try trafficPattern()
+    if nextIsPercentage { return .duplicateLink(linkPattern, percent: try percent()) }
+    guard linkPattern.filter.kind != nil else {
       if let firstToken, isAtEnd {
         throw parseError(
           "`duplicate` needs a message type or a percentage", at: firstToken,
@@ -211,7 +212,7 @@ extension Parser {
       }
       throw unexpected("a percentage such as 20%")
     }
-    return try applyingIfAnySuffix(.duplicate(.described(traffic)))
+    return try parseIfAnyClause(after: .duplicate(.described(linkPattern)))
   }
 
   private mutating func percent() throws(LanguageError) -> Int {

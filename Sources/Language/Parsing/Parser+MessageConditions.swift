@@ -18,11 +18,11 @@ extension Parser {
   ///
   /// Without a comparison, the condition means that at least one such message was sent.
   mutating func sentCondition(_ sender: Principal?) throws(LanguageError) -> Condition {
-    let expectedText = "a message type, such as COMMIT"
+    let expectedSyntax = "a message type, such as COMMIT"
     var kind: Message.Kind?
     if let token = next, token.kind == .word, !nextIsLink {
       skip()
-      kind = try messageKind(token, expectedText)
+      kind = try messageKind(token, expectedSyntax)
     }
     var pattern = LinkPattern(from: sender, to: nil, only: MessageFilter(kind))
     if nextIsLink {
@@ -34,7 +34,7 @@ extension Parser {
     } else {
       pattern = LinkPattern(from: sender, to: nil, only: try filter(of: kind))
     }
-    if kind == nil, pattern == LinkPattern(from: nil, to: nil) { throw unexpected(expectedText) }
+    if kind == nil, pattern == LinkPattern(from: nil, to: nil) { throw unexpected(expectedSyntax) }
     guard let relation = try relation() else { return .sent(pattern, .atLeast, 1) }
     let token = try word("a number of messages")
     guard let number = naturalNumber(token.text) else {
@@ -53,7 +53,7 @@ extension Parser {
   /// Parses a condition on the set C or P of a VIEW-CHANGE, or V or O of a NEW-VIEW.
   ///
   /// The argument is an entry, such as `2 A` or `R3`, or the word `empty`.
-  mutating func setContentsCondition(
+  mutating func viewChangeSetCondition(
     of set: ViewChangeSet, _ replica: ReplicaID?
   ) throws(LanguageError) -> Condition {
     if consume("empty") { return .contains(set, nil, nil, try scope(replica)) }
@@ -66,11 +66,12 @@ extension Parser {
   /// memory.
   mutating func diskCondition(_ replica: ReplicaID?) throws(LanguageError) -> Condition {
     let diskKeywords = ["pre-prepared", "prepared", "committed", "view", "changing", "stable"]
-    let expectedText = "a state that is stored on disk: \(diskKeywords.joined(separator: ", "))"
-    guard let token = next else { throw unexpected(expectedText) }
+    let expectedSyntax = "a state that is stored on disk: \(diskKeywords.joined(separator: ", "))"
+    guard let token = next else { throw unexpected(expectedSyntax) }
     guard diskKeywords.contains(token.text.lowercased()) else {
       throw parseError(
-        "\(token.quotedExcerpt) is not stored on disk", at: token, expectedText, among: diskKeywords
+        "\(token.quotedExcerpt) is not stored on disk", at: token, expectedSyntax,
+        among: diskKeywords
       )
     }
     let condition = try predicate(of: replica)

@@ -105,7 +105,7 @@ extension Parser {
     case "null": return .null
     case "bogus": return .bogus
     default:
-      guard let index = DigestLetters.index(of: token.text) else {
+      guard let index = DigestShortNames.index(of: token.text) else {
         throw parseError(
           "\(token.quotedExcerpt) is not a digest", at: token, expected, among: ["null", "bogus"])
       }
@@ -178,8 +178,8 @@ extension Parser {
     guard let token = next, token.kind != .punctuation else { throw unexpected(expected) }
     // Reject a string over three times the limit without normalising it. NFC normalisation almost
     // never shrinks a string to less than a third of its bytes.
-    let keepsOriginal = skipsNormalisation || token.text.utf8.count > 3 * maxBytes
-    let text = keepsOriginal ? token.text : normalisedToNFC(token.text)
+    let usesRawText = skipsNormalisation || token.text.utf8.count > 3 * maxBytes
+    let text = usesRawText ? token.text : normalisedToNFC(token.text)
     try checkLength(text, maxBytes: maxBytes, at: token)
     skip()
     return text

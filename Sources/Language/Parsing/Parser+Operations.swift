@@ -1,23 +1,23 @@
 internal import PBFT
 
 /// The keywords with which a client operation can begin.
-let operationWords = ["put", "add", "append", "get", "delete", "members"]
+let operationKeywords = ["put", "add", "append", "get", "delete", "members"]
 
 extension Parser {
   /// Parses an operation such as `append x 1`, which may be quoted as a whole.
   mutating func operation() throws(LanguageError) -> Operation {
-    let expectedText = "an operation: \(operationWords.joined(separator: ", "))"
+    let expectedSyntax = "an operation: \(operationKeywords.joined(separator: ", "))"
     if let token = next, token.kind == .quoted {
       skip()
       var innerParser = try Parser(
         token.text, in: vocabulary, line: line, firstColumn: token.column + 1, isLiteral: true)
       innerParser.skipsNormalisation = skipsNormalisation
-      if innerParser.next?.kind == .quoted { throw innerParser.unexpected(expectedText) }
+      if innerParser.next?.kind == .quoted { throw innerParser.unexpected(expectedSyntax) }
       let operation = try innerParser.operation()
       try innerParser.expectEnd()
       return operation
     }
-    let token = try word(expectedText, among: operationWords)
+    let token = try word(expectedSyntax, among: operationKeywords)
     switch token.text.lowercased() {
     case "put": return .put(key: try key(), value: try value())
     case "add": return .add(key: try key(), amount: try amount())
@@ -27,15 +27,16 @@ extension Parser {
     case "members": return .members(try membershipChange())
     default:
       throw parseError(
-        "unknown operation \(token.quotedExcerpt)", at: token, expectedText, among: operationWords)
+        "unknown operation \(token.quotedExcerpt)", at: token, expectedSyntax,
+        among: operationKeywords)
     }
   }
 
   /// Parses the epoch and the joining and leaving replicas of a reconfiguration, as in `0: +R4
   /// -R2`.
   private mutating func membershipChange() throws(LanguageError) -> MembershipChange {
-    let expectedText = "the number of the epoch to reconfigure and a colon, such as 0:"
-    let epoch = try word(as: "an epoch number with a colon", expectedText) {
+    let expectedSyntax = "the number of the epoch to reconfigure and a colon, such as 0:"
+    let epoch = try word(as: "an epoch number with a colon", expectedSyntax) {
       $0.hasSuffix(":") ? naturalNumber($0.dropLast()) : nil
     }
     var (joining, leaving) = ([ReplicaID](), [ReplicaID]())
@@ -58,12 +59,13 @@ extension Parser {
 
   /// Parses a replica to remove, written as `-R2`.
   private mutating func leavingReplica() throws(LanguageError) -> ReplicaID {
-    let expectedText = "+R4 to add a replica, or -R2 to remove one"
-    let token = try word(expectedText)
+    let expectedSyntax = "+R4 to add a replica, or -R2 to remove one"
+    let token = try word(expectedSyntax)
     guard token.text.hasPrefix("-"),
       let replica = vocabulary.replica(named: String(token.text.dropFirst()))
     else {
-      throw parseError("\(token.quotedExcerpt) is not a membership change", at: token, expectedText)
+      throw parseError(
+        "\(token.quotedExcerpt) is not a membership change", at: token, expectedSyntax)
     }
     return replica
   }

@@ -11,18 +11,18 @@ extension TimeCommand {
   /// Parses a timeline command, such as `back until R2 prepared 1`.
   package init(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
     self = try Parser(text, in: vocabulary).parseLine { parser throws(LanguageError) in
-      try parser.timeCommand()
+      try parser.timelineCommand()
     }
   }
 }
 
 extension Parser {
   /// Whether a timeline command is next, rather than a command that changes the simulation.
-  var nextIsTimeCommand: Bool {
+  var nextIsTimelineCommand: Bool {
     nextIs("step") ? secondToken != nil : timelineKeywords.contains { nextIs($0) }
   }
 
-  mutating func timeCommand() throws(LanguageError) -> TimeCommand {
+  mutating func timelineCommand() throws(LanguageError) -> TimeCommand {
     let keywords = ["step"] + timelineKeywords
     let token = try word(keywords.joined(separator: ", "), among: keywords)
     switch token.text.lowercased() {
@@ -31,7 +31,7 @@ extension Parser {
     case "next": return .next(try navigationTarget("the kind of event to jump to"))
     case "goto": return try gotoCommand()
     case "name": return .name(try branchName())
-    case "note": return .note(try narration())
+    case "note": return .note(try quotedProse())
     case "break":
       if consume("off") { return .breakOff(isAtEnd ? nil : try condition()) }
       return .breakAt(try condition())
@@ -105,9 +105,9 @@ extension Parser {
 
   /// Parses the name of a timeline branch, such as `crash-R2`.
   private mutating func branchName() throws(LanguageError) -> String {
-    let expectedText =
+    let expectedSyntax =
       "1 to \(Branch.maxNameLength) letters, digits, - or _, but not digits alone, as in crash-R2"
-    return try word(as: "a valid branch name", expectedText) { text in
+    return try word(as: "a valid branch name", expectedSyntax) { text in
       let name: String = normalisedToNFC(text)
       return Branch.isValidName(name) ? name : nil
     }

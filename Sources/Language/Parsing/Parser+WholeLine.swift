@@ -71,12 +71,12 @@ extension Parser {
     var parser: Parser = self
     for tokenIndex in range.reversed() where tokens[tokenIndex].firstNonASCII != nil {
       let asciiPieces: [String] = tokens[tokenIndex].text.unicodeScalars.map { scalar in
-        let letter: Character? = withLetters ? Typography.asciiFromFullWidth(scalar) : nil
-        return Typography.asciiPunctuation(scalar) ?? String(letter ?? Character(scalar))
+        let letter: Character? = withLetters ? TextNormalizer.asciiFromFullWidth(scalar) : nil
+        return TextNormalizer.asciiPunctuation(scalar) ?? String(letter ?? Character(scalar))
       }
       var lexer: Lexer = Lexer(
         asciiPieces.joined(), lineNumber: line, firstColumn: tokens[tokenIndex].column,
-        ignoresTypography: true)
+        usesOnlyASCIIDelimiters: true)
       guard let convertedTokens = try? lexer.tokens() else { continue }
       parser.tokens[tokenIndex..<(lexer.hasComment ? parser.tokens.count : tokenIndex + 1)] =
         convertedTokens[...]

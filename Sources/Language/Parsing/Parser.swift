@@ -23,7 +23,7 @@ package struct Parser {
     isLiteral: Bool = false
   ) throws(LanguageError) {
     var lexer = Lexer(
-      text, lineNumber: line, firstColumn: firstColumn, ignoresTypography: isLiteral)
+      text, lineNumber: line, firstColumn: firstColumn, usesOnlyASCIIDelimiters: isLiteral)
     self.vocabulary = vocabulary
     self.line = line
     endColumn = lexer.endColumn

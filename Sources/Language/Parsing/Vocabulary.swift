@@ -38,14 +38,14 @@ package struct Vocabulary: Hashable, Sendable {
 
   /// The replica that this word names: `R2` or `r2`.
   func replica(named word: String) -> ReplicaID? {
-    Self.number(in: word, after: "r").flatMap { $0 < replicaCount ? ReplicaID($0) : nil }
+    Self.numericSuffix(in: word, after: "r").flatMap { $0 < replicaCount ? ReplicaID($0) : nil }
   }
 
   /// Returns the replica that the word names if it is outside this cluster, such as R9 when n = 4.
   ///
   /// Returns nil if the ID is too high even for the largest supported cluster.
-  package func outsideReplica(named word: String) -> ReplicaID? {
-    Self.number(in: word, after: "r").flatMap {
+  package func replicaOutsideCluster(named word: String) -> ReplicaID? {
+    Self.numericSuffix(in: word, after: "r").flatMap {
       (replicaCount..<max(replicaCount, Forgery.claimableIDCount)).contains($0)
         ? ReplicaID($0) : nil
     }
@@ -64,13 +64,15 @@ package struct Vocabulary: Hashable, Sendable {
 
   /// Returns whether the word has the form of a replica's name, even if the cluster has no such
   /// replica.
-  package func looksLikeReplica(_ word: String) -> Bool { Self.number(in: word, after: "r") != nil }
+  package func looksLikeReplica(_ word: String) -> Bool {
+    Self.numericSuffix(in: word, after: "r") != nil
+  }
 
   /// Returns whether the word has the form of a client's name, even if the cluster has no such
   /// client.
   package func looksLikeClient(_ word: String) -> Bool {
     ClientID.names.contains(word.lowercased()) || word.lowercased() == "admin"
-      || Self.number(in: word, after: "c") != nil
+      || Self.numericSuffix(in: word, after: "c") != nil
   }
 
   /// The replicas' names for error messages, as in `R0, R1, R2, R3`.
@@ -83,7 +85,7 @@ package struct Vocabulary: Hashable, Sendable {
     return words.prefix(3).joined(separator: ", ") + ", …, " + last
   }
 
-  private static func number(in word: String, after letter: Character) -> Int? {
+  private static func numericSuffix(in word: String, after letter: Character) -> Int? {
     guard let first = word.first, first.lowercased() == String(letter) else { return nil }
     return naturalNumber(word.dropFirst())
   }

@@ -86,7 +86,7 @@ extension Completer {
   /// Returns the completions for a partly typed watch expression.
   func watchExpression(_ typedWords: [String]) -> [Completion] {
     switch (typedWords.count, typedWords.last?.lowercased()) {
-    case (0, _): replicas
+    case (0, _): replicaCompletions
     case (1, _):
       watchExpressionWords.map { Completion($0, Self.explanation(ofWatchExpression: $0)) }
     case (2, "phase"): [Completion("1", "a sequence number")]

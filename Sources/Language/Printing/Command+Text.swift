@@ -63,7 +63,7 @@ extension Equivocation {
     let parts = shares.map { share in
       " \(share.request)>" + share.replicas.map(\.description).joined(separator: ",")
     }
-    return parts.joined() + (votes ? " votes" : "") + (partner.map { " with \($0)" } ?? "")
+    return parts.joined() + (votes ? " votes" : "") + (colludingPrimary.map { " with \($0)" } ?? "")
   }
 }
 
@@ -87,8 +87,8 @@ extension Forgery.Content {
     case .viewChange(let view, let checkpoint, let proofs):
       "VIEW-CHANGE \(view)" + (checkpoint?.text ?? "")
         + proofs.map { " prepared \($0.sequence) \($0.view) \($0.digest.text)" }.joined()
-    case .newView(let view, let members, let emptyO):
-      "NEW-VIEW \(view)" + Self.fromClause(members) + (emptyO ? " empty" : "")
+    case .newView(let view, let members, let omitsPrePrepares):
+      "NEW-VIEW \(view)" + Self.fromClause(members) + (omitsPrePrepares ? " empty" : "")
     case .status(let view): "STATUS \(view)"
     case .fetch(let n, let digest): "FETCH \(n) \(digest.text)"
     case .data(let n, let digest): "DATA \(n) \(digest.text)"
@@ -113,7 +113,7 @@ extension Forgery.CrashTolerantFields {
   /// 9 that holds the request alice/1.
   fileprivate var text: String {
     let words =
-      ["\(view)"] + (sequence.map { ["\($0)"] } ?? []) + (origin.map { ["of", "\($0)"] } ?? [])
+      ["\(view)"] + (sequence.map { ["\($0)"] } ?? []) + (logView.map { ["of", "\($0)"] } ?? [])
       + digests.map(\.text)
     return words.joined(separator: " ")
   }
@@ -152,8 +152,8 @@ extension Alteration {
     case .repeated(let duration): "repeat \(duration.text)"
     case .stale: "stale"
     case .corrupt: "corrupt"
-    case .entry(let set, let entry, let entryAlteration):
-      "\(set.rawValue) \(entry.text) \(entryAlteration.text)"
+    case .entry(let viewChangeSet, let entry, let entryAlteration):
+      "\(viewChangeSet.rawValue) \(entry.text) \(entryAlteration.text)"
     }
   }
 }

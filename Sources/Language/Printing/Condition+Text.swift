@@ -6,17 +6,17 @@ extension Condition {
   ///
   /// `protocolRestriction` is a prefix such as `in paxos`, which limits a condition to the named
   /// protocols.
-  private enum Precedence: Int { case protocolPrefix, or, and, not }
+  private enum Precedence: Int { case protocolRestriction, or, and, not }
 
   /// The condition in scenario syntax, which parses back to the same condition.
-  package var text: String { text(within: .protocolPrefix) }
+  package var text: String { text(within: .protocolRestriction) }
 
   /// Prints the condition, in parentheses if its operator has lower precedence than `outer`.
   private func text(within outer: Precedence) -> String {
     switch self {
     case .or(let left, let right):
       let text = "\(left.text(within: .or)) or \(right.text(within: .and))"
-      return outer == .or || outer == .protocolPrefix ? text : "(\(text))"
+      return outer == .or || outer == .protocolRestriction ? text : "(\(text))"
     case .and(let left, let right):
       let text = "\(left.text(within: .and)) and \(right.text(within: .not))"
       return outer == .not ? "(\(text))" : text
@@ -24,54 +24,55 @@ extension Condition {
     case .among(let protocols, let condition):
       // A prefix such as `in paxos` applies to everything after it, so this condition needs
       // parentheses when it is an operand of `and`, `or` or `not`.
-      let text = "\(Language.protocolPrefix(protocols)) \(condition.text(within: .protocolPrefix))"
-      return outer == .protocolPrefix ? text : "(\(text))"
-    default: return simpleText
+      let text =
+        "\(Language.protocolPrefix(protocols)) \(condition.text(within: .protocolRestriction))"
+      return outer == .protocolRestriction ? text : "(\(text))"
+    default: return atomicConditionText
     }
   }
 
   /// The text of a condition that has no operators.
-  private var simpleText: String { simpleText(with: "") }
+  private var atomicConditionText: String { atomicConditionText(with: "") }
 
   /// Returns the text of a condition that has no operators.
   ///
   /// `prefix` is either empty or the keyword `disk` and a space, as in `R1 disk prepared 3`. Only
   /// conditions about a phase, a view or a stable checkpoint use the prefix.
-  private func simpleText(with prefix: String) -> String {
+  private func atomicConditionText(with prefix: String) -> String {
     switch self {
     case .phase(let phase, let n, let digest, let scope):
-      scope.qualifying(prefix + "\(phase.name) \(n.number)\(Self.withLeadingSpace(digest?.text))")
+      scope.scopedText(prefix + "\(phase.name) \(n.number)\(Self.withLeadingSpace(digest?.text))")
     case .tentative(let n, let digest, let scope):
-      scope.qualifying("tentative \(n.number)\(Self.withLeadingSpace(digest?.text))")
+      scope.scopedText("tentative \(n.number)\(Self.withLeadingSpace(digest?.text))")
     case .rolledBack(let n, let digest, let scope):
-      scope.qualifying("rolled-back \(n.number)\(Self.withLeadingSpace(digest?.text))")
+      scope.scopedText("rolled-back \(n.number)\(Self.withLeadingSpace(digest?.text))")
     case .executed(let n, let digest, let scope):
-      scope.qualifying("executed \(n.number)\(Self.withLeadingSpace(digest?.text))")
-    case .view(let view, let scope): scope.qualifying(prefix + "view \(view.name)")
-    case .changing(let view, let scope): scope.qualifying(prefix + "changing \(view.name)")
-    case .stable(let n, let scope): scope.qualifying(prefix + "stable \(n.number)")
+      scope.scopedText("executed \(n.number)\(Self.withLeadingSpace(digest?.text))")
+    case .view(let view, let scope): scope.scopedText(prefix + "view \(view.name)")
+    case .changing(let view, let scope): scope.scopedText(prefix + "changing \(view.name)")
+    case .stable(let n, let scope): scope.scopedText(prefix + "stable \(n.number)")
     case .value(let key, let value, let scope):
-      scope.qualifying("holds \(quotedIfNeeded(key)) \(quotedIfNeeded(value))")
-    case .accepted(let name, let result):
-      "\(name) accepted\(Self.withLeadingSpace(result.map(quotedIfNeeded)))"
+      scope.scopedText("holds \(quotedIfNeeded(key)) \(quotedIfNeeded(value))")
+    case .accepted(let requestName, let result):
+      "\(requestName) accepted\(Self.withLeadingSpace(result.map(quotedIfNeeded)))"
     case .crashed(let replica): "\(replica) crashed"
     case .faulty(let replica): "\(replica) faulty"
-    case .measure(let measure, let relation, let number, let scope):
-      scope.qualifying(
-        "\(measure.rawValue) \(relation.rawValue) "
-          + (measure == .view || measure == .changing ? View(number).name : "\(number)"))
-    case .refused(let rule, let scope): scope.qualifying("refused \(rule.name)")
-    case .notYet(let rule, let scope): scope.qualifying("not yet \(rule.name)")
-    case .nothingNew(let rule, let scope): scope.qualifying("nothing new \(rule.name)")
-    case .acceptedRule(let rule, let scope): scope.qualifying("accepted \(rule.name)")
+    case .measure(let metric, let relation, let number, let scope):
+      scope.scopedText(
+        "\(metric.rawValue) \(relation.rawValue) "
+          + (metric == .view || metric == .changing ? View(number).name : "\(number)"))
+    case .refused(let rule, let scope): scope.scopedText("refused \(rule.name)")
+    case .notYet(let rule, let scope): scope.scopedText("not yet \(rule.name)")
+    case .nothingNew(let rule, let scope): scope.scopedText("nothing new \(rule.name)")
+    case .acceptedRule(let rule, let scope): scope.scopedText("accepted \(rule.name)")
     case .sent(let pattern, let relation, let number):
-      Self.sentText(pattern)
+      Self.sentConditionText(pattern)
         + (relation == .atLeast && number == 1 ? "" : " \(relation.rawValue) \(number)")
-    case .contains(let set, nil, _, let scope): scope.qualifying("\(set.rawValue) empty")
+    case .contains(let set, nil, _, let scope): scope.scopedText("\(set.rawValue) empty")
     case .contains(let set, let entry?, let digest, let scope):
-      scope.qualifying("\(set.rawValue) \(entry.text)\(Self.withLeadingSpace(digest?.text))")
-    case .disk(let inner): inner.simpleText(with: "disk ")
-    case .timer(let owner, let name): "\(owner) timer \(name.keyword)"
+      scope.scopedText("\(set.rawValue) \(entry.text)\(Self.withLeadingSpace(digest?.text))")
+    case .disk(let inner): inner.atomicConditionText(with: "disk ")
+    case .timer(let owner, let timerName): "\(owner) timer \(timerName.keyword)"
     case .violated(let invariant): "violated\(Self.withLeadingSpace(invariant?.name))"
     case .idle: "idle"
     case .time(let instant): "time \(instant.text)"
@@ -82,12 +83,12 @@ extension Condition {
   /// Returns the text of a condition about sent messages, such as `R1 sent VIEW-CHANGE v2`.
   ///
   /// The caller appends the required number of messages, if any.
-  private static func sentText(_ pattern: LinkPattern) -> String {
+  private static func sentConditionText(_ pattern: LinkPattern) -> String {
     let kindText = pattern.filter.kind.map { " \($0.rawValue)" } ?? ""
     let isToAnyRecipient = pattern == LinkPattern(from: pattern.from, to: nil, only: pattern.filter)
     if isToAnyRecipient, pattern.from != nil || !kindText.isEmpty {
       let sender = pattern.from.map { "\($0) " } ?? ""
-      return "\(sender)sent\(kindText)\(pattern.filter.suffix)"
+      return "\(sender)sent\(kindText)\(pattern.filter.viewAndSequenceText)"
     }
     return "sent \(pattern.text)"
   }
@@ -99,7 +100,7 @@ extension Scope {
   /// Extends a condition's text to say which replicas it applies to.
   ///
   /// For example, `executed 1` becomes `R2 executed 1` or `executed 1 at all correct`.
-  fileprivate func qualifying(_ conditionText: String) -> String {
+  fileprivate func scopedText(_ conditionText: String) -> String {
     switch self {
     case .replica(let replica): "\(replica) \(conditionText)"
     case .allCorrect: "\(conditionText) at all correct"

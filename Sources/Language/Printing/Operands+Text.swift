@@ -29,7 +29,7 @@ extension DigestName {
   /// The digest's name in scenario syntax: `A`, `alice/1+bob/1`, `null` or `bogus`.
   package var text: String {
     switch self {
-    case .letter(let index): DigestLetters.name(of: index)
+    case .letter(let index): DigestShortNames.name(of: index)
     case .requests(let names): names.map(\.description).joined(separator: "+")
     case .null: "null"
     case .bogus: "bogus"
@@ -42,7 +42,8 @@ extension LinkPattern {
   package var text: String {
     let endpointsText =
       "\(Self.text(from, fromTwin))\(bothWays ? "<>" : ">")\(Self.text(to, toTwin))"
-    return (filter.kind.map { "\($0.rawValue) " } ?? "") + endpointsText + filter.suffix
+    return (filter.kind.map { "\($0.rawValue) " } ?? "") + endpointsText
+      + filter.viewAndSequenceText
   }
 
   private static func text(_ end: Principal?, _ isTwin: Bool) -> String {
@@ -55,7 +56,7 @@ extension MessageFilter {
   ///
   /// Each part starts with a space, so that it can follow a link such as `R1>R2`. The text is empty
   /// if the filter restricts neither.
-  var suffix: String {
+  var viewAndSequenceText: String {
     func text(_ low: Int, _ high: Int) -> String { low == high ? "\(low)" : "\(low)..\(high)" }
     func text(_ views: ClosedRange<View>) -> String {
       views.lowerBound.epoch > 0

@@ -15,12 +15,12 @@ package struct Terminology: Sendable {
   package let backup: String
   /// The term for the replica to which a view number is assigned: `primary`, or in Multi-Paxos
   /// `owner`, as in `the owner of ballot 1.1`.
-  package let viewOwner: String
+  package let termForViewLeader: String
   /// The verb in `R1 enters view 1` or `R1 adopts ballot 1.1`.
   package let enterViewVerb: String
   /// The verb for starting a view change in short texts: `requests` (a view) or `starts` (a
   /// ballot).
-  package let requestViewVerb: String
+  package let startViewChangeVerb: String
   /// The verb phrase in `R1 starts a view change to view 1` or `R1 starts ballot 1.1`.
   package let startViewChangePhrase: String
   /// A phrase for what a replica retransmits, such as `its unanswered messages`.
@@ -40,7 +40,7 @@ extension ReplicationProtocol {
     case .pbft:
       Terminology(
         protocolLabel: nil, view: "view", viewLetter: "v", primary: "primary", backup: "backup",
-        viewOwner: "primary", enterViewVerb: "enters", requestViewVerb: "requests",
+        termForViewLeader: "primary", enterViewVerb: "enters", startViewChangeVerb: "requests",
         startViewChangePhrase: "starts a view change to",
         resentMessagesPhrase: "its STATUS and its unanswered messages",
         prepareSummary: "a backup has accepted the PRE-PREPARE",
@@ -49,7 +49,7 @@ extension ReplicationProtocol {
     case .vr:
       Terminology(
         protocolLabel: name, view: "view", viewLetter: "v", primary: "primary", backup: "backup",
-        viewOwner: "primary", enterViewVerb: "enters", requestViewVerb: "requests",
+        termForViewLeader: "primary", enterViewVerb: "enters", startViewChangeVerb: "requests",
         startViewChangePhrase: "starts a view change to",
         resentMessagesPhrase: "its unanswered messages",
         prepareSummary: "the primary proposes a request for a sequence number",
@@ -58,7 +58,7 @@ extension ReplicationProtocol {
     case .paxos:
       Terminology(
         protocolLabel: name, view: "ballot", viewLetter: "b", primary: "leader", backup: "follower",
-        viewOwner: "owner", enterViewVerb: "adopts", requestViewVerb: "starts",
+        termForViewLeader: "owner", enterViewVerb: "adopts", startViewChangeVerb: "starts",
         startViewChangePhrase: "starts",
         resentMessagesPhrase: "its unanswered messages",
         prepareSummary: "a candidate asks for promises",
@@ -69,5 +69,5 @@ extension ReplicationProtocol {
 
   /// The protocol's name in traces, sessions and printed settings; nil for PBFT, the default, whose
   /// name is omitted.
-  package var formatTag: String? { self == .pbft ? nil : rawValue }
+  package var nameUnlessDefault: String? { self == .pbft ? nil : rawValue }
 }

@@ -47,7 +47,9 @@ private let sectionsOfPaper = [
 
 extension Parser {
   /// Parses a metadata line into `metadata`; returns false if the line is of another kind.
-  mutating func metadata(_ metadata: inout Scenario.Metadata) throws(LanguageError) -> Bool {
+  mutating func parseMetadataLine(into metadata: inout Scenario.Metadata) throws(LanguageError)
+    -> Bool
+  {
     guard let keywordToken = next, keywordToken.kind == .word else { return false }
     let word = keywordToken.text.lowercased()
     guard metadataWords.contains(word) else { return false }
@@ -64,16 +66,16 @@ extension Parser {
       throw parseError("the scenario has more than one `\(word)` line", at: keywordToken)
     }
     switch word {
-    case "audience": metadata.audience = try narration()
+    case "audience": metadata.audience = try quotedProse()
     case "needs":
       repeat {
         metadata.prerequisites.append(
           try text("the name of a lesson, such as 1-normal-case", maxBytes: 100))
       } while !isAtEnd
     case "section":
-      repeat { metadata.sections.append(try section()) } while !isAtEnd
+      repeat { metadata.sections.append(try parsePaperSection()) } while !isAtEnd
     case "topic":
-      repeat { metadata.topics.append(try topic()) } while !isAtEnd
+      repeat { metadata.topics.append(try parseTopic()) } while !isAtEnd
     default:
       let token = try self.word("a number of minutes")
       guard let minutes = naturalNumber(token.text), (1...600).contains(minutes) else {
@@ -85,7 +87,7 @@ extension Parser {
     return true
   }
 
-  private mutating func topic() throws(LanguageError) -> CourseTopic {
+  private mutating func parseTopic() throws(LanguageError) -> CourseTopic {
     let keywords = CourseTopic.allCases.map(\.keyword)
     let expectedText = "a course topic, such as vote-counts or new-view"
     return try word(as: "a topic", expectedText, among: keywords) {
@@ -93,7 +95,7 @@ extension Parser {
     }
   }
 
-  private mutating func section() throws(LanguageError) -> String {
+  private mutating func parsePaperSection() throws(LanguageError) -> String {
     let expectedText = "a section of the paper, such as 4.2"
     let token = try word(expectedText, among: sectionsOfPaper)
     guard sectionsOfPaper.contains(token.text) else {

@@ -9,9 +9,10 @@ extension Scenario {
   ///
   /// It throws the first error in the file, with that error's position.
   package init(
-    parsing text: String, advice: @escaping ScenarioParser.Advice = { error, _, _ in error }
+    parsing text: String,
+    advice: @escaping ScenarioParser.SuggestionProvider = { error, _, _ in error }
   ) throws(LanguageError) {
-    var parser = ScenarioParser(advice: advice)
+    var parser = ScenarioParser(suggestionProvider: advice)
     var lines: TextLines = TextLines(text)
     while let line = lines.next() {
       try parser.read(line, number: lines.lineNumber, hasEnding: lines.hadLineEnding)
@@ -33,16 +34,16 @@ extension Scenario.Statement {
 /// session.
 let scenarioOnlyKeywords =
   ["title", "world", "compare", "beside", "expect", "control", "say", "stop"] + metadataWords
-  + lessonWords
+  + lessonKeywords
 
 extension Parser {
   mutating func statement() throws(LanguageError) -> Scenario.Statement {
     if consume("expect") { return .expect(try condition()) }
-    if consume("control") { return .control(try condition()) }
-    if consume("say") { return .say(try narration()) }
-    if consume("stop") { return .stop(isAtEnd ? nil : try narration()) }
+    if consume("control") { return .controlExpectation(try condition()) }
+    if consume("say") { return .say(try quotedProse()) }
+    if consume("stop") { return .stop(isAtEnd ? nil : try quotedProse()) }
     if let line = try lessonLine() { return .lesson(line) }
-    if nextIsTimeCommand { return .time(try timeCommand()) }
+    if nextIsTimelineCommand { return .timeCommand(try timelineCommand()) }
     if let next, next.kind == .word {
       try rejectSessionKeyword(next)
       let word = next.text.lowercased()
@@ -77,7 +78,7 @@ extension Parser {
   }
 
   /// Parses a quoted string of prose, such as a title or caption.
-  mutating func narration() throws(LanguageError) -> String {
+  mutating func quotedProse() throws(LanguageError) -> String {
     if let next, next.kind == .word { throw unexpected("text in quotation marks") }
     return try text("text in quotation marks", maxBytes: Scenario.maxTextLength)
   }

@@ -7,12 +7,12 @@ package struct Scenario: Hashable, Sendable {
   package enum Statement: Hashable, Sendable {
     case command(Command)
     /// A timeline command, such as `back 12` or `goto 41 of crash-R2`.
-    case time(TimeCommand)
+    case timeCommand(TimeCommand)
     /// `expect CONDITION`: asserts that the condition holds at this point of the scenario.
     case expect(Condition)
     /// `control CONDITION`: an assertion for the control run, in which the scenario is rerun with
     /// every protocol rule enabled.
-    case control(Condition)
+    case controlExpectation(Condition)
     /// `say "…"`: narration; several in a row make a paragraph.
     case say(String)
     /// `stop` or `stop "caption"`: pauses the lesson until the presenter continues.
@@ -78,7 +78,7 @@ package struct Scenario: Hashable, Sendable {
   }
 
   /// The number of points at which the lesson pauses, including the end of the scenario.
-  package var stopCount: Int {
+  package var lessonStopCount: Int {
     let endsWithPause = statements.last { !$0.belongsToPreviousStop }?.pausesLesson == true
     return statements.count(where: \.pausesLesson) + (endsWithPause ? 0 : 1)
   }
@@ -89,8 +89,8 @@ package struct Scenario: Hashable, Sendable {
     if let title { lines.append("title \(quoted(title))") }
     lines += metadata.textLines
     if !otherProtocols.isEmpty {
-      let names = [configuration.settings.protocol] + otherProtocols
-      lines.append("beside " + names.map(\.rawValue).joined(separator: " "))
+      let comparedProtocols = [configuration.settings.protocol] + otherProtocols
+      lines.append("beside " + comparedProtocols.map(\.rawValue).joined(separator: " "))
     }
     lines.append("world \(configuration.text)")
     lines += statements.map(\.text)
@@ -104,9 +104,9 @@ extension Scenario.Statement {
   package var text: String {
     switch self {
     case .command(let command): command.text
-    case .time(let command): command.text
+    case .timeCommand(let command): command.text
     case .expect(let condition): "expect \(condition.text)"
-    case .control(let condition): "control \(condition.text)"
+    case .controlExpectation(let condition): "control \(condition.text)"
     case .say(let text): "say \(quoted(text))"
     case .stop(nil): "stop"
     case .stop(let caption?): "stop \(quoted(caption))"
@@ -119,7 +119,7 @@ extension Scenario.Statement {
     switch self {
     case .stop: true
     case .lesson(let line): line.pausesLesson
-    case .command, .time, .expect, .control, .say: false
+    case .command, .timeCommand, .expect, .controlExpectation, .say: false
     }
   }
 

@@ -10,42 +10,46 @@ package struct ScenarioParser: Sendable {
   private var commandCount: Int = 0
   private var checksum: TextChecksum = TextChecksum()
 
-  private let advice: Advice
+  private let suggestionProvider: SuggestionProvider
 
   /// A function that adds suggestions to a parse error, given the faulty line and the cluster's
   /// configuration.
-  package typealias Advice = @Sendable (LanguageError, String, Configuration) -> LanguageError
+  package typealias SuggestionProvider =
+    @Sendable (LanguageError, String, Configuration) -> LanguageError
 
-  package init(advice: @escaping Advice) { self.advice = advice }
+  package init(suggestionProvider: @escaping SuggestionProvider) {
+    self.suggestionProvider = suggestionProvider
+  }
 
   /// Returns whether the line is the `session` heading that starts a saved session.
-  package static func isHeading(_ line: String) -> Bool {
-    Typography.command(in: line).prefix(7).map { Character($0).lowercased() }.joined() == "session"
+  package static func isSessionHeading(_ line: String) -> Bool {
+    TextNormalizer.command(in: line).prefix(7).map { Character($0).lowercased() }.joined()
+      == "session"
       && (try? Parser(line, in: Vocabulary()))?.nextIs("session") == true
   }
 
   /// Reads the next line; `hasEnding` is false for a last line without a line break.
   package mutating func read(_ line: String, number: Int, hasEnding: Bool) throws(LanguageError) {
     guard !line.isEmpty else { return }
-    guard let heading = scenario.session?.heading else {
+    guard let sessionHeading = scenario.session?.header else {
       do throws(LanguageError) {
         return try readScenarioLine(line, number)
       } catch {
-        throw advice(error, line, scenario.configuration)
+        throw suggestionProvider(error, line, scenario.configuration)
       }
     }
     let parsedLine: (entry: Session.Entry?, hasComment: Bool)
     do throws(LanguageError) {
-      parsedLine = try heading.entry(in: line, number: number, vocabulary)
+      parsedLine = try sessionHeading.entry(in: line, number: number, vocabulary)
     } catch {
       guard !hasEnding else { throw error }
-      scenario.session?.ignoredLine = Session.IgnoredLine(number, line)
+      scenario.session?.ignoredLastLine = Session.IgnoredLine(number, line)
       return
     }
     if parsedLine.hasComment { hasComments = true }
     guard let entry = parsedLine.entry else { return }
     guard hasEnding || parsedLine.hasComment || entry.isComplete(as: line, in: vocabulary) else {
-      scenario.session?.ignoredLine = Session.IgnoredLine(number, line)
+      scenario.session?.ignoredLastLine = Session.IgnoredLine(number, line)
       return
     }
     if case .command = entry { try countCommand(line: number) }
@@ -89,7 +93,7 @@ package struct ScenarioParser: Sendable {
       try countCommand(line: number)
       scenario.lines.append(Scenario.Line(number, statement))
     case .heading(let heading):
-      scenario.session = Session(heading: heading, headingLineNumber: number)
+      scenario.session = Session(header: heading, headerLineNumber: number)
     }
     checksum.add(line)
     scenario.session?.checksum = checksum
@@ -102,21 +106,21 @@ package struct ScenarioParser: Sendable {
     case compare([ReplicationProtocol])
     case world(Configuration)
     case statement(Scenario.Statement)
-    case heading(Session.Heading)
+    case heading(Session.Header)
   }
 
   private func scenarioLine(_ parser: inout Parser, _ firstToken: Token) throws(LanguageError)
     -> ParsedLine
   {
-    if parser.consume("session") { return .heading(try parser.heading()) }
+    if parser.consume("session") { return .heading(try parser.sessionHeading()) }
     if parser.consume("title") {
       if scenario.title != nil {
         throw parser.parseError("the scenario already has a title", at: firstToken)
       }
-      return .title(try parser.narration())
+      return .title(try parser.quotedProse())
     }
     var metadata: Scenario.Metadata = scenario.metadata
-    if try parser.metadata(&metadata) { return .metadata(metadata) }
+    if try parser.parseMetadataLine(into: &metadata) { return .metadata(metadata) }
     if parser.consume("compare") || parser.consume("beside") {
       return .compare(try comparedProtocols(&parser, firstToken))
     }

@@ -22,10 +22,10 @@ extension Session {
 
   /// Returns whether the text contains a saved session, which starts with a complete `session`
   /// line.
-  package static func hasHeading(in text: String) -> Bool {
+  package static func hasSessionHeader(in text: String) -> Bool {
     var lines: TextLines = TextLines(text)
     while let line = lines.next() {
-      if !line.isEmpty, ScenarioParser.isHeading(line) { return lines.hadLineEnding }
+      if !line.isEmpty, ScenarioParser.isSessionHeading(line) { return lines.hadLineEnding }
     }
     return false
   }
@@ -40,7 +40,7 @@ extension Session.Entry {
     switch self {
     // These lines would not parse if they were truncated. For example, a hash has a fixed length,
     // and a note needs its closing quotation mark.
-    case .state, .checksum, .time(.note), .command(.rule): return true
+    case .stateHash, .checksum, .historyCommand(.note), .command(.rule): return true
     case .command(.request): return line.trimmed.unicodeScalars.last == "\""
     case .command(.crash(let replica)), .command(.silence(let replica)),
       .command(.honest(let replica)), .command(.corruptState(let replica)):

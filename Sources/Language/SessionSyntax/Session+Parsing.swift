@@ -7,15 +7,16 @@ private let sessionOnlyKeywords = ["state", "reached", "check", "checksum", "ski
 /// The maximum length of the program version in a `session` line, in bytes of UTF-8.
 private let maxVersionLength = 100
 
-extension Session.Heading {
+extension Session.Header {
   /// Parses one line of a saved session, in the file format given by `formatVersion`.
   ///
   /// The returned entry is nil for a blank or comment line.
   package func entry(
     in line: String, number: Int, _ vocabulary: Vocabulary
   ) throws(LanguageError) -> (entry: Session.Entry?, hasComment: Bool) {
-    func read(isLiteral: Bool) throws(LanguageError) -> (Session.Entry?, Bool) {
-      var parser: Parser = try Parser(line, in: vocabulary, line: number, isLiteral: isLiteral)
+    func parse(ignoresTypography: Bool) throws(LanguageError) -> (Session.Entry?, Bool) {
+      var parser: Parser = try Parser(
+        line, in: vocabulary, line: number, isLiteral: ignoresTypography)
       parser.skipsNormalisation = true
       guard !parser.isAtEnd else { return (nil, parser.hasComment) }
       let entry: Session.Entry = try parser.parseLine { parser throws(LanguageError) in
@@ -25,8 +26,10 @@ extension Session.Heading {
     }
     // In format 1, curly quotes and no-break spaces are ordinary characters rather than delimiters,
     // so try that reading first.
-    if formatVersion == 1, let literalResult = try? read(isLiteral: true) { return literalResult }
-    return try read(isLiteral: false)
+    if formatVersion == 1, let legacyResult = try? parse(ignoresTypography: true) {
+      return legacyResult
+    }
+    return try parse(ignoresTypography: false)
   }
 }
 
@@ -36,11 +39,11 @@ extension Parser {
   ///
   /// They are the versions of the file format, the program and (from format 2) the simulation
   /// engine, followed by an optional protocol name.
-  mutating func heading() throws(LanguageError) -> Session.Heading {
-    let expectedText = "the format version, such as \(Session.currentFormatVersion)"
-    let token = try word(expectedText)
+  mutating func sessionHeading() throws(LanguageError) -> Session.Header {
+    let expectedSyntax = "the format version, such as \(Session.currentFormatVersion)"
+    let token = try word(expectedSyntax)
     guard let version = naturalNumber(token.text) else {
-      throw parseError("\(token.quotedExcerpt) is not a version number", at: token, expectedText)
+      throw parseError("\(token.quotedExcerpt) is not a version number", at: token, expectedSyntax)
     }
     // Check the version first, because a later format may define the rest of the line differently.
     guard (1...Session.currentFormatVersion).contains(version) else {
@@ -63,26 +66,26 @@ extension Parser {
         "this session was recorded with \(recordedProtocol.name), but its scenario uses "
           + scenarioProtocol.name, at: protocolToken, "world protocol=\(recordedProtocol.rawValue)")
     }
-    return Session.Heading(
+    return Session.Header(
       formatVersion: version, programVersion: programVersion,
       recordedEngineRevision: recordedEngineRevision, protocol: recordedProtocol)
   }
 
   /// Parses one line of a saved session.
   mutating func entry() throws(LanguageError) -> Session.Entry {
-    if consume("state") { return .state(step: try stepNumber(), try stateHash()) }
-    if consume("check") { return .check(try eventCheck()) }
+    if consume("state") { return .stateHash(step: try stepNumber(), try stateHash()) }
+    if consume("check") { return .eventHash(try parseCheckLine()) }
     if consume("checksum") { return .checksum(try stateHash()) }
     if consume("skipped") { return .skipped(try command()) }
     if let keywordToken = next, consume("session") {
-      let heading: Session.Heading = try heading()
+      let heading: Session.Header = try sessionHeading()
       if heading.formatVersion == 1 {
         throw parseError("the file already has a `session` line", at: keywordToken)
       }
-      return .heading(heading)
+      return .header(heading)
     }
     if consume("reached") { return .reachedLessonStop(try stepNumber("a stop number, such as 3")) }
-    if nextIsTimeCommand { return .time(try timeCommand()) }
+    if nextIsTimelineCommand { return .historyCommand(try timelineCommand()) }
     if let next, next.kind == .word {
       let word = next.text.lowercased()
       if scenarioOnlyKeywords.contains(word) {
@@ -95,15 +98,15 @@ extension Parser {
     return .command(try command())
   }
 
-  private mutating func eventCheck() throws(LanguageError) -> EventCheck {
+  private mutating func parseCheckLine() throws(LanguageError) -> ReplayChecksum {
     let step: Int = try stepNumber()
     let hash: StateHash = try stateHash()
-    let expectedText: String = "one letter or digit for each step"
-    let stepCodesToken: Token = try word(expectedText)
-    guard stepCodesToken.text.utf8.count <= step else {
-      throw parseError("there are more step codes than steps", at: stepCodesToken, expectedText)
+    let expectedSyntax: String = "one letter or digit for each step"
+    let stepHashesToken: Token = try word(expectedSyntax)
+    guard stepHashesToken.text.utf8.count <= step else {
+      throw parseError("there are more step codes than steps", at: stepHashesToken, expectedSyntax)
     }
-    return EventCheck(step: step, hash: hash, stepCodes: stepCodesToken.text)
+    return ReplayChecksum(step: step, hash: hash, stepHashCharacters: stepHashesToken.text)
   }
 
   private mutating func stateHash() throws(LanguageError) -> StateHash {

@@ -13,7 +13,7 @@ package struct Session: Hashable, Sendable {
 
   /// The line that starts a session and records its versions and protocol, such as `session 2 "0.1"
   /// engine 2 vr`.
-  package struct Heading: Hashable, Sendable {
+  package struct Header: Hashable, Sendable {
     package let formatVersion: Int
     /// The version of the program that wrote the session.
     package let programVersion: String
@@ -35,14 +35,14 @@ package struct Session: Hashable, Sendable {
     package var text: String {
       "session \(formatVersion) \(quoted(programVersion))"
         + (recordedEngineRevision.map { " engine \($0)" } ?? "")
-        + (`protocol`.formatTag.map { " \($0)" } ?? "")
+        + (`protocol`.nameUnlessDefault.map { " \($0)" } ?? "")
     }
   }
 
   /// The parsed content of one line of a session.
   package enum Entry: Hashable, Sendable {
     case command(Command)
-    case time(TimeCommand)
+    case historyCommand(TimeCommand)
     /// `skipped drop #12`: a command that could not be replayed.
     ///
     /// It still takes one step in the history, but has no effect.
@@ -53,17 +53,17 @@ package struct Session: Hashable, Sendable {
     case reachedLessonStop(Int)
     /// `state 57 ~a41f09c21b7733d0`: the hash of the simulation's internal state at step 57, used
     /// by version 1 of the session format.
-    case state(step: Int, StateHash)
+    case stateHash(step: Int, StateHash)
     /// `check 5 ~a41f09c21b7733d0 k3Jd9`: the hash of the events up to step 5, with which a replay
     /// is verified.
-    case check(EventCheck)
+    case eventHash(ReplayChecksum)
     /// `checksum ~a41f09c21b7733d0`: the hash of the text that precedes this line.
     case checksum(StateHash)
     /// An additional `session` line, which marks a change of format version or engine revision
     /// within the file.
     ///
     /// The program that added this line verified the lines above it and wrote the lines below it.
-    case heading(Heading)
+    case header(Header)
   }
 
   /// An entry with its line number.
@@ -78,31 +78,31 @@ package struct Session: Hashable, Sendable {
     }
   }
 
-  package let heading: Heading
+  package let header: Header
   /// The line number of the header, counted from one.
-  package let headingLineNumber: Int
+  package let headerLineNumber: Int
   package var lines: [Line] = []
   /// The running checksum after the whole file has been read.
   package internal(set) var checksum: TextChecksum = TextChecksum()
   /// The file's last line, if it is not replayed because it may be truncated.
-  package internal(set) var ignoredLine: IgnoredLine?
+  package internal(set) var ignoredLastLine: IgnoredLine?
 
-  package init(heading: Heading, headingLineNumber: Int) {
-    self.heading = heading
-    self.headingLineNumber = headingLineNumber
+  package init(header: Header, headerLineNumber: Int) {
+    self.header = header
+    self.headerLineNumber = headerLineNumber
   }
 
   /// The last `session` line in the file, which gives the format version and engine revision of the
   /// newest entries.
-  package var lastHeading: Heading {
+  package var lastHeader: Header {
     for line in lines.reversed() {
-      if case .heading(let laterHeading) = line.entry { return laterHeading }
+      if case .header(let laterHeader) = line.entry { return laterHeader }
     }
-    return heading
+    return header
   }
 
   /// The session as lines of a file.
-  package var textLines: [String] { [heading.text] + lines.map(\.entry.text) }
+  package var textLines: [String] { [header.text] + lines.map(\.entry.text) }
 }
 
 extension Session.Entry {
@@ -110,22 +110,22 @@ extension Session.Entry {
   package var text: String {
     switch self {
     case .command(let command): command.text
-    case .time(let command): command.text
+    case .historyCommand(let command): command.text
     case .skipped(let command): "skipped \(command.text)"
     case .reachedLessonStop(let stopNumber): "reached \(stopNumber)"
-    case .state(let step, let hash): "state \(step) \(hash)"
-    case .check(let check): "check \(check.step) \(check.hash) \(check.stepCodes)"
+    case .stateHash(let step, let hash): "state \(step) \(hash)"
+    case .eventHash(let check): "check \(check.step) \(check.hash) \(check.stepHashCharacters)"
     case .checksum(let hash): "checksum \(hash)"
-    case .heading(let heading): heading.text
+    case .header(let header): header.text
     }
   }
 
   /// The step at which this entry compares a replay with the saved run; nil if the entry is not a
   /// check.
-  package var checkedStep: Int? {
+  package var stepToVerify: Int? {
     switch self {
-    case .state(let step, _): step
-    case .check(let check): check.step
+    case .stateHash(let step, _): step
+    case .eventHash(let check): check.step
     default: nil
     }
   }

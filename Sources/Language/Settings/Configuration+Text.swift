@@ -18,10 +18,10 @@ extension Configuration {
   /// In a scenario file, this text follows the `world` command, which creates the cluster.
   package var text: String {
     func assignmentText(_ setting: Setting) -> String? {
-      setting.writtenValue(in: self).map { "\(setting.keyword)=\($0)" }
+      setting.serialisedValue(in: self).map { "\(setting.keyword)=\($0)" }
     }
     let assignments: [String?] = Setting.allCases.filter { $0 != .without }.map(assignmentText)
-    let compatAssignment: String? = settings.compatibility.map { "compat=\($0.rawValue)" }
+    let compatAssignment: String? = settings.emulatedRelease.map { "compat=\($0.rawValue)" }
     return (assignments + [compatAssignment, assignmentText(.without)]).compactMap { $0 }.joined(
       separator: " ")
   }
@@ -44,7 +44,7 @@ extension Parser {
       // The `compat` setting exists only for old files, so menus and completion do not offer it.
       if consume("compat") {
         try expect(sign: "=", "= after compat")
-        configuration.settings.compatibility = try parseEmulatedRelease(
+        configuration.settings.emulatedRelease = try parseEmulatedRelease(
           supporting: configuration.settings.protocol)
         continue
       }
@@ -68,7 +68,7 @@ extension Parser {
           "\(replicationProtocol.name) has no \(setting.keyword) setting: \(reason)", at: token)
       }
       try expect(sign: "=", "= after \(setting.keyword)")
-      try set(setting, in: &configuration)
+      try parseSettingValue(setting, into: &configuration)
     }
     // `assignAhead` is how far the primary may propose ahead of execution. Limit it to the log
     // size, unless the line sets it explicitly.
@@ -81,7 +81,7 @@ extension Parser {
     if case .permuted = configuration.settings.primaries {
       configuration.settings.primaries = .permuted(seed: configuration.seed)
     }
-    try reconcileOptimisations(in: &configuration.settings, named: settingTokens)
+    try checkSettingConflicts(in: &configuration.settings, named: settingTokens)
     if let problem = configuration.problem {
       let firstWord = problem.prefix { $0 != " " }
       let settingName = firstWord == "client" ? "client-timeout" : String(firstWord)
@@ -96,7 +96,7 @@ extension Parser {
   /// setting.
   ///
   /// If MACs are off, also resets the settings that apply only to MACs.
-  private func reconcileOptimisations(
+  private func checkSettingConflicts(
     in settings: inout Settings, named settingTokens: [Token]
   ) throws(LanguageError) {
     for token in settingTokens {
@@ -121,16 +121,16 @@ extension Parser {
     settings.keyRefresh = Settings.defaultKeyRefresh
   }
 
-  private mutating func set(
-    _ setting: Setting, in configuration: inout Configuration
+  private mutating func parseSettingValue(
+    _ setting: Setting, into configuration: inout Configuration
   ) throws(LanguageError) {
     switch setting {
     case .protocol: _ = try protocolName()
     case .faults:
-      configuration.settings.cluster = try clusterFromFaultCount(
+      configuration.settings.cluster = try parseFaultCount(
         of: configuration.settings.protocol)
     case .replicas:
-      configuration.settings.cluster = try clusterFromReplicaCount(
+      configuration.settings.cluster = try parseReplicaCount(
         in: configuration.settings.protocol)
     case .checkpointInterval: configuration.settings.checkpointInterval = try parseCount("K")
     case .logSize: configuration.settings.logSize = try parseCount("L")
@@ -150,10 +150,10 @@ extension Parser {
     case .outstanding: configuration.settings.maxOutstanding = try parseCount("outstanding")
     case .order:
       configuration.settings.keepsOrder = try consumeEither("kept", or: "any")
-    case .voteWait: configuration.voteWait = try duration()
+    case .maxPrepareDelay: configuration.voteWait = try duration()
     case .clock: configuration.settings.clockBound = consume("off") ? nil : try duration()
     case .skew: configuration.skew = try duration()
-    case .timerSpread:
+    case .timerJitter:
       configuration.timerSpread = try parseCount("timer-spread")
       _ = consume(sign: "%")
     case .auth: configuration.settings.usesMACs = try !consumeEither("signatures", or: "macs")
@@ -239,7 +239,7 @@ extension Parser {
   }
 
   /// Parses the value of `n=` and returns a cluster with that many replicas.
-  private mutating func clusterFromReplicaCount(
+  private mutating func parseReplicaCount(
     in protocol: ReplicationProtocol
   ) throws(LanguageError) -> Cluster {
     let validRangeText =
@@ -251,16 +251,16 @@ extension Parser {
     guard let number = naturalNumber(token.text),
       let cluster = Cluster(replicaCount: number, of: `protocol`)
     else {
-      let settingNoun =
+      let settingDescription =
         `protocol`.terms.protocolLabel.map { "cluster size for \($0)" } ?? "cluster size"
       throw parseError(
-        "n = \(token.excerpt) is not a valid \(settingNoun)", at: token, validRangeText)
+        "n = \(token.excerpt) is not a valid \(settingDescription)", at: token, validRangeText)
     }
     return cluster
   }
 
   /// Parses the value of `f=` and returns the smallest cluster that tolerates that many faults.
-  private mutating func clusterFromFaultCount(
+  private mutating func parseFaultCount(
     of protocol: ReplicationProtocol
   ) throws(LanguageError) -> Cluster {
     let maxFaults =

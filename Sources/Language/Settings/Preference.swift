@@ -5,24 +5,24 @@ package enum Preference: Hashable, Sendable {
   /// `ascii on`: draws the screen with ASCII characters only.
   case ascii(Bool)
   /// `motion off`: turns off the animation of messages and timers.
-  case motion(Bool)
+  case animation(Bool)
   /// `mouse off`: stops capturing the mouse, so that the terminal can use it to select text.
   case mouse(Bool)
   /// `pace x2`: sets the playback speed.
-  case pace(String)
+  case playbackSpeed(String)
   /// `key x drop`: binds a keyboard key to an action.
   ///
   /// `column` is the position of the key's name in the line.
   case key(String, column: Int, action: String)
 
   /// The keyword of a preference that may be set only once; nil for key bindings, which may repeat.
-  var uniqueKeyword: String? {
+  var nonRepeatableKeyword: String? {
     switch self {
     case .theme: "theme"
     case .ascii: "ascii"
-    case .motion: "motion"
+    case .animation: "motion"
     case .mouse: "mouse"
-    case .pace: "pace"
+    case .playbackSpeed: "pace"
     case .key: nil
     }
   }
@@ -37,11 +37,11 @@ package enum Preference: Hashable, Sendable {
 package struct PreferenceList: Sendable {
   /// The valid names of themes, playback speeds and key actions, which the user interface defines.
   package struct ValidNames: Sendable {
-    let themes, paces, actions: [String]
+    let themes, playbackSpeeds, actions: [String]
 
     /// Creates the lists of valid names, each spelt as in the settings file.
-    package init(themes: [String], paces: [String], actions: [String]) {
-      (self.themes, self.paces, self.actions) = (themes, paces, actions)
+    package init(themes: [String], playbackSpeeds: [String], actions: [String]) {
+      (self.themes, self.playbackSpeeds, self.actions) = (themes, playbackSpeeds, actions)
     }
   }
 
@@ -60,12 +60,12 @@ package struct PreferenceList: Sendable {
         let preference = try parser.parseLine { parser throws(LanguageError) in
           try parser.preference(among: names)
         }
-        if let word = preference.uniqueKeyword,
-          let earlierEntry = entries.first(where: { $0.preference.uniqueKeyword == word })
+        if let keyword = preference.nonRepeatableKeyword,
+          let earlierEntry = entries.first(where: { $0.preference.nonRepeatableKeyword == keyword })
         {
           throw LanguageError(
             line: index + 1, column: 1,
-            problem: "\(word) is already set on line \(earlierEntry.line)",
+            problem: "\(keyword) is already set on line \(earlierEntry.line)",
             expected: "one line per setting")
         }
         entries.append((index + 1, preference))
@@ -80,14 +80,14 @@ extension Parser {
   fileprivate mutating func preference(among names: PreferenceList.ValidNames) throws(LanguageError)
     -> Preference
   {
-    let expectedDescription = Preference.keywords.listed(with: "or")
-    let token = try word(expectedDescription, among: Preference.keywords)
+    let expectedInput = Preference.keywords.joinedAsList(with: "or")
+    let token = try word(expectedInput, among: Preference.keywords)
     switch token.text.lowercased() {
-    case "theme": return .theme(try name("theme", among: names.themes))
+    case "theme": return .theme(try parseName("theme", among: names.themes))
     case "ascii": return .ascii(try onOrOff())
-    case "motion": return .motion(try onOrOff())
+    case "motion": return .animation(try onOrOff())
     case "mouse": return .mouse(try onOrOff())
-    case "pace": return .pace(try name("pace", among: names.paces))
+    case "pace": return .playbackSpeed(try parseName("pace", among: names.playbackSpeeds))
     case "key":
       // Accept any kind of token, because keyboard keys such as `*` and `"` can be bound too.
       guard let key = next else { throw unexpected("a key and an action, such as x drop") }
@@ -95,7 +95,7 @@ extension Parser {
       return .key(key.text, column: key.column, action: try keyActionName(among: names.actions))
     default:
       throw parseError(
-        "unknown setting \(token.quotedExcerpt)", at: token, expectedDescription,
+        "unknown setting \(token.quotedExcerpt)", at: token, expectedInput,
         among: Preference.keywords)
     }
   }
@@ -103,15 +103,15 @@ extension Parser {
   /// Parses a word that must be one of `names`, ignoring case.
   ///
   /// An error message calls the word a `kind`, such as "theme".
-  package mutating func name(
+  package mutating func parseName(
     _ kind: String, among names: [String]
   ) throws(LanguageError) -> String {
-    let expectedDescription = names.listed(with: "or")
-    let token = try word(expectedDescription, among: names)
+    let expectedInput = names.joinedAsList(with: "or")
+    let token = try word(expectedInput, among: names)
     let name = token.text.lowercased()
     guard names.contains(name) else {
       throw parseError(
-        "there is no \(kind) \(token.quotedExcerpt)", at: token, expectedDescription, among: names)
+        "there is no \(kind) \(token.quotedExcerpt)", at: token, expectedInput, among: names)
     }
     return name
   }
@@ -122,8 +122,8 @@ extension Parser {
   /// There are many actions, so an error lists at most six that resemble the unknown name, or a few
   /// examples if none does.
   private mutating func keyActionName(among names: [String]) throws(LanguageError) -> String {
-    let examples = "a key action, such as step, drop or page-ladder"
-    let token = try word(examples, among: names)
+    let expectedInput = "a key action, such as step, drop or page-ladder"
+    let token = try word(expectedInput, among: names)
     var name = token.text
     while let next, next.kind == .word {
       name += "-" + next.text
@@ -140,7 +140,7 @@ extension Parser {
     let unknownName = Token(kind: .word, text: name, column: token.column)
     throw parseError(
       "unknown key action \(unknownName.quotedExcerpt)", at: unknownName,
-      similarNames.isEmpty ? examples : Array(similarNames.prefix(6)).listed(with: "or"),
+      similarNames.isEmpty ? expectedInput : Array(similarNames.prefix(6)).joinedAsList(with: "or"),
       among: names)
   }
 }

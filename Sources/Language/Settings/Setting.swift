@@ -17,9 +17,9 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
   case seed, clients, latency, scheme, primaries, idle, heartbeat, spare
   /// How many requests a client may have outstanding, and whether they execute in timestamp order.
   case outstanding, order
-  case voteWait = "vote-wait"
+  case maxPrepareDelay = "vote-wait"
   case clock, skew
-  case timerSpread = "timer-spread"
+  case timerJitter = "timer-spread"
   case auth, requests
   case keyRefresh = "key-refresh"
   case tentative, reads, replies
@@ -67,10 +67,10 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
     case .spare: "standby replicas; `request admin` adds them to the cluster"
     case .outstanding: "how many requests a client may have outstanding: 1 to 8"
     case .order: "whether a client's requests execute in timestamp order: kept or any"
-    case .voteWait: "maximum random delay before a PREPARE is sent"
+    case .maxPrepareDelay: "maximum random delay before a PREPARE is sent"
     case .clock: "maximum clock difference that a backup accepts in a proposal, or off"
     case .skew: "maximum random amount by which a replica's clock is ahead"
-    case .timerSpread: "maximum random time added to each timer, such as 5%"
+    case .timerJitter: "maximum random time added to each timer, such as 5%"
     case .auth: "authenticate with signatures or MACs"
     case .requests: "with MACs: whether requests are signed"
     case .keyRefresh: "with MACs: how long a key is used, or off"
@@ -183,7 +183,7 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
     case .order:
       [("kept", "execute in timestamp order"), ("any", "execute each request once, in any order")]
         .map(Completion.init)
-    case .voteWait:
+    case .maxPrepareDelay:
       [("0ms", "no delay"), ("50ms", "short delays"), ("1s", "long delays")]
         .map(Completion.init)
     case .clock:
@@ -195,7 +195,7 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
     case .skew:
       [("0ms", "all clocks are exact"), ("50ms", "up to 50 ms"), ("500ms", "up to 500 ms")]
         .map(Completion.init)
-    case .timerSpread:
+    case .timerJitter:
       [
         ("0%", "timers expire exactly on time"), ("5%", "the default"),
         ("50%", "expiry times vary widely"),
@@ -259,11 +259,11 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
   ///
   /// Settings that do not apply to the protocol are omitted. So are the less common settings when
   /// they have their default values. `f` is always omitted, because `n` determines it.
-  func writtenValue(in configuration: Configuration) -> String? {
+  func serialisedValue(in configuration: Configuration) -> String? {
     let settings: Settings = configuration.settings
     guard inapplicableReason(in: settings.protocol) == nil else { return nil }
     return switch self {
-    case .protocol: settings.protocol.formatTag
+    case .protocol: settings.protocol.nameUnlessDefault
     case .faults: nil
     case .replicas: "\(settings.cluster.replicaCount)"
     case .checkpointInterval: "\(settings.checkpointInterval)"
@@ -281,10 +281,10 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
     case .spare: settings.spare > 0 ? "\(settings.spare)" : nil
     case .outstanding: settings.maxOutstanding > 1 ? "\(settings.maxOutstanding)" : nil
     case .order: settings.keepsOrder ? nil : "any"
-    case .voteWait: configuration.voteWait > .seconds(0) ? configuration.voteWait.text : nil
+    case .maxPrepareDelay: configuration.voteWait > .seconds(0) ? configuration.voteWait.text : nil
     case .clock: settings.clockBound?.text
     case .skew: configuration.skew > .seconds(0) ? configuration.skew.text : nil
-    case .timerSpread: configuration.timerSpread == 5 ? nil : "\(configuration.timerSpread)%"
+    case .timerJitter: configuration.timerSpread == 5 ? nil : "\(configuration.timerSpread)%"
     case .auth: settings.usesMACs ? "macs" : nil
     case .requests: settings.usesMACs && settings.signsRequests ? "signed" : nil
     case .keyRefresh:
@@ -302,7 +302,7 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
 
   /// Returns the setting's value in a configuration as text, even if it is the default value.
   package func text(in configuration: Configuration) -> String {
-    if let explicitValue = writtenValue(in: configuration) { return explicitValue }
+    if let explicitValue = serialisedValue(in: configuration) { return explicitValue }
     let settings: Settings = configuration.settings
     return switch self {
     case .protocol: settings.protocol.rawValue
@@ -312,9 +312,9 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
     case .spare: "0"
     case .outstanding: "1"
     case .order: "kept"
-    case .voteWait, .skew: "0ms"
+    case .maxPrepareDelay, .skew: "0ms"
     case .clock: "off"
-    case .timerSpread: "5%"
+    case .timerJitter: "5%"
     case _ where inapplicableReason(in: settings.protocol) != nil: "none"
     case .auth: "signatures"
     case .requests: settings.requestsUseMACs ? "macs" : "signed"
@@ -328,12 +328,12 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
 
   /// Returns the optimisation settings that differ from their defaults in `configuration`.
   package static func optimisations(in configuration: Configuration) -> [Setting] {
-    optimisations.filter { $0.writtenValue(in: configuration) != nil }
+    optimisations.filter { $0.serialisedValue(in: configuration) != nil }
   }
 
   /// Returns a copy of the configuration with this setting parsed from `text`.
-  package func set(
-    to text: String, in configuration: Configuration
+  package func applyingValue(
+    _ text: String, to configuration: Configuration
   ) throws(LanguageError) -> Configuration {
     try Configuration(parsing: "\(keyword)=\(text)", base: configuration)
   }
@@ -348,7 +348,7 @@ extension Setting {
     }
     return switch self {
     case .protocol, .faults, .replicas, .timeout, .clientTimeout, .seed, .clients, .latency,
-      .scheme, .timerSpread, .heartbeat, .without:
+      .scheme, .timerJitter, .heartbeat, .without:
       nil
     case .checkpointInterval, .logSize, .proposalWindow:
       "it takes no checkpoints and does not limit sequence numbers"
@@ -357,7 +357,7 @@ extension Setting {
     case .idle: "use `heartbeat=500ms` to make an idle leader send heartbeats"
     case .spare: "reconfiguration is implemented only for PBFT"
     case .outstanding, .order: "each client has one request outstanding"
-    case .voteWait: "votes go to one replica only"
+    case .maxPrepareDelay: "votes go to one replica only"
     case .clock, .skew: "its proposals carry no clock reading"
     case .auth, .requests, .keyRefresh: "MACs are implemented only for PBFT"
     case .tentative: "tentative execution is implemented only for PBFT"

@@ -16,7 +16,7 @@ extension Unicode.Scalar {
 extension String {
   /// The text as one line that is safe to print to a terminal, with control characters other than
   /// the tab escaped as `\n` or `\u{001B}`.
-  package var escapingControls: String {
+  package var escapingControlCharacters: String {
     // Fast path: most lines contain only printable ASCII.
     if utf8.allSatisfy({ (0x20..<0x7f).contains($0) }) { return self }
     var escaped = String.UnicodeScalarView()

@@ -6,7 +6,7 @@ enum TextEncoding: Hashable, Sendable {
 
   /// The number of leading bytes needed to recognise a file's encoding, or a non-text format such
   /// as PDF.
-  static let signatureLength: Int = 5
+  static let magicNumberLength: Int = 5
 
   /// The replacement for bytes that cannot be decoded.
   ///

@@ -5,7 +5,7 @@ package func pluralised(_ count: Int, _ noun: String) -> String {
 
 extension [String] {
   /// The items as a list in a sentence: `R0, R1 and R2`.
-  package func listed(with conjunction: String = "and") -> String {
+  package func joinedAsList(with conjunction: String = "and") -> String {
     guard let last, count > 1 else { return joined() }
     return dropLast().joined(separator: ", ") + " \(conjunction) " + last
   }

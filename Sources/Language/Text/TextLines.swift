@@ -20,7 +20,7 @@ package struct TextLines: Sequence, IteratorProtocol, Sendable {
 
   /// Whether a line holds no command: it is empty, a comment or a Markdown fence.
   package static func isBlankOrComment(_ line: String) -> Bool {
-    let command: Substring.UnicodeScalarView = Typography.command(in: line)
+    let command: Substring.UnicodeScalarView = TextNormalizer.command(in: line)
     return command.isEmpty || command.first == "#" || command.first == "＃"
   }
 }

@@ -39,7 +39,7 @@ package struct TextReader: Sendable {
     // Choose the encoding as soon as a whole line has arrived, however short it is, because an
     // interactive user is waiting for a response.
     let hasCompleteLine: Bool = buffer.last == 0x0A && buffer.first ?? 0 < 0xFE
-    if encoding == nil, buffer.count >= TextEncoding.signatureLength || hasCompleteLine {
+    if encoding == nil, buffer.count >= TextEncoding.magicNumberLength || hasCompleteLine {
       try chooseEncoding()
     }
   }
@@ -70,7 +70,7 @@ package struct TextReader: Sendable {
     if line.count > maxLineLength { throw .lineTooLong(line: lineNumber + 1, limit: maxLineLength) }
     guard endingLength != nil || (isFinished && !line.isEmpty) else { return nil }
     if !scanner.isASCII, !Windows1252.isUTF8(line) {
-      line = Windows1252.repair(line, commandLength: scanner.commentStart ?? line.count)[...]
+      line = Windows1252.convertToUTF8(line, commandLength: scanner.commentStart ?? line.count)[...]
       isUTF8 = false
     }
     lineStart += scanner.scannedByteCount

@@ -14,10 +14,10 @@ enum Windows1252 {
   /// The line is decoded as Windows-1252 if it looks like that encoding; otherwise its invalid
   /// bytes are replaced. The guess uses only the first `commandLength` bytes, which exclude any
   /// trailing comment.
-  static func repair(_ line: ArraySlice<UInt8>, commandLength: Int) -> [UInt8] {
+  static func convertToUTF8(_ line: ArraySlice<UInt8>, commandLength: Int) -> [UInt8] {
     let command: ArraySlice<UInt8> = line.prefix(commandLength)
-    let hasUTF8Letters: Bool = command.contains { $0 >= 0x80 } && isUTF8(command)
-    if hasUTF8Letters || !looksLikeWindows1252(command) { return substitutingErrors(in: line) }
+    let isMultibyteUTF8: Bool = command.contains { $0 >= 0x80 } && isUTF8(command)
+    if isMultibyteUTF8 || !looksLikeWindows1252(command) { return replacingInvalidUTF8(in: line) }
     var output: [UInt8] = []
     output.reserveCapacity(3 * line.count)
     for byte in line {
@@ -51,7 +51,7 @@ enum Windows1252 {
     for byte in bytes {
       // In UTF-8, most Western accented letters begin with C3, and dashes and curly quotes with E2
       // 80.
-      let continuesUTF8: Bool =
+      let looksLikeUTF8: Bool =
         (previousByte == 0xC3 && (0x80..<0xC0).contains(byte))
         || (previousByte == 0xE2 && byte == 0x80)
       if byte < 0x80 {
@@ -59,13 +59,13 @@ enum Windows1252 {
       } else if !isPunctuation(byte) {
         nonASCIIRunLength += 1
       }
-      if continuesUTF8 || nonASCIIRunLength > maxNonASCIIRunLength { return false }
+      if looksLikeUTF8 || nonASCIIRunLength > maxNonASCIIRunLength { return false }
       previousByte = byte
     }
     return true
   }
 
-  private static func substitutingErrors(in line: ArraySlice<UInt8>) -> [UInt8] {
+  private static func replacingInvalidUTF8(in line: ArraySlice<UInt8>) -> [UInt8] {
     var output: [UInt8] = []
     var bytes: ArraySlice<UInt8>.Iterator = line.makeIterator()
     var decoder: UTF8 = UTF8()

@@ -42,8 +42,8 @@ extension Client {
       }
       adopt(proof.members)
     }
-    let values = Values(.n, settings.members.since.number, .view, view.number)
-    guard view.epoch > previousEpoch else { return .nothingNew(.epochProof, values) }
+    let reportedValues = Values(.n, settings.members.since.number, .view, view.number)
+    guard view.epoch > previousEpoch else { return .nothingNew(.epochProof, reportedValues) }
     effects.report(.accepted(.repliesOfEpoch, Values(.view, view.number)))
     effects.observe(.epoch(settings.members))
     // Resend the outstanding requests and count replies afresh. No request can execute twice,
@@ -51,7 +51,7 @@ extension Client {
     for request in [outstandingRequest].compactMap(\.self) + pipelinedRequests.map(\.request) {
       effects.append(.broadcast(retransmission(of: request)))
     }
-    return .accepted(.epochProof, values)
+    return .accepted(.epochProof, reportedValues)
   }
 
   /// Switches to a new membership.

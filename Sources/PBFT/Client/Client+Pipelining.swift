@@ -24,17 +24,17 @@ extension Client {
   }
 
   @inline(__always)
-  func indexOfPipelined(_ t: Timestamp) -> Int? {
+  func pipelinedRequestIndex(_ t: Timestamp) -> Int? {
     pipelinedRequests.firstIndex { $0.request.timestamp == t }
   }
 
   /// The replies received so far for `request`, which must be outstanding.
   subscript(repliesTo request: Request) -> [Reply] {
     @inline(__always) get {
-      indexOfPipelined(request.timestamp).map { pipelinedRequests[$0].replies } ?? replies
+      pipelinedRequestIndex(request.timestamp).map { pipelinedRequests[$0].replies } ?? replies
     }
     @inline(__always) _modify {
-      if let index = indexOfPipelined(request.timestamp) {
+      if let index = pipelinedRequestIndex(request.timestamp) {
         yield &pipelinedRequests[index].replies
       } else {
         yield &replies

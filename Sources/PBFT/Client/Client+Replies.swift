@@ -25,13 +25,15 @@ extension Client {
     let matchingGroup: ReplyGroup = replyGroup(of: reply, among: self[repliesTo: request])
     if matchingGroup.isEnough { accept(matchingGroup.replies, to: request, &effects) }
     return settings.protocol == .pbft
-      ? .repliesCounted(matchingGroup) : .leaderReply(reply.timestamp, isFirst: true)
+      ? .repliesCounted(matchingGroup) : .replyFromLeader(reply.timestamp, isFirst: true)
   }
 
   @inline(__always)
   private func request(answeredBy reply: Reply) -> Request? {
     guard reply.client == id else { return nil }
-    if let index = indexOfPipelined(reply.timestamp) { return pipelinedRequests[index].request }
+    if let index = pipelinedRequestIndex(reply.timestamp) {
+      return pipelinedRequests[index].request
+    }
     return reply.timestamp == outstandingRequest?.timestamp || isOff(.replyCurrent)
       ? outstandingRequest : nil
   }
@@ -40,7 +42,7 @@ extension Client {
   private func resultOfUnexpectedReply(_ reply: Reply) -> RuleResult {
     let t: Timestamp = reply.timestamp
     let isLate: Bool = reply.client == id && t <= lastTimestamp
-    if isLate, settings.protocol.toleratesOnlyCrashes { return .leaderReply(t, isFirst: false) }
+    if isLate, settings.protocol.toleratesOnlyCrashes { return .replyFromLeader(t, isFirst: false) }
     return .unexpectedReply(
       t, awaited: outstandingRequest?.timestamp ?? Timestamp(0), isRedundant: isLate)
   }
@@ -78,7 +80,7 @@ extension Client {
   /// queued request.
   mutating func accept(_ matchingReplies: [Reply], to request: Request, _ effects: inout [Effect]) {
     let (t, r) = (request.timestamp, matchingReplies[0].result)
-    if let index = indexOfPipelined(t) {
+    if let index = pipelinedRequestIndex(t) {
       pipelinedRequests.remove(at: index)
     } else {
       assert(request == outstandingRequest)

@@ -85,17 +85,19 @@ extension Client {
   {
     let receivedReplies: [Reply] = self[repliesTo: request]
     let replier: ReplicaID = settings.replier(for: request.timestamp, of: id)
-    let values: Values = Values(.timestamp, request.timestamp.number, .replica, replier.index)
+    let reportedValues: Values = Values(
+      .timestamp, request.timestamp.number, .replica, replier.index)
     // The client checks the single full result against the other replicas' digests (§5.1).
     if let fullReply = receivedReplies.first(where: {
       !$0.isDigest && ($0.hasSameResult(as: quorumGroup.replies[0]) || isOff(.digestReply))
     }) {
       guard quorumGroup.replies.contains(where: \.isDigest) else { return quorumGroup.replies }
-      if !isOff(.digestReply) { effects.report(.accepted(.digestReply, values)) }
+      if !isOff(.digestReply) { effects.report(.accepted(.digestReply, reportedValues)) }
       return [fullReply] + quorumGroup.replies.filter { $0 != fullReply }
     }
     let replierSentWrongResult: Bool = receivedReplies.contains { $0.replica == replier }
-    effects.report(RuleResult(.digestReply, replierSentWrongResult ? .refused : .notYet, values))
+    effects.report(
+      RuleResult(.digestReply, replierSentWrongResult ? .refused : .notYet, reportedValues))
     return nil
   }
 
@@ -133,10 +135,10 @@ extension Client {
     }
     let largestGroupSize: Int =
       replies.map { replyGroup(of: $0, among: replies).replies.count }.max() ?? 0
-    let values: Values = Values(
+    let reportedValues: Values = Values(
       .timestamp, request.timestamp.number, .have, largestGroupSize, .need,
       settings.voteThresholds.quorum)
-    effects.report(.refused(.readQuorum, values))
+    effects.report(.refused(.readQuorum, reportedValues))
     isReading = false
     replies.removeAll()
     return true

@@ -200,6 +200,9 @@ extension Settings {
 }
 
 extension Signed {
+  @available(*, deprecated, renamed: "hasDigitalSignature")
+  public var isSigned: Bool { hasDigitalSignature }
+
   @available(*, deprecated, renamed: "isFromClaimedSender")
   public var isOfAuthor: Bool { isFromClaimedSender }
 }

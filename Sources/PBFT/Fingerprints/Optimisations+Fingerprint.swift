@@ -9,7 +9,7 @@ extension MACState: Fingerprintable {
 extension OptimisationState: Fingerprintable {
   func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(
-      tentativeExecution, tentativeState, rolledBackExecution, minExecutedForReads, pendingReads,
+      tentativeExecution, tentativeState, rolledBackExecution, readBarrierSequence, pendingReads,
       forwardedDecisions)
     fingerprint.combine(executedBatches.count)
     for entry in executedBatches {

@@ -6,14 +6,14 @@ extension Replica: Fingerprintable {
     fingerprint.combine(id, settings, Int(reporting.rawValue))
     fingerprint.combine(view, isActive, enteredView)
     fingerprint.combine(
-      fingerprint.usesLegacyLayout ? lastExecutionView.number : consecutiveTimeouts)
+      fingerprint.usesLegacyHashing ? lastExecutionView.number : consecutiveTimeouts)
     fingerprint.combine(log, lastExecuted, lastAssigned, state, waitingRequests)
     fingerprint.combine(stableProof, deferredStableProof, ownCheckpoints, checkpoints)
     fingerprint.combine(viewChanges, newView, bufferedMessages, transfer)
-    fingerprint.combine(viewChangeTimer, resendToken, idleToken, lastTimerToken)
-    fingerprint.combine(progressAtResendTimerStart, isBehind, periodsWithoutProgress)
-    if epochState.sendersAboveWindow != 0, !fingerprint.usesLegacyLayout {
-      fingerprint.combine(Int(epochState.sendersAboveWindow))
+    fingerprint.combine(viewChangeTimer, resendTimerToken, idleTimerToken, lastTimerToken)
+    fingerprint.combine(progressAtResendTimerStart, isBehind, resendTimeoutsWithoutProgress)
+    if epochState.votersAboveHighWatermark != 0, !fingerprint.usesLegacyHashing {
+      fingerprint.combine(Int(epochState.votersAboveHighWatermark))
     }
     if hasRequestedCatchUp { fingerprint.combine("asked", epochState.replicasAskedForProofs) }
     if !epochState.deferredProofs.isEmpty { fingerprint.combine(epochState.deferredProofs) }
@@ -23,8 +23,8 @@ extension Replica: Fingerprintable {
       fingerprint.combine(macState, signer.authenticator, keyCounter)
       fingerprint.combine(
         keyRefreshState.value.timerToken, keyRefreshState.value.newKeyCounters,
-        keyRefreshState.value.stalledAtSequence,
-        keyRefreshState.value.pendingStatusReceivers)
+        keyRefreshState.value.lastExecutedWhenStalled,
+        keyRefreshState.value.statusRetryRecipients)
     }
     if settings.hasOptimisations { fingerprint.combine(optimisationState.value) }
   }

@@ -12,11 +12,11 @@ extension Replica {
     var fingerprint = Fingerprint()
     fingerprint.combine(id, settings, view, enteredView)
     fingerprint.combine(lastExecuted, lastAssigned, log.lowWatermark, log.windowSize)
-    fingerprint.combine(state, waitingRequests, Int(epochState.sendersAboveWindow))
-    fingerprint.combine(isActive, isBehind, !resendToken.isNil, !idleToken.isNil)
+    fingerprint.combine(state, waitingRequests, Int(epochState.votersAboveHighWatermark))
+    fingerprint.combine(isActive, isBehind, !resendTimerToken.isNil, !idleTimerToken.isNil)
     // If the replica has made progress, this counter is about to be reset, so its value is
     // irrelevant.
-    fingerprint.combine(hasProgressed ? 0 : periodsWithoutProgress)
+    fingerprint.combine(hasProgressed ? 0 : resendTimeoutsWithoutProgress)
     switch viewChangeTimer?.purpose {
     case nil: fingerprint.combine(0)
     case .newView: fingerprint.combine(1)
@@ -36,8 +36,8 @@ extension Replica {
       fingerprint.combine(macState, signer.authenticator, keyCounter)
       fingerprint.combine(
         keyRefreshState.value.timerToken != nil, keyRefreshState.value.newKeyCounters,
-        keyRefreshState.value.stalledAtSequence,
-        keyRefreshState.value.pendingStatusReceivers)
+        keyRefreshState.value.lastExecutedWhenStalled,
+        keyRefreshState.value.statusRetryRecipients)
     }
     if settings.hasOptimisations { fingerprint.combine(optimisationState.value) }
     var sum = fingerprint.bits

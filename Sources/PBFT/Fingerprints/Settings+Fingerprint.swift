@@ -8,7 +8,7 @@ extension RuleSet: Fingerprintable {
   /// Adding a rule shifts the raw values of later rules, but existing fingerprints must not change.
   public func combine(into fingerprint: inout Fingerprint) {
     var rulesToHash: RuleSet = self
-    if fingerprint.usesLegacyLayout { rulesToHash.remove(.reconnect) }
+    if fingerprint.usesLegacyHashing { rulesToHash.remove(.reconnect) }
     fingerprint.combine(!rulesToHash.isEmpty)
     if rulesToHash.isEmpty { return }
     for rule in Rule.allCases where rulesToHash.contains(rule) {
@@ -29,9 +29,9 @@ extension Settings: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(cluster, checkpointInterval, logSize, assignAhead, batchSize)
     fingerprint.combine(viewChangeTimeout, clientTimeout, rulesOff, primaries, idleInterval)
-    // Fingerprints in sessions saved by release 0.2 omit `compatibility`, and must still match. So
+    // Fingerprints in sessions saved by release 0.2 omit `emulatedRelease`, and must still match. So
     // only compatibility with release 0.1 (`.first`) affects the hash.
-    if compatibility == .first, !fingerprint.usesLegacyLayout {
+    if emulatedRelease == .first, !fingerprint.usesLegacyHashing {
       fingerprint.combine(Release.first.commitHash)
     }
     if spare > 0 { fingerprint.combine(spare) }

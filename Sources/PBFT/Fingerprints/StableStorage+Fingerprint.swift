@@ -3,7 +3,7 @@ extension StableStorage: Fingerprintable {
     fingerprint.combine(view, isActive, viewChange, newView)
     // Fingerprints in saved sessions must still match. Release 0.1 hashed `lastExecutionView` here,
     // and later releases hash the constant `View(0)` in its place.
-    fingerprint.combine(fingerprint.usesLegacyLayout ? lastExecutionView : View(0))
+    fingerprint.combine(fingerprint.usesLegacyHashing ? lastExecutionView : View(0))
     fingerprint.combine(stableProof, checkpoints, entries)
     if !epochProofs.isEmpty { fingerprint.combine(epochProofs) }
     // Include the stored state of a VR or Multi-Paxos replica.

@@ -45,9 +45,11 @@ public struct Log: Hashable, Sendable {
   }
 
   @inline(__always)
-  func hasSlot(_ n: SequenceNumber) -> Bool { indexAssumingNoGaps(n) != nil || hasSlotAfterGap(n) }
+  func hasSlot(_ n: SequenceNumber) -> Bool {
+    indexAssumingNoGaps(n) != nil || hasSlotByLinearSearch(n)
+  }
 
-  private func hasSlotAfterGap(_ n: SequenceNumber) -> Bool {
+  private func hasSlotByLinearSearch(_ n: SequenceNumber) -> Bool {
     slots.last { $0.sequence <= n }?.sequence == n
   }
 
@@ -74,14 +76,14 @@ public struct Log: Hashable, Sendable {
   var sequenceNumbers: [SequenceNumber] { slots.map(\.sequence) }
 
   /// Discards everything up to a stable checkpoint and moves the watermarks (§4.3).
-  mutating func advance(to stableSequence: SequenceNumber) {
+  mutating func advanceWatermarks(to stableSequence: SequenceNumber) {
     guard stableSequence > lowWatermark else { return }
     slots.removeSubrange(..<(slots.firstIndex { $0.sequence > stableSequence } ?? slots.count))
     lowWatermark = stableSequence
   }
 
   /// Saves the certificate of each prepared slot, for later VIEW-CHANGEs (§4.4).
-  mutating func keepCertificates(in settings: Settings) {
+  mutating func savePreparedCertificates(in settings: Settings) {
     for index in slots.indices { slots[index].keepCertificate(in: settings) }
   }
 

@@ -186,7 +186,7 @@ public struct StableStorage: Hashable, Sendable {
   ///
   /// A PBFT replica keeps nothing. A VR replica keeps at most its view and the number of recoveries
   /// that it has started (VR Revisited §4.3).
-  package func erased(under settings: Settings) -> StableStorage {
+  package func afterDiskLoss(under settings: Settings) -> StableStorage {
     guard settings.protocol.toleratesOnlyCrashes else { return StableStorage() }
     let keepsView: Bool =
       settings.protocol.hasRecovery && !settings.rulesOff.contains(.viewSurvives)
@@ -204,13 +204,13 @@ public struct StableStorage: Hashable, Sendable {
     case .prePrepared(let prePrepare, let batch): accept(prePrepare, batch)
     case .prepared(let proof, let batch): storeCertificate(proof, batch)
     case .committed(let prePrepare, let commits, let batch):
-      let index = indexInsertingEntry(for: prePrepare.sequence)
+      let index = findOrInsertEntry(for: prePrepare.sequence)
       add(batch, at: index)
       entries[index].committedBatch = CommittedBatch(
         prePrepare: prePrepare, commits: commits, batch: batch)
       if !batch.isNull { lastExecutionView = max(lastExecutionView, prePrepare.view) }
     case .decided(let sequence, let batch):
-      let index = indexInsertingEntry(for: sequence)
+      let index = findOrInsertEntry(for: sequence)
       add(batch, at: index)
       entries[index].forwardedBatch = batch
     case .viewChange(let viewChange):
@@ -249,14 +249,15 @@ public struct StableStorage: Hashable, Sendable {
   }
 
   private mutating func accept(_ prePrepare: PrePrepare, _ batch: Batch?) {
-    let index = indexInsertingEntry(for: prePrepare.sequence)
+    let index = findOrInsertEntry(for: prePrepare.sequence)
     if let batch { add(batch, at: index) }
     if let storedPrePrepare = entries[index].acceptedPrePrepare,
       storedPrePrepare.view > prePrepare.view
     {
       return
     }
-    if let storedPrePrepare = entries[index].acceptedPrePrepare, !storedPrePrepare.isSigned,
+    if let storedPrePrepare = entries[index].acceptedPrePrepare,
+      !storedPrePrepare.hasDigitalSignature,
       storedPrePrepare.digest != prePrepare.digest
     {
       entries[index].replacedDigests.removeAll {
@@ -269,7 +270,7 @@ public struct StableStorage: Hashable, Sendable {
   }
 
   private mutating func storeCertificate(_ proof: PreparedProof, _ batch: Batch?) {
-    let index = indexInsertingEntry(for: proof.sequence)
+    let index = findOrInsertEntry(for: proof.sequence)
     if let batch { add(batch, at: index) }
     if let storedProof = entries[index].preparedProof, storedProof.view >= proof.view { return }
     entries[index].preparedProof = proof
@@ -280,7 +281,7 @@ public struct StableStorage: Hashable, Sendable {
   }
 
   /// Returns the index of the entry for n, inserting an empty entry if needed.
-  private mutating func indexInsertingEntry(for n: SequenceNumber) -> Int {
+  private mutating func findOrInsertEntry(for n: SequenceNumber) -> Int {
     let index = entries.firstIndex { $0.sequence >= n } ?? entries.count
     if index == entries.count || entries[index].sequence != n {
       entries.insert(Entry(sequence: n), at: index)

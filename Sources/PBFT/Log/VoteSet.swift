@@ -30,13 +30,13 @@ struct VoteSet: Hashable, Sendable {
       if count == 0 { content = .unanimous(vote) }
       packedArrivalOrder |= UInt64(vote.replica.number) &<< UInt64(4 &* count)
     } else {
-      appendIndividually(vote)
+      appendToVoteArray(vote)
     }
     senderMask |= 1 &<< UInt16(vote.replica.number)
     count += 1
   }
 
-  private mutating func appendIndividually(_ vote: Vote) {
+  private mutating func appendToVoteArray(_ vote: Vote) {
     content = .mixed(self + [vote])
     packedArrivalOrder = 0
   }

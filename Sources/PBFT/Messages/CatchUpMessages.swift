@@ -86,7 +86,9 @@ public struct Fetch: Signed {
   public init(_ item: FetchItem, replica: ReplicaID, by signer: Signer) {
     self.item = item
     self.replica = replica
-    signature = signer.sign(as: .replica(replica), in: nil) { .fetchOrData("FETCH", item, replica) }
+    signature = signer.sign(as: .replica(replica), in: nil) {
+      .fetchOrDataMessage("FETCH", item, replica)
+    }
   }
 }
 
@@ -117,6 +119,8 @@ public struct DataMessage: Signed {
     self.item = item
     self.content = content
     self.replica = replica
-    signature = signer.sign(as: .replica(replica), in: nil) { .fetchOrData("DATA", item, replica) }
+    signature = signer.sign(as: .replica(replica), in: nil) {
+      .fetchOrDataMessage("DATA", item, replica)
+    }
   }
 }

@@ -89,7 +89,8 @@ extension Encoder {
   }
 
   /// Encodes a FETCH message or the DATA message that answers it.
-  static func fetchOrData(_ tag: String, _ item: FetchItem, _ replica: ReplicaID) -> Encoder {
+  static func fetchOrDataMessage(_ tag: String, _ item: FetchItem, _ replica: ReplicaID) -> Encoder
+  {
     var encoder: Encoder = Encoder(tag: tag)
     switch item {
     case .batch: encoder.append("batch")

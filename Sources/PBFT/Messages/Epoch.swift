@@ -34,7 +34,7 @@ public struct EpochProof: Hashable, Sendable {
   {
     let startProof = startingCheckpoint(after: earlierMemberships)
     let validCheckpoints = checkpoints.filter {
-      $0.isFromClaimedSender && $0.isSigned && $0.isVote(of: previousMembers)
+      $0.isFromClaimedSender && $0.hasDigitalSignature && $0.isFromMember(of: previousMembers)
         && $0.sequence == startProof.sequence
         && $0.digest == startProof.digest
     }

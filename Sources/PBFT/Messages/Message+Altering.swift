@@ -26,67 +26,81 @@ extension Message {
   /// message does not support is ignored.
   public func altered(_ change: Change?, by signer: Signer) -> Message {
     switch self {
-    case .request(let m):
-      .request(Request(m.operation, timestamp: m.timestamp, client: m.client, by: signer))
-    case .prePrepare(let m, let batch):
-      .prePrepare(m.altered(change, by: signer), change?.batch ?? batch)
-    case .prepare(let m): .prepare(m.altered(change, by: signer))
-    case .commit(let m):
+    case .request(let original):
+      .request(
+        Request(
+          original.operation, timestamp: original.timestamp, client: original.client, by: signer))
+    case .prePrepare(let original, let batch):
+      .prePrepare(original.altered(change, by: signer), change?.batch ?? batch)
+    case .prepare(let original): .prepare(original.altered(change, by: signer))
+    case .commit(let original):
       .commit(
         Commit(
-          view: change?.view ?? m.view, sequence: change?.sequence ?? m.sequence,
-          digest: change?.digest ?? m.digest, replica: change?.sender ?? m.replica, by: signer))
-    case .reply(let m):
+          view: change?.view ?? original.view, sequence: change?.sequence ?? original.sequence,
+          digest: change?.digest ?? original.digest, replica: change?.sender ?? original.replica,
+          by: signer))
+    case .reply(let original):
       .reply(
         Reply(
-          m.kind, view: change?.view ?? m.view, timestamp: m.timestamp, client: m.client,
-          replica: change?.sender ?? m.replica,
-          result: change?.result.map { m.isDigest ? Reply.digest(of: $0) : $0 } ?? m.result,
-          isDigest: m.isDigest, version: m.version, by: signer))
-    case .checkpoint(let m): .checkpoint(m.altered(change, by: signer))
-    case .viewChange(let m): .viewChange(m.altered(change, by: signer))
-    case .newView(let m):
+          original.kind, view: change?.view ?? original.view, timestamp: original.timestamp,
+          client: original.client,
+          replica: change?.sender ?? original.replica,
+          result: change?.result.map { original.isDigest ? Reply.digest(of: $0) : $0 }
+            ?? original.result,
+          isDigest: original.isDigest, version: original.version, by: signer))
+    case .checkpoint(let original): .checkpoint(original.altered(change, by: signer))
+    case .viewChange(let original): .viewChange(original.altered(change, by: signer))
+    case .newView(let original):
       .newView(
         NewView(
-          view: change?.view ?? m.view, viewChanges: m.viewChanges, prePrepares: m.prePrepares,
-          replica: change?.sender ?? m.replica, by: signer))
-    case .status(let m):
+          view: change?.view ?? original.view, viewChanges: original.viewChanges,
+          prePrepares: original.prePrepares,
+          replica: change?.sender ?? original.replica, by: signer))
+    case .status(let original):
       .status(
         Status(
-          view: change?.view ?? m.view, isActive: m.isActive, lowWatermark: m.lowWatermark,
-          lastExecuted: m.lastExecuted, lacks: m.missing, periods: m.periodsWithoutProgress,
-          replica: change?.sender ?? m.replica, by: signer))
-    case .fetch(let m):
-      .fetch(Fetch(m.item.altered(change), replica: change?.sender ?? m.replica, by: signer))
-    case .data(let m):
+          view: change?.view ?? original.view, isActive: original.isActive,
+          lowWatermark: original.lowWatermark,
+          lastExecuted: original.lastExecuted, lacks: original.missing,
+          periods: original.periodsWithoutProgress,
+          replica: change?.sender ?? original.replica, by: signer))
+    case .fetch(let original):
+      .fetch(
+        Fetch(
+          original.item.altered(change), replica: change?.sender ?? original.replica, by: signer))
+    case .data(let original):
       .data(
         DataMessage(
-          m.item.altered(change), m.content, replica: change?.sender ?? m.replica, by: signer))
-    case .epoch(let m):
+          original.item.altered(change), original.content,
+          replica: change?.sender ?? original.replica, by: signer))
+    case .epoch(let original):
       .epoch(
         Epoch(
-          m.number, proofs: m.proofs,
-          sender: change?.sender.map { .replica($0) } ?? m.sender, by: signer))
-    case .benign(let m): .benign(m.altered(change, by: signer))
-    case .read(let m):
+          original.number, proofs: original.proofs,
+          sender: change?.sender.map { .replica($0) } ?? original.sender, by: signer))
+    case .benign(let original): .benign(original.altered(change, by: signer))
+    case .read(let original):
       .read(
         ReadRequest(
           Request(
-            m.request.operation, timestamp: m.request.timestamp, client: m.request.client,
+            original.request.operation, timestamp: original.request.timestamp,
+            client: original.request.client,
             by: signer),
-          wantsFullReplies: m.wantsFullReplies))
-    case .viewChangeAck(let m):
+          wantsFullReplies: original.wantsFullReplies))
+    case .viewChangeAck(let original):
       .viewChangeAck(
         ViewChangeAck(
-          view: change?.view ?? m.view, subject: m.subject, digest: change?.digest ?? m.digest,
-          replica: change?.sender ?? m.replica, by: signer))
-    case .newKey(let m):
-      .newKey(NewKey(counter: m.counter, replica: change?.sender ?? m.replica, by: signer))
-    case .decided(let m):
+          view: change?.view ?? original.view, subject: original.subject,
+          digest: change?.digest ?? original.digest,
+          replica: change?.sender ?? original.replica, by: signer))
+    case .newKey(let original):
+      .newKey(
+        NewKey(counter: original.counter, replica: change?.sender ?? original.replica, by: signer))
+    case .decided(let original):
       .decided(
         Decided(
-          sequence: change?.sequence ?? m.sequence, batch: change?.batch ?? m.batch,
-          replica: change?.sender ?? m.replica, in: m.epoch, by: signer))
+          sequence: change?.sequence ?? original.sequence, batch: change?.batch ?? original.batch,
+          replica: change?.sender ?? original.replica, in: original.epoch, by: signer))
     }
   }
 

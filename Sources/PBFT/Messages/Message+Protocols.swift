@@ -55,7 +55,7 @@ extension Message.Kind {
   }
 
   /// The messages that PBFT uses only with MACs or the optimisations of section 5.
-  package static let optimisationKinds: [Message.Kind] = [.read, .viewChangeAck, .newKey, .decided]
+  package static let optionalPBFTKinds: [Message.Kind] = [.read, .viewChangeAck, .newKey, .decided]
 
   /// The purpose of a message kind in a protocol.
   ///

@@ -21,7 +21,7 @@ extension Message {
   package func signatureCheck(in directory: KeyDirectory) -> SignatureCheck? {
     guard authenticator.isEmpty else { return nil }
     return signedContent.map {
-      directory.repeatCheck(of: signature, over: $0, claiming: KeyName(author, epoch: keyEpoch))
+      directory.reverifySignature(of: signature, over: $0, claiming: KeyID(author, epoch: keyEpoch))
     }
   }
 
@@ -37,33 +37,46 @@ extension Message {
   package func macChecks(in directory: KeyDirectory) -> [MACCheck] {
     guard let content = signedContent else { return [] }
     let client: ClientID? = if case .reply(let reply) = self { reply.client } else { nil }
-    return directory.repeatMACChecks(
-      of: signature, over: content, claiming: KeyName(author, epoch: keyEpoch), client: client)
+    return directory.reverifyMACs(
+      of: signature, over: content, claiming: KeyID(author, epoch: keyEpoch), client: client)
   }
 
   private var signedContent: Encoder? {
     switch self {
-    case .request(let m): Request.signedContent(m.operation, m.timestamp, m.client)
-    case .prePrepare(let m, _): .vote("PRE-PREPARE", m.view, m.sequence, m.digest, m.replica)
-    case .prepare(let m): .vote("PREPARE", m.view, m.sequence, m.digest, m.replica)
-    case .commit(let m): .vote("COMMIT", m.view, m.sequence, m.digest, m.replica)
-    case .checkpoint(let m):
-      .vote("CHECKPOINT", View(0, in: m.epoch), m.sequence, m.digest, m.replica)
-    case .reply(let m):
-      .reply(m.view, m.timestamp, m.client, m.replica, m.result, m.kind, m.isDigest, m.version)
-    case .viewChange(let m): ViewChange.signedContent(m.view, m.evidence, m.replica)
-    case .newView(let m): .newView(m.view, m.viewChanges, m.prePrepares, m.replica)
-    case .status(let m):
+    case .request(let message):
+      Request.signedContent(message.operation, message.timestamp, message.client)
+    case .prePrepare(let message, _):
+      .vote("PRE-PREPARE", message.view, message.sequence, message.digest, message.replica)
+    case .prepare(let message):
+      .vote("PREPARE", message.view, message.sequence, message.digest, message.replica)
+    case .commit(let message):
+      .vote("COMMIT", message.view, message.sequence, message.digest, message.replica)
+    case .checkpoint(let message):
+      .vote(
+        "CHECKPOINT", View(0, in: message.epoch), message.sequence, message.digest, message.replica)
+    case .reply(let message):
+      .reply(
+        message.view, message.timestamp, message.client, message.replica, message.result,
+        message.kind, message.isDigest, message.version)
+    case .viewChange(let message):
+      ViewChange.signedContent(message.view, message.evidence, message.replica)
+    case .newView(let message):
+      .newView(message.view, message.viewChanges, message.prePrepares, message.replica)
+    case .status(let message):
       .status(
-        m.view, m.isActive, m.lowWatermark, m.lastExecuted, m.missing, m.periodsWithoutProgress,
-        m.replica)
-    case .fetch(let m): .fetchOrData("FETCH", m.item, m.replica)
-    case .data(let m): .fetchOrData("DATA", m.item, m.replica)
-    case .epoch(let m): .epoch(m.number, m.proofs, m.sender)
-    case .read(let m): Message.request(m.request).signedContent
-    case .viewChangeAck(let m): .viewChangeAck(m.view, m.subject, m.digest, m.replica)
-    case .newKey(let m): .newKey(m.counter, m.replica)
-    case .decided(let m): .vote("DECIDED", View(0, in: m.epoch), m.sequence, m.digest, m.replica)
+        message.view, message.isActive, message.lowWatermark, message.lastExecuted, message.missing,
+        message.periodsWithoutProgress,
+        message.replica)
+    case .fetch(let message): .fetchOrDataMessage("FETCH", message.item, message.replica)
+    case .data(let message): .fetchOrDataMessage("DATA", message.item, message.replica)
+    case .epoch(let message): .epoch(message.number, message.proofs, message.sender)
+    case .read(let message): Message.request(message.request).signedContent
+    case .viewChangeAck(let message):
+      .viewChangeAck(message.view, message.subject, message.digest, message.replica)
+    case .newKey(let message): .newKey(message.counter, message.replica)
+    case .decided(let message):
+      .vote(
+        "DECIDED", View(0, in: message.epoch), message.sequence, message.digest, message.replica)
     case .benign: nil
     }
   }

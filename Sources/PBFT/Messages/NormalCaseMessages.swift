@@ -117,7 +117,7 @@ public struct Checkpoint: Signed {
 extension Checkpoint {
   /// Returns whether the claimed sender is one of `members`, and the CHECKPOINT has the same epoch
   /// as `members`.
-  package func isVote(of members: Membership) -> Bool {
+  package func isFromMember(of members: Membership) -> Bool {
     epoch == members.epoch && members.contains(replica)
   }
 }

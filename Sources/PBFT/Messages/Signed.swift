@@ -10,7 +10,7 @@ extension Signed {
   @inlinable public var isFromClaimedSender: Bool { signature.signedBy == .replica(replica) }
 
   /// Whether the message has a digital signature, which third parties can verify, rather than MACs.
-  public var isSigned: Bool { signature.authenticator.isEmpty }
+  public var hasDigitalSignature: Bool { signature.authenticator.isEmpty }
 
   /// Returns whether `receiver` can verify that the message comes from its claimed sender (§4).
   @inlinable public func isAuthentic(for receiver: ReplicaID) -> Bool {

@@ -40,7 +40,7 @@ extension StableProof {
     for checkpoint in checkpoints
     where checkpoint.sequence == sequence && checkpoint.digest == digest
       && checkpoint.isAuthentic(for: receiver)
-      && checkpoint.isVote(of: members)
+      && checkpoint.isFromMember(of: members)
       && !validCheckpoints.contains(where: { $0.replica == checkpoint.replica })
     {
       validCheckpoints.append(checkpoint)

@@ -24,7 +24,7 @@ package enum Release: String, Hashable, Sendable, CaseIterable {
 /// A behaviour of earlier releases that is emulated to replay their saved sessions.
 package enum EarlierBehaviour: Sendable {
   /// The view-change timeout doubles for each view since the replica last executed a request.
-  case backOffByViews
+  case doublingTimeoutPerView
   /// A replica does not treat votes above its high watermark as a sign that it has fallen behind.
   case ignoringVotesAboveWindow
   /// When the user fires the resend timer manually, a replica that is missing no messages sends no
@@ -48,15 +48,15 @@ package enum EarlierBehaviour: Sendable {
   case waitingOnUnexecutableRequests
   /// When a Byzantine replica runs as two instances (twins), the second instance ignores healed
   /// links, changed settings and the clock.
-  case secondCopyIgnoringChanges
+  case byzantineTwinMissingUpdates
   /// A cluster of 16 replicas, the maximum, cannot be reconfigured.
-  case fixedClusterOfSixteen
+  case noReconfigurationAtMaxSize
 
   /// A replica that joined a view change started by others does not double its timeout when its
   /// timer first expires.
-  case noBackOffAfterJoining
+  case noBackOffInJoinedViewChange
   /// A replica fetches a request that it already holds.
-  case fetchingHeldRequests
+  case refetchingStoredRequests
   /// With MACs, a backup that rejects a NEW-VIEW waits for its timer to expire instead of starting
   /// the next view change at once.
   case waitingAfterWrongNewView
@@ -69,7 +69,7 @@ package enum EarlierBehaviour: Sendable {
   case recoveringOnlyByTimer
   /// Each attempt of a state transfer asks only one replica, no matter how many attempts have
   /// failed.
-  case askingOneSourceAtATime
+  case fetchingStateFromOneReplica
   /// A scenario condition that can never hold under the settings evaluates to false instead of
   /// being an error.
   case acceptingImpossibleConditions
@@ -77,14 +77,14 @@ package enum EarlierBehaviour: Sendable {
   /// The last release that had this behaviour.
   fileprivate var lastRelease: Release {
     switch self {
-    case .backOffByViews, .ignoringVotesAboveWindow, .noStatusOnForcedResend: .first
+    case .doublingTimeoutPerView, .ignoringVotesAboveWindow, .noStatusOnForcedResend: .first
     case .noRecoveryAcrossEpochs, .keepingSlotsAcrossEpochs, .cancellingStateRepair,
-      .recheckingCommittedClocks, .waitingOnUnexecutableRequests, .secondCopyIgnoringChanges,
-      .fixedClusterOfSixteen:
+      .recheckingCommittedClocks, .waitingOnUnexecutableRequests, .byzantineTwinMissingUpdates,
+      .noReconfigurationAtMaxSize:
       .second
-    case .noBackOffAfterJoining, .fetchingHeldRequests, .waitingAfterWrongNewView,
+    case .noBackOffInJoinedViewChange, .refetchingStoredRequests, .waitingAfterWrongNewView,
       .forgettingAcknowledgements, .refreshingKeysWhileStalled, .recoveringOnlyByTimer,
-      .askingOneSourceAtATime, .acceptingImpossibleConditions:
+      .fetchingStateFromOneReplica, .acceptingImpossibleConditions:
       .third
     }
   }
@@ -94,7 +94,7 @@ extension Settings {
   /// Returns whether the settings emulate an earlier release that had this behaviour.
   @inline(__always)
   package func usesLegacy(_ behaviour: EarlierBehaviour) -> Bool {
-    switch compatibility {
+    switch emulatedRelease {
     case nil: false
     case .first: true
     case .second: behaviour.lastRelease != .first
@@ -103,7 +103,7 @@ extension Settings {
   }
 
   /// Whether release 0.1 had all the features that these settings use.
-  package var existedInFirstRelease: Bool {
+  package var isSupportedByFirstRelease: Bool {
     `protocol` == .pbft && spare == 0 && maxOutstanding == 1 && clockBound == nil
       && !hasOptimisations
   }

@@ -4,7 +4,7 @@ extension Replica {
   ///
   /// This happens only if the user has disabled the rule `active` or `same-view`.
   @inline(__always)
-  func disabledRuleAdmits(_ v: View) -> Bool {
+  func acceptsStaleView(_ v: View) -> Bool {
     guard satisfies(.active, isActive) else { return false }
     return (v == enteredView && !isActive) || (v >= View(0) && v < enteredView && isOff(.sameView))
   }
@@ -26,8 +26,9 @@ extension Replica {
 
   /// Moves the low watermark to a checkpoint that the replica has not reached, when the rule
   /// `own-checkpoint` is disabled.
-  mutating func stabilise(unreached n: SequenceNumber, _ digest: Digest, _ effects: inout [Effect])
-  {
+  mutating func adoptUnreachedCheckpoint(
+    at n: SequenceNumber, _ digest: Digest, _ effects: inout [Effect]
+  ) {
     let proof: [Checkpoint] = checkpoints.filter { $0.sequence == n && $0.digest == digest }
     moveWatermarks(StableProof(sequence: n, digest: digest, checkpoints: proof), &effects)
     if lastExecuted < n { startStateTransfer(n, digest, from: proof.map(\.replica), &effects) }
@@ -35,7 +36,7 @@ extension Replica {
 
   /// Records a stable checkpoint but keeps the log and watermarks, while the rule
   /// `garbage-collection` is disabled.
-  mutating func keepLog(despite proof: StableProof, _ effects: inout [Effect]) {
+  mutating func deferGarbageCollection(for proof: StableProof, _ effects: inout [Effect]) {
     deferredStableProof = proof
     effects.observe(.stable(proof, low: lowWatermark, high: highWatermark))
   }

@@ -3,9 +3,9 @@ extension Replica {
   /// Handles one event and appends the resulting effects in order.
   public mutating func step(_ event: Event, into effects: inout [Effect]) {
     switch event {
-    case .receive(let message, let link):
+    case .receive(let message, let networkSender):
       let firstEffectIndex: Int = effects.count
-      let result: RuleResult = receive(message, over: link, into: &effects)
+      let result: RuleResult = receive(message, over: networkSender, into: &effects)
       return effects.insert(.observed(.judged(result)), at: firstEffectIndex)
     case .timer(.viewChange, let token): viewChangeTimerFired(token, &effects)
     case .timer(.resend, let token): resendTimerFired(token, &effects)
@@ -78,7 +78,7 @@ extension Replica {
     case .read(let read): return receive(read, &effects)
     case .viewChangeAck(let ack): return receive(ack, &effects)
     case .newKey(let newKey): return receive(newKey, &effects)
-    case .decided(let decided): return receive(decided, &effects)
+    case .decided(let decidedMessage): return receive(decidedMessage, &effects)
     // A PBFT replica rejects REPLYs, which are for clients, and VR or Multi-Paxos messages
     // (`.benign`).
     case .reply, .benign: return .refused(.replyCurrent)

@@ -79,7 +79,7 @@ extension Replica {
   /// Reports that a committed batch cannot be executed until a lower sequence number has been
   /// executed.
   @inline(__always)
-  func reportGap(below n: SequenceNumber, _ effects: inout [Effect]) {
+  func reportBlockedExecution(of n: SequenceNumber, _ effects: inout [Effect]) {
     guard n > lastExecuted, transfer.isNil, isOn(.executeInOrder) else { return }
     reportDetail(.waitsForLowerSequence(n, executed: lastExecuted), &effects)
   }

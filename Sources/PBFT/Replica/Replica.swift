@@ -60,9 +60,9 @@ public struct Replica: Hashable, Sendable {
   /// proposals.
   public var clock = 0
   /// The token of the resend timer, or nil if the timer is not running.
-  var resendToken: Int?
+  var resendTimerToken: Int?
   /// The token of the primary's idle timer, or nil if the timer is not running.
-  var idleToken: Int?
+  var idleTimerToken: Int?
   var progressAtResendTimerStart = ProgressMarker()
   /// Whether the replica has seen evidence that it missed messages, and so should ask for
   /// retransmissions.
@@ -71,7 +71,7 @@ public struct Replica: Hashable, Sendable {
   /// cluster.
   var hasRequestedCatchUp: Bool = false
   /// The number of times that the resend timer has expired since the replica last made progress.
-  var periodsWithoutProgress = 0
+  var resendTimeoutsWithoutProgress = 0
   var lastTimerToken = 0
   var keyRefreshState: Boxed<KeyRefreshState> = .empty
   var optimisationState: Boxed<OptimisationState> = .empty
@@ -106,9 +106,9 @@ public struct Replica: Hashable, Sendable {
     /// afterwards (not in the paper).
     ///
     /// If some sources are silent, asking one at a time could take longer than the view-change
-    /// timeout. The legacy behaviour `askingOneSourceAtATime` does so anyway.
+    /// timeout. The legacy behaviour `fetchingStateFromOneReplica` does so anyway.
     package func sourcesToAsk(under settings: Settings) -> [ReplicaID] {
-      attempt == 0 || settings.usesLegacy(.askingOneSourceAtATime)
+      attempt == 0 || settings.usesLegacy(.fetchingStateFromOneReplica)
         ? [source] : [source] + sources.filter { $0 != source }
     }
 

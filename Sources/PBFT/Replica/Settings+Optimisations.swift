@@ -109,9 +109,9 @@ extension Settings {
     if `protocol` != .pbft {
       return "\(setting): this is a variant of PBFT, which \(`protocol`.name) does not have"
     }
-    // `compatibility` is the earlier release of this program that the replicas emulate.
-    if let compatibility, compatibility != .third {
-      return "\(setting): release \(compatibility.rawValue) did not have it (add compat=off)"
+    // `emulatedRelease` is the earlier release of this program that the replicas emulate.
+    if let emulatedRelease, emulatedRelease != .third {
+      return "\(setting): release \(emulatedRelease.rawValue) did not have it (add compat=off)"
     }
     if hasFastReads, maxOutstanding > 1 {
       return "reads = fast: replicas expect consecutive timestamps when outstanding is above 1, "

@@ -43,7 +43,7 @@ public struct Settings: Hashable, Sendable {
   public var keyRefresh: Duration? = Settings.defaultKeyRefresh
   /// The earlier release of this program whose timer and catch-up behaviour the replicas emulate,
   /// if any.
-  package var compatibility: Release?
+  package var emulatedRelease: Release?
   /// The number of votes that each protocol step needs.
   public private(set) var voteThresholds: Thresholds
   /// The current membership, which is the initial membership until a reconfiguration takes effect.
@@ -120,7 +120,7 @@ public struct Settings: Hashable, Sendable {
     @inline(__always) get {
       spare > 0
         || (cluster.replicaCount == 16 && `protocol` == .pbft
-          && !usesLegacy(.fixedClusterOfSixteen))
+          && !usesLegacy(.noReconfigurationAtMaxSize))
     }
   }
 
@@ -172,7 +172,7 @@ public struct Settings: Hashable, Sendable {
   /// An error message for the first invalid setting, or nil if all settings are valid.
   public var problem: String? {
     if let optimisationProblem { return optimisationProblem }
-    if `protocol`.toleratesOnlyCrashes { return crashTolerantProblem }
+    if `protocol`.toleratesOnlyCrashes { return vrOrPaxosSettingsProblem }
     if clusterSizeResult.verdict == .refused, !rulesOff.contains(.clusterSize) {
       return "n = \(cluster.replicaCount): PBFT needs 4 to 16 replicas to tolerate a fault "
         + "(add `without=cluster-size` to allow 3)"
@@ -226,7 +226,7 @@ public struct Settings: Hashable, Sendable {
 
   /// An error message for the first setting that is invalid under VR or Multi-Paxos, or nil if all
   /// are valid.
-  private var crashTolerantProblem: String? {
+  private var vrOrPaxosSettingsProblem: String? {
     if let timeoutProblem { return timeoutProblem }
     if let heartbeat, heartbeat < .milliseconds(1) {
       return "heartbeat = \(heartbeat.textInLargestUnit): expected 1 ms or more"

@@ -138,7 +138,7 @@ extension RuleResult {
     .accepted(.checkpointCounts, Values(.have, have, .need, need, .n, n.number))
   }
 
-  static func checkpointStability(of n: SequenceNumber, have: Int, need: Int) -> Self {
+  static func checkpointQuorumCheck(of n: SequenceNumber, have: Int, need: Int) -> Self {
     RuleResult(
       .stableCheckpoint, have >= need ? .accepted : .notYet,
       Values(.have, have, .need, need, .n, n.number))

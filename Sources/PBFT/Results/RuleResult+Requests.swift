@@ -76,7 +76,7 @@ extension RuleResult {
 
   /// The result of a client receiving a reply in a crash-fault-tolerant protocol, where the first
   /// reply is enough.
-  static func leaderReply(_ t: Timestamp, isFirst: Bool) -> Self {
+  static func replyFromLeader(_ t: Timestamp, isFirst: Bool) -> Self {
     RuleResult(.firstReply, isFirst ? .accepted : .nothingNew, Values(.timestamp, t.number))
   }
 

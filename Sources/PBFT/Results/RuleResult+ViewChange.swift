@@ -107,13 +107,15 @@ extension RuleResult {
       Values(.client, Int(request.client.number), .timestamp, request.timestamp.number))
   }
 
-  static func timedRequest(_ request: Request, isDone: Bool) -> Self {
+  static func timerStopCheck(for request: Request, isDone: Bool) -> Self {
     RuleResult(
       .timerStops, isDone ? .accepted : .notYet,
       Values(.client, Int(request.client.number), .timestamp, request.timestamp.number))
   }
 
-  static func newViewTimer(_ v: View, have: Int, need: Int, for timeout: Duration, isStarted: Bool)
+  static func newViewTimerStartCheck(
+    _ v: View, have: Int, need: Int, for timeout: Duration, isStarted: Bool
+  )
     -> Self
   {
     RuleResult(

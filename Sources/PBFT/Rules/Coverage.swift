@@ -4,10 +4,10 @@ public struct Coverage: Hashable, Sendable {
   /// Two counters per rule, ordered by the rule's raw value: accepted, then not accepted.
   private var counts = Array(repeating: Int32(0), count: 2 * Rule.allCases.count)
   /// The rules that have ever reported that their condition is not met yet (the verdict `not yet`).
-  package private(set) var rulesWithNotYetVerdict: RuleSet = []
+  package private(set) var rulesThatWaited: RuleSet = []
   /// The rules that have ever ignored a message as a duplicate or obsolete (the verdict `nothing
   /// new`).
-  package private(set) var rulesWithNothingNewVerdict: RuleSet = []
+  package private(set) var rulesThatIgnoredInput: RuleSet = []
 
   /// Creates coverage counts that start at zero.
   ///
@@ -43,8 +43,8 @@ public struct Coverage: Hashable, Sendable {
     // accepted".
     result.forEachConclusion(of: kind) { conclusion in
       add(conclusion.rule, conclusion.verdict == .accepted, rulesOff)
-      if conclusion.verdict == .notYet { rulesWithNotYetVerdict.insert(conclusion.rule) }
-      if conclusion.verdict == .nothingNew { rulesWithNothingNewVerdict.insert(conclusion.rule) }
+      if conclusion.verdict == .notYet { rulesThatWaited.insert(conclusion.rule) }
+      if conclusion.verdict == .nothingNew { rulesThatIgnoredInput.insert(conclusion.rule) }
     }
   }
 
@@ -59,8 +59,8 @@ public struct Coverage: Hashable, Sendable {
   public static func merge(_ lhs: Coverage, _ rhs: Coverage) -> Coverage {
     var sum = lhs
     for index in sum.counts.indices { sum.counts[index] += rhs.counts[index] }
-    sum.rulesWithNotYetVerdict.formUnion(rhs.rulesWithNotYetVerdict)
-    sum.rulesWithNothingNewVerdict.formUnion(rhs.rulesWithNothingNewVerdict)
+    sum.rulesThatWaited.formUnion(rhs.rulesThatWaited)
+    sum.rulesThatIgnoredInput.formUnion(rhs.rulesThatIgnoredInput)
     return sum
   }
 }
@@ -70,38 +70,38 @@ extension RuleResult {
   ///
   /// `path` lists the rules applied to that kind of message, in order.
   func passedRules(in path: [Rule], for kind: Message.Kind) -> ArraySlice<Rule> {
-    let passedEndIndex: Int?
+    let passedRuleCount: Int?
     switch rule {
     // A client rejects a message that is not a reply before applying any other rule.
-    case .replyCurrent where kind != .reply: passedEndIndex = path.startIndex
-    case .recoveringSilent: passedEndIndex = path.startIndex
+    case .replyCurrent where kind != .reply: passedRuleCount = path.startIndex
+    case .recoveringSilent: passedRuleCount = path.startIndex
     // In a reconfigurable cluster, the epoch is checked first.
-    case .sameEpoch, .oldVotesVoid: passedEndIndex = path.startIndex
+    case .sameEpoch, .oldVotesVoid: passedRuleCount = path.startIndex
     // These two checks directly follow the MAC check. `ownWords` rejects a forwarded message, and
     // `keyCurrent` rejects a message with an outdated key.
     case .ownWords where verdict == .refused, .keyCurrent where kind != .newKey:
-      passedEndIndex = path.firstIndex(of: .authentic).map { $0 + 1 }
-    case .requestVouched: passedEndIndex = path.firstIndex(of: .requestsAuthentic)
-    case .claimsInWindow: passedEndIndex = path.firstIndex(of: .stableProof)
-    case .tentativeQuorum, .writeQuorum: passedEndIndex = path.firstIndex(of: .replyQuorum)
+      passedRuleCount = path.firstIndex(of: .authentic).map { $0 + 1 }
+    case .requestVouched: passedRuleCount = path.firstIndex(of: .requestsAuthentic)
+    case .claimsInWindow: passedRuleCount = path.firstIndex(of: .stableProof)
+    case .tentativeQuorum, .writeQuorum: passedRuleCount = path.firstIndex(of: .replyQuorum)
     case .readQuorum:
-      passedEndIndex = path.firstIndex(of: verdict == .accepted ? .replyQuorum : .oneReply)
-    case .requestNewest where kind == .read: passedEndIndex = path.firstIndex(of: .noReadsAtChange)
+      passedRuleCount = path.firstIndex(of: verdict == .accepted ? .replyQuorum : .oneReply)
+    case .requestNewest where kind == .read: passedRuleCount = path.firstIndex(of: .noReadsAtChange)
     case .stateTransfer where kind == .read:
-      passedEndIndex = path.firstIndex(of: .readAfterRollBack)
+      passedRuleCount = path.firstIndex(of: .readAfterRollBack)
     case .readCommitted where verdict == .accepted: return ArraySlice(path.filter { $0 != rule })
     case .withinWatermarks where kind == .decided, .requestsAuthentic where kind == .decided:
-      passedEndIndex = path.firstIndex(of: .decisionVouched)
-    case .repliesOfEpoch: passedEndIndex = path.firstIndex(of: .replyCurrent)
+      passedRuleCount = path.firstIndex(of: .decisionVouched)
+    case .repliesOfEpoch: passedRuleCount = path.firstIndex(of: .replyCurrent)
     // In these two cases, a message for a later view was not buffered, because the buffer was full
     // or the message was a duplicate. The message passed the rules before `higherViewKept`.
-    case .bufferBound: passedEndIndex = path.firstIndex(of: .higherViewKept)
-    case .oneVote where values[.n] == nil: passedEndIndex = path.firstIndex(of: .higherViewKept)
-    default: passedEndIndex = path.firstIndex(of: rule)
+    case .bufferBound: passedRuleCount = path.firstIndex(of: .higherViewKept)
+    case .oneVote where values[.n] == nil: passedRuleCount = path.firstIndex(of: .higherViewKept)
+    default: passedRuleCount = path.firstIndex(of: rule)
     }
     // Some rules, such as those for proposing a request, run after all the checks listed in `path`.
     // A message that reaches such a rule has passed the whole list.
-    return path[..<(passedEndIndex ?? path.endIndex)]
+    return path[..<(passedRuleCount ?? path.endIndex)]
   }
 }
 
@@ -113,19 +113,19 @@ extension Rule {
   /// the handlers. The list is empty for the message kinds of VR and Multi-Paxos.
   public static func path(for kind: Message.Kind) -> [Rule] {
     switch kind {
-    case .request: CheckOrder.request
-    case .prePrepare: CheckOrder.prePrepare
-    case .prepare: CheckOrder.prepare
-    case .commit: CheckOrder.commit
-    case .reply: CheckOrder.reply
-    case .checkpoint: CheckOrder.checkpoint
-    case .viewChange: CheckOrder.viewChange
-    case .newView: CheckOrder.newView
-    case .status: CheckOrder.status
-    case .fetch: CheckOrder.fetch
-    case .data: CheckOrder.data
-    case .epoch: CheckOrder.epoch
-    case .read: CheckOrder.read
+    case .request: CheckOrder.requestChecks
+    case .prePrepare: CheckOrder.prePrepareChecks
+    case .prepare: CheckOrder.prepareChecks
+    case .commit: CheckOrder.commitChecks
+    case .reply: CheckOrder.replyChecks
+    case .checkpoint: CheckOrder.checkpointChecks
+    case .viewChange: CheckOrder.viewChangeChecks
+    case .newView: CheckOrder.newViewChecks
+    case .status: CheckOrder.statusChecks
+    case .fetch: CheckOrder.fetchChecks
+    case .data: CheckOrder.dataMessageChecks
+    case .epoch: CheckOrder.epochMessageChecks
+    case .read: CheckOrder.readRequestChecks
     case .viewChangeAck: CheckOrder.senderChecks + [.viewChangeAck]
     case .newKey: CheckOrder.senderChecks + [.keyCurrent]
     case .decided: CheckOrder.senderChecks + [.decisionVouched]
@@ -139,31 +139,31 @@ extension Rule {
     static let senderChecks: [Rule] = [.knownSender, .authentic]
     static let threePhaseChecks =
       senderChecks + [.higherViewKept, .active, .sameView, .withinWatermarks]
-    static let request: [Rule] = [
+    static let requestChecks: [Rule] = [
       .authentic, .requestFresh, .requestNewest, .requestDuringViewChange,
     ]
-    static let prePrepare =
+    static let prePrepareChecks =
       threePhaseChecks + [.fromPrimary, .digestMatches, .requestsAuthentic, .onePrePrepare]
-    static let prepare =
+    static let prepareChecks =
       threePhaseChecks + [
         .notFromPrimary, .oneVote, .voteBeforeProposal, .voteForOtherDigest, .prepareCounts,
       ]
-    static let commit =
+    static let commitChecks =
       threePhaseChecks + [.oneVote, .voteBeforeProposal, .voteForOtherDigest, .commitCounts]
-    static let reply = senderChecks + [.replyCurrent, .oneReply, .replyQuorum]
-    static let checkpoint =
+    static let replyChecks = senderChecks + [.replyCurrent, .oneReply, .replyQuorum]
+    static let checkpointChecks =
       senderChecks + [.checkpointInterval, .checkpointNew, .oneVote, .checkpointCounts]
-    static let viewChange =
+    static let viewChangeChecks =
       senderChecks + [
         .viewChangeCurrent, .viewChangeOnce, .stableProof, .preparedProofs, .viewChangeCounts,
       ]
-    static let newView =
+    static let newViewChecks =
       senderChecks + [.newViewFromPrimary, .newViewCurrent, .newViewQuorum, .newViewComputed]
-    static let status = senderChecks + [.statusHelps]
-    static let fetch = senderChecks + [.dataHeld]
-    static let data = senderChecks + [.dataWanted, .dataDigest, .requestsAuthentic]
-    static let epoch = senderChecks + [.epochProof]
-    static let read: [Rule] = [
+    static let statusChecks = senderChecks + [.statusHelps]
+    static let fetchChecks = senderChecks + [.dataHeld]
+    static let dataMessageChecks = senderChecks + [.dataWanted, .dataDigest, .requestsAuthentic]
+    static let epochMessageChecks = senderChecks + [.epochProof]
+    static let readRequestChecks: [Rule] = [
       .authentic, .onlyReads, .noReadsAtChange, .readCommitted, .readAfterRollBack,
     ]
   }

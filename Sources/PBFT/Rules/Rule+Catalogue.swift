@@ -19,18 +19,18 @@ extension Rule {
   public var title: String { definition.title }
 
   package func title(under settings: Settings) -> String {
-    definition.variantField(\.title, in: settings.protocol, under: settings) ?? title
+    definition.overridingValue(\.title, in: settings.protocol, under: settings) ?? title
   }
 
   /// The full statement of the rule in English.
   public var sentence: String { definition.statement }
 
   public func sentence(in protocol: ReplicationProtocol) -> String {
-    definition.variantField(\.statement, in: `protocol`) ?? sentence
+    definition.overridingValue(\.statement, in: `protocol`) ?? sentence
   }
 
   package func sentence(under settings: Settings) -> String {
-    definition.variantField(\.statement, in: settings.protocol, under: settings) ?? sentence
+    definition.overridingValue(\.statement, in: settings.protocol, under: settings) ?? sentence
   }
 
   /// The rule's source: a section of the OSDI '99 paper (`4.2`) or of another paper (`TOCS 4.5`).
@@ -47,7 +47,7 @@ extension Rule {
   /// If VR or Multi-Paxos reuses a PBFT rule, the PBFT citation does not apply. The citation then
   /// defaults to `.addition` (added by this project).
   package func source(in protocol: ReplicationProtocol) -> Citation {
-    definition.variantField(\.source, in: `protocol`)
+    definition.overridingValue(\.source, in: `protocol`)
       ?? (`protocol` != .pbft && applies(to: .pbft) ? .addition : definition.source)
   }
 
@@ -64,7 +64,7 @@ extension Rule {
   ///
   /// A result need not carry all of them. The list is empty for a rule that is only reported as a
   /// consequence of other rules: see ``RuleResult/forEachConclusion(of:_:)``.
-  public var quantities: [Quantity] { definition.quantities }
+  public var quantities: [Quantity] { definition.reportedQuantities }
 
   /// The guarantee that is lost if the rule is disabled.
   public var protectedProperty: ProtectedProperty {
@@ -83,14 +83,14 @@ extension Rule {
 
   /// Why the rule cannot be disabled; nil if it can.
   public var reasonCannotBeDisabled: String? {
-    if case .impossible(let reason) = definition.disabling { reason } else { nil }
+    if case .forbidden(let reason) = definition.disablingPolicy { reason } else { nil }
   }
 
   public func reasonCannotBeDisabled(in protocol: ReplicationProtocol) -> String? {
     guard applies(to: `protocol`) else {
       return "\(`protocol`.name) has no such rule (`rules` lists the rules that it has)"
     }
-    guard case .onlyInPBFT = definition.disabling, `protocol` != .pbft else {
+    guard case .onlyInPBFT = definition.disablingPolicy, `protocol` != .pbft else {
       return reasonCannotBeDisabled
     }
     return "the simulator can disable it only for PBFT"

@@ -11,23 +11,25 @@ package struct RuleDefinition: Sendable {
   package let topic: Topic
   let purpose: Purpose
   /// The labels of the numbers that a check of this rule can report.
-  let quantities: [Quantity]
+  let reportedQuantities: [Quantity]
   /// The optional feature that must be enabled for the rule to apply, or nil if the rule needs
   /// none.
   let feature: OptionalFeature?
   let statement: String
-  let disabling: Disabling
+  let disablingPolicy: DisablingPolicy
   let variants: [Variant]
 
   init(
     name: String, title: String, source: Citation, _ statement: String,
-    protocols: [ReplicationProtocol], topic: Topic, purpose: Purpose, quantities: [Quantity],
-    feature: OptionalFeature? = nil, disabling: Disabling = .possible, variants: [Variant] = []
+    protocols: [ReplicationProtocol], topic: Topic, purpose: Purpose,
+    reportedQuantities: [Quantity],
+    feature: OptionalFeature? = nil, disablingPolicy: DisablingPolicy = .allowed,
+    variants: [Variant] = []
   ) {
     (self.name, self.title, self.source, self.statement) = (name, title, source, statement)
     (self.protocols, self.topic, self.purpose) = (protocols, topic, purpose)
-    (self.quantities, self.feature) = (quantities, feature)
-    (self.disabling, self.variants) = (disabling, variants)
+    (self.reportedQuantities, self.feature) = (reportedQuantities, feature)
+    (self.disablingPolicy, self.variants) = (disablingPolicy, variants)
   }
 
   /// The subject area of a rule.
@@ -44,9 +46,9 @@ package struct RuleDefinition: Sendable {
   }
 
   /// Whether the user can disable a rule.
-  enum Disabling {
-    case possible, onlyInPBFT
-    case impossible(because: String)
+  enum DisablingPolicy {
+    case allowed, onlyInPBFT
+    case forbidden(because: String)
   }
 
   /// The parts of a rule's definition that differ in another protocol or with MACs.
@@ -67,7 +69,7 @@ package struct RuleDefinition: Sendable {
   /// given protocol and settings.
   ///
   /// Returns nil if there is no such variant.
-  func variantField<Field>(
+  func overridingValue<Field>(
     _ field: (Variant) -> Field?, in protocol: ReplicationProtocol, under settings: Settings? = nil
   ) -> Field? {
     variants.filter {

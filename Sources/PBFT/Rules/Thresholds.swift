@@ -38,12 +38,12 @@ public struct Thresholds: Hashable, Sendable {
     let isQuorumReduced = rulesOff.contains(.quorum) || rulesOff.contains(.majority)
     let quorum = isQuorumReduced ? cluster.quorum - 1 : cluster.quorum
     // 2f PREPAREs and the PRE-PREPARE are a quorum of 2f + 1 (§4.2).
-    let basePrepareCount =
+    let basePrepareThreshold =
       rulesOff.contains(.prepared) || isQuorumReduced
       ? cluster.prepareQuorum - 1 : cluster.prepareQuorum
     // The PRE-PREPARE counts as the primary's vote (§4.2). If the rule `primary-votes` is disabled,
     // one more PREPARE is needed instead.
-    let prepareCount = basePrepareCount + (rulesOff.contains(.primaryVotes) ? 1 : 0)
+    let prepareThreshold = basePrepareThreshold + (rulesOff.contains(.primaryVotes) ? 1 : 0)
     // A stable checkpoint needs 2f + 1 CHECKPOINTs, so that f + 1 correct replicas hold its state
     // (§4.3).
     let stableCheckpointThreshold =
@@ -56,7 +56,7 @@ public struct Thresholds: Hashable, Sendable {
     let newViewThreshold = isNewViewQuorumReduced ? min(cluster.quorum - 1, quorum) : quorum
     let replyThreshold = rulesOff.contains(.replyQuorum) ? 1 : cluster.weakQuorum
     counts = VoteCounts(
-      prepares: Int8(prepareCount), quorum: Int8(quorum), weakQuorum: Int8(cluster.weakQuorum),
+      prepares: Int8(prepareThreshold), quorum: Int8(quorum), weakQuorum: Int8(cluster.weakQuorum),
       stableCheckpoint: Int8(stableCheckpointThreshold),
       stateTransfer: Int8(stateTransferThreshold), joinViewChange: Int8(joinThreshold),
       newView: Int8(newViewThreshold), replies: Int8(replyThreshold))

@@ -89,9 +89,9 @@ public struct VoteRequirement: Hashable, Sendable {
   /// Unlike `description`, it omits the number of voters, so it can follow a vote count and "of". A
   /// PBFT quorum is shown without its formula if n exceeds 3f + 1.
   public var thresholdText: String {
-    let standardText =
+    let normalThresholdText =
       eligibleVoterCount == nil ? "\(formula) = \(standardCount)" : "\(standardCount)"
-    return isStandard ? standardText : "\(effectiveCount) instead of \(standardText)"
+    return isStandard ? normalThresholdText : "\(effectiveCount) instead of \(normalThresholdText)"
   }
 
   /// The compact form `2f+1=3`, or nil if the formula does not give the threshold in force.

@@ -41,13 +41,13 @@ extension Phrasing {
     Phrasing(
       "timeout", leading: "set",
       [
-        "timeout|view-change-timeout [=|to] DECIMAL": .unclear(
+        "timeout|view-change-timeout [=|to] DECIMAL": .error(
           "the timeout needs a unit", "timeout $replica $1ms;world T=$1ms")
       ]),
     Phrasing(
       "world", verbs: "checkpoint", ignoring: "force take trigger",
       [
-        "": .unclear(
+        "": .error(
           "only PBFT has checkpoints, and makes one after every K requests",
           "load 300ms;next checkpoint")
       ]),
@@ -64,7 +64,7 @@ extension Phrasing {
         "seed NUMBER": .settings("seed=$1"),
         "f NUMBER": .settings("f=$1"),
         "protocol|use|switch-to PROTOCOL": .settings("protocol=$1"),
-        "n NUMBER": .unclear("this could be steps or replicas", "step $1;world n=$1"),
+        "n NUMBER": .error("this could be steps or replicas", "step $1;world n=$1"),
       ]),
   ]
 
@@ -97,7 +97,7 @@ extension Phrasing {
     Phrasing("faults", verbs: "faults", ignoring: inspectionVerbs, ["": "faults"]),
     Phrasing(
       "show", leading: "filter hide only show-only",
-      ["[REST]": .unclear("the Ladder tab filters messages when you press /", "show ladder")]),
+      ["[REST]": .error("the Ladder tab filters messages when you press /", "show ladder")]),
     Phrasing("legend", verbs: "legend symbols", ignoring: inspectionVerbs, ["": "legend"]),
     Phrasing("zoom", verbs: "zoom", ["in|out": "zoom"]),
     Phrasing(
@@ -114,7 +114,7 @@ extension Phrasing {
     Phrasing(
       "world", leading: "set",
       [
-        "[REST]": .unclear(
+        "[REST]": .error(
           "there is no such setting", "theme light;world n=7;request $client put x 1")
       ]),
   ]

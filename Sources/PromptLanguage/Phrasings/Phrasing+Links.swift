@@ -4,7 +4,7 @@ internal import Language
 /// messages.
 extension Phrasing {
   static let networkPhrasings: [Phrasing] =
-    delayPhrasings + lossPhrasings + repairPhrasings + messagePhrasings
+    delayPhrasings + lossPhrasings + healCommandPhrasings + messagePhrasings
 
   private static let networkFillerWords: String =
     "link links connection connections channel network net traffic message messages msg msgs "
@@ -22,8 +22,8 @@ extension Phrasing {
         "TRAFFIC DELAY": "delay $1 $2",
         "TIME TRAFFIC": "delay $2 $1",
         "TIME": "delay *>* $1",
-        "TRAFFIC": .unclear("say how long the delay is", "delay $1 500ms"),
-        "TRAFFIC DECIMAL": .unclear("the delay needs a unit", "delay $1 $2s;delay $1 $2ms"),
+        "TRAFFIC": .error("say how long the delay is", "delay $1 500ms"),
+        "TRAFFIC DECIMAL": .error("the delay needs a unit", "delay $1 $2s;delay $1 $2ms"),
       ]),
     Phrasing(
       "jitter", verbs: "jitter reorder", ignoring: networkFillerWords + "set add by for with all",
@@ -31,7 +31,7 @@ extension Phrasing {
         "TRAFFIC DELAY": "jitter $1 $2",
         "TIME TRAFFIC": "jitter $2 $1",
         "TIME": "jitter *>* $1",
-        "TRAFFIC": .unclear("say how long the longest delay is", "jitter $1 50ms"),
+        "TRAFFIC": .error("say how long the longest delay is", "jitter $1 50ms"),
       ]),
   ]
 
@@ -42,7 +42,7 @@ extension Phrasing {
       [
         "TRAFFIC PERCENTAGE": "lose $1 $2", "PERCENTAGE TRAFFIC": "lose $2 $1",
         "PERCENTAGE": "lose *>* $1",
-        "ARROW NUMBER": .unclear("a share is a percentage", "lose $1 $2%"),
+        "ARROW NUMBER": .error("a share is a percentage", "lose $1 $2%"),
       ]),
     Phrasing(
       "drop", verbs: "drop drops discard lose", ignoring: networkFillerWords,
@@ -55,8 +55,8 @@ extension Phrasing {
         "[all] NODE [,] NODE": "cut $1>$2",
         "all|messages|traffic NODE": "cut $1>*",
         "NODE messages|traffic": "cut $1>*",
-        "NODE": .unclear("this could drop its messages or crash it", "cut $1>*;crash $1"),
-        "all|everything": .unclear(
+        "NODE": .error("this could drop its messages or crash it", "cut $1>*;crash $1"),
+        "all|everything": .error(
           "this could drop a message in flight, or all later ones", "drop $next;cut *>*"),
       ]),
     Phrasing(
@@ -77,12 +77,12 @@ extension Phrasing {
         "GROUPS": "partition $1",
         "in-half|in-two|halves": "partition $halves",
         "NODE from|vs|versus OTHERS": "cut $1<>*",
-        "REPLICA [and] REPLICA": .unclear(
+        "REPLICA [and] REPLICA": .error(
           "the two could be in one group, or apart", "partition $1,$2;cut $1<>$2"),
       ]),
   ]
 
-  private static let repairPhrasings: [Phrasing] = [
+  private static let healCommandPhrasings: [Phrasing] = [
     Phrasing(
       "heal",
       verbs: """
@@ -99,7 +99,7 @@ extension Phrasing {
     Phrasing(
       "heal", verbs: "reset clear remove", ignoring: "all",
       [
-        "delay|delays|faults": .unclear(
+        "delay|delays|faults": .error(
           "`heal` removes every network fault, and replicas recover one by one",
           "heal;restart $crashed;honest $byzantine")
       ]),
@@ -112,7 +112,7 @@ extension Phrasing {
         "MANY FLOW": "deliver each $1 $2",
         "MANY": "deliver each $1",
         "MESSAGE": "deliver $1",
-        "all|everything": .unclear(
+        "all|everything": .error(
           "`deliver` takes one message, and `run` delivers them all", "run until idle;deliver $next"
         ),
       ]),
@@ -134,6 +134,6 @@ extension Phrasing {
     Phrasing("forge", leading: "fake spoof", ["REST": "forge $1"]),
     Phrasing(
       "delay", verbs: "", ignoring: networkFillerWords,
-      ["NODE >|<> NODE": .unclear("say what happens to the link", "delay $1>$2 500ms;cut $1<>$2")]),
+      ["NODE >|<> NODE": .error("say what happens to the link", "delay $1>$2 500ms;cut $1<>$2")]),
   ]
 }

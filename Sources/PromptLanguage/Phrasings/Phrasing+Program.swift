@@ -3,7 +3,7 @@ internal import Language
 /// Informal wordings of general commands, such as those that show help, save or open files, restart
 /// the scenario and quit.
 extension Phrasing {
-  static let programPhrasings: [Phrasing] = helpPhrasings + filePhrasings
+  static let generalCommandPhrasings: [Phrasing] = helpPhrasings + filePhrasings
 
   private static let helpPhrasings: [Phrasing] = [
     Phrasing(
@@ -17,7 +17,7 @@ extension Phrasing {
     Phrasing("quit", verbs: "quit q qa qall quitall exit bye logout zq", ["": "quit"]),
     Phrasing("wq", verbs: "wq wqa x xa zz save-and-quit save-and-exit", ["": "wq"]),
     Phrasing(
-      "save", leading: "wq", ["FILE": .unclear("save first, and then quit", "save $1")]),
+      "save", leading: "wq", ["FILE": .error("save first, and then quit", "save $1")]),
   ]
 
   private static let exportExamples: String = "export \"run.html\";export \"figure.svg\""
@@ -26,7 +26,7 @@ extension Phrasing {
     Phrasing(
       "export", leading: "export",
       [
-        "[as|to] svg": .unclear(
+        "[as|to] svg": .error(
           "this could be a figure or a screenshot", "export \"figure.svg\";picture")
       ]),
     Phrasing(
@@ -36,25 +36,25 @@ extension Phrasing {
     Phrasing(
       "export", leading: "export",
       [
-        "[run|session|lesson]": .unclear("name the file", exportExamples),
-        "[as|to] html": .unclear("name the file", "export \"run.html\""),
-        "[as|to] mermaid": .unclear("name the file", "export \"run.mmd\""),
-        "[as|to] plantuml": .unclear("name the file", "export \"run.puml\""),
-        "[as|to] cast": .unclear("name the file", "export \"run.cast\""),
+        "[run|session|lesson]": .error("name the file", exportExamples),
+        "[as|to] html": .error("name the file", "export \"run.html\""),
+        "[as|to] mermaid": .error("name the file", "export \"run.mmd\""),
+        "[as|to] plantuml": .error("name the file", "export \"run.puml\""),
+        "[as|to] cast": .error("name the file", "export \"run.cast\""),
         "as|to|-o REST": "export $1",
       ]),
     Phrasing("redraw", verbs: "redraw refresh cls clear-screen", ["": "redraw"]),
     Phrasing(
       "save", leading: "save w saveas",
       [
-        "[session]": .unclear("name the file", "save \"session.pbft\""),
+        "[session]": .error("name the file", "save \"session.pbft\""),
         "[session|scenario|state] [as|to] FILE": "save $1",
       ]),
     Phrasing(
       "request", leading: "write",
       [
-        "": .unclear("name the file", "save \"session.pbft\""),
-        "TEXT": .unclear("this could write a key or a file", "request $client put $1 1;save $1"),
+        "": .error("name the file", "save \"session.pbft\""),
+        "TEXT": .error("this could write a key or a file", "request $client put $1 1;save $1"),
       ]),
     Phrasing(
       "demos", verbs: "demos lessons scenarios examples menu ls",
@@ -76,8 +76,8 @@ extension Phrasing {
     Phrasing(
       "load", leading: "load",
       [
-        "on": .unclear("say how often a request is sent", "load 300ms"),
-        "DECIMAL": .unclear("this could be an interval or a lesson", "load $1ms;open $1"),
+        "on": .error("say how often a request is sent", "load 300ms"),
+        "DECIMAL": .error("this could be an interval or a lesson", "load $1ms;open $1"),
         "session|file FILE": "load $1",
         "TEXT": "open $1",
       ]),
@@ -90,9 +90,9 @@ extension Phrasing {
     Phrasing(
       "restart", leading: "",
       [
-        "restart": .unclear(
+        "restart": .error(
           "this could restart a replica or everything", "restart $down;open again"),
-        "clear|new": .unclear("this could start again or repair the network", "open again;heal"),
+        "clear|new": .error("this could start again or repair the network", "open again;heal"),
       ]),
     Phrasing("ask", verbs: "quiz question", ignoring: "me ask", ["": "ask"]),
     Phrasing("hint", verbs: "hint hints clue", ignoring: "show give me next", ["": "hint"]),

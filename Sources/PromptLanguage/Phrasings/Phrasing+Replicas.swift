@@ -18,13 +18,13 @@ extension Phrasing {
     Phrasing(
       "crash", verbs: "crash kill",
       [
-        "REPLICA after|when|once|before|during|at REST": .unclear(
+        "REPLICA after|when|once|before|during|at REST": .error(
           "a command acts at once, so run to that point first", "run until $1 prepared 1;crash $1")
       ]),
     Phrasing(
       "crash", verbs: "pause freeze suspend hang",
       [
-        "REPLICA": .unclear(
+        "REPLICA": .error(
           "a replica can crash, or stay up and send nothing", "crash $1;silence $1")
       ]),
     Phrasing(
@@ -49,7 +49,7 @@ extension Phrasing {
       [
         "EVERYONE": "restart $crashed",
         "[all] crashed [replica|replicas|node|nodes]": "restart $crashed",
-        "all|crashed [replicas|nodes]": .unclear(
+        "all|crashed [replicas|nodes]": .error(
           "no replica has crashed", "crash $replica;open again"),
       ]),
     Phrasing("restart", verbs: "bring", ["REPLICAS back": "restart $1"]),
@@ -89,7 +89,7 @@ extension Phrasing {
         "REPLICA BEHAVIOUR [KIND|CLIENT|TIME]": "misbehave $1 $2 $3",
         "REPLICA to clients|client": "misbehave $1 lie-to-clients",
         "REPLICA off|false|no": "honest $1",
-        "REPLICA [is|on|true|lie|lies]": .unclear(
+        "REPLICA [is|on|true|lie|lies]": .error(
           "say how the replica misbehaves", "equivocate $1;silence $1;misbehave $1 lie-to-clients"),
       ]),
     Phrasing(
@@ -110,7 +110,7 @@ extension Phrasing {
         "REPLICAS": "fire $1 view-change",
         "force|trigger|start|begin|initiate|cause|do|request|fire|make|now":
           "fire $suspecting view-change",
-        "": .unclear(
+        "": .error(
           "this could start a view change or show one", "force view change;show view-change"),
       ]),
     Phrasing(
@@ -133,15 +133,15 @@ extension Phrasing {
       ]),
     Phrasing(
       "fire", verbs: "primary leader", ignoring: "set elect to =",
-      ["REPLICA": .unclear("only a view change gives another primary", "force view change")]),
+      ["REPLICA": .error("only a view change gives another primary", "force view change")]),
     Phrasing("fire", verbs: "retry retries retransmit resend", ["CLIENT": "fire $1 retry"]),
     Phrasing(
       "timeout", verbs: "timeout", ignoring: "set of for at on",
       [
         "REPLICA DELAY": "timeout $1 $2",
-        "REPLICA": .unclear(
+        "REPLICA": .error(
           "a timer can expire now, or get a new timeout", "fire $1 view-change;timeout $1 500ms"),
-        "DELAY": .unclear(
+        "DELAY": .error(
           "a timeout is set for one replica, or for a new cluster", "timeout $replica $1;world T=$1"
         ),
       ]),

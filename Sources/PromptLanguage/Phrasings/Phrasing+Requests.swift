@@ -16,7 +16,7 @@ extension Phrasing {
         "SEND [to-primary|to-the-primary]": "request $client append x a",
         "[send|submit|issue|make] REPEATS [client] requests|request":
           "request $client append x a$1",
-        "[SEND] put TEXT SENTENCE": .unclear(
+        "[SEND] put TEXT SENTENCE": .error(
           "a value of several words needs quotation marks", "request $client put $2 $3"),
       ]),
     Phrasing("request", leading: "request req send submit", ["QUOTED": "request $client $1"]),

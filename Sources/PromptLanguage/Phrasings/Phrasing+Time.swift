@@ -32,7 +32,7 @@ extension Phrasing {
     Phrasing(
       "goto", leading: "branch checkout switch-branch",
       [
-        "TEXT": .unclear(
+        "TEXT": .error(
           "a branch can be visited, or the present one named", "goto $1;name $1")
       ]),
     Phrasing(
@@ -47,7 +47,7 @@ extension Phrasing {
     Phrasing("back", leading: "step", ["- NUMBER": "back $1"]),
     Phrasing(
       "back", verbs: "rc reverse-continue",
-      ["": .unclear("say how far to go back", "back 1s;back view;goto 0")]),
+      ["": .error("say how far to go back", "back 1s;back view;goto 0")]),
   ]
 
   /// Other ways to type commands such as `step` and `run`, for example "tick" or "wait 1s".
@@ -64,7 +64,7 @@ extension Phrasing {
       [
         "TIME": "run $1",
         "COUNT events|event|ticks": "step $1",
-        "DECIMAL": .unclear("the number needs a unit", "run $1s;run $1ms;step $1"),
+        "DECIMAL": .error("the number needs a unit", "run $1s;run $1ms;step $1"),
         "until|till|to|to-next|until-next view-change|new-view": "next view",
         "until|till|to end|done|finished|completion|quiet|quiescent|quiescence|idle":
           "run until idle",
@@ -72,11 +72,11 @@ extension Phrasing {
         "until|till step NUMBER": "goto $1",
         "until|till TIME": "run until time $1",
         "until|till|to [next] EVENT": "next $1",
-        "until|till|to commit|committed": .unclear(
+        "until|till|to commit|committed": .error(
           "say which sequence number", "run until committed 1"),
-        "until|till|to prepare|prepared": .unclear(
+        "until|till|to prepare|prepared": .error(
           "say which sequence number", "run until prepared 1"),
-        "until|till|to execute|executed|reply": .unclear(
+        "until|till|to execute|executed|reply": .error(
           "say which sequence number or request",
           "run until executed 1;run until $client/1 accepted"),
       ]),
@@ -84,7 +84,7 @@ extension Phrasing {
     Phrasing(
       "run", verbs: "until till",
       [
-        "prepared|committed|executed": .unclear(
+        "prepared|committed|executed": .error(
           "say which sequence number", "run until committed 1;run until executed 1")
       ]),
     Phrasing(
@@ -108,7 +108,7 @@ extension Phrasing {
     Phrasing(
       "break", verbs: "break b br breakpoint", ignoring: "on at when set",
       [
-        "view-change|new-view": .unclear(
+        "view-change|new-view": .error(
           "name the view, or run to the next one", "break changing 1 at any correct;next view")
       ]),
     Phrasing("watch", leading: "unwatch", ["[all]": "watch off", "REST": "watch off $1"]),

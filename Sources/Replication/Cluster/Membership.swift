@@ -46,7 +46,7 @@ public struct Membership: Hashable, Sendable {
     (epoch, since) = (0, .zero)
     self.cluster = cluster
     members = ReplicaSet(cluster.replicas)
-    packedPrimaryOrder = rotation.packedOrder(of: cluster.replicaCount)
+    packedPrimaryOrder = rotation.packedPrimaryIDs(of: cluster.replicaCount)
   }
 
   /// Creates the membership of a later epoch from up to 16 distinct replicas, listed in the order
@@ -97,7 +97,7 @@ public struct Membership: Hashable, Sendable {
   }
 
   /// Returns whether every quorum contains at least one replica of `set`.
-  @inlinable public func meetsEveryQuorum(_ set: ReplicaSet) -> Bool {
+  @inlinable public func intersectsEveryQuorum(_ set: ReplicaSet) -> Bool {
     count(of: set) >= cluster.blockingSetSize
   }
 

@@ -10,7 +10,7 @@ public enum PrimaryRotation: Hashable, Sendable {
   /// Returns the replicas' IDs in the order in which they become primary.
   ///
   /// Each ID takes four bits of the result, starting with the lowest bits.
-  package func packedOrder(of replicaCount: Int) -> UInt64 {
+  package func packedPrimaryIDs(of replicaCount: Int) -> UInt64 {
     var order = Array(0..<replicaCount)
     if case .permuted(let seed) = self {
       // Fisher and Yates' shuffle.

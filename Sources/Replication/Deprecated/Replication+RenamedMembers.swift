@@ -56,6 +56,9 @@ extension KeyValueStore {
 }
 
 extension Membership {
+  @available(*, deprecated, renamed: "intersectsEveryQuorum(_:)")
+  public func meetsEveryQuorum(_ set: ReplicaSet) -> Bool { intersectsEveryQuorum(set) }
+
   @available(*, deprecated, renamed: "primaryOrder")
   public var leaders: [ReplicaID] { primaryOrder }
 

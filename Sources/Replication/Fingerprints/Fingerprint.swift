@@ -7,7 +7,7 @@ public struct Fingerprint: Hashable, Sendable {
   @usableFromInline var state: UInt64 = 0x9E37_79B9_7F4A_7C15
   /// Whether values are hashed as in release 0.1, so that sessions saved by that release can be
   /// verified.
-  @usableFromInline package var usesLegacyLayout: Bool = false
+  @usableFromInline package var usesLegacyHashing: Bool = false
 
   @inlinable public init() {}
 

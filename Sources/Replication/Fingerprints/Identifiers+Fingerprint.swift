@@ -38,7 +38,7 @@ extension Signature: Fingerprintable {
   /// The fingerprint covers the verified signer, if any. For each MAC, it covers the receiver and
   /// which session key was used.
   public func combine(into fingerprint: inout Fingerprint) {
-    fingerprint.combine(Int(normalisedBits))
+    fingerprint.combine(Int(bitsForComparison))
     if !storedAuthenticator.isEmpty { fingerprint.combine(storedAuthenticator) }
   }
 }

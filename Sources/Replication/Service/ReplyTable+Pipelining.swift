@@ -31,15 +31,16 @@ extension ReplyTable.Entry {
     if self.timestamp.number > 0 {
       replies.append(.init(timestamp: self.timestamp, result: self.result))
     }
-    var lastConsecutive = inOrder ? timestamp : self.timestamp
-    while replies.contains(where: { $0.timestamp == lastConsecutive.next }) {
-      lastConsecutive = lastConsecutive.next
+    var lastConsecutiveTimestamp = inOrder ? timestamp : self.timestamp
+    while replies.contains(where: { $0.timestamp == lastConsecutiveTimestamp.next }) {
+      lastConsecutiveTimestamp = lastConsecutiveTimestamp.next
     }
     var entry = Self(
-      timestamp: lastConsecutive,
-      result: replies.first { $0.timestamp == lastConsecutive }?.result ?? "")
+      timestamp: lastConsecutiveTimestamp,
+      result: replies.first { $0.timestamp == lastConsecutiveTimestamp }?.result ?? "")
     entry.otherReplies = replies.filter {
-      $0.timestamp != lastConsecutive && $0.timestamp.number > lastConsecutive.number - count
+      $0.timestamp != lastConsecutiveTimestamp
+        && $0.timestamp.number > lastConsecutiveTimestamp.number - count
     }.sorted { $0.timestamp < $1.timestamp }
     return entry
   }

@@ -8,7 +8,7 @@ public struct Authenticator: Hashable, Sendable {
   ///
   /// The value is split into two 32-bit halves so that a ``Signature`` needs only four-byte
   /// alignment.
-  @usableFromInline var halves: (low: UInt32, high: UInt32)
+  @usableFromInline var packedKeyNumbers: (low: UInt32, high: UInt32)
 
   /// The number of distinct session key numbers; after that many key changes, the numbers repeat.
   public static let keyCount: Int = 15
@@ -23,10 +23,10 @@ public struct Authenticator: Hashable, Sendable {
   static var addressedToClient: Authenticator { Authenticator(bits: .max) }
 
   @inlinable init(bits: UInt64) {
-    halves = (UInt32(truncatingIfNeeded: bits), UInt32(truncatingIfNeeded: bits >> 32))
+    packedKeyNumbers = (UInt32(truncatingIfNeeded: bits), UInt32(truncatingIfNeeded: bits >> 32))
   }
 
-  @inlinable var bits: UInt64 { UInt64(halves.low) | UInt64(halves.high) << 32 }
+  @inlinable var bits: UInt64 { UInt64(packedKeyNumbers.low) | UInt64(packedKeyNumbers.high) << 32 }
 
   /// Whether there are no MACs, which means that the message has a digital signature.
   @inlinable public var isEmpty: Bool { bits == 0 }
@@ -56,7 +56,7 @@ public struct Authenticator: Hashable, Sendable {
   /// Returns a copy that has a MAC for `receiver` with the given session key.
   ///
   /// `counter` identifies the NEW-KEY message in which the receiver announced that key.
-  func using(key counter: Int, for receiver: ReplicaID) -> Authenticator {
+  func withSessionKey(_ counter: Int, for receiver: ReplicaID) -> Authenticator {
     let shift: UInt64 = UInt64(4 * receiver.index)
     let entry: UInt64 = UInt64(counter.magnitude) % UInt64(Self.keyCount) + 1
     return Authenticator(bits: bits & ~(15 << shift) | entry << shift)
@@ -65,7 +65,7 @@ public struct Authenticator: Hashable, Sendable {
   /// Returns a copy with only the entry for `receiver`, or an unchanged copy if there is no such
   /// entry.
   func restricted(to receiver: ReplicaID) -> Authenticator {
-    keyNumber(for: receiver).map { Self.none.using(key: $0, for: receiver) } ?? self
+    keyNumber(for: receiver).map { Self.none.withSessionKey($0, for: receiver) } ?? self
   }
 
   @inlinable public static func == (lhs: Self, rhs: Self) -> Bool { lhs.bits == rhs.bits }

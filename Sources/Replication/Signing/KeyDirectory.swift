@@ -1,5 +1,5 @@
 /// Identifies a key pair.
-package struct KeyName: Hashable, Sendable {
+package struct KeyID: Hashable, Sendable {
   package let owner: Principal
   /// The epoch in which a replica signs votes with this key, or nil for a long-term key.
   ///
@@ -20,11 +20,11 @@ package struct KeyDirectory: Sendable {
 
   package init(seed: UInt64) { self.seed = seed }
 
-  func keyPair(_ name: KeyName) -> KeyPair {
+  func keyPair(_ keyID: KeyID) -> KeyPair {
     var encoder: Encoder = Encoder(tag: "pbftscope key")
     encoder.append(Int(Int64(bitPattern: seed)))
-    encoder.append(name.owner)
-    if let epoch = name.epoch { encoder.append(epoch) }
+    encoder.append(keyID.owner)
+    if let epoch = keyID.epoch { encoder.append(epoch) }
     return KeyPair(seed: Digest(of: encoder).bytes)
   }
 
@@ -36,13 +36,13 @@ package struct KeyDirectory: Sendable {
   }
 
   /// Recomputes and verifies each MAC of a message, for display.
-  package func repeatMACChecks(
-    of signature: Signature, over content: Encoder, claiming claimedKey: KeyName, client: ClientID?
+  package func reverifyMACs(
+    of signature: Signature, over content: Encoder, claiming claimedKey: KeyID, client: ClientID?
   ) -> [MACCheck] {
-    let signingKey: KeyName? =
-      signature.signedBy.map { KeyName($0, epoch: claimedKey.epoch) } ?? signature.keyOfWrongEpoch
+    let signingKey: KeyID? =
+      signature.signedBy.map { KeyID($0, epoch: claimedKey.epoch) } ?? signature.keyOfWrongEpoch
     let masterKeyBytes: [UInt8] = masterKey
-    return signature.authenticator.checks(
+    return signature.authenticator.macChecks(
       over: content, by: signingKey ?? claimedKey, claiming: claimedKey, client: client,
       masters: (masterKeyBytes, masterKeyBytes)
     ) { receiver in
@@ -57,11 +57,11 @@ package struct KeyDirectory: Sendable {
   ///
   /// Messages do not store signature bytes, but Ed25519 is deterministic, so the same key
   /// reproduces them.
-  package func repeatCheck(
-    of signature: Signature, over content: Encoder, claiming claimedKey: KeyName
+  package func reverifySignature(
+    of signature: Signature, over content: Encoder, claiming claimedKey: KeyID
   ) -> SignatureCheck {
-    let signingKey: KeyName? =
-      signature.signedBy.map { KeyName($0, epoch: claimedKey.epoch) } ?? signature.keyOfWrongEpoch
+    let signingKey: KeyID? =
+      signature.signedBy.map { KeyID($0, epoch: claimedKey.epoch) } ?? signature.keyOfWrongEpoch
     return SignatureCheck(
       signing: content, with: signingKey.map(keyPair), against: keyPair(claimedKey).publicKey)
   }

@@ -14,7 +14,7 @@ final class KeyRing: Sendable {
   ///
   /// An epoch is the period between two changes of membership. Each entry also holds the public key
   /// that receivers verify against.
-  private let cache: [(name: KeyName, pair: KeyPair, publicKey: [UInt8])]
+  private let cache: [(name: KeyID, pair: KeyPair, publicKey: [UInt8])]
 
   init(
     of owner: Principal, in epoch: Int, privateKeyDirectory: KeyDirectory,
@@ -23,16 +23,16 @@ final class KeyRing: Sendable {
     self.privateKeyDirectory = privateKeyDirectory
     self.publicKeyDirectory = publicKeyDirectory
     masterKeys = (privateKeyDirectory.masterKey, publicKeyDirectory.masterKey)
-    cache = [KeyName(owner, epoch: epoch), KeyName(owner, epoch: nil)].map {
+    cache = [KeyID(owner, epoch: epoch), KeyID(owner, epoch: nil)].map {
       ($0, privateKeyDirectory.keyPair($0), publicKeyDirectory.keyPair($0).publicKey)
     }
   }
 
-  func keyPair(_ name: KeyName) -> KeyPair {
+  func keyPair(_ name: KeyID) -> KeyPair {
     cache.first { $0.name == name }?.pair ?? privateKeyDirectory.keyPair(name)
   }
 
-  func publicKey(_ name: KeyName) -> [UInt8] {
+  func publicKey(_ name: KeyID) -> [UInt8] {
     cache.first { $0.name == name }?.publicKey ?? publicKeyDirectory.keyPair(name).publicKey
   }
 }

@@ -1,7 +1,7 @@
 /// Identifies the secret key that one sender shares with one receiver.
 struct SessionKeyName: Hashable, Sendable {
   /// The sender's identity, which includes the membership epoch if the message belongs to one.
-  let sender: KeyName
+  let sender: KeyID
   let receiver: Principal
   let keyNumber: Int
 
@@ -64,8 +64,8 @@ extension Authenticator {
   ///   - masters: The master keys from which the sender's and the receivers' keys derive.
   ///   - isCorrupted: Whether the entry for a receiver is corrupted.
   /// - Returns: One check for each entry.
-  func checks(
-    over content: Encoder, by actualSender: KeyName, claiming claimedSender: KeyName,
+  func macChecks(
+    over content: Encoder, by actualSender: KeyID, claiming claimedSender: KeyID,
     client: ClientID?,
     masters: (sender: [UInt8], receiver: [UInt8]), isCorrupted: (Principal) -> Bool
   ) -> [MACCheck] {

@@ -61,25 +61,25 @@ public struct Signature: Hashable, Sendable {
   }
 
   /// The signing key if it belongs to a later epoch than the message, otherwise nil.
-  package var keyOfWrongEpoch: KeyName? {
-    packedBits == -1 || packedBits == normalisedBits
-      ? nil : KeyName(Principal(encodedID: Int(packedBits & 0x7FFF)), epoch: Int(packedBits >> 16))
+  package var keyOfWrongEpoch: KeyID? {
+    packedBits == -1 || packedBits == bitsForComparison
+      ? nil : KeyID(Principal(encodedID: Int(packedBits & 0x7FFF)), epoch: Int(packedBits >> 16))
   }
 
   /// The value of `packedBits` if the signature is valid, otherwise −1.
   ///
   /// All invalid signatures compare equal, because a receiver cannot tell why verification failed.
-  @inlinable var normalisedBits: Int32 { packedBits & 0x8000 == 0 ? packedBits : -1 }
+  @inlinable var bitsForComparison: Int32 { packedBits & 0x8000 == 0 ? packedBits : -1 }
 
   @inlinable public static func == (lhs: Self, rhs: Self) -> Bool {
-    lhs.normalisedBits == rhs.normalisedBits
+    lhs.bitsForComparison == rhs.bitsForComparison
   }
 
-  public func hash(into hasher: inout Hasher) { hasher.combine(normalisedBits) }
+  public func hash(into hasher: inout Hasher) { hasher.combine(bitsForComparison) }
 
   /// The owner of the signing key, or nil if the signature is invalid.
   public var signedBy: Principal? {
-    normalisedBits == -1 ? nil : Principal(encodedID: Int(packedBits & 0xFFFF))
+    bitsForComparison == -1 ? nil : Principal(encodedID: Int(packedBits & 0xFFFF))
   }
 
   /// Returns whether `replica` made the signature and, if MACs are used, none of them is wrong.
@@ -94,7 +94,7 @@ public struct Signature: Hashable, Sendable {
 
   /// Returns whether the signature or MAC is valid for `receiver`, regardless of the signer.
   @inlinable package func isVerifiable(by receiver: ReplicaID) -> Bool {
-    normalisedBits != -1 && packedBits >> (16 + Int32(receiver.number & 15)) & 1 == 0
+    bitsForComparison != -1 && packedBits >> (16 + Int32(receiver.number & 15)) & 1 == 0
       && authenticator.isAddressed(to: receiver)
   }
 

@@ -8,7 +8,7 @@ extension Signer {
     guard authenticator.isEmpty else { return self }
     var signer: Signer = self
     for replica in replicas where .replica(replica) != owner {
-      signer.authenticator = signer.authenticator.using(key: 0, for: replica)
+      signer.authenticator = signer.authenticator.withSessionKey(0, for: replica)
     }
     return signer
   }
@@ -18,12 +18,12 @@ extension Signer {
   package func withSessionKeys(of other: Signer) -> Signer {
     var signer: Signer = self
     signer.authenticator = other.authenticator
-    signer.keyCounter = other.keyCounter
+    signer.keyRefreshCount = other.keyRefreshCount
     return signer
   }
 
   /// Returns a copy that computes a MAC for `receiver` only; digital signatures are unaffected.
-  package func addressing(_ receiver: ReplicaID) -> Signer {
+  package func usingSingleMAC(for receiver: ReplicaID) -> Signer {
     authenticator.isEmpty ? self : withAuthenticator(authenticator.restricted(to: receiver))
   }
 
@@ -43,11 +43,11 @@ extension Signer {
   /// Switches to the session key that `receiver` announced in its NEW-KEY message numbered
   /// `counter`.
   package mutating func useKey(_ counter: Int, for receiver: ReplicaID) {
-    authenticator = authenticator.using(key: counter, for: receiver)
+    authenticator = authenticator.withSessionKey(counter, for: receiver)
   }
 
   /// The index of the MAC key that other replicas must now use when they send to this replica.
   ///
   /// Keys are reused in rotation, so the index wraps around.
-  package var currentKeyNumber: Int { keyCounter % Authenticator.keyCount }
+  package var currentKeyNumber: Int { keyRefreshCount % Authenticator.keyCount }
 }

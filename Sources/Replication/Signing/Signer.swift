@@ -20,7 +20,7 @@ public struct Signer: Hashable, Sendable {
   ///
   /// Like the keys, the counter survives a restart: the journal paper keeps it in a secure
   /// co-processor (TOCS 2002, §5.2.2).
-  package var keyCounter: Int = 0
+  package var keyRefreshCount: Int = 0
 
   /// A signer without a key, whose signatures always fail verification.
   public static let broken: Signer = Signer(owner: .replica(ReplicaID(0)), keys: nil)
@@ -59,7 +59,7 @@ public struct Signer: Hashable, Sendable {
     as sender: Principal, in messageEpoch: Int?, for client: ClientID? = nil,
     _ content: () -> Encoder
   ) -> Signature {
-    if authenticator.isEmpty, isValidUnderIdealScheme(as: sender, in: messageEpoch) {
+    if authenticator.isEmpty, isSimulatedSignatureValid(as: sender, in: messageEpoch) {
       return Signature(signedBy: sender, exceptFor: rejectingReplicas)
     }
     return authenticate(as: sender, in: messageEpoch, for: client, content)
@@ -70,7 +70,7 @@ public struct Signer: Hashable, Sendable {
   /// The signer must belong to `sender`, must not corrupt its signatures, and must not have erased
   /// the key for `messageEpoch`.
   @inline(__always)
-  private func isValidUnderIdealScheme(as sender: Principal, in messageEpoch: Int?) -> Bool {
+  private func isSimulatedSignatureValid(as sender: Principal, in messageEpoch: Int?) -> Bool {
     keys == nil && !corruptsSignatures && sender == owner && messageEpoch ?? epoch >= epoch
   }
 
@@ -81,19 +81,19 @@ public struct Signer: Hashable, Sendable {
     let macs: Authenticator =
       authenticator.isEmpty || client == nil ? authenticator : .addressedToClient
     let signature: Signature =
-      isValidUnderIdealScheme(as: sender, in: messageEpoch)
+      isSimulatedSignatureValid(as: sender, in: messageEpoch)
       ? Signature(signedBy: sender, exceptFor: rejectingReplicas)
-      : signAndVerify(claiming: KeyName(sender, epoch: messageEpoch), macs, client, content)
+      : signAndVerify(claiming: KeyID(sender, epoch: messageEpoch), macs, client, content)
     return signature.with(macs)
   }
 
   private func signAndVerify(
-    claiming claimedKey: KeyName, _ macs: Authenticator, _ client: ClientID?,
+    claiming claimedKey: KeyID, _ macs: Authenticator, _ client: ClientID?,
     _ content: () -> Encoder
   ) -> Signature {
-    let signingKey: KeyName = KeyName(owner, epoch: claimedKey.epoch.map { max($0, epoch) })
+    let signingKey: KeyID = KeyID(owner, epoch: claimedKey.epoch.map { max($0, epoch) })
     if let keys, !macs.isEmpty {
-      let checks: [MACCheck] = macs.checks(
+      let checks: [MACCheck] = macs.macChecks(
         over: content(), by: signingKey, claiming: claimedKey, client: client,
         masters: keys.masterKeys
       ) { receiver in
@@ -157,7 +157,7 @@ public struct Signer: Hashable, Sendable {
   }
 
   /// Returns a copy whose signatures fail verification at the given replicas.
-  package func failing(for replicas: ReplicaSet) -> Signer {
+  package func withInvalidSignatures(for replicas: ReplicaSet) -> Signer {
     var signer: Signer = self
     signer.rejectingReplicas = replicas
     return signer
@@ -166,7 +166,7 @@ public struct Signer: Hashable, Sendable {
   /// Returns the 64-byte signature of `content` under the long-term key, or nil under
   /// ``Scheme/ideal``, which has no keys.
   public func signatureBytes(for content: Encoder) -> [UInt8]? {
-    keys?.keyPair(KeyName(owner, epoch: nil)).signature(over: content.bytes)
+    keys?.keyPair(KeyID(owner, epoch: nil)).signature(over: content.bytes)
   }
 
   /// Returns whether `bytes` is a valid signature of `content` under the owner's long-term public
@@ -176,7 +176,7 @@ public struct Signer: Hashable, Sendable {
   public func verifies(_ bytes: [UInt8], over content: Encoder) -> Bool {
     guard let keys else { return false }
     return KeyPair.verifies(
-      bytes, over: content.bytes, under: keys.publicKey(KeyName(owner, epoch: nil)))
+      bytes, over: content.bytes, under: keys.publicKey(KeyID(owner, epoch: nil)))
   }
 
   public static func == (lhs: Self, rhs: Self) -> Bool {

@@ -4,11 +4,11 @@
 struct ArrowShape {
   let start: Point
   let end: Point
-  let ending: ArrowEnding
+  let deliveryOutcome: ArrowOutcome
   /// Which request this message refers to, when the diagram shows several conflicting requests.
   ///
   /// The first or only request has index 0. Arrows for the other requests are dashed.
-  var conflictIndex: Int = 0
+  var requestIndex: Int = 0
   /// Whether the message was altered in transit.
   var isAltered: Bool = false
   /// The fraction of the way to its recipient that a message in flight has travelled, from 0 to 1.
@@ -18,20 +18,20 @@ struct ArrowShape {
 
   func markup(_ writer: SVGWriter) -> String {
     guard isAltered else { return lineMarkup(writer) }
-    let centre: Point = start.moved(towards: end, by: min(0.35, progress))
+    let diamondCentre: Point = start.moved(towards: end, by: min(0.35, progress))
     return lineMarkup(writer)
-      + "<path d=\"M\(centre.text)m-6 0l6 -6l6 6l-6 6z\" \(writer.backgroundFillAttribute)/>"
+      + "<path d=\"M\(diamondCentre.text)m-6 0l6 -6l6 6l-6 6z\" \(writer.backgroundFillAttribute)/>"
   }
 
   private func lineMarkup(_ writer: SVGWriter) -> String {
     let dashes: String? =
-      conflictIndex == 0
-      ? nil : Self.conflictDashPatterns[(conflictIndex - 1) % Self.conflictDashPatterns.count]
+      requestIndex == 0
+      ? nil : Self.conflictDashPatterns[(requestIndex - 1) % Self.conflictDashPatterns.count]
     // Draw the symbol for a lost, held or rejected message short of the arrowhead, because several
     // arrows end at the same point.
     let symbolPosition: Point = start.moved(
       towards: end, by: max(min(1 - 24 / length, 0.74), 1 - 48 / max(abs(end.y - start.y), 1)))
-    switch ending {
+    switch deliveryOutcome {
     case .delivered: return arrowMarkup(dashes, writer)
     case .voteForOtherRequest:
       return arrowMarkup(dashes, writer) + writer.ring(at: symbolPosition, radius: 6)
@@ -72,6 +72,6 @@ struct ArrowShape {
       Point(x: base.x - offsetX, y: base.y - offsetY),
     ]
     return writer.line(from: start, to: base, dashes: dashes)
-      + "<path d=\"M\(corners.map(\.text).joined(separator: " "))z\"\(conflictIndex > 0 ? " " + writer.backgroundFillAttribute : "")/>"
+      + "<path d=\"M\(corners.map(\.text).joined(separator: " "))z\"\(requestIndex > 0 ? " " + writer.backgroundFillAttribute : "")/>"
   }
 }

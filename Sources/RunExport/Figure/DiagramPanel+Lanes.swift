@@ -9,27 +9,27 @@ extension DiagramPanel {
   /// The SVG for the nodes' names and lifelines, which is drawn behind the arrows.
   var laneMarkup: [String] {
     lanes.flatMap { node -> [String] in
-      let name: String = writer.text(
+      let nameMarkup: String = writer.text(
         "\(node)", at: Point(x: 0, y: y(node) + 4), size: 14, isBold: true)
-      return [name] + markupVersions(of: node) { lane(of: node, at: $0).line }
+      return [nameMarkup] + markupOverTime(of: node) { lane(of: node, at: $0).line }
     }
   }
 
   /// The SVG for the crash and restart marks, which is drawn on top of the arrows.
   var crashMarkup: [String] {
-    lanes.flatMap { node in markupVersions(of: node) { lane(of: node, at: $0).marks } }
+    lanes.flatMap { node in markupOverTime(of: node) { lane(of: node, at: $0).marks } }
   }
 
   /// Returns the SVG for a node, calling `draw` with each step that must be drawn.
   ///
   /// A static figure needs only the last step. A web page needs every step at which the node's
   /// appearance changes, and shows each drawing until the next one.
-  private func markupVersions(of node: Principal, draw: (Int) -> String) -> [String] {
-    let changeSteps: [Int] =
+  private func markupOverTime(of node: Principal, draw: (Int) -> String) -> [String] {
+    let redrawSteps: [Int] =
       cluster.source.health(of: node).map(\.step) + [0, recordedDiagram.proposalStep]
     let steps: [Int] =
       writer.isForWebPage
-      ? changeSteps.filter { $0 <= recordedDiagram.lastShownStep }.sorted()
+      ? redrawSteps.filter { $0 <= recordedDiagram.lastShownStep }.sorted()
       : [recordedDiagram.lastShownStep]
     var versions: [(step: Int, markup: String)] = []
     for step in steps {
@@ -69,12 +69,12 @@ extension DiagramPanel {
     var (segmentStartX, crashMarks): (Double, String) = (Self.lifelineStartX, "")
     for change in cluster.source.health(of: node)
     where change.step > startStep && change.step <= step && change.isCrashed != isCrashed {
-      let changeX: Double = min(
+      let segmentEndX: Double = min(
         max(
           x(of: change, at: node), segmentStartX + (segmentStartX == Self.lifelineStartX ? 0 : 16)),
         lifelineEndX)
-      markup += segment(of: node, from: segmentStartX, to: changeX, isCrashed: isCrashed)
-      (segmentStartX, isCrashed) = (changeX, change.isCrashed)
+      markup += segment(of: node, from: segmentStartX, to: segmentEndX, isCrashed: isCrashed)
+      (segmentStartX, isCrashed) = (segmentEndX, change.isCrashed)
       crashMarks += crashOrRestartMark(isCrash: isCrashed, at: Point(x: segmentStartX, y: y(node)))
     }
     return (
@@ -135,16 +135,16 @@ extension DiagramPanel {
   private func role(of node: Principal, at step: Int) -> String {
     let health: DiagramSource.Health? = cluster.source.health(of: node, at: step)
     if health?.hasTwin == true { return "two copies" }
-    var words: [String] = health?.isFaulty == true ? ["faulty"] : []
+    var roleWords: [String] = health?.isFaulty == true ? ["faulty"] : []
     guard case .replica(let id) = node, step >= recordedDiagram.proposalStep,
       diagram.subject.view != nil
-    else { return words.joined() }
+    else { return roleWords.joined() }
     let settings: Settings = cluster.world.settings(of: recordedDiagram.view)
     if !settings.members.contains(id) { return "not a member" }
     if settings.primary(of: recordedDiagram.view) == id {
-      if case .viewChange = diagram.subject, words.isEmpty { words.append("new") }
-      words.append(cluster.formatter.terms.primary)
+      if case .viewChange = diagram.subject, roleWords.isEmpty { roleWords.append("new") }
+      roleWords.append(cluster.formatter.terms.primary)
     }
-    return words.joined(separator: " ")
+    return roleWords.joined(separator: " ")
   }
 }

@@ -13,7 +13,7 @@ internal import Screens
 /// it.
 struct DiagramPanel {
   let recordedDiagram: RecordedDiagram
-  let cluster: RecordedCluster
+  let cluster: ClusterRecording
   /// The nodes that get a lifeline, from top to bottom.
   let lanes: [Principal]
   let writer: SVGWriter
@@ -24,7 +24,7 @@ struct DiagramPanel {
   static let lifelineStartX: Double = 84
 
   init(
-    _ recordedDiagram: RecordedDiagram, of cluster: RecordedCluster, lanes: [Principal],
+    _ recordedDiagram: RecordedDiagram, of cluster: ClusterRecording, lanes: [Principal],
     writer: SVGWriter
   ) {
     (self.recordedDiagram, self.cluster, self.lanes, self.writer) = (
@@ -94,7 +94,7 @@ struct DiagramPanel {
 
   private var arrowMarkup: [String] {
     var arrowCountByPath: [[Int]: Int] = [:]
-    var drawnArrows: [(isMarked: Bool, markup: String)] = []
+    var drawnArrows: [(isDrawnOnTop: Bool, markup: String)] = []
     for arrowHistory in recordedDiagram.arrowHistories {
       // Arrows with the same column, sender and recipient start side by side, so that each can be
       // seen.
@@ -113,10 +113,10 @@ struct DiagramPanel {
           until: index + 1 < arrowHistory.count ? arrowHistory[index + 1].step : nil)
         let labelMarkup: String = requestLabel(on: arrow, shape)
         let isDrawnOnTop: Bool =
-          shape.ending != .delivered || shape.isAltered || !labelMarkup.isEmpty
+          shape.deliveryOutcome != .delivered || shape.isAltered || !labelMarkup.isEmpty
         let attributes: String =
           " data-message=\"\(arrow.id)\""
-          + (writer.isForWebPage ? visibilityAttribute + flightAttribute(arrow) : "")
+          + (writer.isForWebPage ? visibilityAttribute + flightTimesAttribute(arrow) : "")
           + (hasManyLanes && !isDrawnOnTop && !writer.isForWebPage ? " stroke-width=\"0.4\"" : "")
         drawnArrows.append(
           (
@@ -126,12 +126,13 @@ struct DiagramPanel {
           ))
       }
     }
-    return (drawnArrows.filter { !$0.isMarked } + drawnArrows.filter(\.isMarked)).map(\.markup)
+    return (drawnArrows.filter { !$0.isDrawnOnTop } + drawnArrows.filter(\.isDrawnOnTop)).map(
+      \.markup)
   }
 
   /// Returns the `data-flight` attribute of a message in flight: its send and arrival times in
   /// milliseconds.
-  private func flightAttribute(_ arrow: MessageDiagram.Arrow) -> String {
+  private func flightTimesAttribute(_ arrow: MessageDiagram.Arrow) -> String {
     arrow.status.arrivalTime.map {
       " data-flight=\"\(arrow.sendTime.microseconds / 1_000) \($0.microseconds / 1_000)\""
     } ?? ""
@@ -141,8 +142,8 @@ struct DiagramPanel {
     let column: Int = column(of: arrow)
     return ArrowShape(
       start: Point(x: x(column: column) + offset, y: y(arrow.from)),
-      end: Point(x: x(column: column + 1), y: y(arrow.to)), ending: ArrowEnding(arrow),
-      conflictIndex: diagram.competingDigest(of: arrow).flatMap(diagram.digests.firstIndex) ?? 0,
+      end: Point(x: x(column: column + 1), y: y(arrow.to)), deliveryOutcome: ArrowOutcome(arrow),
+      requestIndex: diagram.digestInConflict(of: arrow).flatMap(diagram.digests.firstIndex) ?? 0,
       progress: writer.isForWebPage
         ? 1 : min(max(arrow.drawnFraction(at: cluster.world.now), 0.2), 0.85))
   }
@@ -153,7 +154,7 @@ struct DiagramPanel {
   /// shows which request the message refers to. A rejected message always has the fault colour.
   private func colour(of arrow: MessageDiagram.Arrow) -> FigureColour {
     if arrow.status.category == .rejected { return .fault }
-    guard let conflictingDigest = diagram.competingDigest(of: arrow) else {
+    guard let conflictingDigest = diagram.digestInConflict(of: arrow) else {
       return FigureColour(Role(arrow.message.kind))
     }
     return FigureColour(
@@ -165,7 +166,8 @@ struct DiagramPanel {
   ///
   /// The result is empty while the proposal is in flight, and for any other arrow.
   private func requestLabel(on arrow: MessageDiagram.Arrow, _ shape: ArrowShape) -> String {
-    guard let conflictingDigest = diagram.competingDigest(of: arrow), shape.ending != .inFlight,
+    guard let conflictingDigest = diagram.digestInConflict(of: arrow),
+      shape.deliveryOutcome != .inFlight,
       arrow.message.kind.role(in: cluster.formatter.protocol) == .propose
     else { return "" }
     let name: String = cluster.formatter.name(of: conflictingDigest)

@@ -14,7 +14,7 @@ struct Figure {
   private static let margin: Double = 16
 
   let title: String
-  let clusters: [RecordedCluster]
+  let clusters: [ClusterRecording]
   let notes: [Note]
   private let writer: SVGWriter = SVGWriter(isForWebPage: false)
 
@@ -47,7 +47,7 @@ struct Figure {
       throw ExportError(
         tooLarge:
           "the figure would have \(startSteps.count) diagrams, and at most \(Self.diagramLimit) are readable",
-        fitting: clusters[0].steps.before(startSteps[Self.diagramLimit * 3 / 4]))
+        fitting: clusters[0].steps.subrange(before: startSteps[Self.diagramLimit * 3 / 4]))
     }
     return RunExporter.Output(text: document, summary: pluralised(startSteps.count, "diagram"))
   }
@@ -97,10 +97,10 @@ struct Figure {
   private static func inSequenceOrder(_ diagrams: [RecordedDiagram]) -> [RecordedDiagram] {
     var sorted: [RecordedDiagram] = diagrams
     for view in diagrams.map(\.view).uniqued() {
-      let slots: [(index: Int, n: SequenceNumber)] = diagrams.indices.compactMap {
+      let numberedDiagrams: [(index: Int, n: SequenceNumber)] = diagrams.indices.compactMap {
         if case .sequence(let n, view) = diagrams[$0].diagram.subject { ($0, n) } else { nil }
       }
-      for (destination, source) in zip(slots, slots.sorted { $0.n < $1.n }) {
+      for (destination, source) in zip(numberedDiagrams, numberedDiagrams.sorted { $0.n < $1.n }) {
         sorted[destination.index] = diagrams[source.index]
       }
     }
@@ -137,7 +137,7 @@ struct Figure {
     let lines: [String] = [
       "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"\(width)\" height=\"\(height)\" "
         + "viewBox=\"0 0 \(width) \(height)\" role=\"img\" \(SVGWriter.defaultAttributes)>",
-      "<!-- \(exportSignature) -->", "<title>\(title.escapedForXML)</title>",
+      "<!-- \(exportMarker) -->", "<title>\(title.escapedForXML)</title>",
       "<desc>Space-time diagrams: \(description.escapedForXML)</desc>",
       "<rect width=\"\(width)\" height=\"\(height)\" fill=\"#fff\"/>",
       "<g transform=\"translate(\(Self.margin.svgText) \(Self.margin.svgText))\">",

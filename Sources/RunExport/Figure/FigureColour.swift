@@ -19,10 +19,12 @@ struct FigureColour: Hashable {
     .prepare: FigureColour("prepare", "#9a5b00"),
     .commit: FigureColour("commit", "#006b54"), .success: FigureColour("commit", "#006b54"),
     .viewChange: FigureColour("view-change", "#7b2aa0"), .client: FigureColour("client", "#404040"),
-    .maintenance: FigureColour("upkeep", "#55558c"), .leader: FigureColour("leader", "#7a5200"),
-    .notice: FigureColour("leader", "#7a5200"), .digestA: FigureColour("request-a", "#0b57b0"),
-    .digestB: FigureColour("request-b", "#b04a00"), .digestC: FigureColour("request-c", "#7b2aa0"),
-    .digestD: FigureColour("request-d", "#006b54"),
+    .maintenanceMessage: FigureColour("upkeep", "#55558c"),
+    .leader: FigureColour("leader", "#7a5200"),
+    .notice: FigureColour("leader", "#7a5200"), .requestA: FigureColour("request-a", "#0b57b0"),
+    .requestB: FigureColour("request-b", "#b04a00"),
+    .requestC: FigureColour("request-c", "#7b2aa0"),
+    .requestD: FigureColour("request-d", "#006b54"),
   ]
 
   private init(_ name: String, _ hex: String) { (self.name, self.hex) = (name, hex) }

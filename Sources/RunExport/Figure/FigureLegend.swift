@@ -17,12 +17,13 @@ struct FigureLegend {
   init(of panels: [DiagramPanel], writer: SVGWriter) {
     let (start, end): (Point, Point) = (Point(x: 0, y: 8), Point(x: Self.sampleWidth - 4, y: 8))
     func entry(
-      _ ending: ArrowEnding, conflictIndex: Int = 0, isAltered: Bool = false, _ caption: String
+      _ ending: ArrowOutcome, conflictIndex: Int = 0, isAltered: Bool = false, _ caption: String
     )
       -> Entry
     {
       let shape: ArrowShape = ArrowShape(
-        start: start, end: end, ending: ending, conflictIndex: conflictIndex, isAltered: isAltered,
+        start: start, end: end, deliveryOutcome: ending, requestIndex: conflictIndex,
+        isAltered: isAltered,
         progress: 0.7)
       return Entry(
         sample: writer.group(ending == .rejected ? .fault : .plain, shape.markup(writer)),
@@ -32,8 +33,8 @@ struct FigureLegend {
       writer.isForWebPage
         ? $0.recordedDiagram.arrowHistories.joined().map(\.arrow) : $0.diagram.arrows
     }
-    let endings: Set<ArrowEnding> = Set(arrows.map(ArrowEnding.init))
-    var entries: [Entry] = ArrowEnding.allCases.filter(endings.contains).map {
+    let usedArrowEndings: Set<ArrowOutcome> = Set(arrows.map(ArrowOutcome.init))
+    var entries: [Entry] = ArrowOutcome.allCases.filter(usedArrowEndings.contains).map {
       entry($0, $0.legendCaption)
     }
     if panels.contains(where: { $0.diagram.digests.count > 1 }) {
@@ -51,6 +52,6 @@ struct FigureLegend {
           caption: "crashed replica"))
     }
     // Plain arrows need no legend.
-    self.entries = entries.count == 1 && endings == [.delivered] ? [] : entries
+    self.entries = entries.count == 1 && usedArrowEndings == [.delivered] ? [] : entries
   }
 }

@@ -10,13 +10,13 @@ private enum ScreenDuration {
   static let perEvent: Int = 600
   /// The maximum total playback time between two pauses in a lesson; events that would take longer
   /// are sped up.
-  static let maxBetweenPauses: Int = 20_000
+  static let maxTotalBetweenPauses: Int = 20_000
   /// The minimum time per screen; if speeding up would need a shorter time, screens are skipped.
   static let minPerScreen: Int = 200
   static let minPause: Int = 2_500
   /// The reading time per character: 150 words a minute, at six characters a word.
   static let perCharacter: Int = 66
-  static let timeToThink: Int = 5_000
+  static let extraTimePerQuestion: Int = 5_000
 }
 
 /// Exports a run as a screen recording, paced for a lecture.
@@ -25,11 +25,11 @@ extension RunExporter {
   private static let animationFrameLimit: Int = 200
 
   func recording(_ plan: ExportPlan, isAnimation: Bool) throws(ExportError) -> Output {
-    guard let size = Size(ofScreen: options.size ?? "100x30") else {
-      throw ExportError("--size \(options.size ?? ""): \(Size.invalidScreenSizeMessage)")
+    guard let size = Size(ofScreen: options.screenSize ?? "100x30") else {
+      throw ExportError("--size \(options.screenSize ?? ""): \(Size.invalidScreenSizeMessage)")
     }
-    let lessonStops: [StopSummary] = lessonPauseSummaries
-    let frames: [Frame] = try frames(of: plan, hasStops: !lessonStops.isEmpty)
+    let lessonStops: [LessonStopSummary] = lessonPauseSummaries
+    let frames: [Frame] = try frames(of: plan, includingStops: !lessonStops.isEmpty)
     let schedule: [(frame: Frame, milliseconds: Int)] = Self.schedule(frames, lessonStops)
     let limit: Int = isAnimation ? Self.animationFrameLimit : Self.maxAsciicastFrames
     guard schedule.count <= limit else {
@@ -48,9 +48,9 @@ extension RunExporter {
         frame.note,
       ].compactMap { $0 }
       recording.append(
-        screenModel.screenshot(at: frame.moment, stop: frame.lessonStopIndex, size: size),
+        screenModel.screenshot(at: frame.moment, stopIndex: frame.lessonStopIndex, size: size),
         milliseconds: milliseconds,
-        marker: labels.isEmpty ? nil : labels.joined(separator: " Note: "))
+        chapterTitle: labels.isEmpty ? nil : labels.joined(separator: " Note: "))
     }
     let seconds: Int = (recording.durationInMilliseconds + 500) / 1_000
     let narration: String = frames.compactMap(\.lessonStopIndex).map { lessonStops[$0].text }
@@ -61,7 +61,7 @@ extension RunExporter {
   }
 
   /// Returns the frames to show, each with its display time.
-  private static func schedule(_ frames: [Frame], _ stops: [StopSummary])
+  private static func schedule(_ frames: [Frame], _ stops: [LessonStopSummary])
     -> [(frame: Frame, milliseconds: Int)]
   {
     var schedule: [(frame: Frame, milliseconds: Int)] = []
@@ -73,15 +73,18 @@ extension RunExporter {
       }
       let isSpedUp: Bool =
         !stops.isEmpty
-        && framesSincePause.count * ScreenDuration.perEvent > ScreenDuration.maxBetweenPauses
+        && framesSincePause.count * ScreenDuration.perEvent > ScreenDuration.maxTotalBetweenPauses
       let shownFrameCount: Int =
         isSpedUp
-        ? min(framesSincePause.count, ScreenDuration.maxBetweenPauses / ScreenDuration.minPerScreen)
+        ? min(
+          framesSincePause.count, ScreenDuration.maxTotalBetweenPauses / ScreenDuration.minPerScreen
+        )
         : framesSincePause.count
       schedule += (0..<shownFrameCount).map {
         (
           framesSincePause[$0 * framesSincePause.count / shownFrameCount],
-          isSpedUp ? ScreenDuration.maxBetweenPauses / shownFrameCount : ScreenDuration.perEvent
+          isSpedUp
+            ? ScreenDuration.maxTotalBetweenPauses / shownFrameCount : ScreenDuration.perEvent
         )
       }
       schedule.append(
@@ -101,12 +104,13 @@ extension RunExporter {
     return schedule
   }
 
-  private static func pauseDuration(at stop: StopSummary) -> Int {
+  private static func pauseDuration(at stop: LessonStopSummary) -> Int {
     guard let question = stop.question?.question else { return readingTime(of: stop.text) }
     return stop.revealsAnswer
       ? readingTime(of: ([stop.text] + (stop.solution?.reasons ?? [])).joined())
         + ScreenDuration.minPause
-      : readingTime(of: ([stop.text] + question.choices).joined()) + ScreenDuration.timeToThink
+      : readingTime(of: ([stop.text] + question.choices).joined())
+        + ScreenDuration.extraTimePerQuestion
   }
 
   private static func readingTime(of text: String) -> Int {
@@ -116,7 +120,7 @@ extension RunExporter {
   /// Returns the chapter title that a recording player lists for a pause in the lesson.
   ///
   /// The title must not reveal the answer to a question.
-  private static func chapterTitle(for stop: StopSummary, number: Int) -> String {
+  private static func chapterTitle(for stop: LessonStopSummary, number: Int) -> String {
     let lines: [String] = (stop.revealsAnswer ? "The answer" : stop.text).lines(ofAtMost: 60)
     return "Stop \(number)" + (lines.first.map { ": \($0)" } ?? "") + (lines.count > 1 ? " …" : "")
   }

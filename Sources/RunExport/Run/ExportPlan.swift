@@ -42,14 +42,14 @@ struct ExportPlan {
         "--branch: there is no branch \(quoted(options.branch ?? "")); expected "
           + (names.prefix(8) + (names.count > 8 ? ["…"] : [])).joined(separator: ", "))
     }
-    let stops: [LessonStop] = model.stopMoments.filter {
+    let lessonStops: [LessonStop] = model.lessonStopPositions.filter {
       history.branch(branch, passesThrough: $0.moment)
     }
     .map { LessonStop(index: $0.index, step: $0.moment.step) }
     parts = [
       Part(
         branch: branch, steps: 0...history.branches[branch].end,
-        lessonStops: stops.sorted { ($0.step, $0.index) < ($1.step, $1.index) })
+        lessonStops: lessonStops.sorted { ($0.step, $0.index) < ($1.step, $1.index) })
     ]
     try restrictToRequestedSteps(options, in: history)
   }
@@ -58,14 +58,14 @@ struct ExportPlan {
   /// current branch.
   ///
   /// If the options name a branch, only that branch is exported.
-  init(throughStopsOf model: Model, _ options: ExportOptions) throws(ExportError) {
+  init(followingLessonOf model: Model, _ options: ExportOptions) throws(ExportError) {
     guard options.branch == nil else {
       parts = try ExportPlan(alongBranchOf: model, options).parts
       return
     }
     let history: History = model.history
     parts = []
-    for (index, moment) in model.stopMoments {
+    for (index, moment) in model.lessonStopPositions {
       extend(to: moment, in: history)
       parts[parts.count - 1].lessonStops.append(LessonStop(index: index, step: moment.step))
     }
@@ -135,8 +135,8 @@ extension Model {
   /// The lesson's pauses reached so far, each with its index and its position in the history.
   ///
   /// Pauses on deleted history branches are omitted.
-  fileprivate var stopMoments: [(index: Int, moment: Moment)] {
-    (lesson?.stopMoments ?? []).enumerated().compactMap { index, moment in
+  fileprivate var lessonStopPositions: [(index: Int, moment: Moment)] {
+    (lesson?.stopPositions ?? []).enumerated().compactMap { index, moment in
       moment.map { (index, $0) }
     }
   }

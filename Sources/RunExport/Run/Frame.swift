@@ -6,7 +6,7 @@ internal import Simulation
 /// One simulation step as shown in an exported web page or screen recording.
 struct Frame {
   /// The index in `ExportPlan.parts` of the step range that contains this frame.
-  let partIndex: Int
+  let exportPartIndex: Int
   let moment: Moment
   /// The index of the lesson pause that this frame shows, if any.
   ///
@@ -17,17 +17,19 @@ struct Frame {
 
 extension RunExporter {
   /// One summary for each point at which the lesson pauses; empty if no pause has anything to show.
-  var lessonPauseSummaries: [StopSummary] {
-    let summaries: [StopSummary] = model.lesson?.stopSummaries(in: model.history) ?? []
+  var lessonPauseSummaries: [LessonStopSummary] {
+    let summaries: [LessonStopSummary] = model.lesson?.stopSummaries(in: model.history) ?? []
     return summaries.allSatisfy(\.isEmpty) ? [] : summaries
   }
 
   /// Returns the frames for the steps that `plan` exports, without rendering them.
-  func frames(of plan: ExportPlan, hasStops: Bool) throws(ExportError) -> [Frame] {
+  func frames(of plan: ExportPlan, includingStops: Bool) throws(ExportError) -> [Frame] {
     var frames: [Frame] = []
-    let clusters: [[RecordedCluster]] =
-      options.filtersMessages ? try record(plan, keepingContext: true) : []
-    visitFrames(of: plan, clusters, hasStops: hasStops) { frame, _ in frames.append(frame) }
+    let clusters: [[ClusterRecording]] =
+      options.filtersMessages ? try collectMessages(plan, keepingContext: true) : []
+    visitFrames(of: plan, clusters, includingStops: includingStops) { frame, _ in
+      frames.append(frame)
+    }
     return frames
   }
 
@@ -36,7 +38,7 @@ extension RunExporter {
   /// By default, steps with no effect on the protocol are skipped, as they are by the arrow keys.
   /// Steps with a note, and the first and last step of each range, always get a frame.
   func visitFrames(
-    of plan: ExportPlan, _ clusters: [[RecordedCluster]], hasStops: Bool,
+    of plan: ExportPlan, _ clusters: [[ClusterRecording]], includingStops: Bool,
     _ body: (Frame, Model) -> Void
   ) {
     var model: Model = model
@@ -52,22 +54,24 @@ extension RunExporter {
         model.seek(moment)
         let note: String? = model.history.note(at: step)
         var stopIndices: [Int?] =
-          hasStops ? part.lessonStops.filter { $0.step == step }.map(\.index) : []
+          includingStops ? part.lessonStops.filter { $0.step == step }.map(\.index) : []
         if stopIndices.isEmpty,
           step == first || step == last || note != nil
             || showsCurrentStep(model.history, selectedSteps)
         {
           stopIndices = [nil]
         }
-        for stop in stopIndices {
+        for lessonStopIndex in stopIndices {
           body(
-            Frame(partIndex: partIndex, moment: moment, lessonStopIndex: stop, note: note), model)
+            Frame(
+              exportPartIndex: partIndex, moment: moment, lessonStopIndex: lessonStopIndex,
+              note: note), model)
         }
       }
     }
   }
 
-  private func messageSteps(in clusters: [RecordedCluster]) -> Set<Int> {
+  private func messageSteps(in clusters: [ClusterRecording]) -> Set<Int> {
     Set(clusters.flatMap(\.diagrams).flatMap { $0.arrowHistories.joined().map(\.step) })
   }
 
@@ -78,6 +82,6 @@ extension RunExporter {
   private func showsCurrentStep(_ history: History, _ selectedSteps: Set<Int>?) -> Bool {
     let isDelivery: Bool = history.recentEvents.last?.first?.kind.messageWithID != nil
     if isDelivery, selectedSteps?.contains(history.step) == false { return false }
-    return options.includesHousekeeping || !history.isAfterHousekeeping
+    return options.includesBackgroundTraffic || !history.isCurrentStepHousekeeping
   }
 }

@@ -20,7 +20,7 @@ struct RecordedDiagram {
   /// If the diagram is not tied to a view, this is the previous diagram's view.
   let view: View
 
-  init(_ diagram: MessageDiagram, in log: MessageLog, view: View, emptyAt step: Int) {
+  init(_ diagram: MessageDiagram, in log: MessageDiagramLog, view: View, emptyAt step: Int) {
     (self.diagram, self.view) = (diagram, view)
     arrowHistories = diagram.arrows.map { log.states(of: $0.id) }
     let changeSteps: [Int] = arrowHistories.joined().map(\.step)
@@ -30,13 +30,13 @@ struct RecordedDiagram {
 
   func concerns(_ n: SequenceNumber) -> Bool {
     if case .sequence(n, _) = diagram.subject { return true }
-    return diagram.arrows.contains { $0.message.concerns(n) }
+    return diagram.arrows.contains { $0.message.refers(to: n) }
   }
 
   /// Returns whether the diagram belongs to `requestedView`.
   ///
   /// In Multi-Paxos, a bare round number such as 1 matches every ballot of that round, such as 1.2.
-  func isIn(_ requestedView: View, of replicationProtocol: ReplicationProtocol) -> Bool {
+  func belongs(to requestedView: View, of replicationProtocol: ReplicationProtocol) -> Bool {
     view == requestedView
       || replicationProtocol == .paxos && requestedView.epoch == 0
         && view.epoch == requestedView.numberInEpoch

@@ -38,18 +38,18 @@ package struct CourseSite {
         "<a href=\"\(entries[$0.index].fileName)\" title=\"\(entries[$0.index].title)\">\($0.label)</a>"
       }
     return try exporter.webPage(
-      ExportPlan(throughStopsOf: exporter.model, exporter.options), links: links.joined()
+      ExportPlan(followingLessonOf: exporter.model, exporter.options), links: links.joined()
     ).text
   }
 
   /// The redirect pages that keep links to the former names of renamed lessons working.
   package var redirects: [(file: String, text: String)] {
     entries.compactMap { entry in
-      guard let file = RenamedDemos.formerName(for: entry.fileName) else { return nil }
-      let values: [String: String] = [
-        "signature": exportSignature, "file": entry.fileName, "title": entry.title,
+      guard let formerFileName = RenamedDemos.formerName(for: entry.fileName) else { return nil }
+      let templateValues: [String: String] = [
+        "signature": exportMarker, "file": entry.fileName, "title": entry.title,
       ]
-      return (file, Template("redirect.html").filled(with: values))
+      return (formerFileName, Template("redirect.html").filled(with: templateValues))
     }
   }
 
@@ -61,7 +61,7 @@ package struct CourseSite {
         : "<h2>\(group.title.escapedForXML)</h2>\n<ul>\n\(items.joined(separator: "\n"))\n</ul>"
     }
     return Template("index.html").filled(with: [
-      "signature": exportSignature, "lessons": sections.joined(separator: "\n"),
+      "signature": exportMarker, "lessons": sections.joined(separator: "\n"),
     ])
   }
 

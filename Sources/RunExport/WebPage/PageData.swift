@@ -13,12 +13,12 @@ internal import Simulation
 /// Texts, styled lines and replica summaries are often repeated, so each distinct value is stored
 /// once in a pool. The comment at the top of `page.js` describes the JSON.
 struct PageData {
-  private var texts: Pool<String> = Pool()
-  private var lines: Pool<[Span]> = Pool()
-  private var cards: Pool<ClusterSummary.Card> = Pool()
-  private var namedMessages: Pool<NamedMessage> = Pool()
+  private var texts: InterningTable<String> = InterningTable()
+  private var lines: InterningTable<[Span]> = InterningTable()
+  private var replicaSummaries: InterningTable<ClusterSummary.Card> = InterningTable()
+  private var namedMessages: InterningTable<NamedMessage> = InterningTable()
   private var frames: [JSON] = []
-  private var parts: [JSON] = []
+  private var stepRanges: [JSON] = []
 
   /// A message with its display name.
   ///
@@ -33,8 +33,8 @@ struct PageData {
 
   func json(stops: [JSON]) -> JSON {
     .object([
-      ("texts", texts.json), ("lines", lines.json), ("cards", cards.json),
-      ("contents", namedMessages.json), ("parts", .array(parts)), ("stops", .array(stops)),
+      ("texts", texts.json), ("lines", lines.json), ("cards", replicaSummaries.json),
+      ("contents", namedMessages.json), ("parts", .array(stepRanges)), ("stops", .array(stops)),
       ("frames", .array(frames)),
     ])
   }
@@ -43,30 +43,32 @@ struct PageData {
   ///
   /// The data consists of the name of the history branch and the messages in each cluster's
   /// sequence diagrams.
-  mutating func addPart(branch: String, _ clusters: [RecordedCluster]) {
+  mutating func addStepRange(branch: String, _ clusters: [ClusterRecording]) {
     let encodedClusters: [JSON] = clusters.map { cluster in
       let messages: [(String, JSON)] = cluster.diagrams.flatMap(\.arrowHistories).map {
         ("\($0[0].arrow.id)", encodeMessage($0, in: cluster))
       }
       return .object(messages)
     }
-    parts.append(.object([("branch", .string(branch)), ("clusters", .array(encodedClusters))]))
+    stepRanges.append(
+      .object([("branch", .string(branch)), ("clusters", .array(encodedClusters))]))
   }
 
-  mutating func add(_ frame: Frame, of model: Model, _ clusters: [RecordedCluster]) {
+  mutating func add(_ frame: Frame, of model: Model, _ clusters: [ClusterRecording]) {
     let step: Int = frame.moment.step
     let stepSummary: StepSummary = StepSummary(model)
     let clusterStates: [JSON] = zip(stepSummary.clusters, clusters).map { summary, cluster in
       .array([
         .number(cluster.shownDiagramIndex(at: step) ?? 0), internLine(summary.heading),
-        .array(summary.cards.map { internCard($0) }),
+        .array(summary.cards.map { internReplicaSummary($0) }),
         .array(summary.clientLines.map { internLine($0) }),
         internText(summary.violationText),
       ])
     }
     frames.append(
       .array([
-        .number(frame.partIndex), .number(step), .number(model.world.now.microseconds / 1_000),
+        .number(frame.exportPartIndex), .number(step),
+        .number(model.world.now.microseconds / 1_000),
         frame.lessonStopIndex.map(JSON.number) ?? .null, internText(stepSummary.lastEventText),
         internText(stepSummary.waitingText),
         internText(frame.note), .array(clusterStates),
@@ -74,7 +76,7 @@ struct PageData {
   }
 
   private mutating func encodeMessage(
-    _ arrowHistory: RecordedDiagram.ArrowHistory, in cluster: RecordedCluster
+    _ arrowHistory: RecordedDiagram.ArrowHistory, in cluster: ClusterRecording
   ) -> JSON {
     let initialArrow: MessageDiagram.Arrow = arrowHistory[0].arrow
     let states: [JSON] = arrowHistory.map { step, arrow in
@@ -91,7 +93,7 @@ struct PageData {
     ])
   }
 
-  private mutating func internMessage(_ message: Message, in cluster: RecordedCluster) -> JSON {
+  private mutating func internMessage(_ message: Message, in cluster: ClusterRecording) -> JSON {
     let formatter: EventFormatter = cluster.formatter
     let namedMessage: NamedMessage = NamedMessage(
       message: message, name: formatter.shortLabel(message))
@@ -105,13 +107,13 @@ struct PageData {
     return namedMessages.add(namedMessage, as: .array([name, .array(fields)]))
   }
 
-  private mutating func internCard(_ card: ClusterSummary.Card) -> JSON {
-    if let existing = cards[card] { return existing }
+  private mutating func internReplicaSummary(_ card: ClusterSummary.Card) -> JSON {
+    if let existing = replicaSummaries[card] { return existing }
     let cardSections: [JSON] = [card.statusLines, card.sequenceLines, card.logLines].map {
       .array($0.map { internLine($0) })
     }
     let title: JSON = internLine([card.title])
-    return cards.add(card, as: .array([title, .bool(card.isCrashed)] + cardSections))
+    return replicaSummaries.add(card, as: .array([title, .bool(card.isCrashed)] + cardSections))
   }
 
   private mutating func internLine(_ spans: [Span]) -> JSON {

@@ -17,9 +17,9 @@ extension RunExporter {
 
   /// Builds the web page; `links` is the markup that links to the other pages of a course.
   func webPage(_ plan: ExportPlan, links: String = "") throws(ExportError) -> Output {
-    let lessonStops: [StopSummary] = lessonPauseSummaries
+    let stopSummaries: [LessonStopSummary] = lessonPauseSummaries
     if plan.parts.reduce(0, { $0 + $1.steps.count }) > Self.maxWebPageFrames {
-      let frames: [Frame] = try frames(of: plan, hasStops: !lessonStops.isEmpty)
+      let frames: [Frame] = try frames(of: plan, includingStops: !stopSummaries.isEmpty)
       guard frames.count <= Self.maxWebPageFrames else {
         throw ExportError(
           tooLarge:
@@ -27,51 +27,53 @@ extension RunExporter {
           frames, limit: Self.maxWebPageFrames)
       }
     }
-    let clusters: [[RecordedCluster]] = try record(plan, keepingContext: true)
+    let clusters: [[ClusterRecording]] = try collectMessages(plan, keepingContext: true)
     var data: PageData = PageData()
     var templates: [String] = []
     for (partIndex, part) in plan.parts.enumerated() {
-      data.addPart(branch: model.history.branches[part.branch].name, clusters[partIndex])
+      data.addStepRange(branch: model.history.branches[part.branch].name, clusters[partIndex])
     }
     for index in clusters[0].indices {
       templates += Self.diagramTemplates(ofCluster: index, clusters.map { $0[index] })
     }
-    visitFrames(of: plan, clusters, hasStops: !lessonStops.isEmpty) { frame, model in
-      data.add(frame, of: model, clusters[frame.partIndex])
-      if let stop = frame.lessonStopIndex,
-        let tab = model.tabScreenshot(ofStop: stop, size: Self.tabScreenshotSize)
+    visitFrames(of: plan, clusters, includingStops: !stopSummaries.isEmpty) { frame, model in
+      data.add(frame, of: model, clusters[frame.exportPartIndex])
+      if let lessonStopIndex = frame.lessonStopIndex,
+        let screenshot = model.tabScreenshot(atStop: lessonStopIndex, size: Self.tabScreenshotSize)
       {
-        let name: String = "The \(tab.title) tab"
+        let name: String = "The \(screenshot.title) tab"
         templates.append(
-          "<template id=\"tab-\(stop)\" data-title=\"\(name.escapedForXML)\">"
+          "<template id=\"tab-\(lessonStopIndex)\" data-title=\"\(name.escapedForXML)\">"
             + SVG.render(
-              tab.cells, theme: model.preferences.theme, title: name, description: tab.cells.text)
+              screenshot.cells, theme: model.preferences.theme, title: name,
+              description: screenshot.cells.text)
             + "</template>")
       }
     }
     // Omit the lesson's pauses that fall outside the exported range of steps.
-    let shownStopIndices: Set<Int> = Set(plan.parts.flatMap(\.lessonStops).map(\.index))
+    let exportedStopIndices: Set<Int> = Set(plan.parts.flatMap(\.lessonStops).map(\.index))
     let json: JSON = data.json(
-      stops: lessonStops.indices.map {
-        shownStopIndices.contains($0) ? lessonStops[$0].json : .null
+      stops: stopSummaries.indices.map {
+        exportedStopIndices.contains($0) ? stopSummaries[$0].json : .null
       })
     let text: String = Template("page.html").filled(with: [
-      "signature": exportSignature, "title": title.escapedForXML, "links": links,
+      "signature": exportMarker, "title": title.escapedForXML, "links": links,
       "templates": templates.joined(separator: "\n"), "data": json.textForScriptElement,
     ])
     let lessonStopCount: Int = model.lesson?.stopCount ?? 0
     return Output(
       text: text,
       summary: pluralised(data.frameCount, "step")
-        + (lessonStops.isEmpty
-          ? "" : ", \(shownStopIndices.count) of \(pluralised(lessonStopCount, "stop"))"))
+        + (stopSummaries.isEmpty
+          ? "" : ", \(exportedStopIndices.count) of \(pluralised(lessonStopCount, "stop"))"))
   }
 
   /// Returns HTML templates for one cluster's legend and space-time diagrams.
   ///
   /// A diagram's template has a separate arrow for each state that a message passes through, such
   /// as in flight and then delivered.
-  private static func diagramTemplates(ofCluster index: Int, _ parts: [RecordedCluster]) -> [String]
+  private static func diagramTemplates(ofCluster index: Int, _ parts: [ClusterRecording])
+    -> [String]
   {
     let writer: SVGWriter = SVGWriter(isForWebPage: true)
     // All diagrams show the same nodes, so that the page's layout stays fixed when the diagram

@@ -13,12 +13,12 @@ extension AnswerExpression {
   ///   condition is false.
   package func value(in world: World) throws(CommandError) -> AnswerValue {
     switch self {
-    case .whether(let condition):
+    case .conditionHolds(let condition):
       try world.validate(condition)
-      return .truth(world.holds(condition))
-    case .who(let condition):
+      return .boolean(world.holds(condition))
+    case .replicasSatisfying(let condition):
       try world.validate(condition)
-      return .replicas(world.members.replicas.filter { world.holds(condition.applied(to: $0)) })
+      return .replicas(world.members.replicas.filter { world.holds(condition.scoped(to: $0)) })
     case .watchExpression(let watchExpression):
       try world.check(watchExpression)
       return AnswerValue(world.value(of: watchExpression))
@@ -60,14 +60,16 @@ extension World {
   fileprivate func tally(
     of kind: Message.Kind, _ n: SequenceNumber, at replica: ReplicaID
   ) throws(CommandError) -> (have: Int, need: Int) {
-    guard let state = pbft(replica) else { return try leadersTally(of: kind, n, at: replica) }
-    let slot = slotSummary(of: n, at: state)
+    guard let replicaState = pbft(replica) else {
+      return try voteTallyAtLeader(of: kind, n, at: replica)
+    }
+    let slot = slotSummary(of: n, at: replicaState)
     switch kind {
     case .prePrepare: return (slot.prePrepare == nil ? 0 : 1, 1)
     case .prepare: return (slot.prepares.have, slot.prepares.need)
     case .commit: return (slot.commits.have, slot.commits.need)
     case .checkpoint:
-      let tally = checkpointTally(of: n, at: state).tally
+      let tally = checkpointTally(of: n, at: replicaState).tally
       return (tally.have, tally.need)
     default:
       throw CommandError("PBFT has no \(kind.rawValue) message", help: "ask for PREPARE or COMMIT")
@@ -75,7 +77,7 @@ extension World {
   }
 
   /// Returns the vote count for VR and Multi-Paxos, where only the leader counts votes.
-  private func leadersTally(of kind: Message.Kind, _ n: SequenceNumber, at replica: ReplicaID)
+  private func voteTallyAtLeader(of kind: Message.Kind, _ n: SequenceNumber, at replica: ReplicaID)
     throws(CommandError) -> (have: Int, need: Int)
   {
     try require(.inspection)
@@ -85,13 +87,13 @@ extension World {
         "in \(protocolName) only the leader counts votes, and the votes are \(voteKind.rawValue) messages",
         help: "ask the leader, as in `R0 has \(voteKind.rawValue) \(n.number)`")
     }
-    if let state = viewstamped(replica) {
-      return (state.acknowledgementCount(for: n), settings.voteThresholds.prepares)
+    if let replicaState = viewstampedReplica(replica) {
+      return (replicaState.acknowledgementCount(for: n), settings.voteThresholds.prepares)
     }
     // Multi-Paxos discards the votes once a value is chosen, so report that no more votes are
     // needed.
     return (
-      paxos(replica)?.votes(for: n)?.count ?? 0,
+      paxosReplica(replica)?.votes(for: n)?.count ?? 0,
       hasReached(.chosen, n, at: replica) ? 0 : settings.voteThresholds.quorum
     )
   }

@@ -7,7 +7,7 @@ package import Simulation
 package struct Assignment: Hashable, Sendable {
   package let text: String
   /// Whether the assignment is a graded task, rather than ungraded experimentation.
-  package let isTask: Bool
+  package let isGraded: Bool
   /// The remarks for the student; each appears when its condition becomes true.
   package var remarks: [Remark] = []
   package var goals: [LessonLine.Goal] = []
@@ -47,7 +47,7 @@ package struct Assignment: Hashable, Sendable {
   /// Returns the reason why the assignment forbids a command; nil if the command is allowed.
   package func rejectionReason(for command: Command) -> String? {
     guard command.countsTowardsLimit else { return nil }
-    if maxCommands != nil, case .each = command.withoutQualifiers {
+    if maxCommands != nil, case .each = command.baseCommand {
       return "`each` is not allowed here, because commands are counted; name one message"
     }
     let commandKeyword = command.keyword
@@ -62,20 +62,20 @@ package struct Assignment: Hashable, Sendable {
 
 extension Command {
   /// The command's keyword, such as `crash` for both `crash R0` and `in pbft crash R0`.
-  package var keyword: String { String(withoutQualifiers.text.prefix { $0 != " " }) }
+  package var keyword: String { String(baseCommand.text.prefix { $0 != " " }) }
 
   /// Whether the command counts towards a task's command limit; `step` and `run` do not.
   package var countsTowardsLimit: Bool {
-    switch withoutQualifiers {
+    switch baseCommand {
     case .step, .run, .runUntil: false
     default: true
     }
   }
 
   /// The command without its `in PROTOCOL` prefix and its `if any` suffix.
-  fileprivate var withoutQualifiers: Command {
+  fileprivate var baseCommand: Command {
     switch self {
-    case .among(_, let inner), .ifAny(let inner): inner.withoutQualifiers
+    case .among(_, let inner), .ifAny(let inner): inner.baseCommand
     default: self
     }
   }
@@ -87,8 +87,8 @@ extension Scenario {
   package func assignment(at index: Int) -> Assignment? {
     var assignment: Assignment
     switch lines[index].statement {
-    case .lesson(.freePlay(let text)): assignment = Assignment(text: text, isTask: false)
-    case .lesson(.task(let text)): assignment = Assignment(text: text, isTask: true)
+    case .lesson(.freePlay(let text)): assignment = Assignment(text: text, isGraded: false)
+    case .lesson(.task(let text)): assignment = Assignment(text: text, isGraded: true)
     default: return nil
     }
     for line in lines[(index + 1)...] {
@@ -96,12 +96,12 @@ extension Scenario {
         break
       }
       switch lessonLine {
-      case .when(let condition, let text):
+      case .conditionalText(let condition, let text):
         assignment.remarks.append(Assignment.Remark(condition: condition, text: text))
-      case .until(let condition, let text):
+      case .targetCondition(let condition, let text):
         assignment.goals.append(LessonLine.Goal(condition, text: text))
       case .goal(let goal): assignment.goals.append(goal)
-      case .allow(let keywords): assignment.allowedCommands += keywords
+      case .allowedCommands(let keywords): assignment.allowedCommands += keywords
       case .limit(.commands(let count)): assignment.maxCommands = count
       case .limit(.faults(let count)): assignment.maxFaults = count
       case .limit(.time(let time)): assignment.timeLimit = time
@@ -116,7 +116,7 @@ extension Scenario {
   /// The scenario's first graded assignment and its index in `lines`; nil if there is none.
   package var exercise: (line: Int, assignment: Assignment)? {
     for index in lines.indices {
-      if let assignment = assignment(at: index), assignment.isTask { return (index, assignment) }
+      if let assignment = assignment(at: index), assignment.isGraded { return (index, assignment) }
     }
     return nil
   }

@@ -15,11 +15,11 @@ package struct Attempt: Sendable {
   ///
   /// For a goal that must hold throughout the run, the entry is instead the step at which the goal
   /// was first violated.
-  package private(set) var goalSteps: [Int?]
+  package private(set) var goalDecisionSteps: [Int?]
   /// For each remark, the step at which it was first triggered, or nil if it has not been.
   ///
   /// A remark is a message that is shown to the student once a given condition holds.
-  package private(set) var remarkSteps: [Int?]
+  package private(set) var remarkTriggerSteps: [Int?]
   /// The student's commands that count towards the command limit.
   package private(set) var commands: [Command] = []
   /// The first violation of the task's rules, after which no further goal can be reached.
@@ -44,9 +44,9 @@ package struct Attempt: Sendable {
     self.assignment = assignment
     (startStep, lastEvaluatedStep) = (history.step, history.step)
     lastCommandTime = history.world.now
-    goalSteps = Array(repeating: nil, count: assignment.goals.count)
-    remarkSteps = Array(repeating: nil, count: assignment.remarks.count)
-    _ = cursor.adoptPath(of: history)
+    goalDecisionSteps = Array(repeating: nil, count: assignment.goals.count)
+    remarkTriggerSteps = Array(repeating: nil, count: assignment.remarks.count)
+    _ = cursor.markAllStepsProcessed(in: history)
     evaluateConditions(in: history.world)
   }
 
@@ -54,8 +54,8 @@ package struct Attempt: Sendable {
   ///
   /// After a rewind or a change of branch, evaluates the attempt again from its start. Evaluates
   /// nothing if the history was rewound or branched before `startStep`.
-  package mutating func follow(_ history: History) {
-    let lastCommonStep = cursor.adoptPath(of: history)
+  package mutating func updateProgress(from history: History) {
+    let lastCommonStep = cursor.markAllStepsProcessed(in: history)
     guard history.step != lastEvaluatedStep || lastCommonStep < lastEvaluatedStep else { return }
     guard lastCommonStep >= startStep, history.step >= startStep else { return }
     if lastCommonStep < lastEvaluatedStep || history.step < lastEvaluatedStep {
@@ -74,7 +74,7 @@ package struct Attempt: Sendable {
   /// Evaluates the latest step, if it is new.
   ///
   /// The caller must call this after every step and must never rewind the history.
-  package mutating func advance(with history: History) {
+  package mutating func evaluateLatestStep(of history: History) {
     guard history.step > lastEvaluatedStep else { return }
     evaluateStep(in: history.world, after: history.recordedAction(after: history.step - 1))
     lastEvaluatedStep = history.step
@@ -132,23 +132,23 @@ package struct Attempt: Sendable {
 
   private mutating func evaluateConditions(in world: World) {
     for (index, remark) in assignment.remarks.enumerated()
-    where remarkSteps[index] == nil && world.holds(remark.condition) {
-      remarkSteps[index] = world.step
+    where remarkTriggerSteps[index] == nil && world.holds(remark.condition) {
+      remarkTriggerSteps[index] = world.step
     }
     if hasReachedGoals { return }
     let isPastTimeLimit =
       world.now.microseconds - lastCommandTime.microseconds > assignment.timeLimit.microseconds
-    for (index, goal) in assignment.goals.enumerated() where goalSteps[index] == nil {
+    for (index, goal) in assignment.goals.enumerated() where goalDecisionSteps[index] == nil {
       if goal.mustHoldThroughout {
-        if !world.holds(goal.condition) { goalSteps[index] = world.step }
+        if !world.holds(goal.condition) { goalDecisionSteps[index] = world.step }
       } else if taskViolation == nil, !isPastTimeLimit, world.holds(goal.condition) {
-        goalSteps[index] = world.step
+        goalDecisionSteps[index] = world.step
       }
     }
     let goals: [LessonLine.Goal] = assignment.goals
     hasReachedGoals =
       goals.contains { !$0.mustHoldThroughout }
-      && goals.indices.allSatisfy { goals[$0].mustHoldThroughout || goalSteps[$0] != nil }
+      && goals.indices.allSatisfy { goals[$0].mustHoldThroughout || goalDecisionSteps[$0] != nil }
   }
 }
 
@@ -158,10 +158,10 @@ extension Attempt {
   /// A goal that must hold throughout the run is not met by doing nothing: if the task has goals to
   /// reach, the student must also have reached one of them.
   package func isReached(_ index: Int) -> Bool {
-    guard assignment.goals[index].mustHoldThroughout else { return goalSteps[index] != nil }
-    let ordinaryGoals = assignment.goals.indices.filter { !assignment.goals[$0].mustHoldThroughout }
-    return goalSteps[index] == nil && (taskViolation == nil || hasReachedGoals)
-      && (ordinaryGoals.isEmpty || ordinaryGoals.contains { goalSteps[$0] != nil })
+    guard assignment.goals[index].mustHoldThroughout else { return goalDecisionSteps[index] != nil }
+    let goalsToReach = assignment.goals.indices.filter { !assignment.goals[$0].mustHoldThroughout }
+    return goalDecisionSteps[index] == nil && (taskViolation == nil || hasReachedGoals)
+      && (goalsToReach.isEmpty || goalsToReach.contains { goalDecisionSteps[$0] != nil })
   }
 
   /// Whether the assignment has goals and all of them are met.
@@ -173,17 +173,18 @@ extension Attempt {
   /// run out.
   ///
   /// The attempt must already have evaluated the history up to its current step.
-  package mutating func runUntilSettled(in history: inout History, atMost maxSteps: Int = .max) {
+  package mutating func runUntilScoreIsFinal(in history: inout History, atMost maxSteps: Int = .max)
+  {
     let deadline = history.world.now + assignment.timeLimit
     let lastStep = history.step + Swift.min(maxSteps, 1 << 40)
-    while !isSettled, history.step < lastStep, let due = history.world.nextEvent?.due,
+    while !isScoreFinal, history.step < lastStep, let due = history.world.nextEvent?.due,
       due <= deadline
     {
       guard (try? history.perform(.step)) != nil else { return }
-      advance(with: history)
+      evaluateLatestStep(of: history)
     }
   }
 
   /// Whether running the simulation further can no longer change the score.
-  private var isSettled: Bool { taskViolation != nil || hasReachedGoals }
+  private var isScoreFinal: Bool { taskViolation != nil || hasReachedGoals }
 }

@@ -49,19 +49,19 @@ extension Question {
   /// Returns whether a typed answer may start with `character`.
   ///
   /// `requestLabelCount` is the number of letters (A, B, …) that currently name requests.
-  package func canBegin(with character: Character, requestLabelCount: Int) -> Bool {
-    switch kind {
+  package func answerCanBegin(with character: Character, requestLabelCount: Int) -> Bool {
+    switch answerKind {
     case nil where hasNumberedChoices:
       character.isLowercase && choices.contains { $0.first == character && !$0.contains(" ") }
     case nil:
       character.isNumber || choices.contains { $0.first == character }
         || (character == "n" && choices.contains { $0.hasPrefix("seq ") })
-    case .truth: "yn".contains(character)
+    case .boolean: "yn".contains(character)
     case .number: character.isNumber || "nv".contains(character)
     case .replica, .replicas: character.isNumber || "Rrn{".contains(character)
     case .digest:
       character == "n"
-        || DigestLetters.index(of: String(character)).map { $0 < requestLabelCount } == true
+        || DigestShortNames.index(of: String(character)).map { $0 < requestLabelCount } == true
     case .proposals: character.isNumber || "{One".contains(character)
     case .rule, .word: character.isNumber || character.isLowercase
     }
@@ -79,9 +79,10 @@ extension Question {
   )
     throws(LanguageError) -> StudentAnswer
   {
-    let text: String = Typography.tidied(text).trimmed
-    if let kind {
-      return .value(try AnswerValue(parsing: Self.normalised(text, kind), as: kind, in: vocabulary))
+    let text: String = TextNormalizer.normalized(text).trimmed
+    if let answerKind {
+      return .value(
+        try AnswerValue(parsing: Self.normalised(text, answerKind), as: answerKind, in: vocabulary))
     }
     if hasNumberedChoices || acceptsPosition && !numbersInChoices.contains(text),
       let choiceNumber = naturalNumber(text),
@@ -101,7 +102,8 @@ extension Question {
     }
     if matchingIndices.count == 1, !hasNumberedChoices { return .choice(matchingIndices[0]) }
     throw LanguageError(
-      line: 1, column: 1, problem: "\"\(text.escapingControls)\" is not one of the choices",
+      line: 1, column: 1,
+      problem: "\"\(text.escapingControlCharacters)\" is not one of the choices",
       expected: hasNumberedChoices
         ? "a number from 1 to \(choices.count)" : "one of " + listedChoices.joined(separator: " "))
   }
@@ -125,7 +127,7 @@ extension Question {
         let digits: Substring = rest.prefix(while: \.isNumber)
         return digits.isEmpty ? entry : " \(digits):\(rest[digits.endIndex...])"
       }.joined().trimmed
-    case .truth, .digest, .rule, .word: return text
+    case .boolean, .digest, .rule, .word: return text
     }
   }
 }

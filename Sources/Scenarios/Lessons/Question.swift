@@ -6,10 +6,10 @@ package struct Question: Hashable, Sendable {
   /// The options of a multiple-choice question; empty if the answer is typed.
   package let choices: [String]
   /// The kind of value to type; nil for a multiple-choice question.
-  package let kind: AnswerValue.Kind?
+  package let answerKind: AnswerValue.Kind?
 
-  package init(_ text: String, choices: [String] = [], kind: AnswerValue.Kind? = nil) {
-    (self.text, self.choices, self.kind) = (text, choices, kind)
+  package init(_ text: String, choices: [String] = [], answerKind: AnswerValue.Kind? = nil) {
+    (self.text, self.choices, self.answerKind) = (text, choices, answerKind)
   }
 }
 
@@ -59,7 +59,7 @@ extension Question {
 }
 
 extension Solution {
-  package func isRight(_ studentAnswer: StudentAnswer) -> Bool {
+  package func isCorrect(_ studentAnswer: StudentAnswer) -> Bool {
     switch studentAnswer {
     case .choice(let index): correctChoices.contains(index)
     // Typed answers are compared without regard to case.

@@ -13,44 +13,46 @@ extension Scenario {
     /// The indices of the lines that opened the current question and the current assignment.
     ///
     /// Each is nil while no such block is open.
-    var (askIndex, assignmentIndex): (Int?, Int?)
+    var (questionLineIndex, assignmentLineIndex): (Int?, Int?)
     var lastPauseIndex: Int?
     for (index, line) in lines.enumerated() {
-      if case .lesson(let lesson) = line.statement {
-        switch lesson {
+      if case .lesson(let lessonStatement) = line.statement {
+        switch lessonStatement {
         case .ask:
-          if askIndex != nil {
+          if questionLineIndex != nil {
             addError(
               index, "the previous question is never answered", "a `reveal` line before this one")
           }
-          (askIndex, assignmentIndex) = (index, nil)
-        case .choice(let choice) where isRepeated(choice, at: index, since: askIndex):
+          (questionLineIndex, assignmentLineIndex) = (index, nil)
+        case .choice(let choice) where isRepeated(choice, at: index, since: questionLineIndex):
           addError(index, "this choice repeats an earlier one")
-        case .choice, .answer, .because:
-          if askIndex == nil {
+        case .choice, .answer, .answerExplanation:
+          if questionLineIndex == nil {
             addError(index, "this line is not part of a question", "an `ask` line before it")
           }
         case .reveal:
-          if askIndex == nil {
+          if questionLineIndex == nil {
             addError(index, "there is no open question to reveal", "an `ask` line before it")
           }
-          (askIndex, assignmentIndex) = (nil, nil)
-        case .freePlay: assignmentIndex = index
+          (questionLineIndex, assignmentLineIndex) = (nil, nil)
+        case .freePlay: assignmentLineIndex = index
         case .task:
-          assignmentIndex = index
+          assignmentLineIndex = index
           if assignment(at: index)?.goals.isEmpty == true {
             addError(index, "this task has no goal", "a `goal` line after it")
           }
-        case .when, .until, .goal, .allow, .limit, .hint, .solution:
-          if assignmentIndex == nil {
+        case .conditionalText, .targetCondition, .goal, .allowedCommands, .limit, .hint, .solution:
+          if assignmentLineIndex == nil {
             addError(
               index, "this line is not part of free play or a task",
               "a `free` or `task` line before it")
           }
-        case .show, .focus, .largeLayout, .point, .presenterNote: break
+        case .show, .focus, .bigMode, .highlight, .presenterNote: break
         }
       }
-      if !line.statement.belongsToPreviousStop, assignmentIndex != index { assignmentIndex = nil }
+      if !line.statement.belongsToPreviousStop, assignmentLineIndex != index {
+        assignmentLineIndex = nil
+      }
       if let taskIndex = exercise?.line, index > taskIndex, !line.statement.belongsToPreviousStop {
         addError(
           index,
@@ -62,12 +64,12 @@ extension Scenario {
       }
       if line.statement.pausesLesson { lastPauseIndex = index }
     }
-    if let askIndex {
-      addError(askIndex, "this question is never answered", "a `reveal` line after it")
+    if let questionLineIndex {
+      addError(questionLineIndex, "this question is never answered", "a `reveal` line after it")
     }
     if let lastPauseIndex,
       let nextCommandIndex = lines.indices.first(where: {
-        $0 > lastPauseIndex && isCommandLine(at: $0)
+        $0 > lastPauseIndex && isCommand(at: $0)
       }),
       !lines[lastPauseIndex...].contains(where: {
         if case .say = $0.statement { true } else { false }
@@ -80,17 +82,18 @@ extension Scenario {
     return errors
   }
 
-  private func isCommandLine(at index: Int) -> Bool {
+  private func isCommand(at index: Int) -> Bool {
     switch lines[index].statement {
-    case .command, .time: true
+    case .command, .timeCommand: true
     default: false
     }
   }
 
-  private func isRepeated(_ choice: LessonLine.Choice, at index: Int, since askIndex: Int?) -> Bool
+  private func isRepeated(_ choice: LessonLine.Choice, at index: Int, since questionLineIndex: Int?)
+    -> Bool
   {
-    guard let askIndex else { return false }
-    return lines[askIndex..<index].contains {
+    guard let questionLineIndex else { return false }
+    return lines[questionLineIndex..<index].contains {
       if case .lesson(.choice(let other)) = $0.statement {
         other.text == choice.text
       } else {

@@ -8,9 +8,9 @@ extension Scenario {
   package struct QuestionBlock: Hashable, Sendable {
     package let question: Question
     /// The index of the `ask` line in the scenario.
-    package let askIndex: Int
+    package let questionLineIndex: Int
     /// The index of the `reveal` line; nil if the answer is never revealed.
-    package let revealIndex: Int?
+    package let revealLineIndex: Int?
     let choices: [LessonLine.Choice]
     let answer: AnswerExpression?
     let explanations: [LessonLine.AnswerExplanation]
@@ -22,19 +22,19 @@ extension Scenario {
   }
 
   /// Returns the question that starts at the given line; nil if that line is not an `ask` line.
-  package func question(askedAt askIndex: Int) -> QuestionBlock? {
-    guard case .lesson(.ask(let text)) = lines[askIndex].statement else { return nil }
+  package func question(askedAt questionLineIndex: Int) -> QuestionBlock? {
+    guard case .lesson(.ask(let text)) = lines[questionLineIndex].statement else { return nil }
     var choices: [LessonLine.Choice] = []
     var answer: AnswerExpression?
     var explanations: [LessonLine.AnswerExplanation] = []
-    var revealIndex: Int?
-    search: for index in lines.indices where index > askIndex {
+    var revealLineIndex: Int?
+    search: for index in lines.indices where index > questionLineIndex {
       switch lines[index].statement {
       case .lesson(.choice(let choice)): choices.append(choice)
       case .lesson(.answer(let expression)): answer = expression
-      case .lesson(.because(let explanation)): explanations.append(explanation)
+      case .lesson(.answerExplanation(let explanation)): explanations.append(explanation)
       case .lesson(.reveal):
-        revealIndex = index
+        revealLineIndex = index
         break search
       case .lesson(.ask): break search
       default: break
@@ -42,19 +42,21 @@ extension Scenario {
     }
     let kind = choices.isEmpty ? answer?.kind : nil
     return QuestionBlock(
-      question: Question(text, choices: choices.map(\.text), kind: kind), askIndex: askIndex,
-      revealIndex: revealIndex,
+      question: Question(text, choices: choices.map(\.text), answerKind: kind),
+      questionLineIndex: questionLineIndex,
+      revealLineIndex: revealLineIndex,
       choices: choices, answer: answer, explanations: explanations)
   }
 
   /// Returns the question whose answer is revealed at the given line; nil if that line reveals
   /// none.
-  package func question(revealedAt revealIndex: Int) -> QuestionBlock? {
-    guard case .lesson(.reveal) = lines[revealIndex].statement else { return nil }
-    let askIndex = lines[..<revealIndex].lastIndex {
+  package func question(revealedAt revealLineIndex: Int) -> QuestionBlock? {
+    guard case .lesson(.reveal) = lines[revealLineIndex].statement else { return nil }
+    let questionLineIndex = lines[..<revealLineIndex].lastIndex {
       if case .lesson(.ask) = $0.statement { true } else { false }
     }
-    guard let askIndex, let block = question(askedAt: askIndex), block.revealIndex == revealIndex
+    guard let questionLineIndex, let block = question(askedAt: questionLineIndex),
+      block.revealLineIndex == revealLineIndex
     else {
       return nil
     }
@@ -71,7 +73,7 @@ extension Scenario.QuestionBlock {
     let value = try answer?.value(in: world)
     var correctChoices: [Int] = []
     for (index, choice) in choices.enumerated() {
-      if try isRight(choice, value, in: world) { correctChoices.append(index) }
+      if try isCorrectChoice(choice, value, in: world) { correctChoices.append(index) }
     }
     if !choices.isEmpty, correctChoices.isEmpty {
       throw CommandError(
@@ -91,7 +93,7 @@ extension Scenario.QuestionBlock {
       })
   }
 
-  private func isRight(
+  private func isCorrectChoice(
     _ choice: LessonLine.Choice, _ value: AnswerValue?, in world: World
   ) throws(CommandError) -> Bool {
     if case .correctIf(let condition) = choice.correctness {

@@ -13,9 +13,9 @@ struct SessionTree {
     let parent: Int?
     let forkStep: Int
     var name: String?
-    var moves: [SubmittedSession.Move] = []
+    var recordedActions: [SubmittedSession.StudentMove] = []
 
-    var endStep: Int { moves.last?.endStep ?? forkStep }
+    var endStep: Int { recordedActions.last?.endStep ?? forkStep }
   }
 
   /// The branch and step reached after the lines applied so far.
@@ -37,8 +37,8 @@ struct SessionTree {
     case .skipped(let command): append(.skipped(command), line: line)
     case .reachedLessonStop(0): pausePositions = [:]
     case .reachedLessonStop(let pauseNumber): pausePositions[pauseNumber] = position
-    case .state, .check, .checksum, .heading: break
-    case .time(let command):
+    case .stateHash, .eventHash, .checksum, .header: break
+    case .historyCommand(let command):
       guard apply(command, line: line) else {
         throw LanguageError(
           line: line, column: 1, problem: "`\(command.text)` does not fit the saved session",
@@ -85,22 +85,23 @@ struct SessionTree {
     }
     let count: Int = if case .steps(let count) = action { count } else { 1 }
     position = Moment(branch: branch, step: position.step + count)
-    branches[branch].moves.append(
-      SubmittedSession.Move(line: line, action: action, endStep: position.step))
+    branches[branch].recordedActions.append(
+      SubmittedSession.StudentMove(line: line, action: action, endStep: position.step))
   }
 
   /// Returns the recorded actions from `start` to the end of the current branch; nil if the branch
   /// does not pass through `start`.
-  func moves(after start: Moment) -> [SubmittedSession.Move]? {
+  func recordedActions(after start: Moment) -> [SubmittedSession.StudentMove]? {
     guard start.step <= branches[position.branch].endStep,
       originatingBranch(of: start)
         == originatingBranch(of: Moment(branch: position.branch, step: start.step))
     else { return nil }
-    var segments: [[SubmittedSession.Move]] = []
+    var segments: [[SubmittedSession.StudentMove]] = []
     var (nextBranch, lastStep): (Int?, Int) = (position.branch, .max)
     while let index = nextBranch {
       segments.append(
-        branches[index].moves.compactMap { $0.trimmed(after: start.step, upTo: lastStep) })
+        branches[index].recordedActions.compactMap { $0.trimmed(after: start.step, upTo: lastStep) }
+      )
       (nextBranch, lastStep) = (branches[index].parent, min(lastStep, branches[index].forkStep))
     }
     return Array(segments.reversed().joined())

@@ -5,7 +5,7 @@ package import Simulation
 /// A student's saved session of an exercise, with the actions taken since the task began.
 package struct SubmittedSession: Sendable {
   /// A line of the session that advanced the simulation by one or more steps.
-  package struct Move: Sendable {
+  package struct StudentMove: Sendable {
     package let line: Int
     package let action: RecordedAction
     /// The simulation's step after this move.
@@ -14,13 +14,14 @@ package struct SubmittedSession: Sendable {
     /// Returns the part of this move that lies in a range of steps, or nil if no part does.
     ///
     /// The range excludes `startStep` and includes `lastStep`.
-    package func trimmed(after startStep: Int, upTo lastStep: Int) -> Move? {
+    package func trimmed(after startStep: Int, upTo lastStep: Int) -> StudentMove? {
       guard case .steps(let count) = action else {
         return startStep < endStep && endStep <= lastStep ? self : nil
       }
       let stepsInRange: Int = min(endStep, lastStep) - max(endStep - count, startStep)
       return stepsInRange > 0
-        ? Move(line: line, action: .steps(stepsInRange), endStep: min(endStep, lastStep)) : nil
+        ? StudentMove(line: line, action: .steps(stepsInRange), endStep: min(endStep, lastStep))
+        : nil
     }
   }
 
@@ -28,7 +29,7 @@ package struct SubmittedSession: Sendable {
   package let scenario: Scenario
   /// The student's actions, from the start of the task to the end of the timeline branch on which
   /// the session was saved.
-  package private(set) var moves: [Move] = []
+  package private(set) var studentMoves: [StudentMove] = []
   /// The step at which the session was saved, which may be before the end of its branch.
   package private(set) var savedStep: Int = 0
   /// What is wrong with the submission, if anything.
@@ -47,14 +48,14 @@ package struct SubmittedSession: Sendable {
   ///
   /// - Throws: `LanguageError` if the scenario or the `session` line cannot be read.
   package init?(_ text: String, in configuration: Configuration) throws(LanguageError) {
-    guard let headingLineNumber = Self.headingLine(of: text) else { return nil }
+    guard let headingLineNumber = Self.sessionLineNumber(of: text) else { return nil }
     var lines: TextLines = TextLines(text)
     var scenarioText: String = ""
     while lines.lineNumber < headingLineNumber, let line = lines.next() {
       scenarioText += line + "\n"
     }
-    scenario = try Scenario(parsing: scenarioText, advice: LanguageError.advice)
-    guard let sessionHeading = scenario.session?.heading else { return nil }
+    scenario = try Scenario(parsing: scenarioText, advice: LanguageError.suggestionProvider)
+    guard let sessionHeading = scenario.session?.header else { return nil }
     var tree: SessionTree = SessionTree(clientCount: configuration.clientCount)
     let vocabulary: Vocabulary = Vocabulary(configuration)
     do throws(LanguageError) {
@@ -73,8 +74,8 @@ package struct SubmittedSession: Sendable {
       }
     } catch { problem = error }
     savedStep = tree.position.step
-    if let moves = taskStart(in: tree).flatMap(tree.moves(after:)) {
-      self.moves = moves
+    if let moves = taskStart(in: tree).flatMap(tree.recordedActions(after:)) {
+      self.studentMoves = moves
     } else if problem == nil {
       problem = LanguageError(
         line: headingLineNumber, column: 1,
@@ -83,12 +84,12 @@ package struct SubmittedSession: Sendable {
     }
   }
 
-  private static func headingLine(of text: String) -> Int? {
+  private static func sessionLineNumber(of text: String) -> Int? {
     var lines: TextLines = TextLines(text)
     var length: Int = 0
     while length <= maxScenarioSize, let line = lines.next() {
       length += line.utf8.count + 1
-      let lineBytes: String.UTF8View = Typography.tidied(line).utf8
+      let lineBytes: String.UTF8View = TextNormalizer.normalized(line).utf8
       if lineBytes.starts(with: "session ".utf8), lineBytes.dropFirst(8).first.map(isDigit) == true
       {
         return lines.lineNumber

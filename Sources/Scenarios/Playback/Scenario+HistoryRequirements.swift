@@ -12,7 +12,7 @@ extension Scenario {
     session != nil || !otherProtocols.isEmpty
       || statements.contains { statement in
         switch statement {
-        case .time(let command): command.needsPast
+        case .timeCommand(let command): command.needsPast
         // An exercise needs the history, because its solution is checked on a copy of that history.
         case .lesson(.freePlay), .lesson(.task): true
         default: false
@@ -31,10 +31,11 @@ extension Scenario {
       || statements.contains { statement in
         switch statement {
         case .command(let command): command.needsPastRecords
-        case .expect(let condition), .control(let condition), .time(.breakAt(let condition)):
+        case .expect(let condition), .controlExpectation(let condition),
+          .timeCommand(.breakAt(let condition)):
           condition.needsPastRecords
         case .lesson(let line): line.needsPastRecords
-        case .time, .say, .stop: false
+        case .timeCommand, .say, .stop: false
         }
       }
   }
@@ -44,8 +45,11 @@ extension LessonLine {
   /// Whether this lesson statement may refer to old sequence numbers or requests.
   fileprivate var needsPastRecords: Bool {
     switch self {
-    case .answer, .choice, .because, .point, .when, .until, .goal, .solution, .freePlay, .task: true
-    case .show, .focus, .largeLayout, .presenterNote, .ask, .reveal, .allow, .limit, .hint: false
+    case .answer, .choice, .answerExplanation, .highlight, .conditionalText, .targetCondition,
+      .goal, .solution, .freePlay, .task:
+      true
+    case .show, .focus, .bigMode, .presenterNote, .ask, .reveal, .allowedCommands, .limit, .hint:
+      false
     }
   }
 }

@@ -9,12 +9,12 @@ extension ScenarioPlayer {
   ///
   /// A highlighted item must exist, a revealed answer must be correct, and a task must be solvable.
   mutating func checkLessonLine(_ index: Int) {
-    guard case .lesson(let lesson) = scenario.lines[index].statement else { return }
-    switch lesson {
+    guard case .lesson(let lessonStatement) = scenario.lines[index].statement else { return }
+    switch lessonStatement {
     // A highlighted item only has to exist when the lesson next pauses, so defer the check until
     // then.
-    case .point(_?), .show(.message(_?)): pendingHighlights.append(index)
-    case .point(nil): pendingHighlights = []
+    case .highlight(_?), .show(.message(_?)): pendingHighlights.append(index)
+    case .highlight(nil): pendingHighlights = []
     case .reveal:
       // Skip a `reveal` line that has no question, because `lessonErrors` reports that mistake.
       guard let question = scenario.question(revealedAt: index) else { return }
@@ -31,7 +31,8 @@ extension ScenarioPlayer {
   mutating func checkHighlights() {
     for index in pendingHighlights {
       switch scenario.lines[index].statement {
-      case .lesson(.point(let target?)): recordOutcome(index, target.whyMissing(in: history.world))
+      case .lesson(.highlight(let target?)):
+        recordOutcome(index, target.whyMissing(in: history.world))
       case .lesson(.show(.message(let message?))):
         recordOutcome(index, HighlightTarget.message(message).whyMissing(in: history.world))
       default: break
@@ -61,7 +62,7 @@ extension ScenarioPlayer {
     var historyCopy = history
     var attempt = Attempt(assignment, from: historyCopy)
     if let metGoalIndex = assignment.goals.indices.first(where: {
-      !assignment.goals[$0].mustHoldThroughout && attempt.goalSteps[$0] != nil
+      !assignment.goals[$0].mustHoldThroughout && attempt.goalDecisionSteps[$0] != nil
     }) {
       let goalText = assignment.goals[metGoalIndex].condition.text
       return recordOutcome(index, "`\(goalText)` is already true at the start")
@@ -73,8 +74,8 @@ extension ScenarioPlayer {
         return recordOutcome(index, "the solution fails at `\(command.text)`: \(error.description)")
       }
     }
-    attempt.follow(historyCopy)
-    attempt.runUntilSettled(in: &historyCopy)
+    attempt.updateProgress(from: historyCopy)
+    attempt.runUntilScoreIsFinal(in: &historyCopy)
     if let taskViolation = attempt.taskViolation {
       return recordOutcome(
         index, "the solution breaks the rules of the task: \(taskViolation.text)")

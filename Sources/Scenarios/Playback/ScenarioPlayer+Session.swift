@@ -17,7 +17,7 @@ extension ScenarioPlayer {
       // A control run repeats the session with every protocol rule enabled. Remove the `rule`
       // commands, and also the saved hashes, which may no longer match.
       scenarioToReplay.session?.lines.removeAll {
-        if case .command(.rule) = $0.entry { true } else { $0.entry.checkedStep != nil }
+        if case .command(.rule) = $0.entry { true } else { $0.entry.stepToVerify != nil }
       }
     }
     var replay: SessionReplay = SessionReplay(
@@ -43,8 +43,8 @@ extension ScenarioPlayer {
     switch savedLine.entry {
     case .command(let command), .skipped(let command):
       line = Scenario.Line(savedLine.number, .command(command))
-    case .time(let command): line = Scenario.Line(savedLine.number, .time(command))
-    case .state, .check:
+    case .historyCommand(let command): line = Scenario.Line(savedLine.number, .timeCommand(command))
+    case .stateHash, .eventHash:
       let problem: String = failure?.text(in: replay) ?? "the replay differs from the saved run"
       outcomes.append(
         Outcome(
@@ -52,7 +52,7 @@ extension ScenarioPlayer {
           text: savedLine.entry.text.split(separator: " ").prefix(3).joined(separator: " "),
           failure: replay.verifier.lastMatchingLine == savedLine ? nil : problem))
       return
-    case .reachedLessonStop, .checksum, .heading: return
+    case .reachedLessonStop, .checksum, .header: return
     }
     onEvents(line, [])
     replay.history.visitSteps(addedSince: previousStepCount) { onEvents(line, $0) }
@@ -69,7 +69,7 @@ extension ScenarioPlayer {
     var rejection: CommandError?
     do throws(CommandError) {
       if case .forward(let count) = command {
-        for _ in 0..<count { try advance(line, onEvents) }
+        for _ in 0..<count { try playOneStep(line, onEvents) }
       } else {
         let previousStepCount = history.stepCount
         defer { history.visitSteps(addedSince: previousStepCount) { onEvents(line, $0) } }
@@ -81,7 +81,7 @@ extension ScenarioPlayer {
     if let rejection { try handleRejection(rejection, line) }
   }
 
-  private mutating func advance(
+  private mutating func playOneStep(
     _ line: Scenario.Line, _ onEvents: (Scenario.Line, [TraceEvent]) -> Void
   ) throws(CommandError) {
     let previousStepCount = history.stepCount
@@ -99,7 +99,7 @@ extension ScenarioPlayer {
   {
     let text = line.statement.text
     guard isControlRun else {
-      if hasUnmetRunUntil {
+      if hasMissedStopCondition {
         outcomes.append(Outcome(line: line.number, text: text, failure: rejection.description))
         return
       }

@@ -14,17 +14,20 @@ extension ScenarioPlayer {
   package func upgradeAdvice() -> [String] {
     guard scenario.session == nil else { return [] }
     let uneditedScenario: EditedScenario = EditedScenario(scenario: scenario)
-    let partitionEdit: EditedScenario? = uneditedScenario.withExplicitPartitionClients
-    let firstReleaseEdits: [EditedScenario?] = [
+    let partitionEdit: EditedScenario? = uneditedScenario.withClientsListedInPartitions
+    let editsForOldestRelease: [EditedScenario?] = [
       uneditedScenario.withReconnectRuleDisabled, partitionEdit,
       partitionEdit?.withReconnectRuleDisabled,
       (partitionEdit?.withReconnectRuleDisabled ?? partitionEdit ?? uneditedScenario
         .withReconnectRuleDisabled ?? uneditedScenario)
-        .compatible(with: .first),
+        .withCompatibilityMode(for: .first),
     ]
     let edits: [EditedScenario?] =
-      [uneditedScenario.compatible(with: .third), uneditedScenario.compatible(with: .second)]
-      + (scenario.configuration.settings.existedInFirstRelease ? firstReleaseEdits : [])
+      [
+        uneditedScenario.withCompatibilityMode(for: .third),
+        uneditedScenario.withCompatibilityMode(for: .second),
+      ]
+      + (scenario.configuration.settings.isSupportedByFirstRelease ? editsForOldestRelease : [])
     for case let edit? in edits {
       var player: ScenarioPlayer = ScenarioPlayer(
         edit.scenario, isControlRun: isControlRun, limit: history.limit, keepingPast: false)
@@ -57,22 +60,22 @@ private struct EditedScenario {
     return edit
   }
 
-  func compatible(with release: Release) -> EditedScenario? {
+  func withCompatibilityMode(for release: Release) -> EditedScenario? {
     var edit: EditedScenario = self
-    edit.scenario.configuration.settings.compatibility = release
+    edit.scenario.configuration.settings.emulatedRelease = release
     edit.instructions.append("in the `world` line, add `compat=\(release.rawValue)`")
     return edit.scenario.configuration.problem == nil ? edit : nil
   }
 
-  var withExplicitPartitionClients: EditedScenario? {
+  var withClientsListedInPartitions: EditedScenario? {
     var edit: EditedScenario = self
     for (index, line) in scenario.lines.enumerated() {
       guard case .command(let command) = line.statement else { continue }
-      let explicitCommand: Command = command.decodedFromSession(
+      let rewrittenCommand: Command = command.decodedFromSession(
         clients: scenario.configuration.clientCount)
-      if explicitCommand == command { continue }
-      edit.scenario.lines[index] = Scenario.Line(line.number, .command(explicitCommand))
-      edit.instructions.append("in line \(line.number), write `\(explicitCommand.text)`")
+      if rewrittenCommand == command { continue }
+      edit.scenario.lines[index] = Scenario.Line(line.number, .command(rewrittenCommand))
+      edit.instructions.append("in line \(line.number), write `\(rewrittenCommand.text)`")
     }
     return edit.scenario == scenario ? nil : edit
   }

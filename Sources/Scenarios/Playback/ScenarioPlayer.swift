@@ -28,7 +28,7 @@ package struct ScenarioPlayer: Sendable {
   /// is true.
   package internal(set) var skippedCommands: [Outcome] = []
   /// Whether an earlier `run until` command failed to reach its condition.
-  var hasUnmetRunUntil = false
+  var hasMissedStopCondition = false
   /// The options for replaying the scenario's saved session, if it has one.
   let replayPlan: SessionReplay.Plan
   package internal(set) var report: ReplayReport = ReplayReport()
@@ -85,7 +85,7 @@ package struct ScenarioPlayer: Sendable {
     } else {
       history = History(
         withoutPast: configuration,
-        observing: scenario.needsPastRecords ? .everything : .everything.subtracting(.memory))
+        observing: scenario.needsPastRecords ? .everything : .everything.subtracting(.fullHistory))
     }
   }
 
@@ -112,10 +112,10 @@ package struct ScenarioPlayer: Sendable {
       case .expect(let condition):
         check(condition, line, unless: isControlRun)
         onEvents(line, [])
-      case .control(let condition):
+      case .controlExpectation(let condition):
         check(condition, line, unless: !isControlRun)
         onEvents(line, [])
-      case .time(let command): try play(command, line, onEvents)
+      case .timeCommand(let command): try play(command, line, onEvents)
       case .command(.rule) where isControlRun: onEvents(line, [])
       case .command(let command) where isControlRun: playInControlRun(command, line, onEvents)
       case .command(.runUntil(let condition, let limit)):
@@ -127,7 +127,7 @@ package struct ScenarioPlayer: Sendable {
             Outcome(
               line: line.number, text: line.statement.text, failure: error.description,
               because: failureReasons(condition)))
-          hasUnmetRunUntil = true
+          hasMissedStopCondition = true
         }
       case .command(let command):
         do throws(CommandError) {

@@ -5,7 +5,7 @@ package import Simulation
 /// The rules for which ignoring a duplicate or late message also satisfies `expect refused RULE`.
 ///
 /// Scenarios written for release 0.1 rely on this.
-private let legacyRejectingRules: RuleSet = [
+private let rulesWhereIgnoredCountsAsRefused: RuleSet = [
   .checkpointNew, .dataWanted, .newViewCurrent, .onePrePrepare, .oneVote, .requestFresh,
   .requestNewest, .viewChangeCurrent, .viewChangeOnce, .withinWatermarks,
 ]
@@ -22,9 +22,9 @@ extension World {
     switch condition {
     case .refused(_, .allCorrect):
       return !correctReplicas.isEmpty
-        && correctReplicas.allSatisfy { meets(expectation: condition.applied(to: $0)) }
+        && correctReplicas.allSatisfy { meets(expectation: condition.scoped(to: $0)) }
     case .refused(let rule, let scope):
-      return legacyRejectingRules.contains(rule) && holds(.nothingNew(rule, scope))
+      return rulesWhereIgnoredCountsAsRefused.contains(rule) && holds(.nothingNew(rule, scope))
     case .and(let left, let right): return meets(expectation: left) && meets(expectation: right)
     case .or(let left, let right): return meets(expectation: left) || meets(expectation: right)
     default: return false

@@ -33,9 +33,9 @@ package struct SessionProblem: Error, Sendable, CustomStringConvertible {
       return text + ". Only the scenario can be loaded, without its session"
     }
     let location = firstUnloadableLine == line ? "this line" : "line \(firstUnloadableLine)"
-    let loadableExtentText =
+    let loadablePartSummary =
       "\(firstUnloadableLine - 1) lines, up to step \(loadedPart.history.step)"
-    return text + ". Everything before \(location) can be loaded (\(loadableExtentText))"
+    return text + ". Everything before \(location) can be loaded (\(loadablePartSummary))"
   }
 }
 
@@ -50,12 +50,12 @@ extension SessionProblem {
     switch failure {
     case .commandRejected(let rejection):
       advice.insert(rejection.help.isEmpty ? nil : rejection.help, at: 0)
-    case .missingStop: break
+    case .unknownLessonStop: break
     case .wrongStep, .hashMismatch:
       let keyword: Substring = line.entry.text.prefix { $0 != " " }
       advice.append("to keep an edit, delete the `\(keyword)` lines from here on")
       firstUnloadableLine =
-        (replay.verifier.lastMatchingLine?.number ?? session.headingLineNumber) + 1
+        (replay.verifier.lastMatchingLine?.number ?? session.headerLineNumber) + 1
     }
     let help: String = advice.compactMap { $0 }.joined(separator: "; ")
     self.init(
@@ -71,8 +71,8 @@ extension SessionReplay.Failure {
     case .wrongStep(let savedStep):
       "the replay is at step \(replay.history.step), but the saved run was at step \(savedStep)"
     case .hashMismatch(let difference): difference.text
-    case .missingStop(let stop):
-      "the scenario has no stop \(stop); its last is stop \(replay.lessonPauseCount)"
+    case .unknownLessonStop(let lessonStopNumber):
+      "the scenario has no stop \(lessonStopNumber); its last is stop \(replay.lessonPauseCount)"
     }
   }
 }

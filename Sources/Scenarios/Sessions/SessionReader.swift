@@ -20,9 +20,9 @@ package struct SessionReader: Sendable {
     package internal(set) var scenario: Scenario
     package internal(set) var history: History
     /// The points at which the scenario's lesson paused during the replay.
-    package internal(set) var reachedStops: [ReachedStop] = []
+    package internal(set) var reachedStops: [ReachedLessonStop] = []
     /// The number of session lines that were replayed.
-    package internal(set) var linesPlayed = 0
+    package internal(set) var replayedLineCount = 0
     /// Whether the text had comments, which are lost if the session is saved again.
     package internal(set) var hasComments = false
     package internal(set) var report: ReplayReport = ReplayReport()
@@ -32,15 +32,15 @@ package struct SessionReader: Sendable {
   /// How many lines there are to read, for a progress report.
   package let lineCount: Int
   /// Whether parsing stopped because it reached `endLine`.
-  private var isCutShort: Bool = false
+  private var hasReachedEndLine: Bool = false
   /// The maximum number of steps that the rebuilt history may hold.
-  private let limit: Int
+  private let stepLimit: Int
   /// The replica implementation to use if the session runs a custom protocol; nil for a built-in
   /// protocol.
   private let nodeType: (any Node.Type)?
   /// The line number at which to stop reading the session; that line is excluded.
   private let endLine: Int
-  private var parser = ScenarioParser(advice: LanguageError.advice)
+  private var parser = ScenarioParser(suggestionProvider: LanguageError.suggestionProvider)
   /// Replays the session, once it has been parsed.
   private var loader: SessionLoader?
   /// An error found in the session.
@@ -57,17 +57,17 @@ package struct SessionReader: Sendable {
     _ text: String, limit: Int = History.defaultLimit, upTo line: Int? = nil,
     playedBy nodeType: (any Node.Type)? = nil
   ) throws(SessionProblem) -> LoadedSession {
-    var reader = SessionReader(text, limit: limit, upTo: line, playedBy: nodeType)
-    while !(try reader.proceed(for: .max)) {}
+    var reader = SessionReader(text, stepLimit: limit, upTo: line, playedBy: nodeType)
+    while !(try reader.continueLoading(steps: .max)) {}
     return reader.loadedSession
   }
 
   /// Creates a reader positioned at the start of `text`.
   package init(
-    _ text: String, limit: Int = History.defaultLimit, upTo line: Int? = nil,
+    _ text: String, stepLimit: Int = History.defaultLimit, upTo line: Int? = nil,
     playedBy nodeType: (any Node.Type)? = nil
   ) {
-    self.limit = limit
+    self.stepLimit = stepLimit
     self.nodeType = nodeType
     endLine = line ?? .max
     lines = TextLines(text)
@@ -77,7 +77,7 @@ package struct SessionReader: Sendable {
   /// The history rebuilt so far.
   package var history: History {
     loader?.replay.history
-      ?? History(parser.scenario.configuration, limit: limit, playedBy: nodeType)
+      ?? History(parser.scenario.configuration, limit: stepLimit, playedBy: nodeType)
   }
 
   /// The number of the line that is being parsed or replayed.
@@ -93,10 +93,10 @@ package struct SessionReader: Sendable {
     guard let loader else { return result }
     result.scenario = loader.scenario
     result.scenario.configuration = result.history.world.configuration
-    result.reachedStops = loader.replay.reachedStops
-    result.linesPlayed = loader.replay.startedLineCount
+    result.reachedStops = loader.replay.reachedLessonStops
+    result.replayedLineCount = loader.replay.startedLineCount
     result.report = loader.report
-    if let ignoredLine = loader.scenario.session?.ignoredLine {
+    if let ignoredLine = loader.scenario.session?.ignoredLastLine {
       result.report.lines.insert(ignoredLine.warning, at: 0)
     }
     return result
@@ -107,13 +107,13 @@ package struct SessionReader: Sendable {
   /// One call does roughly as much work as `steps` simulation steps.
   ///
   /// - Throws: `SessionProblem`, which includes the part that could be loaded, if any.
-  package mutating func proceed(for steps: Int) throws(SessionProblem) -> Bool {
+  package mutating func continueLoading(steps: Int) throws(SessionProblem) -> Bool {
     var steps: Int = steps
     if loader == nil {
       guard try parse(for: &steps) else { return false }
-      let isPartial: Bool = pendingProblem != nil || isCutShort
+      let isPartial: Bool = pendingProblem != nil || hasReachedEndLine
       loader = SessionLoader(
-        parser.scenario, limit: limit, isPartial: isPartial, playedBy: nodeType)
+        parser.scenario, limit: stepLimit, isPartialFile: isPartial, playedBy: nodeType)
     }
     do throws(SessionProblem) {
       if try loader?.proceed(for: &steps) == false { return false }
@@ -123,7 +123,7 @@ package struct SessionReader: Sendable {
       pendingProblem = error
       var scenario: Scenario = parser.scenario
       scenario.session?.lines.removeAll { $0.number >= error.firstUnloadableLine }
-      loader = SessionLoader(scenario, limit: limit, isPartial: true, playedBy: nodeType)
+      loader = SessionLoader(scenario, limit: stepLimit, isPartialFile: true, playedBy: nodeType)
       return false
     }
     guard var pendingProblem else { return true }
@@ -138,12 +138,12 @@ package struct SessionReader: Sendable {
   /// - Throws: `SessionProblem` for an error before the saved session begins, since nothing can be
   ///   loaded then, or for an error that is found only at the end of the text.
   private mutating func parse(for count: inout Int) throws(SessionProblem) -> Bool {
-    while pendingProblem == nil, !isCutShort {
+    while pendingProblem == nil, !hasReachedEndLine {
       guard count > 0 else { return false }
       count -= 1
       let line: String? = lines.next()
-      isCutShort = lines.lineNumber >= endLine && line.map(isInSession) == true
-      if isCutShort { break }
+      hasReachedEndLine = lines.lineNumber >= endLine && line.map(isInSession) == true
+      if hasReachedEndLine { break }
       do throws(LanguageError) {
         guard let line else {
           _ = try parser.finish()
@@ -162,6 +162,6 @@ package struct SessionReader: Sendable {
   }
 
   private func isInSession(_ line: String) -> Bool {
-    parser.scenario.session != nil || ScenarioParser.isHeading(line)
+    parser.scenario.session != nil || ScenarioParser.isSessionHeading(line)
   }
 }

@@ -10,7 +10,7 @@ extension SessionWriter {
   private mutating func write(_ command: TimeCommand) { lines.append(command.text) }
 
   /// Writes a `goto` command for `target`, unless the cursor is already there.
-  mutating func go(to target: Cursor) {
+  mutating func moveCursor(to target: Cursor) {
     guard target != cursor else { return }
     let name = branches.first { $0.id == target.branchID }?.name
     write(.goTo(step: target.step, branch: target.branchID == cursor.branchID ? nil : name))
@@ -30,7 +30,9 @@ extension SessionWriter {
     let remainingBranchIDs = Set(history.branches.map(\.id))
     let deletedBranches = branches.filter { !remainingBranchIDs.contains($0.id) }
     if deletedBranches.isEmpty { return }
-    if !remainingBranchIDs.contains(cursor.branchID) { go(to: Cursor(branchID: 0, step: 0)) }
+    if !remainingBranchIDs.contains(cursor.branchID) {
+      moveCursor(to: Cursor(branchID: 0, step: 0))
+    }
     for branch in deletedBranches {
       if let parent = branch.parent, remainingBranchIDs.contains(parent) {
         write(.forget(branch.name))
@@ -44,10 +46,10 @@ extension SessionWriter {
   mutating func writeBranchNames(_ history: History) {
     var indicesToRename = branches.indices.filter { branches[$0].name != history.branches[$0].name }
     while let firstPendingIndex = indicesToRename.first {
-      if let renamablePosition = indicesToRename.firstIndex(where: {
+      if let nextRenamePosition = indicesToRename.firstIndex(where: {
         isNameAvailable(history.branches[$0].name, for: $0)
       }) {
-        let index = indicesToRename.remove(at: renamablePosition)
+        let index = indicesToRename.remove(at: nextRenamePosition)
         rename(index, to: history.branches[index].name)
       } else {
         // The renames form a cycle, so give one branch a temporary name to break the cycle.
@@ -70,7 +72,7 @@ extension SessionWriter {
 
   private mutating func rename(_ index: Int, to name: String) {
     if cursor.branchID != branches[index].id {
-      go(to: Cursor(branchID: branches[index].id, step: branches[index].endStep))
+      moveCursor(to: Cursor(branchID: branches[index].id, step: branches[index].endStep))
     }
     write(.name(name))
     branches[index].name = name
@@ -84,19 +86,23 @@ extension SessionWriter {
     guard isNew || branches[index].endStep < history.branches[index].end else { return }
     if isNew { writeNewBranch(index, history) }
     let branch = history.branches[index]
-    var writtenUpTo = branches[index].endStep
-    var checkedUpTo: Int = isNew ? branch.forkStep : writtenUpTo
-    go(to: Cursor(branchID: branch.id, step: writtenUpTo))
-    let firstCheckStep = (writtenUpTo / Self.checkInterval + 1) * Self.checkInterval
-    for step in Array(stride(from: firstCheckStep, to: branch.end, by: Self.checkInterval)) + [
-      branch.end
-    ] {
-      lines += history.recordedActions(of: index, after: writtenUpTo, upTo: step).map {
+    var lastWrittenStep = branches[index].endStep
+    var lastHashedStep: Int = isNew ? branch.forkStep : lastWrittenStep
+    moveCursor(to: Cursor(branchID: branch.id, step: lastWrittenStep))
+    let firstStepToHash =
+      (lastWrittenStep / Self.stepsBetweenHashChecks + 1) * Self.stepsBetweenHashChecks
+    for step in Array(
+      stride(from: firstStepToHash, to: branch.end, by: Self.stepsBetweenHashChecks)) + [
+        branch.end
+      ]
+    {
+      lines += history.recordedActions(of: index, after: lastWrittenStep, upTo: step).map {
         $0.text(in: history)
       }
       lines.append(
-        Session.Entry.check(EventCheck((checkedUpTo + 1)...step, of: index, in: history)).text)
-      (writtenUpTo, checkedUpTo) = (step, step)
+        Session.Entry.eventHash(ReplayChecksum((lastHashedStep + 1)...step, of: index, in: history))
+          .text)
+      (lastWrittenStep, lastHashedStep) = (step, step)
     }
     branches[index].endStep = branch.end
     cursor = Cursor(branchID: branch.id, step: branch.end)
@@ -108,7 +114,7 @@ extension SessionWriter {
   private mutating func writeNewBranch(_ index: Int, _ history: History) {
     let branch = history.branches[index]
     guard let parent = branch.parent.map({ history.branches[$0] }) else { return }
-    go(to: Cursor(branchID: parent.id, step: branch.forkStep))
+    moveCursor(to: Cursor(branchID: parent.id, step: branch.forkStep))
     let firstStep = branch.forkStep + 1
     lines += history.recordedActions(of: index, after: branch.forkStep, upTo: firstStep).map {
       $0.text(in: history)
@@ -126,24 +132,24 @@ extension SessionWriter {
     if oldNotes == newNotes { return }
     let id = branches[index].id
     for note in oldNotes where !newNotes.contains(where: { $0.step == note.step }) {
-      go(to: Cursor(branchID: id, step: note.step))
+      moveCursor(to: Cursor(branchID: id, step: note.step))
       write(.note(""))
     }
     for note in newNotes where !oldNotes.contains(note) {
-      go(to: Cursor(branchID: id, step: note.step))
+      moveCursor(to: Cursor(branchID: id, step: note.step))
       write(.note(note.text))
     }
     branches[index].notes = newNotes
   }
 
-  mutating func writeLessonPauses(_ newStops: [Stop]) {
+  mutating func writeLessonPauses(_ newStops: [LessonStop]) {
     var writtenCount = writtenLessonStops.count
     if !newStops.starts(with: writtenLessonStops) {
       lines.append(Session.Entry.reachedLessonStop(0).text)
       writtenCount = 0
     }
     for stop in newStops[writtenCount...] {
-      go(to: stop.cursor)
+      moveCursor(to: stop.cursor)
       lines.append(Session.Entry.reachedLessonStop(stop.number).text)
     }
     writtenLessonStops = newStops

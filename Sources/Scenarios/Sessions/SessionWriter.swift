@@ -3,7 +3,7 @@ internal import PBFT
 package import Simulation
 
 /// The branch and step at which a lesson reached one of its pauses.
-package struct ReachedStop: Hashable, Sendable {
+package struct ReachedLessonStop: Hashable, Sendable {
   /// The number of this pause within the lesson, counted from 1.
   package let number: Int
   package let moment: Moment
@@ -22,7 +22,7 @@ package struct SessionWriter: Sendable {
   /// replay.
   ///
   /// Each batch of written actions also ends with a `check` line.
-  package static let checkInterval: Int = 1_024
+  package static let stepsBetweenHashChecks: Int = 1_024
 
   /// What has been written of a branch so far.
   struct WrittenBranch: Sendable {
@@ -39,7 +39,7 @@ package struct SessionWriter: Sendable {
     let step: Int
   }
 
-  struct Stop: Hashable, Sendable {
+  struct LessonStop: Hashable, Sendable {
     let number: Int
     let cursor: Cursor
   }
@@ -50,7 +50,7 @@ package struct SessionWriter: Sendable {
   var cursor = Cursor(branchID: 0, step: 0)
   var breakpoints: [Condition] = []
   var watchExpressions: [WatchExpression] = []
-  var writtenLessonStops: [Stop] = []
+  var writtenLessonStops: [LessonStop] = []
   /// The lines produced by the current call of `lines(_:reached:)`.
   var lines: [String] = []
   private var checksum: TextChecksum = TextChecksum()
@@ -58,7 +58,7 @@ package struct SessionWriter: Sendable {
   ///
   /// It is needed only when appending to a file that a different revision of the simulation engine
   /// last wrote.
-  private var pendingHeading: Session.Heading?
+  private var pendingHeading: Session.Header?
 
   /// Creates a writer for a new session, with nothing written yet.
   package init() {}
@@ -66,11 +66,12 @@ package struct SessionWriter: Sendable {
   /// Creates a writer that appends to an existing session file; `history` is the result of
   /// replaying that file.
   package init(
-    continuing session: Session, _ history: History, reached: [ReachedStop] = [], program: String
+    continuing session: Session, _ history: History, reached: [ReachedLessonStop] = [],
+    program: String
   ) {
     checksum = session.checksum
-    if session.lastHeading.recordedEngineRevision != engineRevision {
-      pendingHeading = Session.Heading(programVersion: program, protocol: session.heading.protocol)
+    if session.lastHeader.recordedEngineRevision != engineRevision {
+      pendingHeading = Session.Header(programVersion: program, protocol: session.header.protocol)
     }
     branches = history.branches.map { branch in
       WrittenBranch(
@@ -80,22 +81,22 @@ package struct SessionWriter: Sendable {
     cursor = Self.currentCursor(history)
     breakpoints = history.breakpoints
     watchExpressions = history.watchExpressions
-    writtenLessonStops = Self.stops(reached, history)
+    writtenLessonStops = Self.lessonStops(reached, history)
   }
 
   /// Returns the lines that record all changes to the history since the previous call.
-  package mutating func lines(_ history: History, reached: [ReachedStop] = []) -> [String] {
+  package mutating func lines(_ history: History, reached: [ReachedLessonStop] = []) -> [String] {
     lines = []
     writeDeletedBranches(history)
     writeBranchNames(history)
     for index in history.branches.indices { writeActions(of: index, history) }
     for index in history.branches.indices { writeNotes(of: index, history) }
-    writeLessonPauses(Self.stops(reached, history))
+    writeLessonPauses(Self.lessonStops(reached, history))
     writeListChanges(
       \.breakpoints, now: history.breakpoints, TimeCommand.breakAt, TimeCommand.breakOff)
     writeListChanges(
       \.watchExpressions, now: history.watchExpressions, TimeCommand.watch, TimeCommand.watchOff)
-    go(to: Self.currentCursor(history))
+    moveCursor(to: Self.currentCursor(history))
     if lines.isEmpty { return [] }
     if let pendingHeading { lines.insert(pendingHeading.text, at: 0) }
     pendingHeading = nil
@@ -108,8 +109,8 @@ package struct SessionWriter: Sendable {
   }
 
   /// Returns the text of a complete session file: the scenario, followed by the recorded history.
-  package static func file(
-    _ scenario: Scenario, _ history: History, reached: [ReachedStop] = [], program: String
+  package static func fileContents(
+    _ scenario: Scenario, _ history: History, reached: [ReachedLessonStop] = [], program: String
   ) -> String {
     var writer = SessionWriter()
     let header: String = writer.fileHeader(scenario, program: program)
@@ -120,9 +121,9 @@ package struct SessionWriter: Sendable {
   /// version, and a checksum of both.
   package mutating func fileHeader(_ scenario: Scenario, program: String) -> String {
     var scenario = scenario
-    let heading: Session.Heading = Session.Heading(
+    let heading: Session.Header = Session.Header(
       programVersion: program, protocol: scenario.configuration.settings.protocol)
-    scenario.session = Session(heading: heading, headingLineNumber: 0)
+    scenario.session = Session(header: heading, headerLineNumber: 0)
     return withChecksum(Array(TextLines(scenario.text))).map { $0 + "\n" }.joined()
   }
 
@@ -134,14 +135,16 @@ package struct SessionWriter: Sendable {
   /// by ID instead of by index.
   ///
   /// A pause is omitted if its branch or step has been deleted.
-  private static func stops(_ reachedStops: [ReachedStop], _ history: History) -> [Stop] {
-    reachedStops.compactMap { stop in
-      let moment = stop.moment
+  private static func lessonStops(_ reachedStops: [ReachedLessonStop], _ history: History)
+    -> [LessonStop]
+  {
+    reachedStops.compactMap { lessonStop in
+      let moment = lessonStop.moment
       guard history.branches.indices.contains(moment.branch),
         (0...history.branches[moment.branch].end).contains(moment.step)
       else { return nil }
-      return Stop(
-        number: stop.number,
+      return LessonStop(
+        number: lessonStop.number,
         cursor: Cursor(branchID: history.branches[moment.branch].id, step: moment.step))
     }
   }

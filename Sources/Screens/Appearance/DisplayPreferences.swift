@@ -23,7 +23,7 @@ package struct DisplayPreferences: Sendable {
   /// apply.
   package init(parsing text: String) {
     let validNames = PreferenceList.ValidNames(
-      themes: Themes.all.map(\.name), paces: Speed.allCases.map(\.label),
+      themes: Themes.all.map(\.name), playbackSpeeds: Speed.allCases.map(\.label),
       actions: KeyMap.bindableActions)
     let list = PreferenceList(parsing: text, among: validNames)
     parseErrors = list.parseErrors
@@ -32,9 +32,10 @@ package struct DisplayPreferences: Sendable {
       switch preference {
       case .theme(let name): theme = Themes.named(name)
       case .ascii(let isOn): isASCIIOnly = isOn
-      case .motion(let isOn): isAnimated = isOn
+      case .animation(let isOn): isAnimated = isOn
       case .mouse(let isOn): capturesMouse = isOn
-      case .pace(let speedLabel): playbackSpeed = Speed.allCases.first { $0.label == speedLabel }
+      case .playbackSpeed(let speedLabel):
+        playbackSpeed = Speed.allCases.first { $0.label == speedLabel }
       case .key(let keyName, let column, let action):
         do throws(LanguageError) {
           let key = try Self.parseBindableKey(keyName, line, column)
@@ -66,7 +67,7 @@ package struct DisplayPreferences: Sendable {
         problem: "\"\(keyName.prefix(20))\" is not a key that can be bound",
         expected: Key.bindableKeysDescription)
     }
-    if let reason = key.reservedReason {
+    if let reason = key.cannotRebindReason {
       throw LanguageError(line: line, column: column, problem: reason, expected: "another key")
     }
     return key
@@ -77,7 +78,9 @@ package struct DisplayPreferences: Sendable {
   private mutating func reportUnboundActions(of key: Key, _ line: Int, _ column: Int) {
     let unboundActionNames = keys.bindingsLeftWithoutKey(of: key).compactMap(\.name)
     guard let first = unboundActionNames.first else { return }
-    let suggestedLine = keys.freeKey(like: key).map { "a line such as `key \($0.label) \(first)`" }
+    let suggestedLine = keys.unboundKey(similarTo: key).map {
+      "a line such as `key \($0.label) \(first)`"
+    }
     parseErrors.append(
       LanguageError(
         line: line, column: column,

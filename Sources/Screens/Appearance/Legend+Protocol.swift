@@ -39,7 +39,7 @@ extension LegendDrawing {
         "view 0, whose primary is R0 (R1 is the primary of view 1, and so on)"
       )
     let clusterSizeFormula: String = replicationProtocol.toleratesOnlyCrashes ? "2f + 1" : "3f + 1"
-    let requestEntries: [(mark: Span, meaning: String)] = [
+    let viewAndRequestEntries: [(mark: Span, meaning: String)] = [
       viewEntry, (Span.symbol(word: "seq 3"), "sequence number 3"),
       (
         Span.symbol(word: "A B C"),
@@ -73,7 +73,7 @@ extension LegendDrawing {
       replicationProtocol.hasReconfiguration
       ? [(Span.symbol(word: "e1"), "epoch 1; an epoch is the period between two reconfigurations")]
       : []
-    return requestEntries + voteEntries + generalEntries + epochEntries
+    return viewAndRequestEntries + voteEntries + generalEntries + epochEntries
   }
 
   private var voteEntries: [(mark: Span, meaning: String)] {
@@ -116,7 +116,7 @@ extension LegendDrawing {
       (Span.symbol(word: "h0-10"), "low watermark 0, high watermark 10"),
     ]
     var lines: [(mark: Span, meaning: String)] = [
-      (Span.symbol(glyphs.differs, Style(.notice, .bold)), "differs between the two branches")
+      (Span.symbol(glyphs.notEqualSign, Style(.notice, .bold)), "differs between the two branches")
     ]
     if settings.protocol.hasCertificates { lines += phaseEntries }
     lines.append((Span.symbol(word: "exec 3"), "the last executed sequence number is 3"))

@@ -19,7 +19,7 @@ extension Role {
   /// Client requests and replies.
   package static let client = Role(11)
   /// The colour of messages for checkpoints, catching up, recovery and key changes.
-  package static let maintenance = Role(12)
+  package static let maintenanceMessage = Role(12)
   /// Success, such as an executed request, an accepted result or a met condition.
   package static let success = Role(13)
   /// The primary or leader.
@@ -33,17 +33,17 @@ extension Role {
   /// The program's response to a key press or a command.
   package static let notice = Role(18)
   /// The first of four colours that are assigned in turn to the requests labelled A, B, C, ….
-  package static let digestA = Role(19)
-  package static let digestB = Role(20)
-  package static let digestC = Role(21)
-  package static let digestD = Role(22)
+  package static let requestA = Role(19)
+  package static let requestB = Role(20)
+  package static let requestC = Role(21)
+  package static let requestD = Role(22)
 
   /// Creates the colour role for a request.
   ///
   /// Requests are labelled A, B, C, … on screen, and `index` is 0 for A, 1 for B and so on. A nil
   /// index gives `plain`.
   package init(request index: Int?) {
-    self = index.map { [.digestA, .digestB, .digestC, .digestD][$0 % 4] } ?? .plain
+    self = index.map { [.requestA, .requestB, .requestC, .requestD][$0 % 4] } ?? .plain
   }
 
   /// Creates the colour role for a kind of message.
@@ -58,7 +58,7 @@ extension Role {
       self = .viewChange
     case .checkpoint, .status, .fetch, .data, .getState, .newState, .recovery, .recoveryResponse,
       .catchUp, .learn, .newKey, .decided:
-      self = .maintenance
+      self = .maintenanceMessage
     }
   }
 }

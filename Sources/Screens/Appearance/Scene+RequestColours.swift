@@ -11,7 +11,7 @@ extension Scene {
   ///
   /// The colour follows from the request's label (A, B, …), or else from the digest's index in
   /// `unlabelledDigests`. Any other digest, and the null request, get `.plain`.
-  func role(of digest: Digest?, among unlabelledDigests: [Digest] = []) -> Role {
+  func requestColour(of digest: Digest?, among unlabelledDigests: [Digest] = []) -> Role {
     guard let digest, digest != Batch.null.digest,
       let index = formatter.labelledDigests.firstIndex(of: digest)
         ?? unlabelledDigests.firstIndex(of: digest)
@@ -21,32 +21,33 @@ extension Scene {
 
   /// Returns the letter (A, B, …) that labels a request, on a background of the request's colour;
   /// empty if `digest` is nil.
-  func badge(_ digest: Digest?, padded: Bool = true) -> Span {
+  func colouredLetter(_ digest: Digest?, padded: Bool = true) -> Span {
     guard let digest else { return Span("") }
-    let name: String = requestLabel(digest)
+    let label: String = requestLabel(digest)
     return Span(
-      padded && name.utf8.count < 3 ? " \(name) " : name, Style(role(of: digest), .reverse))
+      padded && label.utf8.count < 3 ? " \(label) " : label,
+      Style(requestColour(of: digest), .reverse))
   }
 
   /// Splits a span so that the labels (A, B, …) of the given requests appear in their colours.
   ///
   /// Do not pass text that the user wrote, because its capital letters could be mistaken for
   /// labels.
-  func colouring(_ digests: [Digest], in span: Span) -> [Span] {
+  func colouringRequestLabels(_ digests: [Digest], in span: Span) -> [Span] {
     guard !digests.isEmpty else { return [span] }
-    let names: [String] = digests.map(requestLabel)
+    let labels: [String] = digests.map(requestLabel)
     var spans: [Span] = []
     var rest: Substring = span.text[...]
     while let first = rest.first {
       // Take the next run of capital letters, or the next run of other characters.
-      let sameCaseRun: Substring = rest.prefix { $0.isUppercase == first.isUppercase }
-      rest = rest[sameCaseRun.endIndex...]
+      let segment: Substring = rest.prefix { $0.isUppercase == first.isUppercase }
+      rest = rest[segment.endIndex...]
       // Do not mistake the R in a replica name such as R1 for a request's label.
-      let index: Int? = rest.first?.isNumber == true ? nil : names.firstIndex { $0 == sameCaseRun }
+      let index: Int? = rest.first?.isNumber == true ? nil : labels.firstIndex { $0 == segment }
       spans.append(
         Span(
-          String(sameCaseRun),
-          index.map { Style(role(of: digests[$0]), span.style.emphasis) } ?? span.style
+          String(segment),
+          index.map { Style(requestColour(of: digests[$0]), span.style.emphasis) } ?? span.style
         ))
     }
     return spans
@@ -55,7 +56,7 @@ extension Scene {
   /// Colours the letters (A, B, …) that label requests in a message's description.
   ///
   /// The message's name and the names of sets, such as P in a VIEW-CHANGE, are left as they are.
-  func colouring(_ message: Message, in span: Span) -> [Span] {
+  func colouringRequestLabels(_ message: Message, in span: Span) -> [Span] {
     let (digests, separator): ([Digest], Character) =
       switch message {
       case .viewChange(let change): (change.preparedDigests.map(\.digest), "{")
@@ -66,6 +67,6 @@ extension Scene {
       separator == " " ? span.text.firstIndex(of: " ") : span.text.lastIndex(of: separator)
     guard let start, !digests.isEmpty else { return [span] }
     return [Span(String(span.text[..<start]), span.style)]
-      + colouring(digests, in: Span(String(span.text[start...]), span.style))
+      + colouringRequestLabels(digests, in: Span(String(span.text[start...]), span.style))
   }
 }

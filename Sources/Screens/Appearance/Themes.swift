@@ -14,7 +14,7 @@ package enum Themes {
   ///
   /// The value holds the foreground and background colour numbers; `0;15` is black on white. The
   /// default is dark.
-  package static func matching(_ colours: String?) -> Theme {
+  package static func theme(forTerminalColours colours: String?) -> Theme {
     let background = colours?.split(separator: ";").last.flatMap { Int($0) } ?? 0
     return background == 7 || (9...15).contains(background) ? light : dark
   }
@@ -26,9 +26,9 @@ package enum Themes {
       Colours(
         plain: 252, muted: 246, headerText: 255, headerBackground: 24, frame: 243, focus: 255,
         prePrepare: 75, prepare: 178, commit: 49, viewChange: 225, fault: 167, client: 250,
-        maintenance: 147, leader: 220, label: 110, key: 222, lesson: 230,
+        checkpointAndCatchUp: 147, leader: 220, label: 110, key: 222, lesson: 230,
         requestColours: [51, 208, 135, 230])),
-    sixteen: darkSixteenColourAttributes, monochrome: monochrome)
+    sixteen: darkSixteenColourAttributes, monochrome: monochromeEmphasis)
 
   package static let light = Theme(
     name: "light",
@@ -37,9 +37,9 @@ package enum Themes {
       Colours(
         plain: 234, muted: 241, headerText: 231, headerBackground: 24, frame: 244, focus: 16,
         prePrepare: 27, prepare: 130, commit: 23, viewChange: 54, fault: 88, client: 238,
-        maintenance: 60, leader: 94, label: 24, key: 94, lesson: 18,
+        checkpointAndCatchUp: 60, leader: 94, label: 24, key: 94, lesson: 18,
         requestColours: [26, 131, 52, 17])),
-    sixteen: lightSixteenColourAttributes, monochrome: monochrome)
+    sixteen: lightSixteenColourAttributes, monochrome: monochromeEmphasis)
 
   package static let highContrast = Theme(
     name: "high-contrast",
@@ -48,14 +48,15 @@ package enum Themes {
       Colours(
         plain: 231, muted: 251, headerText: 16, headerBackground: 231, frame: 250, focus: 231,
         prePrepare: 75, prepare: 226, commit: 49, viewChange: 225, fault: 203, client: 231,
-        maintenance: 189, leader: 220, label: 231, key: 228, lesson: 231,
+        checkpointAndCatchUp: 189, leader: 220, label: 231, key: 228, lesson: 231,
         requestColours: [51, 178, 141, 230])),
-    sixteen: darkSixteenColourAttributes, monochrome: monochrome)
+    sixteen: darkSixteenColourAttributes, monochrome: monochromeEmphasis)
 
   /// A theme without colour, even on a colour terminal.
   package static let mono = Theme(
-    name: "mono", indexed256: monochrome.map { TextAttributes(emphasis: $0) },
-    sixteen: monochrome.map { TextAttributes(emphasis: $0) }, monochrome: monochrome)
+    name: "mono", indexed256: monochromeEmphasis.map { TextAttributes(emphasis: $0) },
+    sixteen: monochromeEmphasis.map { TextAttributes(emphasis: $0) }, monochrome: monochromeEmphasis
+  )
 
   /// A theme's colours as indices into the 256-colour palette.
   ///
@@ -63,7 +64,7 @@ package enum Themes {
   private struct Colours {
     let plain, muted, headerText, headerBackground, frame, focus: UInt8
     let prePrepare, prepare, commit, viewChange, fault, client: UInt8
-    let maintenance, leader, label, key, lesson: UInt8
+    let checkpointAndCatchUp, leader, label, key, lesson: UInt8
     /// The four colours that are assigned to requests in turn.
     let requestColours: [UInt8]
   }
@@ -81,7 +82,7 @@ package enum Themes {
       attributes(colours.frame), attributes(colours.focus, .bold),
       attributes(colours.prePrepare), attributes(colours.prepare), attributes(colours.commit),
       attributes(colours.viewChange), attributes(colours.fault, .bold), attributes(colours.client),
-      attributes(colours.maintenance), attributes(colours.commit),
+      attributes(colours.checkpointAndCatchUp), attributes(colours.commit),
       attributes(colours.leader, .bold),
       attributes(colours.label), attributes(colours.key, .bold), attributes(colours.lesson, .bold),
       attributes(colours.key),
@@ -120,19 +121,19 @@ package enum Themes {
       .focus: bold, .prePrepare: TextAttributes(blue), .prepare: TextAttributes(magenta),
       .commit: bold, .viewChange: TextAttributes(blue, emphasis: .bold),
       .fault: TextAttributes(red),
-      .maintenance: TextAttributes(blue), .leader: TextAttributes(blue, emphasis: .bold),
+      .maintenanceMessage: TextAttributes(blue), .leader: TextAttributes(blue, emphasis: .bold),
       .label: TextAttributes(blue), .key: bold, .lesson: bold, .notice: TextAttributes(magenta),
-      .digestA: TextAttributes(blue), .digestB: TextAttributes(magenta), .digestC: bold,
-      .digestD: TextAttributes(red),
+      .requestA: TextAttributes(blue), .requestB: TextAttributes(magenta), .requestC: bold,
+      .requestD: TextAttributes(red),
     ]
-    return (0...Role.digestD.rawValue).map { attributesByRole[Role($0)] ?? .standard }
+    return (0...Role.requestD.rawValue).map { attributesByRole[Role($0)] ?? .standard }
   }()
 
   /// The text emphasis, such as bold or underline, for a screen without colour, indexed by
   /// `Role.rawValue`.
   ///
   /// The protocol phases have no emphasis, because letters and shapes distinguish them.
-  private static let monochrome: [Emphasis] = [
+  private static let monochromeEmphasis: [Emphasis] = [
     [], [], [.reverse, .bold], [.reverse, .bold, .underline], [], .bold,
     [], [], [], [], .bold, [], [], [], .bold, .underline, .bold, .bold, .bold,
     .bold, .bold, .bold, .bold,

@@ -6,12 +6,12 @@ extension Model {
   mutating func showHelp(on topic: String) -> UpdateEffect {
     if topic.isEmpty || topic.lowercased() == "keys" {
       notice = Notice("type :help commands to list the commands, or :help crash for one of them")
-      return performTyped(.help)
+      return closePromptAndPerform(.help)
     }
     if let lines = help(on: topic) {
       window = TextWindow(title: "help \(topic)", lines: lines)
     } else {
-      prompt.rejection = noHelpMessage(on: topic)
+      prompt.rejectionReason = noHelpMessage(on: topic)
     }
     return .none
   }
@@ -43,7 +43,7 @@ extension Model {
   }
 
   func noHelpMessage(on topic: String) -> String {
-    "there is no help for \(topic); try `help \(CommandGuide.nearestVerb(to: topic) ?? "commands")`"
+    "there is no help for \(topic); try `help \(CommandGuide.closestCommandName(to: topic) ?? "commands")`"
   }
 
   /// Finds a key binding by name, among those that work on the current tab, except the one that
@@ -54,8 +54,8 @@ extension Model {
     let name: String = words.lowercased().split(whereSeparator: " -_".contains).joined(
       separator: "-")
     return keys.table.first { binding in
-      binding.action != .palette && (binding.group.tab ?? tab) == tab
-        && (binding.name == name || Tab.typedForm(binding.hint) == name)
+      binding.action != .openCommandPrompt && (binding.group.tab ?? tab) == tab
+        && (binding.name == name || Tab.lowercasedAndHyphenated(binding.hint) == name)
     }
   }
 

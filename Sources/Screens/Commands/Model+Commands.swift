@@ -14,10 +14,10 @@ extension Model {
       // The line is not a command, so try it as the name of a key binding. Skip `.advance`, whose
       // name is `run`: typing `run` should run the simulation, not advance a lesson or the guided
       // tour.
-      if let binding = bindingWithoutCommand(line), binding.action != .advance {
+      if let binding = bindingWithoutCommand(line), binding.action != .continueOrPause {
         return perform(binding, typed: line)
       }
-      return interpret(line, rejectedWith: error)
+      return executeInformalLine(line, rejectedWith: error)
     }
   }
 
@@ -25,7 +25,7 @@ extension Model {
   ///
   /// If the name is ambiguous, a notice mentions the other command that the user may have meant.
   private mutating func perform(_ binding: KeyBinding, typed line: String) -> UpdateEffect {
-    let effect: UpdateEffect = performTyped(binding.action)
+    let effect: UpdateEffect = closePromptAndPerform(binding.action)
     if let alternativeHint = Self.hintsForAmbiguousNames[line.lowercased().filter(\.isLetter)] {
       notice = Notice(alternativeHint + (notice.map { "; " + $0.text } ?? ""))
     }
@@ -37,21 +37,21 @@ extension Model {
     "viewchange": "`force view change` starts a view change",
   ]
 
-  private mutating func interpret(_ line: String, rejectedWith rejection: LanguageError)
+  private mutating func executeInformalLine(_ line: String, rejectedWith rejection: LanguageError)
     -> UpdateEffect
   {
     if isAnswerWithoutKeyword(line) { return execute(line: "answer \(line)") }
     do throws(LanguageError) {
-      let commands: [PromptCommand] = try PromptCommand.interpreting(
+      let commands: [PromptCommand] = try PromptCommand.interpretInformalLine(
         line, rejectedWith: rejection, in: promptContext)
       let effect: UpdateEffect = execute(commands)
-      echo(commands)
+      showInterpretation(commands)
       return effect
     } catch {
       // As a last resort, treat the line as the name of a key binding from the settings file, such
       // as `run back`.
       if let binding = keyBinding(named: String(line.trimmingPrefix("toggle "))),
-        binding.command == nil || binding.group == .time
+        binding.command == nil || binding.group == .playback
       {
         return perform(binding, typed: line)
       }
@@ -67,8 +67,8 @@ extension Model {
     var updatedModel: Model = self
     for command in commands {
       _ = updatedModel.execute(command)
-      if let rejection = updatedModel.prompt.rejection {
-        prompt.rejection = rejection
+      if let rejection = updatedModel.prompt.rejectionReason {
+        prompt.rejectionReason = rejection
         return .none
       }
     }
@@ -107,11 +107,11 @@ extension Model {
   /// A query about whether an existing replica has reached a phase opens a `WhyWindow`; any other
   /// query opens a `QueryWindow`.
   private mutating func showAnswer(_ query: Query) {
-    if case .milestone(let queriedReplica, let milestone, let n) = query,
+    if case .replicaPhase(let queriedReplica, let queriedPhase, let n) = query,
       queriedReplica.index < world.machines.count
     {
       cursor.replica = queriedReplica
-      window = WhyWindow(cell: WhyCell(n, milestone))
+      window = WhyWindow(cell: PhaseGridCell(n, queriedPhase))
     } else {
       window = QueryWindow(query: query)
     }
@@ -123,36 +123,37 @@ extension Model {
     switch statement {
     case .command(let command):
       begin(typed: PendingWork(command, in: history))
-    case .expect(let condition), .control(let condition):
+    case .expect(let condition), .controlExpectation(let condition):
       overlay = nil
       do throws(CommandError) {
         try world.validate(condition)
         notice =
           world.holds(condition)
-          ? Notice("\(hint(.yes)): \(condition.text)")
-          : Notice(error: "\(hint(.no)): \(condition.text)")
+          ? Notice("\(hint(.conditionHolds)): \(condition.text)")
+          : Notice(error: "\(hint(.conditionFails)): \(condition.text)")
       } catch {
         showError(error.description)
       }
-    case .time(let command):
+    case .timeCommand(let command):
       begin(typed: PendingWork(command, in: history))
     case .stop(nil): return execute(ScreenCommand.simple(.pause))
     case .say, .stop:
-      prompt.rejection = "say and stop can only be used in a lesson file; try `note \"Look here.\"`"
+      prompt.rejectionReason =
+        "say and stop can only be used in a lesson file; try `note \"Look here.\"`"
     case .lesson(.show(let tabSelection)): switchTab(to: tabSelection)
     case .lesson(.focus(let replica)):
       select(replica)
       notice = Notice("\(replica) is selected")
-    case .lesson(.largeLayout(let isBig)):
-      return performTyped(isBig ? .enterBigMode : .leaveBigMode)
+    case .lesson(.bigMode(let isBigMode)):
+      return closePromptAndPerform(isBigMode ? .enterBigMode : .leaveBigMode)
     case .lesson(let line):
-      prompt.rejection = "\(line.text.prefix { $0 != " " }) can only be used in a lesson file"
+      prompt.rejectionReason = "\(line.text.prefix { $0 != " " }) can only be used in a lesson file"
     }
     return .none
   }
 
   /// Closes the prompt, and performs an action as if its key had been pressed.
-  mutating func performTyped(_ action: Action) -> UpdateEffect {
+  mutating func closePromptAndPerform(_ action: Action) -> UpdateEffect {
     overlay = nil
     return perform(action)
   }
@@ -163,7 +164,7 @@ extension Model {
     var context: PromptContext = PromptContext(world)
     context.undoSteps = playback.undoLog.stepsBack(in: history)
     context.redoSteps = playback.undoLog.stepsForward(in: history)
-    context.currentTabName = tab.typedTitle
+    context.currentTabName = tab.hyphenatedTitle
     return context
   }
 
@@ -178,11 +179,11 @@ extension Model {
   /// Shows the user which commands the typed line was understood to mean.
   ///
   /// The commands appear before any current notice or error. Nothing is added for an `expect`.
-  private mutating func echo(_ commands: [PromptCommand]) {
+  private mutating func showInterpretation(_ commands: [PromptCommand]) {
     if case .statement(.expect) = commands[0] { return }
     let text: String = Self.canonicalText(of: commands)
-    if let rejection = prompt.rejection {
-      (prompt.rejection, notice) = ("\(text): \(rejection)", nil)
+    if let rejection = prompt.rejectionReason {
+      (prompt.rejectionReason, notice) = ("\(text): \(rejection)", nil)
     } else if let currentNotice = notice {
       guard !currentNotice.text.hasPrefix(text) else { return }
       let prefixedText: String = "\(text): \(currentNotice.text)"
@@ -206,7 +207,7 @@ extension Model {
     case .log(let replica):
       select(replica)
       (cursor.tab, display.isZoomed) = (.cluster, false)
-      return perform(.zoom)
+      return perform(.togglePaneZoom)
     case .theme(let name):
       (preferences.theme, preferences.themeFollowsTerminal) = (
         Themes.named(name) ?? preferences.theme, false
@@ -217,7 +218,7 @@ extension Model {
     case .setOption(.motion, let isOn): preferences.showsAnimations = isOn
     case .setOption(.details, let isOn): display.wantsDetails = isOn
     case .setOption(.mouse, let isOn):
-      if isOn != preferences.capturesMouse { return performTyped(.toggleMouse) }
+      if isOn != preferences.capturesMouse { return closePromptAndPerform(.toggleMouse) }
     }
     (overlay, notice) = (nil, Notice(command.text))
     return .none
@@ -226,7 +227,7 @@ extension Model {
   private mutating func execute(_ simpleCommand: ScreenCommand.SimpleCommand) -> UpdateEffect {
     switch simpleCommand {
     case .play where playback.direction == .forwards: overlay = nil
-    case .play: return performTyped(.runOrPause)
+    case .play: return closePromptAndPerform(.runOrPause)
     case .pause: (overlay, notice, isRunning) = (nil, Notice("paused"), false)
     case .whereAmI:
       // While a question is unanswered, hide the last two lines. They name the next event and what
@@ -234,21 +235,22 @@ extension Model {
       let hiddenLineCount: Int = activeQuestion?.isRevealed == false ? 2 : 0
       window = TextWindow(
         title: "where", lines: commentary.statusReportLines.dropLast(hiddenLineCount))
-    case .saveAndQuit where !library.isAutosaved:
-      prompt.rejection = "this session is not autosaved; try `save \"session.pbft\"`, then `quit`"
-    case .quit, .saveAndQuit: return performTyped(.quit)
-    case .replay: return performTyped(.runFromStart)
-    case .faster: return performTyped(.faster)
-    case .slower: return performTyped(.slower)
-    case .zoom: return performTyped(.zoom)
-    case .redraw: return performTyped(.redraw)
-    case .picture: return performTyped(.screenshot)
-    case .faults: return performTyped(.faultMenu)
-    case .invariants: return performTyped(.invariants)
-    case .legend: return performTyped(.legend)
-    case .tour: return performTyped(.tour)
-    case .demos: return performTyped(.showTab(.start))
-    case .exercises: return performTyped(.exercises)
+    case .saveAndQuit where !scenarioLibrary.isAutosaved:
+      prompt.rejectionReason =
+        "this session is not autosaved; try `save \"session.pbft\"`, then `quit`"
+    case .quit, .saveAndQuit: return closePromptAndPerform(.quit)
+    case .replay: return closePromptAndPerform(.runFromStart)
+    case .faster: return closePromptAndPerform(.faster)
+    case .slower: return closePromptAndPerform(.slower)
+    case .zoom: return closePromptAndPerform(.togglePaneZoom)
+    case .redraw: return closePromptAndPerform(.redraw)
+    case .picture: return closePromptAndPerform(.screenshot)
+    case .faults: return closePromptAndPerform(.faultMenu)
+    case .invariants: return closePromptAndPerform(.invariants)
+    case .legend: return closePromptAndPerform(.legend)
+    case .tour: return closePromptAndPerform(.tour)
+    case .demos: return closePromptAndPerform(.showTab(.start))
+    case .exercises: return closePromptAndPerform(.exercises)
     }
     return .none
   }
@@ -265,7 +267,7 @@ extension Model {
     if case .message(let reference?) = tabSelection,
       let reason = HighlightTarget.message(reference).whyMissing(in: world)
     {
-      prompt.rejection = reason
+      prompt.rejectionReason = reason
       return
     }
     overlay = nil

@@ -5,14 +5,14 @@ internal import Language
 struct PastedLines: Hashable, Sendable {
   let count: Int
   /// The number of lines that have been submitted to the prompt so far.
-  fileprivate(set) var enteredCount = 0
+  fileprivate(set) var submittedLineCount = 0
   fileprivate var remainingLines: ArraySlice<String>
 
   /// Splits a text into lines, and drops the blank lines and comment lines.
   init(_ text: String) {
     remainingLines =
       TextLines(text).filter { !TextLines.isBlankOrComment($0) }.map {
-        Typography.tidied($0).trimmed
+        TextNormalizer.normalized($0).trimmed
       }[...]
     count = remainingLines.count
   }
@@ -25,7 +25,8 @@ extension Model {
   mutating func paste(_ text: String) -> UpdateEffect {
     // A paste that reaches the size limit has been truncated, perhaps in the middle of a command.
     guard text.utf8.count < Input.maxPasteBytes else {
-      prompt.rejection = "the pasted text is too long; paste less than 1 MB, or open it as a file"
+      prompt.rejectionReason =
+        "the pasted text is too long; paste less than 1 MB, or open it as a file"
       return .none
     }
     guard text.contains(where: \.isNewline), !Self.isQuotationOpen(prompt.text) else {
@@ -34,8 +35,8 @@ extension Model {
     }
     let lines = PastedLines(prompt.text + text)
     guard lines.count > 0 else { return .none }
-    (pending.pastedLines, pending.completedStepCount, notice) = (lines, 0, nil)
-    return pending.runsWorkInSlices ? .none : runPastedLines()
+    (workQueue.pastedLines, workQueue.completedStepCount, notice) = (lines, 0, nil)
+    return workQueue.runsWorkInSlices ? .none : runPastedLines()
   }
 
   /// Runs the remaining pasted lines in order.
@@ -43,30 +44,30 @@ extension Model {
   /// Stops early if a line fails, starts a long operation, or returns an effect such as quitting.
   /// If `pending.runsWorkInSlices` is set, each call runs at most one line.
   mutating func runPastedLines() -> UpdateEffect {
-    while pending.work == nil, pending.search == nil, var lines = pending.pastedLines {
-      if lines.enteredCount > 0, let problem = lastLineProblem {
+    while workQueue.work == nil, workQueue.search == nil, var lines = workQueue.pastedLines {
+      if lines.submittedLineCount > 0, let problem = lastLineProblem {
         reportPasteFailure(problem, at: lines)
         return .none
       }
       guard let line = lines.remainingLines.popFirst() else {
-        pending.pastedLines = nil
+        workQueue.pastedLines = nil
         let lastResult = notice.map { " (last result: \($0.text))" } ?? ""
         if overlay == nil || isPromptOpen { overlay = nil }
         notice = Notice("ran \(pluralised(lines.count, "pasted line"))\(lastResult)")
         return .none
       }
-      lines.enteredCount += 1
-      pending.pastedLines = lines
+      lines.submittedLineCount += 1
+      workQueue.pastedLines = lines
       (overlay, notice) = (.prompt, nil)
       prompt.replace(with: line)
       guard line.utf8.count <= Self.maxLineLength else {
-        prompt.rejection =
+        prompt.rejectionReason =
           "the line has \(line.utf8.count) bytes, but the limit is \(Self.maxLineLength)"
         continue
       }
       let effect = submitPrompt()
-      if effect == .quit { pending.pastedLines = nil }
-      if effect != .none || pending.runsWorkInSlices { return effect }
+      if effect == .quit { workQueue.pastedLines = nil }
+      if effect != .none || workQueue.runsWorkInSlices { return effect }
     }
     return .none
   }
@@ -77,7 +78,7 @@ extension Model {
   private var lastLineProblem: String? {
     if isPromptOpen {
       if prompt.error != nil { return "" }
-      if let rejection = prompt.rejection { return rejection }
+      if let rejection = prompt.rejectionReason { return rejection }
     }
     return notice.flatMap { $0.isError ? $0.text : nil }
   }
@@ -86,20 +87,20 @@ extension Model {
   ///
   /// If several lines were pasted, also reports how many ran and how many were skipped.
   private mutating func reportPasteFailure(_ message: String, at lines: PastedLines) {
-    pending.pastedLines = nil
+    workQueue.pastedLines = nil
     overlay = .prompt
-    if prompt.error == nil { prompt.rejection = message }
+    if prompt.error == nil { prompt.rejectionReason = message }
     let skippedCount = lines.remainingLines.count
     guard lines.count > 1 else { return }
     prompt.pasteFailureNote =
-      "ran \(lines.enteredCount - 1) of \(lines.count) pasted lines before this one failed"
+      "ran \(lines.submittedLineCount - 1) of \(lines.count) pasted lines before this one failed"
       + (skippedCount == 0 ? "" : "; skipped the remaining \(skippedCount)")
   }
 
   /// Discards the remaining pasted lines, and reports how many were skipped.
   mutating func cancelPastedLines() {
-    guard let lines = pending.pastedLines else { return }
-    pending.pastedLines = nil
+    guard let lines = workQueue.pastedLines else { return }
+    workQueue.pastedLines = nil
     if !lines.remainingLines.isEmpty {
       notice = Notice(
         "\(notice?.text ?? "stopped") (skipped \(lines.remainingLines.count) of \(lines.count) pasted lines)"

@@ -14,24 +14,24 @@ struct PromptDrawing: Drawing {
     (reconfigurationPreview, commandForBinding) = (model.reconfigurationPreview, model.command(of:))
   }
 
-  func drawPalette(_ buffer: inout CellBuffer, _ region: Region) {
-    let keyItems = paletteItems.prefix { if case .key = $0 { true } else { false } }
-    let completionItems = paletteItems.dropFirst(keyItems.count)
-    let longerColumnCount = max(keyItems.count, completionItems.count)
+  func drawPrompt(_ buffer: inout CellBuffer, _ region: Region) {
+    let keyBindingItems = paletteItems.prefix { if case .key = $0 { true } else { false } }
+    let completionItems = paletteItems.dropFirst(keyBindingItems.count)
+    let neededRowCount = max(keyBindingItems.count, completionItems.count)
     // Wrap an error message instead of truncating it, because its advice comes at the end.
     let messageLines = [statusMessage(paletteItems.count)].wrapped(width: region.columns - 4)
       .prefix(max(region.rows - 4, 1))
-    let listRowCount = min(longerColumnCount, max(min(region.rows - messageLines.count - 4, 12), 0))
+    let listRowCount = min(neededRowCount, max(min(region.rows - messageLines.count - 4, 12), 0))
     let area = region.split(bottom: listRowCount + messageLines.count + 3).bottom
     buffer.fill(area)
     let innerRegion = buffer.drawBox(
       area, title: [Span(" Command ", Style(.focus))], lines: glyphs.heavyLines,
       style: Style(.focus))
     let listRegion = innerRegion.split(top: listRowCount).top.inset(horizontally: 1)
-    let hasTwoColumns = !keyItems.isEmpty && !completionItems.isEmpty
+    let hasTwoColumns = !keyBindingItems.isEmpty && !completionItems.isEmpty
     let (left, right) = listRegion.split(
       left: hasTwoColumns ? listRegion.columns / 2 : listRegion.columns)
-    drawChoices(&buffer, left, keyItems, isFullWidth: !hasTwoColumns)
+    drawChoices(&buffer, left, keyBindingItems, isFullWidth: !hasTwoColumns)
     drawChoices(
       &buffer, hasTwoColumns ? right : listRegion, completionItems, isFullWidth: !hasTwoColumns)
     for (row, line) in messageLines.enumerated() {
@@ -54,9 +54,9 @@ struct PromptDrawing: Drawing {
     isFullWidth: Bool
   ) {
     let selectedIndex = prompt.selectedIndex.flatMap { choices.indices.contains($0) ? $0 : nil }
-    let minFirstIndex = selectedIndex.map { $0 - region.rows + 1 } ?? choices.startIndex
+    let minScrollOffset = selectedIndex.map { $0 - region.rows + 1 } ?? choices.startIndex
     let firstVisibleIndex = min(
-      max(choices.startIndex, minFirstIndex), max(choices.endIndex - region.rows, 0))
+      max(choices.startIndex, minScrollOffset), max(choices.endIndex - region.rows, 0))
     let visibleChoices = choices.dropFirst(max(firstVisibleIndex - choices.startIndex, 0)).prefix(
       region.rows)
     let wordWidth = min(visibleChoices.map { suggestionName($0).columns }.max() ?? 0, 30)
@@ -108,7 +108,7 @@ struct PromptDrawing: Drawing {
         scene.asciiIfNeeded("column \(error.column): \(error.message)\(pasteFailureSuffix)"), .fault
       )
     }
-    if let rejection = prompt.rejection {
+    if let rejection = prompt.rejectionReason {
       return Span(scene.asciiIfNeeded(rejection + pasteFailureSuffix), .fault)
     }
     if let preview = reconfigurationPreview { return Span(scene.asciiIfNeeded(preview)) }

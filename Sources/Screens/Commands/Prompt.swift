@@ -13,7 +13,7 @@ package struct Prompt: Hashable, Sendable {
   /// The parse error of the last entered line.
   package internal(set) var error: LanguageError?
   /// The reason why the entered line was rejected, other than a parse error.
-  package internal(set) var rejection: String?
+  package internal(set) var rejectionReason: String?
   /// A note on how many lines ran and how many were skipped, set when one line of a multi-line
   /// paste fails.
   package internal(set) var pasteFailureNote: String?
@@ -37,7 +37,7 @@ package struct Prompt: Hashable, Sendable {
   mutating func insert(pasted text: String) {
     let length = self.text.utf8.count + text.utf8.count
     guard length <= Self.maxBytes else {
-      rejection =
+      rejectionReason =
         "the pasted text would make the line \(length) bytes long, but the limit is \(Self.maxBytes)"
       return
     }
@@ -57,7 +57,7 @@ package struct Prompt: Hashable, Sendable {
   private mutating func clearSelectionAndErrors() {
     selectedIndex = nil
     error = nil
-    rejection = nil
+    rejectionReason = nil
     pasteFailureNote = nil
   }
 }
@@ -78,10 +78,10 @@ extension Model {
         .init($0.id, "\(formatter.shortLabel($0.message)) \($0.from)>\($0.to)")
       },
       requests: world.clients.compactMap { $0.outstandingRequest.map { RequestName($0) } },
-      digestCount: world.requestLabels.count, branchNames: history.branches.map(\.name),
-      scenarios: library.demos.map { Completion($0.name, $0.title) },
+      requestLabelCount: world.requestLabels.count, branchNames: history.branches.map(\.name),
+      scenarios: scenarioLibrary.demos.map { Completion($0.name, $0.title) },
       optionalMessageKinds: Message.Kind.all(under: world.settings).filter(
-        Message.Kind.optimisationKinds.contains))
+        Message.Kind.optionalPBFTKinds.contains))
     return completions(for: prompt.text, in: context)
   }
 
@@ -96,7 +96,7 @@ extension Model {
     let typedText = prompt.text.lowercased()
     guard !typedText.contains(" ") else { return [] }
     let bindings = keys.table.filter {
-      $0.action != .palette && $0.action != .close && ($0.group.tab ?? tab) == tab
+      $0.action != .openCommandPrompt && $0.action != .close && ($0.group.tab ?? tab) == tab
     }
     if typedText.isEmpty { return bindings }
     let hintMatches = bindings.filter { $0.hint.lowercased().hasPrefix(typedText) }
@@ -147,8 +147,8 @@ extension Model {
     case .tab: complete()
     case .up: movePaletteSelection(-1)
     case .down: movePaletteSelection(1)
-    case .left: chooseColumn(ofKeys: true)
-    case .right: chooseColumn(ofKeys: false)
+    case .left: selectPaletteColumn(ofKeyBindings: true)
+    case .right: selectPaletteColumn(ofKeyBindings: false)
     // Backspace on an empty line does not close the prompt, in case the user holds the key too
     // long.
     case .backspace: if !prompt.text.isEmpty { prompt.deleteLast() }
@@ -175,7 +175,7 @@ extension Model {
     case .completion(let completion): complete(with: completion)
     case .key(let binding):
       guard let command = command(of: binding) else {
-        prompt.rejection = "\(binding.hint) has no command form; press Enter or use its key"
+        prompt.rejectionReason = "\(binding.hint) has no command form; press Enter or use its key"
         return
       }
       prompt.replace(with: command)
@@ -184,7 +184,7 @@ extension Model {
   }
 
   /// Selects the first item in the column of key bindings, or in the column of completions.
-  private mutating func chooseColumn(ofKeys isKeyColumn: Bool) {
+  private mutating func selectPaletteColumn(ofKeyBindings isKeyColumn: Bool) {
     let choices = paletteItems
     let index = choices.firstIndex { if case .key = $0 { isKeyColumn } else { !isKeyColumn } }
     if let index { prompt.selectedIndex = index }
@@ -220,16 +220,16 @@ extension Model {
       guard selectedItemIndex < choices.count else { return .none }
       switch choices[selectedItemIndex] {
       case .completion(let completion): complete(with: completion)
-      case .key(let binding): return performTyped(binding.action)
+      case .key(let binding): return closePromptAndPerform(binding.action)
       }
       return .none
     }
-    let typedText = Self.addingMissingClosingQuote(Typography.tidied(prompt.text))
+    let typedText = Self.addingMissingClosingQuote(TextNormalizer.normalized(prompt.text))
     guard typedText.contains(where: { $0 != " " }) else {
       overlay = nil
       return .none
     }
-    (prompt.error, prompt.rejection) = (nil, nil)
+    (prompt.error, prompt.rejectionReason) = (nil, nil)
     return execute(line: typedText)
   }
 

@@ -30,25 +30,25 @@ package func parts(of model: Model, _ size: Size) -> [ScreenPart] {
   // On the Compare tab, `displayedScene` may be the simulation of another protocol. The lesson text
   // and the timeline always use `scene`, the main simulation.
   let compareTab: CompareTab? = model.tabs[model.tab] as? CompareTab
-  let displayedScene: Scene = compareTab?.expandedScene(in: scene) ?? scene
+  let displayedScene: Scene = compareTab?.sceneForExpandedProtocol(in: scene) ?? scene
   let (screen, body): (ScreenLayout, BodyLayout) = (ScreenLayout(size), BodyLayout(scene))
   let footer = FooterDrawing(
     scene: scene, selection: selection, offeredActions: model.offeredActions,
     filter: model.activeFilter,
-    hasWindow: model.overlay != nil)
-  let outerParts: [ScreenPart] = [
+    isOverlayOpen: model.overlay != nil)
+  let headerAndFooterParts: [ScreenPart] = [
     HeaderDrawing(
-      scene: displayedScene, violatedProtocols: compareTab?.protocolsWithViolations ?? []
+      scene: displayedScene, protocolsWithViolations: compareTab?.protocolsWithViolations ?? []
     )
-    .part(
+    .screenPart(
       screen.header),
     TabBarDrawing(scene: scene).part(screen.tabBar, named: "pages"),
     TimelineRowDrawing(scene: scene).part(screen.timeline, named: "timeline"),
     footer.part(screen.footer, named: "footer"),
   ]
   let commentary = CommentaryDrawing(
-    scene: displayedScene, notice: model.notice, progressNotice: model.pending.progress)
-  let lowerParts: [ScreenPart] = [
+    scene: displayedScene, notice: model.notice, progressNotice: model.workQueue.progress)
+  let lessonAndWatchParts: [ScreenPart] = [
     ScreenPart("lesson", body.lesson) { LessonDrawing(scene: scene).drawLesson(&$0, body.lesson) },
     ScreenPart("watched", body.watchExpressions) {
       WatchDrawing(scene: scene).drawWatchExpressions(&$0, body.watchExpressions)
@@ -58,9 +58,10 @@ package func parts(of model: Model, _ size: Size) -> [ScreenPart] {
     "window", body.tabArea, isOverlay: true, hitTest: { _ in .window }
   ) {
     if let window = model.window { return window.draw(&$0, body.tabArea, scene) }
-    PromptDrawing(model, scene).drawPalette(&$0, body.tabArea)
+    PromptDrawing(model, scene).drawPrompt(&$0, body.tabArea)
   }
-  return outerParts + model.tabs[model.tab].parts(displayedScene, body) + lowerParts
+  return headerAndFooterParts + model.tabs[model.tab].parts(displayedScene, body)
+    + lessonAndWatchParts
     + commentary.parts(body)
     + (model.overlay == nil ? [] : [overlay])
 }

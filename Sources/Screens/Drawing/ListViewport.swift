@@ -67,7 +67,7 @@ extension Scene {
   }
 
   /// Draws a list's search text, or a hint on how to search, on the row above the `details` region.
-  func drawSearch(_ buffer: inout CellBuffer, _ filter: TypedFilter, above details: Region) {
+  func drawSearch(_ buffer: inout CellBuffer, _ filter: SearchFilter, above details: Region) {
     let label: Span =
       filter.isEmpty
       ? Span(" type in lower case to search ", .muted)

@@ -26,7 +26,7 @@ extension Scene {
 
 extension Style {
   /// Returns this style, marked as recently changed (underlined) if `isChanged` is true.
-  func changed(if isChanged: Bool) -> Style { isChanged ? adding(.recentlyChanged) : self }
+  func markedAsChanged(if isChanged: Bool) -> Style { isChanged ? adding(.recentlyChanged) : self }
 
   var isRecentlyChanged: Bool { emphasis.contains(.recentlyChanged) }
 }

@@ -9,9 +9,11 @@ extension Scene {
 
   /// Returns key hints for a tab's caption, omitting actions that have no key.
   func keyHints(_ hints: some Sequence<(Action, String)>) -> [Span] {
-    let boundHints: [(Action, String)] = hints.filter { keys.binding($0.0)?.keys.isEmpty == false }
+    let hintsWithKeys: [(Action, String)] = hints.filter {
+      keys.binding($0.0)?.keys.isEmpty == false
+    }
     return Array(
-      boundHints.map { [Span(keyLabel($0) + " ", Style(.key)), Span($1, .muted)] }.joined(
+      hintsWithKeys.map { [Span(keyLabel($0) + " ", Style(.key)), Span($1, .muted)] }.joined(
         separator: ["  "]))
   }
 

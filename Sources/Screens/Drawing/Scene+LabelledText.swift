@@ -20,11 +20,11 @@ extension Scene {
     guard region.rows > 0 else { return }
     buffer.put(name, at: region.origin.moved(right: 1), style: Style(.label, .bold))
     let area: Region = region.inset(left: Self.labelColumnWidth + 1, right: 1)
-    put(&buffer, wrap(spans, area.size), in: area)
+    putLines(&buffer, wrap(spans, area.size), in: area)
   }
 
   /// Returns the number of rows that `drawLabelled` needs for a text in a region `columns` wide.
-  func labelledRowCount(of spans: [Span], _ columns: Int) -> Int {
+  func labelledTextHeight(of spans: [Span], _ columns: Int) -> Int {
     spans.wrapped(width: columns - Self.labelColumnWidth - 2).count
   }
 }

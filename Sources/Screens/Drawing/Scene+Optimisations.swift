@@ -26,25 +26,25 @@ extension Scene {
       return "\(execution.sequence.label) \(requestLabel(execution.batch.digest)) in view "
         + execution.view.name + results.joined()
     }
-    var facts: [(name: String, value: String)] = []
-    if let tentative = replica.tentativeExecution { facts.append(("tentative", text(tentative))) }
+    var rows: [(name: String, value: String)] = []
+    if let tentative = replica.tentativeExecution { rows.append(("tentative", text(tentative))) }
     if let rolledBackExecution = replica.rolledBack {
-      facts.append(("rolled back", text(rolledBackExecution)))
+      rows.append(("rolled back", text(rolledBackExecution)))
     }
     let blockingRuleSuffix: String =
       replica.reasonToDeferReads.map { " (rule \($0.rule.name))" } ?? ""
     for request in replica.pendingReads.map(\.request) {
-      facts.append(("waiting read", "\(request) \(request.operation.text)\(blockingRuleSuffix)"))
+      rows.append(("waiting read", "\(request) \(request.operation.text)\(blockingRuleSuffix)"))
     }
     for proposal in replica.unverifiedProposals {
       let name: String =
         "\(proposal.prePrepare.sequence.label) \(requestLabel(proposal.batch.digest))"
-      facts.append(("unverified", "\(name) has a request whose MAC is invalid here"))
+      rows.append(("unverified", "\(name) has a request whose MAC is invalid here"))
     }
     if replica.settings.usesMACs {
-      facts.append(("MAC key", "accepts MACs under key \(replica.currentKeyNumber)"))
+      rows.append(("MAC key", "accepts MACs under key \(replica.currentKeyNumber)"))
     }
-    return facts
+    return rows
   }
 
   /// The legend section that explains the terms of the enabled optimisations; empty if there are

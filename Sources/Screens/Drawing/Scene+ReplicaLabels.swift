@@ -26,7 +26,7 @@ extension Scene {
       ? .fault : world.isLeading(id) ? Style(.leader) : .plain.bold
     return Span(
       firstFitting(
-        width, statusWordings(id).map { "\(name) \($0)" } + [nameWithFaultMark, name, "\(id)"]),
+        width, statusTexts(id).map { "\(name) \($0)" } + [nameWithFaultMark, name, "\(id)"]),
       style)
   }
 
@@ -40,7 +40,7 @@ extension Scene {
       history.recentEvents.last?.contains { $0.kind.participant == .replica(id) } == true
     return Span(
       title.text,
-      (isSelected(id) ? title.style.reverse : title.style).changed(if: tookPartInLastStep))
+      (isSelected(id) ? title.style.reverse : title.style).markedAsChanged(if: tookPartInLastStep))
   }
 
   /// Draws a border around `content`, with the replica's title in its top edge and `footer` in its
@@ -64,13 +64,13 @@ extension Scene {
     where spans.columns > 0 {
       let paddedSpans: [Span] = firstFitting(
         innerRegion.columns, [[" "] + spans + [" "], [" "] + spans, spans])
-      put(&buffer, [paddedSpans], in: region.row(row).inset(horizontally: 1))
+      putLines(&buffer, [paddedSpans], in: region.row(row).inset(horizontally: 1))
     }
   }
 
   /// Returns alternative texts for a replica's role or faults, the most detailed first, so that the
   /// caller can pick one that fits.
-  private func statusWordings(_ id: ReplicaID) -> [String] {
+  private func statusTexts(_ id: ReplicaID) -> [String] {
     if world.isCrashed(id) { return ["CRASHED"] }
     let faultNames: [String] =
       world.activeFaults(of: id).map { $0.label == FaultKind.byHand.keyword ? "faulty" : $0.label }
@@ -83,7 +83,7 @@ extension Scene {
     if world.isFaulty(id) { return ["counts as faulty", "faulty"] }
     let role: String = world.summary(of: id).role
     guard let replica = world.pbft(id) else { return [role] }
-    if let words = membershipWordings(replica) { return words }
+    if let membershipTexts = membershipStatusTexts(replica) { return membershipTexts }
     if !replica.isActive { return replica.isPrimary ? ["next primary", "changing"] : ["backup"] }
     if replica.transfer != nil { return ["catching up", "behind"] }
     guard let nextMembers = replica.pendingMembers else { return [role] }
@@ -94,7 +94,7 @@ extension Scene {
   /// still using an old membership.
   ///
   /// The result is nil for an up-to-date member.
-  private func membershipWordings(_ replica: Replica) -> [String]? {
+  private func membershipStatusTexts(_ replica: Replica) -> [String]? {
     guard world.settings.isReconfigurable else { return nil }
     let id: ReplicaID = replica.id
     if world.members.contains(id) {
@@ -166,7 +166,9 @@ extension Scene {
   func linkLabel(_ id: ReplicaID, width: Int) -> [Span] {
     let node: Principal = .replica(id)
     let timeout: String? = customTimeoutText(of: id)
-    if let sideSpan = partitionLabel(id, timeout: timeout, width: width) { return [sideSpan] }
+    if let partitionSpan = partitionLabel(id, timeout: timeout, width: width) {
+      return [partitionSpan]
+    }
     let conditions: [LinkCondition] = linkConditions.filter {
       $0.links.contains { $0.from == node || $0.to == node }
     }
@@ -183,13 +185,14 @@ extension Scene {
     let names: String = affectsAllPeers ? "all" : peers.map(\.description).joined(separator: " ")
     let directionText: String = "\(isOutgoing ? "to" : "from") \(names)"
     let conditionName: String = condition.kind == .partitioned ? "cut off" : condition.kindName
-    let messageKindsLabel: String? = conditions.filter { $0.kind == condition.kind }.messagesLabel
-    let messageSpecificTexts: [String] =
+    let messageKindsLabel: String? = conditions.filter { $0.kind == condition.kind }
+      .commonFaultLabel
+    let messageKindTexts: [String] =
       messageKindsLabel.map { affectsAllPeers ? [$0] : ["\($0) \(directionText)", $0] } ?? []
     let texts: [String] =
       condition.kind == .partitioned
       ? ["\(conditionName) \(directionText)", condition.kindName, conditionName]
-      : ["\(condition.text) \(directionText)"] + messageSpecificTexts + [
+      : ["\(condition.text) \(directionText)"] + messageKindTexts + [
         "\(conditionName) link \(directionText)", "\(conditionName) \(directionText)",
         "\(conditionName) links", conditionName,
         "links",

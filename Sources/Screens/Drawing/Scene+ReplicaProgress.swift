@@ -44,7 +44,7 @@ extension Scene {
   func phaseLabel(_ progress: SequenceProgress) -> Span {
     let phaseName: String = formatter.phaseWord(progress)
     guard progress.earlierView == nil else { return Span(phaseName, .muted) }
-    return switch (progress.phase, progress.remark) {
+    return switch (progress.phase, progress.detail) {
     case (_, .withheld), (_, .replacedBy): Span(phaseName, .fault)
     case (_, .rolledBack), (_, .unverified): Span(phaseName, Style(.notice, .bold))
     case (_, .tentative): Span(phaseName, Style(.client, .bold))
@@ -63,15 +63,15 @@ extension Scene {
     guard let view = progress.earlierView else { return label }
     let abbreviatedPhase: String = progress.phase == .prePrepared ? "pre-prep." : label.text
     let texts: [String] =
-      ["\(label.text) \(formatter.phrase(in: view))"]
+      ["\(label.text) \(formatter.inViewPhrase(view))"]
       + [label.text, abbreviatedPhase].map { "\($0) \(formatter.shortLabel(view))" }
     return Span(firstFitting(width, texts), label.style)
   }
 
   /// Returns the coloured letter (A, B, …) that labels the request; empty if a faulty primary
   /// withheld the proposal.
-  func badge(_ progress: SequenceProgress, padded: Bool = true) -> Span {
-    badge(progress.remark == .withheld ? nil : progress.digest, padded: padded)
+  func colouredLetter(_ progress: SequenceProgress, padded: Bool = true) -> Span {
+    colouredLetter(progress.detail == .withheld ? nil : progress.digest, padded: padded)
   }
 
   /// Returns the request and its phase on one line or, for an equivocating primary, the conflicting
@@ -79,19 +79,24 @@ extension Scene {
   func phaseLine(_ n: SequenceNumber, at id: ReplicaID, width: Int) -> [Span] {
     let proposals: [(digest: Digest, recipients: [ReplicaID])] = equivocatedRequests(at: n, by: id)
     if !proposals.isEmpty {
-      let badges: [Span] = Array(proposals.map { [badge($0.digest)] }.joined(separator: [" and "]))
+      let requestLetters: [Span] = Array(
+        proposals.map { [colouredLetter($0.digest)] }.joined(separator: [" and "]))
       return firstFitting(
-        width, [["sent "] + badges, badges, proposals.map { badge($0.digest, padded: false) }])
+        width,
+        [
+          ["sent "] + requestLetters, requestLetters,
+          proposals.map { colouredLetter($0.digest, padded: false) },
+        ])
     }
     let progress: SequenceProgress = world.progress(of: n, at: id)
-    let requestBadge: Span = badge(progress)
+    let requestLetter: Span = colouredLetter(progress)
     let phaseSpan: Span = phaseLabel(
-      progress, width: width - badge(progress, padded: false).columns - 1)
-    guard requestBadge.columns > 0 else { return [phaseSpan] }
+      progress, width: width - colouredLetter(progress, padded: false).columns - 1)
+    guard requestLetter.columns > 0 else { return [phaseSpan] }
     return firstFitting(
       width,
       [
-        [requestBadge, " ", phaseSpan], [badge(progress, padded: false), " ", phaseSpan],
+        [requestLetter, " ", phaseSpan], [colouredLetter(progress, padded: false), " ", phaseSpan],
         [phaseSpan],
       ])
   }
@@ -112,7 +117,7 @@ extension Scene {
   ///
   /// The result is nil unless the replica is still equivocating and has sent conflicting proposals
   /// for `n` in its current view.
-  func equivocatorPhase(_ n: SequenceNumber, at id: ReplicaID, width: Int) -> Span? {
+  func equivocatorPhaseLabel(_ n: SequenceNumber, at id: ReplicaID, width: Int) -> Span? {
     guard !equivocatedRequests(at: n, by: id).isEmpty else { return nil }
     let phaseName: String = formatter.phaseWord(world.progress(of: n, at: id))
     return Span(
@@ -125,9 +130,9 @@ extension Scene {
     let name: String =
       name ?? (votes.kind == .accepted ? "votes" : votes.kind.pluralName.lowercased())
     let countText: String =
-      votes.need > 5
-      ? "\(votes.have)/\(votes.need)"
-      : bar(votes.have, of: votes.need, glyphs.received, glyphs.incomplete)
+      votes.requiredCount > 5
+      ? "\(votes.receivedCount)/\(votes.requiredCount)"
+      : bar(votes.receivedCount, of: votes.requiredCount, glyphs.received, glyphs.incomplete)
     // Below a request, "votes" would read as votes for that request, so VIEW-CHANGEs are labelled
     // "new view".
     let shortName: String = votes.kind == .viewChange ? "new view" : "votes"
@@ -139,9 +144,9 @@ extension Scene {
   ///
   /// If no votes are being collected, the label is a remark on the request's progress, or nil if
   /// there is no remark.
-  func detailLabel(_ progress: SequenceProgress, width: Int) -> Span? {
+  func votesOrRemarkLabel(_ progress: SequenceProgress, width: Int) -> Span? {
     progress.votes.map { voteLabel($0, width: width) }
-      ?? formatter.remarkText(progress).map { Span($0, .muted) }
+      ?? formatter.phaseDetailText(progress).map { Span($0, .muted) }
   }
 
   /// Returns the vote count for a replica's next checkpoint, or a note that its checkpoint has just
@@ -151,37 +156,40 @@ extension Scene {
     guard let nextCheckpoint = world.nextCheckpointTally(at: state) else {
       // Keep showing a stable checkpoint until the replica executes another request.
       guard state.lowWatermark > .zero, state.lowWatermark == state.lastExecuted else { return nil }
-      let names: [String] = [
+      let stableLabels: [String] = [
         "checkpoint \(state.lowWatermark.number) stable", "checkpoint \(state.lowWatermark.number)",
         "checkpoint",
       ]
-      return Span(firstFitting(width, names.map { "\($0) \(text(glyphs.done))" } + [""]), .success)
+      return Span(
+        firstFitting(width, stableLabels.map { "\($0) \(text(glyphs.done))" } + [""]), .success)
     }
     let labels: [String] = ["checkpoint \(nextCheckpoint.sequence.number)", "checkpoint"].map {
       voteLabel(VoteCount(.checkpoint, nextCheckpoint.tally), width: .max, name: $0).text
     }
     let labelsWithMismatches: [String] =
       nextCheckpoint.conflictingCount > 0
-      ? labels.map { "\($0) \(text(glyphs.differs))\(nextCheckpoint.conflictingCount)" } : []
+      ? labels.map { "\($0) \(text(glyphs.notEqualSign))\(nextCheckpoint.conflictingCount)" } : []
     return Span(
-      firstFitting(width, labelsWithMismatches + labels + ["checkpoint", ""]), Style(.maintenance))
+      firstFitting(width, labelsWithMismatches + labels + ["checkpoint", ""]),
+      Style(.maintenanceMessage))
   }
 
   /// Returns a one-line status for a replica, usually the votes that it is collecting.
   ///
   /// For a primary that sent conflicting proposals, the status is the phase that `n` has reached in
   /// its log. For a crashed replica, it is empty.
-  func quorumLabel(_ n: SequenceNumber, at id: ReplicaID, width: Int) -> Span {
+  func replicaStatusLabel(_ n: SequenceNumber, at id: ReplicaID, width: Int) -> Span {
     guard !world.isCrashed(id) else { return Span("") }
-    if let phase = equivocatorPhase(n, at: id, width: width) { return phase }
+    if let phase = equivocatorPhaseLabel(n, at: id, width: width) { return phase }
     return world.viewChangeVotes(at: id).map { voteLabel($0, width: width) }
-      ?? detailLabel(world.progress(of: n, at: id), width: width) ?? readLabel(id, width: width)
+      ?? votesOrRemarkLabel(world.progress(of: n, at: id), width: width) ?? pendingReadsLabel(
+        id, width: width)
       ?? checkpointLabel(id, width: width) ?? Span("")
   }
 
   /// Returns a label with the number of read-only requests that the replica cannot answer yet
   /// (§5.1); nil if there are none.
-  func readLabel(_ id: ReplicaID, width: Int) -> Span? {
+  func pendingReadsLabel(_ id: ReplicaID, width: Int) -> Span? {
     guard let count = world.pbft(id)?.pendingReads.count, count > 0 else { return nil }
     let readCountText: String = pluralised(count, "read")
     return Span(
@@ -203,7 +211,7 @@ extension Scene {
         (remainingMicroseconds * barWidth + totalMicroseconds - 1) / totalMicroseconds,
         of: barWidth, glyphs.timerBar,
         glyphs.empty) + " " + countdownText,
-      Style(.maintenance))
+      Style(.maintenanceMessage))
   }
 
   /// Formats the time until `due`, such as `1.8s`.

@@ -10,7 +10,7 @@ extension Scene {
   ///
   /// This is the highest view in which a correct replica is active, provided that a quorum is
   /// active in it. Otherwise it is the highest view that a correct replica has requested.
-  var prevailingView: View {
+  var displayedClusterView: View {
     let (requestedView, enteredView): (View, View?) = world.highestViews
     let activeCount: Int = world.members.replicas.count { id in
       !world.isCrashed(id)
@@ -23,8 +23,8 @@ extension Scene {
   /// Returns the two possible widths of the panel that shows the view number: with wide digits,
   /// then with narrow digits.
   func viewPanelWidths(_ view: View) -> [Int] {
-    let widthInDots: Int = max(BlockLetters(view.name).width, 4)
-    return [2 * widthInDots + 3, max(widthInDots + 2, 8)]
+    let unscaledDigitsWidth: Int = max(BlockLetters(view.name).width, 4)
+    return [2 * unscaledDigitsWidth + 3, max(unscaledDigitsWidth + 2, 8)]
   }
 
   func viewPanel(_ view: View, _ region: Region) -> ScreenPart {
@@ -38,11 +38,12 @@ extension Scene {
         let scale = BlockLetters.scale(
           in: digitsRegion.inset(horizontally: 1).size, width: max(digits.width, 4))
       else { return }
-      let isEntered: Bool = world.highestViews.entered.map { $0 >= view } ?? false
-      let style: Style = isEntered ? .plain.bold : Style(.viewChange, .bold)
+      let hasViewStarted: Bool = world.highestViews.entered.map { $0 >= view } ?? false
+      let style: Style = hasViewStarted ? .plain.bold : Style(.viewChange, .bold)
       let caption: String = firstFitting(
-        region.columns, [(isEntered ? "" : "to ") + formatter.terms.view, formatter.terms.view])
-      put(
+        region.columns,
+        [(hasViewStarted ? "" : "to ") + formatter.terms.view, formatter.terms.view])
+      putLines(
         &buffer, [[Span(caption, style)]],
         in: captionRegion.row(0).centred(Size(columns: caption.columns, rows: 1)))
       buffer.put(digits, in: digitsRegion, scale: scale, dot: glyphs.barFilled, style: style)

@@ -15,12 +15,12 @@ final class Scene: SharedState {
   private(set) var playback: Playback
   let preferences: Preferences
   let display: Display
-  private(set) var cursor: Cursor
+  private(set) var cursor: ScreenSelection
   let teachingAids: TeachingAids
   /// The scenarios that the user can open, and the one that is open.
-  let library: Library
+  let scenarioLibrary: ScenarioLibrary
   /// Cached results of scanning the simulation's history.
-  private(set) var lookups: Lookups
+  private(set) var historyCache: HistoryLookupCache
   let glyphs: Glyphs
   /// Whether to highlight the selected replica; false while the selection is another item, such as
   /// a message.
@@ -29,7 +29,7 @@ final class Scene: SharedState {
   /// The simulation one step earlier, used to highlight what the last step changed.
   ///
   /// At the first step it equals `world`, so nothing is highlighted.
-  private(set) lazy var previousWorld: World = lookups.previousWorld ?? world
+  private(set) lazy var previousWorld: World = historyCache.previousWorld ?? world
   private(set) lazy var formatter: EventFormatter = EventFormatter(world, roundsTimes: true)
   private(set) lazy var inFlight: [Envelope] = world.inFlight
   private(set) lazy var pendingTimers: [PendingTimer] = world.pendingTimers
@@ -43,7 +43,9 @@ final class Scene: SharedState {
   /// A simulation that runs a different protocol for comparison.
   ///
   /// A scene can draw it in place of the main simulation.
-  typealias ComparedSimulation = (history: History, messages: MessageLog, previousWorld: World?)
+  typealias ComparedSimulation = (
+    history: History, messages: MessageDiagramLog, previousWorld: World?
+  )
 
   /// Creates a scene.
   ///
@@ -57,17 +59,17 @@ final class Scene: SharedState {
     history = comparedSimulation?.history ?? state.history
     world = history.world
     (playback, preferences, display) = (state.playback, state.preferences, state.display)
-    (cursor, teachingAids, library, lookups) = (
-      state.cursor, state.teachingAids, state.library, state.lookups
+    (cursor, teachingAids, scenarioLibrary, historyCache) = (
+      state.cursor, state.teachingAids, state.scenarioLibrary, state.historyCache
     )
     (glyphs, self.highlightsReplica) = (preferences.glyphs, highlightsReplica)
     if let requestLabels { formatter.labelledDigests = requestLabels }
     guard let comparedSimulation else { return }
-    (lookups.messages, lookups.previousWorld) = (
+    (historyCache.messages, historyCache.previousWorld) = (
       comparedSimulation.messages, comparedSimulation.previousWorld
     )
     playback.animation = nil
-    if replica.index >= machineCount { cursor.replica = ReplicaID(0) }
+    if replica.index >= totalReplicaCount { cursor.replica = ReplicaID(0) }
   }
 
   var settings: Settings { world.settings }
@@ -89,13 +91,14 @@ final class Scene: SharedState {
     switch message {
     case .request(let request): return request.description
     case .benign(let message):
-      guard let n = message.sequence else { return formatter.shortLabel(message.view) }
-      return "\(n.number)" + (message.digest.map(shortRequestLabel) ?? "")
+      guard let sequence = message.sequence else { return formatter.shortLabel(message.view) }
+      return "\(sequence.number)" + (message.digest.map(shortRequestLabel) ?? "")
     case .reply(let reply): return "\(reply.client)/\(reply.timestamp.number)"
     case .prePrepare, .prepare, .commit, .decided:
       let sequence: String = message.sequence.map { "\($0.number)" } ?? ""
       return sequence + (message.digest.map(shortRequestLabel) ?? "")
-    case .viewChange(let change): return "\(change.view) P=\(change.preparedDigests.count)"
+    case .viewChange(let viewChange):
+      return "\(viewChange.view) P=\(viewChange.preparedDigests.count)"
     case .newView(let newView): return "\(newView.view) O=\(newView.prePrepares.count)"
     case .checkpoint, .fetch, .data: return message.sequence.map { "\($0.number)" } ?? ""
     case .status(let status): return status.view.description
@@ -114,7 +117,7 @@ final class Scene: SharedState {
   /// Draws as many lines as fit in a region, starting at the top.
   ///
   /// A line that is too wide is cut off and ends in an ellipsis.
-  func put(_ buffer: inout CellBuffer, _ lines: [[Span]], in region: Region) {
+  func putLines(_ buffer: inout CellBuffer, _ lines: [[Span]], in region: Region) {
     for (row, line) in lines.prefix(region.rows).enumerated() {
       buffer.put(
         line, at: region.origin.moved(down: row), maxWidth: region.columns,
@@ -138,11 +141,11 @@ final class Scene: SharedState {
   func glyph(of status: DeliveryStatus.Category, isRight: Bool = true) -> Unicode.Scalar {
     let symbols = glyphs.delivery
     return switch status {
-    case .inFlight: isRight ? symbols.inFlightRight : symbols.inFlightLeft
+    case .inFlight: isRight ? symbols.rightArrowhead : symbols.leftArrowhead
     case .held: symbols.held
     case .counted: symbols.counted
     case .kept: symbols.stored
-    case .late: symbols.late
+    case .notNeeded: symbols.notNeeded
     case .rejected: symbols.rejected
     case .lost: symbols.lost
     case .withheld: symbols.withheld
@@ -165,7 +168,7 @@ final class Scene: SharedState {
     switch status {
     case .rejected, .lost, .withheld: .fault
     case .held: Style(.notice)
-    case .late, .unknown, .absent: .muted
+    case .notNeeded, .unknown, .absent: .muted
     case .inFlight, .counted, .kept: style.bold
     }
   }

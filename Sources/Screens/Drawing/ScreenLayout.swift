@@ -27,7 +27,7 @@ enum ClickTarget: Hashable, Sendable {
   /// A selectable item inside a tab.
   ///
   /// The associated action selects the item.
-  case item(Action)
+  case selectableItem(Action)
   /// A sequence number in the box that shows one replica's state.
   case sequence(SequenceNumber, at: ReplicaID)
   /// A step on the timeline of the current branch.
@@ -37,7 +37,7 @@ enum ClickTarget: Hashable, Sendable {
   /// The cell that shows one phase of a sequence number at a replica.
   ///
   /// Clicking it explains why the replica has or has not reached that phase.
-  case phaseExplanation(ReplicaID, WhyCell)
+  case phaseExplanation(ReplicaID, PhaseGridCell)
 }
 
 /// The layout of the screen between the tab bar and the timeline.
@@ -50,7 +50,7 @@ struct BodyLayout {
   /// The remaining region, which the tab fills and a window may cover.
   let tabArea: Region
   /// The bottom rows of `tabArea` that list the messages in flight; empty if the list is not shown.
-  let inFlight: Region
+  let inFlightList: Region
   /// The part of `tabArea` above the list of messages in flight.
   let tabContent: Region
 
@@ -69,7 +69,7 @@ struct BodyLayout {
     }
     let (isTall, isShort): (Bool, Bool) = (region.rows >= 25, region.rows < 19)
     let hasOpenQuestion: Bool = scene.activeQuestion?.isRevealed == false
-    let isBigOrZoomed: Bool = scene.display.usesLargeDisplay || scene.display.isZoomed
+    let isBigModeOrZoomed: Bool = scene.display.isBigMode || scene.display.isZoomed
     lesson = takeBottomRows(
       LessonDrawing(scene: scene).lessonPanelHeight(
         region.columns, narrationLimit: isTall ? 4 : region.rows >= 17 ? 3 : 2,
@@ -88,20 +88,21 @@ struct BodyLayout {
             isTall ? 4 : isShort ? 1 : 3
           )))
     watchExpressions = takeBottomRows(
-      min(scene.history.watchExpressions.count, isShort || isBigOrZoomed ? 1 : isTall ? .max : 2))
+      min(
+        scene.history.watchExpressions.count, isShort || isBigModeOrZoomed ? 1 : isTall ? .max : 2))
     tabArea = remainingRegion
-    let listsMessages: Bool =
+    let wantsMessageList: Bool =
       scene.display.showsDetails || scene.tab == .ladder
       || scene.tab != .network
         && (scene.cursor.focus == .messages || !scene.highlightedMessageIDs.isEmpty)
     // Zooming and big mode (the layout for projectors) hide the list of messages in flight, unless
     // a message is selected. Even then, the Network tab and the zoomed Cluster tab need no list,
     // because they already show that message.
-    let showsSelectedMessage: Bool =
+    let needsListForSelection: Bool =
       scene.cursor.focus == .messages && scene.tab != .network
       && !(scene.tab == .cluster && scene.display.isZoomed)
-    inFlight = takeBottomRows(
-      !listsMessages || isBigOrZoomed && !showsSelectedMessage
+    inFlightList = takeBottomRows(
+      !wantsMessageList || isBigModeOrZoomed && !needsListForSelection
         ? 0 : region.rows >= 39 ? 3 : isTall ? 2 : 1
     )
     self.tabContent = remainingRegion

@@ -73,14 +73,14 @@ struct TimelineMarkSelector {
   /// Returns the symbol for the most important event in a range of steps; the result is never
   /// `.currentStep`.
   func mark(in steps: ClosedRange<Int>) -> TimelineMark? {
-    let eventCategories = history.marks(in: steps, along: segments)
+    let eventCategories = history.eventFlags(in: steps, along: segments)
     if eventCategories.contains(.violation) { return .violation }
     if eventCategories.contains(.fault) { return .fault }
-    if Self.isAnyStep(of: noteSteps, in: steps) { return .note }
+    if Self.hasOverlap(noteSteps, with: steps) { return .note }
     if eventCategories.contains(.view), let view = history.viewEntered(in: steps, along: segments) {
       return .view(view.numberInEpoch)
     }
-    if Self.isAnyStep(of: forkSteps, in: steps) { return .fork }
+    if Self.hasOverlap(forkSteps, with: steps) { return .fork }
     if eventCategories.contains(.viewChange) { return .viewChange }
     // Omit checkpoints if a cell covers over 100 steps, because nearly every cell would then have
     // the mark.
@@ -88,7 +88,7 @@ struct TimelineMarkSelector {
   }
 
   /// Whether any step in the sorted array lies within `steps`.
-  private static func isAnyStep(of sortedSteps: [Int], in steps: ClosedRange<Int>) -> Bool {
+  private static func hasOverlap(_ sortedSteps: [Int], with steps: ClosedRange<Int>) -> Bool {
     let firstIndex: Int = sortedSteps.partitionPoint { $0 >= steps.lowerBound }
     return firstIndex < sortedSteps.count && sortedSteps[firstIndex] <= steps.upperBound
   }

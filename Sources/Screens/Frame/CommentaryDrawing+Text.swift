@@ -39,7 +39,9 @@ extension CommentaryDrawing {
     case nil:
       guard world.nextEvent == nil else { break }
       let idleText: String = "no events are pending"
-      return [scene.hasOpenTask || !hasHint ? idleText : appendingHint(idleText + "; ", idleHint)]
+      return [
+        scene.hasUnsolvedExercise || !hasHint ? idleText : appendingHint(idleText + "; ", idleHint)
+      ]
     }
     var nextWorld: World = world
     guard let events = try? nextWorld.perform(command) else { return ["nothing"] }
@@ -49,32 +51,32 @@ extension CommentaryDrawing {
   }
 
   var waitingTexts: [String] {
-    let wordings: [String] = Narrator(world, suggestsCommands: !scene.hasOpenTask)
-      .awaitedDescriptions
-    guard wordings.isEmpty else { return wordings.map { "Waiting for \($0)" } }
+    let waitDescriptions: [String] = Narrator(world, suggestsCommands: !scene.hasUnsolvedExercise)
+      .waitingForTexts
+    guard waitDescriptions.isEmpty else { return waitDescriptions.map { "Waiting for \($0)" } }
     let idleText: String = "No client is waiting"
-    return scene.lesson == nil && !hasHintAbove
+    return scene.lesson == nil && !isHintAlreadyShown
       ? [appendingHint(idleText + "; ", .request), idleText] : [idleText]
   }
 
   /// Whether the "next event" row may end with a hint on which key to press.
   ///
   /// Outside a lesson, the "No client is waiting" text carries the hint instead.
-  var hasHintInNextEvent: Bool { scene.lesson != nil && !hasHintAbove }
+  var allowsHintInNextEventRow: Bool { scene.lesson != nil && !isHintAlreadyShown }
 
   /// Whether the screen already tells the user what to do next, so that a second hint is not
   /// needed.
   ///
   /// An error message counts as such a hint, and so does the opening text at step 0 unless a lesson
   /// is in progress.
-  private var hasHintAbove: Bool {
+  private var isHintAlreadyShown: Bool {
     isShowingError || world.step == 0 && scene.lesson?.isOver != false
   }
 
   private var isShowingError: Bool { !display.isPlainMode && notice?.isError == true }
 
   private var idleHint: NextStepHint {
-    scene.lesson?.isOver == false ? .nextStop : .requestOrCommand
+    scene.lesson?.isOver == false ? .nextLessonStop : .requestOrCommand
   }
 
   /// Appends a hint to a text; except in `--plain` mode, keys are named as the user has bound them.
@@ -107,8 +109,8 @@ extension CommentaryDrawing {
       + (display.isPlainMode ? upcomingCommandTexts : [])
     return lines + [
       "last event: \(lastEventTexts[0])",
-      "next event: \(nextEventTexts(hasHint: !hasHintAbove)[0])",
-      "waiting: \(Narrator(world, suggestsCommands: !scene.hasOpenTask).reasonsForWaiting)",
+      "next event: \(nextEventTexts(hasHint: !isHintAlreadyShown)[0])",
+      "waiting: \(Narrator(world, suggestsCommands: !scene.hasUnsolvedExercise).reasonsForWaiting)",
     ]
   }
 
@@ -122,7 +124,7 @@ extension CommentaryDrawing {
       return ["next: \(command.text), as you did before; type `retract` to go on without it"]
     }
     let (repeatKey, skipKey): (String, String) = (
-      scene.keyLabel(.stepToSignificantEvent(1)), scene.keyLabel(.retract)
+      scene.keyLabel(.stepToSignificantEvent(1)), scene.keyLabel(.undoCommand)
     )
     return [
       "Next: \(command.text), as you did before. \(repeatKey) repeats it, \(skipKey) goes on without it.",

@@ -17,13 +17,13 @@ struct CommentaryDrawing: Drawing {
         guard layout.nextEvent.rows > 0 else { return }
         let nextEventText: String = firstFitting(
           layout.nextEvent.columns - Scene.labelColumnWidth - 2,
-          nextEventTexts(hasHint: hasHintInNextEvent))
+          nextEventTexts(hasHint: allowsHintInNextEventRow))
         scene.drawLabelled(&$0, layout.nextEvent, "next", [Span(nextEventText, .muted)])
       },
       ScreenPart("commentary", layout.commentary) {
         let region: Region = layout.commentary.inset(horizontally: 1)
         let lines: [[Span]] = commentaryLines(region.size)
-        scene.put(&$0, lines, in: region.split(bottom: lines.count).bottom)
+        scene.putLines(&$0, lines, in: region.split(bottom: lines.count).bottom)
       },
     ]
   }
@@ -47,17 +47,17 @@ struct CommentaryDrawing: Drawing {
       allocateRows(violationSpans, leaving: 1) + allocateRows(noteSpans, leaving: 1)
     // Omit what the cluster is waiting for if that could reveal the answer to a lesson's question,
     // or if the View change tab already shows it.
-    let isShownByTab: Bool =
+    let tabShowsWaitReason: Bool =
       scene.tab == .viewChange && world.highestViews.requested != world.highestViews.entered
-    let showsWaitReason: Bool = scene.activeQuestion?.isRevealed != false && !isShownByTab
+    let showsWaitReason: Bool = scene.activeQuestion?.isRevealed != false && !tabShowsWaitReason
     let maxEventRows: Int = max(freeRows - (showsWaitReason ? 1 : 0), 1)
     let alternativeSentences: [[Span]] = lastEventTexts.map { [Span($0, .plain.bold)] }
-    let suffix: [Span] =
+    let skippedEventsSuffix: [Span] =
       scene.playback.skippedEventCount == 0
       ? [] : [Span(" (\(scene.playback.skippedEventCount) skipped)", .muted)]
     let lastEventSentence: [Span] =
       alternativeSentences.first {
-        ($0 + suffix).wrapped(width: size.columns).count <= maxEventRows
+        ($0 + skippedEventsSuffix).wrapped(width: size.columns).count <= maxEventRows
       } ?? alternativeSentences.last
       ?? []
     let hasSpareRow: Bool =
@@ -65,9 +65,9 @@ struct CommentaryDrawing: Drawing {
       && lastEventSentence.wrapped(width: size.columns).count < maxEventRows
     let eventLines: [[Span]] =
       hasSpareRow
-      ? allocateRows([Span("(\(scene.playback.skippedText))", .muted)])
+      ? allocateRows([Span("(\(scene.playback.skippedEventsText))", .muted)])
         + allocateRows(lastEventSentence)
-      : allocateRows(lastEventSentence + suffix)
+      : allocateRows(lastEventSentence + skippedEventsSuffix)
     return noticeLines + violationAndNoteLines + eventLines
       + (showsWaitReason && freeRows > 0
         ? allocateRows([Span(firstFitting(size.columns, waitingTexts))]) : [])
@@ -80,7 +80,7 @@ struct CommentaryDrawing: Drawing {
   /// replay.
   private func noticeSpans(_ columns: Int) -> [Span] {
     guard let notice = progressNotice ?? notice else {
-      return scene.lookups.scannedStep.map {
+      return scene.historyCache.slowestScanStep.map {
         [Span("searching the history: step \($0) of \(history.step)", Style(.notice))]
       }
         ?? (scene.isRunning || scene.upcomingCommand == nil

@@ -6,8 +6,8 @@ struct FooterDrawing: ClickableDrawing {
   let scene: Scene
   let selection: SelectedItem
   let offeredActions: [OfferedAction]
-  let filter: TypedFilter?
-  let hasWindow: Bool
+  let filter: SearchFilter?
+  let isOverlayOpen: Bool
 
   func target(at position: Position, _ region: Region) -> ClickTarget? {
     hintLayout(region).first { $0.region.contains(position) }.map { .action($0.action) }
@@ -56,7 +56,7 @@ struct FooterDrawing: ClickableDrawing {
   private func hint(_ activeQuestion: ActiveQuestion) -> [Span] {
     if activeQuestion.isRevealed {
       return scene.teachingAids.quizSession == nil
-        ? [] : [Span(firstKeyLabel(.askOrAnswer) + " ", Style(.key)), Span("next question")]
+        ? [] : [Span(firstKeyLabel(.quiz) + " ", Style(.key)), Span("next question")]
     }
     let count = activeQuestion.question.choices.count
     let answerKeysLabel: String =
@@ -75,18 +75,18 @@ struct FooterDrawing: ClickableDrawing {
     let isInLessonOrTour: Bool =
       (scene.lesson != nil || scene.teachingAids.tour != nil) && !scene.isSolvingExercise
     var candidates: [(priority: Int, order: Int, action: Action, spans: [Span])] =
-      questionHint.isEmpty ? [] : [(-50, -1, .askOrAnswer, questionHint)]
+      questionHint.isEmpty ? [] : [(-50, -1, .quiz, questionHint)]
     let isReplicaSelected: Bool = selection == .replica(scene.replica)
     for binding in scene.keys.table where (binding.group.tab ?? scene.tab) == scene.tab {
       // Skip a binding whose key has a different action on the current tab.
       let offeredAction: OfferedAction? = offeredActions.first { $0.action == binding.action }
-      guard let rank = binding.footerRank ?? offeredAction?.hint.map({ _ in 15 }),
+      guard let rank = binding.footerPriority ?? offeredAction?.hint.map({ _ in 15 }),
         let key = binding.keys.first,
         world.isAvailable(binding.action),
         scene.keys.action(for: key, on: scene.tab) == binding.action
       else { continue }
       if let filter, case .character(let character) = key,
-        filter.applying(key) != nil, !character.isUppercase || hasWindow
+        filter.applying(key) != nil, !character.isUppercase || isOverlayOpen
       {
         continue
       }
@@ -98,11 +98,11 @@ struct FooterDrawing: ClickableDrawing {
       case .actionsMenu where offeredActions.isEmpty: continue
       case .actionsMenu where !isReplicaSelected: (priority, order) = (-45, 22)
       case _ where binding.action.needsSelection && !isReplicaSelected:
-        (priority, order) = (binding.action == .dropAll ? -25 : -60, 20)
-      case .askOrAnswer where !questionHint.isEmpty: continue
+        (priority, order) = (binding.action == .dropAllCopies ? -25 : -60, 20)
+      case .quiz where !questionHint.isEmpty: continue
       case .crash, .delay, .equivocate: priority = -60
-      case .advance where isInLessonOrTour: (priority, hintText) = (-40, "next")
-      case .advance where scene.isRunning: (priority, hintText) = (-40, "pause")
+      case .continueOrPause where isInLessonOrTour: (priority, hintText) = (-40, "next")
+      case .continueOrPause where scene.isRunning: (priority, hintText) = (-40, "pause")
       case .stepToSignificantEvent(1): (priority, hintText) = (-30, "step")
       case .stepToSignificantEvent: hintText = "back"
       default:

@@ -9,9 +9,9 @@ internal import Simulation
 struct HeaderDrawing: Drawing {
   let scene: Scene
   /// The protocols on the Compare tab whose simulations have violated an invariant.
-  var violatedProtocols: [ReplicationProtocol] = []
+  var protocolsWithViolations: [ReplicationProtocol] = []
 
-  func part(_ region: Region) -> ScreenPart {
+  func screenPart(_ region: Region) -> ScreenPart {
     ScreenPart("header", region) { drawHeader(&$0, region) }
   }
 
@@ -47,7 +47,7 @@ struct HeaderDrawing: Drawing {
     ]
     let clusterSizeLabels = sizeLabels
     // If the cluster can be reconfigured, keep its membership visible even in a narrow header.
-    let membershipVariants =
+    let candidatesWithClusterSize =
       !world.settings.isReconfigurable
       ? []
       : clusterSizeLabels.map { [$0] + essentialItems + [playbackLabel] }
@@ -58,7 +58,7 @@ struct HeaderDrawing: Drawing {
         ["PBFTScope", clusterSizeLabels[0]] + essentialItems + [playbackLabel],
         [clusterSizeLabels[0]] + essentialItems + [playbackLabel],
       ]
-      + membershipVariants + [
+      + candidatesWithClusterSize + [
         essentialItems + [playbackLabel], essentialItems,
         [viewLabels.viewLabel, viewLabels.primaryLabel],
         [viewLabels.shortLabel, "\(scene.now.roundedSecondsText) s"],
@@ -86,19 +86,19 @@ struct HeaderDrawing: Drawing {
       upcomingMembers.replicas.filter { !currentMembers.contains($0) }.map { "+\($0)" }
       + currentMembers.replicas.filter { !upcomingMembers.contains($0) }.map { "-\($0)" }
     let changeList: String = membershipChangeLabels.joined(separator: " ")
-    let takesEffectText: String = "after \(nextMembers.since.label)"
+    let epochStartText: String = "after \(nextMembers.since.label)"
     let detailedLabels =
       membershipChangeLabels.count > 4
       ? []
       : [
-        "epoch \(epoch), \(sizeText), \(changeList) \(takesEffectText)",
-        "epoch \(epoch), \(changeList) \(takesEffectText)",
-        "e\(epoch) \(changeList) \(takesEffectText)", "epoch \(epoch), \(changeList)",
+        "epoch \(epoch), \(sizeText), \(changeList) \(epochStartText)",
+        "epoch \(epoch), \(changeList) \(epochStartText)",
+        "e\(epoch) \(changeList) \(epochStartText)", "epoch \(epoch), \(changeList)",
         "e\(epoch) \(changeList)",
       ]
     return detailedLabels + [
-      "epoch \(epoch), \(sizeChange) replicas \(takesEffectText)",
-      "e\(epoch) \(sizeChange) replicas \(takesEffectText)",
+      "epoch \(epoch), \(sizeChange) replicas \(epochStartText)",
+      "e\(epoch) \(sizeChange) replicas \(epochStartText)",
       "e\(epoch) \(sizeChange) replicas", "e\(epoch) n=\(sizeChange)",
     ]
   }
@@ -110,25 +110,26 @@ struct HeaderDrawing: Drawing {
   /// necessary, but never omitted.
   func faultStatusSpans(_ columns: Int) -> [Span] {
     let leftSideWidth = 19
-    let variants = [0, 1, 2, 3].map(faultStatusSpans(abbreviationLevel:))
+    let statusTexts = [0, 1, 2, 3].map(faultStatusSpans(abbreviationLevel:))
     let networkLabels = scene.network.labels
     guard let shortestLabel = networkLabels.last else {
-      return variants.first { $0.columns + leftSideWidth <= columns } ?? variants[3]
+      return statusTexts.first { $0.columns + leftSideWidth <= columns } ?? statusTexts[3]
     }
     // Name the faulty links only if the left side of the header still has room for the time and the
     // leader.
     let detailedLabel = networkLabels.dropLast(2).first {
-      variants[0].columns + $0.columns + 2 + 2 * leftSideWidth <= columns
+      statusTexts[0].columns + $0.columns + 2 + 2 * leftSideWidth <= columns
     }
-    if let detailedLabel { return networkSpans(detailedLabel) + variants[0] }
+    if let detailedLabel { return networkSpans(detailedLabel) + statusTexts[0] }
     // A warning about disabled rules takes extra space, so use the shortest status text in that
     // case. The view and the leader, on the left side, matter more.
-    let allowedVariants: [[Span]] = scene.disabledRulesWarnings.isEmpty ? variants : [variants[3]]
-    let compactVariants = networkLabels.suffix(3).flatMap { networkLabel in
-      allowedVariants.map { networkSpans(networkLabel) + $0 }
+    let candidateStatusTexts: [[Span]] =
+      scene.disabledRulesWarnings.isEmpty ? statusTexts : [statusTexts[3]]
+    let networkAndStatusTexts = networkLabels.suffix(3).flatMap { networkLabel in
+      candidateStatusTexts.map { networkSpans(networkLabel) + $0 }
     }
-    return compactVariants.first { $0.columns + leftSideWidth <= columns } ?? networkSpans(
-      shortestLabel) + variants[3]
+    return networkAndStatusTexts.first { $0.columns + leftSideWidth <= columns } ?? networkSpans(
+      shortestLabel) + statusTexts[3]
   }
 
   private func networkSpans(_ text: String) -> [Span] {
@@ -142,36 +143,37 @@ struct HeaderDrawing: Drawing {
   /// shortens the warning about too many faults, and level 3 the warning about disabled rules.
   private func faultStatusSpans(abbreviationLevel: Int) -> [Span] {
     let headerStyle = Style(.header)
-    let guarantee = world.guarantee
-    let faultCountText = "\(guarantee.count)" + (guarantee.faultsTolerated.map { "/\($0)" } ?? "")
+    let faultTolerance = world.guarantee
+    let faultCountText =
+      "\(faultTolerance.count)" + (faultTolerance.faultsTolerated.map { "/\($0)" } ?? "")
     var spans: [Span] = []
-    if guarantee.countsByzantineSeparately, guarantee.status == .noGuarantee {
+    if faultTolerance.countsByzantineSeparately, faultTolerance.status == .noGuarantee {
       // This protocol tolerates no Byzantine replicas, so show their count separately from the
       // crashes.
       let (crashCountText, byzantineCountText) = (
-        "\(guarantee.crashCount)", "\(guarantee.byzantineCount)"
+        "\(faultTolerance.crashCount)", "\(faultTolerance.byzantineCount)"
       )
-      let toleratedCount = guarantee.faultsTolerated ?? 0
-      let hasByzantine: Bool = guarantee.byzantineCount > 0
-      let causeText: String =
+      let toleratedCount = faultTolerance.faultsTolerated ?? 0
+      let hasByzantine: Bool = faultTolerance.byzantineCount > 0
+      let excessFaultsText: String =
         hasByzantine
         ? "\(byzantineCountText) Byzantine, 0 tolerated"
         : "\(crashCountText) crashed, \(toleratedCount) tolerated"
-      let shortCauseText: String =
+      let shortExcessFaultsText: String =
         hasByzantine
         ? "Byzantine \(byzantineCountText)/0" : "crashed \(crashCountText)/\(toleratedCount)"
-      let fullText: String =
-        hasByzantine && guarantee.crashCount > 0
-        ? "crashed \(crashCountText)/\(toleratedCount), \(shortCauseText)" : causeText
-      let texts: [String] = [
-        " \(fullText): no guarantee ", " \(fullText): no guarantee ",
-        " \(shortCauseText): no guarantee ",
+      let allFaultsText: String =
+        hasByzantine && faultTolerance.crashCount > 0
+        ? "crashed \(crashCountText)/\(toleratedCount), \(shortExcessFaultsText)" : excessFaultsText
+      let warningsByLevel: [String] = [
+        " \(allFaultsText): no guarantee ", " \(allFaultsText): no guarantee ",
+        " \(shortExcessFaultsText): no guarantee ",
         " no guarantee ",
       ]
-      spans.append(Span(texts[abbreviationLevel], Style(.alert)))
-    } else if guarantee.exceedsTolerance {
+      spans.append(Span(warningsByLevel[abbreviationLevel], Style(.alert)))
+    } else if faultTolerance.exceedsTolerance {
       let riskText: String =
-        switch guarantee.status {
+        switch faultTolerance.status {
         case .noProgress: "no progress"
         case .mayStall: "may stall"
         case .holds, .noGuarantee: "no guarantee"
@@ -195,8 +197,8 @@ struct HeaderDrawing: Drawing {
     if let violation = world.gravestViolation {
       let name = abbreviationLevel == 0 ? " \(violation.invariant.name)" : ""
       spans.append(Span(" VIOLATED\(name) ", Style(.alert)))
-    } else if !violatedProtocols.isEmpty {
-      let names = violatedProtocols.map(\.name).joined(separator: ", ")
+    } else if !protocolsWithViolations.isEmpty {
+      let names = protocolsWithViolations.map(\.name).joined(separator: ", ")
       spans.append(
         Span(abbreviationLevel < 3 ? " VIOLATED in \(names) " : " VIOLATED ", Style(.alert)))
     } else {

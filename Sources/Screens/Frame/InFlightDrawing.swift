@@ -12,7 +12,7 @@ struct InFlightDrawing: Drawing {
   private static let listIndent = 14
 
   func parts(_ bodyLayout: BodyLayout) -> [ScreenPart] {
-    let region = bodyLayout.inFlight
+    let region = bodyLayout.inFlightList
     return [
 
       ScreenPart(
@@ -41,9 +41,9 @@ struct InFlightDrawing: Drawing {
     let entries = messageLayout(region)
     let previousMessages = previouslyInFlightByID
     for entry in entries where region.contains(entry.region.origin) {
-      let item = markingChanges(entry.item, entry.envelope, previousMessages)
+      let spans = underliningChanges(entry.item, entry.envelope, previousMessages)
       buffer.put(
-        item, at: entry.region.origin, maxWidth: entry.region.columns, ellipsis: glyphs.ellipsis)
+        spans, at: entry.region.origin, maxWidth: entry.region.columns, ellipsis: glyphs.ellipsis)
       if isFocused, entry.envelope.id == scene.selectedInFlightMessage?.id {
         buffer.restyle(entry.region) { $0.reverse }
       }
@@ -61,16 +61,16 @@ struct InFlightDrawing: Drawing {
     var entries: [(envelope: Envelope, item: [Span], row: Int, x: Int)] = []
     var (row, x) = (0, 0)
     for envelope in scene.inFlight {
-      let item = listEntry(envelope, isNext: envelope.id == scene.inFlight.first?.id)
-      if x > 0, x + item.columns > availableWidth { (row, x) = (row + 1, 0) }
-      entries.append((envelope, item, row, x))
-      x += item.columns + 2
+      let spans = listEntry(envelope, isNext: envelope.id == scene.inFlight.first?.id)
+      if x > 0, x + spans.columns > availableWidth { (row, x) = (row + 1, 0) }
+      entries.append((envelope, spans, row, x))
+      x += spans.columns + 2
     }
-    let targetID =
+    let scrollTargetID =
       scene.cursor.focus == .messages
       ? scene.selectedInFlightMessage?.id : scene.highlightedMessageIDs.first
-    let targetEntry = targetID.flatMap { id in entries.first { $0.envelope.id == id } }
-    let firstRow = targetEntry.map { max(0, $0.row - region.rows + 1) } ?? 0
+    let scrollTargetEntry = scrollTargetID.flatMap { id in entries.first { $0.envelope.id == id } }
+    let firstRow = scrollTargetEntry.map { max(0, $0.row - region.rows + 1) } ?? 0
     return entries.map { entry in
       let columns = min(entry.item.columns, availableWidth - entry.x)
       let area = Region(
@@ -88,16 +88,16 @@ struct InFlightDrawing: Drawing {
   /// Underlines the parts of a message's list entry that changed in the last step.
   ///
   /// For a newly sent message, the ID is underlined.
-  private func markingChanges(
-    _ item: [Span], _ envelope: Envelope, _ previousMessages: [Int: Envelope]
+  private func underliningChanges(
+    _ spans: [Span], _ envelope: Envelope, _ previousMessages: [Int: Envelope]
   )
     -> [Span]
   {
     guard let previousEnvelope = previousMessages[envelope.id] else {
-      return [Span(item[0].text, item[0].style.changed(if: true))] + item.dropFirst()
+      return [Span(spans[0].text, spans[0].style.markedAsChanged(if: true))] + spans.dropFirst()
     }
-    return zip(item, self.listEntry(previousEnvelope, isNext: false)).map { current, previous in
-      Span(current.text, current.style.changed(if: current.text != previous.text))
+    return zip(spans, self.listEntry(previousEnvelope, isNext: false)).map { current, previous in
+      Span(current.text, current.style.markedAsChanged(if: current.text != previous.text))
     }
   }
 
@@ -114,7 +114,7 @@ struct InFlightDrawing: Drawing {
       Span(message.kind.rawValue + message.replySuffix, style),
       Span(
         message.requestDigest.map { " " + scene.requestLabel($0) } ?? "",
-        Style(scene.role(of: message.requestDigest))
+        Style(scene.requestColour(of: message.requestDigest))
       ), Span(" "), Span(arrivalText, .muted),
     ]
   }

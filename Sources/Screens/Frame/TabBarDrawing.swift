@@ -55,11 +55,11 @@ struct TabBarDrawing: ClickableDrawing {
       return [Span(" \(tab.title) ", Style(.plain, [.reverse, .bold]))]
     }
     // Highlight the tab's shortcut letter only if the user has not rebound that key.
-    let isShortcut: Bool = scene.keys.action(for: .character(tab.shortcutKey)) == .showTab(tab)
-    let key: Span = Span(String(tab.shortcutKey), isShortcut ? Style(.key, .bold) : .label)
+    let keyOpensTab: Bool = scene.keys.action(for: .character(tab.shortcutKey)) == .showTab(tab)
+    let keySpan: Span = Span(String(tab.shortcutKey), keyOpensTab ? Style(.key, .bold) : .label)
     guard tab.title.first == tab.shortcutKey else {
-      return [Span(" \(tab.title) (", .label), key, Span(") ", .label)]
+      return [Span(" \(tab.title) (", .label), keySpan, Span(") ", .label)]
     }
-    return [" ", key, Span(String(tab.title.dropFirst()), .label), " "]
+    return [" ", keySpan, Span(String(tab.title.dropFirst()), .label), " "]
   }
 }

@@ -21,7 +21,7 @@ struct TimelineRowDrawing: ClickableDrawing {
     // To leave room for the bar, truncate a long branch name, and write `s` instead of `seed`
     // before a long seed.
     let nameWidth = max(min(18, region.columns / 6), 6)
-    let shortName = name.cut(columns: nameWidth, ellipsis: text(glyphs.ellipsis))
+    let shortName = name.truncated(toColumns: nameWidth, ellipsis: text(glyphs.ellipsis))
     let stepPrefix = region.columns >= 76 ? "step " : ""
     let seed = "\(world.configuration.seed)"
     let left = [
@@ -75,12 +75,12 @@ struct TimelineRowDrawing: ClickableDrawing {
     let lastCell = max(bar.cell(of: steps.upperBound), firstMarkCell)
     let heavyLineEndCell = reachedStep.map { max(bar.cell(of: $0), firstCell) } ?? firstCell
     for cell in firstCell...lastCell {
-      let lines = cell < heavyLineEndCell ? glyphs.heavyLines : glyphs.lightLines
+      let lineGlyphs = cell < heavyLineEndCell ? glyphs.heavyLines : glyphs.lightLines
       let isFirst = cell == firstCell
       let glyph =
         isFirst
         ? forkGlyph ?? glyphs.lightLines.teeRight
-        : cell == lastCell ? glyphs.lightLines.teeLeft : lines.horizontal
+        : cell == lastCell ? glyphs.lightLines.teeLeft : lineGlyphs.horizontal
       buffer[region.x + cell, region.y] = Cell(
         glyph, Style(cell < heavyLineEndCell ? .plain : .frame))
     }
@@ -134,7 +134,7 @@ struct TimelineRowDrawing: ClickableDrawing {
       Span("\(number)".columns <= availableWidth ? "\(number)" : "v", Style(.viewChange, .bold))
     case .fork: Span(text(glyphs.lightLines.teeDown), Style(.label, .bold))
     case .viewChange: Span("V", Style(.viewChange))
-    case .checkpoint: Span("C", Style(.maintenance))
+    case .checkpoint: Span("C", Style(.maintenanceMessage))
     }
   }
 }

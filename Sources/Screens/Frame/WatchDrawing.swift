@@ -9,19 +9,20 @@ struct WatchDrawing: Drawing {
 
   /// Draws one row per watch expression; if not all fit, the last row shows how many are hidden.
   func drawWatchExpressions(_ buffer: inout CellBuffer, _ region: Region) {
-    let watchHistory = scene.lookups.watchedValues
+    let watchHistory = scene.historyCache.watchedExpressionHistory
     let width = watchHistory.watchExpressions.map(\.text.columns).max() ?? 0
     for row in 0..<min(region.rows, watchHistory.watchExpressions.count) {
       let hiddenCount =
         row == region.rows - 1 ? watchHistory.watchExpressions.count - region.rows : 0
       let changes = watchHistory.pastValues(of: row, in: history)
-      let line = region.row(row).split(right: hiddenCount > 0 ? 9 : 0)
+      let rowRegions = region.row(row).split(right: hiddenCount > 0 ? 9 : 0)
       scene.drawLabelled(
-        &buffer, line.rest, row == 0 ? "watch" : "",
+        &buffer, rowRegions.rest, row == 0 ? "watch" : "",
         [Span(watchHistory.watchExpressions[row].text.leftAligned(width) + "  ", .label)]
           + changeSpans(changes))
       if hiddenCount > 0 {
-        buffer.put([Span("+\(hiddenCount) more", .muted)], endingAt: region.endX, y: line.rest.y)
+        buffer.put(
+          [Span("+\(hiddenCount) more", .muted)], endingAt: region.endX, y: rowRegions.rest.y)
       }
     }
   }
@@ -29,10 +30,12 @@ struct WatchDrawing: Drawing {
   /// Formats up to 12 changes of a value, newest first, as in `1 since 13.67, 0 since 0.00`.
   func changeSpans(_ changes: [WatchHistory.Change]) -> [Span] {
     changes.prefix(12).enumerated().flatMap { index, change in
-      let isNew = index == 0 && change.step == world.step && world.step > 0
+      let hasJustChanged = index == 0 && change.step == world.step && world.step > 0
       return [
         Span(index == 0 ? "" : ", ", .muted),
-        Span(change.value.text, index == 0 ? Style(.plain, .bold).changed(if: isNew) : .muted),
+        Span(
+          change.value.text,
+          index == 0 ? Style(.plain, .bold).markedAsChanged(if: hasJustChanged) : .muted),
         Span(" since \(change.time.roundedSecondsText)", .muted),
       ]
     }
@@ -40,8 +43,9 @@ struct WatchDrawing: Drawing {
 
   /// The watch expressions and their changes as plain text, suitable for screen readers.
   var watchExpressionLines: [String] {
-    scene.lookups.watchedValues.watchExpressions.enumerated().map { index, watchExpression in
-      "\(watchExpression.text): \(changeSpans(scene.lookups.watchedValues.pastValues(of: index, in: history)).text)"
+    scene.historyCache.watchedExpressionHistory.watchExpressions.enumerated().map {
+      index, watchExpression in
+      "\(watchExpression.text): \(changeSpans(scene.historyCache.watchedExpressionHistory.pastValues(of: index, in: history)).text)"
     }
   }
 }

@@ -14,22 +14,22 @@ package enum Action: Hashable, Sendable {
   case goToStart, goToEnd
   /// Goes to the next (1) or previous (-1) pause in the lesson; outside a lesson, steps by one
   /// event.
-  case pageBy(Int)
+  case pageUpOrDown(Int)
   /// Jumps to the next or previous event of a given kind, such as the start of a view.
   case next(NavigationTarget), previous(NavigationTarget)
   /// Moves through the history by this many screen columns of the timeline bar; a negative count
   /// moves back.
-  case scrub(Int)
+  case moveOnTimeline(Int)
   /// Continues the lesson or tour, or moves on from a solved exercise; otherwise starts or pauses
   /// playback.
-  case advance
+  case continueOrPause
   /// Goes back to the previous pause in the lesson or tour.
-  case previousLessonStop
+  case goBackInLesson
   /// Reruns the simulation without one of the user's commands.
   ///
   /// If the next recorded step is a command, that command is left out. Otherwise the user picks
   /// from a list of the faults injected earlier.
-  case retract
+  case undoCommand
   /// Opens or closes the window that compares two branches side by side.
   case compareBranches
   /// Opens or closes the menu of events to jump to.
@@ -39,13 +39,13 @@ package enum Action: Hashable, Sendable {
   /// Searches for faults that would make correct replicas disagree.
   case searchForAttack
   /// Opens a list of the selected replica's variables, from which the user can choose one to watch.
-  case watchExpressions
+  case chooseVariableToWatch
   /// Shows a new quiz question or, if one is still unanswered, prompts for its answer.
-  case askOrAnswer
+  case quiz
   /// Opens the list of exercises.
   case exercises
   /// Prompts the teacher to enter how many students chose each answer to a quiz question.
-  case showOfHands
+  case enterPollResults
   /// Opens the prompt to add a note to the current step.
   case addNote
   case runOrPause, runBackOrPause, runFromStart, faster, slower, nextBranch
@@ -56,7 +56,7 @@ package enum Action: Hashable, Sendable {
   /// Opens the menu of actions for the selection.
   case actionsMenu
   /// Opens the Message tab for the message with this ID.
-  case inspect(Int)
+  case inspectMessage(Int)
   case showReplicaState
   /// Explains the last event and the phases that the selected replica has or has not reached.
   case explainProgress
@@ -72,14 +72,14 @@ package enum Action: Hashable, Sendable {
   case drop, deliver, hold
   /// Drops, delivers or holds back the selected message for every recipient that it has not reached
   /// yet.
-  case dropAll, deliverAll, holdAll
+  case dropAllCopies, deliverAllCopies, holdAllCopies
   /// Drops the selected message for every recipient, and also drops any retransmission of it.
   case dropIncludingResends
   /// An action that one particular tab defines and handles.
   indirect case tabSpecific(AnyTabAction)
   // Appearance
   /// Toggles between showing only the selected pane and showing all panes.
-  case zoom
+  case togglePaneZoom
   /// Switches to big mode (the enlarged layout for projectors), or back to the normal layout.
   case enterBigMode, leaveBigMode
   /// Collapses consecutive STATUS messages and their responses into one line, or expands them
@@ -99,14 +99,16 @@ package enum Action: Hashable, Sendable {
   case tour
   /// Opens the help at the legend of symbols and abbreviations.
   case legend
-  case palette, help, close, redraw, quit
+  case openCommandPrompt, help, close, redraw, quit
 }
 
 extension Action {
   /// Whether the action applies to the selected in-flight message.
   var actsOnMessage: Bool {
     switch self {
-    case .deliver, .drop, .hold, .deliverAll, .dropAll, .holdAll, .dropIncludingResends: true
+    case .deliver, .drop, .hold, .deliverAllCopies, .dropAllCopies, .holdAllCopies,
+      .dropIncludingResends:
+      true
     default: false
     }
   }

@@ -9,7 +9,7 @@ struct ActionContext {
   /// A read-only snapshot of the application state, taken before the input is handled.
   let scene: Scene
   /// The current tab, and the selections that all tabs share.
-  var cursor: Cursor
+  var cursor: ScreenSelection
   /// The size of the screen, and how much is shown on it.
   var display: Display
   var notice: Notice?
@@ -17,15 +17,17 @@ struct ActionContext {
   ///
   /// Some tabs read a long history in chunks, and the screen shows their progress. Other tabs leave
   /// this at `.max`.
-  var scannedStep: Int = .max
-  fileprivate var followUps: [FollowUp] = []
+  var lastScannedStep: Int = .max
+  fileprivate var deferredActions: [DeferredAction] = []
 
   var world: World { scene.world }
   var history: History { scene.history }
   var layout: BodyLayout { BodyLayout(scene) }
 
   mutating func showError(_ reason: String) { notice = Notice(error: reason) }
-  mutating func request(_ followUps: FollowUp...) { self.followUps += followUps }
+  mutating func request(_ deferredActions: DeferredAction...) {
+    self.deferredActions += deferredActions
+  }
 
   /// Returns a list index moved by `distance` and clamped to the list.
   ///
@@ -45,20 +47,20 @@ struct ActionContext {
 
 /// An action that a tab or window requests while handling an input, and that the model performs
 /// afterwards.
-enum FollowUp {
+enum DeferredAction {
   case action(Action)
   case command(Command)
   /// Performs all of the commands or none, and closes the window if they succeed.
   case applyAndClose([Command], explanation: String? = nil)
-  case time(TimeCommand)
-  case beginWork(PendingWork)
+  case timeCommand(TimeCommand)
+  case beginLongCommand(PendingWork)
   case search(SearchCommand)
   case goToBranch(Int), goToStop(Int), previousStop
   case pause, setSpeed(Speed)
   case open(any Window), closeWindow
   /// Opens the command prompt with this text already typed.
-  case prompt(String)
-  case effect(UpdateEffect)
+  case openPrompt(String)
+  case eventLoopEffect(UpdateEffect)
 }
 
 extension Model {
@@ -79,7 +81,7 @@ extension Model {
   mutating func withContext(
     isPlain: Bool = false, _ body: (inout Model, inout ActionContext) -> Void
   ) -> UpdateEffect {
-    let (followUps, scannedStep): ([FollowUp], Int)
+    let (deferredActions, lastScannedStep): ([DeferredAction], Int)
     // The `Scene` holds a reference to the history. This scope releases it before the history
     // changes, which avoids a copy-on-write.
     do {
@@ -88,30 +90,30 @@ extension Model {
         notice: notice)
       body(&self, &context)
       (cursor, display, notice) = (context.cursor, context.display, context.notice)
-      (followUps, scannedStep) = (context.followUps, context.scannedStep)
+      (deferredActions, lastScannedStep) = (context.deferredActions, context.lastScannedStep)
     }
-    lookups.recordProgress(scannedStep, in: history)
-    return followUps.map { perform(followUp: $0) }.last ?? .none
+    historyCache.recordProgress(lastScannedStep, in: history)
+    return deferredActions.map { perform(deferredAction: $0) }.last ?? .none
   }
 
-  private mutating func perform(followUp: FollowUp) -> UpdateEffect {
-    switch followUp {
+  private mutating func perform(deferredAction: DeferredAction) -> UpdateEffect {
+    switch deferredAction {
     case .action(let action): return perform(action)
     case .command(let command): performCommand(command)
     case .applyAndClose(let commands, let explanation):
       if performCommands(commands, explaining: explanation) { overlay = nil }
-    case .time(let command): performTimeCommand(command)
-    case .beginWork(let work): begin(work)
+    case .timeCommand(let command): performHistoryCommand(command)
+    case .beginLongCommand(let work): begin(work)
     case .search(let command): beginSearch(command)
-    case .goToBranch(let branch): go(to: branch)
-    case .goToStop(let stop): goTo(stop: stop)
+    case .goToBranch(let branch): goToBranch(at: branch)
+    case .goToStop(let lessonStop): goTo(stop: lessonStop)
     case .previousStop: goToPreviousStop()
     case .pause: isRunning = false
     case .setSpeed(let speed): preferences.speed = speed
     case .open(let newWindow): window = newWindow
     case .closeWindow: overlay = nil
-    case .prompt(let text): openPrompt(text)
-    case .effect(let effect): return effect
+    case .openPrompt(let text): openPrompt(text)
+    case .eventLoopEffect(let effect): return effect
     }
     return .none
   }

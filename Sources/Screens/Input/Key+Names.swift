@@ -42,7 +42,7 @@ extension Key {
   }
 
   /// The reason why the key is reserved and cannot be rebound; nil if it is not reserved.
-  var reservedReason: String? {
+  var cannotRebindReason: String? {
     switch self {
     case .character(let character) where character.isASCII && character.isNumber:
       "digits always select replicas"

@@ -10,7 +10,7 @@ package struct KeyMap: Sendable {
   private var globalActions: [Key: Action] = [:]
   private var tabActions: [Tab: [Key: Action]] = [:]
   /// Maps each key that the user has bound to the default key with the same action.
-  private var defaultKeys: [Key: Key] = [:]
+  private var defaultKeysByCustomKey: [Key: Key] = [:]
 
   init(_ table: [KeyBinding]) {
     self.table = table
@@ -45,10 +45,10 @@ package struct KeyMap: Sendable {
   /// any other key unchanged.
   ///
   /// Pop-up windows need this translation because they recognise only the default keys.
-  func defaultKey(_ key: Key) -> Key { defaultKeys[key] ?? key }
+  func defaultKey(_ key: Key) -> Key { defaultKeysByCustomKey[key] ?? key }
 
   /// Whether all keys still have their default bindings.
-  var isStandard: Bool { defaultKeys.isEmpty }
+  var isStandard: Bool { defaultKeysByCustomKey.isEmpty }
 }
 
 // MARK: - Custom bindings
@@ -77,7 +77,7 @@ extension KeyMap {
     }
     // In a pop-up window, the user's keys for stepping forward and back act like the right and left
     // arrows.
-    defaultKeys[key] =
+    defaultKeysByCustomKey[key] =
       binding.action == .forward ? .right : binding.action == .back ? .left : originalKey
     rebuildLookupTables()
   }
@@ -88,13 +88,13 @@ extension KeyMap {
   /// Bindings that do not need a key are left out.
   func bindingsLeftWithoutKey(of key: Key) -> [KeyBinding] {
     zip(KeyTable.table, table).filter {
-      !$0.mayBeUnbound && $0.keys.contains(key) && $1.keys.isEmpty
+      !$0.isKeyOptional && $0.keys.contains(key) && $1.keys.isEmpty
     }
     .map(\.0)
   }
 
   /// Returns an unbound letter key, preferring the upper- or lower-case counterpart of `key`.
-  func freeKey(like key: Key) -> Key? {
+  func unboundKey(similarTo key: Key) -> Key? {
     var letters = Array("AZEYUIOPDFGHJKXWBN")
     if case .character(let letter) = key {
       letters.insert(contentsOf: letter.uppercased() + letter.lowercased(), at: 0)
@@ -172,7 +172,7 @@ extension KeyMap {
       // elsewhere `n` may be a variable.
       guard
         previousWord.isEmpty || ";:,(".contains(previousWord.last ?? " ")
-          || Self.wordsBeforeKey.contains(previousWord)
+          || Self.wordsPrecedingKeyName.contains(previousWord)
       else { continue }
       let key =
         words[index].count > 1 && ",:)".contains(words[index].last ?? " ")
@@ -188,7 +188,7 @@ extension KeyMap {
   }
 
   /// The words that precede the name of a key in a sentence.
-  private static let wordsBeforeKey = ["Press", "press", "(press", "then", "Then"]
+  private static let wordsPrecedingKeyName = ["Press", "press", "(press", "then", "Then"]
 
   /// Maps a default key's name to its replacement's name, for the global actions that the user has
   /// moved to another key.

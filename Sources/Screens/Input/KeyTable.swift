@@ -8,24 +8,24 @@ internal import Simulation
 package struct KeyBinding: Hashable, Sendable {
   /// A section of the help on keyboard shortcuts.
   package enum Group: Hashable, Sendable, CaseIterable {
-    case time, replica, message, display
+    case playback, replica, message, display
     /// The bindings that apply only on one tab.
     case tab(Tab)
-    case program
+    case general
 
     /// All groups, in the order of the help.
     package static let allCases: [Group] =
-      [.time, .replica, .message, .display] + Tab.allCases.map(Group.tab) + [.program]
+      [.playback, .replica, .message, .display] + Tab.allCases.map(Group.tab) + [.general]
 
     /// The group's heading in the help.
     package var title: String {
       switch self {
-      case .time: "Running and stepping"
+      case .playback: "Running and stepping"
       case .replica: "Selected replica"
       case .message: "Selected message"
       case .display: "Tabs and display"
       case .tab(let tab): "\(tab.title) tab"
-      case .program: "General"
+      case .general: "General"
       }
     }
 
@@ -46,19 +46,19 @@ package struct KeyBinding: Hashable, Sendable {
   /// A tip on using the key, such as "press again to stop".
   ///
   /// Unlike `actionDescription`, it does not apply to the equivalent typed command.
-  package let keyRemark: String?
+  package let usageTip: String?
   package let group: Group
   /// The equivalent command, in which `R0` and `#1` stand for the selected replica and message.
   package let command: String?
   /// The binding's priority for the limited space in the footer; lower numbers come first.
   ///
   /// The value is nil if the footer does not normally show the binding.
-  package let footerRank: Int?
+  package let footerPriority: Int?
   /// Whether the settings file may leave this action without a key.
   ///
   /// Normally that causes a warning. The exception is for newer actions, whose default key an older
   /// settings file may already use for something else.
-  private(set) var mayBeUnbound: Bool = false
+  private(set) var isKeyOptional: Bool = false
 
   /// The binding's name in the settings file, or nil to derive the name from `action` or `hint`.
   ///
@@ -71,75 +71,76 @@ package struct KeyBinding: Hashable, Sendable {
     return binding
   }
 
-  var allowingUnbound: KeyBinding {
+  var withKeyOptional: KeyBinding {
     var binding: KeyBinding = self
-    binding.mayBeUnbound = true
+    binding.isKeyOptional = true
     return binding
   }
 
   init(
     _ keys: [Key], _ label: String, _ action: Action, _ hint: String, _ actionDescription: String,
-    _ keyRemark: String? = nil, in group: Group, command: String? = nil, footerRank: Int? = nil
+    _ usageTip: String? = nil, in group: Group, command: String? = nil, footerPriority: Int? = nil
   ) {
     self.keys = keys
     self.action = action
     self.label = label
     self.hint = hint
     self.actionDescription = actionDescription
-    self.keyRemark = keyRemark
+    self.usageTip = usageTip
     self.group = group
     self.command = command
-    self.footerRank = footerRank
+    self.footerPriority = footerPriority
   }
 
   /// Creates a binding for a single character key, and uses that character as the label.
   init(
     _ key: Character, _ action: Action, _ hint: String, _ actionDescription: String,
-    _ keyRemark: String? = nil,
-    in group: Group, command: String? = nil, footerRank: Int? = nil
+    _ usageTip: String? = nil,
+    in group: Group, command: String? = nil, footerPriority: Int? = nil
   ) {
     self.init(
-      [.character(key)], String(key), action, hint, actionDescription, keyRemark, in: group,
+      [.character(key)], String(key), action, hint, actionDescription, usageTip, in: group,
       command: command,
-      footerRank: footerRank)
+      footerPriority: footerPriority)
   }
 
   /// The sentence that describes this binding in the help window.
   package var helpText: String {
-    actionDescription.sentenceCased + (keyRemark.map { " (\($0))" } ?? "")
+    actionDescription.sentenceCased + (usageTip.map { " (\($0))" } ?? "")
   }
 }
 
 /// The default key bindings; a ``KeyMap`` is this table with the user's changes.
 package enum KeyTable {
   package static let table: [KeyBinding] =
-    timeBindings + replicaBindings + messageBindings + displayBindings
+    playbackBindings + replicaBindings + messageBindings + displayBindings
     + Tab.allCases.flatMap { $0.definition.keys } + generalBindings
 
   private static let replicaBindings = [
     KeyBinding(
       "b", .faultMenu, "faults", "open the menu of all faults", "type to search it", in: .replica,
-      footerRank: 6),
+      footerPriority: 6),
     KeyBinding(
       (0...9).map { .character(Character(String($0))) }, "0-9", .selectReplica(0), "focus",
       "select replica R0 to R9", "use Tab for higher numbers", in: .replica),
     KeyBinding(
       "c", .crash, "crash", "crash the replica", "press again to restart it", in: .replica,
-      command: "crash R0", footerRank: 2),
+      command: "crash R0", footerPriority: 2),
     KeyBinding(
       "r", .restart, "restart", "restart the replica from its disk", in: .replica,
       command: "restart R0"),
     KeyBinding(
       "d", .delay, "delay", "delay the replica's outgoing messages by 500 ms",
-      "press again to restore its links", in: .replica, command: "delay R0>* 500ms", footerRank: 2),
+      "press again to restore its links", in: .replica, command: "delay R0>* 500ms",
+      footerPriority: 2),
     KeyBinding(
       "e", .equivocate, "equivocate",
       "make the replica send conflicting messages to two halves of the cluster",
       "press again to stop; for a primary, this also sends two client requests; a second one colludes with the primary",
-      in: .replica, command: "equivocate R0", footerRank: 2),
+      in: .replica, command: "equivocate R0", footerPriority: 2),
     KeyBinding(
       "u", .silence, "silence", "silence the replica, so that it receives but never sends",
-      "press again to stop", in: .replica, command: "silence R0", footerRank: 11),
+      "press again to stop", in: .replica, command: "silence R0", footerPriority: 11),
     KeyBinding(
       "f", .fireTimer, "fire timer", "make the replica's view-change timer expire now",
       in: .replica,
@@ -151,11 +152,11 @@ package enum KeyTable {
     KeyBinding(
       "y", .explainProgress, "why",
       "explain the last event, and what the selected replica is waiting for",
-      in: .replica, footerRank: 3),
+      in: .replica, footerPriority: 3),
     KeyBinding(
       "k", .showReplicaState, "state",
       "show the replica's key-value store, disk, last replies and pending requests", in: .replica,
-      footerRank: 12),
+      footerPriority: 12),
   ]
 
   private static let messageBindings = [
@@ -163,45 +164,46 @@ package enum KeyTable {
       [.up], "↑", .up, "select", "select the previous message in flight", in: .message),
     KeyBinding(
       [.down, .character("j")], "↓ j", .down, "select",
-      "select the next message in flight", in: .message, footerRank: 14),
+      "select the next message in flight", in: .message, footerPriority: 14),
     KeyBinding(
       [.enter], "Enter", .actionsMenu, "actions",
       "list the actions for whatever is selected", "a click on it does the same",
-      in: .message, footerRank: 9),
+      in: .message, footerPriority: 9),
     KeyBinding(
       "g", .deliver, "deliver", "deliver the message now", in: .message, command: "deliver #1",
-      footerRank: 13),
+      footerPriority: 13),
     KeyBinding(
-      "x", .drop, "drop", "drop the message", in: .message, command: "drop #1", footerRank: 8),
+      "x", .drop, "drop", "drop the message", in: .message, command: "drop #1", footerPriority: 8),
     KeyBinding(
       "w", .hold, "hold", "hold back the message", "press again to release it", in: .message,
-      command: "hold #1", footerRank: 14),
+      command: "hold #1", footerPriority: 14),
     KeyBinding(
-      "G", .deliverAll, "deliver all", "deliver all copies of the message that are in flight",
+      "G", .deliverAllCopies, "deliver all", "deliver all copies of the message that are in flight",
       in: .message, command: "deliver each NEW-VIEW"
-    ).allowingUnbound,
+    ).withKeyOptional,
     KeyBinding(
-      "X", .dropAll, "drop all", "drop all copies of the message that are in flight", in: .message,
-      command: "drop each NEW-VIEW", footerRank: 15
-    ).allowingUnbound,
+      "X", .dropAllCopies, "drop all", "drop all copies of the message that are in flight",
+      in: .message,
+      command: "drop each NEW-VIEW", footerPriority: 15
+    ).withKeyOptional,
     KeyBinding(
       [.control("x")], "Ctrl-X", .dropIncludingResends, "drop resent",
       "drop all copies of the message, and any that are sent again",
       in: .message
-    ).allowingUnbound,
+    ).withKeyOptional,
     KeyBinding(
-      "W", .holdAll, "hold all", "hold back all copies of the message",
+      "W", .holdAllCopies, "hold all", "hold back all copies of the message",
       "press again to release them", in: .message, command: "hold each NEW-VIEW"
-    ).allowingUnbound,
+    ).withKeyOptional,
   ]
 
   private static let displayBindings =
     Tab.allCases.map { tab -> KeyBinding in
       let binding = KeyBinding(
         [.character(tab.shortcutKey)], String(tab.shortcutKey), .showTab(tab),
-        tab.title, "open the \(tab.title) tab: \(tab.definition.purpose)", in: .display,
-        footerRank: tab == .ladder ? 17 : nil)
-      return tab == .network || tab == .diagram ? binding.allowingUnbound : binding
+        tab.title, "open the \(tab.title) tab: \(tab.definition.shortDescription)", in: .display,
+        footerPriority: tab == .ladder ? 17 : nil)
+      return tab == .network || tab == .diagram ? binding.withKeyOptional : binding
     } + [
       KeyBinding(
         [.tab], "Tab", .nextPane, "pane",
@@ -210,16 +212,17 @@ package enum KeyTable {
       KeyBinding(
         [.backTab], "S-Tab", .previousPane, "pane", "select the previous pane", in: .display),
       KeyBinding(
-        "z", .zoom, "zoom", "zoom in on the selected pane", "Esc to go back", in: .display,
-        footerRank: 16
+        "z", .togglePaneZoom, "zoom", "zoom in on the selected pane", "Esc to go back",
+        in: .display,
+        footerPriority: 16
       ),
       KeyBinding(
         [.character("+"), .character("=")], "+", .enterBigMode, "bigger",
-        "switch to big mode, the large display for projectors", in: .display, footerRank: 21),
+        "switch to big mode, the large display for projectors", in: .display, footerPriority: 21),
       KeyBinding("-", .leaveBigMode, "smaller", "switch back to the normal display", in: .display),
       KeyBinding(
         "!", .invariants, "invariants", "list the invariants, and when and where any was violated",
-        in: .display, footerRank: 23),
+        in: .display, footerPriority: 23),
       KeyBinding(
         ";", .toggleStatusCollapsing, "STATUS",
         "collapse or expand STATUS messages and their answers in logs and on the Ladder tab, and repeats in logs",
@@ -227,12 +230,12 @@ package enum KeyTable {
       KeyBinding(
         "#", .toggleDetails, "details",
         "toggle details: the messages in flight, the next event, a checksum of the simulation and its random seed",
-        in: .display, footerRank: 10
-      ).allowingUnbound,
+        in: .display, footerPriority: 10
+      ).withKeyOptional,
       KeyBinding(
         "t", .nextTheme, "theme", "switch theme: dark, light, high contrast or no colour",
         in: .display,
-        footerRank: 18),
+        footerPriority: 18),
       KeyBinding(
         "i", .toggleASCII, "ASCII", "toggle between ASCII and line-drawing characters", in: .display
       ),
@@ -247,143 +250,148 @@ package enum KeyTable {
 
   private static let generalBindings = [
     KeyBinding(
-      "n", .sendRequest, "request", "send a new client request", in: .program,
-      command: "request alice append x a", footerRank: 4),
+      "n", .sendRequest, "request", "send a new client request", in: .general,
+      command: "request alice append x a", footerPriority: 4),
     KeyBinding(
       "a", .toggleLoad, "auto", "send requests at regular intervals", "press again to stop",
-      in: .program,
-      command: "load 300ms", footerRank: 19),
-    KeyBinding(":", .palette, "cmd", "open the command prompt", in: .program, footerRank: 6),
+      in: .general,
+      command: "load 300ms", footerPriority: 19),
+    KeyBinding(
+      ":", .openCommandPrompt, "cmd", "open the command prompt", in: .general, footerPriority: 6),
     KeyBinding(
       "F", .searchForAttack, "find attack",
       "search for faults that violate agreement, starting from this step", "Esc stops the search",
-      in: .program, command: "search violated agreement", footerRank: 17
-    ).allowingUnbound,
+      in: .general, command: "search violated agreement", footerPriority: 17
+    ).withKeyOptional,
     KeyBinding(
-      "A", .askOrAnswer, "ask",
+      "A", .quiz, "ask",
       "get a quiz question about the current step, or answer the open question",
-      in: .program, footerRank: 9),
+      in: .general, footerPriority: 9),
     KeyBinding(
       "E", .exercises, "exercises", "list the exercises and select the next unsolved one",
-      in: .program),
+      in: .general),
     KeyBinding(
-      "H", .showOfHands, "hands", "record how many students chose each answer", in: .program),
+      "H", .enterPollResults, "hands", "record how many students chose each answer", in: .general),
     KeyBinding(
       [.character("?"), .function(1)], "? F1", .help, "help", "show this help", "type to search it",
-      in: .program),
+      in: .general),
     KeyBinding(
       [.function(3)], "F3", .legend, "legend", "show the legend of symbols and abbreviations",
-      in: .program),
+      in: .general),
     KeyBinding(
       [.function(2)], "F2", .tour, "tour", "start the five-step tour",
       "press again or Esc to leave it",
-      in: .program),
+      in: .general),
     KeyBinding(
       [.escape], "Esc", .close, "close",
       "close the open window, clear the selection or the search, or go back to the Cluster tab",
       "never quits",
-      in: .program),
+      in: .general),
     KeyBinding(
       [.character("q"), .control("c")], "q", .quit, "quit", "quit", "closes the open window first",
-      in: .program),
+      in: .general),
   ]
 }
 
 /// The bindings that run the simulation and move through its history.
 extension KeyTable {
-  static let timeBindings = [
+  static let playbackBindings = [
     KeyBinding(
-      [.character(" ")], "space", .advance, "run",
+      [.character(" ")], "space", .continueOrPause, "run",
       "run or pause", "in a lesson, go to the next stop",
-      in: .time, footerRank: 1),
+      in: .playback, footerPriority: 1),
     KeyBinding(
-      [.backspace], "Bksp", .previousLessonStop, "stop back",
+      [.backspace], "Bksp", .goBackInLesson, "stop back",
       "go back to the lesson's previous stop",
-      in: .time),
+      in: .playback),
     KeyBinding(
       [.right], "→", .stepToSignificantEvent(1), "forward",
       "step to the next event that changes protocol state",
-      "skips replicas' status reports, duplicates and deliveries to crashed replicas", in: .time,
-      footerRank: 0),
+      "skips replicas' status reports, duplicates and deliveries to crashed replicas",
+      in: .playback,
+      footerPriority: 0),
     KeyBinding(
       [.left], "←", .stepToSignificantEvent(-1), "backward",
-      "step back to the previous event that changed protocol state", in: .time, footerRank: 5),
+      "step back to the previous event that changed protocol state", in: .playback,
+      footerPriority: 5),
     KeyBinding(
-      "l", .forward, "step", "step forward exactly one event", in: .time, command: "step 1"
-    ).allowingUnbound,
-    KeyBinding("h", .back, "back", "step back exactly one event", in: .time, command: "back")
-      .allowingUnbound,
+      "l", .forward, "step", "step forward exactly one event", in: .playback, command: "step 1"
+    ).withKeyOptional,
+    KeyBinding("h", .back, "back", "step back exactly one event", in: .playback, command: "back")
+      .withKeyOptional,
     KeyBinding(
-      [.pageDown], "PgDn", .pageBy(1), "next page",
+      [.pageDown], "PgDn", .pageUpOrDown(1), "next page",
       "step forward one event", "in a lesson, go to the next stop",
-      in: .time),
+      in: .playback),
     KeyBinding(
-      [.pageUp], "PgUp", .pageBy(-1), "page back",
-      "step back one event", "in a lesson, go to the previous stop", in: .time),
+      [.pageUp], "PgUp", .pageUpOrDown(-1), "page back",
+      "step back one event", "in a lesson, go to the previous stop", in: .playback),
     KeyBinding(
-      "]", .next(.phase), "phase", "jump to the next phase of a request", in: .time,
-      command: "next phase", footerRank: 7),
+      "]", .next(.phase), "phase", "jump to the next phase of a request", in: .playback,
+      command: "next phase", footerPriority: 7),
     KeyBinding(
-      "[", .previous(.phase), "phase back", "jump to the previous phase", in: .time,
-      command: "back phase", footerRank: 15),
+      "[", .previous(.phase), "phase back", "jump to the previous phase", in: .playback,
+      command: "back phase", footerPriority: 15),
     KeyBinding(
       "}", .next(.event), "event",
       "jump to the next major event: a view change, fault, timeout, rejected message, "
-        + "stable checkpoint, state transfer or invariant violation", in: .time,
-      command: "next event", footerRank: 10),
+        + "stable checkpoint, state transfer or invariant violation", in: .playback,
+      command: "next event", footerPriority: 10),
     KeyBinding(
-      "{", .previous(.event), "event back", "jump to the previous major event", in: .time,
-      command: "back event", footerRank: 16),
+      "{", .previous(.event), "event back", "jump to the previous major event", in: .playback,
+      command: "back event", footerPriority: 16),
     KeyBinding(
-      ")", .next(.view), "view", "jump to the start of the next view", in: .time,
-      command: "next view", footerRank: 20),
+      ")", .next(.view), "view", "jump to the start of the next view", in: .playback,
+      command: "next view", footerPriority: 20),
     KeyBinding(
-      "(", .previous(.view), "view back", "jump back to the start of a view", in: .time,
+      "(", .previous(.view), "view back", "jump back to the start of a view", in: .playback,
       command: "back view"),
     KeyBinding(
-      ">", .scrub(1), "scrub", "move one column forward on the timeline at the bottom", in: .time),
+      ">", .moveOnTimeline(1), "scrub", "move one column forward on the timeline at the bottom",
+      in: .playback),
     KeyBinding(
-      "<", .scrub(-1), "scrub back", "move one column back on the timeline at the bottom", in: .time
+      "<", .moveOnTimeline(-1), "scrub back", "move one column back on the timeline at the bottom",
+      in: .playback
     ),
     KeyBinding(
       "p", .jumpMenu, "places", "open the jump menu, which counts the events of each kind",
-      in: .time,
-      footerRank: 12),
+      in: .playback,
+      footerPriority: 12),
     KeyBinding(
-      "'", .watchExpressions, "values",
+      "'", .chooseVariableToWatch, "values",
       "list the selected replica's variables, such as its view, to watch one or find its changes",
-      in: .time, command: "watch R1 view", footerRank: 22),
+      in: .playback, command: "watch R1 view", footerPriority: 22),
     KeyBinding(
       [.home], "Home", .goToStart, "start",
-      "go to the step at which the scenario opened", "press again for step 0", in: .time,
+      "go to the step at which the scenario opened", "press again for step 0", in: .playback,
       command: "goto 0"),
     KeyBinding(
-      [.end], "End", .goToEnd, "end", "go to the last step simulated so far", in: .time,
+      [.end], "End", .goToEnd, "end", "go to the last step simulated so far", in: .playback,
       command: "goto end"
     ),
     KeyBinding(
       ".", .runOrPause, "run/pause", "run the simulation",
-      "press again to pause; a lesson pauses at its next stop", in: .time, command: "run 1s"),
+      "press again to pause; a lesson pauses at its next stop", in: .playback, command: "run 1s"),
     KeyBinding(
       ",", .runBackOrPause, "run back", "run backwards or pause",
-      "a breakpoint set with :break stops a run in either direction", in: .time),
+      "a breakpoint set with :break stops a run in either direction", in: .playback),
     KeyBinding(
       [.function(5)], "F5", .runFromStart, "replay", "replay from the start, or start the lesson",
-      "press twice to restart a lesson", in: .time),
-    KeyBinding("*", .faster, "faster", "run faster", in: .time),
-    KeyBinding("_", .slower, "slower", "run slower", in: .time),
-    KeyBinding("\"", .addNote, "note", "add a note to the current step", in: .time),
+      "press twice to restart a lesson", in: .playback),
+    KeyBinding("*", .faster, "faster", "run faster", in: .playback),
+    KeyBinding("_", .slower, "slower", "run slower", in: .playback),
+    KeyBinding("\"", .addNote, "note", "add a note to the current step", in: .playback),
     KeyBinding(
-      [.character("U"), .delete], "Del U", .retract, "take back",
+      [.character("U"), .delete], "Del U", .undoCommand, "take back",
       "go on without the command that comes next, or choose an earlier fault to take back",
-      "the other commands are replayed on a new branch", in: .time, command: "retract"
-    ).allowingUnbound,
+      "the other commands are replayed on a new branch", in: .playback, command: "retract"
+    ).withKeyOptional,
     KeyBinding(
       "v", .compareBranches, "compare", "compare two branches of the history side by side",
-      in: .time,
-      footerRank: 13),
+      in: .playback,
+      footerPriority: 13),
     KeyBinding(
       "o", .nextBranch, "other branch", "switch to the next branch",
-      "going back and doing something different creates a branch", in: .time),
+      "going back and doing something different creates a branch", in: .playback),
   ]
 }

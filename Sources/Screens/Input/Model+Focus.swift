@@ -12,8 +12,8 @@ extension Model {
   }
 
   mutating func focus(on replicaIndex: Int) {
-    guard replicaIndex < machineCount else {
-      let lastIndex = machineCount - 1
+    guard replicaIndex < totalReplicaCount else {
+      let lastIndex = totalReplicaCount - 1
       return showError("there is no R\(replicaIndex); the replicas are R0 to R\(lastIndex)")
     }
     let wasAlreadySelected: Bool = selection == .replica(ReplicaID(replicaIndex))
@@ -35,11 +35,11 @@ extension Model {
   mutating func moveFocus(by distance: Int) {
     let hasMessageList: Bool =
       overlay == nil && tab.definition.listsMessages && !world.inFlight.isEmpty
-    let paneCount: Int = machineCount + (hasMessageList ? 1 : 0)
+    let paneCount: Int = totalReplicaCount + (hasMessageList ? 1 : 0)
     let currentIndex: Int =
-      hasMessageList && cursor.focus == .messages ? machineCount : replica.index
+      hasMessageList && cursor.focus == .messages ? totalReplicaCount : replica.index
     let newIndex: Int = (currentIndex + distance + paneCount) % paneCount
-    if newIndex == machineCount {
+    if newIndex == totalReplicaCount {
       cursor.select(messageID: cursor.selectedMessageID)
     } else {
       showReplica(ReplicaID(newIndex))

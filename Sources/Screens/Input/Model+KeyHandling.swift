@@ -12,7 +12,7 @@ extension Model {
     // Any input other than a timer tick ends the animation of a manual step, so that it never
     // delays a key press.
     if input != .tick { playback.stepAnimation = nil }
-    if isWorking, let response = handleWhileWorking(input) { return response }
+    if isWorking, let response = handleInputWhileBusy(input) { return response }
     switch input {
     case .tick:
       tick()
@@ -46,18 +46,19 @@ extension Model {
   /// the data that the screen needs.
   mutating func refreshDerivedState(_ beforeInput: (moment: Moment, world: World)) {
     updatePreviousWorld(beforeInput)
-    lookups.scannedStep = nil
+    historyCache.slowestScanStep = nil
     if selectedInFlightMessage == nil { cursor.focus = .replicas }
     refreshPlaybackAnimation()
     withContext { model, context in
       for tab in Tab.allCases { model.tabs[tab].refresh(&context) }
     }
-    refreshTour()
+    advanceTourIfStepDone()
     refreshLesson()
     if var openWindow = window { window = openWindow.refresh(from: self) ? openWindow : nil }
-    let neededLookups: [Lookup] =
-      [.watched] + tabs[tab].lookups(on: display) + (window?.lookups(in: Scene(self)) ?? [])
-    for lookup in neededLookups { lookups.continueScan(lookup, in: history) }
+    let neededHistoryScans: [HistoryLookup] =
+      [.watchedValues] + tabs[tab].requiredHistoryData(on: display)
+      + (window?.requiredHistoryData(in: Scene(self)) ?? [])
+    for lookup in neededHistoryScans { historyCache.continueScan(lookup, in: history) }
   }
 
   private mutating func handle(_ key: Key) -> UpdateEffect {
@@ -91,41 +92,41 @@ extension Model {
   /// Performs the action of a key or click, or shows why the action is unavailable.
   mutating func perform(_ action: Action) -> UpdateEffect {
     if let rejection = world.isAvailable(action)
-      ? tabs[tab].rejection(of: action) : world.pbftOnlyMessage
+      ? tabs[tab].rejectionReason(of: action) : world.pbftOnlyMessage
     {
       showError(rejection)
       return .none
     }
     switch action {
     case .forward: stepForward()
-    case .back: performTimeCommand(.back(1))
+    case .back: performHistoryCommand(.back(1))
     case .stepToSignificantEvent(let direction):
       if direction > 0 { skipToNextSignificantStep() } else { skipToPreviousSignificantStep() }
     // A presentation clicker sends only Page Up and Page Down, so in a lesson these keys move
     // between the lesson's pauses.
-    case .pageBy(let distance) where lesson != nil:
+    case .pageUpOrDown(let distance) where lesson != nil:
       if distance > 0 { goToNextStop() } else { goToPreviousStop() }
-    case .pageBy(let distance):
-      if distance > 0 { stepForward() } else { performTimeCommand(.back(1)) }
+    case .pageUpOrDown(let distance):
+      if distance > 0 { stepForward() } else { performHistoryCommand(.back(1)) }
     case .next(let target): begin(PendingWork(.next(target), in: history))
-    case .previous(let target): performTimeCommand(.previous(target))
-    case .scrub(let distance): moveOnTimelineBar(by: distance)
-    case .goToStart: goToOpeningStep()
+    case .previous(let target): performHistoryCommand(.previous(target))
+    case .moveOnTimeline(let distance): moveOnTimelineBar(by: distance)
+    case .goToStart: goToFirstShownStep()
     case .goToEnd: goToEnd()
-    case .advance where hasSolvedTask:
+    case .continueOrPause where hasSolvedTask:
       if let exercise = nextExercise { return .open(exercise.path) }
       showExercises()
-    case .advance where lesson != nil && !isSolvingExercise: goToNextStop()
-    case .advance where teachingAids.tour != nil: moveTour(by: 1)
-    case .previousLessonStop where teachingAids.tour != nil: moveTour(by: -1)
+    case .continueOrPause where lesson != nil && !isSolvingExercise: goToNextStop()
+    case .continueOrPause where teachingAids.tour != nil: moveTour(by: 1)
+    case .goBackInLesson where teachingAids.tour != nil: moveTour(by: -1)
     // Space pauses playback, whether it is running forwards or backwards.
-    case .advance: if isRunning { isRunning = false } else { runOrPause() }
-    case .previousLessonStop: goToPreviousStop()
+    case .continueOrPause: if isRunning { isRunning = false } else { runOrPause() }
+    case .goBackInLesson: goToPreviousStop()
     case .compareBranches: toggleBranchComparison()
     case .jumpMenu: toggle(JumpWindow())
     case .invariants: window = InvariantsWindow()
     case .searchForAttack: beginSearch(.search(SearchCommand.defaultGoal, [:]))
-    case .watchExpressions: openValuesWindow()
+    case .chooseVariableToWatch: openValuesWindow()
     case .toggleStatusCollapsing:
       display.collapsesStatusMessages.toggle()
       notice = Notice(
@@ -136,19 +137,19 @@ extension Model {
       // Pause, so that the step being annotated stays current while the note is typed.
       isRunning = false
       openPrompt("note \"")
-    case .runOrPause: if !runToStop() { runOrPause() }
+    case .runOrPause: if !startLessonPlayback() { runOrPause() }
     case .runBackOrPause: runBackOrPause()
     case .runFromStart where lesson != nil: beginLesson()
     case .runFromStart:
-      performTimeCommand(.goTo(step: 0, branch: nil))
+      performHistoryCommand(.goTo(step: 0, branch: nil))
       isRunning = true
     case .faster: changeSpeed(preferences.speed.next, "already at the highest speed")
     case .slower: changeSpeed(preferences.speed.previous, "already at the lowest speed")
     case .nextBranch: goToNextBranch()
 
     case .selectReplica(let replicaIndex): focus(on: replicaIndex)
-    case .askOrAnswer: askOrAnswer()
-    case .showOfHands: openPrompt("hands ")
+    case .quiz: askQuestionOrPromptForAnswer()
+    case .enterPollResults: openPrompt("hands ")
     case .exercises: showExercises()
     case .nextPane: moveFocus(by: 1)
     case .previousPane: moveFocus(by: -1)
@@ -163,11 +164,11 @@ extension Model {
       cursor.tab = newTab
     case .tabSpecific(let tabAction): return tabAction.action.perform(on: &self)
     case .actionsMenu: openActionsMenu()
-    case .inspect(let id): showMessage(id)
-    case .retract: retractCommandOrListFaults()
-    case .zoom: toggleZoom()
-    case .enterBigMode: setLargeDisplay(true)
-    case .leaveBigMode: setLargeDisplay(false)
+    case .inspectMessage(let id): showMessage(id)
+    case .undoCommand: retractCommandOrListFaults()
+    case .togglePaneZoom: toggleZoom()
+    case .enterBigMode: setBigMode(true)
+    case .leaveBigMode: setBigMode(false)
     case .screenshot: return .screenshot
     case .toggleMouse:
       preferences.capturesMouse.toggle()
@@ -187,16 +188,17 @@ extension Model {
       toggle(FaultWindow())
     case .crash, .restart, .equivocate, .silence, .delay, .fireTimer, .toggleMembership, .drop,
       .deliver, .hold,
-      .dropAll, .deliverAll, .holdAll, .dropIncludingResends:
+      .dropAllCopies, .deliverAllCopies, .holdAllCopies, .dropIncludingResends:
       actOnSelection(action)
     case .sendRequest: sendNewRequest()
-    case .toggleLoad: toggleLoad()
+    case .toggleLoad: toggleAutomaticRequests()
     case .toggleDetails: display.wantsDetails = !display.showsDetails
     case .nextTheme: switchToNextTheme()
     case .toggleASCII: preferences.glyphs = preferences.glyphs.isASCII ? .unicode : .ascii
-    case .palette: openPrompt("")
+    case .openCommandPrompt: openPrompt("")
     case .help: toggle(HelpWindow())
-    case .legend: window = HelpWindow(scroll: HelpDrawing(scene: Scene(self)).legendStartRow)
+    case .legend:
+      window = HelpWindow(scrollOffset: HelpTextBuilder(scene: Scene(self)).legendStartRow)
     case .tour: toggleTour()
     case .close: handleEscape()
     case .redraw: return .redraw
@@ -221,7 +223,7 @@ extension Model {
     } else if teachingAids.tour != nil {
       leaveTour()
     } else if activeFilter?.isEmpty == false {
-      withContext { $0.tabs[$0.tab].setSearch(TypedFilter(), in: $1.scene) }
+      withContext { $0.tabs[$0.tab].setSearchFilter(SearchFilter(), in: $1.scene) }
     } else {
       var isHandled: Bool = false
       withContext { isHandled = $0.tabs[$0.tab].handleEscape(&$1) }

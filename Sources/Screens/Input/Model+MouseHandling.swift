@@ -12,7 +12,7 @@ extension Model {
     guard !isPromptOpen else { return .none }
     switch (mouseEvent.button, mouseEvent.action) {
     case (.left, .press): return click(mouseEvent.position)
-    case (.left, .drag) where playback.isScrubbing: scrub(to: mouseEvent.position)
+    case (.left, .drag) where playback.isScrubbing: dragTimeline(to: mouseEvent.position)
     case (.wheelUp, .press): handleWheel(.up, at: mouseEvent.position)
     case (.wheelDown, .press): handleWheel(.down, at: mouseEvent.position)
     default: break
@@ -25,12 +25,12 @@ extension Model {
     notice = nil
     let part = parts(of: self, display.size).last { $0.region.contains(position) }
     switch part?.target(at: position) {
-    case .replica(let id): selectOrOpenActions { $0.selectReplica(id) }
-    case .message(let id): selectOrOpenActions { $0.cursor.select(messageID: id) }
-    case .item(let action): selectOrOpenActions { _ = $0.perform(action) }
+    case .replica(let id): selectOrOpenMenu { $0.selectReplica(id) }
+    case .message(let id): selectOrOpenMenu { $0.cursor.select(messageID: id) }
+    case .selectableItem(let action): selectOrOpenMenu { _ = $0.perform(action) }
     case .timelineStep(let step):
       playback.isScrubbing = true
-      performTimeCommand(.goTo(step: step, branch: nil))
+      performHistoryCommand(.goTo(step: step, branch: nil))
     case .window: return updateWindow { $0.click(at: position, &$1) }
     case .sequence(let n, let id):
       cursor.select(id)
@@ -48,7 +48,7 @@ extension Model {
   }
 
   /// Selects the clicked item, or opens its actions menu if it was already selected.
-  private mutating func selectOrOpenActions(_ select: (inout Model) -> Void) {
+  private mutating func selectOrOpenMenu(_ select: (inout Model) -> Void) {
     let (previousSelection, previousTab): (SelectedItem, Tab) = (selection, tab)
     select(&self)
     if selection == previousSelection, tab == previousTab { _ = perform(.actionsMenu) }

@@ -4,31 +4,31 @@
 /// mode.
 package enum NextStepHint {
   case request, requestOrCommand, continueStepping, begin
-  case nextStop, continueToStop, retry, afterLesson
-  case demos, otherBranches, restartLesson
-  case yes, no
+  case nextLessonStop, continueToStop, retry, afterLesson
+  case openDemo, otherBranches, restartLesson
+  case conditionHolds, conditionFails
   case help, goBack, nextExercise, hints
 
   /// The wording for the full-screen interface.
-  var keyboardText: String {
+  var fullScreenText: String {
     switch self {
     case .request: "press n to send a new request"
     case .requestOrCommand: "press n to send a new request, : to type a command"
     case .continueStepping: "press → to continue"
     case .begin: "press → to step, n to send a new request"
-    case .nextStop: "press space for the lesson's next stop"
+    case .nextLessonStop: "press space for the lesson's next stop"
     case .continueToStop: "press space to continue to the stop"
     case .retry: "press space to try again"
     case .afterLesson: "press . to keep running, Backspace to go back, q to quit"
-    case .demos: "press S to list the demos"
+    case .openDemo: "press S to list the demos"
     case .otherBranches: "press o to switch"
     case .restartLesson: "type :open again to restart the lesson"
     case .help: "type :hint for help, or press . to run"
     case .hints: ":hint for help"
     case .goBack: "press Backspace to go back"
     case .nextExercise: "press space for the next exercise"
-    case .yes: "true"
-    case .no: "false"
+    case .conditionHolds: "true"
+    case .conditionFails: "false"
     }
   }
 
@@ -39,19 +39,19 @@ package enum NextStepHint {
     case .requestOrCommand: "type `request alice append x b` to send a request"
     case .continueStepping: "type `step` to continue"
     case .begin: "press Enter to step, or type `request alice append x b` to send a request"
-    case .nextStop: "press Enter for the lesson's next stop"
+    case .nextLessonStop: "press Enter for the lesson's next stop"
     case .continueToStop: "press Enter to continue to the stop"
     case .retry: "press Enter to try again"
     case .afterLesson: "type `run 1s` to keep running, `previous` to go back or `quit` to quit"
-    case .demos: "type `open 2-primary-crash` to open a demo"
+    case .openDemo: "type `open 2-primary-crash` to open a demo"
     case .otherBranches: "type `branches` for a list"
     case .restartLesson: "type `open again` to restart the lesson"
     case .help: "type `hint` for help or `step` to continue"
     case .hints: "type `hint` for help"
     case .goBack: "type `previous` to go back"
     case .nextExercise: "press Enter for the next exercise"
-    case .yes: "yes"
-    case .no: "no"
+    case .conditionHolds: "yes"
+    case .conditionFails: "no"
     }
   }
 }
@@ -60,7 +60,7 @@ extension SharedState {
   /// Returns a hint's wording for the current interface: full-screen, or the line-based `--plain`
   /// mode.
   package func hint(_ hint: NextStepHint) -> String {
-    display.isPlainMode ? hint.plainModeText : hint.keyboardText
+    display.isPlainMode ? hint.plainModeText : hint.fullScreenText
   }
 }
 
@@ -70,6 +70,7 @@ extension Model {
   /// The usual key is `o`. On a tab with a search field, `o` would be typed into that field, so the
   /// hint suggests `T` instead.
   var otherBranchesHint: String {
-    tabs[tab].search != nil && !display.isPlainMode ? "press T to list both" : hint(.otherBranches)
+    tabs[tab].searchFilter != nil && !display.isPlainMode
+      ? "press T to list both" : hint(.otherBranches)
   }
 }

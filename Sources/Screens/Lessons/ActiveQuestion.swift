@@ -7,7 +7,7 @@ internal import Simulation
 package struct QuestionResponse: Hashable, Sendable {
   package internal(set) var guess: StudentAnswer?
   /// The number of students who raised a hand for each choice.
-  var handCounts: [Int] = []
+  var votesPerChoice: [Int] = []
   /// The correct answer; nil until it is revealed.
   package internal(set) var solution: Solution?
 }
@@ -36,12 +36,14 @@ extension Lesson {
   }
 
   func activeQuestion(at stopIndex: Int) -> ActiveQuestion? {
-    guard let block = questionBlock(at: stopIndex) else { return nil }
-    var response = answers[block.askIndex] ?? QuestionResponse()
+    guard let questionDefinition = questionBlock(at: stopIndex) else { return nil }
+    var response = answers[questionDefinition.questionLineIndex] ?? QuestionResponse()
     // Keep the solution hidden while the question is being asked, even if the user has seen it and
     // then gone back.
-    if lineIndex(ofStop: stopIndex) == block.askIndex { response.solution = nil }
-    return ActiveQuestion(question: block.question, response: response)
+    if lineIndex(ofStop: stopIndex) == questionDefinition.questionLineIndex {
+      response.solution = nil
+    }
+    return ActiveQuestion(question: questionDefinition.question, response: response)
   }
 }
 
@@ -53,15 +55,16 @@ extension Model {
       teachingAids.quizSession?.recordAnswer(guess)
       return
     }
-    guard let activeQuestion, let lesson, let stopIndex = lesson.lastPassedStop(in: history),
-      let block = lesson.questionBlock(at: stopIndex)
+    guard let activeQuestion, let lesson, let stopIndex = lesson.latestStopIndex(in: history),
+      let questionDefinition = lesson.questionBlock(at: stopIndex)
     else {
       return showError("there is no question to answer here")
     }
     guard !activeQuestion.isRevealed else {
-      return showError("the answer has already been shown; \(hint(.nextStop))")
+      return showError("the answer has already been shown; \(hint(.nextLessonStop))")
     }
-    self.lesson?.answers[block.askIndex, default: QuestionResponse()].guess = guess
+    self.lesson?.answers[questionDefinition.questionLineIndex, default: QuestionResponse()].guess =
+      guess
     goToNextStop()
   }
 
@@ -72,7 +75,7 @@ extension Model {
     else { return false }
     if let choice = activeQuestion.question.choice(for: character) {
       answer(.choice(choice))
-    } else if activeQuestion.question.canBegin(
+    } else if activeQuestion.question.answerCanBegin(
       with: character, requestLabelCount: world.requestLabels.count)
     {
       openPrompt("answer \(character)")
@@ -84,7 +87,7 @@ extension Model {
 
   mutating func execute(_ command: ClassroomCommand) throws(LanguageError) -> UpdateEffect {
     switch command {
-    case .ask: askOrAnswer()
+    case .ask: askQuestionOrPromptForAnswer()
     case .answer(let text):
       guard let activeQuestion else {
         showError("there is no question to answer here")
@@ -93,26 +96,27 @@ extension Model {
       answer(
         try activeQuestion.question.studentAnswer(
           parsing: text, in: Vocabulary(world.configuration)))
-    case .hands(let handCounts): recordShowOfHands(handCounts)
+    case .showOfHands(let votesPerChoice): recordShowOfHands(votesPerChoice)
     case .hint: giveHint()
     case .solution: showSolution()
     case .reset: return resetExercise()
-    case .continueLesson: return perform(.advance)
+    case .continueLesson: return perform(.continueOrPause)
     }
     return .none
   }
 
-  private mutating func recordShowOfHands(_ handCounts: [Int]) {
+  private mutating func recordShowOfHands(_ votesPerChoice: [Int]) {
     guard let activeQuestion, !activeQuestion.question.choices.isEmpty, let lesson,
-      let stopIndex = lesson.lastPassedStop(in: history),
-      let block = lesson.questionBlock(at: stopIndex)
+      let stopIndex = lesson.latestStopIndex(in: history),
+      let questionDefinition = lesson.questionBlock(at: stopIndex)
     else {
       return showError("there is no multiple-choice question here")
     }
-    guard handCounts.count <= activeQuestion.question.choices.count else {
+    guard votesPerChoice.count <= activeQuestion.question.choices.count else {
       return showError("the question has only \(activeQuestion.question.choices.count) choices")
     }
-    self.lesson?.answers[block.askIndex, default: QuestionResponse()].handCounts = handCounts
+    self.lesson?.answers[questionDefinition.questionLineIndex, default: QuestionResponse()]
+      .votesPerChoice = votesPerChoice
   }
 }
 
@@ -128,13 +132,13 @@ extension LessonDrawing {
       return activeQuestion.question.choices.isEmpty
         ? [answerPrompt(activeQuestion)] : choiceLines(activeQuestion, width: width)
     }
-    var lines = response.handCounts.isEmpty ? [] : choiceLines(activeQuestion, width: width)
+    var lines = response.votesPerChoice.isEmpty ? [] : choiceLines(activeQuestion, width: width)
     var answerSpans = [
       Span(
         "\(text(glyphs.done)) Answer: \(activeQuestion.question.correctAnswerText(solution))",
         Style(.success, .bold))
     ]
-    if let guess = response.guess, !solution.isRight(guess) {
+    if let guess = response.guess, !solution.isCorrect(guess) {
       let feedbackSuffix = solution.feedback(on: guess).map { ": \($0)" } ?? ""
       answerSpans.append(
         Span(
@@ -147,7 +151,7 @@ extension LessonDrawing {
   }
 
   private func answerPrompt(_ activeQuestion: ActiveQuestion) -> [Span] {
-    let kind = activeQuestion.question.kind ?? .word
+    let kind = activeQuestion.question.answerKind ?? .word
     if display.isPlainMode, activeQuestion.response.guess == nil {
       return [Span("type `answer` followed by \(kind.expectedInputText)")]
     }
@@ -163,37 +167,39 @@ extension LessonDrawing {
   /// chart.
   private func choiceLines(_ activeQuestion: ActiveQuestion, width: Int) -> [[Span]] {
     let (question, response) = (activeQuestion.question, activeQuestion.response)
-    let spans = question.choices.enumerated().map { index, choice in
+    let choiceLabels = question.choices.enumerated().map { index, choice in
       let isChosen = response.guess == .choice(index)
-      let isRight = response.solution?.correctChoices.contains(index) == true
+      let isCorrect = response.solution?.correctChoices.contains(index) == true
       return [
         Span(question.hasNumberedChoices ? "\(index + 1)) " : "[", Style(.key)),
-        Span(isRight ? "\(text(glyphs.done)) " : "", .success),
+        Span(isCorrect ? "\(text(glyphs.done)) " : "", .success),
         Span(choice, isChosen ? Style(.plain, [.bold, .underline]) : .plain),
         Span(question.hasNumberedChoices ? "" : "]", Style(.key)),
       ]
     }
-    guard response.handCounts.isEmpty else {
-      return barChartLines(spans, response.handCounts, width: width)
+    guard response.votesPerChoice.isEmpty else {
+      return barChartLines(choiceLabels, response.votesPerChoice, width: width)
     }
-    let row = spans.flatMap { $0 + [Span("   ")] }.dropLast()
+    let row = choiceLabels.flatMap { $0 + [Span("   ")] }.dropLast()
     return row.reduce(0) { $0 + $1.columns } <= width
-      ? [Array(row)] : spans.flatMap { $0.wrapped(width: width) }
+      ? [Array(row)] : choiceLabels.flatMap { $0.wrapped(width: width) }
   }
 
-  private func barChartLines(_ choices: [[Span]], _ handCounts: [Int], width: Int) -> [[Span]] {
-    let nameWidth = min(choices.map(\.columns).max() ?? 0, width / 2)
-    let maxCount = max(handCounts.max() ?? 0, 1)
-    let maxBarWidth = max(width - nameWidth - 8, 1)
+  private func barChartLines(_ choices: [[Span]], _ votesPerChoice: [Int], width: Int) -> [[Span]] {
+    let labelWidth = min(choices.map(\.columns).max() ?? 0, width / 2)
+    let maxCount = max(votesPerChoice.max() ?? 0, 1)
+    let maxBarWidth = max(width - labelWidth - 8, 1)
     return choices.enumerated().map { index, choice in
-      let count = handCounts.indices.contains(index) ? handCounts[index] : 0
+      let count = votesPerChoice.indices.contains(index) ? votesPerChoice[index] : 0
       let bar = String(repeating: text(glyphs.barFilled), count: count * maxBarWidth / maxCount)
-      let isTruncated = choice.columns > nameWidth
-      let name =
-        (choice.wrapped(width: isTruncated ? nameWidth - 1 : nameWidth).first ?? [])
+      let isTruncated = choice.columns > labelWidth
+      let choiceLabel =
+        (choice.wrapped(width: isTruncated ? labelWidth - 1 : labelWidth).first ?? [])
         + (isTruncated ? [Span(text(glyphs.ellipsis))] : [])
-      let gap = String(repeating: " ", count: max(nameWidth - name.columns, 0) + 2)
-      return name + [Span(gap), Span(bar, Style(.lesson)), Span(" \(count)", Style(.plain, .bold))]
+      let gap = String(repeating: " ", count: max(labelWidth - choiceLabel.columns, 0) + 2)
+      return choiceLabel + [
+        Span(gap), Span(bar, Style(.lesson)), Span(" \(count)", Style(.plain, .bold)),
+      ]
     }
   }
 }

@@ -23,19 +23,19 @@ struct LessonDrawing: Drawing {
       return Narration(
         text: text, progressLabel: "\(quizSession.correctCount)/\(quizSession.answeredCount)",
         allTexts: [text],
-        detailLines: stopDetailLines)
+        detailLines: questionOrAssignmentLines)
     }
     if let lesson = scene.lesson {
-      let currentStop = lesson.lastPassedStop(in: history)
+      let currentStopIndex = lesson.latestStopIndex(in: history)
       let text =
-        currentStop.map { narrationText(at: $0, of: lesson) }
+        currentStopIndex.map { narrationText(at: $0, of: lesson) }
         ?? Self.endingWithFullStop(lesson.scenario.title?.onOneLine ?? "A lesson")
         + (display.isForRecording
           ? "" : " " + scene.keys.replacingKeyNames("Press space to begin."))
-      let stopNumber = currentStop.map { min($0 + 1, lesson.stopCount) } ?? 0
+      let stopNumber = currentStopIndex.map { min($0 + 1, lesson.stopCount) } ?? 0
       return Narration(
         text: text, progressLabel: "\(stopNumber)/\(lesson.stopCount)", allTexts: lesson.narrations,
-        detailLines: stopDetailLines)
+        detailLines: questionOrAssignmentLines)
     }
     return scene.teachingAids.tour.map { tour in
       let texts = Tour.instructionTexts.map {
@@ -51,16 +51,16 @@ struct LessonDrawing: Drawing {
   /// If the lesson has no narration there, the text is that of the current question.
   private func narrationText(at stop: Int, of lesson: Lesson) -> String {
     let narration = lesson.reachedStops[stop].narration
-    let stopText = narration.isEmpty ? scene.activeQuestion?.question.text ?? "" : narration
-    return stopText.onOneLine + (glyphs.isASCII ? highlightDescription : "")
+    let displayedText = narration.isEmpty ? scene.activeQuestion?.question.text ?? "" : narration
+    return displayedText.onOneLine + (glyphs.isASCII ? highlightDescription : "")
   }
 
   /// Returns the lines that show the current question or assignment, if there is one.
-  func stopDetailLines(width: Int) -> [[Span]] {
+  func questionOrAssignmentLines(width: Int) -> [[Span]] {
     if let activeQuestion = scene.activeQuestion {
       return questionLines(activeQuestion, width: width)
     }
-    return scene.lesson?.attempt.map { assignmentLines($0.attempt, width: width) } ?? []
+    return scene.lesson?.assignmentProgress.map { assignmentLines($0.attempt, width: width) } ?? []
   }
 
   /// The number of rows of lesson text that do not fit in the lesson panel.

@@ -20,36 +20,36 @@ package struct Lesson: Sendable {
 
   /// The points at which the lesson has paused so far, in order.
   var reachedStops: [Stop] = []
-  /// The index in `reachedPauses` of the pause that the user visited most recently.
+  /// The index in `reachedStops` of the pause that the user visited most recently.
   var lastVisitedStopIndex: Int?
   /// The index of the next scenario line to run.
   var nextLineIndex = 0
 
   /// Creates a lesson, optionally restoring the progress of a saved session.
   ///
-  /// `reachedPauses` gives the branch and step of each pause that was already reached; if it is
+  /// `reachedStops` gives the branch and step of each pause that was already reached; if it is
   /// empty, the lesson starts from the beginning.
   package init(_ scenario: Scenario, reachedStops: [Moment] = []) {
     self.scenario = scenario
     narrations = Self.narrations(scenario)
     stopLineIndices = scenario.pauseLineIndices
-    let restoredMoments = reachedStops.prefix(narrations.count)
-    self.reachedStops = zip(restoredMoments, narrations).map { moment, narration in
+    let restoredStopPositions = reachedStops.prefix(narrations.count)
+    self.reachedStops = zip(restoredStopPositions, narrations).map { moment, narration in
       Stop(step: moment.step, branch: moment.branch, narration: narration)
     }
     nextLineIndex =
-      restoredMoments.isEmpty
+      restoredStopPositions.isEmpty
       ? 0
-      : restoredMoments.count <= stopLineIndices.count
-        ? stopLineIndices[restoredMoments.count - 1] + 1 : scenario.lines.count
-    skipStopDetailLines()
+      : restoredStopPositions.count <= stopLineIndices.count
+        ? stopLineIndices[restoredStopPositions.count - 1] + 1 : scenario.lines.count
+    skipLinesOfCurrentStop()
   }
 
   /// Advances `nextLineIndex` past the lines that belong to the current pause, such as a task's
   /// `hint` lines.
   ///
   /// Otherwise a lesson that ends with such lines would appear unfinished.
-  private mutating func skipStopDetailLines() {
+  private mutating func skipLinesOfCurrentStop() {
     while nextLineIndex > 0, nextLineIndex < scenario.lines.count,
       scenario.lines[nextLineIndex].statement.belongsToPreviousStop
     {
@@ -60,8 +60,8 @@ package struct Lesson: Sendable {
   /// The branch and step of each pause reached so far, for saving in a session file.
   ///
   /// If a pause's branch was deleted, that pause and all later ones are omitted.
-  package var reachedMoments: [Moment] {
-    stopMoments.prefix { $0 != nil }.compactMap { $0 }
+  package var stopPositionsToSave: [Moment] {
+    stopPositions.prefix { $0 != nil }.compactMap { $0 }
   }
 
   /// Records that the lesson has reached a new pause; `lineIndex` is the index of the next scenario
@@ -70,10 +70,10 @@ package struct Lesson: Sendable {
     reachedStops.append(stop)
     lastVisitedStopIndex = reachedStops.count - 1
     self.nextLineIndex = lineIndex
-    skipStopDetailLines()
+    skipLinesOfCurrentStop()
   }
 
-  /// Updates the branch indices in `reachedPauses` after history branches were deleted.
+  /// Updates the branch indices in `reachedStops` after history branches were deleted.
   ///
   /// `oldNames` lists the names of the branches before the deletion, in index order.
   mutating func updateBranchIndices(_ oldNames: [String], toMatch history: History) {
@@ -85,7 +85,7 @@ package struct Lesson: Sendable {
   }
 
   /// The number of pauses in the lesson, counting the end of the scenario.
-  package var stopCount: Int { scenario.stopCount }
+  package var stopCount: Int { scenario.lessonStopCount }
 
   /// The indices of the scenario lines at which the lesson pauses.
   let stopLineIndices: [Int]
@@ -94,7 +94,7 @@ package struct Lesson: Sendable {
   /// The user's progress on the current assignment.
   ///
   /// `stop` is the index of the lesson pause that introduced the assignment.
-  var attempt: (stop: Int, attempt: Attempt)?
+  var assignmentProgress: (stop: Int, attempt: Attempt)?
   /// The index of the pause that the user is jumping ahead to; non-nil while the lesson is being
   /// played up to that pause.
   var targetStopIndex: Int?
@@ -117,7 +117,7 @@ package struct Lesson: Sendable {
       case .lesson(let line) where line.pausesLesson:
         narrations[narrations.count - 1] += line.caption ?? ""
         narrations.append("")
-      case .command, .time, .expect, .control, .lesson: break
+      case .command, .timeCommand, .expect, .controlExpectation, .lesson: break
       }
     }
     return narrations.map { $0.hasSuffix(" ") ? String($0.dropLast()) : $0 }
@@ -127,8 +127,8 @@ package struct Lesson: Sendable {
   func breakpoints(upTo position: Int) -> [Condition] {
     scenario.lines.prefix(position).reduce(into: []) { breakpoints, line in
       switch line.statement {
-      case .time(.breakAt(let condition)): breakpoints.append(condition)
-      case .time(.breakOff(let condition)):
+      case .timeCommand(.breakAt(let condition)): breakpoints.append(condition)
+      case .timeCommand(.breakOff(let condition)):
         breakpoints.removeAll { condition == nil || $0 == condition }
       default: break
       }
@@ -141,20 +141,22 @@ package struct Lesson: Sendable {
   /// first pause.
   ///
   /// Only pauses that lie on the history's current branch count.
-  package func lastPassedStop(in history: History) -> Int? {
+  package func latestStopIndex(in history: History) -> Int? {
     // If the lesson pauses several times at the current step, prefer the pause that was visited
     // last.
     if let lastVisitedStopIndex, reachedStops.indices.contains(lastVisitedStopIndex),
       reachedStops[lastVisitedStopIndex].step == history.step,
-      isPassed(reachedStops[lastVisitedStopIndex], in: history)
+      isAtOrBeforeCurrentStep(reachedStops[lastVisitedStopIndex], in: history)
     {
       return lastVisitedStopIndex
     }
-    let passedStops = reachedStops.indices.filter { isPassed(reachedStops[$0], in: history) }
-    return passedStops.max { (reachedStops[$0].step, $0) < (reachedStops[$1].step, $1) }
+    let passedStopIndices = reachedStops.indices.filter {
+      isAtOrBeforeCurrentStep(reachedStops[$0], in: history)
+    }
+    return passedStopIndices.max { (reachedStops[$0].step, $0) < (reachedStops[$1].step, $1) }
   }
 
-  private func isPassed(_ stop: Stop, in history: History) -> Bool {
+  private func isAtOrBeforeCurrentStep(_ stop: Stop, in history: History) -> Bool {
     stop.step <= history.step && stop.isOnCurrentBranch(of: history)
   }
 }
@@ -176,10 +178,10 @@ extension Model {
     isRunning = false
     teachingAids.quizSession = nil
     guard let lesson else { return }
-    let nextStopIndex = lesson.lastPassedStop(in: history).map { $0 + 1 } ?? 0
+    let nextStopIndex = lesson.latestStopIndex(in: history).map { $0 + 1 } ?? 0
     if nextStopIndex < lesson.reachedStops.count {
-      visitStop(nextStopIndex)
-    } else if lesson.isOver, let attempt = lesson.attempt?.attempt, !attempt.isSolved,
+      revisitStop(nextStopIndex)
+    } else if lesson.isOver, let attempt = lesson.assignmentProgress?.attempt, !attempt.isSolved,
       !attempt.assignment.goals.isEmpty
     {
       showError("reach the goals first; \(hint(.help))")
@@ -195,7 +197,7 @@ extension Model {
   /// has reached none.
   mutating func returnToLesson() {
     if let lastStopIndex = lesson?.reachedStops.indices.last {
-      visitStop(lastStopIndex)
+      revisitStop(lastStopIndex)
     } else if history.step > 0, lesson?.nextLineIndex == 0 {
       history.go(to: 0, step: 0)
     }
@@ -205,7 +207,7 @@ extension Model {
   mutating func goTo(stop: Int) {
     isRunning = false
     guard let lesson else { return }
-    guard stop >= lesson.reachedStops.count else { return visitStop(stop) }
+    guard stop >= lesson.reachedStops.count else { return revisitStop(stop) }
     returnToLesson()
     self.lesson?.targetStopIndex = stop
     playToNextPause()
@@ -215,15 +217,15 @@ extension Model {
   mutating func goToPreviousStop() {
     isRunning = false
     teachingAids.quizSession = nil
-    guard let lesson else { return showError("no lesson is open; \(hint(.demos))") }
-    guard let currentStopIndex = lesson.lastPassedStop(in: history) else {
+    guard let lesson else { return showError("no lesson is open; \(hint(.openDemo))") }
+    guard let currentStopIndex = lesson.latestStopIndex(in: history) else {
       goToStart()
       return
     }
     if lesson.reachedStops[currentStopIndex].step < history.step {
-      visitStop(currentStopIndex)
+      revisitStop(currentStopIndex)
     } else if currentStopIndex > 0 {
-      visitStop(currentStopIndex - 1)
+      revisitStop(currentStopIndex - 1)
     } else {
       goToStart()
     }
@@ -233,9 +235,11 @@ extension Model {
   /// showing.
   ///
   /// The lesson needs a new branch if steps were added to the old one while the lesson was paused.
-  mutating func reportLessonBranch() {
-    guard notice == nil, let stop = lesson?.reachedStops.dropLast().last, let branch = stop.branch,
-      let end = stop.branchEnd, history.branch != branch, history.branches.indices.contains(branch),
+  mutating func showNoticeIfLessonBranched() {
+    guard notice == nil, let previousStop = lesson?.reachedStops.dropLast().last,
+      let branch = previousStop.branch,
+      let end = previousStop.branchEnd, history.branch != branch,
+      history.branches.indices.contains(branch),
       history.branches[branch].end > end
     else { return }
     // Do not report a single extra step as the user's change. The `search` command adds such a step
@@ -250,7 +254,7 @@ extension Model {
         + " (\(otherBranchesHint))")
   }
 
-  mutating func visitStop(_ index: Int) {
+  mutating func revisitStop(_ index: Int) {
     guard let stop = lesson?.reachedStops[index] else { return }
     lesson?.lastVisitedStopIndex = index
     guard let branch = stop.branch, history.branches.indices.contains(branch) else {
@@ -272,44 +276,44 @@ extension Model {
   ///
   /// For example, ordinary playback applies without a lesson, after the lesson's end, and while the
   /// user is experimenting or solving an assignment.
-  mutating func runToStop() -> Bool {
+  mutating func startLessonPlayback() -> Bool {
     guard playback.direction == nil, let lesson else { return false }
     // While an assignment is unsolved, the user controls the cluster, so playback must not advance
     // the lesson.
-    if let attempt = lesson.attempt?.attempt, !attempt.isSolved { return false }
-    let currentStopIndex = lesson.lastPassedStop(in: history)
+    if let attempt = lesson.assignmentProgress?.attempt, !attempt.isSolved { return false }
+    let currentStopIndex = lesson.latestStopIndex(in: history)
     let nextStopIndex = currentStopIndex.map { $0 + 1 } ?? 0
     if lesson.reachedStops.indices.contains(nextStopIndex) {
-      let stop = lesson.reachedStops[nextStopIndex]
-      guard stop.step > history.step, stop.isOnCurrentBranch(of: history) else {
+      let nextStop = lesson.reachedStops[nextStopIndex]
+      guard nextStop.step > history.step, nextStop.isOnCurrentBranch(of: history) else {
         // The next pause does not lie ahead on this branch, so playback cannot reach it. Jump to it
         // if the history is still at the step of the current pause.
         guard let currentStopIndex, lesson.reachedStops[currentStopIndex].step == history.step
         else {
           return false
         }
-        visitStop(nextStopIndex)
+        revisitStop(nextStopIndex)
         return true
       }
       isRunning = true
       return true
     }
     guard !lesson.isOver else { return false }
-    let lastStopStep = lesson.reachedStops.last?.step ?? 0
-    guard history.step == lastStopStep else { return false }
+    let stepOfLastStop = lesson.reachedStops.last?.step ?? 0
+    guard history.step == stepOfLastStop else { return false }
     playToNextPause(running: true)
     return true
   }
 
   /// Whether the current step is one at which the lesson has paused.
-  var isAtStop: Bool {
+  var isAtLessonStop: Bool {
     lesson?.reachedStops.contains { $0.step == history.step && $0.isOnCurrentBranch(of: history) }
       == true
   }
 
   /// Starts the lesson; restarting a lesson in progress takes a second key press as confirmation.
   mutating func beginLesson() {
-    guard let lesson, let currentStopIndex = lesson.lastPassedStop(in: history) else {
+    guard let lesson, let currentStopIndex = lesson.latestStopIndex(in: history) else {
       return goToNextStop()
     }
     guard lesson.awaitsRestartConfirmation else {
@@ -319,7 +323,7 @@ extension Model {
       )
       return
     }
-    performTimeCommand(.goTo(step: 0, branch: nil))
+    performHistoryCommand(.goTo(step: 0, branch: nil))
     goToNextStop()
   }
 }
@@ -329,14 +333,14 @@ extension Model {
   /// Applies the tab, selection and display size that the lesson specifies for its current pause;
   /// the user may change them afterwards.
   mutating func showLessonTab() {
-    guard let lesson, let stop = lesson.lastPassedStop(in: history) else { return }
-    let stopDisplay = lesson.scenario.display(
-      at: lesson.lineIndex(ofStop: stop) ?? lesson.scenario.lines.count - 1)
-    if let replica = stopDisplay.selectedReplica { cursor.select(replica) }
-    if let isBig = stopDisplay.usesLargeLayout { display.wantsLargeDisplay = isBig }
-    if let tabSelection = stopDisplay.tabSelection { show(tabSelection) }
+    guard let lesson, let stopIndex = lesson.latestStopIndex(in: history) else { return }
+    let requestedDisplay = lesson.scenario.displaySettings(
+      at: lesson.lineIndex(ofStop: stopIndex) ?? lesson.scenario.lines.count - 1)
+    if let replica = requestedDisplay.selectedReplica { cursor.select(replica) }
+    if let isBigMode = requestedDisplay.isBigMode { display.wantsBigMode = isBigMode }
+    if let tabSelection = requestedDisplay.tabSelection { show(tabSelection) }
     // Scroll the Rules tab to any rule that the lesson highlights.
-    for case .rule(let rule) in stopDisplay.highlights { show(rule) }
+    for case .rule(let rule) in requestedDisplay.highlights { show(rule) }
   }
 
   mutating func show(_ tabSelection: TabSelection) {

@@ -17,7 +17,7 @@ struct LessonHighlightDrawing: Drawing {
           highlightSequence(&buffer, part, n)
         }
         if let tabRegion,
-          let cell = tab.region(of: WhyCell(n, milestone), at: replica, in: tabRegion, scene)
+          let cell = tab.region(of: PhaseGridCell(n, milestone), at: replica, in: tabRegion, scene)
         {
           buffer.restyle(cell) { $0.reverse.underline }
         }
@@ -28,7 +28,7 @@ struct LessonHighlightDrawing: Drawing {
             $0 == .message(id)
           }
         }
-        if let tabRegion, let messageRegion = tab.region(ofCopy: id, in: tabRegion, scene) {
+        if let tabRegion, let messageRegion = tab.region(ofMessage: id, in: tabRegion, scene) {
           buffer.restyle(messageRegion) { $0.reverse.underline }
         }
       case .replica(let replica), .timer(.replica(let replica), _):
@@ -72,7 +72,7 @@ struct LessonHighlightDrawing: Drawing {
   ///
   /// If a pane has that name, as in `R2`, only that pane is searched.
   private func highlightName(_ name: String, _ buffer: inout CellBuffer, _ parts: [ScreenPart]) {
-    let tabParts = parts.filter { !Self.surroundingPartNames.contains($0.name) }
+    let tabParts = parts.filter { !Self.partNamesOutsideTab.contains($0.name) }
     let matchingPanes = tabParts.filter { $0.name == name }
     for part in matchingPanes.isEmpty ? tabParts : matchingPanes {
       for y in part.region.y..<part.region.endY {
@@ -86,7 +86,7 @@ struct LessonHighlightDrawing: Drawing {
   }
 
   /// The screen parts outside the tab's content, which `highlightName` does not search.
-  private static let surroundingPartNames = [
+  private static let partNamesOutsideTab = [
     "header", "pages", "lesson", "next", "commentary", "timeline", "footer",
   ]
 

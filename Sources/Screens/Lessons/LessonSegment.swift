@@ -36,12 +36,13 @@ extension Model {
     let scenarioBreakpoints = lesson.breakpoints(upTo: lesson.nextLineIndex)
     continueSegment(
       LessonSegment(
-        start: moment(history.step), startBranchID: history.branches[history.branch].id,
+        start: positionInHistory(ofStep: history.step),
+        startBranchID: history.branches[history.branch].id,
         userBreakpoints: history.breakpoints.filter { !scenarioBreakpoints.contains($0) },
         initialBreakpoints: history.breakpoints,
         hasUserSteps: history.end > lesson.reachedStops.last.map { $0.branchEnd ?? $0.step } ?? 0,
         isAnimated: isAnimated, nextLineIndex: lesson.nextLineIndex))
-    beginWork()
+    startPendingWork()
   }
 
   /// Runs scenario lines up to the lesson's next pause or the next command.
@@ -67,7 +68,7 @@ extension Model {
         return finishSegment(segment)
       // A `control` line states what to expect when the scenario is rerun with all protocol rules
       // enabled, so lesson playback skips it.
-      case .control: continue
+      case .controlExpectation: continue
       case .expect(let condition):
         if !world.meets(expectation: condition) {
           recordProblem("expected \(condition.text)", on: &segment)
@@ -76,10 +77,10 @@ extension Model {
       case .command(let command):
         resumableOperation = ResumableOperation(
           command, ignoring: userOnlyBreakpoints(on: segment), onOwnWay: segment.hasUserSteps)
-      case .time(let command):
+      case .timeCommand(let command):
         resumableOperation = ResumableOperation(command, ignoring: userOnlyBreakpoints(on: segment))
       }
-      pending.work = PendingWork(.lesson(segment), resumableOperation, in: history)
+      workQueue.work = PendingWork(.lesson(segment), resumableOperation, in: history)
       return
     }
     finishSegment(segment)
@@ -108,7 +109,7 @@ extension Model {
   /// how to go back.
   ///
   /// The text is empty if the current line is not a `run until`.
-  func missedConditionExplanation(_ segment: LessonSegment) -> String {
+  func unmetConditionExplanation(_ segment: LessonSegment) -> String {
     guard let lesson,
       case .command(.runUntil(let condition, _)) = lesson.scenario.lines[segment.nextLineIndex - 1]
         .statement
@@ -116,7 +117,7 @@ extension Model {
     let formatter = Scene(self).formatter
     let reason =
       formatter.whyUnreachable(condition, in: world)
-      ?? formatter.briefly(whyNot: condition, in: world)
+      ?? formatter.briefReason(whyNot: condition, in: world)
     return (reason.isEmpty ? "" : " (\(reason))") + "; \(hint(.goBack)) to the previous stop"
   }
 
@@ -140,15 +141,17 @@ extension Model {
     showLessonTab()
     // Restore the user's breakpoints, in case a scenario line cleared all breakpoints.
     for condition in segment.userBreakpoints { _ = try? history.perform(.breakAt(condition)) }
-    if let targetStop = lesson?.targetStopIndex {
-      if let lesson, lesson.reachedStops.count <= targetStop, !lesson.isOver, notice == nil {
+    if let targetStopIndex = lesson?.targetStopIndex {
+      if let lesson, lesson.reachedStops.count <= targetStopIndex, !lesson.isOver, notice == nil {
         return playToNextPause()
       }
       lesson?.targetStopIndex = nil
     }
     let stopStep = history.step
     if segment.isAnimated, notice == nil {
-      if stopStep > segment.start.step, moment(segment.start.step) == segment.start {
+      if stopStep > segment.start.step,
+        positionInHistory(ofStep: segment.start.step) == segment.start
+      {
         history.seek(segment.start.step)
         isRunning = true
       }
@@ -157,12 +160,12 @@ extension Model {
     // Replay the new steps to check whether any of them hits one of the user's breakpoints. Skip
     // this while a notice, such as an error, is shown, because it refers to the current step.
     guard !segment.userBreakpoints.isEmpty, notice == nil, stopStep > segment.start.step,
-      moment(segment.start.step) == segment.start
-    else { return reportLessonBranch() }
+      positionInHistory(ofStep: segment.start.step) == segment.start
+    else { return showNoticeIfLessonBranched() }
     history.seek(segment.start.step)
     let breakpointSearch = ResumableOperation(
       from: history, forward: stopStep - segment.start.step, untilOneOf: segment.userBreakpoints)
-    pending.work = PendingWork(.userBreakpoint, breakpointSearch, in: history)
+    workQueue.work = PendingWork(.lessonBreakpointCheck, breakpointSearch, in: history)
   }
 
   /// Cancels playback to the lesson's next pause, and restores the step and breakpoints from before

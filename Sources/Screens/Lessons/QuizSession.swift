@@ -28,7 +28,7 @@ struct QuizSession: Sendable {
     guard self.submittedAnswer == nil else { return }
     self.submittedAnswer = guess
     answeredCount += 1
-    if currentQuestion.solution.isRight(guess) { correctCount += 1 }
+    if currentQuestion.solution.isCorrect(guess) { correctCount += 1 }
   }
 
   var activeQuestion: ActiveQuestion {
@@ -44,7 +44,7 @@ extension Model {
   ///
   /// If a question is still unanswered, this opens the answer prompt instead, or does nothing in
   /// `--plain` mode.
-  mutating func askOrAnswer() {
+  mutating func askQuestionOrPromptForAnswer() {
     if let activeQuestion, !activeQuestion.isRevealed {
       if !display.isPlainMode { openPrompt("answer ") }
       return

@@ -30,21 +30,21 @@ package struct SolvedExercises: Hashable, Sendable {
 extension Model {
   /// Whether the open lesson or exercise is showing a graded task that the user has solved.
   var hasSolvedTask: Bool {
-    lesson?.attempt.map { $0.attempt.assignment.isTask && $0.attempt.isSolved } == true
+    lesson?.assignmentProgress.map { $0.attempt.assignment.isGraded && $0.attempt.isSolved } == true
   }
 
   /// Whether the open scenario is an exercise that the user has not solved, either now or earlier.
   var isExerciseUnsolved: Bool {
     lesson?.scenario.exercise != nil && !hasSolvedTask
-      && openExercise.flatMap { library.solvedExercises.fewestCommands(for: $0) } == nil
+      && openExercise.flatMap { scenarioLibrary.solvedExercises.fewestCommands(for: $0) } == nil
   }
 
-  private var exercises: [DemoFile] { library.demos.filter { $0.kind == .exercise } }
+  private var exercises: [DemoFile] { scenarioLibrary.demos.filter { $0.kind == .exercise } }
 
   /// The exercise that the user is working on, whether opened directly or resumed from a saved
   /// session.
   private var openExercise: DemoFile? {
-    if let file = exercises.first(where: { $0.path == openFile }) { return file }
+    if let file = exercises.first(where: { $0.path == openFilePath }) { return file }
     guard let identity = lesson.flatMap({ ExerciseIdentity($0.scenario) }) else { return nil }
     return exercises.first { $0.exercise == identity }
   }
@@ -52,18 +52,20 @@ extension Model {
   /// The exercise selected on the Start tab.
   private var chosenExercise: DemoFile? {
     guard case .demo(let index) = tabs[StartTab.self].selectedRow(in: Scene(self)),
-      library.demos[index].kind == .exercise
+      scenarioLibrary.demos[index].kind == .exercise
     else { return nil }
-    return library.demos[index]
+    return scenarioLibrary.demos[index]
   }
 
   /// The first unsolved exercise after the open one, wrapping around to the start of the list.
   var nextExercise: DemoFile? {
     let unsolvedExercises = exercises.filter {
-      library.solvedExercises.fewestCommands(for: $0) == nil
+      scenarioLibrary.solvedExercises.fewestCommands(for: $0) == nil
     }
-    let currentIndex = openExercise.flatMap { library.demos.firstIndex(of: $0) } ?? -1
-    return unsolvedExercises.first { (library.demos.firstIndex(of: $0) ?? 0) > currentIndex }
+    let currentIndex = openExercise.flatMap { scenarioLibrary.demos.firstIndex(of: $0) } ?? -1
+    return unsolvedExercises.first {
+      (scenarioLibrary.demos.firstIndex(of: $0) ?? 0) > currentIndex
+    }
       ?? unsolvedExercises.first
   }
 
@@ -71,9 +73,10 @@ extension Model {
   ///
   /// If an exercise is open, also marks it as solved. Does nothing for an ungraded assignment.
   mutating func recordSolvedTask(_ attempt: Attempt) {
-    guard attempt.assignment.isTask else { return }
+    guard attempt.assignment.isGraded else { return }
     if let openExercise {
-      library.solvedExercises.recordSolution(openExercise.name, commands: attempt.commands.count)
+      scenarioLibrary.solvedExercises.recordSolution(
+        openExercise.name, commands: attempt.commands.count)
     }
     notice = Notice(
       "solved with \(pluralised(attempt.commands.count, "command")) (\(shortestSolutionText(attempt.assignment)))"
@@ -86,7 +89,7 @@ extension Model {
     if exercises.isEmpty { return "" }
     if nextExercise == nil { return "; you have solved every exercise" }
     let solvedCount: Int = exercises.count {
-      library.solvedExercises.fewestCommands(for: $0) != nil
+      scenarioLibrary.solvedExercises.fewestCommands(for: $0) != nil
     }
     return "; \(solvedCount) of \(exercises.count) exercises solved; \(hint(.nextExercise))"
   }
@@ -100,7 +103,8 @@ extension Model {
 
   /// Shows the reference solution, but only once the user has solved the task.
   mutating func showSolution() {
-    guard let attempt = lesson?.attempt?.attempt, !attempt.assignment.solution.isEmpty else {
+    guard let attempt = lesson?.assignmentProgress?.attempt, !attempt.assignment.solution.isEmpty
+    else {
       return showError("there is nothing to solve here")
     }
     notice =
@@ -114,10 +118,10 @@ extension Model {
   /// On the Start tab, marks the selected exercise as unsolved without opening it.
   mutating func resetExercise() -> UpdateEffect {
     guard let exercise = tab == .start ? chosenExercise : openExercise else {
-      showError("no exercise is open; \(hint(.demos))")
+      showError("no exercise is open; \(hint(.openDemo))")
       return .none
     }
-    library.solvedExercises.markUnsolved(exercise.name)
+    scenarioLibrary.solvedExercises.markUnsolved(exercise.name)
     if tab == .start {
       notice = Notice("\(exercise.name) is now marked as unsolved")
       return .none

@@ -10,7 +10,7 @@ package struct Tour: Hashable, Sendable {
   /// The index in `instructionTexts` of the instruction being shown.
   package internal(set) var step = 0
   /// The simulation's step number and request count when the current instruction first appeared.
-  var initialCounters = Counters()
+  var initialProgress = SimulationProgress()
   /// Whether the tour must not advance automatically, because the user went back to a tour step
   /// that is already complete.
   var requiresManualAdvance = false
@@ -18,7 +18,7 @@ package struct Tour: Hashable, Sendable {
   /// How far the simulation has run.
   ///
   /// The tour watches these counts to detect that the user has followed an instruction.
-  struct Counters: Hashable, Sendable {
+  struct SimulationProgress: Hashable, Sendable {
     var step = 0
 
     var requestCount = 0
@@ -47,7 +47,7 @@ extension Model {
       )
     }
     (teachingAids.tour, cursor.tab, overlay) = (
-      Tour(initialCounters: currentTourCounters), .cluster, nil
+      Tour(initialProgress: simulationProgress), .cluster, nil
     )
   }
 
@@ -69,7 +69,7 @@ extension Model {
       endTour()
       return
     }
-    teachingAids.tour = Tour(step: step + distance, initialCounters: currentTourCounters)
+    teachingAids.tour = Tour(step: step + distance, initialProgress: simulationProgress)
     let isDone = isTourStepDone
     teachingAids.tour?.requiresManualAdvance = distance < 0 && isDone
   }
@@ -80,8 +80,8 @@ extension Model {
       "end of the tour; press S for demos, b for more faults, y for explanations, ? for help")
   }
 
-  private var currentTourCounters: Tour.Counters {
-    Tour.Counters(
+  private var simulationProgress: Tour.SimulationProgress {
+    Tour.SimulationProgress(
       step: history.step,
       requestCount: world.clients.reduce(0) { $0 + $1.lastTimestamp.number + $1.queue.count })
   }
@@ -89,11 +89,11 @@ extension Model {
   private var isTourStepDone: Bool {
     guard let tour = teachingAids.tour else { return false }
     return switch tour.step {
-    case 0: history.step > tour.initialCounters.step
-    case 1: tab == .network && history.step > tour.initialCounters.step
-    case 2: tab == .diagram && history.step > tour.initialCounters.step
+    case 0: history.step > tour.initialProgress.step
+    case 1: tab == .network && history.step > tour.initialProgress.step
+    case 2: tab == .diagram && history.step > tour.initialProgress.step
     case 3:
-      currentTourCounters.requestCount > tour.initialCounters.requestCount
+      simulationProgress.requestCount > tour.initialProgress.requestCount
         && cluster.replicas.contains(where: world.isCrashed)
 
     default: world.hasChangedView
@@ -102,7 +102,7 @@ extension Model {
 
   /// Advances the tour if the current step is complete and does not require a manual advance;
   /// called after every input.
-  mutating func refreshTour() {
+  mutating func advanceTourIfStepDone() {
     // Do not advance while an error is shown, so that the user can read it; Space still advances.
     guard teachingAids.tour != nil, notice?.isError != true, !isWorking else { return }
     guard isTourStepDone else {

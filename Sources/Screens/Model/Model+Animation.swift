@@ -17,7 +17,7 @@ struct PlaybackAnimation: Hashable, Sendable {
   let endsWithDelivery: Bool
   /// The step that playback has reached; the animation is stale if the history is at any other
   /// step.
-  var currentMoment: Moment
+  var historyPosition: Moment
   /// The completed fraction of the animation, from 0 to 1.
   var progress: Double = 0
 
@@ -81,16 +81,17 @@ extension Model {
       / animation.lengthInMicroseconds(at: preferences.speed)
     let isOver: Bool = animation.progress > 0.9999
     playback.animation = isOver ? nil : animation
-    let dueCount: Int =
+    let dueEventCount: Int =
       isOver
       ? animation.eventTimes.count
       : animation.eventTimes.dropLast().count { $0 <= animation.currentTime }
-    return animation.firstStep + dueCount - history.step
+    return animation.firstStep + dueEventCount - history.step
   }
 
   /// Discards a stale playback animation and plans the next one; called after every input.
   mutating func refreshPlaybackAnimation() {
-    if playback.animation?.currentMoment != moment(history.step) || playback.direction == .backwards
+    if playback.animation?.historyPosition != positionInHistory(ofStep: history.step)
+      || playback.direction == .backwards
       || preferences.speed.stepsPerTick > 1
     {
       playback.animation = nil
@@ -104,7 +105,7 @@ extension Model {
     playback.animation = PlaybackAnimation(
       firstStep: history.step, start: world.now, eventTimes: eventTimes,
       endsWithDelivery: lookaheadModel.history.recentEvents.last?.first?.kind.messageWithID != nil,
-      currentMoment: moment(history.step))
+      historyPosition: positionInHistory(ofStep: history.step))
   }
 
   mutating func animate(_ animation: StepAnimation) {

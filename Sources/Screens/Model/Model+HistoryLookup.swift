@@ -7,28 +7,36 @@ extension Model {
   /// Returns the position of `step` in the branching history.
   ///
   /// If several branches share the step, the position names the branch in which the step first ran.
-  func moment(_ step: Int) -> Moment { Moment(branch: history.owner(of: step), step: step) }
+  func positionInHistory(ofStep step: Int) -> Moment {
+    Moment(branch: history.owner(of: step), step: step)
+  }
 
   /// The current history position and simulation state.
   ///
   /// Save this before updating the model, and pass it to `updatePreviousWorld(_:)` afterwards. The
   /// copy is cheap, because it uses copy-on-write storage.
-  var stateSnapshot: (moment: Moment, world: World) { (moment(history.step), world) }
+  var stateSnapshot: (moment: Moment, world: World) {
+    (positionInHistory(ofStep: history.step), world)
+  }
 
   /// Caches the simulation state from one step earlier.
   ///
   /// If the user has just moved one step forward, `beforeUpdate` already holds that state. After
   /// any other move, the state is recomputed from the history.
-  mutating func updatePreviousWorld(_ start: (moment: Moment, world: World)) {
+  mutating func updatePreviousWorld(_ beforeUpdate: (moment: Moment, world: World)) {
     let step = history.step
     // Return early if the simulation has not moved. Compare the configuration and the time too,
     // because a newly opened simulation may be at the same step.
-    let hasSameConfiguration = start.world.configuration == world.configuration
-    if hasSameConfiguration, moment(step) == start.moment, start.world.now == world.now { return }
-    if hasSameConfiguration, step > 0, moment(step - 1) == start.moment {
-      lookups.previousWorld = start.world
+    let hasSameConfiguration = beforeUpdate.world.configuration == world.configuration
+    if hasSameConfiguration, positionInHistory(ofStep: step) == beforeUpdate.moment,
+      beforeUpdate.world.now == world.now
+    {
+      return
+    }
+    if hasSameConfiguration, step > 0, positionInHistory(ofStep: step - 1) == beforeUpdate.moment {
+      historyCache.previousWorld = beforeUpdate.world
     } else {
-      lookups.previousWorld = history.previousWorld
+      historyCache.previousWorld = history.previousWorld
     }
   }
 

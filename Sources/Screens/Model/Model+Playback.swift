@@ -49,9 +49,9 @@ extension Model {
     for _ in 0..<advanceFrame() {
       let step = history.step
       guard advance() else { return }
-      let currentMoment = moment(history.step)
-      playback.animation?.currentMoment = currentMoment
-      showPassedNote(from: step, to: history.step)
+      let historyPosition = positionInHistory(ofStep: history.step)
+      playback.animation?.historyPosition = historyPosition
+      showNoteBetweenSteps(from: step, to: history.step)
       if history.stoppedAt != nil {
         (playback.direction, playback.animation) = (nil, nil)
         reportBreakpoint()
@@ -61,7 +61,7 @@ extension Model {
         playback.direction = nil
         reportViolation()
       }
-      if lesson != nil, isAtStop { playback.direction = nil }
+      if lesson != nil, isAtLessonStop { playback.direction = nil }
       if playback.direction == nil { return }
     }
   }
@@ -75,13 +75,13 @@ extension Model {
   /// last.
   ///
   /// The text is stored in `notice`, so it stays on screen while playback continues.
-  private mutating func showPassedNote(from step: Int, to nextStep: Int) {
+  private mutating func showNoteBetweenSteps(from step: Int, to nextStep: Int) {
     let notes = history.notes(along: history.path(of: history.branch))
-    let passedNote =
+    let noteToShow =
       nextStep > step
       ? notes.last { step..<nextStep ~= $0.step }
       : notes.first { (nextStep + 1)..<(step + 1) ~= $0.step }
-    if let passedNote { notice = Notice("step \(passedNote.step): \"\(passedNote.text)\"") }
+    if let noteToShow { notice = Notice("step \(noteToShow.step): \"\(noteToShow.text)\"") }
   }
 
   private mutating func tickBackwards() {
@@ -93,7 +93,7 @@ extension Model {
     let breakpointHit = history.latestMoment(
       becoming: history.breakpoints, before: step, from: violationStep ?? earliestStep)
     history.seek(breakpointHit?.step ?? violationStep ?? earliestStep)
-    showPassedNote(from: step, to: history.step)
+    showNoteBetweenSteps(from: step, to: history.step)
     if let breakpointHit {
       playback.direction = nil
       notice = Notice("stopped at a breakpoint: \(breakpointHit.condition.text)")

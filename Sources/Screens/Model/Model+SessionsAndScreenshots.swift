@@ -17,7 +17,7 @@ extension Model {
   /// A one-line report appears as a status message, and a longer one opens a window.
   package mutating func show(report lines: [String]) {
     if lines.count > 1 {
-      window = TextWindow(title: "About this session", lines: lines, isReport: true)
+      window = TextWindow(title: "About this session", lines: lines, linesAreParagraphs: true)
     } else if let line = lines.first {
       notice = Notice(line + (notice.map { "; " + $0.text } ?? ""))
     }
@@ -33,7 +33,7 @@ extension Model {
   ///     key names in it are adapted to the user's key bindings.
   package mutating func showFileError(_ text: String, isQuoting: Bool = false) {
     if isPromptOpen {
-      prompt.rejection = text
+      prompt.rejectionReason = text
     } else {
       notice = Notice(error: text, quotesUserInput: isQuoting)
     }
@@ -42,24 +42,24 @@ extension Model {
   /// Replaces the history and the lesson, and keeps the display preferences.
   package mutating func open(_ history: History, _ lesson: Lesson?) {
     var model: Model = Model(history: history, lesson: lesson)
-    (model.preferences, model.display, model.library) = (
-      preferences, display.persistentSettings, library
+    (model.preferences, model.display, model.scenarioLibrary) = (
+      preferences, display.copyForNewScenario, scenarioLibrary
     )
-    model.library.openFilePath = nil
-    model.pending = WorkQueue(
-      runsWorkInSlices: pending.runsWorkInSlices,
-      isInterruptRequested: pending.isInterruptRequested,
-      pastedLines: pending.pastedLines, completedStepCount: pending.completedStepCount)
+    model.scenarioLibrary.openFilePath = nil
+    model.workQueue = WorkQueue(
+      runsWorkInSlices: workQueue.runsWorkInSlices,
+      isInterruptRequested: workQueue.isInterruptRequested,
+      pastedLines: workQueue.pastedLines, completedStepCount: workQueue.completedStepCount)
     self = model
   }
 
   /// The path of the open file; nil for a new cluster.
   ///
   /// Setting it also selects the file on the Start tab.
-  package var openFile: String? {
-    get { library.openFilePath }
+  package var openFilePath: String? {
+    get { scenarioLibrary.openFilePath }
     set {
-      library.openFilePath = newValue
+      scenarioLibrary.openFilePath = newValue
       update(StartTab.self) { $0.select(demoAt: newValue, in: $1.scene) }
     }
   }
@@ -72,12 +72,12 @@ extension Model {
     case .export(let path, let options): return .export(path, options)
     case .load(let path, let line): return .load(path, toLine: line)
     case .world(let configuration): return .startCluster(configuration)
-    case .openAgain: return openFile.map { .open($0) } ?? .startCluster(world.configuration)
+    case .openAgain: return openFilePath.map { .open($0) } ?? .startCluster(world.configuration)
     case .open(let name):
       let typedName: String = name.lowercased()
       let demo: DemoFile? =
-        library.demos.first { $0.name.lowercased() == typedName }
-        ?? library.demos.first { $0.name == RenamedDemos.currentName(for: typedName) }
+        scenarioLibrary.demos.first { $0.name.lowercased() == typedName }
+        ?? scenarioLibrary.demos.first { $0.name == RenamedDemos.currentName(for: typedName) }
       return .open(demo?.path ?? name)
     }
   }
@@ -101,23 +101,23 @@ extension Model {
   /// Plays the lesson up to a given pause, and returns the error message if playing fails.
   ///
   /// `pauseNumber` counts from 1; nil plays the lesson to its end.
-  package mutating func playLesson(to stop: Int? = nil) -> String? {
-    while let lesson, !lesson.isOver, lesson.reachedStops.count < stop ?? .max {
+  package mutating func playLesson(to stopNumber: Int? = nil) -> String? {
+    while let lesson, !lesson.isOver, lesson.reachedStops.count < stopNumber ?? .max {
       _ = update(.key(.character(" ")))
       if let notice, notice.isError { return notice.text }
     }
-    guard let stop, let lesson, lesson.reachedStops.indices.contains(stop - 1),
-      lesson.lastPassedStop(in: history) != stop - 1
+    guard let stopNumber, let lesson, lesson.reachedStops.indices.contains(stopNumber - 1),
+      lesson.latestStopIndex(in: history) != stopNumber - 1
     else { return nil }
     goTo(step: 0)
-    for _ in 0..<stop { _ = update(.key(.character(" "))) }
+    for _ in 0..<stopNumber { _ = update(.key(.character(" "))) }
     return notice.flatMap { $0.isError ? $0.text : nil }
   }
 
   /// Moves to a step of the current branch.
   package mutating func goTo(step: Int) {
     let stateBeforeMove = stateSnapshot
-    performTimeCommand(.goTo(step: step, branch: nil))
+    performHistoryCommand(.goTo(step: step, branch: nil))
     updatePreviousWorld(stateBeforeMove)
   }
 
@@ -135,6 +135,6 @@ extension Model {
 
   /// The file name of a screenshot without its extension, such as `pbftscope-main-57-ladder`.
   package var screenshotName: String {
-    "pbftscope-\(history.branches[history.branch].name)-\(history.step)-\(tab.typedTitle)"
+    "pbftscope-\(history.branches[history.branch].name)-\(history.step)-\(tab.hyphenatedTitle)"
   }
 }

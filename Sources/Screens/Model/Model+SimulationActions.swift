@@ -7,7 +7,7 @@ extension Model {
   /// Performs a command on the simulation and shows the outcome in an on-screen notice.
   @discardableResult
   mutating func performCommand(_ command: Command, explaining explanation: String? = nil) -> Bool {
-    finish(PendingWork(command, explaining: explanation, in: history))
+    runToCompletion(PendingWork(command, explaining: explanation, in: history))
   }
 
   /// Performs the commands atomically: if one is rejected, none takes effect.
@@ -21,16 +21,18 @@ extension Model {
       notice = updatedModel.notice
       return false
     }
-    let work: PendingWork = PendingWork(commands[0], in: history)
+    let pendingWork: PendingWork = PendingWork(commands[0], in: history)
     self = updatedModel
-    playback.undoLog.record(from: work.startStep, in: history)
-    report(commands.summary, explanation, work)
+    playback.undoLog.record(from: pendingWork.startStep, in: history)
+    showCommandNotice(commands.summary, explanation, pendingWork)
     return true
   }
 
   /// Shows a notice that names the commands performed, and says whether they created or reused a
   /// branch.
-  mutating func report(_ commandsText: String, _ explanation: String?, _ work: PendingWork) {
+  mutating func showCommandNotice(
+    _ commandsText: String, _ explanation: String?, _ work: PendingWork
+  ) {
     var text: String = commandsText
     if history.branches.count > work.initialBranchCount {
       text += " (on a new branch, keeping the old one; \(otherBranchesHint))"
@@ -56,7 +58,7 @@ extension Model {
   }
 
   /// Starts or stops sending client requests automatically every 300 ms.
-  mutating func toggleLoad() {
+  mutating func toggleAutomaticRequests() {
     performCommand(.load(every: world.loadInterval == nil ? .milliseconds(300) : nil))
   }
 }

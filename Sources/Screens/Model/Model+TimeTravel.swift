@@ -10,20 +10,20 @@ extension Model {
   ///
   /// Returns false, and shows the reason, if the command fails.
   @discardableResult
-  mutating func performTimeCommand(_ command: TimeCommand) -> Bool {
-    finish(PendingWork(command, in: history))
+  mutating func performHistoryCommand(_ command: TimeCommand) -> Bool {
+    runToCompletion(PendingWork(command, in: history))
   }
 
   /// Shows the result of a command that navigates or annotates the history.
   ///
   /// Deleting a branch renumbers the other branches, so this also updates the branch indices that
   /// the lesson and the Timeline tab hold.
-  mutating func reportTimeCommand(_ command: TimeCommand, _ work: PendingWork) {
+  mutating func reportHistoryCommand(_ command: TimeCommand, _ work: PendingWork) {
     if case .forget = command {
       teachingAids.lesson?.updateBranchIndices(work.initialBranchNames, toMatch: history)
       tabs[TimelineTab.self].updateBranchIndices(work.initialBranchNames, toMatch: history)
     }
-    if case .note(let text) = command, let note = work.initialNote, !text.isEmpty {
+    if case .note(let text) = command, let note = work.noteAtStartStep, !text.isEmpty {
       notice = Notice("replaced the note \"\(note)\"")
     } else if let text = confirmation(command) {
       notice = Notice(text)
@@ -78,7 +78,7 @@ extension Model {
   /// The message shown when no events are pending, with a hint on how to continue.
   var noPendingEventsMessage: String {
     lesson.map { !$0.isOver } == true
-      ? "no events are pending; \(hint(.nextStop))"
+      ? "no events are pending; \(hint(.nextLessonStop))"
       : "no events are pending; \(hint(.request))"
   }
 
@@ -86,10 +86,10 @@ extension Model {
   ///
   /// The user seldom wants to revisit earlier steps. If that step does not precede the current one
   /// on this branch, this goes to step 0.
-  mutating func goToOpeningStep() {
-    let (branch, step) = playback.openedAt
+  mutating func goToFirstShownStep() {
+    let (branch, step) = playback.initialPosition
     if history.step > step, history.branches[history.owner(of: step)].id == branch, step > 0 {
-      performTimeCommand(.goTo(step: step, branch: nil))
+      performHistoryCommand(.goTo(step: step, branch: nil))
       notice = Notice("the simulation opened at this step; press Home again for step 0")
     } else {
       goToStart()
@@ -98,7 +98,7 @@ extension Model {
 
   mutating func goToStart() {
     if history.step == 0 { showError("already at the first step") }
-    performTimeCommand(.goTo(step: 0, branch: nil))
+    performHistoryCommand(.goTo(step: 0, branch: nil))
   }
 
   mutating func goToEnd() {
@@ -106,7 +106,7 @@ extension Model {
     guard history.step < history.end else {
       return showError("this is the last step simulated so far; \(hint(.continueStepping))")
     }
-    performTimeCommand(.goTo(step: nil, branch: nil))
+    performHistoryCommand(.goTo(step: nil, branch: nil))
   }
 
   mutating func goToNextBranch() {
@@ -115,13 +115,13 @@ extension Model {
       return showError(
         "there is only one branch; go back and do something different to create another")
     }
-    go(to: (history.branch + 1) % history.branches.count)
+    goToBranch(at: (history.branch + 1) % history.branches.count)
   }
 
   /// Moves to the end of a branch and shows the branch's name.
-  mutating func go(to branch: Int) {
+  mutating func goToBranch(at branch: Int) {
     let name = history.branches[branch].name
-    guard performTimeCommand(.goTo(step: nil, branch: name)) else { return }
+    guard performHistoryCommand(.goTo(step: nil, branch: name)) else { return }
     notice = Notice("\(name): branch \(branch + 1) of \(history.branches.count)")
   }
 
@@ -149,19 +149,19 @@ extension Model {
   }
 
   /// Moves to the step under the mouse pointer while the timeline bar is dragged.
-  mutating func scrub(to position: Position) {
+  mutating func dragTimeline(to position: Position) {
     guard display.meetsMinimumSize else { return }
-    let row: TimelineRowDrawing = TimelineRowDrawing(scene: Scene(self))
-    let barRegion = row.timelineRowLayout(ScreenLayout(display.size).timeline).bar
-    let step = row.timelineBar(barRegion).step(at: position.x - barRegion.x)
-    if step != history.step { performTimeCommand(.goTo(step: step, branch: nil)) }
+    let timelineRow: TimelineRowDrawing = TimelineRowDrawing(scene: Scene(self))
+    let barRegion = timelineRow.timelineRowLayout(ScreenLayout(display.size).timeline).bar
+    let step = timelineRow.timelineBar(barRegion).step(at: position.x - barRegion.x)
+    if step != history.step { performHistoryCommand(.goTo(step: step, branch: nil)) }
   }
 
   /// The timeline bar as it is drawn; an 80-column screen is assumed until the size is known.
   private var bar: TimelineBar {
     let size: Size = display.size.isEmpty ? Size(columns: 80, rows: 24) : display.size
-    let row: TimelineRowDrawing = TimelineRowDrawing(scene: Scene(self))
-    return row.timelineBar(row.timelineRowLayout(ScreenLayout(size).timeline).bar)
+    let timelineRow: TimelineRowDrawing = TimelineRowDrawing(scene: Scene(self))
+    return timelineRow.timelineBar(timelineRow.timelineRowLayout(ScreenLayout(size).timeline).bar)
   }
 }
 
@@ -171,7 +171,7 @@ extension Model {
   /// The most events and simulated time that one key press may skip.
   ///
   /// Routine events, such as STATUS messages, can go on for ever, so skipping them needs a limit.
-  private static let skipLimit: (events: Int, time: Duration) = (600, .seconds(10))
+  private static let eventSkippingLimit: (events: Int, time: Duration) = (600, .seconds(10))
 
   mutating func stepForward() {
     isRunning = false
@@ -194,8 +194,9 @@ extension Model {
     let animation: StepAnimation = StepAnimation(from: self)
     let previousStep: Int = max(history.step - 1, 0)
     let targetStep: Int = history.lastSignificantStep(
-      in: max(previousStep - Self.skipLimit.events, 0)...previousStep, isStop: mustStopSkipping)
-    guard performTimeCommand(.back(previousStep - targetStep + 1)) else { return }
+      in: max(previousStep - Self.eventSkippingLimit.events, 0)...previousStep,
+      isStop: mustStopSkipping)
+    guard performHistoryCommand(.back(previousStep - targetStep + 1)) else { return }
     playback.skippedEventCount = previousStep - targetStep
     animate(animation)
   }
@@ -205,12 +206,13 @@ extension Model {
   ///
   /// It stops early at a breakpoint, at `eventSkippingLimit`, or where `mustStopSkipping` is true.
   mutating func advancePastRoutineEvents() -> [Instant] {
-    let deadline: Instant = world.now + Self.skipLimit.time
+    let deadline: Instant = world.now + Self.eventSkippingLimit.time
     var times: [Instant] = []
     while advance() {
       times.append(world.now)
-      guard history.isAfterHousekeeping, history.stoppedAt == nil, !mustStopSkipping(history.step),
-        times.count <= Self.skipLimit.events, world.now < deadline,
+      guard history.isCurrentStepHousekeeping, history.stoppedAt == nil,
+        !mustStopSkipping(history.step),
+        times.count <= Self.eventSkippingLimit.events, world.now < deadline,
         history.step < history.end || world.nextEvent != nil
       else { break }
     }

@@ -58,12 +58,12 @@ extension Model {
   /// If the next recorded step is a command, the run is replayed without it. Otherwise a window
   /// lists the earlier faults, if any, so that the user can pick one to remove.
   mutating func retractCommandOrListFaults() {
-    guard upcomingCommand == nil else { return beginSearch(.retract(step: nil)) }
-    let faults: [PastFault] = history.faults.reversed()
+    guard upcomingCommand == nil else { return beginSearch(.replayWithoutCommand(step: nil)) }
+    let faults: [InjectedFault] = history.faults.reversed()
     guard !faults.isEmpty else {
       return showError("there is no fault to take back on this branch")
     }
-    (window, isRunning) = (RetractionWindow(faults: faults), false)
+    (window, isRunning) = (UndoFaultWindow(faults: faults), false)
   }
 
   /// Opens or closes the Why window, which explains a replica's progress.
@@ -78,18 +78,18 @@ extension Model {
       notice = Notice("\(replica) has crashed, so the window shows \(runningReplica)")
       cursor.replica = runningReplica
     }
-    window = WhyWindow(cell: initialWhyCell)
+    window = WhyWindow(cell: initialPhaseToExplain)
   }
 
   /// The sequence number and phase that a newly opened `WhyWindow` explains.
   ///
   /// The sequence number under the cursor is preferred, unless it is out of range for the selected
   /// replica.
-  private var initialWhyCell: WhyCell {
+  private var initialPhaseToExplain: PhaseGridCell {
     if let n = cursor.sequence, world.queryableSequences(at: replica).contains(n.number) {
-      return WhyCell(n, at: replica, in: world)
+      return PhaseGridCell(n, at: replica, in: world)
     }
-    return WhyCell(for: replica, in: world)
+    return PhaseGridCell(for: replica, in: world)
   }
 
   /// Opens the Values window, which lists the selected replica's variables.
@@ -100,7 +100,7 @@ extension Model {
     let n: SequenceNumber? = (window as? WhyWindow)?.cell.sequence ?? cursor.sequence
     let expressions: [WatchExpression] = ValuesWindow.expressions(of: replica, in: world)
     window = ValuesWindow(
-      choice: expressions.firstIndex { $0.quantity == n.map { .phase($0) } } ?? 0)
+      selectedItemIndex: expressions.firstIndex { $0.quantity == n.map { .phase($0) } } ?? 0)
   }
 
   /// Opens or closes a window that compares the current branch with another.

@@ -10,25 +10,25 @@ extension Model {
     guard tab != .start else { return showError("the Start tab cannot be zoomed") }
     display.isZoomed.toggle()
     guard display.isZoomed else { return }
-    let zoomedName =
+    let paneDescription =
       tab != .cluster
       ? "the \(tab.title) tab"
       : cursor.focus == .messages ? "the messages" : "\(replica)"
-    notice = Notice("zoomed in on \(zoomedName); press z or Esc to go back")
+    notice = Notice("zoomed in on \(paneDescription); press z or Esc to go back")
   }
 
   /// Switches big mode, the enlarged layout for projectors, on or off.
-  mutating func setLargeDisplay(_ isLarge: Bool) {
-    guard display.wantsLargeDisplay != isLarge else {
+  mutating func setBigMode(_ isBigMode: Bool) {
+    guard display.wantsBigMode != isBigMode else {
       return showError(
-        isLarge
+        isBigMode
           ? "the display is already large; press - for the normal display"
-          : display.fitsOnlyLargeDisplay
+          : display.isBigModeForced
             ? "the normal display needs a terminal of at least \(Screens.minimumScreenSize.columns)x\(Screens.minimumScreenSize.rows)"
             : "the display is already at normal size; press + for the large display")
     }
-    display.wantsLargeDisplay = isLarge
+    display.wantsBigMode = isBigMode
     notice = Notice(
-      display.wantsLargeDisplay ? "large display; press - to go back" : "normal display")
+      display.wantsBigMode ? "large display; press - to go back" : "normal display")
   }
 }

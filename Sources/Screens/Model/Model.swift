@@ -10,13 +10,13 @@ package struct Model: SharedState, Sendable {
   package internal(set) var playback: Playback
   @CopyOnWrite package var preferences: Preferences
   package var display: Display = Display()
-  package internal(set) var cursor: Cursor = Cursor()
+  package internal(set) var cursor: ScreenSelection = ScreenSelection()
   package internal(set) var teachingAids: TeachingAids
   /// The scenarios that can be opened, and the one that is open.
-  package var library: Library = Library()
+  package var scenarioLibrary: ScenarioLibrary = ScenarioLibrary()
   /// The cached results of scanning the history.
-  @CopyOnWrite package internal(set) var lookups: Lookups = Lookups()
-  package var pending: WorkQueue = WorkQueue()
+  @CopyOnWrite package internal(set) var historyCache: HistoryLookupCache = HistoryLookupCache()
+  package var workQueue: WorkQueue = WorkQueue()
   var tabs: Tabs = Tabs()
   var overlay: Overlay?
   package internal(set) var prompt: Prompt = Prompt()
@@ -28,10 +28,10 @@ package struct Model: SharedState, Sendable {
   ) {
     self.history = history
     playback = Playback(
-      openedAt: (history.branches[history.owner(of: history.step)].id, history.step))
+      initialPosition: (history.branches[history.owner(of: history.step)].id, history.step))
     preferences = Preferences(theme: theme, glyphs: glyphs)
     teachingAids = TeachingAids(lesson: lesson)
-    lookups.previousWorld = history.previousWorld
+    historyCache.previousWorld = history.previousWorld
     if comparesProtocols { cursor.tab = .compare }
   }
 
@@ -51,5 +51,7 @@ package struct Model: SharedState, Sendable {
   }
 
   /// Whether data for the screen is still being collected from the simulation history.
-  package var isScanningHistory: Bool { lookups.scannedStep != nil || tabs[tab].isScanningHistory }
+  package var isScanningHistory: Bool {
+    historyCache.slowestScanStep != nil || tabs[tab].isScanningHistory
+  }
 }

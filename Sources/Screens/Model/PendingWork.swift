@@ -13,12 +13,12 @@ struct PendingWork: Sendable {
     case command(Command, explanation: String?)
     case time(TimeCommand)
     /// The simulation runs forwards until a breakpoint's condition becomes true.
-    case breakpoint
+    case runToBreakpoint
     /// One line of a lesson's script is running.
     case lesson(LessonSegment)
     /// The steps that a lesson has just run are replayed, to check whether they hit one of the
     /// user's breakpoints.
-    case userBreakpoint
+    case lessonBreakpointCheck
   }
 
   let origin: Origin
@@ -31,7 +31,7 @@ struct PendingWork: Sendable {
   let (initialBranchCount, initialStepCount, startedInPast): (Int, Int, Bool)
   let startStep: Int
   let initialBranchNames: [String]
-  let initialNote: String?
+  let noteAtStartStep: String?
 
   init(_ origin: Origin, _ resumableOperation: ResumableOperation, in history: History) {
     self.origin = origin
@@ -40,7 +40,7 @@ struct PendingWork: Sendable {
     startStep = history.step
     startedInPast = history.step < history.end
     initialBranchNames = history.branches.map(\.name)
-    initialNote = history.note(at: history.step)
+    noteAtStartStep = history.note(at: history.step)
   }
 
   init(_ command: Command, explaining explanation: String? = nil, in history: History) {
@@ -68,14 +68,14 @@ extension Model {
 
   /// Whether a long operation is in progress; ``proceed(until:clock:)`` continues it.
   package var isWorking: Bool {
-    pending.work != nil || pending.search != nil || pending.pastedLines != nil
+    workQueue.work != nil || workQueue.search != nil || workQueue.pastedLines != nil
   }
 
   /// Makes `work` the pending work and starts to run it; returns false on an error.
   @discardableResult
   mutating func begin(_ work: PendingWork) -> Bool {
-    pending.work = work
-    return beginWork()
+    workQueue.work = work
+    return startPendingWork()
   }
 
   /// Starts to run the pending work; returns false on an error.
@@ -83,14 +83,14 @@ extension Model {
   /// If `pending.runsWorkInSlices` is true, only the first steps run now. Otherwise the work runs
   /// until it ends or is interrupted.
   @discardableResult
-  mutating func beginWork() -> Bool {
+  mutating func startPendingWork() -> Bool {
     isRunning = false
-    if pending.pastedLines == nil { pending.completedStepCount = 0 }
+    if workQueue.pastedLines == nil { workQueue.completedStepCount = 0 }
     repeat {
       if !continueWork(for: Self.stepsInFirstSlice) { return false }
-      if pending.runsWorkInSlices { return true }
-      if pending.work != nil, pending.isInterruptRequested() { stopWorking() }
-    } while pending.work != nil
+      if workQueue.runsWorkInSlices { return true }
+      if workQueue.work != nil, workQueue.isInterruptRequested() { stopWorking() }
+    } while workQueue.work != nil
     return true
   }
 
@@ -104,32 +104,32 @@ extension Model {
   }
 
   /// Runs short work, such as a jump to a step, to completion; returns false on an error.
-  mutating func finish(_ work: PendingWork) -> Bool {
+  mutating func runToCompletion(_ work: PendingWork) -> Bool {
     isRunning = false
-    pending.work = work
+    workQueue.work = work
     return continueWork(for: .max)
   }
 
   /// Continues the pending work for at most `steps` steps; returns false if it ends with an error.
   private mutating func continueWork(for steps: Int) -> Bool {
     var remainingSteps = steps
-    while var work = pending.work, remainingSteps > 0 {
+    while var work = workQueue.work, remainingSteps > 0 {
       // Drop the stored work first, so that updating the local value does not trigger
       // copy-on-write.
-      pending.work = nil
+      workQueue.work = nil
       let remainingBefore = remainingSteps
       do throws(CommandError) {
         let isDone = try work.resumableOperation.proceed(in: &history, for: &remainingSteps)
-        pending.completedStepCount += remainingBefore - remainingSteps
+        workQueue.completedStepCount += remainingBefore - remainingSteps
         guard isDone else {
-          pending.work = work
+          workQueue.work = work
           return true
         }
       } catch {
         guard handleError(error, of: work) else { return false }
         continue
       }
-      conclude(work)
+      handleCompletion(work)
     }
     return true
   }
@@ -137,24 +137,24 @@ extension Model {
   /// Shows the result of finished work, or continues the lesson.
   ///
   /// A command that changes or advances the simulation is also recorded in the undo log.
-  private mutating func conclude(_ work: PendingWork) {
+  private mutating func handleCompletion(_ work: PendingWork) {
     switch work.origin {
     case .command, .time(.forward), .time(.next):
       playback.undoLog.record(from: work.startStep, in: history)
     default: break
     }
     switch work.origin {
-    case .command(let command, let explanation): report(command.text, explanation, work)
-    case .time(let command): reportTimeCommand(command, work)
-    case .breakpoint: reportBreakpoint()
+    case .command(let command, let explanation): showCommandNotice(command.text, explanation, work)
+    case .time(let command): reportHistoryCommand(command, work)
+    case .runToBreakpoint: reportBreakpoint()
     case .lesson(let segment):
       if history.branches.count < work.initialBranchCount {
         teachingAids.lesson?.updateBranchIndices(work.initialBranchNames, toMatch: history)
       }
       continueSegment(segment)
-    case .userBreakpoint:
+    case .lessonBreakpointCheck:
       reportBreakpoint()
-      reportLessonBranch()
+      showNoticeIfLessonBranched()
     }
     if work.wasTypedAtPrompt { overlay = nil }
   }
@@ -164,14 +164,14 @@ extension Model {
   /// A lesson continues despite errors.
   private mutating func handleError(_ error: CommandError, of work: PendingWork) -> Bool {
     if case .lesson(var segment) = work.origin {
-      recordProblem(error.description + missedConditionExplanation(segment), on: &segment)
+      recordProblem(error.description + unmetConditionExplanation(segment), on: &segment)
       continueSegment(segment)
       return true
     }
     showError(error.description)
     if work.wasTypedAtPrompt {
       overlay = .prompt
-      prompt.rejection = error.description
+      prompt.rejectionReason = error.description
     }
     return false
   }
@@ -185,27 +185,27 @@ extension Model {
   package mutating func proceed(until limit: Duration, clock: () -> Duration) -> UpdateEffect {
     guard isWorking else { return .none }
     var previousState = stateSnapshot
-    if pending.search != nil {
-      repeat { continueSearch(at: clock()) } while pending.search != nil && clock() < limit
+    if workQueue.search != nil {
+      repeat { continueSearch(at: clock()) } while workQueue.search != nil && clock() < limit
       showSearchProgress()
       refreshDerivedState(previousState)
       return .none
     }
     var effect = UpdateEffect.none
     repeat {
-      effect = pending.work == nil ? runPastedLines() : .none
+      effect = workQueue.work == nil ? runPastedLines() : .none
       if effect == .none { _ = continueWork(for: Self.stepsPerSlice) }
-    } while isWorking && pending.search == nil && effect == .none && clock() < limit
+    } while isWorking && workQueue.search == nil && effect == .none && clock() < limit
     if isWorking, effect == .none {
       // Take a snapshot and run one more step, so that the screen highlights only that step's
       // changes.
       previousState = self.stateSnapshot
       _ = continueWork(for: 1)
     }
-    pending.progress = isWorking && effect == .none ? Notice(progressText(after: clock())) : nil
+    workQueue.progress = isWorking && effect == .none ? Notice(progressText(after: clock())) : nil
     // Close the prompt while a command runs. Leave it open between pasted lines, because it may be
     // showing the previous line's error.
-    if pending.progress != nil, pending.work != nil { overlay = nil }
+    if workQueue.progress != nil, workQueue.work != nil { overlay = nil }
     refreshDerivedState(previousState)
     return effect
   }
@@ -214,7 +214,7 @@ extension Model {
   /// discarded.
   ///
   /// Returns nil for input that must be handled as usual, such as a resize or a request to quit.
-  mutating func handleWhileWorking(_ input: Input) -> UpdateEffect? {
+  mutating func handleInputWhileBusy(_ input: Input) -> UpdateEffect? {
     switch input {
     // A terminal delivers Ctrl-C as an interrupt signal.
     case .key(.escape), .key(.control("c")), .quit(.interrupt): stopWorking()
@@ -225,10 +225,10 @@ extension Model {
   }
 
   private mutating func stopWorking() {
-    pending.progress = nil
+    workQueue.progress = nil
     stopSearch()
-    if let work = pending.work {
-      pending.work = nil
+    if let work = workQueue.work {
+      workQueue.work = nil
       notice = Notice(stop(work))
     }
     cancelPastedLines()
@@ -240,8 +240,8 @@ extension Model {
     case .lesson(let segment):
       cancelSegment(segment)
       return "interrupted before the lesson's next stop; \(hint(.retry))"
-    case .userBreakpoint: return "stopped at \(stepAndTimeText); \(hint(.continueToStop))"
-    case .breakpoint, .command, .time:
+    case .lessonBreakpointCheck: return "stopped at \(stepAndTimeText); \(hint(.continueToStop))"
+    case .runToBreakpoint, .command, .time:
       switch work.resumableOperation.goal {
       case .past: return "stopped searching backwards; now at \(stepAndTimeText)"
       case .future: return "stopped searching forwards; now at \(stepAndTimeText)"
@@ -276,8 +276,8 @@ extension Model {
   ///
   /// An example is `running: step 120,344, 31.20 of 99,999 s, 21,000 steps/s; Esc stops`.
   private func progressText(after time: Duration) -> String {
-    var text = pending.pastedLines.map { "line \($0.enteredCount) of \($0.count): " } ?? ""
-    switch pending.work?.resumableOperation.goal {
+    var text = workQueue.pastedLines.map { "line \($0.submittedLineCount) of \($0.count): " } ?? ""
+    switch workQueue.work?.resumableOperation.goal {
     case .past(let step): text += "searching backwards: step \(step.withThousandsSeparators)"
     case .future(let step): text += "searching forwards: step \(step.withThousandsSeparators)"
     case .time(let end):
@@ -287,7 +287,7 @@ extension Model {
       text += "running: \(stepAndTimeText), up to step \(lastStep.withThousandsSeparators)"
     case nil: text += "running: \(stepAndTimeText)"
     }
-    let stepsPerSecond = pending.completedStepCount * 1_000 / max(time.microseconds / 1_000, 1)
+    let stepsPerSecond = workQueue.completedStepCount * 1_000 / max(time.microseconds / 1_000, 1)
     return text + ", \(stepsPerSecond.withThousandsSeparators) steps/s; Esc stops"
   }
 }

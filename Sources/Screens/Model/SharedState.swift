@@ -11,10 +11,10 @@ package protocol SharedState {
   var playback: Playback { get }
   var preferences: Preferences { get }
   var display: Display { get }
-  var cursor: Cursor { get }
+  var cursor: ScreenSelection { get }
   var teachingAids: TeachingAids { get }
-  var library: Library { get }
-  var lookups: Lookups { get }
+  var scenarioLibrary: ScenarioLibrary { get }
+  var historyCache: HistoryLookupCache { get }
 }
 
 extension SharedState {
@@ -25,7 +25,7 @@ extension SharedState {
   var lesson: Lesson? { teachingAids.lesson }
   var isRunning: Bool { playback.direction != nil }
   /// The number of replicas, including any that are not members of the current configuration.
-  var machineCount: Int { world.settings.machineCount }
+  var totalReplicaCount: Int { world.settings.machineCount }
 
   /// Whether the open scenario compares several protocols side by side.
   var comparesProtocols: Bool { lesson?.scenario.otherProtocols.isEmpty == false }
@@ -47,35 +47,36 @@ extension SharedState {
   /// Whether the user is attempting an exercise, in which the number of commands counts.
   ///
   /// If so, each keyboard shortcut issues as few commands as it can.
-  var countsCommands: Bool { lesson?.attempt?.attempt.assignment.isTask == true }
+  var isCountingCommands: Bool { lesson?.assignmentProgress?.attempt.assignment.isGraded == true }
 
   /// Whether the user is working on an unsolved exercise in the full-screen interface.
   ///
   /// If so, the space bar starts and pauses playback. The line-based `--plain` mode has no
   /// playback.
-  var isSolvingExercise: Bool { !display.isPlainMode && hasOpenTask }
+  var isSolvingExercise: Bool { !display.isPlainMode && hasUnsolvedExercise }
 
   /// Whether an unsolved exercise is open, in which case on-screen hints must not suggest commands.
-  var hasOpenTask: Bool {
-    lesson?.attempt.map { $0.attempt.assignment.isTask && !$0.attempt.isSolved } == true
+  var hasUnsolvedExercise: Bool {
+    lesson?.assignmentProgress.map { $0.attempt.assignment.isGraded && !$0.attempt.isSolved }
+      == true
   }
 
   /// The quiz or lesson question on the screen, if there is one.
   package var activeQuestion: ActiveQuestion? {
     if let quizSession = teachingAids.quizSession { return quizSession.activeQuestion }
-    guard let lesson, let stop = lesson.lastPassedStop(in: history) else { return nil }
-    return lesson.activeQuestion(at: stop)
+    guard let lesson, let lastStop = lesson.latestStopIndex(in: history) else { return nil }
+    return lesson.activeQuestion(at: lastStop)
   }
 
   /// The items that the lesson highlights at its current pause.
   var highlightTargets: [HighlightTarget] {
-    guard let lesson, let stop = lesson.lastPassedStop(in: history),
-      let line = lesson.lineIndex(ofStop: stop)
+    guard let lesson, let lastStop = lesson.latestStopIndex(in: history),
+      let line = lesson.lineIndex(ofStop: lastStop)
     else { return [] }
-    return lesson.scenario.display(at: line).highlights
+    return lesson.scenario.displaySettings(at: line).highlights
   }
 
-  var plainFormatter: EventFormatter { EventFormatter(world) }
+  var exactTimeFormatter: EventFormatter { EventFormatter(world) }
 
   /// The IDs of the in-flight messages that the lesson highlights.
   var highlightedMessageIDs: [Int] {

@@ -6,7 +6,8 @@ extension World {
     switch action {
     case .showTab(let tab): isAvailable(tab)
     case .tour: supports(.generatedLessons)
-    case .watchExpressions, .compareBranches, .explainProgress, .showReplicaState, .zoom,
+    case .chooseVariableToWatch, .compareBranches, .explainProgress, .showReplicaState,
+      .togglePaneZoom,
       .enterBigMode:
       supports(.inspection)
     case .faultMenu, .equivocate, .silence: supports(.faultInjection)

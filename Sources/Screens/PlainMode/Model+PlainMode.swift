@@ -16,7 +16,7 @@ extension Model {
   ///
   /// Returns any action that the caller must carry out, such as saving a file or quitting.
   package mutating func handleLine(_ line: String, output: (String) -> Void) -> UpdateEffect {
-    func printLine(_ text: String) { output(text.escapingControls) }
+    func printLine(_ text: String) { output(text.escapingControlCharacters) }
     (overlay, notice, display.isPlainMode) = (nil, nil, true)
     guard line.utf8.count <= Self.maxLineLength else {
       output("the line has \(line.utf8.count) bytes, but the limit is \(Self.maxLineLength)")
@@ -24,13 +24,14 @@ extension Model {
     }
     // An empty line advances the lesson, but a comment or a Markdown code fence does nothing.
     guard !TextLines.isBlankOrComment(line) || line.allSatisfy(\.isWhitespace) else { return .none }
-    var line = Typography.tidied(line).replacing("\t", with: " ").escapingControls.trimmed
+    var line = TextNormalizer.normalized(line).replacing("\t", with: " ").escapingControlCharacters
+      .trimmed
     if isAnswerWithoutKeyword(line) { line = "answer \(line)" }
-    let startMoment: Moment = moment(history.step)
+    let startMoment: Moment = positionInHistory(ofStep: history.step)
     let effect: UpdateEffect = respond(to: line, printLine)
     overlay = nil
     printNotice(output)
-    if moment(history.step) != startMoment, upcomingCommand != nil {
+    if positionInHistory(ofStep: history.step) != startMoment, upcomingCommand != nil {
       plainModeModel.commentary.upcomingCommandTexts.forEach(printLine)
     }
     return effect
@@ -44,7 +45,7 @@ extension Model {
     // Commands such as `tab 2` and `tab next` do not name a tab, so translate them into standard
     // commands first.
     if PlainModeCommand(words) == .tab, let name = arguments.first, Tab(stableName: name) == nil,
-      let commands = interpretation(of: line)
+      let commands = informalCommands(in: line)
     {
       return executeAndPrint(interpreted: commands, printLine)
     }
@@ -54,9 +55,9 @@ extension Model {
     }
     if !world.isAvailable(query) {
       printLine(world.pbftOnlyMessage)
-    } else if let lines = query.answer(&self, arguments) {
+    } else if let lines = query.outputLines(&self, arguments) {
       lines.forEach(printLine)
-    } else if !arguments.isEmpty, let commands = interpretation(of: line) {
+    } else if !arguments.isEmpty, let commands = informalCommands(in: line) {
       return executeAndPrint(interpreted: commands, printLine)
     } else {
       printLine(
@@ -68,7 +69,7 @@ extension Model {
 
   private var validNamesText: String {
     let clients: String = world.clients.map(\.id.description).joined(separator: ", ")
-    return "valid names are R0 to R\(machineCount - 1), \(clients)"
+    return "valid names are R0 to R\(totalReplicaCount - 1), \(clients)"
   }
 
   /// Returns whether the line is a bare answer to the current quiz question, such as `3` instead of
@@ -79,7 +80,8 @@ extension Model {
   func isAnswerWithoutKeyword(_ line: String) -> Bool {
     guard let activeQuestion, !activeQuestion.isRevealed, !line.isEmpty else { return false }
     if Int(line) != nil { return true }
-    return activeQuestion.question.kind != .word && activeQuestion.question.kind != .digest
+    return activeQuestion.question.answerKind != .word
+      && activeQuestion.question.answerKind != .digest
       && PlainModeCommand([line]) == nil
       && (try? activeQuestion.question.studentAnswer(
         parsing: line, in: Vocabulary(world.configuration)))
@@ -91,16 +93,16 @@ extension Model {
 
   /// Prints and clears any pending status or error message, and any open multi-line report.
   package mutating func printNotice(_ output: (String) -> Void) {
-    if let notice { output(notice.text.escapingControls) }
+    if let notice { output(notice.text.escapingControlCharacters) }
     notice = nil
-    guard let report = window as? TextWindow, report.isReport else { return }
-    for line in report.lines { output(line.escapingControls) }
+    guard let report = window as? TextWindow, report.linesAreParagraphs else { return }
+    for line in report.lines { output(line.escapingControlCharacters) }
     overlay = nil
   }
 
   /// Prints the introductory lines that precede the first input.
   package func printGreeting(_ output: (String) -> Void) {
-    if let title = lesson?.scenario.title { output(title.escapingControls) }
+    if let title = lesson?.scenario.title { output(title.escapingControlCharacters) }
     if let lesson {
       output(
         "this lesson has \(pluralised(lesson.stopCount, "stop")); press Enter for the next stop")
@@ -129,14 +131,14 @@ extension Model {
   /// In PBFT, a replica's certificate shows why it reached a phase. VR and Multi-Paxos keep no
   /// certificates, so for them the answer adds reasons taken from the run's history.
   func answer(_ query: Query) -> [String] {
-    let lines = plainFormatter.answer(query, in: world)
+    let lines = exactTimeFormatter.answer(query, in: world)
     guard !world.supports(.certificates),
-      case .milestone(let replica, let milestone, let n) = query,
-      replica.index < world.machines.count, world.hasReached(milestone, n, at: replica)
+      case .replicaPhase(let replica, let phase, let n) = query,
+      replica.index < world.machines.count, world.hasReached(phase, n, at: replica)
     else { return lines }
     var model = plainModeModel
     model.cursor.replica = replica
-    let reasons = WhyDrawing(scene: Scene(model)).computeAnswer(WhyCell(n, milestone)).lines
+    let reasons = WhyWindowDrawing(scene: Scene(model)).computeAnswer(PhaseGridCell(n, phase)).lines
     return reasons == lines ? lines : lines + reasons.map { "  " + $0 }
   }
 
@@ -145,10 +147,12 @@ extension Model {
   /// Runs `body`, then prints each step by which the simulation advanced.
   ///
   /// If `body` only rewound the simulation, or deleted a branch, prints the new position instead.
-  mutating func printingSteps(
+  mutating func runAndPrintSteps(
     _ printLine: (String) -> Void, _ body: (inout Model) -> UpdateEffect
   ) -> UpdateEffect {
-    let (startMoment, branchCount) = (moment(history.step), history.branches.count)
+    let (startMoment, branchCount) = (
+      positionInHistory(ofStep: history.step), history.branches.count
+    )
     let effect = body(&self)
     guard history.branches.count >= branchCount else {
       printLine(positionText)
@@ -168,10 +172,10 @@ extension Model {
 
   /// Prints the events of the given steps, unless the user interrupts.
   private func printSteps(_ steps: ClosedRange<Int>, _ printLine: (String) -> Void) {
-    let formatter: EventFormatter = plainFormatter
+    let formatter: EventFormatter = exactTimeFormatter
     var nextStep = steps.lowerBound
     while nextStep <= steps.upperBound {
-      if pending.isInterruptRequested() {
+      if workQueue.isInterruptRequested() {
         printLine("steps \(nextStep) to \(steps.upperBound) were not printed")
         return
       }
@@ -180,7 +184,7 @@ extension Model {
       let lastStep = min(
         steps.upperBound, (nextStep / History.snapshotInterval + 1) * History.snapshotInterval)
       history.visit(nextStep...lastStep) { events in
-        if !preferences.printsBriefly {
+        if !preferences.printsStepSummaries {
           for traceEvent in events { printLine(formatter.traceLine(traceEvent)) }
         } else if let first = events.first {
           printLine(
@@ -194,7 +198,9 @@ extension Model {
 
   /// Executes a navigation command and, if it succeeds, prints the new position instead of each
   /// step.
-  mutating func jump(_ line: String, _ printLine: (String) -> Void) -> UpdateEffect {
+  mutating func navigateAndPrintPosition(_ line: String, _ printLine: (String) -> Void)
+    -> UpdateEffect
+  {
     let effect = submitToPrompt(line, printLine)
     if notice?.isError != true { printLine(positionText) }
     return effect

@@ -20,7 +20,7 @@ extension Model {
     }
     do throws(LanguageError) {
       return executeAndPrint(
-        interpreted: try PromptCommand.interpreting(
+        interpreted: try PromptCommand.interpretInformalLine(
           line, rejectedWith: parseError, in: promptContext),
         printLine)
     } catch {
@@ -30,8 +30,8 @@ extension Model {
   }
 
   /// Parses a line as informally worded commands; returns nil if it cannot be understood.
-  func interpretation(of line: String) -> [PromptCommand]? {
-    try? PromptCommand.interpreting(
+  func informalCommands(in line: String) -> [PromptCommand]? {
+    try? PromptCommand.interpretInformalLine(
       line, rejectedWith: LanguageError(line: 1, column: 1, problem: ""), in: promptContext)
   }
 
@@ -43,8 +43,8 @@ extension Model {
   {
     printLine("read as: \(Self.canonicalText(of: commands))")
     guard commands.count > 1 else { return executeAndPrint(commands[0], printLine) }
-    let effect: UpdateEffect = printingSteps(printLine) { $0.performAndRefresh(commands) }
-    if let rejection = prompt.rejection { showError(rejection) }
+    let effect: UpdateEffect = runAndPrintSteps(printLine) { $0.performAndRefresh(commands) }
+    if let rejection = prompt.rejectionReason { showError(rejection) }
     prompt.replace(with: "")
     return effect
   }
@@ -68,21 +68,22 @@ extension Model {
     case .classroom(.continueLesson, _) where lesson == nil:
       return executeAndPrint(ScreenCommand.simple(.play), printLine)
     case .classroom:
-      let previousStopIndex: Int? = lesson?.lastPassedStop(in: history)
-      let effect: UpdateEffect = printingSteps(printLine) { $0.submitToPrompt(line, printLine) }
-      if effect == .none, notice == nil || lesson?.lastPassedStop(in: history) != previousStopIndex
+      let previousLessonStop: Int? = lesson?.latestStopIndex(in: history)
+      let effect: UpdateEffect = runAndPrintSteps(printLine) { $0.submitToPrompt(line, printLine) }
+      if effect == .none,
+        notice == nil || lesson?.latestStopIndex(in: history) != previousLessonStop
       {
         printQuestion(printLine)
       }
       return effect
-    case .statement(.time(.goTo)): return jump(line, printLine)
+    case .statement(.timeCommand(.goTo)): return navigateAndPrintPosition(line, printLine)
     case .statement(.lesson(.show(let tabSelection))):
       let effect: UpdateEffect = submitToPrompt(line, printLine)
       guard notice?.isError != true, let shownTab = Tab(tabSelection) else { return effect }
       return perform(.tab, [shownTab.stableName], printLine)
     case .statement:
       let oldStatus: String = LessonDrawing(scene: Scene(plainModeModel)).assignmentStatusText
-      let effect: UpdateEffect = printingSteps(printLine) { $0.submitToPrompt(line, printLine) }
+      let effect: UpdateEffect = runAndPrintSteps(printLine) { $0.submitToPrompt(line, printLine) }
       // Drop a notice that only echoes the command; the printed events already confirm it.
       if notice?.text == line { notice = nil }
       let newStatus: String = LessonDrawing(scene: Scene(plainModeModel)).assignmentStatusText
@@ -104,11 +105,11 @@ extension Model {
       return executeAndPrint("run 1s", printLine)
     case .simple(.demos), .simple(.exercises):
       let kind: DemoFile.Kind = command == .simple(.demos) ? .lesson : .exercise
-      for demo in library.demos where demo.kind == kind {
+      for demo in scenarioLibrary.demos where demo.kind == kind {
         printLine("open \(demo.name)  # \(demo.title)")
       }
       return .none
-    case .simple(.replay): return jump("goto 0", printLine)
+    case .simple(.replay): return navigateAndPrintPosition("goto 0", printLine)
     case .simple(.faster), .simple(.slower), .simple(.zoom), .simple(.redraw), .simple(.legend),
       .simple(.tour):
       printLine("`\(command.text)` works only in the full-screen display; try `help`")
@@ -125,7 +126,7 @@ extension Model {
     prompt.replace(with: line)
     let effect: UpdateEffect = update(.key(.enter))
     if let error = prompt.error { printError(error, in: line, printLine) }
-    if let rejection = prompt.rejection { showError(rejection) }
+    if let rejection = prompt.rejectionReason { showError(rejection) }
     prompt.replace(with: "")
     return effect
   }
@@ -143,9 +144,10 @@ extension Model {
     // Print at most 60 columns of the line on each side of the error.
     let textBeforeError: String = String(line.unicodeScalars.prefix(error.column - 1)).suffix(
       columns: 60)
-    let textFromError: String = String(line.unicodeScalars.dropFirst(error.column - 1)).prefix(
-      columns: 60)
-    printLine(textBeforeError + textFromError)
+    let textStartingAtError: String = String(line.unicodeScalars.dropFirst(error.column - 1))
+      .prefix(
+        columns: 60)
+    printLine(textBeforeError + textStartingAtError)
     printLine(String(repeating: " ", count: textBeforeError.columns) + "^")
     printLine("column \(error.column): \(error.message)")
     if error.column == 1, error.suggestions.isEmpty {

@@ -103,7 +103,7 @@ extension Model {
     switch command {
     case .next: return advanceAndPrint(printLine)
     case .previous:
-      let effect = printingSteps(printLine) { $0.update(.key(.backspace)) }
+      let effect = runAndPrintSteps(printLine) { $0.update(.key(.backspace)) }
       if notice == nil { printNarration(printLine) }
       return effect
     case .forward, .backward:
@@ -112,12 +112,12 @@ extension Model {
       guard notice?.isError != true else { break }
       printLine(
         "step \(history.step), \(world.now.roundedSecondsText) s: \(plainModeModel.commentary.lastEventTexts[0])"
-          + (playback.skippedEventCount > 0 ? " (\(playback.skippedText))" : ""))
+          + (playback.skippedEventCount > 0 ? " (\(playback.skippedEventsText))" : ""))
       playback.skippedEventCount = 0
-    case .phase: return printingSteps(printLine) { $0.perform(.next(.phase)) }
-    case .event: return printingSteps(printLine) { $0.perform(.next(.event)) }
-    case .start: return jump("goto 0", printLine)
-    case .end: return jump("goto end", printLine)
+    case .phase: return runAndPrintSteps(printLine) { $0.perform(.next(.phase)) }
+    case .event: return runAndPrintSteps(printLine) { $0.perform(.next(.event)) }
+    case .start: return navigateAndPrintPosition("goto 0", printLine)
+    case .end: return navigateAndPrintPosition("goto end", printLine)
     case .whereAmI: plainModeModel.commentary.statusReportLines.forEach(printLine)
     case .tab: printTab(arguments, printLine)
     case .picture: return .screenshot
@@ -128,9 +128,9 @@ extension Model {
       }
       return .open(arguments.joined(separator: " "))
     case .brief, .full:
-      preferences.printsBriefly = command == .brief
+      preferences.printsStepSummaries = command == .brief
       printLine(
-        preferences.printsBriefly
+        preferences.printsStepSummaries
           ? "printing one sentence per step" : "printing a line for every event within a step")
     case .help: plainModeHelpLines(arguments).forEach(printLine)
     case .quit: return .quit
@@ -147,21 +147,25 @@ extension Model {
   /// Moves to the lesson's next pause or, without a lesson, one event forward, and prints the
   /// result.
   private mutating func advanceAndPrint(_ printLine: (String) -> Void) -> UpdateEffect {
-    guard lesson != nil else { return printingSteps(printLine) { $0.performAndRefresh(.forward) } }
-    let stopCountBefore = lesson?.reachedStops.count
-    let effect = printingSteps(printLine) { $0.update(.key(.character(" "))) }
-    if lesson?.reachedStops.count != stopCountBefore || notice == nil { printNarration(printLine) }
+    guard lesson != nil else {
+      return runAndPrintSteps(printLine) { $0.performAndRefresh(.forward) }
+    }
+    let previousStopCount = lesson?.reachedStops.count
+    let effect = runAndPrintSteps(printLine) { $0.update(.key(.character(" "))) }
+    if lesson?.reachedStops.count != previousStopCount || notice == nil {
+      printNarration(printLine)
+    }
     return effect
   }
 
   /// Prints the explanatory text and any question for the lesson's most recent pause.
   private func printNarration(_ printLine: (String) -> Void) {
-    guard let lesson, let stop = lesson.lastPassedStop(in: history) else { return }
+    guard let lesson, let lessonStopIndex = lesson.latestStopIndex(in: history) else { return }
     let narration =
-      lesson.reachedStops[stop].narration
+      lesson.reachedStops[lessonStopIndex].narration
       + LessonDrawing(scene: Scene(plainModeModel)).highlightDescription
     printLine(
-      "# stop \(stop + 1) of \(lesson.stopCount): \(narration.isEmpty ? activeQuestion?.question.text ?? "" : narration)"
+      "# stop \(lessonStopIndex + 1) of \(lesson.stopCount): \(narration.isEmpty ? activeQuestion?.question.text ?? "" : narration)"
     )
     printQuestion(printLine)
   }
@@ -172,7 +176,8 @@ extension Model {
       printLine("# " + quizSession.activeQuestion.question.text)
     }
     // Use a very large width to avoid wrapping lines, which is unnecessary for screen readers.
-    for line in LessonDrawing(scene: Scene(plainModeModel)).stopDetailLines(width: 2_000) {
+    for line in LessonDrawing(scene: Scene(plainModeModel)).questionOrAssignmentLines(width: 2_000)
+    {
       printLine("# " + line.text)
     }
   }
@@ -215,9 +220,9 @@ extension Model {
     let commandEntries = PlainModeCommand.allCases.map {
       ($0.rawValue, $0.usagePattern, $0.explanation)
     }
-    let queryEntries = TabQuery.all.map { ($0.name, $0.usagePattern, $0.explanation) }
+    let tabQueryEntries = TabQuery.all.map { ($0.name, $0.usagePattern, $0.explanation) }
     let insertionIndex = PlainModeCommand.allCases.firstIndex(of: .tab) ?? 0
-    return commandEntries[..<insertionIndex] + queryEntries + commandEntries[insertionIndex...]
+    return commandEntries[..<insertionIndex] + tabQueryEntries + commandEntries[insertionIndex...]
   }
 
   private func plainModeHelpLines(_ words: [String]) -> [String] {
@@ -226,7 +231,7 @@ extension Model {
       return ["commands for navigation and display:"]
         + plainModeHelpEntries.map { "  \($0.pattern.leftAligned(width))  \($0.explanation)" }
         + ["scenario commands (type `help COMMAND` for the arguments):"]
-        + languageHelp("")
+        + completionHelpLines("")
         + [
           "  show        print a tab, or a part of it: show quorums 1",
           "  why         explain why each request is waiting, or explain one phase: why R3 prepared 2",
@@ -246,13 +251,13 @@ extension Model {
     // them.
     let isPlainModeOnly: Bool =
       !plainModeLines.isEmpty && !["next", "rule", "open", "help", "state", "log"].contains(name)
-    let guideLines: [String] =
+    let usageLines: [String] =
       isPlainModeOnly ? ["example: \(example(of: name))"] : help(on: line) ?? []
-    let argumentLines = isPlainModeOnly ? [] : languageHelp(line + " ")
+    let argumentLines = isPlainModeOnly ? [] : completionHelpLines(line + " ")
     let lines =
-      plainModeLines + guideLines + (argumentLines.isEmpty ? [] : ["arguments:"] + argumentLines)
+      plainModeLines + usageLines + (argumentLines.isEmpty ? [] : ["arguments:"] + argumentLines)
     if !lines.isEmpty { return lines }
-    let completions = languageHelp(line)
+    let completions = completionHelpLines(line)
     return completions.isEmpty ? [noHelpMessage(on: line)] : completions
   }
 
@@ -263,7 +268,7 @@ extension Model {
   }
 
   /// Returns one help line for each completion of `line`.
-  private func languageHelp(_ line: String) -> [String] {
+  private func completionHelpLines(_ line: String) -> [String] {
     var model = self
     model.prompt.replace(with: line)
     let candidates = model.promptCompletions

@@ -11,12 +11,12 @@ struct TabQuery: Sendable {
   /// allowed.
   let argumentCount: Int?
   /// Returns the output lines for the given arguments, or nil if the arguments are invalid.
-  let answer: @Sendable (inout Model, [String]) -> [String]?
+  let outputLines: @Sendable (inout Model, [String]) -> [String]?
 }
 
 extension TabQuery {
   /// The queries of all tabs.
-  static let all = Tab.allCases.flatMap { $0.definition.queries }
+  static let all = Tab.allCases.flatMap { $0.definition.plainModeQueries }
 
   /// Finds the query that the first word names; fails if there is none or the number of arguments
   /// does not match.
@@ -39,7 +39,7 @@ extension TabDefinition {
   static func query(
     _ name: String, as pattern: String? = nil, argumentCount count: Int? = nil,
     requiresPBFT: Bool = false,
-    needs: [Lookup] = [], _ explanation: String,
+    needs: [HistoryLookup] = [], _ explanation: String,
     answer: @escaping @Sendable (inout Self, inout ActionContext, [String]) -> [String]?
   ) -> TabQuery {
     TabQuery(
@@ -47,7 +47,9 @@ extension TabDefinition {
       requiresPBFT: requiresPBFT,
       argumentCount: count
     ) { model, words in
-      for lookup in needs { model.lookups.continueScan(lookup, in: model.history, atMost: nil) }
+      for lookup in needs {
+        model.historyCache.continueScan(lookup, in: model.history, atMost: nil)
+      }
       var (tabCopy, lines): (Self, [String]?) = (model.tabs[Self.self], nil)
       model.withContext(isPlain: true) { lines = answer(&tabCopy, &$1, words) }
       return lines
@@ -57,5 +59,5 @@ extension TabDefinition {
 
 extension [String] {
   /// The first word parsed as a number, written as `31`, `#31` or `n31`.
-  var firstNumber: Int? { Int((first ?? "").drop { $0 == "#" || $0 == "n" }) }
+  var firstWordAsNumber: Int? { Int((first ?? "").drop { $0 == "#" || $0 == "n" }) }
 }

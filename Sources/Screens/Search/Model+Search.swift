@@ -16,17 +16,17 @@ extension Model {
         throw CommandError(
           "`search` is not available until the exercise is solved", help: "try `hint`")
       }
-      pending.search = try SearchWork(command, in: history)
+      workQueue.search = try SearchCommandRunner(command, in: history)
     } catch {
-      if isPromptOpen { prompt.rejection = error.description }
+      if isPromptOpen { prompt.rejectionReason = error.description }
       return showError(error.description)
     }
     (overlay, notice, isRunning) = (nil, nil, false)
-    guard !pending.runsWorkInSlices, !display.isPlainMode else { return showSearchProgress() }
+    guard !workQueue.runsWorkInSlices, !display.isPlainMode else { return showSearchProgress() }
     // No real clock is available here (when taking a screenshot, for example), so assume that each
     // iteration takes 20 ms.
     var iterationCount: Int = 0
-    while pending.search != nil {
+    while workQueue.search != nil {
       continueSearch(at: .milliseconds(20 * iterationCount))
       iterationCount += 1
     }
@@ -34,10 +34,10 @@ extension Model {
 
   /// Advances the search a little, and shows the result if it has finished.
   mutating func continueSearch(at time: Duration) {
-    guard var work = pending.search.take() else { return }
+    guard var work = workQueue.search.take() else { return }
     do throws(CommandError) {
-      guard let (report, newHistory) = try work.proceed(in: history, at: time) else {
-        pending.search = work
+      guard let (report, newHistory) = try work.runNextChunk(in: history, at: time) else {
+        workQueue.search = work
         return
       }
       show(report, of: work.command, on: newHistory)
@@ -47,16 +47,16 @@ extension Model {
   }
 
   mutating func showSearchProgress() {
-    pending.progress = pending.search.map { Notice("\($0.progressText); Esc stops") }
+    workQueue.progress = workQueue.search.map { Notice("\($0.progressText); Esc stops") }
   }
 
   mutating func stopSearch() {
-    guard pending.search.take() != nil else { return }
+    guard workQueue.search.take() != nil else { return }
     notice = Notice("the search was stopped, and nothing has changed")
   }
 
   private mutating func show(
-    _ report: SearchWork.Report, of command: SearchCommand, on newHistory: History?
+    _ report: SearchCommandRunner.Report, of command: SearchCommand, on newHistory: History?
   ) {
     if let newHistory, let forkStep = report.forkStep {
       return show(retraction: report.summary, after: forkStep, on: newHistory)
@@ -109,15 +109,15 @@ extension Model {
   package mutating func finishSearch(
     clock: () -> Duration, showProgress: (String) -> Void = { _ in }, output: (String) -> Void
   ) {
-    guard pending.search != nil else { return }
+    guard workQueue.search != nil else { return }
     let (previousState, originalTab): ((moment: Moment, world: World), Tab) = (stateSnapshot, tab)
-    while let work = pending.search {
+    while let work = workQueue.search {
       showProgress(work.progressText)
-      if pending.isInterruptRequested() { stopSearch() } else { continueSearch(at: clock()) }
+      if workQueue.isInterruptRequested() { stopSearch() } else { continueSearch(at: clock()) }
     }
     printNotice(output)
-    for line in (window as? TextWindow)?.lines ?? [] { output(line.escapingControls) }
-    (overlay, pending.progress, cursor.tab) = (nil, nil, originalTab)
+    for line in (window as? TextWindow)?.lines ?? [] { output(line.escapingControlCharacters) }
+    (overlay, workQueue.progress, cursor.tab) = (nil, nil, originalTab)
     refreshDerivedState(previousState)
     printNotice(output)
   }

@@ -42,7 +42,7 @@ struct EquivocationPlan {
       commands = [
         .equivocate(
           primary,
-          Self.split(
+          Self.makeEquivocation(
             oldEquivocation.shares.map(\.request), by: primary, with: accomplices, in: world))
       ]
     }
@@ -65,7 +65,7 @@ struct EquivocationPlan {
     let unproposedRequests: [Request?] = clients.map {
       $0.outstandingRequest.flatMap { world.proposedDigest(of: $0) == nil ? $0 : nil }
     }
-    let requestNames: [RequestName] = zip(clients, unproposedRequests).map {
+    let requestIDs: [RequestName] = zip(clients, unproposedRequests).map {
       RequestName($0.id, $1?.timestamp ?? $0.lastTimestamp.next)
     }
     // By default, `equivocate` picks the first two waiting requests. One of those may already have
@@ -76,7 +76,8 @@ struct EquivocationPlan {
       .equivocate(
         id,
         hasUnexecutedProposal
-          ? Self.split(requestNames, by: id, with: accomplices, in: world) : Equivocation())
+          ? Self.makeEquivocation(requestIDs, by: id, with: accomplices, in: world) : Equivocation()
+      )
     ]
     commands += accomplices.map { .equivocate($0, Equivocation(with: id)) }
     commands += world.newRequests(
@@ -88,7 +89,7 @@ struct EquivocationPlan {
   ///
   /// Colluding backups receive the first request. With fewer than two non-colluding backups,
   /// returns the default equivocation.
-  private static func split(
+  private static func makeEquivocation(
     _ requests: [RequestName], by primary: ReplicaID, with accomplices: [ReplicaID], in world: World
   )
     -> Equivocation

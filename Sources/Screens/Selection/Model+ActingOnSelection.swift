@@ -6,13 +6,14 @@ internal import Simulation
 /// If the action does not apply to that item, an error explains why.
 extension Model {
   mutating func actOnSelection(_ action: Action) {
-    guard let offer = offeredActions.first(where: { $0.action == action }) else {
+    guard let offeredAction = offeredActions.first(where: { $0.action == action }) else {
       return showError(unavailableActionMessage(action))
     }
     let (selectedEnvelope, inFlightBefore): (Envelope?, [Envelope]) = (
       selectedInFlightMessage, world.inFlight
     )
-    guard performCommands(offer.commands, explaining: offer.explanation), let selectedEnvelope
+    guard performCommands(offeredAction.commands, explaining: offeredAction.explanation),
+      let selectedEnvelope
     else { return }
     // If the selected message is no longer in flight, select the next message in the list that
     // still is.
@@ -25,7 +26,8 @@ extension Model {
   ///
   /// Call this before opening a window that describes the selected replica, such as `StateWindow`.
   mutating func selectRecipientOfSelectedMessage() {
-    guard overlay == nil, case .copy(let copy) = selection, case .replica(let id) = copy.to else {
+    guard overlay == nil, case .messageCopy(let copy) = selection, case .replica(let id) = copy.to
+    else {
       return
     }
     cursor.replica = id
@@ -37,7 +39,7 @@ extension Model {
     case .replica where action == .toggleMembership:
       return
         "this cluster cannot be reconfigured; `world spare=2` starts one with two spare replicas"
-    case .copy(let copy) where action.actsOnMessage: return notInFlightReason(copy)
+    case .messageCopy(let copy) where action.actsOnMessage: return notInFlightReason(copy)
     case .message where action.actsOnMessage:
       return "no copy of \(selection.name) is in flight; ← steps back"
     case _ where !action.actsOnMessage:

@@ -25,15 +25,15 @@ extension Model {
   /// The actions available for the selected item, starting with those specific to the current tab.
   var offeredActions: [OfferedAction] {
     let selection: SelectedItem = selection
-    let commonActions: [OfferedAction] =
+    let tabIndependentActions: [OfferedAction] =
       switch selection {
       case .replica(let id): actions(on: id)
       case .link(let pair): actions(on: pair)
-      case .copy, .message:
+      case .messageCopy, .message:
         inspectionActions(for: selection) + actions(on: envelopes(of: selection))
       case .other: []
       }
-    return (tabs[tab].actions(in: Scene(self)) + commonActions).filter {
+    return (tabs[tab].actions(in: Scene(self)) + tabIndependentActions).filter {
       world.isAvailable($0.action)
     }
   }
@@ -57,7 +57,7 @@ extension Model {
     ]
     if world.firstActiveFault(of: id) == nil {
       let plan: EquivocationPlan = EquivocationPlan(
-        for: id, in: world, countsCommands: countsCommands, hint(.request))
+        for: id, in: world, countsCommands: isCountingCommands, hint(.request))
       actions += [
         OfferedAction(
           action: .equivocate, title: "Equivocate", hint: "equivocate", commands: plan.commands,
@@ -103,7 +103,7 @@ extension Model {
 
   private func actions(on pair: NodePair) -> [OfferedAction] {
     let links: LinkPattern = LinkPattern(from: pair.first, to: pair.second, bothWays: true)
-    let kinds: [LinkCondition.Kind] = world.linkConditions.filter {
+    let linkFaultKinds: [LinkCondition.Kind] = world.linkConditions.filter {
       $0.links.contains(where: links.matches)
     }.map(\.kind)
     func faultToggleAction(
@@ -118,10 +118,12 @@ extension Model {
     return [
       faultToggleAction(
         .delay, "Delay by 500 ms", "delay", .delay(links, by: .milliseconds(500)),
-        isOn: kinds.contains(.slow)),
-      faultToggleAction(.drop, "Cut", "cut", .cut(links), isOn: kinds.contains { $0 >= .cut }),
+        isOn: linkFaultKinds.contains(.slow)),
       faultToggleAction(
-        .hold, "Hold back new messages", "hold", .holdLink(links), isOn: kinds.contains(.held)),
+        .drop, "Cut", "cut", .cut(links), isOn: linkFaultKinds.contains { $0 >= .cut }),
+      faultToggleAction(
+        .hold, "Hold back new messages", "hold", .holdLink(links),
+        isOn: linkFaultKinds.contains(.held)),
       OfferedAction(action: .restart, title: "Heal", hint: "heal", commands: [.heal(links)]),
     ]
   }
@@ -143,7 +145,7 @@ extension Model {
     ) -> OfferedAction {
       let affectedEnvelopes: [Envelope] = envelopes.filter { verb != .hold || !$0.isHeld }
       let affectsAllCopies: Bool =
-        affectedEnvelopes.count > 1 && envelopes.count == allCopies.count && !countsCommands
+        affectedEnvelopes.count > 1 && envelopes.count == allCopies.count && !isCountingCommands
       return OfferedAction(
         action: action, title: title, hint: hint,
         commands: affectsAllCopies
@@ -156,12 +158,12 @@ extension Model {
       allCopies.count == 1
       ? "the only copy" : allCopies.count == 2 ? "both copies" : "all \(allCopies.count) copies"
     let dropAll: OfferedAction = makeOfferedAction(
-      .dropAll, .drop, "Drop \(copiesPhrase)", on: allCopies,
+      .dropAllCopies, .drop, "Drop \(copiesPhrase)", on: allCopies,
       hint: allCopies.count > 1 ? "drop all" : nil)
     // Other replicas can forward a primary's PRE-PREPARE or NEW-VIEW, so block such a message from
     // every sender.
     let canBeForwarded: Bool = [.prePrepare, .newView].contains(first.message.kind)
-    let resentPattern: LinkPattern =
+    let linksToBlock: LinkPattern =
       canBeForwarded
       ? LinkPattern(from: nil, to: nil, only: allCopiesPattern.filter) : allCopiesPattern
     return [
@@ -171,14 +173,15 @@ extension Model {
         .hold, isSelectionHeld ? .release : .hold, isSelectionHeld ? "Release" : "Hold back",
         on: selectedEnvelopes,
         hint: isSelectionHeld ? "release" : "hold"),
-      makeOfferedAction(.deliverAll, .deliver, "Deliver \(copiesPhrase)", on: allCopies, hint: nil),
+      makeOfferedAction(
+        .deliverAllCopies, .deliver, "Deliver \(copiesPhrase)", on: allCopies, hint: nil),
       dropAll,
       OfferedAction(
         action: .dropIncludingResends, title: "Drop \(copiesPhrase) and any resent",
-        commands: [.cut(resentPattern)]
-          + (countsCommands ? dropAll.commands : [.each(.drop, allCopiesPattern)])),
+        commands: [.cut(linksToBlock)]
+          + (isCountingCommands ? dropAll.commands : [.each(.drop, allCopiesPattern)])),
       makeOfferedAction(
-        .holdAll, areAllCopiesHeld ? .release : .hold,
+        .holdAllCopies, areAllCopiesHeld ? .release : .hold,
         "\(areAllCopiesHeld ? "Release" : "Hold back") \(copiesPhrase)",
         on: allCopies, hint: nil),
     ]

@@ -13,7 +13,7 @@ enum SelectedItem: Hashable, Sendable {
   /// One recipient's copy of a message.
   ///
   /// Selecting a vote, such as a PREPARE, also selects the message that carries the vote.
-  case copy(MessageCopy)
+  case messageCopy(MessageCopy)
   /// A message together with all its recipients, as shown in one row of the sequence diagram.
   case message([MessageCopy])
   /// Any other item, such as a sequence number; the user cannot inject a fault into it.
@@ -24,7 +24,7 @@ enum SelectedItem: Hashable, Sendable {
     switch self {
     case .replica(let id): "\(id)"
     case .link(let pair): "the link between \(pair.first) and \(pair.second)"
-    case .copy(let copy): "the \(copy.kind.rawValue) from \(copy.from) to \(copy.to)"
+    case .messageCopy(let copy): "the \(copy.kind.rawValue) from \(copy.from) to \(copy.to)"
     case .message(let copies): "the \(copies[0].kind.rawValue) from \(copies[0].from)"
     case .other(let name): name
     }
@@ -39,7 +39,7 @@ enum SelectedItem: Hashable, Sendable {
       switch self {
       case .replica(let id): [.replica(id)]
       case .link(let pair): [pair.first, pair.second]
-      case .copy, .message: copies.flatMap { [$0.from, $0.to] }
+      case .messageCopy, .message: copies.flatMap { [$0.from, $0.to] }
       case .other: []
       }
     for case .replica(let id) in endpoints { return id }
@@ -48,7 +48,7 @@ enum SelectedItem: Hashable, Sendable {
 
   var copies: [MessageCopy] {
     switch self {
-    case .copy(let copy): [copy]
+    case .messageCopy(let copy): [copy]
     case .message(let copies): copies
     case .replica, .link, .other: []
     }
@@ -72,7 +72,7 @@ extension MessageCopy {
 extension SharedState {
   /// The selected in-flight message if there is one, and otherwise the selected replica.
   var selectedReplicaOrMessage: SelectedItem {
-    selectedInFlightMessage.map { .copy(MessageCopy($0)) } ?? .replica(replica)
+    selectedInFlightMessage.map { .messageCopy(MessageCopy($0)) } ?? .replica(replica)
   }
 
   /// The message selected in the in-flight list; nil if the list is empty or does not have the
@@ -91,7 +91,7 @@ extension SharedState {
   }
 
   func notInFlightReason(_ copy: MessageCopy) -> String {
-    guard let id = copy.id else { return "\(SelectedItem.copy(copy).name) is not in flight" }
+    guard let id = copy.id else { return "\(SelectedItem.messageCopy(copy).name) is not in flight" }
     guard let sentCopy = history.sentMessage(of: id)?.copy(id) else {
       return "#\(id) has not been sent yet"
     }
@@ -102,6 +102,6 @@ extension SharedState {
       return "#\(id) already arrived at \(time) s; ← steps back"
     }
     return
-      "#\(id) was lost at \(time) s (\(EventFormatter(world, roundsTimes: true).reason(loss, copy.from, copy.to)))"
+      "#\(id) was lost at \(time) s (\(EventFormatter(world, roundsTimes: true).lossExplanation(loss, copy.from, copy.to)))"
   }
 }

@@ -7,11 +7,12 @@ extension Model {
   /// The main simulation's history, followed by the history of each other protocol that runs the
   /// same scenario for comparison.
   package var comparedHistories: [History] {
-    [history] + (comparesProtocols ? tabs[CompareTab.self].mirroredSimulations.map(\.history) : [])
+    [history]
+      + (comparesProtocols ? tabs[CompareTab.self].otherProtocolSimulations.map(\.history) : [])
   }
 
   /// A formatter for each of ``comparedHistories``; all of them give a request the same label.
-  package var comparedFormatters: [EventFormatter] { exportedScenes.map(\.formatter) }
+  package var formattersPerProtocol: [EventFormatter] { exportedScenes.map(\.formatter) }
 
   /// The drawing state for each of ``comparedHistories``, in the same order.
   var exportedScenes: [Scene] {
@@ -28,9 +29,9 @@ extension Model {
   /// lesson.
   package mutating func playWholeLesson() -> [String] {
     var problems: [String] = []
-    while let stopCountBefore = lesson?.reachedStops.count, let problem = playLesson() {
+    while let previousStopCount = lesson?.reachedStops.count, let problem = playLesson() {
       problems.append(problem)
-      if lesson?.reachedStops.count == stopCountBefore { break }
+      if lesson?.reachedStops.count == previousStopCount { break }
     }
     return problems
   }
@@ -42,22 +43,24 @@ extension Model {
     } else {
       history.go(to: moment.branch, step: moment.step)
     }
-    lookups.previousWorld = nil
+    historyCache.previousWorld = nil
     if comparesProtocols { update(CompareTab.self) { $0.synchronise(with: $1.scene) } }
   }
 
   /// Moves to a point in the history and draws the screen.
   ///
   /// If `pauseIndex` is given, the screen shows the tab that the lesson selects at that pause.
-  package mutating func screenshot(at moment: Moment, stop: Int?, size: Size) -> CellBuffer {
+  package mutating func screenshot(at moment: Moment, stopIndex lessonStopIndex: Int?, size: Size)
+    -> CellBuffer
+  {
     seek(Moment(branch: moment.branch, step: max(moment.step - 1, 0)))
     let previousWorld: World = world
     seek(moment)
-    (lookups.previousWorld, preferences.showsAnimations, display.isForRecording) = (
+    (historyCache.previousWorld, preferences.showsAnimations, display.isForRecording) = (
       moment.step > 0 ? previousWorld : nil, false, true
     )
-    if let stop {
-      lesson?.lastVisitedStopIndex = stop
+    if let lessonStopIndex {
+      lesson?.lastVisitedStopIndex = lessonStopIndex
       showLessonTab()
     }
     _ = update(.resize(size))
@@ -70,9 +73,11 @@ extension Model {
   ///
   /// Returns nil for the Cluster, Network, Diagram and Compare tabs, because the exporters have
   /// their own drawing code for that content.
-  package func tabScreenshot(ofStop stop: Int, size: Size) -> (title: String, cells: CellBuffer)? {
+  package func tabScreenshot(atStop lessonStopIndex: Int, size: Size) -> (
+    title: String, cells: CellBuffer
+  )? {
     var model: Model = self
-    model.lesson?.lastVisitedStopIndex = stop
+    model.lesson?.lastVisitedStopIndex = lessonStopIndex
     model.showLessonTab()
     guard ![.cluster, .network, .diagram, .compare].contains(model.tab) else { return nil }
     _ = model.update(.resize(size))

@@ -54,7 +54,7 @@ extension ClusterDrawing {
       clientLines: world.clients.filter {
         $0.outstandingRequest != nil || $0.lastAcceptedReply != nil
       }.map {
-        [Span("\($0.id) ", Style(.client, .bold))] + clientState($0, isLong: true)
+        [Span("\($0.id) ", Style(.client, .bold))] + clientStatusSpans($0, isLong: true)
       },
       violationText: world.gravestViolation.map { formatter.sentence($0) })
   }
@@ -73,7 +73,7 @@ package struct StepSummary: Sendable {
     let sentences: [String] = CommentaryDrawing(scene: scenes[0], notice: model.notice)
       .lastEventTexts
     lastEventText = sentences[model.history.step == 0 ? sentences.count - 1 : 0]
-    let waitingTexts: [String] = Narrator(model.world, suggestsCommands: false).awaitedDescriptions
+    let waitingTexts: [String] = Narrator(model.world, suggestsCommands: false).waitingForTexts
     waitingText = (waitingTexts.first { $0.count <= 100 } ?? waitingTexts.last).map {
       "Waiting for \($0)"
     }

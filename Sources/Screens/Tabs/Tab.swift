@@ -51,24 +51,27 @@ extension Tab: CustomStringConvertible {
   package var stableName: String { definition.stableName }
 
   /// The title in lower case with hyphens, as the user types it, such as `view-change`.
-  package var typedTitle: String { Self.typedForm(title) }
+  package var hyphenatedTitle: String { Self.lowercasedAndHyphenated(title) }
 
   package var description: String { stableName }
 
-  static func typedForm(_ title: String) -> String { title.lowercased().replacing(" ", with: "-") }
+  static func lowercasedAndHyphenated(_ title: String) -> String {
+    title.lowercased().replacing(" ", with: "-")
+  }
 
   /// Finds a tab from a prefix of its `stableName` or, if none has that prefix, of its title.
   ///
   /// It fails unless exactly one tab matches. For example, `net` finds the Network tab.
   package init?(stableName: String) {
-    let word = stableName.lowercased()
-    let nameMatches: [Tab] = Tab.allCases.filter { $0.stableName.hasPrefix(word) }
+    let prefix = stableName.lowercased()
+    let nameMatches: [Tab] = Tab.allCases.filter { $0.stableName.hasPrefix(prefix) }
     let matches: [Tab] =
-      nameMatches.isEmpty ? Tab.allCases.filter { $0.typedTitle.hasPrefix(word) } : nameMatches
+      nameMatches.isEmpty
+      ? Tab.allCases.filter { $0.hyphenatedTitle.hasPrefix(prefix) } : nameMatches
     guard let tab = matches.first, matches.count == 1 else { return nil }
     self = tab
   }
 
   /// The names of all tabs, for the error message about an unknown one.
-  package static var nameList: String { allCases.map(\.typedTitle).joined(separator: ", ") }
+  package static var nameList: String { allCases.map(\.hyphenatedTitle).joined(separator: ", ") }
 }

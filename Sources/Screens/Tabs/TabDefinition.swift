@@ -18,7 +18,7 @@ protocol TabDefinition: Sendable {
   static var stableName: String { get }
 
   /// A short description of what the tab shows.
-  static var purpose: String { get }
+  static var shortDescription: String { get }
 
   /// Whether the tab shows something that only PBFT has.
   static var requiresPBFT: Bool { get }
@@ -45,11 +45,11 @@ protocol TabDefinition: Sendable {
 
   /// The search text that filters the tab's list; nil if typed letters act as keyboard shortcuts
   /// instead.
-  var search: TypedFilter? { get }
-  mutating func setSearch(_ filter: TypedFilter, in scene: Scene)
+  var searchFilter: SearchFilter? { get }
+  mutating func setSearchFilter(_ filter: SearchFilter, in scene: Scene)
 
   /// The commands of the line-based `--plain` mode that print what the tab shows.
-  static var queries: [TabQuery] { get }
+  static var plainModeQueries: [TabQuery] { get }
 
   /// The legend for the symbols that this tab introduces.
   static func legend(_ scene: Scene) -> [LegendSection]
@@ -57,24 +57,24 @@ protocol TabDefinition: Sendable {
   /// Returns the kinds of data, such as the message log, that the tab needs from the history.
   ///
   /// This data is kept up to date while the tab is shown.
-  func lookups(on display: Display) -> [Lookup]
+  func requiredHistoryData(on display: Display) -> [HistoryLookup]
   /// Whether the tab is still loading its content from the history.
   ///
   /// Loading continues on each timer tick.
   var isScanningHistory: Bool { get }
   /// Returns the region in which the tab shows the message with this ID, so that a lesson can
   /// highlight it.
-  func region(ofCopy id: Int, in tabRegion: Region, _ scene: Scene) -> Region?
+  func region(ofMessage id: Int, in tabRegion: Region, _ scene: Scene) -> Region?
   /// Returns the region in which the tab shows a replica's votes for a phase, so that a lesson can
   /// highlight it.
-  func region(of cell: WhyCell, at replica: ReplicaID, in tabRegion: Region, _ scene: Scene)
+  func region(of cell: PhaseGridCell, at replica: ReplicaID, in tabRegion: Region, _ scene: Scene)
     -> Region?
   /// Prepares the tab just before a key press opens it; `selection` is the item selected on the
   /// previous tab.
   mutating func open(from selection: SelectedItem, _ context: inout ActionContext)
 
   /// Returns the reason why the tab currently blocks an action; nil if the action is allowed.
-  func rejection(of action: Action) -> String?
+  func rejectionReason(of action: Action) -> String?
   /// Handles Esc; returns false if Esc should leave the tab.
   mutating func handleEscape(_ context: inout ActionContext) -> Bool
 
@@ -87,7 +87,7 @@ protocol TabDefinition: Sendable {
 }
 
 extension TabDefinition {
-  static var stableName: String { Tab.typedForm(title) }
+  static var stableName: String { Tab.lowercasedAndHyphenated(title) }
 
   static var requiresPBFT: Bool { false }
 
@@ -95,16 +95,16 @@ extension TabDefinition {
   func actions(in scene: Scene) -> [OfferedAction] { [] }
   static var listsMessages: Bool { false }
   static var messageSelectionHint: String { "press N for the Network tab, then ↓" }
-  var search: TypedFilter? { nil }
-  mutating func setSearch(_ filter: TypedFilter, in scene: Scene) {}
+  var searchFilter: SearchFilter? { nil }
+  mutating func setSearchFilter(_ filter: SearchFilter, in scene: Scene) {}
   static func legend(_ scene: Scene) -> [LegendSection] { [] }
 
   mutating func open(from selection: SelectedItem, _ context: inout ActionContext) {}
-  func lookups(on display: Display) -> [Lookup] { [] }
+  func requiredHistoryData(on display: Display) -> [HistoryLookup] { [] }
   var isScanningHistory: Bool { false }
-  func rejection(of action: Action) -> String? { nil }
-  func region(ofCopy id: Int, in tabRegion: Region, _ scene: Scene) -> Region? { nil }
-  func region(of cell: WhyCell, at replica: ReplicaID, in tabRegion: Region, _ scene: Scene)
+  func rejectionReason(of action: Action) -> String? { nil }
+  func region(ofMessage id: Int, in tabRegion: Region, _ scene: Scene) -> Region? { nil }
+  func region(of cell: PhaseGridCell, at replica: ReplicaID, in tabRegion: Region, _ scene: Scene)
     -> Region?
   {
     nil
@@ -119,13 +119,13 @@ extension TabDefinition {
   mutating func refresh(_ context: inout ActionContext) {}
 
   /// Makes a key binding that applies only on this tab.
-  static func key(
+  static func keyBinding(
     _ keys: [Key], _ label: String, _ action: some TabAction, _ hint: String, _ help: String,
     command: String? = nil, rank: Int? = nil
   ) -> KeyBinding {
     KeyBinding(
       keys, label, .onTab(action), hint, help, in: .tab(Tab(self)), command: command,
-      footerRank: rank)
+      footerPriority: rank)
   }
 }
 

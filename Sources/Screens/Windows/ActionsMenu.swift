@@ -7,11 +7,11 @@ internal import Simulation
 /// The user opens the menu by pressing Enter or by clicking the selected item.
 struct ActionsMenu: ListWindow {
   /// The index of the selected action.
-  var choice: Int = 0
+  var selectedItemIndex: Int = 0
   /// The text that filters the menu; nil until the user presses `/`.
   ///
   /// While it is nil, key presses act as the actions' shortcuts.
-  private var filter: TypedFilter?
+  private var filter: SearchFilter?
   private var selectedItemName: String
   private var offeredActions: [OfferedAction]
   let receivesRawKeys: Bool = true
@@ -48,11 +48,11 @@ struct ActionsMenu: ListWindow {
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
     let keys: KeyMap = context.scene.keys
     if let newFilter = filter?.applying(key)
-      ?? (filter == nil && key == .character("/") ? TypedFilter() : nil)
+      ?? (filter == nil && key == .character("/") ? SearchFilter() : nil)
     {
-      (choice, filter) = (0, newFilter)
+      (selectedItemIndex, filter) = (0, newFilter)
     } else if keys.defaultKey(key) == .enter {
-      click(line: choice, &context)
+      click(line: selectedItemIndex, &context)
     } else if !moveSelection(keys.defaultKey(key), among: availableActions(in: context.world).count)
     {
       guard let action = keys.action(for: key, on: context.cursor.tab),
@@ -63,24 +63,27 @@ struct ActionsMenu: ListWindow {
     return true
   }
 
-  func chooser(in scene: Scene) -> Chooser {
+  func listContent(in scene: Scene) -> ListContent {
     let menuActions: [OfferedAction] = availableActions(in: scene.world)
-    let labels: [String] = menuActions.enumerated().map { index, offer in
+    let shortcutLabels: [String] = menuActions.enumerated().map { index, offer in
       // The first action is selected when the menu opens, so show Enter as its shortcut if it has
       // none of its own.
       scene.keys.binding(offer.action)?.keys.isEmpty == false
         ? scene.keyLabel(offer.action) : index == 0 ? scene.keyLabel(.actionsMenu) : ""
     }
-    let width: Int = (labels.map(\.columns).max() ?? 0) + 2
+    let width: Int = (shortcutLabels.map(\.columns).max() ?? 0) + 2
     let commands: [Command] =
-      menuActions.indices.contains(choice) ? menuActions[choice].commands : []
-    return Chooser(
+      menuActions.indices.contains(selectedItemIndex) ? menuActions[selectedItemIndex].commands : []
+    return ListContent(
       title: selectedItemName.sentenceCased + (filter?.titleSuffix(scene.glyphs) ?? ""),
       lines: menuActions.indices.map {
-        Chooser.Line(
-          spans: [Span(labels[$0].leftAligned(width), Style(.key)), Span(menuActions[$0].title)],
+        ListContent.Line(
+          spans: [
+            Span(shortcutLabels[$0].leftAligned(width), Style(.key)), Span(menuActions[$0].title),
+          ],
           itemIndex: $0)
-      }, selectedIndex: choice, detail: commands.isEmpty ? [] : [commandLine(commands)],
+      }, selectedIndex: selectedItemIndex,
+      detail: commands.isEmpty ? [] : [commandPreview(commands)],
       keyHints: "Enter: apply  /: search  Esc: close", maxDetailRows: 1, minimumWidth: 44)
   }
 }

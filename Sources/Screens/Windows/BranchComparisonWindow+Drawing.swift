@@ -5,7 +5,7 @@ internal import PBFT
 internal import Simulation
 
 /// One compared property, with its value on the left and right branches.
-struct ComparedFact {
+struct ComparedValue {
   let left: Span
   let right: Span
   let differs: Bool
@@ -26,22 +26,23 @@ struct BranchComparisonDrawing: Drawing {
   func drawBranchComparison(
     _ buffer: inout CellBuffer, _ region: Region, _ comparison: Comparison, scroll: Int
   ) {
-    let names = (
+    let branchNames = (
       history.branches[comparison.left.branch].name,
       history.branches[comparison.right.branch].name
     )
-    let title = "\(names.0) and \(names.1), which split after step \(comparison.lastCommonStep)"
+    let title =
+      "\(branchNames.0) and \(branchNames.1), which split after step \(comparison.lastCommonStep)"
     _ = scene.drawFrame(
       &buffer, region, title,
       keys: "↑ ↓: branch  ← →: step  PgDn: more  Enter: switch  Esc: close")
     let (above, below, sideWidth) = comparisonLayout(region)
     let heading =
-      [headingLine(names.0, names.1, sideWidth)]
-      + headingFacts(comparison).map { line($0, sideWidth) }.joined()
+      [headingLine(branchNames.0, branchNames.1, sideWidth)]
+      + headingEntries(comparison).map { sideBySideRows($0, sideWidth) }.joined()
     for (row, spans) in heading.prefix(above.rows).enumerated() {
       buffer.put(spans, at: above.row(row).origin, maxWidth: above.columns)
     }
-    let body = replicaLines(comparison, sideWidth)
+    let body = replicaAndClientLines(comparison, sideWidth)
     let list: ListViewport = ListViewport(below, count: body.count, offset: scroll)
     scene.drawList(&buffer, list, usesEllipsis: false) { body[$0] }
   }
@@ -58,22 +59,23 @@ struct BranchComparisonDrawing: Drawing {
   /// Returns the maximum scroll offset of the comparison.
   func maxScrollOffset(_ comparison: Comparison, in region: Region) -> Int {
     let (_, below, sideWidth) = comparisonLayout(region)
-    return max(replicaLines(comparison, sideWidth).count - below.rows, 0)
+    return max(replicaAndClientLines(comparison, sideWidth).count - below.rows, 0)
   }
 
   private func headingLine(_ left: String, _ right: String, _ sideWidth: Int) -> [Span] {
-    func fitted(_ name: String) -> String {
-      name.cut(columns: sideWidth, ellipsis: text(glyphs.ellipsis)).leftAligned(sideWidth)
+    func fitToColumn(_ name: String) -> String {
+      name.truncated(toColumns: sideWidth, ellipsis: text(glyphs.ellipsis)).leftAligned(sideWidth)
     }
     return [
-      Span("".leftAligned(8)), Span(fitted(left), Style(.focus)), divider,
-      Span(fitted(right), Style(.plain, .bold)),
+      Span("".leftAligned(8)), Span(fitToColumn(left), Style(.focus)), divider,
+      Span(fitToColumn(right), Style(.plain, .bold)),
     ]
   }
 
   private var divider: Span { Span(" \(text(glyphs.lightLines.vertical)) ", Style(.frame)) }
 
-  private func headingFacts(_ comparison: Comparison) -> [(name: String, facts: [ComparedFact])] {
+  private func headingEntries(_ comparison: Comparison) -> [(name: String, facts: [ComparedValue])]
+  {
     func positionText(_ moment: Simulation.Moment, _ summary: BranchSummary) -> String {
       "step \(moment.step) (+\(moment.step - comparison.lastCommonStep)) \(summary.time.roundedSecondsText) s"
     }
@@ -82,7 +84,7 @@ struct BranchComparisonDrawing: Drawing {
       (
         "at",
         [
-          ComparedFact(
+          ComparedValue(
             positionText(comparison.left, left), positionText(comparison.right, right),
             differs: false)
         ]
@@ -90,15 +92,15 @@ struct BranchComparisonDrawing: Drawing {
       (
         "all",
         [
-          ComparedFact(highestView(left), highestView(right)),
-          ComparedFact("exec \(left.lastExecuted.number)", "exec \(right.lastExecuted.number)"),
-          ComparedFact(safetyText(left), safetyText(right)),
+          ComparedValue(highestViewText(left), highestViewText(right)),
+          ComparedValue("exec \(left.lastExecuted.number)", "exec \(right.lastExecuted.number)"),
+          ComparedValue(safetyText(left), safetyText(right)),
         ]
       ),
     ]
   }
 
-  private func highestView(_ summary: BranchSummary) -> String {
+  private func highestViewText(_ summary: BranchSummary) -> String {
     summary.view.map { "\(formatter.terms.view) \($0.name)" } ?? "no views"
   }
 
@@ -109,30 +111,30 @@ struct BranchComparisonDrawing: Drawing {
   }
 
   /// Returns the comparison lines for each replica, followed by those for each client.
-  private func replicaLines(_ comparison: Comparison, _ sideWidth: Int) -> [[Span]] {
-    let replicas = comparison.replicas.flatMap { pair in
-      line(
-        (pair.left.id.description, stateFacts(pair)), sideWidth, isHeading: true,
+  private func replicaAndClientLines(_ comparison: Comparison, _ sideWidth: Int) -> [[Span]] {
+    let replicaRows = comparison.replicas.flatMap { pair in
+      sideBySideRows(
+        (pair.left.id.description, compareStates(pair)), sideWidth, isHeading: true,
         pair.left != pair.right)
-        + line(("log", sequenceFacts(pair, comparison)), sideWidth)
-        + line(("keys", storeValueFacts(pair)), sideWidth)
+        + sideBySideRows(("log", compareLogs(pair, comparison)), sideWidth)
+        + sideBySideRows(("keys", compareKeyValueStores(pair)), sideWidth)
     }
-    let clients = comparison.clients.flatMap { pair in
-      line(
+    let clientRows = comparison.clients.flatMap { pair in
+      sideBySideRows(
         (
           pair.left.id.description,
           [
-            ComparedFact(
+            ComparedValue(
               clientStatusLabel(pair.left), clientStatusLabel(pair.right),
               differs: pair.left != pair.right)
           ]
         ),
         sideWidth, isHeading: true, pair.left != pair.right)
     }
-    return replicas + clients
+    return replicaRows + clientRows
   }
 
-  private func stateFacts(_ pair: Comparison.Pair<ReplicaFacts>) -> [ComparedFact] {
+  private func compareStates(_ pair: Comparison.Pair<ReplicaFacts>) -> [ComparedValue] {
     let (left, right) = (pair.left, pair.right)
     func roleLabel(_ facts: ReplicaFacts) -> Span {
       if facts.isCrashed { return Span("\(text(glyphs.crashed)) crashed", .fault) }
@@ -142,18 +144,18 @@ struct BranchComparisonDrawing: Drawing {
       }
       return Span(formatter.terms.backup)
     }
-    func view(_ facts: ReplicaFacts) -> String {
+    func viewText(_ facts: ReplicaFacts) -> String {
       (facts.isActive ? "" : "to ") + "v\(facts.view.name)"
     }
-    var facts = [
-      ComparedFact(
+    var comparedValues = [
+      ComparedValue(
         roleLabel(left), roleLabel(right), differs: roleLabel(left).text != roleLabel(right).text),
-      ComparedFact(view(left), view(right)),
-      ComparedFact("exec \(left.lastExecuted.number)", "exec \(right.lastExecuted.number)"),
+      ComparedValue(viewText(left), viewText(right)),
+      ComparedValue("exec \(left.lastExecuted.number)", "exec \(right.lastExecuted.number)"),
     ]
     if world.supports(.checkpoints) {
-      facts.append(
-        ComparedFact(
+      comparedValues.append(
+        ComparedValue(
           "h\(left.lowWatermark.number)-\(left.highWatermark.number)",
           "h\(right.lowWatermark.number)-\(right.highWatermark.number)"))
     }
@@ -162,52 +164,54 @@ struct BranchComparisonDrawing: Drawing {
     if left.stateDigest != right.stateDigest, left.lastExecuted == right.lastExecuted,
       left.storeEntries == right.storeEntries
     {
-      func name(_ facts: ReplicaFacts) -> String {
+      func stateDigestText(_ facts: ReplicaFacts) -> String {
         "state \(facts.stateDigest.description.prefix(4))"
       }
-      facts.append(ComparedFact(name(left), name(right), differs: true))
+      comparedValues.append(
+        ComparedValue(stateDigestText(left), stateDigestText(right), differs: true))
     }
     // Show the stable checkpoint only if it differs from the low watermark, which happens when a
     // protocol rule is disabled.
     if left.stableSequence != left.lowWatermark || right.stableSequence != right.lowWatermark {
-      facts.append(
-        ComparedFact(
+      comparedValues.append(
+        ComparedValue(
           "stable \(left.stableSequence.number)", "stable \(right.stableSequence.number)"))
     }
-    return facts
+    return comparedValues
   }
 
   /// Compares the phase of each sequence number.
   ///
   /// Consecutive numbers that both branches executed identically are shown as one range.
-  private func sequenceFacts(
+  private func compareLogs(
     _ pair: Comparison.Pair<ReplicaFacts>, _ comparison: Comparison
-  ) -> [ComparedFact] {
-    let sequences = Set((pair.left.slots + pair.right.slots).map(\.sequence)).sorted()
-    var facts: [ComparedFact] = []
-    var identicalRun: [Int] = []
-    func flushIdenticalRun() {
-      guard let first = identicalRun.first, let last = identicalRun.last else { return }
+  ) -> [ComparedValue] {
+    let sequenceNumbers = Set((pair.left.slots + pair.right.slots).map(\.sequence)).sorted()
+    var comparedValues: [ComparedValue] = []
+    var matchingSequenceNumbers: [Int] = []
+    func appendMatchingRange() {
+      guard let first = matchingSequenceNumbers.first, let last = matchingSequenceNumbers.last
+      else { return }
       let rangeText = (first == last ? "\(first)" : "\(first)-\(last)") + " X"
-      facts.append(ComparedFact(rangeText, rangeText))
-      identicalRun = []
+      comparedValues.append(ComparedValue(rangeText, rangeText))
+      matchingSequenceNumbers = []
     }
-    for n in sequences {
+    for n in sequenceNumbers {
       let left = pair.left.slots.first { $0.sequence == n }
       let right = pair.right.slots.first { $0.sequence == n }
       if let left, left == right, left.isExecuted {
-        identicalRun.append(n.number)
+        matchingSequenceNumbers.append(n.number)
         continue
       }
-      flushIdenticalRun()
-      facts.append(
-        ComparedFact(
+      appendMatchingRange()
+      comparedValues.append(
+        ComparedValue(
           slotLabel(n, left, comparison.requestLabels.left),
           slotLabel(n, right, comparison.requestLabels.right),
           differs: left != right))
     }
-    flushIdenticalRun()
-    return facts
+    appendMatchingRange()
+    return comparedValues
   }
 
   /// Returns a log slot's label, such as `12B PC·`.
@@ -231,14 +235,14 @@ struct BranchComparisonDrawing: Drawing {
       + (slot.isExecuted ? "X" : notReachedSymbol)
   }
 
-  private func storeValueFacts(_ pair: Comparison.Pair<ReplicaFacts>) -> [ComparedFact] {
+  private func compareKeyValueStores(_ pair: Comparison.Pair<ReplicaFacts>) -> [ComparedValue] {
     func value(_ key: String, _ facts: ReplicaFacts) -> String? {
       facts.storeEntries.first { $0.key == key }?.value
     }
     let keys = Set((pair.left.storeEntries + pair.right.storeEntries).map(\.key)).sorted()
     return keys.map { key in
       let (left, right) = (value(key, pair.left), value(key, pair.right))
-      return ComparedFact(
+      return ComparedValue(
         left.map { "\(key)=\($0)" } ?? "\(key) unset",
         right.map { "\(key)=\($0)" } ?? "\(key) unset",
         differs: left != right)
@@ -263,8 +267,8 @@ struct BranchComparisonDrawing: Drawing {
 extension BranchComparisonDrawing {
   /// Lays out an entry's left and right values side by side, on as many rows as needed; returns no
   /// rows if it has no values.
-  func line(
-    _ entry: (name: String, facts: [ComparedFact]), _ sideWidth: Int, isHeading: Bool = false,
+  func sideBySideRows(
+    _ entry: (name: String, facts: [ComparedValue]), _ sideWidth: Int, isHeading: Bool = false,
     _ differs: Bool? = nil
   ) -> [[Span]] {
     guard !entry.facts.isEmpty else { return [] }
@@ -273,7 +277,7 @@ extension BranchComparisonDrawing {
     let differs = differs ?? entry.facts.contains(where: \.differs)
     return (0..<max(left.count, right.count)).map { row in
       let mark = Span(
-        (row == 0 && differs ? text(glyphs.differs) : " ") + " ", Style(.notice, .bold))
+        (row == 0 && differs ? text(glyphs.notEqualSign) : " ") + " ", Style(.notice, .bold))
       let name = Span(
         (row == 0 ? String(entry.name.prefix(6)) : "").leftAligned(6),
         isHeading ? Style(.plain, .bold) : .label)
@@ -289,23 +293,24 @@ extension BranchComparisonDrawing {
   /// Wraps one branch's values into rows of `width` columns, marking those that differ from the
   /// other branch.
   private func wrappedRows(
-    _ facts: [ComparedFact], _ width: Int, _ side: (ComparedFact) -> Span
+    _ comparedValues: [ComparedValue], _ width: Int, _ side: (ComparedValue) -> Span
   ) -> [[Span]] {
     var rows: [[Span]] = [[]]
-    for fact in facts {
-      let span = side(fact)
-      let mark = fact.differs ? text(glyphs.differs) : ""
+    for comparedValue in comparedValues {
+      let span = side(comparedValue)
+      let mark = comparedValue.differs ? text(glyphs.notEqualSign) : ""
       let style =
-        fact.differs
+        comparedValue.differs
         ? Style(span.style.role == .plain ? .notice : span.style.role, .bold) : span.style
-      let factText = (mark + span.text).cut(columns: width, ellipsis: text(glyphs.ellipsis))
+      let valueText = (mark + span.text).truncated(
+        toColumns: width, ellipsis: text(glyphs.ellipsis))
       let usedWidth = rows[rows.count - 1].columns
-      if usedWidth > 0, usedWidth + 1 + factText.columns > width {
+      if usedWidth > 0, usedWidth + 1 + valueText.columns > width {
         rows.append([])
       } else if usedWidth > 0 {
         rows[rows.count - 1].append(" ")
       }
-      rows[rows.count - 1].append(Span(factText, style))
+      rows[rows.count - 1].append(Span(valueText, style))
     }
     return rows
   }

@@ -7,12 +7,12 @@ struct BranchComparisonWindow: Window {
   /// The point at which the branches are compared, in steps after their fork; nil compares their
   /// ends.
   var stepsAfterFork: Int?
-  var scroll: Int = 0
+  var scrollOffset: Int = 0
   var cachedComparison: Comparison?
 
   func draw(_ buffer: inout CellBuffer, _ region: Region, _ scene: Scene) {
     BranchComparisonDrawing(scene: scene).drawBranchComparison(
-      &buffer, region, comparison(in: scene.history), scroll: scroll)
+      &buffer, region, comparison(in: scene.history), scroll: scrollOffset)
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
@@ -36,13 +36,14 @@ struct BranchComparisonWindow: Window {
       self.stepsAfterFork = steps >= maxStepsAfterFork ? nil : steps
     case .home: self.stepsAfterFork = 0
     case .end: self.stepsAfterFork = nil
-    case .pageUp: scroll = max(scroll - 5, 0)
-    case .pageDown: scroll += 5
+    case .pageUp: scrollOffset = max(scrollOffset - 5, 0)
+    case .pageDown: scrollOffset += 5
     case .enter:
       let destination = currentComparison.right
       context.request(
         .closeWindow,
-        .time(.goTo(step: destination.step, branch: history.branches[destination.branch].name)))
+        .timeCommand(
+          .goTo(step: destination.step, branch: history.branches[destination.branch].name)))
     default: return false
     }
     return true
@@ -62,8 +63,8 @@ struct BranchComparisonWindow: Window {
     let currentComparison: Comparison = comparison(in: history)
     cachedComparison = currentComparison
     if model.display.meetsMinimumSize {
-      scroll = min(
-        scroll,
+      scrollOffset = min(
+        scrollOffset,
         BranchComparisonDrawing(scene: scene).maxScrollOffset(
           currentComparison, in: BodyLayout(scene).tabArea)
       )
@@ -79,7 +80,7 @@ struct BranchComparisonWindow: Window {
   }
 
   private func comparison(in history: History) -> Comparison {
-    let comparedPoints = Comparison.moments(
+    let comparedPoints = Comparison.pointsToCompare(
       history, branches: history.branch, otherBranch, after: stepsAfterFork)
     if let cachedComparison, (cachedComparison.left, cachedComparison.right) == comparedPoints {
       return cachedComparison

@@ -52,13 +52,13 @@ extension FaultMenu {
     ]
     return faults.filter { $0.0.validationError(under: world.settings) == nil }.map { fault in
       FaultMenuTemplate(
-        group: group, name: fault.0.keyword, title: fault.title,
+        group: group, name: fault.0.keyword, summary: fault.title,
         explanation: fault.sentence,
         commands: { _, _ in [.misbehaveClient(client, fault.0)] },
         isOn: { $1.fault(of: client)?.keyword == fault.0.keyword })
     } + [
       FaultMenuTemplate(
-        group: group, name: "honest", title: "stops misbehaving",
+        group: group, name: "honest", summary: "stops misbehaving",
         explanation: "The client follows the protocol again.",
         commands: { _, _ in [.honestClient(client)] })
     ]
@@ -67,19 +67,21 @@ extension FaultMenu {
 
 /// The menu items for equivocation: sending conflicting messages to different replicas.
 extension FaultMenu {
-  static func equivocation(_ countsCommands: Bool) -> FaultMenuTemplate {
+  static func equivocation(_ isCountingCommands: Bool) -> FaultMenuTemplate {
     FaultMenuTemplate(
-      group: "Outgoing messages", name: "equivocate", title: "sends conflicting messages",
+      group: "Outgoing messages", name: "equivocate", summary: "sends conflicting messages",
       explanation:
         "As primary, the replica proposes one request to half of the backups and another to the rest, "
         + "with the same sequence number. A backup colludes with an equivocating primary.",
-      commands: { EquivocationPlan(for: $0, in: $1, countsCommands: countsCommands, "").commands },
+      commands: {
+        EquivocationPlan(for: $0, in: $1, countsCommands: isCountingCommands, "").commands
+      },
       isOn: { $1.equivocation(of: $0)?.shares.isEmpty == true })
   }
 
   static let deceiveOneBackup: FaultMenuTemplate =
     FaultMenuTemplate(
-      group: "Outgoing messages", name: "equivocate to one", title: "deceives one backup",
+      group: "Outgoing messages", name: "equivocate to one", summary: "deceives one backup",
       explanation:
         "The last backup gets a different request for the same sequence number, and the primary then "
         + "goes silent. Press Tab to edit the recipients.",
@@ -130,13 +132,13 @@ extension FaultMenu {
     guard let administrator = world.administrator else { return [] }
     return [
       FaultMenuTemplate(
-        group: "Reconfiguration", name: "members", title: "joins or leaves the cluster",
+        group: "Reconfiguration", name: "members", summary: "joins or leaves the cluster",
         explanation:
           "The administrator requests the change. It takes effect at all replicas after the next checkpoint.",
         commands: { [.request(administrator, .members($1.membershipChange(toggling: $0)))] },
         delayReason: { $1.describeEffect(of: $1.membershipChange(toggling: $0)) }),
       FaultMenuTemplate(
-        group: "Reconfiguration", name: "replace", title: "swaps a member for a spare",
+        group: "Reconfiguration", name: "replace", summary: "swaps a member for a spare",
         explanation: "One replica leaves and another joins, so the cluster keeps its size.",
         commands: {
           [
@@ -161,7 +163,7 @@ extension FaultMenu {
       Array(others.dropFirst((others.count - 1) / 2).prefix((others.count - 1) / 2))
     },
     FaultMenuTemplate(
-      group: "Whole network", name: "heal", title: "restores every link",
+      group: "Whole network", name: "heal", summary: "restores every link",
       explanation:
         "Every link works normally again, and messages that were held back are released.",
       commands: { _, _ in [.heal(nil)] }),
@@ -188,7 +190,7 @@ extension FaultMenu {
       ]
     }
     return FaultMenuTemplate(
-      group: "Whole network", name: name, title: title,
+      group: "Whole network", name: name, summary: title,
       explanation:
         "No messages pass between the two sides until the links are healed. Each side still works internally.",
       commands: { [.partition(groups($0, $1))] },
@@ -203,14 +205,14 @@ extension FaultMenu {
 extension FaultMenu {
   static let timerTemplates = [
     FaultMenuTemplate(
-      group: "Running view-change timers", name: "tie", title: "all expire together",
+      group: "Running view-change timers", name: "tie", summary: "all expire together",
       explanation:
         "All running timers expire when the last one is due, so their replicas send VIEW-CHANGE at the same time.",
       commands: { _, _ in [.spreadTimers(by: .seconds(0))] },
       isOn: { $1.areTimersSpread(by: .seconds(0)) }),
     FaultMenuTemplate(
       group: "Running view-change timers", name: "spread",
-      title: "expire one after another",
+      summary: "expire one after another",
       explanation:
         "The timers are delayed to expire in replica order, 300 ms apart. "
         + "After f + 1 VIEW-CHANGEs, the other replicas join (section 4.5.2).",

@@ -6,12 +6,12 @@ internal import Simulation
 ///
 /// Each item works out the commands and arguments for the user.
 extension FaultMenu {
-  private static let maxBurstSize: Int = 1_000
+  private static let maxRequestsPerBurst: Int = 1_000
 
   static let presets: [FaultMenuTemplate] = [
     FaultMenuTemplate(
       group: "Links of this replica", name: "slow-links",
-      title: "delays messages beyond the timeout",
+      summary: "delays messages beyond the timeout",
       explanation:
         "The replica is correct, but its messages take longer than the others wait. A primary is replaced.",
       commands: { replica, world in
@@ -28,7 +28,7 @@ extension FaultMenu {
         ]
       }),
     FaultMenuTemplate(
-      group: "Requests", name: "burst", title: "sends requests up to the next checkpoint",
+      group: "Requests", name: "burst", summary: "sends requests up to the next checkpoint",
       explanation:
         "One client sends enough requests, one after another, for the replicas to take a checkpoint.",
       commands: { _, world in
@@ -38,7 +38,8 @@ extension FaultMenu {
         }
         let interval: Int = world.settings.checkpointInterval
         let count: Int = min(
-          interval - (world.lastSequence.number + unproposedRequestCount) % interval, maxBurstSize)
+          interval - (world.lastSequence.number + unproposedRequestCount) % interval,
+          maxRequestsPerBurst)
         return world.newRequests(of: Array(repeating: world.clients[0].id, count: count))
       }, appliesTo: { $0.hasCheckpoints }),
   ]
@@ -47,7 +48,7 @@ extension FaultMenu {
   /// the user chooses.
   ///
   /// There is an item for each normal-case, view-change and checkpoint message type, except REPLY.
-  static func selectiveDeliveryTemplates(in world: World) -> [FaultMenuTemplate] {
+  static func selectiveDeliveryItems(in world: World) -> [FaultMenuTemplate] {
     let replicationProtocol: ReplicationProtocol = world.settings.protocol
     let kinds: [Message.Kind] =
       replicationProtocol.normalCaseKinds + replicationProtocol.viewChangeKinds
@@ -55,11 +56,11 @@ extension FaultMenu {
     return kinds.filter { $0 != .reply }.map { kind in
       FaultMenuTemplate(
         group: "Messages that reach only some replicas", name: "\(kind.rawValue) only to",
-        title: "reaches only chosen replicas",
+        summary: "reaches only chosen replicas",
         explanation:
           "The other replicas get no \(kind.rawValue), even if it is resent. Enter asks which replicas it reaches.",
         commands: { RecipientsWindow(kind, reaching: $0, in: $1).commands(in: $1) },
-        asksForRecipientsOf: kind)
+        messageKindNeedingRecipients: kind)
     }
   }
 }

@@ -8,13 +8,13 @@ struct FaultMenuItem {
   let group: String
   let name: String
   /// A short description, shown next to the name.
-  let title: String
+  let summary: String
   /// An explanation of the fault's effect.
   let explanation: String
   /// The commands performed when the user presses Enter.
   let commands: [Command]
   /// If set, the menu first asks the user to choose the recipients for messages of this kind.
-  let asksForRecipientsOf: Message.Kind?
+  let messageKindNeedingRecipients: Message.Kind?
   /// The reason why the fault cannot be injected now; nil if it can.
   let unavailableReason: CommandError?
   /// The reason why the fault will take effect only later; nil if it starts at once.
@@ -27,10 +27,10 @@ struct FaultMenuItem {
 struct FaultMenuTemplate: Sendable {
   var group: String
   let name: String
-  let title: String
+  let summary: String
   let explanation: String
   let commands: @Sendable (ReplicaID, World) -> [Command]
-  var asksForRecipientsOf: Message.Kind?
+  var messageKindNeedingRecipients: Message.Kind?
   var isOn: @Sendable (ReplicaID, World) -> Bool = { _, _ in false }
   /// Returns the reason why the fault will take effect only later; nil if it starts at once.
   var delayReason: @Sendable (ReplicaID, World) -> String? = { _, _ in nil }
@@ -51,11 +51,11 @@ enum FaultMenu {
   ///
   /// Client faults are offered only for the first three clients.
   static func templates(in world: World, countsCommands: Bool) -> [FaultMenuTemplate] {
-    let generalTemplates: [FaultMenuTemplate] =
+    let replicaAndNetworkTemplates: [FaultMenuTemplate] =
       localFaults + linkFaults + presets + networkTemplates + [equivocation(countsCommands)]
       + outgoingMessageFaults
     let allTemplates: [FaultMenuTemplate] =
-      (generalTemplates + selectiveDeliveryTemplates(in: world) + timerTemplates).filter {
+      (replicaAndNetworkTemplates + selectiveDeliveryItems(in: world) + timerTemplates).filter {
         $0.appliesTo(world.settings.protocol)
       }
       + byzantineFaults(under: world.settings) + reconfigurationTemplates(in: world)
@@ -69,16 +69,16 @@ enum FaultMenu {
 
   /// Returns the fault menu's items for `replica`, filtered by the search text.
   static func items(
-    for replica: ReplicaID, in world: World, countsCommands: Bool, _ filter: TypedFilter
+    for replica: ReplicaID, in world: World, countsCommands: Bool, _ filter: SearchFilter
   ) -> [FaultMenuItem] {
     filter.rankedMatches(templates(in: world, countsCommands: countsCommands), name: \.name) {
-      "\($0.title) \($0.explanation)"
+      "\($0.summary) \($0.explanation)"
     }.map { template in
       let commands: [Command] = template.commands(replica, world)
       return FaultMenuItem(
-        group: template.group, name: template.name, title: template.title,
+        group: template.group, name: template.name, summary: template.summary,
         explanation: template.explanation,
-        commands: commands, asksForRecipientsOf: template.asksForRecipientsOf,
+        commands: commands, messageKindNeedingRecipients: template.messageKindNeedingRecipients,
         unavailableReason: commands.first.flatMap(world.validationError),
         delayReason: template.delayReason(replica, world), isOn: template.isOn(replica, world))
     }
@@ -86,31 +86,31 @@ enum FaultMenu {
 
   private static let localFaults = [
     FaultMenuTemplate(
-      group: "Crashes and local faults", name: "crash", title: "stops running",
+      group: "Crashes and local faults", name: "crash", summary: "stops running",
       explanation: "The replica sends and receives nothing until it is restarted.",
       commands: { replica, _ in [.crash(replica)] }, isOn: { $1.isCrashed($0) }),
     FaultMenuTemplate(
-      group: "Crashes and local faults", name: "restart", title: "restarts from its disk",
+      group: "Crashes and local faults", name: "restart", summary: "restarts from its disk",
       explanation:
         "The replica restarts from its disk and asks the other replicas for the messages it missed.",
       commands: { replica, _ in [.restart(replica)] }),
     FaultMenuTemplate(
-      group: "Crashes and local faults", name: "amnesia", title: "restarts with an empty disk",
+      group: "Crashes and local faults", name: "amnesia", summary: "restarts with an empty disk",
       explanation:
         "The replica forgets its earlier votes and may contradict them, so it counts as faulty from now on.",
       commands: { replica, _ in [.restartEmpty(replica)] }, appliesTo: { !$0.hasRecovery }),
     FaultMenuTemplate(
-      group: "Crashes and local faults", name: "amnesia", title: "restarts with an empty disk",
+      group: "Crashes and local faults", name: "amnesia", summary: "restarts with an empty disk",
       explanation:
         "The replica loses its state and does not vote until it has recovered the state from the other replicas.",
       commands: { replica, _ in [.restartEmpty(replica)] }, appliesTo: { $0.hasRecovery }),
     FaultMenuTemplate(
-      group: "Crashes and local faults", name: "corrupt", title: "has a stored value corrupted",
+      group: "Crashes and local faults", name: "corrupt", summary: "has a stored value corrupted",
       explanation:
         "The replica's state is wrong until a checkpoint reveals the difference. It counts as faulty from now on.",
       commands: { replica, _ in [.corruptState(replica)] }, appliesTo: { $0.hasCheckpoints }),
     FaultMenuTemplate(
-      group: "Crashes and local faults", name: "fire", title: "times out now",
+      group: "Crashes and local faults", name: "fire", summary: "times out now",
       explanation:
         "The view-change timer expires now, as if the clock ran fast, and the replica starts a view change.",
       commands: { replica, _ in [.fire(.replica(replica), .viewChange)] }),
@@ -119,13 +119,13 @@ enum FaultMenu {
   private static let outgoingMessageFaults =
     [
       FaultMenuTemplate(
-        group: "Outgoing messages", name: "silence", title: "sends nothing",
+        group: "Outgoing messages", name: "silence", summary: "sends nothing",
         explanation: "The replica still receives messages but sends none.",
         commands: { replica, _ in [.silence(replica)] },
         isOn: { hasActiveFault($0, $1) { $0 == .silence } }),
       deceiveOneBackup,
       FaultMenuTemplate(
-        group: "Outgoing messages", name: "twin", title: "runs as two copies",
+        group: "Outgoing messages", name: "twin", summary: "runs as two copies",
         explanation:
           "Two correct copies share one key, and each talks to half of the other replicas. Together they can equivocate.",
         commands: { replica, world in
@@ -137,7 +137,7 @@ enum FaultMenu {
           ]
         }, isOn: { $1.hasTwin($0) }),
       FaultMenuTemplate(
-        group: "Outgoing messages", name: "forge", title: "forges one message",
+        group: "Outgoing messages", name: "forge", summary: "forges one message",
         explanation:
           "The replica invents a message for one recipient, using its own key. Press Tab to edit the message.",
         commands: { replica, world in
@@ -145,12 +145,12 @@ enum FaultMenu {
           let view: View = world.viewStatus(of: replica)?.view ?? View(0)
           let n: SequenceNumber = world.lastExecuted(of: replica).next
           let content: Forgery.Content =
-            world.settings.protocol.usesGenericForgery(for: .commit)
+            world.settings.protocol.usesCrashTolerantSyntax(for: .commit)
             ? .told(.commit, Forgery.CrashTolerantFields(view, n)) : .commit(view, n, .bogus)
           return [.forge(Forgery(from: replica, to: .replica(recipient), content: content))]
         }),
       FaultMenuTemplate(
-        group: "Outgoing messages", name: "honest", title: "stops misbehaving",
+        group: "Outgoing messages", name: "honest", summary: "stops misbehaving",
         explanation:
           "The replica follows the protocol again. It still counts as faulty, because its earlier messages remain.",
         commands: { replica, _ in [.honest(replica)] }),
@@ -158,30 +158,30 @@ enum FaultMenu {
 
   private static let linkFaults = [
     FaultMenuTemplate(
-      group: "Links of this replica", name: "delay", title: "delays messages by 500 ms",
+      group: "Links of this replica", name: "delay", summary: "delays messages by 500 ms",
       explanation: "Every message from the replica arrives 500 ms later than usual.",
       commands: { replica, _ in
         [.delay(LinkPattern(from: .replica(replica), to: nil), by: .milliseconds(500))]
-      }, isOn: { hasOutgoingLink($0, $1) { $0.delay > .seconds(0) } }),
+      }, isOn: { hasOutgoingLinkFault($0, $1) { $0.delay > .seconds(0) } }),
     FaultMenuTemplate(
-      group: "Links of this replica", name: "lose", title: "loses a third of the messages",
+      group: "Links of this replica", name: "lose", summary: "loses a third of the messages",
       explanation:
         "The links lose 33% of the replica's outgoing messages. The replica later resends those that are still needed.",
       commands: { replica, _ in [.lose(LinkPattern(from: .replica(replica), to: nil), percent: 33)]
-      }, isOn: { hasOutgoingLink($0, $1) { $0.lossPercent > 0 } }),
+      }, isOn: { hasOutgoingLinkFault($0, $1) { $0.lossPercent > 0 } }),
     FaultMenuTemplate(
-      group: "Links of this replica", name: "hold", title: "holds back messages",
+      group: "Links of this replica", name: "hold", summary: "holds back messages",
       explanation: "The replica's outgoing messages are held back until the links are healed.",
       commands: { replica, _ in [.holdLink(LinkPattern(from: .replica(replica), to: nil))] },
-      isOn: { hasOutgoingLink($0, $1) { $0.isHeld } }),
+      isOn: { hasOutgoingLinkFault($0, $1) { $0.isHeld } }),
     FaultMenuTemplate(
-      group: "Links of this replica", name: "cut", title: "disconnects the replica",
+      group: "Links of this replica", name: "cut", summary: "disconnects the replica",
       explanation: "The links lose every message to and from the replica.",
       commands: { replica, _ in
         [.cut(LinkPattern(from: .replica(replica), to: nil, bothWays: true))]
-      }, isOn: { hasOutgoingLink($0, $1) { $0.isCut } }),
+      }, isOn: { hasOutgoingLinkFault($0, $1) { $0.isCut } }),
     FaultMenuTemplate(
-      group: "Links of this replica", name: "reconnect", title: "restores the links",
+      group: "Links of this replica", name: "reconnect", summary: "restores the links",
       explanation:
         "The replica's links work normally again, and messages that were held back are released.",
       commands: { replica, _ in
@@ -196,10 +196,10 @@ enum FaultMenu {
       FaultKind.all(under: settings).filter { $0.role == role }.map { kind in
         FaultMenuTemplate(
           group: "Byzantine behaviour \(role.rawValue)", name: kind.keyword,
-          title: kind.title(under: settings),
+          summary: kind.title(under: settings),
           explanation: "The replica \(kind.explanation(under: settings)).",
           commands: { [kind.suggestion(for: $0, in: $1)] },
-          isOn: { hasActiveFault($0, $1) { $0.kind == kind } },
+          isOn: { hasActiveFault($0, $1) { $0.faultKind == kind } },
           delayReason: { kind.deferralReason(for: $0, in: $1) })
       }
     }
@@ -213,7 +213,7 @@ enum FaultMenu {
   }
 
   /// Returns whether any faulty link from the replica satisfies the predicate.
-  private static func hasOutgoingLink(
+  private static func hasOutgoingLinkFault(
     _ replica: ReplicaID, _ world: World, _ predicate: (LinkState) -> Bool
   ) -> Bool {
     world.linkFaults.contains { $0.from == .replica(replica) && predicate($0.state) }
@@ -223,7 +223,7 @@ enum FaultMenu {
 extension ActiveFault.Behaviour {
   /// The kind of Byzantine fault that a `misbehave` command injected; nil for other behaviours,
   /// such as `.silence`.
-  fileprivate var kind: FaultKind? {
+  fileprivate var faultKind: FaultKind? {
     if case .misconduct(let fault) = self { fault.kind } else { nil }
   }
 }

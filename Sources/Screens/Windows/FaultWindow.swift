@@ -4,19 +4,19 @@ internal import Simulation
 
 /// The fault menu's window, which lists the faults that can be injected for the selected replica.
 struct FaultWindow: ListWindow {
-  var choice: Int = 0
-  var filter: TypedFilter = TypedFilter()
-  let isAboutReplica: Bool = true
-  let isAboutStep: Bool = true
+  var selectedItemIndex: Int = 0
+  var filter: SearchFilter = SearchFilter()
+  let showsSelectedReplica: Bool = true
+  let showsCurrentStep: Bool = true
 
-  var search: TypedFilter? { filter }
+  var search: SearchFilter? { filter }
 
   func items(in state: some SharedState) -> [FaultMenuItem] {
     FaultMenu.items(
-      for: state.replica, in: state.world, countsCommands: state.countsCommands, filter)
+      for: state.replica, in: state.world, countsCommands: state.isCountingCommands, filter)
   }
 
-  mutating func setSearch(_ filter: TypedFilter, after key: Key) -> Bool {
+  mutating func setSearchFilter(_ filter: SearchFilter, after key: Key) -> Bool {
     // A typed digit selects the replica with that number. The digit becomes search text only after
     // a space, as in `partition 2`.
     if case .character(let character) = key, character.isNumber, !filter.text.contains(" ") {
@@ -31,25 +31,26 @@ struct FaultWindow: ListWindow {
     guard [.enter, .tab, .character(":")].contains(key) else {
       return moveSelection(key, among: items.count)
     }
-    if !items.indices.contains(choice) {
+    if !items.indices.contains(selectedItemIndex) {
       context.showError("no fault matches")
     } else if key != .enter {
-      context.request(.prompt(items[choice].commands[0].text))
-    } else if let kind = items[choice].asksForRecipientsOf {
+      context.request(.openPrompt(items[selectedItemIndex].commands[0].text))
+    } else if let messageKind = items[selectedItemIndex].messageKindNeedingRecipients {
       context.request(
-        .open(RecipientsWindow(kind, reaching: context.cursor.replica, in: context.world)))
+        .open(RecipientsWindow(messageKind, reaching: context.cursor.replica, in: context.world)))
     } else {
       context.request(
-        .applyAndClose(items[choice].commands, explanation: items[choice].delayReason))
+        .applyAndClose(
+          items[selectedItemIndex].commands, explanation: items[selectedItemIndex].delayReason))
     }
     return true
   }
 
-  func chooser(in scene: Scene) -> Chooser {
+  func listContent(in scene: Scene) -> ListContent {
     let items = items(in: scene)
-    let selectedIndex = min(max(choice, 0), max(items.count - 1, 0))
+    let selectedIndex = min(max(selectedItemIndex, 0), max(items.count - 1, 0))
     let nameWidth = (items.map(\.name.columns).max() ?? 0) + 2
-    var lines: [Chooser.Line] = []
+    var lines: [ListContent.Line] = []
     var group: String?
     for (index, item) in items.enumerated() {
       if item.group != group {
@@ -58,7 +59,7 @@ struct FaultWindow: ListWindow {
       }
       lines.append(.init(spans: line(item, nameWidth, in: scene), itemIndex: index))
     }
-    return Chooser(
+    return ListContent(
       title: "Faults for \(scene.replica)"
         + (filter.isEmpty ? " (type to search)" : filter.titleSuffix(scene.glyphs)), lines: lines,
       selectedIndex: selectedIndex,
@@ -71,16 +72,16 @@ struct FaultWindow: ListWindow {
     let paddedName = item.name.leftAligned(nameWidth)
     if item.isOn {
       let mark = Span("\(text(scene.glyphs.received)) ", .fault)
-      return [mark, Span(paddedName, .fault), Span(item.title + " (active)", .fault)]
+      return [mark, Span(paddedName, .fault), Span(item.summary + " (active)", .fault)]
     }
     if item.unavailableReason == nil, item.delayReason != nil {
       return [
         Span("\(text(scene.glyphs.incomplete)) ", .muted), Span(paddedName, Style(.key)),
-        Span(item.title + " (starts later)", .muted),
+        Span(item.summary + " (starts later)", .muted),
       ]
     }
     guard let error = item.unavailableReason else {
-      return [Span("  "), Span(paddedName, Style(.key)), Span(item.title)]
+      return [Span("  "), Span(paddedName, Style(.key)), Span(item.summary)]
     }
     return [
       Span("\(text(scene.glyphs.rejected)) ", .muted), Span(paddedName, .muted),
@@ -89,13 +90,15 @@ struct FaultWindow: ListWindow {
   }
 
   private func detail(_ item: FaultMenuItem, in scene: Scene) -> [[Span]] {
-    var lines = [commandLine(item.commands)]
+    var lines = [commandPreview(item.commands)]
     if let error = item.unavailableReason, !item.isOn {
       lines.append([Span(scene.keys.replacingKeyNames("unavailable: \(error.description)"), .fault)]
       )
     }
-    if item.unavailableReason == nil, let delayReason = item.delayReason {
-      lines.append([Span(scene.keys.replacingKeyNames("starts later: \(delayReason)"), .fault)])
+    if item.unavailableReason == nil, let reasonForLateStart = item.delayReason {
+      lines.append([
+        Span(scene.keys.replacingKeyNames("starts later: \(reasonForLateStart)"), .fault)
+      ])
     }
     lines.append([Span(item.explanation)])
     return lines

@@ -3,10 +3,10 @@ internal import Cells
 /// The help window, which lists the key bindings and the legend of symbols.
 struct HelpWindow: ScrollingWindow {
   /// The index of the first visible row.
-  var scroll: Int = 0
-  var filter: TypedFilter = TypedFilter()
+  var scrollOffset: Int = 0
+  var filter: SearchFilter = SearchFilter()
 
-  var search: TypedFilter? { filter }
+  var search: SearchFilter? { filter }
   var keyHints: String { "type to search  " + (filter.isEmpty ? "Tab: next section  " : "") }
 
   func title(in scene: Scene) -> String {
@@ -14,24 +14,26 @@ struct HelpWindow: ScrollingWindow {
   }
 
   func lines(for region: Region, _ scene: Scene) -> [[Span]] {
-    HelpDrawing(scene: scene).helpLines(width: HelpDrawing.helpWidth(region), filter)
+    HelpTextBuilder(scene: scene).helpLines(width: HelpTextBuilder.helpWidth(region), filter)
   }
 
-  mutating func setSearch(_ filter: TypedFilter, after key: Key) -> Bool {
+  mutating func setSearchFilter(_ filter: SearchFilter, after key: Key) -> Bool {
     self = HelpWindow(filter: filter)
     return true
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
     guard filter.isEmpty, key == .tab || key == .backTab else { return scroll(with: key, context) }
-    let startRows: [Int] = HelpDrawing(scene: context.scene).helpSectionStartRows
-    scroll = (key == .tab ? startRows.first { $0 > scroll } : startRows.last { $0 < scroll }) ?? 0
+    let startRows: [Int] = HelpTextBuilder(scene: context.scene).helpSectionStartRows
+    scrollOffset =
+      (key == .tab ? startRows.first { $0 > scrollOffset } : startRows.last { $0 < scrollOffset })
+      ?? 0
     return true
   }
 }
 
 /// Builds the sections of the help window.
-struct HelpDrawing: Drawing {
+struct HelpTextBuilder: Drawing {
   let scene: Scene
 
   private var legend: [LegendSection] { LegendDrawing(scene: scene).legend }
@@ -40,7 +42,7 @@ struct HelpDrawing: Drawing {
   static func helpWidth(_ region: Region) -> Int { min(region.columns - 6, 92) }
 
   /// Returns the help lines that match the filter, starting with the current tab's keys.
-  func helpLines(width: Int, _ filter: TypedFilter = TypedFilter()) -> [[Span]] {
+  func helpLines(width: Int, _ filter: SearchFilter = SearchFilter()) -> [[Span]] {
     let helpSections: [[[Span]]] = matchingHelpSections(width: width, filter)
     return helpSections.isEmpty
       ? [[Span(filter.noMatchMessage)]] : Array(helpSections.joined(separator: [[]]))
@@ -64,7 +66,8 @@ struct HelpDrawing: Drawing {
     return sectionStartRows[sectionStartRows.count - legend.count - 2]
   }
 
-  private func matchingHelpSections(width: Int, _ filter: TypedFilter = TypedFilter()) -> [[[Span]]]
+  private func matchingHelpSections(width: Int, _ filter: SearchFilter = SearchFilter())
+    -> [[[Span]]]
   {
     let labelWidths = scene.keys.table.map { scene.asciiIfNeeded($0.label).columns }
     let keyWidth = (labelWidths.max() ?? 0) + 2
@@ -74,7 +77,8 @@ struct HelpDrawing: Drawing {
     let columnHeadings: [Span] = [Span("Key".leftAligned(keyWidth) + "Action", .muted)]
     if !helpSections.isEmpty {
       helpSections[0].insert(
-        contentsOf: appending(Span("Equivalent command", .muted), to: [columnHeadings], width),
+        contentsOf: appendingRightAligned(
+          Span("Equivalent command", .muted), to: [columnHeadings], width),
         at: 0)
     }
     let inputDeviceSections: [LegendSection] = [
@@ -94,7 +98,7 @@ struct HelpDrawing: Drawing {
   }
 
   private func keyBindingSection(
-    _ group: KeyBinding.Group, width: Int, _ keyWidth: Int, _ filter: TypedFilter
+    _ group: KeyBinding.Group, width: Int, _ keyWidth: Int, _ filter: SearchFilter
   ) -> [[Span]]? {
     let entries = scene.keys.table.filter {
       $0.group == group
@@ -107,12 +111,12 @@ struct HelpDrawing: Drawing {
           Span(scene.asciiIfNeeded(entry.label), Style(.key)), [Span(entry.helpText)], width,
           keyWidth)
         guard let command = entry.command else { return rows }
-        return appending(Span(":\(command)", .label), to: rows, width)
+        return appendingRightAligned(Span(":\(command)", .label), to: rows, width)
       }
   }
 
   /// Adds a right-aligned text to the last row, or on a new row if it does not fit there.
-  private func appending(_ span: Span, to rows: [[Span]], _ width: Int) -> [[Span]] {
+  private func appendingRightAligned(_ span: Span, to rows: [[Span]], _ width: Int) -> [[Span]] {
     var rows: [[Span]] = rows
     if (rows.last?.columns ?? width) + 2 + span.columns > width { rows.append([]) }
     let lastIndex: Int = rows.count - 1

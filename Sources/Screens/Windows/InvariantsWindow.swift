@@ -7,18 +7,18 @@ internal import Simulation
 /// The window that lists the invariants and whether each one holds.
 struct InvariantsWindow: ListWindow {
   /// The index of the selected invariant.
-  var choice: Int = 0
+  var selectedItemIndex: Int = 0
 
   /// Returns the kinds of data that this window needs from a scan of the history.
-  func lookups(in scene: Scene) -> [Lookup] { [.violations] }
-  mutating func click(line: Int, _ context: inout ActionContext) { choice = line }
+  func requiredHistoryData(in scene: Scene) -> [HistoryLookup] { [.violations] }
+  mutating func click(line: Int, _ context: inout ActionContext) { selectedItemIndex = line }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
     let invariants: [Invariant] = context.world.invariants
     guard key == .left || key == .enter else { return moveSelection(key, among: invariants.count) }
-    let invariant: Invariant = invariants[min(choice, invariants.count - 1)]
-    if let first = firstViolation(invariant, in: context.scene) {
-      context.request(.time(.goTo(step: first.step, branch: nil)))
+    let invariant: Invariant = invariants[min(selectedItemIndex, invariants.count - 1)]
+    if let earliestViolation = firstViolation(invariant, in: context.scene) {
+      context.request(.timeCommand(.goTo(step: earliestViolation.step, branch: nil)))
     } else {
       context.notice = Notice("\(invariant.name) has not been violated up to this step")
     }
@@ -26,13 +26,13 @@ struct InvariantsWindow: ListWindow {
   }
 
   /// Returns the window's content: the list of invariants and the details of the selected one.
-  func chooser(in scene: Scene) -> Chooser {
+  func listContent(in scene: Scene) -> ListContent {
     let invariants = scene.world.invariants
-    let selectedInvariant = invariants[min(max(choice, 0), invariants.count - 1)]
+    let selectedInvariant = invariants[min(max(selectedItemIndex, 0), invariants.count - 1)]
     let width = (invariants.map(\.name.columns).max() ?? 0) + 2
     let lines = invariants.enumerated().map { index, invariant in
       let invariantStatus = status(of: invariant, in: scene)
-      return Chooser.Line(
+      return ListContent.Line(
         spans: [
           Span(
             text(invariantStatus.isViolated ? scene.glyphs.rejected : scene.glyphs.done) + " ",
@@ -41,9 +41,9 @@ struct InvariantsWindow: ListWindow {
           Span(invariantStatus.text, invariantStatus.isViolated ? .fault : .plain),
         ], itemIndex: index)
     }
-    return Chooser(
+    return ListContent(
       title: "Invariants", lines: lines,
-      selectedIndex: min(max(choice, 0), invariants.count - 1),
+      selectedIndex: min(max(selectedItemIndex, 0), invariants.count - 1),
       detail: [[Span(scene.cluster.replacingFormulas(in: selectedInvariant.statement))]]
         + (firstViolation(selectedInvariant, in: scene).map {
           [[Span(scene.formatter.sentence($0.violation), .fault)]]
@@ -67,7 +67,9 @@ struct InvariantsWindow: ListWindow {
     }
     let isViolated = scene.world.violations.contains { $0.invariant == invariant }
     if !isViolated, invariant == .linearizable,
-      let caveatText = scene.world.linearizabilityBacklog.flatMap({ scene.formatter.clause($0) })
+      let caveatText = scene.world.linearizabilityBacklog.flatMap({
+        scene.formatter.uncheckedSummary(of: $0)
+      })
     {
       return ("holds, but \(caveatText)", false)
     }
@@ -78,7 +80,7 @@ struct InvariantsWindow: ListWindow {
   private func firstViolation(_ invariant: Invariant, in scene: Scene) -> (
     step: Int, violation: Violation
   )? {
-    for traceEvent in scene.lookups.violations.pastEvents(of: scene.history) {
+    for traceEvent in scene.historyCache.violations.pastEvents(of: scene.history) {
       if case .violation(let violation) = traceEvent.kind.unwrappingTwin,
         violation.invariant == invariant
       {

@@ -15,11 +15,11 @@ enum JumpWindowItem: Hashable {
 /// The window for jumping to the next or previous step of a chosen kind.
 struct JumpWindow: ListWindow {
   /// The index of the selected item.
-  var choice: Int = 0
+  var selectedItemIndex: Int = 0
   /// Keeps the shortcuts that select a replica working while the window is open.
-  let isAboutReplica: Bool = true
+  let showsSelectedReplica: Bool = true
   /// Keeps the shortcuts that move through the history working while the window is open.
-  let isAboutStep: Bool = true
+  let showsCurrentStep: Bool = true
 
   /// Returns everything that the user can jump to: the lesson's pauses, kinds of event, events at
   /// the selected replica, and breakpoints.
@@ -30,59 +30,61 @@ struct JumpWindow: ListWindow {
       + scene.history.breakpoints.map(JumpWindowItem.breakpoint)
   }
 
-  mutating func click(line: Int, _ context: inout ActionContext) { choice = line }
+  mutating func click(line: Int, _ context: inout ActionContext) { selectedItemIndex = line }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
     let (items, history): ([JumpWindowItem], History) = (
       items(in: context.scene), context.history
     )
-    choice = min(choice, items.count - 1)
+    selectedItemIndex = min(selectedItemIndex, items.count - 1)
     guard [.left, .right, .enter].contains(key) else {
       return moveSelection(key, among: items.count)
     }
-    switch items[choice] {
+    switch items[selectedItemIndex] {
     case .lessonPause where key == .left: context.request(.previousStop)
-    case .lessonPause(let stop): context.request(.closeWindow, .goToStop(stop))
+    case .lessonPause(let lessonStopIndex):
+      context.request(.closeWindow, .goToStop(lessonStopIndex))
     case .eventKind(let target):
       context.request(.action(key == .left ? .previous(target) : .next(target)))
     case .breakpoint(let condition) where key == .left:
-      context.request(.beginWork(PendingWork(.backUntil(condition), in: history)))
+      context.request(.beginLongCommand(PendingWork(.backUntil(condition), in: history)))
     case .breakpoint:
       let operation: ResumableOperation = ResumableOperation(
         from: history, toOneOf: history.breakpoints)
-      context.request(.beginWork(PendingWork(.breakpoint, operation, in: history)))
+      context.request(.beginLongCommand(PendingWork(.runToBreakpoint, operation, in: history)))
     }
     return true
   }
 
   /// Returns the window's contents: the list of items and a description of the selected item.
-  func chooser(in scene: Scene) -> Chooser {
+  func listContent(in scene: Scene) -> ListContent {
     let items = items(in: scene)
-    let stopCount = scene.lesson?.stopCount ?? 0
-    let selectedIndex = min(max(choice, 0), items.count - 1)
-    let counts = scene.history.count(
-      items.compactMap { if case .eventKind(let target) = $0 { target } else { nil } })
-    let width = (items.dropFirst(stopCount).map { title($0).columns }.max() ?? 0) + 2
-    var lines: [Chooser.Line] = []
+    let lessonStopCount = scene.lesson?.stopCount ?? 0
+    let selectedIndex = min(max(selectedItemIndex, 0), items.count - 1)
+    let counts = scene.history.eventCounts(
+      for: items.compactMap { if case .eventKind(let target) = $0 { target } else { nil } })
+    let width = (items.dropFirst(lessonStopCount).map { title($0).columns }.max() ?? 0) + 2
+    var lines: [ListContent.Line] = []
     if let lesson = scene.lesson {
-      let currentStop = lesson.lastPassedStop(in: scene.history)
-      for stop in 0..<stopCount {
-        let currentPauseMarker = stop == currentStop ? text(scene.glyphs.currentPosition) : " "
+      let currentStopIndex = lesson.latestStopIndex(in: scene.history)
+      for lessonStopIndex in 0..<lessonStopCount {
+        let currentPauseMarker =
+          lessonStopIndex == currentStopIndex ? text(scene.glyphs.currentPosition) : " "
         lines.append(
           .init(
             spans: [
-              Span("\(currentPauseMarker) \(stop + 1) ".leftAligned(5), Style(.key)),
-              Span(lesson.narrations[stop].prefix(columns: 58)),
-            ], itemIndex: stop))
+              Span("\(currentPauseMarker) \(lessonStopIndex + 1) ".leftAligned(5), Style(.key)),
+              Span(lesson.narrations[lessonStopIndex].prefix(columns: 58)),
+            ], itemIndex: lessonStopIndex))
       }
     }
     lines.append(
-      Chooser.Line(
+      ListContent.Line(
         spans: [Span("".leftAligned(width) + "before  after", .label)], itemIndex: nil))
-    for (item, index) in zip(items, items.indices).dropFirst(stopCount) {
+    for (item, index) in zip(items, items.indices).dropFirst(lessonStopCount) {
       var spans = [Span(title(item).leftAligned(width), Style(.key))]
       if case .eventKind = item {
-        let (earlierCount, laterCount) = counts[index - stopCount]
+        let (earlierCount, laterCount) = counts[index - lessonStopCount]
         spans += [
           countLabel(earlierCount, 6, in: scene), Span(" "), countLabel(laterCount, 6, in: scene),
         ]
@@ -91,7 +93,7 @@ struct JumpWindow: ListWindow {
       }
       lines.append(.init(spans: spans, itemIndex: index))
     }
-    return Chooser(
+    return ListContent(
       title: "Jump to", lines: lines, selectedIndex: selectedIndex,
       detail: detail(items[selectedIndex], in: scene),
       keyHints: "→: next  ←: previous  Esc: close")
@@ -105,7 +107,7 @@ struct JumpWindow: ListWindow {
 
   private func title(_ item: JumpWindowItem) -> String {
     switch item {
-    case .lessonPause(let stop): "stop \(stop + 1)"
+    case .lessonPause(let lessonStopIndex): "stop \(lessonStopIndex + 1)"
     case .eventKind(let target): target.text
     case .breakpoint(let condition): condition.text
     }
@@ -114,10 +116,10 @@ struct JumpWindow: ListWindow {
   private func detail(_ item: JumpWindowItem, in scene: Scene) -> [[Span]] {
     let command: String
     switch item {
-    case .lessonPause(let stop):
+    case .lessonPause(let lessonStopIndex):
       return [
         [Span("Press Enter to go to this stop of the lesson.", .label)],
-        [Span(scene.lesson?.narrations[stop] ?? "")],
+        [Span(scene.lesson?.narrations[lessonStopIndex] ?? "")],
       ]
     case .eventKind(let target): command = ":next \(target.text) or :back \(target.text)"
     case .breakpoint(let condition): command = ":back until \(condition.text)"

@@ -10,10 +10,10 @@ struct RecipientsWindow: ListWindow {
   let candidates: [ReplicaID]
   private(set) var selectedRecipients: Set<ReplicaID>
   /// The index of the selected line: a replica, or the final Apply line.
-  var choice: Int
+  var selectedItemIndex: Int
 
   init(_ kind: Message.Kind, reaching replica: ReplicaID, in world: World) {
-    (self.kind, candidates, selectedRecipients, choice) = (
+    (self.kind, candidates, selectedRecipients, selectedItemIndex) = (
       kind, world.machines, [replica], world.machines.count
     )
   }
@@ -24,8 +24,8 @@ struct RecipientsWindow: ListWindow {
       index < candidates.count
     {
       click(line: index, &context)
-    } else if key == .enter || key == .character(" ") && choice < candidates.count {
-      click(line: choice, &context)
+    } else if key == .enter || key == .character(" ") && selectedItemIndex < candidates.count {
+      click(line: selectedItemIndex, &context)
     } else {
       return false
     }
@@ -78,7 +78,7 @@ struct RecipientsWindow: ListWindow {
   }
 
   /// Returns the window's contents: one line per replica, followed by the Apply line.
-  func chooser(in scene: Scene) -> Chooser {
+  func listContent(in scene: Scene) -> ListContent {
     let lines: [[Span]] =
       candidates.map { id in
         let isRecipient: Bool = selectedRecipients.contains(id)
@@ -89,12 +89,12 @@ struct RecipientsWindow: ListWindow {
             : Span("\(text(scene.glyphs.delivery.lost)) gets none", .muted),
         ]
       } + [[Span("Apply", .plain.bold)]]
-    return Chooser(
+    return ListContent(
       title: "Which replicas get \(kind.pluralName)?",
-      lines: lines.indices.map { Chooser.Line(spans: lines[$0], itemIndex: $0) },
-      selectedIndex: choice, detail: [commandLine(commands(in: scene.world))],
+      lines: lines.indices.map { ListContent.Line(spans: lines[$0], itemIndex: $0) },
+      selectedIndex: selectedItemIndex, detail: [commandPreview(commands(in: scene.world))],
       keyHints:
-        "0-9: switch a replica  Enter: \(choice < candidates.count ? "switch" : "apply")  Esc: close",
+        "0-9: switch a replica  Enter: \(selectedItemIndex < candidates.count ? "switch" : "apply")  Esc: close",
       maxDetailRows: 2)
   }
 }

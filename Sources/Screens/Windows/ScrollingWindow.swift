@@ -4,7 +4,7 @@ internal import Language
 
 /// A scrollable text window that is sized to fit its lines.
 protocol ScrollingWindow: Window {
-  var scroll: Int { get set }
+  var scrollOffset: Int { get set }
   func title(in scene: Scene) -> String
   func lines(for region: Region, _ scene: Scene) -> [[Span]]
   /// The hints for the window's own keys, shown in its bottom border.
@@ -16,11 +16,12 @@ extension ScrollingWindow {
 
   func draw(_ buffer: inout CellBuffer, _ region: Region, _ scene: Scene) {
     let (area, wrappedLines, maxScroll) = windowLayout(region, lines(for: region, scene))
-    let moreIndicator: String = scroll < maxScroll ? "\(text(scene.glyphs.arrowDown)) more  " : ""
+    let moreIndicator: String =
+      scrollOffset < maxScroll ? "\(text(scene.glyphs.arrowDown)) more  " : ""
     let innerRegion: Region = scene.drawFrame(
       &buffer, area, title(in: scene), keys: "\(moreIndicator)\(keyHints)Esc: close")
-    scene.put(
-      &buffer, Array(wrappedLines.dropFirst(min(scroll, maxScroll))),
+    scene.putLines(
+      &buffer, Array(wrappedLines.dropFirst(min(scrollOffset, maxScroll))),
       in: innerRegion.inset(horizontally: 1))
   }
 
@@ -36,10 +37,10 @@ extension ScrollingWindow {
     let scrollRowsByKey: [Key: Int] = [
       .up: -1, .down: 1, .character("j"): 1, .pageUp: -10, .pageDown: 10, .home: -10_000,
     ]
-    guard let rows = scrollRowsByKey[key], abs(rows) == 1 || !isAboutStep else { return false }
+    guard let rows = scrollRowsByKey[key], abs(rows) == 1 || !showsCurrentStep else { return false }
     let region: Region = context.layout.tabArea
     let maxScroll: Int = windowLayout(region, lines(for: region, context.scene)).maxScroll
-    scroll = min(max(min(scroll, maxScroll) + rows, 0), maxScroll)
+    scrollOffset = min(max(min(scrollOffset, maxScroll) + rows, 0), maxScroll)
     return true
   }
 
@@ -61,23 +62,23 @@ struct TextWindow: ScrollingWindow {
   /// Whether each element of `lines` is a paragraph.
   ///
   /// Paragraphs are separated by blank lines, and keep their Unicode symbols even in ASCII mode.
-  var isReport: Bool = false
-  var scroll: Int = 0
+  var linesAreParagraphs: Bool = false
+  var scrollOffset: Int = 0
 
-  func title(in scene: Scene) -> String { title.escapingControls }
+  func title(in scene: Scene) -> String { title.escapingControlCharacters }
 
   func lines(for region: Region, _ scene: Scene) -> [[Span]] {
-    isReport
-      ? Array(lines.map { [[Span($0.escapingControls)]] }.joined(separator: [[]]))
-      : lines.map { [Span(scene.asciiIfNeeded($0.escapingControls))] }
+    linesAreParagraphs
+      ? Array(lines.map { [[Span($0.escapingControlCharacters)]] }.joined(separator: [[]]))
+      : lines.map { [Span(scene.asciiIfNeeded($0.escapingControlCharacters))] }
   }
 }
 
 /// A window that answers a query typed at the prompt, and updates as the step changes.
 struct QueryWindow: ScrollingWindow {
   let query: Query
-  var scroll: Int = 0
-  let isAboutStep: Bool = true
+  var scrollOffset: Int = 0
+  let showsCurrentStep: Bool = true
 
   func title(in scene: Scene) -> String { query.text }
 

@@ -8,15 +8,15 @@ internal import Simulation
 /// The window that shows the selected replica's state.
 struct StateWindow: ScrollingWindow {
   /// The number of lines by which the window is scrolled.
-  var scroll: Int = 0
+  var scrollOffset: Int = 0
   /// The keys that select a replica work while this window is open.
-  let isAboutReplica: Bool = true
+  let showsSelectedReplica: Bool = true
   /// The keys that move through the history work while this window is open.
-  let isAboutStep: Bool = true
+  let showsCurrentStep: Bool = true
 
   func title(in scene: Scene) -> String { "State of \(scene.replica)" }
   /// Returns the data that the window needs from the history: the message count of each request.
-  func lookups(in scene: Scene) -> [Lookup] { [.costs] }
+  func requiredHistoryData(in scene: Scene) -> [HistoryLookup] { [.costs] }
 
   func lines(for region: Region, _ scene: Scene) -> [[Span]] {
     StateDrawing(scene: scene, id: scene.replica).stateLines
@@ -41,7 +41,8 @@ struct StateDrawing: Drawing {
       for line in section.lines {
         let isNew = !previousLines.contains(line)
         lines.append(
-          line.dropLast() + line.suffix(1).map { Span($0.text, $0.style.changed(if: isNew)) })
+          line.dropLast()
+            + line.suffix(1).map { Span($0.text, $0.style.markedAsChanged(if: isNew)) })
       }
     }
     return lines
@@ -123,7 +124,9 @@ struct StateDrawing: Drawing {
       line("guarantee", formatter.sentence(world.guarantee)),
       line("state digest", String(replica.state.digest.description.prefix(16))),
     ]
-    return [StateSection(nil, summary + optimisationLines(replica) + twinLines(world))]
+    return [
+      StateSection(nil, summary + optimisationStateLines(replica) + secondInstanceLines(world))
+    ]
       + serviceSections(replica.state) + [
         StateSection(
           "Pending requests",
@@ -138,25 +141,26 @@ struct StateDrawing: Drawing {
   /// a request needs in the normal case.
   private func messageCountLines(_ world: World) -> [[Span]] {
     world.latestRequests.flatMap { request -> [[Span]] in
-      let cost: RequestCost = scene.lookups.messageCosts.fullCost(of: request, upTo: world.step)
-      let details: [String] = cost.isAccepted ? [cost.delayText] + cost.operationTexts : []
+      let cost: RequestCost = scene.historyCache.messageCosts.fullCost(
+        of: request, upTo: world.step)
+      let details: [String] = cost.isAccepted ? [cost.delayText] + cost.cryptoSummaries : []
       return [line("\(request)", cost.messages.label)] + details.map { line("", $0) }
     } + [line("normal case", Cost(ofOneRequestIn: scene.cluster).label)]
   }
 
   /// Returns the replica's additional state for MACs and the optimisations of section 5.
-  private func optimisationLines(_ replica: Replica) -> [[Span]] {
+  private func optimisationStateLines(_ replica: Replica) -> [[Span]] {
     scene.optimisationStateRows(replica).map { line($0.name, $0.value) }
   }
 
   /// Returns a one-line summary of the replica's twin (a second instance with the same identity),
   /// if it has one.
-  private func twinLines(_ world: World) -> [[Span]] {
+  private func secondInstanceLines(_ world: World) -> [[Span]] {
     guard let twin = world.twin(of: id) else { return [] }
-    let slots = world.slotsInUse(at: twin).compactMap { slot in
+    let slotTexts = world.slotsInUse(at: twin).compactMap { slot in
       slot.digest.map { "\(slot.sequence.label) \(scene.requestLabel($0)) \(slot.phase.name)" }
     }
-    let logText = slots.isEmpty ? "empty log" : slots.joined(separator: ", ")
+    let logText = slotTexts.isEmpty ? "empty log" : slotTexts.joined(separator: ", ")
     let viewPrefix = twin.isActive ? "view" : "changing to view"
     return [
       line(
@@ -173,7 +177,7 @@ struct StateDrawing: Drawing {
     let checkpointsText =
       "\(disk.stableProof.sequence.label) stable"
       + disk.checkpoints.map { ", own at \($0.sequence.label)" }.joined()
-    let entries = disk.entries.map { entry in
+    let entryLines = disk.entries.map { entry in
       var words: [String] = []
       if let acceptedProposal = entry.acceptedPrePrepare {
         words.append(
@@ -188,6 +192,6 @@ struct StateDrawing: Drawing {
       return line(entry.sequence.label, words.joined(separator: ", "))
     }
     let viewText = "\(disk.view.name), \(disk.isActive ? "active" : "view change in progress")"
-    return [line("view", viewText), line("checkpoints", checkpointsText)] + entries
+    return [line("view", viewText), line("checkpoints", checkpointsText)] + entryLines
   }
 }

@@ -9,7 +9,7 @@ internal import Simulation
 /// The user can pick a variable to track its changes.
 struct ValuesWindow: ListWindow {
   /// The index of the selected row.
-  var choice: Int
+  var selectedItemIndex: Int
 
   /// Returns the values of a replica that the user can watch.
   ///
@@ -31,30 +31,33 @@ struct ValuesWindow: ListWindow {
 
   /// Returns the data that this window needs from the history: the past values of each listed
   /// variable.
-  func lookups(in scene: Scene) -> [Lookup] {
-    [.values(Self.expressions(of: scene.replica, in: scene.world))]
+  func requiredHistoryData(in scene: Scene) -> [HistoryLookup] {
+    [.expressionValues(Self.expressions(of: scene.replica, in: scene.world))]
   }
 
-  mutating func click(line: Int, _ context: inout ActionContext) { choice = line }
+  mutating func click(line: Int, _ context: inout ActionContext) { selectedItemIndex = line }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
     let (expressions, history) = (
-      context.scene.lookups.valuesWindowHistory.watchExpressions, context.history
+      context.scene.historyCache.listedExpressionHistory.watchExpressions, context.history
     )
     guard !expressions.isEmpty else { return false }
-    let selectedExpression: WatchExpression = expressions[min(choice, expressions.count - 1)]
+    let selectedExpression: WatchExpression = expressions[
+      min(selectedItemIndex, expressions.count - 1)]
     switch key {
     case .left:
-      context.request(.beginWork(PendingWork(.previous(.change(selectedExpression)), in: history)))
+      context.request(
+        .beginLongCommand(PendingWork(.previous(.change(selectedExpression)), in: history)))
     case .right:
-      context.request(.beginWork(PendingWork(.next(.change(selectedExpression)), in: history)))
+      context.request(
+        .beginLongCommand(PendingWork(.next(.change(selectedExpression)), in: history)))
     case .enter:
       context.request(
-        .time(
+        .timeCommand(
           history.watchExpressions.contains(selectedExpression)
             ? .watchOff(selectedExpression) : .watch(selectedExpression)))
     default:
-      choice = min(choice, expressions.count - 1)
+      selectedItemIndex = min(selectedItemIndex, expressions.count - 1)
       return moveSelection(key, among: expressions.count)
     }
     return true
@@ -62,9 +65,9 @@ struct ValuesWindow: ListWindow {
 
   /// Returns the window's contents: one row per variable, and the past changes of the selected
   /// variable.
-  func chooser(in scene: Scene) -> Chooser {
-    let watchHistory = scene.lookups.valuesWindowHistory
-    let selectedIndex = min(choice, max(watchHistory.watchExpressions.count - 1, 0))
+  func listContent(in scene: Scene) -> ListContent {
+    let watchHistory = scene.historyCache.listedExpressionHistory
+    let selectedIndex = min(selectedItemIndex, max(watchHistory.watchExpressions.count - 1, 0))
     let width = (watchHistory.watchExpressions.map(\.quantity.text.columns).max() ?? 0) + 2
     let valueHistories = watchHistory.watchExpressions.indices.map {
       watchHistory.pastValues(of: $0, in: scene.history)
@@ -73,7 +76,7 @@ struct ValuesWindow: ListWindow {
     let valueWidth = min(values.map(\.columns).max() ?? 0, 24) + 2
     let lines = watchHistory.watchExpressions.indices.map { index in
       let isWatched = scene.history.watchExpressions.contains(watchHistory.watchExpressions[index])
-      return Chooser.Line(
+      return ListContent.Line(
         spans: [
           Span(watchHistory.watchExpressions[index].quantity.text.leftAligned(width), Style(.key)),
           Span(values[index].leftAligned(valueWidth), Style(.plain, .bold)),
@@ -81,7 +84,7 @@ struct ValuesWindow: ListWindow {
           Span(isWatched ? "  watched" : "", .success),
         ], itemIndex: index)
     }
-    return Chooser(
+    return ListContent(
       title: "Values of \(scene.replica)", lines: lines, selectedIndex: selectedIndex,
       detail: watchHistory.watchExpressions.isEmpty
         ? [] : [WatchDrawing(scene: scene).changeSpans(valueHistories[selectedIndex])],

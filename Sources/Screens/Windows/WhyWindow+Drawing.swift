@@ -8,19 +8,19 @@ internal import Simulation
 ///
 /// It shows the rules applied in the last event, a grid of sequence numbers and phases, and an
 /// explanation of the selected cell.
-struct WhyDrawing: Drawing {
+struct WhyWindowDrawing: Drawing {
   let scene: Scene
-  var cachedAnswer: WhyAnswer?
+  var cachedAnswer: ProgressExplanation?
 
-  func drawWhy(_ buffer: inout CellBuffer, _ region: Region, _ cell: WhyCell) {
+  func drawWindow(_ buffer: inout CellBuffer, _ region: Region, _ cell: PhaseGridCell) {
     let replica = scene.replica
-    let layout = whyLayout(region, cell)
+    let layout = windowLayout(region, cell)
     let keyHintText =
       "arrows: select  Enter: run\(layout.isTruncated ? "  PgDn: more" : "")  Esc: close"
     _ = scene.drawFrame(
       &buffer, layout.area, "Why: progress at \(scene.replica)", keys: keyHintText)
     scene.drawLines(&buffer, layout.eventRegion, layout.eventLines)
-    drawWhyGrid(&buffer, layout, replica, cell)
+    drawPhaseGrid(&buffer, layout, replica, cell)
     let (reasonsArea, reasons) = (layout.reasonsArea, layout.reasonLines)
     buffer.drawHorizontalLine(
       at: Position(x: reasonsArea.x - 1, y: reasonsArea.y), length: reasonsArea.columns + 2,
@@ -31,18 +31,18 @@ struct WhyDrawing: Drawing {
   }
 
   /// Returns the window's contents and regions, shared by drawing and hit testing.
-  func whyLayout(_ region: Region, _ cell: WhyCell) -> WhyLayout {
+  func windowLayout(_ region: Region, _ cell: PhaseGridCell) -> WhyWindowLayout {
     let innerWidth = min(max(region.columns - 6, 1), 104)
     let availableRows = max(region.rows - 2, 0)
-    let sequences = Array(world.queryableSequences(at: scene.replica))
-    let eventLines = lastEventRules.enumerated().flatMap { index, line in
+    let sequenceNumbers = Array(world.queryableSequences(at: scene.replica))
+    let eventLines = lastStepRuleDescriptions.enumerated().flatMap { index, line in
       [Span(index == 0 ? "Last event: " : "", Style(.label, .bold)), Span(line, .muted)]
         .wrapped(width: innerWidth)
     }
     let reasons = reasonLines(cell, width: innerWidth)
     // Allocate screen rows to the grid first and to the explanation second. The description of the
     // last event gets the remaining rows, but may always use two (one on a small screen).
-    let gridRows = min(sequences.count, availableRows < 14 ? 3 : 6)
+    let gridRows = min(sequenceNumbers.count, availableRows < 14 ? 3 : 6)
     let reasonRows = min(reasons.count, max(availableRows - gridRows - 3, 0))
     let eventRows = min(
       eventLines.count, max(availableRows - gridRows - reasonRows - 2, availableRows < 14 ? 1 : 2))
@@ -50,29 +50,33 @@ struct WhyDrawing: Drawing {
     let area = region.centred(Size(columns: innerWidth + 4, rows: preferredRows + 2))
     let (top, below) = area.inset(by: 1).inset(horizontally: 1).split(top: eventRows)
     let (grid, rest) = below.split(top: gridRows + 1)
-    return WhyLayout(
+    return WhyWindowLayout(
       milestones: Milestone.all(in: settings.protocol), area: area, eventRegion: top,
       gridRegion: grid,
       reasonsArea: rest, eventLines: eventLines, reasonLines: reasons,
-      sequences: sequences, selectedSequence: cell.sequence,
+      sequenceNumbers: sequenceNumbers, selectedSequence: cell.sequence,
       isTruncated: preferredRows > availableRows)
   }
 
   /// Draws the grid of sequence numbers and phases, with the selected cell in reverse video.
-  private func drawWhyGrid(
-    _ buffer: inout CellBuffer, _ layout: WhyLayout, _ replica: ReplicaID, _ cell: WhyCell
+  private func drawPhaseGrid(
+    _ buffer: inout CellBuffer, _ layout: WhyWindowLayout, _ replica: ReplicaID,
+    _ cell: PhaseGridCell
   ) {
     let (region, milestones): (Region, [Milestone]) = (layout.gridRegion, layout.milestones)
-    let width = WhyLayout.cellWidth(region, milestones.count)
-    func x(_ column: Int) -> Int { region.x + WhyLayout.labelWidth + column * width }
+    let width = WhyWindowLayout.cellWidth(region, milestones.count)
+    func columnStartX(_ column: Int) -> Int {
+      region.x + WhyWindowLayout.labelWidth + column * width
+    }
     buffer.put(" seq req", at: region.origin, style: .label, maxWidth: region.columns)
     for (column, milestone) in milestones.enumerated() {
       buffer.put(
-        milestone.name, at: Position(x: x(column) + min(column, 1), y: region.y), style: .label,
+        milestone.name, at: Position(x: columnStartX(column) + min(column, 1), y: region.y),
+        style: .label,
         maxWidth: width)
     }
     let list: ListViewport = layout.sequenceList
-    for (row, number) in layout.sequences[list.visibleIndices].enumerated() {
+    for (row, number) in layout.sequenceNumbers[list.visibleIndices].enumerated() {
       let n = SequenceNumber(number)
       let y = region.y + 1 + row
       let requestLabel =
@@ -83,20 +87,21 @@ struct WhyDrawing: Drawing {
           Span("\(number)".rightAligned(4) + "  "),
           Span(
             String(requestLabel.prefix(3)),
-            Style(scene.role(of: world.digest(at: n, of: replica))).changed(if: digestChanged)),
+            Style(scene.requestColour(of: world.digest(at: n, of: replica))).markedAsChanged(
+              if: digestChanged)),
         ], at: Position(x: region.x, y: y), maxWidth: region.columns)
       for (column, milestone) in milestones.enumerated() {
-        let isChosen = n == cell.sequence && milestone == cell.milestone
+        let isSelected = n == cell.sequence && milestone == cell.milestone
         let cellSpan = phaseSpan(n, milestone, replica)
-        let style = isChosen ? cellSpan.style.reverse : cellSpan.style
+        let style = isSelected ? cellSpan.style.reverse : cellSpan.style
         // Apply the "changed" highlight to the value only, not to the brackets around it.
         let bracketStyle =
-          cellSpan.style.isRecentlyChanged ? (isChosen ? Style.plain.reverse : .plain) : style
+          cellSpan.style.isRecentlyChanged ? (isSelected ? Style.plain.reverse : .plain) : style
         buffer.put(
           [
-            Span(isChosen ? "[" : " ", bracketStyle), Span(cellSpan.text, style),
-            Span(isChosen ? "]" : " ", bracketStyle),
-          ], at: Position(x: x(column), y: y), maxWidth: width)
+            Span(isSelected ? "[" : " ", bracketStyle), Span(cellSpan.text, style),
+            Span(isSelected ? "]" : " ", bracketStyle),
+          ], at: Position(x: columnStartX(column), y: y), maxWidth: width)
       }
     }
     scene.drawScrollArrows(&buffer, list.region, from: list.firstVisibleIndex, of: list.count)
@@ -107,13 +112,13 @@ struct WhyDrawing: Drawing {
   private func phaseSpan(_ n: SequenceNumber, _ milestone: Milestone, _ id: ReplicaID) -> Span {
     let isReached = world.hasReached(milestone, n, at: id)
     let votes = Self.tally(n, milestone, id, in: world)
-    let isNew = scene.hasChanged {
+    let hasCellChanged = scene.hasChanged {
       [$0.hasReached(milestone, n, at: id) ? 1 : 0, Self.tally(n, milestone, id, in: $0)?.have]
     }
     return Span(
       text(isReached ? glyphs.done : glyphs.empty)
         + (votes.map { " \(min($0.have, $0.need))/\($0.need)" } ?? ""),
-      (isReached ? Style.success : .plain).changed(if: isNew))
+      (isReached ? Style.success : .plain).markedAsChanged(if: hasCellChanged))
   }
 
   /// Returns the votes received and needed for a phase; nil if the replica counts no votes for that
@@ -124,8 +129,9 @@ struct WhyDrawing: Drawing {
     guard let replica = world.pbft(id) else {
       let cells = world.logRow(at: n, of: id)?.cells
       let index = Milestone.all(in: world.settings.protocol).firstIndex(of: milestone)
-      guard case .tally(let have, let need)? = index.flatMap({ cells?[$0] }) else { return nil }
-      return (have, need)
+      guard case .tally(let receivedCount, let requiredCount)? = index.flatMap({ cells?[$0] })
+      else { return nil }
+      return (receivedCount, requiredCount)
     }
     let slot = world.slotSummary(of: n, at: replica)
     guard slot.prePrepare != nil else { return nil }
@@ -135,7 +141,7 @@ struct WhyDrawing: Drawing {
   }
 
   /// Returns the explanation of the selected cell, wrapped to `width`.
-  private func reasonLines(_ cell: WhyCell, width: Int) -> [[Span]] {
+  private func reasonLines(_ cell: PhaseGridCell, width: Int) -> [[Span]] {
     let isReached = world.hasReached(cell.milestone, cell.sequence, at: scene.replica)
     let question =
       "Why \(scene.replica) \(isReached ? "has" : "has not") "
@@ -165,7 +171,7 @@ struct WhyDrawing: Drawing {
 }
 
 /// The contents and regions of the Why window.
-struct WhyLayout {
+struct WhyWindowLayout {
   /// The protocol phases, one for each column of the grid.
   let milestones: [Milestone]
   let area, eventRegion, gridRegion: Region
@@ -173,7 +179,7 @@ struct WhyLayout {
   let reasonsArea: Region
   let eventLines: [[Span]]
   let reasonLines: [[Span]]
-  let sequences: [Int]
+  let sequenceNumbers: [Int]
   let selectedSequence: SequenceNumber
   let isTruncated: Bool
 
@@ -188,8 +194,8 @@ struct WhyLayout {
   /// The rows of the grid below its heading, one for each sequence number.
   var sequenceList: ListViewport {
     ListViewport(
-      gridRegion.inset(top: 1), count: sequences.count,
-      centring: sequences.firstIndex(of: selectedSequence.number) ?? 0
+      gridRegion.inset(top: 1), count: sequenceNumbers.count,
+      centring: sequenceNumbers.firstIndex(of: selectedSequence.number) ?? 0
     )
   }
 
@@ -197,11 +203,12 @@ struct WhyLayout {
   ///
   /// A position on a row's label, or beyond its last column, gives that row's cell in the currently
   /// selected column.
-  func cell(at position: Position, chosen cell: WhyCell) -> WhyCell? {
+  func cell(at position: Position, chosen cell: PhaseGridCell) -> PhaseGridCell? {
     guard let row = sequenceList.index(at: position) else { return nil }
     let column =
       (position.x - gridRegion.x - Self.labelWidth) / Self.cellWidth(gridRegion, milestones.count)
-    let isCell = position.x >= gridRegion.x + Self.labelWidth && column < milestones.count
-    return WhyCell(SequenceNumber(sequences[row]), isCell ? milestones[column] : cell.milestone)
+    let isInPhaseColumn = position.x >= gridRegion.x + Self.labelWidth && column < milestones.count
+    return PhaseGridCell(
+      SequenceNumber(sequenceNumbers[row]), isInPhaseColumn ? milestones[column] : cell.milestone)
   }
 }

@@ -6,40 +6,41 @@ internal import Simulation
 /// The window that explains the last event, and why a sequence number has or has not reached a
 /// phase at the selected replica.
 struct WhyWindow: Window {
-  private(set) var cell: WhyCell
+  private(set) var cell: PhaseGridCell
   /// The cached explanation, recomputed only when the branch, step, replica or selected cell
   /// changes.
-  private var cache: (question: Question, answer: WhyAnswer)?
-  let isAboutReplica: Bool = true
-  let isAboutStep: Bool = true
+  private var cache: (key: CacheKey, answer: ProgressExplanation)?
+  let showsSelectedReplica: Bool = true
+  let showsCurrentStep: Bool = true
 
-  private struct Question: Hashable {
+  private struct CacheKey: Hashable {
     let branch, step: Int
     let replica: ReplicaID
-    let cell: WhyCell
+    let cell: PhaseGridCell
   }
 
-  init(cell: WhyCell) { self.cell = cell }
+  init(cell: PhaseGridCell) { self.cell = cell }
 
   mutating func refresh(from model: Model) -> Bool {
     let history: History = model.history
-    let question = Question(
+    let cacheKey = CacheKey(
       branch: history.branches[history.branch].id, step: history.step, replica: model.replica,
-      cell: WhyCell(cell.sequence, cell.milestone))
-    if cache?.question != question {
-      cache = (question, WhyDrawing(scene: Scene(model)).computeAnswer(cell))
+      cell: PhaseGridCell(cell.sequence, cell.milestone))
+    if cache?.key != cacheKey {
+      cache = (cacheKey, WhyWindowDrawing(scene: Scene(model)).computeAnswer(cell))
     }
     return true
   }
 
   func draw(_ buffer: inout CellBuffer, _ region: Region, _ scene: Scene) {
-    WhyDrawing(scene: scene, cachedAnswer: cache?.answer).drawWhy(&buffer, region, cell)
+    WhyWindowDrawing(scene: scene, cachedAnswer: cache?.answer).drawWindow(&buffer, region, cell)
   }
 
   mutating func click(at position: Position, _ context: inout ActionContext) {
-    let drawing: WhyDrawing = WhyDrawing(scene: context.scene, cachedAnswer: cache?.answer)
+    let drawing: WhyWindowDrawing = WhyWindowDrawing(
+      scene: context.scene, cachedAnswer: cache?.answer)
     guard
-      let clickedCell = drawing.whyLayout(context.layout.tabArea, cell).cell(
+      let clickedCell = drawing.windowLayout(context.layout.tabArea, cell).cell(
         at: position, chosen: cell)
     else { return }
     (cell, context.cursor.sequence, context.cursor.focus) = (
@@ -70,13 +71,13 @@ struct WhyWindow: Window {
     let n: Int = min(max(cell.sequence.number + down, sequences.lowerBound), sequences.upperBound)
     let milestones: [Milestone] = Milestone.all(in: scene.settings.protocol)
     let column: Int = (milestones.firstIndex(of: cell.milestone) ?? 0) + right
-    cell = WhyCell(SequenceNumber(n), milestones[min(max(column, 0), milestones.count - 1)])
+    cell = PhaseGridCell(SequenceNumber(n), milestones[min(max(column, 0), milestones.count - 1)])
   }
 }
 
 /// A sequence number and a protocol phase, which together identify the grid cell that the Why
 /// window explains.
-struct WhyCell: Hashable, Sendable {
+struct PhaseGridCell: Hashable, Sendable {
   var sequence: SequenceNumber
   var milestone: Milestone
   /// The scroll offset of the explanation, in rows.

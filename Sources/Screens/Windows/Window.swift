@@ -7,25 +7,25 @@ protocol Window: Sendable {
   /// Whether the window describes the selected replica.
   ///
   /// If so, the shortcuts that select a replica work while the window is open.
-  var isAboutReplica: Bool { get }
+  var showsSelectedReplica: Bool { get }
   /// Whether the window describes the current step.
   ///
   /// If so, the shortcuts that move through the history work while the window is open.
-  var isAboutStep: Bool { get }
+  var showsCurrentStep: Bool { get }
   /// Whether the window receives key presses unchanged.
   ///
   /// If false, a custom shortcut from the user's settings is first translated to the default key
   /// for the same action.
   var receivesRawKeys: Bool { get }
   /// The text typed to search the window's list; nil if letters act as shortcuts.
-  var search: TypedFilter? { get }
+  var search: SearchFilter? { get }
   /// Replaces the window's search text with `filter`, which results from typing `key`.
   ///
   /// Returns false if the window does not treat `key` as search input.
-  mutating func setSearch(_ filter: TypedFilter, after key: Key) -> Bool
+  mutating func setSearchFilter(_ filter: SearchFilter, after key: Key) -> Bool
   /// Returns the kinds of data that this window needs from the simulation's history, such as the
   /// list of invariant violations.
-  func lookups(in scene: Scene) -> [Lookup]
+  func requiredHistoryData(in scene: Scene) -> [HistoryLookup]
 
   func draw(_ buffer: inout CellBuffer, _ region: Region, _ scene: Scene)
   /// Handles a key; returns false if the window does not use it.
@@ -37,12 +37,12 @@ protocol Window: Sendable {
 }
 
 extension Window {
-  var isAboutReplica: Bool { false }
-  var isAboutStep: Bool { false }
+  var showsSelectedReplica: Bool { false }
+  var showsCurrentStep: Bool { false }
   var receivesRawKeys: Bool { false }
-  var search: TypedFilter? { nil }
-  mutating func setSearch(_ filter: TypedFilter, after key: Key) -> Bool { false }
-  func lookups(in scene: Scene) -> [Lookup] { [] }
+  var search: SearchFilter? { nil }
+  mutating func setSearchFilter(_ filter: SearchFilter, after key: Key) -> Bool { false }
+  func requiredHistoryData(in scene: Scene) -> [HistoryLookup] { [] }
   mutating func handleWheel(isUp: Bool, _ context: inout ActionContext) {
     _ = handle(isUp ? .up : .down, &context)
   }
@@ -57,18 +57,20 @@ extension Window {
   /// - Moving to another step is allowed if the window shows the current step.
   func allows(_ action: Action) -> Bool {
     switch action {
-    case .close, .quit, .help, .legend, .palette, .nextTheme, .toggleASCII, .redraw, .toggleMouse,
+    case .close, .quit, .help, .legend, .openCommandPrompt, .nextTheme, .toggleASCII, .redraw,
+      .toggleMouse,
       .screenshot:
       true
     case .faultMenu, .explainProgress, .showReplicaState, .jumpMenu, .compareBranches, .addNote,
-      .watchExpressions, .invariants:
+      .chooseVariableToWatch, .invariants:
       !(self is HelpWindow)
-    case .selectReplica, .nextPane, .previousPane: isAboutReplica
-    case .forward, .back, .stepToSignificantEvent, .goToStart, .goToEnd, .pageBy, .next, .previous,
-      .scrub, .advance,
-      .previousLessonStop,
+    case .selectReplica, .nextPane, .previousPane: showsSelectedReplica
+    case .forward, .back, .stepToSignificantEvent, .goToStart, .goToEnd, .pageUpOrDown, .next,
+      .previous,
+      .moveOnTimeline, .continueOrPause,
+      .goBackInLesson,
       .runOrPause, .runBackOrPause, .runFromStart, .faster, .slower, .nextBranch:
-      isAboutStep
+      showsCurrentStep
     default: false
     }
   }

@@ -6,9 +6,9 @@ package struct Attack: Hashable, Sendable {
   package let goal: Condition
   package let steps: [Step]
   /// The number of faults and view changes that the attack needs.
-  package let moveCount: Int
+  package let attackerMoveCount: Int
   /// The number, counted from 1, of the search attempt that found this attack.
-  package let planNumber: Int
+  package let attemptNumber: Int
 
   /// One command of an attack.
   package struct Step: Hashable, Sendable {
@@ -17,9 +17,11 @@ package struct Attack: Hashable, Sendable {
     /// of.
     ///
     /// It is nil if the command only advances time.
-    package let moveID: Int?
+    package let attackerMoveID: Int?
 
-    init(_ command: Command, moveID: Int? = nil) { (self.command, self.moveID) = (command, moveID) }
+    init(_ command: Command, attackerMoveID: Int? = nil) {
+      (self.command, self.attackerMoveID) = (command, attackerMoveID)
+    }
   }
 
   package var commands: [Command] { steps.map(\.command) }

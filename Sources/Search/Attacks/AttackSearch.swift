@@ -5,17 +5,17 @@ package import Simulation
 /// Each attempt is a plan: a random schedule of faults and requests. The search can advance
 /// incrementally, with ``advanceSearch()``, or run on several processors. Both give the same result
 /// for the same seed and number of plans.
-package struct AttackSearch: SearchTotals {
+package struct AttackSearch: SearchAccumulator {
   /// The shortest attack so far; it is final once ``isOver`` is true.
   package private(set) var attack: Attack?
 
   private let space: SearchSpace
-  private let planLimit: Int
+  private let maxPlans: Int
   private var finishedBatchTotals: (plans: Int, steps: Int) = (0, 0)
   /// The batch of plans that ``advanceSearch()`` is working through, if any.
-  private var batch: PlanBatch?
+  private var batch: AttackPlanBatch?
   /// The attack plans that reached the goal and have yet to be shortened.
-  private var successfulPlans: [(number: Int, plan: Plan)] = []
+  private var successfulPlans: [(number: Int, plan: AttackPlan)] = []
   private var minimiser: PlanMinimiser?
   private var isOutOfTime: Bool = false
 
@@ -26,35 +26,36 @@ package struct AttackSearch: SearchTotals {
   package init(for goal: Condition, from world: World, limits: SearchLimits) throws(CommandError) {
     try world.require(.faultInjection)
     try world.validate(goal)
-    try limits.check(in: world)
+    try limits.validate(in: world)
     guard !world.holds(goal) else {
       throw CommandError("the goal is already true at this step, so there is nothing to search for")
     }
     space = SearchSpace(for: goal, from: world, limits: limits)
-    planLimit = limits.planLimit ?? .max
+    maxPlans = limits.maxPlans ?? .max
   }
 
-  package static let batchSize: Int = PlanBatch.size
+  package static let batchSize: Int = AttackPlanBatch.size
 
   package var goal: Condition { space.goal }
-  package var planCount: Int { finishedBatchTotals.plans + (batch?.planCount ?? 0) }
+  package var planCount: Int { finishedBatchTotals.plans + (batch?.triedPlanCount ?? 0) }
   /// The number of events and commands simulated in all attack plans so far.
   package var stepCount: Int { finishedBatchTotals.steps + (batch?.stepCount ?? 0) }
   package var isMinimising: Bool { minimiser != nil || !successfulPlans.isEmpty }
   package var isOver: Bool {
-    !isMinimising && (attack != nil || finishedBatchTotals.plans >= planLimit || isOutOfTime)
+    !isMinimising && (attack != nil || finishedBatchTotals.plans >= maxPlans || isOutOfTime)
   }
 
   /// Runs the next attack plan.
   ///
   /// Once a finished batch contains plans that reached the goal, each call instead takes one step
   /// towards shortening them.
-  package mutating func proceed() {
+  package mutating func advanceSearch() {
     guard !isOver else { return }
     guard !isMinimising else { return minimise() }
-    var currentBatch: PlanBatch =
+    var currentBatch: AttackPlanBatch =
       batch
-      ?? PlanBatch(finishedBatchTotals.plans / PlanBatch.size, of: planLimit, seed: space.seed)
+      ?? AttackPlanBatch(
+        finishedBatchTotals.plans / AttackPlanBatch.size, of: maxPlans, seed: space.seed)
     currentBatch.tryNextPlan(in: space)
     batch = currentBatch.isOver ? nil : currentBatch
     if currentBatch.isOver { record(currentBatch) }
@@ -72,45 +73,47 @@ package struct AttackSearch: SearchTotals {
   ///
   /// When `isOutOfTime` returns true, the search stops trying new plans, but still shortens the
   /// successful ones.
-  package mutating func finish(
+  package mutating func runToCompletion(
     shard: Shard = .wholeSearch, jobs: Int = 1,
     until isOutOfTime: @escaping (AttackSearch) -> Bool = { _ in false }
   ) {
-    let (space, planLimit): (SearchSpace, Int) = (space, planLimit)
+    let (space, maxPlans): (SearchSpace, Int) = (space, maxPlans)
     let batchIndices: StrideTo<Int> = shard.workUnitIndices(
-      below: (planLimit - 1) / PlanBatch.size + 1)
+      below: (maxPlans - 1) / AttackPlanBatch.size + 1)
     run(batchIndices, jobs: jobs, until: isOutOfTime) { index, isCancelled in
-      var batch: PlanBatch = PlanBatch(index, of: planLimit, seed: space.seed)
+      var batch: AttackPlanBatch = AttackPlanBatch(index, of: maxPlans, seed: space.seed)
       repeat {
         batch.tryNextPlan(in: space)
-      } while !batch.isOver && !(batch.planCount.isMultiple(of: 10) && isCancelled())
+      } while !batch.isOver && !(batch.triedPlanCount.isMultiple(of: 10) && isCancelled())
       return batch
     }
     stopTryingPlans()
-    while !isOver { proceed() }
+    while !isOver { advanceSearch() }
   }
 
-  static func endsSearch(_ batch: PlanBatch) -> Bool { !batch.successfulPlans.isEmpty }
+  static func endsSearch(_ batch: AttackPlanBatch) -> Bool { !batch.successfulPlans.isEmpty }
 
-  mutating func record(_ batch: PlanBatch) {
+  mutating func record(_ batch: AttackPlanBatch) {
     finishedBatchTotals = (
-      finishedBatchTotals.plans + batch.planCount, finishedBatchTotals.steps + batch.stepCount
+      finishedBatchTotals.plans + batch.triedPlanCount, finishedBatchTotals.steps + batch.stepCount
     )
     successfulPlans += batch.successfulPlans
   }
 
   private mutating func minimise() {
     guard var currentMinimiser = minimiser else {
-      let (planNumber, plan): (Int, Plan) = successfulPlans.removeFirst()
+      let (planNumber, plan): (Int, AttackPlan) = successfulPlans.removeFirst()
       minimiser = PlanMinimiser(plan, planNumber: planNumber, in: space)
       return
     }
     currentMinimiser.tryShorterPlan(in: space)
-    minimiser = currentMinimiser.isOver ? nil : currentMinimiser
-    guard currentMinimiser.isOver else { return }
+    minimiser = currentMinimiser.isFinished ? nil : currentMinimiser
+    guard currentMinimiser.isFinished else { return }
     let minimisedAttack: Attack = currentMinimiser.attack
     if attack.map({
-      (minimisedAttack.moveCount, minimisedAttack.steps.count) < ($0.moveCount, $0.steps.count)
+      (minimisedAttack.attackerMoveCount, minimisedAttack.steps.count) < (
+        $0.attackerMoveCount, $0.steps.count
+      )
     }) ?? true {
       attack = minimisedAttack
     }

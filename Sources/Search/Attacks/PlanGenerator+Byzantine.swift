@@ -9,10 +9,10 @@ extension PlanGenerator {
   /// Randomly chooses up to `limit` replicas to be Byzantine in an attack.
   ///
   /// Replicas that are already faulty are chosen first. Any further choice favours primaries.
-  func drawByzantineReplicas(atMost limit: Int) -> [ReplicaID] {
+  func chooseByzantineReplicas(atMost limit: Int) -> [ReplicaID] {
     var random: RandomSource = seeds[.byzantineReplicas]
     var chosenReplicas: [ReplicaID] = Array(
-      startingState.members.filter(startingState.run.world.isFaulty).prefix(limit))
+      startingState.members.filter(startingState.preparedRun.world.isFaulty).prefix(limit))
     guard random.chance(55) else { return chosenReplicas }
     let count: Int = min(
       random.chance(75) ? limit : random.number(0...limit), startingState.members.count)
@@ -32,23 +32,23 @@ extension PlanGenerator {
     var random: RandomSource = seeds[.byzantineFaults]
     for replica in byzantineReplicas + byzantineReplicas.filter({ _ in random.chance(15) })
     where random.chance(75) {
-      let stage: Int = random.chance(70) ? 0 : random.number(0...viewChangeCount)
-      let stagesAsPrimary: [Int] = (stage...viewChangeCount).filter {
+      let startViewOffset: Int = random.chance(70) ? 0 : random.number(0...viewChangeCount)
+      let viewOffsetsAsPrimary: [Int] = (startViewOffset...viewChangeCount).filter {
         startingState.primary(at: $0) == replica
       }
-      let wantsViewChange: Bool = viewChangeCount > 0 && random.chance(60)
+      let attacksViewChange: Bool = viewChangeCount > 0 && random.chance(60)
       let kinds: [FaultKind] = FaultKind.all(under: settings).filter { kind in
-        guard kind != .byHand, kind.changesViewChangeMessages == wantsViewChange else {
+        guard kind != .byHand, kind.affectsViewChange == attacksViewChange else {
           return false
         }
         return switch kind.role {
-        case .primary: !stagesAsPrimary.isEmpty
-        case .newPrimary: stagesAsPrimary.contains { $0 > 0 }
+        case .primary: !viewOffsetsAsPrimary.isEmpty
+        case .newPrimary: viewOffsetsAsPrimary.contains { $0 > 0 }
         case .replica: true
         }
       }
       let randomFault: FaultSpecification = random.faultSpecification(
-        random.element(of: kinds), in: startingState.run.world)
+        random.element(of: kinds), in: startingState.preparedRun.world)
       // Do not restrict the `lie-to-clients` fault to the randomly chosen recipients. They are all
       // replicas, so no client would be lied to.
       let recipients: [Principal]? =
@@ -57,7 +57,8 @@ extension PlanGenerator {
       let fault: FaultSpecification = FaultSpecification(
         randomFault.kind, randomFault.parameter,
         target: FaultTarget(to: recipients?.isEmpty == true ? nil : recipients))
-      addFault([.misbehave(replica, fault)], in: stage, at: Plan.Action.beforeTimeoutsTick)
+      addFault(
+        [.misbehave(replica, fault)], in: startViewOffset, at: AttackPlan.Action.beforeTimeoutsTick)
     }
   }
 
@@ -66,17 +67,19 @@ extension PlanGenerator {
   mutating func addConflictingMessages(in stage: Int) {
     guard !byzantineReplicas.isEmpty else { return }
     var random: RandomSource = seeds[.requestAssignments, stage]
-    let sequence: SequenceNumber = random.element(of: startingState.openSequences)
+    let sequence: SequenceNumber = random.element(of: startingState.targetSequenceNumbers)
     let primaryEquivocates: Bool =
       byzantineReplicas.contains(startingState.primary(at: stage)) && random.chance(65)
-    let assignments: RequestAssignments = drawAssignments(
+    let assignments: RequestAssignments = assignRequestsToReplicas(
       isSplit: primaryEquivocates || random.chance(10), &random)
     random = seeds[.forgery, stage]
     for replica in byzantineReplicas {
       let sendsProposals: Bool =
         replica == startingState.primary(at: stage) ? primaryEquivocates : random.chance(5)
       if stage == 0, random.chance(sendsProposals ? 15 : 3) {
-        addFault([twinCommand(replica, assignments)], in: 0, at: Plan.Action.beforeTimeoutsTick)
+        addFault(
+          [duplicateReplicaCommand(replica, assignments)], in: 0,
+          at: AttackPlan.Action.beforeTimeoutsTick)
       } else if !settings.protocol.hasCertificates {
         guard sendsProposals else { continue }
         // The `equivocate` command can specify which replicas get which request only for the
@@ -92,13 +95,13 @@ extension PlanGenerator {
           [.equivocate(replica, Equivocation(shares: groupProposals, votes: true))], in: stage,
           at: 0)
       } else if sendsProposals {
-        addProposals(by: replica, to: assignments, at: sequence, in: stage, &random)
+        addForgedProposals(by: replica, to: assignments, at: sequence, in: stage, &random)
       } else if random.chance(primaryEquivocates ? 70 : 25) {
         let kinds: [Message.Kind] = random.chance(50) ? [.prepare, .commit] : [.commit]
-        let voteAssignments: RequestAssignments =
+        let voteRecipients: RequestAssignments =
           primaryEquivocates ? assignments : assignments.filter { _ in random.chance(60) }
         addFault(
-          forgeCommands(kinds, by: replica, to: voteAssignments, at: sequence, in: stage),
+          messageForgingCommands(kinds, by: replica, to: voteRecipients, at: sequence, in: stage),
           in: stage, at: 0)
       }
     }
@@ -108,7 +111,9 @@ extension PlanGenerator {
   /// replicas send to it.
   private typealias RequestAssignments = [(replica: ReplicaID, requestIndex: Int)]
 
-  private func drawAssignments(isSplit: Bool, _ random: inout RandomSource) -> RequestAssignments {
+  private func assignRequestsToReplicas(isSplit: Bool, _ random: inout RandomSource)
+    -> RequestAssignments
+  {
     let commonRequestIndex: Int = random.chance(70) ? 0 : 1
     let assignments: RequestAssignments = startingState.members.filter {
       !byzantineReplicas.contains($0)
@@ -125,7 +130,7 @@ extension PlanGenerator {
   ///
   /// If the replica is the primary, it also withholds its real PRE-PREPAREs. Sometimes a second
   /// round of forged messages follows for the same sequence number.
-  private mutating func addProposals(
+  private mutating func addForgedProposals(
     by replica: ReplicaID, to assignments: RequestAssignments, at sequence: SequenceNumber,
     in stage: Int,
     _ random: inout RandomSource
@@ -136,22 +141,23 @@ extension PlanGenerator {
     let withholdPrePrepares: Command = .misbehave(
       replica,
       FaultSpecification(.withhold, .message(.prePrepare), target: FaultTarget(views: view...view)))
-    let forgeries: [Command] = forgeCommands(
+    let forgeries: [Command] = messageForgingCommands(
       kinds, by: replica, to: assignments, at: sequence, in: stage)
     addFault(
       (replica == startingState.primary(at: stage) ? [withholdPrePrepares] : []) + forgeries,
       in: stage,
       at: 0)
     guard random.chance(25) else { return }
-    let secondAssignments: RequestAssignments = drawAssignments(isSplit: true, &random)
+    let secondRoundRecipients: RequestAssignments = assignRequestsToReplicas(isSplit: true, &random)
     let tick: Int = randomTick(in: stage, &random)
     addFault(
-      forgeCommands(kinds, by: replica, to: secondAssignments, at: sequence, in: stage), in: stage,
+      messageForgingCommands(
+        kinds, by: replica, to: secondRoundRecipients, at: sequence, in: stage), in: stage,
       at: tick
     )
   }
 
-  private func forgeCommands(
+  private func messageForgingCommands(
     _ kinds: [Message.Kind], by sender: ReplicaID, to assignments: RequestAssignments,
     at sequence: SequenceNumber,
     in stage: Int
@@ -179,7 +185,9 @@ extension PlanGenerator {
   /// Returns a command that runs the replica as two copies, one for each conflicting request.
   ///
   /// Each copy is connected to its request's client and to the replicas assigned to that request.
-  private func twinCommand(_ replica: ReplicaID, _ assignments: RequestAssignments) -> Command {
+  private func duplicateReplicaCommand(_ replica: ReplicaID, _ assignments: RequestAssignments)
+    -> Command
+  {
     let groups: [[Principal]] = (0..<2).map { requestIndex in
       assignments.filter { $0.requestIndex == requestIndex }.map { .replica($0.replica) }
         + [.client(startingState.competingRequests[requestIndex].name.client)]
@@ -190,7 +198,7 @@ extension PlanGenerator {
 
 extension FaultKind {
   /// Whether the fault affects the messages of a view change.
-  fileprivate var changesViewChangeMessages: Bool {
+  fileprivate var affectsViewChange: Bool {
     switch self {
     case .hideProofs, .inventProofs, .inventCheckpoint, .twoFaced, .hideLog, .inventLog,
       .inventPrepared, .inventPrePrepared, .privateViewChange:

@@ -21,9 +21,9 @@ extension PlanGenerator {
         1...max(1, settings.members.cluster.faultsTolerated + 1))
       let blockedBackups: [ReplicaID] = random.sample(
         random.chance(70) ? 1 : blockedCount, of: backups)
-      block(settings.protocol.proposalKind, to: blockedBackups, in: stage, &random)
+      blockMessages(settings.protocol.proposalKind, to: blockedBackups, in: stage, &random)
     }
-    addOtherLinkFault(in: stage)
+    addSingleReplicaLinkFault(in: stage)
     random = seeds[.voteLoss, stage]
     guard random.chance(isLastView ? 5 : 70) else { return [] }
     let kinds: [Message.Kind] =
@@ -35,13 +35,13 @@ extension PlanGenerator {
     let blockedReplicas: [ReplicaID] = startingState.members.filter {
       !unblockedReplicas.contains($0)
     }
-    block(random.element(of: kinds), to: blockedReplicas, in: stage, &random)
+    blockMessages(random.element(of: kinds), to: blockedReplicas, in: stage, &random)
     return unblockedReplicas
   }
 
   /// Drops one kind of message on the links to `receivers`, or holds it back until the plan's next
   /// stage.
-  private mutating func block(
+  private mutating func blockMessages(
     _ kind: Message.Kind, to receivers: [ReplicaID], in stage: Int, _ random: inout RandomSource
   ) {
     let filter: MessageFilter = MessageFilter(
@@ -52,22 +52,22 @@ extension PlanGenerator {
     guard stage < viewChangeCount, random.chance(20) else {
       return addFault(links.map { .cut($0) }, in: stage, at: 0)
     }
-    let releaseCommand: TimedCommand = (
+    let healCommand: TimedCommand = (
       stage + 1, random.chance(60) ? 0 : randomTick(in: stage + 1, &random),
       .heal(LinkPattern(from: nil, to: nil, only: filter))
     )
-    addFault(links.map { (stage, 0, .holdLink($0)) } + [releaseCommand])
+    addFault(links.map { (stage, 0, .holdLink($0)) } + [healCommand])
   }
 
   /// Sometimes drops, delays or duplicates a random kind of message from or to one replica.
-  private mutating func addOtherLinkFault(in stage: Int) {
+  private mutating func addSingleReplicaLinkFault(in stage: Int) {
     var random: RandomSource = seeds[.otherLinkFault, stage]
     guard random.chance(viewChangeCount == 0 ? 50 : 15) else { return }
     let kind: Message.Kind = random.element(
       of: random.chance(70)
         ? settings.protocol.normalCaseKinds + settings.protocol.viewChangeKinds
         : Message.Kind.all(under: settings))
-    let sequence: SequenceNumber = random.element(of: startingState.openSequences)
+    let sequence: SequenceNumber = random.element(of: startingState.targetSequenceNumbers)
     let isVote: Bool = settings.protocol.normalCaseKinds.dropFirst().dropLast().contains(kind)
     let filter: MessageFilter = MessageFilter(
       kind, numbers: isVote && random.chance(50) ? sequence...sequence : nil)
@@ -75,7 +75,8 @@ extension PlanGenerator {
     let isOutgoing: Bool = kind == .reply || random.chance(40)
     let links: LinkPattern = LinkPattern(
       from: isOutgoing ? replica : nil, to: isOutgoing ? nil : replica, only: filter)
-    let maxLatencyMicroseconds: Int = startingState.run.world.configuration.mostLatency.microseconds
+    let maxLatencyMicroseconds: Int = startingState.preparedRun.world.configuration.mostLatency
+      .microseconds
     let command: Command =
       switch random.integerBelow(3) {
       case 0: .cut(links)
@@ -83,6 +84,6 @@ extension PlanGenerator {
         .delay(links, by: Duration(microseconds: maxLatencyMicroseconds * random.number(1...6)))
       default: .duplicateLink(links, percent: 100)
       }
-    addFault([command], in: stage, at: Plan.Action.beforeTimeoutsTick)
+    addFault([command], in: stage, at: AttackPlan.Action.beforeTimeoutsTick)
   }
 }

@@ -8,15 +8,16 @@ extension PlanGenerator {
   mutating func addRequests() {
     var random: RandomSource = seeds[.requests]
     let firstRequest: StartingState.CompetingRequest = startingState.competingRequests[0]
-    let clientView: View = startingState.run.world.clients[firstRequest.name.client.index].view
-    let clientKnowsWrongPrimary: Bool =
+    let clientView: View = startingState.preparedRun.world.clients[firstRequest.name.client.index]
+      .view
+    let clientAssumesWrongPrimary: Bool =
       settings.primary(of: clientView) != startingState.primary(at: 0)
     let commands: [Command] = commandsSendingRequest(
-      0, toAll: clientKnowsWrongPrimary || (firstRequest.isSent && random.chance(20)))
-    addMove(commands.map { (0, Plan.Action.timeoutsTick, $0) }, isCounted: false)
+      0, toAll: clientAssumesWrongPrimary || (firstRequest.isSent && random.chance(20)))
+    addMove(commands.map { (0, AttackPlan.Action.timeoutsTick, $0) }, countsTowardsLimit: false)
     for index in startingState.competingRequests.indices.dropFirst()
     where index == 1 || viewChangeCount > 1 {
-      addMove(competingRequestCommands(index, &random), isCounted: false)
+      addMove(competingRequestCommands(index, &random), countsTowardsLimit: false)
     }
     for _ in 0..<2 where random.chance(settings.hasFastReads ? 60 : 5) {
       let client: ClientID = random.element(of: startingState.competingRequests).name.client
@@ -25,12 +26,13 @@ extension PlanGenerator {
         client, settings.hasFastReads ? .get(key: "x") : .append(key: "x", value: "z"))
       addMove(
         [(precedingViewChangeCount, randomTick(in: precedingViewChangeCount, &random), request)],
-        isCounted: false)
+        countsTowardsLimit: false)
     }
     if random.chance(3) {
       let client: ClientID = random.element(of: startingState.competingRequests).name.client
-      let fault: Command = .misbehaveClient(client, random.clientFault(in: startingState.run.world))
-      addFault([fault], in: 0, at: Plan.Action.beforeTimeoutsTick)
+      let fault: Command = .misbehaveClient(
+        client, random.clientFault(in: startingState.preparedRun.world))
+      addFault([fault], in: 0, at: AttackPlan.Action.beforeTimeoutsTick)
     }
   }
 
@@ -45,10 +47,10 @@ extension PlanGenerator {
     var commands: [Command] = commandsSendingRequest(index, toAll: true)
     let randomPercent: Int = random.integerBelow(100)
     if precedingViewChangeCount > 0, randomPercent < 25 || index > 1 {
-      let tick: Int =
+      let sendTick: Int =
         random.chance(50)
-        ? Plan.Action.beforeTimeoutsTick : randomTick(in: precedingViewChangeCount, &random)
-      return commands.map { (precedingViewChangeCount, tick, $0) }
+        ? AttackPlan.Action.beforeTimeoutsTick : randomTick(in: precedingViewChangeCount, &random)
+      return commands.map { (precedingViewChangeCount, sendTick, $0) }
     }
     if precedingViewChangeCount > 0 {
       let client: Principal = .client(startingState.competingRequests[index].name.client)
@@ -61,7 +63,7 @@ extension PlanGenerator {
       commands.insert(
         .cut(LinkPattern(from: nil, to: currentPrimary, only: MessageFilter(.request))), at: 0)
     }
-    return commands.map { (0, Plan.Action.timeoutsTick, $0) }
+    return commands.map { (0, AttackPlan.Action.timeoutsTick, $0) }
   }
 
   /// Returns the commands that make a client send the request at `index` in `competingRequests`,

@@ -7,19 +7,19 @@ internal import Simulation
 /// to find the long runs that break agreement. Generation does not depend on which protocol rules
 /// are disabled.
 struct PlanGenerator {
-  let seeds: PlanSeeds
+  let seeds: AttackPlanSeeds
   let startingState: StartingState
   let settings: Settings
   let viewChangeCount: Int
   /// The replicas that this plan may make Byzantine.
   private(set) var byzantineReplicas: [ReplicaID] = []
-  private var stages: [Plan.Stage]
-  private var moveCount: Int = 0
+  private var stages: [AttackPlan.Stage]
+  private var lastMoveID: Int = 0
   /// The faults generated so far.
   ///
   /// A plan has a limit on its total number of faults and view changes, so some of these may be
   /// dropped.
-  private var faults: [Plan.Move] = []
+  private var faults: [AttackPlan.Move] = []
 
   /// A command and when to perform it: the stage of the attack plan (one stage per view), and the
   /// time within that stage.
@@ -29,12 +29,13 @@ struct PlanGenerator {
   ///
   /// The plan begins at `startingState` and does not include the commands that set up that state.
   static func plan(
-    from seeds: PlanSeeds, after startingState: StartingState, maxMoves: Int, maxByzantine: Int
-  ) -> Plan {
-    let remainingMoves: Int = maxMoves - startingState.moveCount
+    from seeds: AttackPlanSeeds, after startingState: StartingState, maxMoves: Int,
+    maxByzantine: Int
+  ) -> AttackPlan {
+    let maxFaultsAndViewChanges: Int = maxMoves - startingState.countedActionCount
     var generator: PlanGenerator = PlanGenerator(
-      seeds, startingState, maxViewChanges: remainingMoves)
-    generator.byzantineReplicas = generator.drawByzantineReplicas(atMost: maxByzantine)
+      seeds, startingState, maxViewChanges: maxFaultsAndViewChanges)
+    generator.byzantineReplicas = generator.chooseByzantineReplicas(atMost: maxByzantine)
     generator.addRequests()
     generator.addByzantineFaults()
     var replicasReceivingAllVotes: [ReplicaID] = []
@@ -46,12 +47,12 @@ struct PlanGenerator {
       generator.addRestarts(in: stage)
       generator.addConflictingMessages(in: stage)
     }
-    return generator.plan(maxFaults: remainingMoves - generator.viewChangeCount)
+    return generator.plan(maxFaults: maxFaultsAndViewChanges - generator.viewChangeCount)
   }
 
-  private init(_ seeds: PlanSeeds, _ startingState: StartingState, maxViewChanges: Int) {
+  private init(_ seeds: AttackPlanSeeds, _ startingState: StartingState, maxViewChanges: Int) {
     (self.seeds, self.startingState, settings) = (
-      seeds, startingState, startingState.run.world.settings
+      seeds, startingState, startingState.preparedRun.world.settings
     )
     var random: RandomSource = seeds[.viewChangeCount]
     let count: Int =
@@ -63,14 +64,14 @@ struct PlanGenerator {
       default: random.number(0...maxViewChanges)
       }
     viewChangeCount = min(count, maxViewChanges)
-    stages = Array(repeating: Plan.Stage(), count: viewChangeCount + 1)
-    if random.chance(5) { stages[viewChangeCount].end = .afterTimeouts(2) }
+    stages = Array(repeating: AttackPlan.Stage(), count: viewChangeCount + 1)
+    if random.chance(5) { stages[viewChangeCount].endCondition = .afterTimeouts(2) }
   }
 
-  private func plan(maxFaults: Int) -> Plan {
+  private func plan(maxFaults: Int) -> AttackPlan {
     var random: RandomSource = seeds[.droppedFaults]
-    let droppedFaults: [Plan.Move] = random.sample(faults.count - maxFaults, of: faults)
-    var plan: Plan = Plan(stages: stages).filter { !droppedFaults.contains($0.move) }
+    let droppedFaults: [AttackPlan.Move] = random.sample(faults.count - maxFaults, of: faults)
+    var plan: AttackPlan = AttackPlan(stages: stages).filter { !droppedFaults.contains($0.move) }
     for index in plan.stages.indices { plan.stages[index].actions.sort { $0.tick < $1.tick } }
     return plan
   }
@@ -79,7 +80,7 @@ struct PlanGenerator {
 
   /// Adds one fault that consists of the given commands.
   mutating func addFault(_ commands: [TimedCommand]) {
-    if !commands.isEmpty { faults.append(addMove(commands, isCounted: true)) }
+    if !commands.isEmpty { faults.append(addMove(commands, countsTowardsLimit: true)) }
   }
 
   /// Adds one fault whose commands all run at the same simulated time.
@@ -89,14 +90,17 @@ struct PlanGenerator {
 
   // Adds the commands of one move, which is a fault, a view change or a client request.
   @discardableResult
-  mutating func addMove(_ commands: [TimedCommand], isCounted: Bool, unlessInView: View? = nil)
-    -> Plan.Move
+  mutating func addMove(
+    _ commands: [TimedCommand], countsTowardsLimit: Bool, targetView: View? = nil
+  )
+    -> AttackPlan.Move
   {
-    moveCount += 1
-    let move: Plan.Move = Plan.Move(id: moveCount, isCounted: isCounted)
+    lastMoveID += 1
+    let move: AttackPlan.Move = AttackPlan.Move(
+      id: lastMoveID, countsTowardsLimit: countsTowardsLimit)
     for (stage, tick, command) in commands {
       stages[stage].actions.append(
-        Plan.Action(move: move, tick: tick, command: command, unlessInView: unlessInView))
+        AttackPlan.Action(move: move, tick: tick, command: command, targetView: targetView))
     }
     return move
   }
@@ -132,11 +136,13 @@ struct PlanGenerator {
         isIsolated ? nil : settings.protocol.viewChangeVoteKind, views: view...view)
       let links: LinkPattern = LinkPattern(
         from: .replica(excludedReplica), to: nil, bothWays: isIsolated, only: filter)
-      addFault([.cut(links)], in: stage, at: Plan.Action.beforeTimeoutsTick)
+      addFault([.cut(links)], in: stage, at: AttackPlan.Action.beforeTimeoutsTick)
       if isIsolated { candidates.removeAll { $0 == excludedReplica } }
     }
     random = seeds[.timeouts, stage]
-    if random.chance(25) { stages[stage - 1].end = .atTick(randomTick(in: stage - 1, &random)) }
+    if random.chance(25) {
+      stages[stage - 1].endCondition = .atTick(randomTick(in: stage - 1, &random))
+    }
     // In Multi-Paxos only the next leader times out, because each replica that timed out would
     // start a ballot of its own.
     let timedOutReplicas: [ReplicaID] =
@@ -146,8 +152,10 @@ struct PlanGenerator {
         random.chance(50) ? settings.members.cluster.weakQuorum : .max,
         of: (candidates + [primary]).sorted())
     addMove(
-      timedOutReplicas.map { (stage, Plan.Action.timeoutsTick, .fire(.replica($0), .viewChange)) },
-      isCounted: true, unlessInView: view)
+      timedOutReplicas.map {
+        (stage, AttackPlan.Action.timeoutsTick, .fire(.replica($0), .viewChange))
+      },
+      countsTowardsLimit: true, targetView: view)
   }
 
   /// Sometimes restarts up to three replicas in turn, or crashes one replica permanently.
@@ -161,7 +169,8 @@ struct PlanGenerator {
     guard random.chance(stage == 0 ? 8 : 45) else { return }
     let tick: Int =
       stage == 0 || random.chance(20)
-      ? randomTick(in: stage, &random) : random.element(of: [Plan.Action.beforeTimeoutsTick, 0])
+      ? randomTick(in: stage, &random)
+      : random.element(of: [AttackPlan.Action.beforeTimeoutsTick, 0])
     for replica in random.sample(random.element(of: [1, 2, 2, 3]), of: startingState.members) {
       // Erase the disk only if the protocol has a recovery procedure, because other protocols
       // cannot tolerate that loss.

@@ -5,69 +5,71 @@ struct PlanMinimiser: Sendable {
   /// What one minimisation pass tries to remove: single commands, or whole attacker moves.
   ///
   /// An attacker move consists of all the commands of one fault, view change or request.
-  private enum Pass: Sendable { case moves, commands }
+  private enum Pass: Sendable { case attackerMoves, singleCommands }
 
   private let planNumber: Int
-  private var plan: Plan
-  private var shortestRun: PlanRun
+  private var plan: AttackPlan
+  private var shortestRun: AttackPlanRunner
   /// The minimisation passes that have not finished yet.
   ///
   /// The last pass repeats the first, because removing single commands can make a whole fault
   /// unnecessary.
-  private var passes: [Pass] = [.moves, .commands, .moves]
+  private var passes: [Pass] = [.attackerMoves, .singleCommands, .attackerMoves]
   /// Chooses which groups of actions the current pass tries to remove next, by delta debugging.
-  private var debugger: DeltaDebugger<[Plan.Action]> = DeltaDebugger([])
+  private var deltaDebugger: DeltaDebugger<[AttackPlan.Action]> = DeltaDebugger([])
   private let goal: Condition
 
-  init(_ plan: Plan, planNumber: Int, in space: SearchSpace) {
+  init(_ plan: AttackPlan, planNumber: Int, in space: SearchSpace) {
     (self.plan, self.planNumber, goal) = (plan, planNumber, space.goal)
     shortestRun = space.play(plan)
     precondition(
       shortestRun.isSuccess, "a plan must play the same with and without its cached opening")
-    debugger = DeltaDebugger(removableUnits)
+    deltaDebugger = DeltaDebugger(removableActionGroups)
   }
 
   /// The shortest attack so far.
   var attack: Attack {
-    let moveCount: Int = shortestRun.performedActions.moves.count(where: \.isCounted)
+    let attackerMoveCount: Int = shortestRun.performedActions.distinctMoves.count(
+      where: \.countsTowardsLimit)
     // A link cut that only keeps a request from the primary is not counted above. An attack that
     // needs only such cuts is still reported as one attacker move, not as zero.
     let hasLinkCut: Bool = shortestRun.performedActions.contains {
       if case .cut = $0.command { true } else { false }
     }
     return Attack(
-      goal: goal, steps: shortestRun.steps, moveCount: max(moveCount, hasLinkCut ? 1 : 0),
-      planNumber: planNumber)
+      goal: goal, steps: shortestRun.steps,
+      attackerMoveCount: max(attackerMoveCount, hasLinkCut ? 1 : 0),
+      attemptNumber: planNumber)
   }
 
-  var isOver: Bool { passes.isEmpty }
+  var isFinished: Bool { passes.isEmpty }
 
   mutating func tryShorterPlan(in space: SearchSpace) {
-    guard let candidate = debugger.candidate else {
+    guard let candidate = deltaDebugger.candidate else {
       passes.removeFirst()
-      debugger = DeltaDebugger(removableUnits)
+      deltaDebugger = DeltaDebugger(removableActionGroups)
       return
     }
-    let keptActions: Set<Plan.Action> = Set(candidate.joined())
-    let isCommandPass: Bool = passes.first == .commands
-    let shorterPlan: Plan = plan.filter {
-      keptActions.contains($0) || isCommandPass && $0.command.isEssentialToMove
+    let keptActions: Set<AttackPlan.Action> = Set(candidate.joined())
+    let isCommandPass: Bool = passes.first == .singleCommands
+    let shorterPlan: AttackPlan = plan.filter {
+      keptActions.contains($0) || isCommandPass && $0.command.isCoreOfFault
     }
-    let run: PlanRun = space.play(shorterPlan)
-    guard run.isSuccess else { return debugger.reject() }
+    let run: AttackPlanRunner = space.play(shorterPlan)
+    guard run.isSuccess else { return deltaDebugger.reject() }
     (plan, shortestRun) = (shorterPlan, run)
-    debugger.accept(removableUnits)
+    deltaDebugger.accept(removableActionGroups)
   }
 
   /// The groups of performed actions that the current pass tries to remove.
-  private var removableUnits: [[Plan.Action]] {
-    let actions: [Plan.Action] = shortestRun.performedActions
-    guard passes.first == .commands else {
-      return actions.moves.map { move in actions.filter { $0.move == move } }
+  private var removableActionGroups: [[AttackPlan.Action]] {
+    let actions: [AttackPlan.Action] = shortestRun.performedActions
+    guard passes.first == .singleCommands else {
+      return actions.distinctMoves.map { move in actions.filter { $0.move == move } }
     }
     // Identical actions, such as the same request sent several times, are kept or removed together.
-    var seenActions: Set<Plan.Action> = []
-    return actions.filter { !$0.command.isEssentialToMove && seenActions.insert($0).inserted }.map {
+    var seenActions: Set<AttackPlan.Action> = []
+    return actions.filter { !$0.command.isCoreOfFault && seenActions.insert($0).inserted }.map {
       [$0]
     }
   }
@@ -78,7 +80,7 @@ extension Command {
   /// the whole fault.
   ///
   /// Without the command, the rest of the fault would be hard to understand in the reported attack.
-  fileprivate var isEssentialToMove: Bool {
+  fileprivate var isCoreOfFault: Bool {
     switch self {
     case .misbehave, .crash, .restart, .restartEmpty: true
     case .forge(let forgery): if case .prePrepare = forgery.content { true } else { false }

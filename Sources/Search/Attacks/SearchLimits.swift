@@ -9,7 +9,7 @@ package struct SearchLimits: Hashable, Sendable {
   /// The maximum number of faults and view changes in one attack plan.
   package var maxMovesPerPlan: Int
   /// The maximum number of attack plans to try, or nil if only the time limit ends the search.
-  package var planLimit: Int?
+  package var maxPlans: Int?
   /// The time limit, which the caller enforces with its own clock; nil if only the number of plans
   /// is limited.
   package var maxSeconds: Int?
@@ -18,15 +18,15 @@ package struct SearchLimits: Hashable, Sendable {
   package static let defaultMaxMovesPerPlan: Int = 6
   package static let defaultMaxSeconds: Int = 10
   /// The largest value that `maxMovesPerPlan` may have.
-  package static let maxMoves: Int = 30
+  package static let longestSupportedPlan: Int = 30
 
   package init(
-    maxByzantine: Int? = nil, maxMovesPerPlan: Int? = nil, planLimit: Int? = nil,
+    maxByzantine: Int? = nil, maxMovesPerPlan: Int? = nil, maxPlans: Int? = nil,
     maxSeconds: Int? = nil,
     seed: UInt64? = nil
   ) {
-    self.maxSeconds = maxSeconds ?? (planLimit == nil ? Self.defaultMaxSeconds : nil)
-    (self.maxByzantine, self.planLimit) = (maxByzantine, planLimit)
+    self.maxSeconds = maxSeconds ?? (maxPlans == nil ? Self.defaultMaxSeconds : nil)
+    (self.maxByzantine, self.maxPlans) = (maxByzantine, maxPlans)
     (self.maxMovesPerPlan, self.seed) = (maxMovesPerPlan ?? Self.defaultMaxMovesPerPlan, seed ?? 1)
   }
 
@@ -40,18 +40,19 @@ package struct SearchLimits: Hashable, Sendable {
     return maxByzantine ?? max(toleratedCount, world.members.replicas.count(where: world.isFaulty))
   }
 
-  func check(in world: World) throws(CommandError) {
+  func validate(in world: World) throws(CommandError) {
     if let maxSeconds, maxSeconds < 1 {
       throw CommandError(
         "a search of \(maxSeconds) seconds cannot find anything", help: "allow at least 1")
     }
-    if let planLimit, planLimit < 1 {
+    if let maxPlans, maxPlans < 1 {
       throw CommandError(
-        "a search of \(planLimit) plans cannot find anything", help: "allow at least 1")
+        "a search of \(maxPlans) plans cannot find anything", help: "allow at least 1")
     }
-    guard (1...Self.maxMoves).contains(maxMovesPerPlan) else {
+    guard (1...Self.longestSupportedPlan).contains(maxMovesPerPlan) else {
       throw CommandError(
-        "a plan cannot have \(maxMovesPerPlan) moves", help: "allow 1 to \(Self.maxMoves)")
+        "a plan cannot have \(maxMovesPerPlan) moves",
+        help: "allow 1 to \(Self.longestSupportedPlan)")
     }
     let replicaCount: Int = world.cluster.replicaCount
     if let maxByzantine, !(0...replicaCount).contains(maxByzantine) {

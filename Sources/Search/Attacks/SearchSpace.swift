@@ -6,7 +6,7 @@ internal import Simulation
 struct SearchSpace: Sendable {
   let goal: Condition
   /// The simulation run in its starting state, before any attack plan has been applied.
-  let initialRun: PlanRun
+  let initialRun: AttackPlanRunner
   let seed: UInt64
   /// The maximum number of faults and view changes in one attack plan.
   private let maxMoves: Int
@@ -16,7 +16,7 @@ struct SearchSpace: Sendable {
   init(for goal: Condition, from world: World, limits: SearchLimits) {
     (self.goal, seed, maxMoves) = (goal, limits.seed, limits.maxMovesPerPlan)
     maxByzantine = limits.maxByzantineCount(in: world)
-    initialRun = PlanRun(from: world, goal: goal, maxFaulty: maxByzantine)
+    initialRun = AttackPlanRunner(from: world, goal: goal, maxFaulty: maxByzantine)
     startingStates = StartingState.all(after: initialRun, maxMoves: maxMoves)
   }
 
@@ -26,28 +26,28 @@ struct SearchSpace: Sendable {
   ///
   /// They inject no faults, because merely waiting or sending many requests may reach the search's
   /// goal.
-  var plansWithoutFaults: [Plan] {
+  var plansWithoutFaults: [AttackPlan] {
     [
-      Plan(stages: [Plan.Stage(end: .afterTimeouts(30))]),
-      Plan(stages: StartingState.requestStages(50, in: initialRun.world)),
+      AttackPlan(stages: [AttackPlan.Stage(endCondition: .afterTimeouts(30))]),
+      AttackPlan(stages: StartingState.makeRequestStages(50, in: initialRun.world)),
     ]
   }
 
   /// Generates a random attack plan and runs it from a randomly chosen starting state.
   ///
   /// The returned plan begins with the steps that lead from `initialRun` to that state.
-  func play(_ seeds: PlanSeeds) -> (plan: Plan, run: PlanRun) {
+  func play(_ seeds: AttackPlanSeeds) -> (plan: AttackPlan, run: AttackPlanRunner) {
     var random: RandomSource = seeds[.startingState]
-    let startingState: StartingState = random.draw(from: startingStates)
-    let plan: Plan = PlanGenerator.plan(
+    let startingState: StartingState = random.weightedElement(from: startingStates)
+    let plan: AttackPlan = PlanGenerator.plan(
       from: seeds, after: startingState, maxMoves: maxMoves, maxByzantine: maxByzantine)
-    var run: PlanRun = startingState.run
+    var run: AttackPlanRunner = startingState.preparedRun
     run.play(plan)
-    return (Plan(stages: startingState.preparatoryPlan.stages + plan.stages), run)
+    return (AttackPlan(stages: startingState.preparatoryPlan.stages + plan.stages), run)
   }
 
-  func play(_ plan: Plan) -> PlanRun {
-    var run: PlanRun = initialRun
+  func play(_ plan: AttackPlan) -> AttackPlanRunner {
+    var run: AttackPlanRunner = initialRun
     run.play(plan)
     return run
   }

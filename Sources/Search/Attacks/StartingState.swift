@@ -7,12 +7,12 @@ internal import Simulation
 /// reply or a checkpoint. The search therefore prepares more starting states by repairing faults,
 /// finishing pending requests or executing new ones.
 struct StartingState: Sendable {
-  let preparatoryPlan: Plan
+  let preparatoryPlan: AttackPlan
   /// The simulation as it is after the preparatory commands; each attack plan runs in a copy of it.
-  let run: PlanRun
+  let preparedRun: AttackPlanRunner
   /// The number of preparatory actions, such as restarting a replica, that count towards the limit
   /// on an attack's length.
-  let moveCount: Int
+  let countedActionCount: Int
   let members: [ReplicaID]
   /// The client requests that an attack can use in conflicting proposals for one sequence number.
   let competingRequests: [CompetingRequest]
@@ -20,7 +20,7 @@ struct StartingState: Sendable {
   ///
   /// The first is the lowest that some correct replica has not executed. The second is the lowest
   /// unused one.
-  let openSequences: [SequenceNumber]
+  let targetSequenceNumbers: [SequenceNumber]
   private let view: View
 
   /// A client's pending request, or a request that the client has yet to send.
@@ -29,16 +29,18 @@ struct StartingState: Sendable {
     let isSent: Bool
   }
 
-  private init(_ preparatoryPlan: Plan, after initialRun: PlanRun) {
-    var run: PlanRun = initialRun
+  private init(_ preparatoryPlan: AttackPlan, after initialRun: AttackPlanRunner) {
+    var run: AttackPlanRunner = initialRun
     run.play(preparatoryPlan)
     let world: World = run.world
-    (self.preparatoryPlan, self.run, members) = (preparatoryPlan, run, world.members.replicas)
-    moveCount = run.performedActions.moves.count(where: \.isCounted)
+    (self.preparatoryPlan, self.preparedRun, members) = (
+      preparatoryPlan, run, world.members.replicas
+    )
+    countedActionCount = run.performedActions.distinctMoves.count(where: \.countsTowardsLimit)
     view = world.highestViews.entered ?? world.highestViews.requested
     competingRequests = Self.competingRequests(in: world)
     let summaries: [ReplicaSummary] = world.correctReplicas.map(world.summary)
-    openSequences = [
+    targetSequenceNumbers = [
       summaries.map(\.lastExecuted).min(),
       summaries.map { max($0.lastLoggedSequence, $0.lastExecuted) }.max(),
     ].map { ($0 ?? .zero).next }
@@ -46,14 +48,16 @@ struct StartingState: Sendable {
 
   /// Returns the view that is `stage` view changes after this state's view.
   func view(at stage: Int) -> View {
-    guard run.world.settings.protocol.hasBallots else {
+    guard preparedRun.world.settings.protocol.hasBallots else {
       return View(view.numberInEpoch + stage, in: view.epoch)
     }
     // A Multi-Paxos ballot consists of a round number and a replica. Advance both by `stage`.
     return View((view.numberInEpoch + stage) % members.count, in: view.epoch + stage)
   }
 
-  func primary(at stage: Int) -> ReplicaID { run.world.settings.primary(of: view(at: stage)) }
+  func primary(at stage: Int) -> ReplicaID {
+    preparedRun.world.settings.primary(of: view(at: stage))
+  }
 
   /// Returns up to three requests that can compete for a sequence number, those already sent first.
   ///
@@ -77,60 +81,68 @@ struct StartingState: Sendable {
 
 extension StartingState {
   /// Returns the starting states for a search, each with its weight for random selection.
-  static func all(after initialRun: PlanRun, maxMoves: Int) -> [RandomSource.WeightedChoice<
-    StartingState
-  >] {
+  static func all(after initialRun: AttackPlanRunner, maxMoves: Int) -> [RandomSource
+    .WeightedChoice<
+      StartingState
+    >]
+  {
     let world: World = initialRun.world
-    let repairStage: Plan.Stage = makeRepairStage(in: world)
-    var choices: [(weight: Int, stages: [Plan.Stage])] = [(40, [])]
+    let repairStage: AttackPlan.Stage = makeRepairStage(in: world)
+    var choices: [(weight: Int, stages: [AttackPlan.Stage])] = [(40, [])]
     if !repairStage.actions.isEmpty {
       choices += [
-        (10, [Plan.Stage(actions: repairStage.actions, end: .atTick(0))]), (30, [repairStage]),
+        (10, [AttackPlan.Stage(actions: repairStage.actions, endCondition: .atTick(0))]),
+        (30, [repairStage]),
       ]
     }
     if world.clients.contains(where: { $0.outstandingRequest != nil }) {
-      choices.append((15, [Plan.Stage(end: .whenAnswered)]))
+      choices.append((15, [AttackPlan.Stage(endCondition: .whenRequestsComplete)]))
     }
-    choices.append((2, [repairStage] + requestStages(1, in: world)))
+    choices.append((2, [repairStage] + makeRequestStages(1, in: world)))
     if world.supports(.checkpoints) {
       // Execute enough requests beforehand that the attack's first request triggers a checkpoint.
       let interval: Int = world.settings.checkpointInterval
       let lastUsedSequence: Int =
-        StartingState(Plan(stages: [repairStage]), after: initialRun).openSequences[1].number - 1
+        StartingState(AttackPlan(stages: [repairStage]), after: initialRun).targetSequenceNumbers[1]
+        .number - 1
       let requestCount: Int = interval - 1 - lastUsedSequence % interval
       if requestCount > 1, requestCount <= 20 {
-        choices.append((2, [repairStage] + requestStages(requestCount, in: world)))
+        choices.append((2, [repairStage] + makeRequestStages(requestCount, in: world)))
       }
     }
     return choices.compactMap { weight, stages in
-      let startingState: StartingState = StartingState(Plan(stages: stages), after: initialRun)
-      return startingState.moveCount <= maxMoves && !startingState.run.isAbandoned
+      let startingState: StartingState = StartingState(
+        AttackPlan(stages: stages), after: initialRun)
+      return startingState.countedActionCount <= maxMoves && !startingState.preparedRun.isAbandoned
         ? .init(weight, startingState) : nil
     }
   }
 
   /// Returns `count` stages of an attack plan; in each stage, the first client sends a request and
   /// waits for the result.
-  static func requestStages(_ count: Int, in world: World) -> [Plan.Stage] {
-    let request: Plan.Action = Plan.Action(
-      move: Plan.Move(id: -1, isCounted: false), tick: 0,
+  static func makeRequestStages(_ count: Int, in world: World) -> [AttackPlan.Stage] {
+    let request: AttackPlan.Action = AttackPlan.Action(
+      move: AttackPlan.Move(id: -1, countsTowardsLimit: false), tick: 0,
       command: .request(world.clients[0].id, .add(key: "count", amount: 1)))
-    return Array(repeating: Plan.Stage(actions: [request], end: .whenAnswered), count: count)
+    return Array(
+      repeating: AttackPlan.Stage(actions: [request], endCondition: .whenRequestsComplete),
+      count: count)
   }
 
   /// Returns the stage of an attack plan that repairs the cluster.
   ///
   /// It stops the periodic requests, heals the network, restarts crashed replicas and lets pending
   /// requests finish.
-  private static func makeRepairStage(in world: World) -> Plan.Stage {
+  private static func makeRepairStage(in world: World) -> AttackPlan.Stage {
     var commands: [Command] = world.loadInterval == nil ? [] : [.load(every: nil)]
     if !world.networkFaults.isEmpty { commands.append(.heal(nil)) }
     commands += world.members.replicas.filter(world.isCrashed).map { .restart($0) }
-    let actions: [Plan.Action] = commands.enumerated().map { index, command in
-      Plan.Action(
-        move: Plan.Move(id: -2 - index, isCounted: command != .load(every: nil)), tick: 0,
+    let actions: [AttackPlan.Action] = commands.enumerated().map { index, command in
+      AttackPlan.Action(
+        move: AttackPlan.Move(id: -2 - index, countsTowardsLimit: command != .load(every: nil)),
+        tick: 0,
         command: command)
     }
-    return Plan.Stage(actions: actions, end: .whenAnswered)
+    return AttackPlan.Stage(actions: actions, endCondition: .whenRequestsComplete)
   }
 }

@@ -43,17 +43,17 @@ struct PartialReplay: Sendable {
   }
 
   /// Advances the replay by about `steps` simulation steps.
-  mutating func proceed(for steps: Int) {
+  mutating func advance(bySteps steps: Int) {
     let commandLimit: Int = commands.count + steps
     while wasConditionMet == nil, commands.count < commandLimit {
       guard entryIndex < entries.count else {
         return finish(maxEvents: commandLimit - commands.count)
       }
       let entry: RecordedRun.Entry = entries[entryIndex]
-      let precedingEventsEnd: Instant =
+      let earlierEventsDeadline: Instant =
         entry.precedingEventCount == 0 && entry.time > world.now
         ? entry.time : Instant(microseconds: entry.time.microseconds - 1)
-      guard run(to: precedingEventsEnd, maxEvents: commandLimit - commands.count) == .noEventDue
+      guard run(to: earlierEventsDeadline, maxEvents: commandLimit - commands.count) == .noEventDue
       else { return }
       guard run(to: entry.time, maxEvents: entry.precedingEventCount) != .reachedGoal else {
         return
@@ -93,12 +93,12 @@ struct PartialReplay: Sendable {
   /// For example, `heal` may find no faulty link, or a message ID may refer to a different message.
   private func stillApplies(_ command: Command, of entry: RecordedRun.Entry) -> Bool {
     if case .heal = command { return !world.networkFaults.isEmpty }
-    guard let reference = command.reference, case .number = reference,
+    guard let messageReference = command.reference, case .number = messageReference,
       let recordedEnvelope = entry.envelope
     else {
       return true
     }
-    guard let envelope = try? world.envelope(reference) else { return false }
+    guard let envelope = try? world.envelope(messageReference) else { return false }
     return envelope.link == recordedEnvelope.link
       && envelope.message.kind == recordedEnvelope.message.kind
   }
@@ -132,7 +132,7 @@ extension Command {
       .honest,
       .honestClient, .rule(_, isOn: true):
       false
-    case .ifAny(let inner), .among(_, let inner): inner.isFault
+    case .ifAny(let wrappedCommand), .among(_, let wrappedCommand): wrappedCommand.isFault
     default: true
     }
   }

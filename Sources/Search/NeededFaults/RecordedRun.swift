@@ -13,7 +13,7 @@ struct RecordedRun: Sendable {
   /// The number of waits and skipped commands replayed so far.
   ///
   /// Each is a step in the history, but does not increase `world.step`.
-  private var emptyStepCount: Int = 0
+  private var waitAndSkipCount: Int = 0
   /// The number of events that have occurred at the current simulated time.
   ///
   /// The count restarts whenever an entry is recorded.
@@ -56,7 +56,7 @@ struct RecordedRun: Sendable {
       case .command(let command):
         record(command)
         _ = try? world.perform(command)
-      case .skipped: emptyStepCount += 1
+      case .skipped: waitAndSkipCount += 1
       case nil:
         record(nil)
         return true
@@ -66,12 +66,13 @@ struct RecordedRun: Sendable {
   }
 
   private mutating func record(_ command: Command?) {
-    if command == nil { emptyStepCount += 1 }
+    if command == nil { waitAndSkipCount += 1 }
     entries.append(
       Entry(
         time: world.now, precedingEventCount: eventCountAtCurrentTime,
-        step: world.step + emptyStepCount + 1,
-        command: command, commandWithoutMessageIDs: command?.withMessageDescriptions(in: world),
+        step: world.step + waitAndSkipCount + 1,
+        command: command,
+        commandWithoutMessageIDs: command?.replacingIDsWithDescriptions(in: world),
         envelope: command?.reference.flatMap { try? world.envelope($0) }))
     eventCountAtCurrentTime = 0
   }

@@ -173,18 +173,18 @@ public struct Equivocation: Hashable, Sendable {
   ///
   /// The primary and this backup then send each replica votes for the request that was proposed to
   /// that replica.
-  public let partner: ReplicaID?
+  public let colludingPrimary: ReplicaID?
 
   public init(shares: [GroupProposal] = [], votes: Bool = false) {
     self.shares = shares
     self.votes = votes
-    partner = nil
+    colludingPrimary = nil
   }
 
   /// Creates the behaviour of a backup that colludes with an equivocating primary.
-  public init(with partner: ReplicaID) {
+  public init(with colludingPrimary: ReplicaID) {
     (shares, votes) = ([], false)
-    self.partner = partner
+    self.colludingPrimary = colludingPrimary
   }
 }
 
@@ -245,18 +245,18 @@ public struct Forgery: Hashable, Sendable {
     ///
     /// In VR it is the log's last normal view. In Multi-Paxos it is the ballot in which the values
     /// were accepted.
-    public let origin: View?
+    public let logView: View?
     /// The batches of requests that the message carries, one per sequence number, written as in
     /// `alice/1 bob/1`.
     public let digests: [DigestName]
 
     public init(
-      _ view: View, _ sequence: SequenceNumber? = nil, of origin: View? = nil,
+      _ view: View, _ sequence: SequenceNumber? = nil, of logView: View? = nil,
       _ digests: [DigestName] = []
     ) {
       self.view = view
       self.sequence = sequence
-      self.origin = origin
+      self.logView = logView
       self.digests = digests
     }
   }

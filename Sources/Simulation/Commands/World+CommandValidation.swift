@@ -11,15 +11,15 @@ extension World {
     case .duplicate(let reference): _ = try findInFlightOrDelivered(reference)
     case .alter(let reference, let alteration): try check(alteration, of: reference)
     case .each(let action, let pattern): try check(action.command(on: .described(pattern)))
-    case .ifAny(let inner): try checkIfAny(inner)
+    case .ifAny(let inner): try validateConditionalCommand(inner)
     case .among(let protocols, let inner): try check(inner, among: protocols)
     case .hold(let reference):
-      guard try !find(reference, isHeld: false).envelope.isHeld else {
+      guard try !findInFlight(reference, isHeld: false).envelope.isHeld else {
         throw CommandError(
           "the message is already held back", help: "use `release` to let it continue")
       }
     case .release(let reference):
-      guard try find(reference, isHeld: true).envelope.isHeld else {
+      guard try findInFlight(reference, isHeld: true).envelope.isHeld else {
         throw CommandError("the message is not held back", help: "use `hold` to hold it back")
       }
     case .request(let client, let operation):
@@ -45,12 +45,12 @@ extension World {
       }
     case .corruptState(let replica): try checkIsUp(replica)
     case .fire(let owner, let name): try check(owner, canFire: name)
-    case .spreadTimers(let gap): try checkSpread(by: gap)
+    case .spreadTimers(let gap): try checkCanSpreadTimers(by: gap)
     case .delay, .jitter, .holdLink, .cut, .lose, .duplicateLink, .heal, .partition, .timeout:
-      try checkNetwork(command)
+      try checkNetworkCommand(command)
     case .rule(let rule, let isOn): try check(rule, isOn: isOn)
     case .silence, .equivocate, .misbehave, .honest, .forge: try checkFaultCommand(command)
-    case .twin(let replica, let groups): try checkTwin(replica, groups)
+    case .twin(let replica, let peerGroups): try validateTwinCommand(replica, peerGroups)
     case .misbehaveClient(let client, let fault):
       try check(.client(client))
       if let error = fault.validationError(under: settings) { throw error }

@@ -98,22 +98,22 @@ extension World {
     case .restart(let replica): restart(replica, &traceEvents)
     case .restartEmpty(let replica): restartEmpty(replica, &traceEvents)
     case .corruptState(let replica): corruptState(of: replica, &traceEvents)
-    case .fire(let owner, let name): fireNow(owner, name, &traceEvents)
+    case .fire(let owner, let name): fireTimerNow(owner, name, &traceEvents)
     case .spreadTimers(let gap): spreadTimers(by: gap, &traceEvents)
     case .delay, .jitter, .holdLink, .cut, .lose, .duplicateLink, .heal, .partition, .timeout:
       performNetworkCommand(command, &traceEvents)
     case .rule(let rule, let isOn): setRule(rule, isOn: isOn, command, &traceEvents)
     case .silence(let replica):
-      misbehave(replica, .silence, command, &traceEvents)
+      injectByzantineFault(replica, .silence, command, &traceEvents)
     case .equivocate(let replica, let plan):
-      misbehave(replica, .equivocation(plan), command, &traceEvents)
+      injectByzantineFault(replica, .equivocation(plan), command, &traceEvents)
     case .misbehave(let replica, let fault):
-      misbehave(replica, .misconduct(fault), command, &traceEvents)
+      injectByzantineFault(replica, .misconduct(fault), command, &traceEvents)
     case .twin(let replica, let groups):
       makeTwin(replica, groups)
       emit(.fault(command), &traceEvents)
     case .honest(let replica):
-      endTwin(replica, &traceEvents)
+      stopTwin(replica, &traceEvents)
       removeFaults(replica)
       emit(.fault(command), &traceEvents)
     case .misbehaveClient(let client, let fault):
@@ -137,9 +137,9 @@ extension World {
   }
 
   private mutating func setLoad(_ interval: Duration?) {
-    eventQueue.cancel(loadTimerSlot)
+    eventQueue.cancelTimer(workloadTimerSlot)
     load = interval.map { Load(interval: $0) }
-    if let interval { eventQueue.set(loadTimerSlot, nil, due: now + interval) }
+    if let interval { eventQueue.setTimer(workloadTimerSlot, nil, due: now + interval) }
   }
 
   /// Submits the next request of the periodic load, using each client in turn.
@@ -147,7 +147,7 @@ extension World {
     guard var load else { return }
     let client = clients[load.nextRequestIndex % configuration.clientCount].id
     load.nextRequestIndex += 1
-    eventQueue.set(loadTimerSlot, nil, due: now + load.interval)
+    eventQueue.setTimer(workloadTimerSlot, nil, due: now + load.interval)
     self.load = load
     // Submit nothing this time if the client is still waiting for a reply.
     guard clients[client.index].outstandingRequest == nil else { return }
@@ -161,12 +161,12 @@ extension World {
     invariantChecker.serviceChecker.recordCrash(of: replica, at: now)
     // If the replica runs as two copies (the `twin` fault), the crash stops both, and a restart
     // brings back only one.
-    endTwin(replica, &traceEvents)
-    for name in TimerName.allCases { eventQueue.cancel(timerSlot(.replica(replica), name)) }
+    stopTwin(replica, &traceEvents)
+    for name in TimerName.allCases { eventQueue.cancelTimer(timerSlot(.replica(replica), name)) }
     emit(.crash(replica), &traceEvents)
   }
 
-  private mutating func fireNow(
+  private mutating func fireTimerNow(
     _ owner: Principal, _ name: TimerName, _ traceEvents: inout [TraceEvent]
   ) {
     if let pendingTimer = eventQueue.removeTimer(timerSlot(owner, name)) {
@@ -176,7 +176,7 @@ extension World {
     }
   }
 
-  private mutating func misbehave(
+  private mutating func injectByzantineFault(
     _ replica: ReplicaID, _ behaviour: ActiveFault.Behaviour, _ command: Command,
     _ traceEvents: inout [TraceEvent]
   ) {

@@ -17,21 +17,21 @@ extension World {
       let slot = assumingValidated(try slot(of: reference))
       deliver(eventQueue.removeMessage(at: slot), &traceEvents)
     case .drop(let reference):
-      let (slot, envelope) = assumingValidated(try find(reference))
+      let (slot, envelope) = assumingValidated(try findInFlight(reference))
       eventQueue.removeMessage(at: slot)
       emit(envelope.dropEvent(.dropped), &traceEvents)
     case .duplicate(let reference):
       let envelope = assumingValidated(try findInFlightOrDelivered(reference))
-      scheduleDuplicate(envelope, due: now + Duration(microseconds: drawLatency()), &traceEvents)
+      scheduleDuplicate(envelope, due: now + Duration(microseconds: sampleLatency()), &traceEvents)
     case .hold(let reference):
-      let (slot, envelope) = assumingValidated(try find(reference, isHeld: false))
+      let (slot, envelope) = assumingValidated(try findInFlight(reference, isHeld: false))
       eventQueue.removeMessage(at: slot)
       eventQueue.add(envelope.copy(due: nil))
       emit(
         .hold(id: envelope.id, envelope.message, from: envelope.from, to: envelope.to),
         &traceEvents)
     case .release(let reference):
-      let (slot, envelope) = assumingValidated(try find(reference, isHeld: true))
+      let (slot, envelope) = assumingValidated(try findInFlight(reference, isHeld: true))
       release(at: slot, envelope, &traceEvents)
     default: break
     }
@@ -59,7 +59,7 @@ extension World {
     at slot: Int, _ envelope: Envelope, _ traceEvents: inout [TraceEvent]
   ) {
     eventQueue.removeMessage(at: slot)
-    let due = now + Duration(microseconds: drawLatency())
+    let due = now + Duration(microseconds: sampleLatency())
     eventQueue.add(envelope.copy(due: due))
     emit(
       .release(
@@ -71,7 +71,8 @@ extension World {
 extension Envelope {
   func copy(message: Message) -> Envelope {
     Envelope(
-      message: message, id: id, sent: sent, due: due, from: from, to: to, heldByLink: heldByLink,
+      message: message, id: id, sent: sent, due: due, from: from, to: to,
+      isHeldByLinkFault: isHeldByLinkFault,
       toTwin: toTwin, fromTwin: fromTwin)
   }
 
@@ -79,7 +80,7 @@ extension Envelope {
 
   fileprivate func copy(id: Int, sent: Instant, due: Instant?) -> Envelope {
     Envelope(
-      message: message, id: id, sent: sent, due: due, from: from, to: to, heldByLink: false,
+      message: message, id: id, sent: sent, due: due, from: from, to: to, isHeldByLinkFault: false,
       toTwin: toTwin, fromTwin: fromTwin)
   }
 }

@@ -6,7 +6,7 @@ extension World {
   /// can deliver again.
   func findInFlightOrDelivered(_ reference: MessageReference) throws(CommandError) -> Envelope {
     do throws(CommandError) {
-      return try find(reference).envelope
+      return try findInFlight(reference).envelope
     } catch {
       guard let delivered = recentDeliveries.envelopes.last(where: { Self.matches($0, reference) })
       else {
@@ -28,21 +28,21 @@ extension World {
   /// Lookup by ID has a fast path, because a state-space search does millions of such lookups.
   func slot(of reference: MessageReference) throws(CommandError) -> Int {
     if case .number(let id) = reference, let slot = eventQueue.slot(of: id) { return slot }
-    return try find(reference).slot
+    return try findInFlight(reference).slot
   }
 
   /// Returns the oldest in-flight message that matches the reference.
   ///
   /// - Throws: `CommandError` if no message matches.
   public func envelope(_ reference: MessageReference) throws(CommandError) -> Envelope {
-    try find(reference).envelope
+    try findInFlight(reference).envelope
   }
 
   /// Returns the oldest in-flight message that matches the reference, with its event-queue slot.
   ///
   /// If `isHeld` is true, held-back messages take priority. If it is false, messages that are not
   /// held back take priority.
-  func find(
+  func findInFlight(
     _ reference: MessageReference, isHeld: Bool? = nil
   ) throws(CommandError) -> (slot: Int, envelope: Envelope) {
     if case .described(let pattern) = reference { try check(pattern) }
@@ -90,7 +90,7 @@ extension World {
   /// Validates a command such as `drop COMMIT if any`, which does nothing if no message matches.
   ///
   /// If no message matches, only the command's message pattern is validated.
-  func checkIfAny(_ command: Command) throws(CommandError) {
+  func validateConditionalCommand(_ command: Command) throws(CommandError) {
     guard let reference = command.reference else {
       throw CommandError(
         "`if any` applies only to commands that act on messages in flight",
@@ -105,9 +105,11 @@ extension World {
     switch command {
     case .each(let action, let pattern): !inFlightMessages(matching: pattern, for: action).isEmpty
     case .duplicate(let reference): (try? findInFlightOrDelivered(reference)) != nil
-    case .hold(let reference): (try? find(reference, isHeld: false))?.envelope.isHeld == false
-    case .release(let reference): (try? find(reference, isHeld: true))?.envelope.isHeld == true
-    default: command.reference.map { (try? find($0)) != nil } ?? false
+    case .hold(let reference):
+      (try? findInFlight(reference, isHeld: false))?.envelope.isHeld == false
+    case .release(let reference):
+      (try? findInFlight(reference, isHeld: true))?.envelope.isHeld == true
+    default: command.reference.map { (try? findInFlight($0)) != nil } ?? false
     }
   }
 }
@@ -121,7 +123,7 @@ extension Command {
       .hold(let reference), .release(let reference), .alter(let reference, _):
       reference
     case .each(_, let pattern): .described(pattern)
-    case .among(_, let inner): inner.reference
+    case .among(_, let wrappedCommand): wrappedCommand.reference
     default: nil
     }
   }

@@ -20,13 +20,14 @@ extension World {
   ///
   /// Events at the second copy (the twin) of a Byzantine replica are not recorded.
   @inline(never)
-  mutating func recordTentative(
+  mutating func recordTentativeExecution(
     _ execution: TentativeExecution, isRollback: Bool, at owner: Principal
   ) {
-    guard case .replica(let replica) = owner, records.contains(.memory), !actsAsTwin,
-      let index = runRecord.tentativeRecords.position(of: execution.sequence.number)
+    guard case .replica(let replica) = owner, recordingOptions.contains(.fullHistory),
+      !isApplyingTwinEffects,
+      let index = runRecord.tentativeExecutions.position(of: execution.sequence.number)
     else { return }
-    runRecord.tentativeRecords[index].entries.append(
+    runRecord.tentativeExecutions[index].entries.append(
       TentativeRecord.Entry(
         replica: replica, digest: execution.batch.digest, isRollback: isRollback))
   }
@@ -39,7 +40,7 @@ extension World {
     _ n: SequenceNumber, _ name: DigestName?, isRollback: Bool, at replica: ReplicaID
   ) -> Bool {
     let expectedDigest: Digest?? = name.map { digest(of: $0) }
-    return runRecord.tentativeRecords.record(of: n.number)?.entries.contains {
+    return runRecord.tentativeExecutions.record(of: n.number)?.entries.contains {
       $0.replica == replica && $0.isRollback == isRollback
         && (expectedDigest == nil || expectedDigest == $0.digest)
     } ?? false

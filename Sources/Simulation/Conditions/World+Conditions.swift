@@ -17,46 +17,59 @@ extension World {
   func holds(_ condition: Condition, _ counts: inout SentMessageCounts) -> Bool {
     if usesOtherProtocol, condition.isUnsupported(in: self) { return false }
     switch condition {
-    case .phase(let phase, let n, let name, let scope):
-      return isTrue(scope) { hasReached(phase, n, name, $0) }
-    case .tentative(let n, let name, let scope):
-      return isTrue(scope) { hasTentativeEntry(n, name, isRollback: false, at: $0) }
-    case .rolledBack(let n, let name, let scope):
-      return isTrue(scope) { hasTentativeEntry(n, name, isRollback: true, at: $0) }
-    case .executed(let n, let name, let scope):
-      return isTrue(scope) { hasExecuted(n, name, $0) }
+    case .phase(let phase, let n, let digestName, let scope):
+      return replicasSatisfy(in: scope) { hasReached(phase, n, digestName, $0) }
+    case .tentative(let n, let digestName, let scope):
+      return replicasSatisfy(in: scope) {
+        hasTentativeEntry(n, digestName, isRollback: false, at: $0)
+      }
+    case .rolledBack(let n, let digestName, let scope):
+      return replicasSatisfy(in: scope) {
+        hasTentativeEntry(n, digestName, isRollback: true, at: $0)
+      }
+    case .executed(let n, let digestName, let scope):
+      return replicasSatisfy(in: scope) { hasExecuted(n, digestName, $0) }
     case .view(let view, let scope):
-      return isTrue(scope) { viewStatus(of: $0).map { $0.view >= view && $0.isActive } ?? false }
+      return replicasSatisfy(in: scope) {
+        viewStatus(of: $0).map { $0.view >= view && $0.isActive } ?? false
+      }
     case .changing(let view, let scope):
-      return isTrue(scope) { viewStatus(of: $0).map { $0.view >= view && !$0.isActive } ?? false }
-    case .stable(let n, let scope): return isTrue(scope) { replicas[$0.index].lowWatermark >= n }
+      return replicasSatisfy(in: scope) {
+        viewStatus(of: $0).map { $0.view >= view && !$0.isActive } ?? false
+      }
+    case .stable(let n, let scope):
+      return replicasSatisfy(in: scope) { replicas[$0.index].lowWatermark >= n }
     case .value(let key, let value, let scope):
-      return isTrue(scope) { state(of: $0).store[key] == value }
-    case .accepted(let name, let result): return hasAccepted(name, result)
+      return replicasSatisfy(in: scope) { state(of: $0).store[key] == value }
+    case .accepted(let requestName, let result): return hasAccepted(requestName, result)
     case .crashed(let replica): return replica.index < settings.machineCount && isCrashed(replica)
     case .faulty(let replica):
       return replica.index < settings.machineCount && (isFaulty(replica) || isCrashed(replica))
     case .refused(let rule, let scope):
-      return isTrue(scope) { runRecord.refusedRules[$0.index].contains(rule) }
+      return replicasSatisfy(in: scope) { runRecord.rulesCausingRejection[$0.index].contains(rule) }
     case .notYet(let rule, let scope):
-      return isTrue(scope) { runRecord.coverages[$0.index].rulesWithNotYetVerdict.contains(rule) }
-    case .nothingNew(let rule, let scope):
-      return isTrue(scope) {
-        runRecord.coverages[$0.index].rulesWithNothingNewVerdict.contains(rule)
+      return replicasSatisfy(in: scope) {
+        runRecord.ruleCoverageByNode[$0.index].rulesThatWaited.contains(rule)
       }
-    case .measure(let measure, let relation, let number, let scope):
-      return isTrue(scope) {
-        measure.value(of: $0, in: self).map { relation.holds($0, number) } ?? false
+    case .nothingNew(let rule, let scope):
+      return replicasSatisfy(in: scope) {
+        runRecord.ruleCoverageByNode[$0.index].rulesThatIgnoredInput.contains(rule)
+      }
+    case .measure(let metric, let relation, let number, let scope):
+      return replicasSatisfy(in: scope) {
+        metric.value(of: $0, in: self).map { relation.holds($0, number) } ?? false
       }
     case .acceptedRule(let rule, let scope):
-      return isTrue(scope) { runRecord.coverages[$0.index][rule].accepted > 0 }
+      return replicasSatisfy(in: scope) {
+        runRecord.ruleCoverageByNode[$0.index][rule].accepted > 0
+      }
     case .sent(let pattern, let relation, let number):
       return relation.holds(counts.count(pattern, in: runRecord.sentMessages), number)
     case .contains(let set, let entry, let digest, let scope):
-      return isTrue(scope) { contains(set, entry, digest, $0) }
-    case .disk(let inner): return isOnDisk(inner)
-    case .timer(let owner, let name):
-      return pendingTimers.contains { $0.owner == owner && $0.name == name && !$0.isTwin }
+      return replicasSatisfy(in: scope) { contains(set, entry, digest, $0) }
+    case .disk(let inner): return holdsOnDisk(inner)
+    case .timer(let owner, let timerName):
+      return pendingTimers.contains { $0.owner == owner && $0.name == timerName && !$0.isTwin }
     case .violated(let invariant): return !violations(of: invariant).isEmpty
     case .idle: return eventQueue.count == 0 || hasOnlyHeartbeats
     case .time(let instant): return now >= instant
@@ -73,7 +86,7 @@ extension World {
   /// - Throws: `CommandError` for a replica, a client, a timer or a feature that this cluster does
   ///   not have.
   public func validate(_ condition: Condition) throws(CommandError) {
-    try checkProtocol(condition)
+    try checkProtocolSupport(condition)
     switch condition {
     case .phase(_, _, _, let scope), .executed(_, _, let scope), .view(_, let scope),
       .changing(_, let scope), .stable(_, let scope), .value(_, _, let scope),
@@ -88,8 +101,8 @@ extension World {
       if let from = pattern.from { try check(from) }
       if let to = pattern.to { try check(to) }
     case .disk(let inner): try validate(inner)
-    case .timer(let owner, let name): try check(owner, hasTimer: name)
-    case .accepted(let name, _): try check(.client(name.client))
+    case .timer(let owner, let timerName): try check(owner, hasTimer: timerName)
+    case .accepted(let requestName, _): try check(.client(requestName.client))
     case .crashed(let replica), .faulty(let replica): try check(.replica(replica))
     case .violated, .idle, .time: break
     case .among(let protocols, let inner):
@@ -104,7 +117,7 @@ extension World {
 
   /// Returns whether `predicate` holds for the replicas that `scope` selects: a named replica, all
   /// correct replicas, or at least one correct replica.
-  func isTrue(_ scope: Scope, _ predicate: (ReplicaID) -> Bool) -> Bool {
+  func replicasSatisfy(in scope: Scope, _ predicate: (ReplicaID) -> Bool) -> Bool {
     switch scope {
     case .replica(let replica): replica.index < settings.machineCount && predicate(replica)
     // `at all correct` is false, rather than vacuously true, if no replica is correct.
@@ -123,7 +136,7 @@ extension World {
     guard let record = invariantChecker.phaseRecords.record(of: n.number) else { return false }
     let replicaBit = UInt16(1) << UInt16(replica.index)
     let expectedDigest = name.map { digest(of: $0) }
-    return record.agreements.contains { agreement in
+    return record.proposals.contains { agreement in
       agreement.mask(phase) & replicaBit != 0
         && (expectedDigest == nil || expectedDigest == agreement.digest)
     }
@@ -190,11 +203,11 @@ extension World {
   /// Returns whether a condition is true of the state that the replicas have saved to disk.
   ///
   /// Only conditions about a phase, a view or a checkpoint are supported; others are false.
-  func isOnDisk(_ condition: Condition) -> Bool {
+  func holdsOnDisk(_ condition: Condition) -> Bool {
     switch condition {
-    case .phase(let phase, let n, let name, let scope):
-      let expectedDigest = name.map { digest(of: $0) }
-      return isTrue(scope) { replica in
+    case .phase(let phase, let n, let digestName, let scope):
+      let expectedDigest = digestName.map { digest(of: $0) }
+      return replicasSatisfy(in: scope) { replica in
         let entry = disks[replica.index][n]
         let storedDigest: Digest?
         switch phase {
@@ -207,11 +220,13 @@ extension World {
         return storedDigest != nil && (expectedDigest == nil || expectedDigest == storedDigest)
       }
     case .view(let view, let scope):
-      return isTrue(scope) { disks[$0.index].isActive && disks[$0.index].view >= view }
+      return replicasSatisfy(in: scope) { disks[$0.index].isActive && disks[$0.index].view >= view }
     case .changing(let view, let scope):
-      return isTrue(scope) { !disks[$0.index].isActive && disks[$0.index].view >= view }
+      return replicasSatisfy(in: scope) {
+        !disks[$0.index].isActive && disks[$0.index].view >= view
+      }
     case .stable(let n, let scope):
-      return isTrue(scope) { disks[$0.index].stableProof.sequence >= n }
+      return replicasSatisfy(in: scope) { disks[$0.index].stableProof.sequence >= n }
     default: return false
     }
   }

@@ -46,6 +46,13 @@ extension ClientFault {
 }
 
 extension Comparison {
+  @available(*, deprecated, renamed: "pointsToCompare(_:branches:_:after:)")
+  public static func moments(
+    _ history: History, branches left: Int, _ right: Int, after steps: Int?
+  ) -> (left: Moment, right: Moment) {
+    pointsToCompare(history, branches: left, right, after: steps)
+  }
+
   @available(*, deprecated, renamed: "lastCommonStep")
   public var parting: Int { lastCommonStep }
 
@@ -97,6 +104,16 @@ extension Forgery {
 }
 
 extension History {
+  @available(*, deprecated, renamed: "eventFlags(in:along:)")
+  public func marks(in steps: ClosedRange<Int>, along path: [BranchSegment]) -> StepMarks {
+    eventFlags(in: steps, along: path)
+  }
+
+  @available(*, deprecated, renamed: "eventCounts(for:)")
+  public func count(_ targets: [NavigationTarget]) -> [(behind: Int, ahead: Int)] {
+    eventCounts(for: targets)
+  }
+
   @available(*, deprecated, renamed: "path(of:)")
   public func line(of branch: Int) -> [BranchSegment] { path(of: branch) }
 
@@ -117,8 +134,8 @@ extension History {
 }
 
 extension HistoryCursor {
-  @available(*, deprecated, renamed: "adoptPath(of:)")
-  public mutating func turn(to history: History) -> Int { adoptPath(of: history) }
+  @available(*, deprecated, renamed: "markAllStepsProcessed(in:)")
+  public mutating func turn(to history: History) -> Int { markAllStepsProcessed(in: history) }
 }
 
 extension Invariant {
@@ -229,6 +246,17 @@ extension WatchHistory {
 }
 
 extension World {
+  @available(*, deprecated, renamed: "hasAmnesia(_:)")
+  public func hasForgotten(_ replica: ReplicaID) -> Bool { hasAmnesia(replica) }
+
+  @available(*, deprecated, renamed: "viewstampedReplica(_:)")
+  public func viewstamped(_ replica: ReplicaID) -> ViewstampedReplica? {
+    viewstampedReplica(replica)
+  }
+
+  @available(*, deprecated, renamed: "paxosReplica(_:)")
+  public func paxos(_ replica: ReplicaID) -> PaxosReplica? { paxosReplica(replica) }
+
   @available(*, deprecated, renamed: "correctReplicas")
   public var correct: [ReplicaID] { correctReplicas }
 
@@ -263,7 +291,7 @@ extension World {
 
   @available(*, deprecated, renamed: "copy(of:connectedTo:)")
   public func copy(of replica: ReplicaID, heardBy other: Principal) -> Replica {
-    copy(of: replica, connectedTo: other)
+    instance(of: replica, connectedTo: other)
   }
 
   @available(*, deprecated, renamed: "pbftOnlyMessage")
@@ -368,4 +396,14 @@ extension Violation {
 
   @available(*, deprecated, renamed: "contradictingMessageKind")
   public var statement: Message.Kind? { contradictingMessageKind }
+}
+
+extension Forgery.CrashTolerantFields {
+  @available(*, deprecated, renamed: "logView")
+  public var origin: View? { logView }
+}
+
+extension World.Records {
+  @available(*, deprecated, renamed: "fullHistory")
+  public static var memory: Records { fullHistory }
 }

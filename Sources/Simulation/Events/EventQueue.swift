@@ -12,16 +12,16 @@ internal import PBFT
 struct EventQueue: Sendable {
   private struct Timer: Sendable {
     /// The serial number assigned when the timer was set; zero if it is not set.
-    var ticket = 0
+    var serialNumber = 0
     /// The replica's or client's timer; nil for the timer that generates periodic client requests.
     var pendingTimer: PendingTimer?
-    var due = 0
+    var dueMicroseconds = 0
     /// The timer's entry in the heap; all its fields are zero if the timer is not in the heap.
-    var key = EventQueueKey(due: 0, ticket: 0, slot: 0)
+    var key = EventQueueKey(due: 0, serialNumber: 0, slot: 0)
 
     var pendingEvent: PendingEvent? {
-      if ticket == 0 { return nil }
-      return pendingTimer.map { .alarm($0) } ?? .load(Instant(microseconds: due))
+      if serialNumber == 0 { return nil }
+      return pendingTimer.map { .alarm($0) } ?? .load(Instant(microseconds: dueMicroseconds))
     }
   }
 
@@ -48,9 +48,9 @@ struct EventQueue: Sendable {
     if let due = envelope.due {
       heap.insert(
         EventQueueKey(
-          due: due.microseconds, ticket: lastTicket, slot: timers.count + messages.nextSlot))
+          due: due.microseconds, serialNumber: lastTicket, slot: timers.count + messages.nextSlot))
     }
-    messages.add(consume envelope, ticket: lastTicket)
+    messages.add(consume envelope, serialNumber: lastTicket)
   }
 
   /// Removes and returns the message in a slot.
@@ -77,37 +77,38 @@ struct EventQueue: Sendable {
   /// Sets a timer, whether or not it is already set.
   ///
   /// `pendingTimer` is nil for the timer that generates periodic client requests.
-  mutating func set(_ timerSlot: Int, _ pendingTimer: PendingTimer?, due: Instant) {
-    cancel(timerSlot)
+  mutating func setTimer(_ timerSlot: Int, _ pendingTimer: PendingTimer?, due: Instant) {
+    cancelTimer(timerSlot)
     lastTicket += 1
     count += 1
-    timers[timerSlot].ticket = lastTicket
+    timers[timerSlot].serialNumber = lastTicket
     timers[timerSlot].pendingTimer = pendingTimer
-    timers[timerSlot].due = due.microseconds
+    timers[timerSlot].dueMicroseconds = due.microseconds
     // If the timer is only being postponed, keep its heap entry. `next()` corrects the entry's time
     // later.
-    if timers[timerSlot].key.ticket == 0 || timers[timerSlot].key.due > due.microseconds {
+    if timers[timerSlot].key.serialNumber == 0 || timers[timerSlot].key.due > due.microseconds {
       insertKey(of: timerSlot)
     }
   }
 
   private mutating func insertKey(of timerSlot: Int) {
     let key = EventQueueKey(
-      due: timers[timerSlot].due, ticket: timers[timerSlot].ticket, slot: timerSlot)
+      due: timers[timerSlot].dueMicroseconds, serialNumber: timers[timerSlot].serialNumber,
+      slot: timerSlot)
     timers[timerSlot].key = key
     heap.insert(key)
   }
 
-  mutating func cancel(_ timerSlot: Int) {
-    guard timers[timerSlot].ticket != 0 else { return }
-    timers[timerSlot].ticket = 0
+  mutating func cancelTimer(_ timerSlot: Int) {
+    guard timers[timerSlot].serialNumber != 0 else { return }
+    timers[timerSlot].serialNumber = 0
     count -= 1
   }
 
   /// Cancels a timer and returns its event, or nil if the timer was not set.
   mutating func removeTimer(_ timerSlot: Int) -> PendingEvent? {
     let event = timers[timerSlot].pendingEvent
-    cancel(timerSlot)
+    cancelTimer(timerSlot)
     return event
   }
 
@@ -118,14 +119,16 @@ struct EventQueue: Sendable {
     while let key = heap.first {
       let slot = key.slot
       if slot >= timers.count {
-        if messages.ticket(at: slot - timers.count) == key.ticket {
+        if messages.serialNumber(at: slot - timers.count) == key.serialNumber {
           return (Instant(microseconds: key.due), slot)
         }
       } else if timers[slot].key == key {
-        if timers[slot].ticket == key.ticket { return (Instant(microseconds: key.due), slot) }
+        if timers[slot].serialNumber == key.serialNumber {
+          return (Instant(microseconds: key.due), slot)
+        }
         heap.removeFirst()
-        timers[slot].key = EventQueueKey(due: 0, ticket: 0, slot: 0)
-        if timers[slot].ticket != 0 { insertKey(of: slot) }
+        timers[slot].key = EventQueueKey(due: 0, serialNumber: 0, slot: 0)
+        if timers[slot].serialNumber != 0 { insertKey(of: slot) }
         continue
       }
       heap.removeFirst()
@@ -148,7 +151,7 @@ struct EventQueue: Sendable {
   /// Removes and returns the timer in the slot that `next()` has just returned.
   mutating func takeNextTimer(at slot: Int) -> PendingEvent? {
     heap.removeFirst()
-    timers[slot].key = EventQueueKey(due: 0, ticket: 0, slot: 0)
+    timers[slot].key = EventQueueKey(due: 0, serialNumber: 0, slot: 0)
     return removeTimer(slot)
   }
 
@@ -160,8 +163,9 @@ struct EventQueue: Sendable {
   private var keys: [EventQueueKey] { unorderedKeys.sorted() }
 
   private var timerKeys: [EventQueueKey] {
-    timers.indices.filter { timers[$0].ticket != 0 }.map {
-      EventQueueKey(due: timers[$0].due, ticket: timers[$0].ticket, slot: $0)
+    timers.indices.filter { timers[$0].serialNumber != 0 }.map {
+      EventQueueKey(
+        due: timers[$0].dueMicroseconds, serialNumber: timers[$0].serialNumber, slot: $0)
     }
   }
 
@@ -171,7 +175,8 @@ struct EventQueue: Sendable {
     for slot in messages.occupiedSlots {
       let due = messages[slot]?.due?.microseconds ?? .max
       keys.append(
-        EventQueueKey(due: due, ticket: messages.ticket(at: slot), slot: timers.count + slot))
+        EventQueueKey(
+          due: due, serialNumber: messages.serialNumber(at: slot), slot: timers.count + slot))
     }
     return keys
   }

@@ -9,14 +9,15 @@ struct EventQueueKey: Comparable, Sendable {
   /// lower 24 bits.
   private let ticketAndSlot: UInt64
 
-  init(due: Int, ticket: Int, slot: Int) {
+  init(due: Int, serialNumber: Int, slot: Int) {
     precondition(slot < 1 << 24, "more than 16 million things are pending")
     self.due = due
-    ticketAndSlot = UInt64(truncatingIfNeeded: ticket) << 24 | UInt64(truncatingIfNeeded: slot)
+    ticketAndSlot =
+      UInt64(truncatingIfNeeded: serialNumber) << 24 | UInt64(truncatingIfNeeded: slot)
   }
 
   /// The serial number that the event was given when it was scheduled.
-  var ticket: Int { Int(truncatingIfNeeded: ticketAndSlot >> 24) }
+  var serialNumber: Int { Int(truncatingIfNeeded: ticketAndSlot >> 24) }
   var slot: Int { Int(truncatingIfNeeded: ticketAndSlot & 0xFF_FFFF) }
 
   /// Orders keys by due time, and simultaneous events by the order in which they were scheduled.
@@ -29,7 +30,7 @@ struct EventQueueKey: Comparable, Sendable {
   ///
   /// The result is the sign bit of the difference of the keys as 128-bit numbers.
   @inline(__always)
-  func isBefore(_ other: EventQueueKey) -> Int {
+  func oneIfBefore(_ other: EventQueueKey) -> Int {
     let borrow = ticketAndSlot.subtractingReportingOverflow(other.ticketAndSlot).overflow ? 1 : 0
     return Int(bitPattern: UInt(bitPattern: due &- other.due &- borrow) >> 63)
   }
@@ -64,12 +65,13 @@ struct EventQueueHeap: Sendable {
     var vacantIndex = 0
     var child = 1
     while child &+ 3 < count {
-      let leftMinimumIndex = child &+ span[unchecked: child &+ 1].isBefore(span[unchecked: child])
+      let leftMinimumIndex =
+        child &+ span[unchecked: child &+ 1].oneIfBefore(span[unchecked: child])
       let rightMinimumIndex =
-        child &+ 2 &+ span[unchecked: child &+ 3].isBefore(span[unchecked: child &+ 2])
+        child &+ 2 &+ span[unchecked: child &+ 3].oneIfBefore(span[unchecked: child &+ 2])
       let smallestChild =
         leftMinimumIndex &+ (rightMinimumIndex &- leftMinimumIndex)
-        &* span[unchecked: rightMinimumIndex].isBefore(span[unchecked: leftMinimumIndex])
+        &* span[unchecked: rightMinimumIndex].oneIfBefore(span[unchecked: leftMinimumIndex])
       span[unchecked: vacantIndex] = span[unchecked: smallestChild]
       vacantIndex = smallestChild
       child = 4 &* vacantIndex &+ 1

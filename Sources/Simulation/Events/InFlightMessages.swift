@@ -11,7 +11,7 @@ struct InFlightMessages: Sendable {
     ///
     /// A free slot reuses this field to link the free list: it stores `~next`, where `next` is the
     /// next free slot.
-    var ticket: Int
+    var serialNumber: Int
     var envelope: Envelope?
     /// The message's hash, cached for `orderIndependentHash()`; zero until first computed.
     var cachedMessageHash = UInt64(0)
@@ -32,7 +32,7 @@ struct InFlightMessages: Sendable {
 
   /// Stores a message in `nextSlot`.
   @inline(__always)
-  mutating func add(_ envelope: consuming Envelope, ticket: Int) {
+  mutating func add(_ envelope: consuming Envelope, serialNumber: Int) {
     let slot = nextSlot
     let (group, index) = (Self.group(of: slot), Self.index(of: slot))
     if slot == slotCount {
@@ -40,19 +40,21 @@ struct InFlightMessages: Sendable {
         groups.append([])
         groups[group].reserveCapacity(Self.groupSize)
       }
-      groups[group].append(Entry(ticket: ticket, envelope: consume envelope))
+      groups[group].append(Entry(serialNumber: serialNumber, envelope: consume envelope))
       slotCount += 1
     } else {
-      firstFreeSlot = Self.put(consume envelope, ticket: ticket, in: &groups[group][index])
+      firstFreeSlot = Self.store(
+        consume envelope, serialNumber: serialNumber, in: &groups[group][index])
     }
   }
 
   /// Fills a free entry, and returns the next free slot.
   @inline(__always)
-  private static func put(_ envelope: consuming Envelope, ticket: Int, in entry: inout Entry) -> Int
-  {
-    let nextFreeSlot: Int = ~entry.ticket
-    entry.ticket = ticket
+  private static func store(
+    _ envelope: consuming Envelope, serialNumber: Int, in entry: inout Entry
+  ) -> Int {
+    let nextFreeSlot: Int = ~entry.serialNumber
+    entry.serialNumber = serialNumber
     entry.envelope = consume envelope
     entry.cachedMessageHash = 0
     return nextFreeSlot
@@ -68,7 +70,7 @@ struct InFlightMessages: Sendable {
 
   @inline(__always)
   private static func vacate(_ entry: inout Entry, nextFree: Int) -> Envelope {
-    entry.ticket = ~nextFree
+    entry.serialNumber = ~nextFree
     guard let envelope = entry.envelope.take() else {
       preconditionFailure("nothing lies at this place")
     }
@@ -77,16 +79,16 @@ struct InFlightMessages: Sendable {
 
   /// Replaces the message in a slot, keeping its position in the delivery order.
   mutating func replace(at slot: Int, with envelope: Envelope) {
-    let ticket = ticket(at: slot)
+    let serialNumber = serialNumber(at: slot)
     groups[Self.group(of: slot)][Self.index(of: slot)] = Entry(
-      ticket: ticket, envelope: envelope)
+      serialNumber: serialNumber, envelope: envelope)
   }
 
   /// Returns the serial number of the message in a slot, or a non-positive value if the slot is
   /// free.
   @inline(__always)
-  func ticket(at slot: Int) -> Int {
-    groups[Self.group(of: slot)][Self.index(of: slot)].ticket
+  func serialNumber(at slot: Int) -> Int {
+    groups[Self.group(of: slot)][Self.index(of: slot)].serialNumber
   }
 
   /// The message in a slot, or nil if the slot is free.
@@ -95,7 +97,7 @@ struct InFlightMessages: Sendable {
   }
 
   /// The slots that hold a message.
-  var occupiedSlots: some Sequence<Int> { (0..<slotCount).lazy.filter { ticket(at: $0) > 0 } }
+  var occupiedSlots: some Sequence<Int> { (0..<slotCount).lazy.filter { serialNumber(at: $0) > 0 } }
 
   /// Whether any in-flight message is due to arrive at or before the instant.
   func hasMessage(dueBy instant: Instant) -> Bool {
@@ -120,10 +122,10 @@ struct InFlightMessages: Sendable {
   mutating func orderIndependentHash() -> UInt64 {
     var sum = UInt64(0)
     for group in groups.indices {
-      for index in groups[group].indices where groups[group][index].ticket > 0 {
+      for index in groups[group].indices where groups[group][index].serialNumber > 0 {
         var messageHash = groups[group][index].cachedMessageHash
         if messageHash == 0, let envelope = groups[group][index].envelope {
-          messageHash = envelope.searchKeyBits
+          messageHash = envelope.hashForSearch
           groups[group][index].cachedMessageHash = messageHash
         }
         sum &+= messageHash

@@ -14,7 +14,7 @@ public struct Envelope: Hashable, Sendable {
   public let to: Principal
   /// Whether the message is held back because its link is paused, rather than by a command for this
   /// one message.
-  package let heldByLink: Bool
+  package let isHeldByLinkFault: Bool
   /// Whether the message is addressed to the recipient's twin (a second copy of that replica).
   public internal(set) var toTwin = false
   /// Whether the message was sent by the sender's twin (a second copy of that replica).

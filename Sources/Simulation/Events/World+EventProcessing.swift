@@ -23,7 +23,7 @@ extension World {
     case .delivery(let envelope): deliver(envelope, &traceEvents)
     case .alarm(let timer):
       if timer.isTwin, case .replica(let replica) = timer.owner {
-        return fireTwin(replica, timer, &traceEvents)
+        return fireTwinTimer(replica, timer, &traceEvents)
       }
       fire(timer.owner, timer.name, token: timer.token, &traceEvents)
     case .load: submitNextLoadRequest(&traceEvents)
@@ -53,19 +53,21 @@ extension World {
     case .client(let client):
       result = clients[client.index].receive(envelope.message, into: &pendingEffects)
     }
-    if records.contains(.traceEvents) {
+    if recordingOptions.contains(.traceEvents) {
       emit(envelope.receiveEvent(result), &traceEvents)
       recentDeliveries.append(envelope)
       if result.verdict == .refused, case .replica(let replica) = envelope.to {
-        runRecord.refusedRules[replica.index].insert(result.rule)
+        runRecord.rulesCausingRejection[replica.index].insert(result.rule)
       }
     }
-    if records.contains(.invariants), !usesOtherProtocol, case .replica(let replica) = envelope.to {
+    if recordingOptions.contains(.invariants), !usesOtherProtocol,
+      case .replica(let replica) = envelope.to
+    {
       checkWatermarkInvariant(envelope.message, result, replica, &traceEvents)
     }
     applyEffects(of: envelope.to, &traceEvents)
     if byzantineMask != 0, case .replica(let replica) = envelope.to, misbehaves(replica) {
-      sendAdversaryAnswers(to: envelope.message, replica, &traceEvents)
+      sendByzantineResponses(to: envelope.message, replica, &traceEvents)
     }
   }
 
@@ -88,7 +90,9 @@ extension World {
   @inline(__always)
   mutating func applyEffects(of owner: Principal, _ traceEvents: inout [TraceEvent]) {
     if !pendingEffects.isEmpty { drainPendingEffects(of: owner, &traceEvents) }
-    if byzantineMask != 0, !actsAsTwin, case .replica(let replica) = owner, misbehaves(replica) {
+    if byzantineMask != 0, !isApplyingTwinEffects, case .replica(let replica) = owner,
+      misbehaves(replica)
+    {
       sendAdversaryMessages(of: replica, &traceEvents)
     }
   }
@@ -101,7 +105,7 @@ extension World {
     swap(&effects, &pendingEffects)
     // Reverse the array and take the effects from its end. This keeps their order and avoids the
     // copy of each effect that a `for` loop would make.
-    if effects.count > 1 { effects.reverseByMoving() }
+    if effects.count > 1 { effects.reverseWithoutCopying() }
     while !effects.isEmpty { applyEffect(effects.removeLast(), of: owner, &traceEvents) }
     swap(&effects, &pendingEffects)
   }
@@ -112,15 +116,16 @@ extension World {
     switch effect {
     case .broadcast(let message):
       checkRestartConsistency(message, of: owner, &traceEvents)
-      if case .viewChange(let viewChange) = message, !actsAsTwin {
+      if case .viewChange(let viewChange) = message, !isApplyingTwinEffects {
         runRecord.lastViewChanges[viewChange.replica.index] = viewChange
       }
       if configuration.voteWait > .seconds(0), message.kind == .prepare {
-        voteDelay = randomStreams.votes.below(configuration.voteWait.microseconds + 1)
+        extraPrepareDelay = randomStreams.prepareDelays.integer(
+          below: configuration.voteWait.microseconds + 1)
       }
       broadcast(message, from: owner, &traceEvents)
-      voteDelay = 0
-      if case .checkpoint(let checkpoint) = message, records.contains(.invariants) {
+      extraPrepareDelay = 0
+      if case .checkpoint(let checkpoint) = message, recordingOptions.contains(.invariants) {
         reportViolations(
           invariantChecker.serviceChecker.recordCheckpoint(
             checkpoint.sequence, checkpoint.digest, checkpoint.replica),
@@ -135,22 +140,22 @@ extension World {
     case .setTimer(let name, let token, let duration):
       scheduleTimer(owner, name, token: token, after: duration, &traceEvents)
     case .stopTimer(let name):
-      eventQueue.cancel(timerSlot(owner, name))
+      eventQueue.cancelTimer(timerSlot(owner, name))
       emit(.timerStopped(owner, name), &traceEvents)
     case .observed(.epoch(let members)):
       beginEpoch(members, by: owner)
-      if !records.isEmpty { handleObservation(.epoch(members), of: owner, &traceEvents) }
+      if !recordingOptions.isEmpty { handleObservation(.epoch(members), of: owner, &traceEvents) }
     case .observed(let observation):
       if usesOtherProtocol { recordRecovery(observation, of: owner) }
       // Skip this work if nothing, such as the trace or the invariant checks, is enabled.
-      if !records.isEmpty { handleObservation(observation, of: owner, &traceEvents) }
+      if !recordingOptions.isEmpty { handleObservation(observation, of: owner, &traceEvents) }
     }
   }
 
   /// Adopts the new membership after a reconfiguration, as soon as the first correct replica has
   /// adopted it.
   private mutating func beginEpoch(_ members: Membership, by owner: Principal) {
-    guard case .replica(let replica) = owner, !isFaulty(replica), !actsAsTwin,
+    guard case .replica(let replica) = owner, !isFaulty(replica), !isApplyingTwinEffects,
       members.epoch > settings.members.epoch
     else { return }
     for _ in settings.members.epoch..<members.epoch { invariantChecker.recordEpochStart(at: step) }
@@ -185,13 +190,15 @@ extension World {
   /// whole `World`.
   @inline(__always)
   func timerSlot(_ owner: Principal, _ name: TimerName) -> Int {
-    if actsAsTwin, case .replica(let replica) = owner { return twinTimerSlot(replica, name) }
+    if isApplyingTwinEffects, case .replica(let replica) = owner {
+      return twinTimerSlot(replica, name)
+    }
     return links.index(of: owner) * TimerName.count + Int(name.rawValue)
   }
 
   /// The event-queue slot of the timer that generates periodic client requests; it comes after the
   /// replicas' and clients' timer slots.
-  var loadTimerSlot: Int { links.endpointCount * TimerName.count }
+  var workloadTimerSlot: Int { links.endpointCount * TimerName.count }
 
   private mutating func scheduleTimer(
     _ owner: Principal, _ name: TimerName, token: Int, after duration: Duration,
@@ -206,19 +213,21 @@ extension World {
     let maxJitter =
       duration.microseconds / 100 * configuration.timerSpread
       + duration.microseconds % 100 * configuration.timerSpread / 100
-    let jitter = randomStreams.timers.below(maxJitter + 1)
-    let due = now + Duration(microseconds: duration.microseconds + jitter)
-    eventQueue.set(
+    let jitter = randomStreams.timers.integer(below: maxJitter + 1)
+    let expiryTime = now + Duration(microseconds: duration.microseconds + jitter)
+    eventQueue.setTimer(
       timerSlot(owner, name),
-      PendingTimer(owner: owner, name: name, due: due, token: token, isTwin: actsAsTwin), due: due)
-    emit(.timerSet(owner, name, for: due), &traceEvents)
+      PendingTimer(
+        owner: owner, name: name, due: expiryTime, token: token, isTwin: isApplyingTwinEffects),
+      due: expiryTime)
+    emit(.timerSet(owner, name, for: expiryTime), &traceEvents)
   }
 }
 
 extension [Effect] {
   /// Reverses the array by swapping elements in place, which avoids the copy and release of each
   /// element that `reverse()` performs.
-  fileprivate mutating func reverseByMoving() {
+  fileprivate mutating func reverseWithoutCopying() {
     var span: MutableSpan<Effect> = mutableSpan
     for index in 0..<span.count / 2 { span.swapAt(index, span.count - 1 - index) }
   }

@@ -28,15 +28,17 @@ extension World {
   /// example, with a gap of 2 s, timers due at 5 s and 6 s expire at 5 s and 7 s. With a gap of
   /// zero, both expire at 6 s. Two copies of the same replica (twins) get the same time.
   func spreadExpiryTimes(_ timers: [PendingTimer], by gap: Duration) -> [Instant] {
-    var ownerRanks: [Int] = []
+    var expiryPositions: [Int] = []
     for (index, pendingTimer) in timers.enumerated() {
       let hasSameOwner = index > 0 && timers[index - 1].owner == pendingTimer.owner
-      ownerRanks.append(index == 0 ? 0 : ownerRanks[index - 1] + (hasSameOwner ? 0 : 1))
+      expiryPositions.append(index == 0 ? 0 : expiryPositions[index - 1] + (hasSameOwner ? 0 : 1))
     }
     let gapMicroseconds = gap.microseconds
     let firstExpiryMicroseconds =
-      zip(timers, ownerRanks).map { $0.due.microseconds - $1 * gapMicroseconds }.max() ?? 0
-    return ownerRanks.map { Instant(microseconds: firstExpiryMicroseconds + $0 * gapMicroseconds) }
+      zip(timers, expiryPositions).map { $0.due.microseconds - $1 * gapMicroseconds }.max() ?? 0
+    return expiryPositions.map {
+      Instant(microseconds: firstExpiryMicroseconds + $0 * gapMicroseconds)
+    }
   }
 
   /// Whether at least two replicas have a view-change timer running, and the timers expire `gap`
@@ -54,7 +56,7 @@ extension World {
     return owners
   }
 
-  func checkSpread(by gap: Duration) throws(CommandError) {
+  func checkCanSpreadTimers(by gap: Duration) throws(CommandError) {
     guard gap <= .seconds(3_600) else {
       throw CommandError(
         "the gap between timers cannot exceed one hour", help: "300ms is enough to separate them")
@@ -75,12 +77,13 @@ extension World {
     let timers = viewChangeTimers
     emit(.fault(.spreadTimers(by: gap)), &traceEvents)
     for (pendingTimer, due) in zip(timers, spreadExpiryTimes(timers, by: gap)) {
-      actsAsTwin = pendingTimer.isTwin
-      defer { actsAsTwin = false }
+      isApplyingTwinEffects = pendingTimer.isTwin
+      defer { isApplyingTwinEffects = false }
       let postponedTimer = PendingTimer(
         owner: pendingTimer.owner, name: pendingTimer.name, due: due, token: pendingTimer.token,
         isTwin: pendingTimer.isTwin)
-      eventQueue.set(timerSlot(pendingTimer.owner, pendingTimer.name), postponedTimer, due: due)
+      eventQueue.setTimer(
+        timerSlot(pendingTimer.owner, pendingTimer.name), postponedTimer, due: due)
       if due != pendingTimer.due {
         emit(.timerSet(pendingTimer.owner, pendingTimer.name, for: due), &traceEvents)
       }

@@ -8,7 +8,7 @@ extension ActiveFault: Equatable, Fingerprintable {
 
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(behaviour)
-    adversary.combineState(into: &fingerprint)
+    adversary.hashState(into: &fingerprint)
   }
 }
 
@@ -18,7 +18,7 @@ extension ActiveFault.Behaviour: Fingerprintable {
     case .silence: fingerprint.combine(0)
     case .equivocation(let plan):
       fingerprint.combine(1, plan.shares, plan.votes)
-      if let partner = plan.partner { fingerprint.combine(partner) }
+      if let colludingReplica = plan.colludingPrimary { fingerprint.combine(colludingReplica) }
     case .misconduct(let fault): fingerprint.combine(2, fault)
     }
   }
@@ -51,7 +51,7 @@ extension FaultSpecification.Parameter: Fingerprintable {
     case .count(let count): fingerprint.combine(3, count)
     case .view(let view): fingerprint.combine(4, view)
     case .replica(let replica): fingerprint.combine(5, replica)
-    case .word(let word): fingerprint.combine(6, word)
+    case .word(let keyword): fingerprint.combine(6, keyword)
     }
   }
 }

@@ -17,14 +17,14 @@ public struct ActiveFault: Sendable {
   init(_ behaviour: Behaviour) {
     self.behaviour = behaviour
     if case .misconduct(let fault) = behaviour {
-      scope = fault.scope
+      scope = fault.messageFilter
     } else {
       scope = .everything
     }
     adversary =
       switch behaviour {
       case .silence: Silence()
-      case .equivocation(let plan) where plan.partner != nil: Accomplice()
+      case .equivocation(let plan) where plan.colludingPrimary != nil: Accomplice()
       case .equivocation(let plan): Equivocator(plan)
       case .misconduct(let fault): fault.adversary
       }
@@ -34,7 +34,7 @@ public struct ActiveFault: Sendable {
   public var label: String {
     switch behaviour {
     case .silence: "silent"
-    case .equivocation(let plan): plan.partner == nil ? "equivocates" : "colludes"
+    case .equivocation(let plan): plan.colludingPrimary == nil ? "equivocates" : "colludes"
     case .misconduct(let fault): fault.kind.keyword
     }
   }
@@ -44,17 +44,18 @@ public struct ActiveFault: Sendable {
 
   /// Returns the messages to send to the recipient in place of `message`; an empty array withholds
   /// it.
-  mutating func outgoing(
-    _ message: Message, to recipient: Principal, from host: any AdversaryHost, at now: Instant
+  mutating func replacementMessages(
+    for message: Message, to recipient: Principal, from host: any CorruptibleReplica,
+    at now: Instant
   ) -> [OutgoingMessage] {
     guard scope.covers(message, to: recipient, in: host.view) else {
       return [OutgoingMessage(message)]
     }
-    return host.outgoing(message, to: recipient, through: &adversary, at: now)
+    return host.outgoingMessages(message, to: recipient, through: &adversary, at: now)
   }
 
   /// Returns the extra messages that the adversary sends after the replica has taken a step.
-  mutating func unpromptedMessages(of host: any AdversaryHost, at now: Instant)
+  mutating func unpromptedMessages(of host: any CorruptibleReplica, at now: Instant)
     -> [AddressedMessage]
   {
     host.unpromptedMessages(of: &adversary, at: now).filter {
@@ -63,8 +64,8 @@ public struct ActiveFault: Sendable {
   }
 
   /// Returns the extra messages that the adversary sends in response to a received message.
-  func answers(to message: Message, at host: any AdversaryHost) -> [AddressedMessage] {
-    host.answers(of: adversary, to: message).filter {
+  func answers(to message: Message, at host: any CorruptibleReplica) -> [AddressedMessage] {
+    host.extraResponses(of: adversary, to: message).filter {
       scope.covers($0.message, to: $0.to, in: host.view)
     }
   }
@@ -72,13 +73,13 @@ public struct ActiveFault: Sendable {
 
 /// An adversary that withholds all outgoing messages, while the replica keeps receiving.
 struct Silence: Adversary {
-  mutating func outgoing(
+  mutating func intercept(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
   ) -> [OutgoingMessage] {
     []
   }
 
-  mutating func outgoing(
+  mutating func intercept(
     _ message: Message, to recipient: Principal, from nodeContext: FaultyNodeContext
   ) -> [OutgoingMessage] {
     []

@@ -15,7 +15,7 @@ protocol Adversary: Equatable, Sendable {
 
   /// Returns the messages to send to this recipient in place of `message`; an empty array withholds
   /// it.
-  mutating func outgoing(
+  mutating func intercept(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
   ) -> [OutgoingMessage]
 
@@ -24,10 +24,10 @@ protocol Adversary: Equatable, Sendable {
 
   /// Returns the extra messages that the adversary sends in response to `message`, besides those
   /// that the protocol requires.
-  func answers(to message: Message, at replica: Replica) -> [AddressedMessage]
+  func extraResponses(to message: Message, at replica: Replica) -> [AddressedMessage]
 
   /// Returns the messages to send in place of `message` under VR or Multi-Paxos.
-  mutating func outgoing(
+  mutating func intercept(
     _ message: Message, to recipient: Principal, from nodeContext: FaultyNodeContext
   ) -> [OutgoingMessage]
 
@@ -38,7 +38,7 @@ protocol Adversary: Equatable, Sendable {
   /// Adds the adversary's mutable state to a hash of the simulation's state.
   ///
   /// The fault's kind and parameters are hashed separately, by `ActiveFault`.
-  func combineState(into fingerprint: inout Fingerprint)
+  func hashState(into fingerprint: inout Fingerprint)
 }
 
 /// An outgoing message, with an extra delay before it is sent.
@@ -61,7 +61,7 @@ extension Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? { nil }
   func replacement(for message: Message, from nodeContext: FaultyNodeContext) -> Message? { nil }
 
-  mutating func outgoing(
+  mutating func intercept(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
   ) -> [OutgoingMessage] {
     [OutgoingMessage(replacement(for: message, from: replica) ?? message)]
@@ -71,9 +71,9 @@ extension Adversary {
     []
   }
 
-  func answers(to message: Message, at replica: Replica) -> [AddressedMessage] { [] }
+  func extraResponses(to message: Message, at replica: Replica) -> [AddressedMessage] { [] }
 
-  mutating func outgoing(
+  mutating func intercept(
     _ message: Message, to recipient: Principal, from nodeContext: FaultyNodeContext
   ) -> [OutgoingMessage] {
     [OutgoingMessage(replacement(for: message, from: nodeContext) ?? message)]
@@ -83,7 +83,7 @@ extension Adversary {
     -> [AddressedMessage]
   { [] }
 
-  func combineState(into fingerprint: inout Fingerprint) {}
+  func hashState(into fingerprint: inout Fingerprint) {}
 
   func isEqual(to other: any Adversary) -> Bool { other as? Self == self }
 }
@@ -124,15 +124,15 @@ extension Replica {
   /// A DECIDED message carries a committed batch as well as its digest, so both are replaced. The
   /// new batch holds another pending request, the null request or a forged request.
   func falsified(_ vote: Message) -> Message {
-    guard case .decided(let decided) = vote else {
+    guard case .decided(let decidedMessage) = vote else {
       return vote.altered(.digest(.bogus, nil), by: signer)
     }
     let forgedRequest: Request = Request(
       .put(key: "x", value: "INVENTED"), timestamp: Timestamp(1), client: ClientID(0),
       by: requestSigner)
     let otherBatch: Batch =
-      otherRequest(than: decided.batch).map { Batch([$0]) }
-      ?? (decided.batch.isNull ? Batch([forgedRequest]) : .null)
+      otherRequest(than: decidedMessage.batch).map { Batch([$0]) }
+      ?? (decidedMessage.batch.isNull ? Batch([forgedRequest]) : .null)
     return vote.altered(.digest(otherBatch.digest, otherBatch), by: signer)
   }
 
@@ -148,7 +148,7 @@ extension Replica {
   /// Returns whether an adversary that lies to only some replicas lies to this recipient.
   ///
   /// It lies to the replicas whose ID is above n / 2. In a cluster of four, that is only R3.
-  func isInUpperHalf(_ recipient: Principal) -> Bool {
+  func shouldDeceive(_ recipient: Principal) -> Bool {
     guard case .replica(let recipientID) = recipient else { return false }
     return recipientID.index > cluster.replicaCount / 2
   }

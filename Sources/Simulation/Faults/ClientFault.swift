@@ -49,24 +49,28 @@ public enum ClientFault: Hashable, Sendable {
   }
 
   /// Returns the requests that the faulty client sends in place of `original`.
-  func outgoing(_ original: OriginalRequest, from client: Client) -> [OutgoingRequest] {
+  func requestsToSend(insteadOf original: OriginalRequest, from client: Client) -> [OutgoingRequest]
+  {
     let (request, replica): (Request, ReplicaID) = (original.request, original.to)
     return switch self {
-    case .onlyTo(let recipient): SingleRecipient(recipient).outgoing(original)
+    case .onlyTo(let recipient): SingleRecipient(recipient).requestsToSend(insteadOf: original)
     case .mute: []
     case .slow(let duration): [OutgoingRequest(request: request, to: replica, delay: duration)]
-    case .oldTimestamps: [OldTimestamps.outgoing(request, to: replica, from: client)]
-    case .twoOperations: TwoOperations.outgoing(original, from: client)
-    case .hugeTimestamp: [HugeTimestamp.outgoing(request, to: replica, from: client)]
+    case .oldTimestamps:
+      [OldTimestamps.requestToSend(insteadOf: request, to: replica, from: client)]
+    case .twoOperations: ConflictingOperations.requestsToSend(insteadOf: original, from: client)
+    case .hugeTimestamp:
+      [HugeTimestamp.requestToSend(insteadOf: request, to: replica, from: client)]
     case .impatient: original.asBroadcast(from: client) { _ in request }
-    case .unsigned: [Unsigned.outgoing(request, to: replica, by: client.signer)]
+    case .unsigned:
+      [InvalidRequestSignature.requestToSend(insteadOf: request, to: replica, by: client.signer)]
     case .badMAC(let receivers): [original.withInvalidMACs(for: receivers, by: client)]
     case .badMACToBackups:
       [
         original.withInvalidMACs(
           for: client.signer.authenticator.receivers.filter { $0 != original.primary }, by: client)
       ]
-    case .writeAsRead: WriteAsRead.outgoing(original, from: client)
+    case .writeAsRead: WriteAsRead.requestsToSend(insteadOf: original, from: client)
     }
   }
 
@@ -133,15 +137,15 @@ extension ClientFault.OriginalRequest {
     ClientFault.OutgoingRequest(
       request: Request(
         request.operation, timestamp: request.timestamp, client: request.client,
-        by: client.signer.failing(for: ReplicaSet(receivers))), to: to)
+        by: client.signer.withInvalidSignatures(for: ReplicaSet(receivers))), to: to)
   }
 }
 
 /// A client fault that tries to bypass ordering by broadcasting each write as a read-only request
 /// (§5.1).
 enum WriteAsRead {
-  static func outgoing(
-    _ original: ClientFault.OriginalRequest, from client: Client
+  static func requestsToSend(
+    insteadOf original: ClientFault.OriginalRequest, from client: Client
   ) -> [ClientFault.OutgoingRequest] {
     let request: Request = original.request
     if request.operation.isReadOnly {
@@ -157,8 +161,8 @@ enum WriteAsRead {
 enum HugeTimestamp {
   static let timestamp = Timestamp(1_000_000_000)
 
-  static func outgoing(
-    _ request: Request, to replica: ReplicaID, from client: Client
+  static func requestToSend(
+    insteadOf request: Request, to replica: ReplicaID, from client: Client
   ) -> ClientFault.OutgoingRequest {
     ClientFault.OutgoingRequest(
       request: Request(
@@ -175,8 +179,8 @@ enum Impatient {
 
 /// A client fault that lowers each request's timestamp by one.
 enum OldTimestamps {
-  static func outgoing(
-    _ request: Request, to replica: ReplicaID, from client: Client
+  static func requestToSend(
+    insteadOf request: Request, to replica: ReplicaID, from client: Client
   ) -> ClientFault.OutgoingRequest {
     let previousTimestamp = Timestamp(request.timestamp.number - 1)
     return ClientFault.OutgoingRequest(
@@ -192,7 +196,9 @@ struct SingleRecipient {
 
   init(_ recipient: ReplicaID) { self.recipient = recipient }
 
-  func outgoing(_ original: ClientFault.OriginalRequest) -> [ClientFault.OutgoingRequest] {
+  func requestsToSend(insteadOf original: ClientFault.OriginalRequest) -> [ClientFault
+    .OutgoingRequest]
+  {
     // A request addressed to the primary goes to `recipient` instead. A broadcast reaches only
     // `recipient`.
     guard !original.isBroadcast || original.to == recipient else { return [] }
@@ -202,9 +208,9 @@ struct SingleRecipient {
 
 /// A client fault that sends one operation to the even-numbered replicas and another, with the same
 /// timestamp, to the odd-numbered ones.
-enum TwoOperations {
-  static func outgoing(
-    _ original: ClientFault.OriginalRequest, from client: Client
+enum ConflictingOperations {
+  static func requestsToSend(
+    insteadOf original: ClientFault.OriginalRequest, from client: Client
   ) -> [ClientFault.OutgoingRequest] {
     let request: Request = original.request
     let conflictingRequest = Request(
@@ -215,8 +221,8 @@ enum TwoOperations {
 }
 
 /// A client fault that sends requests with an invalid signature.
-enum Unsigned {
-  static func outgoing(_ request: Request, to replica: ReplicaID, by signer: Signer)
+enum InvalidRequestSignature {
+  static func requestToSend(insteadOf request: Request, to replica: ReplicaID, by signer: Signer)
     -> ClientFault.OutgoingRequest
   {
     ClientFault.OutgoingRequest(

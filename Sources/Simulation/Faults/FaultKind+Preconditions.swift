@@ -38,17 +38,17 @@ extension FaultKind {
   /// immediately.
   func deferralReason(for replica: Replica) -> String? {
     let id: ReplicaID = replica.id
-    guard let primaryView = replica.nextViewAsPrimary else {
+    guard let nextViewAsPrimary = replica.nextViewAsPrimary else {
       return role == .replica
         ? nil : "the fault starts once \(id) has joined the cluster and is the primary"
     }
     switch role {
     case .primary where !replica.isPrimary:
       return "\(id) is a backup in view \(replica.view.name), so the fault starts when "
-        + "\(id) becomes the primary in view \(primaryView.name)"
+        + "\(id) becomes the primary in view \(nextViewAsPrimary.name)"
     case .newPrimary where !(replica.isPrimary && !replica.isActive):
       return "the fault starts when \(id) becomes the primary of a new view (view "
-        + "\(primaryView.name) at the earliest)"
+        + "\(nextViewAsPrimary.name) at the earliest)"
     case .replica where self == .usurp && replica.isPrimary:
       return "\(id) is the primary of view \(replica.view.name), so the fault starts when "
         + "\(id) is a backup again"
@@ -88,7 +88,7 @@ extension FaultSpecification {
   /// Returns an error if the replica cannot be given this fault as specified.
   func validationError(for replica: ReplicaID, in world: World) -> CommandError? {
     kind.validationError(for: replica, in: world)
-      ?? world.adversaryHost(replica).validationError(for: self)
+      ?? world.corruptibleReplica(replica).validationError(for: self)
   }
 
   /// Checks the fault's parameter, and the views, sequence numbers and recipients that the fault is
@@ -127,7 +127,7 @@ extension FaultSpecification {
           + "\(view.name) would be ignored", help: "use view \(replica.view.next.name) or higher")
     case (.forgeSender, .replica(replica.id)):
       CommandError("\(replica.id) cannot impersonate itself", help: "name another replica")
-    case (.slow, .time(let pause)) where pause > .seconds(3_600):
+    case (.slow, .time(let delay)) where delay > .seconds(3_600):
       CommandError(
         "the delay cannot exceed one hour",
         help: "use `withhold PRE-PREPARE` to stop proposals altogether")
@@ -151,25 +151,25 @@ extension FaultSpecification {
         "\(replica.id) is already in view \(replica.view.name) and cannot return to an earlier view",
         help: "use view \(replica.view.name) or higher")
     }
-    guard let nextPrimaryView = replica.nextViewAsPrimary else {
+    guard let nextViewAsPrimary = replica.nextViewAsPrimary else {
       return kind.role == .replica
         ? nil
         : CommandError(
           "\(replica.id) is not a member, so it is not the primary of any view",
           help: "remove `v …`")
     }
-    let earliestPrimaryView = replica.isPrimary ? replica.view : nextPrimaryView
-    let primaryView =
-      kind.role == .newPrimary && (replica.isActive || earliestPrimaryView == View(0))
-      ? nextPrimaryView : earliestPrimaryView
+    let earliestViewAsPrimary = replica.isPrimary ? replica.view : nextViewAsPrimary
+    let firstEligibleView =
+      kind.role == .newPrimary && (replica.isActive || earliestViewAsPrimary == View(0))
+      ? nextViewAsPrimary : earliestViewAsPrimary
     guard kind.role != .replica, kind != .wrongView,
-      max(primaryView, views.lowerBound) > views.upperBound
+      max(firstEligibleView, views.lowerBound) > views.upperBound
         || !replica.isPrimaryOfAnyView(
-          in: max(replica.view, views.lowerBound)...views.upperBound, from: primaryView)
+          in: max(replica.view, views.lowerBound)...views.upperBound, from: firstEligibleView)
     else { return nil }
     return CommandError(
       "this fault needs a primary, and \(replica.id) is not the primary of any of the given views",
-      help: "\(replica.id) is the primary of view \(primaryView.name)")
+      help: "\(replica.id) is the primary of view \(firstEligibleView.name)")
   }
 
   /// Whether the messages that this fault changes carry a sequence number.
@@ -206,7 +206,8 @@ extension FaultSpecification {
 extension Replica {
   /// Returns whether this replica is the primary of any view in `views`, ignoring views before
   /// `earliestView`.
-  fileprivate func isPrimaryOfAnyView(in views: ClosedRange<View>, from primaryView: View) -> Bool {
-    firstViewAsPrimary(from: max(primaryView, views.lowerBound)).map(views.contains) ?? false
+  fileprivate func isPrimaryOfAnyView(in views: ClosedRange<View>, from earliestView: View) -> Bool
+  {
+    firstViewAsPrimary(from: max(earliestView, views.lowerBound)).map(views.contains) ?? false
   }
 }

@@ -4,7 +4,7 @@ extension FaultKind {
   /// Returns the command that a menu offers for injecting this fault, with parameters that suit the
   /// replica's current state.
   public func suggestion(for replica: ReplicaID, in world: World) -> Command {
-    let host: any AdversaryHost = world.adversaryHost(replica)
+    let replicaState: any CorruptibleReplica = world.corruptibleReplica(replica)
     let otherReplicas = world.machines.filter { $0 != replica }
     let lastPeer = Principal.replica(otherReplicas[otherReplicas.count - 1])
     var parameter: FaultSpecification.Parameter?
@@ -14,16 +14,17 @@ extension FaultKind {
     case .message:
       // A primary withholds its proposals from one backup; a backup withholds its votes.
       let currentProtocol = world.settings.protocol
-      parameter = .message(host.isPrimary ? currentProtocol.proposalKind : currentProtocol.voteKind)
-      if host.isPrimary { target = FaultTarget(to: [lastPeer]) }
+      parameter = .message(
+        replicaState.isPrimary ? currentProtocol.proposalKind : currentProtocol.voteKind)
+      if replicaState.isPrimary { target = FaultTarget(to: [lastPeer]) }
     case .client:
-      parameter = .client(host.firstWaitingClient ?? world.clients[0].id)
+      parameter = .client(replicaState.firstWaitingClient ?? world.clients[0].id)
     case .time:
       // Stay just below the view-change timeout, so that the backups do not suspect the primary.
       parameter = .time(
         Duration(microseconds: world.settings.viewChangeTimeout.microseconds / 10 * 9))
     case .count: parameter = .count(3)
-    case .view: parameter = .view((0..<5).reduce(host.view) { view, _ in view.next })
+    case .view: parameter = .view((0..<5).reduce(replicaState.view) { view, _ in view.next })
     case .replica: parameter = .replica(otherReplicas[otherReplicas.count - 1])
     case .words(let words): parameter = words.first.map { .word($0) }
     }

@@ -149,7 +149,7 @@ public enum FaultKind: String, Hashable, Sendable, CaseIterable {
 
 extension FaultSpecification {
   /// The filter that selects the messages passed to the adversary.
-  var scope: FaultTarget {
+  var messageFilter: FaultTarget {
     switch kind {
     // Match every sequence number: after skipping one, the adversary must also renumber the later
     // proposals.
@@ -167,11 +167,11 @@ extension FaultSpecification {
   var adversary: any Adversary {
     switch (kind, parameter) {
     case (.wrongDigest, _): WrongDigest()
-    case (.secondProposal, _): SecondProposal()
-    case (.repeatRequest, _): RepeatedRequest()
+    case (.secondProposal, _): DoubleProposingPrimary()
+    case (.repeatRequest, _): DuplicatingPrimary()
     case (.inventRequest, _): InventedRequest()
-    case (.skipNumber, _): SkippedSequenceNumber(sequences: target.sequences)
-    case (.beyondWindow, _): BeyondWindow()
+    case (.skipNumber, _): SkippedSequenceNumber(skippableRange: target.sequences)
+    case (.beyondWindow, _): AboveWatermarkProposer()
     case (.censor, .client(let client)): Censor(client: client)
     case (.slow, .time(let pause)): SlowPrimary(pause: pause)
     case (.wrongView, _): WrongView()
@@ -182,8 +182,8 @@ extension FaultSpecification {
     case (.wrongVotes, _): WrongVotes(field: .digest)
     case (.repeatVotes, .count(let count)): RepeatedVotes(count: count)
     case (.lieToClients, _): WrongReplies()
-    case (.askForView, .view(let view)): AskForView(view: view)
-    case (.hideProofs, _): HiddenProofs()
+    case (.askForView, .view(let view)): NeedlessViewChange(view: view)
+    case (.hideProofs, _): HiddenCertificates()
     case (.inventProofs, _): InventedProofs()
     case (.inventCheckpoint, _): InventedCheckpoint()
     case (.twoFaced, _): ConflictingViewChanges(hasNamedRecipients: target.recipients != nil)
@@ -192,19 +192,19 @@ extension FaultSpecification {
       BogusState(variant: BogusState.Variant(rawValue: word) ?? .data)
     case (.bogusState, _): BogusState(variant: .data)
     case (.forgeSender, .replica(let claimedSender)): ForgedSender(claimedSender: claimedSender)
-    case (.omitInNewView, _): OmittingNewView()
-    case (.twoNewViews, _): TwoNewViews(hasNamedRecipients: target.recipients != nil)
+    case (.omitInNewView, _): NewViewWithoutPrePrepares()
+    case (.twoNewViews, _): ConflictingNewViews(hasNamedRecipients: target.recipients != nil)
     case (.thinNewView, .word(let word)):
       InsufficientNewView(flaw: InsufficientNewView.Flaw(rawValue: word) ?? .few)
     case (.thinNewView, _): InsufficientNewView(flaw: .few)
-    case (.falseVotes, _): FalseVotes()
+    case (.falseVotes, _): PrematureVoter()
     case (.hideLog, _): HiddenLog()
-    case (.inventLog, _): InventedLog()
-    case (.replaceLog, _): ReplacedLog()
+    case (.inventLog, _): LogForger()
+    case (.replaceLog, _): LogReplacingLeader()
     case (.badMAC, _): BadMAC(receivers: target.recipients)
-    case (.inventPrepared, _): InventedClaims(claimsPrepared: true)
-    case (.inventPrePrepared, _): InventedClaims(claimsPrepared: false)
-    case (.privateViewChange, _): PrivateViewChange()
+    case (.inventPrepared, _): ViewChangeEntryForger(claimsPrepared: true)
+    case (.inventPrePrepared, _): ViewChangeEntryForger(claimsPrepared: false)
+    case (.privateViewChange, _): PrimaryOnlyViewChange()
     case (.inventViewChanges, _): InventedViewChanges()
     case (.byHand, _), (.censor, _), (.slow, _), (.withhold, _), (.repeatVotes, _),
       (.askForView, _), (.forgeSender, _):

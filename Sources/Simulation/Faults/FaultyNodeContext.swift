@@ -20,7 +20,7 @@ struct FaultyNodeContext {
 
   /// The logged batches that have not been executed, in order of sequence number.
   var unexecutedEntries: [(sequence: SequenceNumber, batch: Batch)] {
-    node.builtIn?.loggedBatches(after: node.executed) ?? []
+    node.asBuiltInNode?.loggedBatches(after: node.executed) ?? []
   }
 
   /// The type that builds messages for the replica's protocol.

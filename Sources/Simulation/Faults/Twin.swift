@@ -9,21 +9,21 @@ struct Twin: Equatable, Sendable {
   /// The twin's state if the cluster runs PBFT; otherwise nil.
   var replica: Replica?
   /// The twin's state if the cluster runs a protocol other than PBFT; otherwise nil.
-  var anyNode: AnyNode?
+  var nonPBFTNode: AnyNode?
   /// Two groups of participants: the first is connected only to the original replica, and the
   /// second only to the twin.
   ///
   /// Unlisted participants are connected to both copies. The array may be empty.
-  var groups: [[Principal]]
+  var peerGroups: [[Principal]]
 
-  var firstGroup: [Principal] { groups.first ?? [] }
-  var secondGroup: [Principal] { groups.last ?? [] }
+  var peersOfOriginalOnly: [Principal] { peerGroups.first ?? [] }
+  var peersOfTwinOnly: [Principal] { peerGroups.last ?? [] }
 
   /// Returns whether `participant` can exchange messages with one of the two copies of the replica.
   ///
   /// `isSecond` selects the copy: true for the twin, false for the original.
   func connects(_ participant: Principal, toSecondCopy isSecond: Bool) -> Bool {
-    isSecond ? !firstGroup.contains(participant) : !secondGroup.contains(participant)
+    isSecond ? !peersOfOriginalOnly.contains(participant) : !peersOfTwinOnly.contains(participant)
   }
 
   /// Delivers a message to this second copy of the replica.
@@ -31,24 +31,24 @@ struct Twin: Equatable, Sendable {
     _ message: Message, over sender: Principal, into effects: inout [Effect]
   ) -> RuleResult? {
     replica?.receive(message, over: sender, into: &effects)
-      ?? anyNode?.node.receive(message, over: sender, into: &effects)
+      ?? nonPBFTNode?.node.receive(message, over: sender, into: &effects)
   }
 
   /// Passes an event other than a message to this second copy of the replica.
   mutating func step(_ event: Event, into effects: inout [Effect]) {
     replica?.step(event, into: &effects)
-    anyNode?.node.step(event, into: &effects)
+    nonPBFTNode?.node.step(event, into: &effects)
   }
 
   /// Applies new settings to this second copy of the replica.
   mutating func use(_ settings: Settings, into effects: inout [Effect]) {
     replica?.use(settings, into: &effects)
-    anyNode?.node.use(settings, into: &effects)
+    nonPBFTNode?.node.use(settings, into: &effects)
   }
 
   /// Replaces this copy's signing key with another key of the same replica.
   mutating func use(_ signer: Signer) {
     replica?.use(signer)
-    anyNode?.node.use(signer)
+    nonPBFTNode?.node.use(signer)
   }
 }

@@ -37,10 +37,11 @@ extension Message {
   /// Returns the elements of the message's C, P, V or O; empty if the message has no such set.
   func elements(of set: ViewChangeSet) -> [any ViewChangeElement] {
     switch (self, set) {
-    case (.viewChange(let m), .c): m.stable.checkpoints
-    case (.viewChange(let m), .p): m.claims?.prepared ?? m.prepared as [any ViewChangeElement]
-    case (.newView(let m), .v): m.viewChanges
-    case (.newView(let m), .o): m.prePrepares
+    case (.viewChange(let viewChange), .c): viewChange.stable.checkpoints
+    case (.viewChange(let viewChange), .p):
+      viewChange.claims?.prepared ?? viewChange.prepared as [any ViewChangeElement]
+    case (.newView(let newView), .v): newView.viewChanges
+    case (.newView(let newView), .o): newView.prePrepares
     default: []
     }
   }

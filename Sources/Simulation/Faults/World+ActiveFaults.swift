@@ -20,10 +20,10 @@ extension World {
     activeFaults[replicaIndex].removeAll { existingFault in
       switch (behaviour, existingFault.behaviour) {
       case (.silence, _), (_, .silence), (.equivocation, .equivocation): true
-      case (.misconduct(let newSpecification), .misconduct(let oldSpecification)):
-        newSpecification.kind == oldSpecification.kind
-          && (!newSpecification.kind.allowsMultipleInstances
-            || newSpecification.parameter == oldSpecification.parameter)
+      case (.misconduct(let newFault), .misconduct(let oldFault)):
+        newFault.kind == oldFault.kind
+          && (!newFault.kind.allowsMultipleInstances
+            || newFault.parameter == oldFault.parameter)
       default: false
       }
     }
@@ -46,13 +46,13 @@ extension World {
     _ traceEvents: inout [TraceEvent]
   ) {
     let replicaIndex = replica.index
-    let host: any AdversaryHost = adversaryHost(replica)
+    let faultyReplica: any CorruptibleReplica = corruptibleReplica(replica)
     var messagesToSend = [OutgoingMessage(message)]
     for index in activeFaults[replicaIndex].indices where index != author {
       var transformedMessages: [OutgoingMessage] = []
       for outgoing in messagesToSend {
-        let replacements = activeFaults[replicaIndex][index].outgoing(
-          outgoing.message, to: to, from: host, at: now)
+        let replacements = activeFaults[replicaIndex][index].replacementMessages(
+          for: outgoing.message, to: to, from: faultyReplica, at: now)
         for replacement in replacements {
           let delay = outgoing.delay.microseconds + replacement.delay.microseconds
           transformedMessages.append(
@@ -74,11 +74,13 @@ extension World {
 
   /// Sends the extra messages that a Byzantine replica makes up on its own initiative, such as
   /// conflicting proposals.
-  mutating func sendUnpromptedMessages(of replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
+  mutating func sendUnsolicitedMessages(of replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     let replicaIndex = replica.index
-    let host: any AdversaryHost = adversaryHost(replica)
+    let faultyReplica: any CorruptibleReplica = corruptibleReplica(replica)
     for index in activeFaults[replicaIndex].indices {
-      for (message, to) in activeFaults[replicaIndex][index].unpromptedMessages(of: host, at: now) {
+      for (message, to) in activeFaults[replicaIndex][index].unpromptedMessages(
+        of: faultyReplica, at: now)
+      {
         sendThroughAdversaries(message, of: replica, to: to, author: index, &traceEvents)
       }
     }
@@ -86,13 +88,14 @@ extension World {
 
   /// Sends the extra messages that a replica's Byzantine faults create in response to a received
   /// message.
-  mutating func sendAdversaryAnswers(
+  mutating func sendByzantineResponses(
     to message: Message, _ replica: ReplicaID, _ traceEvents: inout [TraceEvent]
   ) {
     let replicaIndex = replica.index
-    let host: any AdversaryHost = adversaryHost(replica)
+    let faultyReplica: any CorruptibleReplica = corruptibleReplica(replica)
     for index in activeFaults[replicaIndex].indices {
-      for (answer, to) in activeFaults[replicaIndex][index].answers(to: message, at: host) {
+      for (answer, to) in activeFaults[replicaIndex][index].answers(to: message, at: faultyReplica)
+      {
         sendThroughAdversaries(answer, of: replica, to: to, author: index, &traceEvents)
       }
     }

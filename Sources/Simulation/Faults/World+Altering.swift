@@ -4,18 +4,18 @@ internal import PBFT
 extension World {
   /// Throws if the alteration cannot be applied to the referenced message.
   func check(_ alteration: Alteration, of reference: MessageReference) throws(CommandError) {
-    let envelope = try find(reference).envelope
+    let envelope = try findInFlight(reference).envelope
     // The network can corrupt any message, so the sender need not be faulty.
     if alteration == .corrupt { return }
     try checkSenderIsFaulty(envelope)
-    if case .repeated(let duration) = alteration {
-      guard duration <= .seconds(3_600) else {
+    if case .repeated(let delay) = alteration {
+      guard delay <= .seconds(3_600) else {
         throw CommandError(
           "the repeat cannot be more than one hour later", help: "use a shorter delay")
       }
     }
     if case .sender(let claimedSender) = alteration { try check(.replica(claimedSender)) }
-    if alteration == .stale, earlierMessage(than: envelope) == nil {
+    if alteration == .stale, staleReplacement(for: envelope) == nil {
       throw CommandError(
         "\(envelope.from) sent no other \(envelope.message.kind.rawValue) to "
           + "\(envelope.to) before #\(envelope.id)",
@@ -26,7 +26,7 @@ extension World {
     }
     if case .digest(let name) = alteration {
       _ = try resolve(name)
-      if envelope.message.kind == .decided { _ = try decidedBatch(name) }
+      if envelope.message.kind == .decided { _ = try batchForDecidedMessage(name) }
     }
     if case .entry(let set, let entry, let entryAlteration) = alteration {
       try check(set, entry, entryAlteration, in: envelope.message)
@@ -54,11 +54,12 @@ extension World {
   private static func missingFieldError(_ field: Message.Field, _ kind: Message.Kind)
     -> CommandError
   {
-    let names = kind.alterableFields.map(\.rawValue)
-    let leadingNames = names.count > 1 ? names.dropLast().joined(separator: ", ") + " and " : ""
+    let fieldNames = kind.alterableFields.map(\.rawValue)
+    let namesBeforeLast =
+      fieldNames.count > 1 ? fieldNames.dropLast().joined(separator: ", ") + " and " : ""
     return CommandError(
       "\(kind.rawValue) has no \(field.rawValue) field to alter",
-      help: names.last.map { "you can alter \(leadingNames)\($0)" }
+      help: fieldNames.last.map { "you can alter \(namesBeforeLast)\($0)" }
         ?? "use drop, repeat, stale or corrupt")
   }
 
@@ -66,15 +67,15 @@ extension World {
   mutating func alter(
     _ reference: MessageReference, _ alteration: Alteration, _ traceEvents: inout [TraceEvent]
   ) {
-    let (slot, envelope) = assumingValidated(try find(reference))
+    let (slot, envelope) = assumingValidated(try findInFlight(reference))
     switch alteration {
     case .withheld:
       eventQueue.removeMessage(at: slot)
       emit(envelope.dropEvent(.withheld), &traceEvents)
-    case .repeated(let duration):
-      scheduleDuplicate(envelope, due: (envelope.due ?? now) + duration, &traceEvents)
+    case .repeated(let delay):
+      scheduleDuplicate(envelope, due: (envelope.due ?? now) + delay, &traceEvents)
     case .stale:
-      guard let message = earlierMessage(than: envelope) else {
+      guard let message = staleReplacement(for: envelope) else {
         preconditionFailure("nothing earlier is known than \(envelope), which was checked")
       }
       replace(slot, envelope, message, alteration, &traceEvents)
@@ -141,7 +142,7 @@ extension World {
   ///
   /// It has the same kind, sender and recipient, but different contents. The newest match among the
   /// in-flight and recently delivered messages is chosen.
-  private func earlierMessage(than envelope: Envelope) -> Message? {
+  private func staleReplacement(for envelope: Envelope) -> Message? {
     var latestMatch: Envelope?
     for candidate in recentDeliveries.envelopes + inFlight
     where candidate.id < envelope.id && candidate.id > latestMatch?.id ?? 0
@@ -177,10 +178,10 @@ extension World {
         help: "drop the entry or alter one of its fields")
     }
     if let field = entryAlteration.field, !set.fields.contains(field) {
-      let names = set.fields.map(\.rawValue).joined(separator: ", ")
+      let fieldNames = set.fields.map(\.rawValue).joined(separator: ", ")
       throw CommandError(
         "an entry of \(set.rawValue) has no \(field.rawValue) field to alter",
-        help: "use \(names) or drop")
+        help: "use \(fieldNames) or drop")
     }
     if case .sender(let claimedSender) = entryAlteration { try check(.replica(claimedSender)) }
     if case .digest(let name) = entryAlteration { _ = try resolve(name) }
@@ -211,24 +212,26 @@ extension World {
       }
     }
     switch message {
-    case .viewChange(let m):
-      if let claims = m.claims {
+    case .viewChange(let viewChange):
+      if let claims = viewChange.claims {
         return .viewChange(
-          m.withClaims(claims.with(prepared: altered(claims.prepared, in: .p)), by: key))
+          viewChange.withReportedSets(
+            claims.with(prepared: altered(claims.prepared, in: .p)), by: key))
       }
       let stableProof = StableProof(
-        sequence: m.stable.sequence, digest: m.stable.digest,
-        checkpoints: altered(m.stable.checkpoints, in: .c))
+        sequence: viewChange.stable.sequence, digest: viewChange.stable.digest,
+        checkpoints: altered(viewChange.stable.checkpoints, in: .c))
       return .viewChange(
         ViewChange(
-          view: m.view, stable: stableProof, prepared: altered(m.prepared, in: .p),
-          replica: m.replica,
+          view: viewChange.view, stable: stableProof,
+          prepared: altered(viewChange.prepared, in: .p),
+          replica: viewChange.replica,
           by: key))
-    case .newView(let m):
+    case .newView(let newView):
       return .newView(
         NewView(
-          view: m.view, viewChanges: altered(m.viewChanges, in: .v),
-          prePrepares: altered(m.prePrepares, in: .o), replica: m.replica, by: key))
+          view: newView.view, viewChanges: altered(newView.viewChanges, in: .v),
+          prePrepares: altered(newView.prePrepares, in: .o), replica: newView.replica, by: key))
     default: preconditionFailure("a \(message.kind.rawValue) has no \(set.rawValue)")
     }
   }

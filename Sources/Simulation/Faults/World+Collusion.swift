@@ -14,7 +14,7 @@ extension World {
   /// Returns the running replicas that collude with `primary`.
   func accomplices(of primary: ReplicaID) -> [ReplicaID] {
     guard byzantineMask.nonzeroBitCount > 1 else { return [] }
-    return machines.filter { !isCrashed($0) && equivocation(of: $0)?.partner == primary }
+    return machines.filter { !isCrashed($0) && equivocation(of: $0)?.colludingPrimary == primary }
   }
 
   /// Sends the messages that a Byzantine replica makes up on its own initiative.
@@ -22,14 +22,14 @@ extension World {
   /// If the replica is part of a colluding group whose primary is running, the group's other
   /// running members send theirs too.
   mutating func sendAdversaryMessages(of replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
-    let primary: ReplicaID = equivocation(of: replica)?.partner ?? replica
+    let primary: ReplicaID = equivocation(of: replica)?.colludingPrimary ?? replica
     guard equivocation(of: primary) != nil, !isCrashed(primary) else {
-      return sendUnpromptedMessages(of: replica, &traceEvents)
+      return sendUnsolicitedMessages(of: replica, &traceEvents)
     }
     let accomplices: [ReplicaID] = accomplices(of: primary)
     updateAdversaries(Equivocator.self, of: primary) { $0.accomplices = accomplices }
-    guard !accomplices.isEmpty else { return sendUnpromptedMessages(of: replica, &traceEvents) }
-    sendUnpromptedMessages(of: primary, &traceEvents)
+    guard !accomplices.isEmpty else { return sendUnsolicitedMessages(of: replica, &traceEvents) }
+    sendUnsolicitedMessages(of: primary, &traceEvents)
     let proposals: Equivocator.SentProposals? =
       activeFaults[primary.index].lazy.compactMap { ($0.adversary as? Equivocator)?.sentProposals }
       .first
@@ -37,7 +37,7 @@ extension World {
       if let proposals {
         updateAdversaries(Accomplice.self, of: accomplice) { $0.recordProposals(proposals) }
       }
-      sendUnpromptedMessages(of: accomplice, &traceEvents)
+      sendUnsolicitedMessages(of: accomplice, &traceEvents)
     }
   }
 
@@ -65,7 +65,7 @@ extension World {
       throw CommandError(
         "\(replica) cannot collude with itself", help: "name the equivocating primary")
     }
-    guard let plan = equivocation(of: partner), plan.partner == nil else {
+    guard let plan = equivocation(of: partner), plan.colludingPrimary == nil else {
       throw CommandError(
         "\(partner) has no equivocation of its own to support",
         help: "run `equivocate \(partner)` first")

@@ -14,21 +14,22 @@ extension World {
 
   func crashTolerantMessage(_ forgery: Forgery) throws(CommandError) -> Message {
     let claimedSender = forgery.claim ?? forgery.from
-    let key = configuration.signer(of: .replica(forgery.from))
+    let signer = configuration.signer(of: .replica(forgery.from))
     switch forgery.content {
     case .request(let request): return .request(try sentRequest(request))
     case .reply(let view, let request, let result):
       return .reply(
         Reply(
           view: view, timestamp: request.timestamp, client: request.client, replica: claimedSender,
-          result: result, by: key))
+          result: result, by: signer))
     case .told(let kind, let fields):
       guard Message.Kind.all(in: settings.protocol).contains(kind) else {
         throw Self.unknownMessageError(kind, in: settings.protocol)
       }
       return .benign(
         CrashTolerantMessage(
-          try content(kind, fields, forgery.from), in: fields.view, from: claimedSender, by: key))
+          try forgedContent(kind, fields, forgery.from), in: fields.view, from: claimedSender,
+          by: signer))
     default:
       throw CommandError(
         "this message is written in PBFT's format",
@@ -36,7 +37,7 @@ extension World {
     }
   }
 
-  private func content(
+  private func forgedContent(
     _ kind: Message.Kind, _ fields: Forgery.CrashTolerantFields, _ forger: ReplicaID
   ) throws(CommandError) -> CrashTolerantMessage.Content {
     let lastExecutedSequence = lastExecuted(of: forger)
@@ -55,14 +56,15 @@ extension World {
     case .catchUp: return .catchUp(from: n)
     case .doViewChange:
       return .doViewChange(
-        try log(fields), lastNormal: fields.origin ?? viewstamped(forger)?.lastNormalView ?? View(0)
+        try forgedLog(fields),
+        lastNormal: fields.logView ?? viewstampedReplica(forger)?.lastNormalView ?? View(0)
       )
-    case .startView: return .startView(try log(fields))
-    case .newState: return .newState(try log(fields))
+    case .startView: return .startView(try forgedLog(fields))
+    case .newState: return .newState(try forgedLog(fields))
     case .recovery: return .recovery(nonce: 1)
-    case .recoveryResponse: return .recoveryResponse(nonce: 1, try log(fields))
-    case .promise: return .promise(try entries(fields, from: n, areChosen: false))
-    case .learn: return .learn(try entries(fields, from: n, areChosen: true))
+    case .recoveryResponse: return .recoveryResponse(nonce: 1, try forgedLog(fields))
+    case .promise: return .promise(try forgedEntries(fields, from: n, areChosen: false))
+    case .learn: return .learn(try forgedEntries(fields, from: n, areChosen: true))
     default: throw Self.unknownMessageError(kind, in: settings.protocol)
     }
   }
@@ -70,12 +72,12 @@ extension World {
   private func singleBatch(
     _ fields: Forgery.CrashTolerantFields, _ kind: Message.Kind
   ) throws(CommandError) -> Batch {
-    guard let name = fields.digests.first, fields.digests.count == 1 else {
+    guard let digestName = fields.digests.first, fields.digests.count == 1 else {
       throw CommandError(
         "\(kind.rawValue) needs exactly one value to propose",
         help: "write, for example, \(kind.rawValue) v0 n1 alice/1")
     }
-    return try batch(name)
+    return try batch(digestName)
   }
 
   private func batch(_ name: DigestName) throws(CommandError) -> Batch {
@@ -89,19 +91,19 @@ extension World {
 
   private func batches(_ fields: Forgery.CrashTolerantFields) throws(CommandError) -> [Batch] {
     var batches: [Batch] = []
-    for name in fields.digests { batches.append(try batch(name)) }
+    for digestName in fields.digests { batches.append(try batch(digestName)) }
     return batches
   }
 
-  private func log(_ fields: Forgery.CrashTolerantFields) throws(CommandError) -> ViewLog {
+  private func forgedLog(_ fields: Forgery.CrashTolerantFields) throws(CommandError) -> ViewLog {
     ViewLog(after: .zero, try batches(fields), committed: fields.sequence ?? .zero)
   }
 
-  private func entries(
+  private func forgedEntries(
     _ fields: Forgery.CrashTolerantFields, from n: SequenceNumber, areChosen: Bool
   ) throws(CommandError) -> [AcceptedEntry] {
     try batches(fields).enumerated().map {
-      AcceptedEntry(n + $0.offset, fields.origin ?? View(0), $0.element, isChosen: areChosen)
+      AcceptedEntry(n + $0.offset, fields.logView ?? View(0), $0.element, isChosen: areChosen)
     }
   }
 }

@@ -5,7 +5,7 @@ extension World {
   func checkFaultCommand(_ command: Command) throws(CommandError) {
     switch command {
     case .silence(let replica): try checkIsUp(replica)
-    case .equivocate(let replica, let plan): try check(replica, plan)
+    case .equivocate(let replica, let equivocation): try check(replica, equivocation)
     case .misbehave(let replica, let fault): try check(replica, fault)
     case .honest(let replica):
       try check(.replica(replica))
@@ -35,14 +35,16 @@ extension World {
     }
   }
 
-  private func check(_ replica: ReplicaID, _ plan: Equivocation) throws(CommandError) {
+  private func check(_ replica: ReplicaID, _ equivocation: Equivocation) throws(CommandError) {
     try checkIsUp(replica)
-    if let partner = plan.partner { try checkCollusion(of: replica, with: partner) }
-    for share in plan.shares {
+    if let colludingReplica = equivocation.colludingPrimary {
+      try checkCollusion(of: replica, with: colludingReplica)
+    }
+    for share in equivocation.shares {
       try check(.client(share.request.client))
       for recipient in share.replicas { try check(.replica(recipient)) }
     }
-    if let error = adversaryHost(replica).validationError(for: plan) { throw error }
+    if let error = corruptibleReplica(replica).validationError(for: equivocation) { throw error }
   }
 
   private func check(_ replica: ReplicaID, _ fault: FaultSpecification) throws(CommandError) {

@@ -19,24 +19,25 @@ extension World {
     // A client normally broadcasts only when it retries. With the optimisations of §5.1, it also
     // broadcasts on the first attempt if the request is read-only or asks every replica for the
     // full result.
-    let original: ClientFault.OriginalRequest = ClientFault.OriginalRequest(
+    let originalRequest: ClientFault.OriginalRequest = ClientFault.OriginalRequest(
       request: request, to: replica,
       isBroadcast: client.retryCount > 0 || (isBroadcast && settings.hasOptimisations),
       primary: latestPrimary)
-    let requestsToSend: [ClientFault.OutgoingRequest] = fault.outgoing(original, from: client)
+    let requestsToSend: [ClientFault.OutgoingRequest] = fault.requestsToSend(
+      insteadOf: originalRequest, from: client)
     if requestsToSend.isEmpty {
       lastMessageID += 1
       let messageID = lastMessageID
       emit(.drop(id: messageID, message, from: .client(id), to: to, .withheld), &traceEvents)
     }
     for outgoing in requestsToSend {
-      let substitute: Message =
+      let outgoingMessage: Message =
         originalRead == nil && !outgoing.isRead
         ? .request(outgoing.request)
         : .read(
           ReadRequest(outgoing.request, wantsFullReplies: originalRead?.wantsFullReplies ?? false))
       transmit(
-        substitute, from: .client(id), to: .replica(outgoing.to), after: outgoing.delay,
+        outgoingMessage, from: .client(id), to: .replica(outgoing.to), after: outgoing.delay,
         &traceEvents)
     }
   }

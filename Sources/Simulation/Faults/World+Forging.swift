@@ -40,16 +40,16 @@ extension World {
           in: forger.members(at: n).epoch,
           by: forger.state.memberships.contains { $0.since == n } ? key.usingSignatures : key))
     case .reply(let view, let request, let result):
-      let stateVersion: SequenceNumber? = forgedReadSequence(of: request, for: result)
+      let lastWriteSequence: SequenceNumber? = forgedLastWriteSequence(of: request, for: result)
       return .reply(
         Reply(
-          stateVersion == nil ? .committed : .read, view: view, timestamp: request.timestamp,
+          lastWriteSequence == nil ? .committed : .read, view: view, timestamp: request.timestamp,
           client: request.client, replica: claimedSender, result: result,
-          version: stateVersion ?? .zero,
+          version: lastWriteSequence ?? .zero,
           by: key)
       )
     case .viewChange(let view, let checkpoint, let prepared) where settings.usesMACs:
-      let claims: Claims = try forgedClaims(checkpoint, prepared, of: forger)
+      let claims: Claims = try forgedViewChangeSets(checkpoint, prepared, of: forger)
       return .viewChange(ViewChange(view: view, claims: claims, replica: claimedSender, by: key))
     case .viewChange(let view, let checkpoint, let claims):
       let stableProof = try checkpoint.map { claim throws(CommandError) in
@@ -100,7 +100,7 @@ extension World {
       }
       return .decided(
         Decided(
-          sequence: n, batch: try decidedBatch(digest), replica: claimedSender,
+          sequence: n, batch: try batchForDecidedMessage(digest), replica: claimedSender,
           in: forger.view.epoch,
           by: key))
     case .told(let kind, _) where Message.Kind.all(under: settings).contains(kind):
@@ -118,7 +118,8 @@ extension World {
   /// copied from another reply with the same result, or is zero if there is none.
   ///
   /// Returns nil if the client is not waiting for this read-only request.
-  private func forgedReadSequence(of name: RequestName, for result: String) -> SequenceNumber? {
+  private func forgedLastWriteSequence(of name: RequestName, for result: String) -> SequenceNumber?
+  {
     guard name.client.index < clients.count, clients[name.client.index].isReading,
       clients[name.client.index].outstandingRequest?.timestamp == name.timestamp
     else { return nil }
@@ -135,7 +136,7 @@ extension World {
   /// requests.
   ///
   /// Throws if no requests are known for the digest.
-  func decidedBatch(_ name: DigestName) throws(CommandError) -> Batch {
+  func batchForDecidedMessage(_ name: DigestName) throws(CommandError) -> Batch {
     guard let batch = try resolve(name).batch else {
       throw CommandError(
         "a DECIDED contains its requests, and none are known for this digest",
@@ -149,7 +150,7 @@ extension World {
   ///
   /// C holds `checkpoint`, or by default the forger's stable checkpoint. Both P and Q hold the
   /// entries in `prepared`.
-  private func forgedClaims(
+  private func forgedViewChangeSets(
     _ checkpoint: Forgery.ClaimedCheckpoint?, _ prepared: [Forgery.ClaimedProof], of forger: Replica
   ) throws(CommandError) -> Claims {
     var claims: Claims = forger.claims.withOnlyStableCheckpoint
@@ -209,7 +210,7 @@ extension World {
     let digest: Digest = try stateDigest(claim.digest)
     for signer in claim.signers { try check(.replica(signer)) }
     let signers = claim.signers.isEmpty ? forger.settings.members.replicas : claim.signers
-    return .invented(claim.sequence, digest, from: signers, by: forger.signer)
+    return .forged(claim.sequence, digest, from: signers, by: forger.signer)
   }
 
   /// Forges a VIEW-CHANGE with the checkpoint proof `stable` and a made-up prepared certificate for

@@ -21,20 +21,20 @@ extension World {
   ///
   /// A Byzantine replica can run as two instances. If the participant is connected to both, the
   /// result is the original instance.
-  public func copy(of replica: ReplicaID, connectedTo participant: Principal) -> Replica {
+  public func instance(of replica: ReplicaID, connectedTo participant: Principal) -> Replica {
     let original = replicas[replica.index]
     return isConnected(participant, to: replica, isTwin: false)
       ? original : twin(of: replica) ?? original
   }
 
-  func checkTwin(_ replica: ReplicaID, _ groups: [[Principal]]) throws(CommandError) {
+  func validateTwinCommand(_ replica: ReplicaID, _ groups: [[Principal]]) throws(CommandError) {
     try check(.replica(replica))
     guard !isCrashed(replica) else {
       throw CommandError(
         "\(replica) has crashed and cannot be copied",
         help: "run `restart \(replica)` first")
     }
-    if let twin = twins[replica.index], twin.groups == groups {
+    if let twin = twins[replica.index], twin.peerGroups == groups {
       throw CommandError(
         "\(replica) already runs as two copies",
         help: "give different groups, or stop the second copy with `honest \(replica)`")
@@ -68,7 +68,7 @@ extension World {
   /// groups are updated.
   mutating func makeTwin(_ replica: ReplicaID, _ groups: [[Principal]]) {
     if twins[replica.index] != nil {
-      twins[replica.index]?.groups = groups
+      twins[replica.index]?.peerGroups = groups
       return
     }
     invariantChecker.serviceChecker.markFaulty(replica, at: now)
@@ -78,15 +78,16 @@ extension World {
     where pendingTimer.owner == .replica(replica) && !pendingTimer.isTwin {
       var twinTimer = pendingTimer
       twinTimer.isTwin = true
-      eventQueue.set(twinTimerSlot(replica, pendingTimer.name), twinTimer, due: pendingTimer.due)
+      eventQueue.setTimer(
+        twinTimerSlot(replica, pendingTimer.name), twinTimer, due: pendingTimer.due)
     }
   }
 
   /// Stops the replica's second instance (its twin), and drops the in-flight messages addressed to
   /// that instance.
-  mutating func endTwin(_ replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
+  mutating func stopTwin(_ replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     guard twins[replica.index] != nil else { return }
-    for name in TimerName.allCases { eventQueue.cancel(twinTimerSlot(replica, name)) }
+    for name in TimerName.allCases { eventQueue.cancelTimer(twinTimerSlot(replica, name)) }
     for (slot, pending) in eventQueue.allEvents {
       guard case .delivery(let envelope) = pending, envelope.toTwin,
         envelope.to == .replica(replica)
@@ -103,27 +104,28 @@ extension World {
   /// instance (its twin).
   @inline(__always)
   func twinTimerSlot(_ replica: ReplicaID, _ name: TimerName) -> Int {
-    loadTimerSlot + 1 + replica.index * TimerName.count + Int(name.rawValue)
+    workloadTimerSlot + 1 + replica.index * TimerName.count + Int(name.rawValue)
   }
 
   /// Returns the replica's second instance (its twin) while that instance is handling an event, and
   /// otherwise the original.
-  func activeCopy(of replica: ReplicaID) -> Replica {
-    actsAsTwin ? twins[replica.index]?.replica ?? replicas[replica.index] : replicas[replica.index]
+  func currentInstance(of replica: ReplicaID) -> Replica {
+    isApplyingTwinEffects
+      ? twins[replica.index]?.replica ?? replicas[replica.index] : replicas[replica.index]
   }
 
   /// Returns whether the sender is connected to the recipient, ignoring network faults.
   ///
   /// The result can be false only if the sender is a replica that runs as two instances. It then
   /// applies to the instance that is handling the current event.
-  func activeCopyCanSend(from: Principal, to: Principal) -> Bool {
+  func currentInstanceCanSend(from: Principal, to: Principal) -> Bool {
     guard case .replica(let replica) = from, let twin = twins[replica.index] else { return true }
-    return twin.connects(to, toSecondCopy: actsAsTwin)
+    return twin.connects(to, toSecondCopy: isApplyingTwinEffects)
   }
 
   /// Returns the instances of the recipient that the sender can reach: false stands for the
   /// original, and true for a second instance (a twin).
-  func copies(of to: Principal, reachableFrom from: Principal) -> [Bool] {
+  func reachableInstances(of to: Principal, from: Principal) -> [Bool] {
     guard case .replica(let replica) = to, let twin = twins[replica.index] else { return [false] }
     return [false, true].filter { twin.connects(from, toSecondCopy: $0) }
   }
@@ -138,18 +140,18 @@ extension World {
       let result = twins[replica.index]?.receive(
         envelope.message, over: envelope.from, into: &pendingEffects)
     else { preconditionFailure("a copy for a twin of \(replica) outlived it") }
-    actsAsTwin = true
+    isApplyingTwinEffects = true
     emit(envelope.receiveEvent(result), &traceEvents)
-    if records.contains(.traceEvents) { recentDeliveries.append(envelope) }
+    if recordingOptions.contains(.traceEvents) { recentDeliveries.append(envelope) }
     applyEffects(of: envelope.to, &traceEvents)
-    actsAsTwin = false
+    isApplyingTwinEffects = false
   }
 
   /// Fires a timer of the replica's second instance (its twin).
-  mutating func fireTwin(
+  mutating func fireTwinTimer(
     _ replica: ReplicaID, _ pendingTimer: PendingTimer, _ traceEvents: inout [TraceEvent]
   ) {
-    actsAsTwin = true
+    isApplyingTwinEffects = true
     emit(.timerFired(pendingTimer.owner, pendingTimer.name), &traceEvents)
     stepTwin(.timer(pendingTimer.name, token: pendingTimer.token), at: replica, &traceEvents)
   }
@@ -161,16 +163,16 @@ extension World {
   mutating func updateTwin(
     of replica: ReplicaID, to newSettings: Settings, _ traceEvents: inout [TraceEvent]
   ) {
-    guard hasTwin(replica), !settings.usesLegacy(.secondCopyIgnoringChanges) else { return }
-    actsAsTwin = true
+    guard hasTwin(replica), !settings.usesLegacy(.byzantineTwinMissingUpdates) else { return }
+    isApplyingTwinEffects = true
     updateTwinClock(replica)
     twins[replica.index]?.use(newSettings, into: &pendingEffects)
     applyEffects(of: .replica(replica), &traceEvents)
-    actsAsTwin = false
+    isApplyingTwinEffects = false
   }
 
   private mutating func updateTwinClock(_ replica: ReplicaID) {
-    if !clockSkews.isEmpty, !usesOtherProtocol, !settings.usesLegacy(.secondCopyIgnoringChanges) {
+    if !clockSkews.isEmpty, !usesOtherProtocol, !settings.usesLegacy(.byzantineTwinMissingUpdates) {
       updateClock(of: replica)
     }
   }
@@ -178,10 +180,10 @@ extension World {
   /// Passes an event other than a message to the replica's second instance (its twin), and applies
   /// the resulting effects.
   mutating func stepTwin(_ event: Event, at replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
-    actsAsTwin = true
+    isApplyingTwinEffects = true
     updateTwinClock(replica)
     twins[replica.index]?.step(event, into: &pendingEffects)
     applyEffects(of: .replica(replica), &traceEvents)
-    actsAsTwin = false
+    isApplyingTwinEffects = false
   }
 }

@@ -29,16 +29,16 @@ struct BackwardSearch: Sendable {
   ///
   /// The number of steps replayed is subtracted from `steps`. The history must stay on the same
   /// branch between calls.
-  mutating func proceed(in history: History, for steps: inout Int) -> Bool {
+  mutating func continueSearch(in history: History, for steps: inout Int) -> Bool {
     while !conditions.isEmpty {
       guard steps > 0 else { return false }
       let intervalStart = max(
         0, (intervalEnd - 1) / History.snapshotInterval * History.snapshotInterval)
-      var (world, monitor) = resumePoint ?? begin(at: intervalStart, of: history)
+      var (world, monitor) = resumePoint ?? beginInterval(at: intervalStart, of: history)
       resumePoint = nil
       let stepCount = min(intervalEnd - world.step, max(steps, Self.minimumStepsPerCall))
       steps -= max(stepCount, 1)
-      history.walk(&world, to: world.step + stepCount) { world, _ in
+      history.replaySteps(&world, to: world.step + stepCount) { world, _ in
         if let condition = monitor.newlyTrueCondition(in: world) { match = (world.step, condition) }
       }
       guard world.step == intervalEnd else {
@@ -55,8 +55,10 @@ struct BackwardSearch: Sendable {
     return true
   }
 
-  private mutating func begin(at firstStep: Int, of history: History) -> (World, ConditionMonitor) {
-    let startWorld = history.walk(from: firstStep, to: firstStep) { _, _ in }
+  private mutating func beginInterval(at firstStep: Int, of history: History) -> (
+    World, ConditionMonitor
+  ) {
+    let startWorld = history.replaySteps(from: firstStep, to: firstStep) { _, _ in }
     if firstStep == 0, let condition = conditions.first(where: startWorld.holds) {
       match = (0, condition)
     }

@@ -34,11 +34,11 @@ public struct Branch: Sendable {
   /// Copies of the simulation at regular step intervals, starting at `firstSnapshotStep`.
   var snapshots: [World]
   /// The cached summary and hash of the branch's last step; cleared when the branch grows.
-  var cachedTip: Tip?
+  var cachedEndState: EndState?
 
   /// The summary and state hash at the end of a branch, cached instead of the whole simulation (28
   /// kB).
-  struct Tip: Sendable {
+  struct EndState: Sendable {
     let summary: BranchSummary
     let hash: StateHash
 
@@ -74,7 +74,7 @@ public struct Branch: Sendable {
     }
     self.marks.append(marks)
     if let view { enteredViews.append((end, view)) }
-    cachedTip = nil
+    cachedEndState = nil
   }
 }
 
@@ -130,19 +130,19 @@ extension History {
     {
       return owningBranch
     }
-    return branchIndex[BranchIndex.Origin(parent: owningBranch, forkStep: step, action: action)]
+    return branchLookup[BranchLookup.Origin(parent: owningBranch, forkStep: step, action: action)]
   }
 
-  mutating func openBranch(after step: Int, with action: Action) {
+  mutating func createBranch(after step: Int, with action: Action) {
     let parent = owner(of: step)
     branches.append(
       Branch(
-        id: createdBranchCount, name: branchIndex.uniqueName(action.branchName), parent: parent,
+        id: createdBranchCount, name: branchLookup.uniqueName(action.branchName), parent: parent,
         forkStep: step,
         firstSnapshotStep: firstSnapshotStep(after: step)))
     createdBranchCount += 1
     branch = branches.count - 1
-    branchIndex.add(branches[branch], begunBy: action, at: branch)
+    branchLookup.add(branches[branch], begunBy: action, at: branch)
   }
 
   /// Returns the step of the first snapshot for a branch that forks after `step`.
@@ -159,7 +159,7 @@ extension History {
   }
 
   /// Returns the index of the branch with this name, ignoring case.
-  public func index(named name: String) -> Int? { branchIndex[name] }
+  public func index(named name: String) -> Int? { branchLookup[name] }
 
   /// Returns the last step that two branches have in common.
   public func lastCommonStep(_ left: Int, _ right: Int) -> Int {
@@ -176,23 +176,25 @@ extension History {
 
   /// Returns the summary of the state at the end of a branch.
   public func summary(of branch: Int) -> BranchSummary {
-    branches[branch].cachedTip?.summary
+    branches[branch].cachedEndState?.summary
       ?? BranchSummary(world(at: Moment(branch: branch, step: branches[branch].end)))
   }
 
   /// Returns the hash of the simulation's state at a step of any branch.
   public func stateHash(at moment: Moment) -> StateHash {
-    if moment.step == branches[moment.branch].end, let tip = branches[moment.branch].cachedTip {
-      return tip.hash
+    if moment.step == branches[moment.branch].end,
+      let endState = branches[moment.branch].cachedEndState
+    {
+      return endState.hash
     }
     return world(at: moment).stateHash
   }
 
   /// Caches the summary and state hash of the current branch, if the current step is the branch's
   /// last.
-  mutating func cacheTip() {
-    if step == end, branches[branch].cachedTip == nil {
-      branches[branch].cachedTip = Branch.Tip(world)
+  mutating func cacheEndState() {
+    if step == end, branches[branch].cachedEndState == nil {
+      branches[branch].cachedEndState = Branch.EndState(world)
     }
   }
 

@@ -52,7 +52,7 @@ package struct BranchBuilder: Sendable {
   /// Performs at most `steps` more steps, and returns whether all commands have been performed.
   ///
   /// - Throws: `CommandError` if the history is full.
-  package mutating func proceed(for steps: Int) throws(CommandError) -> Bool {
+  package mutating func build(maxSteps steps: Int) throws(CommandError) -> Bool {
     var remainingSteps: Int = steps
     while commandIndex < commands.count {
       guard remainingSteps > 0 else { return false }
@@ -63,7 +63,7 @@ package struct BranchBuilder: Sendable {
     }
     addNotes()
     if hasBranched {
-      let uniqueName: String = history.branchIndex.uniqueName(name)
+      let uniqueName: String = history.branchLookup.uniqueName(name)
       try history.rename(uniqueName)
     }
     return true

@@ -49,7 +49,7 @@ public struct Comparison: Hashable, Sendable {
   ///
   /// For example, with a fork at step 40 and `steps` of 5, both points are at step 45. A branch's
   /// last step is used if the branch is too short or `steps` is nil.
-  public static func moments(
+  public static func pointsToCompare(
     _ history: History, branches left: Int, _ right: Int, after steps: Int?
   ) -> (left: Moment, right: Moment) {
     let forkStep = history.lastCommonStep(left, right)

@@ -47,7 +47,7 @@ struct ForwardSearch: Sendable {
   ///
   /// `steps` is the remaining budget, and is decremented for each step taken.
   /// - Throws: `CommandError` if the cluster goes idle or a step limit is reached before a match.
-  mutating func proceed(for steps: inout Int) throws(CommandError) -> Bool {
+  mutating func advance(for steps: inout Int) throws(CommandError) -> Bool {
     while history.step < stepLimit {
       guard steps > 0 else { return false }
       steps -= 1
@@ -75,8 +75,8 @@ struct ForwardSearch: Sendable {
         history.stoppedAt = monitor.newlyTrueCondition(in: history.world)
         criterion = .condition(monitor)
         return history.stoppedAt != nil
-      case .change(let watchExpression, let value):
-        return history.world.value(of: watchExpression) != value
+      case .change(let watchExpression, let initialValue):
+        return history.world.value(of: watchExpression) != initialValue
       }
     }
   }

@@ -17,7 +17,7 @@ extension History {
     let oldName = branches[branch].name
     if name == oldName { return }
     branches[branch].name = name
-    branchIndex.rename(oldName, to: name, at: branch)
+    branchLookup.rename(oldName, to: name, at: branch)
   }
 
   mutating func deleteBranch(_ name: String) throws(CommandError) {
@@ -51,7 +51,7 @@ extension History {
       remainingBranches[index].parent = remainingBranches[index].parent.flatMap { newIndices[$0] }
     }
     branches = remainingBranches
-    branchIndex = BranchIndex(branches)
+    branchLookup = BranchLookup(branches)
     branch = newIndices[branch] ?? 0
   }
 

@@ -23,13 +23,13 @@ extension History {
 
   private mutating func jump(to branch: Int, _ target: Int) {
     guard keepsPast else { return }
-    cacheTip()
+    cacheEndState()
     self.branch = branch
     let replayResult = replay(to: target, keeping: Self.cachedStepCount)
     world = replayResult.world
     recentEvents = replayResult.traceEvents
     firstRecentStep = target - recentEvents.count + 1
-    isReplayed = true
+    wasRebuiltFromSnapshot = true
   }
 
   /// Moves back one step.
@@ -50,7 +50,7 @@ extension History {
     } catch {
       preconditionFailure("what was done at step \(step) cannot be done again: \(error)")
     }
-    appendToRecent(traceEvents)
+    cacheRecentEvents(traceEvents)
     return traceEvents
   }
 
@@ -81,7 +81,7 @@ extension History {
       recentEvents[(firstStep - firstRecentStep)...(lastStep - firstRecentStep)].forEach(body)
       return
     }
-    _ = walk(from: firstStep - 1, to: lastStep) { world, stepEvents in
+    _ = replaySteps(from: firstStep - 1, to: lastStep) { world, stepEvents in
       if world.step >= firstStep { body(stepEvents) }
     }
   }
@@ -106,7 +106,8 @@ extension History {
     to target: Int, keeping traceStepCount: Int
   ) -> (world: World, traceEvents: [[TraceEvent]]) {
     var traceEvents: [[TraceEvent]] = []
-    let world = walk(from: max(0, target - traceStepCount), to: target) { world, stepEvents in
+    let world = replaySteps(from: max(0, target - traceStepCount), to: target) {
+      world, stepEvents in
       if world.step > target - traceStepCount { traceEvents.append(stepEvents) }
     }
     return (world, traceEvents)
@@ -114,18 +115,18 @@ extension History {
 
   /// Replays from the snapshot at or before `start` up to `target`, calling `visit` after each
   /// step.
-  func walk(
+  func replaySteps(
     from start: Int, to target: Int, _ visit: (World, [TraceEvent]) -> Void
   ) -> World {
     var world = snapshot(atOrBefore: start)
     // Replay with simulated signatures, because no behaviour depends on the bytes of a signature.
-    world.use(.ideal)
-    walk(&world, to: target, visit)
+    world.useSignatureScheme(.ideal)
+    replaySteps(&world, to: target, visit)
     return world
   }
 
   /// Replays the current branch in `world` up to step `target`, calling `visit` after each step.
-  func walk(_ world: inout World, to target: Int, _ visit: (World, [TraceEvent]) -> Void) {
+  func replaySteps(_ world: inout World, to target: Int, _ visit: (World, [TraceEvent]) -> Void) {
     // Compute the branch's chain of ancestors once, instead of searching the branch tree again for
     // each step.
     let segments = path(of: branch)
@@ -146,14 +147,14 @@ extension History {
   func snapshot(atOrBefore step: Int) -> World {
     var branch: Int? = branch
     var maxStep = step
-    while let currentBranch = branch {
-      let firstSnapshotStep = branches[currentBranch].firstSnapshotStep
+    while let branchIndex = branch {
+      let firstSnapshotStep = branches[branchIndex].firstSnapshotStep
       if maxStep >= firstSnapshotStep {
-        return branches[currentBranch].snapshots[
+        return branches[branchIndex].snapshots[
           (maxStep - firstSnapshotStep) / Self.snapshotInterval]
       }
-      maxStep = min(maxStep, branches[currentBranch].forkStep)
-      branch = branches[currentBranch].parent
+      maxStep = min(maxStep, branches[branchIndex].forkStep)
+      branch = branches[branchIndex].parent
     }
     preconditionFailure("the first branch holds the beginning")
   }

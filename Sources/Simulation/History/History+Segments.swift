@@ -34,10 +34,10 @@ extension History {
   }
 
   /// Returns the kinds of event that occurred in a range of steps along a path.
-  public func marks(in steps: ClosedRange<Int>, along path: [BranchSegment]) -> StepMarks {
+  public func eventFlags(in steps: ClosedRange<Int>, along path: [BranchSegment]) -> StepMarks {
     path.reduce(into: []) { marks, segment in
       guard let steps = segment.overlap(with: steps) else { return }
-      marks.formUnion(branches[segment.branch].marks(in: steps))
+      marks.formUnion(branches[segment.branch].eventFlags(in: steps))
     }
   }
 
@@ -99,16 +99,16 @@ extension History {
   ///
   /// Steps before the current step count as `behind`, and later steps as `ahead`. For `.note`, the
   /// notes themselves are counted.
-  public func count(_ targets: [NavigationTarget]) -> [(behind: Int, ahead: Int)] {
+  public func eventCounts(for targets: [NavigationTarget]) -> [(behind: Int, ahead: Int)] {
     let path = path(of: branch)
-    let masks = targets.map(StepMarks.matching)
+    let eventMasks = targets.map(StepMarks.flags)
     var counts = targets.map { _ in (behind: 0, ahead: 0) }
     for segment in path {
-      let marks = branches[segment.branch].marks
+      let eventFlagsByStep = branches[segment.branch].marks
       for step in segment.firstStep..<max(segment.lastStep + 1, segment.firstStep)
       where step != self.step {
-        let marks = marks[step - segment.firstStep]
-        for index in masks.indices where !marks.isDisjoint(with: masks[index]) {
+        let eventFlags = eventFlagsByStep[step - segment.firstStep]
+        for index in eventMasks.indices where !eventFlags.isDisjoint(with: eventMasks[index]) {
           if step < self.step { counts[index].behind += 1 } else { counts[index].ahead += 1 }
         }
       }
@@ -125,21 +125,21 @@ extension History {
 
 extension Branch {
   /// Returns the kinds of event that occurred in a range of this branch's own steps.
-  fileprivate func marks(in steps: ClosedRange<Int>) -> StepMarks {
+  fileprivate func eventFlags(in steps: ClosedRange<Int>) -> StepMarks {
     let (firstIndex, lastIndex) = (steps.lowerBound - forkStep - 1, steps.upperBound - forkStep - 1)
-    var (combinedMarks, index): (StepMarks, Int) = ([], firstIndex)
+    var (combinedFlags, index): (StepMarks, Int) = ([], firstIndex)
     while index <= lastIndex {
       // Use the cached event flags for each complete block of `chunkSize` steps. Read the remaining
       // steps at both ends of the range one by one.
       if index % Self.chunkSize == 0, index + Self.chunkSize <= lastIndex + 1 {
-        combinedMarks.formUnion(eventFlagsByChunk[index / Self.chunkSize])
+        combinedFlags.formUnion(eventFlagsByChunk[index / Self.chunkSize])
         index += Self.chunkSize
       } else {
-        combinedMarks.formUnion(marks[index])
+        combinedFlags.formUnion(marks[index])
         index += 1
       }
     }
-    return combinedMarks
+    return combinedFlags
   }
 
   fileprivate func viewEntered(in steps: ClosedRange<Int>) -> View? {

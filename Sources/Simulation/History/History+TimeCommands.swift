@@ -25,7 +25,7 @@ extension History {
     switch command {
     case .back(let count): try back(count)
     case .previous(let target): try goToPrevious(target)
-    case .goTo(let step, let name): try go(step, name)
+    case .goTo(let step, let name): try goToStep(step, onBranch: name)
     case .goToTime(let instant): try go(to: instant)
     case .name(let name): try rename(name)
     case .note(let text): try setNote(text)
@@ -77,7 +77,9 @@ extension History {
     // Short branches store no snapshots, so the snapshot found may be earlier than the requested
     // step.
     var latestMatchingStep = snapshot(atOrBefore: snapshotIndex * Self.snapshotInterval).step
-    _ = walk(from: latestMatchingStep, to: min((snapshotIndex + 1) * Self.snapshotInterval, step)) {
+    _ = replaySteps(
+      from: latestMatchingStep, to: min((snapshotIndex + 1) * Self.snapshotInterval, step)
+    ) {
       world, _ in
       if world.now <= instant { latestMatchingStep = world.step }
     }
@@ -93,8 +95,8 @@ extension History {
     becoming conditions: [Condition], before limit: Int, from earliest: Int = 0
   ) -> (step: Int, condition: Condition)? {
     var search = BackwardSearch(conditions, before: limit, from: earliest)
-    var steps = Int.max
-    while !search.proceed(in: self, for: &steps) {}
+    var stepBudget = Int.max
+    while !search.continueSearch(in: self, for: &stepBudget) {}
     return search.match
   }
 
@@ -132,11 +134,11 @@ extension History {
         max(segment.firstStep, steps.lowerBound), min(segment.lastStep + 1, steps.upperBound)
       )
       guard firstStep < endStep else { continue }
-      let marks = branches[segment.branch].marks[
+      let eventFlags = branches[segment.branch].marks[
         (firstStep - segment.firstStep)..<(endStep - segment.firstStep)]
       let matchesTarget = { (marks: StepMarks) in marks.matches(target) }
       if let offset = isLast
-        ? marks.lastIndex(where: matchesTarget) : marks.firstIndex(where: matchesTarget)
+        ? eventFlags.lastIndex(where: matchesTarget) : eventFlags.firstIndex(where: matchesTarget)
       {
         return segment.firstStep + offset
       }
@@ -146,7 +148,7 @@ extension History {
 
   // MARK: The `goto` command
 
-  private mutating func go(_ step: Int?, _ name: String?) throws(CommandError) {
+  private mutating func goToStep(_ step: Int?, onBranch name: String?) throws(CommandError) {
     let targetBranch =
       try name.map { name throws(CommandError) in try requireBranch(named: name) } ?? branch
     if let step, step > branches[targetBranch].end {

@@ -34,7 +34,7 @@ public struct History: Sendable {
   /// Whether the history records earlier steps and can return to them.
   public let keepsPast: Bool
 
-  var branchIndex: BranchIndex
+  var branchLookup: BranchLookup
   /// The number of branches ever created, including deleted ones.
   var createdBranchCount = 1
   /// The step to which the first element of `recentEvents` belongs.
@@ -43,7 +43,7 @@ public struct History: Sendable {
   ///
   /// Replay uses simulated signatures, so the configured signature scheme must be restored before a
   /// new step runs.
-  var isReplayed = false
+  var wasRebuiltFromSnapshot = false
 
   /// The action taken at one step.
   enum Action: Hashable, Sendable {
@@ -77,7 +77,7 @@ public struct History: Sendable {
   ) {
     world = World(configuration, playedBy: nodeType)
     branches = [Branch(id: 0, name: "main", parent: nil, forkStep: 0, snapshots: [world.snapshot])]
-    branchIndex = BranchIndex(branches)
+    branchLookup = BranchLookup(branches)
     self.limit = limit
     keepsPast = true
   }
@@ -90,7 +90,7 @@ public struct History: Sendable {
   public init(withoutPast configuration: Configuration, observing: World.Records = .everything) {
     world = World(configuration, observing: observing)
     branches = [Branch(id: 0, name: "main", parent: nil, forkStep: 0, snapshots: [])]
-    branchIndex = BranchIndex(branches)
+    branchLookup = BranchLookup(branches)
     limit = .max
     keepsPast = false
   }
@@ -166,7 +166,7 @@ public struct History: Sendable {
       case .step: break
       }
     }
-    guard let due = world.nextDueTime, due <= end else { return nil }
+    guard let nextEventTime = world.nextDueTime, nextEventTime <= end else { return nil }
     return .step
   }
 
@@ -187,15 +187,15 @@ public struct History: Sendable {
         help: "delete a branch with `forget`, or save the session and reopen it with a "
           + "larger --history-limit")
     }
-    if isReplayed {
-      world.use(world.configuration.scheme)
-      isReplayed = false
+    if wasRebuiltFromSnapshot {
+      world.useSignatureScheme(world.configuration.scheme)
+      wasRebuiltFromSnapshot = false
     }
     // A rejected command throws before changing any state, so no rollback is needed.
     let previousStep = step
     let traceEvents = try Self.apply(action, on: &world)
     // Acting at an earlier step opens a new branch, and keeps the recorded steps intact.
-    if previousStep < end { openBranch(after: previousStep, with: action) }
+    if previousStep < end { createBranch(after: previousStep, with: action) }
     let eventCategories = StepMarks(traceEvents, in: world)
     branches[branch].append(
       action, eventCategories, entering: eventCategories.contains(.view) ? world.latestView : nil)
@@ -205,7 +205,7 @@ public struct History: Sendable {
     if world.step % Self.snapshotInterval == 0, world.step >= branches[branch].firstSnapshotStep {
       branches[branch].snapshots.append(world.snapshot)
     }
-    appendToRecent(traceEvents)
+    cacheRecentEvents(traceEvents)
     return traceEvents
   }
 
@@ -233,7 +233,7 @@ public struct History: Sendable {
 
   /// Appends the trace events of a step to `recentEvents`, and discards the oldest when that cache
   /// is full.
-  mutating func appendToRecent(_ traceEvents: [TraceEvent]) {
+  mutating func cacheRecentEvents(_ traceEvents: [TraceEvent]) {
     recentEvents.append(traceEvents)
     if recentEvents.count > 3 * Self.cachedStepCount {
       recentEvents.removeFirst(2 * Self.cachedStepCount)

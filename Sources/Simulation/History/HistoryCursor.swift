@@ -7,7 +7,7 @@ public struct HistoryCursor: Sendable {
   /// The steps that the caller has already processed, as one range per branch.
   ///
   /// `id` is the branch's ID, not its index.
-  private var visitedSegments: [(id: Int, first: Int, last: Int)] = []
+  private var processedRanges: [(id: Int, first: Int, last: Int)] = []
 
   public init() {}
 
@@ -15,9 +15,9 @@ public struct HistoryCursor: Sendable {
   ///
   /// Returns the last of those steps that had been processed before. No events are read, which
   /// suits callers that fetch steps on demand.
-  public mutating func adoptPath(of history: History) -> Int {
+  public mutating func markAllStepsProcessed(in history: History) -> Int {
     let path = path(of: history)
-    defer { visitedSegments = path }
+    defer { processedRanges = path }
     return lastCommonStep(with: path)
   }
 
@@ -31,8 +31,8 @@ public struct HistoryCursor: Sendable {
   ///
   /// If `intervals` is given, one call covers at most `intervals` × `History.snapshotInterval`
   /// steps. Callers must first discard their results for the steps after ``lastCommonStep(with:)``.
-  package mutating func follow(
-    _ history: History, atMost intervals: Int?, _ body: ([TraceEvent]) -> Void
+  package mutating func processNewSteps(
+    of history: History, atMost intervals: Int?, _ body: ([TraceEvent]) -> Void
   ) {
     advance(along: history, atMost: intervals) { history.visit($0, body) }
   }
@@ -47,7 +47,7 @@ public struct HistoryCursor: Sendable {
     let path = path(of: history)
     let commonStep = lastCommonStep(with: path)
     guard history.step > commonStep else {
-      discardVisitedSteps(after: commonStep)
+      forgetProcessedSteps(after: commonStep)
       return
     }
     let maxStep =
@@ -55,7 +55,7 @@ public struct HistoryCursor: Sendable {
       ?? .max
     let lastStep = min(history.step, maxStep)
     visit((commonStep + 1)...lastStep)
-    visitedSegments = path.compactMap { segment in
+    processedRanges = path.compactMap { segment in
       segment.first > lastStep ? nil : (segment.id, segment.first, min(segment.last, lastStep))
     }
   }
@@ -68,17 +68,17 @@ public struct HistoryCursor: Sendable {
 
   private func lastCommonStep(with path: [(id: Int, first: Int, last: Int)]) -> Int {
     var commonStep = 0
-    for (visitedSegment, currentSegment) in zip(visitedSegments, path) {
-      guard visitedSegment.id == currentSegment.id, visitedSegment.first == currentSegment.first
+    for (processedRange, currentRange) in zip(processedRanges, path) {
+      guard processedRange.id == currentRange.id, processedRange.first == currentRange.first
       else { break }
-      commonStep = min(visitedSegment.last, currentSegment.last)
-      if visitedSegment.last != currentSegment.last { break }
+      commonStep = min(processedRange.last, currentRange.last)
+      if processedRange.last != currentRange.last { break }
     }
     return commonStep
   }
 
-  private mutating func discardVisitedSteps(after step: Int) {
-    visitedSegments = visitedSegments.compactMap {
+  private mutating func forgetProcessedSteps(after step: Int) {
+    processedRanges = processedRanges.compactMap {
       $0.first > step ? nil : ($0.id, $0.first, min($0.last, step))
     }
   }

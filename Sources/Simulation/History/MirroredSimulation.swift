@@ -46,7 +46,7 @@ public struct MirroredSimulation: Sendable {
     let commonStep = min(cursor.lastCommonStep(with: history), history.step)
     if commonStep < lastCommandStep || world.now > history.world.now { restart() }
     var cursor = cursor
-    cursor.follow(history, atMost: nil) { traceEvents in
+    cursor.processNewSteps(of: history, atMost: nil) { traceEvents in
       for traceEvent in traceEvents {
         guard case .command(let command) = traceEvent.kind else { continue }
         lastCommandStep = traceEvent.step
@@ -97,9 +97,9 @@ extension Configuration {
     var newSettings = Settings(of: `protocol`, like: settings)
     // Keep the cluster size between protocols that need the same number of replicas, such as VR and
     // Multi-Paxos.
-    let hasSameSizes = settings.protocol.supportedSizes == `protocol`.supportedSizes
+    let supportsSameClusterSizes = settings.protocol.supportedSizes == `protocol`.supportedSizes
     newSettings.cluster =
-      hasSameSizes
+      supportsSameClusterSizes
       ? settings.cluster
       : Cluster(replicaCount: `protocol`.replicas(tolerating: toleratedFaultCount), of: `protocol`)
         ?? newSettings.cluster

@@ -84,11 +84,11 @@ public struct StepMarks: OptionSet, Hashable, Sendable {
   /// Whether a step with these flags has the kind of event that `target` asks for.
   ///
   /// The targets `.note` and `.change` have no flags, and never match.
-  func matches(_ target: NavigationTarget) -> Bool { !isDisjoint(with: Self.matching(target)) }
+  func matches(_ target: NavigationTarget) -> Bool { !isDisjoint(with: Self.flags(for: target)) }
 
   /// Returns the flags for the kind of event that `target` asks for; empty for `.note` and
   /// `.change`.
-  static func matching(_ target: NavigationTarget) -> StepMarks {
+  static func flags(for target: NavigationTarget) -> StepMarks {
     switch target {
     case .phase: .phase
     case .event: notableEvents
@@ -151,8 +151,8 @@ extension World {
     _ replica: ReplicaID, _ phase: Phase, _ view: View, _ n: SequenceNumber, _ digest: Digest
   ) -> Bool {
     let otherReplicasMask = ~(UInt16(1) << UInt16(replica.index))
-    let agreements = invariantChecker.phaseRecords.record(of: n.number)?.agreements ?? []
-    return !agreements.contains {
+    let proposalRecords = invariantChecker.phaseRecords.record(of: n.number)?.proposals ?? []
+    return !proposalRecords.contains {
       $0.view == view && $0.digest == digest && $0.mask(phase) & otherReplicasMask != 0
     }
   }

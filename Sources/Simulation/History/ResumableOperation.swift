@@ -103,8 +103,8 @@ public struct ResumableOperation: Sendable {
   public mutating func finish(
     in history: inout History, _ onEvents: ([TraceEvent]) -> Void = { _ in }
   ) throws(CommandError) {
-    var steps = Int.max
-    while !(try proceed(in: &history, for: &steps, onEvents)) {}
+    var stepBudget = Int.max
+    while !(try proceed(in: &history, for: &stepBudget, onEvents)) {}
   }
 
   /// Continues the operation for about `steps` steps, and returns whether it has finished.
@@ -120,7 +120,7 @@ public struct ResumableOperation: Sendable {
     case .command(let command):
       if try begin(command, in: &history, onEvents) { return true }
     case .savedCommand(let command):
-      if let end = history.endOfIdleRun(command) {
+      if let end = history.endTimeIfNoEvents(command) {
         history.stoppedAt = nil
         onEvents(try history.performAndRecord(.wait(from: history.world.now, to: end)))
         return true
@@ -141,14 +141,14 @@ public struct ResumableOperation: Sendable {
       stage = .stepping(to: lastStep, monitor)
       return isDone
     case .searchingBackward(let fallbackStep):
-      guard backwardSearch.proceed(in: history, for: &steps) else { return false }
+      guard backwardSearch.continueSearch(in: history, for: &steps) else { return false }
       try history.goBack(to: backwardSearch.match, else: fallbackStep)
       return true
     case .searchingForward:
       guard var search = forwardSearch else { return true }
       // Drop the stored reference, so that mutating `search` does not copy its history.
       forwardSearch = nil
-      guard try search.proceed(for: &steps) else {
+      guard try search.advance(for: &steps) else {
         forwardSearch = search
         return false
       }
@@ -236,7 +236,7 @@ public struct ResumableOperation: Sendable {
       stage = .searchingForward
       forwardSearch = ForwardSearch(forChangeOf: watchExpression, from: history)
     case .next(let target):
-      if try history.findNext(target) { return true }
+      if try history.goToNext(target) { return true }
       stage = .searchingForward
       forwardSearch = ForwardSearch(for: target, from: history)
     default:
@@ -252,7 +252,7 @@ extension History {
   /// Returns the end time of a `run` command during which no event would occur.
   ///
   /// Returns nil for any other command, and for a run of zero duration.
-  package mutating func endOfIdleRun(_ command: Command) -> Instant? {
+  package mutating func endTimeIfNoEvents(_ command: Command) -> Instant? {
     guard case .run(let duration) = command, duration.microseconds > 0 else { return nil }
     let end = world.now + duration
     if let due = world.nextDueTime, due <= end { return nil }
@@ -285,7 +285,7 @@ extension History {
 
   /// Moves to the next recorded step that has an event of the kind `target`, and returns whether
   /// there was such a step.
-  fileprivate mutating func findNext(_ target: NavigationTarget) throws(CommandError) -> Bool {
+  fileprivate mutating func goToNext(_ target: NavigationTarget) throws(CommandError) -> Bool {
     try check(target)
     if let matchingStep = find(target, in: (step + 1)..<(end + 1), isLast: false) {
       seek(matchingStep)

@@ -62,7 +62,7 @@ extension World {
     case .phase(let n):
       if let pbftReplica = pbft(replica.id) {
         if pbftReplica.tentativeExecution?.sequence == n { return .text("tentative") }
-        if pbftReplica.rollback(of: n) != nil { return .text("rolled-back") }
+        if pbftReplica.rolledBackExecution(at: n) != nil { return .text("rolled-back") }
       }
       return .milestone(
         Milestone.all(in: settings.protocol).last { hasReached($0, n, at: replica.id) })

@@ -71,7 +71,7 @@ extension History {
       body(world)
       return
     }
-    _ = walk(from: steps.lowerBound - 1, to: steps.upperBound) { world, _ in
+    _ = replaySteps(from: steps.lowerBound - 1, to: steps.upperBound) { world, _ in
       if world.step >= steps.lowerBound { body(world) }
     }
   }

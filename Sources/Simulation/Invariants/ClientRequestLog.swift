@@ -25,7 +25,7 @@ struct ClientRequestLog: Sendable {
   private var positionIndex = PositionIndex()
   /// Whether any request was executed at two different log positions, produced two different
   /// results, or was executed although the client never sent it.
-  private(set) var hasAnomaly = false
+  private(set) var hasInconsistentExecution = false
   /// The highest request timestamp among the entries discarded so far.
   private(set) var discardedUpTo = Timestamp(0)
   /// Whether two requests count as the same if their digests are equal, even if their
@@ -76,13 +76,13 @@ struct ClientRequestLog: Sendable {
     _ request: Request, _ sequence: SequenceNumber, _ index: Int, _ result: String,
     _ replicaBit: UInt16
   ) -> Int? {
-    var unexecutedPosition: Int?
+    var pendingEntryPosition: Int?
     var wasSentByClient = false
     let matchingPosition = positionIndex.firstPosition(Self.key(request.timestamp)) { position in
       guard areSame(entries[position].request, request) else { return false }
       wasSentByClient = wasSentByClient || entries[position].wasSentByClient
-      if unexecutedPosition == nil, entries[position].sequence == .zero {
-        unexecutedPosition = position
+      if pendingEntryPosition == nil, entries[position].sequence == .zero {
+        pendingEntryPosition = position
       }
       return entries[position].sequence == sequence && entries[position].indexInBatch == index
         && entries[position].result == result
@@ -92,11 +92,11 @@ struct ClientRequestLog: Sendable {
       return matchingPosition
     }
     guard request.timestamp > discardedUpTo else { return nil }
-    if unexecutedPosition == nil {
+    if pendingEntryPosition == nil {
       append(Entry(request: request, wasSentByClient: wasSentByClient))
-      hasAnomaly = true
+      hasInconsistentExecution = true
     }
-    let entryPosition = unexecutedPosition ?? entries.count - 1
+    let entryPosition = pendingEntryPosition ?? entries.count - 1
     entries[entryPosition].sequence = sequence
     entries[entryPosition].indexInBatch = index
     entries[entryPosition].result = result
@@ -107,7 +107,7 @@ struct ClientRequestLog: Sendable {
   /// Discards the oldest entries, provided that more than 32 can be discarded at once.
   ///
   /// The discarded range ends with the last executed entry whose sequence number is at most `n`.
-  mutating func forget(upTo n: Int) {
+  mutating func discardEntries(upTo n: Int) {
     guard
       let lastDiscardedIndex = entries.lastIndex(where: {
         $0.sequence > .zero && $0.sequence.number <= n
@@ -126,7 +126,7 @@ struct ClientRequestLog: Sendable {
 extension ClientRequestLog: Equatable {
   /// Compares the contents of two logs, ignoring `comparesDigests` and the derived `positionIndex`.
   static func == (lhs: ClientRequestLog, rhs: ClientRequestLog) -> Bool {
-    lhs.entries == rhs.entries && lhs.hasAnomaly == rhs.hasAnomaly
+    lhs.entries == rhs.entries && lhs.hasInconsistentExecution == rhs.hasInconsistentExecution
       && lhs.discardedUpTo == rhs.discardedUpTo
   }
 }

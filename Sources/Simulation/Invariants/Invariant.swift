@@ -116,54 +116,54 @@ public enum Invariant: UInt8, Hashable, Sendable, CaseIterable {
     switch self {
     case .preparedUnique:
       (
-        "One prepared request", .osdi("4.2"),
+        "One prepared request", .pbftPaper("4.2"),
         "No two correct replicas prepare different requests for the same view and sequence number."
       )
     case .committedMeansPrepared:
       (
-        "Committed means prepared", .osdi("4.2"),
+        "Committed means prepared", .pbftPaper("4.2"),
         "A request that is committed-local at a correct replica is prepared at f + 1 correct replicas."
       )
     case .committedSurvives:
       (
-        "Commits survive view changes", .osdi("4.5.1"),
+        "Commits survive view changes", .pbftPaper("4.5.1"),
         "Every later NEW-VIEW re-proposes a committed request at the same sequence number, unless it starts from a valid checkpoint that covers the request."
       )
     case .agreement:
       (
-        "Agreement", .osdi("4"),
+        "Agreement", .pbftPaper("4"),
         "Correct replicas execute the same requests in the same order."
       )
     case .oneResult:
       (
-        "One result", .osdi("4"),
+        "One result", .pbftPaper("4"),
         "Every correct replica that executes a request computes the same result."
       )
     case .exactlyOnce:
-      ("Exactly once", .osdi("4.1"), "No correct replica executes a request twice.")
+      ("Exactly once", .pbftPaper("4.1"), "No correct replica executes a request twice.")
     case .onlyRequested:
       (
-        "Only client requests", .osdi("4.2"),
+        "Only client requests", .pbftPaper("4.2"),
         "Correct replicas execute only operations that a client has requested."
       )
     case .checkpointsEqual:
       (
-        "Equal checkpoints", .osdi("4.3"),
+        "Equal checkpoints", .pbftPaper("4.3"),
         "Correct replicas produce identical checkpoints at the same sequence number."
       )
     case .stableHeld:
       (
-        "Stable checkpoints are replicated", .osdi("4.3"),
+        "Stable checkpoints are replicated", .pbftPaper("4.3"),
         "If a checkpoint is stable at a correct replica, f + 1 correct replicas have taken that checkpoint with the same digest."
       )
     case .withinWindow:
       (
-        "Within the watermarks", .osdi("4.3"),
+        "Within the watermarks", .pbftPaper("4.3"),
         "No correct replica accepts or executes a sequence number outside the watermarks (h and H) that signed CHECKPOINTs justify."
       )
     case .clientAgrees:
       (
-        "Clients accept correct results", .osdi("4.1"),
+        "Clients accept correct results", .pbftPaper("4.1"),
         "A correct client accepts only results that correct replicas have computed."
       )
     case .restartConsistent:
@@ -173,22 +173,22 @@ public enum Invariant: UInt8, Hashable, Sendable, CaseIterable {
       )
     case .heldOnce:
       (
-        "One value per view or ballot", .vrr("4.1"),
+        "One value per view or ballot", .viewstampedPaper("4.1"),
         "Within one view or ballot, correct replicas never hold different values for the same sequence number."
       )
     case .decidedMeansHeld:
       (
-        "Decisions are replicated", .vrr("4.1"),
+        "Decisions are replicated", .viewstampedPaper("4.1"),
         "A correct replica executes an operation only if a majority of replicas are correct and hold that operation."
       )
     case .decidedSurvives:
       (
-        "Decisions survive leader changes", .vrr("4.2"),
+        "Decisions survive leader changes", .viewstampedPaper("4.2"),
         "A decided operation keeps its sequence number in every later view or higher ballot."
       )
     case .linearizable:
       (
-        "Linearizability", .osdi("3"),
+        "Linearizability", .pbftPaper("3"),
         "The results that correct clients accept are those of a single server that executes each operation at some instant between its request and its acceptance."
       )
     }

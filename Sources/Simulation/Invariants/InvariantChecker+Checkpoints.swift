@@ -6,7 +6,7 @@ internal import PBFT
 /// CHECKPOINTs, and the replicas that really took the checkpoint.
 extension InvariantChecker {
   /// Whether 2f + 1 different replicas have signed the checkpoint (§4.3).
-  func isProven(_ proof: StableProof) -> Bool {
+  func isSignedByQuorum(_ proof: StableProof) -> Bool {
     let members = memberHistory.members(at: proof.sequence)
     var signers = ReplicaSet()
     for checkpoint in proof.checkpoints
@@ -28,14 +28,14 @@ extension InvariantChecker {
   func latestGenuineCheckpoint(in newView: NewView, upTo maxSequence: SequenceNumber)
     -> SequenceNumber
   {
-    let records: SequenceTable<ServiceRecord> = serviceChecker.executionRecords
+    let records: SequenceTable<ExecutionRecord> = serviceChecker.executionRecords
     var latestSequence: SequenceNumber = memberHistory.members(of: newView.view).since
     for entry in newView.viewChanges.flatMap({ $0.claims?.checkpoints ?? [] })
     where entry.sequence > latestSequence && entry.sequence <= maxSequence {
-      let reports: [ServiceRecord.Report] =
+      let recordedCheckpoints: [ExecutionRecord.DigestReport] =
         records.record(of: entry.sequence.number)?.checkpoints ?? []
       if entry.sequence.number <= records.discardedUpTo
-        || reports.contains(where: { $0.digest == entry.digest })
+        || recordedCheckpoints.contains(where: { $0.digest == entry.digest })
       {
         latestSequence = entry.sequence
       }
@@ -51,13 +51,18 @@ extension InvariantChecker {
   mutating func checkStableCheckpoint(_ proof: StableProof, at replica: ReplicaID) -> [Violation] {
     guard !isFaulty(replica), let digest = proof.digest else { return [] }
     let n = proof.sequence
-    if isProven(proof) { lowWatermarks[replica.index] = max(lowWatermarks[replica.index], n) }
+    if isSignedByQuorum(proof) {
+      lowWatermarks[replica.index] = max(lowWatermarks[replica.index], n)
+    }
     guard n.number > serviceChecker.executionRecords.discardedUpTo else { return [] }
-    let matchingReport = serviceChecker.executionRecords.record(of: n.number)?.checkpoints.first {
+    let matchingCheckpoint = serviceChecker.executionRecords.record(of: n.number)?.checkpoints.first
+    {
       $0.digest == digest
     }
-    let holderMask = (matchingReport?.replicaMask ?? 0) & ~faultyMask
-    guard !memberHistory.members(at: n).includesCorrectReplica(ReplicaSet(mask: holderMask)) else {
+    let checkpointHolderMask = (matchingCheckpoint?.replicaMask ?? 0) & ~faultyMask
+    guard
+      !memberHistory.members(at: n).includesCorrectReplica(ReplicaSet(mask: checkpointHolderMask))
+    else {
       return []
     }
     var violations: [Violation] = []
@@ -65,24 +70,26 @@ extension InvariantChecker {
       Violation(
         .stableHeld, n, View(0),
         [.init(replica, digest)]
-          + replicas(holderMask).filter { $0 != replica }.map { .init($0, digest) }), &violations)
+          + replicas(checkpointHolderMask).filter { $0 != replica }.map { .init($0, digest) }),
+      &violations)
     return violations
   }
 
   /// Whether n is at most the replica's high watermark H and, if `checksLowWatermark` is true,
   /// above its low watermark h.
   @inline(__always)
-  func isInWindow(_ n: SequenceNumber, of replica: ReplicaID, discardsLog: Bool) -> Bool {
+  func isInWindow(_ n: SequenceNumber, of replica: ReplicaID, checksLowWatermark: Bool) -> Bool {
     n <= lowWatermarks[replica.index] + settings.logSize
-      && (n > lowWatermarks[replica.index] || !discardsLog)
+      && (n > lowWatermarks[replica.index] || !checksLowWatermark)
   }
 
   /// Reports a violation if a correct replica has accepted or executed sequence number `n` outside
   /// its watermarks (§4.2, §4.3).
   mutating func checkWatermarks(
-    _ n: SequenceNumber, _ view: View, _ replica: ReplicaID, discardsLog: Bool
+    _ n: SequenceNumber, _ view: View, _ replica: ReplicaID, checksLowWatermark: Bool
   ) -> [Violation] {
-    guard !isInWindow(n, of: replica, discardsLog: discardsLog), !isFaulty(replica) else {
+    guard !isInWindow(n, of: replica, checksLowWatermark: checksLowWatermark), !isFaulty(replica)
+    else {
       return []
     }
     let lowWatermark: SequenceNumber = lowWatermarks[replica.index]

@@ -46,7 +46,7 @@ extension InvariantChecker {
 
   /// Whether a quorum of correct replicas holds the value, so that every other quorum includes a
   /// holder.
-  private func isHeldByQuorum(_ agreement: VoteRecord.Agreement) -> Bool {
+  private func isHeldByQuorum(_ agreement: VoteRecord.ProposalProgress) -> Bool {
     (agreement.phaseMasks.prePrepared & ~faultyMask).nonzeroBitCount >= settings.cluster.quorum
   }
 
@@ -60,18 +60,19 @@ extension InvariantChecker {
       phase, view, digest, replicaBit)
     guard faultyMask & replicaBit == 0 else { return [] }
     var violations: [Violation] = []
-    let matchingAgreements = [agreement] + otherAgreements.filter { $0.digest == digest }
-    if !matchingAgreements.contains(where: isHeldByQuorum) {
-      let holderMask = agreement.phaseMasks.prePrepared & ~faultyMask & ~replicaBit
+    let recordsForDigest = [agreement] + otherAgreements.filter { $0.digest == digest }
+    if !recordsForDigest.contains(where: isHeldByQuorum) {
+      let loggingReplicasMask = agreement.phaseMasks.prePrepared & ~faultyMask & ~replicaBit
       report(
         Violation(
           .decidedMeansHeld, n, view,
-          [.init(replica, digest)] + replicas(holderMask).map { .init($0, digest) }), &violations)
+          [.init(replica, digest)] + replicas(loggingReplicasMask).map { .init($0, digest) }),
+        &violations)
     }
     // A higher view may have started before this decision was made. Its initial log must contain
     // the decided value too.
-    for laterView in viewStarts where laterView.view > view {
-      check(digest, at: n, replica, in: laterView, &violations)
+    for laterView in initialLogsOfViews where laterView.view > view {
+      checkDecisionSurvives(digest, at: n, replica, in: laterView, &violations)
     }
     return violations
   }
@@ -82,21 +83,22 @@ extension InvariantChecker {
     -> [Violation]
   {
     let viewStart = ViewStart(view: view, primary: primary, log: log)
-    guard !isFaulty(primary), !viewStarts.contains(viewStart) else { return [] }
-    viewStarts.append(viewStart)
+    guard !isFaulty(primary), !initialLogsOfViews.contains(viewStart) else { return [] }
+    initialLogsOfViews.append(viewStart)
     var violations: [Violation] = []
     for n in phaseRecords.sequenceNumbers(above: 0) {
-      for agreement in phaseRecords.record(of: n)?.agreements ?? [] where agreement.view < view {
+      for agreement in phaseRecords.record(of: n)?.proposals ?? [] where agreement.view < view {
         guard let witness = replicas(agreement.phaseMasks.committed & ~faultyMask).first else {
           continue
         }
-        check(agreement.digest, at: SequenceNumber(n), witness, in: viewStart, &violations)
+        checkDecisionSurvives(
+          agreement.digest, at: SequenceNumber(n), witness, in: viewStart, &violations)
       }
     }
     return violations
   }
 
-  private mutating func check(
+  private mutating func checkDecisionSurvives(
     _ digest: Digest, at n: SequenceNumber, _ witness: ReplicaID, in laterView: ViewStart,
     _ violations: inout [Violation]
   ) {
@@ -129,7 +131,7 @@ extension World {
     case .view(let view, active: true, _):
       // On entering a view, a VR replica adopts that view's log, so record every entry as logged in
       // this view.
-      guard let vrReplica = viewstamped(replica), vrReplica.view == view else { return }
+      guard let vrReplica = viewstampedReplica(replica), vrReplica.view == view else { return }
       let log: [Digest] = vrReplica.log.map(\.digest)
       for (n, digest) in zip(1..., log) {
         report(

@@ -3,7 +3,7 @@ internal import PBFT
 /// The votes, views, checkpoints and replies that a replica announced before a crash.
 ///
 /// The replica must not contradict them after restarting.
-struct PreCrashStatements: Equatable, Sendable {
+struct PreCrashMessages: Equatable, Sendable {
   /// A vote that the replica sent for one sequence number in one view.
   struct SentVote: Equatable, Sendable {
     enum Kind { case prePrepare, prepare, commit }
@@ -19,7 +19,7 @@ struct PreCrashStatements: Equatable, Sendable {
   private(set) var votes: [SentVote] = []
   /// The requests that the replica had prepared within its watermarks, as shown by its COMMITs and
   /// certificates.
-  private(set) var preparedVotes: [SentVote] = []
+  private(set) var preparedRequests: [SentVote] = []
   /// With MACs, the set Q: the requests that the replica had pre-prepared above its low watermark.
   private(set) var prePreparedEntries: [Claims.Entry] = []
   /// Whether the set Q keeps only the latest digest for each sequence number, as it does when the
@@ -28,7 +28,7 @@ struct PreCrashStatements: Equatable, Sendable {
   /// The distance between the low and high watermarks; `Int.max` if the high watermark is ignored.
   ///
   /// It is set only with MACs, and limits the sequence numbers that a VIEW-CHANGE must report.
-  private var reportableSequenceCount: Int = 0
+  private var watermarkWindowSize: Int = 0
   /// The last NEW-VIEW that the replica sent.
   private(set) var newView: NewView?
   /// The replica's own CHECKPOINTs, from the last stable one onwards.
@@ -40,10 +40,10 @@ struct PreCrashStatements: Equatable, Sendable {
   /// started.
   ///
   /// Records from earlier crashes are kept as long as a new message could still contradict them.
-  mutating func add(_ replica: Replica) {
+  mutating func recordMessages(sentBy replica: Replica) {
     view = max(view, replica.view)
     votes.removeAll { $0.view < view || $0.sequence <= replica.lowWatermark }
-    preparedVotes.removeAll { $0.sequence <= replica.lowWatermark }
+    preparedRequests.removeAll { $0.sequence <= replica.lowWatermark }
     if let sentNewView = replica.newView, sentNewView.replica == replica.id {
       newView = sentNewView
     }
@@ -65,16 +65,16 @@ struct PreCrashStatements: Equatable, Sendable {
       prePreparedEntries.removeAll { $0.sequence <= replica.lowWatermark }
       prePreparedEntries += replica.claims.prePrepared.filter { !prePreparedEntries.contains($0) }
       keepsLastDigestOnly = rulesOff.contains(.prePreparedSet)
-      reportableSequenceCount =
+      watermarkWindowSize =
         replica.settings.ignoresHighWatermark ? .max : replica.settings.logSize
     }
     for slot in replica.log.slots {
       let ownVotes = Self.votes(of: replica.id, in: slot)
       if !rulesOff.contains(.onePrePrepare) { votes += ownVotes }
       if rulesOff.contains(.proofsInViewChange) { continue }
-      preparedVotes += ownVotes.filter { $0.kind == .commit }
+      preparedRequests += ownVotes.filter { $0.kind == .commit }
       if let proof = slot.certificate {
-        preparedVotes.append(SentVote(kind: .commit, proof.view, proof.sequence, proof.digest))
+        preparedRequests.append(SentVote(kind: .commit, proof.view, proof.sequence, proof.digest))
       }
     }
   }
@@ -177,7 +177,7 @@ struct PreCrashStatements: Equatable, Sendable {
     let reportedEntries: [Claims.Entry] =
       viewChange.claims?.prepared
       ?? viewChange.prepared.map { Claims.Entry($0.sequence, $0.digest, in: $0.view) }
-    for vote in preparedVotes
+    for vote in preparedRequests
     where vote.sequence > viewChange.lowWatermark && vote.view < viewChange.view
       && vote.view.epoch == viewChange.view.epoch
     {
@@ -191,7 +191,7 @@ struct PreCrashStatements: Equatable, Sendable {
 
   /// Returns a violation if Q omits a digest that the replica had pre-prepared (TOCS 2002, §4.5).
   private func omissionFromQ(in viewChange: ViewChange) -> Violation? {
-    guard let claims = viewChange.claims else { return nil }
+    guard let reportedSets = viewChange.claims else { return nil }
     for earlierEntry in prePreparedEntries
     where earlierEntry.sequence > viewChange.lowWatermark && earlierEntry.view < viewChange.view
       && earlierEntry.view.epoch == viewChange.view.epoch
@@ -199,10 +199,10 @@ struct PreCrashStatements: Equatable, Sendable {
       // A VIEW-CHANGE need not report entries above its high watermark H. Such entries can exist
       // because the disk stores NEW-VIEW proposals even above H. They also arise when a VIEW-CHANGE
       // is resent with its old watermarks.
-      guard earlierEntry.sequence <= viewChange.lowWatermark + reportableSequenceCount else {
+      guard earlierEntry.sequence <= viewChange.lowWatermark + watermarkWindowSize else {
         continue
       }
-      let currentEntries: [Claims.Entry] = claims.prePrepared.filter {
+      let currentEntries: [Claims.Entry] = reportedSets.prePrepared.filter {
         $0.sequence == earlierEntry.sequence
       }
       guard currentEntries.isEmpty || !keepsLastDigestOnly,
@@ -234,7 +234,7 @@ struct PreCrashStatements: Equatable, Sendable {
   }
 }
 
-extension PreCrashStatements.SentVote {
+extension PreCrashMessages.SentVote {
   init(kind: Kind, _ view: View, _ sequence: SequenceNumber, _ digest: Digest) {
     self.init(kind: kind, view: view, sequence: sequence, digest: digest)
   }
@@ -243,11 +243,11 @@ extension PreCrashStatements.SentVote {
 extension InvariantChecker {
   /// Records what a crashed replica has asserted in its messages, so that its messages after the
   /// restart can be checked for contradictions.
-  mutating func recordStatements(of replica: Replica) {
-    if preCrashStatements.isEmpty {
-      preCrashStatements = Array(repeating: nil, count: settings.machineCount)
+  mutating func recordPreCrashMessages(of replica: Replica) {
+    if preCrashMessages.isEmpty {
+      preCrashMessages = Array(repeating: nil, count: settings.machineCount)
     }
-    preCrashStatements[replica.id.index, default: PreCrashStatements()].add(replica)
+    preCrashMessages[replica.id.index, default: PreCrashMessages()].recordMessages(sentBy: replica)
   }
 
   /// Whether `owner` is a replica that has restarted and whose earlier messages were recorded.
@@ -255,8 +255,8 @@ extension InvariantChecker {
   /// The check is cheap as long as no replica has restarted.
   @inline(__always)
   func hasRestarted(_ owner: Principal) -> Bool {
-    guard !preCrashStatements.isEmpty, case .replica(let replica) = owner else { return false }
-    return preCrashStatements[replica.index] != nil
+    guard !preCrashMessages.isEmpty, case .replica(let replica) = owner else { return false }
+    return preCrashMessages[replica.index] != nil
   }
 
   /// Checks that a message from a restarted replica does not contradict those that it sent before
@@ -265,7 +265,7 @@ extension InvariantChecker {
   /// Faulty replicas are not checked.
   mutating func checkAfterRestart(_ message: Message, by owner: Principal) -> [Violation] {
     guard case .replica(let replica) = owner, !isFaulty(replica),
-      let violation = preCrashStatements[replica.index]?.violation(by: message, of: replica)
+      let violation = preCrashMessages[replica.index]?.violation(by: message, of: replica)
     else { return [] }
     var violations: [Violation] = []
     report(violation, &violations)
@@ -273,8 +273,8 @@ extension InvariantChecker {
   }
 }
 
-extension Array where Element == PreCrashStatements? {
-  fileprivate subscript(index: Int, default value: PreCrashStatements) -> PreCrashStatements {
+extension Array where Element == PreCrashMessages? {
+  fileprivate subscript(index: Int, default value: PreCrashMessages) -> PreCrashMessages {
     get { self[index] ?? value }
     set { self[index] = newValue }
   }

@@ -6,7 +6,7 @@ internal import PBFT
 /// incrementally, as the trace events occur, and consider correct replicas only.
 struct InvariantChecker: Equatable, Sendable {
   let settings: Settings
-  private(set) var memberHistory: MemberHistory
+  private(set) var memberHistory: MembershipHistory
   /// The checker for the invariants that apply to every protocol.
   var serviceChecker: ServiceInvariantChecker
   /// The checker for ``Invariant/linearizable``.
@@ -24,11 +24,11 @@ struct InvariantChecker: Equatable, Sendable {
   /// The contents of each distinct NEW-VIEW that a correct replica has accepted, oldest first.
   private var acceptedNewViews: [NewViewContents] = []
   /// The log with which each view started, in Viewstamped Replication.
-  var viewStarts: [ViewStart] = []
+  var initialLogsOfViews: [ViewStart] = []
   /// The votes, views, checkpoints and replies that each restarted replica sent before it crashed.
   ///
   /// The array is indexed by replica, and is empty until a replica restarts.
-  var preCrashStatements: [PreCrashStatements?] = []
+  var preCrashMessages: [PreCrashMessages?] = []
 
   /// The parts of a NEW-VIEW that the checker needs: its view, starting checkpoint and
   /// PRE-PREPAREs.
@@ -49,7 +49,7 @@ struct InvariantChecker: Equatable, Sendable {
 
   init(settings: Settings, clients: Int, discardsOldRecords: Bool) {
     self.settings = settings
-    memberHistory = MemberHistory(settings)
+    memberHistory = MembershipHistory(settings)
     lowWatermarks = Array(repeating: .zero, count: settings.machineCount)
     serviceChecker = ServiceInvariantChecker(
       settings: settings, clients: clients, discardsOldRecords: discardsOldRecords)
@@ -65,8 +65,8 @@ struct InvariantChecker: Equatable, Sendable {
 
   func isFaulty(_ replica: ReplicaID) -> Bool { serviceChecker.isFaulty(replica) }
 
-  mutating func forget(upTo n: Int) {
-    phaseRecords.forget(upTo: n)
+  mutating func discardRecords(upTo n: Int) {
+    phaseRecords.allowDiscarding(upTo: n)
     serviceChecker.discardRecords(upTo: n)
   }
 
@@ -90,18 +90,20 @@ struct InvariantChecker: Equatable, Sendable {
       // No two correct replicas may prepare different requests for one view and sequence number
       // (invariant I1).
       for otherAgreement in otherAgreements where otherAgreement.view == view {
-        if let witness = replicas(otherAgreement.phaseMasks.prepared & ~faultyMask).first {
+        if let conflictingReplica = replicas(otherAgreement.phaseMasks.prepared & ~faultyMask).first
+        {
           report(
             Violation(
               .preparedUnique, n, view,
-              [.init(replica, digest), .init(witness, otherAgreement.digest)]), &violations)
+              [.init(replica, digest), .init(conflictingReplica, otherAgreement.digest)]),
+            &violations)
         }
       }
       // A request may commit after later views have started. Their NEW-VIEWs must contain it,
       // unless their checkpoints cover it (invariant I3).
       if isCommitted(agreement, at: n) {
         for laterView in acceptedNewViews where laterView.view > view {
-          check(agreement, at: n, in: laterView, &violations)
+          checkReproposal(agreement, at: n, in: laterView, &violations)
         }
       }
     } else {
@@ -126,9 +128,9 @@ struct InvariantChecker: Equatable, Sendable {
   ///
   /// With n = 3f + 1 this takes f + 1 correct replicas.
   @inline(__always)
-  private func isPreparedInEveryQuorum(_ agreement: VoteRecord.Agreement) -> Bool {
+  private func isPreparedInEveryQuorum(_ agreement: VoteRecord.ProposalProgress) -> Bool {
     memberHistory.members(of: agreement.view)
-      .meetsEveryQuorum(ReplicaSet(mask: agreement.phaseMasks.prepared & ~faultyMask))
+      .intersectsEveryQuorum(ReplicaSet(mask: agreement.phaseMasks.prepared & ~faultyMask))
   }
 
   /// Whether the paper's committed(m, v, n) holds: enough correct replicas have prepared the
@@ -137,7 +139,7 @@ struct InvariantChecker: Equatable, Sendable {
   /// With 3f + 1 replicas, f + 1 are enough; a larger cluster may need more. The result is false if
   /// a reconfiguration separates view v from sequence number n.
   @inline(__always)
-  private func isCommitted(_ agreement: VoteRecord.Agreement, at n: SequenceNumber) -> Bool {
+  private func isCommitted(_ agreement: VoteRecord.ProposalProgress, at n: SequenceNumber) -> Bool {
     isPreparedInEveryQuorum(agreement) && memberHistory.members(at: n).epoch == agreement.view.epoch
   }
 
@@ -165,7 +167,7 @@ struct InvariantChecker: Equatable, Sendable {
     let minS: SequenceNumber =
       settings.usesMACs
       ? latestGenuineCheckpoint(in: newView, upTo: chosenCheckpoint)
-      : newView.viewChanges.map(\.stable).filter(isProven).map(\.sequence).max() ?? .zero
+      : newView.viewChanges.map(\.stable).filter(isSignedByQuorum).map(\.sequence).max() ?? .zero
     let contents = NewViewContents(view: newView.view, minS: minS, proposals: newView.prePrepares)
     if acceptedNewViews.contains(contents) { return [] }
     acceptedNewViews.append(contents)
@@ -173,28 +175,28 @@ struct InvariantChecker: Equatable, Sendable {
     // committed in an earlier view (invariant I3).
     var violations: [Violation] = []
     for n in phaseRecords.sequenceNumbers(above: minS.number) {
-      for agreement in phaseRecords.record(of: n)?.agreements ?? []
+      for agreement in phaseRecords.record(of: n)?.proposals ?? []
       where agreement.view < contents.view && isCommitted(agreement, at: SequenceNumber(n)) {
-        check(agreement, at: SequenceNumber(n), in: contents, &violations)
+        checkReproposal(agreement, at: SequenceNumber(n), in: contents, &violations)
       }
     }
     return violations
   }
 
-  private mutating func check(
-    _ agreement: VoteRecord.Agreement, at n: SequenceNumber, in laterView: NewViewContents,
+  private mutating func checkReproposal(
+    _ agreement: VoteRecord.ProposalProgress, at n: SequenceNumber, in laterView: NewViewContents,
     _ violations: inout [Violation]
   ) {
     guard n > laterView.minS else { return }
     let reproposedDigest = laterView.digest(at: n)
     guard reproposedDigest != agreement.digest,
-      let witness = replicas(agreement.phaseMasks.prepared & ~faultyMask).first
+      let preparedReplica = replicas(agreement.phaseMasks.prepared & ~faultyMask).first
     else { return }
     report(
       Violation(
         .committedSurvives, n, laterView.view,
         [
-          .init(witness, agreement.digest),
+          .init(preparedReplica, agreement.digest),
           .init(
             memberHistory.members(of: laterView.view).primary(of: laterView.view), reproposedDigest),
         ]),

@@ -3,11 +3,11 @@ internal import PBFT
 /// Checks that the results accepted by correct clients are linearizable (§3).
 ///
 /// The checker sees only what clients send and accept, not the replicas' state. A key-value store
-/// is linearizable if the operations on each key are, so each key has its own ``KeyHistory``.
+/// is linearizable if the operations on each key are, so each key has its own ``KeyLinearizabilityChecker``.
 struct LinearizabilityChecker: Equatable, Sendable {
   /// The history of operations on each key of the store, in the order in which the keys were first
   /// used.
-  private var histories: ChunkedList<KeyHistory> = ChunkedList()
+  private var histories: ChunkedList<KeyLinearizabilityChecker> = ChunkedList()
   private var historyIndexByKey: [String: Int] = [:]
   /// The index in `histories` for each request whose result a client is awaiting.
   private var historyIndexByPendingRequest: [RequestName: Int] = [:]
@@ -18,11 +18,11 @@ struct LinearizabilityChecker: Equatable, Sendable {
   /// such clock.
   ///
   /// Operations on this key are not checked.
-  private let clockKey: String?
+  private let agreedTimeKey: String?
 
-  init(_ settings: Settings) { clockKey = settings.clockBound == nil ? nil : Replica.timeKey }
+  init(_ settings: Settings) { agreedTimeKey = settings.clockBound == nil ? nil : Replica.timeKey }
 
-  var backlog: LinearizabilityBacklog {
+  var uncheckedResults: LinearizabilityBacklog {
     LinearizabilityBacklog(
       abandonedKeys: histories.filter { $0.status == .abandoned }.map(\.key),
       uncheckedResultCount: histories.reduce(0) { $0 + $1.uncheckedResultCount })
@@ -51,7 +51,7 @@ struct LinearizabilityChecker: Equatable, Sendable {
     else {
       return
     }
-    histories[index].recordUnobservedInvocation(request.operation, as: RequestName(request))
+    histories[index].recordInvocationWithoutResult(request.operation, as: RequestName(request))
   }
 
   /// Records the result that a client accepted, and returns any violation.
@@ -59,12 +59,13 @@ struct LinearizabilityChecker: Equatable, Sendable {
   /// The `result` argument is nil if the client has become faulty.
   mutating func recordResult(_ result: String?, for name: RequestName) -> Violation? {
     guard let index = historyIndexByPendingRequest.removeValue(forKey: name),
-      let call = histories[index].recordResult(result, for: name)
+      let unexplainedCall = histories[index].recordResult(result, for: name)
     else { return nil }
     return Violation(
       unexplained: Violation.Call(
-        request: call.name, operation: call.operation, result: call.result ?? ""),
-      after: call.predecessor)
+        request: unexplainedCall.name, operation: unexplainedCall.operation,
+        result: unexplainedCall.result ?? ""),
+      after: unexplainedCall.predecessor)
   }
 
   /// Returns the index of the history for the operation's key, creating the history if needed.
@@ -74,10 +75,10 @@ struct LinearizabilityChecker: Equatable, Sendable {
   private mutating func indexOfHistory(of operation: Operation) -> Int? {
     if case .members = operation { return nil }
     let key: String = operation.key
-    guard key != clockKey else { return nil }
+    guard key != agreedTimeKey else { return nil }
     if let index = historyIndexByKey[key] { return index }
     historyIndexByKey[key] = histories.count
-    histories.append(KeyHistory(key: key))
+    histories.append(KeyLinearizabilityChecker(key: key))
     return histories.count - 1
   }
 }
@@ -93,6 +94,7 @@ public struct LinearizabilityBacklog: Hashable, Sendable {
 extension World {
   /// The results that ``Invariant/linearizable`` leaves unchecked; nil if the invariant does not apply.
   public var linearizabilityBacklog: LinearizabilityBacklog? {
-    invariants.contains(.linearizable) ? invariantChecker.linearizabilityChecker?.backlog : nil
+    invariants.contains(.linearizable)
+      ? invariantChecker.linearizabilityChecker?.uncheckedResults : nil
   }
 }

@@ -128,7 +128,7 @@ struct SequenceTable<Record: SequenceRecord>: Sendable {
   /// Allows the table to discard the records up to sequence number `n`.
   ///
   /// Every correct replica's low watermark must have reached `n`.
-  mutating func forget(upTo n: Int) {
+  mutating func allowDiscarding(upTo n: Int) {
     guard isDiscardingOldRecords, n - discardedUpTo >= 64 else { return }
     outliers.removeAll { $0.n <= n }
     while discardedUpTo < min(n, highestSequence) {

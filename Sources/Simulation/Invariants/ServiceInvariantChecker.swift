@@ -6,9 +6,9 @@ internal import PBFT
 /// It considers correct replicas only; see ``FaultIntervals``.
 struct ServiceInvariantChecker: Equatable, Sendable {
   /// The number of replicas, including spare ones that are not members of the cluster.
-  private let machineCount: Int
+  private let totalReplicaCount: Int
   /// The executed batches and checkpoint digests, by sequence number.
-  private(set) var executionRecords: SequenceTable<ServiceRecord>
+  private(set) var executionRecords: SequenceTable<ExecutionRecord>
   /// The requests of each client and their executions, by client index.
   var requestLogs: [ClientRequestLog]
   /// A bit mask of the clients that have ever been faulty.
@@ -26,7 +26,7 @@ struct ServiceInvariantChecker: Equatable, Sendable {
   let needsSignatures: Bool
 
   init(settings: Settings, clients: Int, discardsOldRecords: Bool) {
-    machineCount = settings.machineCount
+    totalReplicaCount = settings.machineCount
     needsSignatures = settings.protocol.signsMessages && !settings.requestsUseMACs
     requestLogs = Array(
       repeating: ClientRequestLog(comparesDigests: settings.requestsUseMACs), count: clients)
@@ -34,7 +34,7 @@ struct ServiceInvariantChecker: Equatable, Sendable {
       uncommittedResults = UncommittedResults(clients: clients)
     }
     executionRecords = SequenceTable(discardsOldRecords: discardsOldRecords)
-    faultIntervals = FaultIntervals(replicas: machineCount)
+    faultIntervals = FaultIntervals(replicas: totalReplicaCount)
   }
 
   /// A bit mask of the replicas that have ever been Byzantine.
@@ -53,12 +53,12 @@ struct ServiceInvariantChecker: Equatable, Sendable {
 
   /// A bit mask of the replicas that have lost their stable storage, and so may contradict their
   /// earlier messages.
-  private(set) var amnesiaMask: UInt16 = 0
+  private(set) var lostStorageMask: UInt16 = 0
 
   /// Marks a replica as Byzantine, because it misbehaves or has lost its stable storage and may
   /// contradict itself.
   mutating func markFaulty(_ replica: ReplicaID, at now: Instant, hasAmnesia: Bool = false) {
-    if hasAmnesia { amnesiaMask |= 1 << UInt16(replica.index) }
+    if hasAmnesia { lostStorageMask |= 1 << UInt16(replica.index) }
     faultIntervals.markByzantine(replica, at: now)
   }
 
@@ -72,11 +72,11 @@ struct ServiceInvariantChecker: Equatable, Sendable {
 
   /// Allows the checker to discard its records up to sequence number n.
   mutating func discardRecords(upTo n: Int) {
-    let previouslyDiscarded = executionRecords.discardedUpTo
-    executionRecords.forget(upTo: n)
-    guard executionRecords.discardedUpTo > previouslyDiscarded else { return }
+    let previousCutoff = executionRecords.discardedUpTo
+    executionRecords.allowDiscarding(upTo: n)
+    guard executionRecords.discardedUpTo > previousCutoff else { return }
     for index in requestLogs.indices {
-      requestLogs[index].forget(upTo: executionRecords.discardedUpTo)
+      requestLogs[index].discardEntries(upTo: executionRecords.discardedUpTo)
     }
   }
 
@@ -99,7 +99,7 @@ struct ServiceInvariantChecker: Equatable, Sendable {
           &newViolations)
       }
     }
-    checkAcceptedResults(&newViolations)
+    reportReplacedResults(&newViolations)
     return newViolations
   }
 
@@ -148,7 +148,7 @@ struct ServiceInvariantChecker: Equatable, Sendable {
   ///
   /// A violation that already concerns a specific view is returned unchanged.
   mutating func assignView(to violation: Violation, detectedIn view: View) -> Violation {
-    guard violation.isLabelledWithDetectionView, let index = violations.lastIndex(of: violation)
+    guard violation.isViewIndependent, let index = violations.lastIndex(of: violation)
     else {
       return violation
     }
@@ -157,7 +157,7 @@ struct ServiceInvariantChecker: Equatable, Sendable {
   }
 
   func replicas(_ mask: UInt16) -> [ReplicaID] {
-    (0..<machineCount).filter { mask & (1 << UInt16($0)) != 0 }.map { ReplicaID($0) }
+    (0..<totalReplicaCount).filter { mask & (1 << UInt16($0)) != 0 }.map { ReplicaID($0) }
   }
 }
 
@@ -203,7 +203,7 @@ extension ServiceInvariantChecker {
     {
       report(forgedRequestViolation(n, request, replica, result), &newViolations)
     }
-    guard requestLogs[clientIndex].hasAnomaly else { return newViolations }
+    guard requestLogs[clientIndex].hasInconsistentExecution else { return newViolations }
     for otherPosition in requestLogs[clientIndex].positions(of: request.timestamp)
     where otherPosition != position {
       compareExecutions(clientIndex, position, otherPosition, replica, &newViolations)
@@ -254,12 +254,12 @@ extension ServiceInvariantChecker {
     // Replicas are deterministic and start in the same state, so the same order must give the same
     // results (§4).
     if earlierEntry.result != currentEntry.result,
-      let earlierReplica = replicas(earlierEntry.replicaMask & ~faultyMask).first
+      let disagreeingReplica = replicas(earlierEntry.replicaMask & ~faultyMask).first
     {
       report(
         Violation(
           .oneResult, currentEntry.sequence, View(0),
-          [witness(earlierReplica, earlierEntry), witness(replica, currentEntry)],
+          [witness(disagreeingReplica, earlierEntry), witness(replica, currentEntry)],
           request: RequestName(currentEntry.request)), &newViolations)
     }
   }
@@ -295,7 +295,7 @@ extension ServiceInvariantChecker {
     }
     if let entry {
       guard
-        let witnesses = contradictingWitnesses(of: result, entry, committed: conflictingWitnesses)
+        let witnesses = contradictingExecutions(of: result, entry, committed: conflictingWitnesses)
       else {
         return []
       }

@@ -71,7 +71,7 @@ extension ServiceInvariantChecker {
   /// Checks an accepted result that no correct replica has committed.
   ///
   /// Returns the executions that contradict it, or nil if it is correct so far.
-  mutating func contradictingWitnesses(
+  mutating func contradictingExecutions(
     of result: String, _ entry: UncommittedResults.Entry, committed: [Violation.Witness]
   ) -> [Violation.Witness]? {
     let reads: [Violation.Witness] = entry.reads.filter { !isFaulty($0.replica) }
@@ -80,7 +80,7 @@ extension ServiceInvariantChecker {
     let executions: [Violation.Witness] = entry.executions.filter { !isFaulty($0.replica) }
     let matchingExecutions: [Violation.Witness] = executions.filter { $0.result == result }
     guard !matchingExecutions.isEmpty else { return Array((executions + reads).prefix(1)) }
-    guard !areSuperseded(matchingExecutions) else { return matchingExecutions }
+    guard !areReplacedByCommits(matchingExecutions) else { return matchingExecutions }
     uncommittedResults?.acceptedEntries.append(
       UncommittedResults.Entry(name: entry.name, executions: matchingExecutions))
     return nil
@@ -101,8 +101,9 @@ extension ServiceInvariantChecker {
 
   /// Reports a violation if a correct client accepted a tentative result, and other batches then
   /// committed in place of its request.
-  mutating func checkAcceptedResults(_ newViolations: inout [Violation]) {
-    for entry in uncommittedResults?.acceptedEntries ?? [] where areSuperseded(entry.executions) {
+  mutating func reportReplacedResults(_ newViolations: inout [Violation]) {
+    for entry in uncommittedResults?.acceptedEntries ?? []
+    where areReplacedByCommits(entry.executions) {
       uncommittedResults?.acceptedEntries.removeAll { $0.name == entry.name }
       reportWrongAcceptedResult(entry, against: entry.executions, &newViolations)
     }
@@ -113,7 +114,7 @@ extension ServiceInvariantChecker {
   /// An execution counts as replaced once a correct replica has executed a committed batch at its
   /// sequence number, or the checker has discarded that sequence number's record. The batch's
   /// contents are not checked, so call this only for an uncommitted request.
-  private func areSuperseded(_ executions: [Violation.Witness]) -> Bool {
+  private func areReplacedByCommits(_ executions: [Violation.Witness]) -> Bool {
     executions.compactMap(\.sequence).allSatisfy { n in
       n.number <= executionRecords.discardedUpTo
         || executionRecords.record(of: n.number)?.executions.contains {

@@ -34,7 +34,7 @@ public struct Violation: Hashable, Sendable {
   /// Whether this violation is not tied to a view, as with executions, results and checkpoints.
   ///
   /// If so, `view` only records the view in which the violation was detected.
-  var isLabelledWithDetectionView: Bool {
+  var isViewIndependent: Bool {
     switch invariant {
     case .agreement, .oneResult, .exactlyOnce, .onlyRequested, .checkpointsEqual, .stableHeld,
       .clientAgrees, .linearizable:

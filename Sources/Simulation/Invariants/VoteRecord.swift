@@ -4,7 +4,7 @@ internal import PBFT
 /// number.
 struct VoteRecord: SequenceRecord {
   /// The progress of all replicas on one proposal, which is identified by its view and digest.
-  struct Agreement: Equatable, Sendable {
+  struct ProposalProgress: Equatable, Sendable {
     let view: View
     let digest: Digest
     /// For each phase, a bit mask of the replicas that have reached it.
@@ -25,9 +25,9 @@ struct VoteRecord: SequenceRecord {
     }
   }
 
-  var agreements: [Agreement] = []
+  var proposals: [ProposalProgress] = []
 
-  mutating func clear() { agreements.removeAll(keepingCapacity: true) }
+  mutating func clear() { proposals.removeAll(keepingCapacity: true) }
 
   /// Records that the replicas in `replicaMask` reached a phase for the proposal with this view and
   /// digest.
@@ -37,32 +37,32 @@ struct VoteRecord: SequenceRecord {
   @inline(__always)
   mutating func recordPhase(
     _ phase: Phase, _ view: View, _ digest: Digest, _ replicaMask: UInt16
-  ) -> (updated: Agreement, others: [Agreement]) {
-    let index = indexOfAgreement(view, digest)
+  ) -> (updated: ProposalProgress, others: [ProposalProgress]) {
+    let index = indexOfProposal(view, digest)
     switch phase {
     case .empty: break
-    case .prePrepared: agreements[index].phaseMasks.prePrepared |= replicaMask
-    case .prepared: agreements[index].phaseMasks.prepared |= replicaMask
-    case .committed, .chosen: agreements[index].phaseMasks.committed |= replicaMask
-    case .logged, .accepted: agreements[index].phaseMasks.prePrepared |= replicaMask
+    case .prePrepared: proposals[index].phaseMasks.prePrepared |= replicaMask
+    case .prepared: proposals[index].phaseMasks.prepared |= replicaMask
+    case .committed, .chosen: proposals[index].phaseMasks.committed |= replicaMask
+    case .logged, .accepted: proposals[index].phaseMasks.prePrepared |= replicaMask
     }
-    var otherAgreements: [Agreement] = []
-    if agreements.count > 1 {
-      otherAgreements = agreements
-      otherAgreements.remove(at: index)
+    var otherProposals: [ProposalProgress] = []
+    if proposals.count > 1 {
+      otherProposals = proposals
+      otherProposals.remove(at: index)
     }
-    return (agreements[index], otherAgreements)
+    return (proposals[index], otherProposals)
   }
 
   /// Returns the index of the entry in `proposals` for this view and digest, adding an entry if
   /// needed.
   @inline(__always)
-  private mutating func indexOfAgreement(_ view: View, _ digest: Digest) -> Int {
-    for index in agreements.indices
-    where agreements[index].view == view && agreements[index].digest == digest {
+  private mutating func indexOfProposal(_ view: View, _ digest: Digest) -> Int {
+    for index in proposals.indices
+    where proposals[index].view == view && proposals[index].digest == digest {
       return index
     }
-    agreements.append(Agreement(view: view, digest: digest))
-    return agreements.count - 1
+    proposals.append(ProposalProgress(view: view, digest: digest))
+    return proposals.count - 1
   }
 }

@@ -8,11 +8,11 @@ extension World {
   mutating func handleObservation(
     _ observation: PBFT.Observation, of owner: Principal, _ traceEvents: inout [TraceEvent]
   ) {
-    recordForConditions(observation, of: owner)
+    updateRunRecord(observation, of: owner)
     emit(.observed(owner, observation), &traceEvents)
     // The second copy of a replica (its twin) shares the original's ID, so its events are not
     // passed to the invariant checker.
-    guard records.contains(.invariants), !actsAsTwin else { return }
+    guard recordingOptions.contains(.invariants), !isApplyingTwinEffects else { return }
     switch owner {
     case .replica(let replica):
       checkServiceInvariants(observation, of: replica, &traceEvents)
@@ -28,22 +28,29 @@ extension World {
   /// Stores facts from an observation, so that the `run until` and `expect` commands can test them
   /// later.
   @inline(__always)
-  private mutating func recordForConditions(_ observation: PBFT.Observation, of owner: Principal) {
+  private mutating func updateRunRecord(_ observation: PBFT.Observation, of owner: Principal) {
     switch observation {
     // The `where` clause applies only to the `.held` pattern.
     case .judgedLater(_, let ruleResult),
       .held(let ruleResult) where ruleResult.rule.isReconfigurationRule:
-      guard case .replica(let replica) = owner, ruleResult.verdict == .refused, !actsAsTwin else {
+      guard case .replica(let replica) = owner, ruleResult.verdict == .refused,
+        !isApplyingTwinEffects
+      else {
         return
       }
-      runRecord.refusedRules[replica.index].insert(ruleResult.rule)
+      runRecord.rulesCausingRejection[replica.index].insert(ruleResult.rule)
     case .executedTentatively(let execution):
-      recordTentative(execution, isRollback: false, at: owner)
-    case .rolledBack(let execution): recordTentative(execution, isRollback: true, at: owner)
+      recordTentativeExecution(execution, isRollback: false, at: owner)
+    case .rolledBack(let execution):
+      recordTentativeExecution(execution, isRollback: true, at: owner)
     case .requested(let request):
-      if records.contains(.memory) { runRecord.requests[request.client.index].append(request) }
+      if recordingOptions.contains(.fullHistory) {
+        runRecord.requests[request.client.index].append(request)
+      }
     case .accepted(let timestamp, let result, _):
-      guard case .client(let client) = owner, records.contains(.memory) else { return }
+      guard case .client(let client) = owner, recordingOptions.contains(.fullHistory) else {
+        return
+      }
       // With several requests outstanding, results may arrive out of timestamp order.
       while runRecord.acceptedResults[client.index].count < timestamp.number {
         runRecord.acceptedResults[client.index].append(nil)
@@ -102,7 +109,7 @@ extension World {
   /// Records the request that a faulty client really sends, which may differ from what a correct
   /// client would send.
   mutating func recordForLinearizability(ofFaultyClient message: Message) {
-    guard records.contains(.invariants) else { return }
+    guard recordingOptions.contains(.invariants) else { return }
     switch message {
     case .request(let request):
       invariantChecker.linearizabilityChecker?.recordFaultyRequest(request)
@@ -147,10 +154,10 @@ extension World {
         invariantChecker.recordPhase(phase, view, n, digest, replica), at: .replica(replica),
         &traceEvents)
     case .executedBatch(let n, _)
-    where !invariantChecker.isInWindow(n, of: replica, discardsLog: false):
+    where !invariantChecker.isInWindow(n, of: replica, checksLowWatermark: false):
       reportViolations(
         invariantChecker.checkWatermarks(
-          n, replicas[replica.index].view, replica, discardsLog: false),
+          n, replicas[replica.index].view, replica, checksLowWatermark: false),
         at: .replica(replica), &traceEvents)
     case .executedTentatively(let execution):
       invariantChecker.serviceChecker.recordTentativeExecution(execution, by: replica)
@@ -161,10 +168,10 @@ extension World {
         invariantChecker.checkStableCheckpoint(proof, at: replica), at: .replica(replica),
         &traceEvents)
       discardOldRecords()
-    case .view(_, _, let viewEntry?):
+    case .view(_, _, let newViewDetails?):
       reportViolations(
         invariantChecker.recordNewView(
-          viewEntry.newView, replica, chosenCheckpoint: viewEntry.selection.minS),
+          newViewDetails.newView, replica, chosenCheckpoint: newViewDetails.selection.minS),
         at: .replica(replica), &traceEvents)
     default: break
     }
@@ -186,7 +193,7 @@ extension World {
     case .prePrepare(let prePrepare, _): (n, view) = (prePrepare.sequence, prePrepare.view)
     default: return
     }
-    if invariantChecker.isInWindow(n, of: replica, discardsLog: true) { return }
+    if invariantChecker.isInWindow(n, of: replica, checksLowWatermark: true) { return }
     // A message buffered for a later view is checked when that view starts.
     guard ruleResult.verdict == .accepted || ruleResult.verdict == .kept,
       ruleResult.rule != .higherViewKept
@@ -194,7 +201,7 @@ extension World {
     // With garbage collection disabled, a replica may still accept messages below h.
     reportViolations(
       invariantChecker.checkWatermarks(
-        n, view, replica, discardsLog: !rulesOff.contains(.garbageCollection)),
+        n, view, replica, checksLowWatermark: !rulesOff.contains(.garbageCollection)),
       at: .replica(replica), &traceEvents)
   }
 
@@ -221,11 +228,11 @@ extension World {
   ///
   /// Nothing is discarded if the simulation keeps its full history.
   private mutating func discardOldRecords() {
-    guard !records.contains(.memory) else { return }
+    guard !recordingOptions.contains(.fullHistory) else { return }
     var minLowWatermark = Int.max
     for replica in replicas where !isFaulty(replica.id) {
       minLowWatermark = min(minLowWatermark, replica.lowWatermark.number)
     }
-    if minLowWatermark < .max { invariantChecker.forget(upTo: minLowWatermark) }
+    if minLowWatermark < .max { invariantChecker.discardRecords(upTo: minLowWatermark) }
   }
 }

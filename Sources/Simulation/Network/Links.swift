@@ -92,7 +92,7 @@ package struct Links: Hashable, Sendable {
   /// For each link, the combined effect of the faults that apply to all messages.
   private(set) var states: [LinkState]
   /// Whether any fault applies only to certain messages.
-  private var hasFilteredFaults = false
+  private var hasMessageSpecificFaults = false
 
   init(replicaCount: Int, clientCount: Int, hasAdministrator: Bool = false) {
     self.replicaCount = replicaCount
@@ -164,7 +164,7 @@ package struct Links: Hashable, Sendable {
   private func state(of link: Link, with isSelected: (MessageFilter) -> Bool) -> LinkState {
     let linkIndex = linkIndex(of: link)
     var state = states[linkIndex]
-    guard hasFilteredFaults else { return state }
+    guard hasMessageSpecificFaults else { return state }
     for fault in faults
     where fault.filter != .everything && fault.affectedLinks[linkIndex] && isSelected(fault.filter)
     {
@@ -226,13 +226,13 @@ package struct Links: Hashable, Sendable {
   mutating func resetTwinLinks(of replica: ReplicaID) {
     for linkIndex in states.indices {
       guard let link = link(at: linkIndex) else { continue }
-      let isFromThisTwin = link.fromTwin && link.from == .replica(replica)
-      let isToThisTwin = link.toTwin && link.to == .replica(replica)
-      guard isFromThisTwin || isToThisTwin else { continue }
+      let isFromSecondCopy = link.fromTwin && link.from == .replica(replica)
+      let isToSecondCopy = link.toTwin && link.to == .replica(replica)
+      guard isFromSecondCopy || isToSecondCopy else { continue }
       let originalIndex = self.linkIndex(
         of: Link(
-          link.from, link.to, fromTwin: link.fromTwin && !isFromThisTwin,
-          toTwin: link.toTwin && !isToThisTwin))
+          link.from, link.to, fromTwin: link.fromTwin && !isFromSecondCopy,
+          toTwin: link.toTwin && !isToSecondCopy))
       for index in faults.indices {
         faults[index].affectedLinks[linkIndex] = faults[index].affectedLinks[originalIndex]
       }
@@ -242,7 +242,7 @@ package struct Links: Hashable, Sendable {
 
   private mutating func recomputeStates() {
     faults.removeAll { !$0.affectedLinks.contains(true) }
-    hasFilteredFaults = faults.contains { $0.filter != .everything }
+    hasMessageSpecificFaults = faults.contains { $0.filter != .everything }
     for linkIndex in states.indices { states[linkIndex] = LinkState() }
     for fault in faults where fault.filter == .everything {
       for linkIndex in states.indices where fault.affectedLinks[linkIndex] {

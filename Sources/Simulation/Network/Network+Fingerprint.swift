@@ -6,10 +6,10 @@ extension Instant: Fingerprintable {
 
 extension Envelope: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
-    fingerprint.combine(id, message, from, to, sent, due, heldByLink, toTwin)
+    fingerprint.combine(id, message, from, to, sent, due, isHeldByLinkFault, toTwin)
     // Release 0.1 did not hash `fromTwin`, so omit that field when verifying a session saved by
     // that release.
-    if fromTwin, !fingerprint.usesLegacyLayout { fingerprint.combine(1) }
+    if fromTwin, !fingerprint.usesLegacyHashing { fingerprint.combine(1) }
   }
 }
 
@@ -59,7 +59,7 @@ extension Links: Fingerprintable {
 extension RandomStreams: Fingerprintable {
   func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(latency, loss, timers)
-    for (index, stream) in [jitter, duplication, votes, clocks].enumerated()
+    for (index, stream) in [jitter, duplication, prepareDelays, clockSkew].enumerated()
     where stream.hasBeenUsed {
       fingerprint.combine(index, stream.source)
     }
@@ -76,7 +76,7 @@ extension MessageFilter: Fingerprintable {
 extension Twin: Fingerprintable {
   func combine(into fingerprint: inout Fingerprint) {
     if let replica { fingerprint.combine(replica) }
-    if let anyNode { fingerprint.combine(anyNode) }
-    fingerprint.combine(firstGroup, secondGroup)
+    if let nonPBFTNode { fingerprint.combine(nonPBFTNode) }
+    fingerprint.combine(peersOfOriginalOnly, peersOfTwinOnly)
   }
 }

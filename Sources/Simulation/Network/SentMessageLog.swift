@@ -102,7 +102,7 @@ extension World {
 
   /// Returns the number of sent messages that match a pattern, including lost ones.
   ///
-  /// Messages are counted only while `records` contains `.memory`.
+  /// Messages are counted only while `records` contains `.fullHistory`.
   public func copiesSent(like pattern: LinkPattern) -> Int {
     var counts = SentMessageCounts()
     return counts.count(pattern, in: runRecord.sentMessages)

@@ -2,7 +2,7 @@ internal import PBFT
 
 /// Validation of the commands that change the network or a replica's view-change timeout.
 extension World {
-  func checkNetwork(_ command: Command) throws(CommandError) {
+  func checkNetworkCommand(_ command: Command) throws(CommandError) {
     switch command {
     case .delay(let pattern, let duration), .jitter(let pattern, let duration):
       try check(pattern)

@@ -6,13 +6,13 @@ extension World {
   mutating func performNetworkCommand(_ command: Command, _ traceEvents: inout [TraceEvent]) {
     let oldLinks = links
     switch command {
-    case .delay(let pattern, let duration): add(.delay(duration), pattern, command)
-    case .jitter(let pattern, let duration): add(.jitter(duration), pattern, command)
-    case .holdLink(let pattern): add(.hold, pattern, command)
-    case .cut(let pattern): add(.cut, pattern, command)
-    case .lose(let pattern, let percent): add(.lose(percent: percent), pattern, command)
+    case .delay(let pattern, let duration): addLinkFault(.delay(duration), pattern, command)
+    case .jitter(let pattern, let duration): addLinkFault(.jitter(duration), pattern, command)
+    case .holdLink(let pattern): addLinkFault(.hold, pattern, command)
+    case .cut(let pattern): addLinkFault(.cut, pattern, command)
+    case .lose(let pattern, let percent): addLinkFault(.lose(percent: percent), pattern, command)
     case .duplicateLink(let pattern, let percent):
-      add(.duplicate(percent: percent), pattern, command)
+      addLinkFault(.duplicate(percent: percent), pattern, command)
     case .partition(let groups):
       links.add(.cut, by: command) { !Self.isWithinOneGroup($0, in: groups) }
     case .timeout(let replica, let duration): setTimeout(of: replica, to: duration, &traceEvents)
@@ -21,10 +21,12 @@ extension World {
     }
     emit(.fault(command), &traceEvents)
     // A command such as `lose R1>R2 0%` can also restore a link.
-    reconnect(since: oldLinks, &traceEvents)
+    notifyReconnectedReplicas(since: oldLinks, &traceEvents)
   }
 
-  private mutating func add(_ effect: LinkEffect, _ pattern: LinkPattern, _ command: Command) {
+  private mutating func addLinkFault(
+    _ effect: LinkEffect, _ pattern: LinkPattern, _ command: Command
+  ) {
     links.add(effect, only: pattern.filter, by: command) { pattern.matches($0) }
   }
 
@@ -45,19 +47,21 @@ extension World {
     links.heal(pattern)
     emit(.fault(command), &traceEvents)
     for (slot, pending) in eventQueue.allEvents {
-      if case .delivery(let envelope) = pending, envelope.heldByLink, envelope.isHeld,
+      if case .delivery(let envelope) = pending, envelope.isHeldByLinkFault, envelope.isHeld,
         pattern.matches(envelope),
         !links.faultEffects(for: envelope.message, on: envelope.link).isHeld
       {
         release(at: slot, envelope, &traceEvents)
       }
     }
-    reconnect(since: oldLinks, &traceEvents)
+    notifyReconnectedReplicas(since: oldLinks, &traceEvents)
   }
 
   /// Sends a `reconnected` event to the running replicas at the ends of each replica-to-replica
   /// link that has come back up.
-  private mutating func reconnect(since oldLinks: Links, _ traceEvents: inout [TraceEvent]) {
+  private mutating func notifyReconnectedReplicas(
+    since oldLinks: Links, _ traceEvents: inout [TraceEvent]
+  ) {
     for first in machines {
       for second in machines where second > first {
         let (firstEndpoint, secondEndpoint) = (Principal.replica(first), Principal.replica(second))
@@ -74,14 +78,16 @@ extension World {
         }
       }
     }
-    if hasTwins, !settings.usesLegacy(.secondCopyIgnoringChanges) {
-      reconnectTwins(since: oldLinks, &traceEvents)
+    if hasTwins, !settings.usesLegacy(.byzantineTwinMissingUpdates) {
+      notifyReconnectedSecondCopies(since: oldLinks, &traceEvents)
     }
   }
 
   /// Sends a `reconnected` event to each twin (second copy of a replica) whose own link to a peer
   /// has come back up.
-  private mutating func reconnectTwins(since oldLinks: Links, _ traceEvents: inout [TraceEvent]) {
+  private mutating func notifyReconnectedSecondCopies(
+    since oldLinks: Links, _ traceEvents: inout [TraceEvent]
+  ) {
     for replica in machines where hasTwin(replica) {
       for peer in machines
       where peer != replica && isConnected(.replica(peer), to: replica, isTwin: true) {

@@ -22,7 +22,7 @@ extension World {
     // Fast path: no replica is Byzantine or runs as two copies, so messages go straight onto the
     // links.
     for index in 0..<links.replicaCount where index != sender.index {
-      transmitOne(
+      transmitSingleCopy(
         message, from: from, to: .replica(ReplicaID(index)), after: Duration(microseconds: 0),
         toTwin: false, &traceEvents)
     }
@@ -35,7 +35,7 @@ extension World {
   private func broadcastRecipients(to message: Message, of from: Principal) -> [ReplicaID] {
     if !canChangeMembers || message.kind == .epoch { return machines }
     return switch from {
-    case .replica(let replica): activeCopy(of: replica).settings.members.replicas
+    case .replica(let replica): currentInstance(of: replica).settings.members.replicas
     // After more than two retries, a client also sends to the replicas that it believes are not
     // members.
     case .client(let client):
@@ -50,7 +50,7 @@ extension World {
     _ traceEvents: inout [TraceEvent]
   ) {
     guard participantExists(to) else { return }
-    if hasTwins, !activeCopyCanSend(from: from, to: to) { return }
+    if hasTwins, !currentInstanceCanSend(from: from, to: to) { return }
     if byzantineMask != 0, case .replica(let replica) = from, misbehaves(replica) {
       sendThroughAdversaries(message, of: replica, to: to, author: nil, &traceEvents)
       return
@@ -76,16 +76,16 @@ extension World {
       recordForLinearizability(ofFaultyClient: message)
     }
     if hasTwins {
-      for toTwin in copies(of: to, reachableFrom: from) {
-        transmitOne(message, from: from, to: to, after: delay, toTwin: toTwin, &traceEvents)
+      for toTwin in reachableInstances(of: to, from: from) {
+        transmitSingleCopy(message, from: from, to: to, after: delay, toTwin: toTwin, &traceEvents)
       }
     } else {
-      transmitOne(message, from: from, to: to, after: delay, toTwin: false, &traceEvents)
+      transmitSingleCopy(message, from: from, to: to, after: delay, toTwin: false, &traceEvents)
     }
   }
 
   @inline(__always)
-  private mutating func transmitOne(
+  private mutating func transmitSingleCopy(
     _ message: Message, from: Principal, to: Principal, after delay: Duration, toTwin: Bool,
     _ traceEvents: inout [TraceEvent]
   ) {
@@ -93,13 +93,13 @@ extension World {
     let id = lastMessageID
     assignRequestLabel(message)
     let fromTwin = isFromTwin(from)
-    if records.contains(.memory) {
+    if recordingOptions.contains(.fullHistory) {
       runRecord.sentMessages.add(message, on: Link(from, to, fromTwin: fromTwin, toTwin: toTwin))
     }
-    let latency = drawLatency() + delay.microseconds + voteDelay
+    let latency = sampleLatency() + delay.microseconds + extraPrepareDelay
     let due: Instant = now + Duration(microseconds: latency)
     let envelope: Envelope = Envelope(
-      message: message, id: id, sent: now, due: due, from: from, to: to, heldByLink: false,
+      message: message, id: id, sent: now, due: due, from: from, to: to, isHeldByLinkFault: false,
       toTwin: toTwin, fromTwin: fromTwin)
     guard !links.hasFaults else { return transmit(envelope, latency, &traceEvents) }
     eventQueue.add(envelope)
@@ -112,7 +112,8 @@ extension World {
   ) {
     let (id, message, from, to) = (original.id, original.message, original.from, original.to)
     let linkState = links.faultEffects(for: message, on: original.link)
-    let isLost = linkState.lossPercent > 0 && randomStreams.loss.below(100) < linkState.lossPercent
+    let isLost =
+      linkState.lossPercent > 0 && randomStreams.loss.integer(below: 100) < linkState.lossPercent
     if linkState.isCut || isLost {
       emit(.send(id: id, message, from: from, to: to, arrives: nil), &traceEvents)
       emit(
@@ -121,12 +122,12 @@ extension World {
     }
     var latency = latency + linkState.delay.microseconds
     if linkState.jitter > .seconds(0) {
-      latency += randomStreams.jitter.below(linkState.jitter.microseconds + 1)
+      latency += randomStreams.jitter.integer(below: linkState.jitter.microseconds + 1)
     }
     let due = linkState.isHeld ? nil : now + Duration(microseconds: latency)
     let envelope = Envelope(
       message: message, id: id, sent: now, due: due, from: from, to: to,
-      heldByLink: linkState.isHeld,
+      isHeldByLinkFault: linkState.isHeld,
       toTwin: original.toTwin, fromTwin: original.fromTwin)
     eventQueue.add(envelope)
     emit(.send(id: id, message, from: from, to: to, arrives: due), &traceEvents)
@@ -134,15 +135,15 @@ extension World {
     // the link is healed.
     if linkState.isHeld { return emit(.hold(id: id, message, from: from, to: to), &traceEvents) }
     guard linkState.duplicatePercent > 0,
-      randomStreams.duplication.below(100) < linkState.duplicatePercent
+      randomStreams.duplication.integer(below: 100) < linkState.duplicatePercent
     else {
       return
     }
     let (minLatency, maxLatency) = (configuration.leastLatency, configuration.mostLatency)
-    let randomOffset = randomStreams.duplication.below(
-      maxLatency.microseconds - minLatency.microseconds + 1)
+    let extraLatency = randomStreams.duplication.integer(
+      below: maxLatency.microseconds - minLatency.microseconds + 1)
     let duplicateLatency = Duration(
-      microseconds: minLatency.microseconds + randomOffset + linkState.delay.microseconds)
+      microseconds: minLatency.microseconds + extraLatency + linkState.delay.microseconds)
     scheduleDuplicate(envelope, due: now + duplicateLatency, &traceEvents)
   }
 
@@ -150,7 +151,7 @@ extension World {
   /// original.
   @inline(__always)
   private func isFromTwin(_ from: Principal) -> Bool {
-    guard actsAsTwin, case .replica(let replica) = from else { return false }
+    guard isApplyingTwinEffects, case .replica(let replica) = from else { return false }
     return twins[replica.index] != nil
   }
 
@@ -165,10 +166,11 @@ extension World {
 
   /// Returns a random message latency in microseconds, excluding delays from link faults.
   @inline(__always)
-  mutating func drawLatency() -> Int {
+  mutating func sampleLatency() -> Int {
     let minLatency = configuration.leastLatency.microseconds
     return minLatency
-      + randomStreams.latency.below(configuration.mostLatency.microseconds - minLatency + 1)
+      + randomStreams.latency.integer(
+        below: configuration.mostLatency.microseconds - minLatency + 1)
   }
 
   /// Assigns the next display label (A, B and so on) to a digest that is proposed for the first
@@ -178,7 +180,7 @@ extension World {
   /// recorded.
   @inline(__always)
   mutating func assignRequestLabel(_ message: Message) {
-    guard records.contains(.memory) else { return }
+    guard recordingOptions.contains(.fullHistory) else { return }
     let proposedDigest: Digest
     switch message {
     case .prePrepare(let prePrepare, _): proposedDigest = prePrepare.digest
@@ -187,6 +189,6 @@ extension World {
       proposedDigest = digest
     default: return
     }
-    if proposedDigest != Batch.null.digest { runRecord.requestLabels.insert(proposedDigest) }
+    if proposedDigest != Batch.null.digest { runRecord.proposedDigests.insert(proposedDigest) }
   }
 }

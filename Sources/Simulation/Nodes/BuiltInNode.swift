@@ -20,16 +20,16 @@ protocol BuiltInNode: Node {
 
   /// Returns the Paxos promises and accepted entries that are not saved on `disk`, and that a
   /// restart would therefore lose.
-  func commitments(missingFrom disk: StableStorage) -> [RuleResult]
+  func promisesAndVotes(missingFrom disk: StableStorage) -> [RuleResult]
 }
 
 extension Node {
   /// This node as a VR or Multi-Paxos replica; nil for a custom protocol.
-  var builtIn: (any BuiltInNode)? { self as? any BuiltInNode }
+  var asBuiltInNode: (any BuiltInNode)? { self as? any BuiltInNode }
 
   /// Returns the replica's role and log for display, limited to the last `count` sequence numbers.
   func truncatedSummary(ofLast count: Int) -> NodeSummary {
-    if let builtIn { return builtIn.summary(ofLast: count) }
+    if let asBuiltInNode { return asBuiltInNode.summary(ofLast: count) }
     let fullSummary: NodeSummary = portrait
     return NodeSummary(
       leads: fullSummary.isLeader, role: fullSummary.role, columns: fullSummary.columns,
@@ -38,7 +38,7 @@ extension Node {
 
   /// Returns the display row for one sequence number; nil if the log has no entry there.
   func logRow(at n: SequenceNumber) -> NodeSummary.LogRow? {
-    if let builtIn { return builtIn.row(at: n) }
+    if let asBuiltInNode { return asBuiltInNode.row(at: n) }
     return portrait.logRows.first { $0.sequence == n }
   }
 }

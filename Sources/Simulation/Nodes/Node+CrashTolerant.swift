@@ -52,7 +52,7 @@ extension ViewstampedReplica: Node, BuiltInNode {
 
   /// Returns an empty array: no forgotten promises are reported for a restart in Viewstamped
   /// Replication.
-  func commitments(missingFrom disk: StableStorage) -> [RuleResult] { [] }
+  func promisesAndVotes(missingFrom disk: StableStorage) -> [RuleResult] { [] }
 }
 
 extension PaxosReplica: Node, BuiltInNode {
@@ -102,7 +102,7 @@ extension PaxosReplica: Node, BuiltInNode {
 
   /// Returns the promises and accepted entries that the replica would forget by restarting from
   /// `disk`.
-  func commitments(missingFrom disk: StableStorage) -> [RuleResult] {
+  func promisesAndVotes(missingFrom disk: StableStorage) -> [RuleResult] {
     disk.forgottenPromises(of: self)
   }
 }

@@ -50,12 +50,12 @@ extension World {
   }
 
   /// Returns the Viewstamped Replication replica with this ID; nil under another protocol.
-  public func viewstamped(_ replica: ReplicaID) -> ViewstampedReplica? {
+  public func viewstampedReplica(_ replica: ReplicaID) -> ViewstampedReplica? {
     node(replica) as? ViewstampedReplica
   }
 
   /// Returns the Multi-Paxos replica with this ID; nil under another protocol.
-  public func paxos(_ replica: ReplicaID) -> PaxosReplica? {
+  public func paxosReplica(_ replica: ReplicaID) -> PaxosReplica? {
     node(replica) as? PaxosReplica
   }
 
@@ -100,7 +100,7 @@ extension World {
   }
 
   /// Throws if the condition refers to a feature that the cluster's protocol lacks.
-  func checkProtocol(_ condition: Condition) throws(CommandError) {
+  func checkProtocolSupport(_ condition: Condition) throws(CommandError) {
     guard condition.isUnsupported(in: self) else { return }
     if let builtInProtocol = `protocol` { throw builtInProtocol.unsupportedError(for: condition) }
     throw CommandError(

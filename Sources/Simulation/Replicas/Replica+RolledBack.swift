@@ -5,7 +5,7 @@ extension Replica {
   /// (§5.1).
   ///
   /// Returns nil once n has committed or a later view has proposed n again.
-  package func rollback(of n: SequenceNumber) -> TentativeExecution? {
+  package func rolledBackExecution(at n: SequenceNumber) -> TentativeExecution? {
     guard let rolledBack, rolledBack.sequence == n, phase(of: n) < .committed,
       log[n]?.prePrepare?.view ?? rolledBack.view <= rolledBack.view
     else { return nil }

@@ -32,7 +32,7 @@ protocol ReplicaCollection {
 
   /// Returns whether a replica removed by reconfiguration is still transferring its state to the
   /// new members.
-  func servesSuccessors(_ replica: ReplicaID) -> Bool
+  func isHandingOverState(_ replica: ReplicaID) -> Bool
 
   /// Returns whether sequence number `n` has reached `milestone`, such as prepared or executed, at
   /// a replica.
@@ -77,7 +77,7 @@ extension ParticipantArray: ReplicaCollection where Member == Replica {
   }
 
   func epochSigner(of replica: ReplicaID) -> Signer? { self[replica.index].signer }
-  func servesSuccessors(_ replica: ReplicaID) -> Bool {
+  func isHandingOverState(_ replica: ReplicaID) -> Bool {
     self[replica.index].newMembersWithState != nil
   }
 
@@ -105,7 +105,7 @@ extension ParticipantArray: ReplicaCollection where Member == Replica {
   }
 
   func twin(of replica: ReplicaID, groups: [[Principal]]) -> Twin {
-    Twin(replica: self[replica.index], groups: groups)
+    Twin(replica: self[replica.index], peerGroups: groups)
   }
 }
 
@@ -123,21 +123,21 @@ extension [AnyNode]: ReplicaCollection {
   }
 
   func currentTimeout(of replica: ReplicaID) -> Duration? {
-    self[replica.index].node.builtIn?.electionTimeout
+    self[replica.index].node.asBuiltInNode?.electionTimeout
   }
   func lowWatermark(of replica: ReplicaID) -> SequenceNumber? { nil }
   func stableCheckpoint(of replica: ReplicaID) -> SequenceNumber? { nil }
   func epochSigner(of replica: ReplicaID) -> Signer? { nil }
-  func servesSuccessors(_ replica: ReplicaID) -> Bool { false }
+  func isHandingOverState(_ replica: ReplicaID) -> Bool { false }
 
   func hasReached(
     _ milestone: Milestone, _ n: SequenceNumber, at replica: ReplicaID,
     in protocol: ReplicationProtocol?
   ) -> Bool {
     if n <= lastExecuted(of: replica) { return true }
-    guard let columnIndex = `protocol`.flatMap({ Milestone.all(in: $0).firstIndex(of: milestone) })
+    guard let phaseIndex = `protocol`.flatMap({ Milestone.all(in: $0).firstIndex(of: milestone) })
     else { return false }
-    return self[replica.index].node.logRow(at: n)?.cells[columnIndex] == .reached
+    return self[replica.index].node.logRow(at: n)?.cells[phaseIndex] == .reached
   }
 
   func proposals(of replica: ReplicaID, in protocol: ReplicationProtocol?) -> [Proposal] {
@@ -151,13 +151,13 @@ extension [AnyNode]: ReplicaCollection {
   func batch(with digest: Digest) -> Batch? {
     for anyNode in self {
       let entry: (sequence: SequenceNumber, batch: Batch)? =
-        anyNode.node.builtIn?.loggedBatches(after: .zero).first { $0.batch.digest == digest }
+        anyNode.node.asBuiltInNode?.loggedBatches(after: .zero).first { $0.batch.digest == digest }
       if let entry { return entry.batch }
     }
     return nil
   }
 
   func twin(of replica: ReplicaID, groups: [[Principal]]) -> Twin {
-    Twin(anyNode: self[replica.index], groups: groups)
+    Twin(nonPBFTNode: self[replica.index], peerGroups: groups)
   }
 }

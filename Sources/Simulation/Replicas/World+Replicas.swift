@@ -46,7 +46,7 @@ extension World {
 
   /// Returns a non-PBFT replica's summary with its last `count` log rows; nil under PBFT, or if
   /// there is no such replica.
-  package func nodeSummary(of replica: ReplicaID, last count: Int) -> NodeSummary? {
+  package func crashTolerantSummary(of replica: ReplicaID, last count: Int) -> NodeSummary? {
     node(replica)?.truncatedSummary(ofLast: count)
   }
 

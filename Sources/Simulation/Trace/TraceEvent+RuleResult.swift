@@ -9,18 +9,18 @@ extension TraceEvent.Kind {
     switch self {
     case .receive(_, let message, _, _, let result): (result, message.kind)
     case .write(_, let record): record.ruleResult.map { ($0, nil) }
-    case .timerStopped(let owner, _):
+    case .timerStopped(let node, _):
       // Report the cancellation under the rule that a stopped timer can no longer fire (§4.4).
-      (.nothingNew(.timerCurrent, Self.values(of: owner)), nil)
-    case .observed(let owner, let observation): observation.decision(at: owner)
+      (.nothingNew(.timerCurrent, Self.identifyingValues(of: node)), nil)
+    case .observed(let node, let observation): observation.ruleOutcome(at: node)
     case .ofTwin(let kind): kind.decision
     default: nil
     }
   }
 
   /// Returns a replica's or client's number in the form that a `RuleResult` stores.
-  fileprivate static func values(of owner: Principal) -> Values {
-    switch owner {
+  fileprivate static func identifyingValues(of node: Principal) -> Values {
+    switch node {
     case .replica(let replica): Values(.replica, replica.index)
     case .client(let client): Values(.client, Int(client.number))
     }
@@ -32,7 +32,7 @@ extension Observation {
   /// to report.
   ///
   /// `kind` is the kind of message that was checked, if any.
-  fileprivate func decision(at owner: Principal) -> (result: RuleResult, kind: Message.Kind?)? {
+  fileprivate func ruleOutcome(at node: Principal) -> (result: RuleResult, kind: Message.Kind?)? {
     switch self {
     case .judgedLater(let message, let result): (result, message.kind)
     case .held(let result), .phase(_, _, _, _, let result): (result, nil)
@@ -49,7 +49,7 @@ extension Observation {
     case .executedBatch(let n, _): (.accepted(.executeInOrder, Values(.n, n.number)), nil)
     case .accepted(let timestamp, _, _):
       // A client stops retransmitting a request once it has accepted the result (§4.1).
-      if case .client(let client) = owner {
+      if case .client(let client) = node {
         (
           .notYet(.rebroadcast, Values(.client, Int(client.number), .timestamp, timestamp.number)),
           nil
@@ -68,7 +68,7 @@ extension World {
   /// The number of times that each protocol rule has given each verdict, over all recorded trace
   /// events.
   public var coverage: Coverage {
-    runRecord.coverages.dropFirst().reduce(runRecord.coverages[0], Coverage.merge)
+    runRecord.ruleCoverageByNode.dropFirst().reduce(runRecord.ruleCoverageByNode[0], Coverage.merge)
   }
 
   /// Adds the result of an event's protocol check, if it has one, to the coverage statistics.
@@ -78,7 +78,9 @@ extension World {
   mutating func recordCoverage(_ kind: TraceEvent.Kind) {
     guard let (result, messageKind) = kind.decision else { return }
     var index = links.replicaCount
-    if !actsAsTwin, case .replica(let replica)? = kind.participant { index = replica.index }
-    runRecord.coverages[index].count(result, of: messageKind, without: rulesOff)
+    if !isApplyingTwinEffects, case .replica(let replica)? = kind.participant {
+      index = replica.index
+    }
+    runRecord.ruleCoverageByNode[index].count(result, of: messageKind, without: rulesOff)
   }
 }

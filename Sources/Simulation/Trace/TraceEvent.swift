@@ -97,7 +97,7 @@ public struct TraceEvent: Hashable, Sendable {
       }
     }
 
-    var isTransmission: Bool {
+    var isSendDropOrHold: Bool {
       switch self {
       case .send, .drop, .hold: true
       default: false
@@ -113,9 +113,9 @@ extension TraceEvent.Kind {
   /// For a `send` event, this is the sender.
   public var participant: Principal? {
     switch self {
-    case .receive(_, _, _, let owner, _), .send(_, _, let owner, _, _), .observed(let owner, _),
-      .timerSet(let owner, _, _), .timerFired(let owner, _), .timerStopped(let owner, _):
-      owner
+    case .receive(_, _, _, let node, _), .send(_, _, let node, _, _), .observed(let node, _),
+      .timerSet(let node, _, _), .timerFired(let node, _), .timerStopped(let node, _):
+      node
     case .write(let replica, _), .crash(let replica), .restart(let replica): .replica(replica)
     case .fault(let command): command.faultTargetReplica.map(Principal.replica)
     case .ofTwin(let kind): kind.participant

@@ -50,7 +50,7 @@ public struct Configuration: Hashable, Sendable {
   /// A description of the first invalid parameter; nil if the configuration is valid.
   public var problem: String? {
     if let problem = settings.problem { return problem }
-    if settings.compatibility == .first, settings.spare > 0 {
+    if settings.emulatedRelease == .first, settings.spare > 0 {
       return "spare = \(settings.spare): release 0.1 had no reconfiguration (add compat=off)"
     }
     if !(1...64).contains(clientCount) {

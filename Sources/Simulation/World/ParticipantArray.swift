@@ -33,9 +33,9 @@ public struct ParticipantArray<Member: Participant>: Sendable {
     ///
     /// As a method of `Entry`, this reads `member` in place instead of copying it.
     mutating func computeAndCacheStateHash() -> UInt64 {
-      let bits = member.situation
-      cachedStateHash = bits
-      return bits
+      let stateHash = member.situation
+      cachedStateHash = stateHash
+      return stateHash
     }
   }
 
@@ -54,7 +54,7 @@ public struct ParticipantArray<Member: Participant>: Sendable {
   mutating func participantStateHash(at index: Int) -> UInt64 {
     // Try a plain read first, because a mutating call would copy an entry that is shared with
     // another array. An entry without a cached hash has usually just changed, and so is not shared.
-    if let cachedBits = entries[index][0].cachedStateHash { return cachedBits }
+    if let cachedHash = entries[index][0].cachedStateHash { return cachedHash }
     return entries[index][0].computeAndCacheStateHash()
   }
 }

@@ -2,7 +2,7 @@ internal import PBFT
 
 extension SplitMix64 {
   /// Returns a random number in `0..<bound`, uniform to within 2⁻³².
-  mutating func below(_ bound: Int) -> Int {
+  mutating func integer(below bound: Int) -> Int {
     Int((next() >> 32).multipliedFullWidth(by: UInt64(bound)).low >> 32)
   }
 }
@@ -19,9 +19,9 @@ struct RandomStreams: Hashable, Sendable {
   var jitter: TrackedRandomStream
   var duplication: TrackedRandomStream
   /// The stream for the random delays before PREPAREs are sent.
-  var votes: TrackedRandomStream
+  var prepareDelays: TrackedRandomStream
   /// The stream for the clock skew of each replica.
-  var clocks: TrackedRandomStream
+  var clockSkew: TrackedRandomStream
 
   init(seed: UInt64) {
     var source = SplitMix64(seed)
@@ -30,8 +30,8 @@ struct RandomStreams: Hashable, Sendable {
     timers = SplitMix64(source.next())
     jitter = TrackedRandomStream(SplitMix64(source.next()))
     duplication = TrackedRandomStream(SplitMix64(source.next()))
-    votes = TrackedRandomStream(SplitMix64(source.next()))
-    clocks = TrackedRandomStream(SplitMix64(source.next()))
+    prepareDelays = TrackedRandomStream(SplitMix64(source.next()))
+    clockSkew = TrackedRandomStream(SplitMix64(source.next()))
   }
 }
 
@@ -43,8 +43,8 @@ struct TrackedRandomStream: Hashable, Sendable {
 
   init(_ source: SplitMix64) { self.source = source }
 
-  mutating func below(_ bound: Int) -> Int {
+  mutating func integer(below bound: Int) -> Int {
     hasBeenUsed = true
-    return source.below(bound)
+    return source.integer(below: bound)
   }
 }

@@ -10,52 +10,52 @@ struct RunRecord: Equatable, Sendable {
   /// The digests of the proposed batches, other than the null request, in order of first proposal.
   ///
   /// The user interface labels the first digest A, the second B, and so on.
-  var requestLabels = DigestList()
+  var proposedDigests = DigestList()
   /// The requests that each client has sent, in timestamp order; filled only if the recording
-  /// option `.memory` is on.
+  /// option `.fullHistory` is on.
   var requests: [ChunkedList<Request>]
   var acceptedResults: [ChunkedList<String?>]
   /// For each replica, the protocol rules that have caused it to refuse a message at least once.
-  var refusedRules: [RuleSet]
+  var rulesCausingRejection: [RuleSet]
   /// Counts of the outcomes of each protocol rule, such as accepting or refusing a message.
   ///
   /// There is one entry per replica. A final entry covers the remaining nodes, such as clients.
-  var coverages: [Coverage]
-  /// The log of sent messages, filled only if the recording option `.memory` is on.
+  var ruleCoverageByNode: [Coverage]
+  /// The log of sent messages, filled only if the recording option `.fullHistory` is on.
   var sentMessages = SentMessageLog()
   /// The last VIEW-CHANGE that each replica produced, before any Byzantine fault altered it.
   var lastViewChanges: [ViewChange?]
   /// The tentative executions and rollbacks of each sequence number; filled only if the recording
-  /// option `.memory` is on.
-  var tentativeRecords: SequenceTable<TentativeRecord> = SequenceTable()
+  /// option `.fullHistory` is on.
+  var tentativeExecutions: SequenceTable<TentativeRecord> = SequenceTable()
 
   init(_ configuration: Configuration, observing records: World.Records) {
     let settings = configuration.settings
     let (replicaCount, clientCount) = (settings.machineCount, configuration.clients.count)
     invariantChecker = InvariantChecker(
-      settings: settings, clients: clientCount, discardsOldRecords: !records.contains(.memory))
+      settings: settings, clients: clientCount, discardsOldRecords: !records.contains(.fullHistory))
     requests = Array(repeating: ChunkedList(), count: clientCount)
     acceptedResults = Array(repeating: ChunkedList(), count: clientCount)
-    refusedRules = Array(repeating: [], count: replicaCount)
-    coverages = Array(repeating: Coverage(), count: replicaCount)
-    coverages.append(records.contains(.traceEvents) ? Coverage(of: settings) : Coverage())
+    rulesCausingRejection = Array(repeating: [], count: replicaCount)
+    ruleCoverageByNode = Array(repeating: Coverage(), count: replicaCount)
+    ruleCoverageByNode.append(records.contains(.traceEvents) ? Coverage(of: settings) : Coverage())
     lastViewChanges = Array(repeating: nil, count: replicaCount)
   }
 }
 
 extension World {
   var runRecord: RunRecord {
-    @inline(__always) _read { yield sharedRunRecord.wrappedValue }
-    @inline(__always) _modify { yield &sharedRunRecord.wrappedValue }
+    @inline(__always) _read { yield runRecordStorage.wrappedValue }
+    @inline(__always) _modify { yield &runRecordStorage.wrappedValue }
   }
 
   var invariantChecker: InvariantChecker {
-    @inline(__always) _read { yield sharedRunRecord.wrappedValue.invariantChecker }
-    @inline(__always) _modify { yield &sharedRunRecord.wrappedValue.invariantChecker }
+    @inline(__always) _read { yield runRecordStorage.wrappedValue.invariantChecker }
+    @inline(__always) _modify { yield &runRecordStorage.wrappedValue.invariantChecker }
   }
 
   /// The digests of the proposed batches, other than the null request, in order of first proposal.
   ///
   /// The user interface labels the first digest A, the second B, and so on.
-  public var requestLabels: DigestList { runRecord.requestLabels }
+  public var requestLabels: DigestList { runRecord.proposedDigests }
 }

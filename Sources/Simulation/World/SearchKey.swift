@@ -24,12 +24,12 @@ extension World {
     fingerprint.combine(eventQueue.inFlightMessagesHash())
     fingerprint.combine(
       load?.interval, load.map { $0.nextRequestIndex % configuration.clientCount })
-    combineFaults(into: &fingerprint)
+    hashFaults(into: &fingerprint)
     return SearchKey(bits: fingerprint.bits)
   }
 
   /// Adds the crashes, link faults, Byzantine faults and violations to the hash of the state.
-  private func combineFaults(into fingerprint: inout Fingerprint) {
+  private func hashFaults(into fingerprint: inout Fingerprint) {
     for index in crashedFlags.indices where crashedFlags[index] {
       // The disks of running replicas are skipped, because those replicas hold the same data in
       // memory, which is already hashed.
@@ -41,9 +41,11 @@ extension World {
       invariantChecker.serviceChecker.faultyClientMask)
     if links.hasFaults { fingerprint.combine(links) }
     if hasTwins {
-      for case let twin? in twins {
-        let twinBits = twin.replica?.situation ?? Fingerprint.bits { $0.combine(twin.anyNode) }
-        fingerprint.combine(twinBits, twin.firstGroup, twin.secondGroup)
+      for case let secondCopy? in twins {
+        let secondCopyHash =
+          secondCopy.replica?.situation ?? Fingerprint.bits { $0.combine(secondCopy.nonPBFTNode) }
+        fingerprint.combine(
+          secondCopyHash, secondCopy.peersOfOriginalOnly, secondCopy.peersOfTwinOnly)
       }
     }
     if byzantineMask != 0 { fingerprint.combine(activeFaults) }
@@ -59,10 +61,10 @@ extension Envelope {
   ///
   /// It is part of the ``SearchKey``, by which a search recognises states that it has already
   /// visited.
-  var searchKeyBits: UInt64 {
+  var hashForSearch: UInt64 {
     Fingerprint.bits {
       $0.combine(message.searchKey, from, to)
-      if isHeld || toTwin || fromTwin { $0.combine(isHeld, heldByLink, toTwin, fromTwin) }
+      if isHeld || toTwin || fromTwin { $0.combine(isHeld, isHeldByLinkFault, toTwin, fromTwin) }
     }
   }
 }

@@ -10,21 +10,23 @@ extension World: Equatable {
     lhs.step == rhs.step && lhs.now == rhs.now && lhs.randomStreams == rhs.randomStreams
       && lhs.lastMessageID == rhs.lastMessageID && lhs.hasSameConfiguration(as: rhs)
       && lhs.hasSameParticipants(as: rhs) && lhs.hasSameNetwork(as: rhs)
-      && lhs.sharedRunRecord == rhs.sharedRunRecord
+      && lhs.runRecordStorage == rhs.runRecordStorage
   }
 
   private func hasSameConfiguration(as other: World) -> Bool {
     var adjustedConfiguration = configuration
     adjustedConfiguration.scheme = other.configuration.scheme
     return adjustedConfiguration == other.configuration && settings == other.settings
-      && records == other.records && load == other.load && clockSkews == other.clockSkews
+      && recordingOptions == other.recordingOptions && load == other.load
+      && clockSkews == other.clockSkews
   }
 
   private func hasSameParticipants(as other: World) -> Bool {
     replicas == other.replicas && nodes == other.nodes && clients == other.clients
       && crashedFlags == other.crashedFlags
       && disks == other.disks && twins == other.twins && hasTwins == other.hasTwins
-      && actsAsTwin == other.actsAsTwin && byzantineMask == other.byzantineMask
+      && isApplyingTwinEffects == other.isApplyingTwinEffects
+      && byzantineMask == other.byzantineMask
       && activeFaults == other.activeFaults && clientFaults == other.clientFaults
   }
 

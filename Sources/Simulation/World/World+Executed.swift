@@ -3,7 +3,7 @@ public import PBFT
 extension World {
   /// Whether a client sent this request as a read-only request (§5.1), which replicas can answer
   /// without ordering it.
-  package func isFastRead(_ name: RequestName) -> Bool {
+  package func usesReadOnlyOptimisation(_ name: RequestName) -> Bool {
     settings.hasFastReads && (try? sentRequest(name))?.operation.isReadOnly == true
   }
 

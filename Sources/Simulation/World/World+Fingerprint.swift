@@ -16,9 +16,9 @@ extension World {
   }
 
   /// The state hash as release 0.1 computed it.
-  package var firstReleaseStateHash: StateHash {
+  package var legacyStateHash: StateHash {
     var fingerprint: Fingerprint = Fingerprint()
-    fingerprint.usesLegacyLayout = true
+    fingerprint.usesLegacyHashing = true
     combine(into: &fingerprint)
     return StateHash(bits: fingerprint.bits)
   }
@@ -30,7 +30,7 @@ extension World {
     if configuration.voteWait > .seconds(0) { fingerprint.combine(configuration.voteWait) }
     if !clockSkews.isEmpty { fingerprint.combine(clockSkews) }
     if configuration.timerSpread != 5 { fingerprint.combine(configuration.timerSpread) }
-    fingerprint.combine(Int(records.rawValue), settings, now)
+    fingerprint.combine(Int(recordingOptions.rawValue), settings, now)
     fingerprint.combine(replicas, twins, crashedFlags, disks)
     fingerprint.combine(clients, load?.interval, load?.nextRequestIndex)
     fingerprint.combine(links, randomStreams, eventQueue, lastMessageID, recentDeliveries)
@@ -48,9 +48,9 @@ extension Violation: Fingerprintable {
     // For some violations, `view` is only the view in which they were detected. Hash view 0 for
     // those, to match the hashes stored in version 1 session files.
     fingerprint.combine(
-      invariant.name, sequence, isLabelledWithDetectionView ? View(0) : view, witnesses)
+      invariant.name, sequence, isViewIndependent ? View(0) : view, witnesses)
     fingerprint.combine(request, acceptedResult, window?.low, window?.high)
-    if let contradictingMessageKind, !fingerprint.usesLegacyLayout {
+    if let contradictingMessageKind, !fingerprint.usesLegacyHashing {
       fingerprint.combine(contradictingMessageKind.rawValue)
     }
     if let operation { fingerprint.combine(operation, predecessor?.request) }

@@ -58,7 +58,7 @@ extension World {
   /// Whether a replica is a member, or a removed member that is still transferring its state to the
   /// new members.
   public func takesPart(_ replica: ReplicaID) -> Bool {
-    members.contains(replica) || allReplicas.servesSuccessors(replica)
+    members.contains(replica) || allReplicas.isHandingOverState(replica)
   }
 
   /// Whether a replica was a member at `step`.

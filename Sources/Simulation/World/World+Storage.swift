@@ -8,7 +8,7 @@ extension World {
   mutating func write(
     _ record: StableRecord, by replica: ReplicaID, _ traceEvents: inout [TraceEvent]
   ) {
-    guard records.contains(.storage) else { return }
+    guard recordingOptions.contains(.storage) else { return }
     disks[replica.index].write(record)
     emit(.write(replica, record), &traceEvents)
   }
@@ -19,7 +19,7 @@ extension World {
     crashedFlags[replica.index] = false
     if !mustRecover(replica) { invariantChecker.serviceChecker.recordRestart(of: replica, at: now) }
     emit(.restart(replica), &traceEvents)
-    if records.contains(.storage) { restore(replica, &traceEvents) }
+    if recordingOptions.contains(.storage) { restore(replica, &traceEvents) }
     resume(replica, &traceEvents)
   }
 
@@ -33,7 +33,7 @@ extension World {
       invariantChecker.serviceChecker.markFaulty(replica, at: now, hasAmnesia: true)
     }
     crashedFlags[replica.index] = false
-    disks[replica.index] = disks[replica.index].erased(under: settings)
+    disks[replica.index] = disks[replica.index].afterDiskLoss(under: settings)
     if !mustRecover(replica) { invariantChecker.serviceChecker.recordRestart(of: replica, at: now) }
     emit(.fault(.restartEmpty(replica)), &traceEvents)
     restore(replica, &traceEvents)
@@ -57,30 +57,31 @@ extension World {
     let disk = disks[replica.index]
     if usesOtherProtocol {
       let crashedNode: any Node = nodes[replica.index].node
-      reportForgottenCommitments(
-        crashedNode.builtIn?.commitments(missingFrom: disk) ?? [], replica, &traceEvents)
+      reportDurabilityViolations(
+        crashedNode.asBuiltInNode?.promisesAndVotes(missingFrom: disk) ?? [], replica, &traceEvents)
       nodes[replica.index].node = type(of: crashedNode).init(
         restoring: disk, as: replica, settings: settings(of: replica),
-        signer: configuration.signer(of: .replica(replica)), telling: records.reporting)
+        signer: configuration.signer(of: .replica(replica)),
+        telling: recordingOptions.requiredReports)
       return
     }
     let crashedReplica = replicas[replica.index]
-    reportForgottenCommitments(disk.durabilityViolations(of: crashedReplica), replica, &traceEvents)
-    invariantChecker.recordStatements(of: crashedReplica)
+    reportDurabilityViolations(disk.durabilityViolations(of: crashedReplica), replica, &traceEvents)
+    invariantChecker.recordPreCrashMessages(of: crashedReplica)
     // A tentative execution is not saved to disk, so the restart rolls it back.
     if let lostExecution = crashedReplica.tentativeExecution {
       pendingEffects.append(.observed(.rolledBack(lostExecution)))
     }
     replicas[replica.index] = Replica(
       restoring: disk, as: replica, settings: settings(of: replica), signer: crashedReplica.signer,
-      telling: records.reporting)
+      telling: recordingOptions.requiredReports)
   }
 
-  private mutating func reportForgottenCommitments(
+  private mutating func reportDurabilityViolations(
     _ results: [RuleResult], _ replica: ReplicaID, _ traceEvents: inout [TraceEvent]
   ) {
     for result in results {
-      runRecord.refusedRules[replica.index].insert(result.rule)
+      runRecord.rulesCausingRejection[replica.index].insert(result.rule)
       emit(.observed(.replica(replica), .held(result)), &traceEvents)
     }
   }
@@ -103,7 +104,9 @@ extension World {
   mutating func checkRestartConsistency(
     _ message: Message, of owner: Principal, _ traceEvents: inout [TraceEvent]
   ) {
-    guard records.contains(.invariants), invariantChecker.hasRestarted(owner) else { return }
+    guard recordingOptions.contains(.invariants), invariantChecker.hasRestarted(owner) else {
+      return
+    }
     reportViolations(
       invariantChecker.checkAfterRestart(message, by: owner), at: owner, &traceEvents)
   }

@@ -12,13 +12,15 @@ extension World {
   ///
   /// The copy uses simulated signatures. It stops recording trace events unless `condition` needs
   /// them.
-  package func trialCopy(for condition: Condition) -> World {
+  package func fastCopy(for condition: Condition) -> World {
     var copy: World = snapshot
-    copy.use(.ideal)
+    copy.useSignatureScheme(.ideal)
     guard !condition.needsTraceEvents else { return copy }
-    copy.records.remove(.traceEvents)
+    copy.recordingOptions.remove(.traceEvents)
     copy.recentDeliveries = RecentDeliveries()
-    for index in copy.replicas.indices { copy.replicas[index].reporting = copy.records.reporting }
+    for index in copy.replicas.indices {
+      copy.replicas[index].reporting = copy.recordingOptions.requiredReports
+    }
     return copy
   }
 
@@ -32,7 +34,7 @@ extension World {
     var traceEvents: [TraceEvent] = []
     var sentCounts: SentMessageCounts = SentMessageCounts()
     var eventsLeft: Int = maxEvents
-    while let due = nextDueTime, due <= end {
+    while let dueTime = nextDueTime, dueTime <= end {
       guard eventsLeft > 0 else { return .reachedEventLimit }
       eventsLeft -= 1
       _ = processNextEvent(&traceEvents)
@@ -44,8 +46,8 @@ extension World {
 
   /// Processes the next event and returns it; nil if none is pending.
   package mutating func processOneEvent() -> PendingEvent? {
-    guard let slot = eventQueue.next()?.slot else { return nil }
-    let event: PendingEvent? = eventQueue.pendingEvent(at: slot)
+    guard let queueSlot = eventQueue.next()?.slot else { return nil }
+    let event: PendingEvent? = eventQueue.pendingEvent(at: queueSlot)
     var traceEvents: [TraceEvent] = []
     _ = processNextEvent(&traceEvents)
     return event

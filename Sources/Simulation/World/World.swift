@@ -31,19 +31,19 @@ public struct World: Sendable {
   /// A random delay, in microseconds, that is added to the latency of the PREPARE being broadcast.
   ///
   /// It is at most `configuration.voteWait`, and zero for other messages.
-  var voteDelay = 0
+  var extraPrepareDelay = 0
   /// How far each replica's clock is ahead of simulated time, in milliseconds.
   ///
   /// The array is empty unless proposals carry a clock reading (see `Settings.clockBound`).
   private(set) var clockSkews: [Int] = []
   /// The copy-on-write storage behind the ``runRecord`` property.
-  var sharedRunRecord: CopyOnWrite<RunRecord>
+  var runRecordStorage: CopyOnWrite<RunRecord>
   /// For each replica, its twin if it has one: a second instance with the same identity, which
   /// models a Byzantine fault.
   var twins: [Twin?]
   var hasTwins = false
   /// Whether the effects being applied come from a replica's twin (its second instance).
-  var actsAsTwin = false
+  var isApplyingTwinEffects = false
   /// The most recently delivered messages, kept only while trace events are recorded.
   var recentDeliveries = RecentDeliveries()
   /// The effects that a replica or client has produced and that are not yet applied; the buffer is
@@ -51,7 +51,7 @@ public struct World: Sendable {
   var pendingEffects: [Effect] = []
 
   /// The kinds of information that the simulation records in addition to the protocol state.
-  var records: Records
+  var recordingOptions: Records
 
   /// Options for what a simulation records; fewer options make it run faster.
   public struct Records: OptionSet, Hashable, Sendable {
@@ -66,17 +66,17 @@ public struct World: Sendable {
     public static let invariants = Records(rawValue: 2)
     /// Records of past messages, requests and results are kept, so a ``Condition`` can refer to any
     /// past sequence number.
-    public static let memory = Records(rawValue: 4)
+    public static let fullHistory = Records(rawValue: 4)
 
     /// Replicas' disk writes are kept, and read back on restart.
     ///
     /// Without this option a replica restarts with the complete state that it had when it crashed.
     public static let storage = Records(rawValue: 8)
 
-    public static let everything: Records = [.traceEvents, .invariants, .memory, .storage]
+    public static let everything: Records = [.traceEvents, .invariants, .fullHistory, .storage]
 
     /// What replicas must report to the simulator when these options are on.
-    var reporting: ReportingOptions {
+    var requiredReports: ReportingOptions {
       let writes: ReportingOptions = contains(.storage) ? .writes : []
       if contains(.traceEvents) { return [.details, .phases, .executions, writes] }
       return contains(.invariants) ? [.phases, .executions, writes] : writes
@@ -97,12 +97,12 @@ public struct World: Sendable {
   ///   - nodeType: The type that implements the replicas, or nil to use the protocol in the
   ///     settings.
   public init(
-    _ configuration: Configuration, observing records: Records = .everything,
+    _ configuration: Configuration, observing recordingOptions: Records = .everything,
     playedBy nodeType: (any Node.Type)? = nil
   ) {
     precondition(configuration.problem == nil, configuration.problem ?? "")
     self.configuration = configuration
-    self.records = records
+    self.recordingOptions = recordingOptions
     let settings = configuration.settings
     let nodeType = nodeType ?? settings.protocol.nodeType
     self.settings = settings
@@ -111,7 +111,7 @@ public struct World: Sendable {
       (nodeType == nil ? replicaIDs : []).map {
         Replica(
           $0, settings: settings, signer: configuration.signer(of: .replica($0)),
-          telling: records.reporting)
+          telling: recordingOptions.requiredReports)
       })
     clients = ParticipantArray(
       configuration.clients.map {
@@ -121,7 +121,8 @@ public struct World: Sendable {
       replicaCount: replicaIDs.count, clientCount: clients.count,
       hasAdministrator: settings.isReconfigurable)
     randomStreams = RandomStreams(seed: configuration.seed)
-    sharedRunRecord = CopyOnWrite(wrappedValue: RunRecord(configuration, observing: records))
+    runRecordStorage = CopyOnWrite(
+      wrappedValue: RunRecord(configuration, observing: recordingOptions))
     crashedFlags = Array(repeating: false, count: replicaIDs.count)
     disks = Array(repeating: StableStorage(), count: replicaIDs.count)
     activeFaults = Array(repeating: [], count: replicaIDs.count)
@@ -133,7 +134,7 @@ public struct World: Sendable {
       timers: (2 * replicaIDs.count + clients.count) * TimerName.count + 1)
     if settings.clockBound != nil {
       clockSkews = replicaIDs.map { _ in
-        randomStreams.clocks.below(configuration.skew.microseconds / 1_000 + 1)
+        randomStreams.clockSkew.integer(below: configuration.skew.microseconds / 1_000 + 1)
       }
     }
     if let nodeType {
@@ -141,7 +142,8 @@ public struct World: Sendable {
         AnyNode(
           node: nodeType.init(
             restoring: StableStorage(), as: $0, settings: settings,
-            signer: configuration.signer(of: .replica($0)), telling: records.reporting))
+            signer: configuration.signer(of: .replica($0)),
+            telling: recordingOptions.requiredReports))
       }
     }
     if settings.idleInterval != nil { startIdleTimers() }
@@ -220,8 +222,8 @@ public struct World: Sendable {
   /// Whether a replica counts as faulty because it restarted with an empty disk.
   ///
   /// This is false in a protocol that can recover the lost state, such as VR.
-  public func hasForgotten(_ replica: ReplicaID) -> Bool {
-    invariantChecker.serviceChecker.amnesiaMask & 1 << UInt16(replica.index) != 0
+  public func hasAmnesia(_ replica: ReplicaID) -> Bool {
+    invariantChecker.serviceChecker.lostStorageMask & 1 << UInt16(replica.index) != 0
   }
 
   /// The number of members that count against f because they are down or have ever misbehaved.
@@ -261,7 +263,7 @@ public struct World: Sendable {
   ///
   /// Replays switch to simulated signatures (`.ideal`), which are faster than real ones and give
   /// the same outcome.
-  package mutating func use(_ scheme: Scheme) {
+  package mutating func useSignatureScheme(_ scheme: Scheme) {
     var configuration = configuration
     configuration.scheme = scheme
     for index in replicas.indices {
@@ -288,10 +290,11 @@ public struct World: Sendable {
   @inline(__always)
   mutating func emit(_ kind: @autoclosure () -> TraceEvent.Kind, _ traceEvents: inout [TraceEvent])
   {
-    guard records.contains(.traceEvents) else { return }
+    guard recordingOptions.contains(.traceEvents) else { return }
     let kind = kind()
     recordCoverage(kind)
-    let reportedKind = actsAsTwin && !kind.isTransmission ? TraceEvent.Kind.ofTwin(kind) : kind
+    let reportedKind =
+      isApplyingTwinEffects && !kind.isSendDropOrHold ? TraceEvent.Kind.ofTwin(kind) : kind
     traceEvents.append(TraceEvent(step: step, time: now, kind: reportedKind))
   }
 }

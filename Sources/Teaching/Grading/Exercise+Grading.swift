@@ -9,23 +9,23 @@ extension Exercise {
     switch submission.content {
     case .lines(let lines): return grade(lines, named: submission.name)
     case .session(let session): return grade(session, named: submission.name)
-    case .unreadable(let problem): return rejectionGrade(submission.name, problem)
+    case .unreadable(let problem): return gradeForInvalidSubmission(submission.name, problem)
     }
   }
 
   private func grade(_ lines: [Submission.Line], named name: String) -> Grade {
     var run: SubmissionRun = SubmissionRun(self)
     run.play(lines)
-    run.runUntilSettled()
+    run.runUntilScoreIsFinal()
     return run.grade(named: name)
   }
 
   /// Returns the grade for a submission that cannot be run.
   ///
   /// The score equals that of an empty submission, and `problem` is given as the reason.
-  func rejectionGrade(_ name: String, _ problem: Grade.Problem) -> Grade {
+  func gradeForInvalidSubmission(_ name: String, _ problem: Grade.Problem) -> Grade {
     var grade: Grade = grade([], named: name)
-    grade.problem = problem
+    grade.submissionError = problem
     return grade
   }
 
@@ -33,7 +33,7 @@ extension Exercise {
   ///
   /// The cases are ordered from worst to best, so that the grader can pick the likeliest answer
   /// among several files.
-  package enum Resemblance: Comparable, Sendable {
+  package enum SubmissionKind: Comparable, Sendable {
     case unreadable
     /// The file is readable but is not an answer: either it does not begin with a simulator
     /// command, or it was saved from another exercise.
@@ -41,7 +41,7 @@ extension Exercise {
     case answer
   }
 
-  package func resemblance(of submission: Submission) -> Resemblance {
+  package func submissionKind(of submission: Submission) -> SubmissionKind {
     switch submission.content {
     case .unreadable: .unreadable
     case .session(let session): matchesScenario(of: session) ? .answer : .unrelated
@@ -60,22 +60,22 @@ extension Exercise {
     let start: Instant = history.world.now
     let instants: [Instant] = assignment.goals.flatMap(\.condition.instants)
       .filter { $0 > start && $0 <= start + assignment.timeLimit }.sorted()
-    let runLines: [Submission.Line] = zip([start] + instants, instants).map { from, to in
-      let time: Duration = Duration(microseconds: to.microseconds - from.microseconds)
-      return Submission.Line(number: 1, action: .command(.run(time)))
+    let waitCommands: [Submission.Line] = zip([start] + instants, instants).map { from, to in
+      let waitDuration: Duration = Duration(microseconds: to.microseconds - from.microseconds)
+      return Submission.Line(number: 1, action: .command(.run(waitDuration)))
     }
-    let results: [Grade.Goal] = grade(runLines, named: "").goals
+    let results: [Grade.Goal] = grade(waitCommands, named: "").goals
     let lineNumbers: [Int] = scenario.lines.dropFirst(scenario.exercise?.line ?? 0).compactMap {
       line in
       switch line.statement {
-      case .lesson(.goal), .lesson(.until): line.number
+      case .lesson(.goal), .lesson(.targetCondition): line.number
       default: nil
       }
     }
-    let hasOrdinaryGoal: Bool = assignment.goals.contains { !$0.mustHoldThroughout }
+    let hasGoalToReach: Bool = assignment.goals.contains { !$0.mustHoldThroughout }
     return assignment.goals.enumerated()
       .filter {
-        results[$0.offset].isReached && !($0.element.mustHoldThroughout && hasOrdinaryGoal)
+        results[$0.offset].isReached && !($0.element.mustHoldThroughout && hasGoalToReach)
       }
       .map { (lineNumbers[$0.offset], $0.element) }
   }

@@ -29,31 +29,33 @@ extension Exercise {
       let text: String =
         "this is a session of another \(kind)\(titleSuffix); "
         + "hand in a session of \"\(title)\", or its commands, one on each line"
-      return rejectionGrade(name, Grade.Problem(line: 1, text: text))
+      return gradeForInvalidSubmission(name, Grade.Problem(line: 1, text: text))
     }
-    let movesBeforeSave: [SubmittedSession.Move] = session.moves.compactMap {
+    let movesBeforeSave: [SubmittedSession.StudentMove] = session.studentMoves.compactMap {
       $0.trimmed(after: 0, upTo: session.savedStep)
     }
     var run: SubmissionRun = replay(movesBeforeSave, of: session)
-    run.runUntilSettled()
-    let undoneMoves: [SubmittedSession.Move] = session.moves.filter {
+    run.runUntilScoreIsFinal()
+    let undoneMoves: [SubmittedSession.StudentMove] = session.studentMoves.filter {
       $0.endStep > session.savedStep
     }
     if !run.attempt.isSolved, !undoneMoves.isEmpty {
       // The student may have solved the task and then rewound to review it before saving.
-      let fullRun: SubmissionRun = replay(session.moves, of: session)
+      let fullRun: SubmissionRun = replay(session.studentMoves, of: session)
       if fullRun.attempt.isSolved { run = fullRun }
     }
     var grade: Grade = run.grade(named: name)
-    grade.problem =
+    grade.submissionError =
       grade.hasFullMarks
       ? nil
       : run.problem ?? session.problem.map(Grade.Problem.init)
-        ?? Self.problem(undone: undoneMoves, at: session.savedStep)
+        ?? Self.undoneCommandProblem(in: undoneMoves, savedAt: session.savedStep)
     return grade
   }
 
-  private static func problem(undone: [SubmittedSession.Move], at step: Int) -> Grade.Problem? {
+  private static func undoneCommandProblem(
+    in undone: [SubmittedSession.StudentMove], savedAt step: Int
+  ) -> Grade.Problem? {
     for move in undone {
       guard case .command(let command) = move.action, command.countsTowardsLimit else { continue }
       return Grade.Problem(
@@ -64,7 +66,7 @@ extension Exercise {
     return nil
   }
 
-  private func replay(_ moves: [SubmittedSession.Move], of session: SubmittedSession)
+  private func replay(_ moves: [SubmittedSession.StudentMove], of session: SubmittedSession)
     -> SubmissionRun
   {
     let lines: [Submission.Line] = moves.compactMap { move in
@@ -96,7 +98,7 @@ extension Exercise {
       guard run.problem == nil, case .command(let command) = line.action else { return line }
       return Submission.Line(
         number: line.number,
-        action: .command(command.withMessageDescriptions(in: run.history.world)))
+        action: .command(command.replacingIDsWithDescriptions(in: run.history.world)))
     }
   }
 }

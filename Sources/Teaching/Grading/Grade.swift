@@ -1,7 +1,7 @@
 /// The points that a submission earned, with the reasons for each missed goal.
 package struct Grade: Hashable, Sendable {
   /// The name of the file that was graded.
-  package let name: String
+  package let submissionName: String
   /// The student who handed in the file, if known.
   package var student: String?
   package let goals: [Goal]
@@ -9,7 +9,7 @@ package struct Grade: Hashable, Sendable {
   ///
   /// Examples are an unreadable file, an invalid or rejected command, and a command that the
   /// exercise forbids.
-  package internal(set) var problem: Problem?
+  package internal(set) var submissionError: Problem?
   /// The number of commands that the submission used.
   package let commandCount: Int
 

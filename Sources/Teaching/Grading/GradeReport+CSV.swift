@@ -9,10 +9,11 @@ extension GradeReport {
     }
     let header: [String] = ["student", "points", "max_points", "commands", "file", "problem"]
     let rows: [[String]] = grades.map { grade in
-      let problem: String = grade.problem.map { "line \($0.line): \($0.text)" } ?? ""
+      let problem: String = grade.submissionError.map { "line \($0.line): \($0.text)" } ?? ""
       return [
-        (grade.student ?? grade.name).escapedForCSV, "\(grade.points)", "\(grade.maxPoints)",
-        "\(grade.commandCount)", grade.name.escapedForCSV, problem.escapedForCSV,
+        (grade.student ?? grade.submissionName).escapedForCSV, "\(grade.points)",
+        "\(grade.maxPoints)",
+        "\(grade.commandCount)", grade.submissionName.escapedForCSV, problem.escapedForCSV,
       ] + grade.goals.map { "\($0.isReached ? $0.points : 0)" }
     }
     return ([header + goalHeadings] + rows).map { $0.joined(separator: ",") + "\r\n" }.joined()

@@ -13,12 +13,12 @@ extension GradeReport {
           grades.map { grade in
             .object(
               [
-                ("name", .string(grade.name)), ("points", .number(grade.points)),
+                ("name", .string(grade.submissionName)), ("points", .number(grade.points)),
                 ("most_points", .number(grade.maxPoints)),
                 ("commands", .number(grade.commandCount)),
                 (
                   "problem",
-                  grade.problem.map {
+                  grade.submissionError.map {
                     .object([("line", .number($0.line)), ("text", .string($0.text))])
                   } ?? .null
                 ),
@@ -42,8 +42,8 @@ extension GradeReport {
 
   /// Returns a Gradescope result, as specified at
   /// gradescope-autograders.readthedocs.io/en/latest/specs.
-  func gradescope(_ grade: Grade) -> JSON {
-    let problemText = grade.problem.map { "line \($0.line): \($0.text)" } ?? ""
+  func gradescopeReport(for grade: Grade) -> JSON {
+    let problemText = grade.submissionError.map { "line \($0.line): \($0.text)" } ?? ""
     // Request plain-text output. Gradescope renders HTML by default, and the output quotes the
     // student's submission.
     let plainTextFormat: JSON = .string("text")
@@ -71,7 +71,7 @@ extension GradeReport {
 
   /// Returns a result for the Classroom 50 grading platform (foundation50/classroom50), in its
   /// schema classroom50/result/v1.
-  func classroom50(_ grade: Grade, _ context: Context) -> JSON {
+  func classroom50Report(for grade: Grade, _ context: SubmissionMetadata) -> JSON {
     .object(
       [("schema", .string("classroom50/result/v1"))] + context.map { ($0.0, .string($0.1)) } + [
         ("score", .number(grade.points)), ("max-score", .number(grade.maxPoints)),
@@ -93,13 +93,13 @@ extension GradeReport {
 
   /// Returns an Exercism result, following version 3 of
   /// exercism.org/docs/building/tooling/test-runners/interface.
-  func exercism(_ grade: Grade) -> JSON {
+  func exercismReport(for grade: Grade) -> JSON {
     // The status `error` means that the submission could not be run at all.
-    if let problem = grade.problem, grade.commandCount == 0, grade.points == 0 {
+    if let problem = grade.submissionError, grade.commandCount == 0, grade.points == 0 {
       return .object([
         ("version", .number(3)), ("status", .string("error")),
         // Escape control characters, because Exercism interprets terminal escape codes in messages.
-        ("message", .string("line \(problem.line): \(problem.text)".escapingControls)),
+        ("message", .string("line \(problem.line): \(problem.text)".escapingControlCharacters)),
         ("tests", .array([])),
       ])
     }
@@ -121,7 +121,7 @@ extension GradeReport {
   }
 
   /// The grades in the Common Test Report Format (ctrf.io).
-  var ctrf: JSON {
+  var commonTestReport: JSON {
     let goals = grades.flatMap { grade in grade.goals.map { (grade, $0) } }
     let passedCount = goals.count { $0.1.isReached }
     return .object([
@@ -147,7 +147,7 @@ extension GradeReport {
                   [
                     ("name", .string(goal.text)),
                     ("status", .string(goal.isReached ? "passed" : "failed")),
-                    ("duration", .number(0)), ("suite", .array([.string(grade.name)])),
+                    ("duration", .number(0)), ("suite", .array([.string(grade.submissionName)])),
                   ]
                     + (goal.isReached ? [] : [("message", .string(grade.explanation(goal)))]))
               })

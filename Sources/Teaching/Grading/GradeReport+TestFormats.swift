@@ -3,7 +3,7 @@ internal import FileFormats
 /// The reports in the standard test formats of CI servers.
 extension GradeReport {
   /// The report as JUnit XML, with one test suite for each submission.
-  var junit: String {
+  var junitXML: String {
     let allGoals = grades.flatMap(\.goals)
     var lines = [
       "<?xml version=\"1.0\" encoding=\"UTF-8\"?>",
@@ -12,11 +12,11 @@ extension GradeReport {
     ]
     for grade in grades {
       lines.append(
-        "  <testsuite name=\"\(grade.name.escapedForXML)\" tests=\"\(grade.goals.count)\" "
+        "  <testsuite name=\"\(grade.submissionName.escapedForXML)\" tests=\"\(grade.goals.count)\" "
           + "failures=\"\(grade.goals.count { !$0.isReached })\">")
       for goal in grade.goals {
         let openingTag =
-          "    <testcase classname=\"\(grade.name.escapedForXML)\" name=\"\(goal.text.escapedForXML)\""
+          "    <testcase classname=\"\(grade.submissionName.escapedForXML)\" name=\"\(goal.text.escapedForXML)\""
         lines.append(
           goal.isReached
             ? "\(openingTag)/>"
@@ -30,11 +30,11 @@ extension GradeReport {
 
   /// The report in version 13 of the Test Anything Protocol, the latest that Perl's `prove`
   /// supports.
-  var tap: String {
+  var tapReport: String {
     let allGoals = grades.flatMap { grade in grade.goals.map { (grade, $0) } }
     var lines = ["TAP version 13", "1..\(allGoals.count)"]
     for (index, (grade, goal)) in allGoals.enumerated() {
-      let name = "\(grade.name): \(goal.text)".escapedForTAP
+      let name = "\(grade.submissionName): \(goal.text)".escapedForTAP
       lines.append("\(goal.isReached ? "ok" : "not ok") \(index + 1) - \(name)")
       if !goal.isReached {
         lines += grade.explanation(goal).split(separator: "\n").map { "# \($0)" }

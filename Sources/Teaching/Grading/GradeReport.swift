@@ -24,18 +24,18 @@ package struct GradeReport: Sendable {
 
   /// The key-value pairs that the Classroom 50 grading platform supplies about a submission and
   /// expects back in the result.
-  package typealias Context = [(String, String)]
+  package typealias SubmissionMetadata = [(String, String)]
 
-  package func text(_ format: Format, context: Context = []) -> String {
+  package func text(_ format: Format, context: SubmissionMetadata = []) -> String {
     switch format {
     case .text: plainText
     case .json: json.text + "\n"
-    case .gradescope: gradescope(grades[0]).text + "\n"
-    case .classroom50: classroom50(grades[0], context).text + "\n"
-    case .exercism: exercism(grades[0]).text + "\n"
-    case .junit: junit
-    case .tap: tap
-    case .ctrf: ctrf.text + "\n"
+    case .gradescope: gradescopeReport(for: grades[0]).text + "\n"
+    case .classroom50: classroom50Report(for: grades[0], context).text + "\n"
+    case .exercism: exercismReport(for: grades[0]).text + "\n"
+    case .junit: junitXML
+    case .tap: tapReport
+    case .ctrf: commonTestReport.text + "\n"
     case .csv: csv
     }
   }
@@ -43,8 +43,10 @@ package struct GradeReport: Sendable {
   private var plainText: String {
     var lines: [String] = []
     for grade in grades {
-      lines.append("\(grade.name): \(grade.points) of \(grade.maxPoints) points")
-      if let problem = grade.problem { lines.append("  line \(problem.line): \(problem.text)") }
+      lines.append("\(grade.submissionName): \(grade.points) of \(grade.maxPoints) points")
+      if let problem = grade.submissionError {
+        lines.append("  line \(problem.line): \(problem.text)")
+      }
       for goal in grade.goals {
         let stepSuffix = goal.step.map { " (step \($0))" } ?? ""
         lines.append("  \(goal.isReached ? "+" : "-")\(goal.points) \(goal.text)\(stepSuffix)")
@@ -55,15 +57,15 @@ package struct GradeReport: Sendable {
       lines.append(
         "\(grades.count(where: \.hasFullMarks)) of \(grades.count) submissions reached every goal")
     }
-    return lines.map { $0.escapingControls + "\n" }.joined()
+    return lines.map { $0.escapingControlCharacters + "\n" }.joined()
   }
 }
 
 extension Grade {
   /// Returns the reasons why a goal was missed, one per line, or an empty string if it was reached.
   func explanation(_ goal: Goal) -> String {
-    let problemLines = problem.map { ["line \($0.line): \($0.text)"] } ?? []
+    let problemLines = submissionError.map { ["line \($0.line): \($0.text)"] } ?? []
     return goal.isReached
-      ? "" : (problemLines + goal.reasons).map(\.escapingControls).joined(separator: "\n")
+      ? "" : (problemLines + goal.reasons).map(\.escapingControlCharacters).joined(separator: "\n")
   }
 }

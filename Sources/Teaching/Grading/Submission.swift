@@ -85,7 +85,7 @@ extension Submission.Action {
     guard case .unparsed(let text) = self else { return self }
     switch try Scenario.Statement(typed: text, in: world) {
     case .command(let command): return .command(command)
-    case .time(.forward(let count)): return .steps(count)
+    case .timeCommand(.forward(let count)): return .steps(count)
     case let statement:
       throw LanguageError(
         line: 1, column: 1, problem: "`\(statement.text)` is not allowed in a submission",

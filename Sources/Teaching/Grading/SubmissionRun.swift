@@ -37,7 +37,9 @@ struct SubmissionRun {
   }
 
   /// Runs the simulation until the score is final, or until time or steps run out.
-  mutating func runUntilSettled() { attempt.runUntilSettled(in: &history, atMost: stepsLeft) }
+  mutating func runUntilScoreIsFinal() {
+    attempt.runUntilScoreIsFinal(in: &history, atMost: stepsLeft)
+  }
 
   /// Performs the action, and returns an error message if it fails.
   private mutating func play(_ action: Submission.Action) -> String? {
@@ -50,10 +52,10 @@ struct SubmissionRun {
         return play(try action.parsed(in: history.world))
       } catch { return error.message }
     case .steps(let count):
-      let failure: String? = proceed(ResumableOperation(.forward(count)), "step \(count)")
+      let failure: String? = runStepByStep(ResumableOperation(.forward(count)), "step \(count)")
       return isSavedSession && history.world.nextEvent == nil ? nil : failure
     case .command(let command) where !command.countsTowardsLimit:
-      return proceed(ResumableOperation(command), command.text)
+      return runStepByStep(ResumableOperation(command), command.text)
     case .command(let command):
       guard commandsLeft > 0 else { return Self.tooLongMessage }
       commandsLeft -= 1
@@ -63,7 +65,7 @@ struct SubmissionRun {
         return "`\(command.text)`: \(rejectionReason)"
       }
       let previousState: (History, Attempt) = (history, attempt)
-      let failure: String? = proceed(ResumableOperation(command), command.text)
+      let failure: String? = runStepByStep(ResumableOperation(command), command.text)
       // If the command exceeded one of the task's limits, undo it so that it has no effect.
       if attempt.taskViolation != nil { (history, attempt) = previousState }
       return failure
@@ -78,13 +80,13 @@ struct SubmissionRun {
   private func sequenceGapError(for command: Command) -> String? {
     guard let forgedSequence = command.highestForgedSequence else { return nil }
     let world: World = history.world
-    let hasWatermarks: Bool =
+    let areWatermarksEnforced: Bool =
       world.settings.protocol.hasCheckpoints && !attempt.assignment.allowedCommands.contains("rule")
       && !world.rulesOff.contains(.withinWatermarks) && !world.rulesOff.contains(.garbageCollection)
     let lastExecuted: Int =
       world.members.replicas.map { world.lastExecuted(of: $0).number }.max() ?? 0
     let maxAllowedSequence: Int = lastExecuted + Self.maxSequenceGap
-    return hasWatermarks || forgedSequence.number <= maxAllowedSequence
+    return areWatermarksEnforced || forgedSequence.number <= maxAllowedSequence
       ? nil : "this sequence number is too high to simulate; use at most \(maxAllowedSequence)"
   }
 
@@ -96,7 +98,7 @@ struct SubmissionRun {
   /// Runs the operation one step at a time, so that the goals are checked after each step.
   ///
   /// Returns an error message if the operation fails or exceeds a limit.
-  private mutating func proceed(
+  private mutating func runStepByStep(
     _ resumableOperation: ResumableOperation, _ text: @autoclosure () -> String
   )
     -> String?
@@ -107,7 +109,7 @@ struct SubmissionRun {
       do throws(CommandError) {
         let isDone: Bool = try resumableOperation.proceed(in: &history, for: &stepBudget)
         stepsLeft -= 1
-        attempt.advance(with: history)
+        attempt.evaluateLatestStep(of: history)
         if let violation = attempt.taskViolation { return "`\(text())`: \(violation.text)" }
         if isDone { return nil }
       } catch { return "`\(text())`: \(error.description)" }
@@ -120,18 +122,22 @@ struct SubmissionRun {
       let isReached: Bool = attempt.isReached(index)
       return Grade.Goal(
         text: goal.text ?? goal.condition.text, points: goal.points, isReached: isReached,
-        step: attempt.goalSteps[index], reasons: isReached ? [] : reasons(missing: goal, index))
+        step: attempt.goalDecisionSteps[index],
+        reasons: isReached ? [] : failureReasons(for: goal, at: index))
     }
-    return Grade(name: name, goals: goals, problem: problem, commandCount: attempt.commands.count)
+    return Grade(
+      submissionName: name, goals: goals, submissionError: problem,
+      commandCount: attempt.commands.count)
   }
 
-  private func reasons(missing goal: LessonLine.Goal, _ index: Int) -> [String] {
+  private func failureReasons(for goal: LessonLine.Goal, at index: Int) -> [String] {
     let world: World = history.world
-    let reasons: [String] = world.formatter.whyNot(goal.condition, in: world).withoutRemedies
+    let reasons: [String] = world.formatter.whyNot(goal.condition, in: world)
+      .withoutSuggestedCommands
     if !reasons.isEmpty { return reasons }
     guard goal.mustHoldThroughout else { return ["the goal was not reached by step \(world.step)"] }
     return [
-      attempt.goalSteps[index].map { "the condition stopped holding at step \($0)" }
+      attempt.goalDecisionSteps[index].map { "the condition stopped holding at step \($0)" }
         ?? "this goal counts only if another goal is reached"
     ]
   }

@@ -57,7 +57,7 @@ extension LessonOutline {
     }
     if let question = stop.question {
       return question.choices.isEmpty
-        ? ["Students type: \(question.kind?.expectedInputText ?? "an answer")"]
+        ? ["Students type: \(question.answerKind?.expectedInputText ?? "an answer")"]
         : question.listedChoices
     }
     guard let assignment = stop.assignment else { return [] }
@@ -96,16 +96,16 @@ package struct CourseIndex: Sendable {
       "|---|---|---|---|---|",
     ]
     for topic in CourseTopic.allCases {
-      func names(_ entries: [(name: String, scenario: Scenario)]) -> [String] {
+      func namesCoveringTopic(_ entries: [(name: String, scenario: Scenario)]) -> [String] {
         entries.filter { $0.scenario.metadata.topics.contains(topic) }.map { "`\($0.name)`" }
       }
       let quizKindOptions = QuizKind.allCases.filter { $0.topic == topic }.map {
         "`--kind \($0.keyword)`"
       }
-      let lessonNames = names(lessons).joined(separator: ", ")
+      let lessonNames = namesCoveringTopic(lessons).joined(separator: ", ")
       lines.append(
-        "| `\(topic.keyword)` | \(topic.question) | \(topic.section) | \(topic.isUncovered ? "no lesson" : lessonNames) | "
-          + "\((quizKindOptions + names(exercises)).joined(separator: ", ")) |")
+        "| `\(topic.keyword)` | \(topic.question) | \(topic.section) | \(topic.lacksTeachingMaterial ? "no lesson" : lessonNames) | "
+          + "\((quizKindOptions + namesCoveringTopic(exercises)).joined(separator: ", ")) |")
     }
     return lines.joined(separator: "\n") + "\n"
   }

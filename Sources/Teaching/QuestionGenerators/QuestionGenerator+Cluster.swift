@@ -16,7 +16,7 @@ extension QuestionGenerator {
       subject: QuizSubject(clusterSize: n),
       text: "How many faulty replicas can a cluster of \(n) replicas tolerate?",
       correctAnswer: "\(f)",
-      reasons: [
+      answerExplanations: [
         "PBFT needs at least 3f + 1 replicas, which is \(3 * f + 1) for f = \(f) (section 3)"
       ])
     draft.addWrongAnswer("\((n - 1) / 2)", .majorityIsEnough)
@@ -39,7 +39,7 @@ extension QuestionGenerator {
       premise: "There are \(size) replicas, and a quorum is 2f + 1 = \(quorum).",
       text: "At least how many replicas do any two quorums share?",
       correctAnswer: "\(2 * quorum - size)",
-      reasons: [
+      answerExplanations: [
         "2 x \(quorum) - \(size) = \(f + 1) = f + 1, so at least one shared replica is correct (section 4.5.1)"
       ])
     draft.addWrongAnswer("1", "a single shared replica could be faulty (section 4.5.1)")
@@ -68,7 +68,7 @@ extension QuestionGenerator {
       subject: QuizSubject(clusterSize: size, messageKind: kind),
       text: "How many \(kind.rawValue)s are sent for one request with n = \(size) replicas?",
       correctAnswer: "\(correctCount)",
-      reasons: ["\(reason) (section 4.2)"])
+      answerExplanations: ["\(reason) (section 4.2)"])
     switch kind {
     case .prePrepare:
       draft.addWrongAnswer("\(size)", "the primary does not send one to itself")
@@ -91,14 +91,14 @@ extension QuestionGenerator {
   }
 
   /// Asks which replica is the primary of a view: p = v mod n (§4).
-  func primaryQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
+  func primaryOfViewQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
     guard settings.primaries == .inTurn else { return nil }
     let view = View(randomSource.integerBelow(3 * cluster.replicaCount))
-    let leader = settings.primary(of: view)
+    let primary = settings.primary(of: view)
     var draft = QuestionDraft(
       subject: QuizSubject(view: view), premise: "There are \(cluster.replicaCount) replicas.",
-      text: "Which replica is the primary of view \(view.name)?", correctAnswer: "\(leader)",
-      reasons: ["with n replicas, the primary of view v is replica v mod n (section 4)"])
+      text: "Which replica is the primary of view \(view.name)?", correctAnswer: "\(primary)",
+      answerExplanations: ["with n replicas, the primary of view v is replica v mod n (section 4)"])
     let nextPrimary = settings.primary(of: View(view.number + 1))
     draft.addWrongAnswer(
       "\(nextPrimary)", "\(nextPrimary) is the primary of view \(view.number + 1)")
@@ -129,9 +129,10 @@ extension QuestionGenerator {
     var draft = QuestionDraft(
       subject: QuizSubject(otherReplicas: crashed.sorted()),
       premise: "All \(cluster.replicaCount) replicas are correct.",
-      text: "Now \(list(crashed)) crash\(crashCount == 1 ? "es" : "") permanently. What happens?",
+      text:
+        "Now \(replicaListText(crashed)) crash\(crashCount == 1 ? "es" : "") permanently. What happens?",
       correctAnswer: outcomeTexts[makesProgress ? 0 : 1],
-      reasons: [
+      answerExplanations: [
         "\(cluster.replicaCount - crashCount) replicas remain, and a quorum needs "
           + "\(cluster.quorum) (sections 3 and 4.2)"
       ])

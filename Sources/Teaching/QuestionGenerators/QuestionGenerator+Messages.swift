@@ -11,7 +11,7 @@ extension QuestionGenerator {
   /// The answer is found by delivering the message in a copy of the simulation.
   func rejectingRuleQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
     let activeReplicas = correctReplicas.filter {
-      $0.isActive && $0.transfer == nil && $0.startOfView == $0.lowWatermark
+      $0.isActive && $0.transfer == nil && $0.viewStartSequence == $0.lowWatermark
     }
     guard activeReplicas.count > 2 else { return nil }
     let recipient = randomSource.element(of: activeReplicas)
@@ -20,7 +20,7 @@ extension QuestionGenerator {
     }
     guard !possibleSenders.isEmpty else { return nil }
     let sender = randomSource.element(of: possibleSenders)
-    let contents = invalidContents(from: sender, to: recipient)
+    let contents = invalidMessages(from: sender, to: recipient)
     let content = randomSource.element(of: contents)
     var trialWorld = world
     let forgery = Forgery(from: sender.id, to: .replica(recipient.id), content: content)
@@ -55,7 +55,7 @@ extension QuestionGenerator {
           ?? ""),
       text:
         "\(trialWorld.formatter.shortLabel(message)) arrives from \(sender.id). Which rule rejects it?",
-      correctAnswer: rule.name, reasons: [rule.sentence])
+      correctAnswer: rule.name, answerExplanations: [rule.sentence])
     // A rule that would also reject the message must not be offered as a wrong answer.
     let senderIsPrimary = sender.id == recipient.primary
     let isOutsideWatermarks =
@@ -95,7 +95,7 @@ extension QuestionGenerator {
 
   /// Returns messages that a Byzantine sender could forge and that the recipient is expected to
   /// reject.
-  private func invalidContents(from sender: Replica, to recipient: Replica) -> [Forgery.Content] {
+  private func invalidMessages(from sender: Replica, to recipient: Replica) -> [Forgery.Content] {
     let aboveHighWatermark = SequenceNumber(recipient.highWatermark.number + 3)
     var contents: [Forgery.Content] = [
       .prepare(recipient.view, aboveHighWatermark, .bogus),
@@ -139,7 +139,7 @@ extension QuestionGenerator {
         + (receivedReplies.isEmpty ? "no replies yet." : "these replies: \(replyList)."),
       text: "At least how many more matching replies does \(client.id) need?",
       correctAnswer: "\(missingCount)",
-      reasons: [
+      answerExplanations: [
         "f + 1 = \(cluster.weakQuorum) matching replies include one from a correct replica, "
           + "which has executed the request (section 4.1)"
       ])
@@ -189,7 +189,7 @@ extension QuestionGenerator {
       premise: "\(client.id) is waiting for the result of \(name).",
       text: "The retry timer expires. What does the client do?",
       correctAnswer: "it sends \(name) again, to all replicas",
-      reasons: [
+      answerExplanations: [
         "a replica that has executed the request resends its reply; "
           + "otherwise a backup relays the request to the primary (section 4.1)"
       ])

@@ -27,7 +27,8 @@ extension QuestionGenerator {
       premise: slotDescription(replica, slot),
       text: "Which phase has \(slot.sequence.label) reached at \(replica.id)?",
       correctAnswer: reachedPhase.name,
-      reasons: formatter.reasons(.milestone(replica.id, reachedPhase, slot.sequence), in: world))
+      answerExplanations: formatter.reasons(
+        .replicaPhase(replica.id, reachedPhase, slot.sequence), in: world))
     if let other = differingReplica(than: replica, milestone) {
       draft.addWrongAnswer(
         other.value.name, "that is the answer for \(other.id), not for \(replica.id)")
@@ -78,7 +79,7 @@ extension QuestionGenerator {
       premise: slotDescription(replica, slot),
       text: "How many more \(messageName)s does \(replica.id) need?",
       correctAnswer: "\(missingCount)",
-      reasons: [
+      answerExplanations: [
         kind == .prepare
           ? "\(replica.id) needs 2f = \(requiredCount) matching PREPAREs and has \(voteCount) (section 4.2)"
           : "\(replica.id) needs 2f + 1 = \(requiredCount) matching COMMITs and has \(voteCount) (section 4.2)"
@@ -145,7 +146,7 @@ extension QuestionGenerator {
       premise: slotDescription(replica, world.slotSummary(of: nextSequence, at: replica)),
       text: "Which message lets \(replica.id) execute if it arrives next?",
       correctAnswer: choiceText(envelope),
-      reasons: [
+      answerExplanations: [
         "this message gives \(replica.id) 2f + 1 = \(cluster.quorum) matching COMMITs (section 4.2)"
       ])
     for other in distractors {
@@ -162,7 +163,7 @@ extension QuestionGenerator {
   /// MACs.
   private func isRejectionOfMAC(_ event: TraceEvent) -> Bool {
     guard case .receive(_, _, _, _, let result) = event.kind else { return false }
-    return result.rejectsMAC
+    return result.isAuthenticationFailure
   }
 
   private func choiceText(_ envelope: Envelope) -> String {
@@ -173,7 +174,7 @@ extension QuestionGenerator {
   func watermarkQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
     guard !correctReplicas.isEmpty else { return nil }
     let replica = randomSource.element(of: correctReplicas)
-    guard replica.startOfView == replica.lowWatermark else { return nil }
+    guard replica.viewStartSequence == replica.lowWatermark else { return nil }
     func acceptedRange(_ candidate: Replica) -> String {
       "\(candidate.lowWatermark.number + 1) to \(candidate.highWatermark.number)"
     }
@@ -184,7 +185,7 @@ extension QuestionGenerator {
         + "\(replica.lastExecuted.number), and the log size (L) is \(settings.logSize).",
       text: "For which sequence numbers does \(replica.id) accept a PRE-PREPARE?",
       correctAnswer: acceptedRange(replica),
-      reasons: [
+      answerExplanations: [
         "the sequence number must be above the low watermark (h = \(replica.lowWatermark.number)) and at most "
           + "the high watermark (H = \(replica.highWatermark.number)); see sections 4.2 and 4.3"
       ])

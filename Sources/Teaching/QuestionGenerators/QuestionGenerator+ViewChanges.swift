@@ -26,13 +26,13 @@ extension QuestionGenerator {
         + "\(pluralised(checkpointCount, "matching CHECKPOINT")) for \(checkpoint.sequence.label), including its own.",
       text: "How many more does \(replica.id) need before it can discard its log up to that point?",
       correctAnswer: "\(requiredCount - checkpointCount)",
-      reasons: [
+      answerExplanations: [
         "a stable checkpoint needs 2f + 1 = \(requiredCount) matching CHECKPOINTs, "
           + "so that at least f + 1 correct replicas have the state (section 4.3)"
       ])
     draft.addWrongAnswer(
       cluster.weakQuorum > checkpointCount ? "\(cluster.weakQuorum - checkpointCount)" : "0",
-      .weakCheckpoint)
+      .weakQuorumMakesCheckpointStable)
     draft.addWrongAnswer(
       "\(requiredCount - checkpointCount + 1)",
       "\(replica.id)'s own CHECKPOINT also counts (section 4.3)")
@@ -73,15 +73,15 @@ extension QuestionGenerator {
     }
     guard !candidates.isEmpty else { return nil }
     let replica = randomSource.element(of: candidates)
-    var trialWorld = world
-    guard let viewChange = viewChangeOnTimeout(of: replica.id, in: &trialWorld) else { return nil }
+    var worldCopy = world
+    guard let viewChange = viewChangeOnTimeout(of: replica.id, in: &worldCopy) else { return nil }
     let slots = world.slotsInUse(at: replica).filter { $0.sequence > replica.lowWatermark }
     let preparedSequences = viewChange.prepared.map(\.sequence)
     let slotDescriptions = slots.map { slot in
-      let milestone = Milestone.allCases.last { $0.isReached(slot.sequence, at: replica) }
+      let latestPhase = Milestone.allCases.last { $0.isReached(slot.sequence, at: replica) }
       let certificateNote =
         slot.certificate.map { " (certificate from view \($0.view.name))" } ?? ""
-      return "\(slot.sequence.label) is \(milestone?.name ?? "not proposed")\(certificateNote)"
+      return "\(slot.sequence.label) is \(latestPhase?.name ?? "not proposed")\(certificateNote)"
     }
     var draft = QuestionDraft(
       subject: QuizSubject(replica: replica.id),
@@ -90,7 +90,7 @@ extension QuestionGenerator {
       text:
         "\(replica.id) now sends VIEW-CHANGE. What does P, its set of prepared certificates, cover?",
       correctAnswer: choiceText(preparedSequences),
-      reasons: [
+      answerExplanations: [
         "P has a certificate for every sequence number above the low watermark "
           + "that \(replica.id) has prepared (section 4.4)"
       ])
@@ -121,16 +121,16 @@ extension QuestionGenerator {
       candidates.remove(at: randomSource.integerBelow(candidates.count))
     }
     guard candidates.count == cluster.quorum, cluster.replicaCount == 4 else { return nil }
-    var trialWorld = world
-    let viewChanges = candidates.compactMap { viewChangeOnTimeout(of: $0, in: &trialWorld) }
+    var worldCopy = world
+    let viewChanges = candidates.compactMap { viewChangeOnTimeout(of: $0, in: &worldCopy) }
     guard viewChanges.count == cluster.quorum, Set(viewChanges.map(\.view)).count == 1 else {
       return nil
     }
-    let selection = Selection(from: viewChanges, rulesOff: [])
-    guard !selection.rows.isEmpty, selection.rows.count <= 4 else { return nil }
-    let trialFormatter = trialWorld.formatter
+    let newViewSelection = Selection(from: viewChanges, rulesOff: [])
+    guard !newViewSelection.rows.isEmpty, newViewSelection.rows.count <= 4 else { return nil }
+    let digestFormatter = worldCopy.formatter
     func proposalsText(_ rows: [(SequenceNumber, Digest)]) -> String {
-      AnswerValue.proposals(rows.map { AnswerValue.Proposal($0.0, trialFormatter.name(of: $0.1)) })
+      AnswerValue.proposals(rows.map { AnswerValue.Proposal($0.0, digestFormatter.name(of: $0.1)) })
         .text
     }
     // Show each certificate's view if two certificates conflict, because the answer then depends on
@@ -143,24 +143,24 @@ extension QuestionGenerator {
     }
     let viewChangeDescriptions = viewChanges.map { change in
       let proofs = change.prepared.map {
-        "\($0.sequence.number):\(trialFormatter.name(of: $0.digest))\(hasConflictingCertificates ? " (view \($0.view.name))" : "")"
+        "\($0.sequence.number):\(digestFormatter.name(of: $0.digest))\(hasConflictingCertificates ? " (view \($0.view.name))" : "")"
       }
       return "\(change.replica) has checkpoint \(change.stable.sequence.number) and P = "
         + (proofs.isEmpty ? "empty" : proofs.joined(separator: " "))
     }
-    let rows = selection.rows.map { ($0.sequence, $0.digest) }
+    let rows = newViewSelection.rows.map { ($0.sequence, $0.digest) }
     var draft = QuestionDraft(
       subject: QuizSubject(otherReplicas: candidates),
       premise:
         "Three replicas send VIEW-CHANGE (P lists prepared seq:request pairs). \(viewChangeDescriptions.joined(separator: ". ")).",
       text: "What is O, the set of PRE-PREPAREs in the NEW-VIEW?",
       correctAnswer: proposalsText(rows),
-      reasons: [
-        "O starts after the latest stable checkpoint (min-s = \(selection.minS.number)) and ends at "
-          + "the highest prepared sequence number (max-s = \(selection.maxS.number)). "
+      answerExplanations: [
+        "O starts after the latest stable checkpoint (min-s = \(newViewSelection.minS.number)) and ends at "
+          + "the highest prepared sequence number (max-s = \(newViewSelection.maxS.number)). "
           + "One certificate is enough, and gaps get null requests (section 4.4)"
       ])
-    let rowsPreparedByWeakQuorum = selection.rows.filter { row in
+    let rowsPreparedByWeakQuorum = newViewSelection.rows.filter { row in
       if case .proof(_, let holders) = row.reason {
         holders.count > cluster.faultsTolerated
       } else {
@@ -173,7 +173,7 @@ extension QuestionGenerator {
     draft.addWrongAnswer(
       proposalsText(rows.filter { $0.1 != Batch.null.digest }),
       "a gap would block execution forever, so it gets a null request (section 4.4)")
-    let lowestCheckpoint = viewChanges.map(\.stable.sequence).min() ?? selection.minS
+    let lowestCheckpoint = viewChanges.map(\.stable.sequence).min() ?? newViewSelection.minS
     var allPreparedEntries: [(SequenceNumber, Digest)] = []
     for proof in certificates.filter({ $0.sequence > lowestCheckpoint }).sorted(by: {
       $0.sequence < $1.sequence
@@ -189,8 +189,8 @@ extension QuestionGenerator {
         proposalsText(rows.dropLast() + [(last.0, Batch.null.digest)]), .uncommittedIsDropped)
     }
     draft.addWrongAnswer(
-      proposalsText(rows + [(selection.maxS.next, Batch.null.digest)]),
-      "O ends at max-s = \(selection.maxS.number), the highest prepared sequence number (section 4.4)"
+      proposalsText(rows + [(newViewSelection.maxS.next, Batch.null.digest)]),
+      "O ends at max-s = \(newViewSelection.maxS.number), the highest prepared sequence number (section 4.4)"
     )
     draft.addWrongAnswer("empty", .uncommittedIsDropped)
     return draft
@@ -201,8 +201,8 @@ extension QuestionGenerator {
     guard settings.primaries == .inTurn else { return nil }
     let currentView = correctReplicas.map(\.view).max() ?? View(0)
     let view = View(currentView.number + 1 + randomSource.integerBelow(cluster.replicaCount))
-    let leader = settings.primary(of: view)
-    let backups = correctReplicas.filter { $0.id != leader }
+    let newPrimary = settings.primary(of: view)
+    let backups = correctReplicas.filter { $0.id != newPrimary }
     guard !backups.isEmpty else { return nil }
     let replica = randomSource.element(of: backups)
     var draft = QuestionDraft(
@@ -210,8 +210,8 @@ extension QuestionGenerator {
       premise: "There are \(cluster.replicaCount) replicas.",
       text:
         "\(replica.id) has sent VIEW-CHANGE for view \(view.name). Where must the NEW-VIEW come from?",
-      correctAnswer: "from \(leader) alone",
-      reasons: [
+      correctAnswer: "from \(newPrimary) alone",
+      answerExplanations: [
         "the primary of view v, replica v mod n, sends the NEW-VIEW, "
           + "and \(replica.id) checks its contents (section 4.4)"
       ])
@@ -238,29 +238,29 @@ extension QuestionGenerator {
     // Do not ask about the next view's primary, because it might also send the NEW-VIEW.
     guard settings.primary(of: View(view.number + 1)) != recipient else { return nil }
     let senderCount = randomSource.number(1...min(cluster.weakQuorum, remainingReplicas.count))
-    var trialWorld = world
+    var worldCopy = world
     var senders: [ReplicaID] = []
     for _ in 0..<senderCount {
       let sender = remainingReplicas.remove(at: randomSource.integerBelow(remainingReplicas.count))
-      let previousMessageCount = trialWorld.copiesSent
-      guard viewChangeOnTimeout(of: sender, in: &trialWorld) != nil else { return nil }
-      let envelope = trialWorld.inFlight.first {
+      let previousMessageCount = worldCopy.copiesSent
+      guard viewChangeOnTimeout(of: sender, in: &worldCopy) != nil else { return nil }
+      let envelope = worldCopy.inFlight.first {
         $0.id > previousMessageCount && $0.to == .replica(recipient)
           && $0.message.kind == .viewChange
       }
-      guard let envelope, (try? trialWorld.perform(.deliver(.number(envelope.id)))) != nil else {
+      guard let envelope, (try? worldCopy.perform(.deliver(.number(envelope.id)))) != nil else {
         return nil
       }
       // Drop the question if the recipient rejected the VIEW-CHANGE, as it does when the MAC uses
       // an outdated key.
       guard
         !settings.usesMACs
-          || trialWorld.pbft(recipient)?.viewChanges.contains(where: { $0.replica == sender })
+          || worldCopy.pbft(recipient)?.viewChanges.contains(where: { $0.replica == sender })
             == true
       else { return nil }
       senders.append(sender)
     }
-    let hasJoined = trialWorld.summary(of: recipient).view > view
+    let hasJoined = worldCopy.summary(of: recipient).view > view
     let nextViewNumber = view.number + 1
     let choiceTexts = [
       "it stays in view \(view.name)", "it also sends VIEW-CHANGE for view \(nextViewNumber)",
@@ -271,9 +271,9 @@ extension QuestionGenerator {
       premise:
         "All \(cluster.replicaCount) replicas are in view \(view.name), and \(recipient) is running normally.",
       text:
-        "\(recipient) receives VIEW-CHANGE for view \(nextViewNumber) from \(list(senders)). What does \(recipient) do?",
+        "\(recipient) receives VIEW-CHANGE for view \(nextViewNumber) from \(replicaListText(senders)). What does \(recipient) do?",
       correctAnswer: choiceTexts[hasJoined ? 1 : 0],
-      reasons: [
+      answerExplanations: [
         hasJoined
           ? "f + 1 = \(cluster.weakQuorum) senders include a correct replica, so \(recipient) joins the view change (section 4.5.2)"
           : "up to f = \(cluster.faultsTolerated) may be faulty, so \(recipient) waits for f + 1 VIEW-CHANGEs (section 4.5.2)"

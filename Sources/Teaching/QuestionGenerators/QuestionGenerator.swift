@@ -39,8 +39,8 @@ struct QuestionGenerator {
   func name(_ digest: Digest) -> String { formatter.name(of: digest) }
 
   /// Formats replicas as `R1, R2 and R3`, or as `no replica` if there are none.
-  func list(_ replicas: [ReplicaID]) -> String {
-    replicas.isEmpty ? "no replica" : replicas.sorted().map(\.description).listed()
+  func replicaListText(_ replicas: [ReplicaID]) -> String {
+    replicas.isEmpty ? "no replica" : replicas.sorted().map(\.description).joinedAsList()
   }
 
   /// Describes the PRE-PREPARE and the matching votes that a replica has for a sequence number.
@@ -51,8 +51,9 @@ struct QuestionGenerator {
     func votes(_ votes: [SlotSummary.Vote], _ kind: String) -> String {
       let matchingVoters = votes.filter(slot.matches).map(\.replica)
       if matchingVoters.isEmpty { return "no matching \(kind)s" }
-      let noun: String = matchingVoters.count == 1 ? "a matching \(kind)" : "matching \(kind)s"
-      return "\(noun) from \(list(matchingVoters))"
+      let matchingVotesText: String =
+        matchingVoters.count == 1 ? "a matching \(kind)" : "matching \(kind)s"
+      return "\(matchingVotesText) from \(replicaListText(matchingVoters))"
     }
     return
       "There are \(cluster.replicaCount) replicas, and \(replica.id) is in view \(replica.view.name). "
@@ -66,9 +67,9 @@ struct QuestionGenerator {
   func differingReplica<Value: Equatable>(
     than questionReplica: Replica, _ value: (Replica) -> Value?
   ) -> (id: ReplicaID, value: Value)? {
-    let subjectValue = value(questionReplica)
+    let correctValue = value(questionReplica)
     for replica in correctReplicas where replica.id != questionReplica.id {
-      if let otherValue = value(replica), otherValue != subjectValue {
+      if let otherValue = value(replica), otherValue != correctValue {
         return (replica.id, otherValue)
       }
     }

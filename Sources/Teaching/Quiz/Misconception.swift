@@ -5,7 +5,8 @@ package enum Misconception: Hashable, Sendable, CaseIterable {
   case primaryPrepares, preparedNeedsExtraPrepare, preparesCountAsCommits, preparedIsDecided,
     conflictChangesView
   case oneViewChangeIsEnough, newViewIsVotedOn, uncommittedIsDropped, executedTwice
-  case weakCheckpoint, weakQuorumSufficesForReplicas, safetyNeedsClocks, primaryIsElected,
+  case weakQuorumMakesCheckpointStable, weakQuorumSufficesForReplicas, safetyNeedsClocks,
+    primaryIsElected,
     majorityIsEnough
   case timeoutsDetectAllFaults
 
@@ -32,7 +33,7 @@ package enum Misconception: Hashable, Sendable, CaseIterable {
         + "so the view change must preserve it (section 4.4)"
     case .executedTwice:
       "replicas agree on the request again but do not execute it again (section 4.4)"
-    case .weakCheckpoint:
+    case .weakQuorumMakesCheckpointStable:
       "f + 1 matching CHECKPOINTs guarantee only one correct replica with the state (section 4.3)"
     case .weakQuorumSufficesForReplicas:
       "f + 1 is enough for a client, which needs one correct reply. "

@@ -49,14 +49,14 @@ package struct Quiz: Sendable {
   }
 
   /// The default limit on consecutive failed attempts to find a new question.
-  package static let maxConsecutiveMisses: Int = 200
+  package static let defaultRetryLimit: Int = 200
 
   /// Returns up to `count` distinct questions, each about a randomly chosen step of the history.
   ///
   /// An attempt fails if it produces no new question. The search gives up when two limits are both
   /// reached: `patience` failures in a row, and `count + 20` failures in total.
-  package mutating func items(
-    _ count: Int, about history: History, patience: Int = Quiz.maxConsecutiveMisses
+  package mutating func generateItems(
+    _ count: Int, about history: History, patience: Int = Quiz.defaultRetryLimit
   ) -> [QuizItem] {
     var (items, missCount, consecutiveMissCount): ([QuizItem], Int, Int) = ([], 0, 0)
     while items.count < count, missCount < count + 20 || consecutiveMissCount < patience {

@@ -45,7 +45,7 @@ struct QuestionDraft {
   ///
   /// An entry that happens to equal the correct answer is dropped when the question is built.
   var wrongAnswers: [(text: String, remark: String)] = []
-  var reasons: [String] = []
+  var answerExplanations: [String] = []
 
   mutating func addWrongAnswer(_ text: String, _ misconception: Misconception) {
     wrongAnswers.append((text, misconception.feedback))
@@ -57,7 +57,7 @@ struct QuestionDraft {
 
   /// Builds the question with the correct choice at a random position; nil if there is no distinct
   /// wrong answer.
-  func item(_ kind: QuizKind, _ randomSource: inout RandomSource) -> QuizItem? {
+  func makeQuizItem(_ kind: QuizKind, _ randomSource: inout RandomSource) -> QuizItem? {
     var choices: [(text: String, remark: String?, message: Int?)] = []
     for (index, wrongAnswer) in wrongAnswers.enumerated()
     where wrongAnswer.text != correctAnswer
@@ -80,7 +80,8 @@ struct QuestionDraft {
       question: Question(
         premise.isEmpty ? text : "\(premise) \(text)", choices: choices.map(\.text)),
       solution: Solution(
-        correctChoices: [correctIndex], choiceFeedback: choices.map(\.remark), because: reasons),
+        correctChoices: [correctIndex], choiceFeedback: choices.map(\.remark),
+        because: answerExplanations),
       subject: subject)
   }
 }

@@ -80,7 +80,7 @@ package enum QuizKind: String, Hashable, Sendable, CaseIterable {
       case .tolerance: generator.faultToleranceQuestion(&randomSource)
       case .overlap: generator.quorumOverlapQuestion(&randomSource)
       case .messages: generator.messageCountQuestion(&randomSource)
-      case .leader: generator.primaryQuestion(&randomSource)
+      case .leader: generator.primaryOfViewQuestion(&randomSource)
       case .phase: generator.phaseQuestion(&randomSource)
       case .missingPrepares: generator.missingVotesQuestion(.prepare, &randomSource)
       case .missingCommits: generator.missingVotesQuestion(.commit, &randomSource)
@@ -96,6 +96,6 @@ package enum QuizKind: String, Hashable, Sendable, CaseIterable {
       case .joins: generator.joinViewChangeQuestion(&randomSource)
       case .losing: generator.crashOutcomeQuestion(&randomSource)
       }
-    return draft?.item(self, &randomSource)
+    return draft?.makeQuizItem(self, &randomSource)
   }
 }

@@ -6,10 +6,10 @@ internal import Scenarios
 extension QuizSheet {
   /// The questions in GIFT format, as specified at docs.moodle.org/en/GIFT_format.
   var giftFormatText: String {
-    var lines = ["// \(title.escapingControls)", ""]
+    var lines = ["// \(title.escapingControlCharacters)", ""]
     for (itemIndex, item) in items.enumerated() {
       lines.append(
-        "::\(questionBankName(itemIndex, item)):: \(item.question.text.escapedForGIFT) {")
+        "::\(questionName(itemIndex, item)):: \(item.question.text.escapedForGIFT) {")
       for (choiceIndex, choice) in item.question.choices.enumerated() {
         let correctnessMarker = choiceIndex == item.correctIndex ? "=" : "~"
         lines.append(
@@ -24,7 +24,7 @@ extension QuizSheet {
 
   /// Returns a question's name in a question bank; the name has only digits, letters, hyphens and a
   /// space.
-  func questionBankName(_ itemIndex: Int, _ item: QuizItem) -> String {
+  func questionName(_ itemIndex: Int, _ item: QuizItem) -> String {
     "\(itemIndex + 1) \(item.kind.keyword)"
   }
 
@@ -39,7 +39,7 @@ extension QuizSheet {
     for (itemIndex, item) in items.enumerated() {
       lines += [
         "  <question type=\"multichoice\">",
-        "    " + text("name", questionBankName(itemIndex, item), ""),
+        "    " + text("name", questionName(itemIndex, item), ""),
         "    " + text("questiontext", item.question.text),
         "    " + text("generalfeedback", item.reason),
         "    <defaultgrade>1</defaultgrade><single>true</single>",

@@ -5,14 +5,14 @@ internal import Scenarios
 /// lists them, and a manifest.
 extension QuizSheet {
   var qtiFiles: [File] {
-    let items = items.enumerated().map { index, item in
+    let questionFiles = items.enumerated().map { index, item in
       File(name: "item-\(index + 1).xml", text: qtiItemXML(item, index + 1))
     }
     return [
       File(name: "imsmanifest.xml", text: manifestXML),
       File(name: "test.xml", text: assessmentTestXML),
     ]
-      + items
+      + questionFiles
   }
 
   private static let xmlDeclaration = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>"
@@ -25,7 +25,7 @@ extension QuizSheet {
     var lines: [String] = [
       Self.xmlDeclaration,
       "<assessmentItem xmlns=\"\(Self.namespace)\" identifier=\"item-\(number)\" "
-        + "title=\"\(questionBankName(number - 1, item).escapedForXML)\" adaptive=\"false\" timeDependent=\"false\">",
+        + "title=\"\(questionName(number - 1, item).escapedForXML)\" adaptive=\"false\" timeDependent=\"false\">",
       "  <responseDeclaration identifier=\"RESPONSE\" cardinality=\"single\" baseType=\"identifier\">",
       "    <correctResponse><value>\(Self.letter(item.correctIndex))</value></correctResponse>",
       "  </responseDeclaration>",
@@ -51,11 +51,11 @@ extension QuizSheet {
   /// condition, which adds that choice's feedback to `FEEDBACK`. The question's explanation must
   /// have the identifier `general`.
   private static func responseProcessingXML(_ item: QuizItem) -> [String] {
-    func showFeedbackXML(_ identifier: String) -> String {
+    func feedbackActionXML(_ identifier: String) -> String {
       "<setOutcomeValue identifier=\"FEEDBACK\"><multiple><variable identifier=\"FEEDBACK\"/>"
         + "<baseValue baseType=\"identifier\">\(identifier)</baseValue></multiple></setOutcomeValue>"
     }
-    let setScoreXML: String =
+    let scoringActionXML: String =
       "<setOutcomeValue identifier=\"SCORE\"><baseValue baseType=\"float\">1</baseValue></setOutcomeValue>"
     var lines: [String] = ["  <responseProcessing>"]
     for index in item.question.choices.indices {
@@ -65,11 +65,11 @@ extension QuizSheet {
           + "<baseValue baseType=\"identifier\">\(letter(index))</baseValue></match>",
         "      "
           + (index == item.correctIndex
-            ? setScoreXML : showFeedbackXML("feedback-\(letter(index))")),
+            ? scoringActionXML : feedbackActionXML("feedback-\(letter(index))")),
         "    </responseIf></responseCondition>",
       ]
     }
-    return lines + ["    " + showFeedbackXML("general"), "  </responseProcessing>"]
+    return lines + ["    " + feedbackActionXML("general"), "  </responseProcessing>"]
   }
 
   private static func modalFeedbackXML(_ identifier: String, _ text: String) -> String {
@@ -78,7 +78,7 @@ extension QuizSheet {
   }
 
   private var assessmentTestXML: String {
-    let items = items.indices.map {
+    let itemReferences = items.indices.map {
       "      <assessmentItemRef identifier=\"item-\($0 + 1)\" href=\"item-\($0 + 1).xml\"/>"
     }
     return
@@ -87,7 +87,7 @@ extension QuizSheet {
         "<assessmentTest xmlns=\"\(Self.namespace)\" identifier=\"pbftscope\" title=\"\(title.escapedForXML)\">",
         "  <testPart identifier=\"all\" navigationMode=\"nonlinear\" submissionMode=\"individual\">",
         "    <assessmentSection identifier=\"section\" title=\"\(title.escapedForXML)\" visible=\"true\">",
-      ] + items + ["    </assessmentSection>", "  </testPart>", "</assessmentTest>", ""])
+      ] + itemReferences + ["    </assessmentSection>", "  </testPart>", "</assessmentTest>", ""])
       .joined(separator: "\n")
   }
 

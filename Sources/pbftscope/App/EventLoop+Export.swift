@@ -7,10 +7,11 @@ extension EventLoop {
   /// Runs the `:export` command, which writes the current run to `path`.
   mutating func export(to path: String, _ options: ExportOptions) {
     guard let format = options.format ?? ExportFormat(path: path) else {
-      return model.showFileError("\(path): \(ExportFormat.extensionAdvice)")
+      return model.showFileError("\(path): \(ExportFormat.unknownExtensionHelp)")
     }
     let resolvedPath: String = SessionFile.absolutePath(of: path)
-    let name: String = model.openFile.map(runName) ?? "A run of \(model.world.protocolName)"
+    let name: String =
+      model.openFilePath.map(defaultExportTitle) ?? "A run of \(model.world.protocolName)"
     do {
       try OutputFile.requireSafeToOverwrite(resolvedPath)
       let file: OutputFile = try OutputFile(resolvedPath)

@@ -25,7 +25,7 @@ extension EventLoop {
     model.display.isPlainMode = true
     _ = model.update(.resize(Self.defaultScreenSize))
     let isInteractive = isatty(STDIN_FILENO) == 1
-    if isInteractive { model.pending.isInterruptRequested = InterruptHandler.isPending }
+    if isInteractive { model.workQueue.isInterruptRequested = InterruptHandler.isInterruptPending }
     var output = LineWriter()
     for problem in problems { output.write(problem) }
     model.printNotice { output.write($0) }
@@ -34,15 +34,16 @@ extension EventLoop {
     let input: LineReader = LineReader(.standardInput())
     while output.allWritesSucceeded {
       if isInteractive {
-        StandardStreams.writeUnescaped(model.plainModePrompt.escapingControls, on: STDOUT_FILENO)
+        StandardStreams.writeUnescaped(
+          model.plainModePrompt.escapingControlCharacters, on: STDOUT_FILENO)
       }
-      guard let line = try input.nextText() else {
+      guard let line = try input.nextLineAsString() else {
         if isInteractive { output.write("") }
         break
       }
       guard
         isInteractive
-          ? InterruptHandler.blockingInterrupt(during: { respond(line, &output) })
+          ? InterruptHandler.withInterruptBlocked({ respond(line, &output) })
           : respond(line, &output)
       else { break }
     }
@@ -60,9 +61,10 @@ extension EventLoop {
     writeJournal()
     // Ctrl-C normally stops the printing. But if the user pressed Ctrl-C to interrupt the command
     // itself, still print the whole response, provided that it has at most 100 lines.
-    let printsDespiteInterrupt = model.pending.isInterruptRequested() && responseLines.count <= 100
+    let printsDespiteInterrupt =
+      model.workQueue.isInterruptRequested() && responseLines.count <= 100
     for line in responseLines {
-      if !printsDespiteInterrupt, model.pending.isInterruptRequested() {
+      if !printsDespiteInterrupt, model.workQueue.isInterruptRequested() {
         output.write("…")
         responseLines.suffix(2).forEach { output.write($0) }
         break

@@ -23,9 +23,9 @@ struct EventLoop {
   /// The maximum number of steps in a history.
   let maxSteps: Int
   /// The time at which the current long-running command started.
-  private var workStart = ContinuousClock.now
+  private var commandStartTime = ContinuousClock.now
   /// The time at which the last command finished, if it ran long enough to show progress.
-  private var workEnd: ContinuousClock.Instant?
+  private var longCommandEndTime: ContinuousClock.Instant?
   /// The signal that asked the program to end while it was reading a file.
   private var quitReason: QuitReason?
   private var overwritableFiles: OverwritableFiles
@@ -48,7 +48,7 @@ struct EventLoop {
     stateFolder = journal == nil ? nil : StateFolder()
     solvedExercisesFile = stateFolder.map { SolvedExercisesFile(in: $0) }
     if let solvedExercisesFile {
-      self.model.library.solvedExercises = solvedExercisesFile.solvedExercises
+      self.model.scenarioLibrary.solvedExercises = solvedExercisesFile.solvedExercises
     }
     if let problem = solvedExercisesFile?.readError { self.model.showFileError(problem) }
   }
@@ -63,7 +63,7 @@ struct EventLoop {
         let earlierError = model.notice.flatMap { $0.isError ? $0.text + "; " : nil } ?? ""
         model.showFileError(earlierError + notice, isQuoting: true)
       }
-      model.pending.runsWorkInSlices = true
+      model.workQueue.runsWorkInSlices = true
       let reason = runUntilQuit(&console)
       // If this final autosave fails, the error is printed after the terminal has been restored.
       flushJournal()
@@ -81,8 +81,8 @@ struct EventLoop {
   /// Loading is slow, so the full-screen interface draws its first frame before calling this
   /// method.
   mutating func loadDemoList() {
-    model.library.demos = findDemos(beside: launchFile)
-    model.openFile = launchFile.map { demoPath(of: $0, among: model.library.demos) }
+    model.scenarioLibrary.demos = findDemos(beside: launchFile)
+    model.openFilePath = launchFile.map { demoPath(of: $0, among: model.scenarioLibrary.demos) }
   }
 
   /// Reads input, updates the model, writes the journal and draws until the user quits.
@@ -93,7 +93,7 @@ struct EventLoop {
     let firstFrame = draw(model, console.size)
     // The theme depends on the terminal's background colour, which was requested earlier. A local
     // terminal has usually replied by now, in time for the first frame.
-    if let background = console.takeBackgroundReply() { _ = model.update(background) }
+    if let background = console.takeBackgroundColourReply() { _ = model.update(background) }
     console.present(firstFrame, theme: model.preferences.theme)
     loadDemoList()
     while true {
@@ -117,7 +117,7 @@ struct EventLoop {
           return reason
         }
         let wasWorking = model.isWorking
-        if !wasWorking { workStart = .now }
+        if !wasWorking { commandStartTime = .now }
         if !perform(model.update(input), on: &console) { return quitReason }
         // Let a quick command finish before the next key is handled.
         if !wasWorking, !continueWork(for: progressDelayMilliseconds, on: &console) {
@@ -134,8 +134,10 @@ struct EventLoop {
   ///
   /// If so, it shows a notice, and the next Ctrl-C quits.
   private mutating func isLateInterrupt() -> Bool {
-    guard let workEnd, workEnd.duration(to: .now) < .seconds(1) else { return false }
-    self.workEnd = nil
+    guard let longCommandEndTime, longCommandEndTime.duration(to: .now) < .seconds(1) else {
+      return false
+    }
+    self.longCommandEndTime = nil
     model.showNotice("the command had already finished; press Ctrl-C again to quit")
     return true
   }
@@ -143,14 +145,15 @@ struct EventLoop {
   /// Continues a long-running command for about `milliseconds`; returns false if the user has quit.
   private mutating func continueWork(for milliseconds: Int, on console: inout Console) -> Bool {
     guard model.isWorking else { return true }
-    let start = workStart
-    func clock() -> PBFT.Duration {
+    let start = commandStartTime
+    func elapsedTime() -> PBFT.Duration {
       Duration(microseconds: Int(start.duration(to: .now) / .microseconds(1)))
     }
-    let deadline = Duration(microseconds: clock().microseconds + milliseconds * 1_000)
-    let effect = model.proceed(until: deadline, clock: clock)
-    workEnd =
-      !model.isWorking && clock().microseconds > progressDelayMilliseconds * 1_000 ? .now : nil
+    let deadline = Duration(microseconds: elapsedTime().microseconds + milliseconds * 1_000)
+    let effect = model.proceed(until: deadline, clock: elapsedTime)
+    longCommandEndTime =
+      !model.isWorking && elapsedTime().microseconds > progressDelayMilliseconds * 1_000
+      ? .now : nil
     return perform(effect, on: &console)
   }
 
@@ -158,7 +161,7 @@ struct EventLoop {
   private mutating func perform(_ effect: UpdateEffect, on console: inout Console) -> Bool {
     switch effect {
     case .none: break
-    case .redraw: console.redraw()
+    case .redraw: console.setNeedsFullRedraw()
     case .save(let path): save(path)
     case .export(let path, let options): export(to: path, options)
     case .load(let path, let line):
@@ -169,7 +172,7 @@ struct EventLoop {
       loadWithProgress(path, on: &console) { eventLoop, read in eventLoop.open(path, by: read) }
     case .startCluster(let configuration): startCluster(configuration)
     case .screenshot: saveScreenshot(of: console.size)
-    case .setMouseCapture(let isEnabled): console.setMouse(isEnabled)
+    case .setMouseCapture(let isEnabled): console.setMouseEnabled(isEnabled)
     case .quit:
       writeJournal()
       return false
@@ -179,7 +182,8 @@ struct EventLoop {
 
   /// Loads a file, and shows a progress screen if loading takes long.
   private mutating func loadWithProgress(
-    _ path: String, on console: inout Console, _ open: (inout EventLoop, SessionReadDriver) -> Void
+    _ path: String, on console: inout Console,
+    _ open: (inout EventLoop, SessionReadFunction) -> Void
   ) {
     let model = model
     var reason: QuitReason?
@@ -202,15 +206,16 @@ struct EventLoop {
   mutating func writeJournal() {
     switch journal?.record(model) {
     case .failed(let problem):
-      model.library.isAutosaved = false
+      model.scenarioLibrary.isAutosaved = false
       model.showFileError("autosave is paused: \(problem)")
     case .recovered:
-      model.library.isAutosaved = true
+      model.scenarioLibrary.isAutosaved = true
       model.showNotice("autosave works again, and no steps were lost")
     case nil: break
     }
     if let stateFolder,
-      let problem = solvedExercisesFile?.save(model.library.solvedExercises, in: stateFolder)
+      let problem = solvedExercisesFile?.save(
+        model.scenarioLibrary.solvedExercises, in: stateFolder)
     {
       model.showFileError(problem)
     }
@@ -242,7 +247,7 @@ struct EventLoop {
   }
 
   mutating func load(
-    _ path: String, toLine line: Int?, by read: SessionReadDriver = readAtOnce
+    _ path: String, toLine line: Int?, by read: SessionReadFunction = readWithoutProgress
   ) {
     guard let (autosaveNote, report) = replaceSession(path, toLine: line, by: read) else { return }
     model.showNotice(
@@ -251,7 +256,7 @@ struct EventLoop {
   }
 
   /// Replaces the current session with a demo, scenario or saved session, given by name or path.
-  mutating func open(_ name: String, by read: SessionReadDriver = readAtOnce) {
+  mutating func open(_ name: String, by read: SessionReadFunction = readWithoutProgress) {
     let path = resolveScenarioPath(name)
     guard
       access(SessionFile.absolutePath(of: path), F_OK) == 0 || BuiltInScenario(named: path) != nil
@@ -261,8 +266,8 @@ struct EventLoop {
         "there is no demo or file \(name); try `open 2-primary-crash`, or `demos` for a list")
     }
     guard let (autosaveNote, report) = replaceSession(path, toLine: nil, by: read) else { return }
-    let nextStopHint = model.lesson == nil ? "" : "; \(model.hint(.nextStop))"
-    model.showNotice("opened: \(path)\(nextStopHint)\(autosaveNote)")
+    let continueLessonHint = model.lesson == nil ? "" : "; \(model.hint(.nextLessonStop))"
+    model.showNotice("opened: \(path)\(continueLessonHint)\(autosaveNote)")
     model.show(report: report.lines)
   }
 
@@ -285,7 +290,7 @@ struct EventLoop {
   /// notice. The text is empty if there is nothing to report.
   private mutating func closeJournal() -> String {
     _ = journal?.record(model, isLast: true)
-    if let journal { model.library.isAutosaved = journal.lastWriteError == nil }
+    if let journal { model.scenarioLibrary.isAutosaved = journal.lastWriteError == nil }
     if let problem = journal?.lastWriteError {
       return "; the latest steps were not autosaved: \(problem)"
     }
@@ -299,13 +304,13 @@ struct EventLoop {
   /// file. If the file cannot be loaded, the method shows an error, keeps the current session and
   /// returns nil.
   private mutating func replaceSession(
-    _ path: String, toLine line: Int?, by read: SessionReadDriver
+    _ path: String, toLine line: Int?, by read: SessionReadFunction
   ) -> (autosaveNote: String, report: ReplayReport)? {
-    let resolvedPath = followingDemoRename(SessionFile.absolutePath(of: path))
+    let resolvedPath = resolveRenamedDemoPath(SessionFile.absolutePath(of: path))
     let sourcePath = access(resolvedPath, F_OK) == 0 ? resolvedPath : path
     do throws(FileError) {
       try SessionFile.rejectSpecialFile(resolvedPath)
-      let overwritableSource = OverwritableFiles([resolvedPath])
+      let fileVersionBeforeLoad = OverwritableFiles([resolvedPath])
       let loadedRun = try SessionFile.load(sourcePath, limit: maxSteps, toLine: line, by: read) {
         FileCommand.load(path, toLine: $0).text
       }
@@ -314,7 +319,7 @@ struct EventLoop {
       // A later save may overwrite this file only if nothing would be lost. The file must be a
       // saved session (not a scenario) that has no comments and was replayed exactly and in full.
       overwritableFiles =
-        loadedRun.canResaveLosslessly && line == nil ? overwritableSource : OverwritableFiles()
+        loadedRun.isSafeToOverwrite && line == nil ? fileVersionBeforeLoad : OverwritableFiles()
       return (autosaveNote, loadedRun.report)
     } catch {
       model.showFileError(error.message)
@@ -325,7 +330,7 @@ struct EventLoop {
   /// Switches to a newly opened scenario or session, and starts a new autosave journal for it.
   private mutating func switchToRun(_ loadedRun: SessionFile.LoadedRun, from file: String?) {
     model.open(loadedRun.history, loadedRun.lesson)
-    model.openFile = file.map { demoPath(of: $0, among: model.library.demos) }
+    model.openFilePath = file.map { demoPath(of: $0, among: model.scenarioLibrary.demos) }
     scenario = loadedRun.scenario
     journal?.restart(with: model, from: loadedRun)
   }

@@ -13,14 +13,15 @@ struct ResolvedPreferences {
   /// The theme that the user chose, or else a guess to use until the terminal has reported its
   /// background colour.
   var theme: Theme {
-    displayPreferences.theme ?? Themes.matching(ProcessInfo.processInfo.environment["COLORFGBG"])
+    displayPreferences.theme
+      ?? Themes.theme(forTerminalColours: ProcessInfo.processInfo.environment["COLORFGBG"])
   }
 
   func makeConsole() throws(ConsoleError) -> Console {
     let environment = ProcessInfo.processInfo.environment
     let wantsColour = environment["NO_COLOR", default: ""].isEmpty && theme.name != "mono"
     let console = try Console(mouse: displayPreferences.capturesMouse ?? true, colour: wantsColour)
-    if displayPreferences.theme == nil { console.askForBackground() }
+    if displayPreferences.theme == nil { console.requestBackgroundColour() }
     return console
   }
 

@@ -14,11 +14,11 @@ let progressDelayMilliseconds = 100
 let workSliceMilliseconds = 25
 
 /// A function that reads a session to its end; it returns false if the user has cancelled.
-typealias SessionReadDriver = (inout SessionReader) throws(SessionProblem) -> Bool
+typealias SessionReadFunction = (inout SessionReader) throws(SessionProblem) -> Bool
 
 /// Reads a whole session without showing progress or checking for input.
-func readAtOnce(_ reader: inout SessionReader) throws(SessionProblem) -> Bool {
-  while !(try reader.proceed(for: .max)) {}
+func readWithoutProgress(_ reader: inout SessionReader) throws(SessionProblem) -> Bool {
+  while !(try reader.continueLoading(steps: .max)) {}
   return true
 }
 
@@ -36,7 +36,9 @@ enum SessionLoadingScreen {
     _ reader: inout SessionReader, for milliseconds: Int
   ) throws(SessionProblem) -> Bool {
     let deadline = ContinuousClock.now + .milliseconds(milliseconds)
-    repeat { if try reader.proceed(for: 16) { return true } } while ContinuousClock.now < deadline
+    repeat {
+      if try reader.continueLoading(steps: 16) { return true }
+    } while ContinuousClock.now < deadline
     return false
   }
 
@@ -47,13 +49,14 @@ enum SessionLoadingScreen {
   ) throws(SessionProblem) -> Outcome {
     var model = model
     while !(try read(&reader, for: workSliceMilliseconds)) {
-      let preview = progressModel(reader, of: path, like: model, on: console.size)
-      console.present(draw(preview, console.size), theme: preview.preferences.theme)
+      let loadingScreenModel = progressModel(reader, of: path, like: model, on: console.size)
+      console.present(
+        draw(loadingScreenModel, console.size), theme: loadingScreenModel.preferences.theme)
       for input in console.wait(milliseconds: 0) {
         switch input {
         case .quit(let reason): return .quit(reason)
         case .key(.escape), .key(.control("c")): return .cancelled
-        case .resize, .key(.control("l")): console.redraw()
+        case .resize, .key(.control("l")): console.setNeedsFullRedraw()
         case .background: _ = model.update(input)
         case .key, .mouse, .paste, .tick: break
         }
@@ -83,7 +86,7 @@ extension ResolvedPreferences {
   func read(_ reader: inout SessionReader, of path: String) throws(SessionProblem) -> Bool {
     if try SessionLoadingScreen.read(&reader, for: progressDelayMilliseconds) { return true }
     guard isatty(STDIN_FILENO) == 1, isatty(STDOUT_FILENO) == 1, var console = try? makeConsole()
-    else { return try readAtOnce(&reader) }
+    else { return try readWithoutProgress(&reader) }
     var model = Model(history: reader.history, theme: theme, glyphs: glyphs(of: console))
     model.applyPreferences(displayPreferences)
     let outcome = try SessionLoadingScreen.read(&reader, of: path, on: &console, like: model)

@@ -7,33 +7,33 @@ internal import Simulation
 extension Bench {
   /// Protocol rules that agreement depends on: with any one of them disabled, correct replicas can
   /// execute different requests.
-  private static let rulesPreventingForks: [Rule] = [
+  private static let rulesPreventingDivergence: [Rule] = [
     .proofsInViewChange, .committed, .active, .highestView, .durablePrepared, .durablePrePrepared,
     .durableView, .onePrePrepare, .prepared, .newViewQuorum, .newViewComputed, .notFromPrimary,
     .preparedProofs, .oneVote,
   ]
 
   func measureAttacks(_ name: String) throws {
-    try measureForks("\(name)-fork")
-    try measurePlanRate("\(name)-plans")
-    try measureOtherRules("\(name)-rules")
+    try measureDivergenceSearch("\(name)-fork")
+    try measureSearchThroughput("\(name)-plans")
+    try measureDemoViolationSearch("\(name)-rules")
   }
 
   /// Measures the time to find and minimise an attack that makes correct replicas diverge.
   ///
   /// Each search disables one rule, and each rule is tried with five seeds.
-  private func measureForks(_ name: String) throws {
+  private func measureDivergenceSearch(_ name: String) throws {
     guard isSelected(name) else { return }
     var (times, moveCounts): ([Double], [Int]) = ([], [])
-    for rule in Self.rulesPreventingForks {
+    for rule in Self.rulesPreventingDivergence {
       var configuration: Configuration = Configuration()
       configuration.settings.rulesOff.insert(rule)
       for seed: UInt64 in 1...5 {
         let (search, seconds): (AttackSearch, Double) = try Self.search(
           for: SearchCommand.defaultGoal, configuration,
-          SearchLimits(planLimit: 200_000, seed: seed))
+          SearchLimits(maxPlans: 200_000, seed: seed))
         times.append(seconds)
-        if let attack = search.attack { moveCounts.append(attack.moveCount) }
+        if let attack = search.attack { moveCounts.append(attack.attackerMoveCount) }
       }
     }
     Self.print(
@@ -47,11 +47,11 @@ extension Bench {
   /// one and with two parallel jobs.
   ///
   /// It also reports the memory growth over 100,000 further candidates.
-  private func measurePlanRate(_ name: String) throws {
+  private func measureSearchThroughput(_ name: String) throws {
     guard isSelected(name) else { return }
     func rate(plans: Int, jobs: Int) throws -> Double {
       let (search, seconds): (AttackSearch, Double) = try Self.search(
-        for: .violated(nil), Configuration(), SearchLimits(planLimit: plans), jobs: jobs)
+        for: .violated(nil), Configuration(), SearchLimits(maxPlans: plans), jobs: jobs)
       guard search.attack == nil else {
         throw fail("\(name): an invariant was violated with every rule on")
       }
@@ -76,18 +76,19 @@ extension Bench {
   ///
   /// The rules in `rulesPreventingDivergence` are skipped. The search uses the demo's
   /// configuration, but none of its commands.
-  private func measureOtherRules(_ name: String) throws {
+  private func measureDemoViolationSearch(_ name: String) throws {
     guard isSelected(name) else { return }
-    for rule in Rule.allCases where !Self.rulesPreventingForks.contains(rule) {
+    for rule in Rule.allCases where !Self.rulesPreventingDivergence.contains(rule) {
       guard let demo = BuiltInScenario(named: "rules/\(rule.name)"),
         let scenario = try? Scenario(parsing: demo.text), let goal = scenario.expectedViolation
       else { continue }
       let (search, seconds): (AttackSearch, Double) = try Self.search(
-        for: goal, scenario.configuration, SearchLimits(planLimit: 20_000))
+        for: goal, scenario.configuration, SearchLimits(maxPlans: 20_000))
       Self.print(
         "\(name)-\(rule.name)", Double(search.planCount), "plans",
         extraFields: "\"goal\":\"\(goal.text)\",\"found\":\(search.attack != nil),"
-          + "\"moves\":\(search.attack?.moveCount ?? 0),\"seconds\":\(Self.rounded(seconds))")
+          + "\"moves\":\(search.attack?.attackerMoveCount ?? 0),\"seconds\":\(Self.rounded(seconds))"
+      )
     }
   }
 
@@ -97,7 +98,7 @@ extension Bench {
     let start: ContinuousClock.Instant = ContinuousClock.now
     var search: AttackSearch = try AttackSearch(
       for: goal, from: World(configuration), limits: limits)
-    search.finish(jobs: jobs)
+    search.runToCompletion(jobs: jobs)
     return (search, seconds(since: start))
   }
 }

@@ -47,16 +47,16 @@ extension Bench {
   ) throws {
     let scenario = Scenario(
       configuration: Configuration(settings: settings, scheme: .ideal),
-      statements: [.command(.load(every: .milliseconds(300))), .time(.forward(steps - 1))])
+      statements: [.command(.load(every: .milliseconds(300))), .timeCommand(.forward(steps - 1))])
     let residentBytesBefore = MemoryUsage.residentBytes ?? 0
     let start = ContinuousClock.now
     var player = ScenarioPlayer(scenario, keepingPast: keepingHistory)
     try player.play()
     let seconds = Self.seconds(since: start)
     precondition(player.history.step == steps, "the scenario ended at another step")
-    let bytes = (MemoryUsage.residentBytes ?? 0) - residentBytesBefore
+    let addedBytes = (MemoryUsage.residentBytes ?? 0) - residentBytesBefore
     Self.print(
-      name, Double(bytes) / Double(steps), "bytes/step",
-      extraFields: "\"bytes\":\(bytes),\"seconds\":\(Self.rounded(seconds))")
+      name, Double(addedBytes) / Double(steps), "bytes/step",
+      extraFields: "\"bytes\":\(addedBytes),\"seconds\":\(Self.rounded(seconds))")
   }
 }

@@ -8,7 +8,7 @@ extension Bench {
   /// numbers.
   ///
   /// The cluster is under load, with a crashed primary and 33% message loss.
-  func measureWaitExplanations(_ name: String) throws {
+  func measureStallDiagnostics(_ name: String) throws {
     guard isSelected(name) else { return }
     var world = World(Configuration(clientCount: 5))
     func perform(_ command: Command) throws { _ = try world.perform(command) }
@@ -16,22 +16,23 @@ extension Bench {
     try perform(.run(.seconds(2)))
     try perform(.lose(LinkPattern(from: nil, to: nil), percent: 33))
     try perform(.crash(ReplicaID(0)))
-    var times: [Double] = []
-    var reasonCount = 0
+    var millisecondsPerStep: [Double] = []
+    var diagnosisCount = 0
     for _ in 0..<300 {
       try perform(.step)
       let start = ContinuousClock.now
-      reasonCount += world.waitingRequests().count
+      diagnosisCount += world.waitingRequests().count
       for replica in world.pbftReplicas {
         for n in replica.lowWatermark.number + 1...replica.highWatermark.number {
           for milestone in Milestone.all(in: .pbft)
           where world.whyNot(milestone, SequenceNumber(n), at: replica.id) != nil {
-            reasonCount += 1
+            diagnosisCount += 1
           }
         }
       }
-      times.append(Self.seconds(since: start) * 1_000)
+      millisecondsPerStep.append(Self.seconds(since: start) * 1_000)
     }
-    Self.print(name, medianOf: times, "ms", extraFields: "\"reasons\":\(reasonCount)")
+    Self.print(
+      name, medianOf: millisecondsPerStep, "ms", extraFields: "\"reasons\":\(diagnosisCount)")
   }
 }

@@ -10,25 +10,26 @@ extension Bench {
   ///
   /// It also measures the extra time to compute the `SearchKey` by which a search recognises states
   /// that it has already visited.
-  func measureBranching(_ name: String) throws {
+  func measureSuccessorGeneration(_ name: String) throws {
     let (deliveryName, searchKeyName) = ("\(name)-deliver", "\(name)-situation")
     guard isSelected(deliveryName) || isSelected(searchKeyName) else { return }
     var world = try Self.typicalSearchStart()
-    let ids = world.inFlight.map(\.id)
+    let messageIDs = world.inFlight.map(\.id)
     func run(computingKeys: Bool) throws -> Double {
       if computingKeys { _ = world.searchKey() }
       var searchKeys: Set<SearchKey> = []
       let start = ContinuousClock.now
       for _ in 0..<1_000 {
-        for id in ids {
+        for id in messageIDs {
           var copy = world
           _ = try copy.perform(.deliver(.number(id)))
           if computingKeys { searchKeys.insert(copy.searchKey()) }
         }
       }
       precondition(
-        !computingKeys || searchKeys.count == ids.count, "two deliveries gave the same search key")
-      return Self.seconds(since: start) / Double(1_000 * ids.count) * 1e6
+        !computingKeys || searchKeys.count == messageIDs.count,
+        "two deliveries gave the same search key")
+      return Self.seconds(since: start) / Double(1_000 * messageIDs.count) * 1e6
     }
     var (timeWithoutKeys, timeWithKeys) = (Double.infinity, Double.infinity)
     // Alternate the two variants, so that background load affects both equally.
@@ -53,17 +54,17 @@ extension Bench {
 
   /// Measures random simulations per second, doubling the number of jobs up to the number of
   /// processors.
-  func measureSoak(_ name: String) {
+  func measureRandomSimulations(_ name: String) {
     var jobs = 1
     while jobs <= ParallelOptions.processorCount {
       if isSelected("\(name)-\(jobs)") {
-        var campaign = Campaign()
+        var faultSearch = FuzzCampaign()
         let start = ContinuousClock.now
-        campaign.search(from: 1, jobs: jobs) { $0.statistics.runCount >= 1_000 }
+        faultSearch.search(from: 1, jobs: jobs) { $0.statistics.runCount >= 1_000 }
         let seconds = Self.seconds(since: start)
         Self.print(
-          "\(name)-\(jobs)", Double(campaign.statistics.runCount) / seconds, "worlds/s",
-          extraFields: "\"jobs\":\(jobs),\"worlds\":\(campaign.statistics.runCount)")
+          "\(name)-\(jobs)", Double(faultSearch.statistics.runCount) / seconds, "worlds/s",
+          extraFields: "\"jobs\":\(jobs),\"worlds\":\(faultSearch.statistics.runCount)")
       }
       jobs *= 2
     }

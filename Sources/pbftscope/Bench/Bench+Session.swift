@@ -51,10 +51,10 @@ extension Bench {
       try SessionFile.save(
         model, on: SessionFile.LoadedRun(history).scenario, to: path, mayReplace: false)
       let saveMilliseconds = Self.seconds(since: start) * 1_000
-      let bytes = try readText(path).utf8.count
+      let fileByteCount = try readText(path).utf8.count
       Self.print(
         "\(name)-save", saveMilliseconds, "ms",
-        extraFields: "\"steps\":\(history.step),\"bytes\":\(bytes)")
+        extraFields: "\"steps\":\(history.step),\"bytes\":\(fileByteCount)")
       start = ContinuousClock.now
       let loadedRun = try SessionFile.load(path, limit: history.limit, toLine: nil) { "line \($0)" }
       precondition(loadedRun.history.step == history.step, "a session leads elsewhere")

@@ -24,9 +24,9 @@ extension Bench {
     var hashes: Set<StateHash> = []
     for _ in 0..<300 {
       try perform(.step)
-      let start = ContinuousClock.now
+      let hashStart = ContinuousClock.now
       hashes.insert(worlds[0].stateHash)
-      hashTimes.append(Self.seconds(since: start) * 1e6)
+      hashTimes.append(Self.seconds(since: hashStart) * 1e6)
       let comparisonStart = ContinuousClock.now
       precondition(worlds[0] == worlds[1], "the same commands gave different states")
       comparisonTimes.append(Self.seconds(since: comparisonStart) * 1e6)

@@ -24,9 +24,9 @@ extension Bench {
     }
     let end = history.end
     measure("nothing") { _ = history.latestMoment(becoming: [.violated(nil)], before: end) }
-    let recentCondition = Condition.time(history.world(at: max(0, end - 1_000)).now)
+    let recentlyMetCondition = Condition.time(history.world(at: max(0, end - 1_000)).now)
     measure("near") {
-      precondition(history.latestMoment(becoming: [recentCondition], before: end) != nil)
+      precondition(history.latestMoment(becoming: [recentlyMetCondition], before: end) != nil)
     }
     measure("landmark") {
       let isFound = (try? history.perform(TimeCommand.previous(.violation))) != nil
@@ -43,9 +43,9 @@ extension Bench {
     }
     Self.print("\(name)-message", slowestMilliseconds, "ms", extraFields: "\"steps\":\(steps)")
     measure("marks") {
-      var marks: StepMarks = []
-      for step in 1...end { marks.formUnion(history.marks(of: step)) }
-      precondition(!marks.isEmpty)
+      var eventKindsSeen: StepMarks = []
+      for step in 1...end { eventKindsSeen.formUnion(history.marks(of: step)) }
+      precondition(!eventKindsSeen.isEmpty)
     }
   }
 }

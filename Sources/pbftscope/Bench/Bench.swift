@@ -27,7 +27,7 @@ struct Bench: ParsableCommand {
     // Measure memory use first, because reusing memory freed by other benchmarks would distort the
     // result.
     try measureHistoryMemoryAndSeek("history", .ideal)
-    let cryptoRequestCount = max(100, requests / 100)
+    let requestCountWithRealCrypto = max(100, requests / 100)
     measureEngine("engine-ideal", .ideal, observing: [], requests)
     measureEngine("engine-ideal-invariants", .ideal, observing: .invariants, requests)
     for replicationProtocol in ReplicationProtocol.allCases
@@ -37,9 +37,9 @@ struct Bench: ParsableCommand {
         of: replicationProtocol)
     }
     measureInvariantChecker("judge", requests)
-    measureEngine("engine-ed25519", .ed25519, observing: [], cryptoRequestCount)
-    measureMACs("macs", cryptoRequestCount)
-    measureGrowth("memory-flat")
+    measureEngine("engine-ed25519", .ed25519, observing: [], requestCountWithRealCrypto)
+    measureMACs("macs", requestCountWithRealCrypto)
+    measureMemoryGrowth("memory-flat")
     try measureLongRuns("length")
     try measureHistory("engine-history-ideal", .ideal, steps)
     try measureHistory("engine-history-ed25519", .ed25519, max(1_000, steps / 10))
@@ -47,13 +47,13 @@ struct Bench: ParsableCommand {
     try measureFrames("frame-200x60")
     try measureStartUp("start-up")
     try measureCPUUse("idle-cpu")
-    try measureWaitExplanations("progress")
+    try measureStallDiagnostics("progress")
     try measureJournal("journal")
     try measureSession("session")
     try measureStateHash("state-hash", replicas: 4)
     try measureStateHash("state-hash-13", replicas: 13)
-    try measureBranching("search")
-    measureSoak("soak")
+    try measureSuccessorGeneration("search")
+    measureRandomSimulations("soak")
     try measureAttacks("attack")
     try measureExport("export")
   }
@@ -108,7 +108,7 @@ struct Bench: ParsableCommand {
 
   /// Measures how resident memory and running time grow when a run without history is made ten
   /// times as long.
-  private func measureGrowth(_ name: String) {
+  private func measureMemoryGrowth(_ name: String) {
     guard isSelected(name) else { return }
     func run(_ requests: Int) -> (resident: Int, seconds: Double) {
       let start = ContinuousClock.now

@@ -38,7 +38,8 @@ struct BuiltInScenario {
   /// Looks up a built-in scenario by a name such as `committed`, `rules/committed` or
   /// `demos/rules/committed.pbft`.
   init?(named name: String) {
-    let trimmedName = RenamedDemos.currentName(for: name).trimming("demos/", scenarioExtension)
+    let trimmedName = RenamedDemos.currentName(for: name).removing(
+      prefix: "demos/", suffix: scenarioExtension)
     guard
       let scenario = Self.all.first(where: {
         $0.qualifiedName == trimmedName || $0.name == trimmedName
@@ -79,7 +80,7 @@ func sortsBefore(_ lhs: String, _ rhs: String) -> Bool {
 
 extension String {
   /// Returns the string with the prefix `start` and the suffix `end` removed, if present.
-  fileprivate func trimming(_ start: String, _ end: String) -> Substring {
+  fileprivate func removing(prefix start: String, suffix end: String) -> Substring {
     let rest = hasPrefix(start) ? dropFirst(start.count) : self[...]
     return rest.hasSuffix(end) ? rest.dropLast(end.count) : rest
   }
@@ -87,7 +88,7 @@ extension String {
 
 /// Returns `path` or, if that file is missing because a demo was renamed, the path of the renamed
 /// file.
-func followingDemoRename(_ path: String) -> String {
+func resolveRenamedDemoPath(_ path: String) -> String {
   [path, RenamedDemos.currentName(for: path)].first { access($0, F_OK) == 0 } ?? path
 }
 

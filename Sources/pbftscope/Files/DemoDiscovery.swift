@@ -9,20 +9,22 @@ internal import Screens
 /// The demos folder is looked for near the opened file, then at `./demos`. It must have scenarios
 /// in a `rules` subfolder. If there is no such folder, the built-in demos are used.
 func findDemos(beside file: String?) -> [DemoFile] {
-  let fileFolder = file.map(folder(of:))
+  let openedFileFolder = file.map(folder(of:))
   var candidateFolders = ["demos"]
-  if let fileFolder {
-    candidateFolders.insert(joinPath(fileFolder, "demos"), at: 0)
+  if let openedFileFolder {
+    candidateFolders.insert(joinPath(openedFileFolder, "demos"), at: 0)
     // The opened file may itself be in the demos folder or in one of its subfolders.
-    candidateFolders.insert(fileFolder, at: 0)
-    if isDemoSubfolder(fileFolder) { candidateFolders.insert(folder(of: fileFolder), at: 0) }
+    candidateFolders.insert(openedFileFolder, at: 0)
+    if isDemoSubfolder(openedFileFolder) {
+      candidateFolders.insert(folder(of: openedFileFolder), at: 0)
+    }
   }
   let demosFolder = candidateFolders.first { !scenarioFileNames(in: joinPath($0, "rules")).isEmpty }
   var siblingScenarios: [DemoFile] = []
-  if let fileFolder, !isDemoSubfolder(fileFolder),
-    resolvedFolder(fileFolder) != demosFolder.map(resolvedFolder)
+  if let openedFileFolder, !isDemoSubfolder(openedFileFolder),
+    resolvedFolder(openedFileFolder) != demosFolder.map(resolvedFolder)
   {
-    siblingScenarios += readDemoFiles(fileFolder, .lesson)
+    siblingScenarios += readDemoFiles(openedFileFolder, .lesson)
   }
   guard let demosFolder else { return siblingScenarios + BuiltInScenario.all.map(DemoFile.init) }
   return siblingScenarios
@@ -45,10 +47,10 @@ extension DemoFile {
   /// read.
   fileprivate init(name: String, path: String, kind: Kind, text: String?) {
     let scenario = text.flatMap { try? Scenario(parsing: $0) }
-    let isScenarioWithoutSession = scenario.map { $0.session == nil } ?? false
+    let hasNoSavedSession = scenario.map { $0.session == nil } ?? false
     self.init(
       name: name, path: path, title: scenario?.title ?? "",
-      stopCount: isScenarioWithoutSession ? scenario?.stopCount : nil, kind: kind,
+      lessonStopCount: hasNoSavedSession ? scenario?.lessonStopCount : nil, kind: kind,
       topics: scenario?.metadata.topics ?? [],
       exercise: scenario.flatMap(ExerciseIdentity.init))
   }

@@ -5,7 +5,7 @@ internal import Screens
 internal import Simulation
 
 /// Returns a file's name without its extension, for use as the export title of an untitled run.
-func runName(of path: String) -> String {
+func defaultExportTitle(of path: String) -> String {
   URL(fileURLWithPath: path).deletingPathExtension().lastPathComponent
 }
 

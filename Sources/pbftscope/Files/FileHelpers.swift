@@ -43,8 +43,8 @@ func makeFolder(_ path: String) throws {
 func readScenario(_ path: String, from file: InputFile? = nil) throws -> Scenario {
   do {
     let scenario: Scenario = try Scenario(
-      parsing: try file?.text() ?? readText(path), advice: LanguageError.advice)
-    if let ignoredLine = scenario.session?.ignoredLine {
+      parsing: try file?.text() ?? readText(path), advice: LanguageError.suggestionProvider)
+    if let ignoredLine = scenario.session?.ignoredLastLine {
       StandardStreams.writeMessage("pbftscope: \(path): \(ignoredLine.warning)")
     }
     return scenario

@@ -10,7 +10,7 @@ enum FileKind {
   /// Detects the kind from a file's first bytes; returns nil for a scenario, a session or an
   /// unknown file.
   init?(_ bytes: [UInt8]) {
-    guard let firstLine = Self.firstLine(of: bytes) else { return nil }
+    guard let firstLine = Self.firstContentLine(of: bytes) else { return nil }
     if firstLine.hasPrefix("{"), firstLine.contains("\"pbftscope-trace\"") {
       self = .trace
     } else if isExport(bytes) {
@@ -28,7 +28,7 @@ enum FileKind {
 
   /// Returns the first line that is neither blank nor a comment, looking only at the first 1,000
   /// bytes.
-  static func firstLine(of bytes: [UInt8]) -> String? {
+  static func firstContentLine(of bytes: [UInt8]) -> String? {
     let leadingText: String = (try? DecodedText(Array(bytes.prefix(1_000))).text) ?? ""
     return TextLines(leadingText).first { !TextLines.isBlankOrComment($0) }
   }

@@ -40,7 +40,7 @@ final class InputFile {
   deinit { if descriptor != STDIN_FILENO { close(descriptor) } }
 
   /// Returns the first bytes of the file without consuming them.
-  func peekStart() throws(FileError) -> [UInt8] {
+  func peekFirstBytes() throws(FileError) -> [UInt8] {
     while peekedBytes.count < Self.peekByteCount {
       let chunk: [UInt8] = try readChunk()
       if chunk.isEmpty { break }
@@ -57,7 +57,7 @@ final class InputFile {
 
   /// Reads and decodes the whole file, which must be a scenario or a saved session.
   func text() throws(FileError) -> String {
-    if let kind = FileKind(try peekStart()) {
+    if let kind = FileKind(try peekFirstBytes()) {
       throw kind.wrongKindError(name, expected: "a scenario")
     }
     let tooLongError: FileError = FileError.tooLong(name, expected: "a scenario")

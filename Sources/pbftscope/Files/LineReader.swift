@@ -18,7 +18,7 @@ final class LineReader {
   /// Returns the next line, or nil at the end.
   ///
   /// On a read error, it prints a message and throws exit code 2.
-  func nextText() throws -> String? {
+  func nextLineAsString() throws -> String? {
     try nextLine().map { String(decoding: $0, as: UTF8.self) }
   }
 

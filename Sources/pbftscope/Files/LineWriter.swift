@@ -9,7 +9,7 @@ struct LineWriter {
   /// Creates a writer for stdout, or for stderr when stdout carries other data.
   init(_ stream: Int32 = STDOUT_FILENO) { writer = BufferedWriter(stream) }
 
-  mutating func write(_ line: String) { writer.write(line.escapingControls + "\n") }
+  mutating func write(_ line: String) { writer.write(line.escapingControlCharacters + "\n") }
 
   /// Writes a text of several lines.
   mutating func write(lines text: String) {
@@ -70,7 +70,9 @@ struct BufferedWriter {
 }
 
 /// Returns the text with all terminal control characters escaped, keeping its line breaks.
-func escapingControlsInLines(_ text: String) -> String {
-  text.split(separator: "\n", omittingEmptySubsequences: false).map { String($0).escapingControls }
-    .joined(separator: "\n")
+func escapingControlsExceptNewlines(_ text: String) -> String {
+  text.split(separator: "\n", omittingEmptySubsequences: false).map {
+    String($0).escapingControlCharacters
+  }
+  .joined(separator: "\n")
 }

@@ -8,7 +8,7 @@ extension OutputFile {
   /// whatever its extension.
   convenience init(exportingTo path: String, sparing inputs: [String]) throws(FileError) {
     try self.init(path, sparing: inputs)
-    guard replacedFileDescription != nil, Self.beginsAsScenario(path) else { return }
+    guard replacedFileDescription != nil, Self.looksLikeScenario(path) else { return }
     throw FileError("\(path): this is a scenario or a session; choose another name")
   }
 
@@ -27,7 +27,7 @@ extension OutputFile {
 
   /// Returns whether any of the file's first three lines, ignoring blank lines and comments, parses
   /// as part of a scenario; false for an exported file.
-  private static func beginsAsScenario(_ path: String) -> Bool {
+  private static func looksLikeScenario(_ path: String) -> Bool {
     let bytes: [UInt8] = readBytes(of: path, from: 0, count: 100_000) ?? []
     let text: String = (try? DecodedText(bytes).text) ?? String(decoding: bytes, as: UTF8.self)
     // A configuration line such as `world n=4` is not a complete scenario, so add a dummy command
@@ -42,5 +42,5 @@ extension OutputFile {
 /// Returns whether these bytes are the start of a file that this program exported.
 func isExport(_ bytes: [UInt8]) -> Bool {
   ["<", "{", "sequenceDiagram", "```mermaid", "@startuml"].contains { bytes.starts(with: $0.utf8) }
-    && bytes.prefix(1_000).contains(exportSignature.utf8)
+    && bytes.prefix(1_000).contains(exportMarker.utf8)
 }

@@ -19,7 +19,7 @@ final class OutputFile {
   /// rename.
   private var pendingRename: (from: String, to: String)?
   /// Whether the destination did not exist when this file was opened.
-  private let isNew: Bool
+  private let isNewFile: Bool
 
   /// Opens `path` for writing; throws if it is one of the `inputs`.
   ///
@@ -36,24 +36,25 @@ final class OutputFile {
       guard isSession || !hasScenarioExtension else { throw Self.reservedExtensionError(path) }
       replacedFileDescription = nil
       var linkStatus = stat()
-      isNew = lstat(Self.linkTarget(of: path), &linkStatus) != 0
+      isNewFile = lstat(Self.linkTarget(of: path), &linkStatus) != 0
       (writer, pendingRename) = try Self.createTemporary(path, nil)
       return
     }
-    isNew = false
+    isNewFile = false
     switch existingStatus.st_mode & S_IFMT {
     case S_IFREG: break
     case S_IFDIR: throw FileError("\(path): this is a folder; expected the name of a file")
     default:
       replacedFileDescription = nil
       let descriptor = open(path, O_WRONLY | O_CLOEXEC | O_NOCTTY)
-      guard descriptor >= 0 else { throw Self.writeError(path) }
+      guard descriptor >= 0 else { throw Self.cannotWriteError(path) }
       writer = BufferedWriter(descriptor)
       return
     }
     for input in inputs where FileIdentity(of: input) == FileIdentity(existingStatus) {
-      let name = input == path ? "the input file" : "the same file as the input \(input)"
-      throw FileError("\(path): this is \(name); choose another name")
+      let inputDescription =
+        input == path ? "the input file" : "the same file as the input \(input)"
+      throw FileError("\(path): this is \(inputDescription); choose another name")
     }
     guard !JournalFile.isLocked(path) else {
       throw FileError(
@@ -67,7 +68,7 @@ final class OutputFile {
       writer = BufferedWriter(openDescriptor)
       return
     }
-    guard access(path, W_OK) == 0 else { throw Self.writeError(path) }
+    guard access(path, W_OK) == 0 else { throw Self.cannotWriteError(path) }
     replacedFileDescription =
       existingStatus.st_size == 0
       ? nil : FileKind(at: path)?.name ?? "\(existingStatus.st_size) bytes"
@@ -106,11 +107,11 @@ final class OutputFile {
     }
     guard let pendingRename else { return }
     // Sync before renaming, or a power cut could leave an empty file under the final name.
-    guard JournalFile.sync(writer.descriptor) else { throw Self.writeError(path) }
+    guard JournalFile.sync(writer.descriptor) else { throw Self.cannotWriteError(path) }
     self.pendingRename = nil
     defer { PartialFileCleanup.cancelDeletion() }
     var destinationStatus = stat()
-    let isNameTaken = isNew && lstat(pendingRename.to, &destinationStatus) == 0
+    let isNameTaken = isNewFile && lstat(pendingRename.to, &destinationStatus) == 0
     guard !isNameTaken, rename(pendingRename.from, pendingRename.to) == 0 else {
       let reason = isNameTaken ? "another file now has this name" : lastSystemError
       throw FileError("\(path): \(reason); the output is in \(pendingRename.from)")
@@ -138,7 +139,7 @@ final class OutputFile {
       let temporaryPath = "\(folder(of: destination))/.pbftscope-\(getpid())-\(attempt)"
       let descriptor = PartialFileCleanup.create(temporaryPath)
       if descriptor < 0, errno == EEXIST { continue }
-      guard descriptor >= 0 else { throw writeError(path) }
+      guard descriptor >= 0 else { throw cannotWriteError(path) }
       if let existingStatus {
         // Changing the owner may fail without privileges. It can also clear mode bits, so set the
         // mode afterwards.
@@ -149,7 +150,7 @@ final class OutputFile {
     }
   }
 
-  static func writeError(_ path: String) -> FileError {
+  static func cannotWriteError(_ path: String) -> FileError {
     FileError(
       "\(path): cannot be written: \(lastSystemError); choose a folder that you can write to")
   }
@@ -172,8 +173,8 @@ final class OutputFile {
   private static func existingDescriptor(for file: stat) -> Int32? {
     for descriptor in STDOUT_FILENO..<256 {
       var status = stat()
-      let mode = fcntl(descriptor, F_GETFL)
-      if mode >= 0, mode & O_ACCMODE != O_RDONLY, fstat(descriptor, &status) == 0,
+      let openFlags = fcntl(descriptor, F_GETFL)
+      if openFlags >= 0, openFlags & O_ACCMODE != O_RDONLY, fstat(descriptor, &status) == 0,
         FileIdentity(status) == FileIdentity(file)
       {
         return dup(descriptor)
@@ -220,7 +221,7 @@ extension OutputFile {
       let errorCode = errno
       createdNames.forEach { unlink("\(folder)/\($0)") }
       errno = errorCode
-      guard errorCode == EEXIST else { throw writeError(names[createdNames.count]) }
+      guard errorCode == EEXIST else { throw cannotWriteError(names[createdNames.count]) }
       nameSuffix += 1
     }
   }

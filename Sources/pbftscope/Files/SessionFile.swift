@@ -17,7 +17,7 @@ enum SessionFile {
     /// only a scenario.
     let session: Session?
     /// Whether the session can be saved back to its file without losing anything, such as comments.
-    let canResaveLosslessly: Bool
+    let isSafeToOverwrite: Bool
     let report: ReplayReport
 
     /// Creates a run from an initial history and an optional scenario, with no recorded user
@@ -27,7 +27,7 @@ enum SessionFile {
       self.scenario = scenario ?? Scenario(configuration: history.world.configuration, lines: [])
       lesson = scenario.map { Lesson($0) }
       session = nil
-      canResaveLosslessly = false
+      isSafeToOverwrite = false
       report = ReplayReport()
     }
 
@@ -35,8 +35,8 @@ enum SessionFile {
       history = loaded.history
       session = loaded.scenario.session
       scenario = loaded.scenario
-      canResaveLosslessly =
-        session != nil && session?.ignoredLine == nil && !loaded.hasComments
+      isSafeToOverwrite =
+        session != nil && session?.ignoredLastLine == nil && !loaded.hasComments
         && loaded.report.matchesSavedRun
       report = loaded.report
       // The file lists, by number, the lesson pauses that the user has reached. Use the list only
@@ -70,11 +70,11 @@ enum SessionFile {
   /// line.
   static func load(
     _ path: String, text: String? = nil, limit: Int, toLine line: Int?,
-    by read: SessionReadDriver = readAtOnce,
+    by read: SessionReadFunction = readWithoutProgress,
     partialLoadCommand: (Int) -> String
   ) throws(FileError) -> LoadedRun {
     let contents: String = if let text { text } else { try readText(path) }
-    var reader = SessionReader(contents, limit: limit, upTo: line)
+    var reader = SessionReader(contents, stepLimit: limit, upTo: line)
     do throws(SessionProblem) {
       if try read(&reader) { return LoadedRun(reader.loadedSession) }
     } catch {
@@ -117,15 +117,17 @@ enum SessionFile {
 
   /// Returns the complete text of the session file.
   static func text(of model: Model, on scenario: Scenario) -> String {
-    SessionWriter.file(
+    SessionWriter.fileContents(
       scenario, model.history, reached: model.reachedStops, program: PBFTScope.version)
   }
 }
 
 extension Model {
   /// The points at which the lesson has paused so far, in the form that a session file stores.
-  var reachedStops: [ReachedStop] {
-    (lesson?.reachedMoments ?? []).enumerated().map { ReachedStop($0.offset + 1, $0.element) }
+  var reachedStops: [ReachedLessonStop] {
+    (lesson?.stopPositionsToSave ?? []).enumerated().map {
+      ReachedLessonStop($0.offset + 1, $0.element)
+    }
   }
 }
 

@@ -18,11 +18,13 @@ struct ResultFileNamer {
   ///
   /// If several submissions have the same name, their result files are named after the students
   /// instead.
-  init(in folder: String, labels: [String], students: [String]) {
-    var labelCounts: [String: Int] = [:]
-    for label in labels { labelCounts[label, default: 0] += 1 }
+  init(in folder: String, submissionNames: [String], students: [String]) {
+    var submissionCountByName: [String: Int] = [:]
+    for label in submissionNames { submissionCountByName[label, default: 0] += 1 }
     self.folder = folder
-    preferredNames = zip(labels, students).map { Self.fileName(labelCounts[$0] == 1 ? $0 : $1) }
+    preferredNames = zip(submissionNames, students).map {
+      Self.fileName(submissionCountByName[$0] == 1 ? $0 : $1)
+    }
     reservedNames = Set(preferredNames.map { $0.lowercased() })
   }
 

@@ -9,10 +9,10 @@ struct Roster {
 
   init(_ arguments: [String], ignoring ignoredPaths: [String]) throws {
     ignoredFiles = Set(ignoredPaths.compactMap(FileIdentity.init(of:)))
-    var entries: [ListedFile] = []
+    var entries: [SubmittedFile] = []
     var folderArguments: Set<[UInt8]> = []
     for argument in arguments {
-      let matches: [ListedFile] = ListedFile.named(by: argument)
+      let matches: [SubmittedFile] = SubmittedFile.files(namedBy: argument)
       guard !matches.isEmpty else {
         throw fail("\(argument): there is no such file; expected a submission, or a folder of them")
       }
@@ -37,17 +37,17 @@ struct Roster {
     groupByStudent(
       removingNonSubmissions(entries.filter { seenPaths.insert($0.pathBytes).inserted }),
       folderArguments)
-    qualifyNames { $0.name = $0.rootEntry.name }
-    qualifyNames { $0.name = $0.rootEntry.path }
+    disambiguateNames { $0.name = $0.submittedFileOrFolder.name }
+    disambiguateNames { $0.name = $0.submittedFileOrFolder.path }
   }
 
   /// Returns the submissions in a folder; nil if the folder cannot be read.
   ///
   /// If the folder merely wraps one subfolder that holds a Canvas or Moodle download, returns the
   /// submissions in that subfolder.
-  private mutating func submissionEntries(of folder: ListedFile) -> [ListedFile]? {
+  private mutating func submissionEntries(of folder: SubmittedFile) -> [SubmittedFile]? {
     guard let allEntries = folder.contents else { return nil }
-    var contents: [ListedFile] = []
+    var contents: [SubmittedFile] = []
     for entry in allEntries {
       if entry.isHiddenOrSystemFile {
         skip(entry, "it is a hidden or system file")
@@ -57,7 +57,7 @@ struct Roster {
         contents.append(entry)
       }
     }
-    let candidates: [ListedFile] = contents.filter { !$0.isNonPlainText }
+    let candidates: [SubmittedFile] = contents.filter { !$0.isNonPlainText }
     guard candidates.count == 1, let subfolder = candidates.first, subfolder.kind == .folder,
       subfolder.moodleStudent == nil,
       subfolder.contents?.contains(where: { $0.moodleStudent != nil || $0.canvasUpload != nil })
@@ -67,26 +67,26 @@ struct Roster {
     return submissionEntries(of: subfolder)
   }
 
-  private mutating func removingNonSubmissions(_ entries: [ListedFile]) -> [ListedFile] {
-    func folderAndStem(_ entry: ListedFile) -> [UInt8] {
+  private mutating func removingNonSubmissions(_ entries: [SubmittedFile]) -> [SubmittedFile] {
+    func folderAndStem(_ entry: SubmittedFile) -> [UInt8] {
       entry.parentPathBytes + [0] + entry.stem.utf8
     }
-    func isNonSubmission(_ entry: ListedFile) -> Bool {
+    func isNonSubmission(_ entry: SubmittedFile) -> Bool {
       entry.isAuxiliaryFile || entry.isHiddenOrSystemFile
     }
-    let submissions: [ListedFile] = entries.filter {
+    let submissions: [SubmittedFile] = entries.filter {
       [.file, .folder].contains($0.kind) && !isNonSubmission($0)
     }
     let foldersWithSubmissions: Set<[UInt8]> = Set(submissions.map(\.parentPathBytes))
-    let stemsWithText: Set<[UInt8]> = Set(
+    let plainTextPathStems: Set<[UInt8]> = Set(
       submissions.filter { !$0.isNonPlainText }.map(folderAndStem))
-    var keptEntries: [ListedFile] = []
+    var keptEntries: [SubmittedFile] = []
     for entry in entries {
       if let reason = entry.reasonToSkip {
         skip(entry, reason)
       } else if isNonSubmission(entry), foldersWithSubmissions.contains(entry.parentPathBytes) {
         skip(entry, "it is not a submission")
-      } else if entry.isNonPlainText, stemsWithText.contains(folderAndStem(entry)) {
+      } else if entry.isNonPlainText, plainTextPathStems.contains(folderAndStem(entry)) {
         skip(entry, "another file or folder of this name is graded")
       } else {
         keptEntries.append(entry)
@@ -99,7 +99,8 @@ struct Roster {
   ///
   /// Entries in one folder are grouped together if their Canvas or Moodle file names identify the
   /// same person. Every other entry counts as a separate student.
-  private mutating func groupByStudent(_ entries: [ListedFile], _ folderArguments: Set<[UInt8]>) {
+  private mutating func groupByStudent(_ entries: [SubmittedFile], _ folderArguments: Set<[UInt8]>)
+  {
     // An ordinary file name can look like a Canvas upload: `week_10_2024_anna` and
     // `week_10_2024_bob` both parse as upload 2024 by student `week_10`. To keep such files apart,
     // treat a file as a Canvas upload only if no other file has the same student and number.
@@ -112,16 +113,16 @@ struct Roster {
       if !entry.hasUTF8Name {
         warnings.append("\(entry.path): this is a name that is not UTF-8; it is shown as Latin-1")
       }
-      let platformStudent: String? =
+      let moodleOrCanvasStudent: String? =
         entry.moodleStudent
         ?? entry.canvasUpload.flatMap {
           uploadCounts[[$0.student, String($0.number)]] == 1 ? $0.student : nil
         }
       let key: [UInt8] =
-        platformStudent.map { entry.parentPathBytes + [0] + $0.utf8 } ?? entry.pathBytes
+        moodleOrCanvasStudent.map { entry.parentPathBytes + [0] + $0.utf8 } ?? entry.pathBytes
       let index: Int = studentIndices[key] ?? students.count
       if index == students.count {
-        students.append(Student(platformStudent ?? entry.stem, at: entry))
+        students.append(Student(moodleOrCanvasStudent ?? entry.stem, at: entry))
       }
       studentIndices[key] = index
       students[index].add(entry, namingFolder: !folderArguments.contains(entry.pathBytes))
@@ -129,7 +130,7 @@ struct Roster {
   }
 
   /// Calls `qualify` to rename each student whose name is not unique.
-  private mutating func qualifyNames(_ qualify: (inout Student) -> Void) {
+  private mutating func disambiguateNames(_ qualify: (inout Student) -> Void) {
     var nameCounts: [String: Int] = [:]
     for student in students { nameCounts[student.name, default: 0] += 1 }
     for index in students.indices where nameCounts[students[index].name] != 1 {
@@ -137,7 +138,7 @@ struct Roster {
     }
   }
 
-  private mutating func skip(_ entry: ListedFile, _ reason: String) {
+  private mutating func skip(_ entry: SubmittedFile, _ reason: String) {
     warnings.append("\(entry.path): not graded, because \(reason)")
   }
 
@@ -149,7 +150,7 @@ struct Roster {
   }
 }
 
-extension ListedFile {
+extension SubmittedFile {
   /// The reason why this entry is never opened; nil for a regular file or a folder.
   var reasonToSkip: String? {
     switch kind {

@@ -4,7 +4,7 @@ internal import Teaching
 /// A student and the files that the student submitted, only one of which is graded.
 struct Student: Sendable {
   struct File: Sendable {
-    let entry: ListedFile
+    let entry: SubmittedFile
     /// The file's folder names and its name without the extension, joined by hyphens, as in
     /// `anna-answer`.
     ///
@@ -16,7 +16,7 @@ struct Student: Sendable {
   /// The file chosen for grading, with notes on the student's other files.
   struct ChosenSubmission: Sendable {
     let submission: Submission
-    let answerResemblance: Exercise.Resemblance
+    let submissionKind: Exercise.SubmissionKind
     let label: String
     /// Notes that say which files are not graded, and why.
     let notes: [String]
@@ -24,7 +24,7 @@ struct Student: Sendable {
 
   var name: String
   /// The file or folder from which the student's name is taken.
-  let rootEntry: ListedFile
+  let submittedFileOrFolder: SubmittedFile
   private var files: [File] = []
   private var notes: [String] = []
   /// The number of further files and folders that may be examined for this student.
@@ -33,13 +33,15 @@ struct Student: Sendable {
 
   private static let maxEntries: Int = 100
 
-  init(_ name: String, at rootEntry: ListedFile) { (self.name, self.rootEntry) = (name, rootEntry) }
+  init(_ name: String, at submittedFileOrFolder: SubmittedFile) {
+    (self.name, self.submittedFileOrFolder) = (name, submittedFileOrFolder)
+  }
 
   /// Adds a file, or the files in a folder and its subfolders.
   ///
   /// Within a folder, hidden and system files are skipped, and reading stops at the limit
   /// `maxEntries`.
-  mutating func add(_ entry: ListedFile, in folders: [String] = [], namingFolder: Bool = true) {
+  mutating func add(_ entry: SubmittedFile, in folders: [String] = [], namingFolder: Bool = true) {
     entriesLeft -= 1
     guard entry.kind == .folder else {
       return files.append(
@@ -71,7 +73,7 @@ struct Student: Sendable {
     notes += other.notes
   }
 
-  private mutating func skip(_ entry: ListedFile, _ reason: String) {
+  private mutating func skip(_ entry: SubmittedFile, _ reason: String) {
     notes.append("\(entry.path): not graded, because \(reason)")
   }
 
@@ -80,25 +82,26 @@ struct Student: Sendable {
   ///
   /// If no file looks like an answer, a readable file is preferred.
   func chooseSubmission(for exercise: Exercise) -> ChosenSubmission {
-    var bestCandidate: (file: File, submission: Submission, resemblance: Exercise.Resemblance)?
+    var bestCandidate: (file: File, submission: Submission, resemblance: Exercise.SubmissionKind)?
     for file in files.filter({ !$0.entry.isAuxiliaryFile }) + files.filter(\.entry.isAuxiliaryFile)
     {
       let submission: Submission = Self.read(file.entry, for: exercise)
-      var resemblance: Exercise.Resemblance = exercise.resemblance(of: submission)
+      var submissionKind: Exercise.SubmissionKind = exercise.submissionKind(of: submission)
       // Rank a README or similar file lowest, unless it looks like an answer. The error then names
       // the student's real attempt, such as an unreadable `answer.docx`, rather than the README.
-      if file.entry.isAuxiliaryFile, resemblance != .answer { resemblance = .unreadable }
-      if bestCandidate.map({ resemblance > $0.resemblance }) ?? true {
-        bestCandidate = (file, submission, resemblance)
+      if file.entry.isAuxiliaryFile, submissionKind != .answer { submissionKind = .unreadable }
+      if bestCandidate.map({ submissionKind > $0.resemblance }) ?? true {
+        bestCandidate = (file, submission, submissionKind)
       }
-      if resemblance == .answer { break }
+      if submissionKind == .answer { break }
     }
     guard let bestCandidate else {
       let problem: String =
         hasUnreadableFolder
         ? "the folder cannot be read; check its permissions" : "the folder has no file to grade"
       return ChosenSubmission(
-        submission: Submission(rootEntry.path, unreadable: problem), answerResemblance: .unreadable,
+        submission: Submission(submittedFileOrFolder.path, unreadable: problem),
+        submissionKind: .unreadable,
         label: name, notes: notes)
     }
     let skippedFileNotes: [String] = files.filter {
@@ -107,12 +110,12 @@ struct Student: Sendable {
       "\($0.entry.path): not graded, because \(bestCandidate.file.entry.path) is graded for this student"
     }
     return ChosenSubmission(
-      submission: bestCandidate.submission, answerResemblance: bestCandidate.resemblance,
+      submission: bestCandidate.submission, submissionKind: bestCandidate.resemblance,
       label: bestCandidate.file.label,
       notes: notes + skippedFileNotes)
   }
 
-  private static func read(_ file: ListedFile, for exercise: Exercise) -> Submission {
+  private static func read(_ file: SubmittedFile, for exercise: Exercise) -> Submission {
     guard !file.isWebPage else {
       return Submission(file.path, unreadable: "this is a web page; hand in a plain text file")
     }

@@ -26,7 +26,7 @@ struct Journal {
   private var scenario: Scenario
   /// The scenario and earlier history with which the file will start; nil once the file has been
   /// created.
-  private var initialText: String?
+  private var unwrittenPreamble: String?
   private var file: JournalFile?
   /// Lines that could not be written yet.
   private var pendingLines: [String] = []
@@ -65,12 +65,12 @@ struct Journal {
     scenario = loadedRun.scenario
     startNewFile()
     let historyText: String = Self.text(takeNewLines(model))
-    initialText?.append(historyText)
+    unwrittenPreamble?.append(historyText)
   }
 
   private mutating func startNewFile() {
     (file, pendingLines, writer) = (nil, [], SessionWriter())
-    initialText = writer.fileHeader(scenario, program: PBFTScope.version)
+    unwrittenPreamble = writer.fileHeader(scenario, program: PBFTScope.version)
   }
 
   /// Whether the journal file exists and no lines are waiting to be written.
@@ -102,7 +102,7 @@ struct Journal {
     do throws(FileError) {
       if !pendingLines.isEmpty { try append(pendingLines) }
       pendingLines = []
-      try sync(unlessRunning: model.tickInterval != nil)
+      try sync(throttled: model.tickInterval != nil)
       defer { lastWriteError = nil }
       return lastWriteError == nil ? nil : .recovered
     } catch {
@@ -120,7 +120,7 @@ struct Journal {
       let file = try folder.newJournal()
       folder.prune()
       do throws(FileError) {
-        try file.append((initialText ?? "") + Self.text(lines))
+        try file.append((unwrittenPreamble ?? "") + Self.text(lines))
       } catch {
         // Delete the empty file. Only a limited number of journals are kept, so an empty one could
         // displace an older session that can still be resumed.
@@ -128,12 +128,12 @@ struct Journal {
         throw error
       }
       self.file = file
-      initialText = nil
+      unwrittenPreamble = nil
     }
     needsSync = true
   }
 
-  private mutating func sync(unlessRunning isRunning: Bool) throws(FileError) {
+  private mutating func sync(throttled isRunning: Bool) throws(FileError) {
     guard needsSync, let file else { return }
     let now = ContinuousClock.now
     if isRunning, lastSyncTime.duration(to: now) < .seconds(1) { return }

@@ -15,18 +15,19 @@ struct RecoveredSession {
   /// If not, the file is left unchanged and the steps go into a new journal.
   let isAppendable: Bool
 
-  init(of file: JournalFile, limit: Int, by read: SessionReadDriver = readAtOnce) throws(FileError)
+  init(of file: JournalFile, limit: Int, by read: SessionReadFunction = readWithoutProgress)
+    throws(FileError)
   {
     guard file.length <= TextLimits.maxFileSize else {
       throw FileError.tooLong(file.path, expected: "a session")
     }
     let decodedFile: DecodedText = try DecodedText(
       try file.contents(limit: TextLimits.maxFileSize), of: file.path)
-    let loaded: SessionReader.LoadedSession?
+    let loadedSession: SessionReader.LoadedSession?
     var damageWarnings: [String] = []
     do throws(SessionProblem) {
-      var reader: SessionReader = SessionReader(decodedFile.text, limit: limit)
-      loaded = try read(&reader) ? reader.loadedSession : nil
+      var reader: SessionReader = SessionReader(decodedFile.text, stepLimit: limit)
+      loadedSession = try read(&reader) ? reader.loadedSession : nil
     } catch {
       // Tolerate a syntax error in the last line, because a power cut can corrupt that line yet
       // leave its line break intact.
@@ -37,16 +38,16 @@ struct RecoveredSession {
           "`pbftscope \(shellQuoted(file.path)) --to-line \($0)`"
         }
       }
-      loaded = validPart
+      loadedSession = validPart
       damageWarnings = ["line \(error.line): ignored the last line: \(error.problem)"]
     }
-    guard let loaded else { throw SessionFile.cancelledError(file.path) }
-    loadedRun = SessionFile.LoadedRun(loaded)
+    guard let loadedSession else { throw SessionFile.cancelledError(file.path) }
+    loadedRun = SessionFile.LoadedRun(loadedSession)
     warnings = damageWarnings + loadedRun.report.lines
     // If the replay differs from the recording, the file's step numbers do not match the history,
     // so do not append.
     isAppendable =
-      decodedFile.isUTF8 && damageWarnings.isEmpty && loadedRun.session?.ignoredLine == nil
+      decodedFile.isUTF8 && damageWarnings.isEmpty && loadedRun.session?.ignoredLastLine == nil
       && loadedRun.report.matchesSavedRun
     file.lacksLineBreak = decodedFile.text.utf8.last != 0x0A
   }
@@ -61,7 +62,7 @@ struct RecoveredSession {
     for byteLimit in [1 << 16, TextLimits.maxFileSize] {
       let bytes: [UInt8] = try file.contents(limit: byteLimit)
       do throws(TextProblem) {
-        if Session.hasHeading(in: try DecodedText(bytes).text) { return true }
+        if Session.hasSessionHeader(in: try DecodedText(bytes).text) { return true }
       } catch .binary {
         // A power cut can leave a new journal with nothing but zeros.
         return false

@@ -81,13 +81,13 @@ struct StateFolder {
 
   /// Creates a journal named after the current time and process ID.
   func newJournal() throws(FileError) -> JournalFile {
-    let name = "\(path)/\(Self.formatTime(time(nil), "%Y-%m-%d-%H%M%S"))-\(getpid())"
+    let basePath = "\(path)/\(Self.formatTime(time(nil), "%Y-%m-%d-%H%M%S"))-\(getpid())"
     // Add a counter if needed, because one process can start several journals within a second.
     var counter = 1
-    var path = name + ".pbft"
+    var path = basePath + ".pbft"
     while access(path, F_OK) == 0 {
       counter += 1
-      path = "\(name)-\(counter).pbft"
+      path = "\(basePath)-\(counter).pbft"
     }
     let file = try JournalFile(creating: path)
     JournalFile.syncFolder(self.path)
@@ -155,8 +155,8 @@ extension StateFolder.Entry {
       .last { $0.hasPrefix("check ") || $0.hasPrefix("state ") }?.split(separator: " ").dropFirst()
       .first ?? "0"
     let title = lines.first { $0.hasPrefix("title ") }?.dropFirst(6) ?? "untitled"
-    let openNote = JournalFile.isLocked(path) ? "  open now" : ""
-    return "step \(step)\(openNote)  \(title)"
+    let inUseSuffix = JournalFile.isLocked(path) ? "  open now" : ""
+    return "step \(step)\(inUseSuffix)  \(title)"
   }
 }
 
@@ -166,7 +166,7 @@ extension StateFolder {
   ///
   /// Returns false if the marker cannot be written, so that the introductory tour does not open at
   /// every start.
-  func isFirstRun() -> Bool {
+  func checkAndRecordFirstRun() -> Bool {
     let markerPath = "\(path)/toured"
     guard access(markerPath, F_OK) != 0, (try? create()) != nil else { return false }
     let file = open(markerPath, O_WRONLY | O_CREAT | O_EXCL, 0o600)

@@ -52,7 +52,7 @@ struct CheckCommand: ParsableCommand {
           warnings.isEmpty
           ? "no problems" : pluralised(warnings.count, "warning")
         output.write(
-          "\(file): \(scenario.stopCount) stops, \(scenario.questions.count) questions: \(verdictText)"
+          "\(file): \(scenario.lessonStopCount) stops, \(scenario.questions.count) questions: \(verdictText)"
         )
       }
     }
@@ -89,7 +89,7 @@ struct CheckCommand: ParsableCommand {
       if !player.passed, let lastIndex = problems.indices.last {
         problems[lastIndex].reasons += player.report.lines + player.upgradeAdvice()
       }
-      if problems.isEmpty { problems += problemsOnScreen(scenario) }
+      if problems.isEmpty { problems += displayProblems(scenario) }
     } catch {
       problems.append(
         Problem(
@@ -109,7 +109,7 @@ struct CheckCommand: ParsableCommand {
   }
 
   /// Steps through the lesson on a simulated 80x24 screen, and returns the problems that occur.
-  private static func problemsOnScreen(_ scenario: Scenario) -> [Problem] {
+  private static func displayProblems(_ scenario: Scenario) -> [Problem] {
     let lesson = Lesson(scenario)
     var model = Model(history: History(scenario.configuration), lesson: lesson)
     _ = model.update(.resize(Size(columns: 80, rows: 24)))

@@ -63,7 +63,7 @@ struct DemosCommand: ParsableCommand {
     if hasHeadings {
       output.write("Open a demo with `pbftscope NAME`, then press Space to go through it.")
     }
-    for (group, indices) in DemoGroup.grouping(demos) {
+    for (group, indices) in DemoGroup.nonEmptyGroups(of: demos) {
       let width: Int = indices.map { scenarios[$0].qualifiedName.count }.max() ?? 0
       if hasHeadings { output.write(lines: "\n\(group.title)") }
       for index in indices {

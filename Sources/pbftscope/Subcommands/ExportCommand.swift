@@ -78,7 +78,7 @@ struct ExportCommand: ParsableCommand {
     let output: String? = output == "-" ? nil : output
     guard let format = format ?? output.flatMap(ExportFormat.init(path:)) else {
       throw fail(
-        output.map { "--output \($0): \(ExportFormat.extensionAdvice)" }
+        output.map { "--output \($0): \(ExportFormat.unknownExtensionHelp)" }
           ?? "expected --output with a name such as run.html, or --format to print to stdout")
     }
     // Open the output first, so that a bad path fails before the possibly slow run.
@@ -87,7 +87,7 @@ struct ExportCommand: ParsableCommand {
     }
     let model: Model = try play(file, for: format)
     let exporter: RunExporter = RunExporter(
-      model.history, lesson: model.lesson, name: runName(of: file), options: options)
+      model.history, lesson: model.lesson, name: defaultExportTitle(of: file), options: options)
     let result: RunExporter.Output
     do throws(ExportError) { result = try exporter.export(as: format) } catch {
       throw fail("\(file): \(error)")
@@ -106,7 +106,9 @@ struct ExportCommand: ParsableCommand {
   private func makeOptions() throws -> ExportOptions {
     var options: ExportOptions = ExportOptions()
     (options.format, options.firstStep, options.lastStep) = (format, from, to)
-    (options.branch, options.size, options.includesHousekeeping) = (branch, size, housekeeping)
+    (options.branch, options.screenSize, options.includesBackgroundTraffic) = (
+      branch, size, housekeeping
+    )
     if let seq {
       guard seq > 0 else { throw fail("--seq \(seq): expected a sequence number from 1") }
       options.sequence = SequenceNumber(seq)
@@ -123,7 +125,7 @@ struct ExportCommand: ParsableCommand {
 
   private func exportCourse(_ options: ExportOptions) throws {
     var allowedOptions: ExportOptions = ExportOptions()
-    (allowedOptions.format, allowedOptions.includesHousekeeping) = (
+    (allowedOptions.format, allowedOptions.includesBackgroundTraffic) = (
       format == nil ? nil : .html, housekeeping
     )
     guard file == nil, options == allowedOptions else {
@@ -137,7 +139,7 @@ struct ExportCommand: ParsableCommand {
     let lessonCount: Int = try CourseFolder(path: folder).write(options)
     try LineWriter.print(
       text:
-        "\(lessonCount) lessons written; open \(joinPath(folder, CourseSite.indexFile).escapingControls)"
+        "\(lessonCount) lessons written; open \(joinPath(folder, CourseSite.indexFile).escapingControlCharacters)"
     )
   }
 
@@ -150,7 +152,8 @@ struct ExportCommand: ParsableCommand {
     for line in problems { StandardStreams.writeMessage("pbftscope: \(file): \(line)") }
     // A lesson may rewind and try alternatives, each on its own branch of the history. If the
     // format can show only one branch, select branch 0, the main run.
-    if loadedRun.session == nil, !loadedRun.scenario.pauseLineIndices.isEmpty, !format.followsLesson
+    if loadedRun.session == nil, !loadedRun.scenario.pauseLineIndices.isEmpty,
+      !format.canReplayLesson
     {
       model.seek(Moment(branch: 0, step: 0))
     }

@@ -60,7 +60,7 @@ struct GradeCommand: ParsableCommand {
       baseExercise = try Exercise(
         scenario, seed: seedFrom.flatMap { $0 == "file" ? nil : Seed.derivedFromName($0) })
     } catch { throw fail("\(exercise): \(error)") }
-    if try mustMergeStudents(roster.students, baseExercise) { roster.mergeIntoOneStudent() }
+    if try mustGradeAsOneStudent(roster.students, baseExercise) { roster.mergeIntoOneStudent() }
     let students: [Student] = roster.students
     let scenarioToReseed: Scenario? = seedFrom == "file" ? scenario : nil
     let results: [StudentResult] = [Int].concurrently(students.count) {
@@ -70,7 +70,7 @@ struct GradeCommand: ParsableCommand {
     let report: GradeReport = GradeReport(
       exerciseTitle: baseExercise.title, grades: results.map(\.grade), startTime: startMilliseconds,
       endTime: Self.unixTimeMilliseconds)
-    try write(report, labels: results.map(\.label))
+    try write(report, fileStems: results.map(\.resultFileStem))
     if format != .exercism, !report.grades.allSatisfy(\.hasFullMarks) { throw ExitCode(1) }
   }
 
@@ -85,14 +85,14 @@ struct GradeCommand: ParsableCommand {
   /// This is necessary when the output can hold only one result, as a Gradescope file does.
   ///
   /// - Throws: If that output is stdout and several students appear to have submitted answers.
-  private func mustMergeStudents(_ students: [Student], _ exercise: Exercise) throws -> Bool {
+  private func mustGradeAsOneStudent(_ students: [Student], _ exercise: Exercise) throws -> Bool {
     guard format.isSingleSubmission, students.count > 1 else { return false }
     if let output {
       let isFile: Bool = output.lowercased().hasSuffix(".json") || FileIdentity(of: output) != nil
       guard isFile, !Self.isFolderPath(output) else { return false }
       printNotes(["\(output) holds one result; to grade several students, give --output a folder"])
     } else if students.count(where: {
-      $0.chooseSubmission(for: exercise).answerResemblance == .answer
+      $0.chooseSubmission(for: exercise).submissionKind == .answer
     }) > 1 {
       throw fail(
         "--format \(format.rawValue): this format has one file per submission; add --output FOLDER")
@@ -102,7 +102,7 @@ struct GradeCommand: ParsableCommand {
 
   private struct StudentResult: Sendable {
     let grade: Grade
-    let label: String
+    let resultFileStem: String
     let notes: [String]
   }
 
@@ -128,10 +128,11 @@ struct GradeCommand: ParsableCommand {
       grade = baseExercise.grade(Submission(chosenSubmission.submission.name, unreadable: problem))
     }
     grade.student = student.name
-    return StudentResult(grade: grade, label: chosenSubmission.label, notes: chosenSubmission.notes)
+    return StudentResult(
+      grade: grade, resultFileStem: chosenSubmission.label, notes: chosenSubmission.notes)
   }
 
-  private func write(_ report: GradeReport, labels: [String]) throws {
+  private func write(_ report: GradeReport, fileStems: [String]) throws {
     guard format.isSingleSubmission, let output,
       report.grades.count > 1 || Self.isFolderPath(output)
     else {
@@ -139,7 +140,8 @@ struct GradeCommand: ParsableCommand {
     }
     try makeFolder(output)
     var fileNamer: ResultFileNamer = ResultFileNamer(
-      in: output, labels: labels, students: report.grades.map { $0.student ?? $0.name })
+      in: output, submissionNames: fileStems,
+      students: report.grades.map { $0.student ?? $0.submissionName })
     var failures: [String] = []
     for (index, grade) in report.grades.enumerated() {
       do throws(FileError) {
@@ -160,7 +162,7 @@ struct GradeCommand: ParsableCommand {
     let text: String = report.text(format, context: classroomMetadata)
     // Do not escape control characters in CSV output: its fields are already escaped, and its CR LF
     // line endings must stay intact.
-    let escapedText: String = format == .csv ? text : escapingControlsInLines(text)
+    let escapedText: String = format == .csv ? text : escapingControlsExceptNewlines(text)
     guard let path else {
       guard let problem = StandardStreams.write(Array(escapedText.utf8), to: STDOUT_FILENO) else {
         return
@@ -175,19 +177,21 @@ struct GradeCommand: ParsableCommand {
   /// The submission's metadata for a `classroom50` report; empty for other formats.
   ///
   /// "Classroom 50" is an autograding service, which passes the metadata in environment variables.
-  private var classroomMetadata: GradeReport.Context {
+  private var classroomMetadata: GradeReport.SubmissionMetadata {
     guard format == .classroom50 else { return [] }
     let environment = ProcessInfo.processInfo.environment
-    func value(_ name: String, _ fallback: String) -> String {
+    func environmentValue(_ name: String, _ fallback: String) -> String {
       environment[name].flatMap { $0.isEmpty ? nil : $0 } ?? fallback
     }
-    let commit = value("COMMIT_URL", "unknown")
+    let commitURL = environmentValue("COMMIT_URL", "unknown")
     return [
-      ("classroom", value("CLASSROOM", "unknown")), ("assignment", value("ASSIGNMENT", "unknown")),
-      ("assignment_type", value("ASSIGNMENT_TYPE", "individual")),
-      ("owner", value("OWNER", value("USERNAME", "unknown"))),
-      ("submission", value("SUBMISSION_TAG", "submit/unknown")), ("commit", commit),
-      ("release", value("RELEASE_URL", commit)), ("review", value("REVIEW_URL", commit)),
+      ("classroom", environmentValue("CLASSROOM", "unknown")),
+      ("assignment", environmentValue("ASSIGNMENT", "unknown")),
+      ("assignment_type", environmentValue("ASSIGNMENT_TYPE", "individual")),
+      ("owner", environmentValue("OWNER", environmentValue("USERNAME", "unknown"))),
+      ("submission", environmentValue("SUBMISSION_TAG", "submit/unknown")), ("commit", commitURL),
+      ("release", environmentValue("RELEASE_URL", commitURL)),
+      ("review", environmentValue("REVIEW_URL", commitURL)),
       ("datetime", StateFolder.utcTimestamp),
     ]
   }

@@ -13,11 +13,11 @@ struct HistoryOptions: ParsableArguments {
   var journal = true
 
   /// Returns the history limit, or throws if it is out of range.
-  func validatedLimit() throws -> Int { try checkedLimit(historyLimit) }
+  func validatedLimit() throws -> Int { try validatedHistoryLimit(historyLimit) }
 }
 
 /// Returns the value of `--history-limit`, or throws if it is out of range.
-func checkedLimit(_ limit: Int) throws -> Int {
+func validatedHistoryLimit(_ limit: Int) throws -> Int {
   guard (1...1_000_000_000).contains(limit) else {
     throw fail("--history-limit \(limit): expected a number of steps from 1 to 1000000000")
   }

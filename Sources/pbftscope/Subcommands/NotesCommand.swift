@@ -40,11 +40,11 @@ struct NotesCommand: ParsableCommand {
       }
       if once { return }
       if redrawsInPlace {
-        let minutes = Int(start.duration(to: .now).components.seconds) / 60
+        let elapsedMinutes = Int(start.duration(to: .now).components.seconds) / 60
         let plannedMinutesText = notes.minutes.map { " of \($0)" } ?? ""
         // Move the cursor to the top left and clear the screen, so that the notes do not scroll.
         if StandardStreams.writeUnescaped(
-          "\u{1b}[H\u{1b}[2J\(escapingControlsInLines(shownText))\n\n\(minutes)\(plannedMinutesText) minutes\n",
+          "\u{1b}[H\u{1b}[2J\(escapingControlsExceptNewlines(shownText))\n\n\(elapsedMinutes)\(plannedMinutesText) minutes\n",
           on: STDOUT_FILENO) != nil
         {
           return
@@ -60,12 +60,13 @@ struct NotesCommand: ParsableCommand {
   private static func notes(_ path: String) throws -> (text: String, minutes: Int?) {
     let loadedRun = try SessionFile.loadOrExit(path)
     guard let lesson = loadedRun.lesson else { return ("no lesson is open in \(path)", nil) }
-    let stopIndex = lesson.lastPassedStop(in: loadedRun.history)
+    let lessonStopIndex = lesson.latestStopIndex(in: loadedRun.history)
     do throws(LanguageError) {
       var scenario = loadedRun.scenario
       scenario.session = nil
       return (
-        SpeakerNotes(try LessonOutline(scenario), at: stopIndex).text, scenario.metadata.minutes
+        SpeakerNotes(try LessonOutline(scenario), at: lessonStopIndex).text,
+        scenario.metadata.minutes
       )
     } catch {
       throw fail("\(path): \(error)")
@@ -77,23 +78,23 @@ struct NotesCommand: ParsableCommand {
 struct SpeakerNotes {
   let outline: LessonOutline
   /// The zero-based index of the last pause that the lesson passed; nil before the first pause.
-  let stopIndex: Int?
+  let lessonStopIndex: Int?
 
-  init(_ outline: LessonOutline, at stopIndex: Int?) {
-    (self.outline, self.stopIndex) = (outline, stopIndex)
+  init(_ outline: LessonOutline, at lessonStopIndex: Int?) {
+    (self.outline, self.lessonStopIndex) = (outline, lessonStopIndex)
   }
 
   var text: String {
-    let stopCount = outline.stops.count
+    let lessonStopCount = outline.stops.count
     var lines = [outline.scenario.title ?? "A lesson"]
-    if let stopIndex, stopIndex < stopCount {
-      lines.append("stop \(stopIndex + 1) of \(stopCount)")
-      lines += describe(outline.stops[stopIndex])
-    } else if stopIndex == nil {
-      lines.append("before stop 1 of \(stopCount)")
+    if let lessonStopIndex, lessonStopIndex < lessonStopCount {
+      lines.append("stop \(lessonStopIndex + 1) of \(lessonStopCount)")
+      lines += describe(outline.stops[lessonStopIndex])
+    } else if lessonStopIndex == nil {
+      lines.append("before stop 1 of \(lessonStopCount)")
     }
-    let nextStopIndex = stopIndex.map { $0 + 1 } ?? 0
-    if nextStopIndex < stopCount {
+    let nextStopIndex = lessonStopIndex.map { $0 + 1 } ?? 0
+    if nextStopIndex < lessonStopCount {
       lines += ["", "next:"] + describe(outline.stops[nextStopIndex]).map { "  \($0)" }
     } else {
       lines += ["", "the lesson ends here"]
@@ -106,7 +107,7 @@ struct SpeakerNotes {
     lines += stop.notes.map { "* \($0)" }
     if let question = stop.question {
       lines += question.listedChoices
-      let solution = stop.solution ?? answer(to: question)
+      let solution = stop.solution ?? revealedSolution(to: question)
       if let solution {
         lines.append("answer: \(question.correctAnswerText(solution))")
         lines += solution.reasons
@@ -120,7 +121,7 @@ struct SpeakerNotes {
 
   /// Looks up a question's solution at the pause where the lesson reveals it; nil if there is no
   /// such pause.
-  private func answer(to question: Question) -> Solution? {
+  private func revealedSolution(to question: Question) -> Solution? {
     outline.stops.first { $0.question == question && $0.solution != nil }?.solution
   }
 }

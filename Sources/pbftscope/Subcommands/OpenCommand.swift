@@ -58,12 +58,12 @@ struct OpenCommand: ParsableCommand {
   func run() throws {
     let preferences = try displayOptions.preferences()
     let tab = try self.tab.map(Tab.init(option:))
-    let limit = try historyOptions.validatedLimit()
+    let maxSteps = try historyOptions.validatedLimit()
     // Record the file's size and modification time before reading it, so that `save` does not
     // overwrite a change that another program makes meanwhile.
     let overwritableFiles = OverwritableFiles(
       [file].compactMap { $0 }.map(SessionFile.absolutePath))
-    let loadedRun = try openSession(limit, preferences)
+    let loadedRun = try openSession(maxSteps, preferences)
     let scenarioArgument = file.map(shellQuoted) ?? "1-normal-case"
     if !plain {
       let plainCommand = "pbftscope --plain" + (file.map { " " + shellQuoted($0) } ?? "")
@@ -73,20 +73,22 @@ struct OpenCommand: ParsableCommand {
     }
     var model = Model(
       history: loadedRun.history, lesson: loadedRun.lesson, theme: preferences.theme)
-    let folder = historyOptions.journal ? StateFolder() : nil
+    let stateFolder = historyOptions.journal ? StateFolder() : nil
     // By default, show the introductory tour on the first start. Skip it if a file or `--plain` was
     // given, or if autosave is off.
-    if tour ?? (!plain && file == nil && folder?.isFirstRun() == true) { model.toggleTour() }
+    if tour ?? (!plain && file == nil && stateFolder?.checkAndRecordFirstRun() == true) {
+      model.toggleTour()
+    }
     if let tab { model.start(on: tab) }
-    let journal = folder.map { Journal(of: model, from: loadedRun, in: $0) }
-    model.library.isAutosaved = folder != nil
-    if historyOptions.journal, folder == nil {
+    let journal = stateFolder.map { Journal(of: model, from: loadedRun, in: $0) }
+    model.scenarioLibrary.isAutosaved = stateFolder != nil
+    if historyOptions.journal, stateFolder == nil {
       model.showFileError("autosave is off because neither XDG_STATE_HOME nor HOME names a folder")
     }
     model.show(report: loadedRun.report.lines)
     var eventLoop = EventLoop(
-      model, on: loadedRun.scenario, journal: journal, maxSteps: limit, launchFile: file,
-      overwritableFiles: loadedRun.canResaveLosslessly && toLine == nil
+      model, on: loadedRun.scenario, journal: journal, maxSteps: maxSteps, launchFile: file,
+      overwritableFiles: loadedRun.isSafeToOverwrite && toLine == nil
         ? overwritableFiles : OverwritableFiles())
     if plain {
       try eventLoop.runPlainMode(reporting: preferences.settingsErrors)
@@ -96,7 +98,7 @@ struct OpenCommand: ParsableCommand {
   }
 
   private func openSession(
-    _ limit: Int, _ preferences: ResolvedPreferences
+    _ maxSteps: Int, _ preferences: ResolvedPreferences
   ) throws -> SessionFile.LoadedRun {
     if let toLine, toLine < 1 {
       throw fail("--to-line \(toLine): expected a line number, such as 56")
@@ -105,11 +107,11 @@ struct OpenCommand: ParsableCommand {
       if world != nil {
         throw fail("--world: \(file) sets up its own cluster; edit its `world` line instead")
       }
-      if !without.isEmpty { return try openWithRulesDisabled(file, limit) }
+      if !without.isEmpty { return try openWithRulesDisabled(file, maxSteps) }
       do throws(FileError) {
-        return try SessionFile.load(file, limit: limit, toLine: toLine) {
+        return try SessionFile.load(file, limit: maxSteps, toLine: toLine) {
           reader throws(SessionProblem) in
-          try plain ? readAtOnce(&reader) : preferences.read(&reader, of: file)
+          try plain ? readWithoutProgress(&reader) : preferences.read(&reader, of: file)
         } partialLoadCommand: {
           "`pbftscope \(shellQuoted(file)) --to-line \($0)`"
         }
@@ -127,16 +129,18 @@ struct OpenCommand: ParsableCommand {
       }
     }
     try configuration.disableRules(without)
-    return try SessionFile.newCluster(configuration, limit)
+    return try SessionFile.newCluster(configuration, maxSteps)
   }
 
   /// Opens a scenario with the rules named by `--without` disabled from the start.
-  private func openWithRulesDisabled(_ file: String, _ limit: Int) throws -> SessionFile.LoadedRun {
+  private func openWithRulesDisabled(_ file: String, _ maxSteps: Int) throws
+    -> SessionFile.LoadedRun
+  {
     var scenario = try readScenario(file)
     guard scenario.session == nil else {
       throw fail("--without: \(file) is a saved session, so its rules cannot be changed")
     }
     try scenario.configuration.disableRules(without)
-    return SessionFile.LoadedRun(History(scenario.configuration, limit: limit), scenario)
+    return SessionFile.LoadedRun(History(scenario.configuration, limit: maxSteps), scenario)
   }
 }

@@ -32,7 +32,7 @@ struct OutlineCommand: ParsableCommand {
       guard !html else {
         throw fail("--html: the course plan is only available as Markdown; expected a lesson")
       }
-      return Self.course.markdown
+      return Self.courseIndex.markdown
     }
     let scenario = try readScenario(lesson)
     do throws(LanguageError) {
@@ -42,7 +42,7 @@ struct OutlineCommand: ParsableCommand {
   }
 
   /// The index of the built-in lessons and exercises.
-  static var course: CourseIndex {
+  static var courseIndex: CourseIndex {
     func parseScenarios(_ builtIns: [BuiltInScenario]) -> [(String, Scenario)] {
       builtIns.compactMap { builtIn in
         (try? Scenario(parsing: builtIn.text)).map { (builtIn.qualifiedName, $0) }

@@ -70,7 +70,7 @@ struct QuizCommand: ParsableCommand {
     }
     if items.count < count { reportTooFewQuestions(items.count) }
     guard let export else { return try ask(items) }
-    let titleSuffix = seedFrom.map { "for \($0.escapingControls)" } ?? "seed \(seed)"
+    let titleSuffix = seedFrom.map { "for \($0.escapingControlCharacters)" } ?? "seed \(seed)"
     let sheet = QuizSheet(
       title: "Questions on PBFT, \(titleSuffix)", items: items, hasAnswerKey: key)
     try write(sheet, as: export)
@@ -97,9 +97,9 @@ struct QuizCommand: ParsableCommand {
 
   private func generateQuestions(_ quiz: inout Quiz, _ seed: UInt64) throws -> [QuizItem] {
     if let file {
-      let history = try Self.playedHistory(try readScenario(file), file)
+      let history = try Self.historyAfterRunning(try readScenario(file), file)
       if let reason = Quiz.unavailableReason(in: history.world) { throw fail("\(file): \(reason)") }
-      return quiz.items(count, about: history)
+      return quiz.generateItems(count, about: history)
     }
     let lessons = BuiltInScenario.lessons
     var histories: [String: History] = [:]
@@ -107,14 +107,15 @@ struct QuizCommand: ParsableCommand {
     // Take questions from each lesson in turn, so that even a short quiz covers many topics.
     var (turn, lastSuccessfulTurn): (Int, Int) = (0, 0)
     while items.count < count,
-      turn < count * 4 || turn - lastSuccessfulTurn < Quiz.maxConsecutiveMisses
+      turn < count * 4 || turn - lastSuccessfulTurn < Quiz.defaultRetryLimit
     {
       defer { turn += 1 }
       let lesson = lessons[(turn + Int(seed % 1_000)) % lessons.count]
       let history =
-        try histories[lesson.path] ?? Self.playedHistory(readScenario(lesson.path), lesson.path)
+        try histories[lesson.path]
+        ?? Self.historyAfterRunning(readScenario(lesson.path), lesson.path)
       histories[lesson.path] = history
-      for item in quiz.items(1, about: history, patience: 0)
+      for item in quiz.generateItems(1, about: history, patience: 0)
       where !items.contains(where: { $0.question.text == item.question.text }) {
         items.append(item)
         lastSuccessfulTurn = turn
@@ -123,7 +124,7 @@ struct QuizCommand: ParsableCommand {
     return items
   }
 
-  private static func playedHistory(_ scenario: Scenario, _ path: String) throws -> History {
+  private static func historyAfterRunning(_ scenario: Scenario, _ path: String) throws -> History {
     var scenario = scenario
     // Use simulated (`.ideal`) signatures: questions never show signatures, and computing real ones
     // would take most of the time.
@@ -173,12 +174,12 @@ struct QuizCommand: ParsableCommand {
       while true {
         output.flush()
         if isInteractive { StandardStreams.writeUnescaped("answer> ", on: STDOUT_FILENO) }
-        guard let line = try input.nextText() else { break asking }
+        guard let line = try input.nextLineAsString() else { break asking }
         do throws(LanguageError) {
           let guess = try item.question.studentAnswer(
             parsing: line, in: Vocabulary(), acceptsPosition: !isInteractive)
           answeredCount += 1
-          let isRight = item.solution.isRight(guess)
+          let isRight = item.solution.isCorrect(guess)
           if isRight { correctCount += 1 }
           let remark = item.solution.feedback(on: guess).map { ": \($0)" } ?? ""
           output.write(isRight ? "right" : "wrong\(remark)")

@@ -50,7 +50,7 @@ struct Resume: ParsableCommand {
       return
     }
     let preferences = try displayOptions.preferences()
-    let limit = try checkedLimit(historyLimit)
+    let limit = try validatedHistoryLimit(historyLimit)
     do {
       let (journalFile, recoveredSession) = try recover(folder, limit, preferences)
       guard let session = recoveredSession.loadedRun.session else {
@@ -105,20 +105,21 @@ struct Resume: ParsableCommand {
   ) throws(FileError) -> (JournalFile, RecoveredSession) {
     let journal = try openJournal(folder)
     do throws(FileError) {
-      let recovery = try RecoveredSession(of: journal, limit: limit) {
+      let recoveredSession = try RecoveredSession(of: journal, limit: limit) {
         reader throws(SessionProblem) in
-        try plain ? readAtOnce(&reader) : preferences.read(&reader, of: journal.path)
+        try plain ? readWithoutProgress(&reader) : preferences.read(&reader, of: journal.path)
       }
-      return (journal, recovery)
+      return (journal, recoveredSession)
     } catch {
       guard file == nil else { throw error }
       // Suggest an older journal only after checking that it loads.
-      let olderEntry = folder.journals.drop { $0.path != journal.path }.dropFirst().first { entry in
+      let fallbackJournal = folder.journals.drop { $0.path != journal.path }.dropFirst().first {
+        entry in
         guard let olderJournal = try? JournalFile(appendingTo: entry.path) else { return false }
         return (try? RecoveredSession(of: olderJournal, limit: limit))?.loadedRun.session != nil
       }
       let suggestion =
-        olderEntry.map {
+        fallbackJournal.map {
           "resume the previous session with `pbftscope resume \(shellQuoted($0.path))`"
         }
         ?? "there is no other session to resume in \(folder.path)"

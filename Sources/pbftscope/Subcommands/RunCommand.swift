@@ -54,7 +54,7 @@ struct Run: ParsableCommand {
   var historyLimit = History.defaultLimit
 
   func run() throws {
-    let limit = try checkedLimit(historyLimit)
+    let limit = try validatedHistoryLimit(historyLimit)
     guard trace == nil || files.count == 1 else {
       throw fail("--trace: a trace covers one scenario; expected one file, not \(files.count)")
     }
@@ -83,7 +83,7 @@ struct Run: ParsableCommand {
       Trace.header(configuration.adapted(to: tracedProtocol), program: PBFTScope.version) + "\n")
     // A trace cannot represent branches. If the scenario needs its history, for example to rewind,
     // write the trace after the run and cover only the final branch.
-    let tracesWhileRunning = !scenario.needsHistory
+    let writesTraceDuringRun = !scenario.needsHistory
     var labeller = DigestLabeller(configuration)
     var lastCommentedLine = 0
     let result = Result {
@@ -94,7 +94,7 @@ struct Run: ParsableCommand {
         lastCommentedLine = line.number
         if plain { labeller.assignLabels(in: traceEvents) }
         for traceEvent in traceEvents {
-          if tracesWhileRunning { traceFile?.write(Trace.line(traceEvent) + "\n") }
+          if writesTraceDuringRun { traceFile?.write(Trace.line(traceEvent) + "\n") }
           guard plain else { continue }
           labeller.trackMembership(traceEvent)
           output.write(labeller.formatter.traceLine(traceEvent))
@@ -103,9 +103,9 @@ struct Run: ParsableCommand {
     }
     // Finish the trace only if the scenario ran without an error. If writing fails, keep that error
     // and throw it after the scenario's results have been printed.
-    let traceResult = Result {
+    let traceWriteResult = Result {
       guard let traceFile, case .success = result else { return }
-      if !tracesWhileRunning {
+      if !writesTraceDuringRun {
         var replay = Replay(try history(of: tracedProtocol, beside: player.history))
         while let traceEvent = replay.next() { traceFile.write(Trace.line(traceEvent) + "\n") }
       }
@@ -142,7 +142,7 @@ struct Run: ParsableCommand {
     }
     try output.finish()
     if case .failure(let error) = result { throw fail("\(file): \(error)") }
-    try traceResult.get()
+    try traceWriteResult.get()
     guard player.passed else { throw ExitCode(1) }
   }
 
@@ -176,20 +176,20 @@ struct Run: ParsableCommand {
     guard tracedProtocol != mainHistory.world.settings.protocol else { return mainHistory }
     var mainHistory: History = mainHistory
     mainHistory.seek(mainHistory.end)
-    var mirroredSimulation: MirroredSimulation = MirroredSimulation(
+    var tracedSimulation: MirroredSimulation = MirroredSimulation(
       of: tracedProtocol, beside: mainHistory.world.configuration)
-    mirroredSimulation.follow(mainHistory)
-    guard mirroredSimulation.history.stepCount < mirroredSimulation.history.limit else {
+    tracedSimulation.follow(mainHistory)
+    guard tracedSimulation.history.stepCount < tracedSimulation.history.limit else {
       throw fail(
-        "--trace-protocol: \(tracedProtocol.name) exceeds \(mirroredSimulation.history.limit) steps; "
+        "--trace-protocol: \(tracedProtocol.name) exceeds \(tracedSimulation.history.limit) steps; "
           + "run it alone, with `world protocol=\(tracedProtocol.rawValue)`")
     }
-    for skippedCommand in mirroredSimulation.inapplicableCommands {
+    for skippedCommand in tracedSimulation.inapplicableCommands {
       StandardStreams.writeMessage(
         "pbftscope: \(tracedProtocol.name) skips `\(skippedCommand.command.text)`: \(skippedCommand.error.reason)"
       )
     }
-    return mirroredSimulation.history
+    return tracedSimulation.history
   }
 
   /// Returns the text that `--plain` prints as a `#` comment line for a statement, if any.
@@ -199,11 +199,11 @@ struct Run: ParsableCommand {
   private static func comment(_ statement: Scenario.Statement) -> String? {
     switch statement {
     case .say(let text): text
-    case .time: statement.text
+    case .timeCommand: statement.text
     case .lesson(.ask(let text)), .lesson(.freePlay(let text)), .lesson(.task(let text)),
       .lesson(.reveal(let text?)):
       text
-    case .command, .expect, .control, .stop, .lesson: nil
+    case .command, .expect, .controlExpectation, .stop, .lesson: nil
     }
   }
 }

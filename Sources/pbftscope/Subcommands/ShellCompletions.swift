@@ -20,7 +20,7 @@ extension CompletionKind {
   }
 
   static var theme: CompletionKind { .list(Themes.all.map(\.name)) }
-  static var tab: CompletionKind { .list(Tab.allCases.map(\.typedTitle)) }
+  static var tab: CompletionKind { .list(Tab.allCases.map(\.hyphenatedTitle)) }
   static var rule: CompletionKind { .list(Rule.allCases.map(\.name)) }
 
   /// Returns the paths that start with the typed text; hidden files are included only if the typed
@@ -33,7 +33,7 @@ extension CompletionKind {
     return names.sorted().compactMap { name in
       // Do not offer names that contain terminal control characters.
       guard name.hasPrefix(namePrefix), !name.hasPrefix(".") || namePrefix.hasPrefix("."),
-        name == name.escapingControls
+        name == name.escapingControlCharacters
       else { return nil }
       // Bash appends the slash itself.
       return folder + name

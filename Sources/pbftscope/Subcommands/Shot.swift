@@ -123,8 +123,8 @@ struct Shot: ParsableCommand {
     var model = Model(
       history: loadedRun.history, lesson: loadedRun.lesson, theme: theme,
       glyphs: ascii ? .ascii : .unicode)
-    model.library.demos = findDemos(beside: file)
-    model.openFile = demoPath(of: file, among: model.library.demos)
+    model.scenarioLibrary.demos = findDemos(beside: file)
+    model.openFilePath = demoPath(of: file, among: model.scenarioLibrary.demos)
     if let stop {
       let stopCount = loadedRun.lesson?.stopCount ?? 0
       guard (1...max(stopCount, 1)).contains(stop), stopCount > 0 else {

@@ -21,7 +21,7 @@ struct Soak: ParsableCommand {
       The reduction has the same time limit as the search.
 
       A simulation counts as abandoned, not failed, if it is still running when the time is up, or if it takes more than \
-      \(Trial.maxSteps) steps (\(Trial.maxMixedSteps) with --mixed).
+      \(Trial.maxSteps) steps (\(Trial.maxStepsWithOptionalFeatures) with --mixed).
 
       The exit code is 0 if all invariants held and all requests were executed, 1 if not, and 2 for an invalid \
       argument.
@@ -89,12 +89,12 @@ struct Soak: ParsableCommand {
     try configuration.disableRules(without)
     let rulesOff = configuration.settings.rulesOff
     let start = ContinuousClock.now
-    var faultSearch = Campaign(
+    var faultSearch = FuzzCampaign(
       of: replicationProtocol, rulesOff: rulesOff, changingMembers: members, mixed: mixed)
     var progress: ProgressLine = ProgressLine()
     faultSearch.search(from: seed, count: simulations ?? .max, shard: shard, jobs: jobs) {
       faultSearch in
-      let (elapsedSeconds, statistics): (Double, WalkStatistics) = (
+      let (elapsedSeconds, statistics): (Double, RandomWalkStatistics) = (
         Bench.seconds(since: start), faultSearch.statistics
       )
       progress.show(
@@ -112,7 +112,7 @@ struct Soak: ParsableCommand {
     if let failure = faultSearch.failure {
       progress.show("a simulation failed; reducing it to a short scenario")
       let minimisingStart: ContinuousClock.Instant = ContinuousClock.now
-      let minimisedFailure: WalkOutcome = Minimiser.minimised(failure) {
+      let minimisedFailure: RandomWalkOutcome = Minimiser.minimised(failure) {
         Bench.seconds(since: minimisingStart) >= Double(seconds)
       }
       progress.clear()
@@ -139,7 +139,7 @@ struct Soak: ParsableCommand {
     guard faultSearch.failure == nil else { throw ExitCode(1) }
   }
 
-  private func save(_ failure: WalkOutcome) throws -> String {
+  private func save(_ failure: RandomWalkOutcome) throws -> String {
     try OutputFile.create("soak-\(failure.seed)", in: ".", [(".pbft", failure.scenario.text)])[0]
   }
 }

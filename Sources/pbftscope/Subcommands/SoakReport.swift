@@ -6,18 +6,19 @@ internal import Simulation
 
 /// The result of the `soak` command's random fault testing, as lines of text or as JSON.
 struct SoakReport {
-  private let totals: WalkStatistics
-  private let failure: WalkOutcome?
+  private let totals: RandomWalkStatistics
+  private let failure: RandomWalkOutcome?
   private let firstSeed: UInt64
   private let shard: Shard
   private let seconds: Double
   private let rulesOff: [Rule]
   /// The failing run, reduced to the commands that are needed to reproduce the failure.
-  var minimisedFailure: WalkOutcome?
+  var minimisedFailure: RandomWalkOutcome?
   /// The path of the file in which the minimised failure was saved.
   var savedScenarioPath: String?
 
-  init(_ campaign: Campaign, firstSeed: UInt64, shard: Shard, seconds: Double, rulesOff: [Rule]) {
+  init(_ campaign: FuzzCampaign, firstSeed: UInt64, shard: Shard, seconds: Double, rulesOff: [Rule])
+  {
     (totals, failure) = (campaign.statistics, campaign.failure)
     (self.firstSeed, self.shard, self.seconds, self.rulesOff) = (
       firstSeed, shard, seconds, rulesOff
@@ -38,7 +39,7 @@ struct SoakReport {
       ("liveness failures", "\(totals.livenessFailureCount)"),
     ]
     labelledValues += [
-      ("replica behind after an unnoticed loss", "\(totals.lossDivergenceCount)"),
+      ("replica behind after an unnoticed loss", "\(totals.lagAfterMessageLossCount)"),
       ("replica behind, alone in a view change", "\(totals.loneViewChangeCount)"),
     ]
     if totals.abandonedRunCount > 0 {
@@ -58,9 +59,9 @@ struct SoakReport {
   /// minimised failure.
   var failureLines: [String] {
     guard let failure, let minimisedFailure else { return [] }
-    let reductionSentence: String =
+    let minimisationSummary: String =
       "\(minimisedFailure.commands.count) of \(failure.commands.count) commands reproduce the failure"
-    return (minimisedFailure.problemDescriptions + [reductionSentence]).map {
+    return (minimisedFailure.problemDescriptions + [minimisationSummary]).map {
       "seed \(failure.seed): \($0)"
     }
       + (savedScenarioPath.map { ["saved the scenario as \($0); open it with: pbftscope \($0)"] }

@@ -16,27 +16,27 @@ enum InterruptHandler {
 
   /// Runs `body` with Ctrl-C blocked, so that `body` can poll `isInterruptPending()` and stop
   /// early.
-  static func blockingInterrupt<Result>(during body: () -> Result) -> Result {
+  static func withInterruptBlocked<Result>(_ body: () -> Result) -> Result {
     var (blockedSignals, previousMask) = (interruptSignalSet, sigset_t())
     pthread_sigmask(SIG_BLOCK, &blockedSignals, &previousMask)
     defer {
       // Consume a pending Ctrl-C, so that it does not end the program once it is unblocked.
       var signalNumber: Int32 = 0
-      if isPending() { sigwait(&blockedSignals, &signalNumber) }
+      if isInterruptPending() { sigwait(&blockedSignals, &signalNumber) }
       pthread_sigmask(SIG_SETMASK, &previousMask, nil)
     }
     return body()
   }
 
   /// Returns whether the user has pressed Ctrl-C while the signal was blocked.
-  @Sendable static func isPending() -> Bool {
+  @Sendable static func isInterruptPending() -> Bool {
     var signals = sigset_t()
     return sigpending(&signals) == 0 && sigismember(&signals, SIGINT) == 1
   }
 
   /// Reads a saved session to its end; returns false if the user cancels with Ctrl-C.
   static func read(_ reader: inout SessionReader) throws(SessionProblem) -> Bool {
-    while !(try reader.proceed(for: 1_000)) { if isPending() { return false } }
+    while !(try reader.continueLoading(steps: 1_000)) { if isInterruptPending() { return false } }
     return true
   }
 }

@@ -3,17 +3,19 @@ internal import Platform
 /// A line on stderr that shows the progress of a search; the line appears only if stderr is a
 /// terminal.
 struct ProgressLine {
-  private let isShown: Bool = isatty(STDERR_FILENO) == 1
+  private let isStderrTerminal: Bool = isatty(STDERR_FILENO) == 1
   private var lastUpdateSecond: Int = -1
 
   /// Shows `text`, at most once per second; `second` is the search's elapsed time.
   mutating func show(_ text: @autoclosure () -> String, atSecond second: Int) {
-    guard isShown, second != lastUpdateSecond else { return }
+    guard isStderrTerminal, second != lastUpdateSecond else { return }
     lastUpdateSecond = second
     show(text())
   }
 
-  func show(_ text: String) { if isShown { StandardStreams.writeUnescaped("\r\(text)\u{1b}[K") } }
+  func show(_ text: String) {
+    if isStderrTerminal { StandardStreams.writeUnescaped("\r\(text)\u{1b}[K") }
+  }
 
   func clear() { show("") }
 }

@@ -23,14 +23,14 @@ internal import Platform
       guard master >= 0, ioctl(master, LinuxConstants.setTerminalLock, &isLocked) == 0,
         ioctl(master, LinuxConstants.getTerminalNumber, &terminalNumber) == 0
       else { return nil }
-      let name = "/dev/pts/\(terminalNumber)"
+      let terminalPath = "/dev/pts/\(terminalNumber)"
       var size = winsize(ws_row: rows, ws_col: columns, ws_xpixel: 0, ws_ypixel: 0)
       _ = ioctl(master, UInt(TIOCSWINSZ), &size)
       var actions = posix_spawn_file_actions_t()
       posix_spawn_file_actions_init(&actions)
       defer { posix_spawn_file_actions_destroy(&actions) }
       // The first terminal that a session leader opens becomes its controlling terminal.
-      posix_spawn_file_actions_addopen(&actions, 0, name, O_RDWR, 0)
+      posix_spawn_file_actions_addopen(&actions, 0, terminalPath, O_RDWR, 0)
       posix_spawn_file_actions_adddup2(&actions, 0, 1)
       posix_spawn_file_actions_adddup2(&actions, 0, 2)
       var attributes = posix_spawnattr_t()
@@ -43,7 +43,7 @@ internal import Platform
       for signal in [SIGINT, SIGQUIT, SIGHUP, SIGTERM] { sigaddset(&signalsToReset, signal) }
       posix_spawnattr_setsigdefault(&attributes, &signalsToReset)
       posix_spawnattr_setflags(
-        &attributes, LinuxConstants.newSession | LinuxConstants.defaultSignals)
+        &attributes, LinuxConstants.newSessionFlag | LinuxConstants.resetSignalsFlag)
       var environment = ProcessInfo.processInfo.environment
       environment["TERM"] = "xterm-256color"
       environment["LC_ALL"] = "C.UTF-8"
@@ -65,8 +65,8 @@ internal import Platform
     private enum LinuxConstants {
       static let setTerminalLock: UInt = 0x4004_5431
       static let getTerminalNumber: UInt = 0x8004_5430
-      static let newSession: Int16 = 0x80
-      static let defaultSignals: Int16 = 0x04
+      static let newSessionFlag: Int16 = 0x80
+      static let resetSignalsFlag: Int16 = 0x04
     }
 
     deinit {
@@ -105,13 +105,14 @@ internal import Platform
     /// The CPU time used by the current threads of the process; nil if `/proc` does not report it.
     var processorTime: Duration? {
       let folder = "/proc/\(processID)/task"
-      guard let tasks = try? FileManager.default.contentsOfDirectory(atPath: folder) else {
+      guard let threadIDs = try? FileManager.default.contentsOfDirectory(atPath: folder) else {
         return nil
       }
       var nanoseconds = 0
-      for task in tasks {
+      for threadID in threadIDs {
         guard
-          let text = try? String(contentsOfFile: "\(folder)/\(task)/schedstat", encoding: .utf8),
+          let text = try? String(
+            contentsOfFile: "\(folder)/\(threadID)/schedstat", encoding: .utf8),
           let threadNanoseconds = text.split(separator: " ").first.flatMap({ Int($0) })
         else { return nil }
         nanoseconds += threadNanoseconds

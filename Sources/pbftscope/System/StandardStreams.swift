@@ -32,7 +32,7 @@ enum StandardStreams {
     guard !text.isEmpty else { return nil }
     let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
     return writeUnescaped(
-      lines.map { abbreviated(String($0)).escapingControls + "\n" }.joined(), on: stream)
+      lines.map { abbreviated(String($0)).escapingControlCharacters + "\n" }.joined(), on: stream)
   }
 
   /// Writes text without escaping, so it may contain terminal control sequences; returns the error

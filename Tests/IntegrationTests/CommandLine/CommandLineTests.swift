@@ -64,7 +64,9 @@ import TmuxSupport
     #expect(try Program.run("run --no-such-option x").status == 64)
   }
 
-  @Test func `the "rules" command lists all protocol rules, or describes the one that is named`() throws {
+  @Test func `the "rules" command lists all protocol rules, or describes the one that is named`()
+    throws
+  {
     let list = try Program.run("rules")
     #expect(list.status == 0)
     #expect(list.output.contains("within-watermarks"))
@@ -72,9 +74,9 @@ import TmuxSupport
     let detailsResult = try Program.run("rules prepared")
     #expect(detailsResult.status == 0)
     #expect(detailsResult.output.contains("To disable it, use `rule prepared off`"))
-    let misspelledResult = try Program.run("rules perpared")
-    #expect(misspelledResult.status == 2)
-    #expect(misspelledResult.output.contains("did you mean \"prepared\"?"))
+    let unknownRuleResult = try Program.run("rules perpared")
+    #expect(unknownRuleResult.status == 2)
+    #expect(unknownRuleResult.output.contains("did you mean \"prepared\"?"))
   }
 
   @Test func `without a terminal, the program suggests the run command`() throws {
@@ -99,7 +101,7 @@ import TmuxSupport
 
 enum Program {
   /// The path of the executable that was built with these tests.
-  static var path: String { builtProgram("pbftscope") }
+  static var path: String { builtProgramPath("pbftscope") }
 
   /// Runs the executable in the checkout's root directory.
   ///

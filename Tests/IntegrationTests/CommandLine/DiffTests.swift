@@ -83,25 +83,25 @@ import Testing
 
   @Test func `diff reports when one run ends and the other continues`() throws {
     let pathA = try scratch.file(scenario, "one.pbft")
-    let extraCommandPath = try scratch.file(scenario + "\ncrash R0\n", "more.pbft")
-    let extraTimePath = try scratch.file(scenario + "\nrun 1us\n", "later.pbft")
+    let fileWithExtraCommand = try scratch.file(scenario + "\ncrash R0\n", "more.pbft")
+    let fileWithLongerDuration = try scratch.file(scenario + "\nrun 1us\n", "later.pbft")
 
-    let longerRunDiff = try Program.run("diff \(pathA) \(extraCommandPath)")
+    let longerRunDiff = try Program.run("diff \(pathA) \(fileWithExtraCommand)")
     #expect(longerRunDiff.status == 1)
     #expect(
       longerRunDiff.output.contains(#/^A ends at step \d+; B continues: \d+ .*crash R0\n/#),
       "\(longerRunDiff.output)")
-    let shorterRunDiff = try Program.run("diff \(extraCommandPath) \(pathA)")
+    let shorterRunDiff = try Program.run("diff \(fileWithExtraCommand) \(pathA)")
     #expect(shorterRunDiff.status == 1)
     #expect(
       shorterRunDiff.output.contains(#/^B ends at step \d+; A continues: /#),
       "\(shorterRunDiff.output)")
-    let timeOnlyDiff = try Program.run("diff \(extraTimePath) \(pathA)")
-    #expect(timeOnlyDiff.status == 1)
+    let durationDiff = try Program.run("diff \(fileWithLongerDuration) \(pathA)")
+    #expect(durationDiff.status == 1)
     #expect(
-      timeOnlyDiff.output.contains(
+      durationDiff.output.contains(
         #/^B ends at step \d+; A continues: time passes, to step \d+\n/#),
-      "\(timeOnlyDiff.output)")
+      "\(durationDiff.output)")
   }
 
   @Test func `diff reports differing cluster settings first`() throws {
@@ -115,34 +115,35 @@ import Testing
       "\(result.output)")
     #expect(result.output.contains("\nfirst difference at step 1"), "\(result.output)")
 
-    let pathWithIdle = try scratch.file("world seed=1 idle=1s\nstep\n", "idle.pbft")
-    let pathWithoutIdle = try scratch.file("world seed=1\nrun 1us\n", "same.pbft")
-    let idleDiff = try Program.run("diff \(pathWithoutIdle) \(pathWithIdle)")
-    #expect(idleDiff.status != 0, "\(idleDiff.output)")
+    let fileWithIdleTimeout = try scratch.file("world seed=1 idle=1s\nstep\n", "idle.pbft")
+    let fileWithoutIdleTimeout = try scratch.file("world seed=1\nrun 1us\n", "same.pbft")
+    let idleTimeoutDiff = try Program.run("diff \(fileWithoutIdleTimeout) \(fileWithIdleTimeout)")
+    #expect(idleTimeoutDiff.status != 0, "\(idleTimeoutDiff.output)")
     #expect(
-      idleDiff.output.hasPrefix("the cluster settings differ: idle none in A, 1000000 in B\n"))
+      idleTimeoutDiff.output.hasPrefix(
+        "the cluster settings differ: idle none in A, 1000000 in B\n"))
   }
 
   @Test func `diff prints a one-line error and exits with code 2 if it cannot compare its inputs`()
     throws
   {
     let scenarioPath = try scratch.file(scenario, "page.pbft")
-    let validTrace = try trace(of: scenarioPath, "whole.jsonl")
+    let validTraceFile = try trace(of: scenarioPath, "whole.jsonl")
     let text = try scratch.text(of: "whole.jsonl")
-    let truncatedPath = try scratch.file(String(text.dropLast(40)), "torn.jsonl")
-    let notATrace = try scratch.file("{\"a\":1}\n", "foreign.jsonl")
-    let newerVersion = try scratch.file(
+    let truncatedTraceFile = try scratch.file(String(text.dropLast(40)), "torn.jsonl")
+    let unrelatedJSONFile = try scratch.file("{\"a\":1}\n", "foreign.jsonl")
+    let newerVersionFile = try scratch.file(
       text.replacing("\"version\":1", with: "\"version\":2"), "future.jsonl")
-    let misspelledPath = try scratch.file("crsh R0\n", "wrong.pbft")
-    let emptyPath = try scratch.file("", "empty")
+    let fileWithTypo = try scratch.file("crsh R0\n", "wrong.pbft")
+    let emptyFile = try scratch.file("", "empty")
     for (path, expectedError) in [
-      (truncatedPath, "line \(text.split(separator: "\n").count): this is not a trace line"),
-      (notATrace, "line 1: this is not a trace;"),
-      (newerVersion, "line 1: the trace has version 2"),
-      (misspelledPath, "did you mean \"crash\"?"), (emptyPath, "the scenario has no commands"),
+      (truncatedTraceFile, "line \(text.split(separator: "\n").count): this is not a trace line"),
+      (unrelatedJSONFile, "line 1: this is not a trace;"),
+      (newerVersionFile, "line 1: the trace has version 2"),
+      (fileWithTypo, "did you mean \"crash\"?"), (emptyFile, "the scenario has no commands"),
       ("/nowhere", "there is no such file"), ("demos", "this is a folder"),
     ] {
-      for arguments in ["\(validTrace) \(path)", "\(path) \(validTrace)"] {
+      for arguments in ["\(validTraceFile) \(path)", "\(path) \(validTraceFile)"] {
         let result = try Program.run("diff \(arguments)")
         #expect(result.status == 2, "\(arguments): \(result.output)")
         #expect(result.output.contains(expectedError), "\(arguments): \(result.output)")

@@ -90,10 +90,10 @@ import Testing
   @Test func `a screenshot gets a new name instead of overwriting an existing file`() throws {
     let scratch = try ScratchDirectory()
     _ = try scratch.file("of somebody else", "pbftscope-main-1-cluster.txt")
-    let line =
+    let shellCommand =
       "( cd '\(scratch.path)' && printf 'picture\\npicture\\n' | "
       + "XDG_STATE_HOME='\(scratch.path)' '\(Program.path)' --plain )"
-    let result = try Program.shell(line)
+    let result = try Program.shell(shellCommand)
     #expect(result.output.contains("\nsaved: pbftscope-main-1-cluster-2.svg and"))
     #expect(result.output.contains("already saved: pbftscope-main-1-cluster-2.svg and"))
     #expect(try scratch.text(of: "pbftscope-main-1-cluster-2.svg").hasPrefix("<svg "))

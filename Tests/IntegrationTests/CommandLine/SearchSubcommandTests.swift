@@ -69,8 +69,8 @@ import Testing
     var world = history.world
     _ = try world.perform(Command(parsing: "rule \(rule) off", in: Vocabulary()))
     var search = try AttackSearch(
-      for: .violated(.agreement), from: world, limits: SearchLimits(planLimit: 20_000))
-    search.finish()
+      for: .violated(.agreement), from: world, limits: SearchLimits(maxPlans: 20_000))
+    search.runToCompletion()
     for command in try #require(search.attack).commands { _ = try world.perform(command) }
     #expect(world.holds(.violated(.agreement)) && world.faultCount <= 1)
   }

@@ -12,7 +12,8 @@ import Testing
   }
 
   @Test(arguments: ["one-vote", "late-new-view", "old-request", "made-up", "twice"])
-  func `old scenarios that expect replicas to reject duplicate messages still pass`(name: String) throws
+  func `old scenarios that expect replicas to reject duplicate messages still pass`(name: String)
+    throws
   {
     for option in ["", "--with-rules"] {
       let result = try Program.run("run \(folder)/\(name).pbft \(option)")
@@ -114,14 +115,14 @@ import Testing
   func `a scenario can assert the outcome of a replica's check of a protocol rule`(
     line: String, shouldPass: Bool
   ) throws {
-    let result = try run(duplicateScenario + "run 1s\n\(line)\n")
+    let result = try run(duplicatePrePrepareScenario + "run 1s\n\(line)\n")
     #expect(result.status == (shouldPass ? 0 : 1), "\(result.output)")
   }
 
   @Test func `a scenario that waits for a duplicate to be rejected fails with a suggested fix`()
     throws
   {
-    let result = try run(duplicateScenario + "run until R1 refused one-pre-prepare\n")
+    let result = try run(duplicatePrePrepareScenario + "run until R1 refused one-pre-prepare\n")
     #expect(result.status == 1 && result.output.contains("write `R1 nothing new one-pre-prepare`"))
   }
 
@@ -133,7 +134,8 @@ import Testing
     #expect(Set(Rule.allCases.map(\.name)).count == Rule.allCases.count)
   }
 
-  private let duplicateScenario = "request alice get x\nstep\nduplicate PRE-PREPARE R0>R1\n"
+  private let duplicatePrePrepareScenario =
+    "request alice get x\nstep\nduplicate PRE-PREPARE R0>R1\n"
 
   @Test func `an old session opens even if its saved breakpoint can never trigger`() throws {
     let result = try run(

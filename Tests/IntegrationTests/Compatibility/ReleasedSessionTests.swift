@@ -37,9 +37,9 @@ import Testing
     #expect(
       oldSession.report.matchesSavedRun == file.contains("/sessions/"), "\(oldSession.report.lines)"
     )
-    #expect(try oldSession.linesPlayed == Scenario(parsing: text).session?.lines.count)
+    #expect(try oldSession.replayedLineCount == Scenario(parsing: text).session?.lines.count)
     let migratedSession = try SessionReader.read(
-      SessionWriter.file(
+      SessionWriter.fileContents(
         oldSession.scenario, oldSession.history, reached: oldSession.reachedStops, program: "test"))
     #expect(migratedSession.report.lines == [])
     #expect(
@@ -105,15 +105,15 @@ import Testing
     let scratch = try ScratchDirectory()
     let text = try RepositoryFiles.text(of: "Tests/Released/\(name).pbft")
     let path = try scratch.file(text)
-    func resume(_ input: String) throws -> String {
+    func fileTextAfterResuming(_ input: String) throws -> String {
       #expect(
         try Program.shell("(printf '\(input)' | '\(Program.path)' resume \(path) --plain)").status
           == 0)
       return try scratch.text(of: "page.pbft")
     }
-    #expect(try resume("") == text)
-    #expect(try resume("heal\nrun 1s\n").hasPrefix(text + "session 2 "))
-    let session = try SessionReader.read(resume("crash R1\n"))
+    #expect(try fileTextAfterResuming("") == text)
+    #expect(try fileTextAfterResuming("heal\nrun 1s\n").hasPrefix(text + "session 2 "))
+    let session = try SessionReader.read(fileTextAfterResuming("crash R1\n"))
     #expect(session.report.matchesSavedRun && !session.report.lines.joined().contains("edited"))
     #expect(session.history.world.isCrashed(ReplicaID(1)))
   }

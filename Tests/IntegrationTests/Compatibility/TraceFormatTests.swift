@@ -78,10 +78,10 @@ import Testing
       digestReplyLine["result"] as? String == Reply.digest(of: "nil")
         && digestReplyLine["tentative"] != nil)
     let batchDigest = try firstLineWithField("kind", "rollback")["digest"] as? String
-    let claims = try firstLineWithField("type", "VIEW-CHANGE")["claims"] as? [String: Any]
+    let viewChangeSets = try firstLineWithField("type", "VIEW-CHANGE")["claims"] as? [String: Any]
     #expect(
       batchDigest != nil
-        && (claims?["Q"] as? [[String: Any]])?.first?["digest"] as? String == batchDigest)
+        && (viewChangeSets?["Q"] as? [[String: Any]])?.first?["digest"] as? String == batchDigest)
     #expect(try firstLineWithField("type", "DECIDED")["digest"] as? String == batchDigest)
     let ack = try firstLineWithField("type", "VIEW-CHANGE-ACK")
     #expect(
@@ -131,9 +131,9 @@ import Testing
   func `a protocol produces the same trace alone as when it runs alongside other protocols`(
     name: String
   ) throws {
-    let comparisonTrace = try traceText(
+    let multiProtocolTrace = try traceText(
       "beside pbft vr paxos\n" + failoverCommands, "--trace-protocol \(name)")
-    #expect(try comparisonTrace == traceText("world protocol=\(name)\n" + failoverCommands))
+    #expect(try multiProtocolTrace == traceText("world protocol=\(name)\n" + failoverCommands))
   }
 
   @Test func `tracing a scenario with several protocols tells the user how to choose one`()
@@ -166,7 +166,9 @@ import Testing
       "world spare=2 compat=93a83adb\nrequest admin members 0: +R4 -R3\nrun 3s", "3699977611 334637"
     ),
   ])
-  func `the traces of fixed scenarios have the expected checksums`(setupLines: String, checksum: String) throws {
+  func `the traces of fixed scenarios have the expected checksums`(
+    setupLines: String, checksum: String
+  ) throws {
     _ = try traceText(setupLines + "\n" + failoverCommands)
     #expect(try Program.shell("(tail -n +2 \(scratch.path)/out | cksum)").output == checksum + "\n")
   }

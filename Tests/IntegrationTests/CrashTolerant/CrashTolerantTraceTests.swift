@@ -11,7 +11,9 @@ import Testing
     arguments: try `VR and Multi-Paxos compared with PBFT`.scenarioFiles().filter {
       try !RepositoryFiles.text(of: $0).contains("without=")
     })
-  func `whenever a replica reaches a quorum, the trace shows that it received enough votes`(path: String) throws {
+  func `whenever a replica reaches a quorum, the trace shows that it received enough votes`(
+    path: String
+  ) throws {
     var player = ScenarioPlayer(try Scenario(parsing: RepositoryFiles.text(of: path)))
     try player.play()
     var checkedQuorumCount = 0
@@ -33,7 +35,7 @@ import Testing
 /// The votes that have reached each replica, according to the trace.
 private struct TracedVotes {
   private let quorum: Int
-  private var receiveLines: [`JSON traces`.Line] = []
+  private var receivedMessages: [`JSON traces`.Line] = []
 
   init(_ header: `JSON traces`.Line) throws { quorum = try #require(header["q"] as? Int) }
 
@@ -43,7 +45,7 @@ private struct TracedVotes {
   /// A replica's own vote is not a message, so a quorum of q needs q - 1 received votes. A replica
   /// that learns of a commit from another replica needs only one message.
   mutating func read(_ line: `JSON traces`.Line) -> (votes: Int, need: Int)? {
-    if line["kind"] as? String == "receive" { receiveLines.append(line) }
+    if line["kind"] as? String == "receive" { receivedMessages.append(line) }
     let values = line["values"] as? `JSON traces`.Line ?? [:]
     guard line["kind"] as? String == "phase" || line["kind"] as? String == "rule",
       line["verdict"] as? String == "accepted",
@@ -53,11 +55,11 @@ private struct TracedVotes {
     let n = line["sequence"] as? Int ?? 0
 
     func votes(_ type: String, where matchesSequence: (Int) -> Bool = { _ in true }) -> (Int, Int) {
-      let voters = receiveLines.filter {
+      let voteMessages = receivedMessages.filter {
         $0["to"] as? String == replica && $0["type"] as? String == type
           && "\($0["view"] ?? "")" == view && matchesSequence($0["sequence"] as? Int ?? 0)
       }
-      return (Set(voters.compactMap { $0["author"] as? String }).count, quorum - 1)
+      return (Set(voteMessages.compactMap { $0["author"] as? String }).count, quorum - 1)
     }
 
     switch line["rule"] as? String {
@@ -67,7 +69,7 @@ private struct TracedVotes {
     case "do-view-change-quorum": return votes("DO-VIEW-CHANGE")
     case "majority-promises": return votes("PROMISE")
     case "commit-told", "commit-own-ballot":
-      let wasNotified = receiveLines.contains {
+      let wasNotified = receivedMessages.contains {
         $0["to"] as? String == replica && Self.announcesCommit($0, of: n)
       }
       return (wasNotified ? 1 : 0, 1)

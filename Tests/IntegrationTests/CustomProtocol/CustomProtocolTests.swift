@@ -84,7 +84,7 @@ import Testing
     #expect(history.branches.count == 2)
 
     let scenario = Scenario(configuration: history.world.configuration, lines: [])
-    let text = SessionWriter.file(scenario, history, program: "test")
+    let text = SessionWriter.fileContents(scenario, history, program: "test")
     let session = try SessionReader.read(text, playedBy: SequencerReplica<InOrder>.self)
     #expect(session.history.world == history.world)
     #expect(

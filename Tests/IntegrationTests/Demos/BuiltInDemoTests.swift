@@ -14,7 +14,8 @@ import Testing
     let copyResult = try Program.run("demos --copy '\(scratch.path)/new/folder'")
     #expect(copyResult.status == 0, "\(copyResult.output)")
     let demoPaths =
-      try RepositoryFiles.demos() + RepositoryFiles.exercises() + RepositoryFiles.ruleDemos()
+      try RepositoryFiles.demos() + RepositoryFiles.exercises()
+      + RepositoryFiles.disabledRuleDemos()
     for path in demoPaths {
       let name = path.dropFirst("demos/".count)
       #expect(
@@ -124,9 +125,10 @@ import Testing
     #expect(passingResult.status == 0)
     #expect(passingResult.output.split(separator: "\n").count == 2)
     #expect(try Program.run("run '\(failingPath)' 1-normal-case").status == 1)
-    let mixedResult = try Program.run("run '\(unparsablePath)' '\(failingPath)' 1-normal-case")
-    #expect(mixedResult.status == 2)
-    #expect(mixedResult.output.contains("The normal case"))
+    let threeScenarioResult = try Program.run(
+      "run '\(unparsablePath)' '\(failingPath)' 1-normal-case")
+    #expect(threeScenarioResult.status == 2)
+    #expect(threeScenarioResult.output.contains("The normal case"))
   }
 
   @Test func `the --trace option accepts only one scenario`() throws {

@@ -13,7 +13,8 @@ import Testing
         "1-normal-case", "2-primary-crash", "3-delayed-link", "4-equivocation", "9-checkpoints",
       ])
     let files =
-      try RepositoryFiles.demos() + RepositoryFiles.exercises() + RepositoryFiles.ruleDemos()
+      try RepositoryFiles.demos() + RepositoryFiles.exercises()
+      + RepositoryFiles.disabledRuleDemos()
     #expect(names.map { "demos/\($0).pbft" }.sorted() == files.sorted())
     #expect(!topics.contains("Scenarios without a topic"))
     // The demos of each topic are listed consecutively.

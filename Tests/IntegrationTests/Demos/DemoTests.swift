@@ -34,14 +34,14 @@ import Testing
     let scenario = try Scenario(parsing: RepositoryFiles.text(of: demo))
     #expect(scenario.title != nil)
     var narrationCount = 0
-    var stopCount = 0
+    var lessonStopCount = 0
     for statement in scenario.statements {
       if case .say = statement { narrationCount += 1 }
       if case .lesson(.ask) = statement { narrationCount += 1 }
-      if statement.pausesLesson { stopCount += 1 }
+      if statement.pausesLesson { lessonStopCount += 1 }
     }
     #expect(narrationCount >= 3)
-    #expect(stopCount >= 4)
+    #expect(lessonStopCount >= 4)
   }
 
   @Test(arguments: try RepositoryFiles.demos())

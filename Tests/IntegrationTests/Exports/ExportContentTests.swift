@@ -16,7 +16,7 @@ import Testing
 ///
 /// Separately, `make check-exports` validates exports with third-party tools for each format.
 @Suite struct `Exported runs` {
-  @Test(arguments: Seeds.part(0, of: 1, outOf: 12))
+  @Test(arguments: Seeds.group(0, of: 1, seedCount: 12))
   func `the export of a random run has one arrow per message and recipient`(seed: UInt64) throws {
     let randomRun = RandomWalk.outcome(of: seed, mixed: true)
     let replicationProtocol = ReplicationProtocol.allCases[
@@ -37,13 +37,13 @@ import Testing
     #expect(
       Set(ExportedRun.drawnMessageIDs(in: html)) == Set(kindsByMessageID.keys), "seed \(seed)")
     #expect(try ExportedRun.webPageContent(in: html).steps == Array(0...end), "seed \(seed)")
-    let defaultArrows = try run.drawnMessageIDs(.html, "--to \(end)")
+    let idsDrawnByDefault = try run.drawnMessageIDs(.html, "--to \(end)")
     #expect(
-      !defaultArrows.isEmpty && !defaultArrows.contains { kindsByMessageID[$0] == .status },
+      !idsDrawnByDefault.isEmpty && !idsDrawnByDefault.contains { kindsByMessageID[$0] == .status },
       "seed \(seed)")
     for format in [ExportFormat.svg, .mermaid, .plantuml] {
       #expect(
-        try run.textWithinSizeLimit(format, "--to \(end)").contains(exportSignature), "seed \(seed)"
+        try run.textWithinSizeLimit(format, "--to \(end)").contains(exportMarker), "seed \(seed)"
       )
     }
   }
@@ -53,13 +53,14 @@ import Testing
     let run = try ExportedRun(demo: demo)
     for options in ["--to 150", "--to 150 --housekeeping", "--seq 2", "--view 0 --from 20 --to 90"]
     {
-      let arrows = try run.drawnMessageIDs(.svg, options)
-      #expect(Set(arrows).count == arrows.count && !arrows.isEmpty)
+      let drawnMessageIDs = try run.drawnMessageIDs(.svg, options)
+      #expect(Set(drawnMessageIDs).count == drawnMessageIDs.count && !drawnMessageIDs.isEmpty)
       #expect(
         try run.text(.mermaid, options).matches(of: #/\n  \w+--?(>>|x|\))\w+: /#).count
-          == arrows.count)
-      #expect(try run.text(.plantuml, options).matches(of: #/\w+ o--?>/#).count == arrows.count)
-      #expect(Set(try run.drawnMessageIDs(.html, options)).isSuperset(of: arrows))
+          == drawnMessageIDs.count)
+      #expect(
+        try run.text(.plantuml, options).matches(of: #/\w+ o--?>/#).count == drawnMessageIDs.count)
+      #expect(Set(try run.drawnMessageIDs(.html, options)).isSuperset(of: drawnMessageIDs))
     }
   }
 
@@ -126,17 +127,17 @@ import Testing
   ) throws {
     let run = try ExportedRun(demo: demo)
     let (page, stopPositions) = (
-      try run.webPageContent(), try #require(run.model.lesson?.reachedMoments)
+      try run.webPageContent(), try #require(run.model.lesson?.stopPositionsToSave)
     )
     #expect(page.lessonStopIndices == Array(stopPositions.indices) && Set(page.branches).count > 1)
     for frame in page.frames {
-      guard let stopIndex = frame[3] as? Int, let eventTextIndex = frame[4] as? Int else {
+      guard let lessonStopIndex = frame[3] as? Int, let eventTextIndex = frame[4] as? Int else {
         continue
       }
       var model = run.model
-      model.seek(stopPositions[stopIndex])
+      model.seek(stopPositions[lessonStopIndex])
       #expect(
-        frame[1] as? Int == stopPositions[stopIndex].step
+        frame[1] as? Int == stopPositions[lessonStopIndex].step
           && page.texts[eventTextIndex] == StepSummary(model).lastEventText)
     }
     #expect(
@@ -205,7 +206,7 @@ import Testing
     for states in bufferedMessageStates {
       let id = states[0].arrow.id
       let deferredResult = try #require(
-        run.model.history.sentMessage(of: id)?.copy(id)?.judgedLater)
+        run.model.history.sentMessage(of: id)?.copy(id)?.deferredResult)
       #expect(states.last?.arrow.status == .judged(deferredResult.finding))
     }
     #expect(try !run.text(.html).contains("Have the class predict"))
@@ -217,13 +218,13 @@ import Testing
   {
     let run = try ExportedRun(
       scenario: "world clients=2 scheme=ideal\nload 300ms\nstep 300\ncrash R0\nstep 2500")
-    #expect(try run.textWithinSizeLimit(.animation, "--view 1").contains(exportSignature))
+    #expect(try run.textWithinSizeLimit(.animation, "--view 1").contains(exportMarker))
     for format in [ExportFormat.svg, .mermaid, .plantuml, .animation] {
       let error = #expect(throws: ExportError.self) { try run.text(format) }
       #expect(
         error?.description.contains(
           "narrow it with --seq N, --view V or a range of steps, such as --from 0 --to ") == true)
-      #expect(try run.textWithinSizeLimit(format).contains(exportSignature))
+      #expect(try run.textWithinSizeLimit(format).contains(exportMarker))
     }
     #expect(try run.titles("--seq 40").allSatisfy { $0.hasPrefix("Seq 40 in view") })
   }
@@ -259,7 +260,8 @@ import Testing
     #expect(try run.text(.mermaid, "--to 9").contains("title run\n"))
   }
 
-  @Test func `exporting a range of steps includes messages sent earlier but released within it`() throws
+  @Test func `exporting a range of steps includes messages sent earlier but released within it`()
+    throws
   {
     let run = try ExportedRun(
       scenario: """

@@ -40,9 +40,9 @@ struct ExportedRun {
   /// message suggests.
   func textWithinSizeLimit(_ format: ExportFormat, _ options: String = "") throws -> String {
     do { return try text(format, options) } catch let error as ExportError {
-      let range = try #require(
+      let suggestedRangeOptions = try #require(
         error.description.components(separatedBy: "such as ").dropFirst().first, "\(error)")
-      return try text(format, options + " " + range)
+      return try text(format, options + " " + suggestedRangeOptions)
     }
   }
 

@@ -11,7 +11,9 @@ import Testing
 
   init() throws { scratch = try ScratchDirectory() }
 
-  private func file(_ text: String, _ encoding: String.Encoding, _ name: String) throws -> String {
+  private func writeFile(_ text: String, _ encoding: String.Encoding, _ name: String) throws
+    -> String
+  {
     let path = "\(scratch.path)/\(name)"
     try #require(text.data(using: encoding)).write(to: URL(fileURLWithPath: path))
     return path
@@ -25,7 +27,7 @@ import Testing
     let setupLines = "request alice put x a\u{a0}\r\nrun 1s\r\n"
     let text = setupLines + "expect R1 holds x a\r\nexpect not R1 holds x “a”\r\n"
     for encoding in [String.Encoding.utf8, .utf16, .windowsCP1252] {
-      let result = try Program.run("run \(try file(text, encoding, "a.pbft"))")
+      let result = try Program.run("run \(try writeFile(text, encoding, "a.pbft"))")
       #expect(result.status == 1 && result.output.contains("line 4: `expect not R1 holds x a`"))
       #expect(result.output.contains("1 of 2 expectations held"), "\(result.output)")
     }
@@ -34,15 +36,16 @@ import Testing
   @Test func `a settings file with CR line endings is read in both UTF-8 and UTF-16`() throws {
     try FileManager.default.createDirectory(
       atPath: "\(scratch.path)/pbftscope", withIntermediateDirectories: true)
-    func doctorOutput(_ text: String, _ encoding: String.Encoding) throws -> String {
-      _ = try file(text, encoding, "pbftscope/config")
+    func settingsDiagnostics(_ text: String, _ encoding: String.Encoding) throws -> String {
+      _ = try writeFile(text, encoding, "pbftscope/config")
       return try Program.shell(
         "XDG_CONFIG_HOME=\(scratch.path) '\(Program.path)' doctor | grep -i 'settings\\|theme'"
       ).output
     }
-    #expect(try !doctorOutput("# mine\rtheme\u{a0}light\r", .utf8).contains("line "))
+    #expect(try !settingsDiagnostics("# mine\rtheme\u{a0}light\r", .utf8).contains("line "))
     for encoding in [String.Encoding.utf8, .utf16] {
-      #expect(try doctorOutput("# mine\rtheme lihgt\r", encoding).contains("line 2, column 7"))
+      #expect(
+        try settingsDiagnostics("# mine\rtheme lihgt\r", encoding).contains("line 2, column 7"))
     }
     #expect(DisplayPreferences(parsing: "# mine\rtheme light\r").theme?.name == "light")
   }
@@ -51,12 +54,12 @@ import Testing
     let scenario = try scratch.file("request alice put x é\nstep 3\n")
     _ = try Program.run("run \(scenario) --trace \(scratch.path)/a.jsonl")
     let trace = try scratch.text(of: "a.jsonl")
-    let otherPaths = [
-      try file("\u{feff}" + trace, .utf8, "bom.jsonl"),
-      try file("\n" + trace.replacing("\n", with: "\r\n") + "\n", .utf16, "wide.jsonl"),
+    let equivalentInputPaths = [
+      try writeFile("\u{feff}" + trace, .utf8, "bom.jsonl"),
+      try writeFile("\n" + trace.replacing("\n", with: "\r\n") + "\n", .utf16, "wide.jsonl"),
       "/dev/stdin",
     ]
-    for otherPath in otherPaths {
+    for otherPath in equivalentInputPaths {
       let result = try Program.shell(
         "cat \(scenario) | '\(Program.path)' diff \(scratch.path)/a.jsonl \(otherPath)")
       #expect(result.status == 0 && result.output.hasPrefix("same"), "\(result.output)")
@@ -67,7 +70,7 @@ import Testing
     throws
   {
     func output(_ text: String, _ encoding: String.Encoding) throws -> String {
-      try Program.shell("'\(Program.path)' --plain < \(try file(text, encoding, "in"))").output
+      try Program.shell("'\(Program.path)' --plain < \(try writeFile(text, encoding, "in"))").output
     }
     let cleanOutput = try output("crash R1\nwhy alice\nnote \"é\"\ncut R0>R2\n", .utf8)
     let pastedInput = "```\r\n:crash\u{a0}R1\r\n: why\u{a0}alice\rnote “é”\r\ncut R0＞R2\r\n```"
@@ -84,13 +87,15 @@ import Testing
     let text = try scratch.text(of: "saved.pbft")
     let sessionStart = try #require(text.firstRange(of: "\nsession ")).lowerBound
     let mangled = text[..<sessionStart] + text[sessionStart...].replacing(" ", with: "\u{a0}")
-    let result = try Program.run("grade \(exercise) \(try file(String(mangled), .utf16, "anna"))")
+    let result = try Program.run(
+      "grade \(exercise) \(try writeFile(String(mangled), .utf16, "anna"))")
     #expect(result.output.contains("5 of 5 points"), "\(result.output)")
   }
 
   private static let session = "world seed=1\nsession 1 \"0.1\"\nrequest alice get x\n"
 
-  @Test func `resuming a session adds a missing final newline before appending to the file`() throws {
+  @Test func `resuming a session adds a missing final newline before appending to the file`() throws
+  {
     let text = Self.session + "note \"my last words\""
     let path = try scratch.file(text)
     #expect(try resume(path, typing: "crash R2").contains("note: my last words"))
@@ -99,11 +104,13 @@ import Testing
     #expect(lines.contains("note \"my last words\"") && lines.contains("crash R2"))
   }
 
-  @Test func `resuming does not modify a session file that is UTF-16 or has a damaged last line`() throws {
+  @Test func `resuming does not modify a session file that is UTF-16 or has a damaged last line`()
+    throws
+  {
     for (lastLine, encoding) in [
       ("step 1", String.Encoding.utf8), ("crsh R1\n", .utf8), ("", .utf16),
     ] {
-      let url = URL(fileURLWithPath: try file(Self.session + lastLine, encoding, "mine.pbft"))
+      let url = URL(fileURLWithPath: try writeFile(Self.session + lastLine, encoding, "mine.pbft"))
       let originalData = try Data(contentsOf: url)
       let output = try resume(url.path, typing: "crash R2")
       #expect(output.contains("new steps go into a new journal"), "\(output)")

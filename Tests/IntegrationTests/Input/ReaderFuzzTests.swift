@@ -51,7 +51,8 @@ import Testing
 
   @Test func fuzzScenarios() throws {
     let samples = try
-      (RepositoryFiles.demos() + RepositoryFiles.exercises() + RepositoryFiles.ruleDemos()).map(
+      (RepositoryFiles.demos() + RepositoryFiles.exercises() + RepositoryFiles.disabledRuleDemos())
+      .map(
         RepositoryFiles.text)
     fuzz(samples, count: 120) { bytes, seed in
       guard var scenario = try? Scenario(parsing: DecodedText(bytes).text) else { return false }
@@ -78,19 +79,22 @@ import Testing
   }
 
   @Test func fuzzSessions() throws {
-    let releasedSessions = try ["4009fe6", "07f9d94"].flatMap { release in
+    let sessionsFromPastReleases = try ["4009fe6", "07f9d94"].flatMap { release in
       let folder = "Tests/Released/\(release)/sessions"
       return try RepositoryFiles.entryNames(in: folder).map {
         try RepositoryFiles.text(of: "\(folder)/\($0)")
       }
     }
     // Use simulated signatures, because real ones would take nearly all of the time.
-    var samples = releasedSessions.map { $0.replacing("scheme=ed25519", with: "scheme=ideal") }
+    var samples = sessionsFromPastReleases.map {
+      $0.replacing("scheme=ed25519", with: "scheme=ideal")
+    }
     for text in samples.prefix(12) {
       guard let session = try? SessionReader.read(text, limit: 300) else { continue }
-      samples.append(SessionWriter.file(session.scenario, session.history, program: "0.1"))
+      samples.append(SessionWriter.fileContents(session.scenario, session.history, program: "0.1"))
     }
-    try #require(samples.count > releasedSessions.count, "some samples are in the current format")
+    try #require(
+      samples.count > sessionsFromPastReleases.count, "some samples are in the current format")
     fuzz(samples, count: 120) { bytes, seed in
       guard let text = try? DecodedText(bytes).text else { return false }
       do throws(SessionProblem) {
@@ -116,7 +120,7 @@ import Testing
       }
       return try Exercise(Scenario(parsing: lines.joined(separator: "\n")))
     }
-    let ruleDemoCommands = try RepositoryFiles.ruleDemos().map {
+    let ruleDemoCommands = try RepositoryFiles.disabledRuleDemos().map {
       try Scenario(parsing: RepositoryFiles.text(of: $0)).commands
     }
     let samples =
@@ -127,7 +131,7 @@ import Testing
       let exercise = exercises[Int(seed % UInt64(exercises.count))]
       let grade = exercise.grade(Submission("anna", bytes: bytes, in: exercise.history.world))
       if !(0...grade.maxPoints).contains(grade.points) { fail("\(grade.points) points", seed) }
-      return grade.problem == nil
+      return grade.submissionError == nil
     }
   }
 

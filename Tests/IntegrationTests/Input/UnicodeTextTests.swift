@@ -9,7 +9,7 @@ import Testing
   static let scenarioPath = "Tests/ScreensTests/Golden/texts.pbft"
 
   /// Returns whether the text is in Unicode's composed normal form (NFC).
-  private func isComposed(_ text: String) -> Bool {
+  private func isNFCNormalised(_ text: String) -> Bool {
     text.utf8.elementsEqual(text.precomposedStringWithCanonicalMapping.utf8)
   }
 
@@ -18,7 +18,7 @@ import Testing
     let result = try Program.run("run \(Self.scenarioPath) --plain --trace \(scratch.path)/x.jsonl")
     let trace = try scratch.text(of: "x.jsonl")
 
-    #expect(result.status == 0 && isComposed(result.output) && isComposed(trace))
+    #expect(result.status == 0 && isNFCNormalised(result.output) && isNFCNormalised(trace))
     #expect(result.output.contains(#"alice/1  put "键" "值😀é""#))
     #expect(result.output.contains("שָׁלוֹם עולם (12), مرحبا."))
     #expect(trace.contains(#""operation":"append שם שלום""#))
@@ -28,14 +28,14 @@ import Testing
     let scenario = try Scenario(parsing: RepositoryFiles.text(of: Self.scenarioPath))
     var player = ScenarioPlayer(scenario)
     try player.play()
-    let session = SessionWriter.file(scenario, player.history, reached: [], program: "0.1")
+    let session = SessionWriter.fileContents(scenario, player.history, reached: [], program: "0.1")
 
     let loadedSession = try SessionReader.read(session)
 
-    #expect(isComposed(session))
+    #expect(isNFCNormalised(session))
     #expect(loadedSession.history.world == player.history.world)
     #expect(loadedSession.history.branches.map(\.name) == ["主崩溃"])
-    let resavedFile = SessionWriter.file(
+    let resavedFile = SessionWriter.fileContents(
       loadedSession.scenario, loadedSession.history, reached: [], program: "0.1")
     #expect(resavedFile.utf8.elementsEqual(session.utf8))
   }

@@ -50,9 +50,9 @@ import Testing
       {
         continue
       }
-      let isHeader = firstLine.hasPrefix("world ") || firstLine.hasPrefix("compare ")
+      let configuresCluster = firstLine.hasPrefix("world ") || firstLine.hasPrefix("compare ")
       let text =
-        (isHeader
+        (configuresCluster
         ? [firstLine, "request alice get x", "run 1s"] : [row.precedingScenario] + row.exampleLines)
         .joined(separator: "\n")
       #expect(throws: Never.self, "\(row.exampleLines)") {
@@ -71,13 +71,14 @@ import Testing
     var modelsAtStops: [Model] = []
     for scenario in try page.codeBlocks("pbft").suffix(2).map({ try Scenario(parsing: $0) }) {
       var model = Model(history: History(scenario.configuration), lesson: Lesson(scenario))
-      model.library.demos = [
-        DemoFile(name: "2-primary-crash", path: "lesson", title: "", stopCount: 1, kind: .lesson),
-        DemoFile(name: "example", path: "example", title: "", stopCount: 1, kind: .exercise),
+      model.scenarioLibrary.demos = [
+        DemoFile(
+          name: "2-primary-crash", path: "lesson", title: "", lessonStopCount: 1, kind: .lesson),
+        DemoFile(name: "example", path: "example", title: "", lessonStopCount: 1, kind: .exercise),
       ]
-      model.openFile = "example"
+      model.openFilePath = "example"
       _ = model.update(.resize(Size(columns: 80, rows: 24)))
-      for _ in 0..<scenario.stopCount {
+      for _ in 0..<scenario.lessonStopCount {
         _ = model.update(.key(.character(" ")))
         modelsAtStops.append(model)
       }
@@ -85,8 +86,8 @@ import Testing
     /// Whether the prompt accepts the lines at one or more pauses of the manual's sample lesson or
     /// exercise.
     func succeedsAtSomeStop(_ lines: [String]) -> Bool {
-      modelsAtStops.contains { modelAtStop in
-        var model = modelAtStop
+      modelsAtStops.contains { pausedModel in
+        var model = pausedModel
         return lines.allSatisfy { line in
           for character in ":" + line { _ = model.update(.key(.character(character))) }
           // A command such as `save` only returns an effect, which this test does not perform.
@@ -104,12 +105,12 @@ import Testing
 
   @Test func `the language reference documents every command and setting`() throws {
     let rows = try ManualPage("Scenario-language").exampleRows
-    let spans = rows.flatMap { $0.syntax + $0.exampleLines }
-    let documentedWords = Set(spans.map { String($0.prefix { $0 != " " }) })
+    let codeSnippets = rows.flatMap { $0.syntax + $0.exampleLines }
+    let documentedWords = Set(codeSnippets.map { String($0.prefix { $0 != " " }) })
     let context = CompletionContext(vocabulary: Vocabulary())
-    let words = completions(for: "", in: context).map(\.text) + Setting.allCases.map(\.keyword)
-    #expect(words.count > 60)
-    #expect(words.filter { !documentedWords.contains($0) } == [])
+    let keywords = completions(for: "", in: context).map(\.text) + Setting.allCases.map(\.keyword)
+    #expect(keywords.count > 60)
+    #expect(keywords.filter { !documentedWords.contains($0) } == [])
   }
 
   @Test func `the tutorial's screenshots are made with the keys that it tells the reader to press`()

@@ -40,10 +40,11 @@ import Testing
   @Test func `every manual page is the target of a link in the manual`() throws {
     // Also check that each row of the README's table is in the manual's table of contents.
     let index = try ManualPage("Manual")
-    let table = index.text.drop { $0 != "|" }.replacing("](", with: "](\(ManualPage.folder)/")
+    let tableOfContents = index.text.drop { $0 != "|" }.replacing(
+      "](", with: "](\(ManualPage.folder)/")
     let readme = try ManualPage(path: "README.md")
     let rows = readme.text.split(separator: "\n").filter { $0.hasPrefix("| [") }
-    #expect(!rows.isEmpty && rows.allSatisfy { table.contains($0) })
+    #expect(!rows.isEmpty && rows.allSatisfy { tableOfContents.contains($0) })
     #expect(readme.links.contains("\(ManualPage.folder)/Manual.md"))
     let linkedPages = try Set(
       ManualPage.all().flatMap(\.links).map { String($0.prefix { $0 != "#" }) })
@@ -61,8 +62,8 @@ import Testing
       for match in page.text.matches(of: #/`([\w+]+)(\.swift)?`/#)
       where match.output.2 != nil || match.output.1.hasSuffix("Tests") {
         mentionCount += 1
-        let name = "/\(match.output.1).swift"
-        #expect(files.contains { $0.hasSuffix(name) }, "\(page): \(name)")
+        let pathSuffix = "/\(match.output.1).swift"
+        #expect(files.contains { $0.hasSuffix(pathSuffix) }, "\(page): \(pathSuffix)")
       }
     }
     #expect(mentionCount > 60)

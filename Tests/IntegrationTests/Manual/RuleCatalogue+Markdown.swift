@@ -8,7 +8,7 @@ extension RuleCatalogue {
   /// Returns the text of the manual's Rules.md.
   ///
   /// `scenarios` are the paths of the demos that each show the effect of disabling a rule.
-  static func markdown(_ examples: CatalogueExamples, scenarios: [String]) -> String {
+  static func markdown(_ examples: RuleExampleSentences, scenarios: [String]) -> String {
     var lines: [String] = [introduction]
     lines += ruleSectionLines(examples, scenarios)
     lines += invariantSectionLines
@@ -55,7 +55,7 @@ extension RuleCatalogue {
     | Ignored | The message is a duplicate or arrived too late to matter |
     """
 
-  private static func ruleSectionLines(_ examples: CatalogueExamples, _ scenarios: [String])
+  private static func ruleSectionLines(_ examples: RuleExampleSentences, _ scenarios: [String])
     -> [String]
   {
     var lines = ["", "## Rules"]
@@ -80,10 +80,10 @@ extension RuleCatalogue {
     return lines
   }
 
-  private static func examples(of rule: Rule, _ examples: CatalogueExamples) -> [String] {
+  private static func examples(of rule: Rule, _ examples: RuleExampleSentences) -> [String] {
     var lines: [String] = []
     if let settings = rule.enablingSettings { lines.append("- Used only with \(settings).") }
-    if let kinds = messageKinds(checkedBy: rule) { lines.append("- Applies to \(kinds).") }
+    if let kinds = messageKindsText(checkedBy: rule) { lines.append("- Applies to \(kinds).") }
     for verdict in [Verdict.accepted, .kept, .refused, .notYet, .nothingNew] {
       guard let example = examples[rule, verdict] else { continue }
       let label: String = verdict.label
@@ -104,7 +104,7 @@ extension RuleCatalogue {
     return lines
   }
 
-  private static func waitReasonSectionLines(_ examples: CatalogueExamples) -> [String] {
+  private static func waitReasonSectionLines(_ examples: RuleExampleSentences) -> [String] {
     var lines = [
       "", "## Reasons for waiting", "",
       "PBFTScope gives these reasons when it explains why something has not happened yet.", "",

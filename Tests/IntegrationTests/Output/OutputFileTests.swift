@@ -114,18 +114,20 @@ import Testing
 
   @Test(arguments: OutputKind.allCases)
   func `the autosave file of a running pbftscope is never overwritten`(kind: OutputKind) throws {
-    let journal = try scratch.file("what was done", "journal.pbft")
-    let descriptor = open(journal, O_RDWR)
+    let autosavePath = try scratch.file("what was done", "journal.pbft")
+    let descriptor = open(autosavePath, O_RDWR)
     defer { close(descriptor) }
     try #require(flock(descriptor, LOCK_EX | LOCK_NB) == 0)
-    let result = try write(kind, journal)
+    let result = try write(kind, autosavePath)
     #expect(result.status == kind.exitCodeOnError)
     #expect(result.output.contains("the journal of a running pbftscope"), "\(result.output)")
     #expect(try scratch.text(of: "journal.pbft") == "what was done")
   }
 
   @Test(arguments: OutputKind.allCases)
-  func `writing to a directory or an unwritable path reports an error and creates no file`(kind: OutputKind)
+  func `writing to a directory or an unwritable path reports an error and creates no file`(
+    kind: OutputKind
+  )
     throws
   {
     for target in [scratch.path, "/nowhere/x", "/proc/x", "/dev/full"] {
@@ -198,19 +200,20 @@ import Testing
   @Test func `random fault testing saves a failing scenario without overwriting an existing file`()
     throws
   {
-    func soak(_ seed: String) throws -> String {
+    func saveFailingScenario(seed: String) throws -> String {
       let result = try Program.shell(
         "( cd '\(scratch.path)' && '\(Program.path)' soak --without committed --seed \(seed) --seconds 30 )"
       )
       #expect(result.status == 1, "\(result.output)")
-      let name = result.output.firstMatch(of: #/saved the scenario as (soak-\d+(-2)?\.pbft); /#)
-      return String(try #require(name?.output.1, "\(result.output)"))
+      let fileNameMatch = result.output.firstMatch(
+        of: #/saved the scenario as (soak-\d+(-2)?\.pbft); /#)
+      return String(try #require(fileNameMatch?.output.1, "\(result.output)"))
     }
-    let firstFileName = try soak("1")
+    let firstFileName = try saveFailingScenario(seed: "1")
     #expect(try fileNames() == ["page.pbft", firstFileName])
     let text = try scratch.text(of: firstFileName)
     let seed = String(firstFileName.dropFirst(5).dropLast(5))
-    #expect(try soak(seed) == "soak-\(seed)-2.pbft")
+    #expect(try saveFailingScenario(seed: seed) == "soak-\(seed)-2.pbft")
     #expect(try scratch.text(of: firstFileName) == text)
   }
 }

@@ -36,8 +36,10 @@ import Testing
     let files = try RepositoryFiles.entryNames(in: "demos/pictures").filter { $0.hasSuffix(".svg") }
     let names = try Self.screenshotList().map { "\($0.name).svg" }
     #expect(files == names.sorted())
-    let texts = try RepositoryFiles.manualPaths().map { try RepositoryFiles.text(of: $0) }.joined()
-    for file in files { #expect(texts.contains("demos/pictures/\(file))"), "\(file)") }
+    let documentationText = try RepositoryFiles.manualPaths().map {
+      try RepositoryFiles.text(of: $0)
+    }.joined()
+    for file in files { #expect(documentationText.contains("demos/pictures/\(file))"), "\(file)") }
   }
 
   @Test func `without an output file, a screenshot is printed as text of the requested size`()

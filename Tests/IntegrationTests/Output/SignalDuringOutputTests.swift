@@ -14,8 +14,8 @@
       case creation = 4
     }
 
-    private static let setSignalCommand: Int32 = 10  // F_SETSIG
-    private static let notifyCommand: Int32 = 1_026  // F_NOTIFY
+    private static let fcntlSetSignal: Int32 = 10  // F_SETSIG
+    private static let fcntlNotify: Int32 = 1_026  // F_NOTIFY
 
     @Test(
       arguments: [
@@ -62,8 +62,8 @@
       defer { close(directoryDescriptor) }
       // Without `F_SETOWN`, the signal would go to the test process.
       try #require(fcntl(directoryDescriptor, F_SETOWN, process.processIdentifier) == 0)
-      try #require(fcntl(directoryDescriptor, Self.setSignalCommand, SIGTERM) == 0)
-      try #require(fcntl(directoryDescriptor, Self.notifyCommand, event.rawValue) == 0)
+      try #require(fcntl(directoryDescriptor, Self.fcntlSetSignal, SIGTERM) == 0)
+      try #require(fcntl(directoryDescriptor, Self.fcntlNotify, event.rawValue) == 0)
 
       try pipe.fileHandleForWriting.write(contentsOf: Data("\n\(input)".utf8))
       try pipe.fileHandleForWriting.close()

@@ -22,7 +22,8 @@ import Testing
   /// Scenario lines that send all the unsafe characters in client requests.
   ///
   /// A request's length is limited, so each client sends at most 15 of the characters.
-  private static let requests = ["alice", "bob", "carol", "dave", "erin", "frank"].enumerated()
+  private static let unsafeRequestLines = ["alice", "bob", "carol", "dave", "erin", "frank"]
+    .enumerated()
     .map { index, client in
       let chunk = unsafeScalars[min(index * 15, unsafeScalars.count)...].prefix(15)
       return "request \(client) append x \"\(escape(chunk))\"\n"
@@ -44,7 +45,7 @@ import Testing
       title \(text)
       world seed=1 clients=6
       say \(text)
-      \(Self.requests)
+      \(Self.unsafeRequestLines)
       step 3
       note \(text)
       stop \(text)
@@ -59,28 +60,33 @@ import Testing
     #expect(result.output.contains(words), "\(line): \(result.output)")
   }
 
-  @Test func `subcommands escape control characters in a scenario's title, narration and requests`() throws {
+  @Test func `subcommands escape control characters in a scenario's title, narration and requests`()
+    throws
+  {
     let program = "'\(Program.path)'"
     let scenarioPath = try writeUnsafeScenario()
-    let failingPath = try scratch.file(
+    let failingScenarioPath = try scratch.file(
       "title \"\(Self.escapedUnsafeText)\"\nrequest alice append x \"\\u{1b}\"\n"
         + "expect alice/1 accepted \"\\u{1b}\\u{202e}\"\n", "wrong.pbft")
-    let otherPath = try scratch.file("world seed=1\nrequest alice append x b\nstep\n", "other.pbft")
+    let harmlessScenarioPath = try scratch.file(
+      "world seed=1\nrequest alice append x b\nstep\n", "other.pbft")
     try expectSafeOutput("\(program) run \(scenarioPath)")
     try expectSafeOutput("\(program) run \(scenarioPath) --plain")
-    try expectSafeOutput("\(program) run \(failingPath)")
+    try expectSafeOutput("\(program) run \(failingScenarioPath)")
     try expectSafeOutput(
-      "\(program) diff \(scenarioPath) \(otherPath)", shows: "the cluster settings differ")
+      "\(program) diff \(scenarioPath) \(harmlessScenarioPath)",
+      shows: "the cluster settings differ")
     try expectSafeOutput(
-      "\(program) diff \(scenarioPath) \(failingPath)", shows: "the cluster settings differ")
+      "\(program) diff \(scenarioPath) \(failingScenarioPath)", shows: "the cluster settings differ"
+    )
     try expectSafeOutput("\(program) run \(scenarioPath) --trace /dev/stdout", shows: "\\u001b")
     try expectSafeOutput("\(program) shot \(scenarioPath) --page message", shows: "Message")
     try expectSafeOutput("\(program) shot \(scenarioPath) --format svg", shows: "<svg")
-    let lines = [
+    let inputLines = [
       "", "", "notes", "where", "log alice", "messages", "message #1", "state R0", "page ladder",
     ]
     try expectSafeOutput(
-      "printf '\(lines.joined(separator: "\\n"))\\n' | \(program) --plain \(scenarioPath)")
+      "printf '\(inputLines.joined(separator: "\\n"))\\n' | \(program) --plain \(scenarioPath)")
     try expectSafeOutput("\(program) resume --list")
     try expectSafeOutput("printf 'notes\\n' | \(program) resume --plain")
   }
@@ -90,11 +96,11 @@ import Testing
     let unsafePath = "\(scratch.path)/\(Self.unsafeText)"
     try "world seed=1\ncrsh\n".write(toFile: unsafePath, atomically: false, encoding: .utf8)
     let header = "{\"format\":\"pbftscope-trace\",\"version\":1,\"program\":\"0.1\"}\n"
-    let kind = String(
+    let unsafeEventKind = String(
       String.UnicodeScalarView(Self.unsafeScalars.filter { $0 != "\n" && $0 != "\r" }))
     let traces = try ["a", "b"].map { name in
       try scratch.file(
-        header + "{\"step\":1,\"t\":0,\"kind\":\"\(kind)\(name)\"}\n",
+        header + "{\"step\":1,\"t\":0,\"kind\":\"\(unsafeEventKind)\(name)\"}\n",
         "\(name).jsonl")
     }
     let unsafeContentPath = try scratch.file(
@@ -123,7 +129,8 @@ import Testing
     #expect(result.output.hasPrefix("# a\\n\(fakeOutputLine)\n"), "\(result.output)")
   }
 
-  @Test func `the error message stays short when a scenario contains a 999,000-letter word`() throws {
+  @Test func `the error message stays short when a scenario contains a 999,000-letter word`() throws
+  {
     let word = String(repeating: "a", count: 999_000)
     for text in [word, "request \(word)", "say \"\(word)\"", "world without=\(word)"] {
       let result = try Program.run("run \(try scratch.file(text + "\n"))")

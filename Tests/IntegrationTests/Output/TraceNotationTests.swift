@@ -30,15 +30,15 @@ import Testing
   @Test func `diff ignores key order, spaces, escapes and number notation in a trace`()
     throws
   {
-    let identicalResult = try diff(trace)
-    #expect(identicalResult.status == 0 && identicalResult.output.hasPrefix("same: "))
+    let unchangedTraceDiff = try diff(trace)
+    #expect(unchangedTraceDiff.status == 0 && unchangedTraceDiff.output.hasPrefix("same: "))
     for variant in [
       try traceWithSortedKeys, trace.replacing("\":", with: "\": "),
       trace.replacing("ice", with: #"\u0069ce"#),
       trace.replacing(#/:([1-9]\d*),/#) { ":\($0.output.1)0.0e-1," },
     ] {
       #expect(variant != trace)
-      #expect(try diff(variant) == identicalResult)
+      #expect(try diff(variant) == unchangedTraceDiff)
     }
   }
 

@@ -23,9 +23,9 @@ import Testing
   /// If the history has several branches, the trace covers only the current one.
   private static func traceLines(of history: History) -> [String] {
     var replay = Replay(history)
-    var texts = [Trace.header(history.world.configuration, program: "test")]
-    while let traceEvent = replay.next() { texts.append(Trace.line(traceEvent)) }
-    return texts
+    var jsonLines = [Trace.header(history.world.configuration, program: "test")]
+    while let traceEvent = replay.next() { jsonLines.append(Trace.line(traceEvent)) }
+    return jsonLines
   }
 
   /// Returns a history's parsed trace, split into its header and its event lines.
@@ -37,8 +37,8 @@ import Testing
     try Self.parse(traceLines(of: demo))
   }
 
-  private static func parse(_ texts: [String]) throws -> (header: Line, lines: [Line]) {
-    var lines = try texts.map { text in
+  private static func parse(_ jsonLines: [String]) throws -> (header: Line, lines: [Line]) {
+    var lines = try jsonLines.map { text in
       try #require(try JSONSerialization.jsonObject(with: Data(text.utf8)) as? Line, "\(text)")
     }
     return (lines.removeFirst(), lines)
@@ -56,8 +56,9 @@ import Testing
   }
 
   @Test(arguments: try demosOfPBFT())
-  func `the trace shows a quorum of votes before a replica prepares or commits a request`(demo: String) throws
-  {
+  func `the trace shows a quorum of votes before a replica prepares or commits a request`(
+    demo: String
+  ) throws {
     let (header, lines) = try trace(of: demo)
     let f = try #require(header["f"] as? Int)
     let n = try #require(header["n"] as? Int)
@@ -72,14 +73,15 @@ import Testing
       // its own quorum.
       let isWithheld = line["why"] as? String == "withheld"
       let kind = isWithheld ? "send" : line["kind"] as? String
-      let ownerField = kind == "receive" ? "to" : kind == "judged" ? "at" : "from"
+      let replicaFieldName = kind == "receive" ? "to" : kind == "judged" ? "at" : "from"
       if kind == "send" || kind == "receive" || kind == "judged",
         let type = line["type"] as? String, type == "PREPARE" || type == "COMMIT",
-        let voteHolder = line[ownerField] as? String, let author = line["author"] as? String,
+        let countingReplica = line[replicaFieldName] as? String,
+        let author = line["author"] as? String,
         line["signedBy"] as? String == author, line["verdict"] as? String != "refused",
-        kind != "send" || voteHolder == author
+        kind != "send" || countingReplica == author
       {
-        votersByKey[Self.voteKey(type, voteHolder, line), default: []].insert(author)
+        votersByKey[Self.voteKey(type, countingReplica, line), default: []].insert(author)
       }
       guard kind == "phase", let replica = line["replica"] as? String,
         let phase = line["phase"] as? String, let view = line["view"] as? Int
@@ -98,8 +100,8 @@ import Testing
     #expect(checkedPhaseCount >= 6)
   }
 
-  private static func voteKey(_ type: String, _ owner: String, _ line: Line) -> String {
-    "\(type) \(owner) \(line["view"] ?? "") \(line["sequence"] ?? "") \(line["digest"] ?? "")"
+  private static func voteKey(_ type: String, _ countingReplica: String, _ line: Line) -> String {
+    "\(type) \(countingReplica) \(line["view"] ?? "") \(line["sequence"] ?? "") \(line["digest"] ?? "")"
   }
 
   @Test(arguments: try RepositoryFiles.demos())

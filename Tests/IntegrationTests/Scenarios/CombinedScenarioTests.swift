@@ -69,7 +69,7 @@ import Testing
   ) throws {
     let world = try play(name).history.world
     let lines = world.formatter.answer(
-      .milestone(ReplicaID(replica), .executed, SequenceNumber(n)), in: world)
+      .replicaPhase(ReplicaID(replica), .executed, SequenceNumber(n)), in: world)
     #expect(lines[0].hasSuffix(remedy) && lines[1].contains(cause), "\(lines)")
   }
 
@@ -88,7 +88,7 @@ import Testing
       "\(screen)")
   }
 
-  private func afterFailover(_ protocolName: String, then extraLines: String = "") throws
+  private func playFailoverScenario(_ protocolName: String, then extraLines: String = "") throws
     -> ScenarioPlayer
   {
     try play(
@@ -96,7 +96,9 @@ import Testing
         + extraLines)
   }
 
-  @Test func `a lesson on Viewstamped Replication can ask the user for a replica's view number`() throws {
+  @Test func `a lesson on Viewstamped Replication can ask the user for a replica's view number`()
+    throws
+  {
     let player = try play("vr-answer")
     #expect(player.passed && player.solutions.count == 1)
     #expect(
@@ -112,7 +114,7 @@ import Testing
   func `a replica's view, role, state and vote counts can be queried in every protocol`(
     protocolName: String, view: String, role: String, voteKind: Message.Kind, voteCountText: String
   ) throws {
-    let history = try afterFailover(protocolName, then: "watch R1 view\n").history
+    let history = try playFailoverScenario(protocolName, then: "watch R1 view\n").history
     let (r1, n1) = (ReplicaID(1), SequenceNumber(1))
     let watchExpressions = [
       WatchExpression.Quantity.view, .status, .executed, .phase(n1), .value(key: "x"),
@@ -134,8 +136,9 @@ import Testing
 
   @Test(arguments: ["pbft", "vr", "paxos"])
   func `two history branches can be compared in every protocol`(name: String) throws {
-    let history = try afterFailover(name, then: "goto 0\nrequest bob append x b\nrun 2s\n").history
-    let (left, right) = Comparison.moments(history, branches: 0, 1, after: nil)
+    let history = try playFailoverScenario(name, then: "goto 0\nrequest bob append x b\nrun 2s\n")
+      .history
+    let (left, right) = Comparison.pointsToCompare(history, branches: 0, 1, after: nil)
     let replicaComparisons = Comparison(history, left, right).replicas
     try #require(replicaComparisons.count == history.world.machines.count)
     #expect(replicaComparisons[1].left.isLeader && replicaComparisons[0].right.isLeader)
@@ -147,8 +150,10 @@ import Testing
   }
 
   @Test(arguments: ["R1 h", "R1 H", "R1 O", "R1 has COMMIT 1", "R2 lacks PREPARE-OK 1"])
-  func `a Viewstamped Replication lesson fails if it asks about state that the protocol lacks`(question: String) throws {
-    let player = try afterFailover("vr", then: "ask \"q\"\nanswer \(question)\nreveal\n")
+  func `a Viewstamped Replication lesson fails if it asks about state that the protocol lacks`(
+    question: String
+  ) throws {
+    let player = try playFailoverScenario("vr", then: "ask \"q\"\nanswer \(question)\nreveal\n")
     #expect(player.outcomes.contains { $0.failure?.contains("VR") == true }, "\(player.outcomes)")
   }
 
@@ -156,7 +161,9 @@ import Testing
   ///
   /// A full copy in each snapshot would exceed the memory limit set below.
   @Test(arguments: ["vr", "paxos"])
-  func `a 100-minute simulation of a crash-fault-tolerant protocol fits in 250 MB of memory`(name: String) throws {
+  func `a 100-minute simulation of a crash-fault-tolerant protocol fits in 250 MB of memory`(
+    name: String
+  ) throws {
     let scratch = try ScratchDirectory()
     let path = try scratch.file(
       "world protocol=\(name) scheme=ideal\nload 300ms\nrun 6000s\nback 1\nexpect executed 19000\n")

@@ -8,7 +8,8 @@ import Simulation
 import Testing
 
 @Suite struct `Rule coverage of the test scenarios` {
-  @Test func `the scenarios exercise both the passing and the failing case of every protocol rule`() {
+  @Test func `the scenarios exercise both the passing and the failing case of every protocol rule`()
+  {
     let coverage = ScenarioCorpus.combinedResults.coverage
     for rule in Rule.allCases {
       let (acceptedCount, heldBackCount) = coverage[rule]
@@ -17,12 +18,13 @@ import Testing
     }
   }
 
-  @Test func `each protocol rule reports the values that it declares, such as a view or vote count`() {
-    var reportedQuantities = ScenarioCorpus.combinedResults.observedQuantities
+  @Test
+  func `each protocol rule reports the values that it declares, such as a view or vote count`() {
+    var reportedQuantities = ScenarioCorpus.combinedResults.valueKindsByRule
     for seed in UInt64(1)...60 {
-      var walk = RandomWalk(seed: seed, keepingTraceEvents: true)
-      walk.finish()
-      for traceEvent in walk.trial.traceEvents { reportedQuantities.record(traceEvent) }
+      var randomRun = RandomWalk(seed: seed, keepingTraceEvents: true)
+      randomRun.runToCompletion()
+      for traceEvent in randomRun.trial.traceEvents { reportedQuantities.record(traceEvent) }
     }
     for (rule, values) in reportedQuantities.mismatches {
       Issue.record("\(rule.name) declares \(rule.quantities), and carries \(values)")
@@ -39,15 +41,15 @@ import Testing
 
   @Test
   func `the explanation of a rule's verdict does not just repeat the rule's definition`() {
-    let examples = ScenarioCorpus.combinedResults.examples
+    let examples = ScenarioCorpus.combinedResults.exampleSentences
     for rule in Rule.allCases {
-      let heldBackSentences = [Verdict.kept, .refused, .notYet, .nothingNew].compactMap {
+      let failureExplanations = [Verdict.kept, .refused, .notYet, .nothingNew].compactMap {
         examples[rule, $0]
       }
-      if heldBackSentences.isEmpty {
+      if failureExplanations.isEmpty {
         Issue.record("\(rule.name) has never told that it holds something back")
       }
-      for sentence in heldBackSentences + [examples[rule, .accepted]].compactMap(\.self) {
+      for sentence in failureExplanations + [examples[rule, .accepted]].compactMap(\.self) {
         #expect(!sentence.contains(rule.sentence.dropLast()), "\(rule.name): \(sentence)")
         #expect(!sentence.contains("nil") && !sentence.contains("…"), "\(rule.name): \(sentence)")
       }
@@ -56,13 +58,15 @@ import Testing
 
   @Test func `the manual's rule catalogue is up to date`() throws {
     let page = try RuleCatalogue.markdown(
-      ScenarioCorpus.combinedResults.examples, scenarios: RepositoryFiles.ruleDemos())
-    let name = "Sources/pbftscope/Manual.docc/Rules.md"
-    try expectGolden(page, at: name)
+      ScenarioCorpus.combinedResults.exampleSentences,
+      scenarios: RepositoryFiles.disabledRuleDemos())
+    let cataloguePath = "Sources/pbftscope/Manual.docc/Rules.md"
+    try expectGolden(page, at: cataloguePath)
   }
 
   @Test func `every kind of explanation for a stalled request appears in some scenario`() {
-    for topic in Reason.Topic.allCases where ScenarioCorpus.combinedResults.examples[topic] == nil {
+    for topic in Reason.Topic.allCases
+    where ScenarioCorpus.combinedResults.exampleSentences[topic] == nil {
       Issue.record("nobody has waited for: \(topic.sentence)")
     }
   }

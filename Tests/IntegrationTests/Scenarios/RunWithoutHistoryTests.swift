@@ -7,7 +7,8 @@ import Testing
 /// Tests that results stay the same when `pbftscope run` skips recording a history, as it does for
 /// a scenario that never rewinds.
 @Suite struct `Running a scenario without a history` {
-  private static let scenarioFiles = try? ScenarioCorpus.files() + RepositoryFiles.ruleDemos()
+  private static let scenarioFiles =
+    try? ScenarioCorpus.files() + RepositoryFiles.disabledRuleDemos()
 
   @Test(arguments: try #require(scenarioFiles), [false, true])
   func `a scenario gives the same events and results whether or not past steps are stored`(

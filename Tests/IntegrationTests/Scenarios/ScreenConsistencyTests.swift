@@ -24,7 +24,8 @@ import Testing
   ) throws {
     var (formulaLineCount, timerLineCount) = (0, 0)
     var problems: [String] = []
-    for (index, path) in (try RepositoryFiles.demos() + RepositoryFiles.ruleDemos()).enumerated()
+    for (index, path) in (try RepositoryFiles.demos() + RepositoryFiles.disabledRuleDemos())
+      .enumerated()
     where index % Self.shardCount == shard {
       let scenario = try Scenario(parsing: RepositoryFiles.text(of: path))
       for rule in Rule.allCases
@@ -188,9 +189,9 @@ private struct ConsistencyCheck {
     else { return [] }
     // The new primary counts only VIEW-CHANGEs for its own view; a backup also counts those for
     // higher views (§4.5.2).
-    let isLeader = replica.isPrimary
+    let isPrimary = replica.isPrimary
     let countedViewChanges = replica.viewChanges.filter {
-      isLeader ? $0.view == replica.view : $0.view >= replica.view
+      isPrimary ? $0.view == replica.view : $0.view >= replica.view
     }
     let senderCount = Set(countedViewChanges.map(\.replica)).count
     return Int(match.output.2) == senderCount ? [] : ["\(replica.id) holds \(senderCount)"]

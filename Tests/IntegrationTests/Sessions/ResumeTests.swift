@@ -13,7 +13,7 @@ import Testing
   /// Writes an autosave file to the state directory and returns its path.
   ///
   /// A higher `number` gives the file a later modification date.
-  private func writeJournal(_ number: Int, _ text: String) throws -> String {
+  private func writeAutosaveFile(_ number: Int, _ text: String) throws -> String {
     let folder = "\(scratch.path)/pbftscope"
     try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
     let path = "\(folder)/2026-01-01-00000\(number)-7.pbft"
@@ -30,37 +30,39 @@ import Testing
   @Test func `the "resume" command picks the newest autosave file that is not truncated`()
     throws
   {
-    let olderPath = try writeJournal(1, scenario + sessionHeaderLine + "crash R1\n")
-    let truncatedJournals = [
+    let olderPath = try writeAutosaveFile(1, scenario + sessionHeaderLine + "crash R1\n")
+    let truncatedContents = [
       "", "world se", scenario, scenario + sessionHeaderLine.dropLast(), scenario + "sess",
       "\0\0\0\0",
     ]
-    for (index, text) in truncatedJournals.enumerated() { _ = try writeJournal(2 + index, text) }
+    for (index, text) in truncatedContents.enumerated() {
+      _ = try writeAutosaveFile(2 + index, text)
+    }
     let result = try resume()
     #expect(result.output.contains("the screen needs a terminal"), "\(result.output)")
     #expect(result.output.contains("`pbftscope run \(olderPath) --plain`"), "\(result.output)")
     // `resume` must refuse a file that lacks the `session` header line, because commands appended
     // to it could never be read back.
-    for (index, text) in truncatedJournals.enumerated() where !text.isEmpty {
-      let path = try writeJournal(2 + index, text)
+    for (index, text) in truncatedContents.enumerated() where !text.isEmpty {
+      let path = try writeAutosaveFile(2 + index, text)
       let result = try resume(path)
       #expect(result.status == 2)
       #expect(result.output.contains("this file holds no session to resume"), "\(result.output)")
       #expect(try String(contentsOfFile: path, encoding: .utf8) == text)
     }
     try FileManager.default.removeItem(atPath: olderPath)
-    let emptyResult = try resume()
-    #expect(emptyResult.status == 2)
+    let nothingToResumeResult = try resume()
+    #expect(nothingToResumeResult.status == 2)
     #expect(
-      emptyResult.output.hasPrefix("pbftscope: there is nothing to resume in "),
-      "\(emptyResult.output)")
+      nothingToResumeResult.output.hasPrefix("pbftscope: there is nothing to resume in "),
+      "\(nothingToResumeResult.output)")
   }
 
   @Test func `an autosave file with a truncated header line is rejected and left unchanged`()
     throws
   {
     let text = scenario + "session 1\n"
-    let path = try writeJournal(1, text)
+    let path = try writeAutosaveFile(1, text)
     let result = try resume()
     #expect(result.status == 2)
     #expect(result.output.contains("this file holds no session to resume"), "\(result.output)")
@@ -76,9 +78,9 @@ import Testing
   func `if the newest autosave file is invalid, "pbftscope resume" suggests an older one`(
     text: String
   ) throws {
-    let olderPath = try writeJournal(1, Self.validSession)
-    let unparsablePath = try writeJournal(2, "crsh R1\nsession 1 \"0.1\"\ncrash R1\n")
-    let newestPath = try writeJournal(3, text)
+    let olderPath = try writeAutosaveFile(1, Self.validSession)
+    let unparsablePath = try writeAutosaveFile(2, "crsh R1\nsession 1 \"0.1\"\ncrash R1\n")
+    let newestPath = try writeAutosaveFile(3, text)
     let result = try resume()
     #expect(result.status == 2)
     #expect(result.output.hasPrefix("pbftscope: \(newestPath): line "), "\(result.output)")
@@ -91,7 +93,7 @@ import Testing
     #expect(
       resumeResult.status == 0 && resumeResult.output.contains("resumed the last session"),
       "\(resumeResult.output)")
-    _ = try writeJournal(1, "")
+    _ = try writeAutosaveFile(1, "")
     #expect(try resume().output.contains("there is no other session to resume in"))
     #expect(try String(contentsOfFile: unparsablePath, encoding: .utf8).hasPrefix("crsh"))
   }
@@ -99,10 +101,11 @@ import Testing
   @Test func `"pbftscope resume --list" marks unreadable, empty and oversized autosave files`()
     throws
   {
-    _ = try writeJournal(1, "title \"Mine\"\n" + Self.validSession + "state 1 ~0123456789abcdef\n")
-    _ = try writeJournal(2, "crsh R1\nsession 1 \"0.1\"\ncrash R1\n")
-    _ = try writeJournal(3, scenario)
-    let oversizedPath = try writeJournal(4, Self.validSession)
+    _ = try writeAutosaveFile(
+      1, "title \"Mine\"\n" + Self.validSession + "state 1 ~0123456789abcdef\n")
+    _ = try writeAutosaveFile(2, "crsh R1\nsession 1 \"0.1\"\ncrash R1\n")
+    _ = try writeAutosaveFile(3, scenario)
+    let oversizedPath = try writeAutosaveFile(4, Self.validSession)
     try #require(truncate(oversizedPath, 300_000_000) == 0)
     let lines = try resume("--list").output.split(separator: "\n")
     #expect(lines.count == 4)
@@ -119,25 +122,29 @@ import Testing
     throws
   {
     let linkTarget = try scratch.file(Self.validSession + "crash R", "mine.pbft")
-    let link = try writeJournal(1, "")
+    let link = try writeAutosaveFile(1, "")
     try FileManager.default.removeItem(atPath: link)
     try FileManager.default.createSymbolicLink(atPath: link, withDestinationPath: linkTarget)
     #expect(try resume("--plain").output.contains("there is nothing to resume"))
     #expect(try scratch.text(of: "mine.pbft") == Self.validSession + "crash R")
-    let explicitResult = try resume("\(link) --plain")
+    let resumeByPathResult = try resume("\(link) --plain")
     #expect(
-      explicitResult.output.contains("ignored the last line, `crash R`"), "\(explicitResult.output)"
+      resumeByPathResult.output.contains("ignored the last line, `crash R`"),
+      "\(resumeByPathResult.output)"
     )
     #expect(try scratch.text(of: "mine.pbft") == Self.validSession + "crash R")
   }
 
-  @Test func `"pbftscope resume" finds no session if neither XDG_STATE_HOME nor HOME is set`() throws {
+  @Test func `"pbftscope resume" finds no session if neither XDG_STATE_HOME nor HOME is set`()
+    throws
+  {
     let result = try Program.shell("env -u XDG_STATE_HOME -u HOME '\(Program.path)' resume")
     #expect(result.status == 2)
     #expect(result.output.contains("there is nothing to resume"), "\(result.output)")
   }
 
-  @Test func `the error for a damaged session suggests a recovery command with a shell-quoted path`()
+  @Test
+  func `the error for a damaged session suggests a recovery command with a shell-quoted path`()
     throws
   {
     let name = "it's a session.pbft"

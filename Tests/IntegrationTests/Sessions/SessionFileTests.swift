@@ -23,7 +23,7 @@ import Testing
     try history.perform(.crash(ReplicaID(1)))
     try history.perform(TimeCommand.forward(5))
     let scenario = Scenario(title: "A session", lines: [])
-    return SessionWriter.file(scenario, history, program: "0.1").split(separator: "\n").map(
+    return SessionWriter.fileContents(scenario, history, program: "0.1").split(separator: "\n").map(
       String.init)
   }
 
@@ -99,14 +99,16 @@ import Testing
     if damage == .invalidScenario { return }
     let suggestionMatch = try Program.run(path).output.firstMatch(of: #/--to-line (\d+)`/#)
     let suggestedLine = try #require(suggestionMatch?.output.1)
-    let suggestedRun = try Program.run("\(path) --to-line \(suggestedLine)")
-    #expect(suggestedRun.output.contains("the screen needs a terminal"), "\(suggestedRun.output)")
+    let partialLoadResult = try Program.run("\(path) --to-line \(suggestedLine)")
+    #expect(
+      partialLoadResult.output.contains("the screen needs a terminal"),
+      "\(partialLoadResult.output)")
     #expect(try Data(contentsOf: URL(fileURLWithPath: path)) == Data(text.utf8))
   }
 
   @Test func `a truncated session file can be resumed as long as its header is complete`() throws {
     let sessionBytes = Array((try Self.sessionLines().joined(separator: "\n") + "\n").utf8)
-    let headingRange = try #require(
+    let lastHeaderLineRange = try #require(
       sessionBytes.firstRange(of: Array("engine \(engineRevision)\n".utf8)))
     for count in stride(from: 0, to: sessionBytes.count, by: 11) {
       let path = "\(scratch.path)/torn.pbft"
@@ -117,7 +119,7 @@ import Testing
       #expect(result.status == 2, "\(context)")
       #expect(result.output.split(separator: "\n").count == 1, "\(context)")
       let isResumable = result.output.contains("the screen needs a terminal")
-      #expect(isResumable == (count >= headingRange.upperBound), "\(context)")
+      #expect(isResumable == (count >= lastHeaderLineRange.upperBound), "\(context)")
       // Without a terminal, the program leaves the file unchanged.
       #expect(try Data(contentsOf: URL(fileURLWithPath: path)) == truncated, "\(context)")
     }
@@ -251,7 +253,8 @@ import Testing
     #expect(nonNumericResult.output.contains("'many'"), "\(nonNumericResult.output)")
   }
 
-  @Test func `a run with too many steps to store fails with an error that suggests --history-limit`()
+  @Test
+  func `a run with too many steps to store fails with an error that suggests --history-limit`()
     throws
   {
     let scenarioPath = try scratch.file("request alice get x\nrun 1s\nrun 1s\nback\n")
@@ -268,8 +271,8 @@ import Testing
     #expect(
       try Program.run("diff \(scenarioPath) \(scenarioPath) --history-limit 1000").status == 0)
     // A scenario that never goes back in time keeps no history, so the limit does not apply.
-    let forwardOnlyPath = try scratch.file("request alice get x\nrun 1s\nrun 1s\n")
-    #expect(try Program.run("run \(forwardOnlyPath) --history-limit 7").status == 0)
+    let noRewindScenarioPath = try scratch.file("request alice get x\nrun 1s\nrun 1s\n")
+    #expect(try Program.run("run \(noRewindScenarioPath) --history-limit 7").status == 0)
   }
 
   @Test func `the "resume" command rejects a file that is not a session, and leaves it unchanged`()
@@ -288,8 +291,7 @@ import Testing
     #expect(try scratch.text(of: "page.pbft") == "request alice get x\n")
   }
 
-  @Test func `the --without option is rejected when opening a saved session`() throws
-  {
+  @Test func `the --without option is rejected when opening a saved session`() throws {
     let path = try scratch.file(
       try Self.sessionLines().joined(separator: "\n") + "\n", "session.pbft")
     let result = try Program.run("\(path) --without join")

@@ -66,7 +66,7 @@ enum RepositoryFiles {
   }
 
   /// Returns the paths of the demos that disable a rule, sorted and relative to the root.
-  static func ruleDemos() throws -> [String] {
+  static func disabledRuleDemos() throws -> [String] {
     try entryNames(in: "demos/rules").filter { $0.hasSuffix(".pbft") }.map { "demos/rules/\($0)" }
   }
 }

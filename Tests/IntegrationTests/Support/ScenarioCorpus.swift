@@ -13,8 +13,8 @@ enum ScenarioCorpus {
   /// The outcomes of protocol rule checks, collected from all the scenarios.
   struct Results: Sendable {
     var coverage = Coverage()
-    var examples = CatalogueExamples()
-    var observedQuantities = ObservedQuantities()
+    var exampleSentences = RuleExampleSentences()
+    var valueKindsByRule = RuleValueRecorder()
     /// The errors and failed expectations.
     var failures: [String] = []
   }
@@ -26,10 +26,10 @@ enum ScenarioCorpus {
     let crashTolerantScenarios = try RepositoryFiles.entryNames(in: "\(folder)/CrashTolerant").map {
       "CrashTolerant/\($0)"
     }
-    let combinedScenarios = try RepositoryFiles.entryNames(in: "\(folder)/Combined").map {
+    let multiFeatureScenarios = try RepositoryFiles.entryNames(in: "\(folder)/Combined").map {
       "Combined/\($0)"
     }
-    return try (pbftScenarios + crashTolerantScenarios + combinedScenarios).map {
+    return try (pbftScenarios + crashTolerantScenarios + multiFeatureScenarios).map {
       "\(folder)/\($0)"
     }
       + RepositoryFiles.demos()
@@ -42,35 +42,38 @@ enum ScenarioCorpus {
       play(file, into: &results)
       sampleWaitReasons(file, into: &results)
     }
-    for file in (try? RepositoryFiles.ruleDemos()) ?? [] {
+    for file in (try? RepositoryFiles.disabledRuleDemos()) ?? [] {
       play(file, into: &results)
-      play(file, withRules: true, into: &results)
+      play(file, enablingAllRules: true, into: &results)
     }
     // The check that a cluster has enough replicas happens before a simulation starts, so record a
     // passing and a failing result here.
     for settings in [Settings(), Settings(cluster: .three)] {
       results.coverage = .merge(results.coverage, Coverage(of: settings))
-      results.examples.record(settings.clusterSizeResult, EventFormatter(cluster: settings.cluster))
-      results.observedQuantities.record(settings.clusterSizeResult)
+      results.exampleSentences.record(
+        settings.clusterSizeResult, EventFormatter(cluster: settings.cluster))
+      results.valueKindsByRule.record(settings.clusterSizeResult)
     }
     return results
   }()
 
-  private static func play(_ file: String, withRules: Bool = false, into results: inout Results) {
+  private static func play(
+    _ file: String, enablingAllRules: Bool = false, into results: inout Results
+  ) {
     do {
       var scenario = try Scenario(parsing: RepositoryFiles.text(of: file))
       // Real signatures would take most of the time, and do not change any result.
       scenario.configuration.scheme = .ideal
-      var player = ScenarioPlayer(scenario, isControlRun: withRules)
+      var player = ScenarioPlayer(scenario, isControlRun: enablingAllRules)
       var traceEvents: [TraceEvent] = []
       try player.play { traceEvents += $1 }
       record(traceEvents, in: player.history.world, &results)
-      for mirroredSimulation in player.comparedSimulations {
-        var mirrorEvents: [TraceEvent] = []
-        mirroredSimulation.history.visit(1...max(1, mirroredSimulation.history.end)) {
-          mirrorEvents += $0
+      for comparedSimulation in player.comparedSimulations {
+        var comparedSimulationEvents: [TraceEvent] = []
+        comparedSimulation.history.visit(1...max(1, comparedSimulation.history.end)) {
+          comparedSimulationEvents += $0
         }
-        record(mirrorEvents, in: mirroredSimulation.world, &results)
+        record(comparedSimulationEvents, in: comparedSimulation.world, &results)
       }
       for outcome in player.outcomes where !outcome.passed {
         results.failures.append(
@@ -83,8 +86,8 @@ enum ScenarioCorpus {
   {
     let formatter = EventFormatter(world)
     for traceEvent in traceEvents {
-      results.examples.record(traceEvent, formatter)
-      results.observedQuantities.record(traceEvent)
+      results.exampleSentences.record(traceEvent, formatter)
+      results.valueKindsByRule.record(traceEvent)
     }
     results.coverage = .merge(results.coverage, world.coverage)
   }
@@ -116,7 +119,7 @@ enum ScenarioCorpus {
     guard let replicationProtocol = world.protocol else { return }
     let formatter = EventFormatter(world)
     for waitingRequest in world.waitingRequests() {
-      results.examples.record(waitingRequest.reason, formatter)
+      results.exampleSentences.record(waitingRequest.reason, formatter)
     }
     for replica in world.machines {
       for n in 1...3 {
@@ -124,7 +127,7 @@ enum ScenarioCorpus {
           guard let reason = world.whyNot(milestone, SequenceNumber(n), at: replica) else {
             continue
           }
-          results.examples.record(reason, formatter)
+          results.exampleSentences.record(reason, formatter)
         }
       }
     }

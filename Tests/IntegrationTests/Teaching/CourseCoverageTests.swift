@@ -50,12 +50,12 @@ import TmuxSupport
       try Scenario(parsing: RepositoryFiles.text(of: $0))
     }
     let scenarios = try Self.lessons().map(\.scenario) + exercises
-    for topic in CourseTopic.allCases where !topic.isUncovered {
+    for topic in CourseTopic.allCases where !topic.lacksTeachingMaterial {
       #expect(
         scenarios.contains { $0.metadata.topics.contains(topic) }
           || QuizKind.allCases.contains { $0.topic == topic }, "\(topic)")
     }
-    #expect(CourseTopic.allCases.count(where: \.isUncovered) == 1)
+    #expect(CourseTopic.allCases.count(where: \.lacksTeachingMaterial) == 1)
   }
 
   @Test func `the manual's course index matches the outline of the lessons`() throws {
@@ -79,7 +79,8 @@ import TmuxSupport
     #expect(result.output.split(separator: "\n").count >= 45)
   }
 
-  @Test func `each exercise gives full marks for its model solution and none for just letting time run`()
+  @Test
+  func `each exercise gives full marks for its model solution and none for just letting time run`()
     throws
   {
     let paths = try Self.scenarioPaths(in: "demos/exercises")
@@ -95,7 +96,8 @@ import TmuxSupport
       }
       let solutionGrade = grade(exercise.assignment.solution.map(\.text).joined(separator: "\n"))
       #expect(
-        solutionGrade.hasFullMarks && solutionGrade.problem == nil, "\(path): \(solutionGrade)")
+        solutionGrade.hasFullMarks && solutionGrade.submissionError == nil,
+        "\(path): \(solutionGrade)")
       #expect(!exercise.assignment.hints.isEmpty, "\(path)")
     }
   }
@@ -118,11 +120,11 @@ import TmuxSupport
 @Suite struct `Quiz and grades on the command line` {
   @Test func `a quiz reads answers from a pipe and is reproducible from its seed`() throws {
     let firstRun = try Program.shell(
-      "yes 1 | head -5 | '\(builtProgram("pbftscope"))' quiz --count 5 --seed 3")
+      "yes 1 | head -5 | '\(builtProgramPath("pbftscope"))' quiz --count 5 --seed 3")
     #expect(firstRun.status == 0 && firstRun.output.contains("5 of 5: "))
     #expect(firstRun.output.contains(#/\d of 5 right/#))
     let secondRun = try Program.shell(
-      "yes 1 | head -5 | '\(builtProgram("pbftscope"))' quiz --count 5 --seed 3")
+      "yes 1 | head -5 | '\(builtProgramPath("pbftscope"))' quiz --count 5 --seed 3")
     #expect(secondRun.output == firstRun.output)
   }
 
@@ -146,12 +148,12 @@ import TmuxSupport
   {
     let scratch = try ScratchDirectory()
     let folder = "'\(scratch.path)/all'"
-    let setUp = try Program.shell(
+    let fileCreationResult = try Program.shell(
       """
       mkdir -p \(folder)/ && cd \(folder) && echo heal > anna.txt && echo heal > anna.md && \
       ln -s anna.txt bob.txt && printf 'heal\\n' > "$(printf 'x\\nok 9')" && mkdir carol && echo heal > carol/answer.txt
       """)
-    #expect(setUp.status == 0, "\(setUp.output)")
+    #expect(fileCreationResult.status == 0, "\(fileCreationResult.output)")
     let gradeCommand = "grade exercises/02-two-two-partition \(folder)"
     let report = try Program.run(gradeCommand).output
     #expect(report.contains("4 of 4 submissions reached every goal") && !report.contains("\nok 9"))
@@ -160,8 +162,9 @@ import TmuxSupport
     #expect(gradescopeResult.status == 0, "\(gradescopeResult.output)")
     let reports = try FileManager.default.contentsOfDirectory(atPath: "\(scratch.path)/out")
     #expect(reports.count == 4 && reports.contains("carol-answer.json"), "\(reports)")
-    let nonUTF8SetUp = try Program.shell("cd \(folder) && : > \"$(printf 'M\\374.txt')\"")
-    #expect(nonUTF8SetUp.status == 0)
+    let nonUTF8FileCreationResult = try Program.shell(
+      "cd \(folder) && : > \"$(printf 'M\\374.txt')\"")
+    #expect(nonUTF8FileCreationResult.status == 0)
     #expect(try Program.run(gradeCommand).output.contains("a name that is not UTF-8"))
   }
 
@@ -178,17 +181,17 @@ import TmuxSupport
     #expect(try Program.run("\(gradeCommand)/wrong.txt --format exercism").status == 0)
     // The TAP report is parsed with `prove`, which comes with Perl and so is usually installed
     // alongside Git.
-    let program = builtProgram("pbftscope")
-    let proveResult = try Program.shell(
+    let program = builtProgramPath("pbftscope")
+    let tapParserResult = try Program.shell(
       "'\(program)' \(gradeCommand) --format tap > \(scratch.path)/all.tap; prove -e cat \(scratch.path)/all.tap"
     )
     #expect(
-      proveResult.output.contains("Failed") && !proveResult.output.contains("Parse errors"),
-      "\(proveResult.output)")
+      tapParserResult.output.contains("Failed") && !tapParserResult.output.contains("Parse errors"),
+      "\(tapParserResult.output)")
     for format in ["json", "ctrf"] {
       let text = try Program.run("\(gradeCommand) --format \(format)").output
-      let value = try JSONSerialization.jsonObject(with: Data(text.utf8)) as? [String: Any]
-      #expect(value?[format == "ctrf" ? "results" : "grades"] != nil)
+      let parsedReport = try JSONSerialization.jsonObject(with: Data(text.utf8)) as? [String: Any]
+      #expect(parsedReport?[format == "ctrf" ? "results" : "grades"] != nil)
     }
   }
 }

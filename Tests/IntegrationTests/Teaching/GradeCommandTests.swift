@@ -22,7 +22,7 @@ import Testing
   }
 
   /// Grades the submissions and returns `student,points` for each row of the CSV report.
-  private func points(_ arguments: String) throws -> [String] {
+  private func pointsPerStudent(_ arguments: String) throws -> [String] {
     let csv = try run("grade \(Self.exercise) \(arguments) --format csv 2>notes").output
     return csv.components(separatedBy: "\r\n").dropFirst().dropLast().map {
       $0.split(separator: ",").prefix(2).joined(separator: ",")
@@ -69,7 +69,7 @@ import Testing
       "all/.DS_Store": "\0", "all/__MACOSX/x.txt": "heal", "all/index.html": "<html>",
     ])
     #expect(
-      try points("all") == [
+      try pointsPerStudent("all") == [
         "libo_103,0", "libo_102,0", "meieranna_101,5", "roeeva_104,0", "week_10_2024_anna,5",
         "week_10_2024_bob,5",
       ])
@@ -88,7 +88,7 @@ import Testing
       "all/course/Bo Li_12_assignsubmission_file_/": "",
       "all/course/Eva Roe_13_assignsubmission_file_/answer.zip": "PK\u{3}\u{4}..",
     ])
-    #expect(try points(argument) == ["Anna Meier_11,5", "Bo Li_12,0", "Eva Roe_13,0"])
+    #expect(try pointsPerStudent(argument) == ["Anna Meier_11,5", "Bo Li_12,0", "Eva Roe_13,0"])
   }
 
   #if os(Linux)
@@ -96,18 +96,20 @@ import Testing
     func `grading copes with odd file names, broken links and named pipes`(argument: String) throws
     {
       try createFiles(["all/Anna.txt": "heal", "all/anna.txt": "", "all/anna.pdf": "%PDF-1.7"])
-      let setUp = try Program.shell(
+      let setupResult = try Program.shell(
         "cd '\(scratch.path)/all' && echo heal > \"$(printf 'M\\374ller.txt')\" && mkfifo pipe && ln -s gone link"
       )
-      #expect(setUp.status == 0)
-      #expect(try points(argument).sorted() == ["Anna,5", "Müller,5", "anna,0"])
+      #expect(setupResult.status == 0)
+      #expect(try pointsPerStudent(argument).sorted() == ["Anna,5", "Müller,5", "anna,0"])
     }
   #endif
 
   @Test(arguments: [
     "upload -o results.json", "upload/* -o results.json", "upload > results.json",
   ])
-  func `one student's submission of several files produces one Gradescope results file`(arguments: String)
+  func `one student's submission of several files produces one Gradescope results file`(
+    arguments: String
+  )
     throws
   {
     try createFiles([
@@ -134,14 +136,15 @@ import Testing
     }
   }
 
-  @Test func `a submission cannot disable a protocol rule by prefixing the command with "in pbft"`() throws {
+  @Test func `a submission cannot disable a protocol rule by prefixing the command with "in pbft"`()
+    throws
+  {
     try createFiles(["rule-by-in.txt": "in pbft rule quorum off\n"])
     let output = try run("grade exercises/19-stuck-at-high-watermark rule-by-in.txt").output
     #expect(output.contains("0 of 4") && output.contains("rules cannot be changed here"))
   }
 
-  @Test func `a correct solution saved by an earlier release still gets full marks`() throws
-  {
+  @Test func `a correct solution saved by an earlier release still gets full marks`() throws {
     let session = "Tests/Released/07f9d94/sessions/exercise-two-and-two.pbft"
     #expect(try Program.run("grade \(Self.exercise) \(session)").output.contains("5 of 5"))
     let output = try Program.run("--plain \(session) < /dev/null").output
@@ -152,15 +155,16 @@ import Testing
 
   @Test func `both a saved session and an autosave file can be graded`() throws {
     try createFiles(["typed": "continue\ncrash R0\nback\nheal\nsave \"anna.pbft\"\n"])
-    let playResult = try Program.shell(
+    let sessionResult = try Program.shell(
       "cd '\(scratch.path)' && XDG_STATE_HOME=\"$PWD\" '\(Program.path)' --plain \(Self.exercise) < typed"
     )
-    #expect(playResult.status == 0)
-    let results = try points("anna.pbft pbftscope/*.pbft")
+    #expect(sessionResult.status == 0)
+    let results = try pointsPerStudent("anna.pbft pbftscope/*.pbft")
     #expect(results.count == 2 && results.allSatisfy { $0.hasSuffix(",5") }, "\(results)")
   }
 
-  @Test func `the check command warns about an exercise that awards points for doing nothing`() throws
+  @Test func `the check command warns about an exercise that awards points for doing nothing`()
+    throws
   {
     try createFiles(["wait.pbft": "request alice get x\ntask \"Wait.\"\ngoal R1 prepared 1\n"])
     let result = try run("check wait.pbft")

@@ -34,12 +34,13 @@ import Testing
   }
 
   @Test func `a crafted file name cannot turn failures into passes in a TAP test report`() throws {
-    let tap = try report("tap", of: "run 30s\n", named: ##"a\# TODO.txt"##)
-    #expect(tap.contains(##"a\\\# TODO"##), "\(tap)")
-    let proveResult = try Program.shell("prove -e cat '\(try scratch.file(tap, "all.tap"))'")
+    let tapReport = try report("tap", of: "run 30s\n", named: ##"a\# TODO.txt"##)
+    #expect(tapReport.contains(##"a\\\# TODO"##), "\(tapReport)")
+    let tapHarnessResult = try Program.shell(
+      "prove -e cat '\(try scratch.file(tapReport, "all.tap"))'")
     #expect(
-      proveResult.status == 1 && proveResult.output.contains("Result: FAIL"),
-      "\(proveResult.output)")
+      tapHarnessResult.status == 1 && tapHarnessResult.output.contains("Result: FAIL"),
+      "\(tapHarnessResult.output)")
   }
 
   @Test func `a Gradescope report shows HTML from a student's submission as plain text`() throws {

@@ -84,6 +84,7 @@ private let formatter = EventFormatter(labelledDigests: [digestA, digestB])
       formatter.sentence(world.guarantee)
         == "1 faulty, 1 tolerated: the guarantee holds (R0 misbehaved earlier)")
     _ = try world.perform(.silence(ReplicaID(3)))
-    #expect(world.guarantee.exceedsTolerance && world.guarantee.faults.allSatisfy(\.isPermanent))
+    #expect(
+      world.guarantee.exceedsTolerance && world.guarantee.faults.allSatisfy(\.wasEverByzantine))
   }
 }

@@ -25,12 +25,12 @@ import Testing
   /// Returns scenario text that leaves the history with two branches.
   ///
   /// At its end, one request has executed and another is in progress.
-  private func setUpScenario(_ cluster: String) -> String {
+  private func twoBranchScenario(_ cluster: String) -> String {
     "\(cluster)\nrequest alice append x a\nrun 500ms\ncrash R1\nback 1\nrequest bob append x b\nrun 120ms\n"
   }
 
   private func makeModelAndGenerator(_ cluster: String) throws -> (Model, SyntaxGenerator) {
-    let scenario = try Scenario(parsing: setUpScenario(cluster))
+    let scenario = try Scenario(parsing: twoBranchScenario(cluster))
     var model = Model(history: History(scenario.configuration), lesson: Lesson(scenario))
     _ = model.handleLine("next") { _ in }
     try #require(model.history.branches.count == 2)
@@ -52,8 +52,8 @@ import Testing
     lines += Milestone.allCases.map { "why R1 \($0.name) 2" }
     for _ in 0..<4 {
       lines += (0..<SyntaxGenerator.commandFormCount).map { generator.command(form: $0).text }
-      lines += (0..<SyntaxGenerator.timeCommandFormCount).map {
-        generator.timeCommand(form: $0).text
+      lines += (0..<SyntaxGenerator.historyCommandCount).map {
+        generator.historyCommand(form: $0).text
       }
     }
     #expect(
@@ -100,19 +100,21 @@ import Testing
   }
 
   @Test(arguments: clusters)
-  func `a lesson with a randomly generated line either plays or fails with a readable error`(cluster: String) throws {
+  func `a lesson with a randomly generated line either plays or fails with a readable error`(
+    cluster: String
+  ) throws {
     var (generator, playedKeywords) = (try makeModelAndGenerator(cluster).1, Set<String>())
     // The generator identifies each kind of statement by an index. Repeat 0 (`show`), 3 (`point`)
     // and 7 (`answer`), because those statements have many variants.
-    let forms = (0..<5).flatMap { _ in
-      Array(0..<SyntaxGenerator.lessonFormCount) + [0, 0, 3, 3, 3, 7, 7, 7, 7, 7, 7]
+    let statementKinds = (0..<5).flatMap { _ in
+      Array(0..<SyntaxGenerator.lessonStatementKindCount) + [0, 0, 3, 3, 3, 7, 7, 7, 7, 7, 7]
     }
-    for (form, line) in forms.map({ ($0, generator.lessonLine(form: $0).text) }) + [
+    for (form, line) in statementKinds.map({ ($0, generator.lessonLine(form: $0).text) }) + [
       (0, "show quorums 0"), (15, "goal 1 executed 2"), (15, "keep 1 not violated"),
     ] {
       do throws(LanguageError) {
         let scenario = try Scenario(
-          parsing: setUpScenario(cluster) + addingRequiredLines(line, form: form))
+          parsing: twoBranchScenario(cluster) + addingRequiredLines(line, form: form))
         var model = Model(history: History(scenario.configuration), lesson: Lesson(scenario))
         for _ in 0..<2 {
           _ = model.update(.key(.pageDown))
@@ -127,7 +129,9 @@ import Testing
         playedKeywords.insert(String(line.prefix { $0 != " " }))
       } catch { expectReadableMessage("\(error)", line) }
     }
-    if Seeds.fromEnvironment == nil { #expect(Set(lessonWords).subtracting(playedKeywords) == []) }
+    if Seeds.fromEnvironment == nil {
+      #expect(Set(lessonKeywords).subtracting(playedKeywords) == [])
+    }
   }
 
   /// Returns a lesson line together with the other lines that it requires, such as an `ask` before
@@ -157,12 +161,14 @@ import Testing
     let initialModel = try makeModelAndGenerator(cluster).0
     let keys = Set(KeyTable.table.flatMap(\.keys)).subtracting([.escape])
     for tab in Tab.allCases {
-      var modelOnTab = initialModel
-      if modelOnTab.tab != tab { _ = modelOnTab.update(.key(.character(tab.shortcutKey))) }
-      #expect(modelOnTab.tab == tab || modelOnTab.notice?.isError == true)
-      let screenBefore = draw(modelOnTab, size)
+      var modelAfterTabSwitch = initialModel
+      if modelAfterTabSwitch.tab != tab {
+        _ = modelAfterTabSwitch.update(.key(.character(tab.shortcutKey)))
+      }
+      #expect(modelAfterTabSwitch.tab == tab || modelAfterTabSwitch.notice?.isError == true)
+      let screenBefore = draw(modelAfterTabSwitch, size)
       for key in keys {
-        var model = modelOnTab
+        var model = modelAfterTabSwitch
         let response = model.update(.key(key))
         let hasChanged = draw(model, size) != screenBefore
         #expect(hasChanged || response != .none || model.notice != nil, "\(key) on \(tab)")

@@ -5,7 +5,7 @@ import Testing
 
 /// The replica and client names that the parser must accept, because the random generator can
 /// produce them.
-private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
+private let validParticipantNames = Vocabulary(replicaCount: 13, clientCount: 12)
 
 @Suite struct `Printing and reparsing commands and conditions` {
   @Test(arguments: 0..<SyntaxGenerator.commandFormCount)
@@ -13,7 +13,7 @@ private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
     var generator = SyntaxGenerator(seed: UInt64(form) + 1)
     for _ in 0..<200 {
       let command = generator.command(form: form)
-      let reparsed = try Command(parsing: command.text, in: largeVocabulary)
+      let reparsed = try Command(parsing: command.text, in: validParticipantNames)
       #expect(reparsed == command, "\(command.text)")
       #expect(reparsed.text == command.text)
     }
@@ -24,7 +24,7 @@ private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
     for _ in 0..<2_000 {
       let condition = generator.condition(depth: 4)
       #expect(
-        try Condition(parsing: condition.text, in: largeVocabulary) == condition,
+        try Condition(parsing: condition.text, in: validParticipantNames) == condition,
         "\(condition.text)")
     }
   }
@@ -122,10 +122,10 @@ private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
 
   @Test func `digest labels such as A or AA can be parsed, but keywords are not read as labels`() {
     for index in 0..<20_000 {
-      #expect(DigestLetters.index(of: DigestLetters.name(of: index)) == index)
+      #expect(DigestShortNames.index(of: DigestShortNames.name(of: index)) == index)
     }
-    #expect(["at", "OR", "as", "null", "aB"].allSatisfy { DigestLetters.index(of: $0) == nil })
-    #expect([0, 25, 26].map(DigestLetters.name) == ["A", "Z", "AA"])
-    #expect(DigestLetters.index(of: "b") == 1, "small letters are read too")
+    #expect(["at", "OR", "as", "null", "aB"].allSatisfy { DigestShortNames.index(of: $0) == nil })
+    #expect([0, 25, 26].map(DigestShortNames.name) == ["A", "Z", "AA"])
+    #expect(DigestShortNames.index(of: "b") == 1, "small letters are read too")
   }
 }

@@ -5,7 +5,7 @@ import Testing
 
 /// Makes the parser accept every replica and client name that the tests generate, so that only
 /// deliberate typos cause errors.
-private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
+private let largeClusterVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
 
 @Suite struct `Suggestions in parse errors` {
   /// Replaces the word that starts at `column`, and returns the new line and the old word.
@@ -81,7 +81,8 @@ private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
       let line = damaged(command.text, &generator)
       if checkSuggestion(
         line,
-        { (text) throws(LanguageError) in _ = try Command(parsing: text, in: largeVocabulary) })
+        { (text) throws(LanguageError) in _ = try Command(parsing: text, in: largeClusterVocabulary)
+        })
       {
         suggestionCount += 1
       }
@@ -89,7 +90,7 @@ private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
       if checkSuggestion(
         condition,
         { (text) throws(LanguageError) in
-          _ = try Condition(parsing: text, in: largeVocabulary)
+          _ = try Condition(parsing: text, in: largeClusterVocabulary)
         })
       {
         suggestionCount += 1
@@ -102,15 +103,16 @@ private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
     var generator = SyntaxGenerator(seed: 13)
     var suggestionCount = 0
     for round in 0..<2_000 {
-      let timeCommand = generator.timeCommand(form: round % SyntaxGenerator.timeCommandFormCount)
-      let line = damaged(timeCommand.text, &generator)
-      let suggestedAsStatement = checkSuggestion(line) { (text) throws(LanguageError) in
-        _ = try Scenario.Statement(parsing: text, in: largeVocabulary)
+      let navigationCommand = generator.historyCommand(
+        form: round % SyntaxGenerator.historyCommandCount)
+      let line = damaged(navigationCommand.text, &generator)
+      let statementHasSuggestion = checkSuggestion(line) { (text) throws(LanguageError) in
+        _ = try Scenario.Statement(parsing: text, in: largeClusterVocabulary)
       }
-      let suggestedAsTimeCommand = checkSuggestion(line) { (text) throws(LanguageError) in
-        _ = try TimeCommand(parsing: text, in: largeVocabulary)
+      let commandHasSuggestion = checkSuggestion(line) { (text) throws(LanguageError) in
+        _ = try TimeCommand(parsing: text, in: largeClusterVocabulary)
       }
-      suggestionCount += (suggestedAsStatement ? 1 : 0) + (suggestedAsTimeCommand ? 1 : 0)
+      suggestionCount += (statementHasSuggestion ? 1 : 0) + (commandHasSuggestion ? 1 : 0)
     }
     #expect(suggestionCount > 500)
   }

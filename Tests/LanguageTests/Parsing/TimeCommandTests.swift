@@ -7,15 +7,17 @@ import Testing
 private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
 
 @Suite struct `Parsing time-travel commands (back, goto) and file commands (save, open)` {
-  @Test(arguments: 0..<SyntaxGenerator.timeCommandFormCount)
-  func `printing a time-travel command and parsing the text gives the same command`(form: Int) throws {
+  @Test(arguments: 0..<SyntaxGenerator.historyCommandCount)
+  func `printing a time-travel command and parsing the text gives the same command`(form: Int)
+    throws
+  {
     var generator = SyntaxGenerator(seed: UInt64(form) + 500)
     for _ in 0..<200 {
-      let command = generator.timeCommand(form: form)
+      let command = generator.historyCommand(form: form)
       #expect(
         try TimeCommand(parsing: command.text, in: largeVocabulary) == command, "\(command.text)")
       #expect(
-        try Scenario.Statement(parsing: command.text, in: largeVocabulary) == .time(command),
+        try Scenario.Statement(parsing: command.text, in: largeVocabulary) == .timeCommand(command),
         "\(command.text)")
     }
   }
@@ -82,8 +84,9 @@ private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
       "line 1, column 1: `state` is only allowed in a saved session (expected a `session` line before it)"
     ),
   ])
-  func `an invalid time-travel command gives an error with its line and column`(text: String, message: String)
-  {
+  func `an invalid time-travel command gives an error with its line and column`(
+    text: String, message: String
+  ) {
     let error = #expect(throws: LanguageError.self) {
       try Scenario.Statement(parsing: text, in: Vocabulary())
     }

@@ -26,7 +26,9 @@ import Testing
     ("filter commit", "show ladder"), ("set timeout 1000", "timeout R1 1s"),
     ("crash R0 after prepare", "run until R0 prepared 1"), ("checkpoint", "load 300ms"),
   ])
-  func `the error for an invalid or ambiguous command suggests what to type instead`(line: String, suggestion: String)
+  func `the error for an invalid or ambiguous command suggests what to type instead`(
+    line: String, suggestion: String
+  )
     throws
   {
     let error = try rejection(of: line, in: clusterHistory().world)
@@ -59,7 +61,7 @@ import Testing
     line: String, ending: String
   ) {
     let error = #expect(throws: LanguageError.self) {
-      try Scenario(parsing: "step\n\(line)\n", advice: LanguageError.advice)
+      try Scenario(parsing: "step\n\(line)\n", advice: LanguageError.suggestionProvider)
     }
     #expect(error?.line == 2 && error?.message.hasSuffix(ending) == true, "\(error as Any)")
   }
@@ -114,13 +116,18 @@ import Testing
   {
     let context = PromptContext(try clusterHistory().world)
     #expect(Phrasing.all.map(\.helpTopic).filter { CommandGuide(meaning: $0)?.name != $0 } == [])
-    for form in Phrasing.all.flatMap(\.patterns) + Phrase.patternsByPlaceholder.values.joined() {
-      let slots = form.elements.flatMap(\.choices).filter(CommandPattern.isPlaceholder)
+    for form in Phrasing.all.flatMap(\.patterns)
+      + PlaceholderPatterns.patternsByPlaceholder.values.joined()
+    {
+      let placeholders = form.elements.flatMap(\.choices).filter(CommandPattern.isPlaceholder)
       #expect(
-        slots.filter { PatternSlot(rawValue: $0) == nil && Phrase.patternsByPlaceholder[$0] == nil }
+        placeholders.filter {
+          PatternPlaceholder(rawValue: $0) == nil
+            && PlaceholderPatterns.patternsByPlaceholder[$0] == nil
+        }
           == [])
       switch form.meaning {
-      case .commands(let template), .settings(let template), .unclear(_, let template):
+      case .commands(let template), .settings(let template), .error(_, let template):
         // `expand` crashes if the template uses an undefined variable, such as `$3` when only two
         // values were captured.
         let lines = context.expand(template, form.elements.filter(\.isCaptured).map { _ in ["x"] })
@@ -161,12 +168,12 @@ import Testing
 
   @Test
   func `"crash R5" suggests a larger cluster, but "show R5" reports an unknown tab`() {
-    func problem(_ line: String) -> String? {
+    func parseErrorText(_ line: String) -> String? {
       #expect(throws: LanguageError.self) {
-        try Scenario(parsing: line, advice: LanguageError.advice)
+        try Scenario(parsing: line, advice: LanguageError.suggestionProvider)
       }?.problem
     }
-    #expect(problem("crash R5")?.hasSuffix("(the setting n=6 adds it)") == true)
-    #expect(problem("show R5") == "there is no tab \"R5\"")
+    #expect(parseErrorText("crash R5")?.hasSuffix("(the setting n=6 adds it)") == true)
+    #expect(parseErrorText("show R5") == "there is no tab \"R5\"")
   }
 }

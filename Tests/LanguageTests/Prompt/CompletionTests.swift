@@ -5,7 +5,7 @@ import Testing
 
 private let context = CompletionContext(
   messages: [.init(31, "PREPARE R2>R3 v0 n1 a"), .init(7, "REQUEST alice>R0")],
-  requests: [RequestName(ClientID(0), Timestamp(1))], digestCount: 2,
+  requests: [RequestName(ClientID(0), Timestamp(1))], requestLabelCount: 2,
   branchNames: ["main", "crash-R2"], scenarios: [Completion("1-normal-case", "The normal case")])
 
 private func completionTexts(_ line: String) -> [String] {
@@ -116,8 +116,8 @@ private let completionsAfterOpenParenthesis = completionTexts("expect ").map { "
         }
         var typedWords = line.split(separator: " ").map(String.init)
         if !line.hasSuffix(" "), !typedWords.isEmpty { typedWords.removeLast() }
-        let continuesWord = [">", "=", ","].contains { completion.text.hasSuffix($0) }
-        line = (typedWords + [completion.text]).joined(separator: " ") + (continuesWord ? "" : " ")
+        let endsMidWord = [">", "=", ","].contains { completion.text.hasSuffix($0) }
+        line = (typedWords + [completion.text]).joined(separator: " ") + (endsMidWord ? "" : " ")
       }
     }
     #expect(parsedCount > 1_000)

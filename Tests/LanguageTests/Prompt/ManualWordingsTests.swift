@@ -3,7 +3,9 @@ import Simulation
 import Testing
 
 @Suite struct `The manual's table of alternative command wordings` {
-  @Test func `each informal command in the manual translates to the standard command next to it`() throws {
+  @Test func `each informal command in the manual translates to the standard command next to it`()
+    throws
+  {
     var root = URL(fileURLWithPath: #filePath)
     for _ in 0..<4 { root.deleteLastPathComponent() }
     let manualPageURL = root.appendingPathComponent(
@@ -14,9 +16,11 @@ import Testing
     #expect(rows.count > 15)
     let world = try clusterHistory("scheme=ed25519").world
     for row in rows {
-      let spans = row.matches(of: #/`([^`]+)`/#).map { String($0.1).replacing("\\|", with: "|") }
-      for line in spans.dropLast() {
-        #expect(try canonicalCommands(line, in: world) == spans.last, "\(line)")
+      let rowCommands = row.matches(of: #/`([^`]+)`/#).map {
+        String($0.1).replacing("\\|", with: "|")
+      }
+      for line in rowCommands.dropLast() {
+        #expect(try canonicalCommands(line, in: world) == rowCommands.last, "\(line)")
       }
     }
   }

@@ -22,8 +22,10 @@ func canonicalCommands(_ line: String, in world: World) throws(LanguageError) ->
   do throws(LanguageError) {
     return try PromptCommand(parsing: line, in: Vocabulary(world.configuration)).text
   } catch {
-    return try PromptCommand.interpreting(line, rejectedWith: error, in: PromptContext(world))
-      .map(\.text).joined(separator: "; ")
+    return try PromptCommand.interpretInformalLine(
+      line, rejectedWith: error, in: PromptContext(world)
+    )
+    .map(\.text).joined(separator: "; ")
   }
 }
 

@@ -162,13 +162,15 @@ import Testing
   func `commands such as "crash primary" are resolved using the cluster's current state`()
     throws
   {
-    let afterViewChange = try clusterHistory(after: ["crash R0", "run until view 1", "silence R2"])
-      .world
+    let worldAfterViewChange = try clusterHistory(after: [
+      "crash R0", "run until view 1", "silence R2",
+    ])
+    .world
     for (line, expected) in [
       ("crash primary", "crash R1"), ("heal R0", "restart R0"), ("fix R2", "honest R2"),
       ("heal R3", "heal R3<>*"), ("restart all", "restart R0"), ("make all honest", "honest R2"),
     ] {
-      #expect(try canonicalCommands(line, in: afterViewChange) == expected)
+      #expect(try canonicalCommands(line, in: worldAfterViewChange) == expected)
     }
     #expect(
       try canonicalCommands("recover primary", in: clusterHistory(after: ["crash R0"]).world)
@@ -195,7 +197,8 @@ import Testing
     #expect(try canonicalCommands("crash leader", in: worldAfter) == "crash R1")
   }
 
-  @Test func `a line of a student's submission is rejected unless it is a single scenario command`() throws
+  @Test func `a line of a student's submission is rejected unless it is a single scenario command`()
+    throws
   {
     let world = try clusterHistory().world
     #expect(

@@ -27,10 +27,10 @@ import Testing
     try player.play()
     #expect(player.passed && player.outcomes.count == 1)
     #expect(player.skippedCommands.isEmpty)
-    var controlPlayer = ScenarioPlayer(scenario, isControlRun: true)
-    try controlPlayer.play()
-    #expect(controlPlayer.passed && controlPlayer.outcomes.count == 1)
-    #expect(controlPlayer.history.world.rulesOff.isEmpty)
+    var playerWithAllRules = ScenarioPlayer(scenario, isControlRun: true)
+    try playerWithAllRules.play()
+    #expect(playerWithAllRules.passed && playerWithAllRules.outcomes.count == 1)
+    #expect(playerWithAllRules.history.world.rulesOff.isEmpty)
   }
 
   @Test func `a three-replica cluster is accepted only if the cluster-size rule is disabled`()
@@ -48,7 +48,8 @@ import Testing
     }
   }
 
-  @Test func `the "primaries", "idle" and "without" settings are unchanged by printing and reparsing`()
+  @Test
+  func `the "primaries", "idle" and "without" settings are unchanged by printing and reparsing`()
     throws
   {
     let text = "primaries=random idle=3s seed=9 without=join,back-off"

@@ -5,15 +5,16 @@ import Simulation
 import Testing
 
 @Suite struct `Parsing lesson statements` {
-  private static let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
+  private static let largeClusterVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
 
-  @Test(arguments: 0..<SyntaxGenerator.lessonFormCount)
+  @Test(arguments: 0..<SyntaxGenerator.lessonStatementKindCount)
   func `every lesson statement is unchanged by printing and reparsing`(form: Int) throws {
     var generator = SyntaxGenerator(seed: UInt64(form) + 400)
     for _ in 0..<200 {
       let line = Scenario.Statement.lesson(generator.lessonLine(form: form))
       #expect(
-        try Scenario.Statement(parsing: line.text, in: Self.largeVocabulary) == line, "\(line.text)"
+        try Scenario.Statement(parsing: line.text, in: Self.largeClusterVocabulary) == line,
+        "\(line.text)"
       )
     }
   }
@@ -48,7 +49,7 @@ import Testing
   }
 
   @Test(arguments: [
-    (AnswerValue.Kind.truth, "Yes", "yes"), (.number, "12", "12"), (.replica, "r2", "R2"),
+    (AnswerValue.Kind.boolean, "Yes", "yes"), (.number, "12", "12"), (.replica, "r2", "R2"),
     (.replicas, "r3, R1 and R3", "R1 R3"), (.replicas, "none", "none"), (.digest, "b", "B"),
     (.digest, "NULL", "null"), (.proposals, "2:null, n1:a", "1:A 2:null"),
     (.proposals, "empty", "empty"),
@@ -155,17 +156,17 @@ import Testing
     var (attempt, history) = try beginAttempt("goal R1 crashed\ngoal R2 crashed\nlimit 2 commands")
     for command in [Command.crash(ReplicaID(1)), .crash(ReplicaID(2))] {
       try history.perform(command)
-      attempt.follow(history)
+      attempt.updateProgress(from: history)
     }
     #expect(attempt.isSolved && attempt.points == 2)
     history.seek(1)
-    attempt.follow(history)
+    attempt.updateProgress(from: history)
     #expect(attempt.points == 1 && attempt.commands.count == 1)
     try history.perform(.crash(ReplicaID(0)))
-    attempt.follow(history)
+    attempt.updateProgress(from: history)
     #expect(attempt.points == 1 && attempt.taskViolation == nil)
     try history.perform(.crash(ReplicaID(2)))
-    attempt.follow(history)
+    attempt.updateProgress(from: history)
     #expect(attempt.taskViolation != nil && attempt.points == 1)
   }
 
@@ -180,17 +181,17 @@ import Testing
     var attempt = Attempt(try #require(scenario.exercise).assignment, from: history)
     for _ in 0..<2 {
       try history.perform(.crash(ReplicaID(1)))
-      attempt.follow(history)
+      attempt.updateProgress(from: history)
       #expect(attempt.isSolved && attempt.commands.count == 1)
       history.back()
-      attempt.follow(history)
+      attempt.updateProgress(from: history)
       #expect(!attempt.isSolved && attempt.commands.isEmpty && attempt.taskViolation == nil)
     }
   }
 
   @Test func `a student who enters no commands earns no points`() throws {
     var (attempt, history) = try beginAttempt("keep not violated\ngoal R1 crashed")
-    attempt.runUntilSettled(in: &history)
+    attempt.runUntilScoreIsFinal(in: &history)
     #expect(attempt.points == 0 && !attempt.isSolved)
   }
 }

@@ -78,7 +78,7 @@ import Testing
     var player = ScenarioPlayer(scenario)
     try player.play()
     #expect(player.passed)
-    let text = SessionWriter.file(scenario, player.history, reached: [], program: "0.1")
+    let text = SessionWriter.fileContents(scenario, player.history, reached: [], program: "0.1")
     let loadedSession = try SessionReader.read(text)
     #expect(loadedSession.report.lines == [] && loadedSession.history.world == player.history.world)
   }

@@ -99,7 +99,7 @@ private let sampleScenario = """
   func `an invalid scenario gives an error with its line and column`(text: String, message: String)
   {
     let error = #expect(throws: LanguageError.self) {
-      try Scenario(parsing: text, advice: LanguageError.advice)
+      try Scenario(parsing: text, advice: LanguageError.suggestionProvider)
     }
     #expect(error?.description == message)
   }

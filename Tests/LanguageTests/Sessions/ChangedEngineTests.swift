@@ -24,7 +24,7 @@ import Testing
   private func sessionText(_ history: History, settings: String) throws -> String {
     let scenario = try Scenario(parsing: "world \(settings)\nstop\n")
     var checksum = TextChecksum()
-    return SessionWriter.file(scenario, history, program: "0.1")
+    return SessionWriter.fileContents(scenario, history, program: "0.1")
       .replacing("engine \(engineRevision)", with: "engine 0").split(separator: "\n").map { line in
         if line.hasPrefix("checksum") { return "checksum \(checksum.finish())\n" }
         checksum.add(String(line))
@@ -50,7 +50,7 @@ import Testing
       })
     #expect(session.history.note(at: history.step - 1) == "lost")
     #expect(
-      SessionWriter.file(session.scenario, session.history, program: "0.1").contains(
+      SessionWriter.fileContents(session.scenario, session.history, program: "0.1").contains(
         "\nskipped drop STATUS R1>R2\n"))
   }
 
@@ -69,7 +69,9 @@ import Testing
       session.report.differences.map(\.steps) == [2...2] && session.report.skippedCommands.isEmpty)
   }
 
-  @Test func `a replay is reported as matching if only internal state differs from the saved run`() throws {
+  @Test func `a replay is reported as matching if only internal state differs from the saved run`()
+    throws
+  {
     let history = try play("request alice get x\nrun 1s\n")
     let session = try SessionReader.read(sessionText(history, settings: "L=20"))
     #expect(
@@ -77,7 +79,9 @@ import Testing
   }
 
   @Test(arguments: 0..<4)
-  func `a replay that diverges still keeps the user's commands, notes and timeline branches`(shard: Int)
+  func `a replay that diverges still keeps the user's commands, notes and timeline branches`(
+    shard: Int
+  )
     throws
   {
     func commands(_ history: History) -> [[Command]] {
@@ -90,10 +94,10 @@ import Testing
         }
       }
     }
-    var divergedCount = 0
-    for seed in Seeds.part(shard, of: 4, outOf: 60) {
+    var divergedReplayCount = 0
+    for seed in Seeds.group(shard, of: 4, seedCount: 60) {
       var user = try RandomUser(seed: seed)
-      for _ in 0..<80 { user.act() }
+      for _ in 0..<80 { user.performRandomAction() }
       let savedHistory = user.history
       let text = try sessionText(
         savedHistory, settings: "clients=12 scheme=ideal latency=1ms..90ms T=700ms")
@@ -106,7 +110,7 @@ import Testing
         "PBFT_SEED=\(seed)")
       #expect(commands(session.history) == commands(savedHistory), "PBFT_SEED=\(seed)")
       let reloadedSession = try SessionReader.read(
-        SessionWriter.file(session.scenario, session.history, program: "0.1"))
+        SessionWriter.fileContents(session.scenario, session.history, program: "0.1"))
       #expect(
         reloadedSession.report.lines == []
           && reloadedSession.history.world == session.history.world,
@@ -118,14 +122,17 @@ import Testing
         player.report.lines == session.report.lines
           && player.passed == session.report.matchesSavedRun,
         "PBFT_SEED=\(seed)")
-      if !session.report.matchesSavedRun { divergedCount += 1 }
+      if !session.report.matchesSavedRun { divergedReplayCount += 1 }
     }
-    #expect(divergedCount > 5 || Seeds.fromEnvironment != nil)
+    #expect(divergedReplayCount > 5 || Seeds.fromEnvironment != nil)
   }
 
-  @Test func `loading a session reports whether the file was edited, the simulator changed, or both`() throws {
+  @Test
+  func `loading a session reports whether the file was edited, the simulator changed, or both`()
+    throws
+  {
     let history = try play("request alice get x\nstep 5\nnote \"calm\"\n")
-    let text = SessionWriter.file(Scenario(lines: []), history, program: "0.1")
+    let text = SessionWriter.fileContents(Scenario(lines: []), history, program: "0.1")
     func report(_ text: String) throws -> [String] { try SessionReader.read(text).report.lines }
     #expect(try report("\u{FEFF}# mine\n\n" + text.replacing("\n", with: " \r\n")) == [])
     #expect(
@@ -141,10 +148,10 @@ import Testing
     #expect(
       problem?.description.contains("at step 1; the file was edited or damaged in lines 4 to 8")
         == true)
-    let combinedReport = try report(
+    let editedOldFileReport = try report(
       sessionText(history, settings: "seed=2").replacing("calm", with: "palm"))
     #expect(
-      combinedReport.contains {
+      editedOldFileReport.contains {
         $0.contains("engine has changed") && $0.contains("edited or damaged")
       })
   }

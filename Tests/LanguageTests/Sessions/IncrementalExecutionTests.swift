@@ -13,30 +13,32 @@ import Testing
   )
     throws
   {
-    var sliceCount = 0
-    for seed in Seeds.part(shard, of: 4, outOf: 16) {
-      var (unslicedUser, slicedUser) = (
+    var pauseCount = 0
+    for seed in Seeds.group(shard, of: 4, seedCount: 16) {
+      var (allAtOnceUser, incrementalUser) = (
         try RandomUser(seed: seed + 3_000), try RandomUser(seed: seed + 3_000)
       )
-      slicedUser.executionSplitter = RandomSlicer(seed: seed)
+      incrementalUser.incrementalRunner = RandomIncrementalRunner(seed: seed)
       for _ in 0..<80 {
-        unslicedUser.act()
-        slicedUser.act()
-        if unslicedUser.transcript != slicedUser.transcript {
+        allAtOnceUser.performRandomAction()
+        incrementalUser.performRandomAction()
+        if allAtOnceUser.transcript != incrementalUser.transcript {
           fail(
-            "told \(slicedUser.transcript.suffix(2)), not \(unslicedUser.transcript.suffix(2))",
+            "told \(incrementalUser.transcript.suffix(2)), not \(allAtOnceUser.transcript.suffix(2))",
             seed)
           break
         }
       }
-      if let difference = unslicedUser.difference(from: slicedUser.history, slicedUser.reachedStops)
+      if let difference = allAtOnceUser.difference(
+        from: incrementalUser.history, incrementalUser.reachedStops)
       {
         fail(difference, seed)
       }
-      #expect(unslicedUser.history.stoppedAt == slicedUser.history.stoppedAt, "PBFT_SEED=\(seed)")
-      sliceCount += slicedUser.executionSplitter?.sliceCount ?? 0
+      #expect(
+        allAtOnceUser.history.stoppedAt == incrementalUser.history.stoppedAt, "PBFT_SEED=\(seed)")
+      pauseCount += incrementalUser.incrementalRunner?.pauseCount ?? 0
     }
-    #expect(sliceCount > 50 || Seeds.fromEnvironment != nil)
+    #expect(pauseCount > 50 || Seeds.fromEnvironment != nil)
   }
 
   @Test(arguments: 0..<4)
@@ -46,11 +48,11 @@ import Testing
     throws
   {
     var interruptionCount = 0
-    for seed in Seeds.part(shard, of: 4, outOf: 16) {
+    for seed in Seeds.group(shard, of: 4, seedCount: 16) {
       var user = try RandomUser(seed: seed + 4_000)
-      user.executionSplitter = RandomSlicer(seed: seed, stopsOneIn: 3)
-      for _ in 0..<80 { user.act() }
-      let text = SessionWriter.file(
+      user.incrementalRunner = RandomIncrementalRunner(seed: seed, stopsOneIn: 3)
+      for _ in 0..<80 { user.performRandomAction() }
+      let text = SessionWriter.fileContents(
         user.scenario, user.history, reached: user.reachedStops, program: "0.1")
       do {
         let session = try SessionReader.read(text)
@@ -60,12 +62,15 @@ import Testing
       } catch {
         fail("\(error)\n\(text)", seed)
       }
-      interruptionCount += user.executionSplitter?.interruptionCount ?? 0
+      interruptionCount += user.incrementalRunner?.interruptionCount ?? 0
     }
     #expect(interruptionCount > 3 || Seeds.fromEnvironment != nil)
   }
 
-  @Test func `a run interrupted after 700 steps ends in the same state as a run of exactly 700 steps`() throws {
+  @Test
+  func `a run interrupted after 700 steps ends in the same state as a run of exactly 700 steps`()
+    throws
+  {
     var interruptedHistory = History(Configuration(seed: 5, scheme: .ideal))
     try interruptedHistory.perform(.load(every: .milliseconds(80)))
     var shorterHistory = interruptedHistory
@@ -78,7 +83,9 @@ import Testing
     #expect(interruptedHistory.branches.map(\.end) == shorterHistory.branches.map(\.end))
   }
 
-  @Test func `an unfinished search for a violation does not change the simulation's current step`() throws {
+  @Test func `an unfinished search for a violation does not change the simulation's current step`()
+    throws
+  {
     var history = History(Configuration(seed: 5, scheme: .ideal))
     try history.perform(.load(every: .milliseconds(80)))
     try history.perform(.forward(1_500))
@@ -100,10 +107,10 @@ import Testing
   )
     throws
   {
-    for seed in Seeds.part(shard, of: 4, outOf: 16) {
+    for seed in Seeds.group(shard, of: 4, seedCount: 16) {
       var user = try RandomUser(seed: seed + 5_000)
-      for _ in 0..<60 { user.act() }
-      var text = SessionWriter.file(
+      for _ in 0..<60 { user.performRandomAction() }
+      var text = SessionWriter.fileContents(
         user.scenario, user.history, reached: user.reachedStops, program: "0.1")
       var generator = SyntaxGenerator(seed: seed)
       if generator.coinFlip() {
@@ -111,15 +118,15 @@ import Testing
         lines.remove(at: 10 + generator.integer(below: lines.count - 11))
         text = lines.joined(separator: "\n")
       }
-      let unslicedResult = Result { try SessionReader.read(text, limit: 3_000) }
-      let slicedResult = Result {
-        var reader = SessionReader(text, limit: 3_000)
-        while !(try reader.proceed(for: 1 + generator.integer(below: 200))) {
+      let allAtOnceResult = Result { try SessionReader.read(text, limit: 3_000) }
+      let incrementalResult = Result {
+        var reader = SessionReader(text, stepLimit: 3_000)
+        while !(try reader.continueLoading(steps: 1 + generator.integer(below: 200))) {
           #expect(reader.currentLineNumber <= reader.lineCount)
         }
         return reader.loadedSession
       }
-      switch (unslicedResult, slicedResult) {
+      switch (allAtOnceResult, incrementalResult) {
       case (.success(let expected), .success(let actual)):
         #expect(
           expected.scenario == actual.scenario && expected.reachedStops == actual.reachedStops)
@@ -129,19 +136,19 @@ import Testing
         #expect(
           expected.loadedPart?.history.world == actual.loadedPart?.history.world,
           "PBFT_SEED=\(seed)")
-      default: fail("\(unslicedResult) at once, \(slicedResult) piece by piece", seed)
+      default: fail("\(allAtOnceResult) at once, \(incrementalResult) piece by piece", seed)
       }
     }
   }
 }
 
 /// Runs an operation in groups of 1 to 12 steps, and may interrupt it at random between two groups.
-struct RandomSlicer {
+struct RandomIncrementalRunner {
   private var generator: SyntaxGenerator
   /// How often to interrupt: 3 means a one-in-three chance after each group of steps, and nil means
   /// never.
   private let interruptionOdds: Int?
-  private(set) var sliceCount = 0
+  private(set) var pauseCount = 0
   private(set) var interruptionCount = 0
 
   init(seed: UInt64, stopsOneIn interruptionOdds: Int? = nil) {
@@ -157,7 +164,7 @@ struct RandomSlicer {
     while true {
       var stepBudget = 1 + generator.integer(below: 12)
       if try resumableOperation.proceed(in: &history, for: &stepBudget, report) { return }
-      sliceCount += 1
+      pauseCount += 1
       if let interruptionOdds, generator.integer(below: interruptionOdds) == 0 {
         interruptionCount += 1
         return

@@ -30,9 +30,9 @@ import Testing
     let scenario = try Scenario(parsing: header + line)
     var history = History(scenario.configuration)
     try history.perform(try #require(scenario.commands.first))
-    var file = SessionWriter.file(scenario, history, program: "0.1")
+    var sessionText = SessionWriter.fileContents(scenario, history, program: "0.1")
     for _ in 0..<2 {
-      let loadedSession = try SessionReader.read(file)
+      let loadedSession = try SessionReader.read(sessionText)
       #expect(loadedSession.history.world == history.world)
       #expect(loadedSession.scenario.session?.lines.count == 4)
       // Rewinding and repeating the same command must reuse the recorded history, not fork it.
@@ -40,7 +40,7 @@ import Testing
       replayedHistory.seek(0)
       try replayedHistory.perform(try #require(scenario.commands.first))
       #expect(replayedHistory.branches.count == 1)
-      file = loadedSession.scenario.text
+      sessionText = loadedSession.scenario.text
     }
   }
 }

@@ -18,7 +18,7 @@ import Testing
     try history.perform(.crash(ReplicaID(2)))
     try history.perform(.forward(3))
     try history.perform(.note("calm"))
-    return SessionWriter.file(scenario, history, program: "0.1").split(separator: "\n").map(
+    return SessionWriter.fileContents(scenario, history, program: "0.1").split(separator: "\n").map(
       String.init)
   }
 
@@ -43,7 +43,7 @@ import Testing
         "note \"calm\"", "checksum",
       ])
     let loadedSession = try SessionReader.read(Self.text(lines))
-    #expect(loadedSession.history.step == 9 && loadedSession.linesPlayed == 11)
+    #expect(loadedSession.history.step == 9 && loadedSession.replayedLineCount == 11)
   }
 
   @Test(arguments: [
@@ -139,7 +139,7 @@ import Testing
     ] {
       let loadedSession = try SessionReader.read(text, upTo: line)
       #expect(
-        loadedSession.history.step == step && loadedSession.linesPlayed == playedLineCount,
+        loadedSession.history.step == step && loadedSession.replayedLineCount == playedLineCount,
         "line \(line)")
       #expect(loadedSession.scenario.lines.count == 2)
     }
@@ -158,13 +158,14 @@ import Testing
       }
       let loadedSession = try SessionReader.read(text)
       let lineCount = text.split(separator: "\n").count
-      guard let ignoredLine = loadedSession.scenario.session?.ignoredLine else {
+      guard let ignoredLine = loadedSession.scenario.session?.ignoredLastLine else {
         // If no line was ignored, the last line must be complete.
         #expect(fullText.hasPrefix(text + "\n"), "\(text)")
-        #expect(loadedSession.linesPlayed == lineCount - 4)
+        #expect(loadedSession.replayedLineCount == lineCount - 4)
         continue
       }
-      #expect(ignoredLine.lineNumber == lineCount && loadedSession.linesPlayed == lineCount - 5)
+      #expect(
+        ignoredLine.lineNumber == lineCount && loadedSession.replayedLineCount == lineCount - 5)
       #expect(loadedSession.report.lines == [ignoredLine.warning])
       ignoredLineCount += 1
     }
@@ -175,10 +176,10 @@ import Testing
   func `a randomly edited session file loads either fully or up to the reported error`(part: Int)
     throws
   {
-    for seed in Seeds.part(part, of: 4, outOf: 16) {
+    for seed in Seeds.group(part, of: 4, seedCount: 16) {
       var user = try RandomUser(seed: seed + 2_000)
-      for _ in 0..<40 { user.act() }
-      let text = SessionWriter.file(
+      for _ in 0..<40 { user.performRandomAction() }
+      let text = SessionWriter.fileContents(
         user.scenario, user.history, reached: user.reachedStops, program: "0.1")
       let originalLines = text.split(separator: "\n").map(String.init)
       var generator = SyntaxGenerator(seed: seed)
@@ -210,7 +211,10 @@ import Testing
     }
   }
 
-  @Test func `replaying a session with a wrong state hash reports where it differs from the saved run`() throws {
+  @Test
+  func `replaying a session with a wrong state hash reports where it differs from the saved run`()
+    throws
+  {
     var lines = try Self.sampleLines()
     var player = ScenarioPlayer(try Scenario(parsing: Self.text(lines)))
     try player.play()

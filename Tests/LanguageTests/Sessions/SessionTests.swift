@@ -9,11 +9,11 @@ import Testing
   @Test(arguments: 0..<4)
   func `saving and loading a session restores the same history`(part: Int) throws {
     var branchCount = 0
-    let seeds = Seeds.part(part, of: 4, outOf: 16)
+    let seeds = Seeds.group(part, of: 4, seedCount: 16)
     for seed in seeds {
       var user = try RandomUser(seed: seed)
-      for _ in 0..<80 { user.act() }
-      let text = SessionWriter.file(
+      for _ in 0..<80 { user.performRandomAction() }
+      let text = SessionWriter.fileContents(
         user.scenario, user.history, reached: user.reachedStops, program: "0.1")
       do {
         let loadedSession = try SessionReader.read(text)
@@ -24,15 +24,15 @@ import Testing
         }
         let scenario = try Scenario(parsing: text)
         #expect(scenario == loadedSession.scenario && scenario.text == text)
-        #expect(scenario.session?.lines.count == loadedSession.linesPlayed)
-        var continuedWriter = SessionWriter(
+        #expect(scenario.session?.lines.count == loadedSession.replayedLineCount)
+        var appendingWriter = SessionWriter(
           continuing: try #require(scenario.session), loadedSession.history,
           reached: loadedSession.reachedStops,
           program: "0.1")
         #expect(
-          continuedWriter.lines(loadedSession.history, reached: loadedSession.reachedStops) == [])
+          appendingWriter.lines(loadedSession.history, reached: loadedSession.reachedStops) == [])
         #expect(
-          SessionWriter.file(
+          SessionWriter.fileContents(
             loadedSession.scenario, loadedSession.history, reached: loadedSession.reachedStops,
             program: "0.1") == text)
         var player = ScenarioPlayer(scenario)
@@ -48,13 +48,13 @@ import Testing
 
   @Test(arguments: 0..<4)
   func `a session written incrementally loads as the same history`(part: Int) throws {
-    for seed in Seeds.part(part, of: 4, outOf: 16) {
+    for seed in Seeds.group(part, of: 4, seedCount: 16) {
       var user = try RandomUser(seed: seed + 1_000)
       var writer = SessionWriter()
       var text = writer.fileHeader(user.scenario, program: "0.1")
       var lineCountsPerWrite: Set<Int> = []
       for round in 0..<100 {
-        user.act()
+        user.performRandomAction()
         // Usually write after every action, as the autosave journal does, but sometimes only after
         // two actions.
         if round % 7 == 3 { continue }
@@ -81,17 +81,19 @@ import Testing
     var history = History(Configuration(seed: 1, scheme: .ideal))
     var writer = SessionWriter()
     #expect(writer.lines(history) == [])
-    func checkLine() -> String { "check \(history.step)" }
+    func expectedHashLine() -> String { "check \(history.step)" }
     /// Returns the lines that the writer adds to the session, without hashes and the final
     /// checksum.
-    func newLines(_ stops: [ReachedStop] = []) -> [String] {
-      writer.lines(history, reached: stops).dropLast().map { String($0.split(separator: " ~")[0]) }
+    func newLines(_ reachedStops: [ReachedLessonStop] = []) -> [String] {
+      writer.lines(history, reached: reachedStops).dropLast().map {
+        String($0.split(separator: " ~")[0])
+      }
     }
 
     try history.perform(.request(ClientID(0), .append(key: "x", value: "a")))
-    #expect(newLines() == ["request alice append x a", checkLine()])
+    #expect(newLines() == ["request alice append x a", expectedHashLine()])
     try history.perform(.forward(12))
-    #expect(newLines() == ["step 12", checkLine()])
+    #expect(newLines() == ["step 12", expectedHashLine()])
     #expect(newLines() == [])
     let startTime = history.world.now
     let startStep = history.step
@@ -99,12 +101,13 @@ import Testing
     let eventCount = history.step - startStep - 1
     let timeAfterLastEvent = Duration(
       microseconds: 90_001 - (previousStepTime(history) - startTime.microseconds))
-    #expect(newLines() == ["step \(eventCount)", "run \(timeAfterLastEvent.text)", checkLine()])
+    #expect(
+      newLines() == ["step \(eventCount)", "run \(timeAfterLastEvent.text)", expectedHashLine()])
     try history.perform(.back(9))
     try history.perform(.note("here"))
     #expect(newLines() == ["goto \(history.step)", "note \"here\""])
     try history.perform(.crash(ReplicaID(2)))
-    #expect(newLines() == ["crash R2", "name crash-R2", checkLine()])
+    #expect(newLines() == ["crash R2", "name crash-R2", expectedHashLine()])
     try history.perform(.name("without-R2"))
     try history.perform(.breakAt(.idle))
     #expect(newLines() == ["name without-R2", "break idle"])
@@ -118,9 +121,9 @@ import Testing
         == [
           "goto 0 of main", "forget without-R2", "goto \(forkStep)", "note \"\"", "break off idle",
         ])
-    let stops = [ReachedStop(1, Moment(branch: 0, step: 3))]
+    let reachedStops = [ReachedLessonStop(1, Moment(branch: 0, step: 3))]
     #expect(
-      newLines(stops) == ["goto 3", "reached 1", "goto \(forkStep)"])
+      newLines(reachedStops) == ["goto 3", "reached 1", "goto \(forkStep)"])
     #expect(newLines() == ["reached 0"])
   }
 
@@ -136,7 +139,7 @@ import Testing
       history.go(to: 0, step: 0)
       try history.perform(.crash(ReplicaID(replica)))
     }
-    var text = SessionWriter.file(
+    var text = SessionWriter.fileContents(
       Scenario(configuration: Configuration(seed: 1, scheme: .ideal), lines: []), history,
       program: "0.1")
     var writer = SessionWriter(
@@ -154,7 +157,9 @@ import Testing
     #expect(loadedSession.history.branch == 2 && loadedSession.history.world == history.world)
   }
 
-  @Test func `a timeline branch that begins by letting time pass survives saving and loading`() throws {
+  @Test func `a timeline branch that begins by letting time pass survives saving and loading`()
+    throws
+  {
     let scenario = Scenario(configuration: Configuration(seed: 1, scheme: .ideal), lines: [])
     let text =
       scenario.text + "session 1 \"0.1\"\n"
@@ -165,20 +170,22 @@ import Testing
       loadedSession.history.step == 2
         && loadedSession.history.world.now == Instant(microseconds: 1_000))
     let reloadedSession = try SessionReader.read(
-      SessionWriter.file(scenario, loadedSession.history, program: "0.1"))
+      SessionWriter.fileContents(scenario, loadedSession.history, program: "0.1"))
     #expect(reloadedSession.history.branches.map(\.name) == ["main", "wait"])
     #expect(reloadedSession.history.world == loadedSession.history.world)
     #expect(reloadedSession.history.note(at: 2) == "it waited")
   }
 
-  @Test func `a session file stores a hash of the events every 1,024 steps and at the last step`() throws {
+  @Test func `a session file stores a hash of the events every 1,024 steps and at the last step`()
+    throws
+  {
     var history = History(Configuration(seed: 1, scheme: .ideal))
     try history.perform(.load(every: .milliseconds(100)))
     try history.perform(.forward(2_100))
     let scenario = Scenario(configuration: Configuration(seed: 1, scheme: .ideal), lines: [])
-    let text = SessionWriter.file(scenario, history, program: "0.1")
+    let text = SessionWriter.fileContents(scenario, history, program: "0.1")
     let savedScenario = try Scenario(parsing: text)
-    let checkedSteps = (savedScenario.session?.lines ?? []).compactMap(\.entry.checkedStep)
+    let checkedSteps = (savedScenario.session?.lines ?? []).compactMap(\.entry.stepToVerify)
     #expect(checkedSteps == [1_024, 2_048, 2_101])
     #expect(try SessionReader.read(text).history.world == history.world)
   }

@@ -11,11 +11,11 @@ struct RandomUser {
   /// The pauses in the scenario that the user has reached so far.
   ///
   /// Each entry holds the number of the pause, and the user's branch ID and step at that time.
-  private var stops: [(number: Int, branch: Int, step: Int)] = []
+  private var stopPositions: [(number: Int, branch: Int, step: Int)] = []
   /// A helper that runs each command in increments of random size.
   ///
   /// If nil, each command runs without interruption.
-  var executionSplitter: RandomSlicer?
+  var incrementalRunner: RandomIncrementalRunner?
   /// One line per command: its event count and final step, or the error that rejected the command.
   private(set) var transcript: [String] = []
 
@@ -40,22 +40,22 @@ struct RandomUser {
   /// The branch and step at which the user reached each pause in the scenario.
   ///
   /// Pauses on deleted branches are omitted.
-  var reachedStops: [ReachedStop] {
-    stops.compactMap { stop in
+  var reachedStops: [ReachedLessonStop] {
+    stopPositions.compactMap { stop in
       history.branches.firstIndex { $0.id == stop.branch }.map {
-        ReachedStop(stop.number, Moment(branch: $0, step: stop.step))
+        ReachedLessonStop(stop.number, Moment(branch: $0, step: stop.step))
       }
     }
   }
 
   /// Performs one random action: runs a command, navigates the history, or records that the
   /// scenario's next pause was reached.
-  mutating func act() {
+  mutating func performRandomAction() {
     switch generator.integer(below: 20) {
     case 0...8: perform(ResumableOperation(randomCommand()))
     case 9, 10:
       perform(ResumableOperation(.run(.milliseconds(generator.integer(below: 300)))))
-    case 11...17: perform(ResumableOperation(randomTimeCommand()))
+    case 11...17: perform(ResumableOperation(randomHistoryCommand()))
     case 18:
       // Jump to a random step and run a command there, so that new branches are created by many
       // kinds of command.
@@ -63,8 +63,9 @@ struct RandomUser {
         to: generator.integer(below: history.branches.count), step: generator.integer(below: 60))
       perform(ResumableOperation(generator.coinFlip() ? .run(.milliseconds(1)) : randomCommand()))
     default:
-      if stops.count < scenario.stopCount {
-        stops.append((stops.count + 1, history.branches[history.branch].id, history.step))
+      if stopPositions.count < scenario.lessonStopCount {
+        stopPositions.append(
+          (stopPositions.count + 1, history.branches[history.branch].id, history.step))
       }
     }
   }
@@ -72,8 +73,8 @@ struct RandomUser {
   private mutating func perform(_ resumableOperation: ResumableOperation) {
     var eventCount = 0
     do throws(CommandError) {
-      if executionSplitter != nil {
-        try executionSplitter?.perform(resumableOperation, in: &history) { eventCount += $0.count }
+      if incrementalRunner != nil {
+        try incrementalRunner?.perform(resumableOperation, in: &history) { eventCount += $0.count }
       } else {
         var resumableOperation = resumableOperation
         try resumableOperation.finish(in: &history) { eventCount += $0.count }
@@ -88,7 +89,8 @@ struct RandomUser {
     let replica = ReplicaID(generator.integer(below: 4))
     let client = ClientID(generator.integer(below: 3))
     let link = LinkPattern(
-      from: .replica(replica), to: generator.maybe { .replica(ReplicaID($0.integer(below: 4))) },
+      from: .replica(replica),
+      to: generator.valueOrNil { .replica(ReplicaID($0.integer(below: 4))) },
       bothWays: generator.coinFlip())
     return switch generator.integer(below: 18) {
     case 0, 1: .request(client, .append(key: "x", value: generator.text()))
@@ -108,11 +110,11 @@ struct RandomUser {
     case 14: .fire(.replica(replica), .viewChange)
     case 15: .silence(replica)
     case 16: .misbehave(replica, FaultSpecification(.wrongDigest))
-    default: .load(every: generator.maybe { .milliseconds(100 + $0.integer(below: 300)) })
+    default: .load(every: generator.valueOrNil { .milliseconds(100 + $0.integer(below: 300)) })
     }
   }
 
-  private mutating func randomTimeCommand() -> TimeCommand {
+  private mutating func randomHistoryCommand() -> TimeCommand {
     let branch = generator.pick(history.branches)
     return switch generator.integer(below: 13) {
     case 0, 1: .forward(1 + generator.integer(below: 40))
@@ -130,14 +132,15 @@ struct RandomUser {
         : .breakOff(generator.coinFlip() ? history.breakpoints.first : nil)
     case 11:
       generator.coinFlip()
-        ? .watch(generator.watchExpression()) : .watchOff(generator.maybe { $0.watchExpression() })
+        ? .watch(generator.watchExpression())
+        : .watchOff(generator.valueOrNil { $0.watchExpression() })
     default: .forget(branch.name)
     }
   }
 
   /// Describes the first difference between `other` and this user's history, or returns nil if they
   /// match.
-  func difference(from other: History, _ stops: [ReachedStop]) -> String? {
+  func difference(from other: History, _ stops: [ReachedLessonStop]) -> String? {
     let (expected, actual) = (history.branches, other.branches)
     if expected.map(\.name) != actual.map(\.name) {
       return "names \(actual.map(\.name)), not \(expected.map(\.name))"

@@ -11,14 +11,15 @@ extension SyntaxGenerator {
     case 1: .run(duration())
     case 2:
       .runUntil(
-        condition(depth: 3), within: replicaCount == nil ? maybe { $0.duration() } : duration())
+        condition(depth: 3), within: replicaCount == nil ? valueOrNil { $0.duration() } : duration()
+      )
     case 3: .deliver(message())
     case 4: .drop(message())
     case 5: .duplicate(message())
     case 6: .hold(message())
     case 7: .release(message())
     case 8: .request(client(), operation())
-    case 9: .load(every: maybe { Duration.milliseconds(1 + $0.integer(below: 999)) })
+    case 9: .load(every: valueOrNil { Duration.milliseconds(1 + $0.integer(below: 999)) })
     case 10: .crash(replica())
     case 11: .restart(replica())
     case 12: .fire(principal(), pick(TimerName.allCases))
@@ -26,7 +27,7 @@ extension SyntaxGenerator {
     case 14: .holdLink(link())
     case 15: .cut(link())
     case 16: .lose(link(), percent: integer(below: 101))
-    case 17: .heal(maybe { $0.link() })
+    case 17: .heal(valueOrNil { $0.link() })
     case 18:
       .partition([
         [.replica(ReplicaID(0)), .client(ClientID(1))], [.replica(replicaOtherThanR0())],
@@ -75,12 +76,12 @@ extension SyntaxGenerator {
 
   private mutating func alteration() -> Alteration {
     switch integer(below: 10) {
-    case 0...4: commonAlteration()
+    case 0...4: messageOrEntryAlteration()
     case 5: .result(text())
     case 9:
       coinFlip()
-        ? .entry(pick([.p, .o]), .number(sequence()), commonAlteration())
-        : .entry(pick([.c, .v]), .replica(replica()), commonAlteration())
+        ? .entry(pick([.p, .o]), .number(sequence()), messageOrEntryAlteration())
+        : .entry(pick([.c, .v]), .replica(replica()), messageOrEntryAlteration())
     case 6: .repeated(after: duration())
     case 7: .stale
     default: .corrupt
@@ -89,7 +90,7 @@ extension SyntaxGenerator {
 
   /// Returns a random alteration that is valid both for a whole message and for one entry of a
   /// view-change set (P, O, C or V).
-  private mutating func commonAlteration() -> Alteration {
+  private mutating func messageOrEntryAlteration() -> Alteration {
     pick([.view(view()), .sequence(sequence()), .digest(digest()), .sender(replica()), .withheld])
   }
 
@@ -117,11 +118,11 @@ extension SyntaxGenerator {
       case .count: .count(2 + integer(below: 19))
       case .view: .view(view())
       case .replica: .replica(replica())
-      case .words(let words): maybe { .word($0.pick(words)) }
+      case .words(let words): valueOrNil { .word($0.pick(words)) }
       }
-    let n = integer(below: 9)
-    let v = integer(below: 5)
-    let recipients: [Principal]? = maybe { generator in
+    let firstSequenceNumber = integer(below: 9)
+    let firstViewNumber = integer(below: 5)
+    let recipients: [Principal]? = valueOrNil { generator in
       let first = generator.principal()
       let second = generator.principal()
       return first == second ? [first] : [first, second]
@@ -130,13 +131,17 @@ extension SyntaxGenerator {
       kind, parameter,
       target: FaultTarget(
         to: recipients,
-        numbers: maybe { SequenceNumber(n)...SequenceNumber(n + $0.integer(below: 3)) },
-        views: maybe { View(v)...View(v + $0.integer(below: 3)) }))
+        numbers: valueOrNil {
+          SequenceNumber(
+            firstSequenceNumber)...SequenceNumber(firstSequenceNumber + $0.integer(below: 3))
+        },
+        views: valueOrNil { View(firstViewNumber)...View(firstViewNumber + $0.integer(below: 3)) }))
   }
 
   private mutating func forgery() -> Forgery {
     Forgery(
-      from: replica(), to: principal(), claim: maybe { $0.replica() }, content: forgedContent())
+      from: replica(), to: principal(), claim: valueOrNil { $0.replica() }, content: forgedContent()
+    )
   }
 
   private mutating func forgedContent() -> Forgery.Content {
@@ -150,7 +155,7 @@ extension SyntaxGenerator {
     case .viewChange:
       .viewChange(
         view(),
-        stable: maybe { generator in
+        stable: valueOrNil { generator in
           Forgery.ClaimedCheckpoint(
             generator.sequence(), generator.digest(), from: generator.list(upTo: 3) { $0.replica() }
           )
@@ -169,7 +174,8 @@ extension SyntaxGenerator {
       .told(
         kind,
         Forgery.CrashTolerantFields(
-          view(), maybe { $0.sequence() }, of: maybe { $0.view() }, list(upTo: 3) { $0.digest() }))
+          view(), valueOrNil { $0.sequence() }, of: valueOrNil { $0.view() },
+          list(upTo: 3) { $0.digest() }))
     }
   }
 
@@ -193,22 +199,22 @@ extension SyntaxGenerator {
     return switch integer(below: 19) {
     case 0:
       .phase(
-        pick(Phase.allCases), sequence(), maybe { $0.digest() },
+        pick(Phase.allCases), sequence(), valueOrNil { $0.digest() },
         scope())
     case 1:
       pick([Condition.executed, Condition.tentative, Condition.rolledBack])(
-        sequence(), maybe { $0.digest() }, scope())
+        sequence(), valueOrNil { $0.digest() }, scope())
     case 2: .view(view(), scope())
     case 3: .changing(view(), scope())
     case 4: .stable(sequence(), scope())
     case 5: .value(key: text(), text(), scope())
-    case 6: .accepted(request(), result: maybe { $0.text() })
+    case 6: .accepted(request(), result: valueOrNil { $0.text() })
     case 7: .crashed(replica())
     case 8: .faulty(replica())
     case 9:
       pick([Condition.refused, Condition.notYet, Condition.nothingNew])(
         pick(Rule.allCases), scope())
-    case 10: .violated(maybe { $0.pick(Invariant.allCases) })
+    case 10: .violated(valueOrNil { $0.pick(Invariant.allCases) })
     case 11: .idle
     case 12:
       .measure(
@@ -219,13 +225,14 @@ extension SyntaxGenerator {
     case 15:
       coinFlip()
         ? .contains(
-          pick([.p, .o]), .number(sequence()), maybe { $0.digest() }, scope())
-        : .contains(pick([.c, .v]), maybe { .replica($0.replica()) }, nil, scope())
+          pick([.p, .o]), .number(sequence()), valueOrNil { $0.digest() }, scope())
+        : .contains(pick([.c, .v]), valueOrNil { .replica($0.replica()) }, nil, scope())
     case 16:
       .disk(
         pick([
           .phase(
-            pick([.prePrepared, .prepared, .committed]), sequence(), maybe { $0.digest() }, scope()),
+            pick([.prePrepared, .prepared, .committed]), sequence(), valueOrNil { $0.digest() },
+            scope()),
           .view(view(), scope()), .changing(view(), scope()), .stable(sequence(), scope()),
         ]))
     case 17: .timer(principal(), pick(TimerName.allCases))

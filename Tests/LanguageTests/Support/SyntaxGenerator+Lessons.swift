@@ -5,31 +5,31 @@ import Simulation
 
 extension SyntaxGenerator {
   /// The number of kinds of lesson statement that `lessonLine(form:)` can generate.
-  static let lessonFormCount = 20
+  static let lessonStatementKindCount = 20
 
   mutating func lessonLine(form: Int) -> LessonLine {
     switch form {
     case 0: .show(tabSelection())
     case 1: .focus(replica())
-    case 2: .largeLayout(coinFlip())
-    case 3: .point(maybe { $0.highlightTarget() })
+    case 2: .bigMode(coinFlip())
+    case 3: .highlight(valueOrNil { $0.highlightTarget() })
     case 4: .presenterNote(text())
     case 5: .ask(text())
     case 6: .choice(choice())
     case 7: .answer(expression())
-    case 8: .because(.text(text()))
-    case 9: .because(.query(.client(client())))
-    case 10: .reveal(maybe { $0.text() })
+    case 8: .answerExplanation(.text(text()))
+    case 9: .answerExplanation(.query(.client(client())))
+    case 10: .reveal(valueOrNil { $0.text() })
     case 11: .freePlay(text())
     case 12: .task(text())
-    case 13: .when(condition(depth: 2), text())
-    case 14: .until(condition(depth: 2), text: coinFlip() ? "alice has her result" : nil)
+    case 13: .conditionalText(condition(depth: 2), text())
+    case 14: .targetCondition(condition(depth: 2), text: coinFlip() ? "alice has her result" : nil)
     case 15:
       .goal(
         LessonLine.Goal(
-          condition(depth: 2), points: 1 + integer(below: 9), text: maybe { $0.text() },
+          condition(depth: 2), points: 1 + integer(below: 9), text: valueOrNil { $0.text() },
           mustHoldThroughout: coinFlip()))
-    case 16: .allow(["crash", "heal", "request"])
+    case 16: .allowedCommands(["crash", "heal", "request"])
     case 17:
       .limit(
         pick([.commands(1 + integer(below: 9)), .faults(integer(below: 3)), .time(duration())]))
@@ -40,9 +40,10 @@ extension SyntaxGenerator {
 
   private mutating func tabSelection() -> TabSelection {
     pick([
-      .cluster, .network, .diagram, .ladder, .timeline, .compare, .quorums(maybe { $0.sequence() }),
-      .viewChange(maybe { $0.view() }), .message(maybe { $0.message() }),
-      .rules(maybe { $0.pick(Rule.allCases) }),
+      .cluster, .network, .diagram, .ladder, .timeline, .compare,
+      .quorums(valueOrNil { $0.sequence() }),
+      .viewChange(valueOrNil { $0.view() }), .message(valueOrNil { $0.message() }),
+      .rules(valueOrNil { $0.pick(Rule.allCases) }),
     ])
   }
 
@@ -60,16 +61,16 @@ extension SyntaxGenerator {
   private mutating func choice() -> LessonLine.Choice {
     LessonLine.Choice(
       text(), pick([nil, .alwaysCorrect, .correctIf(condition(depth: 2))]),
-      because: maybe { $0.text() })
+      because: valueOrNil { $0.text() })
   }
 
   private mutating func expression() -> AnswerExpression {
     let n = SequenceNumber(1 + integer(below: replicaCount == nil ? 20 : 2))
     let voteMessageKinds = VoteKind.allCases.map(\.messageKind) + [.prepareOk, .accepted]
     return pick([
-      .whether(condition(depth: 2)),
-      .who(.phase(.prepared, n, maybe { $0.digest() }, .replica(ReplicaID(0)))),
-      .who(.crashed(ReplicaID(0))),
+      .conditionHolds(condition(depth: 2)),
+      .replicasSatisfying(.phase(.prepared, n, valueOrNil { $0.digest() }, .replica(ReplicaID(0)))),
+      .replicasSatisfying(.crashed(ReplicaID(0))),
       .watchExpression(watchExpression()),
       .primary(view()), .sentMessageCount(link(of: .prepare)),
       .votes(replica(), pick(voteMessageKinds), n),
@@ -78,11 +79,11 @@ extension SyntaxGenerator {
       .size(pick(AnswerExpression.ClusterSize.allCases)),
       .literal(
         pick([
-          .truth(coinFlip()), .number(integer(below: 99)), .replica(replica()),
+          .boolean(coinFlip()), .number(integer(below: 99)), .replica(replica()),
           .rule(pick(Rule.allCases)),
           .word(text()),
         ]),
-        given: maybe { $0.condition(depth: 1) }),
+        given: valueOrNil { $0.condition(depth: 1) }),
     ])
   }
 }

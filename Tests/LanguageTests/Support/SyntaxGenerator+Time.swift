@@ -3,11 +3,11 @@ import Simulation
 
 extension SyntaxGenerator {
   /// The number of command variants that `historyCommand(form:)` can generate.
-  static let timeCommandFormCount = 16
+  static let historyCommandCount = 16
 
   /// Returns a command that navigates or annotates the history, with random arguments; `form`
   /// selects the command.
-  mutating func timeCommand(form: Int) -> TimeCommand {
+  mutating func historyCommand(form: Int) -> TimeCommand {
     switch form {
     case 0: .forward(1 + integer(below: 2_000))
     case 1: .back(1 + integer(below: 3))
@@ -15,14 +15,15 @@ extension SyntaxGenerator {
     case 3: .backUntil(condition(depth: 3))
     case 4: .next(navigationTarget())
     case 5: .previous(navigationTarget())
-    case 6: .goTo(step: maybe { $0.integer(below: 100_000) }, branch: maybe { $0.branchName() })
+    case 6:
+      .goTo(step: valueOrNil { $0.integer(below: 100_000) }, branch: valueOrNil { $0.branchName() })
     case 7: .name(branchName())
     case 8: .note(text())
     case 9: .breakAt(condition(depth: 3))
-    case 10: .breakOff(maybe { $0.condition(depth: 2) })
+    case 10: .breakOff(valueOrNil { $0.condition(depth: 2) })
     case 11: .goTo(step: 0, branch: nil)
     case 12: .watch(watchExpression())
-    case 13: .watchOff(maybe { $0.watchExpression() })
+    case 13: .watchOff(valueOrNil { $0.watchExpression() })
     case 14: .goToTime(Instant(microseconds: duration().microseconds))
     default: .forget(branchName())
     }

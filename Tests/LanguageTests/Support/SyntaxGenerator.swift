@@ -22,7 +22,7 @@ struct SyntaxGenerator {
   }
 
   /// Returns a generated value half of the time, and nil otherwise.
-  mutating func maybe<Value>(_ make: (inout Self) -> Value) -> Value? {
+  mutating func valueOrNil<Value>(_ make: (inout Self) -> Value) -> Value? {
     coinFlip() ? make(&self) : nil
   }
 
@@ -71,17 +71,17 @@ struct SyntaxGenerator {
   ///
   /// The pattern may filter messages, and may name a twin (the second copy of a replica that runs
   /// twice).
-  mutating func link() -> LinkPattern { link(of: maybe { $0.pick(Message.Kind.allCases) }) }
+  mutating func link() -> LinkPattern { link(of: valueOrNil { $0.pick(Message.Kind.allCases) }) }
 
   mutating func link(of kind: Message.Kind?) -> LinkPattern {
-    let (from, to) = (maybe { $0.principal() }, maybe { $0.principal() })
+    let (from, to) = (valueOrNil { $0.principal() }, valueOrNil { $0.principal() })
     return LinkPattern(
       from: from, to: to, bothWays: coinFlip(), only: filter(of: kind),
-      fromTwin: randomlyChoosesTwin(from),
-      toTwin: randomlyChoosesTwin(to))
+      fromTwin: choosesSecondCopy(from),
+      toTwin: choosesSecondCopy(to))
   }
 
-  private mutating func randomlyChoosesTwin(_ endpoint: Principal?) -> Bool {
+  private mutating func choosesSecondCopy(_ endpoint: Principal?) -> Bool {
     guard case .replica? = endpoint else { return false }
     return integer(below: 4) == 0
   }
@@ -89,8 +89,8 @@ struct SyntaxGenerator {
   mutating func filter(of kind: Message.Kind?) -> MessageFilter {
     let (view, n) = (view(), sequence())
     return MessageFilter(
-      kind, views: maybe { view...View(view.number + $0.integer(below: 3)) },
-      numbers: maybe { n...min(n + $0.integer(below: 3), SequenceNumber(1_000_000_000)) })
+      kind, views: valueOrNil { view...View(view.number + $0.integer(below: 3)) },
+      numbers: valueOrNil { n...min(n + $0.integer(below: 3), SequenceNumber(1_000_000_000)) })
   }
 
   mutating func message() -> MessageReference {

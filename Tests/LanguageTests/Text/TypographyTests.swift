@@ -93,6 +93,6 @@ import Testing
   ) throws {
     let session = try #require(Scenario(parsing: "world n=13\nsession 1 \"0.1\"\n" + line).session)
     #expect(session.lines.count == (isRead ? 1 : 0))
-    #expect(session.ignoredLine?.lineNumber == (isRead ? nil : 3))
+    #expect(session.ignoredLastLine?.lineNumber == (isRead ? nil : 3))
   }
 }

@@ -59,7 +59,8 @@ private let equivalentPairs = [
     try history.perform(.request(ClientID(0), .put(key: "x", value: "e\u{301}")))
     let scenario = try Scenario(parsing: "step\n")
 
-    let loaded = try SessionReader.read(SessionWriter.file(scenario, history, program: "0.1"))
+    let loaded = try SessionReader.read(
+      SessionWriter.fileContents(scenario, history, program: "0.1"))
 
     #expect(loaded.history.world.stateHash == history.world.stateHash)
   }

@@ -133,7 +133,7 @@ import Testing
     driver.press(.character("R"), .down, .down, .character("k"))
     #expect(driver.model.tabs[RulesTab.self].selectedIndex == 1)
     driver.press(.character("C"), .character("b"), .down, .down, .character("k"))
-    #expect(driver.model.shownWindow(FaultWindow.self)?.choice == 1)
+    #expect(driver.model.shownWindow(FaultWindow.self)?.selectedItemIndex == 1)
   }
 
   @Test func `letters with custom key bindings can still be typed at the prompt`() throws {
@@ -145,7 +145,7 @@ import Testing
   @Test func `a key that is rebound on one tab keeps its default action on other tabs`() throws {
     var driver = try driver("key c ladder-filter")
     driver.press(.character("L"), .character("c"))
-    #expect(driver.model.shownWindow(LadderFilterWindow.self)?.choice == 0)
+    #expect(driver.model.shownWindow(LadderFilterWindow.self)?.selectedItemIndex == 0)
     driver.press(.escape, .character("C"), .character("c"))
     #expect(driver.model.world.isCrashed(ReplicaID(0)))
   }
@@ -186,9 +186,9 @@ import Testing
     driver.selectFault("equivocate R0 alice/1>R1,R2 bob/1>R3")
     #expect(
       driver.shows("Tab: edit") && driver.text.containsWords("press N to send"), "\(driver.text)")
-    var driverAfterTab: ScreenDriver = driver
-    driverAfterTab.press(.tab)
-    #expect(driverAfterTab.model.isPromptOpen)
+    var driverAfterTabKey: ScreenDriver = driver
+    driverAfterTabKey.press(.tab)
+    #expect(driverAfterTabKey.model.isPromptOpen)
     driver.press(.function(9))
     #expect(driver.model.isPromptOpen)
   }
@@ -227,6 +227,6 @@ import Testing
   func `a light or dark theme is chosen from the COLORFGBG variable`(
     colours: String?, isLight: Bool
   ) {
-    #expect(Themes.matching(colours) == (isLight ? Themes.light : Themes.dark))
+    #expect(Themes.theme(forTerminalColours: colours) == (isLight ? Themes.light : Themes.dark))
   }
 }

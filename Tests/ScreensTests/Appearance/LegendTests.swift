@@ -59,8 +59,8 @@ import Testing
   func `no symbol has two meanings within one section of the legend`() throws {
     for legendSection in LegendDrawing(scene: try ScreenDriver().scene).legend
     where !legendSection.title.hasPrefix("Letters") {
-      let marks = legendSection.lines.map(\.mark.text)
-      let duplicates = marks.filter { mark in marks.count { $0 == mark } > 1 }
+      let symbols = legendSection.lines.map(\.mark.text)
+      let duplicates = symbols.filter { mark in symbols.count { $0 == mark } > 1 }
       #expect(duplicates.isEmpty, "\(legendSection.title): \(duplicates)")
     }
   }
@@ -77,7 +77,7 @@ import Testing
   /// line-drawing characters do not.
   static func needsLegendEntry(_ scalar: Unicode.Scalar) -> Bool {
     switch scalar.value {
-    case ..<0x80, 0x2190...0x2193, 0x2500...0x257F, Braille.block: false
+    case ..<0x80, 0x2190...0x2193, 0x2500...0x257F, Braille.codePoints: false
     default: !scalar.properties.isAlphabetic
     }
   }

@@ -16,7 +16,7 @@ import Testing
     #expect(entries.map { String($0[0]) } == kinds.map(\.rawValue))
     #expect(entries.allSatisfy { $0.count == 2 && $0[1].count > 15 })
     let filterableKinds: [Message.Kind] = Message.Kind.allCases.filter {
-      driver.model.ladderFilterLines.contains(.kind(.message($0)))
+      driver.model.ladderTabFilterOptions.contains(.kind(.message($0)))
     }
     #expect(Set(filterableKinds) == Set(kinds))
   }

@@ -48,10 +48,10 @@ import Testing
   func `phase colours and digest colours stay distinct under colour blindness`(_ name: String)
     throws
   {
-    for (roles, minimumDistance) in [(Self.phaseRoles, 15.0), (Self.digestRoles, 20)] {
+    for (roles, minimumDistance) in [(Self.phaseColourRoles, 15.0), (Self.digestColourRoles, 20)] {
       for vision in ColourVision.allCases {
         let perceivedColours = try roles.map {
-          ($0.name, Lab(try fixedColour($0.role, name), as: vision))
+          ($0.name, Lab(try foregroundColour($0.role, name), as: vision))
         }
         for (index, first) in perceivedColours.enumerated() {
           for second in perceivedColours[(index + 1)...] {
@@ -67,7 +67,7 @@ import Testing
 
   /// Returns a role's foreground colour in the named theme; throws if the theme leaves that colour
   /// to the terminal.
-  private func fixedColour(_ role: Role, _ name: String) throws -> RGB {
+  private func foregroundColour(_ role: Role, _ name: String) throws -> RGB {
     let theme = try #require(Themes.named(name))
     guard case .index(let index) = theme.attributes(for: Style(role), depth: .indexed256).foreground
     else {
@@ -79,17 +79,17 @@ import Testing
   @Test
   func `the colour-distance formula matches the CIEDE2000 reference data`() {
     // From the test data of Sharma, Wu and Dalal for CIEDE2000.
-    let pairs: [(Lab, Lab, Double)] = [
+    let referenceDistances: [(Lab, Lab, Double)] = [
       (Lab(50, 2.6772, -79.7751), Lab(50, 0, -82.7485), 2.0425),
       (Lab(50, 2.5, 0), Lab(73, 25, -18), 27.1492), (Lab(50, 2.5, 0), Lab(50, 0, -2.5), 4.3065),
       (Lab(60.2574, -34.0099, 36.2677), Lab(60.4626, -34.1751, 39.4387), 1.2644),
       (Lab(2.0776, 0.0795, -1.1350), Lab(0.9033, -0.0636, -0.5514), 0.9082),
     ]
-    for (first, second, distance) in pairs {
+    for (first, second, distance) in referenceDistances {
       #expect(abs(first.distance(to: second) - distance) < 0.0001)
       #expect(abs(second.distance(to: first) - distance) < 0.0001)
     }
-    #expect(Self.digestRoles.count == 4)
+    #expect(Self.digestColourRoles.count == 4)
     let (red, green) = (RGB(paletteIndex: 167), RGB(paletteIndex: 136))
     func redGreenDistance(_ vision: ColourVision) -> Double {
       Lab(red, as: vision).distance(to: Lab(green, as: vision))
@@ -112,7 +112,7 @@ import Testing
         }
       }
       // The protocol phases must still look different, except in the mono theme.
-      let phaseAttributes = Self.phaseRoles.map {
+      let phaseAttributes = Self.phaseColourRoles.map {
         theme.attributes(for: Style($0.role), depth: .sixteen)
       }
       if theme.name != "mono" { #expect(Set(phaseAttributes).count == phaseAttributes.count) }
@@ -133,12 +133,12 @@ import Testing
     #expect(Themes.named("Dark") == nil && Themes.named("") == nil)
   }
 
-  private static let phaseRoles: [(name: String, role: Role)] = [
+  private static let phaseColourRoles: [(name: String, role: Role)] = [
     ("pre-prepare", .prePrepare), ("prepare", .prepare), ("commit", .commit),
     ("view-change", .viewChange), ("fault", .fault),
   ]
 
-  private static let digestRoles = Role.allWithNames.filter { $0.name.hasPrefix("digest-") }
+  private static let digestColourRoles = Role.allWithNames.filter { $0.name.hasPrefix("digest-") }
 
   private struct MissingColourError: Error { let message: String }
 

@@ -37,11 +37,11 @@ import Testing
     driver.type(":")
     let otherTabGroups = Tab.allCases.filter { $0 != .cluster }.map(KeyBinding.Group.tab)
     let expectedEntries = KeyTable.table.filter {
-      $0.action != .palette && $0.action != .close && !otherTabGroups.contains($0.group)
+      $0.action != .openCommandPrompt && $0.action != .close && !otherTabGroups.contains($0.group)
     }
     for entry in expectedEntries {
       driver.press(.down)
-      for (columns, rows) in PictureTests.sizes {
+      for (columns, rows) in ScreenRenderingTests.sizes {
         #expect(
           driver.render(columns, rows).text.contains("┃►\(entry.hint)"),
           "\(entry.hint) at \(columns)x\(rows)")

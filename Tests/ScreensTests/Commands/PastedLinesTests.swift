@@ -10,7 +10,7 @@ import Testing
   private func driver(inSlices: Bool) throws -> ScreenDriver {
     var driver = try ScreenDriver()
     driver.resize(100, 28)
-    driver.model.pending.runsWorkInSlices = inSlices
+    driver.model.workQueue.runsWorkInSlices = inSlices
     return driver
   }
 

@@ -57,14 +57,17 @@ import Testing
   }
 
   @Test(arguments: ["", "protocol=vr", "protocol=paxos", "auth=macs"])
-  func `an attack found by the search survives saving and reloading the session`(settings: String) throws {
+  func `an attack found by the search survives saving and reloading the session`(settings: String)
+    throws
+  {
     var driver = try ScreenDriver(settings, "run 3s")
     driver.command("search violated agreement byzantine 2")
     let history = driver.model.history
     let scenario = Scenario(configuration: history.world.configuration, lines: [])
     var reader = SessionReader(
-      SessionWriter.file(scenario, history, reached: [], program: "test"), limit: 10_000, upTo: nil)
-    while !(try reader.proceed(for: 1_000)) {}
+      SessionWriter.fileContents(scenario, history, reached: [], program: "test"),
+      stepLimit: 10_000, upTo: nil)
+    while !(try reader.continueLoading(steps: 1_000)) {}
     let loadedHistory = reader.loadedSession.history
     #expect(
       reader.loadedSession.report.matchesSavedRun
@@ -83,14 +86,14 @@ import Testing
 
   @Test func `a search shows its progress until its time limit expires`() throws {
     var driver = try ScreenDriver("")
-    driver.model.pending.runsWorkInSlices = true
+    driver.model.workQueue.runsWorkInSlices = true
     driver.command("search --seconds 1")
     driver.runPendingWork(milliseconds: 50)
     #expect(driver.text.contains(#/searching: \d+ plans tried, 0 of 1 s; Esc stops/#))
     driver.finishPendingWork()
     #expect(
       driver.model.notice?.text.hasPrefix("none among") == true
-        && driver.model.pending.progress == nil)
+        && driver.model.workQueue.progress == nil)
   }
 
   @Test(arguments: ["search", "needed R3 crashed"])
@@ -98,9 +101,9 @@ import Testing
   {
     var driver = try ScreenDriver("without=committed", "delay R0>R1 1ms", "run 1s", "crash R3")
     let originalHistory = driver.model.history
-    driver.model.pending.runsWorkInSlices = true
+    driver.model.workQueue.runsWorkInSlices = true
     driver.command(line)
-    var sliceCount = 0
+    var timeSliceCount = 0
     while driver.model.isWorking {
       var cancelledDriver = driver
       cancelledDriver.press(.escape)
@@ -109,9 +112,9 @@ import Testing
         cancelledDriver.model.history.stepCount == originalHistory.stepCount
           && cancelledDriver.model.world == originalHistory.world)
       driver.runPendingWork(milliseconds: line == "search" ? 30 : 1)
-      sliceCount += 1
+      timeSliceCount += 1
     }
-    #expect(sliceCount > 3 && branchNames(driver).count == 2)
+    #expect(timeSliceCount > 3 && branchNames(driver).count == 2)
   }
 
   @Test(arguments: [
@@ -184,9 +187,10 @@ import Testing
       driver.text.containsWords("step 2 of the branch main") && branchNames(driver) == ["main"])
   }
 
-  @Test func `when several commands are pasted, those after a search wait for it to finish`() throws {
+  @Test func `when several commands are pasted, those after a search wait for it to finish`() throws
+  {
     var driver = try ScreenDriver("")
-    driver.model.pending.runsWorkInSlices = true
+    driver.model.workQueue.runsWorkInSlices = true
     driver.type(":")
     _ = driver.model.update(.paste("search R1 view 1\ncrash R1\n"))
     driver.finishPendingWork()
@@ -212,9 +216,11 @@ import Testing
   {
     let scenario = try Scenario(parsing: Checkout.text(of: "demos/38-find-the-attack.pbft"))
     var driver = try ScreenDriver(lesson: Lesson(scenario))
-    for _ in 0..<10 where driver.model.lesson?.attempt == nil { driver.press(.character(" ")) }
+    for _ in 0..<10 where driver.model.lesson?.assignmentProgress == nil {
+      driver.press(.character(" "))
+    }
     driver.press(.character("F"), .escape)
-    #expect(driver.model.lesson?.attempt?.attempt.isSolved == true)
+    #expect(driver.model.lesson?.assignmentProgress?.attempt.isSolved == true)
     func commands() -> [RecordedAction] {
       driver.model.history.recordedActions(upTo: driver.model.history.step).filter {
         if case .command = $0 { true } else { false }

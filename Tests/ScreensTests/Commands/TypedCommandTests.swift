@@ -48,7 +48,7 @@ import Testing
   }
 
   @Test func `--plain mode prints the standard form of a command typed as a synonym`() throws {
-    var conversation = `Plain mode`.Conversation(try ScreenDriver())
+    var conversation = `Plain mode`.PlainModeSession(try ScreenDriver())
     for (line, echo) in [
       ("kill primary", "crash R0"), ("state 1", "state R1"), ("tab 2", "show network"),
       ("crash 1 2", "crash R1; crash R2"), ("heal R0", "restart R0"),
@@ -104,7 +104,7 @@ import Testing
         && model.preferences.glyphs.isASCII)
     #expect(
       !model.preferences.capturesMouse && !model.preferences.showsAnimations
-        && model.display.wantsLargeDisplay
+        && model.display.wantsBigMode
         && model.isRunning)
     #expect(model.replica == ReplicaID(2))
     driver.command("stop")
@@ -143,7 +143,7 @@ import Testing
     isAutosaved: Bool
   ) throws {
     var driver = try ScreenDriver()
-    driver.model.library.isAutosaved = isAutosaved
+    driver.model.scenarioLibrary.isAutosaved = isAutosaved
     driver.type(":wq")
     #expect((driver.press(.enter) == .quit) == isAutosaved)
   }

@@ -8,7 +8,7 @@ import Testing
 
 @Suite struct `Message and timer animation` {
   private func runningDriver() throws -> ScreenDriver {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     driver.press(.home, .character("L"), .right)
     driver.press(.step, times: 3)
     driver.press(.character("."))
@@ -34,23 +34,25 @@ import Testing
   private func expectedPositions(_ driver: ScreenDriver) throws -> [Int: Set<Int>] {
     let scene = Scene(driver.model.resized(to: Size(columns: 160, rows: 45)))
     let now = try #require(driver.model.shownInstant)
-    let layout = LadderLayout(BodyLayout(scene).tabContent, hasHeading: false)
-    let diagram = driver.model.ladderDrawing.visibleSequenceDiagram(layout.rowsRegion.rows)
-    let lanes = driver.model.ladderDrawing.ladderLanes(layout.rowsRegion, diagram.diagramRows)
+    let layout = LadderTabLayout(BodyLayout(scene).tabContent, hasHeading: false)
+    let diagram = driver.model.ladderTabDrawing.visibleSequenceDiagram(layout.rowsRegion.rows)
+    let lanes = driver.model.ladderTabDrawing.laneLayout(layout.rowsRegion, diagram.diagramRows)
     var expected: [Int: Set<Int>] = [:]
     for (row, diagramRow) in diagram.diagramRows.enumerated() {
       for copy in diagramRow.recipientCopies {
         guard let envelope = scene.inFlight.first(where: { $0.id == copy.id }),
-          let due = envelope.due, let from = lanes.lane(of: envelope.from),
-          let to = lanes.lane(of: envelope.to)
+          let arrivalTime = envelope.due, let senderLane = lanes.lane(of: envelope.from),
+          let recipientLane = lanes.lane(of: envelope.to)
         else { continue }
         let fraction =
           Double(now.microseconds - envelope.sent.microseconds)
-          / Double(due.microseconds - envelope.sent.microseconds)
+          / Double(arrivalTime.microseconds - envelope.sent.microseconds)
         let x =
-          lanes.x(from) + Int((Double(lanes.x(to) - lanes.x(from)) * fraction).rounded(.towardZero))
+          lanes.x(senderLane)
+          + Int(
+            (Double(lanes.x(recipientLane) - lanes.x(senderLane)) * fraction).rounded(.towardZero))
         #expect((0...1).contains(fraction))
-        if x != lanes.x(from), x != lanes.x(to) {
+        if x != lanes.x(senderLane), x != lanes.x(recipientLane) {
           expected[layout.rowsRegion.y + row, default: []].insert(x)
         }
       }
@@ -97,7 +99,7 @@ import Testing
 
   @Test(arguments: Speed.allCases)
   func `playback takes the same time with and without animation`(_ speed: Speed) throws {
-    let times = try [true, false].map { hasMotion in
+    let playbackDurations = try [true, false].map { hasMotion in
       var driver = try ScreenDriver("")
       (driver.model.preferences.speed, driver.model.preferences.showsAnimations) = (
         speed, hasMotion
@@ -105,7 +107,7 @@ import Testing
       driver.type("Nc ")
       return driver.tickAndMeasureSeconds { $0.model.history.step >= 62 }
     }
-    #expect(times[0] > 0 && abs(times[0] - times[1]) < 0.01)
+    #expect(playbackDurations[0] > 0 && abs(playbackDurations[0] - playbackDurations[1]) < 0.01)
   }
 
   @Test func `pausing freezes animated messages in place and stops the animation timer`() throws {

@@ -6,20 +6,22 @@ import Testing
 
 @Suite struct `Highlighting the changes of the last step` {
   @Test func `receiving a vote highlights the recipient's new log line and nothing else`() throws {
-    let screen = try GoldenState.request.driver().render(80, 24)
-    #expect(screen.panes(4).map(screen.newLogLines) == [["← PREPARE A R1"], [], [], []])
+    let screen = try ScreenshotState.request.driver().render(80, 24)
+    #expect(
+      screen.replicaPaneRegions(4).map(screen.newLogLines) == [["← PREPARE A R1"], [], [], []])
     #expect(screen.changeMarks.isEmpty)
   }
 
   @Test
   func `nothing is highlighted at step 0, even after returning to it`() throws {
     var driver = try ScreenDriver(request: false)
-    #expect(driver.model.lookups.previousWorld == nil && driver.render(120, 36).changeMarks.isEmpty)
+    #expect(
+      driver.model.historyCache.previousWorld == nil && driver.render(120, 36).changeMarks.isEmpty)
     driver.command("crash R2")
     driver.type("L")
     #expect(
-      driver.model.lookups.previousWorld != nil && !driver.render(120, 36).changeMarks.isEmpty)
-    for (columns, rows) in PictureTests.sizes {
+      driver.model.historyCache.previousWorld != nil && !driver.render(120, 36).changeMarks.isEmpty)
+    for (columns, rows) in ScreenRenderingTests.sizes {
       driver.press(.home)
       for tabKey: Key in [.character("L"), .character("R"), .character("C")] {
         driver.press(tabKey)
@@ -29,7 +31,7 @@ import Testing
   }
 
   @Test func `a crash highlights the replica's name in the sequence diagram`() throws {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     driver.type("3cL")
     #expect(driver.render(120, 36).changeMarks.map(\.text).contains("R3 ✗"))
   }
@@ -37,19 +39,20 @@ import Testing
   @Test func `only newly sent messages are highlighted in the in-flight list`()
     throws
   {
-    var driver = try GoldenState.changed.driver()
+    var driver = try ScreenshotState.changed.driver()
     driver.press(.home)
-    var maxNewCount = 0
+    var maxMessagesPerStep = 0
     while driver.model.history.step < driver.model.history.end {
       driver.press(.step)
-      let previousIDs = Set(try #require(driver.model.lookups.previousWorld).inFlight.map(\.id))
+      let previousIDs = Set(
+        try #require(driver.model.historyCache.previousWorld).inFlight.map(\.id))
       let newIDs = driver.model.world.inFlight.map(\.id).filter { !previousIDs.contains($0) }
       let screen = driver.render(300, 60)
       let highlightedIDs = screen.changeMarks.map(\.text).filter { $0.hasPrefix("#") }
       #expect(highlightedIDs == newIDs.map { "#\($0)" }, "step \(driver.model.history.step)")
-      maxNewCount = max(maxNewCount, newIDs.count)
+      maxMessagesPerStep = max(maxMessagesPerStep, newIDs.count)
     }
-    #expect(maxNewCount >= 3)
+    #expect(maxMessagesPerStep >= 3)
   }
 
   @Test
@@ -65,15 +68,15 @@ import Testing
     #expect(driver.render(120, 36).changeMarks.map(\.text).contains("■held"))
     driver.command("alter #\(id) view 3")
     driver.command("release #\(id)")
-    let marks = driver.render(120, 36).changeMarks.map(\.text)
-    #expect(!marks.contains("■held") && !marks.contains { $0.hasPrefix("#") })
+    let highlightedTexts = driver.render(120, 36).changeMarks.map(\.text)
+    #expect(!highlightedTexts.contains("■held") && !highlightedTexts.contains { $0.hasPrefix("#") })
   }
 
   @Test
   func `the sequence diagram highlights the messages that were just sent or received`()
     throws
   {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     driver.press(.character("L"))
     let screen = driver.render(100, 28)
     let highlightedTexts = screen.changeMarks.map(\.text)
@@ -83,20 +86,24 @@ import Testing
     // Go back to the step in which R1 receives a PREPARE and sends a COMMIT. The rows of both
     // messages are highlighted.
     while !driver.shows("R1 receives PREPARE for A from R2") { driver.press(.stepBack) }
-    let commitScreen = driver.render(100, 28)
-    let highlightedRows = Set(commitScreen.changeMarks.filter { !$0.text.hasPrefix("#") }.map(\.y))
-      .sorted()
-    #expect(highlightedRows.count == 2, "\(commitScreen.changeMarks)")
-    let timestampMarks = commitScreen.changeMarks.filter { $0.text == "0.21" }
-    #expect(timestampMarks.map(\.y) == [highlightedRows[1]], "\(commitScreen.changeMarks)")
+    let screenAfterCommitSent = driver.render(100, 28)
+    let highlightedRows = Set(
+      screenAfterCommitSent.changeMarks.filter { !$0.text.hasPrefix("#") }.map(\.y)
+    )
+    .sorted()
+    #expect(highlightedRows.count == 2, "\(screenAfterCommitSent.changeMarks)")
+    let highlightedTimestamps = screenAfterCommitSent.changeMarks.filter { $0.text == "0.21" }
+    #expect(
+      highlightedTimestamps.map(\.y) == [highlightedRows[1]], "\(screenAfterCommitSent.changeMarks)"
+    )
   }
 
   @Test func `the list of protocol rules highlights each rule that was just applied or disabled`()
     throws
   {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     driver.press(.character("R"))
-    let previousWorld = try #require(driver.model.lookups.previousWorld)
+    let previousWorld = try #require(driver.model.historyCache.previousWorld)
     let (currentCoverage, previousCoverage) = (driver.model.world.coverage, previousWorld.coverage)
     let changedRules = Rule.allCases.filter {
       currentCoverage[$0].accepted != previousCoverage[$0].accepted
@@ -115,19 +122,19 @@ import Testing
     `the windows that show a replica's votes and state highlight the changed values`()
     throws
   {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     driver.press(.character("y"))
     #expect(driver.render(100, 28).changeMarks.map(\.text).contains("✓ 2/2"))
     driver.press(.escape, .character("k"))
     while driver.model.world.replicas[0].lastExecuted.number == 0 { driver.press(.step) }
     let screen = driver.render(160, 60)
-    let marks = screen.changeMarks.map(\.text)
+    let highlightedTexts = screen.changeMarks.map(\.text)
     for value in [
       "seq 1; now in view 0", "a", "none", "accepted A in view 0, prepared A in view 0, committed",
     ] {
-      #expect(marks.contains(value), "\(value) in \(marks)")
+      #expect(highlightedTexts.contains(value), "\(value) in \(highlightedTexts)")
     }
-    #expect(!marks.contains { $0.hasPrefix("faults") })
+    #expect(!highlightedTexts.contains { $0.hasPrefix("faults") })
   }
 
   @Test func `the help explains how changes are highlighted`() throws {

@@ -29,18 +29,20 @@ struct `The highlighting of changes does not depend on how a step was reached` {
     var driver = try demo.driverAtEnd()
     let end = driver.model.history.end
     driver.press(.home)
-    var forwardScreens = [Self.screens(driver)]
+    var expectedScreensByStep = [Self.screens(driver)]
     while driver.model.history.step < end {
       driver.press(.step)
-      forwardScreens.append(Self.screens(driver))
+      expectedScreensByStep.append(Self.screens(driver))
     }
-    #expect(forwardScreens.count > 50)
+    #expect(expectedScreensByStep.count > 50)
     #expect(
-      forwardScreens.dropFirst().contains { !$0[0].panes(4).flatMap($0[0].newLogLines).isEmpty })
+      expectedScreensByStep.dropFirst().contains {
+        !$0[0].replicaPaneRegions(4).flatMap($0[0].newLogLines).isEmpty
+      })
     for step in stride(from: end - 1, through: 0, by: -1) {
       driver.press(.stepBack)
       try #require(driver.model.history.step == step)
-      #expect(Self.screens(driver) == forwardScreens[step], "step \(step)")
+      #expect(Self.screens(driver) == expectedScreensByStep[step], "step \(step)")
     }
     // The bracket keys jump over several steps at once.
     for (start, keys): (Key, [Key]) in [
@@ -53,7 +55,7 @@ struct `The highlighting of changes does not depend on how a step was reached` {
         // The screens cannot be compared if a status message is showing, or if the jump simulated
         // new steps.
         guard driver.model.notice == nil, driver.model.history.end == end else { break }
-        #expect(Self.screens(driver) == forwardScreens[step], "step \(step) by \(key)")
+        #expect(Self.screens(driver) == expectedScreensByStep[step], "step \(step) by \(key)")
       }
     }
   }
@@ -70,10 +72,10 @@ struct `The highlighting of changes does not depend on how a step was reached` {
         _ = model.update(.key(.character(" ")))
         firstVisits.append((model.history.step, Self.highlightedLogLines(model)))
       }
-      for (step, marks) in firstVisits {
+      for (step, expectedLines) in firstVisits {
         _ = model.update(.key(.home))
         while model.history.step < step { _ = model.update(.key(.step)) }
-        #expect(Self.highlightedLogLines(model) == marks, "\(demo) step \(step)")
+        #expect(Self.highlightedLogLines(model) == expectedLines, "\(demo) step \(step)")
       }
     }
   }
@@ -85,7 +87,7 @@ struct `The highlighting of changes does not depend on how a step was reached` {
     throws
   {
     var random = SplitMix64(seed)
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     let keys: [Key] = [
       .step, .step, .step, .stepBack, .stepBack, .character("]"), .character("["), .character("}"),
       .character("{"), .character("o"), .home, .end, .character("c"), .character("n"),
@@ -95,10 +97,10 @@ struct `The highlighting of changes does not depend on how a step was reached` {
       let key = keys[Int.random(in: keys.indices, using: &random)]
       driver.press(key)
       // A new model has nothing cached, so it computes the highlighting from the history alone.
-      let expectedMarks = Self.highlightedLogLines(Model(history: driver.model.history))
-      #expect(Self.highlightedLogLines(driver.model) == expectedMarks, "seed \(seed), \(key)")
+      let expectedLines = Self.highlightedLogLines(Model(history: driver.model.history))
+      #expect(Self.highlightedLogLines(driver.model) == expectedLines, "seed \(seed), \(key)")
       maxBranchCount = max(maxBranchCount, driver.model.history.branches.count)
-      highlightedCount += expectedMarks.isEmpty ? 0 : 1
+      highlightedCount += expectedLines.isEmpty ? 0 : 1
     }
     #expect(
       maxBranchCount > 1 && highlightedCount > 10,
@@ -116,7 +118,7 @@ struct `The highlighting of changes does not depend on how a step was reached` {
       driver.press(.step)
       let screen = driver.render(80, 24)
       let traceEvents = driver.model.history.recentEvents.last ?? []
-      for (pane, id) in zip(screen.panes(4), driver.model.cluster.replicas) {
+      for (pane, id) in zip(screen.replicaPaneRegions(4), driver.model.cluster.replicas) {
         let highlightedLines = screen.newLogLines(in: pane)
         if traceEvents.contains(where: { $0.involves(id) }) {
           highlightedCount += highlightedLines.isEmpty ? 0 : 1
@@ -138,7 +140,7 @@ struct `The highlighting of changes does not depend on how a step was reached` {
     var model = model
     _ = model.update(.key(.character("C")))
     let screen = draw(model, Size(columns: 100, rows: 28))
-    return screen.panes(4).flatMap { screen.newLogLines(in: $0) }
+    return screen.replicaPaneRegions(4).flatMap { screen.newLogLines(in: $0) }
   }
 }
 

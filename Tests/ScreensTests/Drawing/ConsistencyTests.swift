@@ -11,7 +11,7 @@ import Testing
   func `a terminal too small for the normal layout automatically gets the layout for projectors`()
     throws
   {
-    var driver = try GoldenState.changed.driver()
+    var driver = try ScreenshotState.changed.driver()
     driver.press(.function(12))
     var bigModeDriver = driver
     bigModeDriver.press(.character("+"), .function(12))
@@ -26,7 +26,7 @@ import Testing
     bigModeDriver.type("C")
     #expect(
       driver.render(60, 18) != bigModeDriver.render(60, 18)
-        && !driver.model.display.usesLargeDisplay)
+        && !driver.model.display.isBigMode)
   }
 
   /// Key sequences that each open a window.
@@ -44,7 +44,7 @@ import Testing
       + [":", "M", "R", "T", "S"].map { [.character($0), .down, .down] }
       + [[.character("L"), .up, .up], [.tab, .tab, .tab, .tab, .down, .character("z")]]
     for (index, keys) in listOpeningKeys.enumerated() {
-      var driver = try GoldenState.request.driver()
+      var driver = try ScreenshotState.request.driver()
       for key in keys { driver.press(key) }
       for (columns, rows) in [(80, 24), (120, 36)] {
         let screen = driver.render(columns, rows)
@@ -81,7 +81,7 @@ import Testing
     let overlay = try #require(initialDriver.model.overlay)
     // Skip the keys that move through time, move in a list, or activate the selected item.
     let exemptKeys: [Key] =
-      KeyTable.table.filter { $0.group == .time }.flatMap(\.keys) + [
+      KeyTable.table.filter { $0.group == .playback }.flatMap(\.keys) + [
         .up, .down, .character("j"), .enter, .backTab,
       ]
     for key in KeyTable.table.flatMap(\.keys) where !exemptKeys.contains(key) {

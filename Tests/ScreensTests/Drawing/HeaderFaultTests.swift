@@ -17,14 +17,17 @@ import Testing
     _ settings: String, _ keys: String, _ warning: String, _ phrase: String
   ) throws {
     var driver = try ScreenDriver(settings)
-    driver.keys(keys)
+    driver.pressKeys(keys)
     driver.expect("faulty 2/1: \(warning)")
     #expect(
       driver.model.commentary.statusReportLines.contains { $0.contains(": \(phrase) (R0 ") }
     )
   }
 
-  @Test func `the header says 'no guarantee' after two crashes if quorums of 2f + 1 are not required`() throws {
+  @Test
+  func `the header says 'no guarantee' after two crashes if quorums of 2f + 1 are not required`()
+    throws
+  {
     try ScreenDriver("", "rule quorum off", "crash R0", "crash R1").expect("no guarantee")
   }
 

@@ -18,7 +18,9 @@ struct
     driver.command("run 60s")
     driver.command("crash R0")
     driver.command("run 9s")
-    #expect(driver.model.history.step > 3 * Lookups.chunksPerInput * History.snapshotInterval)
+    #expect(
+      driver.model.history.step > 3 * HistoryLookupCache.historyChunksPerUpdate
+        * History.snapshotInterval)
     return driver
   }
 
@@ -39,9 +41,10 @@ struct
     var driver = try driver()
     driver.press(.character(letter))
     var (previousProgress, tickCount) = (0, 0)
-    while let progress = driver.model.lookups.scannedStep {
+    while let progress = driver.model.historyCache.slowestScanStep {
       #expect(
-        progress - previousProgress <= Lookups.chunksPerInput * History.snapshotInterval
+        progress - previousProgress <= HistoryLookupCache.historyChunksPerUpdate
+          * History.snapshotInterval
           && progress > previousProgress)
       #expect(driver.shows("step \(progress) of \(driver.model.history.step)"), "\(driver.text)")
       #expect(driver.model.tickInterval != nil)
@@ -85,10 +88,10 @@ struct
         driver.model.world, driver.model.tabs[QuorumsTab.self].uncountedVotes
       )
       for n in QuorumTable.sequenceNumbers(in: world) {
-        let isSame =
+        let tablesAreEqual =
           QuorumTable(n, in: world, using: uncountedVotes)
           == QuorumTable(n, in: world, strays: uncountedVotes.pastEvents(of: driver.model.history))
-        #expect(isSame, "\(line), \(n)")
+        #expect(tablesAreEqual, "\(line), \(n)")
       }
     }
     var costTracker = MessageCostTracker()
@@ -96,7 +99,7 @@ struct
     driver.model.finishHistoryScans()
     costTracker.follow(driver.model.history)
     let name = RequestName(ClientID(0), PBFT.Timestamp(3))
-    let cost = driver.model.lookups.messageCosts.cost(of: name, upTo: 2_900)
+    let cost = driver.model.historyCache.messageCosts.cost(of: name, upTo: 2_900)
     #expect(cost == costTracker.cost(of: name, upTo: 2_900) && cost.total > 20)
   }
 }

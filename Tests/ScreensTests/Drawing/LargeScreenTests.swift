@@ -21,28 +21,29 @@ import Testing
 
     func driver() throws -> ScreenDriver {
       switch self {
-      case .start: try GoldenState.start.driver()
-      case .request: try GoldenState.request.driver()
-      case .duringViewChange: try GoldenState.changing.driver()
-      case .afterViewChange: try GoldenState.changed.driver()
+      case .start: try ScreenshotState.start.driver()
+      case .request: try ScreenshotState.request.driver()
+      case .duringViewChange: try ScreenshotState.changing.driver()
+      case .afterViewChange: try ScreenshotState.changed.driver()
       case .equivocation: try QuorumsTabTests.Fixture.equivocation.driver()
       case .rejectedVotes: try QuorumsTabTests.Fixture.refused.driver()
       case .leftView: try QuorumsTabTests.Fixture.left.driver()
-      case .sevenReplicas: try largeCluster(7, steps: 60)
-      case .thirteenReplicas: try largeCluster(13, steps: 60)
-      case .thirteenReplicasEarlier: try largeCluster(13, steps: 40)
-      case .withFaults: try LadderPictureTests.driverWithFaults()
-      case .conflictingMessages: try MessageTabTests.conflictingPrePrepares()
+      case .sevenReplicas: try largeClusterDriver(7, steps: 60)
+      case .thirteenReplicas: try largeClusterDriver(13, steps: 60)
+      case .thirteenReplicasEarlier: try largeClusterDriver(13, steps: 40)
+      case .withFaults: try SequenceDiagramRenderingTests.driverWithFaults()
+      case .conflictingMessages: try MessageTabTests.driverShowingEquivocation()
       case .newView: try MessageTabTests.driverShowingNewView()
-      case .forged: try MessageTabTests.forgedCommit()
+      case .forged: try MessageTabTests.driverShowingForgedCommit()
       case .demos: try ScreenDriver.onStartTab()
-      case .crash: try ViewChangeTabTests.crashDemo(stop: 6)
-      case .uncheckedNewView: try ViewChangeTabTests.demo("rules/new-view-computed", stop: 4)
-      case .sevenInViewOne: try ViewChangeTabTests.sevenReplicas(until: "R1 view 1")
+      case .crash: try ViewChangeTabTests.crashLessonDriver(stop: 6)
+      case .uncheckedNewView:
+        try ViewChangeTabTests.lessonDriver("rules/new-view-computed", stop: 4)
+      case .sevenInViewOne: try ViewChangeTabTests.sevenReplicaDriver(until: "R1 view 1")
       }
     }
 
-    private func largeCluster(_ replicas: Int, steps: Int) throws -> ScreenDriver {
+    private func largeClusterDriver(_ replicas: Int, steps: Int) throws -> ScreenDriver {
       var driver = try ScreenDriver(replicas: replicas)
       driver.press(.step, times: steps)
       driver.press(.character("5"))
@@ -57,34 +58,34 @@ import Testing
     let initialDriver = try fixture.driver()
     let legendSymbols = LegendTests.legendSymbols(initialDriver.model)
     for tab in Tab.allCases {
-      for displayKey: Key? in [nil, .character("z"), .character("+")] {
+      for layoutToggleKey: Key? in [nil, .character("z"), .character("+")] {
         var driver = initialDriver
         if driver.model.tab != tab { driver.press(.character(tab.shortcutKey)) }
-        if let displayKey { driver.press(displayKey) }
+        if let layoutToggleKey { driver.press(layoutToggleKey) }
         // Pressing F12 clears any status message that the previous key press left on screen.
         driver.press(.function(12))
         for size in Self.sizes {
           driver.resize(size.columns, size.rows)
           driver.model.finishHistoryScans()
-          let context = "\(fixture), \(tab), \(displayKey.map { "\($0)" } ?? "")"
+          let context = "\(fixture), \(tab), \(layoutToggleKey.map { "\($0)" } ?? "")"
           expectValidLayout(driver.model, size, context)
           let screen = draw(driver.model, size)
-          let name = "\(context) at \(size.columns)x\(size.rows)"
+          let failureContext = "\(context) at \(size.columns)x\(size.rows)"
           let unexplainedSymbols = Set(screen.text.unicodeScalars).filter {
             LegendTests.needsLegendEntry($0) && !legendSymbols.contains($0)
           }
-          #expect(unexplainedSymbols.isEmpty, "\(name): not in the legend")
+          #expect(unexplainedSymbols.isEmpty, "\(failureContext): not in the legend")
           for row in screen.withPortableWidths.text.split(separator: "\n")
           where String(row).columns > size.columns {
-            Issue.record("\(name): a row is too wide: \(row)")
+            Issue.record("\(failureContext): a row is too wide: \(row)")
           }
           // The Start tab has two panes side by side, and 160 columns are not enough for both.
           let truncatedRows =
             tab == .start && size.columns < 300 ? [] : needlesslyTruncatedRows(screen)
-          #expect(truncatedRows.isEmpty, "\(name): there is room for more")
-          guard displayKey == nil else { continue }
+          #expect(truncatedRows.isEmpty, "\(failureContext): there is room for more")
+          guard layoutToggleKey == nil else { continue }
           let missingItemNames = missingItems(driver.model, size, screen)
-          #expect(missingItemNames.isEmpty, "\(name):\n\(screen.text)")
+          #expect(missingItemNames.isEmpty, "\(failureContext):\n\(screen.text)")
         }
       }
     }
@@ -109,8 +110,10 @@ import Testing
     case .cluster: return world.replicas.flatMap { missingItems($0, model, size, screen) }
     case .ladder, .quorums:
       // One heading row must name all replicas.
-      let headings = rows.map { row in Set(row.matches(of: #/R\d+/#).map { String($0.output) }) }
-      return headings.contains { $0.isSuperset(of: replicaNames) } ? [] : replicaNames
+      let replicaNamesByRow = rows.map { row in
+        Set(row.matches(of: #/R\d+/#).map { String($0.output) })
+      }
+      return replicaNamesByRow.contains { $0.isSuperset(of: replicaNames) } ? [] : replicaNames
     case .viewChange:
       let firstWords = Set(
         rows.map { row in String(row.dropFirst().split { $0 == " " }.first ?? "") })
@@ -129,7 +132,7 @@ import Testing
       let lastVisibleRowText =
         size.rows > 45 || model.lesson == nil ? "Start the new cluster" : "digest-replies"
       return missingWords(
-        model.library.demos.map(\.name) + [lastVisibleRowText, "latency", "seed"])
+        model.scenarioLibrary.demos.map(\.name) + [lastVisibleRowText, "latency", "seed"])
     default: return []
     }
   }
@@ -153,10 +156,12 @@ import Testing
     let missingSymbols = expectedMarks.filter { !lines[0].contains($0) }
     // The first word of each row, after the pane's border.
     let firstWords = lines.map { line in String(line.dropFirst().split { $0 == " " }.first ?? "") }
-    let sequences = model.world.slotsInUse(at: replica).filter {
-      model.world.progress(of: $0.sequence, at: id).remark != .withheld
+    let expectedSequenceNumbers = model.world.slotsInUse(at: replica).filter {
+      model.world.progress(of: $0.sequence, at: id).detail != .withheld
         && $0.sequence > min(model.world.latestStableCheckpoint, replica.lastExecuted)
     }.map { "\($0.sequence.number)" }
-    return (missingSymbols + sequences.filter { !firstWords.contains($0) }).map { "\(id) \($0)" }
+    return (missingSymbols + expectedSequenceNumbers.filter { !firstWords.contains($0) }).map {
+      "\(id) \($0)"
+    }
   }
 }

@@ -18,14 +18,14 @@ import Testing
     -> String
   {
     func randomEndpoint() -> String {
-      let index = randomSource.below(replicaCount + 4)
+      let index = randomSource.integer(below: replicaCount + 4)
       return index < replicaCount
         ? "R\(index)" : ["*", "alice", "bob", "R1'"][index - replicaCount]
     }
     var (from, to) = (randomEndpoint(), randomEndpoint())
     while from == to, from != "*" { to = randomEndpoint() }
-    let link = from + (randomSource.below(3) == 0 ? "<>" : ">") + to
-    switch randomSource.below(14) {
+    let link = from + (randomSource.integer(below: 3) == 0 ? "<>" : ">") + to
+    switch randomSource.integer(below: 14) {
     case 0: return "cut \(link)"
     case 1: return "hold \(link)"
     case 2: return "delay \(link) 300ms"
@@ -34,7 +34,9 @@ import Testing
     case 5: return "lose COMMIT \(link) 50%"
     case 6: return "delay PREPARE \(link) v0 n1..3 200ms"
     case 7: return "partition R0 R1 | R2 R3 bob"
-    case 8: return "timeout R\(randomSource.below(replicaCount)) \(1 + randomSource.below(4))s"
+    case 8:
+      return
+        "timeout R\(randomSource.integer(below: replicaCount)) \(1 + randomSource.integer(below: 4))s"
     case 9: return "twin R1"
     case 10: return "honest R1"
     case 11: return "cut R1'>R0"
@@ -56,11 +58,11 @@ import Testing
       driver.command(Self.randomFaultCommand(&randomSource, replicaCount))
       // A rejected command leaves the prompt open, so close it.
       if driver.model.overlay != nil { driver.press(.escape) }
-      let faults = driver.model.world.networkFaults.flatMap(\.links)
+      let faultyLinks = driver.model.world.networkFaults.flatMap(\.links)
       let customTimeoutReplicas = driver.model.world.replicas.filter {
         $0.settings.viewChangeTimeout != driver.model.world.settings.viewChangeTimeout
       }.map(\.id)
-      coveredCases.insert([faults.isEmpty, customTimeoutReplicas.isEmpty])
+      coveredCases.insert([faultyLinks.isEmpty, customTimeoutReplicas.isEmpty])
       for (index, tab) in Tab.allCases.enumerated() {
         var tabDriver = driver
         tabDriver.press(.character(tab.shortcutKey))
@@ -70,7 +72,7 @@ import Testing
         let screen = tabDriver.render(columns, rows)
         let header = screen.lines(of: Region(x: 0, y: 0, columns: columns, rows: 1))[0]
         #expect(
-          header.contains(#/link|partition|COMMITs|PREPAREs/#) == !faults.isEmpty,
+          header.contains(#/link|partition|COMMITs|PREPAREs/#) == !faultyLinks.isEmpty,
           "round \(round): \(header)")
         #expect(
           header.contains(#/\bT\b/#) == !customTimeoutReplicas.isEmpty, "round \(round): \(header)")
@@ -78,9 +80,9 @@ import Testing
       let scene = Scene(driver.model)
       for replica in driver.model.world.replicas {
         let principal = Principal.replica(replica.id)
-        let hasFaultyLink = faults.contains { $0.from == principal || $0.to == principal }
+        let hasFaultyLink = faultyLinks.contains { $0.from == principal || $0.to == principal }
         #expect(
-          driver.model.ladderDrawing.laneCell(principal, atStep: 0).glyph
+          driver.model.ladderTabDrawing.laneCell(principal, atStep: 0).glyph
             == (hasFaultyLink ? "┆" : "│"),
           "round \(round)")
         for availableWidth in [10, 18, 28, 40] {
@@ -116,17 +118,18 @@ import Testing
         }
       }
       let world = driver.model.world
-      let names =
+      let nodeNames =
         world.cluster.replicas.map(\.description) + world.clients.map(\.id.description)
         + world.cluster.replicas.filter { world.twin(of: $0) != nil }.map { "\($0)'" }
       func isSameNode(_ first: String, _ second: String) -> Bool {
         first.replacing("'", with: "") == second.replacing("'", with: "")
       }
-      for sentence in network.sentences where sentence.hasPrefix("link ") {
+      for sentence in network.faultDescriptions where sentence.hasPrefix("link ") {
         let linkText = String(sentence.split(separator: " ")[1])
-        let parts = linkText.replacing("<>", with: ">").split(separator: ">").map(String.init)
-        for from in names where parts[0] == "*" || parts[0] == from {
-          for to in names where !isSameNode(from, to) && (parts[1] == "*" || parts[1] == to) {
+        let endpoints = linkText.replacing("<>", with: ">").split(separator: ">").map(String.init)
+        for from in nodeNames where endpoints[0] == "*" || endpoints[0] == from {
+          for to in nodeNames
+          where !isSameNode(from, to) && (endpoints[1] == "*" || endpoints[1] == to) {
             namedLinks.insert([from, to])
             if linkText.contains("<>") { namedLinks.insert([to, from]) }
           }
@@ -137,10 +140,10 @@ import Testing
           ["\(link.from)\(link.fromTwin ? "'" : "")", "\(link.to)\(link.toTwin ? "'" : "")"]
         })
       // Nothing is ever sent from client to client.
-      func isUsed(_ link: [String]) -> Bool { link.contains { $0.hasPrefix("R") } }
+      func involvesReplica(_ link: [String]) -> Bool { link.contains { $0.hasPrefix("R") } }
       #expect(
-        namedLinks.filter(isUsed) == faultyLinks.filter(isUsed),
-        "round \(round): \(network.sentences)")
+        namedLinks.filter(involvesReplica) == faultyLinks.filter(involvesReplica),
+        "round \(round): \(network.faultDescriptions)")
     }
     #expect(partitionCount > 10)
   }
@@ -163,9 +166,9 @@ import Testing
           "\(word) of R\(replicaIndex)")
         partitionLabels.insert(network.labels[1])
         // Neither side has a quorum.
-        let largestSide =
+        let largestSideSize =
           network.partitionSides.map { $0.count(where: \.isReplica) }.max() ?? replicaCount
-        #expect(largestSide < driver.model.world.settings.voteThresholds.quorum)
+        #expect(largestSideSize < driver.model.world.settings.voteThresholds.quorum)
         driver.press(.character("b"))
         #expect(driver.model.faultItems()[index].isOn)
         let healIndex = try #require(driver.model.faultItems().lastIndex { $0.name == "heal" })
@@ -187,7 +190,7 @@ import Testing
   ) throws {
     var driver = try ScreenDriver(
       "n=16", "partition R0 R1 R2 R3 R4 R5 R6 R7 | R8 R9 R10 R11 R12 R13 R14 R15")
-    driver.keys(keys)
+    driver.pressKeys(keys)
     driver.expect("side")
     for index in 0..<16 {
       #expect(driver.words(of: "R\(index)").hasSuffix(index < 8 ? " 1" : " 2"), "\(driver.text)")

@@ -19,13 +19,13 @@ import Testing
       var randomSource = SeededRandom(seed: UInt64(replicaCount * 100 + round))
       var driver = try RandomScreens.make(replicas: replicaCount, &randomSource)
       for tab in Tab.allCases {
-        for window in RandomScreens.windowKeys {
-          driver.model = RandomScreens.modelShowing(driver.model, tab, window, &randomSource)
+        for window in RandomScreens.windowOpeningKeys {
+          driver.model = RandomScreens.randomisedModel(driver.model, tab, window, &randomSource)
           for _ in 0..<2 {
             let size = Size(
-              columns: 1 + randomSource.below(120),
-              rows: randomSource.below(3) == 0
-                ? 1 + randomSource.below(17) : 18 + randomSource.below(33))
+              columns: 1 + randomSource.integer(below: 120),
+              rows: randomSource.integer(below: 3) == 0
+                ? 1 + randomSource.integer(below: 17) : 18 + randomSource.integer(below: 33))
             expectValidLayout(
               driver.model, size, "n=\(replicaCount) round \(round) \(tab) \(window)")
           }
@@ -43,11 +43,13 @@ import Testing
       var randomSource = SeededRandom(seed: UInt64(replicaCount * 100 + spareCount * 10 + round))
       var driver = try RandomScreens.make(replicas: replicaCount, spare: spareCount, &randomSource)
       for tab in Tab.allCases {
-        for window in RandomScreens.windowKeys {
-          let replicaIndex = randomSource.below(min(replicaCount + spareCount, 10))
+        for window in RandomScreens.windowOpeningKeys {
+          let replicaIndex = randomSource.integer(below: min(replicaCount + spareCount, 10))
           driver.press(.character(Character("\(replicaIndex)")))
-          driver.model = RandomScreens.modelShowing(driver.model, tab, window, &randomSource)
-          let size = Size(columns: 20 + randomSource.below(120), rows: 10 + randomSource.below(40))
+          driver.model = RandomScreens.randomisedModel(driver.model, tab, window, &randomSource)
+          let size = Size(
+            columns: 20 + randomSource.integer(below: 120),
+            rows: 10 + randomSource.integer(below: 40))
           expectValidLayout(
             driver.model, size,
             "n=\(replicaCount) spare=\(spareCount) round \(round) \(tab) \(window)")
@@ -62,23 +64,23 @@ import Testing
     let models = try (0..<6).map { round in
       var randomSource = SeededRandom(seed: UInt64(700 + round))
       let driver = try RandomScreens.make(replicas: [4, 7, 13][round % 3], &randomSource)
-      return RandomScreens.modelShowing(driver.model, tab, [], &randomSource)
+      return RandomScreens.randomisedModel(driver.model, tab, [], &randomSource)
     }
     let tabIndex = Tab.allCases.firstIndex(of: tab) ?? 0
     for columns in 1...120 {
       // Each tab is tested at only every fifth height. The heights differ between tabs, so that
       // together they cover every size.
       for rows in 1...50 where (columns + 2 * rows + tabIndex) % 5 == 0 {
-        let round = (columns + rows) % models.count
-        let (model, size) = (models[round], Size(columns: columns, rows: rows))
-        let name = "seed \(700 + round) \(tab) \(columns)x\(rows)"
+        let modelIndex = (columns + rows) % models.count
+        let (model, size) = (models[modelIndex], Size(columns: columns, rows: rows))
+        let caseDescription = "seed \(700 + modelIndex) \(tab) \(columns)x\(rows)"
         // The full layout check runs for only a quarter of the sizes.
         if (columns / 5 + rows) % 4 == 0 {
-          expectValidLayout(model, size, name)
+          expectValidLayout(model, size, caseDescription)
         } else {
-          #expect(draw(model, size).size == size, "\(name)")
+          #expect(draw(model, size).size == size, "\(caseDescription)")
           if size.columns >= minimumScreenSize.columns, size.rows >= minimumScreenSize.rows {
-            expectDisjoint(parts(of: model, size), size, name)
+            expectDisjoint(parts(of: model, size), size, caseDescription)
           }
         }
       }
@@ -91,7 +93,7 @@ import Testing
       var randomSource = SeededRandom(seed: UInt64(replicaCount))
       let driver = try RandomScreens.make(replicas: replicaCount, &randomSource)
       for tab in Tab.allCases {
-        let model = RandomScreens.modelShowing(driver.model, tab, [], &randomSource)
+        let model = RandomScreens.randomisedModel(driver.model, tab, [], &randomSource)
         expectValidLayout(model, Size(columns: columns, rows: rows), "n=\(replicaCount) \(tab)")
       }
     }
@@ -104,16 +106,16 @@ struct SeededRandom {
 
   init(seed: UInt64) { source = SplitMix64(seed) }
 
-  mutating func below(_ bound: Int) -> Int { Int(source.next() % UInt64(bound)) }
+  mutating func integer(below bound: Int) -> Int { Int(source.next() % UInt64(bound)) }
 
-  mutating func pick<Value>(_ values: [Value]) -> Value { values[below(values.count)] }
+  mutating func pick<Value>(_ values: [Value]) -> Value { values[integer(below: values.count)] }
 }
 
 /// Builds test drivers whose simulations have run random commands, such as faults, crashes and
 /// client requests.
 enum RandomScreens {
   /// The key sequences that open overlay windows; the empty one opens none.
-  static let windowKeys: [[Key]] = [
+  static let windowOpeningKeys: [[Key]] = [
     [], [.character("?")], [.character(":"), .character("a")], [.character("k")],
     [.character("b"), .pageDown], [.character("y")], [.character("p")], [.character("v")],
   ]
@@ -123,13 +125,14 @@ enum RandomScreens {
   {
     var driver = try ScreenDriver(replicas: replicas, spare: spare)
     if spare > 0 {
-      driver.command("request admin members 0: +R\(replicas) -R\(randomSource.below(replicas))")
-      driver.command("run \(300 * (1 + randomSource.below(5)))ms")
+      driver.command(
+        "request admin members 0: +R\(replicas) -R\(randomSource.integer(below: replicas))")
+      driver.command("run \(300 * (1 + randomSource.integer(below: 5)))ms")
     }
     let f = (replicas - 1) / 3
-    for _ in 0..<(3 + randomSource.below(5)) {
-      let replica = "R\(randomSource.below(replicas))"
-      let otherReplica = "R\(randomSource.below(replicas))"
+    for _ in 0..<(3 + randomSource.integer(below: 5)) {
+      let replica = "R\(randomSource.integer(below: replicas))"
+      let otherReplica = "R\(randomSource.integer(below: replicas))"
       driver.command(
         randomSource.pick([
           "crash \(replica)", "restart \(replica)", "equivocate \(replica)", "silence \(replica)",
@@ -139,16 +142,16 @@ enum RandomScreens {
           "run until \(otherReplica) changing 1", "run 900ms", "load 200ms", "rule one-vote off",
           "note \"somebody has much to say about this moment, more than fits on one row\"",
         ]))
-      driver.press(.step, times: randomSource.below(25))
-      if randomSource.below(3) == 0 { driver.press(.character("w")) }
+      driver.press(.step, times: randomSource.integer(below: 25))
+      if randomSource.integer(below: 3) == 0 { driver.press(.character("w")) }
     }
-    if randomSource.below(2) == 0 { driver.press(.stepBack, times: 4) }
+    if randomSource.integer(below: 2) == 0 { driver.press(.stepBack, times: 4) }
     return driver
   }
 
   /// Returns the model with the given tab and window open, and with random focus and display
   /// settings.
-  static func modelShowing(
+  static func randomisedModel(
     _ model: Model, _ tab: Tab, _ window: [Key], _ randomSource: inout SeededRandom
   ) -> Model {
     var model = model
@@ -156,15 +159,15 @@ enum RandomScreens {
     press(.escape)
     press(.escape)
     press(.character(tab.shortcutKey))
-    for _ in 0..<randomSource.below(4) { press(.tab) }
-    if randomSource.below(3) == 0 { press(.down) }
-    if model.display.usesLargeDisplay != (randomSource.below(4) == 0) {
-      press(.character(model.display.usesLargeDisplay ? "-" : "+"))
+    for _ in 0..<randomSource.integer(below: 4) { press(.tab) }
+    if randomSource.integer(below: 3) == 0 { press(.down) }
+    if model.display.isBigMode != (randomSource.integer(below: 4) == 0) {
+      press(.character(model.display.isBigMode ? "-" : "+"))
     }
-    if model.display.isZoomed != (randomSource.below(4) == 0), model.activeFilter == nil {
+    if model.display.isZoomed != (randomSource.integer(below: 4) == 0), model.activeFilter == nil {
       press(.character("z"))
     }
-    if randomSource.below(2) == 0 { press(.function(12)) }
+    if randomSource.integer(below: 2) == 0 { press(.function(12)) }
     for key in window { press(key) }
     return model
   }

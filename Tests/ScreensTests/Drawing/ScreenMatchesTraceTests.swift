@@ -28,9 +28,11 @@ import Testing
     var driver = try ScreenDriver(cluster, "load 400ms")
     if cluster.hasPrefix("spare") { driver.command("request admin members 0: +R4") }
     driver.type(tab)
-    let machineCount = driver.model.machineCount
+    let replicaCount = driver.model.totalReplicaCount
     for _ in 0..<80 {
-      let (replica, peer) = (randomSource.below(machineCount), randomSource.below(machineCount))
+      let (replica, peer) = (
+        randomSource.integer(below: replicaCount), randomSource.integer(below: replicaCount)
+      )
       let id = driver.model.world.inFlight.last?.id ?? 1
       driver.command(
         randomSource.pick([
@@ -43,9 +45,9 @@ import Testing
           "back 9", "run 700ms", "fire R\(replica) view-change",
         ]))
       if driver.model.overlay != nil { driver.press(.escape) }
-      driver.press(.step, times: randomSource.below(4 * machineCount))
-      driver.press(.tab, times: randomSource.below(3))
-      driver.resize(80 + randomSource.below(100), 24 + randomSource.below(30))
+      driver.press(.step, times: randomSource.integer(below: 4 * replicaCount))
+      driver.press(.tab, times: randomSource.integer(below: 3))
+      driver.resize(80 + randomSource.integer(below: 100), 24 + randomSource.integer(below: 30))
       let context = "seed \(seed), step \(driver.model.history.step)"
       try check(driver, context)
       expectDisjoint(parts(of: driver.model, driver.size), driver.size, context)
@@ -64,13 +66,13 @@ import Testing
         if rows.count > 1 {
           // A replica's pane merges all sequence numbers up to the stable checkpoint into one row.
           guard n > world.latestStableCheckpoint else { continue }
-          let rowsFromSequence = rows.map { String($0.dropFirst().dropLast()) }.prefix {
+          let rowsStartingAtN = rows.map { String($0.dropFirst().dropLast()) }.prefix {
             !$0.hasPrefix(" log ")
           }.drop { !$0.hasPrefix("\(n.number) ") }
-          try #require(!rowsFromSequence.isEmpty, "\(context): seq \(n) is hidden\n\(screen.text)")
+          try #require(!rowsStartingAtN.isEmpty, "\(context): seq \(n) is hidden\n\(screen.text)")
           rows = Array(
-            rowsFromSequence.prefix(1)
-              + rowsFromSequence.dropFirst().prefix(1).filter { $0.first?.isNumber == false }
+            rowsStartingAtN.prefix(1)
+              + rowsStartingAtN.dropFirst().prefix(1).filter { $0.first?.isNumber == false }
           )
         }
         let words = rows.joined(separator: " ").replacing("was prepared", with: "").replacing(
@@ -152,9 +154,9 @@ import Testing
       #expect(diagram.arrows == Model(history: history).shownDiagram.arrows, "\(context)")
       guard let start = diagram.arrows.first?.sendTime else { return }
       var eventsByMessageID: [Int: [TraceEvent]] = [:]
-      history.visit(0...history.step) { event in
-        guard let time = event.first?.time, time >= start else { return }
-        for traceEvent in event {
+      history.visit(0...history.step) { stepEvents in
+        guard let time = stepEvents.first?.time, time >= start else { return }
+        for traceEvent in stepEvents {
           if let id = traceEvent.kind.messageWithID?.id {
             eventsByMessageID[id, default: []].append(traceEvent)
           }
@@ -186,14 +188,14 @@ import Testing
   )
     throws
   {
-    var housekeepingStepCount = 0
+    var skippableStepCount = 0
     try checkRandomRun(cluster, on: "") { driver, context in
       var history = driver.model.history
       for _ in 0..<20 where history.world.nextEvent != nil {
         let worldBefore = history.world
         try history.advance()
-        guard history.isAfterHousekeeping else { continue }
-        housekeepingStepCount += 1
+        guard history.isCurrentStepHousekeeping else { continue }
+        skippableStepCount += 1
         let isStateUnchanged =
           worldBefore.summaries == history.world.summaries
           && zip(worldBefore.replicas, history.world.replicas).allSatisfy {
@@ -205,6 +207,6 @@ import Testing
           "\(context): \(history.recentEvents.last?.map(worldBefore.formatter.traceLine) ?? [])")
       }
     }
-    #expect(housekeepingStepCount > 10)
+    #expect(skippableStepCount > 10)
   }
 }

@@ -10,7 +10,7 @@ import Testing
     `pressing # shows the step, branch, state hash and seed beside the timeline bar`()
     throws
   {
-    var driver = try GoldenState.changing.driver()
+    var driver = try ScreenshotState.changing.driver()
     driver.press(.stepBack, times: 7)
     let (step, end) = (driver.model.history.step, driver.model.history.end)
     driver.type("#")
@@ -48,7 +48,7 @@ import Testing
   @Test func `the timeline bar shows event symbols, with the position marker drawn over them`()
     throws
   {
-    var driver = try GoldenState.changed.driver()
+    var driver = try ScreenshotState.changed.driver()
     driver.press(.end)
     let row = driver.timeline(160, 45)
     // The bar marks the crash (✗), the start of a view change (V), the entry into view 1 (1) and
@@ -77,59 +77,60 @@ import Testing
     #expect(driver.timeline(60, 18).contains("┬"), "\(driver.timeline(60, 18))")
   }
 
-  @Test(arguments: PictureTests.sizes + [(60, 18)])
+  @Test(arguments: ScreenRenderingTests.sizes + [(60, 18)])
   func `clicking or dragging on the timeline bar moves to the step under the pointer`(
     _ columns: Int, _ rows: Int
   ) throws {
-    var driver = try GoldenState.changed.driver()
+    var driver = try ScreenshotState.changed.driver()
     driver.resize(columns, rows)
     let end = driver.model.history.end
-    let (left, right) = try driver.barEnds(columns, rows)
-    driver.mouse(.press, right, rows - 2)
+    let (left, right) = try driver.timelineBarBounds(columns, rows)
+    driver.sendMouseEvent(.press, right, rows - 2)
     #expect(driver.model.history.step == end)
-    driver.mouse(.press, left, rows - 2)
+    driver.sendMouseEvent(.press, left, rows - 2)
     #expect(driver.model.history.step == 0)
     var previousStep = 0
     for x in left...right {
-      driver.mouse(.drag, x, rows - 3)
+      driver.sendMouseEvent(.drag, x, rows - 3)
       #expect(driver.model.history.step >= previousStep)
       previousStep = driver.model.history.step
     }
     #expect(previousStep == end)
-    driver.mouse(.drag, left - 30, 0)
+    driver.sendMouseEvent(.drag, left - 30, 0)
     #expect(driver.model.history.step == 0)
-    driver.mouse(.release, left, rows - 2)
-    driver.mouse(.drag, right, rows - 2)
+    driver.sendMouseEvent(.release, left, rows - 2)
+    driver.sendMouseEvent(.drag, right, rows - 2)
     #expect(driver.model.history.step == 0, "nothing is held any more")
   }
 
   @Test
   func `a mouse drag moves through the run only if it starts on the timeline bar`() throws {
-    var driver = try GoldenState.changed.driver()
+    var driver = try ScreenshotState.changed.driver()
     driver.resize(80, 24)
     driver.press(.end)
     let end = driver.model.history.end
-    let (left, right) = try driver.barEnds(80, 24)
-    driver.mouse(.press, 10, 5)
-    driver.mouse(.drag, left, 22)
+    let (left, right) = try driver.timelineBarBounds(80, 24)
+    driver.sendMouseEvent(.press, 10, 5)
+    driver.sendMouseEvent(.drag, left, 22)
     #expect(driver.model.history.step == end)
-    driver.mouse(.press, right, 22)
+    driver.sendMouseEvent(.press, right, 22)
     // Releasing the mouse button ends the drag even while the command prompt is open.
     driver.press(.character(":"))
-    driver.mouse(.release, right, 22)
+    driver.sendMouseEvent(.release, right, 22)
     driver.press(.escape)
-    driver.mouse(.drag, left, 22)
+    driver.sendMouseEvent(.drag, left, 22)
     #expect(driver.model.history.step == end)
-    driver.mouse(.press, right, 22)
-    driver.mouse(.press, 10, 5)
-    driver.mouse(.drag, left, 22)
+    driver.sendMouseEvent(.press, right, 22)
+    driver.sendMouseEvent(.press, 10, 5)
+    driver.sendMouseEvent(.drag, left, 22)
     #expect(driver.model.history.step == end)
     // Dragging on the timeline bar still works while the help window is open.
     driver.press(.character("?"))
-    driver.mouse(.press, right, 22)
-    driver.mouse(.drag, left, 3)
+    driver.sendMouseEvent(.press, right, 22)
+    driver.sendMouseEvent(.drag, left, 3)
     #expect(
-      driver.model.history.step == 0 && driver.model.shownWindow(HelpWindow.self)?.scroll == 0)
+      driver.model.history.step == 0 && driver.model.shownWindow(HelpWindow.self)?.scrollOffset == 0
+    )
   }
 
   @Test(arguments: [(60, 18), (160, 45)])
@@ -137,7 +138,7 @@ import Testing
     _ columns: Int, _ rows: Int
   ) throws {
     for isLongRun in [false, true] {
-      var driver = isLongRun ? try GoldenState.changed.driver() : try ScreenDriver()
+      var driver = isLongRun ? try ScreenshotState.changed.driver() : try ScreenDriver()
       if !isLongRun { driver.press(.step, times: 5) }
       driver.resize(columns, rows)
       driver.press(.home, .home)
@@ -167,14 +168,14 @@ extension ScreenDriver {
     _ = model.update(.resize(size))
   }
 
-  mutating func mouse(_ action: MouseEvent.Action, _ x: Int, _ y: Int) {
+  mutating func sendMouseEvent(_ action: MouseEvent.Action, _ x: Int, _ y: Int) {
     _ = model.update(.mouse(MouseEvent(.left, action, at: Position(x: x, y: y))))
   }
 
   /// Returns the first and last column of the timeline bar.
   ///
   /// Call this only when the simulation is at the last step of its history.
-  fileprivate func barEnds(_ columns: Int, _ rows: Int) throws -> (Int, Int) {
+  fileprivate func timelineBarBounds(_ columns: Int, _ rows: Int) throws -> (Int, Int) {
     let row = Array(timeline(columns, rows))
     return (
       try #require(row.firstIndex(of: "├")), try #require(row.lastIndex { "●┤".contains($0) })

@@ -11,9 +11,10 @@ import Testing
   private func driver() throws -> ScreenDriver {
     let scenario = try Scenario(parsing: Checkout.text(of: "Tests/ScreensTests/Golden/texts.pbft"))
     var driver = try ScreenDriver(lesson: Lesson(scenario))
-    driver.model.library.demos = [
+    driver.model.scenarioLibrary.demos = [
       DemoFile(
-        name: "texts", path: "texts.pbft", title: scenario.title ?? "", stopCount: 2, kind: .lesson)
+        name: "texts", path: "texts.pbft", title: scenario.title ?? "", lessonStopCount: 2,
+        kind: .lesson)
     ]
     driver.press(.character(" "))
     return driver
@@ -25,7 +26,7 @@ import Testing
     if driver.model.tab != tab { driver.press(.character(tab.shortcutKey)) }
     try expectGolden(driver.render(80, 24), "texts-\(tab.stableName)-80x24")
     driver.press(.character(" "))
-    #expect(driver.inASCII.render(80, 24).isASCII)
+    #expect(driver.withASCIIGlyphs.render(80, 24).isASCII)
     for columns in [60, 61, 83, 110] {
       for row in driver.render(columns, 30).withPortableWidths.text.split(separator: "\n") {
         #expect(String(row).columns <= columns, "\(columns): \(row)")
@@ -48,7 +49,9 @@ import Testing
     #expect(driver.model.overlay == nil)
   }
 
-  @Test func `pasting a huge number of combining accents cannot exceed the prompt's length limit`() throws {
+  @Test func `pasting a huge number of combining accents cannot exceed the prompt's length limit`()
+    throws
+  {
     var driver = try driver()
     driver.type(":")
     driver.press(.character("e"))

@@ -5,14 +5,16 @@ import Simulation
 import Testing
 
 @Suite struct `Watched values, invariants and jumping through the history` {
-  @Test func `a watched value and the time of its last change stay visible after switching tabs`() throws {
-    var driver = try GoldenState.changed.driver()
+  @Test func `a watched value and the time of its last change stay visible after switching tabs`()
+    throws
+  {
+    var driver = try ScreenshotState.changed.driver()
     driver.command("watch R1 view")
-    let time = try #require(
+    let viewChangeMicroseconds = try #require(
       (1...driver.model.history.end).first {
         driver.model.history.world(at: $0).replicas[1].view == View(1)
       }.map { driver.model.history.world(at: $0).now.microseconds })
-    let expectedText = "R1 view  1 since \((time + 5_000) / 1_000_000)."
+    let expectedText = "R1 view  1 since \((viewChangeMicroseconds + 5_000) / 1_000_000)."
     for tabLetter in "CLQVRTS" {
       driver.press(.character(tabLetter))
       for (columns, rows) in [(80, 24), (120, 36)] {
@@ -39,13 +41,13 @@ import Testing
   @Test func `the user can watch a replica variable or jump to the step at which it last changed`()
     throws
   {
-    var driver = try GoldenState.changed.driver()
+    var driver = try ScreenshotState.changed.driver()
     driver.press(.character("2"), .character("'"))
     #expect(driver.shows("Values of R2") && driver.shows("status"))
-    let end = driver.model.history.step
+    let latestStep = driver.model.history.step
     driver.press(.down, .left)
     let changeStep = driver.model.history.step
-    #expect(changeStep < end && driver.model.world.replicas[2].view == View(1))
+    #expect(changeStep < latestStep && driver.model.world.replicas[2].view == View(1))
     #expect(driver.model.history.world(at: changeStep - 1).replicas[2].view == View(0))
     driver.press(.left)
     #expect(driver.shows("the watched value did not change before step \(changeStep)"))
@@ -53,7 +55,9 @@ import Testing
     #expect(driver.model.history.watchExpressions == [WatchExpression(ReplicaID(2), .status)])
   }
 
-  @Test func `the list of values to watch preselects the phase that the user just asked about`() throws {
+  @Test func `the list of values to watch preselects the phase that the user just asked about`()
+    throws
+  {
     var driver = try ScreenDriver()
     driver.command("run until alice/1 accepted")
     driver.command("request alice append x b")

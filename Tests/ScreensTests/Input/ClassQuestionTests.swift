@@ -27,9 +27,9 @@ import Testing
     first: Int, second: Int
   ) throws {
     var driver = try ScreenDriver("")
-    driver.keys("] ] V 0 f 1 f 2 f 3 f")
+    driver.pressKeys("] ] V 0 f 1 f 2 f 3 f")
     for sender in [first, second] {
-      #expect(driver.keys("\(sender) down g") <= 4)
+      #expect(driver.pressKeys("\(sender) down g") <= 4)
       driver.expect("[arrived ✓]", "Selected: the VIEW-CHANGE from R\(sender) to R1")
     }
     let unusedSender = try #require([0, 2, 3].first { $0 != first && $0 != second })
@@ -106,7 +106,8 @@ import Testing
     throws
   {
     var driver = try ScreenDriver("")
-    #expect(driver.keys(question.keys) <= question.maxKeyPresses && !question.keys.contains(":"))
+    #expect(
+      driver.pressKeys(question.keys) <= question.maxKeyPresses && !question.keys.contains(":"))
     let screen = driver.text.replacing(#/[┏┓┌┐━┆]/#, with: " ")
     for words in question.expectedTexts {
       #expect(screen.containsWords(words), "\(words) is not on\n\(driver.text)")
@@ -117,7 +118,7 @@ import Testing
     throws
   {
     var driver = try ScreenDriver("")
-    driver.keys("1 b c o m m enter enter } 0 c")
+    driver.pressKeys("1 b c o m m enter enter } 0 c")
     #expect(driver.model.world.replicas.map(\.lastExecuted.number) == [0, 1, 0, 0])
     #expect(
       driver.words(of: "R1").contains("A executed") && driver.words(of: "R2").contains("A prepared")
@@ -126,8 +127,8 @@ import Testing
 
   @Test func `a crash can be undone with two key presses`() throws {
     var driver = try ScreenDriver("")
-    driver.keys("c )")
-    #expect(driver.keys("del enter") <= 2)
+    driver.pressKeys("c )")
+    #expect(driver.pressKeys("del enter") <= 2)
     driver.expect("took back `crash R0`", "view 0 primary R0", "alice got the result", "faulty 0/1")
   }
 }

@@ -43,7 +43,7 @@ import Testing
       }
       // Some keys start a slow operation that is the same on every tab. To save time, run it to
       // completion only on the Cluster tab.
-      tabDriver.model.pending.runsWorkInSlices = tab != .cluster
+      tabDriver.model.workQueue.runsWorkInSlices = tab != .cluster
       let screenBefore = tabDriver.render(120, 40)
       for entry in KeyTable.table {
         // Escape is exempt, because it does nothing when there is nothing to close.
@@ -67,7 +67,7 @@ import Testing
   ) throws {
     let state = Self.states[index]
     var driver = try driver(state.lines)
-    let endsBefore = driver.model.history.branches.map(\.end)
+    let originalBranchEnds = driver.model.history.branches.map(\.end)
     let keys: [Key] = [.pageUp, .pageDown, .character("."), .function(5), .escape]
     for tab in Tab.allCases {
       driver.press(.escape, .escape, .character(tab.shortcutKey))
@@ -80,8 +80,9 @@ import Testing
       }
     }
     // No branch was added, removed or shortened.
-    let endsAfter = driver.model.history.branches.map(\.end)
+    let finalBranchEnds = driver.model.history.branches.map(\.end)
     #expect(
-      endsAfter.count == endsBefore.count && zip(endsBefore, endsAfter).allSatisfy { $0 <= $1 })
+      finalBranchEnds.count == originalBranchEnds.count
+        && zip(originalBranchEnds, finalBranchEnds).allSatisfy { $0 <= $1 })
   }
 }

@@ -79,7 +79,7 @@ import Testing
   }
 
   @Test func `the delay shortcut makes a message take several times as long to arrive`() throws {
-    let crossingSeconds = try ["Nl ", "Ndl "].map { keys in
+    let secondsUntilDelivery = try ["Nl ", "Ndl "].map { keys in
       var driver = try ScreenDriver("")
       driver.type(keys)
       #expect(driver.shows("slow") == keys.contains("d"))
@@ -87,7 +87,7 @@ import Testing
         $0.model.world.inFlight.contains { $0.message.kind == .prepare }
       }
     }
-    #expect(crossingSeconds[1] > 3 * crossingSeconds[0])
+    #expect(secondsUntilDelivery[1] > 3 * secondsUntilDelivery[0])
   }
 
   @Test(arguments: ["", "N", "D"])

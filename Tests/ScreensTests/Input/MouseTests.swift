@@ -5,9 +5,9 @@ import Simulation
 import Testing
 
 @Suite struct `The mouse` {
-  @Test(arguments: PictureTests.sizes)
+  @Test(arguments: ScreenRenderingTests.sizes)
   func `clicking a replica's pane focuses that replica`(_ columns: Int, _ rows: Int) throws {
-    var driver = try GoldenState.changing.driver()
+    var driver = try ScreenshotState.changing.driver()
     driver.resize(columns, rows)
     for index in [2, 0, 3, 1] {
       let position = try #require(driver.firstPosition(of: "R\(index)"))
@@ -16,9 +16,9 @@ import Testing
     }
   }
 
-  @Test(arguments: PictureTests.sizes)
+  @Test(arguments: ScreenRenderingTests.sizes)
   func `a click selects a message in flight`(_ columns: Int, _ rows: Int) throws {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     driver.resize(columns, rows)
     if rows < 44 { driver.type("#") }
     for envelope in driver.model.world.inFlight.prefix(3).reversed() {
@@ -41,7 +41,7 @@ import Testing
     #expect(driver.model.history.step == step)
     let helpPosition = try #require(driver.firstPosition(of: "help", row: 23))
     driver.click(helpPosition)
-    #expect(driver.model.shownWindow(HelpWindow.self)?.scroll == 0)
+    #expect(driver.model.shownWindow(HelpWindow.self)?.scrollOffset == 0)
     let quitPosition = try #require(driver.firstPosition(of: "quit", row: 23))
     #expect(driver.click(quitPosition) == .none)
     #expect(driver.click(quitPosition) == .quit)
@@ -50,11 +50,11 @@ import Testing
   @Test func `clicking above the timeline never advances or rewinds the simulation, or quits`()
     throws
   {
-    for (columns, rows) in PictureTests.sizes + [(10, 5), (59, 30), (60, 18)] {
+    for (columns, rows) in ScreenRenderingTests.sizes + [(10, 5), (59, 30), (60, 18)] {
       for keys: [Key] in [
         [], [.character("L")], [.character("?")], [.character(":")], [.character("k")],
       ] {
-        var driver = try GoldenState.request.driver()
+        var driver = try ScreenshotState.request.driver()
         driver.resize(columns, rows)
         for key in keys { driver.press(key) }
         let step = driver.model.history.step

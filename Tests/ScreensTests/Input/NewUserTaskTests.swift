@@ -84,9 +84,9 @@ import Testing
       #expect(
         driver.text.contains(try Regex("R\(index) (★ )?not yet +times out in ■")), "\(driver.text)"
       )
-      var detailsDriver = driver
-      detailsDriver.keys("\(index) enter enter")
-      detailsDriver.expect(
+      var driverShowingDetails = driver
+      driverShowingDetails.pressKeys("\(index) enter enter")
+      driverShowingDetails.expect(
         "R\(index) is a backup in view 0; its timer for alice/1 expires at \(formattedTime(timer.due))"
       )
     }
@@ -171,7 +171,9 @@ import Testing
   }
 
   @Test(arguments: [4, 7, 13])
-  func `the fault menu targets one backup for equivocation in clusters of different sizes`(_ replicas: Int)
+  func `the fault menu targets one backup for equivocation in clusters of different sizes`(
+    _ replicas: Int
+  )
     throws
   {
     var driver = try ScreenDriver(replicas: replicas)
@@ -260,7 +262,9 @@ import Testing
     #expect(driver.model.history.end == end && driver.model.history.branches.count == 1)
   }
 
-  @Test func `autocompletion adds no space after ">", so that the recipient can follow directly`() throws {
+  @Test func `autocompletion adds no space after ">", so that the recipient can follow directly`()
+    throws
+  {
     var driver = try ScreenDriver()
     driver.type(":equivocate R0 al")
     driver.press(.tab)

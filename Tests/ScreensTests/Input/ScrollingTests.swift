@@ -5,13 +5,13 @@ import Simulation
 import Testing
 
 @Suite struct `Scrolling stops at the end of a window` {
-  @Test(arguments: PictureTests.sizes)
+  @Test(arguments: ScreenRenderingTests.sizes)
   func `pressing Down at the bottom of a window does nothing, and Up scrolls back at once`(
     _ columns: Int, _ rows: Int
   ) throws {
-    var keysOfScrolledWindows: [String] = []
+    var scrollableWindowShortcuts: [String] = []
     for openingKey in ["?", "k"] {
-      var driver = try GoldenState.changed.driver()
+      var driver = try ScreenshotState.changed.driver()
       driver.resize(columns, rows)
       driver.type(openingKey)
       let screenAtTop = driver.render(columns, rows).text
@@ -21,7 +21,7 @@ import Testing
       driver.press(.down, times: 100)
       let screenAtBottom = driver.render(columns, rows).text
       guard screenAtBottom != screenAtTop else { continue }
-      keysOfScrolledWindows.append(openingKey)
+      scrollableWindowShortcuts.append(openingKey)
       driver.press(.down)
       #expect(driver.render(columns, rows).text == screenAtBottom, "\(openingKey)")
       driver.press(.up)
@@ -29,6 +29,6 @@ import Testing
     }
     // The help window needs scrolling at every tested screen size. The replica state window needs
     // it at all but the tallest.
-    #expect(keysOfScrolledWindows == (rows < 45 ? ["?", "k"] : ["?"]))
+    #expect(scrollableWindowShortcuts == (rows < 45 ? ["?", "k"] : ["?"]))
   }
 }

@@ -12,10 +12,10 @@ import Testing
     let items = [
       ("censor", "ignores a client"), ("wrong", "it lies"), ("to-lie", ""), ("lie-to-clients", ""),
     ]
-    let rankedNames = TypedFilter("LIE").rankedMatches(items, name: \.0, description: \.1).map(\.0)
+    let rankedNames = SearchFilter("LIE").rankedMatches(items, name: \.0, description: \.1).map(\.0)
     #expect(rankedNames == ["lie-to-clients", "to-lie", "wrong"])
     #expect(
-      TypedFilter("cli lie").rankedMatches(items, name: \.0, description: \.1).map(\.0) == [
+      SearchFilter("cli lie").rankedMatches(items, name: \.0, description: \.1).map(\.0) == [
         "lie-to-clients"
       ])
   }
@@ -25,14 +25,14 @@ import Testing
     throws
   {
     var driver = try ScreenDriver("")
-    driver.keys(key)
+    driver.pressKeys(key)
     for letter in "abcdefghijklmnopqrstuvwxyz" {
       #expect(driver.press(.character(letter)) == .none)
     }
     driver.expect("Nothing matches", "abcdefghijklmnopqrstuvwxyz")
-    driver.keys("down up tab enter")
+    driver.pressKeys("down up tab enter")
     #expect(driver.model.history.end == 1)
-    driver.keys("esc")
+    driver.pressKeys("esc")
     #expect(driver.model.overlay == nil && driver.model.activeFilter?.isEmpty != false)
   }
 
@@ -41,11 +41,11 @@ import Testing
     throws
   {
     var driver = try ScreenDriver("")
-    driver.keys("b l i e 2")
+    driver.pressKeys("b l i e 2")
     driver.expect("Faults for R2: lie", ": misbehave R2 lie-to-clients")
-    driver.keys("bksp bksp bksp e m p t y space d i s k")
+    driver.pressKeys("bksp bksp bksp e m p t y space d i s k")
     driver.expect("amnesia")
-    driver.keys("esc b p a r t space 2")
+    driver.pressKeys("esc b p a r t space 2")
     driver.expect("Faults for R2: part 2")
     #expect(
       driver.model.faultItems(try #require(driver.model.activeFilter)).first?.name == "partition 2")
@@ -58,12 +58,14 @@ import Testing
       ])
   }
 
-  @Test func `a search in the help window finds keyboard shortcuts and symbols such as h and H`() throws {
+  @Test func `a search in the help window finds keyboard shortcuts and symbols such as h and H`()
+    throws
+  {
     var driver = try ScreenDriver("")
     driver.type("?resent")
     driver.expect("Ctrl-X")
     #expect(!driver.shows("Run or pause"))
-    driver.keys("esc")
+    driver.pressKeys("esc")
     driver.type("?watermark")
     driver.expect("h H")
   }
@@ -71,7 +73,7 @@ import Testing
   @Test func `Enter toggles the rule found by a search on the Rules tab`() throws {
     var driver = try ScreenDriver("")
     driver.type("Rjoin")
-    driver.keys("enter esc")
+    driver.pressKeys("enter esc")
     #expect(
       driver.commands == ["rule join off"]
         && driver.model.tabs[RulesTab.self].selectedRule(in: driver.scene) == .join
@@ -80,16 +82,16 @@ import Testing
 
   @Test func `a search on the Start tab finds lessons and cluster settings`() throws {
     var driver = try ScreenDriver("")
-    driver.model.library.demos = [
+    driver.model.scenarioLibrary.demos = [
       DemoFile(
-        name: "1-normal-case", path: "one", title: "One request", stopCount: 3, kind: .lesson),
+        name: "1-normal-case", path: "one", title: "One request", lessonStopCount: 3, kind: .lesson),
       DemoFile(
-        name: "9-checkpoints", path: "nine", title: "Garbage collection", stopCount: 3,
+        name: "9-checkpoints", path: "nine", title: "Garbage collection", lessonStopCount: 3,
         kind: .lesson),
     ]
     driver.type("Sgarb")
     #expect(driver.press(.enter) == .open("nine"))
-    driver.keys("esc")
+    driver.pressKeys("esc")
     driver.type("latency")
     driver.expect("latency 50ms..100ms", "Start the new cluster")
     var output: [String] = []
@@ -109,11 +111,11 @@ import Testing
   {
     // The choice must also apply to COMMITs that are already in flight.
     var driver = try ScreenDriver("", "run until R2 prepared 1")
-    driver.keys("1 b c o m m enter 3")
+    driver.pressKeys("1 b c o m m enter 3")
     driver.expect(
       "Which replicas get COMMITs?", "R0 ⊘ gets none", "R1 ✓ gets them", "R3 ✓ gets them")
     // Move the selection off "Apply", to check that a single click still activates it.
-    driver.keys("up")
+    driver.pressKeys("up")
     try driver.click(on: "Apply")
     driver.command("run 1500ms")
     let commitRecipients = driver.traceEvents.compactMap { event -> Principal? in
@@ -134,7 +136,7 @@ import Testing
   {
     var driver = try ScreenDriver(settings)
     driver.press(.step, times: steps)
-    driver.keys("b b u enter")
+    driver.pressKeys("b b u enter")
     driver.command("run 30s")
     let interval = driver.model.world.settings.checkpointInterval
     #expect(
@@ -148,7 +150,7 @@ import Testing
     throws
   {
     var driver = try ScreenDriver(settings)
-    driver.keys("b s l enter )")
+    driver.pressKeys("b s l enter )")
     #expect(
       driver.model.world.highestViews.entered.map { $0 > View(0) } == true
         && driver.shows("faulty 0/1"))
@@ -161,10 +163,10 @@ import Testing
   {
     let scenario = try Scenario(parsing: "world n=4\nshow rules join\nstop \"The rule.\"")
     var driver = try ScreenDriver(lesson: Lesson(scenario))
-    driver.keys("space")
-    var quittingDriver = driver
-    #expect(driver.model.tab == .rules && quittingDriver.press(.character("q")) == .quit)
-    driver.keys("R q")
+    driver.pressKeys("space")
+    var driverCopy = driver
+    #expect(driver.model.tab == .rules && driverCopy.press(.character("q")) == .quit)
+    driver.pressKeys("R q")
     driver.expect("Search: q")
   }
 }

@@ -7,7 +7,7 @@ import Testing
 
 @Suite struct `The mouse wheel scrolls the area under the pointer, regardless of focus` {
   private func driver(_ columns: Int, _ rows: Int) throws -> ScreenDriver {
-    var driver = try GoldenState.changed.driver()
+    var driver = try ScreenshotState.changed.driver()
     driver.resize(columns, rows)
     return driver
   }
@@ -91,7 +91,7 @@ import Testing
       driver.turnWheel(.wheelUp, Position(x: columns / 2, y: rows / 3))
       #expect(driver.model.tabs[ClusterTab.self].logScroll?.replica == ReplicaID(1))
       #expect(draw(driver.model, driver.model.display.size).text != screenBefore)
-      driver = try GoldenState.request.driver()
+      driver = try ScreenshotState.request.driver()
       driver.resize(columns, rows)
       driver.press(.tab, .down, .up, .character("z"))
       let initialMessageID = driver.model.selectedInFlightMessage?.id
@@ -104,18 +104,18 @@ import Testing
 
   @Test
   func `the mouse wheel moves the selection only when it is over the message list`() throws {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     driver.resize(160, 45)
     let scene = Scene(driver.model)
     let bodyLayout = BodyLayout(scene)
     let firstMessageID = driver.model.world.inFlight.first?.id
-    driver.turnWheel(.wheelDown, bodyLayout.inFlight.origin)
-    driver.turnWheel(.wheelDown, bodyLayout.inFlight.origin)
+    driver.turnWheel(.wheelDown, bodyLayout.inFlightList.origin)
+    driver.turnWheel(.wheelDown, bodyLayout.inFlightList.origin)
     #expect(
       driver.model.cursor.focus == .messages
         && driver.model.cursor.selectedMessageID != firstMessageID)
     let diagramRegion = ClusterDrawing(scene: scene).clusterLayout(bodyLayout.tabContent)
-      .figuresRegion
+      .diagramsRegion
     #expect(diagramRegion.rows > 3)
     let selectedMessage = driver.model.cursor.selectedMessageID
     driver.turnWheel(.wheelDown, diagramRegion.origin)
@@ -175,7 +175,7 @@ import Testing
   func `if the selected message is not sent yet, the Up key selects the latest sent message`()
     throws
   {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     driver.command("goto 6")
     let firstUnsentID = driver.model.world.copiesSent + 1
     driver.command("goto 12")

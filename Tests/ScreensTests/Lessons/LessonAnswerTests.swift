@@ -60,7 +60,7 @@ import Testing
   func `a student can write the set O of a NEW-VIEW in several notations`(
     _ text: String
   ) throws {
-    let question = Question("O?", kind: .proposals)
+    let question = Question("O?", answerKind: .proposals)
     #expect(
       question.text(of: try question.studentAnswer(parsing: text, in: Vocabulary())) == "1:A 2:null"
     )

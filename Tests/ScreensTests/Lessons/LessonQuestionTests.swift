@@ -116,7 +116,7 @@ import Testing
     driver.press(.character("2"), .character("c"))
     #expect(
       driver.shows("That was R2.")
-        && driver.showsWhenWide("solved; press space for the lesson's next stop")
+        && driver.showsOnWideScreen("solved; press space for the lesson's next stop")
     )
     driver.command("continue")
     #expect(driver.shows("6/6 The end.") && driver.model.history.branches.count == 2)
@@ -126,22 +126,24 @@ import Testing
   @Test(arguments: 0...4)
   func `a lesson reaches the same end state whatever the user does during a pause`(stop: Int) throws
   {
-    var (undisturbedDriver, disturbedDriver) = (try driver(), try driver())
+    var (driverWithoutInput, driverWithInput) = (try driver(), try driver())
     for stopIndex in 0..<6 {
-      if stopIndex == stop { for key in "c3cn" { disturbedDriver.press(.character(key)) } }
+      if stopIndex == stop { for key in "c3cn" { driverWithInput.press(.character(key)) } }
       // If the lesson is showing a question, typing "c3cn" may have opened the answer prompt. Close
       // it.
-      if disturbedDriver.model.overlay != nil { disturbedDriver.press(.escape) }
-      undisturbedDriver.press(.character(" "))
-      disturbedDriver.press(.character(" "))
+      if driverWithInput.model.overlay != nil { driverWithInput.press(.escape) }
+      driverWithoutInput.press(.character(" "))
+      driverWithInput.press(.character(" "))
     }
-    #expect(disturbedDriver.shows("6/6 The end."))
+    #expect(driverWithInput.shows("6/6 The end."))
     #expect(
-      disturbedDriver.model.world.replicas == undisturbedDriver.model.world.replicas, "\(stop)")
-    #expect(!disturbedDriver.model.world.isCrashed(ReplicaID(3)))
+      driverWithInput.model.world.replicas == driverWithoutInput.model.world.replicas, "\(stop)")
+    #expect(!driverWithInput.model.world.isCrashed(ReplicaID(3)))
   }
 
-  @Test func `pressing Space during a quiz question closes the quiz and continues the lesson`() throws {
+  @Test func `pressing Space during a quiz question closes the quiz and continues the lesson`()
+    throws
+  {
     var driver = try driver()
     driver.press(.character(" "), .character("1"), .character("A"))
     #expect(driver.shows("0/0"))
@@ -213,7 +215,7 @@ import Testing
       $0.style.emphasis.isSuperset(of: [.reverse, .underline])
     }
     #expect((1...40).contains(highlightedCellCount), "\(target): \(highlightedCellCount)")
-    driver = driver.inASCII
+    driver = driver.withASCIIGlyphs
     #expect(driver.shows("(look at \(target)"))
     driver.press(.character(" "))
     #expect(!driver.shows("look at"))
@@ -242,7 +244,8 @@ import Testing
     #expect(try #require(firstHighlightedRow) < 14, "the list of messages in flight stands below")
   }
 
-  @Test func `the user can start and pause the simulation during a lesson's hands-on task`() throws {
+  @Test func `the user can start and pause the simulation during a lesson's hands-on task`() throws
+  {
     var driver = try driver()
     driver.press(.character(" "), times: 5)
     #expect(driver.shows("5/6 Crash somebody."))
@@ -285,7 +288,7 @@ import Testing
 
 @Suite struct `Quiz questions about the current step` {
   @Test func `the A key starts a quiz, which counts the correct answers`() throws {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     driver.press(.character("A"))
     let activeQuestion = try #require(driver.model.activeQuestion)
     #expect(driver.shows("0/0") && activeQuestion.question.choices.count > 1)
@@ -304,7 +307,7 @@ import Testing
   }
 
   @Test func `the quiz explains that it is unavailable while a protocol rule is disabled`() throws {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     driver.command("rule join off")
     driver.press(.character("A"))
     #expect(driver.shows("but a rule is disabled"))
@@ -324,11 +327,12 @@ import Testing
 
   private func driver() throws -> ScreenDriver {
     var driver = try ScreenDriver(lesson: Lesson(Scenario(parsing: Self.source)))
-    driver.model.library.demos = ["01-one", "02-two"].map {
+    driver.model.scenarioLibrary.demos = ["01-one", "02-two"].map {
       DemoFile(
-        name: $0, path: "demos/exercises/\($0).pbft", title: $0, stopCount: 1, kind: .exercise)
+        name: $0, path: "demos/exercises/\($0).pbft", title: $0, lessonStopCount: 1, kind: .exercise
+      )
     }
-    driver.model.openFile = "demos/exercises/01-one.pbft"
+    driver.model.openFilePath = "demos/exercises/01-one.pbft"
     return driver
   }
 
@@ -339,15 +343,15 @@ import Testing
     driver.press(.character(" "))
     #expect(driver.shows("1/1 Crash a backup.") && driver.shows("· A backup is down (2)"))
     driver.press(.character("0"), .character("c"), .character("2"), .character("c"))
-    #expect(driver.showsWhenWide("solved with 2 commands (shortest known solution: crash R1)"))
-    #expect(driver.model.library.solvedExercises.fewestCommands == ["01-one": 2])
+    #expect(driver.showsOnWideScreen("solved with 2 commands (shortest known solution: crash R1)"))
+    #expect(driver.model.scenarioLibrary.solvedExercises.fewestCommands == ["01-one": 2])
     #expect(driver.press(.character(" ")) == .open("demos/exercises/02-two.pbft"))
     driver.press(.character("E"))
     #expect(driver.shows("✓ 2 commands") && driver.shows("to do"))
     driver.press(.escape)
     driver.type(":reset")
     #expect(driver.press(.enter) == .open("demos/exercises/01-one.pbft"))
-    #expect(driver.model.library.solvedExercises.fewestCommands.isEmpty)
+    #expect(driver.model.scenarioLibrary.solvedExercises.fewestCommands.isEmpty)
   }
 
   @Test(arguments: ["in pbft rule quorum off", "disable quorum"])
@@ -358,20 +362,20 @@ import Testing
     driver.press(.character(" "))
     driver.command(line)
     driver.command("crash R1")
-    #expect(driver.showsWhenWide("rules cannot be changed here"))
-    #expect(driver.model.library.solvedExercises.fewestCommands.isEmpty)
+    #expect(driver.showsOnWideScreen("rules cannot be changed here"))
+    #expect(driver.model.scenarioLibrary.solvedExercises.fewestCommands.isEmpty)
   }
 
   @Test func `the number of solved exercises is shown only if the exercise list is loaded`() throws
   {
-    var driverWithList = try driver()
-    var driverWithoutList = try ScreenDriver(lesson: Lesson(Scenario(parsing: Self.source)))
-    driverWithList.press(.character(" "), .character("1"), .character("c"))
-    driverWithoutList.press(.character(" "), .character("1"), .character("c"))
-    #expect(driverWithList.showsWhenWide("1 of 2 exercises solved"))
+    var driverWithExerciseList = try driver()
+    var driverWithoutExerciseList = try ScreenDriver(lesson: Lesson(Scenario(parsing: Self.source)))
+    driverWithExerciseList.press(.character(" "), .character("1"), .character("c"))
+    driverWithoutExerciseList.press(.character(" "), .character("1"), .character("c"))
+    #expect(driverWithExerciseList.showsOnWideScreen("1 of 2 exercises solved"))
     #expect(
-      driverWithoutList.showsWhenWide("solved with 1 command")
-        && !driverWithoutList.showsWhenWide("every exercise"))
+      driverWithoutExerciseList.showsOnWideScreen("solved with 1 command")
+        && !driverWithoutExerciseList.showsOnWideScreen("every exercise"))
   }
 
   @Test(arguments: [("task", false), ("free", true)])
@@ -388,15 +392,15 @@ import Testing
     var driver = try ScreenDriver(lesson: Lesson(Scenario(parsing: source)))
     driver.press(.character(" "))
     #expect(
-      driver.showsWhenWide("blocked by the partition")
-        && driver.showsWhenWide("type :heal") == expectsSuggestion)
+      driver.showsOnWideScreen("blocked by the partition")
+        && driver.showsOnWideScreen("type :heal") == expectsSuggestion)
   }
 
   @Test func `an exercise reports when the user has entered more commands than it allows`() throws {
     var driver = try driver()
     driver.press(.character(" "))
     for _ in 0..<3 { driver.press(.character("0"), .character("c")) }
-    #expect(driver.showsWhenWide("this is command 3, but the limit is 2"))
+    #expect(driver.showsOnWideScreen("this is command 3, but the limit is 2"))
     driver.press(.backspace)
     #expect(driver.shows("0 of 2 commands"))
   }
@@ -404,5 +408,7 @@ import Testing
 
 extension ScreenDriver {
   /// Returns whether `words` appears on a 220-column screen, a width that avoids line wrapping.
-  fileprivate func showsWhenWide(_ words: String) -> Bool { render(220, 40).text.contains(words) }
+  fileprivate func showsOnWideScreen(_ words: String) -> Bool {
+    render(220, 40).text.contains(words)
+  }
 }

@@ -6,14 +6,14 @@ import Simulation
 import Testing
 
 @Suite struct `The guided tour for new users` {
-  private func driverOnTour() throws -> ScreenDriver {
+  private func startTour() throws -> ScreenDriver {
     var driver = try ScreenDriver()
     driver.model.toggleTour()
     return driver
   }
 
   @Test func `each of the tour's five steps is completed by following its instruction`() throws {
-    var driver = try driverOnTour()
+    var driver = try startTour()
     #expect(driver.shows("1/5 Press → (the right arrow)"))
     driver.press(.right)
     #expect(driver.shows("2/5") && driver.shows("Press N"))
@@ -37,7 +37,7 @@ import Testing
   }
 
   @Test func `the Space key skips a tour step, and Backspace goes back`() throws {
-    var driver = try driverOnTour()
+    var driver = try startTour()
     driver.press(.character(" "), times: 2)
     #expect(driver.shows("3/5") && driver.model.history.step == 1)
     driver.press(.backspace)
@@ -50,7 +50,7 @@ import Testing
 
   @Test(arguments: 0..<5)
   func `the tour can be left at any step and restarted`(_ step: Int) throws {
-    var driver = try driverOnTour()
+    var driver = try startTour()
     driver.press(.character(" "), times: step)
     #expect(driver.shows("\(step + 1)/5"))
     driver.press(.character("?"), .escape)
@@ -62,10 +62,12 @@ import Testing
   }
 
   @Test(arguments: [(64, 20), (80, 24), (100, 28)])
-  func `the tour's text is not truncated in terminals as small as 64x20`(_ columns: Int, _ rows: Int)
+  func `the tour's text is not truncated in terminals as small as 64x20`(
+    _ columns: Int, _ rows: Int
+  )
     throws
   {
-    var driver = try driverOnTour()
+    var driver = try startTour()
     for step in 0..<5 {
       let text = driver.render(columns, rows).text
       let tourText = text.split(separator: "\n").filter { $0.hasPrefix("▌") }

@@ -6,11 +6,12 @@ import Simulation
 import Testing
 
 @Suite struct `User notes, breakpoints and lesson progress in the history` {
-  @Test func `when stepping manually, a note is shown only at the step where it was added`() throws {
+  @Test func `when stepping manually, a note is shown only at the step where it was added`() throws
+  {
     var driver = try ScreenDriver()
     driver.press(.step, times: 5)
     try driver.addNote("R2 votes first")
-    for (columns, rows) in PictureTests.sizes + [(60, 18)] {
+    for (columns, rows) in ScreenRenderingTests.sizes + [(60, 18)] {
       #expect(driver.render(columns, rows).text.contains(" note  \"R2 votes first\""))
     }
     driver.press(.right)
@@ -25,7 +26,7 @@ import Testing
   func `during playback, a note stays on screen after its step has passed`() throws {
     for key: Key in [.character("."), .character(",")] {
       for speed in 0...3 {
-        var driver = try GoldenState.changed.driver()
+        var driver = try ScreenshotState.changed.driver()
         let end = driver.model.history.end
         driver.press(.home, .home)
         driver.press(.step, times: 45)
@@ -48,14 +49,14 @@ import Testing
   @Test func `the message that a breakpoint was hit does not hide the user's note at that step`()
     throws
   {
-    var driver = try GoldenState.changed.driver()
+    var driver = try ScreenshotState.changed.driver()
     let condition = Condition.changing(View(1), .replica(ReplicaID(1)))
     try driver.perform(.backUntil(condition))
     try driver.addNote("now R1 has lost its patience")
     try driver.perform(.breakAt(condition))
     driver.press(.home, .character("."))
     while driver.model.isRunning { driver.tickToNextEvent() }
-    for (columns, rows) in PictureTests.sizes + [(60, 18)] {
+    for (columns, rows) in ScreenRenderingTests.sizes + [(60, 18)] {
       let text = driver.render(columns, rows).text
       let unwrappedText = text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
       #expect(
@@ -94,14 +95,14 @@ import Testing
     var driver = try ScreenDriver()
     driver.press(.step, times: 5)
     try driver.addNote(sentence)
-    for (columns, rows) in PictureTests.sizes + [(60, 18)] {
+    for (columns, rows) in ScreenRenderingTests.sizes + [(60, 18)] {
       let text = driver.render(columns, rows).text
       let unwrappedText = text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
       #expect(unwrappedText.contains("note \"\(sentence)\""), "\(text)")
     }
     try driver.addNote(String(repeating: "a word ", count: 142) + "end.")
     for replicas in [4, 13] {
-      for (columns, rows) in PictureTests.sizes + [(60, 18)] {
+      for (columns, rows) in ScreenRenderingTests.sizes + [(60, 18)] {
         let text = driver.render(columns, rows).text
         #expect(
           text.contains("a word") && text.contains("…")
@@ -138,7 +139,7 @@ import Testing
     driver.press(.character("["))
     #expect(driver.shows(shortNotice))
     driver.press(.backspace)
-    for (columns, rows) in PictureTests.sizes + [(60, 18)] {
+    for (columns, rows) in ScreenRenderingTests.sizes + [(60, 18)] {
       let text = driver.render(columns, rows).text
       let unwrappedText = text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
       #expect(unwrappedText.contains(noticeEnding) && text.contains("alice requests"), "\(text)")
@@ -163,7 +164,7 @@ import Testing
     let scenario = try Scenario(parsing: Self.lessonSource)
     var originalDriver = try ScreenDriver(lesson: Lesson(scenario))
     for _ in 0..<reachedStopCount { originalDriver.press(.character(" ")) }
-    let stopPositions = try #require(originalDriver.model.lesson).reachedMoments
+    let stopPositions = try #require(originalDriver.model.lesson).stopPositionsToSave
     #expect(stopPositions.count == reachedStopCount)
     var restoredDriver = originalDriver
     restoredDriver.model = Model(
@@ -233,10 +234,10 @@ import Testing
   func `a breakpoint interrupts a lesson, and Space resumes it`()
     throws
   {
-    var withoutBreakpoint = try ScreenDriver(
+    var baselineDriver = try ScreenDriver(
       lesson: Lesson(try Scenario(parsing: Self.lessonSource)))
-    withoutBreakpoint.press(.character(" "), times: 3)
-    let end = withoutBreakpoint.model.history.step
+    baselineDriver.press(.character(" "), times: 3)
+    let end = baselineDriver.model.history.step
     var driver = try ScreenDriver(lesson: Lesson(try Scenario(parsing: Self.lessonSource)))
     driver.press(.character(" "), times: 2)
     driver.command("break R1 prepared 1")
@@ -252,7 +253,9 @@ import Testing
     #expect(driver.model.history.breakpoints.count == 1 && driver.model.history.branches.count == 1)
   }
 
-  @Test func `continuing a lesson shows an error if its saved position is on a deleted branch`() throws {
+  @Test func `continuing a lesson shows an error if its saved position is on a deleted branch`()
+    throws
+  {
     let scenario = try Scenario(parsing: Self.lessonSource)
     var driver = try ScreenDriver(lesson: Lesson(scenario))
     driver.press(.character(" "), .character(" "))

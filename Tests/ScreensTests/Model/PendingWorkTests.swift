@@ -11,7 +11,7 @@ import Testing
   private func driver(lesson: Lesson? = nil) throws -> ScreenDriver {
     var driver = try ScreenDriver(lesson: lesson)
     driver.resize(80, 24)
-    driver.model.pending.runsWorkInSlices = true
+    driver.model.workQueue.runsWorkInSlices = true
     return driver
   }
 
@@ -29,7 +29,7 @@ import Testing
     // The screen shows the step that the run has reached.
     #expect(driver.text.containsWords("step \(driver.model.history.step)/"))
     // The displayed rate is the work done divided by the elapsed time.
-    let rate = driver.model.pending.completedStepCount * 1_000 / 51
+    let rate = driver.model.workQueue.completedStepCount * 1_000 / 51
     #expect(
       driver.text.containsWords("\(rate.withThousandsSeparators) steps/s; Esc stops")
         && rate > 1_000)
@@ -38,7 +38,7 @@ import Testing
     }
     driver.model.preferences.glyphs = .ascii
     #expect(driver.text.containsWords("Esc stops"))
-    driver.model.display.wantsLargeDisplay = true
+    driver.model.display.wantsBigMode = true
     #expect(driver.render(44, 16).text.contains("running: step"))
   }
 
@@ -58,7 +58,7 @@ import Testing
     let resumeCommand = try #require(
       driver.model.notice?.text.firstMatch(of: #/type `(run .+s)` to continue/#)?.output.1)
     var shorterRunDriver = try self.driver()
-    shorterRunDriver.model.pending.runsWorkInSlices = false
+    shorterRunDriver.model.workQueue.runsWorkInSlices = false
     shorterRunDriver.command("load 300ms")
     shorterRunDriver.command("step \(interruptedStep - 2)")
     #expect(shorterRunDriver.model.world == driver.model.world)
@@ -79,7 +79,7 @@ import Testing
     var driver = try driver()
     driver.command("load 300ms")
     driver.command("run 20s")
-    var undisturbedDriver = driver
+    var driverWithoutInput = driver
     for character in "nq c?LT:crash R0" { driver.press(.character(character)) }
     driver.press(.enter, .up, .pageDown, .backspace)
     _ = driver.model.update(.paste("crash R1\ncrash R2\n"))
@@ -89,10 +89,10 @@ import Testing
     #expect(driver.press(.control("l")) == .redraw)
     #expect(driver.model.isWorking && driver.model.display.size.columns == 100)
     driver.finishPendingWork()
-    undisturbedDriver.finishPendingWork()
-    #expect(driver.model.history.world == undisturbedDriver.model.history.world)
-    undisturbedDriver.resize(100, 30)
-    #expect(driver.render(100, 30) == undisturbedDriver.render(100, 30))
+    driverWithoutInput.finishPendingWork()
+    #expect(driver.model.history.world == driverWithoutInput.model.history.world)
+    driverWithoutInput.resize(100, 30)
+    #expect(driver.render(100, 30) == driverWithoutInput.render(100, 30))
     #expect(driver.text.containsWords("run 20s"))
   }
 
@@ -105,27 +105,26 @@ import Testing
     "break executed 70 at R2", "run 40s", "back 9s", "crash R0", "run 25s", "goto 0",
   ]
 
-  @Test func `splitting a long command into time slices does not change its result`() throws
-  {
-    var slicedDriver = try driver()
-    var unslicedDriver = slicedDriver
-    unslicedDriver.model.pending.runsWorkInSlices = false
+  @Test func `splitting a long command into time slices does not change its result`() throws {
+    var incrementalDriver = try driver()
+    var blockingDriver = incrementalDriver
+    blockingDriver.model.workQueue.runsWorkInSlices = false
     for line in ["load 300ms"] + Self.slowCommands {
-      unslicedDriver.command(line)
-      slicedDriver.command(line)
-      slicedDriver.finishPendingWork()
-      #expect(slicedDriver.text == unslicedDriver.text, "after \(line)")
-      #expect(slicedDriver.model.notice == unslicedDriver.model.notice, "after \(line)")
-      unslicedDriver.press(.escape)
-      slicedDriver.press(.escape)
+      blockingDriver.command(line)
+      incrementalDriver.command(line)
+      incrementalDriver.finishPendingWork()
+      #expect(incrementalDriver.text == blockingDriver.text, "after \(line)")
+      #expect(incrementalDriver.model.notice == blockingDriver.model.notice, "after \(line)")
+      blockingDriver.press(.escape)
+      incrementalDriver.press(.escape)
     }
-    #expect(unslicedDriver.model.history.branches.count == 2)
+    #expect(blockingDriver.model.history.branches.count == 2)
     // Time slicing must not change the result of the keys that jump through the history either.
     for key: Key in [.character("("), .character(")"), .character("]"), .character("["), .home] {
-      unslicedDriver.press(key)
-      slicedDriver.press(key)
-      slicedDriver.finishPendingWork()
-      #expect(slicedDriver.text == unslicedDriver.text, "after \(key)")
+      blockingDriver.press(key)
+      incrementalDriver.press(key)
+      incrementalDriver.finishPendingWork()
+      #expect(incrementalDriver.text == blockingDriver.text, "after \(key)")
     }
   }
 
@@ -139,14 +138,14 @@ import Testing
       stop "two"
       """
     var driver = try driver(lesson: Lesson(Scenario(parsing: source)))
-    var unslicedDriver = driver
-    unslicedDriver.model.pending.runsWorkInSlices = false
+    var blockingDriver = driver
+    blockingDriver.model.workQueue.runsWorkInSlices = false
     driver.press(.character(" "))
     driver.finishPendingWork()
-    let firstStopStep = driver.model.history.step
+    let stepAtFirstStop = driver.model.history.step
     driver.command("break executed 40 at R1")
-    unslicedDriver.press(.character(" "))
-    unslicedDriver.command("break executed 40 at R1")
+    blockingDriver.press(.character(" "))
+    blockingDriver.command("break executed 40 at R1")
 
     driver.press(.character(" "))
     driver.runPendingWork(milliseconds: 3)
@@ -154,19 +153,22 @@ import Testing
     driver.press(.escape)
     #expect(driver.text.containsWords("interrupted before the lesson's next stop"))
     #expect(
-      driver.model.history.step == firstStopStep && driver.model.history.breakpoints.count == 1)
+      driver.model.history.step == stepAtFirstStop && driver.model.history.breakpoints.count == 1)
     #expect(driver.model.lesson?.reachedStops.count == 1)
 
     driver.press(.character(" "))
     driver.finishPendingWork()
-    unslicedDriver.press(.character(" "))
+    blockingDriver.press(.character(" "))
     #expect(
-      driver.text == unslicedDriver.text && driver.text.containsWords("stopped at a breakpoint"))
+      driver.text == blockingDriver.text && driver.text.containsWords("stopped at a breakpoint"))
     #expect(
       driver.model.lesson?.reachedStops.count == 2 && driver.model.history.branches.count == 1)
   }
 
-  @Test func `interrupting a lesson undoes the breakpoint changes that it made since its last pause`() throws {
+  @Test
+  func `interrupting a lesson undoes the breakpoint changes that it made since its last pause`()
+    throws
+  {
     let source =
       "load 200ms\nbreak R1 crashed\nstop \"one\"\nbreak off\nbreak R2 crashed\nrun 90s\nstop \"two\""
     var driver = try driver(lesson: Lesson(Scenario(parsing: source)))
@@ -187,7 +189,8 @@ import Testing
     #expect(driver.model.history.breakpoints.map(\.text).sorted() == ["R2 crashed", "R3 crashed"])
   }
 
-  @Test func `a lesson still knows where it paused after an unrelated branch of the run is deleted`()
+  @Test
+  func `a lesson still knows where it paused after an unrelated branch of the run is deleted`()
     throws
   {
     let source = """
@@ -205,14 +208,14 @@ import Testing
     var driver = try driver(lesson: Lesson(Scenario(parsing: source)))
     driver.press(.character(" "))
     driver.finishPendingWork()
-    let firstStopPosition = driver.model.history.moment
+    let positionAtFirstStop = driver.model.history.moment
     #expect(driver.model.history.branches.map(\.name) == ["main", "crash-R3", "crash-R2"])
     driver.press(.character(" "))
     driver.finishPendingWork()
     #expect(driver.model.history.branches.map(\.name) == ["main", "crash-R2"])
     #expect(
-      driver.model.lesson?.reachedMoments == [
-        Simulation.Moment(branch: 1, step: firstStopPosition.step),
+      driver.model.lesson?.stopPositionsToSave == [
+        Simulation.Moment(branch: 1, step: positionAtFirstStop.step),
         Simulation.Moment(branch: 0, step: driver.model.history.step),
       ])
   }

@@ -6,8 +6,8 @@ import Testing
 
 /// The output of plain (line-by-line) mode must agree with the replicas' state.
 @Suite struct `Queries in the line-based --plain mode` {
-  private func makeSession(_ demo: String, stops: Int) throws -> `Plain mode`.Conversation {
-    var session = `Plain mode`.Conversation(
+  private func makeSession(_ demo: String, stops: Int) throws -> `Plain mode`.PlainModeSession {
+    var session = `Plain mode`.PlainModeSession(
       try ScreenDriver(lesson: `Plain mode`.lesson(demo)))
     for _ in 0..<stops { session.enter("") }
     return session
@@ -99,7 +99,7 @@ import Testing
   @Test func `a request queued behind its client's previous request is reported as not yet sent`()
     throws
   {
-    var session = `Plain mode`.Conversation(try ScreenDriver())
+    var session = `Plain mode`.PlainModeSession(try ScreenDriver())
     let output = session.enter("request alice append x b").output
     #expect(session.driver.model.world.clients[0].queue.count == 1)
     #expect(

@@ -11,21 +11,21 @@ import Testing
 /// Tests the `--plain` mode, which reads one command per line and prints lines of text.
 @Suite struct `Plain mode` {
   /// A session in the line-based `--plain` mode that records a transcript of its input and output.
-  struct Conversation {
+  struct PlainModeSession {
     var driver: ScreenDriver
-    private(set) var lines: [String] = []
+    private(set) var transcript: [String] = []
 
     init(_ driver: ScreenDriver) {
       self.driver = driver
       _ = self.driver.model.update(.resize(Size(columns: 80, rows: 24)))
-      self.driver.model.printGreeting { lines.append($0) }
+      self.driver.model.printGreeting { transcript.append($0) }
     }
 
     @discardableResult
     mutating func enter(_ line: String) -> (output: [String], response: UpdateEffect) {
       var output: [String] = []
       let response = driver.model.handleLine(line) { output.append($0) }
-      lines += ["> " + line] + output
+      transcript += ["> " + line] + output
       return (output, response)
     }
   }
@@ -41,24 +41,24 @@ import Testing
   // MARK: Transcripts
 
   @Test func `the transcript of stepping, querying and rewinding matches its golden file`() throws {
-    var session = Conversation(try ScreenDriver())
+    var session = PlainModeSession(try ScreenDriver())
     for line in [
       "", "step", "run until R3 prepared 1", "R3 prepared 1", "executed 1", "why R3 executed 1",
       "quorums 1", "replicas", "messages", "back 2", "where", "crash R0", "branches",
     ] { session.enter(line) }
-    try expectTranscript(session.lines, "linear-request")
+    try expectTranscript(session.transcript, "plain-request")
   }
 
   @Test func `the transcript of a lesson matches its golden file`() throws {
-    var session = Conversation(try ScreenDriver(lesson: Self.lesson("2-primary-crash.pbft")))
+    var session = PlainModeSession(try ScreenDriver(lesson: Self.lesson("2-primary-crash.pbft")))
     for line in ["", "", "", "next", "previous", "", "", "view-change", "log R1 5", "state R1"] {
       session.enter(line)
     }
-    try expectTranscript(session.lines, "linear-lesson")
+    try expectTranscript(session.transcript, "plain-lesson")
   }
 
   @Test func `invalid commands change nothing, and their errors match the golden file`() throws {
-    var session = Conversation(try ScreenDriver())
+    var session = PlainModeSession(try ScreenDriver())
     for line in [
       "crsh R0", "R9 prepared 1", "R3 preprared 1", "crash R9", "restart R0", "run until",
       "quorums", "quorums x", "message", "message #99", "state", "state R7", "log", "page",
@@ -70,12 +70,12 @@ import Testing
       #expect(response == .none, "\(line)")
       #expect(session.driver.model.history.step == 1, "\(line)")
     }
-    try expectTranscript(session.lines, "linear-mistakes")
+    try expectTranscript(session.transcript, "plain-mistakes")
   }
 
   @Test func `every command listed in the help of the --plain mode is accepted`() throws {
-    var session = Conversation(try ScreenDriver())
-    try expectTranscript(session.enter("help").output, "linear-help")
+    var session = PlainModeSession(try ScreenDriver())
+    try expectTranscript(session.enter("help").output, "plain-help")
     let helpLines = session.enter("help").output.dropFirst().prefix { $0.hasPrefix("  ") }
     #expect(helpLines.count > 20)
     for helpLine in helpLines {
@@ -90,7 +90,7 @@ import Testing
   // MARK: Agreement with the full-screen interface
 
   @Test func `with full output switched on, every event is printed once, in order`() throws {
-    var session = Conversation(try ScreenDriver(lesson: Self.lesson("2-primary-crash.pbft")))
+    var session = PlainModeSession(try ScreenDriver(lesson: Self.lesson("2-primary-crash.pbft")))
     var output: [String] = []
     session.enter("full")
     for line in ["", "", "", "step 3", "run 50ms", "next phase", "event", "run 1s"] {
@@ -107,7 +107,7 @@ import Testing
   }
 
   @Test func `--plain mode prints one line per step unless full output is on`() throws {
-    var session = Conversation(try ScreenDriver())
+    var session = PlainModeSession(try ScreenDriver())
     let output = session.enter("step 12").output
     #expect(output.count == 12)
     for (line, step) in zip(output, 2...) { #expect(line.hasPrefix("step \(step), ")) }
@@ -124,17 +124,17 @@ import Testing
   {
     let lesson = try Self.lesson(demo)
     var driver = try ScreenDriver(lesson: lesson)
-    var session = Conversation(try ScreenDriver(lesson: lesson))
+    var session = PlainModeSession(try ScreenDriver(lesson: lesson))
     for line in lesson.scenario.lines {
       switch line.statement {
-      case .command, .time:
+      case .command, .timeCommand:
         driver.command(line.statement.text)
         session.enter(line.statement.text)
       default: break
       }
       #expect(session.driver.model.world == driver.model.world, "line \(line.number)")
       #expect(
-        session.driver.model.lookups.previousWorld == driver.model.lookups.previousWorld,
+        session.driver.model.historyCache.previousWorld == driver.model.historyCache.previousWorld,
         "line \(line.number)")
     }
     #expect(session.driver.model.history.step > 20)
@@ -144,7 +144,7 @@ import Testing
   }
 
   @Test func `rewinding prints one line that states the step reached`() throws {
-    var session = Conversation(try ScreenDriver())
+    var session = PlainModeSession(try ScreenDriver())
     session.enter("step 12")
     let output = session.enter("back 2").output
     #expect(output.count == 1)
@@ -155,7 +155,7 @@ import Testing
   }
 
   @Test func `typing a condition such as "R1 prepared 1" prints whether it is true`() throws {
-    var session = Conversation(try ScreenDriver())
+    var session = PlainModeSession(try ScreenDriver())
     for _ in 0..<30 {
       session.enter("")
       for text in ["R1 prepared 1", "executed 1 at all correct", "not idle", "alice/1 accepted"] {
@@ -167,8 +167,10 @@ import Testing
     }
   }
 
-  @Test func `file, screenshot and quit commands return an action for the main program to perform`() throws {
-    var session = Conversation(try ScreenDriver())
+  @Test func `file, screenshot and quit commands return an action for the main program to perform`()
+    throws
+  {
+    var session = PlainModeSession(try ScreenDriver())
     #expect(session.enter("save \"x y.pbft\"").response == .save("x y.pbft"))
     #expect(session.enter("load \"a.pbft\" to line 7").response == .load("a.pbft", toLine: 7))
     #expect(session.enter("open demos/A b.pbft").response == .open("demos/A b.pbft"))
@@ -180,7 +182,7 @@ import Testing
   // MARK: Hints in --plain mode
 
   @Test func `the help in --plain mode never tells the user to press a key`() throws {
-    var session = Conversation(try ScreenDriver())
+    var session = PlainModeSession(try ScreenDriver())
     for command in KeyTable.table.compactMap(\.command) {
       let word = String(command.prefix { $0 != " " })
       let output = session.enter("help \(word)").output.joined(separator: "\n")
@@ -192,8 +194,8 @@ import Testing
   func `a user who deletes the steps of a running lesson is told how to reopen the lesson`()
     throws
   {
-    var session = Conversation(try ScreenDriver(lesson: Self.lesson("2-primary-crash.pbft")))
-    session.driver.model.openFile = "2-primary-crash"
+    var session = PlainModeSession(try ScreenDriver(lesson: Self.lesson("2-primary-crash.pbft")))
+    session.driver.model.openFilePath = "2-primary-crash"
     // Interrupt the lesson with other commands. This forks the history, so that the test can then
     // delete the branch on which the lesson continues.
     for line in ["", "crash R2", "step", ""] { session.enter(line) }
@@ -205,16 +207,16 @@ import Testing
   }
 
   @Test func `--plain mode stays on when another scenario is opened`() throws {
-    var session = Conversation(try ScreenDriver())
+    var session = PlainModeSession(try ScreenDriver())
     session.enter("where")
     session.driver.model.open(History(Configuration(scheme: .ideal)), nil)
-    #expect(session.driver.model.hint(.nextStop).hasPrefix("press Enter"))
+    #expect(session.driver.model.hint(.nextLessonStop).hasPrefix("press Enter"))
   }
 
   // MARK: Output is plain text
 
   @Test func `--plain mode never prints an escape code or a control character`() throws {
-    var session = Conversation(try ScreenDriver())
+    var session = PlainModeSession(try ScreenDriver())
     let controlCharacters = "\u{1b}[31m\u{7}\u{9b}2J\r\t\u{0}\u{7f}"
     for line in [
       "note \"\(controlCharacters)\"", controlCharacters,
@@ -224,7 +226,7 @@ import Testing
       "page cluster", "page timeline 100x28", "run 2s", "messages", "log alice", "rules",
       "# \(controlCharacters)",
     ] { session.enter(line) }
-    let text = session.lines.filter { !$0.hasPrefix("> ") }.joined()
+    let text = session.transcript.filter { !$0.hasPrefix("> ") }.joined()
     #expect(text.unicodeScalars.count > 1_000)
     #expect(text.unicodeScalars.allSatisfy { $0.value >= 32 && !(0x7f..<0xa0 ~= $0.value) })
   }
@@ -233,7 +235,7 @@ import Testing
   func `--plain mode can print any tab of the full-screen interface as ASCII text`(name: String)
     throws
   {
-    var session = Conversation(try GoldenState.changed.driver())
+    var session = PlainModeSession(try ScreenshotState.changed.driver())
     let rows = session.enter("page \(name) 100x28").output
     #expect(rows.count == 28)
     #expect(rows.joined().unicodeScalars.allSatisfy { $0.isASCII })

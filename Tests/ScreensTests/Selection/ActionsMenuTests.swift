@@ -11,7 +11,7 @@ import Testing
   /// The message to R2 is selected.
   private func driverWithNewViewInFlight(_ settings: String = "") throws -> ScreenDriver {
     var driver = try ScreenDriver(settings)
-    driver.keys("c V ) down")
+    driver.pressKeys("c V ) down")
     return driver
   }
 
@@ -28,7 +28,7 @@ import Testing
     keys: String, notice: String
   ) throws {
     var driver = try ScreenDriver("")
-    driver.keys(keys)
+    driver.pressKeys(keys)
     driver.expect(notice)
     #expect(driver.model.history.end == 1)
   }
@@ -38,9 +38,9 @@ import Testing
     keys: String, replica: Int
   ) throws {
     var driver = try ScreenDriver("")
-    driver.keys(keys + " b")
+    driver.pressKeys(keys + " b")
     driver.expect("Faults for R\(replica)")
-    driver.keys("esc")
+    driver.pressKeys("esc")
     #expect(driver.model.selection == .replica(ReplicaID(replica)))
   }
 
@@ -50,7 +50,8 @@ import Testing
     var driver = try ScreenDriver("protocol=vr")
     driver.command("deliver each VIEW-CHANGE")
     #expect(
-      driver.model.prompt.rejection?.contains(#/sends no VIEW-CHANGE.*DO-VIEW-CHANGE/#) == true,
+      driver.model.prompt.rejectionReason?.contains(#/sends no VIEW-CHANGE.*DO-VIEW-CHANGE/#)
+        == true,
       "\(driver.text)")
   }
 
@@ -58,12 +59,12 @@ import Testing
     throws
   {
     var driver = try driverWithNewViewInFlight()
-    driver.keys("enter")
+    driver.pressKeys("enter")
     driver.expect(
       "The NEW-VIEW from R1 to R2", "Enter Show details", "M Inspect or alter", "g Deliver now",
       "x Drop", "w Hold back",
       "X Drop all 3 copies", "Ctrl-X Drop all 3 copies and any resent")
-    driver.keys("X")
+    driver.pressKeys("X")
     #expect(driver.model.overlay == nil && driver.commands.last == "drop each NEW-VIEW R1>* v1")
     driver.expect("3 NEW-VIEWs to R0, R2 and R3 are lost", "[lost ⊘]")
   }
@@ -75,7 +76,7 @@ import Testing
       driver.text.split(separator: "\n", omittingEmptySubsequences: false).firstIndex {
         $0.hasPrefix(" NEW-VIEW (O)")
       })
-    driver.mouse(.press, 68, newViewRowIndex)
+    driver.sendMouseEvent(.press, 68, newViewRowIndex)
     driver.expect("[held]", "Selected: the NEW-VIEW from R1 to R3")
     try driver.click(on: "held]")
     try driver.click(on: "Deliver now")
@@ -84,7 +85,7 @@ import Testing
 
   @Test func `the / key searches the actions menu`() throws {
     var driver = try driverWithNewViewInFlight()
-    driver.keys("enter / r e s e n t enter")
+    driver.pressKeys("enter / r e s e n t enter")
     #expect(driver.commands.suffix(2) == ["cut NEW-VIEW *>* v1", "drop each NEW-VIEW R1>* v1"])
   }
 
@@ -92,7 +93,7 @@ import Testing
   {
     for (key, view) in [("X", 1), ("^x", 2)] {
       var driver = try driverWithNewViewInFlight()
-      driver.keys(key)
+      driver.pressKeys(key)
       driver.command("run until alice/1 accepted")
       #expect(driver.model.world.replicas[2].view == View(view))
     }
@@ -102,14 +103,14 @@ import Testing
     throws
   {
     var driver = try driverWithNewViewInFlight()
-    driver.keys("W")
+    driver.pressKeys("W")
     #expect(
       driver.model.world.inFlight.filter(\.isHeld).map(\.message.kind) == [
         .newView, .newView, .newView,
       ])
-    driver.keys("W")
+    driver.pressKeys("W")
     #expect(driver.model.world.inFlight.allSatisfy { !$0.isHeld })
-    driver.keys("G")
+    driver.pressKeys("G")
     driver.expect("4 check and enter ✓", "R1, R2 and R3 entered view 1")
   }
 
@@ -124,13 +125,16 @@ import Testing
     #expect(driver.model.notice?.text == "drop NEW-VIEW R1>R3")
   }
 
-  @Test func `a digit key selects a replica, and changes tab only if the current tab cannot show it`() throws {
+  @Test
+  func `a digit key selects a replica, and changes tab only if the current tab cannot show it`()
+    throws
+  {
     var driver = try driverWithNewViewInFlight()
-    driver.keys("esc")
+    driver.pressKeys("esc")
     #expect(driver.model.tab == .viewChange && driver.model.selection == .replica(ReplicaID(0)))
-    driver.keys("down 3")
+    driver.pressKeys("down 3")
     #expect(driver.model.tab == .viewChange && driver.model.selection == .replica(ReplicaID(3)))
-    driver.keys("T 2")
+    driver.pressKeys("T 2")
     #expect(driver.model.tab == .cluster && driver.model.selection == .replica(ReplicaID(2)))
   }
 
@@ -138,15 +142,17 @@ import Testing
     throws
   {
     var driver = try ScreenDriver("")
-    driver.keys("+ down")
+    driver.pressKeys("+ down")
     driver.expect("#1 alice►R0 REQUEST")
   }
 
   @Test(
     arguments: ["e 1 e", "e 3 e", "2 e 0 e", "l l l e 1 e", "e 1 b e q enter"], ["", "auth=macs"])
-  func `two replicas that the user tells to equivocate collude and violate agreement`(keys: String, settings: String) throws {
+  func `two replicas that the user tells to equivocate collude and violate agreement`(
+    keys: String, settings: String
+  ) throws {
     var driver = try ScreenDriver(settings)
-    driver.keys(keys)
+    driver.pressKeys(keys)
     driver.command("run 2s")
     #expect(
       driver.model.world.violations.contains { $0.invariant == .agreement }, "\(driver.commands)")

@@ -15,7 +15,7 @@ import Testing
     _ settings: String
   ) throws {
     var coveredSelections: Set<String> = []
-    for seed in Seeds.part(0, of: 1, outOf: 3) {
+    for seed in Seeds.group(0, of: 1, seedCount: 3) {
       let run = try randomRun(settings, seed)
       for tab in Tab.allCases {
         var tabDriver = run
@@ -57,10 +57,10 @@ import Testing
     var random = SplitMix64(seed)
     var driver = try ScreenDriver("seed=\(seed) " + settings)
     for _ in 0..<12 {
-      driver.keys(
+      driver.pressKeys(
         ["l", "l l l", "right", "n", "down w 0", "down down x 0", "2 d 0"][Int(random.next() % 7)])
     }
-    driver.keys(seed.isMultiple(of: 2) ? "1 f 2 f l" : "n l l l")
+    driver.pressKeys(seed.isMultiple(of: 2) ? "1 f 2 f l" : "n l l l")
     return driver
   }
 
@@ -88,7 +88,7 @@ import Testing
     for y in 2..<19 {
       for x in stride(from: y % 9, to: 80, by: 9) {
         var driver = start
-        driver.mouse(.press, x, y)
+        driver.sendMouseEvent(.press, x, y)
         recordIfNew(driver)
       }
     }
@@ -114,29 +114,31 @@ import Testing
       #expect(
         textWithFocusBorder.contains("┏ \(id) ") || text.contains("\(id.index)")
           || screen.text.contains("Selected: \(id) "), context)
-    case .link, .copy, .message:
+    case .link, .messageCopy, .message:
       #expect(!screen.text.contains("┏ R"), context)
       let opensMenu = highlightedPositions.contains { position in
         var clickedDriver = driver
-        clickedDriver.mouse(.press, position.x, position.y)
+        clickedDriver.sendMouseEvent(.press, position.x, position.y)
         return clickedDriver.model.selection == selection
-          && (clickedDriver.model.shownWindow(ActionsMenu.self)?.choice == 0
+          && (clickedDriver.model.shownWindow(ActionsMenu.self)?.selectedItemIndex == 0
             || clickedDriver.model.notice != nil)
       }
       #expect(opensMenu, context)
     }
-    guard driver.model.tab == .viewChange, case .copy(let copy) = selection,
+    guard driver.model.tab == .viewChange, case .messageCopy(let selectedMessage) = selection,
       let cell = highlightedPositions.last(where: { screen[$0.x, $0.y].glyph == "[" })
     else { return }
     // The selected table cell must be in the sender's row and the recipient's column.
     let rows = screen.text.split(separator: "\n", omittingEmptySubsequences: false).map(Array.init)
     let heading = rows.first { String($0).hasPrefix(" from") } ?? []
     #expect(
-      String(heading.dropFirst(cell.x + 1)).replacing("to ", with: "").hasPrefix("\(copy.to)"),
+      String(heading.dropFirst(cell.x + 1)).replacing("to ", with: "").hasPrefix(
+        "\(selectedMessage.to)"),
       context)
-    let startsView = copy.kind == .newView || copy.kind == .startView
+    let startsView = selectedMessage.kind == .newView || selectedMessage.kind == .startView
     #expect(
-      String(rows[cell.y]).hasPrefix(startsView ? " \(copy.kind.rawValue)" : " \(copy.from) "),
+      String(rows[cell.y]).hasPrefix(
+        startsView ? " \(selectedMessage.kind.rawValue)" : " \(selectedMessage.from) "),
       context)
   }
 
@@ -171,22 +173,22 @@ import Testing
       #expect(
         firstCommand.text.contains(" \(pair.first)<>\(pair.second)"),
         "\(firstCommand.text) \(context)")
-    case .copy, .message:
-      let affectsAllCopies = !"gxw".map(Key.character).contains(key)
+    case .messageCopy, .message:
+      let affectsAllRecipients = !"gxw".map(Key.character).contains(key)
       let selectedEnvelopes = world.inFlight.filter {
         selection.copies.compactMap(\.id).contains($0.id)
       }
       #expect(!selectedEnvelopes.isEmpty, context)
       for envelope in selectedEnvelopes {
         #expect(selection.copies.contains(MessageCopy(envelope)), context)
-        let isHolding = key == .character("w") || key == .character("W")
+        let isHoldMessageKey = key == .character("w") || key == .character("W")
         #expect(
-          isHolding || !driver.model.world.inFlight.contains { $0.id == envelope.id },
+          isHoldMessageKey || !driver.model.world.inFlight.contains { $0.id == envelope.id },
           "\(key) \(context)")
       }
       let otherEnvelopes = world.inFlight.filter { envelope in
         !selectedEnvelopes.contains(envelope)
-          && !(affectsAllCopies && envelope.from == selectedEnvelopes.first?.from
+          && !(affectsAllRecipients && envelope.from == selectedEnvelopes.first?.from
             && envelope.message.kind == selectedEnvelopes.first?.message.kind)
       }
       #expect(

@@ -36,9 +36,10 @@ extension Role {
     ("plain", .plain), ("quiet", .muted), ("header", .header), ("alarm", .alert),
     ("frame", .frame), ("focus", .focus), ("pre-prepare", .prePrepare), ("prepare", .prepare),
     ("commit", .commit), ("view-change", .viewChange), ("fault", .fault), ("client", .client),
-    ("upkeep", .maintenance), ("done", .success), ("leader", .leader), ("label", .label),
+    ("upkeep", .maintenanceMessage), ("done", .success), ("leader", .leader), ("label", .label),
     ("key", .key),
     ("lesson", .lesson), ("notice", .notice),
-    ("digest-a", .digestA), ("digest-b", .digestB), ("digest-c", .digestC), ("digest-d", .digestD),
+    ("digest-a", .requestA), ("digest-b", .requestB), ("digest-c", .requestC),
+    ("digest-d", .requestD),
   ]
 }

@@ -38,10 +38,10 @@ extension CellBuffer {
 
   /// Returns the regions of `count` side-by-side replica panes, from below the header to their
   /// bottom border.
-  func panes(_ count: Int) -> [Region] {
-    let corners: [Unicode.Scalar] = ["└", "┗", "+", "#"]
+  func replicaPaneRegions(_ count: Int) -> [Region] {
+    let cornerGlyphs: [Unicode.Scalar] = ["└", "┗", "+", "#"]
     let bottomBorderRow =
-      (2..<size.rows).first { corners.contains(self[0, $0].glyph) } ?? size.rows - 1
+      (2..<size.rows).first { cornerGlyphs.contains(self[0, $0].glyph) } ?? size.rows - 1
     return Region(x: 0, y: 1, columns: size.columns, rows: bottomBorderRow).columns(count)
   }
 

@@ -32,8 +32,8 @@ enum ColourVision: CaseIterable {
 extension RGB {
   /// The red, green and blue components, converted from sRGB to linear values between 0 and 1.
   fileprivate var linearComponents: [Double] {
-    [red, green, blue].map { part in
-      let value = Double(part) / 255
+    [red, green, blue].map { component in
+      let value = Double(component) / 255
       return value <= 0.04045 ? value / 12.92 : pow((value + 0.055) / 1.055, 2.4)
     }
   }
@@ -55,24 +55,27 @@ struct Lab {
     let perceivedRGB = vision.matrix.map { row in
       min(max(zip(row, colour.linearComponents).map(*).reduce(0, +), 0), 1)
     }
-    let toXYZ = [
+    let rgbToXYZMatrix = [
       [0.4124564, 0.3575761, 0.1804375], [0.2126729, 0.7151522, 0.0721750],
       [0.0193339, 0.1191920, 0.9503041],
     ]
     let whitePoint = [0.95047, 1, 1.08883]
-    let f = zip(toXYZ, whitePoint).map { row, white in
-      let part = zip(row, perceivedRGB).map(*).reduce(0, +) / white
-      return part > 216.0 / 24389 ? cbrt(part) : (24389.0 / 27 * part + 16) / 116
+    let nonlinearXYZ = zip(rgbToXYZMatrix, whitePoint).map { row, white in
+      let ratioToWhite = zip(row, perceivedRGB).map(*).reduce(0, +) / white
+      return ratioToWhite > 216.0 / 24389
+        ? cbrt(ratioToWhite) : (24389.0 / 27 * ratioToWhite + 16) / 116
     }
-    self.init(116 * f[1] - 16, 500 * (f[0] - f[1]), 200 * (f[1] - f[2]))
+    self.init(
+      116 * nonlinearXYZ[1] - 16, 500 * (nonlinearXYZ[0] - nonlinearXYZ[1]),
+      200 * (nonlinearXYZ[1] - nonlinearXYZ[2]))
   }
 
   /// Returns the perceived difference between two colours, by the CIEDE2000 formula.
   func distance(to other: Lab) -> Double {
     func radians(_ degrees: Double) -> Double { degrees * .pi / 180 }
-    let chroma = (hypot(a, b) + hypot(other.a, other.b)) / 2
-    let g = 0.5 * (1 - sqrt(pow(chroma, 7) / (pow(chroma, 7) + pow(25, 7))))
-    let (a1, a2) = ((1 + g) * a, (1 + g) * other.a)
+    let meanChroma = (hypot(a, b) + hypot(other.a, other.b)) / 2
+    let aAxisCorrection = 0.5 * (1 - sqrt(pow(meanChroma, 7) / (pow(meanChroma, 7) + pow(25, 7))))
+    let (a1, a2) = ((1 + aAxisCorrection) * a, (1 + aAxisCorrection) * other.a)
     let (c1, c2) = (hypot(a1, b), hypot(a2, other.b))
     func hue(_ b: Double, _ a: Double) -> Double {
       let angle = a == 0 && b == 0 ? 0 : atan2(b, a) * 180 / .pi
@@ -89,21 +92,23 @@ struct Lab {
     var meanHue = isGrey ? h1 + h2 : (h1 + h2) / 2
     if !isGrey, abs(h1 - h2) > 180 { meanHue += h1 + h2 < 360 ? 180 : -180 }
     let lightnessOffset = (lightness + other.lightness) / 2 - 50
-    let c = (c1 + c2) / 2
-    let t =
+    let correctedMeanChroma = (c1 + c2) / 2
+    let hueWeight =
       1 - 0.17 * cos(radians(meanHue - 30)) + 0.24 * cos(radians(2 * meanHue))
       + 0.32 * cos(radians(3 * meanHue + 6)) - 0.20 * cos(radians(4 * meanHue - 63))
-    let lightPart =
+    let lightnessTerm =
       (other.lightness - lightness)
       / (1 + 0.015 * lightnessOffset * lightnessOffset
         / sqrt(20 + lightnessOffset * lightnessOffset))
-    let chromaPart = (c2 - c1) / (1 + 0.045 * c)
-    let huePart = 2 * sqrt(c1 * c2) * sin(radians(hueDifference) / 2) / (1 + 0.015 * c * t)
-    let rotation =
+    let chromaTerm = (c2 - c1) / (1 + 0.045 * correctedMeanChroma)
+    let hueTerm =
+      2 * sqrt(c1 * c2) * sin(radians(hueDifference) / 2)
+      / (1 + 0.015 * correctedMeanChroma * hueWeight)
+    let hueRotationFactor =
       -sin(radians(60 * exp(-pow((meanHue - 275) / 25, 2)))) * 2
-      * sqrt(pow(c, 7) / (pow(c, 7) + pow(25, 7)))
+      * sqrt(pow(correctedMeanChroma, 7) / (pow(correctedMeanChroma, 7) + pow(25, 7)))
     return sqrt(
-      lightPart * lightPart + chromaPart * chromaPart + huePart * huePart
-        + rotation * chromaPart * huePart)
+      lightnessTerm * lightnessTerm + chromaTerm * chromaTerm + hueTerm * hueTerm
+        + hueRotationFactor * chromaTerm * hueTerm)
   }
 }

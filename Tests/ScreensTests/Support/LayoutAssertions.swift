@@ -14,14 +14,14 @@ func expectValidLayout(
 ) {
   let screen = draw(model, size)
   let failureContext =
-    "\(context) \(size.columns)x\(size.rows) big \(model.display.usesLargeDisplay) zoomed \(model.display.isZoomed) step \(model.history.step)"
+    "\(context) \(size.columns)x\(size.rows) big \(model.display.isBigMode) zoomed \(model.display.isZoomed) step \(model.history.step)"
   let screenParts = parts(of: model, size)
   guard size.columns >= minimumScreenSize.columns, size.rows >= minimumScreenSize.rows else {
     return
   }
   expectDisjoint(screenParts, size, failureContext, sourceLocation: sourceLocation)
   for part in screenParts {
-    expectInside(part, size, failureContext, sourceLocation: sourceLocation)
+    expectDrawsInsideRegion(part, size, failureContext, sourceLocation: sourceLocation)
   }
   let footer = screen.lines(of: Region(x: 0, y: size.rows - 1, columns: size.columns, rows: 1))[0]
   // While a search is active, typed letters go to the search, so the footer shows no letter
@@ -34,15 +34,15 @@ func expectValidLayout(
   let hintCount = footer.split(separator: "  ").filter { $0.contains(" ") }.count
   #expect(hintCount >= 5, "\(failureContext): \(footer)", sourceLocation: sourceLocation)
   let header = screen.lines(of: Region(x: 0, y: 0, columns: size.columns, rows: 1))[0]
-  let guarantee = model.world.guarantee
+  let faultTolerance = model.world.guarantee
   #expect(
-    header.contains("\(guarantee.count)/\(guarantee.faultsTolerated ?? 0)"),
+    header.contains("\(faultTolerance.count)/\(faultTolerance.faultsTolerated ?? 0)"),
     "\(failureContext): \(header)",
     sourceLocation: sourceLocation)
   let expectedHints =
     switch model.selection {
     case .replica where !isSearching: "c crash  d delay  e equivocate"
-    case .copy, .message: model.selectedEnvelopes.isEmpty || isSearching ? " step" : "x drop"
+    case .messageCopy, .message: model.selectedEnvelopes.isEmpty || isSearching ? " step" : "x drop"
     default: " step"
     }
   #expect(
@@ -77,7 +77,7 @@ func expectDisjoint(
 }
 
 /// Checks that drawing a part changes no cell outside its region.
-private func expectInside(
+private func expectDrawsInsideRegion(
   _ part: ScreenPart, _ size: Size, _ failureContext: String, sourceLocation: SourceLocation
 ) {
   let sentinelCell = Cell(" ", Style(Role(255)))

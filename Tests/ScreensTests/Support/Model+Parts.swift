@@ -12,20 +12,22 @@ extension Model {
   var windowStateDump: String { String(describing: overlay) }
 
   /// The rows of the Ladder tab, which shows a message sequence diagram.
-  var ladder: LadderRows { tabs[LadderTab.self].rows }
+  var ladderTabRows: LadderRowLoader { tabs[LadderTab.self].rows }
   var messageTab: MessageTab { tabs[MessageTab.self] }
-  var ladderDrawing: LadderDrawing { LadderDrawing(scene: Scene(self), tab: tabs[LadderTab.self]) }
-  var quorumsDrawing: QuorumsDrawing { tabs[QuorumsTab.self].drawing(Scene(self)) }
-  var shownSequence: SequenceNumber { quorumsDrawing.shownSequence }
+  var ladderTabDrawing: LadderDrawing {
+    LadderDrawing(scene: Scene(self), tab: tabs[LadderTab.self])
+  }
+  var quorumsTabDrawing: QuorumsDrawing { tabs[QuorumsTab.self].drawing(Scene(self)) }
+  var shownSequence: SequenceNumber { quorumsTabDrawing.shownSequence }
   var viewChangeTable: ViewChangeTable { tabs[ViewChangeTab.self].table(in: Scene(self)) }
-  var ladderFilterLines: [LadderFilterLine] { LadderFilterWindow().options(in: world) }
+  var ladderTabFilterOptions: [LadderFilterOption] { LadderFilterWindow().options(in: world) }
 
   var shownDiagram: MessageDiagram {
     DiagramDrawing(scene: Scene(self), selectedSubject: tabs[DiagramTab.self].selectedSubject)
       .shownDiagram
   }
 
-  func faultItems(_ filter: TypedFilter = TypedFilter()) -> [FaultMenuItem] {
+  func faultItems(_ filter: SearchFilter = SearchFilter()) -> [FaultMenuItem] {
     FaultWindow(filter: filter).items(in: self)
   }
 

@@ -24,12 +24,12 @@ struct ParsedQuorumsTab {
     var kind = "PRE-PREPARE"
     for row in rows[(headingRowIndex + 1)...] {
       // A row's label may be preceded by "›", which marks a row that has just changed.
-      let label = String(row.prefix(columnStarts.first ?? 0)).split { $0 == " " || $0 == "›" }
+      let labelWords = String(row.prefix(columnStarts.first ?? 0)).split { $0 == " " || $0 == "›" }
         .map(String.init)
-      guard let firstWord = label.first else { continue }
+      guard let firstWord = labelWords.first else { continue }
       if firstWord == "now" || firstWord == "vote" { break }
       var key = "\(kind) \(firstWord)"
-      if firstWord == "PRE-PREPARE" { key = "PRE-PREPARE \(label.last ?? "")" }
+      if firstWord == "PRE-PREPARE" { key = "PRE-PREPARE \(labelWords.last ?? "")" }
       if ["PREPARE", "COMMIT", "CHECKPOINT", "CK", "REPLY", "RE"].contains(firstWord) {
         kind = firstWord
         key = "\(kind) tally"

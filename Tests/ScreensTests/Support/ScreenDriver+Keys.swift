@@ -9,7 +9,7 @@ extension ScreenDriver {
   /// Presses a space-separated list of keys, such as `c V ) down ^x enter`, and returns the number
   /// of presses.
   @discardableResult
-  mutating func keys(_ line: String) -> Int {
+  mutating func pressKeys(_ line: String) -> Int {
     let namedKeys: [Substring: Key] = [
       "up": .up, "down": .down, "left": .left, "right": .right, "enter": .enter, "esc": .escape,
       "tab": .tab, "del": .delete, "bksp": .backspace, "^x": .control("x"),
@@ -24,7 +24,7 @@ extension ScreenDriver {
   ///
   /// The copy briefly opens the Cluster tab to press `i`, the key for ASCII, because some other
   /// tabs treat letters as search text.
-  var inASCII: ScreenDriver {
+  var withASCIIGlyphs: ScreenDriver {
     var driver = self
     driver.model.cursor.tab = .cluster
     driver.press(.character("i"))
@@ -38,7 +38,7 @@ extension ScreenDriver {
     let y = try #require(
       rows.firstIndex { $0.contains(visibleText) }, "\(visibleText) is not on\n\(text)")
     let start = try #require(rows[y].firstRange(of: visibleText)).lowerBound
-    mouse(.press, rows[y].distance(from: rows[y].startIndex, to: start), y)
+    sendMouseEvent(.press, rows[y].distance(from: rows[y].startIndex, to: start), y)
   }
 
   /// Checks that each text is on the screen, ignoring spacing and line wrapping.

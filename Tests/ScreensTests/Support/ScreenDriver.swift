@@ -69,7 +69,7 @@ struct ScreenDriver {
 }
 
 /// The states of the simulation that the golden screenshots show.
-enum GoldenState: String, CaseIterable {
+enum ScreenshotState: String, CaseIterable {
   /// The initial state, a request in progress, a view change in progress, and a completed view
   /// change.
   case start, request, changing, changed
@@ -164,8 +164,8 @@ extension LadderDrawing {
     history.visit(1...world.step) { chunk.append($0) }
     return SequenceDiagram(
       diagramRows: display.collapsesStatusMessages
-        ? chunk.diagramRows.withStatusFolded : chunk.diagramRows,
-      chunks: [chunk])
+        ? chunk.diagramRows.collapsingStatusExchanges : chunk.diagramRows,
+      diagramChunks: [chunk])
   }
 }
 

@@ -96,12 +96,12 @@ struct SequenceDiagramFuzzer {
           $0.id > id && $0.from == from && $0.to == to
         }
         arrivals.append((id, from, to))
-      case .drop(let id, let message, let from, let to, let loss):
+      case .drop(let id, let message, let from, let to, let dropReason):
         if expectedDeliveries[id] == nil {
           expectedDeliveries[id] = ExpectedDelivery(
             from: from, to: to, message: message, status: .lost)
         }
-        expectedDeliveries[id]?.status = loss == .withheld ? .withheld : .lost
+        expectedDeliveries[id]?.status = dropReason == .withheld ? .withheld : .lost
         expectedDeliveries[id]?.time = traceEvent.time
       case .observed(.replica(let replica), .judgedLater(let message, let result)):
         // The replica has processed a message that it stored for a later view. The result applies
@@ -127,16 +127,16 @@ struct SequenceDiagramFuzzer {
 extension Model {
   /// Returns the visible rows of the Ladder tab's sequence diagram, each with its message's outcome
   /// at every recipient.
-  func visibleLadderRows(_ rowCount: Int) -> [(
+  func visibleDiagramRows(_ rowCount: Int) -> [(
     diagramRow: SequenceDiagramRow, outcomes: [DeliveryOutcome]
   )] {
-    let diagram = self.ladderDrawing.visibleSequenceDiagram(rowCount)
+    let diagram = self.ladderTabDrawing.visibleSequenceDiagram(rowCount)
     let inFlight = Dictionary(world.inFlight.map { ($0.id, $0) }) { first, _ in first }
     return diagram.diagramRows.map { diagramRow in
       (
         diagramRow,
         diagramRow.recipientCopies.map {
-          diagram.chunks.outcome(of: $0, diagramRow, upTo: world.step, inFlight: inFlight)
+          diagram.diagramChunks.outcome(of: $0, diagramRow, upTo: world.step, inFlight: inFlight)
         }
       )
     }

@@ -13,12 +13,12 @@ import Testing
   func `each tab matches its golden file in colour, monochrome and ASCII`(_ tab: Tab)
     throws
   {
-    var driver = try GoldenState.changed.driver()
+    var driver = try ScreenshotState.changed.driver()
     driver.press(.character(tab.shortcutKey), .function(12))
     #expect(driver.model.tab == tab)
     for (columns, rows) in Self.sizes {
       let screen = driver.render(columns, rows)
-      let asciiScreen = driver.inASCII.render(columns, rows)
+      let asciiScreen = driver.withASCIIGlyphs.render(columns, rows)
       #expect(asciiScreen.isASCII)
       // The Unicode and ASCII screens have the same size.
       #expect(screen.size == asciiScreen.size)
@@ -27,7 +27,7 @@ import Testing
         "=== without colour: b bold, r reverse, u underline", screen.emphasisMap,
         "=== in plain ASCII", asciiScreen.text,
       ]
-      try expectGolden(sections.joined(separator: "\n"), "page-\(tab)-\(columns)x\(rows)")
+      try expectGolden(sections.joined(separator: "\n"), "tab-\(tab)-\(columns)x\(rows)")
     }
   }
 
@@ -35,7 +35,7 @@ import Testing
   func `switching the colour theme does not change the content or layout of a tab`(_ tab: Tab)
     throws
   {
-    var driver = try GoldenState.changing.driver()
+    var driver = try ScreenshotState.changing.driver()
     driver.press(.character(tab.shortcutKey), .function(12))
     #expect(driver.model.tab == tab)
     let initialScreen = driver.render(100, 28)
@@ -67,7 +67,7 @@ extension CellBuffer {
   /// The screen in the monochrome theme, with a letter for each emphasised cell.
   fileprivate var emphasisMap: String {
     (0..<size.rows).map { y in
-      var line = String(row(y).map { cell in Self.letter(Themes.mono, cell.style) })
+      var line = String(row(y).map { cell in Self.emphasisLetter(Themes.mono, cell.style) })
       while line.last == " " { line.removeLast() }
       return line
     }
@@ -78,7 +78,7 @@ extension CellBuffer {
   ///
   /// The letters are `b` (bold), `r` (reverse), `u` (underline), `B` (bold and reverse) and `U`
   /// (any other combination). Plain text is a space.
-  private static func letter(_ theme: Theme, _ style: Style) -> Character {
+  private static func emphasisLetter(_ theme: Theme, _ style: Style) -> Character {
     let emphasis = theme.attributes(for: style, depth: .none).emphasis
     switch emphasis {
     case []: return " "

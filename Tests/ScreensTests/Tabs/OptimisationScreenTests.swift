@@ -50,14 +50,15 @@ import Testing
     }
     #expect(driver.shows("1 read waiting"))
     #expect(
-      driver.plainOutput("state R1").contains {
+      driver.plainTextOutput("state R1").contains {
         $0.containsWords("waiting read bob/1 get x (rule read-committed)")
       }
     )
-    #expect(driver.plainOutput("replicas").contains("at R1: seq 1 A tentative (1 of 3 COMMITs)"))
+    #expect(
+      driver.plainTextOutput("replicas").contains("at R1: seq 1 A tentative (1 of 3 COMMITs)"))
     #expect(textAfterKeys("Q", driver).containsWords("READ bob/1 0/3 · waiting"))
-    #expect(driver.plainOutput("R1 tentative 1 A and not R1 rolled back 1")[0].hasPrefix("yes"))
-    #expect(driver.plainOutput("R1 tentative 2 or R1 tentative 1 null")[0].hasPrefix("no"))
+    #expect(driver.plainTextOutput("R1 tentative 1 A and not R1 rolled back 1")[0].hasPrefix("yes"))
+    #expect(driver.plainTextOutput("R1 tentative 2 or R1 tentative 1 null")[0].hasPrefix("no"))
     driver.command("run until R1 rolled-back 1 A")
     for text in [
       textAfterKeys("", driver), textAfterKeys("", driver, 120, 36), textAfterKeys("1z", driver),
@@ -72,10 +73,11 @@ import Testing
     driver.command("run until executed 1")
     #expect(
       driver.text.containsWords("1 A executed") && !driver.text.containsWords("A rolled back"))
-    #expect(driver.plainOutput("R1 rolled-back 1") == ["yes: R1 rolled-back 1"])
+    #expect(driver.plainTextOutput("R1 rolled-back 1") == ["yes: R1 rolled-back 1"])
   }
 
-  @Test func `the screen shows that a replica caught up by learning of a commit from other replicas`()
+  @Test
+  func `the screen shows that a replica caught up by learning of a commit from other replicas`()
     throws
   {
     let driver = try ScreenDriver("auth=macs", "cut PRE-PREPARE R0>R3", "run 3s")
@@ -87,7 +89,9 @@ import Testing
   }
 
   @Test(arguments: ["ideal", "ed25519"])
-  func `the screen shows that a backup cannot verify a request whose client MAC is invalid`(_ scheme: String) throws {
+  func `the screen shows that a backup cannot verify a request whose client MAC is invalid`(
+    _ scheme: String
+  ) throws {
     var driver = try ScreenDriver("")
     let settings = "auth=macs scheme=\(scheme)"
     driver.model = Model(
@@ -160,7 +164,8 @@ import Testing
     driver.type("D")
     try expectGolden(driver.render(80, 24), "diagram-tentative-80x24")
     #expect(
-      driver.plainOutput("diagram").contains("REPLY from R0: tentative digest to alice arrived"))
+      driver.plainTextOutput("diagram").contains("REPLY from R0: tentative digest to alice arrived")
+    )
     driver.command("request alice get x")
     driver.command("run 1s")
     #expect(
@@ -201,7 +206,9 @@ import Testing
     #expect(text.contains(cell) && !text.contains("A authentic"), "\(text)")
   }
 
-  @Test func `the Quorums tab says that a rolled-back request must prepare again in the next view`() throws {
+  @Test func `the Quorums tab says that a rolled-back request must prepare again in the next view`()
+    throws
+  {
     let driver = try ScreenDriver(
       Self.allOptimisations, "cut COMMIT *>* v0", "run until alice/1 accepted",
       "fire R0 view-change")
@@ -213,7 +220,9 @@ import Testing
   }
 
   @Test(arguments: [4, 7])
-  func `the screen shows when a client has received only digests and no full result`(_ n: Int) throws {
+  func `the screen shows when a client has received only digests and no full result`(_ n: Int)
+    throws
+  {
     let driver = try ScreenDriver("n=\(n) " + Self.allOptimisations, "crash R1", "run 450ms")
     #expect(driver.shows("● digests only") && textAfterKeys("N", driver).contains("alice dig"))
     let text = textAfterKeys("Q", driver)
@@ -255,7 +264,7 @@ import Testing
       !textAfterKeys("Q", driver).containsWords("bob/1 has")
         && !textAfterKeys("Q", driver).containsWords("alice/2 has"))
     #expect(
-      driver.plainOutput("quorums 5").contains {
+      driver.plainTextOutput("quorums 5").contains {
         $0.containsWords("bob/1 has 3 of 3 replies needed (2f + 1)")
       })
   }
@@ -263,18 +272,19 @@ import Testing
   @Test func `the legend and the message filter omit the message types of disabled features`()
     throws
   {
-    func optionalKindsListed(_ settings: String) throws -> [Bool] {
+    func messageTypeVisibility(_ settings: String) throws -> [Bool] {
       let driver = try ScreenDriver(settings)
-      let meanings = LegendDrawing(scene: driver.scene).legend.flatMap(\.lines).map(\.meaning)
-      return Message.Kind.optimisationKinds.map { kind in
-        let isListed = driver.model.ladderFilterLines.contains(.kind(.message(kind)))
-        #expect(isListed == meanings.contains { $0.hasPrefix(kind.rawValue + ":") })
+      let legendDescriptions = LegendDrawing(scene: driver.scene).legend.flatMap(\.lines).map(
+        \.meaning)
+      return Message.Kind.optionalPBFTKinds.map { kind in
+        let isListed = driver.model.ladderTabFilterOptions.contains(.kind(.message(kind)))
+        #expect(isListed == legendDescriptions.contains { $0.hasPrefix(kind.rawValue + ":") })
         return isListed
       }
     }
-    #expect(try optionalKindsListed("") == [false, false, false, false])
-    #expect(try optionalKindsListed("reads=fast") == [true, false, false, true])
-    #expect(try optionalKindsListed("auth=macs") == [false, true, true, true])
+    #expect(try messageTypeVisibility("") == [false, false, false, false])
+    #expect(try messageTypeVisibility("reads=fast") == [true, false, false, true])
+    #expect(try messageTypeVisibility("auth=macs") == [false, true, true, true])
   }
 
   @Test(arguments: [4, 16])

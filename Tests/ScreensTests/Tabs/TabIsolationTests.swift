@@ -7,7 +7,7 @@ import Testing
   @Test(arguments: Tab.allCases)
   func `the keyboard shortcuts of one tab do not change the state of other tabs`(_ tab: Tab) throws
   {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     driver.model.show(tab, at: Size(columns: 120, rows: 36))
     func otherTabStates() -> [String] {
       Tab.allCases.filter { $0 != tab }.map { String(describing: driver.model.tabs[$0]) }
@@ -21,10 +21,10 @@ import Testing
   }
 
   @Test func `a tab keeps its state while another is shown`() throws {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     driver.press(.character("R"), .down, .down, .character("L"), .up, .character("R"))
     #expect(
       driver.model.tabs[RulesTab.self].selectedIndex == 2
-        && driver.model.ladder.selectedPosition != nil)
+        && driver.model.ladderTabRows.selectedPosition != nil)
   }
 }

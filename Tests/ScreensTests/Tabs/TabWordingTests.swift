@@ -15,7 +15,7 @@ import Testing
   /// Returns commands that inject a fault, send a second request and change the primary.
   ///
   /// The seed chooses the fault and the timing.
-  private static func commands(_ settings: Settings, _ seed: UInt64) -> [String] {
+  private static func faultyRunCommands(_ settings: Settings, _ seed: UInt64) -> [String] {
     let forgeryFault: String = settings.usesMACs ? "invent-prepared" : "invent-proofs"
     let faults: [String] =
       settings.protocol == .pbft
@@ -55,23 +55,23 @@ import Testing
   /// Returns the items that lack a description, checking the legend's symbols and the kinds of
   /// message in flight.
   private static func itemsWithoutDescription(_ scene: Scene) -> [String] {
-    let legend: [String] = LegendDrawing(scene: scene).legend.flatMap(\.lines).filter {
+    let undescribedSymbols: [String] = LegendDrawing(scene: scene).legend.flatMap(\.lines).filter {
       $0.meaning.isEmpty || $0.meaning.hasSuffix(": ")
     }.map(\.mark.text)
-    let kinds: [Message.Kind] = scene.world.inFlight.map(\.message.kind).filter {
+    let undescribedMessageKinds: [Message.Kind] = scene.world.inFlight.map(\.message.kind).filter {
       !scene.formatter.purpose(of: $0).contains(" ")
     }
-    return legend + kinds.map(\.rawValue)
+    return undescribedSymbols + undescribedMessageKinds.map(\.rawValue)
   }
 
   @Test(
     arguments: ["protocol=pbft", "auth=macs tentative=on", "protocol=vr", "protocol=paxos"],
-    Seeds.part(0, of: 1, outOf: 3))
+    Seeds.group(0, of: 1, seedCount: 3))
   func `no tab shows an empty description, a truncated rule name or a hexadecimal digest`(
     _ settings: String, _ seed: UInt64
   ) throws {
     var driver: ScreenDriver = try ScreenDriver("\(settings) seed=\(seed)")
-    for line in Self.commands(driver.model.world.settings, seed) {
+    for line in Self.faultyRunCommands(driver.model.world.settings, seed) {
       driver.command(line)
       try #require(driver.model.overlay == nil, "\(line): \(driver.text)")
       guard line.hasPrefix("run") else { continue }
@@ -91,7 +91,10 @@ import Testing
     }
   }
 
-  @Test func `the wording check detects hexadecimal digests, truncated names and empty descriptions`() throws {
+  @Test
+  func `the wording check detects hexadecimal digests, truncated names and empty descriptions`()
+    throws
+  {
     let world: World = try ScreenDriver("", "run 1s").model.world
     let digestPrefix: Substring = world.requestLabels[0].description.prefix(4)
     #expect(

@@ -23,7 +23,8 @@ import Testing
     let step = driver.model.history.end
     driver.press(.enter)
     #expect(
-      driver.model.history.end == step && driver.model.shownWindow(FaultWindow.self)?.choice == 1)
+      driver.model.history.end == step
+        && driver.model.shownWindow(FaultWindow.self)?.selectedItemIndex == 1)
     #expect(driver.showsNotice && driver.shows("run `crash R0` first"))
   }
 
@@ -36,7 +37,9 @@ import Testing
   }
 
   @Test(arguments: [Key.character(":"), .tab])
-  func `pressing ":" or Tab in the fault menu puts the fault's command in the prompt to edit`(_ key: Key) throws {
+  func `pressing ":" or Tab in the fault menu puts the fault's command in the prompt to edit`(
+    _ key: Key
+  ) throws {
     var driver = try ScreenDriver()
     driver.press(.character("1"), .character("b"), key)
     #expect(driver.shows(": crash R1█"))
@@ -59,7 +62,7 @@ import Testing
   @Test
   func `every fault menu item can be selected and shows its command, at every screen size`() throws
   {
-    for (columns, rows) in PictureTests.sizes {
+    for (columns, rows) in ScreenRenderingTests.sizes {
       var driver = try ScreenDriver()
       driver.press(.step, times: 9)
       driver.press(.character("b"))
@@ -74,17 +77,19 @@ import Testing
       }
       driver.press(.end)
       #expect(
-        driver.model.shownWindow(FaultWindow.self)?.choice == commandsSeen.count - 1,
+        driver.model.shownWindow(FaultWindow.self)?.selectedItemIndex == commandsSeen.count - 1,
         "at \(columns)x\(rows)")
       driver.press(.home)
-      #expect(driver.model.shownWindow(FaultWindow.self)?.choice == 0)
+      #expect(driver.model.shownWindow(FaultWindow.self)?.selectedItemIndex == 0)
       driver.press(.up)
-      #expect(driver.model.shownWindow(FaultWindow.self)?.choice == 0)
+      #expect(driver.model.shownWindow(FaultWindow.self)?.selectedItemIndex == 0)
     }
   }
 
-  @Test(arguments: GoldenState.allCases)
-  func `choosing any item in the fault menu either closes the menu or shows a message`(_ state: GoldenState) throws {
+  @Test(arguments: ScreenshotState.allCases)
+  func `choosing any item in the fault menu either closes the menu or shows a message`(
+    _ state: ScreenshotState
+  ) throws {
     for replica in 0..<4 {
       var driver = try state.driver()
       driver.press(.character(Character(String(replica))), .character("b"))

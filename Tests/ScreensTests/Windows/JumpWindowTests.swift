@@ -9,7 +9,7 @@ import Testing
   func `each shortcut that jumps backward visits the same steps as its forward counterpart`(
     _ forwardKey: Character, _ backwardKey: Character
   ) throws {
-    var driver = try GoldenState.changed.driver()
+    var driver = try ScreenshotState.changed.driver()
     driver.press(.home)
     var forwardSteps: [Int] = []
     let end = driver.model.history.end
@@ -35,7 +35,7 @@ import Testing
   @Test func `the jump window counts the events of each kind before and after the current step`()
     throws
   {
-    var driver = try GoldenState.changed.driver()
+    var driver = try ScreenshotState.changed.driver()
     driver.press(.character("3"), .home, .character("p"))
     let text = driver.render(120, 50).text
     for target in NavigationTarget.withoutArguments {
@@ -51,14 +51,14 @@ import Testing
 
   @Test func `the arrow keys jump to a chosen kind of event and leave the jump window open`() throws
   {
-    var driver = try GoldenState.changed.driver()
+    var driver = try ScreenshotState.changed.driver()
     driver.press(.home, .character("p"), .down, .down)
     driver.press(.right)
     let viewChangeStep = driver.model.history.step
-    #expect(driver.model.shownWindow(JumpWindow.self)?.choice == 2 && viewChangeStep > 0)
+    #expect(driver.model.shownWindow(JumpWindow.self)?.selectedItemIndex == 2 && viewChangeStep > 0)
     #expect(driver.model.history.marks(of: viewChangeStep).contains(.view))
     driver.press(.end, .home, .up, .down)
-    #expect(driver.model.shownWindow(JumpWindow.self)?.choice == 1)
+    #expect(driver.model.shownWindow(JumpWindow.self)?.selectedItemIndex == 1)
     driver.press(.character("p"))
     #expect(driver.model.overlay == nil)
   }
@@ -67,13 +67,13 @@ import Testing
   func `the count shown for each kind of event matches the number of jumps to such events`()
     throws
   {
-    let driver = try GoldenState.changed.driver()
+    let driver = try ScreenshotState.changed.driver()
     let end = driver.model.history.end
     for step in [0, 1, end / 2, end] {
       var history = driver.model.history
       history.seek(step)
       let targets = NavigationTarget.withoutArguments + [.at(ReplicaID(2))]
-      let counts = history.count(targets)
+      let counts = history.eventCounts(for: targets)
       for (target, count) in zip(targets, counts) {
         var earlierCount = 0, laterCount = 0
         var historyCopy = history
@@ -88,7 +88,7 @@ import Testing
   }
 
   @Test func `playback and jumps stop at a breakpoint in either direction`() throws {
-    var driver = try GoldenState.changed.driver()
+    var driver = try ScreenshotState.changed.driver()
     let condition = Condition.changing(View(1), .replica(ReplicaID(1)))
     try driver.perform(.breakAt(condition))
     let end = driver.model.history.end
@@ -116,7 +116,7 @@ import Testing
 
   @Test
   func `backward playback can be paused or reversed, and stops at the first step`() throws {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     let step = driver.model.history.step
     driver.press(.character(","))
     driver.tickToNextEvent()
@@ -141,9 +141,9 @@ import Testing
     }
     for _ in 0..<6 { driver.press(.character("n")) }
     for _ in 0..<3 { driver.press(.character("+")) }
-    func stepsWherePlaybackPauses(_ key: Character, maxPauses maxStops: Int) -> [Int] {
+    func stepsWherePlaybackPauses(_ key: Character, maxPauses stopLimit: Int) -> [Int] {
       var pauseSteps: [Int] = []
-      for _ in 0..<maxStops {
+      for _ in 0..<stopLimit {
         driver.press(.character(key))
         for _ in 0..<200 where driver.model.isRunning { driver.tickToNextEvent() }
         guard driver.shows("✗ paused: ") else { break }

@@ -86,7 +86,7 @@ extension ScreenDriver {
     _ scenarioName: String, _ expectedStatusText: String, _ expectedCauseText: String
   ) throws {
     let world = try ScreenDriver(waitScenario: scenarioName).model.world
-    let text = world.formatter.answer(.progress, in: world).joined(separator: "\n")
+    let text = world.formatter.answer(.pendingRequests, in: world).joined(separator: "\n")
     #expect(text.contains(expectedStatusText) && text.contains(expectedCauseText), "\(text)")
     #expect(world.waitingRequests().allSatisfy { !$0.reason.remedies.isEmpty })
   }
@@ -147,7 +147,8 @@ extension ScreenDriver {
     )
   }
 
-  @Test func `a forwarded message is reported as rejected because a MAC counts only from its author`()
+  @Test
+  func `a forwarded message is reported as rejected because a MAC counts only from its author`()
     throws
   {
     let world = try ScreenDriver(waitScenario: "old-key").model.world

@@ -6,7 +6,7 @@ import Testing
 
 @Suite struct `The Why window, which explains what a replica is waiting for` {
   @Test func `the y key explains why sequence number 1 has not reached its next phase`() throws {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     driver.press(.character("1"), .character("y"))
     #expect(driver.shows("Why: progress at R1"))
     #expect(driver.shows("Why R1 has not committed seq 1"))
@@ -16,7 +16,7 @@ import Testing
 
   @Test
   func `the arrow keys select the phase and sequence number to explain`() throws {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     driver.press(.character("1"), .character("y"), .left)
     #expect(driver.shows("Why R1 has prepared seq 1"))
     #expect(driver.shows("2 of 2 matching PREPAREs (2f"))
@@ -32,7 +32,7 @@ import Testing
 
   @Test
   func `the user can step and switch replicas while the Why window is open`() throws {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     driver.press(.character("1"), .character("y"), .left)
     let step = driver.model.history.step
     driver.press(.character("l"))
@@ -44,7 +44,7 @@ import Testing
   }
 
   @Test func `the Why window names the protocol rules that applied to the last event`() throws {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     driver.press(.character("y"))
     let text = driver.render(120, 36).text
     #expect(text.contains("rule prepare-counts (section 4.2): A PREPARE counts"))
@@ -52,7 +52,7 @@ import Testing
   }
 
   @Test func `the Why window suggests a command, and Enter runs it`() throws {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     driver.command("crash R0")
     driver.command("request bob append x b")
     driver.press(.character("2"), .character("y"), .left, .left, .left, .down)
@@ -65,9 +65,10 @@ import Testing
   }
 
   @Test
-  func `the Why window skips a crashed replica when it opens, but the user can still select it`() throws
+  func `the Why window skips a crashed replica when it opens, but the user can still select it`()
+    throws
   {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     driver.press(.character("0"), .character("c"), .character("y"))
     #expect(driver.model.world.isCrashed(ReplicaID(0)) && driver.shows("Why: progress at R1"))
     driver.press(.character("0"))
@@ -75,7 +76,7 @@ import Testing
   }
 
   @Test func `typing a "why" question at the prompt shows the answer in the Why window`() throws {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     driver.command("why R3 committed 1")
     #expect(driver.shows("Why: progress at R3") && driver.shows("R3 has not committed seq 1"))
     driver.press(.escape)
@@ -86,9 +87,9 @@ import Testing
     #expect(driver.model.isPromptOpen && driver.shows("is not a phase"))
   }
 
-  @Test(arguments: GoldenState.allCases)
+  @Test(arguments: ScreenshotState.allCases)
   func `the Why window has an explanation for every replica, phase and sequence number`(
-    _ state: GoldenState
+    _ state: ScreenshotState
   )
     throws
   {
@@ -99,7 +100,7 @@ import Testing
       for _ in 0..<4 {
         driver.press(.stepBack, times: 4)
         for _ in 0..<4 {
-          for (columns, rows) in PictureTests.sizes {
+          for (columns, rows) in ScreenRenderingTests.sizes {
             let text = driver.render(columns, rows).text
             let lines = text.split(separator: "\n").map(String.init)
             let questionIndex = lines.firstIndex { $0.contains(#/┃ Why R\d has /#) }
@@ -120,7 +121,7 @@ import Testing
   @Test func `the window shows the second copy of a Byzantine replica that runs as two copies`()
     throws
   {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     driver.command("twin R2 R1 alice | R0 R3")
     driver.press(.character("2"))
     #expect(driver.render(120, 36).text.contains("R2 ◆ TWO COPIES"))
@@ -130,7 +131,7 @@ import Testing
   }
 
   @Test func `the state window shows the contents of a replica's disk`() throws {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     driver.press(.character("1"), .character("k"))
     let text = driver.render(120, 50).text
     #expect(text.contains("┃ Disk ") && text.contains("accepted A in view 0"))

@@ -94,13 +94,13 @@ private struct DeliveryOrderExplorer {
   private mutating func checkInvariants(_ state: State) {
     let correctReplicas = state.replicas.filter { !faultyReplicas.contains($0.id) }
     let cluster = state.replicas[0].cluster
-    func digests(_ phase: Phase) -> [Digest] {
+    func digestsThatReached(_ phase: Phase) -> [Digest] {
       correctReplicas.filter { $0.phase(of: SequenceNumber(1)) >= phase }
         .compactMap { $0.log[SequenceNumber(1)]?.prePrepare?.digest }
     }
-    let preparedDigests = digests(.prepared)
+    let preparedDigests = digestsThatReached(.prepared)
     if Set(preparedDigests).count > 1 { problems.insert("prepared-unique") }
-    for digest in digests(.committed)
+    for digest in digestsThatReached(.committed)
     where preparedDigests.count(where: { $0 == digest }) < cluster.weakQuorum {
       problems.insert("committed-means-prepared")
     }
@@ -122,20 +122,20 @@ extension Message {
 @Suite struct `Every order of delivery (§4.2)` {
   private let settings = Settings(checkpointInterval: 2, logSize: 4, assignAhead: 4)
 
-  private func key(_ principal: Principal) -> Signer {
+  private func makeSigner(for principal: Principal) -> Signer {
     Signer(owner: principal, seed: 1, scheme: .ideal)
   }
 
   private func request(_ client: ClientID, _ text: String) -> Request {
     Request(
       .append(key: "x", value: text), timestamp: Timestamp(1), client: client,
-      by: key(.client(client)))
+      by: makeSigner(for: .client(client)))
   }
 
   private var initialState: DeliveryOrderExplorer.State {
     DeliveryOrderExplorer.State(
       replicas: settings.cluster.replicas.map {
-        Replica($0, settings: settings, signer: key(.replica($0)))
+        Replica($0, settings: settings, signer: makeSigner(for: .replica($0)))
       })
   }
 
@@ -164,16 +164,19 @@ extension Message {
     explorer.send(
       .prePrepare(
         PrePrepare(
-          view: view, sequence: n, digest: batch.digest, replica: r0, by: key(.replica(r0))),
+          view: view, sequence: n, digest: batch.digest, replica: r0,
+          by: makeSigner(for: .replica(r0))),
         batch), to: r3, in: &state)
     for other in [r1, r2] {
       let prepare = Prepare(
-        view: view, sequence: n, digest: batch.digest, replica: other, by: key(.replica(other)))
+        view: view, sequence: n, digest: batch.digest, replica: other,
+        by: makeSigner(for: .replica(other)))
       explorer.send(.prepare(prepare), to: r3, in: &state)
     }
     for other in [r0, r1, r2] {
       let commit = Commit(
-        view: view, sequence: n, digest: batch.digest, replica: other, by: key(.replica(other)))
+        view: view, sequence: n, digest: batch.digest, replica: other,
+        by: makeSigner(for: .replica(other)))
       explorer.send(.commit(commit), to: r3, in: &state)
     }
     explorer.explore(state)
@@ -193,10 +196,10 @@ extension Message {
     ] {
       let prePrepare = PrePrepare(
         view: View(0), sequence: SequenceNumber(1), digest: batch.digest, replica: r0,
-        by: key(.replica(r0)))
+        by: makeSigner(for: .replica(r0)))
       let commit = Commit(
         view: View(0), sequence: SequenceNumber(1), digest: batch.digest, replica: r0,
-        by: key(.replica(r0)))
+        by: makeSigner(for: .replica(r0)))
       for backup in backups {
         explorer.send(.prePrepare(prePrepare, batch), to: backup, in: &state)
         explorer.send(.commit(commit), to: backup, in: &state)

@@ -83,19 +83,19 @@ import Testing
   ///
   /// R0 proposes A to R1 and R2, and R1 executes A. After R2 restarts, R0 proposes B to R2 and R3
   /// and sends R3 a COMMIT for B.
-  private func runForgottenVote(without rules: RuleSet, losingDisk: Bool = false) throws
+  private func runWithRestartAfterVoting(without rules: RuleSet, losingDisk: Bool = false) throws
     -> TestCluster
   {
     var testCluster = try clusterWithByzantinePrimary(without: rules)
     for backup in [r1, r2] {
-      try testCluster.forge(r0, backup, .prePrepare(v0, n1, digestName(alice)))
+      try testCluster.forge(r0, backup, .prePrepare(v0, n1, digestReference(alice)))
     }
     // The votes of R1 and R2 for request A do not reach R3, and R2 gets too few COMMITs to execute
     // A.
     try testCluster.perform(.cut(LinkPattern(from: .replica(r1), to: .replica(r3))))
     try testCluster.perform(.cut(LinkPattern(from: .replica(r2), to: .replica(r3))))
     try testCluster.run(130)
-    try testCluster.forge(r0, r1, .commit(v0, n1, digestName(alice)))
+    try testCluster.forge(r0, r1, .commit(v0, n1, digestReference(alice)))
     try drop(&testCluster) { $0.from == .replica(r1) && $0.to == .replica(r2) }
     try testCluster.run(130)
     #expect(testCluster.executedBatches(at: r1) == ["1:alice/1"])
@@ -107,10 +107,10 @@ import Testing
     try testCluster.perform(.crash(r2))
     try testCluster.perform(losingDisk ? .restartEmpty(r2) : .restart(r2))
     for backup in [r2, r3] {
-      try testCluster.forge(r0, backup, .prePrepare(v0, n1, digestName(bob)))
+      try testCluster.forge(r0, backup, .prePrepare(v0, n1, digestReference(bob)))
     }
     try testCluster.run(200)
-    try testCluster.forge(r0, r3, .commit(v0, n1, digestName(bob)))
+    try testCluster.forge(r0, r3, .commit(v0, n1, digestReference(bob)))
     try testCluster.run(200)
     return testCluster
   }
@@ -118,7 +118,9 @@ import Testing
   @Test func `a replica that forgets its vote in a restart can vote again and break agreement`()
     throws
   {
-    let clusterWithoutRule = try runForgottenVote(without: [.durablePrePrepared, .durablePrepared])
+    let clusterWithoutRule = try runWithRestartAfterVoting(without: [
+      .durablePrePrepared, .durablePrepared,
+    ])
     #expect(clusterWithoutRule.executedBatches(at: r1) == ["1:alice/1"])
     #expect(clusterWithoutRule.executedBatches(at: r3) == ["1:bob/1"])
     let violatedInvariants = clusterWithoutRule.world.violations.map(\.invariant)
@@ -127,7 +129,7 @@ import Testing
     #expect(
       clusterWithoutRule.storageRulesBroken(by: r2) == [.durablePrePrepared, .durablePrepared])
 
-    let clusterWithRule = try runForgottenVote(without: [])
+    let clusterWithRule = try runWithRestartAfterVoting(without: [])
     #expect(clusterWithRule.executedBatches(at: r1) == ["1:alice/1"])
     #expect(clusterWithRule.executedBatches(at: r3) == [])
     #expect(clusterWithRule.discardCount(.onePrePrepare, by: r2) == 1)
@@ -138,7 +140,7 @@ import Testing
   @Test func `a lost disk plus a Byzantine primary exceeds f faults and breaks agreement`()
     throws
   {
-    let testCluster = try runForgottenVote(without: [], losingDisk: true)
+    let testCluster = try runWithRestartAfterVoting(without: [], losingDisk: true)
     #expect(testCluster.world.faultCount == 2 && testCluster.world.isFaulty(r2))
     #expect(testCluster.executedBatches(at: r1) == ["1:alice/1"])
     #expect(testCluster.executedBatches(at: r3) == ["1:bob/1"])
@@ -169,10 +171,10 @@ import Testing
   ///
   /// R0 proposes A to R2 and R3. R1 and R2 ask for view 1 with nothing prepared. R2 then restarts
   /// and receives R3's PREPARE from view 0.
-  private func runForgottenView(without rules: RuleSet) throws -> TestCluster {
+  private func runWithRestartInViewChange(without rules: RuleSet) throws -> TestCluster {
     var testCluster = try clusterWithByzantinePrimary(without: rules)
     for backup in [r2, r3] {
-      try testCluster.forge(r0, backup, .prePrepare(v0, n1, digestName(alice)))
+      try testCluster.forge(r0, backup, .prePrepare(v0, n1, digestReference(alice)))
     }
     try testCluster.perform(.holdLink(LinkPattern(from: .replica(r3), to: .replica(r2))))
     try testCluster.perform(.holdLink(LinkPattern(from: .replica(r3), to: .replica(r1))))
@@ -190,7 +192,7 @@ import Testing
     // Now R3's PREPARE reaches R2.
     try testCluster.perform(.heal(LinkPattern(from: .replica(r3), to: .replica(r2))))
     try testCluster.run(130)
-    try testCluster.forge(r0, r3, .commit(v0, n1, digestName(alice)))
+    try testCluster.forge(r0, r3, .commit(v0, n1, digestReference(alice)))
     try testCluster.run(70)
     // The NEW-VIEW is built from the VIEW-CHANGEs of R0, R1 and R2. None of them reports a prepared
     // request.
@@ -203,7 +205,7 @@ import Testing
   func `a replica that forgets its view in a restart can vote in an old view and break agreement`()
     throws
   {
-    let clusterWithoutRule = try runForgottenView(without: [.durableView])
+    let clusterWithoutRule = try runWithRestartInViewChange(without: [.durableView])
     #expect(clusterWithoutRule.storageRulesBroken(by: r2) == [.durableView])
     #expect(clusterWithoutRule.phase(r2) == "prepared alice/1")
     #expect(clusterWithoutRule.executedBatches(at: r3) == ["1:alice/1"])
@@ -213,7 +215,7 @@ import Testing
     #expect(
       violatedInvariants.contains(.agreement) && violatedInvariants.contains(.restartConsistent))
 
-    let clusterWithRule = try runForgottenView(without: [])
+    let clusterWithRule = try runWithRestartInViewChange(without: [])
     #expect(clusterWithRule.storageRulesBroken(by: r2) == [])
     #expect(clusterWithRule.phase(r2) == "pre-prepared alice/1")
     #expect(clusterWithRule.executedBatches(at: r3) == [])
@@ -226,15 +228,15 @@ import Testing
   /// Runs a schedule in which R2 restarts after preparing request A.
   ///
   /// R3 executes A with COMMITs from R0 and R2, and view 1 then starts without R3.
-  private func runForgottenCertificate(without rules: RuleSet) throws -> TestCluster {
+  private func runWithRestartAfterPreparing(without rules: RuleSet) throws -> TestCluster {
     var testCluster = try clusterWithByzantinePrimary(without: rules)
     for backup in [r2, r3] {
-      try testCluster.forge(r0, backup, .prePrepare(v0, n1, digestName(alice)))
+      try testCluster.forge(r0, backup, .prePrepare(v0, n1, digestReference(alice)))
     }
     try testCluster.perform(.cut(LinkPattern(from: .replica(r2), to: .replica(r1), bothWays: true)))
     try testCluster.perform(.cut(LinkPattern(from: .replica(r3), to: .replica(r1), bothWays: true)))
     try testCluster.run(130)
-    try testCluster.forge(r0, r3, .commit(v0, n1, digestName(alice)))
+    try testCluster.forge(r0, r3, .commit(v0, n1, digestReference(alice)))
     try drop(&testCluster) { $0.from == .replica(r3) && $0.to == .replica(r2) }
     try testCluster.run(70)
     #expect(testCluster.executedBatches(at: r3) == ["1:alice/1"])
@@ -253,7 +255,7 @@ import Testing
   @Test func `a prepared certificate lost in a restart breaks agreement in the next view`()
     throws
   {
-    let clusterWithoutRule = try runForgottenCertificate(without: [.durablePrepared])
+    let clusterWithoutRule = try runWithRestartAfterPreparing(without: [.durablePrepared])
     #expect(clusterWithoutRule.storageRulesBroken(by: r2) == [.durablePrepared])
     #expect(clusterWithoutRule.reproposals(inView: 1) == [[]])
     #expect(clusterWithoutRule.executedBatches(at: r1).first == "1:bob/1")
@@ -261,7 +263,7 @@ import Testing
     #expect(
       violatedInvariants.contains(.agreement) && violatedInvariants.contains(.restartConsistent))
 
-    let clusterWithRule = try runForgottenCertificate(without: [])
+    let clusterWithRule = try runWithRestartAfterPreparing(without: [])
     #expect(clusterWithRule.storageRulesBroken(by: r2) == [])
     #expect(clusterWithRule.reproposals(inView: 1) == [["1:alice/1 v0 R2"]])
     #expect(clusterWithRule.executedBatches(at: r1).first == "1:alice/1")

@@ -28,13 +28,15 @@ import Testing
       for slot in original.log.slots {
         let restoredSlot = try #require(restored.log[slot.sequence])
         #expect(restoredSlot.prePrepare == slot.prePrepare)
-        let phases = (
+        let phasesBeforeAndAfter = (
           slot.phase(in: testCluster.world.settings),
           restoredSlot.phase(in: testCluster.world.settings)
         )
         // A pre-prepared or prepared request keeps its phase across a restart. COMMITs that did not
         // yet form a quorum may be lost, and are requested again.
-        #expect(phases.1 >= min(phases.0, .prepared) && restoredSlot.batch == slot.batch)
+        #expect(
+          phasesBeforeAndAfter.1 >= min(phasesBeforeAndAfter.0, .prepared)
+            && restoredSlot.batch == slot.batch)
         #expect(
           restoredSlot.prepares.contains { $0.replica == original.id }
             == slot.prepares.contains { $0.replica == original.id })
@@ -164,10 +166,11 @@ import Testing
   // MARK: Crashes at random moments
 
   @Test(arguments: 0..<4)
-  func `a replica that is restarted at random times never contradicts its earlier votes`(part: Int) {
+  func `a replica that is restarted at random times never contradicts its earlier votes`(part: Int)
+  {
     var restartCount = 0
     var repeatedVoteCount = 0
-    for seed in Seeds.part(part, of: 4, outOf: 200) {
+    for seed in Seeds.group(part, of: 4, seedCount: 200) {
       var randomRun = RandomRestartRun(seed: seed)
       randomRun.run(rounds: 160)
       restartCount += randomRun.restartCount

@@ -40,13 +40,13 @@ import Testing
     for text in ["b", "c", "d"] { try testCluster.request(alice, text) }
     for _ in 0..<200 where testCluster.replica(r2).lastExecuted < SequenceNumber(4) {
       try testCluster.run(10)
-      for envelope in testCluster.checkpoints(to: r2) where !envelope.isHeld {
+      for envelope in testCluster.inFlightCheckpoints(to: r2) where !envelope.isHeld {
         try testCluster.perform(.hold(.number(envelope.id)))
       }
     }
     try testCluster.run(300)
     for n in [2, 4] {
-      for envelope in testCluster.checkpoints(to: r2)
+      for envelope in testCluster.inFlightCheckpoints(to: r2)
       where envelope.message.sequence == SequenceNumber(n) {
         try testCluster.perform(.release(.number(envelope.id)))
       }
@@ -151,7 +151,9 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `the "forge" command refuses to send state to a replica that is not fetching any`() throws {
+  @Test func `the "forge" command refuses to send state to a replica that is not fetching any`()
+    throws
+  {
     var testCluster = TestCluster()
     #expect(throws: CommandError.self) {
       try testCluster.forge(r0, r3, .dataState(SequenceNumber(2)))
@@ -161,7 +163,7 @@ import Testing
 
 extension TestCluster {
   /// Returns the CHECKPOINT messages that are in flight to `replica`.
-  fileprivate func checkpoints(to replica: ReplicaID) -> [Envelope] {
+  fileprivate func inFlightCheckpoints(to replica: ReplicaID) -> [Envelope] {
     world.inFlight.filter { $0.message.kind == .checkpoint && $0.to == .replica(replica) }
   }
 

@@ -85,7 +85,8 @@ import Testing
       timerEvents == [r1, r2].map { .timerSet(.replica($0), .viewChange, for: timers[2].due) })
   }
 
-  @Test func `if a replica runs as two instances, staggering the timers gives both the same deadline`()
+  @Test
+  func `if a replica runs as two instances, staggering the timers gives both the same deadline`()
     throws
   {
     var testCluster = try clusterWithRunningTimers()
@@ -114,12 +115,12 @@ import Testing
     #expect(
       testCluster.rejection(of: .spreadTimers(by: .seconds(1)))?.reason
         == "only \(testCluster.viewChangeTimers[0].owner)'s view-change timer is running")
-    var waitingCluster = try clusterWithRunningTimers()
-    #expect(waitingCluster.rejection(of: .spreadTimers(by: .seconds(3_601))) != nil)
-    try waitingCluster.perform(.crash(r1))
-    try waitingCluster.perform(.crash(r2))
+    var clusterWithTimers = try clusterWithRunningTimers()
+    #expect(clusterWithTimers.rejection(of: .spreadTimers(by: .seconds(3_601))) != nil)
+    try clusterWithTimers.perform(.crash(r1))
+    try clusterWithTimers.perform(.crash(r2))
     #expect(
-      waitingCluster.rejection(of: .spreadTimers(by: .seconds(0)))?.reason
+      clusterWithTimers.rejection(of: .spreadTimers(by: .seconds(0)))?.reason
         == "only R3's view-change timer is running")
   }
 

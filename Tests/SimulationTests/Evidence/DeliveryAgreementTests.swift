@@ -10,15 +10,17 @@ import Testing
     throws
   {
     var seenCategories: Set<DeliveryStatus.Category> = []
-    var deferredVerdictCount = 0
+    var processedLaterCount = 0
     for seed: UInt64 in 1...12 {
-      var walk = RandomWalk(seed: seed)
-      walk.injectFaults(rounds: 80)
-      var history = History(walk.world.configuration)
-      for command in walk.trial.commands where history.step < 700 { try history.perform(command) }
+      var randomWalk = RandomWalk(seed: seed)
+      randomWalk.injectFaults(rounds: 80)
+      var history = History(randomWalk.world.configuration)
+      for command in randomWalk.trial.commands where history.step < 700 {
+        try history.perform(command)
+      }
       history.seek(min(history.step, 700))
       var (sequenceDiagram, exportLog) = (
-        SequenceDiagramChunk(from: 1), MessageLog.keepingAllMessages
+        SequenceDiagramChunk(from: 1), MessageDiagramLog.keepingAllMessages
       )
       history.visit(1...history.step) {
         sequenceDiagram.append($0)
@@ -37,17 +39,18 @@ import Testing
           // Looking up a message replays the history, so check only a sample of the ordinary
           // deliveries.
           guard
-            seenCategories.insert(outcome.category).inserted || outcome.state.laterVerdict != nil
+            seenCategories.insert(outcome.category).inserted
+              || outcome.state.resultAfterBuffering != nil
               || copy.id % 40 == 0
           else { continue }
           #expect(
             history.sentMessage(of: copy.id)?.copy(copy.id)?.state == outcome.state,
             "seed \(seed), #\(copy.id)")
-          if outcome.state.laterVerdict != nil { deferredVerdictCount += 1 }
+          if outcome.state.resultAfterBuffering != nil { processedLaterCount += 1 }
         }
       }
     }
     #expect(
-      seenCategories == [.counted, .kept, .rejected, .lost, .late] && deferredVerdictCount > 0)
+      seenCategories == [.counted, .kept, .rejected, .lost, .notNeeded] && processedLaterCount > 0)
   }
 }

@@ -7,8 +7,10 @@ import Testing
 
 @Suite struct `The table of votes towards each quorum` {
   @Test(arguments: 0..<4)
-  func `every vote status and count in the quorum table matches the messages of a random run`(_ part: Int) throws {
-    for seed in Seeds.part(part, of: 4, outOf: 24) {
+  func `every vote status and count in the quorum table matches the messages of a random run`(
+    _ part: Int
+  ) throws {
+    for seed in Seeds.group(part, of: 4, seedCount: 24) {
       var randomRun = RandomQuorumRun(seed)
       for _ in 0..<30 {
         randomRun.injectFaults()
@@ -23,14 +25,14 @@ import Testing
   @Test func `running totals of votes and messages match a full recount, even after rewinding`()
     throws
   {
-    for seed in Seeds.part(0, of: 1, outOf: 6) {
+    for seed in Seeds.group(0, of: 1, seedCount: 6) {
       var randomRun = RandomQuorumRun(seed)
-      var strayVoteArchive = EventArchive(of: .strayVotes)
+      var uncountedVoteArchive = EventArchive(of: .strayVotes)
       var costTracker = MessageCostTracker()
       for round in 0..<12 {
         randomRun.injectFaults()
         if round % 3 == 2 { randomRun.branchFromRandomStep() }
-        strayVoteArchive.follow(randomRun.history)
+        uncountedVoteArchive.follow(randomRun.history)
         costTracker.follow(randomRun.history)
         let allEvents = Array(
           randomRun.history.traceEvents(in: 1...max(randomRun.history.step, 1)).joined()
@@ -38,10 +40,10 @@ import Testing
         .filter { $0.step <= randomRun.history.step }
         let world = randomRun.history.world
         for n in QuorumTable.sequenceNumbers(in: world).prefix(12) {
-          let fromFullTrace = QuorumTable(n, in: world, strays: allEvents)
-          let fromArchive = QuorumTable(
-            n, in: world, strays: strayVoteArchive.pastEvents(of: randomRun.history))
-          if fromFullTrace != fromArchive { fail("the table of \(n) differs", seed) }
+          let tableFromFullTrace = QuorumTable(n, in: world, strays: allEvents)
+          let tableFromArchive = QuorumTable(
+            n, in: world, strays: uncountedVoteArchive.pastEvents(of: randomRun.history))
+          if tableFromFullTrace != tableFromArchive { fail("the table of \(n) differs", seed) }
         }
         checkMessageCounts(costTracker, allEvents, randomRun.history, seed)
       }
@@ -132,7 +134,7 @@ import Testing
     let (digestA, digestB) = (table.digests[0], table.digests[1])
     #expect(table.columns.map(\.acceptedDigest) == [digestA, digestA, digestA, digestB])
     func states(_ kind: VoteKind, _ sender: ReplicaID) -> [VoteStatus.State] {
-      table.block(kind).rows.first { $0.sender == sender }?.statuses.map(\.state) ?? []
+      table.votes(ofKind: kind).rows.first { $0.sender == sender }?.statuses.map(\.state) ?? []
     }
     #expect(states(.prepare, r1).suffix(3) == [.counts(1), .counts(1), .otherDigest])
     #expect(states(.prepare, r3).suffix(3) == [.otherDigest, .otherDigest, .counts(1)])
@@ -253,7 +255,7 @@ struct RandomQuorumRun {
   private func errorDescription(_ table: QuorumTable, _ column: QuorumColumn) -> String? {
     let replica = history.world.replicas[column.replica.index]
     let slot = replica.log[table.sequence]
-    let blocks = [table.proposals, table.prepares, table.commits]
+    let phaseSections = [table.proposals, table.prepares, table.commits]
     // The table's counts must equal those that the replica uses for `prepared` and
     // `committed-local` (§4.2).
     func countedVotes(_ block: QuorumBlock) -> Int {
@@ -284,7 +286,7 @@ struct RandomQuorumRun {
     guard referenceTable.isModelled(replica.id), !history.world.isFaulty(replica.id) else {
       return nil
     }
-    for block in blocks {
+    for block in phaseSections {
       for sender in history.world.cluster.replicas {
         guard let row = block.rows.first(where: { $0.sender == sender }) else { continue }
         let voteStatus = row.statuses[replica.id.index]

@@ -12,17 +12,19 @@ import Testing
 /// of the code that builds the explanations.
 @Suite struct `Explaining why requests wait, with reconfiguration, VR and Multi-Paxos` {
   @Test(arguments: FaultyCluster.allCases)
-  func `the reasons given for a waiting request agree with the state of the cluster`(cluster: FaultyCluster) {
+  func `the reasons given for a waiting request agree with the state of the cluster`(
+    cluster: FaultyCluster
+  ) {
     var topics: Set<Reason.Topic> = []
     // With seed 302 a faulty replica is the first to execute a request.
-    for seed in Seeds.part(0, of: 1, outOf: 120) + [302] {
+    for seed in Seeds.group(0, of: 1, seedCount: 120) + [302] {
       var world = cluster.world(seed: seed)
       for _ in 0..<4 {
-        let requestReasons = world.waitingRequests().map { ($0.reason, Optional($0.request)) }
-        let replicaReasons = world.summaries.compactMap {
+        let requestWaitReasons = world.waitingRequests().map { ($0.reason, Optional($0.request)) }
+        let replicaWaitReasons = world.summaries.compactMap {
           world.whyNot(.executed, $0.lastExecuted.next, at: $0.id)
         }
-        for (reason, request) in requestReasons + replicaReasons.map({ ($0, nil) }) {
+        for (reason, request) in requestWaitReasons + replicaWaitReasons.map({ ($0, nil) }) {
           for fact in facts(reason) {
             topics.insert(fact.topic)
             if !isTrue(fact, of: request, in: world) {
@@ -49,8 +51,8 @@ import Testing
     switch fact {
     case .down(let id), .primary(let id, _, .crashed): return world.isCrashed(id)
     case .recovering(let id), .primary(let id, _, .recovering):
-      return world.viewstamped(id)?.status == .recovering
-    case .primary(let id, _, .steppedDown): return world.paxos(id)?.role == .follower
+      return world.viewstampedReplica(id)?.status == .recovering
+    case .primary(let id, _, .steppedDown): return world.paxosReplica(id)?.role == .follower
     case .primary(let id, let primaryView, .elsewhere(let currentView, _)):
       return view(id) == currentView
         && (world.protocol != .pbft || currentView.epoch == primaryView.epoch)
@@ -111,9 +113,9 @@ import Testing
     case .mixedViews(let id, let views):
       return Set(world.clients[id.index].replies.filter { $0.kind == .tentative }.map(\.view))
         == Set(views)
-    case .fullResult(let id, let replier, let isWrong):
+    case .fullResult(let id, let replier, let isResultWrong):
       return world.settings.usesDigestReplies
-        && world.clients[id.index].replies.contains { $0.replica == replier } == isWrong
+        && world.clients[id.index].replies.contains { $0.replica == replier } == isResultWrong
     case .readWaits(let id, _): return !world.replicas[id.index].pendingReads.isEmpty
     case .tentative(let id, let n):
       return world.replicas[id.index].tentativeExecution?.sequence == n

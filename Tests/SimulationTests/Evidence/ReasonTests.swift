@@ -11,17 +11,19 @@ import Testing
 ///
 /// Also checks that the commands suggested in the explanation let the request complete.
 @Suite struct `Explaining why requests wait in random runs` {
-  static let partCount = 4
+  static let shardCount = 4
   static let seedCount = 96
 
-  @Test(arguments: 0..<partCount)
-  func `the program explains why a request is pending and why a replica has not reached a phase`(part: Int) {
+  @Test(arguments: 0..<shardCount)
+  func `the program explains why a request is pending and why a replica has not reached a phase`(
+    part: Int
+  ) {
     var reasonCount = 0
-    for seed in Seeds.part(part, of: Self.partCount, outOf: Self.seedCount) {
-      var walk = RandomWalk(seed: seed)
+    for seed in Seeds.group(part, of: Self.shardCount, seedCount: Self.seedCount) {
+      var randomRun = RandomWalk(seed: seed)
       for _ in 0..<4 {
-        walk.injectFaults(rounds: 30)
-        reasonCount += checkAllReasons(walk.world, seed)
+        randomRun.injectFaults(rounds: 30)
+        reasonCount += checkAllReasons(randomRun.world, seed)
       }
     }
     #expect(reasonCount > 0 || Seeds.fromEnvironment != nil)
@@ -29,14 +31,14 @@ import Testing
 
   @Test func `with reconfiguration, following the program's advice completes stalled requests`() {
     var stalledRunCount = 0
-    for seed in Seeds.part(0, of: 1, outOf: 60) {
+    for seed in Seeds.group(0, of: 1, seedCount: 60) {
       var world = FaultyCluster.reconfigured.world(seed: seed)
       _ = checkAllReasons(world, seed)
       let pendingRequests = world.clients.compactMap(\.outstandingRequest).filter {
         !world.isFaulty($0.client)
       }
       if !pendingRequests.isEmpty { stalledRunCount += 1 }
-      let commands = applyRemedies(&world, untilAnswered: pendingRequests)
+      let commands = performSuggestedCommands(&world, untilAnswered: pendingRequests)
       if !isAnswered(pendingRequests, world) {
         fail(
           "\(pendingRequests) after \(commands.map(\.text)): \(world) \(world.waitingRequests().map(world.formatter.sentence))",
@@ -98,9 +100,9 @@ import Testing
   ) {
     var stalledRunCount = 0
     for seed in UInt64(1)...120 {
-      var walk = CrashTolerantWalk(seed: seed, of: replicationProtocol)
-      walk.injectFaults()
-      var world = walk.world
+      var randomRun = CrashTolerantWalk(seed: seed, of: replicationProtocol)
+      randomRun.injectFaults()
+      var world = randomRun.world
       let pendingRequests = world.clients.compactMap(\.outstandingRequest)
       let waitingRequests = world.waitingRequests()
       if waitingRequests.map(\.request) != pendingRequests {
@@ -120,7 +122,7 @@ import Testing
       }
       guard !pendingRequests.isEmpty else { continue }
       stalledRunCount += 1
-      let commands = applyRemedies(&world, untilAnswered: pendingRequests)
+      let commands = performSuggestedCommands(&world, untilAnswered: pendingRequests)
       if !isAnswered(pendingRequests, world) {
         fail("\(pendingRequests) after \(commands): \(world) \(world.waitingRequests())", seed)
       }
@@ -136,20 +138,21 @@ import Testing
 
   private func factCount(in reason: Reason) -> Int { 1 + reason.causes.map(factCount).reduce(0, +) }
 
-  @Test(arguments: 0..<partCount)
-  func `following the program's advice completes the stalled requests of correct clients`(part: Int) {
+  @Test(arguments: 0..<shardCount)
+  func `following the program's advice completes the stalled requests of correct clients`(part: Int)
+  {
     var stalledRunCount = 0
-    for seed in Seeds.part(part, of: Self.partCount, outOf: Self.seedCount) {
-      var walk = RandomWalk(seed: seed)
-      walk.injectFaults(rounds: 120)
-      var world = walk.world
+    for seed in Seeds.group(part, of: Self.shardCount, seedCount: Self.seedCount) {
+      var randomRun = RandomWalk(seed: seed)
+      randomRun.injectFaults(rounds: 120)
+      var world = randomRun.world
       // A faulty client's request may never be answered.
       let pendingRequests = world.clients.compactMap(\.outstandingRequest).filter {
         !world.isFaulty($0.client)
       }
       guard !pendingRequests.isEmpty else { continue }
       stalledRunCount += 1
-      let commands = applyRemedies(&world, untilAnswered: pendingRequests)
+      let commands = performSuggestedCommands(&world, untilAnswered: pendingRequests)
       if !isAnswered(pendingRequests, world) {
         fail("\(pendingRequests) after \(commands): \(world) \(world.waitingRequests())", seed)
       }
@@ -162,7 +165,9 @@ import Testing
   ///
   /// Simulated time advances between rounds of commands. The limit is twelve commands per replica
   /// in the cluster.
-  private func applyRemedies(_ world: inout World, untilAnswered pendingRequests: [Request])
+  private func performSuggestedCommands(
+    _ world: inout World, untilAnswered pendingRequests: [Request]
+  )
     -> [Command]
   {
     var appliedCommands: [Command] = []
@@ -171,7 +176,7 @@ import Testing
     while appliedCommands.count < maxCommands, roundCount < 60, !isAnswered(pendingRequests, world)
     {
       roundCount += 1
-      let countBefore = appliedCommands.count
+      let previousCommandCount = appliedCommands.count
       let suggestedCommands = world.waitingRequests().flatMap(\.reason.remedies)
       for (index, remedy) in suggestedCommands.enumerated()
       where appliedCommands.count < maxCommands && !suggestedCommands[..<index].contains(remedy) {
@@ -182,12 +187,13 @@ import Testing
         default: if (try? world.perform(remedy)) != nil { appliedCommands.append(remedy) }
         }
       }
-      if appliedCommands.count == countBefore, roundCount % 8 == 0 {
+      if appliedCommands.count == previousCommandCount, roundCount % 8 == 0 {
         // Waiting has not helped, so force a timer to fire.
-        for case .fire(let owner, let name) in world.waitingRequests().flatMap(\.reason.remedies)
+        for case .fire(let timerOwner, let timerName) in world.waitingRequests().flatMap(
+          \.reason.remedies)
         where appliedCommands.count < maxCommands {
-          if (try? world.perform(.fire(owner, name))) != nil {
-            appliedCommands.append(.fire(owner, name))
+          if (try? world.perform(.fire(timerOwner, timerName))) != nil {
+            appliedCommands.append(.fire(timerOwner, timerName))
             break
           }
         }

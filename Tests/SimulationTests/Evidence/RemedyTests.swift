@@ -11,15 +11,15 @@ import Testing
 ///
 /// Each command must either unblock it or change the reported reason.
 @Suite struct `Commands suggested for unblocking a request` {
-  static let partCount = 4
+  static let seedGroupCount = 4
   static let seedCount = 64
 
-  @Test(arguments: 0..<partCount)
+  @Test(arguments: 0..<seedGroupCount)
   func `a command suggested for a blocked request unblocks it or changes the reported cause`(
     part: Int
   ) {
     var remedyCount = 0
-    for seed in Seeds.part(part, of: Self.partCount, outOf: Self.seedCount) {
+    for seed in Seeds.group(part, of: Self.seedGroupCount, seedCount: Self.seedCount) {
       var walk = RandomWalk(seed: seed)
       for _ in 0..<3 {
         walk.injectFaults(rounds: 40)
@@ -34,7 +34,7 @@ import Testing
     cluster: FaultyCluster
   ) {
     // With seed 185 two VR replicas recover at once.
-    let remedyCount = (Seeds.part(0, of: 1, outOf: 30) + [185]).reduce(0) {
+    let remedyCount = (Seeds.group(0, of: 1, seedCount: 30) + [185]).reduce(0) {
       $0 + checkRemedies(cluster.world(seed: $1), $1)
     }
     #expect(remedyCount > 100 || Seeds.fromEnvironment != nil)

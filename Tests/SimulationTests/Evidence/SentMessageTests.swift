@@ -23,7 +23,7 @@ import Testing
   /// Scans the whole trace and returns the events of message `id`.
   ///
   /// Each recipient's copy of a multicast has its own ID.
-  private func referenceEvents(_ id: Int, _ allEvents: [TraceEvent]) -> [TraceEvent] {
+  private func expectedEvents(_ id: Int, _ allEvents: [TraceEvent]) -> [TraceEvent] {
     var matchingEvents: [TraceEvent] = []
     var bufferedDelivery: (message: Message, to: Principal, isTwin: Bool)?
     for traceEvent in allEvents {
@@ -52,7 +52,7 @@ import Testing
     return matchingEvents
   }
 
-  @Test(arguments: Seeds.part(0, of: 1, outOf: 12))
+  @Test(arguments: Seeds.group(0, of: 1, seedCount: 12))
   func `looking up a message by ID gives the same events as scanning the whole trace`(
     _ seed: UInt64
   ) {
@@ -63,9 +63,9 @@ import Testing
         fail("#\(id) of \(sentCount) is not found", seed)
         continue
       }
-      if copy.traceEvents != referenceEvents(id, allEvents) {
+      if copy.traceEvents != expectedEvents(id, allEvents) {
         fail(
-          "the journey of #\(id) is \(copy.traceEvents), not \(referenceEvents(id, allEvents))",
+          "the journey of #\(id) is \(copy.traceEvents), not \(expectedEvents(id, allEvents))",
           seed)
       }
     }
@@ -74,7 +74,7 @@ import Testing
     let pastEvents = allEvents.filter { $0.step <= history.step }
     for id in stride(from: 1, through: history.world.copiesSent, by: max(sentCount / 60, 1)) {
       let copy = history.sentMessage(of: id)?.copy(id)
-      if copy?.traceEvents != referenceEvents(id, pastEvents) {
+      if copy?.traceEvents != expectedEvents(id, pastEvents) {
         fail("in the past #\(id) differs", seed)
       }
     }
@@ -86,7 +86,7 @@ import Testing
     #expect(history.sentMessage(of: 0) == nil && history.sentMessage(of: sentCount + 1) == nil)
   }
 
-  @Test(arguments: Seeds.part(0, of: 1, outOf: 12))
+  @Test(arguments: Seeds.group(0, of: 1, seedCount: 12))
   func `looking up one recipient's copy of a multicast finds the other recipients' copies too`(
     _ seed: UInt64
   ) {
@@ -99,20 +99,20 @@ import Testing
       if sentMessage.step != traceEvent.step || sentMessage.from != from {
         fail("#\(id): wrong step", seed)
       }
-      let originalCopies = sentMessage.copies.filter { $0.original == nil }
-      if originalCopies.contains(where: { $0.originalMessage.kind != message.kind }) {
+      let copiesWithoutDuplicates = sentMessage.copies.filter { $0.originalID == nil }
+      if copiesWithoutDuplicates.contains(where: { $0.originalMessage.kind != message.kind }) {
         fail("#\(id): other kinds", seed)
       }
       // The copies of a multicast are sent in the same step and have consecutive IDs.
       var nextID = id + 1
       for other in allEvents where other.step == traceEvent.step {
         guard case .send(nextID, message, from, let to, _) = other.kind,
-          !originalCopies.contains(where: { $0.to == to && $0.id < nextID })
+          !copiesWithoutDuplicates.contains(where: { $0.to == to && $0.id < nextID })
         else { continue }
         if sentMessage.copy(nextID) == nil { fail("#\(nextID) belongs to #\(id)", seed) }
         nextID += 1
       }
-      for copy in originalCopies where history.sentMessage(of: copy.id) != sentMessage {
+      for copy in copiesWithoutDuplicates where history.sentMessage(of: copy.id) != sentMessage {
         fail("#\(copy.id) and #\(id) are of one message", seed)
       }
     }
@@ -132,14 +132,14 @@ import Testing
     try perform(.load(every: .milliseconds(100)))
     while history.step < 9_000 { try perform(.run(.seconds(2))) }
     let heldCopy = try #require(history.sentMessage(of: id)?.copy(id))
-    #expect(heldCopy.status == .held && heldCopy.traceEvents == referenceEvents(id, allEvents))
+    #expect(heldCopy.status == .held && heldCopy.traceEvents == expectedEvents(id, allEvents))
     try perform(.duplicate(.number(id)))
     try perform(.release(.number(id)))
     while history.step < 14_000 { try perform(.run(.seconds(2))) }
     let sentMessage = try #require(history.sentMessage(of: id))
     #expect(
       sentMessage.copies.map(\.traceEvents)
-        == sentMessage.copies.map { referenceEvents($0.id, allEvents) })
+        == sentMessage.copies.map { expectedEvents($0.id, allEvents) })
     #expect(sentMessage.copies.count == 4 && sentMessage.lastTrackedStep == history.step)
     guard case .judged = sentMessage.copy(id)?.status else {
       Issue.record("it arrived long after the rest")
@@ -147,16 +147,18 @@ import Testing
     }
     // Look up a message from the middle of the history, with later steps already recorded.
     history.seek(5_000)
-    let middleID = history.world.copiesSent
-    #expect(history.stepOfSending(middleID + 1).map { $0 > 5_000 } == true)
-    #expect(history.sentMessage(of: middleID)?.copy(middleID)?.traceEvents.isEmpty == false)
+    let midHistoryMessageID = history.world.copiesSent
+    #expect(history.stepOfSending(midHistoryMessageID + 1).map { $0 > 5_000 } == true)
+    #expect(
+      history.sentMessage(of: midHistoryMessageID)?.copy(midHistoryMessageID)?.traceEvents.isEmpty
+        == false)
     // On a new branch, the same IDs refer to different messages.
     try history.perform(.crash(ReplicaID(3)))
     while history.step < 9_000 { try history.perform(.run(.seconds(2))) }
     let branchEvents = Array(history.traceEvents(in: 1...history.end).joined())
     for id in stride(from: 2, through: history.world.copiesSent, by: 2_003) {
       let copy = history.sentMessage(of: id)?.copy(id)
-      #expect(copy?.traceEvents == referenceEvents(id, branchEvents), "#\(id) on the branch")
+      #expect(copy?.traceEvents == expectedEvents(id, branchEvents), "#\(id) on the branch")
     }
   }
 }

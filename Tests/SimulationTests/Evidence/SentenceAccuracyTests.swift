@@ -11,20 +11,21 @@ import Testing
 /// code that writes the sentences.
 @Suite struct `Numbers in explanatory sentences` {
   /// The number of test cases among which the seeds are divided.
-  static let partCount = 4
+  static let shardCount = 4
   static let seedCount = 64
 
-  private let patterns = RegexCache()
+  private let regexCache = RegexCache()
 
-  @Test(arguments: 0..<partCount)
+  @Test(arguments: 0..<shardCount)
   func `the numbers in explanatory sentences match the replicas' state`(part: Int) {
     var checkedCount = 0
-    for seed in Seeds.part(part, of: Self.partCount, outOf: Self.seedCount) {
+    for seed in Seeds.group(part, of: Self.shardCount, seedCount: Self.seedCount) {
       var walk = RandomWalk(seed: seed)
       for _ in 0..<3 {
         walk.injectFaults(rounds: 30)
         checkedCount +=
-          checkArrivalSentences(after: walk.world, seed) + checkWaitSentences(in: walk.world, seed)
+          checkArrivalSentences(after: walk.world, seed)
+          + checkReasonsForWaiting(in: walk.world, seed)
       }
     }
     #expect(checkedCount > 500 || Seeds.fromEnvironment != nil)
@@ -56,7 +57,7 @@ import Testing
   /// reached.
   ///
   /// Returns the number of phrases checked.
-  private func checkWaitSentences(in world: World, _ seed: UInt64) -> Int {
+  private func checkReasonsForWaiting(in world: World, _ seed: UInt64) -> Int {
     let formatter = EventFormatter(labelledDigests: world.requestLabels, cluster: world.cluster)
     let checks = StateSentenceChecks(world).checks
     var reasons = world.waitingRequests().map(\.reason)
@@ -73,7 +74,7 @@ import Testing
   private func checkSentence(_ sentence: String, _ checks: [PhraseCheck], _ seed: UInt64) -> Int {
     var checkedCount = 0
     for check in checks {
-      for match in sentence.matches(of: patterns[check.pattern]) {
+      for match in sentence.matches(of: regexCache[check.pattern]) {
         checkedCount += 1
         let captures = match.output.compactMap { $0.substring.map(String.init) }
         if let problem = check.findProblem(Array(captures.dropFirst())) {
@@ -281,10 +282,10 @@ private struct StateSentenceChecks {
           ?? ((Int($0[1]) ?? 0) <= (Int($0[2]) ?? 0) ? nil : "that does not cover it")
       },
       PhraseCheck(#"(R\d+)'s view-change timer is not running"#) { captures in
-        let isSet = world.pendingTimers.contains {
+        let isTimerRunning = world.pendingTimers.contains {
           $0.owner.description == captures[0] && $0.name == .viewChange && !$0.isTwin
         }
-        return isSet ? "it runs" : nil
+        return isTimerRunning ? "it runs" : nil
       },
       PhraseCheck(#"(R\d+)'s view-change timer is not running: no request is waiting"#) {
         replica($0[0]).waitingRequests.isEmpty ? nil : "one waits"

@@ -16,9 +16,9 @@ import Testing
 @Suite struct `The event predicted by the "Waiting for" line` {
   private func makeWorld(_ clusterIndex: Int, seed: UInt64) -> World {
     guard clusterIndex == 3 else { return FaultyCluster.allCases[clusterIndex].world(seed: seed) }
-    var walk = RandomWalk(seed: seed)
-    walk.injectFaults(rounds: Int(seed % 60))
-    return walk.world
+    var randomWalk = RandomWalk(seed: seed)
+    randomWalk.injectFaults(rounds: Int(seed % 60))
+    return randomWalk.world
   }
 
   @Test(arguments: 0..<4)
@@ -26,7 +26,7 @@ import Testing
     clusterIndex: Int
   ) throws {
     var (predictionCount, noPredictionCount) = (0, 0)
-    for seed in Seeds.part(0, of: 1, outOf: 80) {
+    for seed in Seeds.group(0, of: 1, seedCount: 80) {
       var world = makeWorld(clusterIndex, seed: seed)
       for round in 0..<8 {
         if round == 4 { _ = try? world.perform(.heal(nil)) }
@@ -34,23 +34,23 @@ import Testing
         let narrator = Narrator(world)
         guard let waitingRequest = narrator.waitingRequests.first,
           world.twinProgress(with: waitingRequest.request).isEmpty,
-          let line = narrator.awaitedDescriptions.first(where: { !$0.contains(". Also for ") })
+          let line = narrator.waitingForTexts.first(where: { !$0.contains(". Also for ") })
         else { continue }
-        let awaitedCondition = narrator.wait(of: waitingRequest).condition
-        let expectedEnding = try firstEvent(advancing: awaitedCondition, in: world).map {
-          lineEnding(for: $0, in: world)
+        let awaitedCondition = narrator.waitExplanation(for: waitingRequest).condition
+        let expectedSuffix = try firstEvent(advancing: awaitedCondition, in: world).map {
+          predictionSuffix(for: $0, in: world)
         }
         if line.contains(/(reaches \w+|times out|retries|is idle|keys|is sent) at [\d.]+ s$/) {
           predictionCount += 1
-          if expectedEnding.map(line.hasSuffix) != true {
+          if expectedSuffix.map(line.hasSuffix) != true {
             fail(
-              "\(line), but the first is \(expectedEnding ?? "none") (\(awaitedCondition))", seed)
+              "\(line), but the first is \(expectedSuffix ?? "none") (\(awaitedCondition))", seed)
           }
         } else {
           noPredictionCount += 1
           // If the request is blocked, the line may state the cause instead of predicting an event.
-          if let expectedEnding, !line.contains("blocked by"), !line.contains("too few") {
-            fail("\(line), but \(expectedEnding) (\(awaitedCondition))", seed)
+          if let expectedSuffix, !line.contains("blocked by"), !line.contains("too few") {
+            fail("\(line), but \(expectedSuffix) (\(awaitedCondition))", seed)
           }
         }
       }
@@ -60,7 +60,7 @@ import Testing
       "\(predictionCount), \(noPredictionCount)")
   }
 
-  private func lineEnding(for event: PendingEvent, in world: World) -> String {
+  private func predictionSuffix(for event: PendingEvent, in world: World) -> String {
     let time = event.due.map { "\($0.roundedSecondsText) s" } ?? ""
     switch event {
     case .delivery(let envelope):
@@ -80,15 +80,17 @@ import Testing
       guard let next = world.nextEvent, next.due != nil else { return nil }
       let worldBefore = world
       let events = try world.perform(.step).map(\.kind)
-      if events.contains(where: { isWaitAdvanced(awaitedCondition, $0, from: worldBefore) }) {
+      if events.contains(where: {
+        makesProgress(towards: awaitedCondition, with: $0, from: worldBefore)
+      }) {
         return next
       }
-      if events.contains(where: { isWaitAbandoned(awaitedCondition, $0) }) { return nil }
+      if events.contains(where: { isMadeObsolete(awaitedCondition, by: $0) }) { return nil }
     }
     return nil
   }
 
-  private func isWaitAbandoned(_ awaitedCondition: AwaitedCondition, _ event: TraceEvent.Kind)
+  private func isMadeObsolete(_ awaitedCondition: AwaitedCondition, by event: TraceEvent.Kind)
     -> Bool
   {
     if case .votes(.accepted, _, _, let id) = awaitedCondition,
@@ -110,8 +112,8 @@ import Testing
     }
   }
 
-  private func isWaitAdvanced(
-    _ awaitedCondition: AwaitedCondition, _ event: TraceEvent.Kind, from worldBefore: World
+  private func makesProgress(
+    towards awaitedCondition: AwaitedCondition, with event: TraceEvent.Kind, from worldBefore: World
   ) -> Bool {
     switch event {
     case .receive(_, let message, _, let node, let result),
@@ -120,7 +122,7 @@ import Testing
       return isCounted(message, result, towards: awaitedCondition, from: worldBefore)
     case .observed(let node, let observation)
     where awaitedCondition.node == nil || awaitedCondition.node == node:
-      return isWaitCompleted(awaitedCondition, observation, at: node, worldBefore.nextEvent)
+      return isSatisfied(awaitedCondition, by: observation, at: node, cause: worldBefore.nextEvent)
     default: return false
     }
   }
@@ -129,22 +131,22 @@ import Testing
     _ message: Message, _ result: RuleResult, towards awaitedCondition: AwaitedCondition,
     from worldBefore: World
   ) -> Bool {
-    let isAcceptedOrKept = result.verdict != .refused && result.verdict != .nothingNew
+    let isValidAndNew = result.verdict != .refused && result.verdict != .nothingNew
     switch (awaitedCondition, message) {
     case (.votes(.checkpoint, let n, _, let id), .checkpoint(let vote)):
-      return isAcceptedOrKept && vote.sequence == n
+      return isValidAndNew && vote.sequence == n
         && worldBefore.pbft(id)?.ownCheckpoints.contains { $0.digest == vote.digest } == true
     case (.votes(.prepareOk, let n, _, let id), .benign(let vote)):
       // A PREPARE-OK also acknowledges all lower sequence numbers.
-      return message.kind == .prepareOk && isAcceptedOrKept && message.sequence ?? .zero >= n
-        && worldBefore.viewstamped(id)?.highestAcknowledged[vote.replica.index] ?? n < n
+      return message.kind == .prepareOk && isValidAndNew && message.sequence ?? .zero >= n
+        && worldBefore.viewstampedReplica(id)?.highestAcknowledged[vote.replica.index] ?? n < n
     case (.votes(.accepted, let n, _, let id), .benign(let vote)):
-      return message.kind == .accepted && isAcceptedOrKept && message.sequence == n
-        && worldBefore.paxos(id)?.votes(for: n)?.contains(vote.replica) == false
+      return message.kind == .accepted && isValidAndNew && message.sequence == n
+        && worldBefore.paxosReplica(id)?.votes(for: n)?.contains(vote.replica) == false
     case (.votes(let kind, let n, _, _), _):
       return message.kind == kind && message.sequence == n && result.verdict == .accepted
-    case (.decisions(let n, _), .decided(let decided)):
-      return isAcceptedOrKept && decided.sequence == n
+    case (.decidedMessages(let n, _), .decided(let decision)):
+      return isValidAndNew && decision.sequence == n
     case (.request(let name, _, _), .request(let request)):
       return RequestName(request) == name && result.verdict != .refused
     case (.replies(let name), .reply(let reply)):
@@ -152,62 +154,65 @@ import Testing
       let largestGroupSize =
         client.replies.map { client.replyGroup(of: $0, among: client.replies).replies.count }.max()
         ?? 0
-      return reply.timestamp == name.timestamp && isAcceptedOrKept
+      return reply.timestamp == name.timestamp && isValidAndNew
         && result.values[.have] ?? 0 > largestGroupSize
-    case (.primaryOrTimeout(_, let view), .prePrepare(let proposal, _)):
+    case (.timeoutUnderFaultyPrimary(_, let view), .prePrepare(let proposal, _)):
       return result.verdict == .accepted && proposal.view == view
     case (.viewChanges(let view, let id, _), .viewChange(let viewChange)):
       let isPrimary = id == worldBefore.settings(of: view).primary(of: view)
       let wasCounted = worldBefore.pbft(id)?.viewChanges.contains {
         $0.replica == viewChange.replica && $0.view >= view
       }
-      return isAcceptedOrKept && wasCounted == false
+      return isValidAndNew && wasCounted == false
         && (isPrimary ? viewChange.view == view : viewChange.view >= view)
-    case (.viewChanges(let view, let id, _), .benign(let report)) where report.view == view:
+    case (.viewChanges(let view, let id, _), .benign(let viewChangeMessage))
+    where viewChangeMessage.view == view:
       let receivedFrom =
-        worldBefore.viewstamped(id)?.doViewChanges.map(\.replica)
-        ?? worldBefore.paxos(id)?.promises.map(\.replica)
+        worldBefore.viewstampedReplica(id)?.doViewChanges.map(\.replica)
+        ?? worldBefore.paxosReplica(id)?.promises.map(\.replica)
       let senders = worldBefore.viewStatus(of: id)?.view == view ? receivedFrom ?? [] : []
       // In Viewstamped Replication, the new primary counts itself towards the view-change quorum
       // once it has enough START-VIEW-CHANGE messages.
       if message.kind == .startViewChange {
         return result.rule == .twoExchanges && result.verdict == .accepted && !senders.contains(id)
       }
-      return [.doViewChange, .promise].contains(message.kind) && isAcceptedOrKept
-        && !senders.contains(report.replica)
+      return [.doViewChange, .promise].contains(message.kind) && isValidAndNew
+        && !senders.contains(viewChangeMessage.replica)
     case (.acknowledgements(let view, let author, _), .viewChangeAck(let ack)):
-      return isAcceptedOrKept && ack.view == view && (author == nil || author == ack.subject)
+      return isValidAndNew && ack.view == view && (author == nil || author == ack.subject)
     case (.newView(let view, _), .newView(let newView)):
-      return isAcceptedOrKept && newView.view == view
+      return isValidAndNew && newView.view == view
     default: return false
     }
   }
 
-  private func isWaitCompleted(
-    _ awaitedCondition: AwaitedCondition, _ observation: Observation, at node: Principal,
-    _ cause: PendingEvent?
+  private func isSatisfied(
+    _ awaitedCondition: AwaitedCondition, by observation: Observation, at node: Principal,
+    cause: PendingEvent?
   ) -> Bool {
     switch (awaitedCondition, observation) {
     case (.votes(.checkpoint, let n, _, _), .stable(let proof, _, _)): proof.sequence >= n
     case (.votes(.checkpoint, _, _, _), _): false
     case (.votes(_, let n, _, _), .executedBatch(let reachedSequence, _)),
       (.votes(_, let n, _, _), .transferred(let reachedSequence, _)),
-      (.decisions(let n, _), .executedBatch(let reachedSequence, _)),
-      (.decisions(let n, _), .transferred(let reachedSequence, _)),
-      (.milestone(_, let n, _), .executedBatch(let reachedSequence, _)),
-      (.milestone(_, let n, _), .transferred(let reachedSequence, _)):
+      (.decidedMessages(let n, _), .executedBatch(let reachedSequence, _)),
+      (.decidedMessages(let n, _), .transferred(let reachedSequence, _)),
+      (.stageReached(_, let n, _), .executedBatch(let reachedSequence, _)),
+      (.stageReached(_, let n, _), .transferred(let reachedSequence, _)):
       reachedSequence >= n
-    case (.milestone(let milestone, let n, _), .phase(let phase, _, let reachedSequence, _, _)):
-      reachedSequence == n && phase.name == milestone.name
+    case (
+      .stageReached(let awaitedPhase, let n, _), .phase(let phase, _, let reachedSequence, _, _)
+    ):
+      reachedSequence == n && phase.name == awaitedPhase.name
     case (.proposal(let n, _, _), .phase(_, _, let reachedSequence, _, _)): reachedSequence == n
     case (.replies(let name), .accepted(let timestamp, _, _)),
       (.result(let name), .accepted(let timestamp, _, _)):
       timestamp == name.timestamp
-    case (.timeout, .view(_, false, _)), (.primaryOrTimeout, .view(_, false, _)):
+    case (.timeout, .view(_, false, _)), (.timeoutUnderFaultyPrimary, .view(_, false, _)):
       if case .alarm(let timer)? = cause { timer.name == .viewChange } else { false }
-    case (.primaryOrTimeout(let primary, let view), .view(let enteredView, true, _)):
+    case (.timeoutUnderFaultyPrimary(let primary, let view), .view(let enteredView, true, _)):
       enteredView == view && node != .replica(primary)
-    case (.primaryOrTimeout(let primary, let view), .epoch(let members)):
+    case (.timeoutUnderFaultyPrimary(let primary, let view), .epoch(let members)):
       view == View(0, in: members.epoch)
         && members.replicas.contains { $0 != primary && .replica($0) == node }
     case (.replicasInView(let view, _), .epoch(let members)):

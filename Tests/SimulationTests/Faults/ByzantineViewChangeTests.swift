@@ -5,7 +5,7 @@ import Testing
 @Suite struct `A Byzantine replica that falsifies its VIEW-CHANGE (§4.4)` {
   /// Returns a cluster in which alice's request is prepared at every replica but executed only at
   /// R3, whose outgoing links are cut.
-  private func clusterExecutedOnlyAtR3() throws -> TestCluster {
+  private func clusterWhereOnlyR3Executed() throws -> TestCluster {
     var testCluster = TestCluster(clientTimeout: .seconds(100))
     try testCluster.perform(.cut(LinkPattern(from: .replica(r3), to: nil)))
     try testCluster.request(alice, "a")
@@ -19,8 +19,10 @@ import Testing
     return testCluster
   }
 
-  @Test func `a prepared request survives a view change even if one replica omits the certificate`() throws {
-    var testCluster = try clusterExecutedOnlyAtR3()
+  @Test func `a prepared request survives a view change even if one replica omits the certificate`()
+    throws
+  {
+    var testCluster = try clusterWhereOnlyR3Executed()
     #expect(testCluster.executedBatches(at: r3) == ["1:alice/1"])
     #expect([r0, r1, r2].allSatisfy { testCluster.executedBatches(at: $0).isEmpty })
     try testCluster.misbehave(r2, .hideProofs)
@@ -38,7 +40,7 @@ import Testing
   }
 
   @Test func `a VIEW-CHANGE with a forged prepared certificate is rejected`() throws {
-    var testCluster = try clusterExecutedOnlyAtR3()
+    var testCluster = try clusterWhereOnlyR3Executed()
     try testCluster.misbehave(r2, .inventProofs)
     try testCluster.heal()
     for replica in [r0, r1, r2, r3] { try testCluster.forceTimeout(at: replica) }
@@ -66,7 +68,7 @@ import Testing
   func `a VIEW-CHANGE with a forged checkpoint certificate is rejected`(usesForgeCommand: Bool)
     throws
   {
-    var testCluster = try clusterExecutedOnlyAtR3()
+    var testCluster = try clusterWhereOnlyR3Executed()
     try testCluster.heal()
     try testCluster.forceTimeout(at: r0)
     try testCluster.forceTimeout(at: r1)
@@ -112,11 +114,12 @@ import Testing
     }
   }
 
-  @Test func `given two conflicting VIEW-CHANGEs, backups use the one that the new primary received`()
+  @Test
+  func `given two conflicting VIEW-CHANGEs, backups use the one that the new primary received`()
     throws
   {
     for recipients in [[r1], [r0], [r0, r3]] {
-      var testCluster = try clusterExecutedOnlyAtR3()
+      var testCluster = try clusterWhereOnlyR3Executed()
       // R2 omits its prepared certificates from the VIEW-CHANGE that it sends to `recipients`. The
       // other replicas get the real VIEW-CHANGE. The new primary is R1.
       try testCluster.misbehave(r2, .twoFaced, to: recipients)

@@ -22,23 +22,24 @@ import Testing
       // views that are either close to that cluster's or extreme.
       var fuzzer = Fuzzer(TestCluster().world, as: r1, RandomSource(seed))
       for _ in 0..<150 {
-        let message = fuzzer.crashTolerantMessage()
-        let victimIndex = Int(seed) % world.nodes.count
+        let message = fuzzer.vrOrPaxosMessage()
+        let fuzzedNodeIndex = Int(seed) % world.nodes.count
         var effects: [Effect] = []
-        let result = world.nodes[victimIndex].node.receive(
+        let result = world.nodes[fuzzedNodeIndex].node.receive(
           .benign(message), over: .replica(message.replica), into: &effects)
         verdicts.insert(result.verdict)
         let events: [Event] =
           [TimerName.viewChange, .resend, .idle].map { .timer($0, token: Replica.forcedToken) }
           + [.restart]
         if fuzzer.randomSource.chance(20) {
-          world.nodes[victimIndex].node.step(
+          world.nodes[fuzzedNodeIndex].node.step(
             fuzzer.randomSource.element(of: events), into: &effects)
         }
       }
       for replica in world.machines {
         let logEnd =
-          world.viewstamped(replica)?.logEnd ?? world.paxos(replica)?.acceptedEntries.last?.sequence
+          world.viewstampedReplica(replica)?.logEnd
+          ?? world.paxosReplica(replica)?.acceptedEntries.last?.sequence
         #expect(
           world.lastExecuted(of: replica) <= logEnd ?? .zero, "seed \(seed), \(replicationProtocol)"
         )

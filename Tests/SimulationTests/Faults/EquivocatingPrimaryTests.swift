@@ -48,7 +48,7 @@ import Testing
 
   @Test func `a request executed at only one replica survives the view change`() throws {
     var testCluster = try clusterWithSplitProposals()
-    try testCluster.forge(r0, r1, .commit(v0, n1, digestName(alice)))
+    try testCluster.forge(r0, r1, .commit(v0, n1, digestReference(alice)))
     try testCluster.perform(
       .forge(
         Forgery(
@@ -77,8 +77,8 @@ import Testing
   {
     // The long client timeout delays bob's broadcast.
     var testCluster = try clusterWithSplitProposals(clientTimeout: .seconds(10))
-    try testCluster.forge(r0, r1, .commit(v0, n1, digestName(alice)))
-    try testCluster.forge(r0, r2, .commit(v0, n1, digestName(alice)))
+    try testCluster.forge(r0, r1, .commit(v0, n1, digestReference(alice)))
+    try testCluster.forge(r0, r2, .commit(v0, n1, digestReference(alice)))
     try testCluster.run(9_000)
 
     #expect(testCluster.executedBatches(at: r1) == ["1:alice/1"])
@@ -102,7 +102,8 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `if each backup gets a different proposal, the new view re-proposes none of them`() throws
+  @Test func `if each backup gets a different proposal, the new view re-proposes none of them`()
+    throws
   {
     var testCluster = TestCluster()
     try testCluster.perform(

@@ -10,7 +10,7 @@ import Testing
   }
 
   /// Checks that bob is still served, and that the faulty client alice does not count towards f.
-  private func expectHarmless(_ testCluster: inout TestCluster) throws {
+  private func expectCorrectClientIsServed(_ testCluster: inout TestCluster) throws {
     try testCluster.request(bob, "z")
     try testCluster.run(until: .accepted(bob))
     #expect(testCluster.world.violations.isEmpty)
@@ -28,7 +28,7 @@ import Testing
     #expect(
       testCluster.executedBatches(at: r0).isEmpty
         && testCluster.replicas(thatTriggered: .timeout).isEmpty)
-    try expectHarmless(&testCluster)
+    try expectCorrectClientIsServed(&testCluster)
     try testCluster.perform(.honestClient(alice))
     try testCluster.run(until: .accepted(alice))
     #expect(testCluster.world.isFaulty(alice))
@@ -37,7 +37,7 @@ import Testing
   @Test func `a slow client delays only its own request`() throws {
     var testCluster = try testCluster(.slow(.seconds(3)))
     try testCluster.request(alice, "a")
-    try expectHarmless(&testCluster)
+    try expectCorrectClientIsServed(&testCluster)
     #expect(testCluster.acceptedResults(of: alice).isEmpty)
     try testCluster.run(until: .accepted(alice))
     #expect(testCluster.world.now.microseconds > 3_000_000)
@@ -52,10 +52,11 @@ import Testing
     #expect(
       testCluster.replicas(thatTriggered: .timeout).isEmpty
         && testCluster.replicas(thatTriggered: .rebroadcast).isEmpty)
-    try expectHarmless(&testCluster)
+    try expectCorrectClientIsServed(&testCluster)
   }
 
-  @Test func `if relaying is disabled, a request sent to just one backup makes that backup time out`()
+  @Test
+  func `if relaying is disabled, a request sent to just one backup makes that backup time out`()
     throws
   {
     var testCluster = try testCluster(.onlyTo(r2), rulesOff: [.relayRequest])
@@ -92,7 +93,7 @@ import Testing
     try testCluster.perform(.duplicate(.number(try firstRequestID(testCluster))))
     try testCluster.run(100)
     #expect(testCluster.discardCount(.requestFresh, by: r0) == 1)
-    try expectHarmless(&testCluster)
+    try expectCorrectClientIsServed(&testCluster)
   }
 
   private func firstRequestID(_ testCluster: TestCluster) throws -> Int {
@@ -113,8 +114,8 @@ import Testing
     try testCluster.request(alice, "a")
     try testCluster.run(until: .executed(1))
     try testCluster.run(3_000)
-    let values = Set(testCluster.world.replicas.map { $0.state.store["x"] })
-    #expect(values == ["a"])
+    let storedValues = Set(testCluster.world.replicas.map { $0.state.store["x"] })
+    #expect(storedValues == ["a"])
     let executionCount = testCluster.traceEvents.count {
       if case .observed(.replica(r1), .executed(_, _, let request, _, false)) = $0.kind {
         request.client == alice
@@ -123,7 +124,7 @@ import Testing
       }
     }
     #expect(executionCount == 1)
-    try expectHarmless(&testCluster)
+    try expectCorrectClientIsServed(&testCluster)
   }
 
   @Test
@@ -152,7 +153,7 @@ import Testing
     try testCluster.run(until: .executed(1))
     try testCluster.run(2_000)
     #expect(testCluster.acceptedResults(of: alice).isEmpty)
-    try expectHarmless(&testCluster)
+    try expectCorrectClientIsServed(&testCluster)
     try testCluster.perform(.honestClient(alice))
     try testCluster.run(10_000)
     #expect(testCluster.acceptedResults(of: alice).isEmpty)
@@ -171,7 +172,7 @@ import Testing
     #expect(sentRequestCount >= 12)
     #expect(testCluster.executedBatches(at: r1) == ["1:alice/1"])
     #expect(testCluster.replicas(thatTriggered: .timeout).isEmpty)
-    try expectHarmless(&testCluster)
+    try expectCorrectClientIsServed(&testCluster)
   }
 
   @Test func `every replica rejects a request without a valid signature`() throws {
@@ -182,7 +183,7 @@ import Testing
     #expect(
       testCluster.executedBatches(at: r0).isEmpty
         && testCluster.replicas(thatTriggered: .timeout).isEmpty)
-    try expectHarmless(&testCluster)
+    try expectCorrectClientIsServed(&testCluster)
   }
 
   @Test func `removing a client's fault is rejected if the client has none`() throws {

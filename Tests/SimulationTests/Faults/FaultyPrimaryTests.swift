@@ -37,8 +37,8 @@ import Testing
     try testCluster.request(alice, "a")
     try testCluster.request(carol, "d")
     for backup in [r1, r2, r3] {
-      try testCluster.forge(r0, backup, .prePrepare(v0, n1, digestName(alice)))
-      try testCluster.forge(r0, backup, .prePrepare(v0, SequenceNumber(3), digestName(carol)))
+      try testCluster.forge(r0, backup, .prePrepare(v0, n1, digestReference(alice)))
+      try testCluster.forge(r0, backup, .prePrepare(v0, SequenceNumber(3), digestReference(carol)))
     }
     try testCluster.run(500)
 
@@ -65,7 +65,7 @@ import Testing
     try testCluster.request(alice, "a")
     let replicasBefore = testCluster.world.replicas
     for backup in [r1, r2, r3] {
-      try testCluster.forge(r0, backup, .prePrepare(v0, SequenceNumber(5), digestName(alice)))
+      try testCluster.forge(r0, backup, .prePrepare(v0, SequenceNumber(5), digestReference(alice)))
     }
     try testCluster.run(100)
 

@@ -12,9 +12,9 @@ import Testing
   func `every fuzzed message can be displayed as a sentence, a trace line and a field list`(
     seed: UInt64
   ) {
-    var walk = RandomWalk(seed: seed)
-    walk.injectFaults(rounds: 30)
-    var world = walk.world
+    var randomRun = RandomWalk(seed: seed)
+    randomRun.injectFaults(rounds: 30)
+    var world = randomRun.world
     let sender = world.cluster.replicas[Int(seed % 4)]
     var fuzzer = Fuzzer(world, as: sender, RandomSource(seed))
     var traceEvents: [TraceEvent] = []
@@ -25,7 +25,7 @@ import Testing
         Envelope(
           message: fuzzer.message(), id: index,
           sent: world.now, due: world.now, from: .replica(sender), to: .replica(recipient),
-          heldByLink: false),
+          isHeldByLinkFault: false),
         &traceEvents)
     }
     let formatter = EventFormatter(labelledDigests: world.requestLabels, cluster: world.cluster)

@@ -17,7 +17,7 @@ import Testing
 
   @Test(arguments: 0..<shardCount)
   func `fuzzed messages do not crash the program when random rules are disabled`(part: Int) throws {
-    for seed in Seeds.part(part, of: Self.shardCount, outOf: Self.runCount) {
+    for seed in Seeds.group(part, of: Self.shardCount, seedCount: Self.runCount) {
       var randomSource = RandomSource(seed ^ 0xF0F0)
       var rulesOff: RuleSet = []
       for _ in 0..<randomSource.number(1...4) {
@@ -61,12 +61,12 @@ import Testing
     let state = world.replicas[0].state
     for fuzzer in fuzzers {
       let checkpoint = Checkpoint(
-        sequence: n, digest: state.digest, replica: fuzzer.sender, by: fuzzer.key)
+        sequence: n, digest: state.digest, replica: fuzzer.sender, by: fuzzer.signer)
       fuzzer.deliver(.checkpoint(checkpoint), to: .replica(r0), in: &world)
     }
     #expect(world.replicas[0].transfer?.sequence == n)
     let data = DataMessage(
-      .state(n, state.digest), .state(state), replica: r1, by: fuzzers[0].key)
+      .state(n, state.digest), .state(state), replica: r1, by: fuzzers[0].signer)
     fuzzers[0].deliver(.data(data), to: .replica(r0), in: &world)
     #expect(world.replicas[0].lastExecuted == n)
     #expect(world.replicas[0].lowWatermark == n)
@@ -100,24 +100,25 @@ import Testing
     ] {
       let proposal = PrePrepare(
         view: View(-1), sequence: SequenceNumber(high), digest: digest, replica: ReplicaID(255),
-        by: fuzzers[0].key)
+        by: fuzzers[0].signer)
       let vote = Prepare(
         view: View(.min), sequence: SequenceNumber(high), digest: digest, replica: ReplicaID(200),
-        by: fuzzers[0].key)
+        by: fuzzers[0].signer)
       let checkpoint = Checkpoint(
-        sequence: SequenceNumber(low), digest: digest, replica: ReplicaID(99), by: fuzzers[0].key)
+        sequence: SequenceNumber(low), digest: digest, replica: ReplicaID(99), by: fuzzers[0].signer
+      )
       let viewChange = ViewChange(
         view: View(view),
         stable: StableProof(
           sequence: SequenceNumber(low), digest: digest, checkpoints: [checkpoint]),
         prepared: [PreparedProof(prePrepare: proposal, prepares: [vote])], replica: r1,
-        by: fuzzers[0].key)
+        by: fuzzers[0].signer)
       let reproposal = PrePrepare(
         view: View(view), sequence: SequenceNumber(high), digest: digest, replica: r1,
-        by: fuzzers[0].key)
+        by: fuzzers[0].signer)
       let newView = NewView(
         view: View(view), viewChanges: [viewChange], prePrepares: [reproposal], replica: r1,
-        by: fuzzers[0].key)
+        by: fuzzers[0].signer)
       fuzzers[0].deliver(.newView(newView), to: .replica(r0), in: &world)
       _ = try world.perform(.fire(.replica(r0), .resend))
       #expect(world.replicas[0].log.slots.count <= 4 + Selection.maxRows)

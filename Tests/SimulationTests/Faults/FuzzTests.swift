@@ -5,14 +5,14 @@ import SeedSupport
 import Testing
 
 @Suite struct `Fuzzing replicas with Byzantine messages` {
-  private static let partCount = 4
+  private static let shardCount = 4
   private static let runCount = 120
   private static let roundCount = 60
   private static let messagesPerRound = 4
 
-  @Test(arguments: 0..<partCount)
+  @Test(arguments: 0..<shardCount)
   func `correct replicas keep every invariant under fuzzed messages`(part: Int) throws {
-    for seed in Seeds.part(part, of: Self.partCount, outOf: Self.runCount) {
+    for seed in Seeds.group(part, of: Self.shardCount, seedCount: Self.runCount) {
       var walk = RandomWalk(seed: seed)
       walk.injectFaults(rounds: walk.randomSource.number(5...60))
       var world = walk.world
@@ -43,9 +43,9 @@ import Testing
     }
   }
 
-  @Test(arguments: 0..<partCount)
+  @Test(arguments: 0..<shardCount)
   func `fuzzed messages from more than f replicas do not crash the program`(part: Int) throws {
-    for seed in Seeds.part(part, of: Self.partCount, outOf: Self.runCount / 2) {
+    for seed in Seeds.group(part, of: Self.shardCount, seedCount: Self.runCount / 2) {
       var walk = RandomWalk(seed: seed)
       walk.injectFaults(rounds: walk.randomSource.number(5...60))
       var world = walk.world
@@ -75,7 +75,7 @@ import Testing
         Envelope(
           message: .viewChange(viewChange), id: 0,
           sent: world.now, due: world.now, from: .replica(byzantineReplica), to: .replica(r0),
-          heldByLink: false
+          isHeldByLinkFault: false
         ), &traceEvents)
     }
     #expect(world.replicas[0].view == highestView)

@@ -10,14 +10,14 @@ import Testing
     var settings = Settings()
     settings.usesMACs = true
     let world = World(Configuration(settings: settings, scheme: .ideal))
-    let r0Keys = world.replicas[0].signer
+    let r0Signer = world.replicas[0].signer
     var replica = world.replicas[2]
     for viewNumber in 1...200 {
       let view = View(viewNumber)
       let viewChange = ViewChange(
-        view: view, claims: world.replicas[0].claims, replica: r0, by: r0Keys)
+        view: view, claims: world.replicas[0].claims, replica: r0, by: r0Signer)
       let ack = ViewChangeAck(
-        view: view, subject: r3, digest: viewChange.digest, replica: r0, by: r0Keys)
+        view: view, subject: r3, digest: viewChange.digest, replica: r0, by: r0Signer)
       for message in [Message.viewChange(viewChange), .viewChangeAck(ack)] {
         _ = replica.step(.receive(message, link: .replica(r0)))
       }

@@ -7,16 +7,16 @@ import Testing
 /// Runs clusters in which at most f replicas have random combinations of the built-in Byzantine
 /// faults.
 @Suite struct `Random Byzantine replicas (§3, §4.5)` {
-  static let partCount = 8
+  static let seedGroupCount = 8
   static let seedCount = 640
 
-  @Test(arguments: 0..<partCount)
+  @Test(arguments: 0..<seedGroupCount)
   func `f Byzantine replicas break no invariant, and requests finish after the attack ends`(
     part: Int
   ) {
     var executionCount = 0
     var injectedFaultKinds: Set<FaultKind> = []
-    for seed in Seeds.part(part, of: Self.partCount, outOf: Self.seedCount) {
+    for seed in Seeds.group(part, of: Self.seedGroupCount, seedCount: Self.seedCount) {
       var run = RandomByzantineRun(seed: seed)
       run.injectFaults(rounds: 60)
       run.stopFaults()

@@ -5,13 +5,13 @@ import Simulation
 import Testing
 
 @Suite struct `Random runs with a Byzantine replica, a faulty client and altered messages` {
-  private static let partCount = 4
+  private static let seedGroupCount = 4
   private static let runCount = 80
 
-  @Test(arguments: 0..<partCount)
+  @Test(arguments: 0..<seedGroupCount)
   func `correct replicas agree, and every correct client eventually gets a result`(part: Int) throws
   {
-    for seed in Seeds.part(part, of: Self.partCount, outOf: Self.runCount) {
+    for seed in Seeds.group(part, of: Self.seedGroupCount, seedCount: Self.runCount) {
       var randomSource = RandomSource(seed)
       let settings = Settings(
         checkpointInterval: 2, logSize: randomSource.element(of: [4, 6]), assignAhead: 3)

@@ -24,7 +24,7 @@ import Testing
       let moment = Moment(branch: 1, step: step)
       #expect(Comparison(history, moment, moment).isEqual)
     }
-    let moments = Comparison.moments(history, branches: 0, 1, after: 0)
+    let moments = Comparison.pointsToCompare(history, branches: 0, 1, after: 0)
     #expect(moments.left.step == 20 && moments.right.step == 20)
     let comparisonAtFork = Comparison(history, moments.left, moments.right)
     #expect(comparisonAtFork.lastCommonStep == 20 && comparisonAtFork.isEqual)
@@ -35,7 +35,7 @@ import Testing
     throws
   {
     let history = try Self.history()
-    let moments = Comparison.moments(history, branches: 0, 1, after: 1)
+    let moments = Comparison.pointsToCompare(history, branches: 0, 1, after: 1)
     let comparison = Comparison(history, moments.left, moments.right)
     #expect(!comparison.isEqual)
     let crashedReplicaPair = comparison.replicas[r2.index]
@@ -53,34 +53,37 @@ import Testing
     throws
   {
     let history = try Self.history()
-    let moments = Comparison.moments(history, branches: 1, 0, after: stepsAfterFork)
+    let moments = Comparison.pointsToCompare(history, branches: 1, 0, after: stepsAfterFork)
     let comparison = Comparison(history, moments.left, moments.right)
     for (moment, isLeft) in [(moments.left, true), (moments.right, false)] {
       #expect(moment.step <= history.branches[moment.branch].end)
       let world = history.world(at: moment)
       for (pair, replica) in zip(comparison.replicas, world.replicas) {
-        let facts = isLeft ? pair.left : pair.right
-        #expect(facts.id == replica.id && facts.view == replica.view)
-        #expect(facts.lastExecuted == replica.lastExecuted && facts.isActive == replica.isActive)
+        let replicaState = isLeft ? pair.left : pair.right
+        #expect(replicaState.id == replica.id && replicaState.view == replica.view)
         #expect(
-          facts.lowWatermark == replica.lowWatermark && facts.highWatermark == replica.highWatermark
+          replicaState.lastExecuted == replica.lastExecuted
+            && replicaState.isActive == replica.isActive)
+        #expect(
+          replicaState.lowWatermark == replica.lowWatermark
+            && replicaState.highWatermark == replica.highWatermark
         )
-        #expect(facts.isCrashed == world.isCrashed(replica.id))
-        #expect(facts.storeEntries.map(\.value) == replica.state.store.entries.map(\.value))
-        #expect(facts.stateDigest == replica.state.digest)
-        for slotFacts in facts.slots {
-          let slot = try #require(replica.log[slotFacts.sequence])
-          #expect(slotFacts.phase == slot.phase(in: world.settings))
-          #expect(slotFacts.digest == slot.prePrepare?.digest)
-          #expect(slotFacts.isExecuted == (slotFacts.sequence <= replica.lastExecuted))
+        #expect(replicaState.isCrashed == world.isCrashed(replica.id))
+        #expect(replicaState.storeEntries.map(\.value) == replica.state.store.entries.map(\.value))
+        #expect(replicaState.stateDigest == replica.state.digest)
+        for slotState in replicaState.slots {
+          let slot = try #require(replica.log[slotState.sequence])
+          #expect(slotState.phase == slot.phase(in: world.settings))
+          #expect(slotState.digest == slot.prePrepare?.digest)
+          #expect(slotState.isExecuted == (slotState.sequence <= replica.lastExecuted))
         }
       }
       for (pair, client) in zip(comparison.clients, world.clients) {
-        let facts = isLeft ? pair.left : pair.right
+        let clientState = isLeft ? pair.left : pair.right
         #expect(
-          facts.outstandingRequest == client.outstandingRequest
-            && facts.retryCount == client.retryCount)
-        #expect(facts.acceptedResult == client.lastAcceptedReply?.result)
+          clientState.outstandingRequest == client.outstandingRequest
+            && clientState.retryCount == client.retryCount)
+        #expect(clientState.acceptedResult == client.lastAcceptedReply?.result)
       }
       let summary = isLeft ? comparison.summaries.left : comparison.summaries.right
       #expect(summary.time == world.now && summary.violationCount == world.violations.count)
@@ -89,7 +92,7 @@ import Testing
 
   @Test func `swapping a comparison's inputs swaps its left and right results`() throws {
     let history = try Self.history()
-    let moments = Comparison.moments(history, branches: 0, 1, after: nil)
+    let moments = Comparison.pointsToCompare(history, branches: 0, 1, after: nil)
     let original = Comparison(history, moments.left, moments.right)
     let swappedComparison = Comparison(history, moments.right, moments.left)
     #expect(
@@ -98,7 +101,8 @@ import Testing
     #expect(original.replicas.map(\.left) == swappedComparison.replicas.map(\.right))
   }
 
-  @Test func `querying a range of steps finds the same kinds of event as querying each step in turn`()
+  @Test
+  func `querying a range of steps finds the same kinds of event as querying each step in turn`()
     throws
   {
     let history = try Self.history()
@@ -113,7 +117,8 @@ import Testing
           $0.formUnion(historyOnBranch.marks(of: $1))
         }
         #expect(
-          history.marks(in: range, along: branchPath) == expected, "\(range) of branch \(branch)")
+          history.eventFlags(in: range, along: branchPath) == expected,
+          "\(range) of branch \(branch)")
       }
     }
     #expect(history.forks(along: history.path(of: 0)) == [20])

@@ -14,7 +14,7 @@ import Testing
 
   @Test func `a simulation runs identically whether or not its history stores past steps`() throws {
     let fullHistory = try history(steps: 12_000)
-    let recordingOptions: [World.Records] = [.everything, .everything.subtracting(.memory)]
+    let recordingOptions: [World.Records] = [.everything, .everything.subtracting(.fullHistory)]
     for records in recordingOptions {
       var history = History(withoutPast: fullHistory.world.configuration, observing: records)
       var eventCount = 0
@@ -25,7 +25,7 @@ import Testing
       fullHistory.visit(1...fullHistory.end) { expectedEventCount += $0.count }
       #expect(eventCount == expectedEventCount)
       #expect(history.recentEvents.isEmpty && history.branches.map(\.actions.count) == [0])
-      guard !records.contains(.memory) else {
+      guard !records.contains(.fullHistory) else {
         #expect(history.world == fullHistory.world)
         continue
       }
@@ -67,7 +67,8 @@ import Testing
     #expect(store["count"].flatMap(Int.init) ?? 0 > 300)
   }
 
-  @Test func `short history branches count towards the size limit but store no state snapshots`() throws
+  @Test func `short history branches count towards the size limit but store no state snapshots`()
+    throws
   {
     // The branches fork just before a step at which a snapshot is taken.
     let forkStep = 2 * History.snapshotInterval - 2
@@ -106,7 +107,9 @@ import Testing
     #expect(history.branches[history.branch].name == "delay-5")
   }
 
-  @Test func `a long history branch stores periodic snapshots and restores past states exactly`() throws {
+  @Test func `a long history branch stores periodic snapshots and restores past states exactly`()
+    throws
+  {
     var history = try history(steps: 2_000)
     for forkStep in [1_000, 1_500, 1_600] {
       history.go(to: 0, step: forkStep)

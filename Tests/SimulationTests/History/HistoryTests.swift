@@ -89,7 +89,8 @@ import Testing
     }
   }
 
-  @Test func `a branch's summary shows its view, last executed sequence number and violation count`()
+  @Test
+  func `a branch's summary shows its view, last executed sequence number and violation count`()
     throws
   {
     var history = try makeHistory()
@@ -139,8 +140,8 @@ import Testing
 
   @Test func `a history at its step limit rejects new steps until a branch is deleted`() throws {
     var history = try makeHistory(limit: 40)
-    let mainLength = history.end
-    try #require(mainLength < 40)
+    let mainBranchLength = history.end
+    try #require(mainBranchLength < 40)
     history.seek(4)
     try history.perform(.crash(r0))
     let limitError = CommandError(
@@ -159,7 +160,7 @@ import Testing
     #expect(history.step == 3 && history.branch == 0)
     try history.perform(.forget("crash-R0"))
     try history.perform(.crash(r1))
-    #expect(history.stepCount == mainLength + 1)
+    #expect(history.stepCount == mainBranchLength + 1)
   }
 
   @Test func `running until an unreachable condition stops at the event limit`() throws {
@@ -270,7 +271,8 @@ import Testing
     #expect(history.branches.count == 1 && history.world.now <= Instant(microseconds: 1_000_000))
   }
 
-  @Test func `navigating past either end of the history fails with an error that says why`() throws {
+  @Test func `navigating past either end of the history fails with an error that says why`() throws
+  {
     var history = try makeHistory()
     let end = history.end
     #expect(

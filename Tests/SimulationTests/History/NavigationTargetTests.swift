@@ -81,8 +81,10 @@ import Testing
   }
 
   @Test(arguments: 0..<4)
-  func `the list of correct replicas contains exactly the replicas that have no fault`(part: Int) throws {
-    for seed in Seeds.part(part, of: 4, outOf: 8) {
+  func `the list of correct replicas contains exactly the replicas that have no fault`(part: Int)
+    throws
+  {
+    for seed in Seeds.group(part, of: 4, seedCount: 8) {
       var history = try lossyHistory(seed)
       try history.perform(.silence(ReplicaID(Int(seed % 4))))
       try history.perform(.crash(ReplicaID(Int((seed + 1) % 4))))

@@ -19,7 +19,9 @@ import Testing
     return history
   }
 
-  @Test func `running forward after a rewind replays the recorded steps without creating a branch`() throws {
+  @Test func `running forward after a rewind replays the recorded steps without creating a branch`()
+    throws
+  {
     var history = try historyWithTwoRuns()
     let (end, world) = (history.end, history.world)
     history.seek(1)
@@ -83,7 +85,9 @@ import Testing
     #expect(history.step == expectedStep && history.stoppedAt == nil)
   }
 
-  @Test func `jumping to the next user note or injected fault searches only the recorded steps`() throws {
+  @Test func `jumping to the next user note or injected fault searches only the recorded steps`()
+    throws
+  {
     var history = try historyWithOneRequest()
     try history.perform(.load(every: .milliseconds(100)))
     try history.perform(.note("here"))
@@ -118,18 +122,22 @@ import Testing
     for (earliestStep, expected) in [
       (0, expectedStep), (expectedStep, expectedStep), (expectedStep + 1, nil), (end, nil),
     ] {
-      let moment = history.latestMoment(becoming: conditions, before: end, from: earliestStep)
-      #expect(moment?.step == expected, "from \(earliestStep)")
+      let latestMatch = history.latestMoment(becoming: conditions, before: end, from: earliestStep)
+      #expect(latestMatch?.step == expected, "from \(earliestStep)")
     }
   }
 
-  @Test func `comparing two history branches clamps an out-of-range step to each branch's last step`() throws {
+  @Test
+  func `comparing two history branches clamps an out-of-range step to each branch's last step`()
+    throws
+  {
     var history = try historyWithTwoRuns()
     history.seek(3)
     try history.perform(.crash(r2))
     for steps in [Int.max, .max - 3, 1_000_000] {
-      let moments = Comparison.moments(history, branches: 0, 1, after: steps)
-      #expect(moments.left.step == history.branches[0].end && moments.right.step == 4)
+      let comparedPositions = Comparison.pointsToCompare(history, branches: 0, 1, after: steps)
+      #expect(
+        comparedPositions.left.step == history.branches[0].end && comparedPositions.right.step == 4)
     }
   }
 }

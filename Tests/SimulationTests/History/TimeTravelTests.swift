@@ -7,14 +7,14 @@ import Testing
 /// Compares the time-travel commands with a naive reference history, which stores the state of
 /// every step and searches linearly.
 @Suite struct `Navigating the history, compared with a naive reference implementation` {
-  private static let partCount = 4
+  private static let seedGroupCount = 4
   private static let runCount = 24
 
-  @Test(arguments: 0..<partCount)
+  @Test(arguments: 0..<seedGroupCount)
   func `random navigation through the history matches a naive reference implementation`(part: Int)
     throws
   {
-    for seed in Seeds.part(part, of: Self.partCount, outOf: Self.runCount) {
+    for seed in Seeds.group(part, of: Self.seedGroupCount, seedCount: Self.runCount) {
       var walk = RandomHistoryWalk(seed)
       walk.performRandomCommands(count: 50)
       walk.checkAllBranches()
@@ -24,7 +24,7 @@ import Testing
   @Test func `navigating a long history with several snapshots matches a naive implementation`()
     throws
   {
-    for seed in Seeds.part(0, of: 1, outOf: 2) {
+    for seed in Seeds.group(0, of: 1, seedCount: 2) {
       var walk = RandomHistoryWalk(seed)
       walk.attempt(.load(every: .milliseconds(60)))
       walk.attempt(.run(.seconds(25)))
@@ -214,10 +214,11 @@ struct RandomHistoryWalk {
         reference.go(to: reference.branch, step: reference.step - count)
       case .backFor(let duration):
         guard reference.step > 0 else { throw CommandError("there is no past") }
-        reference.back(duration)
-      case .backUntil(let condition): try reference.back(until: condition)
-      case .next(let target): try reference.next(target, maxSteps: TimeCommand.forwardSearchLimit)
-      case .previous(let target): try reference.previous(target)
+        reference.rewind(by: duration)
+      case .backUntil(let condition): try reference.rewind(until: condition)
+      case .next(let target):
+        try reference.goToNext(target, maxSteps: TimeCommand.forwardSearchLimit)
+      case .previous(let target): try reference.goToPrevious(target)
       default: Issue.record("\(command) is not among the verbs")
       }
     }

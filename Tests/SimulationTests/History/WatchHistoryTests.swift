@@ -36,7 +36,7 @@ import Testing
 
   /// Returns the changes of each watch expression, newest first, found by evaluating it at every
   /// step.
-  private func referenceChanges(_ history: History) -> [[String]] {
+  private func expectedChanges(_ history: History) -> [[String]] {
     var changes = [[String]](repeating: [], count: Self.watchExpressions.count)
     var previousValues = [WatchExpression.Value?](
       repeating: nil, count: Self.watchExpressions.count)
@@ -68,7 +68,7 @@ import Testing
       history.go(to: branch, step: history.branches[branch].end / divisor)
       watchHistory.follow(history)
       #expect(watchHistory.lastVisitedStep(in: history) >= history.step)
-      let expected = referenceChanges(history)
+      let expected = expectedChanges(history)
       for (index, watchExpression) in Self.watchExpressions.enumerated() {
         let recordedChanges = watchHistory.pastValues(of: index, in: history).map {
           "\($0.step) \($0.time.microseconds) \($0.value)"
@@ -85,7 +85,7 @@ import Testing
     history.go(to: 0)
     history.seek(history.end)
     var comparisonCount = 0
-    for (watchExpression, expected) in zip(Self.watchExpressions, referenceChanges(history)) {
+    for (watchExpression, expected) in zip(Self.watchExpressions, expectedChanges(history)) {
       history.seek(history.end)
       let changeSteps = expected.dropLast().compactMap {
         $0.split(separator: " ").first.flatMap { Int($0) }

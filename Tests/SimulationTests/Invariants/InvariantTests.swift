@@ -18,7 +18,8 @@ import Testing
     try testCluster.request(alice, "a")
     for n in [1, 2] {
       for backup in [r1, r2, r3] {
-        try testCluster.forge(r0, backup, .prePrepare(v0, SequenceNumber(n), digestName(alice)))
+        try testCluster.forge(
+          r0, backup, .prePrepare(v0, SequenceNumber(n), digestReference(alice)))
       }
     }
     try testCluster.run(400)
@@ -129,7 +130,8 @@ import Testing
   /// Returns a checkpoint certificate with a CHECKPOINT from each of `signers`.
   ///
   /// If `forger` is given, every CHECKPOINT is signed with that replica's key instead.
-  private func proof(_ n: Int, of signers: [ReplicaID], by forger: ReplicaID? = nil) -> StableProof
+  private func checkpointCertificate(_ n: Int, of signers: [ReplicaID], by forger: ReplicaID? = nil)
+    -> StableProof
   {
     let digest = Digest(of: [UInt8(n)])
     return StableProof(
@@ -141,31 +143,34 @@ import Testing
       })
   }
 
-  @Test func `the invariant checker advances the watermarks only on a valid checkpoint certificate`() throws {
+  @Test
+  func `the invariant checker advances the watermarks only on a valid checkpoint certificate`()
+    throws
+  {
     var checker = InvariantChecker(settings: Settings(), clients: 1, discardsOldRecords: false)
-    _ = checker.checkStableCheckpoint(proof(5, of: [r0, r1, r2]), at: r1)
+    _ = checker.checkStableCheckpoint(checkpointCertificate(5, of: [r0, r1, r2]), at: r1)
     // These certificates are invalid, so they do not move the watermarks even if R1 accepts them.
-    _ = checker.checkStableCheckpoint(proof(10, of: [r0, r1]), at: r1)
-    _ = checker.checkStableCheckpoint(proof(10, of: [r0, r1, r2], by: r3), at: r1)
-    _ = checker.checkStableCheckpoint(proof(10, of: [r0, r0, r0]), at: r1)
+    _ = checker.checkStableCheckpoint(checkpointCertificate(10, of: [r0, r1]), at: r1)
+    _ = checker.checkStableCheckpoint(checkpointCertificate(10, of: [r0, r1, r2], by: r3), at: r1)
+    _ = checker.checkStableCheckpoint(checkpointCertificate(10, of: [r0, r0, r0]), at: r1)
     for n in [6, 15] {
-      #expect(checker.checkWatermarks(SequenceNumber(n), v0, r1, discardsLog: true).isEmpty)
+      #expect(checker.checkWatermarks(SequenceNumber(n), v0, r1, checksLowWatermark: true).isEmpty)
     }
     for n in [5, 16] {
       let violation = try #require(
-        checker.checkWatermarks(SequenceNumber(n), v0, r1, discardsLog: true).first)
+        checker.checkWatermarks(SequenceNumber(n), v0, r1, checksLowWatermark: true).first)
       #expect(violation.invariant == .withinWindow)
       #expect(
         violation.window == Violation.Window(low: SequenceNumber(5), high: SequenceNumber(15)))
     }
-    #expect(checker.checkWatermarks(SequenceNumber(4), v0, r1, discardsLog: false).isEmpty)
+    #expect(checker.checkWatermarks(SequenceNumber(4), v0, r1, checksLowWatermark: false).isEmpty)
     checker.serviceChecker.markFaulty(r2, at: .start)
-    #expect(checker.checkWatermarks(SequenceNumber(99), v0, r2, discardsLog: true).isEmpty)
+    #expect(checker.checkWatermarks(SequenceNumber(99), v0, r2, checksLowWatermark: true).isEmpty)
   }
 
   @Test func `a stable checkpoint must be held by f + 1 correct replicas`() throws {
     var checker = InvariantChecker(settings: Settings(), clients: 1, discardsOldRecords: false)
-    let stableProof = proof(5, of: [r0, r1, r2])
+    let stableProof = checkpointCertificate(5, of: [r0, r1, r2])
     let digest = try #require(stableProof.digest)
     #expect(checker.serviceChecker.recordCheckpoint(stableProof.sequence, digest, r0).isEmpty)
     var violations = checker.checkStableCheckpoint(stableProof, at: r3)
@@ -183,7 +188,8 @@ import Testing
     #expect(invariantNames(of: violations) == ["stable-held"])
   }
 
-  @Test func `when two checkpoints become stable at once, the trace shows the watermarks after each`()
+  @Test
+  func `when two checkpoints become stable at once, the trace shows the watermarks after each`()
     throws
   {
     let settings = Settings(
@@ -216,7 +222,8 @@ import Testing
     #expect(checkpointsByStep.values.contains { $0.count == 2 }, "nowhere two at once")
   }
 
-  @Test func `the invariant checker still checks recent requests after it has forgotten old ones`() {
+  @Test func `the invariant checker still checks recent requests after it has forgotten old ones`()
+  {
     var checker = InvariantChecker(settings: Settings(), clients: 1, discardsOldRecords: true)
     let signer = Self.configuration.signer(of: .client(alice))
     var requests: [Request] = []
@@ -235,7 +242,7 @@ import Testing
           checker.serviceChecker.recordBatchExecution(SequenceNumber(t), request.digest, replica)
             .isEmpty)
       }
-      if t % 10 == 0 { checker.forget(upTo: t - 10) }
+      if t % 10 == 0 { checker.discardRecords(upTo: t - 10) }
     }
     #expect(checker.serviceChecker.requestLogs[0].entries.count < 80)
     #expect(

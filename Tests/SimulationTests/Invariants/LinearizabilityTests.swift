@@ -54,14 +54,14 @@ import Testing
   )
     -> Bool
   {
-    guard let deadline = remainingCalls.compactMap(\.acceptedResult?.time).min() else {
+    guard let earliestFinishTime = remainingCalls.compactMap(\.acceptedResult?.time).min() else {
       return true
     }
     return remainingCalls.indices.contains { index in
       var (store, otherCalls) = (store, remainingCalls)
       let call = otherCalls.remove(at: index)
       let result = store.execute(call.request.operation)
-      return call.sentAt < deadline && (call.acceptedResult?.result ?? result) == result
+      return call.sentAt < earliestFinishTime && (call.acceptedResult?.result ?? result) == result
         && hasLinearization(otherCalls, from: store)
     }
   }
@@ -73,7 +73,7 @@ import Testing
       .delete(key: "x"), .put(key: "y", value: "a"), .get(key: "y"),
     ]
     var (countsByVerdict, deferralCount) = ([true: 0, false: 0], 0)
-    for seed in Seeds.part(0, of: 1, outOf: 1_000) {
+    for seed in Seeds.group(0, of: 1, seedCount: 1_000) {
       var (run, random) = (Self(), SplitMix64(seed))
       func randomInteger(below bound: Int) -> Int { Int(random.next() % UInt64(bound)) }
       let clientCount = [2, 3, 4, 7][randomInteger(below: 4)]
@@ -98,7 +98,9 @@ import Testing
           isLinearizable = hasLinearization(run.calls)
           // While calls are pending, the checker may postpone some checks and so report a violation
           // late. Otherwise it must agree with the brute-force search.
-          if !isViolated, run.checker.backlog.uncheckedResultCount > 0, !pendingCalls.isEmpty {
+          if !isViolated, run.checker.uncheckedResults.uncheckedResultCount > 0,
+            !pendingCalls.isEmpty
+          {
             deferralCount += 1
           } else if isViolated == isLinearizable {
             fail("linearizable: \(isLinearizable), but the checker disagrees", seed)
@@ -139,9 +141,10 @@ import Testing
         #expect(accept(pendingCalls.remove(at: callIndex % 5)) == nil)
       }
     }
-    #expect(checker.backlog.uncheckedResultCount > 0)
+    #expect(checker.uncheckedResults.uncheckedResultCount > 0)
     let violations = pendingCalls.compactMap { accept($0, $0 == 3 * concurrency - 9 ? "-1" : nil) }
-    #expect(violations.map(\.acceptedResult) == ["-1"] && checker.backlog.abandonedKeys.isEmpty)
+    #expect(
+      violations.map(\.acceptedResult) == ["-1"] && checker.uncheckedResults.abandonedKeys.isEmpty)
   }
 
   @Test(arguments: [false, true])
@@ -157,7 +160,7 @@ import Testing
       previousCall = nextCall
     }
     #expect(
-      checker.backlog.uncheckedResultCount == 0
+      checker.uncheckedResults.uncheckedResultCount == 0
         && (hasUnansweredCalls || checker.longestHistoryLength < 16))
     if let read = unansweredCalls.first { #expect(accept(read, "500") == nil) }
     #expect(accept(previousCall, "7")?.acceptedResult == "7")
@@ -169,7 +172,7 @@ import Testing
   {
     for letter in "abcdefgh" { send(.append(key: "x", value: "\(letter)"), isFaulty: true) }
     #expect(accept(send(.get(key: "x")), "z") == nil)
-    #expect(checker.backlog.abandonedKeys == ["x"])
+    #expect(checker.uncheckedResults.abandonedKeys == ["x"])
     #expect(accept(send(.get(key: "y")), "z") != nil)
   }
 }

@@ -18,7 +18,7 @@ import Testing
     return InvariantChecker(settings: settings, clients: 1, discardsOldRecords: false)
   }
 
-  private func appendRequest(by signer: Signer, _ value: String = "a") -> Request {
+  private func makeRequest(by signer: Signer, _ value: String = "a") -> Request {
     Request(.append(key: "x", value: value), timestamp: Timestamp(1), client: alice, by: signer)
   }
 
@@ -33,7 +33,7 @@ import Testing
   /// R1 executed the request at sequence number 1, and R2 at sequence number 2.
   private func checkerAfterTentativeExecutions() -> ServiceInvariantChecker {
     var serviceChecker = checker { $0.executesTentatively = true }.serviceChecker
-    let request = appendRequest(by: signer)
+    let request = makeRequest(by: signer)
     serviceChecker.recordRequest(request)
     for (replica, n) in [(r1, n1), (r2, n2)] {
       serviceChecker.recordTentativeExecution(
@@ -50,7 +50,7 @@ import Testing
     #expect(serviceChecker.recordAcceptedResult(Timestamp(1), "a", alice).isEmpty)
     #expect(serviceChecker.recordBatchExecution(n1, .bogus, r0).isEmpty)
     let violations = serviceChecker.recordRequestExecution(
-      n2, 0, appendRequest(by: signer), committedResult, r0)
+      n2, 0, makeRequest(by: signer), committedResult, r0)
     #expect(violations.map(\.invariant) == (committedResult == "a" ? [] : [.clientAgrees]))
     #expect(serviceChecker.recordBatchExecution(n2, Batch.null.digest, r0).isEmpty)
   }
@@ -90,12 +90,12 @@ import Testing
   ) {
     var serviceChecker = checker { ($0.usesMACs, $0.signsRequests) = (true, signsRequests) }
       .serviceChecker
-    serviceChecker.recordRequest(appendRequest(by: signer))
+    serviceChecker.recordRequest(makeRequest(by: signer))
     let violations = serviceChecker.recordRequestExecution(
-      n1, 0, appendRequest(by: signer.withCorruptSignatures), "a", r1)
+      n1, 0, makeRequest(by: signer.withCorruptSignatures), "a", r1)
     #expect(violations.map(\.invariant) == (signsRequests ? [.onlyRequested] : []))
     let unsentRequestViolations = serviceChecker.recordRequestExecution(
-      n2, 0, appendRequest(by: signer, "b"), "ab", r1)
+      n2, 0, makeRequest(by: signer, "b"), "ab", r1)
     #expect(unsentRequestViolations.map(\.invariant) == [.onlyRequested])
   }
 
@@ -108,9 +108,11 @@ import Testing
     for replica in [r0, r2] { _ = checker.recordPhase(.prepared, v0, n1, .bogus, replica) }
     _ = checker.serviceChecker.recordCheckpoint(
       n5, isCheckpointGenuine ? .bogus : Batch.null.digest, r0)
-    let claims = Claims(low: n5, checkpoints: [.init(n5, .bogus)], prepared: [], prePrepared: [])
+    let viewChangeContents = Claims(
+      low: n5, checkpoints: [.init(n5, .bogus)], prepared: [], prePrepared: [])
     let newView = NewView(
-      view: View(1), viewChanges: [ViewChange(view: View(1), claims: claims, replica: r1, by: key)],
+      view: View(1),
+      viewChanges: [ViewChange(view: View(1), claims: viewChangeContents, replica: r1, by: key)],
       prePrepares: [], replica: r1, by: key)
     let violations = checker.recordNewView(
       newView, r2, chosenCheckpoint: SequenceNumber(chosenCheckpoint))
@@ -182,11 +184,14 @@ import Testing
       _ = try world.perform(.request(ClientID(number % 64), .add(key: "x", amount: 1 + number % 3)))
     }
     _ = try world.perform(.runUntil(.accepted(alice), within: .seconds(5)))
-    let backlogText = world.linearizabilityBacklog.flatMap { world.formatter.clause($0) }
+    let backlogText = world.linearizabilityBacklog.flatMap {
+      world.formatter.uncheckedSummary(of: $0)
+    }
     #expect(backlogText?.hasSuffix("not checked yet") == true)
     _ = try world.perform(.run(.seconds(30)))
     #expect(world.clients.allSatisfy { $0.outstandingRequest == nil } && world.violations.isEmpty)
-    #expect(world.linearizabilityBacklog.map { world.formatter.clause($0) } == .some(nil))
+    #expect(
+      world.linearizabilityBacklog.map { world.formatter.uncheckedSummary(of: $0) } == .some(nil))
   }
 
   @Test func `a request that reads the clock is not reported as a linearizability violation`()

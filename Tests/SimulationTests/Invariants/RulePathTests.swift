@@ -16,7 +16,7 @@ import Testing
   @Test func `a received message is checked against the protocol rules in their declared order`() {
     var rejectingRules: [Message.Kind: Set<Rule>] = [:]
     var detectedSwapCount = 0
-    for seed in Seeds.part(0, of: 1, outOf: Self.runCount) {
+    for seed in Seeds.group(0, of: 1, seedCount: Self.runCount) {
       var walk = RandomWalk(seed: seed)
       walk.injectFaults(rounds: walk.randomSource.number(5...60))
       let world = walk.world
@@ -31,13 +31,15 @@ import Testing
         let results = recipient.rejections(of: message)
         rejectingRules[message.kind, default: []].formUnion(results.map(\.rule))
         var ruleOrder = Rule.path(for: message.kind)
-        if !Self.followRuleOrder(results, on: ruleOrder, message.kind) {
+        if !Self.areInRuleOrder(results, expected: ruleOrder, message.kind) {
           fail("\(message.kind.rawValue) is refused by \(results.map(\.rule.name))", seed)
         }
         // Check that this test would detect two swapped rules.
         guard let index = ruleOrder.firstIndex(of: .sameView) else { continue }
         ruleOrder.swapAt(index, index + 1)
-        if !Self.followRuleOrder(results, on: ruleOrder, message.kind) { detectedSwapCount += 1 }
+        if !Self.areInRuleOrder(results, expected: ruleOrder, message.kind) {
+          detectedSwapCount += 1
+        }
       }
     }
     guard Seeds.fromEnvironment == nil else { return }
@@ -45,8 +47,8 @@ import Testing
     #expect(rejectingRules.values.reduce(0) { $0 + $1.count } > 40)
   }
 
-  private static func followRuleOrder(
-    _ results: [RuleResult], on ruleOrder: [Rule], _ kind: Message.Kind
+  private static func areInRuleOrder(
+    _ results: [RuleResult], expected ruleOrder: [Rule], _ kind: Message.Kind
   ) -> Bool {
     let positions = results.map { $0.passedRules(in: ruleOrder, for: kind).endIndex }
     return positions == positions.sorted()
@@ -74,7 +76,8 @@ private struct Recipient {
     switch message {
     case .data(let data):
       return .data(
-        DataMessage(pendingFetch ?? data.item, data.content, replica: fuzzer.sender, by: fuzzer.key)
+        DataMessage(
+          pendingFetch ?? data.item, data.content, replica: fuzzer.sender, by: fuzzer.signer)
       )
     case .newView(let newView):
       let genuineNewViews = fuzzer.observedMessages.compactMap {
@@ -85,7 +88,7 @@ private struct Recipient {
         NewView(
           view: latestNewView.view, viewChanges: latestNewView.viewChanges,
           prePrepares: newView.prePrepares,
-          replica: newView.replica, by: fuzzer.key))
+          replica: newView.replica, by: fuzzer.signer))
     default: return message
     }
   }

@@ -45,16 +45,17 @@ import Testing
       _ = try world.perform(.heal(nil))
       _ = try world.perform(.rule(rule, isOn: true))
       #expect(world.rulesOff == defaultRulesOff)
-      let countsBefore = (world.copiesSent, world.coverage[.authentic].accepted)
+      let messageCountsBefore = (world.copiesSent, world.coverage[.authentic].accepted)
       _ = try world.perform(.run(.seconds(4)))
-      #expect(world.copiesSent > countsBefore.0, "seed \(seed)")
+      #expect(world.copiesSent > messageCountsBefore.0, "seed \(seed)")
       if replicationProtocol == .pbft {
-        #expect(world.coverage[.authentic].accepted > countsBefore.1, "seed \(seed)")
+        #expect(world.coverage[.authentic].accepted > messageCountsBefore.1, "seed \(seed)")
       }
     }
   }
 
-  @Test func `the simulator refuses to disable a mandatory rule or to make a redundant rule change`()
+  @Test
+  func `the simulator refuses to disable a mandatory rule or to make a redundant rule change`()
     throws
   {
     var world = world(Settings())
@@ -119,7 +120,8 @@ import Testing
     #expect(try summaries(of: run(2)) == summariesWithLargeLog, "seed \(seed)")
   }
 
-  @Test func `a view change caps its proposals when a faulty primary used sequence number 1,000,000`()
+  @Test
+  func `a view change caps its proposals when a faulty primary used sequence number 1,000,000`()
     throws
   {
     var world = world(Settings(rulesOff: [.withinWatermarks]))
@@ -136,20 +138,22 @@ import Testing
     }
     _ = try world.perform(.silence(ReplicaID(0)))
     let traceEvents = try world.perform(.run(.milliseconds(2_500)))
-    let selections = traceEvents.compactMap { traceEvent -> Selection? in
+    let proposalSelections = traceEvents.compactMap { traceEvent -> Selection? in
       if case .observed(_, .view(_, true, let viewEntry)) = traceEvent.kind {
         viewEntry?.selection
       } else {
         nil
       }
     }
-    let selection = try #require(selections.first)
-    #expect(selection.maxS.number == 1_000_000)
-    #expect(selection.rows.count == Selection.maxRows)
-    #expect(selection.omittedRowCount == 1_000_000 - Selection.maxRows)
+    let proposalSelection = try #require(proposalSelections.first)
+    #expect(proposalSelection.maxS.number == 1_000_000)
+    #expect(proposalSelection.rows.count == Selection.maxRows)
+    #expect(proposalSelection.omittedRowCount == 1_000_000 - Selection.maxRows)
   }
 
-  @Test func `an idle primary proposes null requests, so new checkpoints keep becoming stable`() throws {
+  @Test func `an idle primary proposes null requests, so new checkpoints keep becoming stable`()
+    throws
+  {
     var world = world(
       Settings(checkpointInterval: 2, logSize: 4, assignAhead: 4, idleInterval: .seconds(1)))
     _ = try world.perform(.request(ClientID(0), .append(key: "x", value: "a")))

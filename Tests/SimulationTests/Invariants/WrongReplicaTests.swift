@@ -114,17 +114,18 @@ import Testing
     try testCluster.perform(.silence(r0))
     try testCluster.request(alice, "a")
     try testCluster.request(bob, "b")
-    try testCluster.forge(r0, r1, .prePrepare(v0, n1, digestName(alice)))
-    try testCluster.forge(r0, r1, .prepare(v0, n1, digestName(alice)))
+    try testCluster.forge(r0, r1, .prePrepare(v0, n1, digestReference(alice)))
+    try testCluster.forge(r0, r1, .prepare(v0, n1, digestReference(alice)))
     for backup in [r2, r3] {
-      try testCluster.forge(r0, backup, .prePrepare(v0, n1, digestName(bob)))
+      try testCluster.forge(r0, backup, .prePrepare(v0, n1, digestReference(bob)))
     }
-    try testCluster.forge(r0, r3, .commit(v0, n1, digestName(bob)))
+    try testCluster.forge(r0, r3, .commit(v0, n1, digestReference(bob)))
     try testCluster.run(500)
     return testCluster
   }
 
-  @Test func `conflicting requests can both become prepared if a PREPARE from the primary is counted`()
+  @Test
+  func `conflicting requests can both become prepared if a PREPARE from the primary is counted`()
     throws
   {
     let clusterWithoutRule = try runWithPrepareFromPrimary(without: [.notFromPrimary])

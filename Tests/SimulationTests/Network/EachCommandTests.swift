@@ -22,21 +22,21 @@ import Testing
     var bulkHarness = try harnessWithCommitsInFlight()
     var oneByOneHarness = bulkHarness
     guard
-      case .each(let action, let link) = try Command(
+      case .each(let action, let messagePattern) = try Command(
         parsing: "\(verb) each \(pattern)", in: Vocabulary())
     else {
       Issue.record("\(pattern) was not read as a pattern")
       return
     }
     let ids = bulkHarness.world.inFlight.filter {
-      link.matches($0.link) && $0.message.kind == .commit
+      messagePattern.matches($0.link) && $0.message.kind == .commit
     }
     .map(
       \.id
     ).sorted()
     #expect(ids.count > 1 && action.rawValue == verb)
     var world = bulkHarness.world
-    _ = try world.perform(.each(action, link))
+    _ = try world.perform(.each(action, messagePattern))
     try bulkHarness.play("\(verb) each \(pattern)")
     for id in ids { try oneByOneHarness.play("\(verb) #\(id)") }
     #expect(

@@ -174,7 +174,8 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `without back-off, nothing executes when the network delay equals the timeout`() throws {
+  @Test func `without back-off, nothing executes when the network delay equals the timeout`() throws
+  {
     var testCluster = TestCluster(clientTimeout: .seconds(60), rulesOff: [.backOff])
     let timeout = testCluster.world.settings.viewChangeTimeout
     try testCluster.perform(
@@ -237,10 +238,10 @@ import Testing
     try testCluster.request(alice, "a")
     try testCluster.request(bob, "b")
     for (backup, client) in [(r1, alice), (r2, bob)] {
-      try testCluster.forge(r0, backup, .prePrepare(v0, n1, digestName(client)))
-      try testCluster.forge(r3, backup, .prepare(v0, n1, digestName(client)))
+      try testCluster.forge(r0, backup, .prePrepare(v0, n1, digestReference(client)))
+      try testCluster.forge(r3, backup, .prepare(v0, n1, digestReference(client)))
       for byzantineReplica in [r0, r3] {
-        try testCluster.forge(byzantineReplica, backup, .commit(v0, n1, digestName(client)))
+        try testCluster.forge(byzantineReplica, backup, .commit(v0, n1, digestReference(client)))
       }
     }
     try testCluster.run(300)
@@ -257,8 +258,8 @@ import Testing
     try testCluster.request(alice, "a")
     try testCluster.request(bob, "b")
     for (backup, client) in [(r1, alice), (r2, bob)] {
-      try testCluster.forge(r0, backup, .prePrepare(v0, n1, digestName(client)))
-      try testCluster.forge(r0, backup, .commit(v0, n1, digestName(client)))
+      try testCluster.forge(r0, backup, .prePrepare(v0, n1, digestReference(client)))
+      try testCluster.forge(r0, backup, .commit(v0, n1, digestReference(client)))
     }
     try testCluster.run(until: .and(.accepted(alice), .accepted(bob)))
     #expect(testCluster.world.violations.isEmpty)

@@ -34,8 +34,8 @@ struct ScenarioHarness {
   /// The messages lost on cut or lossy links, in the form `COMMIT R1>R2 n1`.
   var lostMessages: [String] {
     traceEvents.compactMap { traceEvent in
-      guard case .drop(_, let message, let from, let to, let loss) = traceEvent.kind,
-        loss == .cut || loss == .lossy
+      guard case .drop(_, let message, let from, let to, let dropReason) = traceEvent.kind,
+        dropReason == .cut || dropReason == .lossy
       else { return nil }
       return "\(message.kind.rawValue) \(from)>\(to)"
         + (message.sequence.map { " \($0)" } ?? "")
@@ -73,12 +73,15 @@ struct ScenarioHarness {
     try harness.play("request alice append x a\nrun 5s")
     var delayedCount = 0
     for traceEvent in harness.traceEvents {
-      guard case .send(_, let message, let from, _, let due) = traceEvent.kind, let due else {
+      guard case .send(_, let message, let from, _, let arrivalTime) = traceEvent.kind,
+        let arrivalTime
+      else {
         continue
       }
       let isLate = message.kind == .prepare && from == .replica(ReplicaID(1))
       if isLate { delayedCount += 1 }
-      #expect(due.microseconds - traceEvent.time.microseconds == (isLate ? 360_000 : 60_000))
+      #expect(
+        arrivalTime.microseconds - traceEvent.time.microseconds == (isLate ? 360_000 : 60_000))
     }
     // R1 sends one PREPARE to each of the three other replicas.
     #expect(delayedCount == 3)
@@ -114,8 +117,8 @@ struct ScenarioHarness {
     func latencies(_ harness: ScenarioHarness) -> [Int: Int] {
       var latenciesByID: [Int: Int] = [:]
       for traceEvent in harness.traceEvents {
-        if case .send(let id, _, _, _, let due?) = traceEvent.kind {
-          latenciesByID[id] = due.microseconds - traceEvent.time.microseconds
+        if case .send(let id, _, _, _, let arrivalTime?) = traceEvent.kind {
+          latenciesByID[id] = arrivalTime.microseconds - traceEvent.time.microseconds
         }
       }
       return latenciesByID
@@ -187,7 +190,8 @@ struct ScenarioHarness {
       _ = try world.perform(.request(ClientID(0), .append(key: "x", value: "a")))
       let traceEvents = try world.perform(.run(.milliseconds(25)))
       for traceEvent in traceEvents {
-        guard case .send(_, let message, let from, let to, let due?) = traceEvent.kind else {
+        guard case .send(_, let message, let from, let to, let arrivalTime?) = traceEvent.kind
+        else {
           continue
         }
         let link = Link(from, to)
@@ -196,16 +200,16 @@ struct ScenarioHarness {
             && delayCommands[$0].pattern.filter.matches(message)
         }
         // A delay command without a message filter overrides earlier commands that have one.
-        let lastUnfilteredIndex = matchingIndices.last {
+        let lastLinkDelayIndex = matchingIndices.last {
           delayCommands[$0].pattern.filter == .everything
         }
-        let laterFilteredIndex = matchingIndices.last {
-          delayCommands[$0].pattern.filter != .everything && $0 > lastUnfilteredIndex ?? -1
+        let overridingDelayIndex = matchingIndices.last {
+          delayCommands[$0].pattern.filter != .everything && $0 > lastLinkDelayIndex ?? -1
         }
         let expectedDelay =
-          (laterFilteredIndex ?? lastUnfilteredIndex).map { delayCommands[$0].delay } ?? 0
+          (overridingDelayIndex ?? lastLinkDelayIndex).map { delayCommands[$0].delay } ?? 0
         #expect(
-          due.microseconds - traceEvent.time.microseconds == 1_000 * (1 + expectedDelay),
+          arrivalTime.microseconds - traceEvent.time.microseconds == 1_000 * (1 + expectedDelay),
           "\(message.kind.rawValue) \(from)>\(to): \(delayCommands.map(\.text))")
       }
     }

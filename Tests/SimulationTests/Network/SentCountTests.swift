@@ -50,10 +50,12 @@ import Testing
   }
 
   @Test(arguments: 0..<4)
-  func `a run that waits for a number of sent messages stops as soon as that number is reached`(part: Int)
+  func `a run that waits for a number of sent messages stops as soon as that number is reached`(
+    part: Int
+  )
     throws
   {
-    for seed in Seeds.part(part, of: 4, outOf: 24) {
+    for seed in Seeds.group(part, of: 4, seedCount: 24) {
       var (history, messagesByStep) = randomHistory(seed)
       var randomSource = RandomSource(seed)
       for _ in 0..<20 {

@@ -9,12 +9,12 @@ enum FaultyCluster: CaseIterable {
 
   func world(seed: UInt64) -> World {
     guard self == .reconfigured else {
-      var walk = CrashTolerantWalk(seed: seed, of: self == .vr ? .vr : .paxos)
-      walk.injectFaults()
-      return walk.world
+      var randomWalk = CrashTolerantWalk(seed: seed, of: self == .vr ? .vr : .paxos)
+      randomWalk.injectFaults()
+      return randomWalk.world
     }
-    var walk = RandomWalk(seed: seed, mixed: true)
-    walk.injectTargetedFaults()
-    return walk.world
+    var randomWalk = RandomWalk(seed: seed, mixed: true)
+    randomWalk.injectTargetedFaults()
+    return randomWalk.world
   }
 }

@@ -34,7 +34,7 @@ extension Fuzzer {
     world.deliver(
       Envelope(
         message: message, id: 0, sent: world.now, due: world.now, from: .replica(sender), to: to,
-        heldByLink: false), &traceEvents)
+        isHeldByLinkFault: false), &traceEvents)
     return traceEvents.contains { if case .receive = $0.kind { true } else { false } }
   }
 }

@@ -10,7 +10,7 @@ struct Fuzzer {
   var randomSource: RandomSource
   let world: World
   /// Signs with the Byzantine replica's key, which is the only key that the fuzzer uses.
-  let key: Signer
+  let signer: Signer
   let sender: ReplicaID
   /// Genuine messages, taken from the network and the replicas' logs, that the fuzzer can replay.
   let observedMessages: [Message]
@@ -20,7 +20,7 @@ struct Fuzzer {
     self.randomSource = randomSource
     self.world = world
     self.sender = sender
-    key = world.replicas[sender.index].signer
+    signer = world.replicas[sender.index].signer
     var observedMessages = world.inFlight.map(\.message)
     var digests = [Batch.null.digest, Digest(of: [1, 2, 3])]
     for replica in world.replicas {
@@ -60,16 +60,16 @@ struct Fuzzer {
   }
 
   private mutating func view() -> View {
-    let base = randomSource.element(of: Array(world.replicas)).view
-    return View(number(near: base.number))
+    let actualView = randomSource.element(of: Array(world.replicas)).view
+    return View(number(near: actualView.number))
   }
 
   private mutating func sequence() -> SequenceNumber {
     let replica = randomSource.element(of: Array(world.replicas))
-    let base =
+    let actualSequence =
       chance(percent: 50)
       ? replica.lastExecuted : chance(percent: 50) ? replica.lowWatermark : replica.highWatermark
-    return SequenceNumber(number(near: base.number))
+    return SequenceNumber(number(near: actualSequence.number))
   }
 
   private mutating func replica() -> ReplicaID {
@@ -99,7 +99,7 @@ struct Fuzzer {
       .append(key: "", value: String(repeating: "é", count: 300)), .get(key: "x"),
       .delete(key: "\u{0}"),
     ])
-    return Request(operation, timestamp: Timestamp(number(near: 1)), client: client, by: key)
+    return Request(operation, timestamp: Timestamp(number(near: 1)), client: client, by: signer)
   }
 
   private mutating func batch() -> Batch { Batch(list(upTo: 3) { $0.request() }) }
@@ -114,7 +114,7 @@ struct Fuzzer {
       return randomSource.element(of: genuinePrepares)
     }
     return Prepare(
-      view: view(), sequence: sequence(), digest: digest(), replica: replica(), by: key)
+      view: view(), sequence: sequence(), digest: digest(), replica: replica(), by: signer)
   }
 
   private mutating func prePrepare() -> PrePrepare {
@@ -125,7 +125,7 @@ struct Fuzzer {
       return randomSource.element(of: genuinePrePrepares)
     }
     return PrePrepare(
-      view: view(), sequence: sequence(), digest: digest(), replica: replica(), by: key)
+      view: view(), sequence: sequence(), digest: digest(), replica: replica(), by: signer)
   }
 
   private mutating func checkpoint() -> Checkpoint {
@@ -139,7 +139,7 @@ struct Fuzzer {
     let n = sequence().number
     return Checkpoint(
       sequence: SequenceNumber(chance(percent: 70) ? n / interval * interval : n), digest: digest(),
-      replica: replica(), by: key)
+      replica: replica(), by: signer)
   }
 
   private mutating func preparedProof() -> PreparedProof {
@@ -167,7 +167,7 @@ struct Fuzzer {
     return ViewChange(
       view: view(), stable: stableProof(), prepared: list(upTo: 4) { $0.preparedProof() },
       replica: replica(),
-      by: key)
+      by: signer)
   }
 
   private mutating func missingMessages() -> MissingMessages {
@@ -193,11 +193,11 @@ struct Fuzzer {
 
   // MARK: VR and Multi-Paxos messages
 
-  mutating func crashTolerantMessage() -> CrashTolerantMessage {
-    CrashTolerantMessage(crashTolerantContent(), in: view(), from: replica(), by: key)
+  mutating func vrOrPaxosMessage() -> CrashTolerantMessage {
+    CrashTolerantMessage(vrOrPaxosContent(), in: view(), from: replica(), by: signer)
   }
 
-  private mutating func crashTolerantContent() -> CrashTolerantMessage.Content {
+  private mutating func vrOrPaxosContent() -> CrashTolerantMessage.Content {
     switch number(near: 8) % 17 {
     case 0: .prepare(batch(), sequence(), committed: sequence())
     case 1: .prepareOk(sequence())
@@ -245,7 +245,8 @@ struct Fuzzer {
     case .prepare: .prepare(prepare())
     case .commit:
       .commit(
-        Commit(view: view(), sequence: sequence(), digest: digest(), replica: replica(), by: key))
+        Commit(view: view(), sequence: sequence(), digest: digest(), replica: replica(), by: signer)
+      )
     case .reply: .reply(reply(to: ClientID(number(near: 1) & 255)))
     case .checkpoint: .checkpoint(checkpoint())
     case .viewChange: .viewChange(viewChange())
@@ -253,23 +254,23 @@ struct Fuzzer {
       .newView(
         NewView(
           view: view(), viewChanges: list(upTo: 5) { $0.viewChange() },
-          prePrepares: list(upTo: 5) { $0.prePrepare() }, replica: replica(), by: key))
+          prePrepares: list(upTo: 5) { $0.prePrepare() }, replica: replica(), by: signer))
     case .status:
       .status(
         Status(
           view: view(), isActive: chance(percent: 50), lowWatermark: sequence(),
           lastExecuted: sequence(),
           lacks: list(upTo: 5) { $0.missingMessages() }, periods: number(near: 1),
-          replica: replica(), by: key))
-    case .fetch: .fetch(Fetch(fetchItem(), replica: replica(), by: key))
-    case .data: .data(DataMessage(fetchItem(), dataContent(), replica: replica(), by: key))
+          replica: replica(), by: signer))
+    case .fetch: .fetch(Fetch(fetchItem(), replica: replica(), by: signer))
+    case .data: .data(DataMessage(fetchItem(), dataContent(), replica: replica(), by: signer))
     case .epoch:
       .epoch(
         Epoch(
           number(near: 1), proofs: list(upTo: 3) { $0.epochProof() }, sender: .replica(replica()),
-          by: key
+          by: signer
         ))
-    default: .benign(crashTolerantMessage())
+    default: .benign(vrOrPaxosMessage())
     }
   }
 
@@ -292,6 +293,6 @@ struct Fuzzer {
       client.index < world.clients.count ? world.clients[client.index].lastTimestamp : .init(1)
     return Reply(
       view: view(), timestamp: Timestamp(number(near: lastTimestamp.number)), client: client,
-      replica: replica(), result: chance(percent: 50) ? "LIE" : "", by: key)
+      replica: replica(), result: chance(percent: 50) ? "LIE" : "", by: signer)
   }
 }

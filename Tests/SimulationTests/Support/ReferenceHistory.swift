@@ -68,11 +68,11 @@ struct ReferenceHistory {
       step += 1
       return
     }
-    let currentNode = currentNodeIndices[step]
+    let currentNodeIndex = currentNodeIndices[step]
     // Switch to an existing branch that takes the same action from this node.
     for otherBranch in nodeIndicesByBranch.indices
     where nodeIndicesByBranch[otherBranch].count > step + 1
-      && nodeIndicesByBranch[otherBranch][step] == currentNode
+      && nodeIndicesByBranch[otherBranch][step] == currentNodeIndex
     {
       let nextNodeIndex = nodeIndicesByBranch[otherBranch][step + 1]
       if nodes[nextNodeIndex].action == action {
@@ -175,7 +175,7 @@ struct ReferenceHistory {
 
   // MARK: Back
 
-  mutating func back(_ duration: Duration) {
+  mutating func rewind(by duration: Duration) {
     let targetMicroseconds = world.now.microseconds - duration.microseconds
     let targetStep =
       (0..<step).last { world(at: $0).now.microseconds <= max(0, targetMicroseconds) } ?? step - 1
@@ -183,7 +183,7 @@ struct ReferenceHistory {
     isStoppedAtBreakpoint = hitsBreakpoint(at: step)
   }
 
-  mutating func back(until condition: Condition) throws(CommandError) {
+  mutating func rewind(until condition: Condition) throws(CommandError) {
     isStoppedAtBreakpoint = false
     let shouldStop = { [self] in becomesTrue(condition, at: $0) || hitsBreakpoint(at: $0) }
     guard let matchingStep = (0..<step).last(where: shouldStop) else {
@@ -238,7 +238,7 @@ struct ReferenceHistory {
     }
   }
 
-  mutating func next(_ target: NavigationTarget, maxSteps: Int) throws(CommandError) {
+  mutating func goToNext(_ target: NavigationTarget, maxSteps: Int) throws(CommandError) {
     if let nextMatch = steps(matching: target).first(where: { $0 > step }) {
       step = nextMatch
       return
@@ -257,7 +257,7 @@ struct ReferenceHistory {
     throw CommandError("no such moment")
   }
 
-  mutating func previous(_ target: NavigationTarget) throws(CommandError) {
+  mutating func goToPrevious(_ target: NavigationTarget) throws(CommandError) {
     guard let previousMatch = steps(matching: target).last(where: { $0 < step }) else {
       throw CommandError("no such moment")
     }

@@ -24,13 +24,15 @@ struct ReferenceSearchKey: Hashable {
   }
 
   private static func lines(of replica: Replica, in world: World) -> [String] {
-    let timers = world.pendingTimers.filter { $0.owner == .replica(replica.id) }.map(\.name.keyword)
-      .sorted()
+    let timerNames = world.pendingTimers.filter { $0.owner == .replica(replica.id) }.map(
+      \.name.keyword
+    )
+    .sorted()
     var lines = [
-      "\(replica.id) \(replica.view) \(replica.isActive) \(replica.enteredView) \(timers)",
+      "\(replica.id) \(replica.view) \(replica.isActive) \(replica.enteredView) \(timerNames)",
       "\(replica.lastExecuted) \(replica.lastAssigned) \(replica.lowWatermark) \(replica.highWatermark)",
-      "\(text(replica.state)) \(replica.waitingRequests.map { text($0) }) \(replica.epochState.sendersAboveWindow)",
-      "\(replica.isBehind) \(replica.hasProgressed ? 0 : replica.periodsWithoutProgress)",
+      "\(text(replica.state)) \(replica.waitingRequests.map { text($0) }) \(replica.epochState.votersAboveHighWatermark)",
+      "\(replica.isBehind) \(replica.hasProgressed ? 0 : replica.resendTimeoutsWithoutProgress)",
       "\(text(replica.stableProof)) \(text(replica.transfer)) \(world.isCrashed(replica.id))",
       "\(replica.settings.rulesOff.rules) \(replica.settings.viewChangeTimeout.microseconds)",
     ]

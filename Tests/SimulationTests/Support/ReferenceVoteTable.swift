@@ -67,8 +67,8 @@ struct ReferenceVoteTable {
       recordResult(message, to, result, time)
     case .observed(.replica(let replica), .judgedLater(let message, let result)):
       recordResult(message, .replica(replica), result, time)
-    case .observed(.replica(let replica), .view(let view, true, let viewEntry)):
-      enterView(view, viewEntry?.selection, replica)
+    case .observed(.replica(let replica), .view(let view, true, let newViewDetails)):
+      enterView(view, newViewDetails?.selection, replica)
     case .observed(.replica(let replica), .stable(_, let low, _)):
       recipients[replica.index].lowWatermark = low
     case .restart(let replica): recipients[replica.index].hasRestarted = true
@@ -125,11 +125,11 @@ struct ReferenceVoteTable {
     let recipient = recipients[replica.index]
     let sender = Principal.replica(voteStatus.sender)
     let primary = settings.primary(of: recipient.view)
-    let isExpected =
+    let shouldSenderVote =
       voteStatus.kind == .commit
       || (voteStatus.kind == .prePrepare) == (voteStatus.sender == primary)
     if n <= recipient.lowWatermark {
-      return voteStatus.state == (isExpected ? .discarded : .unexpected)
+      return voteStatus.state == (shouldSenderVote ? .discarded : .unexpected)
         ? nil : "below h: \(voteStatus.state)"
     }
     let vote = recipient.votes.first {
@@ -173,8 +173,8 @@ struct ReferenceVoteTable {
         ? nil : "was \(failedDelivery.status), and says \(voteStatus.state)"
     }
     switch voteStatus.state {
-    case .absent: return isExpected ? nil : "nobody expects it"
-    case .unexpected: return isExpected ? "it is expected" : nil
+    case .absent: return shouldSenderVote ? nil : "nobody expects it"
+    case .unexpected: return shouldSenderVote ? "it is expected" : nil
     default: return "nothing has come, and it says \(voteStatus.state)"
     }
   }

@@ -75,15 +75,15 @@ extension TestCluster {
   func reproposals(inView view: Int) -> [[String]] {
     var distinctSets: [[String]] = []
     for traceEvent in traceEvents {
-      guard case .observed(_, .view(View(view), true, let viewEntry?)) = traceEvent.kind else {
+      guard case .observed(_, .view(View(view), true, let newViewDetails?)) = traceEvent.kind else {
         continue
       }
-      let rows = viewEntry.selection.rows.map { row in
+      let rows = newViewDetails.selection.rows.map { row in
         switch row.reason {
         case .null: "\(row.sequence.number):null"
-        case .proof(let proofView, let holders):
+        case .proof(let proofView, let certificateSenders):
           "\(row.sequence.number):\(name(of: row.digest)) \(proofView) "
-            + holders.map(\.description).joined(separator: " ")
+            + certificateSenders.map(\.description).joined(separator: " ")
         }
       }
       if !distinctSets.contains(rows) { distinctSets.append(rows) }

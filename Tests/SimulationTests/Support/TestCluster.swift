@@ -98,7 +98,7 @@ struct TestCluster {
 }
 
 /// Returns a symbolic reference to the digest of a batch that holds only the given request.
-func digestName(_ client: ClientID, _ timestamp: Int = 1) -> DigestName {
+func digestReference(_ client: ClientID, _ timestamp: Int = 1) -> DigestName {
   .requests([RequestName(client, Timestamp(timestamp))])
 }
 

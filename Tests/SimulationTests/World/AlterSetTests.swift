@@ -58,8 +58,8 @@ import Testing
   ) throws {
     let result = try #require(try resultOfAltering(alteration, in: kind))
     #expect(result.rule == rule)
-    let isHarmless = rule == .viewChangeCounts
-    #expect((result.verdict == .accepted) == isHarmless)
+    let isStillValid = rule == .viewChangeCounts
+    #expect((result.verdict == .accepted) == isStillValid)
   }
 
   @Test(arguments: [

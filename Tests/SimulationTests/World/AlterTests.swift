@@ -59,7 +59,9 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a COMMIT is re-signed after a field is changed, but not after it is corrupted`() throws {
+  @Test func `a COMMIT is re-signed after a field is changed, but not after it is corrupted`()
+    throws
+  {
     var testCluster = try clusterWithCommitsInFlight()
     try testCluster.perform(.alter(commitReference(r3, r1), .sequence(SequenceNumber(2))))
     let alteredEnvelope = try #require(
@@ -108,7 +110,9 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `giving a PRE-PREPARE another request's digest also replaces the request it carries`() throws {
+  @Test func `giving a PRE-PREPARE another request's digest also replaces the request it carries`()
+    throws
+  {
     var testCluster = TestCluster()
     try testCluster.perform(.silence(r0))
     try testCluster.perform(.honest(r0))
@@ -117,7 +121,7 @@ import Testing
     try testCluster.run(70)
     let prePrepareToR3 = MessageReference.described(
       .prePrepare, from: .replica(r0), to: .replica(r3), view: nil, sequence: n1)
-    try testCluster.perform(.alter(prePrepareToR3, .digest(digestName(bob))))
+    try testCluster.perform(.alter(prePrepareToR3, .digest(digestReference(bob))))
     let prePrepareToR2 = MessageReference.described(
       .prePrepare, from: .replica(r0), to: .replica(r2), view: nil, sequence: n1)
     // This digest belongs to no request. The PRE-PREPARE therefore keeps its original request, and

@@ -86,7 +86,7 @@ import Testing
   ) throws {
     let cluster = try #require(Cluster(replicaCount: recordedRun.replicaCount))
     var settings = Settings(cluster: cluster, batchSize: recordedRun.seed == 1 ? 4 : 1)
-    settings.compatibility = .third
+    settings.emulatedRelease = .third
     var world = World(
       Configuration(
         settings: settings, seed: recordedRun.seed,

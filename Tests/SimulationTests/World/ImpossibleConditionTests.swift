@@ -55,9 +55,9 @@ import Testing
 
   @Test func `a condition rejected as impossible never holds in a random run`() {
     var (rejectedCount, trueCount) = (0, 0)
-    for seed in Seeds.part(0, of: 1, outOf: 60) {
+    for seed in Seeds.group(0, of: 1, seedCount: 60) {
       var walk = RandomWalk(seed: seed, mixed: seed % 2 == 0)
-      walk.finish()
+      walk.runToCompletion()
       let ruleConditions = Rule.allCases.flatMap { rule -> [Condition] in
         walk.world.machines.map(Scope.replica).flatMap {
           [.acceptedRule(rule, $0), .refused(rule, $0), .notYet(rule, $0), .nothingNew(rule, $0)]
@@ -83,8 +83,8 @@ import Testing
   {
     let world = World(Configuration(settings: Settings(rulesOff: [.replyQuorum]), scheme: .ideal))
     var search = try AttackSearch(
-      for: .violated(.linearizable), from: world, limits: SearchLimits(planLimit: 3_000))
-    while !search.isOver { search.proceed() }
+      for: .violated(.linearizable), from: world, limits: SearchLimits(maxPlans: 3_000))
+    while !search.isOver { search.advanceSearch() }
     var attackedWorld = world
     for command in try #require(search.attack).commands { _ = try attackedWorld.perform(command) }
     #expect(attackedWorld.holds(.violated(.linearizable)))

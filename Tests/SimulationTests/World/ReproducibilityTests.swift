@@ -22,20 +22,21 @@ import Testing
 
   @Test(arguments: [1, 2, 3] as [UInt64])
   func `the same seed and commands give the same events`(seed: UInt64) {
-    var walk = RandomWalk(seed: seed)
-    walk.injectFaults(rounds: 60)
-    var configuration = walk.world.configuration
+    var randomWalk = RandomWalk(seed: seed)
+    randomWalk.injectFaults(rounds: 60)
+    var configuration = randomWalk.world.configuration
     var replay = World(configuration)
     var secondReplay = World(configuration)
     configuration.seed += 1
     var replayWithOtherSeed = World(configuration)
-    for command in walk.trial.commands {
+    for command in randomWalk.trial.commands {
       let events = try? replay.perform(command)
       #expect(events == (try? secondReplay.perform(command)))
       _ = try? replayWithOtherSeed.perform(command)
     }
-    #expect(replay == walk.world && replay == secondReplay)
-    #expect(replay.stateHash == walk.world.stateHash && replay.stateHash == secondReplay.stateHash)
+    #expect(replay == randomWalk.world && replay == secondReplay)
+    #expect(
+      replay.stateHash == randomWalk.world.stateHash && replay.stateHash == secondReplay.stateHash)
     #expect(
       replayWithOtherSeed.inFlight != replay.inFlight
         || replayWithOtherSeed.pendingTimers != replay.pendingTimers)
@@ -43,9 +44,9 @@ import Testing
 
   @Test func `real and simulated signatures produce the same events`() throws {
     var realSignatureWorld = World(Configuration(seed: 7, scheme: .ed25519))
-    var idealSignatureWorld = World(Configuration(seed: 7, scheme: .ideal))
+    var simulatedSignatureWorld = World(Configuration(seed: 7, scheme: .ideal))
     for command in script.prefix(8) {
-      #expect(try realSignatureWorld.perform(command) == idealSignatureWorld.perform(command))
+      #expect(try realSignatureWorld.perform(command) == simulatedSignatureWorld.perform(command))
     }
   }
 
@@ -87,7 +88,10 @@ import Testing
     }
   }
 
-  @Test func `rewinding and running a different command forks the history and keeps the original run`() throws {
+  @Test
+  func `rewinding and running a different command forks the history and keeps the original run`()
+    throws
+  {
     var history = History(Configuration(seed: 7, scheme: .ideal))
     try history.perform(.request(alice, .append(key: "x", value: "a")))
     try history.perform(.run(.seconds(2)))

@@ -32,14 +32,14 @@ import Testing
     throws
   {
     var (transitionCount, revisitCount) = (0, 0)
-    for seed in Seeds.part(part, of: 2, outOf: 12) {
+    for seed in Seeds.group(part, of: 2, seedCount: 12) {
       // Keep two copies of each state to detect a stale cache. The first copy computes its key
       // after every delivery, which fills the cache. The second copy's key is always computed from
       // scratch.
       let initialWorld = try busyWorld(seed)
       var worlds = [(cached: initialWorld, uncached: initialWorld)]
-      var keysByReference: [ReferenceSearchKey: SearchKey] = [:]
-      var referencesByKey: [SearchKey: ReferenceSearchKey] = [:]
+      var hashesByFullState: [ReferenceSearchKey: SearchKey] = [:]
+      var fullStatesByHash: [SearchKey: ReferenceSearchKey] = [:]
       var worldIndex = 0
       while worldIndex < worlds.count, worldIndex < 60 {
         for id in worlds[worldIndex].cached.inFlight.map(\.id) {
@@ -49,21 +49,21 @@ import Testing
           let key = cachedWorld.searchKey()
           var freshWorld = uncachedWorld
           if freshWorld.searchKey() != key { fail("what was remembered no longer holds", seed) }
-          let referenceKey = ReferenceSearchKey(cachedWorld)
+          let fullState = ReferenceSearchKey(cachedWorld)
           transitionCount += 1
-          if let previousReferenceKey = referencesByKey[key], previousReferenceKey != referenceKey {
-            let difference = zip(previousReferenceKey.lines, referenceKey.lines).first { $0 != $1 }
+          if let previousFullState = fullStatesByHash[key], previousFullState != fullState {
+            let difference = zip(previousFullState.lines, fullState.lines).first { $0 != $1 }
             fail("two situations are one: \(difference.map { "\($0)" } ?? "")", seed)
           }
-          if let previousKey = keysByReference[referenceKey], previousKey != key {
+          if let previousKey = hashesByFullState[fullState], previousKey != key {
             fail("equivalent states have different search keys", seed)
           }
-          if referencesByKey[key] == nil {
+          if fullStatesByHash[key] == nil {
             worlds.append((cachedWorld, uncachedWorld))
           } else {
             revisitCount += 1
           }
-          (referencesByKey[key], keysByReference[referenceKey]) = (referenceKey, key)
+          (fullStatesByHash[key], hashesByFullState[fullState]) = (fullState, key)
         }
         worldIndex += 1
       }

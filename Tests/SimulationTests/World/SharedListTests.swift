@@ -10,7 +10,7 @@ import Testing
   private static let runCount = 40
 
   @Test func `a ChunkedList and its copies behave like independent arrays`() {
-    for seed in Seeds.part(0, of: 1, outOf: Self.runCount) {
+    for seed in Seeds.group(0, of: 1, seedCount: Self.runCount) {
       var random = SplitMix64(seed)
       var pairs = [(list: ChunkedList<Int>(), reference: [Int]())]
       for iteration in 0..<4_000 {
@@ -33,10 +33,9 @@ import Testing
     }
   }
 
-  @Test func `a DigestList ignores duplicates and keeps insertion order`()
-  {
+  @Test func `a DigestList ignores duplicates and keeps insertion order`() {
     let digests = (0..<3_000).map { Digest(of: [UInt8($0 & 255), UInt8($0 >> 8)]) }
-    for seed in Seeds.part(0, of: 1, outOf: 4) {
+    for seed in Seeds.group(0, of: 1, seedCount: 4) {
       var random = SplitMix64(seed)
       var (list, reference) = (DigestList(), [Digest]())
       // A copy taken during the run must not be affected by later insertions.
@@ -63,7 +62,7 @@ import Testing
     let signers = [0, 1].map {
       Signer(owner: $0 == 0 ? .client(alice) : .replica(r0), seed: 1, scheme: .ideal)
     }
-    for seed in Seeds.part(0, of: 1, outOf: Self.runCount) {
+    for seed in Seeds.group(0, of: 1, seedCount: Self.runCount) {
       var random = SplitMix64(seed)
       func randomInteger(below bound: Int) -> Int { Int.random(in: 0..<bound, using: &random) }
       var (log, reference) = (ClientRequestLog(), ReferenceRequestLog())
@@ -101,11 +100,13 @@ import Testing
           }
         }
         if iteration % 200 == 199, seed % 2 == 0 {
-          log.forget(upTo: iteration / 8 - 10)
-          reference.forget(upTo: iteration / 8 - 10)
+          log.discardEntries(upTo: iteration / 8 - 10)
+          reference.discardEntries(upTo: iteration / 8 - 10)
         }
       }
-      if Array(log.entries) != reference.entries || log.hasAnomaly != reference.hasAnomaly {
+      if Array(log.entries) != reference.entries
+        || log.hasInconsistentExecution != reference.hasUnexpectedExecution
+      {
         fail("the entries differ", seed)
       }
       for request in requests {
@@ -123,7 +124,7 @@ import Testing
 /// A naive `ClientRequestLog`: one array, searched from its end.
 private struct ReferenceRequestLog {
   var entries: [ClientRequestLog.Entry] = []
-  var hasAnomaly = false
+  var hasUnexpectedExecution = false
   var discardedUpTo = Timestamp(0)
 
   mutating func recordRequest(_ request: Request) {
@@ -147,7 +148,7 @@ private struct ReferenceRequestLog {
     if entryIndex == nil {
       let wasRequested = matchingIndices.contains { entries[$0].wasSentByClient }
       entries.append(ClientRequestLog.Entry(request: request, wasSentByClient: wasRequested))
-      hasAnomaly = true
+      hasUnexpectedExecution = true
       entryIndex = entries.count - 1
     }
     guard let entryIndex else { return nil }
@@ -158,7 +159,7 @@ private struct ReferenceRequestLog {
     return entryIndex
   }
 
-  mutating func forget(upTo n: Int) {
+  mutating func discardEntries(upTo n: Int) {
     guard
       let lastDiscardedIndex = entries.lastIndex(where: {
         $0.sequence > .zero && $0.sequence.number <= n

@@ -15,21 +15,21 @@ import Testing
   /// and a run with rules disabled.
   static let statesByRun: [[World]] =
     (1...40).map { (seed: UInt64) in
-      var walk = RandomWalk(seed: seed, changingMembers: seed % 3 == 0, mixed: seed % 4 != 0)
-      if seed % 4 != 0 { walk.injectTargetedFaults() } else { walk.injectFaults() }
-      return states(walk.world.configuration, walk.trial.commands)
+      var randomWalk = RandomWalk(seed: seed, changingMembers: seed % 3 == 0, mixed: seed % 4 != 0)
+      if seed % 4 != 0 { randomWalk.injectTargetedFaults() } else { randomWalk.injectFaults() }
+      return states(randomWalk.world.configuration, randomWalk.trial.commands)
     }
     + [
-      states(Configuration(settings: Settings(of: .vr), scheme: .ideal), loadCommands),
+      states(Configuration(settings: Settings(of: .vr), scheme: .ideal), workloadCommands),
       statesWithRulesOff,
     ]
 
-  static let loadCommands: [Command] =
+  static let workloadCommands: [Command] =
     [.load(every: .milliseconds(20))] + Array(repeating: .run(.milliseconds(30)), count: 60)
 
   static let statesWithRulesOff = states(
     Configuration(clientCount: 3, scheme: .ideal),
-    [.rule(.garbageCollection, isOn: false), .rule(.executeInOrder, isOn: false)] + loadCommands
+    [.rule(.garbageCollection, isOn: false), .rule(.executeInOrder, isOn: false)] + workloadCommands
   )
 
   static func states(_ configuration: Configuration, _ commands: [Command]) -> [World] {
@@ -51,11 +51,12 @@ import Testing
       Field("ownCheckpoints", \.ownCheckpoints), Field("bufferedMessages", \.bufferedMessages),
       Field("lastExecutionView", \.lastExecutionView), Field("transfer", \.transfer),
       Field("viewChangeTimer", \.viewChangeTimer), Field("epochProofs", \.epochProofs),
-      Field("epochEnd", \.epochEnd), Field("clock", \.clock), Field("resendToken", \.resendToken),
-      Field("idleToken", \.idleToken),
+      Field("epochEnd", \.epochEnd), Field("clock", \.clock),
+      Field("resendTimerToken", \.resendTimerToken),
+      Field("idleTimerToken", \.idleTimerToken),
       Field("progressAtResendTimerStart", \.progressAtResendTimerStart),
       Field("isBehind", \.isBehind), Field("hasRequestedCatchUp", \.hasRequestedCatchUp),
-      Field("periodsWithoutProgress", \.periodsWithoutProgress),
+      Field("resendTimeoutsWithoutProgress", \.resendTimeoutsWithoutProgress),
       Field("lastTimerToken", \.lastTimerToken),
       Field("keyRefreshState", \.keyRefreshState), Field("optimisationState", \.optimisationState),
       Field("epochState", \.epochState),
@@ -68,7 +69,7 @@ import Testing
       Field("viewChanges", \.epochState.viewChanges), Field("newView", \.epochState.newView),
       Field("consecutiveTimeouts", \.epochState.consecutiveTimeouts),
       Field("newMembersWithState", \.epochState.newMembersWithState),
-      Field("sendersAboveWindow", \.epochState.sendersAboveWindow),
+      Field("votersAboveHighWatermark", \.epochState.votersAboveHighWatermark),
       Field("deferredProofs", \.epochState.deferredProofs),
       Field("replicasAskedForProofs", \.epochState.replicasAskedForProofs),
       Field("macState", \.epochState.macState),
@@ -103,10 +104,10 @@ import Testing
       Field("spare", \.spare), Field("maxOutstanding", \.maxOutstanding),
       Field("keepsOrder", \.keepsOrder), Field("clockBound", \.clockBound),
       Field("optimisations", \.optimisations), Field("keyRefresh", \.keyRefresh),
-      Field("compatibility", \.compatibility),
+      Field("emulatedRelease", \.emulatedRelease),
     ]
     var firstReleaseSettings = Settings()
-    firstReleaseSettings.compatibility = .first
+    firstReleaseSettings.emulatedRelease = .first
     #expect(
       fields.ignoredFields(
         in: [Self.statesByRun.map { $0[0].settings } + [firstReleaseSettings]], by: hash) == [])
@@ -169,7 +170,7 @@ import Testing
       Field("disks", \.disks),
       Field("activeFaults", \.activeFaults), Field("byzantineMask", \.byzantineMask),
       Field("clientFaults", \.clientFaults), Field("load", \.load),
-      Field("sharedRunRecord", \.sharedRunRecord), Field("twins", \.twins),
+      Field("runRecordStorage", \.runRecordStorage), Field("twins", \.twins),
       Field("hasTwins", \.hasTwins), Field("recentDeliveries", \.recentDeliveries),
     ]
     #expect(fields.ignoredFields(in: Self.statesByRun) { $0 } == [])
@@ -235,7 +236,7 @@ extension Array {
   fileprivate func ignoredFields<Root>(in runs: [[Root]], by key: (Root) -> some Equatable) -> Set<
     String
   > where Element == Field<Root> {
-    let ineffectiveFields = filter { field in
+    let fieldsWithoutEffect = filter { field in
       !runs.contains { run in
         zip(run, run.dropFirst()).contains { previous, next in
           [previous, run[0]].contains {
@@ -244,6 +245,6 @@ extension Array {
         }
       }
     }
-    return Set(ineffectiveFields.map(\.name))
+    return Set(fieldsWithoutEffect.map(\.name))
   }
 }

@@ -12,7 +12,7 @@ import Testing
     let disks: [StableStorage]
     /// The second copy of each replica that the `twin` fault has duplicated; nil for the other
     /// replicas.
-    let twins: [Replica?]
+    let secondCopies: [Replica?]
     let inFlight: [Envelope]
     let timers: [PendingTimer]
     let now: Instant
@@ -26,7 +26,7 @@ import Testing
       replicas = Array(world.replicas)
       clients = Array(world.clients)
       disks = ids.map(world.disk)
-      twins = ids.map(world.twin)
+      secondCopies = ids.map(world.twin)
       inFlight = world.inFlight
       timers = world.pendingTimers
       now = world.now
@@ -75,7 +75,7 @@ import Testing
 
   @Test(arguments: 0..<4)
   func `revisiting a step gives an equal state and the same hash`(part: Int) throws {
-    for seed in Seeds.part(part, of: 4, outOf: 12) {
+    for seed in Seeds.group(part, of: 4, seedCount: 12) {
       var (history, worlds) = try randomHistory(seed, rounds: 40)
       guard worlds.count == history.end + 1 else {
         fail("\(worlds.count) worlds of \(history.end) steps", seed)
@@ -106,7 +106,7 @@ import Testing
     throws
   {
     var (stepCount, repeatedHashCount) = (0, 0)
-    for seed in Seeds.part(part, of: 4, outOf: 24) {
+    for seed in Seeds.group(part, of: 4, seedCount: 24) {
       let worlds = try randomHistory(seed, rounds: 90).worlds
       stepCount += worlds.count
       var firstStepByHash: [StateHash: Int] = [:]
@@ -212,21 +212,24 @@ import Testing
   @Test func `different commands lead to different state hashes`() throws {
     var world = try busyWorld()
     let inFlightMessages = world.inFlight
-    let heldID = try #require(inFlightMessages.last?.id)
+    let heldMessageID = try #require(inFlightMessages.last?.id)
     let link = LinkPattern(from: .replica(r1), to: .replica(r2))
     for command: Command in [
-      .hold(.number(heldID)), .cut(link), .misbehave(r0, FaultSpecification(.byHand)), .crash(r3),
+      .hold(.number(heldMessageID)), .cut(link), .misbehave(r0, FaultSpecification(.byHand)),
+      .crash(r3),
       .misbehave(r0, FaultSpecification(.slow, .time(.milliseconds(40)))),
     ] { _ = try world.perform(command) }
     let envelopeFromR0 = try #require(
       inFlightMessages.first { envelope in
-        envelope.from == .replica(r0) && envelope.id != heldID && envelope.message.kind != .reply
+        envelope.from == .replica(r0) && envelope.id != heldMessageID
+          && envelope.message.kind != .reply
       })
     let message = MessageReference.number(envelopeFromR0.id)
     let group: [Principal] = [.replica(r0), .replica(r1)]
     let commands: [Command] = [
       .step, .run(.milliseconds(1)), .run(.milliseconds(2)), .deliver(message), .drop(message),
-      .duplicate(message), .hold(message), .release(.number(heldID)), .alter(message, .corrupt),
+      .duplicate(message), .hold(message), .release(.number(heldMessageID)),
+      .alter(message, .corrupt),
       .alter(message, .sender(r1)), .alter(message, .repeated(after: .milliseconds(5))),
       .request(alice, .append(key: "x", value: "a")), .request(alice, .get(key: "x")),
       .request(bob, .get(key: "x")), .request(alice, .put(key: "x", value: "a")),

@@ -32,7 +32,7 @@ import Testing
     rethrows
   {
     let alphabet = Self.printableScalars + Self.controlReplacements.keys.sorted()
-    for seed in Seeds.part(0, of: 1, outOf: 300) {
+    for seed in Seeds.group(0, of: 1, seedCount: 300) {
       var randomSource = RandomSource(seed)
       let scalars = (0..<randomSource.integerBelow(16)).map { _ in
         randomSource.element(of: alphabet)
@@ -126,7 +126,9 @@ import Testing
   @Test(arguments: [
     ("a/b.pbft", "a/b.pbft"), ("", "''"), ("a b", "'a b'"), ("a'\u{301};b", "'a'\\''\u{301};b'"),
   ])
-  func `a shell argument is quoted if it is empty or contains special characters`(text: String, word: String) {
+  func `a shell argument is quoted if it is empty or contains special characters`(
+    text: String, word: String
+  ) {
     #expect(text.quotedForShell == word)
   }
 }

@@ -78,7 +78,7 @@ import Testing
     let validJSON = Array(
       #"{"step":12,"a":[-1.50e+3,true,null,{"b":"\u00e9\ud83d\ude00\n你"}]}"#.utf8)
     var parsedCount = 0
-    for seed in Seeds.part(0, of: 1, outOf: 1_000) {
+    for seed in Seeds.group(0, of: 1, seedCount: 1_000) {
       var (randomSource, bytes) = (RandomSource(seed), validJSON)
       for _ in 0...randomSource.integerBelow(3) {
         let index = randomSource.integerBelow(bytes.count)

@@ -47,7 +47,8 @@ extension Exercise {
     let grade = try Exercise(Self.preamble + restriction).grade(line)
     #expect(grade.commandCount == (expectedProblem == nil ? 1 : 0))
     #expect(
-      expectedProblem.map { grade.problem?.text.contains($0) == true } ?? (grade.problem == nil))
+      expectedProblem.map { grade.submissionError?.text.contains($0) == true }
+        ?? (grade.submissionError == nil))
   }
 
   @Test func `adding a crashed replica to the cluster counts towards an exercise's fault limit`()
@@ -58,7 +59,7 @@ extension Exercise {
     let joinCommands = "request admin members 0: +R4\nrun 6s"
     #expect(exercise.grade(joinCommands).points == 1)
     let grade = exercise.grade("crash R4\n" + joinCommands)
-    #expect(grade.points == 0 && grade.problem?.text.contains("but the limit is 0") == true)
+    #expect(grade.points == 0 && grade.submissionError?.text.contains("but the limit is 0") == true)
   }
 
   @Test(arguments: [
@@ -73,7 +74,7 @@ extension Exercise {
     throws
   {
     let grade = try Exercise("world without=\(rule)\n" + Self.preamble).grade(line)
-    #expect((grade.problem?.text.contains("too high to simulate") == true) == isRefused)
+    #expect((grade.submissionError?.text.contains("too high to simulate") == true) == isRefused)
   }
 
   @Test func `"primary" in a submitted command means the replica that is primary at that point`()
@@ -130,19 +131,19 @@ extension Exercise {
   {
     let exercise = try Exercise(Exercise.partitionExerciseText)
     let grade = exercise.grade(Submission("x", bytes: bytes, in: exercise.history.world))
-    #expect(grade.points == 5 && grade.problem == nil, "\(grade)")
+    #expect(grade.points == 5 && grade.submissionError == nil, "\(grade)")
   }
 
   @Test func `a deeply nested submission cannot overflow a grading thread's stack`() throws {
     let exercise = try Exercise(Exercise.partitionExerciseText)
-    let texts = [
+    let submissions = [
       String(repeating: "in pbft ", count: 6_000) + "heal",
       "run until " + String(repeating: "not ", count: 20_000) + "idle",
       "run until " + String(repeating: "(", count: 50_000), "heal",
     ]
-    let grades = [Int].concurrently(texts.count) { exercise.grade(texts[$0]) }
+    let grades = [Int].concurrently(submissions.count) { exercise.grade(submissions[$0]) }
     #expect(grades.map(\.points) == [0, 0, 0, 5])
-    #expect(grades.map { $0.problem?.line } == [1, 1, 1, nil])
+    #expect(grades.map { $0.submissionError?.line } == [1, 1, 1, nil])
   }
 
   @Test(arguments: [

@@ -58,7 +58,7 @@ import Testing
     text: String, points: Int, problem: String?
   ) throws {
     let grade = try grade(text)
-    let reportedProblem = grade.problem.map { "line \($0.line): \($0.text)" }
+    let reportedProblem = grade.submissionError.map { "line \($0.line): \($0.text)" }
     #expect(grade.points == points, "\(text): \(reportedProblem ?? "no problem")")
     #expect(
       problem.map { reportedProblem?.contains($0) == true } ?? (reportedProblem == nil),

@@ -13,15 +13,15 @@ import Testing
     -> String
   {
     var history = try Exercise(scenarioText).history
-    let taskStart = ReachedStop(1, history.moment)
+    let taskStart = ReachedLessonStop(1, history.moment)
     for line in typedLines {
       switch try Scenario.Statement(parsing: line, in: Vocabulary(history.world.configuration)) {
       case .command(let command): try history.perform(command)
-      case .time(let command): try history.perform(command)
+      case .timeCommand(let command): try history.perform(command)
       default: Issue.record("\(line) cannot be typed")
       }
     }
-    return SessionWriter.file(
+    return SessionWriter.fileContents(
       try Scenario(parsing: scenarioText), history, reached: [taskStart], program: "0.1")
   }
 
@@ -47,7 +47,8 @@ import Testing
     let grade = try Exercise(Exercise.partitionExerciseText).grade(sessionText(typedLines))
     #expect(grade.points == points, "\(grade)")
     #expect(
-      problem.map { grade.problem?.text.contains($0) == true } ?? (grade.problem == nil), "\(grade)"
+      problem.map { grade.submissionError?.text.contains($0) == true }
+        ?? (grade.submissionError == nil), "\(grade)"
     )
   }
 
@@ -74,7 +75,8 @@ import Testing
       ["heal"], of: "title \"Other\"\ncut R0>R1\ntask \"u\"\ngoal R0 crashed")
     let grade = try Exercise(Exercise.partitionExerciseText).grade(text)
     #expect(grade.points == 0)
-    #expect(grade.problem?.text.contains("a session of another exercise, \"Other\"") == true)
+    #expect(
+      grade.submissionError?.text.contains("a session of another exercise, \"Other\"") == true)
   }
 
   @Test func `a very long session with a truncated last line is still graded`() throws {

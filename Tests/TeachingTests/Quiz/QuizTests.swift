@@ -18,7 +18,7 @@ import Testing
   @Test(arguments: 0..<4)
   func `quiz answers match an independent computation in a thousand random states`(part: Int) {
     var countsByKind: [QuizKind: Int] = [:]
-    for seed in Seeds.part(part, of: 4, outOf: 1_000) {
+    for seed in Seeds.group(part, of: 4, seedCount: 1_000) {
       let world = Self.world(seed)
       var quiz = Quiz(seed: seed)
       for _ in 0..<6 {
@@ -71,7 +71,7 @@ import Testing
     throws
   {
     var questionCount = 0
-    for seed in Seeds.part(0, of: 1, outOf: 1_000) {
+    for seed in Seeds.group(0, of: 1, seedCount: 1_000) {
       let world = Self.world(seed)
       var quiz = Quiz(seed: seed, kinds: [.executes])
       guard let item = quiz.next(about: world), let id = item.subject.replica else { continue }
@@ -92,7 +92,7 @@ import Testing
 
   @Test func `with MACs or optimisations, the quiz skips questions that do not apply`() {
     var askedKinds: Set<QuizKind> = []
-    for seed in Seeds.part(0, of: 1, outOf: 200) {
+    for seed in Seeds.group(0, of: 1, seedCount: 200) {
       var walk = RandomWalk(seed: seed, mixed: true)
       let settings = walk.world.settings
       guard settings.hasOptimisations, settings.cluster.hasMinimumSize else { continue }
@@ -138,21 +138,23 @@ import Testing
       return try #require(nil as QuizItem?, "\(kind) was never asked so")
     }
     // "42 PREPAREs for n = 7" is wrong, because the primary sends no PREPARE.
-    let prepareCountItem = try item(.messages) {
+    let prepareCountQuizItem = try item(.messages) {
       $0.subject.clusterSize == 7 && $0.subject.messageKind == .prepare
     }
-    #expect(prepareCountItem.answer == "36" && prepareCountItem.question.choices.contains("42"))
-    let index = try #require(prepareCountItem.question.choices.firstIndex(of: "42"))
     #expect(
-      prepareCountItem.solution.feedback(on: .choice(index))
+      prepareCountQuizItem.answer == "36" && prepareCountQuizItem.question.choices.contains("42"))
+    let index = try #require(prepareCountQuizItem.question.choices.firstIndex(of: "42"))
+    #expect(
+      prepareCountQuizItem.solution.feedback(on: .choice(index))
         == Misconception.primaryPrepares.feedback)
     // "NEW-VIEW comes from 2f + 1 replicas" is wrong, because only the new primary sends it.
-    let newViewItem = try item(.newView) { _ in true }
-    #expect(newViewItem.answer.hasSuffix("alone"))
-    #expect(newViewItem.question.choices.contains("from 2f + 1 replicas"))
+    let newViewQuizItem = try item(.newView) { _ in true }
+    #expect(newViewQuizItem.answer.hasSuffix("alone"))
+    #expect(newViewQuizItem.question.choices.contains("from 2f + 1 replicas"))
     // "Five replicas tolerate two faults" is wrong, because they tolerate only one.
-    let fiveReplicaItem = try item(.tolerance) { $0.subject.clusterSize == 5 }
-    #expect(fiveReplicaItem.answer == "1" && fiveReplicaItem.question.choices.contains("2"))
+    let faultToleranceQuizItem = try item(.tolerance) { $0.subject.clusterSize == 5 }
+    #expect(
+      faultToleranceQuizItem.answer == "1" && faultToleranceQuizItem.question.choices.contains("2"))
   }
 
   @Test func `the quiz is unavailable while a protocol rule is disabled`() throws {

@@ -169,11 +169,11 @@ struct ReferenceAnswers {
   private var newViewProposalsText: String {
     let viewChangeSenders = questionParameters.otherReplicas.map { world.replicas[$0.index] }
     let minS = viewChangeSenders.map(\.stableProof.sequence.number).max() ?? 0
-    let allProofs = viewChangeSenders.flatMap(preparedCertificates)
-    let maxS = allProofs.map(\.sequence.number).max() ?? minS
+    let allCertificates = viewChangeSenders.flatMap(preparedCertificates)
+    let maxS = allCertificates.map(\.sequence.number).max() ?? minS
     guard maxS > minS else { return "empty" }
     return ((minS + 1)...maxS).map { sequence in
-      let highestViewCertificate = allProofs.filter { $0.sequence.number == sequence }.max {
+      let highestViewCertificate = allCertificates.filter { $0.sequence.number == sequence }.max {
         $0.view < $1.view
       }
       return

@@ -136,7 +136,9 @@ public struct ClaimDecision: Hashable, Sendable {
       (claims.low < n || rulesOff.contains(.nullBelow))
         && !claims.prepared.contains { $0.sequence == n }
     }
-    let chosenCandidate: Candidate? = candidates.first { isUnopposed($0) && isVouchedFor($0) }
+    let chosenCandidate: Candidate? = candidates.first {
+      hasNonConflictingQuorum($0) && hasEnoughPrePrepares($0)
+    }
     let outcome: Outcome =
       chosenCandidate.map { .chosen($0.entry) }
       ?? (unpreparedReplicas.count >= quorum ? .null : .waits)
@@ -161,7 +163,7 @@ public struct ClaimDecision: Hashable, Sendable {
 
   /// Returns whether a quorum of replicas reports no conflicting batch (condition A1 of TOCS 2002),
   /// or that check is disabled.
-  private func isUnopposed(_ candidate: Candidate) -> Bool {
+  private func hasNonConflictingQuorum(_ candidate: Candidate) -> Bool {
     candidate.nonConflictingReplicas.count >= quorum || rulesOff.contains(.noConflict)
   }
 
@@ -169,7 +171,7 @@ public struct ClaimDecision: Hashable, Sendable {
   /// check is disabled.
   ///
   /// The condition shows that the batch was really proposed.
-  private func isVouchedFor(_ candidate: Candidate) -> Bool {
+  private func hasEnoughPrePrepares(_ candidate: Candidate) -> Bool {
     candidate.vouchingReplicas.count >= weakQuorum || rulesOff.contains(.vouchedPrepared)
   }
 
@@ -177,7 +179,7 @@ public struct ClaimDecision: Hashable, Sendable {
   ///
   /// The list ends at the last chosen batch. A prepared null request counts as such a batch,
   /// because it may have committed.
-  private var proposedRows: ArraySlice<Row> {
+  private var decisionsToPropose: ArraySlice<Row> {
     let lastProposedIndex: Int? = rows.lastIndex { row in
       guard case .chosen(let entry) = row.outcome else { return false }
       return entry.digest != Batch.null.digest || !rulesOff.contains(.preparedNullKept)
@@ -192,14 +194,16 @@ public struct ClaimDecision: Hashable, Sendable {
       return .waits(
         Selection.Shortage(sequence: nil, actualCount: claims.count, requiredCount: quorum))
     }
-    guard let startCheckpoint = chosenCheckpoint?.entry else { return .waits(checkpointShortage) }
+    guard let startCheckpoint = chosenCheckpoint?.entry else {
+      return .waits(checkpointVoteShortage)
+    }
     if let undecidedRow = rows.first(where: { $0.outcome == .waits }) {
       return .waits(
         Selection.Shortage(
           sequence: undecidedRow.sequence, actualCount: undecidedRow.unpreparedReplicas.count,
           requiredCount: quorum))
     }
-    let selectionRows: [Selection.Row] = proposedRows.compactMap { row in
+    let reproposals: [Selection.Row] = decisionsToPropose.compactMap { row in
       guard let chosenCandidate = row.candidates.first(where: { row.outcome == .chosen($0.entry) })
       else {
         return rulesOff.contains(.nullRequest)
@@ -217,15 +221,16 @@ public struct ClaimDecision: Hashable, Sendable {
     return .decided(
       Selection(
         minS: startCheckpoint.sequence,
-        maxS: proposedRows.last?.sequence ?? startCheckpoint.sequence, stableProof: stableProof,
-        rows: selectionRows))
+        maxS: decisionsToPropose.last?.sequence ?? startCheckpoint.sequence,
+        stableProof: stableProof,
+        rows: reproposals))
   }
 
   /// The vote count to report while no checkpoint can be chosen.
   ///
   /// It gives the largest number of replicas that hold the same checkpoint, and the f + 1 needed. A
   /// checkpoint is counted only if a quorum still has the log entries above it.
-  private var checkpointShortage: Selection.Shortage {
+  private var checkpointVoteShortage: Selection.Shortage {
     let maxHolderCount: Int? = checkpointCandidates.filter { $0.replicasAtOrBelow.count >= quorum }
       .map(
         \.holders.count
@@ -268,7 +273,7 @@ public struct ClaimDecision: Hashable, Sendable {
       return results
     }
     results.append(result(.nullBelow, n, row.unpreparedReplicas.count, quorum))
-    if row.outcome == .null, n > proposedRows.last?.sequence ?? .zero {
+    if row.outcome == .null, n > decisionsToPropose.last?.sequence ?? .zero {
       results.append(.notYet(.preparedNullKept, Values(.n, n.number)))
     }
     return results

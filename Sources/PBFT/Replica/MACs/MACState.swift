@@ -26,11 +26,11 @@ struct KeyRefreshState: EmptyByDefault {
   ///
   /// The next refresh waits until `lastExecuted` changes. The value is nil if nothing was missing,
   /// or if an earlier release is emulated.
-  var stalledAtSequence: SequenceNumber?
+  var lastExecutedWhenStalled: SequenceNumber?
   /// The replicas to which this replica has sent a STATUS (a request for missing messages).
   ///
   /// If a MAC key turns out to be outdated, the STATUS is resent once to the affected replica.
-  var pendingStatusReceivers: ReplicaSet = ReplicaSet()
+  var statusRetryRecipients: ReplicaSet = ReplicaSet()
 }
 
 /// A PRE-PREPARE with a request whose MAC is invalid at this replica.
@@ -56,5 +56,5 @@ extension Replica {
   public var unverifiedProposals: [UnverifiedProposal] { macState.unverifiedProposals }
 
   /// The counter of the last NEW-KEY message in which this replica announced fresh session keys.
-  public var keyCounter: Int { signer.keyCounter }
+  public var keyCounter: Int { signer.keyRefreshCount }
 }

@@ -71,7 +71,7 @@ extension Replica {
     else { return }
     let ack: ViewChangeAck = ViewChangeAck(
       view: viewChange.view, subject: viewChange.replica, digest: viewChange.digest, replica: id,
-      by: signer.addressing(receiver))
+      by: signer.usingSingleMAC(for: receiver))
     effects.append(.send(.viewChangeAck(ack), to: .replica(receiver)))
   }
 
@@ -114,16 +114,19 @@ extension Replica {
   /// For example, R1 may acknowledge VIEW-CHANGEs from R2 for several views. This replica keeps the
   /// acknowledgement for the highest view, and those for views that it may soon enter.
   private mutating func store(_ ack: ViewChangeAck) -> Bool {
-    let isSamePair: (ViewChangeAck) -> Bool = {
+    let involvesSameReplicas: (ViewChangeAck) -> Bool = {
       $0.replica == ack.replica && $0.subject == ack.subject
     }
-    let storedAcks: [ViewChangeAck] = acknowledgements.filter(isSamePair)
+    let storedAcks: [ViewChangeAck] = acknowledgements.filter(involvesSameReplicas)
     let latestView: View = storedAcks.map(\.view).reduce(ack.view, max)
-    let isKept: (ViewChangeAck) -> Bool = { [self] in
+    let shouldKeep: (ViewChangeAck) -> Bool = { [self] in
       $0.view == latestView || needsAcknowledgements(for: $0.view)
     }
-    guard isKept(ack), !storedAcks.contains(where: { $0.view == ack.view }) else { return false }
-    macState.acknowledgements = acknowledgements.filter { !isSamePair($0) || isKept($0) } + [ack]
+    guard shouldKeep(ack), !storedAcks.contains(where: { $0.view == ack.view }) else {
+      return false
+    }
+    macState.acknowledgements =
+      acknowledgements.filter { !involvesSameReplicas($0) || shouldKeep($0) } + [ack]
     return true
   }
 

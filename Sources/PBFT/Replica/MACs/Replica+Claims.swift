@@ -48,10 +48,10 @@ extension Replica {
     // effect, which reports the number of prepared certificates.
     _ = preparedCertificates(&effects)
     let claims: Claims = claims
-    let values: Values = Values(.have, claims.prePrepared.count, .view, view.number)
+    let reportedValues: Values = Values(.have, claims.prePrepared.count, .view, view.number)
     if isOn(.prePreparedSet) {
       let verdict: Verdict = claims.prePrepared.isEmpty ? .notYet : .accepted
-      reportDetail(RuleResult(.prePreparedSet, verdict, values), &effects)
+      reportDetail(RuleResult(.prePreparedSet, verdict, reportedValues), &effects)
     }
     multicast(ViewChange(view: view, claims: claims, replica: id, by: signer), &effects)
     updateAcknowledgements(after: previousView, &effects)
@@ -73,8 +73,8 @@ extension Replica {
       claims.checkpoints.contains(where: { $0.sequence == h }),
       claims.checkpoints.count <= settings.logSize + 1
     else { return rejection(h) }
-    if let checkpointBelowLow = claims.checkpoints.first(where: { $0.sequence < h }) {
-      return rejection(checkpointBelowLow.sequence)
+    if let checkpointBelowWatermark = claims.checkpoints.first(where: { $0.sequence < h }) {
+      return rejection(checkpointBelowWatermark.sequence)
     }
     for entry in claims.prepared + claims.prePrepared {
       guard entry.sequence > h, isInWindow(entry.sequence, above: h),

@@ -61,7 +61,7 @@ extension Replica {
     guard let period = settings.keyRefresh, keyRefreshState.value.timerToken == nil else { return }
     // A key change invalidates the messages in flight, so on slow links repeated changes could
     // prevent all progress. Wait for progress first (not in the paper).
-    guard keyRefreshState.value.stalledAtSequence != lastExecuted else { return }
+    guard keyRefreshState.value.lastExecutedWhenStalled != lastExecuted else { return }
     let token: Int = nextTimerToken()
     keyRefreshState.value.timerToken = token
     effects.append(.setTimer(.keyRefresh, token: token, after: period))
@@ -84,31 +84,32 @@ extension Replica {
   /// A key change invalidates the answers in flight, so a waiting replica repeats its STATUS after
   /// each change.
   private var isAwaitingRetransmission: Bool {
-    isMember && periodsWithoutProgress > 0 && isMissingMessages
+    isMember && resendTimeoutsWithoutProgress > 0 && isMissingMessages
   }
 
   /// Chooses new MAC keys for incoming messages, and announces them in a signed NEW-KEY.
   mutating func refreshKeys(_ effects: inout [Effect]) {
     keyRefreshState.value.timerToken = nil
     if !settings.usesLegacy(.refreshingKeysWhileStalled) {
-      keyRefreshState.value.stalledAtSequence = isMissingMessages ? lastExecuted : nil
+      keyRefreshState.value.lastExecutedWhenStalled = isMissingMessages ? lastExecuted : nil
     }
-    signer.keyCounter += 1
+    signer.keyRefreshCount += 1
     effects.report(.accepted(.keyCurrent, Values(.need, signer.currentKeyNumber)))
     effects.append(.broadcast(newKeyMessage))
   }
 
   mutating func receive(_ newKey: NewKey, _ effects: inout [Effect]) -> RuleResult {
     let sender: ReplicaID = newKey.replica
-    let values: Values = Values(
+    let reportedValues: Values = Values(
       .replica, sender.index, .have, newKey.counter % Authenticator.keyCount)
-    var counters: [Int] = keyRefreshState.value.newKeyCounters
-    while counters.count <= sender.index { counters.append(0) }
-    guard settings.usesMACs, sender != id, newKey.counter > counters[sender.index] else {
-      return .nothingNew(.keyCurrent, values)
+    var keyCountersByReplica: [Int] = keyRefreshState.value.newKeyCounters
+    while keyCountersByReplica.count <= sender.index { keyCountersByReplica.append(0) }
+    guard settings.usesMACs, sender != id, newKey.counter > keyCountersByReplica[sender.index]
+    else {
+      return .nothingNew(.keyCurrent, reportedValues)
     }
-    counters[sender.index] = newKey.counter
-    keyRefreshState.value.newKeyCounters = counters
+    keyCountersByReplica[sender.index] = newKey.counter
+    keyRefreshState.value.newKeyCounters = keyCountersByReplica
     signer.useKey(newKey.counter, for: sender)
     // `sender` now rejects messages that use its old key, including those in flight. Resend the
     // ones that it still needs.
@@ -117,7 +118,7 @@ extension Replica {
       resend(.status(statusMessage), to: sender, &effects)
     }
     if !settings.usesLegacy(.recoveringOnlyByTimer) { fetchState(onlyFrom: sender, &effects) }
-    return .accepted(.keyCurrent, values)
+    return .accepted(.keyCurrent, reportedValues)
   }
 
   /// Records that a STATUS was sent to `receivers`.
@@ -126,14 +127,14 @@ extension Replica {
   /// STATUS once more.
   mutating func recordPendingStatus(to receivers: [ReplicaID]) {
     guard settings.usesMACs, !settings.usesLegacy(.recoveringOnlyByTimer) else { return }
-    for receiver in receivers { keyRefreshState.value.pendingStatusReceivers.insert(receiver) }
+    for receiver in receivers { keyRefreshState.value.statusRetryRecipients.insert(receiver) }
   }
 
-  /// Removes `receiver` from `pendingStatusReceivers`, and returns whether it was in that set.
+  /// Removes `receiver` from `statusRetryRecipients`, and returns whether it was in that set.
   private mutating func clearPendingStatus(to receiver: ReplicaID) -> Bool {
-    guard keyRefreshState.value.pendingStatusReceivers.contains(receiver) else { return false }
-    keyRefreshState.value.pendingStatusReceivers = ReplicaSet(
-      keyRefreshState.value.pendingStatusReceivers.replicas.filter { $0 != receiver })
+    guard keyRefreshState.value.statusRetryRecipients.contains(receiver) else { return false }
+    keyRefreshState.value.statusRetryRecipients = ReplicaSet(
+      keyRefreshState.value.statusRetryRecipients.replicas.filter { $0 != receiver })
     return true
   }
 
@@ -144,8 +145,8 @@ extension Replica {
   func reauthenticated(_ message: Message, for receiver: ReplicaID) -> Message {
     guard settings.usesMACs else { return message }
     switch message {
-    case .checkpoint(let checkpoint) where checkpoint.isSigned: return message
-    default: return message.altered(nil, by: signer.addressing(receiver))
+    case .checkpoint(let checkpoint) where checkpoint.hasDigitalSignature: return message
+    default: return message.altered(nil, by: signer.usingSingleMAC(for: receiver))
     }
   }
 

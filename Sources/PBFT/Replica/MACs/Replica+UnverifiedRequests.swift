@@ -20,7 +20,7 @@ extension Replica {
     // Make sure that n has a log slot, so that the replica asks the others to resend their messages
     // for n.
     log.addSlotIfMissing(n)
-    return .kept(.requestVouched, voucherValues(for: request, in: batch, at: n))
+    return .kept(.requestVouched, ruleResultValues(for: request, in: batch, at: n))
   }
 
   /// Returns whether some correct replica is known to have verified a request that this replica
@@ -35,11 +35,13 @@ extension Replica {
     if let slot = log[n], slot.prePrepare?.digest == batch.digest, isReproposed(slot) {
       return true
     }
-    guard isOn(.requestVouched), voucherCount(for: batch, at: n) >= voteThresholds.weakQuorum else {
+    guard isOn(.requestVouched),
+      vouchingReplicaCount(for: batch, at: n) >= voteThresholds.weakQuorum
+    else {
       return false
     }
     reportDetail(
-      .accepted(.requestVouched, voucherValues(for: request, in: batch, at: n)), &effects)
+      .accepted(.requestVouched, ruleResultValues(for: request, in: batch, at: n)), &effects)
     return true
   }
 
@@ -47,14 +49,16 @@ extension Replica {
   /// it is in the log.
   ///
   /// Any f + 1 of them include a correct replica.
-  package func voucherCount(for batch: Batch, at n: SequenceNumber) -> Int {
+  package func vouchingReplicaCount(for batch: Batch, at n: SequenceNumber) -> Int {
     1 + (log[n]?.prepareVotes.count { $0.digest == batch.digest && $0.replica != primary } ?? 0)
   }
 
-  private func voucherValues(for request: Request, in batch: Batch, at n: SequenceNumber) -> Values
+  private func ruleResultValues(for request: Request, in batch: Batch, at n: SequenceNumber)
+    -> Values
   {
     Values(
-      .client, Int(request.client.number), .n, n.number, .have, voucherCount(for: batch, at: n),
+      .client, Int(request.client.number), .n, n.number, .have,
+      vouchingReplicaCount(for: batch, at: n),
       .need,
       voteThresholds.weakQuorum)
   }
@@ -65,7 +69,8 @@ extension Replica {
     for proposal in unverifiedProposals {
       let n: SequenceNumber = proposal.prePrepare.sequence
       let isObsolete: Bool = n <= lowWatermark || log[n]?.prePrepare != nil
-      guard isObsolete || voucherCount(for: proposal.batch, at: n) >= voteThresholds.weakQuorum
+      guard
+        isObsolete || vouchingReplicaCount(for: proposal.batch, at: n) >= voteThresholds.weakQuorum
       else {
         continue
       }

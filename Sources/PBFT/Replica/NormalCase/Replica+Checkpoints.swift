@@ -19,7 +19,7 @@ extension Replica {
       checkpoints.removeAll { [id] in $0.replica == id && $0.sequence >= checkpoint.sequence }
       checkpoints.append(checkpoint)
     }
-    write(.durableCheckpoint, .checkpoint(checkpoint, snapshot), &effects)
+    writeToDisk(.durableCheckpoint, .checkpoint(checkpoint, snapshot), &effects)
     // A checkpoint from before the last reconfiguration needs no votes from the current members, so
     // it is not broadcast.
     if checkpoint.epoch == view.epoch { effects.append(.broadcast(.checkpoint(checkpoint))) }
@@ -91,18 +91,19 @@ extension Replica {
     // require that).
     guard let ownCheckpoint = ownCheckpoints.first(where: { $0.sequence == n })?.message else {
       guard let digest = quorumDigest(at: n) else { return }
-      if isOff(.ownCheckpoint) { return stabilise(unreached: n, digest, &effects) }
+      if isOff(.ownCheckpoint) { return adoptUnreachedCheckpoint(at: n, digest, &effects) }
       return reportDetail(
         .checkpointNotReached(n, executed: lastExecuted, high: highWatermark), &effects)
     }
     let matchingCheckpoints: [Checkpoint] = checkpoints.filter {
       $0.sequence == n && $0.digest == ownCheckpoint.digest
-        && ($0.isSigned || !ownCheckpoint.isSigned)
+        && ($0.hasDigitalSignature || !ownCheckpoint.hasDigitalSignature)
     }
     let requiredCount: Int = thresholds(at: n).stableCheckpoint
     guard matchingCheckpoints.count >= requiredCount else {
       reportDetail(
-        .checkpointStability(of: n, have: matchingCheckpoints.count, need: requiredCount), &effects)
+        .checkpointQuorumCheck(of: n, have: matchingCheckpoints.count, need: requiredCount),
+        &effects)
       // If a quorum agrees on another digest, this replica's state is corrupt and must be fetched
       // (not in the paper).
       if let agreedDigest = quorumDigest(at: n), agreedDigest != ownCheckpoint.digest {
@@ -111,7 +112,7 @@ extension Replica {
       return
     }
     effects.report(
-      .checkpointStability(of: n, have: matchingCheckpoints.count, need: requiredCount))
+      .checkpointQuorumCheck(of: n, have: matchingCheckpoints.count, need: requiredCount))
     // These 2f + 1 messages are the proof of the checkpoint.
     let proof: [Checkpoint] =
       [ownCheckpoint] + matchingCheckpoints.filter { $0.replica != id }.prefix(requiredCount - 1)
@@ -133,13 +134,13 @@ extension Replica {
   /// collection is off (§4.3).
   mutating func moveWatermarks(_ proof: StableProof, _ effects: inout [Effect]) {
     guard proof.sequence > lowWatermark, proof.digest != nil else { return }
-    guard isOn(.garbageCollection) else { return keepLog(despite: proof, &effects) }
+    guard isOn(.garbageCollection) else { return deferGarbageCollection(for: proof, &effects) }
     deferredStableProof = nil
     stableProof = proof
     // Move the watermarks to h = n and H = h + L. Discard all messages up to n and all earlier
     // checkpoints.
-    log.advance(to: proof.sequence)
-    epochState.sendersAboveWindow = 0
+    log.advanceWatermarks(to: proof.sequence)
+    epochState.votersAboveHighWatermark = 0
     checkpoints.removeAll { $0.sequence <= proof.sequence }
     ownCheckpoints.removeAll { $0.sequence < proof.sequence }
     if lastAssigned < proof.sequence { lastAssigned = proof.sequence }
@@ -147,6 +148,6 @@ extension Replica {
     effects.observe(.stable(proof, low: lowWatermark, high: highWatermark))
     if settings.hasOptimisations { trimOptimisationState() }
     if !state.memberships.isEmpty { completeReconfiguration(&effects) }
-    if settings.usesMACs { updateClaimsForNewWatermarks(&effects) }
+    if settings.usesMACs { handleNewWatermarksWithMACs(&effects) }
   }
 }

@@ -26,7 +26,7 @@ extension Replica {
     let n: SequenceNumber = lastExecuted.next
     guard let batch = committedBatch(at: n) else { return false }
     lastExecuted = n
-    write(.durableExecuted, log[at: n].committedRecord(in: settings), &effects)
+    writeToDisk(.durableExecuted, log[at: n].committedRecord(in: settings), &effects)
     if settings.hasOptimisations {
       executeWithOptimisations(batch, at: n, wasForwarded: false, &effects)
     } else if !log[at: n].isExecutedEarly {
@@ -90,7 +90,7 @@ extension Replica {
       default: state.store.execute(o)
       }
     if settings.maxOutstanding > 1 {
-      storeAmongLastReplies(result, to: request)
+      storeInReplyTable(result, for: request)
     } else {
       state.replies[c] = ReplyTable.Entry(timestamp: t, result: result)
     }

@@ -8,19 +8,19 @@ extension Replica {
   mutating func updateIdleTimer(_ effects: inout [Effect]) {
     guard let interval = settings.idleInterval else { return }
     if isActive, isPrimary, transfer == nil, isOn(.idleNull) {
-      guard idleToken == nil else { return }
+      guard idleTimerToken == nil else { return }
       let token = nextTimerToken()
-      idleToken = token
+      idleTimerToken = token
       effects.append(.setTimer(.idle, token: token, after: interval))
-    } else if idleToken != nil {
-      idleToken = nil
+    } else if idleTimerToken != nil {
+      idleTimerToken = nil
       effects.append(.stopTimer(.idle))
     }
   }
 
   mutating func idleTimerFired(_ token: Int, _ effects: inout [Effect]) {
-    guard isCurrentTimer(token, running: idleToken) else { return effects.report(.staleTimer) }
-    idleToken = nil
+    guard isCurrentTimer(token, running: idleTimerToken) else { return effects.report(.staleTimer) }
+    idleTimerToken = nil
     guard isActive, isPrimary, transfer == nil, isOn(.idleNull) else { return }
     let n = nextSequence
     let values = Values(.n, n.number, .executed, lastExecuted.number, .high, highWatermark.number)

@@ -6,7 +6,7 @@ extension Replica {
   /// The queue has one entry per client, or one per timestamp if a client may have several requests
   /// outstanding.
   @inline(__always)
-  func shareQueueEntry(_ first: Request, _ second: Request) -> Bool {
+  func haveSameQueueEntry(_ first: Request, _ second: Request) -> Bool {
     first.client == second.client
       && (settings.maxOutstanding == 1 || first.timestamp == second.timestamp)
   }
@@ -22,14 +22,14 @@ extension Replica {
   func checkTimestampJump(_ request: Request, _ effects: inout [Effect]) -> RuleResult? {
     let lastTimestamp: Timestamp = state.replies.lastTimestamp(of: request.client) ?? Timestamp(0)
     assert(settings.maxOutstanding > 1)
-    let values = Values(
+    let reportedValues = Values(
       .timestamp, request.timestamp.number, .lastTimestamp, lastTimestamp.number, .need,
       settings.maxOutstanding)
     if hasTimestampBelowOne(request) { return .oldRequest(request.timestamp, last: lastTimestamp) }
     guard settings.isWithinClientWindow(request.timestamp, of: lastTimestamp) else {
-      return .refused(.clientWindow, values)
+      return .refused(.clientWindow, reportedValues)
     }
-    reportDetail(.accepted(.clientWindow, values), &effects)
+    reportDetail(.accepted(.clientWindow, reportedValues), &effects)
     return nil
   }
 
@@ -52,11 +52,13 @@ extension Replica {
       return settings.isWithinClientWindow(request.timestamp, of: lastTimestamp)
     }
     if isOff(.clientOrder) { return true }
-    let values = Values(
+    let reportedValues = Values(
       .client, Int(request.client.number), .timestamp, request.timestamp.number,
       .lastTimestamp, lastTimestamp.number)
     let isNext = request.timestamp == lastTimestamp.next
-    reportDetail(isNext ? .accepted(.clientOrder, values) : .notYet(.clientOrder, values), &effects)
+    reportDetail(
+      isNext ? .accepted(.clientOrder, reportedValues) : .notYet(.clientOrder, reportedValues),
+      &effects)
     return isNext
   }
 
@@ -77,8 +79,9 @@ extension Replica {
   /// help, since other replicas may have executed the missing request. If every waiting request is
   /// blocked, the replica gives up after three resend periods without progress.
   @inline(__always)
-  var waitsForRequests: Bool {
-    !waitingRequests.isEmpty && (periodsWithoutProgress < 3 || !oldestExecutableRequest.isNil)
+  var needsRetransmissionForRequests: Bool {
+    !waitingRequests.isEmpty
+      && (resendTimeoutsWithoutProgress < 3 || !oldestExecutableRequest.isNil)
   }
 
   /// Returns whether the primary may assign a sequence number to a pipelined request.
@@ -102,7 +105,7 @@ extension Replica {
   ///
   /// Any request that was postponed from that batch needs a new sequence number. The result is
   /// false without pipelining, or when emulating a release that lacked this check.
-  func isSequenceConsumed(_ n: SequenceNumber) -> Bool {
+  func hasExecutedPipelinedBatch(_ n: SequenceNumber) -> Bool {
     settings.maxOutstanding > 1 && n <= lastExecuted
       && !settings.usesLegacy(.waitingOnUnexecutableRequests)
   }
@@ -122,7 +125,7 @@ extension Replica {
   ///
   /// The table keeps several recent results per client, because the client may be waiting for up to
   /// `maxOutstanding` of them.
-  mutating func storeAmongLastReplies(_ result: String, to request: Request) {
+  mutating func storeInReplyTable(_ result: String, for request: Request) {
     let entry: ReplyTable.Entry =
       state.replies[request.client] ?? ReplyTable.Entry(timestamp: Timestamp(0), result: "")
     state.replies[request.client] = entry.adding(

@@ -13,7 +13,7 @@ extension Replica {
     if let result = checkViewAndWatermarks(.prePrepare(prePrepare, attachedBatch), v, n, i) {
       return result
     }
-    if settings.usesMACs, let result = rejectionBelowStartingCheckpoint(n) { return result }
+    if settings.usesMACs, let result = rejectionIfCoveredByCheckpoint(n) { return result }
     // The primary ignores its own PRE-PREPARE when another replica sends it back.
     if i == id, log[n]?.prePrepare == prePrepare { return .ownPrePrepare(n) }
     // Only the primary of v proposes.

@@ -85,7 +85,7 @@ extension Replica {
     // When committed-local(m, v, n, i) becomes true, the replica executes m in sequence order
     // (§4.2).
     execute(&effects)
-    reportGap(below: n, &effects)
+    reportBlockedExecution(of: n, &effects)
   }
 
   /// Calls `advancePhase` for each slot in the log.
@@ -104,7 +104,7 @@ extension Replica {
       view: prePrepare.view, sequence: n, digest: prePrepare.digest, replica: id, by: signer)
     log[at: n].add(prepare.vote, in: .prepare, settings)
     if settings.usesMACs { recordPrePrepared(prePrepare) }
-    write(.durablePrePrepared, .prePrepared(prePrepare, log[at: n].batch), &effects)
+    writeToDisk(.durablePrePrepared, .prePrepared(prePrepare, log[at: n].batch), &effects)
     effects.append(.broadcast(.prepare(prepare)))
   }
 
@@ -117,7 +117,7 @@ extension Replica {
     let commit = Commit(
       view: prePrepare.view, sequence: n, digest: prePrepare.digest, replica: id, by: signer)
     log[at: n].add(commit.vote, in: .commit, settings)
-    write(.durablePrepared, log[at: n].preparedRecord(in: settings), &effects)
+    writeToDisk(.durablePrepared, log[at: n].preparedRecord(in: settings), &effects)
     effects.append(.broadcast(.commit(commit)))
   }
 }

@@ -20,7 +20,7 @@ extension Replica {
       return result
     }
     if isOn(.requestNewest),
-      let queuedRequest = waitingRequests.first(where: { shareQueueEntry($0.request, request) })?
+      let queuedRequest = waitingRequests.first(where: { haveSameQueueEntry($0.request, request) })?
         .request,
       queuedRequest.timestamp >= t
     {
@@ -32,7 +32,7 @@ extension Replica {
     }
     guard isActive else { return keepForNewView(request, &effects) }
     enqueue(request, evenIfExecuted: isOff(.requestFresh))
-    if isFetchingReproposals { completeBatches(&effects) }
+    if isFetchingReproposals { fillInMissingBatches(&effects) }
     guard isPrimary else {
       // A backup relays a request that came directly from a client to the primary, and starts its
       // timer if needed (§4.4).
@@ -67,7 +67,9 @@ extension Replica {
     if hasTimestampBelowOne(request) { return }
     if isOff(.requestNewest) {
       if waitingRequests.contains(where: { $0.request == request }) { return }
-    } else if let index = waitingRequests.firstIndex(where: { shareQueueEntry($0.request, request) }
+    } else if let index = waitingRequests.firstIndex(where: {
+      haveSameQueueEntry($0.request, request)
+    }
     ) {
       guard waitingRequests[index].request.timestamp < request.timestamp else { return }
       waitingRequests.remove(at: index)
@@ -89,7 +91,9 @@ extension Replica {
     guard isActive, isPrimary, transfer.isNil, isOn(.requestAtPrimary) else { return }
     // Wait for re-proposed batches that are still being fetched, because they may already contain
     // the waiting requests.
-    guard !waitingRequests.isEmpty || isFillingEpoch, !isFetchingReproposals else { return }
+    guard !waitingRequests.isEmpty || mustProposeNullRequests, !isFetchingReproposals else {
+      return
+    }
     while mayAssign(nextSequence), let batch = takeNextBatch() ?? nullRequestToFillEpoch(&effects) {
       assign(nextSequence, to: batch, &effects)
     }
@@ -131,7 +135,7 @@ extension Replica {
   mutating func assign(_ n: SequenceNumber, to batch: Batch, _ effects: inout [Effect]) {
     assert(n > lastAssigned && n > lowWatermark, "a sequence number is assigned once in a view")
     lastAssigned = n
-    idleToken = nil
+    idleTimerToken = nil
     reportDetail(
       .assigned(n, low: lowWatermark, high: highWatermark, interval: settings.checkpointInterval),
       &effects)
@@ -141,7 +145,7 @@ extension Replica {
     log[at: n].accept(prePrepare, in: settings)
     log[at: n].add(batch)
     if settings.usesMACs { recordPrePrepared(prePrepare) }
-    write(.durablePrePrepared, .prePrepared(prePrepare, batch), &effects)
+    writeToDisk(.durablePrePrepared, .prePrepared(prePrepare, batch), &effects)
     effects.append(.broadcast(.prePrepare(prePrepare, batch)))
     advancePhase(of: n, &effects)
   }

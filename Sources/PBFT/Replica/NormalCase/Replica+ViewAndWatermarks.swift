@@ -11,7 +11,7 @@ extension Replica {
   ) -> RuleResult? {
     // The replica must be in view v (§4.2). During a view change it accepts no PRE-PREPARE, PREPARE
     // or COMMIT (§4.4).
-    guard (v == view && isActive) || disabledRuleAdmits(v) else {
+    guard (v == view && isActive) || acceptsStaleView(v) else {
       if v >= view { return buffer(message(), for: v, from: i) }
       if v.epoch < view.epoch {
         return .epochMismatch(v, ownView: view, isRedundant: n <= lowWatermark)
@@ -20,7 +20,7 @@ extension Replica {
     }
     // The sequence number must lie between the watermarks: h < n ≤ H (§4.2).
     guard isWithinWatermarks(n) else {
-      if n > highWatermark { recordVoteAboveWindow(from: i) }
+      if n > highWatermark { recordVoteAboveHighWatermark(from: i) }
       return .outsideWatermarks(
         n, low: lowWatermark, high: highWatermark, isRedundant: n > .zero && n <= lowWatermark)
     }

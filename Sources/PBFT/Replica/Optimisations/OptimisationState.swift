@@ -10,7 +10,7 @@ struct OptimisationState: EmptyByDefault {
   ///
   /// It is set when a rollback or a restart discards a tentative execution. A client may already
   /// have accepted the tentative result, so a read must not return older state.
-  var minExecutedForReads: SequenceNumber = .zero
+  var readBarrierSequence: SequenceNumber = .zero
   var pendingReads: [ReadRequest] = []
   var forwardedDecisions: [Decided] = []
   /// The batches executed above the low watermark h, in order; kept only if they may be forwarded
@@ -100,7 +100,7 @@ extension Replica {
     if trimmedState.rolledBackExecution?.sequence ?? .zero <= lastExecuted {
       trimmedState.rolledBackExecution = nil
     }
-    if trimmedState.minExecutedForReads <= lastExecuted { trimmedState.minExecutedForReads = .zero }
+    if trimmedState.readBarrierSequence <= lastExecuted { trimmedState.readBarrierSequence = .zero }
     optimisations = trimmedState
   }
 
@@ -117,7 +117,7 @@ extension Replica {
     // The disk does not record tentative executions. If the next batch had prepared, it may have
     // executed tentatively, so reads must wait for it.
     if settings.executesTentatively, disk[lastExecuted.next]?.preparedProof != nil {
-      optimisations.minExecutedForReads = lastExecuted.next
+      optimisations.readBarrierSequence = lastExecuted.next
     }
     trimOptimisationState()
   }
@@ -128,7 +128,7 @@ extension Replica {
   mutating func executeWithOptimisations(
     _ batch: Batch, at n: SequenceNumber, wasForwarded: Bool, _ effects: inout [Effect]
   ) {
-    if !confirmTentative(batch, at: n, &effects), log[n]?.isExecutedEarly != true {
+    if !confirmTentativeExecution(batch, at: n, &effects), log[n]?.isExecutedEarly != true {
       execute(batch, at: n, &effects)
     }
     if settings.forwardsDecisions {

@@ -21,7 +21,7 @@ extension Replica {
       else { continue }
       let decision: Decided = Decided(
         sequence: executedBatch.sequence, batch: executedBatch.batch, replica: id, in: view.epoch,
-        by: signer.addressing(status.replica))
+        by: signer.usingSingleMAC(for: status.replica))
       effects.append(.send(.decided(decision), to: .replica(status.replica)))
     }
   }
@@ -72,7 +72,7 @@ extension Replica {
       })
     else { return false }
     lastExecuted = n
-    write(.durableExecuted, .decided(n, decision.batch), &effects)
+    writeToDisk(.durableExecuted, .decided(n, decision.batch), &effects)
     executeWithOptimisations(decision.batch, at: n, wasForwarded: true, &effects)
     didExecute(n, &effects)
     return true

@@ -2,11 +2,11 @@
 extension Replica {
   mutating func receive(_ read: ReadRequest, _ effects: inout [Effect]) -> RuleResult {
     let request: Request = read.request
-    let values: Values = Values(
+    let ruleDetails: Values = Values(
       .client, Int(request.client.number), .timestamp, request.timestamp.number)
     // The service decides whether an operation only reads (§5.1).
     guard settings.hasFastReads, request.operation.isReadOnly || isOff(.onlyReads) else {
-      return .refused(.onlyReads, values)
+      return .refused(.onlyReads, ruleDetails)
     }
     if let pendingRequest = pendingReads.first(where: { $0.request.client == request.client })?
       .request,
@@ -47,7 +47,7 @@ extension Replica {
     guard isOn(.readAfterRollBack) else { return nil }
     // A client may have accepted a tentative result that this replica has since rolled back, so
     // wait until that sequence number is executed again.
-    let requiredSequence: SequenceNumber = optimisations.minExecutedForReads
+    let requiredSequence: SequenceNumber = optimisations.readBarrierSequence
     if requiredSequence > tentativeExecution?.sequence ?? lastExecuted {
       return .kept(
         .readAfterRollBack, Values(.n, requiredSequence.number, .executed, lastExecuted.number))
@@ -60,11 +60,11 @@ extension Replica {
     guard !reads.isEmpty, !isMember || reasonToDeferReads == nil else { return }
     optimisations.pendingReads.removeAll()
     guard isMember else { return }
-    let values: Values = Values(.executed, lastExecuted.number)
+    let ruleDetails: Values = Values(.executed, lastExecuted.number)
     for read in reads {
       processDeferred(.read(read), &effects) { replica, effects in
         replica.answer(read, &effects)
-        return .accepted(.readCommitted, values)
+        return .accepted(.readCommitted, ruleDetails)
       }
     }
   }

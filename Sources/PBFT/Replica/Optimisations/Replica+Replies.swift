@@ -9,12 +9,13 @@ extension Replica {
     _ kind: Reply.Kind, to request: Request, _ result: String, mayDigest: Bool,
     version: SequenceNumber = .zero, _ effects: inout [Effect]
   ) {
-    let isDigest: Bool =
+    let sendsDigestOnly: Bool =
       mayDigest && settings.usesDigestReplies
       && settings.replier(for: request.timestamp, of: request.client) != id
     let reply: Reply = Reply(
       kind, view: view, timestamp: request.timestamp, client: request.client, replica: id,
-      result: isDigest ? Reply.digest(of: result) : result, isDigest: isDigest, version: version,
+      result: sendsDigestOnly ? Reply.digest(of: result) : result, isDigest: sendsDigestOnly,
+      version: version,
       by: signer)
     effects.append(.send(.reply(reply), to: .client(request.client)))
   }

@@ -57,7 +57,7 @@ extension Replica {
   ///
   /// If that batch was not executed tentatively, rolls back any other tentative execution and
   /// returns false.
-  mutating func confirmTentative(
+  mutating func confirmTentativeExecution(
     _ batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]
   ) -> Bool {
     guard let tentativeExecution, let tentativeState = optimisations.tentativeState,
@@ -98,8 +98,8 @@ extension Replica {
       return
     }
     optimisations.rolledBackExecution = tentativeExecution
-    optimisations.minExecutedForReads = max(
-      optimisations.minExecutedForReads, tentativeExecution.sequence)
+    optimisations.readBarrierSequence = max(
+      optimisations.readBarrierSequence, tentativeExecution.sequence)
     effects.observe(.rolledBack(tentativeExecution))
     let values: Values = Values(
       .n, tentativeExecution.sequence.number, .view, tentativeExecution.view.number)

@@ -17,7 +17,7 @@ struct EpochState: Hashable, Sendable {
   /// A bit mask in which bit i is set if replica i has sent a vote above the high watermark.
   ///
   /// It is cleared when the watermarks move or a new view begins.
-  var sendersAboveWindow: UInt16 = 0
+  var votersAboveHighWatermark: UInt16 = 0
   /// Certificates for membership changes that this replica has heard of but has not executed yet.
   ///
   /// If the replica is still behind when its resend timer fires, it uses them to jump to the new
@@ -36,7 +36,7 @@ struct EpochState: Hashable, Sendable {
     enteredView = view
     lastAssigned = max(low, members.since)
     log = Log(windowSize: window)
-    log.advance(to: low)
+    log.advanceWatermarks(to: low)
   }
 }
 

@@ -10,7 +10,7 @@ extension Replica {
   /// Announces the replica's membership epoch to all replicas, if it can already supply that
   /// epoch's proof and initial state.
   func announceEpoch(_ effects: inout [Effect]) {
-    if canServeEpoch { effects.append(.broadcast(epochMessage)) }
+    if hasEpochProofsAndState { effects.append(.broadcast(epochMessage)) }
   }
 
   /// The next membership, if the replica has proof of a reconfiguration but has not finished the
@@ -21,7 +21,7 @@ extension Replica {
 
   /// Whether the replica can send other replicas both the proof of its membership epoch and that
   /// epoch's initial state.
-  var canServeEpoch: Bool {
+  var hasEpochProofsAndState: Bool {
     epochProofs.count == view.epoch && holdsState(at: settings.members.since)
   }
 
@@ -76,9 +76,9 @@ extension Replica {
     let previousEpoch = view.epoch
     if let result = applyEpochProofs(message.proofs, &effects) { return result }
     if message.number == view.epoch { recordNewMemberWithState(message.sender, &effects) }
-    let values = Values(.n, settings.members.since.number, .view, view.number)
+    let reportedValues = Values(.n, settings.members.since.number, .view, view.number)
     return view.epoch > previousEpoch
-      ? .accepted(.epochProof, values) : .nothingNew(.epochProof, values)
+      ? .accepted(.epochProof, reportedValues) : .nothingNew(.epochProof, reportedValues)
   }
 
   /// Applies, in order, the proofs of reconfigurations that the replica has missed.
@@ -104,22 +104,23 @@ extension Replica {
   {
     let earlierMemberships = membershipHistory.prefix(view.epoch)
     let signerCount = proof.signerCount(among: settings.members, after: earlierMemberships)
-    let values = Values(
+    let reportedValues = Values(
       .n, proof.members.since.number, .view, View(0, in: proof.members.epoch).number, .have,
       signerCount,
       .need, voteThresholds.stableCheckpoint)
     guard signerCount >= voteThresholds.stableCheckpoint else {
-      return .refused(.epochProof, values)
+      return .refused(.epochProof, reportedValues)
     }
     // A lagging member may still reach the reconfiguration by executing requests. It skips ahead
     // only after its resend timer has fired without progress.
-    guard lastExecuted >= proof.members.since || !isMember || periodsWithoutProgress > 0 else {
+    guard lastExecuted >= proof.members.since || !isMember || resendTimeoutsWithoutProgress > 0
+    else {
       isBehind = true
-      return .kept(.epochProof, values)
+      return .kept(.epochProof, reportedValues)
     }
-    let startProof = proof.startingCheckpoint(after: earlierMemberships)
+    let startingCheckpoint = proof.startingCheckpoint(after: earlierMemberships)
     storeEpochProof(proof, &effects)
-    beginEpoch(proof.members, from: startProof, &effects)
+    beginEpoch(proof.members, from: startingCheckpoint, &effects)
     announceEpoch(&effects)
     return nil
   }

@@ -8,20 +8,20 @@ extension Replica {
   mutating func completeReconfiguration(_ effects: inout [Effect]) {
     if let nextMembers = pendingMembers {
       let skipsStableCheckpoint = isOff(.stableHandOver) || isOff(.changeAtCheckpoint)
-      let values = Values(.n, nextMembers.since.number, .executed, lastExecuted.number)
+      let reportedValues = Values(.n, nextMembers.since.number, .executed, lastExecuted.number)
       // The reconfiguration proof is built from the checkpoint's state, which the replica may still
       // be fetching.
       if nextMembers.since <= lastExecuted,
         skipsStableCheckpoint
           || (nextMembers.since <= lowWatermark && holdsState(at: nextMembers.since))
       {
-        effects.report(.accepted(.stableHandOver, values))
+        effects.report(.accepted(.stableHandOver, reportedValues))
         // Write the proof to disk before sending any message in the new epoch.
         buildEpochProof(nextMembers, &effects)
         beginEpoch(nextMembers, from: nil, &effects)
         announceEpoch(&effects)
       } else if lastExecuted >= nextMembers.since {
-        reportDetail(.notYet(.stableHandOver, values), &effects)
+        reportDetail(.notYet(.stableHandOver, reportedValues), &effects)
       } else {
         reportDetail(.notYet(.changeAtCheckpoint, Values(.n, nextMembers.since.number)), &effects)
       }
@@ -42,7 +42,7 @@ extension Replica {
   mutating func beginEpoch(
     _ nextMembers: Membership, from checkpoint: StableProof?, _ effects: inout [Effect]
   ) {
-    let servesState: Bool = isMember || !newMembersWithState.isNil
+    let answersStateRequests: Bool = isMember || !newMembersWithState.isNil
     let previousEpoch: EpochState = epochState
     stopTimer(&effects)
     if settings.hasOptimisations { rollBack(&effects) }
@@ -63,7 +63,7 @@ extension Replica {
       bufferedMessages.removeAll()
       // A removed replica stops voting, but answers state transfer requests until the new members
       // hold the state.
-      if servesState { newMembersWithState = ReplicaSet() }
+      if answersStateRequests { newMembersWithState = ReplicaSet() }
       return
     }
     if settings.usesLegacy(.keepingSlotsAcrossEpochs) {
@@ -106,11 +106,15 @@ extension Replica {
         $0.sequence <= min(lastSequence, lastExecuted) && $0.handledPhase == .committed
       }
     }
-    let slotsAboveEnd: [Slot] = previousEpoch.log.slots.filter { $0.sequence > lastSequence }
-    guard isOn(.oldVotesVoid), isOn(.changeAtCheckpoint) else { return log.slots += slotsAboveEnd }
-    for slot in slotsAboveEnd { for request in slot.batch?.requests ?? [] { enqueue(request) } }
+    let slotsAfterEpochEnd: [Slot] = previousEpoch.log.slots.filter { $0.sequence > lastSequence }
+    guard isOn(.oldVotesVoid), isOn(.changeAtCheckpoint) else {
+      return log.slots += slotsAfterEpochEnd
+    }
+    for slot in slotsAfterEpochEnd {
+      for request in slot.batch?.requests ?? [] { enqueue(request) }
+    }
     effects.report(
-      .accepted(.oldVotesVoid, Values(.n, lastSequence.number, .have, slotsAboveEnd.count)))
+      .accepted(.oldVotesVoid, Values(.n, lastSequence.number, .have, slotsAfterEpochEnd.count)))
   }
 
   /// Returns whether the replica has executed up to sequence number `n` and is not fetching a
@@ -144,13 +148,13 @@ extension Replica {
   ///
   /// Filling them lets a pending reconfiguration take effect without waiting for client requests.
   @inline(__always)
-  var isFillingEpoch: Bool {
+  var mustProposeNullRequests: Bool {
     epochEnd.number < .max && isMember && lastAssigned < epochEnd && isOn(.fillToCheckpoint)
   }
 
   @inline(__always)
   func nullRequestToFillEpoch(_ effects: inout [Effect]) -> Batch? {
-    guard isFillingEpoch else { return nil }
+    guard mustProposeNullRequests else { return nil }
     reportDetail(.accepted(.fillToCheckpoint, Values(.n, nextSequence.number)), &effects)
     return .null
   }

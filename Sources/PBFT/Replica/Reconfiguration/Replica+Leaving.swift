@@ -17,11 +17,11 @@ extension Replica {
     }
     if settings.members.contains(replica) { confirmedMembers.insert(replica) }
     newMembersWithState = confirmedMembers
-    let values = Values(.have, confirmedMembers.count, .need, voteThresholds.quorum)
+    let quorumProgress = Values(.have, confirmedMembers.count, .need, voteThresholds.quorum)
     guard settings.members.isQuorum(confirmedMembers) else {
-      return reportDetail(.notYet(.stayUntilTakenOver, values), &effects)
+      return reportDetail(.notYet(.stayUntilTakenOver, quorumProgress), &effects)
     }
-    effects.report(.accepted(.stayUntilTakenOver, values))
+    effects.report(.accepted(.stayUntilTakenOver, quorumProgress))
     stopServingState()
   }
 

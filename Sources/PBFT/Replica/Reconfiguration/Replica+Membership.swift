@@ -45,9 +45,9 @@ extension Replica {
     // Neither `state.memberships` nor `epochProofs` covers all epochs, so merge the two. This can
     // happen if the user has disabled reconfiguration rules, which lets an epoch begin without an
     // `EpochProof`.
-    let candidates: [Membership] = epochProofs.map(\.members) + state.memberships
+    let knownMemberships: [Membership] = epochProofs.map(\.members) + state.memberships
     return (1...view.epoch).map { epoch in
-      candidates.first { $0.epoch == epoch } ?? settings.members
+      knownMemberships.first { $0.epoch == epoch } ?? settings.members
     }
   }
 
@@ -111,7 +111,7 @@ extension Replica {
   private func rejection(
     of change: MembershipChange, by client: ClientID, at n: SequenceNumber, _ members: Membership
   ) -> (RuleResult, String)? {
-    let epochValues = Values(.have, change.epoch, .need, members.epoch)
+    let comparedEpochs = Values(.have, change.epoch, .need, members.epoch)
     if !client.isAdministrator {
       return (
         .refused(.administratorAsks, Values(.client, Int(client.number))),
@@ -125,20 +125,20 @@ extension Replica {
     }
     if change.epoch != members.epoch {
       return (
-        .refused(.changeForEpoch, epochValues),
+        .refused(.changeForEpoch, comparedEpochs),
         "it is made for epoch \(change.epoch), and this is epoch \(members.epoch)"
       )
     }
     for replica in change.joining {
       if members.contains(replica) {
-        return (.refused(.changeForEpoch, epochValues), "\(replica) is a member already")
+        return (.refused(.changeForEpoch, comparedEpochs), "\(replica) is a member already")
       }
       if replica.index >= settings.machineCount {
-        return (.refused(.changeForEpoch, epochValues), "there is no \(replica)")
+        return (.refused(.changeForEpoch, comparedEpochs), "there is no \(replica)")
       }
     }
     if let nonMember = change.leaving.first(where: { !members.contains($0) }) {
-      return (.refused(.changeForEpoch, epochValues), "\(nonMember) is no member")
+      return (.refused(.changeForEpoch, comparedEpochs), "\(nonMember) is no member")
     }
     let newMemberCount = members.cluster.replicaCount + change.joining.count - change.leaving.count
     guard newMemberCount >= (isOff(.leastMembers) ? 1 : 4) else {

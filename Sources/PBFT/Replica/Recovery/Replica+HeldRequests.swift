@@ -9,9 +9,9 @@ extension Replica {
   /// requests.
   ///
   /// A batch that the primary has timestamped cannot be rebuilt from its requests alone. Returns
-  /// nil under the legacy behaviour `fetchingHeldRequests`.
+  /// nil under the legacy behaviour `refetchingStoredRequests`.
   func localBatch(with digest: Digest) -> Batch? {
-    guard !settings.usesLegacy(.fetchingHeldRequests) else { return nil }
+    guard !settings.usesLegacy(.refetchingStoredRequests) else { return nil }
     if let loggedBatch = log.slots.lazy.flatMap(\.batches).first(where: { $0.digest == digest }) {
       return loggedBatch
     }
@@ -35,7 +35,7 @@ extension Replica {
   /// have since arrived.
   ///
   /// Batches that the primary has timestamped are skipped.
-  mutating func completeBatches(_ effects: inout [Effect]) {
+  mutating func fillInMissingBatches(_ effects: inout [Effect]) {
     for n in log.sequenceNumbers {
       guard log.hasSlot(n), let prePrepare = log[at: n].prePrepare,
         !log[at: n].hasBatch, let batch = localBatch(with: prePrepare.digest), batch.clock == nil

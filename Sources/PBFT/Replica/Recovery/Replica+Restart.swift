@@ -17,13 +17,13 @@ extension Replica {
     if let ownViewChange = disk.viewChange { viewChanges = [ownViewChange] }
     lastExecutionView = disk.lastExecutionView
     stableProof = disk.stableProof
-    log.advance(to: stableProof.sequence)
+    log.advanceWatermarks(to: stableProof.sequence)
     ownCheckpoints = disk.checkpoints.filter { $0.sequence >= stableProof.sequence }
     checkpoints = ownCheckpoints.map(\.message).filter { $0.sequence > lowWatermark }
     replayExecution(from: disk)
-    resumeEpoch()
+    restoreEpoch()
     for entry in disk.entries where log.contains(entry.sequence) { restore(entry) }
-    if settings.usesMACs { restoreClaims(from: disk) }
+    if settings.usesMACs { restoreMACState(from: disk) }
     if settings.hasOptimisations { restoreOptimisations(from: disk) }
     lastAssigned = max(
       lowWatermark, newView?.prePrepares.last?.sequence ?? lowWatermark,
@@ -65,7 +65,7 @@ extension Replica {
   /// Restores the replica's epoch, which is the period between two changes of membership.
   ///
   /// The replica enters a newer epoch only if the checkpoint that starts that epoch is stable.
-  private mutating func resumeEpoch() {
+  private mutating func restoreEpoch() {
     if let latestMembers = state.memberships.last(where: { $0.since <= stableProof.sequence }),
       latestMembers.epoch > view.epoch
     {
@@ -167,18 +167,18 @@ extension StableStorage {
   private func durabilityViolations(in slot: Slot, of replica: Replica) -> [RuleResult] {
     var results: [RuleResult] = []
     let entry = self[slot.sequence]
-    let values = Values(.n, slot.sequence.number, .view, replica.view.number)
+    let violationDetails = Values(.n, slot.sequence.number, .view, replica.view.number)
     if let prePrepare = slot.prePrepare,
       prePrepare.replica == replica.id
         || slot.prepares.contains(where: { $0.replica == replica.id }),
       entry?.acceptedPrePrepare != prePrepare
     {
-      results.append(.refused(.durablePrePrepared, values))
+      results.append(.refused(.durablePrePrepared, violationDetails))
     }
     if let commit = slot.commits.first(where: { $0.replica == replica.id }),
       entry?.preparedProof?.view != commit.view || entry?.preparedProof?.digest != commit.digest
     {
-      results.append(.refused(.durablePrepared, values))
+      results.append(.refused(.durablePrepared, violationDetails))
     } else if let proof = slot.certificate, entry?.preparedProof?.view ?? View(-1) < proof.view {
       results.append(
         .refused(
@@ -194,7 +194,9 @@ extension Replica {
   /// `rule` is the protocol rule that requires the write. Nothing is written if that rule is
   /// disabled or disk writes are not simulated.
   @inline(__always)
-  func write(_ rule: Rule, _ record: @autoclosure () -> StableRecord?, _ effects: inout [Effect]) {
+  func writeToDisk(
+    _ rule: Rule, _ record: @autoclosure () -> StableRecord?, _ effects: inout [Effect]
+  ) {
     guard reporting.contains(.writes), !isOff(rule), let record = record() else { return }
     effects.append(.write(record))
   }

@@ -6,7 +6,9 @@ extension Replica {
   var isMissingMessages: Bool {
     if epochState.replicasAskedForProofs.mask != 0 { return true }
     guard isMember else { return !newMembersWithState.isNil }
-    if !isActive || !transfer.isNil || isBehind || waitsForRequests || !bufferedMessages.isEmpty {
+    if !isActive || !transfer.isNil || isBehind || needsRetransmissionForRequests
+      || !bufferedMessages.isEmpty
+    {
       return true
     }
     if let lastCheckpoint = ownCheckpoints.last, lastCheckpoint.sequence > lowWatermark {
@@ -21,7 +23,7 @@ extension Replica {
     {
       return true
     }
-    return checkpointAhead != nil
+    return stateTransferCandidate != nil
   }
 
   /// Keeps the resend timer running while messages are missing, and restarts it on progress.
@@ -30,7 +32,7 @@ extension Replica {
   /// an idle cluster.
   @inline(__always)
   mutating func updateResendTimer(_ effects: inout [Effect]) {
-    if currentProgress == progressAtResendTimerStart, !resendToken.isNil { return }
+    if currentProgress == progressAtResendTimerStart, !resendTimerToken.isNil { return }
     restartResendTimer(&effects)
   }
 
@@ -39,20 +41,22 @@ extension Replica {
   var hasProgressed: Bool { currentProgress != progressAtResendTimerStart }
 
   private mutating func restartResendTimer(_ effects: inout [Effect]) {
-    if hasProgressed { periodsWithoutProgress = 0 }
+    if hasProgressed { resendTimeoutsWithoutProgress = 0 }
     // A waiting request is the common case. Test for it first, because `isMissingMessages` makes a
     // copy of the replica.
-    if (isMember && !waitingRequests.isEmpty && periodsWithoutProgress == 0) || isMissingMessages {
+    if (isMember && !waitingRequests.isEmpty && resendTimeoutsWithoutProgress == 0)
+      || isMissingMessages
+    {
       setResendTimer(&effects)
-    } else if resendToken != nil {
-      resendToken = nil
+    } else if resendTimerToken != nil {
+      resendTimerToken = nil
       effects.append(.stopTimer(.resend))
     }
   }
 
   private mutating func setResendTimer(_ effects: inout [Effect]) {
     let token = nextTimerToken()
-    resendToken = token
+    resendTimerToken = token
     progressAtResendTimerStart = currentProgress
     effects.append(.setTimer(.resend, token: token, after: settings.resendPeriod))
   }
@@ -64,13 +68,15 @@ extension Replica {
   }
 
   mutating func resendTimerFired(_ token: Int, _ effects: inout [Effect]) {
-    guard isCurrentTimer(token, running: resendToken) else { return effects.report(.staleTimer) }
-    resendToken = nil
+    guard isCurrentTimer(token, running: resendTimerToken) else {
+      return effects.report(.staleTimer)
+    }
+    resendTimerToken = nil
     guard isOn(.resend) else { return }
-    let values = Values(
+    let reportedValues = Values(
       .executed, lastExecuted.number, .low, lowWatermark.number, .view, view.number)
     guard isMissingMessages else {
-      effects.report(.notYet(.resend, values))
+      effects.report(.notYet(.resend, reportedValues))
       // If the user fired the timer manually, send a STATUS anyway, because other replicas may be
       // further ahead.
       if token == Self.forcedToken, !settings.usesLegacy(.noStatusOnForcedResend) {
@@ -80,7 +86,7 @@ extension Replica {
       return
     }
     // The timer has fired, and messages are still missing.
-    effects.report(.accepted(.resend, values))
+    effects.report(.accepted(.resend, reportedValues))
     requestMissingMessages(&effects)
   }
 
@@ -88,7 +94,7 @@ extension Replica {
     epochState.replicasAskedForProofs = ReplicaSet()
     guard isMember else { return notifyNewMembers(&effects) }
     isBehind = false
-    periodsWithoutProgress += 1
+    resendTimeoutsWithoutProgress += 1
     recordCatchUpRequest()
     if !epochState.deferredProofs.isEmpty {
       let previousEpoch: Int = view.epoch
@@ -104,15 +110,15 @@ extension Replica {
     effects.append(.broadcast(.status(statusMessage)))
     // Prefer a later checkpoint, because the other replicas may have discarded the checkpoint being
     // fetched.
-    if let (n, digest) = checkpointAhead, n > transfer?.sequence ?? .zero {
-      if !settings.usesLegacy(.askingOneSourceAtATime) { transfer?.attempt += 1 }
+    if let (n, digest) = stateTransferCandidate, n > transfer?.sequence ?? .zero {
+      if !settings.usesLegacy(.fetchingStateFromOneReplica) { transfer?.attempt += 1 }
       startStateTransfer(n, digest, &effects)
     } else if transfer != nil {
       transfer?.advanceSource(
         adding: epochProofs.isEmpty ? [] : settings.members.replicas.filter { $0 != id })
       fetchState(&effects)
     }
-    completeBatches(&effects)
+    fillInMissingBatches(&effects)
     fetchMissingBatches(&effects)
     // A new primary retries fetching the batches that it needs for its NEW-VIEW.
     if settings.usesMACs { sendNewView(&effects) }
@@ -126,9 +132,9 @@ extension Replica {
     _ peer: ReplicaID, isBidirectional: Bool, _ effects: inout [Effect]
   ) {
     guard isOn(.reconnect) else { return }
-    let values = Values(.replica, peer.index)
-    guard isBidirectional else { return effects.report(.notYet(.reconnect, values)) }
-    effects.report(.accepted(.reconnect, values))
+    let reportedValues = Values(.replica, peer.index)
+    guard isBidirectional else { return effects.report(.notYet(.reconnect, reportedValues)) }
+    effects.report(.accepted(.reconnect, reportedValues))
     recordCatchUpRequest()
     recordPendingStatus(to: [peer])
     effects.append(.send(.status(statusMessage), to: .replica(peer)))
@@ -137,10 +143,10 @@ extension Replica {
   /// Records that `sender` has voted above the high watermark H.
   ///
   /// Any f + 1 such senders include a correct replica, which shows that this replica is behind.
-  mutating func recordVoteAboveWindow(from sender: ReplicaID) {
+  mutating func recordVoteAboveHighWatermark(from sender: ReplicaID) {
     if settings.usesLegacy(.ignoringVotesAboveWindow) { return }
-    epochState.sendersAboveWindow |= 1 << UInt16(sender.index)
-    if epochState.sendersAboveWindow.nonzeroBitCount >= voteThresholds.stateTransfer {
+    epochState.votersAboveHighWatermark |= 1 << UInt16(sender.index)
+    if epochState.votersAboveHighWatermark.nonzeroBitCount >= voteThresholds.stateTransfer {
       isBehind = true
     }
   }
@@ -156,7 +162,7 @@ extension Replica {
     }
     return Status(
       view: view, isActive: isActive, lowWatermark: lowWatermark, lastExecuted: lastExecuted,
-      lacks: missing, periods: periodsWithoutProgress, replica: id, by: signer)
+      lacks: missing, periods: resendTimeoutsWithoutProgress, replica: id, by: signer)
   }
 
   /// Sends the missing messages to a replica that is behind.
@@ -173,7 +179,7 @@ extension Replica {
     {
       // The sender is not a member, so it needs no votes. A removed replica sends STATUS only to
       // learn whether the new members have the service state.
-      if canServeEpoch { effects.append(.send(epochMessage, to: recipient)) }
+      if hasEpochProofsAndState { effects.append(.send(epochMessage, to: recipient)) }
       return .accepted(
         .statusHelps,
         Values(.replica, status.replica.index, .have, effects.count - initialEffectCount))
@@ -194,7 +200,7 @@ extension Replica {
     // again.
     if stableProof.sequence > status.lowWatermark {
       for checkpoint in stableProof.checkpoints {
-        if checkpoint.isSigned {
+        if checkpoint.hasDigitalSignature {
           effects.append(.send(.checkpoint(checkpoint), to: recipient))
         } else {
           resend(.checkpoint(checkpoint), to: status.replica, &effects)
@@ -230,12 +236,12 @@ extension Replica {
     let recipient: ReplicaID = status.replica
     let isRepeatedStatus = status.periodsWithoutProgress > 1
     for slot in log.slots {
-      let slotStatus = missingMessages.first { $0.sequence == slot.sequence }
-      guard slotStatus != nil || slot.sequence > status.lastExecuted else { continue }
+      let reportedSlot = missingMessages.first { $0.sequence == slot.sequence }
+      guard reportedSlot != nil || slot.sequence > status.lastExecuted else { continue }
       // Normally the primary resends the PRE-PREPARE. A backup does so only if the STATUS is
       // repeated and the backup has executed the batch.
       if isPrimary || (isRepeatedStatus && slot.sequence <= lastExecuted),
-        slotStatus?.hasPrePrepare != true,
+        reportedSlot?.hasPrePrepare != true,
         let prePrepare = slot.prePrepare, let batch = slot.batch
       {
         resend(.prePrepare(prePrepare, batch), to: recipient, &effects)
@@ -243,10 +249,10 @@ extension Replica {
       func shouldResendVote(_ voter: ReplicaID, _ receivedMask: UInt16?) -> Bool {
         (voter == id || isRepeatedStatus) && (receivedMask ?? 0) & (1 << UInt16(voter.index)) == 0
       }
-      for prepare in slot.prepares where shouldResendVote(prepare.replica, slotStatus?.prepares) {
+      for prepare in slot.prepares where shouldResendVote(prepare.replica, reportedSlot?.prepares) {
         resend(.prepare(prepare), to: recipient, &effects)
       }
-      for commit in slot.commits where shouldResendVote(commit.replica, slotStatus?.commits) {
+      for commit in slot.commits where shouldResendVote(commit.replica, reportedSlot?.commits) {
         resend(.commit(commit), to: recipient, &effects)
       }
     }
@@ -303,15 +309,15 @@ extension Replica {
       recordPendingStatus(to: settings.machines)
     }
     guard isMember else {
-      resendToken = nil
+      resendTimerToken = nil
       resumeServingState()
       // A reconfiguration may have added this replica while it was down.
       effects.append(.broadcast(.status(statusMessage)))
       return
     }
     viewChangeTimer = nil
-    resendToken = nil
-    idleToken = nil
+    resendTimerToken = nil
+    idleTimerToken = nil
     bufferedMessages.removeAll()
     if !isActive, let ownViewChange = viewChangeToResend {
       effects.append(.broadcast(ownViewChange))

@@ -2,7 +2,7 @@
 extension Replica {
   /// The highest checkpoint ahead of this replica's state with enough matching CHECKPOINTs to start
   /// a state transfer, or nil.
-  public var fetchableCheckpoint: SequenceNumber? { checkpointAhead?.0 }
+  public var fetchableCheckpoint: SequenceNumber? { stateTransferCandidate?.0 }
 
   /// The highest checkpoint ahead of this replica's state that has enough matching CHECKPOINTs, or
   /// nil.
@@ -10,7 +10,7 @@ extension Replica {
   /// Normally 2f + 1 are required. f + 1 suffice if the checkpoint is above the high watermark, or
   /// if `settings.forwardsDecisions` is true.
   @inline(__always)
-  var checkpointAhead: (SequenceNumber, Digest)? {
+  var stateTransferCandidate: (SequenceNumber, Digest)? {
     var highestCheckpoint: (SequenceNumber, Digest)?
     // If this replica is fetching an earlier checkpoint to replace its corrupt state, ignore what
     // it executed after that checkpoint.
@@ -52,17 +52,19 @@ extension Replica {
     _ checkpoint: Checkpoint, votes voteCount: Int, _ effects: inout [Effect]
   ) {
     if isAboveWindow(checkpoint.sequence), voteCount < voteThresholds.stateTransfer {
-      let values = Values(
+      let reportedValues = Values(
         .have, voteCount, .need, voteThresholds.stateTransfer, .n, checkpoint.sequence.number,
         .high,
         highWatermark.number)
-      reportDetail(.notYet(.checkpointVouched, values), &effects)
+      reportDetail(.notYet(.checkpointVouched, reportedValues), &effects)
     }
     // With MACs, even a healthy cluster loses messages whenever replicas replace their keys. So
     // after one resend timeout without progress, also fetch a checkpoint within the watermarks.
     // Waiting for a second timeout would trigger a view change.
-    let hasWaited: Bool = settings.usesMACs && periodsWithoutProgress > 0
-    guard let (n, digest) = checkpointAhead, isAboveWindow(n) || hasWaited else { return }
+    let isStalledWithMACs: Bool = settings.usesMACs && resendTimeoutsWithoutProgress > 0
+    guard let (n, digest) = stateTransferCandidate, isAboveWindow(n) || isStalledWithMACs else {
+      return
+    }
     startStateTransfer(n, digest, &effects)
   }
 
@@ -71,17 +73,18 @@ extension Replica {
     _ effects: inout [Effect]
   ) {
     if let transfer, transfer.sequence >= n { return }
-    let holders =
+    let replicasWithState =
       sources
       ?? checkpoints.filter { $0.sequence == n && $0.digest == digest }.map(\.replica)
-    let otherHolders = holders.filter { $0 != id }
-    guard !otherHolders.isEmpty, isOn(.stateTransfer) else { return }
+    let peersWithState = replicasWithState.filter { $0 != id }
+    guard !peersWithState.isEmpty, isOn(.stateTransfer) else { return }
     if settings.executesTentatively { rollBack(&effects) }
     // The first attempt asks only one replica, so do not reset the attempt count when a later
     // checkpoint replaces the one being fetched. Otherwise a faulty replica that always sends its
     // CHECKPOINT first would be the only one ever asked.
-    let attempt: Int = settings.usesLegacy(.askingOneSourceAtATime) ? 0 : transfer?.attempt ?? 0
-    transfer = Transfer(sequence: n, digest: digest, sources: otherHolders, attempt: attempt)
+    let attempt: Int =
+      settings.usesLegacy(.fetchingStateFromOneReplica) ? 0 : transfer?.attempt ?? 0
+    transfer = Transfer(sequence: n, digest: digest, sources: peersWithState, attempt: attempt)
     // Stop the request timer during the transfer (not in the paper). A timer for the NEW-VIEW keeps
     // running (§4.4).
     if isActive { stopTimer(&effects) }
@@ -89,7 +92,7 @@ extension Replica {
       .accepted(
         .stateTransfer,
         Values(
-          .n, n.number, .executed, lastExecuted.number, .have, otherHolders.count, .high,
+          .n, n.number, .executed, lastExecuted.number, .have, peersWithState.count, .high,
           highWatermark.number)))
     fetchState(&effects)
   }
@@ -97,12 +100,13 @@ extension Replica {
   /// Sends the FETCH messages for the state transfer in progress, if any.
   ///
   /// If `onlySource` is given, no other replica is asked.
-  func fetchState(onlyFrom receiver: ReplicaID? = nil, _ effects: inout [Effect]) {
+  func fetchState(onlyFrom onlySource: ReplicaID? = nil, _ effects: inout [Effect]) {
     guard let transfer else { return }
-    for source in transfer.sourcesToAsk(under: settings) where receiver == nil || receiver == source
-    {
+    for source in transfer.sourcesToAsk(under: settings)
+    where onlySource == nil || onlySource == source {
       let fetch: Fetch = Fetch(
-        .state(transfer.sequence, transfer.digest), replica: id, by: signer.addressing(source))
+        .state(transfer.sequence, transfer.digest), replica: id,
+        by: signer.usingSingleMAC(for: source))
       effects.append(.send(.fetch(fetch), to: .replica(source)))
     }
   }
@@ -151,7 +155,7 @@ extension Replica {
 
   mutating func receive(_ fetch: Fetch, _ effects: inout [Effect]) -> RuleResult {
     let recipient = Principal.replica(fetch.replica)
-    let values = Values(.n, fetch.item.sequence.number, .replica, fetch.replica.index)
+    let reportedValues = Values(.n, fetch.item.sequence.number, .replica, fetch.replica.index)
     let content: DataMessage.Content?
     switch fetch.item {
     case .batch(let n, let digest):
@@ -166,12 +170,12 @@ extension Replica {
       if let ownCheckpoint = ownCheckpoints.first, ownCheckpoint.sequence >= fetch.item.sequence {
         resend(.checkpoint(ownCheckpoint.message), to: fetch.replica, &effects)
       }
-      return .refused(.dataHeld, values)
+      return .refused(.dataHeld, reportedValues)
     }
     let data: DataMessage = DataMessage(
-      fetch.item, content, replica: id, by: signer.addressing(fetch.replica))
+      fetch.item, content, replica: id, by: signer.usingSingleMAC(for: fetch.replica))
     effects.append(.send(.data(data), to: recipient))
-    return .accepted(.dataHeld, values)
+    return .accepted(.dataHeld, reportedValues)
   }
 
   mutating func receive(_ data: DataMessage, _ effects: inout [Effect]) -> RuleResult {
@@ -239,7 +243,7 @@ extension Replica {
     log[at: n].add(batch, ignoringDigest: isOff(.dataDigest) || isOff(.digestMatches))
     for request in batch.requests {
       enqueue(request)
-      if isPrimary, !isSequenceConsumed(n),
+      if isPrimary, !hasExecutedPipelinedBatch(n),
         let index = waitingRequests.firstIndex(where: { $0.request == request })
       {
         waitingRequests[index].isAssigned = true

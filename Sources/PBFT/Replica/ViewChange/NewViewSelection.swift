@@ -63,7 +63,7 @@ public struct Selection: Hashable, Sendable {
     }
     let minS = latestStableProof.sequence
     let maxS: SequenceNumber = viewChanges.flatMap(\.prepared).map(\.sequence).reduce(minS, max)
-    let proofs: [SequenceNumber: [CertificateSummary]] = Self.certificatesBySequence(
+    let certificates: [SequenceNumber: [CertificateSummary]] = Self.certificatesBySequence(
       in: viewChanges)
     var rows: [Row] = []
     let lastSequence = min(maxS, minS + Self.maxRows)
@@ -71,7 +71,7 @@ public struct Selection: Hashable, Sendable {
       let n = SequenceNumber(number + 1)
       // Choose the certificate for n with the highest view, or the null request if there is none
       // (§4.4).
-      let candidates: [CertificateSummary] = proofs[n] ?? []
+      let candidates: [CertificateSummary] = certificates[n] ?? []
       var chosenCertificate: CertificateSummary? = candidates.filter { $0.view >= View(0) }.max {
         $0.view < $1.view
       }
@@ -79,7 +79,7 @@ public struct Selection: Hashable, Sendable {
         chosenCertificate = candidates.filter { $0.view < View(.max) }.min { $0.view < $1.view }
       }
       if let chosenCertificate {
-        let holders = viewChanges.indices.filter { viewChangeIndex in
+        let certificateSenders = viewChanges.indices.filter { viewChangeIndex in
           candidates.contains {
             $0.viewChangeIndex == viewChangeIndex && $0.view == chosenCertificate.view
               && $0.digest == chosenCertificate.digest
@@ -88,7 +88,7 @@ public struct Selection: Hashable, Sendable {
         rows.append(
           Row(
             sequence: n, digest: chosenCertificate.digest,
-            reason: .proof(chosenCertificate.view, from: holders)))
+            reason: .proof(chosenCertificate.view, from: certificateSenders)))
       } else if !rulesOff.contains(.nullRequest) {
         rows.append(Row(sequence: n, digest: Batch.null.digest, reason: .null))
       }
@@ -141,7 +141,8 @@ extension Selection {
   static func ruleResults(
     on viewChanges: [ViewChange], _ selection: Selection, _ rulesOff: RuleSet
   ) -> [RuleResult] {
-    let proofs: [SequenceNumber: [CertificateSummary]] = certificatesBySequence(in: viewChanges)
+    let certificates: [SequenceNumber: [CertificateSummary]] = certificatesBySequence(
+      in: viewChanges)
     var results: [RuleResult] = []
     for row in selection.rows {
       let n = row.sequence
@@ -151,7 +152,7 @@ extension Selection {
       }
       if !rulesOff.contains(.highestView) {
         results.append(.certificateChosen(n, of: view))
-        let lowerViews: Set<View> = Set((proofs[n] ?? []).map(\.view).filter { $0 < view })
+        let lowerViews: Set<View> = Set((certificates[n] ?? []).map(\.view).filter { $0 < view })
         results += lowerViews.sorted().map { .certificateSuperseded(n, of: $0, by: view) }
       }
     }

@@ -5,7 +5,7 @@ extension Replica {
     reset(entering: newView, &effects)
     reportViewEntered(newView, selection, &effects)
     if settings.usesMACs {
-      startFromClaimedCheckpoint(of: selection, after: previousView, &effects)
+      adoptNewViewCheckpoint(of: selection, after: previousView, &effects)
     } else {
       adoptStableCheckpoint(selection.stableProof, &effects)
     }
@@ -33,7 +33,7 @@ extension Replica {
     let v: View = newView.view
     assert(v.epoch == view.epoch && satisfies(.newViewCurrent, canEnter(v)))
     // Keep the timeout's exponential back-off only if the replica was waiting for this view.
-    if isActive || view != v { consecutiveTimeouts = 0 } else { keepBackOff() }
+    if isActive || view != v { consecutiveTimeouts = 0 } else { saveTimeoutCount() }
     leaveView(for: v, &effects)
     // Discard the old view's votes, because later VIEW-CHANGEs need only the prepared certificates.
     // The paper keeps the votes until a stable checkpoint.
@@ -43,7 +43,7 @@ extension Replica {
     enteredView = v
     isActive = true
     isBehind = false
-    epochState.sendersAboveWindow = 0
+    epochState.votersAboveHighWatermark = 0
   }
 
   /// Adopts a stable checkpoint, such as min-s of a new view, if it is later than the replica's own
@@ -87,9 +87,10 @@ extension Replica {
   /// A backup relays the requests to the primary and starts its timer if needed.
   mutating func resumeRequests(_ effects: inout [Effect]) {
     for request in log.slots.flatMap({ $0.batch?.requests ?? [] }) { enqueue(request) }
-    let orderedRequests: [Request] = log.slots.filter { !isSequenceConsumed($0.sequence) }.flatMap {
-      $0.batch?.requests ?? []
-    }
+    let orderedRequests: [Request] = log.slots.filter { !hasExecutedPipelinedBatch($0.sequence) }
+      .flatMap {
+        $0.batch?.requests ?? []
+      }
     for index in waitingRequests.indices {
       waitingRequests[index].isAssigned =
         isPrimary && orderedRequests.contains(waitingRequests[index].request)

@@ -7,7 +7,7 @@ extension Replica {
     guard receivedViewChanges.count >= voteThresholds.newView,
       let ownViewChange = receivedViewChanges.first(where: { $0.replica == id })
     else { return }
-    if settings.usesMACs { return sendNewViewFromClaims(&effects) }
+    if settings.usesMACs { return sendNewViewWithMACs(&effects) }
     // The chosen VIEW-CHANGEs form V, from which `Selection` computes O.
     let chosenViewChanges: [ViewChange] =
       [ownViewChange]
@@ -28,7 +28,7 @@ extension Replica {
       view: view, viewChanges: chosenViewChanges, prePrepares: prePrepares, replica: id, by: signer)
     effects.report(
       .newViewSent(view, have: viewChanges.count { $0.view == view }, need: voteThresholds.newView))
-    write(.durableNewView, .newView(newView), &effects)
+    writeToDisk(.durableNewView, .newView(newView), &effects)
     effects.append(.broadcast(.newView(newView)))
     enter(newView, selection, &effects)
   }
@@ -45,13 +45,13 @@ extension Replica {
     guard satisfies(.newViewCurrent, canEnter(v)) else {
       return .oldNewView(v, ownView: view, isRedundant: v < enteredView || newView == self.newView)
     }
-    if settings.usesMACs { return receiveWithClaims(newView, &effects) }
+    if settings.usesMACs { return receiveWithMACs(newView, &effects) }
     // Check that V has valid VIEW-CHANGEs for v from 2f + 1 different replicas.
     if let result = checkViewChanges(in: newView) { return result }
     // Check O by repeating the primary's computation.
-    let selection = Selection(from: newView.viewChanges, rulesOff: settings.rulesOff)
-    if let result = checkPrePrepares(in: newView, against: selection) { return result }
-    return accept(newView, selection, &effects)
+    let computedSelection = Selection(from: newView.viewChanges, rulesOff: settings.rulesOff)
+    if let result = checkPrePrepares(in: newView, against: computedSelection) { return result }
+    return accept(newView, computedSelection, &effects)
   }
 
   func checkViewChanges(in newView: NewView) -> RuleResult? {
@@ -67,11 +67,11 @@ extension Replica {
   }
 
   func checkPrePrepares(in newView: NewView, against selection: Selection) -> RuleResult? {
-    if satisfies(.newViewComputed, matches(newView, selection)) { return nil }
+    if satisfies(.newViewComputed, hasExpectedPrePrepares(newView, selection)) { return nil }
     return .wrongPrePrepares(newView.prePrepares.count, expected: selection)
   }
 
-  private func matches(_ newView: NewView, _ selection: Selection) -> Bool {
+  private func hasExpectedPrePrepares(_ newView: NewView, _ selection: Selection) -> Bool {
     newView.prePrepares.elementsEqual(selection.rows) { prePrepare, row in
       prePrepare.sequence == row.sequence && prePrepare.digest == row.digest
         && prePrepare.view == newView.view && prePrepare.replica == newView.replica
@@ -85,10 +85,10 @@ extension Replica {
     -> RuleResult
   {
     var selection: Selection = computedSelection
-    if isOff(.newViewComputed), !matches(newView, computedSelection) {
+    if isOff(.newViewComputed), !hasExpectedPrePrepares(newView, computedSelection) {
       selection.unverifiedPrePrepares = newView.prePrepares
     }
-    write(.durableNewView, .newView(newView), &effects)
+    writeToDisk(.durableNewView, .newView(newView), &effects)
     enter(newView, selection, &effects)
     return .newViewAccepted(selection)
   }

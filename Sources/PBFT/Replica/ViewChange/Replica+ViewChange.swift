@@ -12,7 +12,7 @@ extension Replica {
       // `leaveView` normally saves no certificates if a view change is already under way. A batch
       // that was missing may have arrived during that view change and completed a certificate, so
       // save them here too.
-      log.keepCertificates(in: settings)
+      log.savePreparedCertificates(in: settings)
       // `stableProof` supplies the message's n (the last stable checkpoint) and C (its proof).
       let preparedProofs: [PreparedProof] = preparedCertificates(&effects)
       multicast(
@@ -28,7 +28,7 @@ extension Replica {
   mutating func leaveView(for v: View, _ effects: inout [Effect]) {
     if settings.hasOptimisations { discardTentativeWork(&effects) }
     // Save the prepared certificates of the view that is ending.
-    if satisfies(.active, isActive) { log.keepCertificates(in: settings) }
+    if satisfies(.active, isActive) { log.savePreparedCertificates(in: settings) }
     view = v
     isActive = false
     stopTimer(&effects)
@@ -49,7 +49,7 @@ extension Replica {
 
   mutating func multicast(_ viewChange: ViewChange, _ effects: inout [Effect]) {
     store(viewChange)
-    write(.durableView, .viewChange(viewChange), &effects)
+    writeToDisk(.durableView, .viewChange(viewChange), &effects)
     effects.append(.broadcast(.viewChange(viewChange)))
   }
 

@@ -17,17 +17,20 @@ extension Replica {
   /// expired. Legacy settings count differently.
   @inline(__always)
   var failedViewCount: Int {
-    if settings.usesLegacy(.backOffByViews) { return view.number - lastExecutionView.number }
+    if settings.usesLegacy(.doublingTimeoutPerView) {
+      return view.number - lastExecutionView.number
+    }
     return isActive ? consecutiveTimeouts : timeoutsDuringViewChange
   }
 
   private var timeoutsDuringViewChange: Int {
-    settings.usesLegacy(.noBackOffAfterJoining) ? consecutiveTimeouts : max(consecutiveTimeouts, 1)
+    settings.usesLegacy(.noBackOffInJoinedViewChange)
+      ? consecutiveTimeouts : max(consecutiveTimeouts, 1)
   }
 
   /// Saves the timeout count of the view change in progress, so that the back-off continues in the
   /// next view.
-  mutating func keepBackOff() {
+  mutating func saveTimeoutCount() {
     if !isActive { consecutiveTimeouts = timeoutsDuringViewChange }
   }
 
@@ -50,7 +53,7 @@ extension Replica {
   /// this view or higher ones (§4.5.2).
   mutating func startNewViewTimerIfNeeded(_ effects: inout [Effect]) {
     let viewChangeCount: Int = viewChanges.count { $0.view >= view }
-    let result: RuleResult = .newViewTimer(
+    let result: RuleResult = .newViewTimerStartCheck(
       view, have: viewChangeCount, need: voteThresholds.quorum, for: timeout,
       isStarted: reasonNotToStartTimer == nil)
     guard reasonNotToStartTimer == nil else { return reportDetail(result, &effects) }
@@ -81,7 +84,7 @@ extension Replica {
     guard isActive else { return }
     if case .request(let request) = viewChangeTimer?.purpose, isOn(.timerStops) {
       let isNoLongerWaiting = !waitingRequests.contains { $0.request == request }
-      reportDetail(.timedRequest(request, isDone: isNoLongerWaiting), &effects)
+      reportDetail(.timerStopCheck(for: request, isDone: isNoLongerWaiting), &effects)
       if isNoLongerWaiting { stopTimer(&effects) }
     }
     if case .change = viewChangeTimer?.purpose { stopTimer(&effects) }
@@ -104,7 +107,7 @@ extension Replica {
     if isOn(.backOff) {
       effects.report(.backOff(in: view.next, to: nextTimeout, isLonger: failedViewCount > 0))
     }
-    keepBackOff()
+    saveTimeoutCount()
     consecutiveTimeouts += 1
     startViewChange(to: view.next, &effects)
   }

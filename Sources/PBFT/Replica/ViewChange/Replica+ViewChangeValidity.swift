@@ -40,7 +40,7 @@ extension Replica {
     let members: Membership = members(at: proof.sequence)
     let matchingCheckpoints: [Checkpoint] = proof.checkpoints.filter {
       $0.isAuthentic(for: id) && $0.sequence == proof.sequence && $0.digest == proof.digest
-        && $0.isVote(of: members) && $0.epoch <= view.epoch
+        && $0.isFromMember(of: members) && $0.epoch <= view.epoch
     }
     return countDistinct(matchingCheckpoints.map(\.replica))
   }

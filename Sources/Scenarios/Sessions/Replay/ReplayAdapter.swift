@@ -14,9 +14,9 @@ struct ReplayAdapter: Sendable {
   /// ascending order.
   private var extraSteps: [Int: [Range<Int>]] = [:]
   /// The branch and step at which the replay of the session file's current line started.
-  private var lineStart: Moment = Moment(branch: 0, step: 0)
+  private var positionBeforeLine: Moment = Moment(branch: 0, step: 0)
   /// The total number of steps in all branches before the session file's current line was replayed.
-  private var stepCountAtLineStart: Int = 0
+  private var stepCountBeforeLine: Int = 0
 
   func stepMap(of branch: Int, in history: History) -> StepMap {
     if extraSteps.isEmpty { return StepMap(extraSteps: []) }
@@ -29,8 +29,8 @@ struct ReplayAdapter: Sendable {
   }
 
   mutating func start(_ command: Command, in history: inout History) -> ResumableOperation {
-    recordLineStart(in: history)
-    guard case .run = command, history.endOfIdleRun(command) == nil else {
+    recordPositionBeforeLine(in: history)
+    guard case .run = command, history.endTimeIfNoEvents(command) == nil else {
       return ResumableOperation(again: command)
     }
     // In the saved session, this `run` forked the history. Here it would only repeat steps that
@@ -40,18 +40,19 @@ struct ReplayAdapter: Sendable {
   }
 
   mutating func start(_ command: TimeCommand, in history: History) -> ResumableOperation {
-    recordLineStart(in: history)
-    guard case .goTo(let savedStep?, let name) = command, savedStep <= history.stepCount else {
+    recordPositionBeforeLine(in: history)
+    guard case .goTo(let savedStep?, let branchName) = command, savedStep <= history.stepCount
+    else {
       return ResumableOperation(command)
     }
-    let branch: Int = name.flatMap(history.index(named:)) ?? history.branch
+    let branch: Int = branchName.flatMap(history.index(named:)) ?? history.branch
     return ResumableOperation(
-      .goTo(step: stepMap(of: branch, in: history)[savedStep], branch: name))
+      .goTo(step: stepMap(of: branch, in: history)[savedStep], branch: branchName))
   }
 
-  private mutating func recordLineStart(in history: History) {
-    lineStart = Moment(branch: history.branch, step: history.step)
-    stepCountAtLineStart = history.stepCount
+  private mutating func recordPositionBeforeLine(in history: History) {
+    positionBeforeLine = Moment(branch: history.branch, step: history.step)
+    stepCountBeforeLine = history.stepCount
   }
 
   /// Finishes replaying a command, which is expected to add one step, and records any extra steps.
@@ -59,14 +60,14 @@ struct ReplayAdapter: Sendable {
   /// Throws if the command added no step at all.
   mutating func finish(_ line: Session.Line, in history: inout History) throws(CommandError) {
     guard case .command = line.entry else { return }
-    let addedStepCount: Int = history.stepCount - stepCountAtLineStart
+    let addedStepCount: Int = history.stepCount - stepCountBeforeLine
     if addedStepCount == 0 {
-      history.go(to: lineStart.branch, step: lineStart.step)
+      history.go(to: positionBeforeLine.branch, step: positionBeforeLine.step)
       throw CommandError("it no longer starts a separate branch")
     }
     if addedStepCount > 1 {
       extraSteps[history.branches[history.branch].id, default: []].append(
-        (lineStart.step + 1)..<history.step)
+        (positionBeforeLine.step + 1)..<history.step)
     }
   }
 
@@ -79,10 +80,12 @@ struct ReplayAdapter: Sendable {
     var reason: String = rejection.reason
     switch line.entry {
     case .command(let command): try history.skip(command)
-    case .time(.forward(let count)) where count <= SessionWriter.checkInterval:
-      reason = "the replay has only \(history.step - lineStart.step) of these events"
-      while history.step < lineStart.step + count { try history.skip(.step) }
-    case .time(.breakAt), .time(.breakOff), .time(.watch), .time(.watchOff): break
+    case .historyCommand(.forward(let count)) where count <= SessionWriter.stepsBetweenHashChecks:
+      reason = "the replay has only \(history.step - positionBeforeLine.step) of these events"
+      while history.step < positionBeforeLine.step + count { try history.skip(.step) }
+    case .historyCommand(.breakAt), .historyCommand(.breakOff), .historyCommand(.watch),
+      .historyCommand(.watchOff):
+      break
     default: throw rejection
     }
     skippedCommands.append(ReplayReport.SkippedCommand(line: line, reason: reason))

@@ -45,7 +45,7 @@ package struct ReplayReport: Sendable {
   /// Set `isPartial` if only part of the file was read, so that a missing final checksum is not
   /// reported.
   init(_ replay: SessionReplay, of session: Session, isPartial: Bool) {
-    skippedCommands = replay.adapter.skippedCommands
+    skippedCommands = replay.divergenceAdapter.skippedCommands
     differences = replay.verifier.differences.map { difference in
       var updatedDifference: Difference = difference
       updatedDifference.branchName =
@@ -56,15 +56,15 @@ package struct ReplayReport: Sendable {
     lines = differences.map(\.text)
     // If the file ends in the middle of a line, the user gets a separate warning. Do not report the
     // missing final checksum as well.
-    let isPartial: Bool = isPartial || session.ignoredLine != nil
+    let isPartial: Bool = isPartial || session.ignoredLastLine != nil
     if !matchesSavedRun {
       lines.append(session.causeOfDifference(isPartial: isPartial))
     } else if let damage = session.damageDescription(isPartial: isPartial) {
       lines.append(damage)
     }
-    if let release = replay.plan.release {
+    if let earlierRelease = replay.plan.emulatedRelease {
       let compatibilityText: String =
-        release == .first ? "reconnect is disabled" : "compat=\(release.rawValue)"
+        earlierRelease == .first ? "reconnect is disabled" : "compat=\(earlierRelease.rawValue)"
       lines.append(
         "\(matchesSavedRun ? "" : "probably ")saved by an earlier release, whose rules apply: \(compatibilityText)"
       )
@@ -84,7 +84,7 @@ extension Session {
     if let lines = checksum.mismatchedLines {
       return "the file was edited or damaged in lines \(lines.lowerBound) to \(lines.upperBound)"
     }
-    guard lastHeading.formatVersion > 1, checksum.hasLinesAfterLastChecksum, !isPartial else {
+    guard lastHeader.formatVersion > 1, checksum.hasLinesAfterLastChecksum, !isPartial else {
       return nil
     }
     return
@@ -94,7 +94,7 @@ extension Session {
   /// Says whether a damaged file or a different version of the simulator could explain why a replay
   /// differs from the saved run.
   func causeOfDifference(isPartial: Bool) -> String {
-    guard let savedRevision = lastHeading.recordedEngineRevision else {
+    guard let savedRevision = lastHeader.recordedEngineRevision else {
       return
         "either the engine has changed or the file was edited; session format 1 does not record which"
     }

@@ -12,9 +12,9 @@ struct ReplayVerifier: Sendable {
   private(set) var lastMatchingLine: Session.Line?
   /// Whether the session contained a state hash that was computed with the algorithm of release
   /// 0.1.
-  private(set) var sawFirstReleaseHash: Bool = false
+  private(set) var sawLegacyStateHash: Bool = false
   /// The last step that matched the saved run, keyed by branch id.
-  private var matchedSteps: [Int: Int] = [:]
+  private var lastMatchingStepByBranch: [Int: Int] = [:]
   /// Maps a branch's ID to the index of that branch's entry in `differences`.
   private var differenceIndices: [Int: Int] = [:]
 
@@ -28,7 +28,7 @@ struct ReplayVerifier: Sendable {
     let id: Int = history.branches[history.branch].id
     guard let steps = differingSteps(line.entry, history, stepMap) else {
       lastMatchingLine = line
-      matchedSteps[id] = history.step
+      lastMatchingStepByBranch[id] = history.step
       return nil
     }
     for segment in history.path(of: history.branch) {
@@ -46,19 +46,19 @@ struct ReplayVerifier: Sendable {
     _ entry: Session.Entry, _ history: History, _ stepMap: StepMap
   ) -> ClosedRange<Int>? {
     switch entry {
-    case .check(let check):
-      let savedStep: Int? = check.firstDifference {
+    case .eventHash(let check):
+      let firstDifferingSavedStep: Int? = check.firstDifference {
         history.eventHash(at: Moment(branch: history.branch, step: stepMap[$0]))
       }
-      return savedStep.map { stepMap[$0 - 1] + 1 }.map { $0...$0 }
-    case .state(_, let hash):
+      return firstDifferingSavedStep.map { stepMap[$0 - 1] + 1 }.map { $0...$0 }
+    case .stateHash(_, let hash):
       if hash == history.world.stateHash { return nil }
-      if hash == history.world.firstReleaseStateHash {
-        sawFirstReleaseHash = true
+      if hash == history.world.legacyStateHash {
+        sawLegacyStateHash = true
         return nil
       }
       let lastMatchingSteps: [Int] = history.path(of: history.branch).map {
-        min(matchedSteps[history.branches[$0.branch].id] ?? 0, $0.lastStep)
+        min(lastMatchingStepByBranch[history.branches[$0.branch].id] ?? 0, $0.lastStep)
       }
       return min((lastMatchingSteps.max() ?? 0) + 1, history.step)...history.step
     default: return nil

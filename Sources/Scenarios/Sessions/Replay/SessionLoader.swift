@@ -12,7 +12,7 @@ internal import Simulation
 /// 3. Accept differences from the saved run, if later changes to the simulator can explain them.
 struct SessionLoader: Sendable {
   /// A replay that failed, with its verification results up to the failure.
-  private struct FailedPass {
+  private struct FailedReplay {
     let plan: SessionReplay.Plan
     let verifier: ReplayVerifier
     let problem: SessionProblem
@@ -24,25 +24,25 @@ struct SessionLoader: Sendable {
   }
 
   /// The value that `engineRevision`, the simulator's version number, had in release 0.3.
-  private static let thirdReleaseEngineRevision: Int = 2
+  private static let legacyEngineRevision: Int = 2
 
   let scenario: Scenario
   private let session: Session
   /// Whether only part of the file was read, so that its final checksum may be missing.
-  private let isPartial: Bool
+  private let isPartialFile: Bool
   private let nodeType: (any Node.Type)?
   private(set) var replay: SessionReplay
   /// The failed replay attempt that came closest to reproducing the saved run.
-  @CopyOnWrite private var bestFailedPass: FailedPass?
+  @CopyOnWrite private var bestFailedReplay: FailedReplay?
 
   /// Creates a loader; nil if the scenario has no saved session.
   init?(
-    _ scenario: Scenario, limit: Int, isPartial: Bool = false,
+    _ scenario: Scenario, limit: Int, isPartialFile: Bool = false,
     playedBy nodeType: (any Node.Type)? = nil
   ) {
     guard let session = scenario.session else { return nil }
-    (self.scenario, self.session, self.isPartial, self.nodeType) = (
-      scenario, session, isPartial, nodeType
+    (self.scenario, self.session, self.isPartialFile, self.nodeType) = (
+      scenario, session, isPartialFile, nodeType
     )
     replay = SessionReplay(scenario, plan: SessionReplay.Plan(), limit: limit, playedBy: nodeType)
   }
@@ -55,10 +55,11 @@ struct SessionLoader: Sendable {
     var loader: SessionLoader? = SessionLoader(scenario, limit: limit)
     var remainingSteps: Int = .max
     let hasLoaded: Bool = (try? loader?.proceed(for: &remainingSteps)) == true
-    return (hasLoaded ? loader?.replay.plan : loader?.bestFailedPass?.plan) ?? SessionReplay.Plan()
+    return (hasLoaded ? loader?.replay.plan : loader?.bestFailedReplay?.plan)
+      ?? SessionReplay.Plan()
   }
 
-  var report: ReplayReport { ReplayReport(replay, of: session, isPartial: isPartial) }
+  var report: ReplayReport { ReplayReport(replay, of: session, isPartial: isPartialFile) }
 
   /// Continues the replay for at most `remainingSteps` steps, and deducts the steps used.
   ///
@@ -80,56 +81,59 @@ struct SessionLoader: Sendable {
   private mutating func nextPlan(
     after failure: SessionReplay.Failure
   ) throws(SessionProblem) -> SessionReplay.Plan {
-    let problem: SessionProblem = SessionProblem(failure, in: replay, session, isPartial: isPartial)
+    let problem: SessionProblem = SessionProblem(
+      failure, in: replay, session, isPartial: isPartialFile)
     if case .commandRejected = failure, replay.history.isFull { throw problem }
     guard replay.plan.toleratesDifferencesAfterLine == .max else { throw problem }
-    var pass: FailedPass = FailedPass(
+    var failedReplay: FailedReplay = FailedReplay(
       plan: replay.plan, verifier: replay.verifier, problem: problem, failure: failure)
-    if let bestFailedPass, !fitsBetter(earlier: pass, than: bestFailedPass) {
-      pass = bestFailedPass
+    if let bestFailedReplay, !isCloserToSavedRun(failedReplay, than: bestFailedReplay) {
+      failedReplay = bestFailedReplay
     }
-    bestFailedPass = pass
-    let line: Int = pass.problem.line
+    bestFailedReplay = failedReplay
+    let line: Int = failedReplay.problem.line
     let untriedReleases: [Release] =
-      replay.plan.release.map { triedRelease in
+      replay.plan.emulatedRelease.map { triedRelease in
         Array(candidateReleases.drop { $0 != triedRelease }.dropFirst())
       }
       ?? candidateReleases
     if let release = untriedReleases.first, isCoveredBySavedHash(line) || setsBreakpoint(line) {
-      return SessionReplay.Plan(release: release)
+      return SessionReplay.Plan(emulatedRelease: release)
     }
-    guard isCoveredBySavedHash(line) else { throw pass.problem }
-    guard session.checksum.isIntact || session.lastHeading.recordedEngineRevision != engineRevision
+    guard isCoveredBySavedHash(line) else { throw failedReplay.problem }
+    guard session.checksum.isIntact || session.lastHeader.recordedEngineRevision != engineRevision
     else {
-      throw pass.problem
+      throw failedReplay.problem
     }
     return SessionReplay.Plan(
-      release: pass.plan.release,
-      toleratesDifferencesAfterLine: pass.verifier.lastMatchingLine?.number ?? 0
+      emulatedRelease: failedReplay.plan.emulatedRelease,
+      toleratesDifferencesAfterLine: failedReplay.verifier.lastMatchingLine?.number ?? 0
     )
   }
 
   /// Returns whether `legacyReplay`, which emulated an earlier release, reproduces the saved run
   /// better than `bestReplay`.
-  private func fitsBetter(earlier legacyPass: FailedPass, than bestPass: FailedPass) -> Bool {
-    if legacyPass.problem.line != bestPass.problem.line {
-      return legacyPass.problem.line > bestPass.problem.line
+  private func isCloserToSavedRun(_ legacyReplay: FailedReplay, than bestReplay: FailedReplay)
+    -> Bool
+  {
+    if legacyReplay.problem.line != bestReplay.problem.line {
+      return legacyReplay.problem.line > bestReplay.problem.line
     }
     // A file from release 0.3 can be recognised by the simulator version in its header.
-    if legacyPass.plan.release == .third {
-      return session.heading.recordedEngineRevision == Self.thirdReleaseEngineRevision
+    if legacyReplay.plan.emulatedRelease == .third {
+      return session.header.recordedEngineRevision == Self.legacyEngineRevision
     }
-    if legacyPass.plan.release == .second {
+    if legacyReplay.plan.emulatedRelease == .second {
       // Releases 0.1 and 0.2 share a file format, but a session with standby replicas (`spare`)
       // cannot come from 0.1.
       return scenario.configuration.settings.spare > 0
-        || (legacyPass.failedOnHashOnly && !bestPass.failedOnHashOnly)
+        || (legacyReplay.failedOnHashOnly && !bestReplay.failedOnHashOnly)
     }
-    if legacyPass.verifier.sawFirstReleaseHash { return true }
+    if legacyReplay.verifier.sawLegacyStateHash { return true }
     // A hash mismatch alone is expected from release 0.1, whose hashes covered invariants that were
     // corrected later.
-    if legacyPass.failedOnHashOnly != bestPass.failedOnHashOnly {
-      return legacyPass.failedOnHashOnly
+    if legacyReplay.failedOnHashOnly != bestReplay.failedOnHashOnly {
+      return legacyReplay.failedOnHashOnly
     }
     // Both replays fit equally well. Choose release 0.1 if the session restores a network link,
     // because that release restored links differently.
@@ -142,7 +146,7 @@ struct SessionLoader: Sendable {
   /// A command after the last hash is assumed to have been added by hand. An error in it is
   /// therefore not attributed to a change in the simulator.
   private func isCoveredBySavedHash(_ line: Int) -> Bool {
-    session.lines.contains { $0.number >= line && $0.entry.checkedStep != nil }
+    session.lines.contains { $0.number >= line && $0.entry.stepToVerify != nil }
   }
 
   /// Returns whether the line sets a breakpoint.
@@ -151,7 +155,7 @@ struct SessionLoader: Sendable {
   /// may therefore come from such a release, even though no state hash follows it in the file.
   private func setsBreakpoint(_ line: Int) -> Bool {
     session.lines.contains {
-      if case .time(.breakAt) = $0.entry { $0.number == line } else { false }
+      if case .historyCommand(.breakAt) = $0.entry { $0.number == line } else { false }
     }
   }
 
@@ -162,15 +166,15 @@ struct SessionLoader: Sendable {
     return Release.allCases.filter {
       switch $0 {
       case .first:
-        session.heading.formatVersion == 1 && settings.existedInFirstRelease
+        session.header.formatVersion == 1 && settings.isSupportedByFirstRelease
           && !settings.rulesOff.contains(.reconnect)
-      case .second: session.heading.formatVersion == 1
+      case .second: session.header.formatVersion == 1
       case .third:
         // Release 0.3 either created the file, or continued an autosave file that begins in an
         // older format.
-        settings.compatibility == nil
-          && (session.heading.recordedEngineRevision == Self.thirdReleaseEngineRevision
-            || session.heading.formatVersion < session.lastHeading.formatVersion)
+        settings.emulatedRelease == nil
+          && (session.header.recordedEngineRevision == Self.legacyEngineRevision
+            || session.header.formatVersion < session.lastHeader.formatVersion)
       }
     }
   }

@@ -8,16 +8,16 @@ struct SessionReplay: Sendable {
   /// The options for one replay pass, chosen by ``SessionLoader``.
   struct Plan: Sendable {
     /// The earlier release of the program to emulate, or nil to use the current behaviour.
-    var release: Release?
+    var emulatedRelease: Release?
     /// The last line of the session file that must replay exactly.
     ///
     /// On later lines, a difference from the saved run is reported but does not stop the replay.
     var toleratesDifferencesAfterLine: Int = .max
 
     func apply(to settings: inout Settings) {
-      guard let release else { return }
-      settings.compatibility = release
-      if release == .first { settings.rulesOff.insert(.reconnect) }
+      guard let emulatedRelease else { return }
+      settings.emulatedRelease = emulatedRelease
+      if emulatedRelease == .first { settings.rulesOff.insert(.reconnect) }
     }
   }
 
@@ -29,7 +29,7 @@ struct SessionReplay: Sendable {
     case wrongStep(saved: Int)
     case hashMismatch(ReplayReport.Difference)
     /// The session file records a pause number greater than the number of pauses in the lesson.
-    case missingStop(Int)
+    case unknownLessonStop(Int)
   }
 
   let plan: Plan
@@ -38,12 +38,12 @@ struct SessionReplay: Sendable {
   private(set) var history: History
   private(set) var verifier: ReplayVerifier = ReplayVerifier()
   /// Keeps the replay going after it has diverged from the saved run.
-  private(set) var adapter: ReplayAdapter = ReplayAdapter()
+  private(set) var divergenceAdapter: ReplayAdapter = ReplayAdapter()
   /// The number of session lines whose replay has begun.
   private(set) var startedLineCount: Int = 0
-  private var recordedLessonPauses: [SessionWriter.Stop] = []
+  private var recordedLessonPauses: [SessionWriter.LessonStop] = []
   /// The command being replayed, or nil if none is in progress.
-  private var operation: ResumableOperation?
+  private var runningCommand: ResumableOperation?
 
   /// The cost of hashing the simulation's state, which takes about as long as running this many
   /// steps.
@@ -54,11 +54,11 @@ struct SessionReplay: Sendable {
     plan.apply(to: &configuration.settings)
     self.plan = plan
     lines = scenario.session?.lines ?? []
-    lessonPauseCount = scenario.stopCount
+    lessonPauseCount = scenario.lessonStopCount
     history = History(configuration, limit: limit, playedBy: node)
   }
 
-  var isFinished: Bool { startedLineCount == lines.count && operation == nil }
+  var isFinished: Bool { startedLineCount == lines.count && runningCommand == nil }
 
   /// The line of the session file that is being replayed.
   ///
@@ -66,10 +66,10 @@ struct SessionReplay: Sendable {
   var currentLine: Session.Line { lines[startedLineCount - 1] }
 
   /// The points at which the lesson paused during the session, except those on deleted branches.
-  var reachedStops: [ReachedStop] {
+  var reachedLessonStops: [ReachedLessonStop] {
     recordedLessonPauses.compactMap { stop in
       history.branches.firstIndex { $0.id == stop.cursor.branchID }.map {
-        ReachedStop(stop.number, Moment(branch: $0, step: stop.cursor.step))
+        ReachedLessonStop(stop.number, Moment(branch: $0, step: stop.cursor.step))
       }
     }
   }
@@ -81,57 +81,60 @@ struct SessionReplay: Sendable {
   /// `remainingSteps` is a work budget. Running steps, starting a line and hashing the state all
   /// reduce it, possibly below zero.
   mutating func advance(for remainingSteps: inout Int) throws(Failure) {
-    if operation == nil {
+    if runningCommand == nil {
       startedLineCount += 1
       remainingSteps -= 1
-      try startLine(&remainingSteps)
+      try beginReplayingLine(&remainingSteps)
     }
     do throws(CommandError) {
-      guard try operation?.proceed(in: &history, for: &remainingSteps) == true else { return }
-      operation = nil
-      if toleratesDifferences { try adapter.finish(currentLine, in: &history) }
+      guard try runningCommand?.proceed(in: &history, for: &remainingSteps) == true else { return }
+      runningCommand = nil
+      if toleratesDifferences { try divergenceAdapter.finish(currentLine, in: &history) }
     } catch {
-      operation = nil
+      runningCommand = nil
       guard toleratesDifferences else { throw .commandRejected(error) }
-      do throws(CommandError) { try adapter.recover(from: error, currentLine, in: &history) } catch
-      {
+      do throws(CommandError) {
+        try divergenceAdapter.recover(from: error, currentLine, in: &history)
+      } catch {
         throw .commandRejected(error)
       }
     }
   }
 
-  private mutating func startLine(_ remainingSteps: inout Int) throws(Failure) {
+  private mutating func beginReplayingLine(_ remainingSteps: inout Int) throws(Failure) {
     switch currentLine.entry {
-    case .checksum, .heading: break
-    case .state(let step, _):
+    case .checksum, .header: break
+    case .stateHash(let step, _):
       remainingSteps -= Self.stateHashCostInSteps
-      try verify(step)
-    case .check(let check): try verify(check.step)
+      try verifyHash(atSavedStep: step)
+    case .eventHash(let check): try verifyHash(atSavedStep: check.step)
     case .reachedLessonStop(0): recordedLessonPauses = []
     case .reachedLessonStop(let pauseNumber):
-      guard pauseNumber <= lessonPauseCount else { throw .missingStop(pauseNumber) }
+      guard pauseNumber <= lessonPauseCount else { throw .unknownLessonStop(pauseNumber) }
       recordedLessonPauses.append(
-        SessionWriter.Stop(number: pauseNumber, cursor: SessionWriter.currentCursor(history)))
+        SessionWriter.LessonStop(number: pauseNumber, cursor: SessionWriter.currentCursor(history)))
     case .skipped(let command):
       do throws(CommandError) { try history.skip(command) } catch { throw .commandRejected(error) }
     case .command(let savedCommand):
       let command: Command = savedCommand.decodedFromSession(
         clients: history.world.configuration.clientCount)
-      operation =
+      runningCommand =
         toleratesDifferences
-        ? adapter.start(command, in: &history) : ResumableOperation(again: command)
-    case .time(let command):
-      operation =
-        toleratesDifferences ? adapter.start(command, in: history) : ResumableOperation(command)
+        ? divergenceAdapter.start(command, in: &history) : ResumableOperation(again: command)
+    case .historyCommand(let command):
+      runningCommand =
+        toleratesDifferences
+        ? divergenceAdapter.start(command, in: history) : ResumableOperation(command)
     }
   }
 
-  private mutating func verify(_ savedStep: Int) throws(Failure) {
-    let stepMap: StepMap = adapter.stepMap(of: history.branch, in: history)
-    guard savedStep <= history.step, stepMap[savedStep] == history.step else {
+  private mutating func verifyHash(atSavedStep savedStep: Int) throws(Failure) {
+    let savedToReplayedSteps: StepMap = divergenceAdapter.stepMap(of: history.branch, in: history)
+    guard savedStep <= history.step, savedToReplayedSteps[savedStep] == history.step else {
       throw .wrongStep(saved: savedStep)
     }
-    if let difference = verifier.compare(currentLine, with: history, stepMap), !toleratesDifferences
+    if let difference = verifier.compare(currentLine, with: history, savedToReplayedSteps),
+      !toleratesDifferences
     {
       throw .hashMismatch(difference)
     }

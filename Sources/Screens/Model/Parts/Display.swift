@@ -8,7 +8,7 @@ package struct Display: Sendable {
   /// of keys.
   package var isPlainMode: Bool = false
   /// Whether the user asked for big mode, the enlarged layout for projectors.
-  package internal(set) var wantsLargeDisplay: Bool = false
+  package internal(set) var wantsBigMode: Bool = false
   /// Whether the user wants extra details, such as the state hash and the seed.
   ///
   /// If nil, the screen's size and layout decide.
@@ -25,29 +25,29 @@ package struct Display: Sendable {
   var isForRecording: Bool = false
 
   /// A copy with only the settings that are kept when another scenario is opened.
-  var persistentSettings: Display {
+  var copyForNewScenario: Display {
     Display(
-      size: size, isPlainMode: isPlainMode, wantsLargeDisplay: wantsLargeDisplay,
+      size: size, isPlainMode: isPlainMode, wantsBigMode: wantsBigMode,
       wantsDetails: wantsDetails,
       prefersDiagram: prefersDiagram)
   }
 
   /// Whether big mode (the enlarged layout for projectors) is on, by the user's choice or because
   /// the normal layout does not fit.
-  package var usesLargeDisplay: Bool { wantsLargeDisplay || fitsOnlyLargeDisplay }
+  package var isBigMode: Bool { wantsBigMode || isBigModeForced }
 
-  var showsDetails: Bool { wantsDetails ?? (size.rows >= 44 && !usesLargeDisplay) }
+  var showsDetails: Bool { wantsDetails ?? (size.rows >= 44 && !isBigMode) }
 
   /// Whether the terminal is large enough to draw a tab at all.
   var meetsMinimumSize: Bool { fits(minimumBigModeSize) }
   /// Whether the terminal is too small for the normal layout, but large enough for big mode, which
   /// needs fewer cells.
-  var fitsOnlyLargeDisplay: Bool { meetsMinimumSize && !fits(minimumScreenSize) }
+  var isBigModeForced: Bool { meetsMinimumSize && !fits(minimumScreenSize) }
 
   /// Whether the Cluster tab has space to draw the network or the sequence diagram below the
   /// replicas.
   var fitsNetworkOrDiagram: Bool {
-    size.columns >= 100 && size.rows >= 34 && !usesLargeDisplay && !isZoomed
+    size.columns >= 100 && size.rows >= 34 && !isBigMode && !isZoomed
   }
 
   /// Whether the network and the diagram fit side by side.

@@ -6,7 +6,7 @@ package struct Playback: Sendable {
   /// The branch and step that were current when the user opened the simulation.
   ///
   /// `branch` is the branch's ID, not its index.
-  let openedAt: (branch: Int, step: Int)
+  let initialPosition: (branch: Int, step: Int)
   /// The direction of playback; nil while paused.
   package internal(set) var direction: PlaybackDirection?
   /// The animation towards the next event; it keeps its progress while playback is paused.
@@ -19,7 +19,7 @@ package struct Playback: Sendable {
   var isScrubbing: Bool = false
   var undoLog: UndoLog = UndoLog()
 
-  var skippedText: String { "\(pluralised(skippedEventCount, "routine event")) skipped" }
+  var skippedEventsText: String { "\(pluralised(skippedEventCount, "routine event")) skipped" }
 }
 
 /// The direction of automatic playback.

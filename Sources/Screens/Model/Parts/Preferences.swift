@@ -14,5 +14,5 @@ package struct Preferences: Sendable {
   /// Whether the program captures the mouse, which disables text selection in the terminal.
   package var capturesMouse: Bool = true
   /// Whether the line-based `--plain` mode prints only one sentence for each step.
-  var printsBriefly: Bool = true
+  var printsStepSummaries: Bool = true
 }

@@ -19,7 +19,7 @@ package struct WorkQueue: Sendable {
   ///
   /// The `search` command looks for an attack. The `needed` command finds which injected faults are
   /// essential to a run's outcome.
-  var search: SearchWork?
+  var search: SearchCommandRunner?
   /// The progress message, which replaces the usual status message while the work runs.
   package internal(set) var progress: Notice?
 }

@@ -11,7 +11,7 @@ enum ClusterAction: TabAction {
   /// Handles a click on a message in a replica's log.
   ///
   /// The click selects the replica, or opens the message if the replica is already selected.
-  case logLine(ReplicaID, message: Int)
+  case clickLogLine(ReplicaID, message: Int)
 
   func perform(on tab: inout ClusterTab, _ context: inout ActionContext) {
     switch self {
@@ -23,9 +23,10 @@ enum ClusterAction: TabAction {
         context.display.fitsNetworkOrDiagram
           ? "the network and the diagram are both shown already"
           : "the screen is too small to add a picture; N shows the network, D shows the diagram")
-    case .logLine(context.cursor.replica, let messageID) where context.cursor.focus == .replicas:
-      context.request(.action(.inspect(messageID)))
-    case .logLine(let id, let messageID):
+    case .clickLogLine(context.cursor.replica, let messageID)
+    where context.cursor.focus == .replicas:
+      context.request(.action(.inspectMessage(messageID)))
+    case .clickLogLine(let id, let messageID):
       context.cursor.select(id)
       context.notice = Notice("\(id) selected; click again to open message #\(messageID)")
     }
@@ -44,7 +45,7 @@ extension ClusterDrawing {
         world.supports(.inspection),
         world.queryableSequences(at: card.id).contains(n.number)
       else { return .sequence(n, at: card.id) }
-      return .phaseExplanation(card.id, WhyCell(n, at: card.id, in: world))
+      return .phaseExplanation(card.id, PhaseGridCell(n, at: card.id, in: world))
     }
     guard card.logRegion.contains(position),
       let id = visibleLog(of: .replica(card.id), card.logRegion).lines.dropFirst(
@@ -52,19 +53,19 @@ extension ClusterDrawing {
       )
       .first?.messageID
     else { return .replica(card.id) }
-    return .action(.onTab(ClusterAction.logLine(card.id, message: id)))
+    return .action(.onTab(ClusterAction.clickLogLine(card.id, message: id)))
   }
 }
 
 /// How far the user has scrolled a replica's log.
 ///
 /// The position is reset when the simulation moves to another step or history branch.
-struct LogScroll: Hashable {
+struct LogScrollPosition: Hashable {
   let replica: ReplicaID
   /// The number of lines by which the log is scrolled up from its end.
   let offset: Int
   /// The stable ID of the branch on which the log was scrolled.
-  let branch: Int
+  let branchID: Int
   let step: Int
 }
 
@@ -75,9 +76,11 @@ extension ClusterTab {
   {
     let (layout, display, replica) = (context.layout, context.display, context.cursor.replica)
     let drawing: ClusterDrawing = ClusterDrawing(scene: context.scene)
-    if layout.inFlight.contains(position) || display.isZoomed && context.cursor.focus == .messages {
+    if layout.inFlightList.contains(position)
+      || display.isZoomed && context.cursor.focus == .messages
+    {
       context.request(.action(distance < 0 ? .up : .down))
-    } else if display.usesLargeDisplay {
+    } else if display.isBigMode {
       context.showError("large panes have no log; - returns to the normal size")
     } else if display.isZoomed {
       scrollLog(
@@ -116,9 +119,9 @@ extension ClusterTab {
       logScroll =
         newOffset == 0
         ? nil
-        : LogScroll(
+        : LogScrollPosition(
           replica: id, offset: newOffset,
-          branch: context.history.branches[context.history.branch].id,
+          branchID: context.history.branches[context.history.branch].id,
           step: context.history.step)
     }
   }

@@ -13,9 +13,9 @@ struct ClusterLayout {
   let cardRegions: [Region]
   let clientsRegion: Region
   /// The region for the network drawing, the sequence diagram, or both.
-  let figuresRegion: Region
+  let diagramsRegion: Region
 
-  init(_ region: Region, replicaCount: Int, hasFigures: Bool) {
+  init(_ region: Region, replicaCount: Int, hasDiagrams: Bool) {
     let cardsPerRow: Int = max(
       region.columns / (replicaCount <= 5 ? ReplicaCard.minimumSize.columns : 20), 1)
     let cardRowCount: Int = (replicaCount + cardsPerRow - 1) / cardsPerRow
@@ -24,8 +24,8 @@ struct ClusterLayout {
       hasCards
       ? max(cardRowCount * 12, min(max(region.rows / 2, 15), region.rows - 13)) : replicaCount + 1
     let (top, bottom): (Region, Region) = region.split(
-      top: hasFigures && region.rows - preferredRows > 10 ? preferredRows + 1 : .max)
-    figuresRegion = bottom
+      top: hasDiagrams && region.rows - preferredRows > 10 ? preferredRows + 1 : .max)
+    diagramsRegion = bottom
     // Omit the row of client statuses if the replicas need that space to get one row each.
     (clientsRegion, replicasRegion) = top.split(
       bottom: !hasCards && top.rows == replicaCount + 1 ? 0 : 1)
@@ -44,19 +44,19 @@ struct ClusterLayout {
 /// A large screen also shows the network drawing, the sequence diagram, or both.
 struct ClusterDrawing: Drawing {
   let scene: Scene
-  var logScroll: LogScroll?
+  var logScroll: LogScrollPosition?
 
   func clusterLayout(_ region: Region) -> ClusterLayout {
     ClusterLayout(
-      region, replicaCount: scene.machineCount, hasFigures: display.fitsNetworkOrDiagram)
+      region, replicaCount: scene.totalReplicaCount, hasDiagrams: display.fitsNetworkOrDiagram)
   }
 
   func parts(_ bodyLayout: BodyLayout) -> [ScreenPart] {
-    if display.usesLargeDisplay, !(display.isZoomed && scene.cursor.focus == .messages) {
-      return largeDisplayParts(bodyLayout.tabContent)
+    if display.isBigMode, !(display.isZoomed && scene.cursor.focus == .messages) {
+      return bigModeParts(bodyLayout.tabContent)
         + InFlightDrawing(scene: scene).parts(bodyLayout)
     }
-    if display.isZoomed { return zoomParts(bodyLayout.tabContent) }
+    if display.isZoomed { return zoomedScreenParts(bodyLayout.tabContent) }
     let layout: ClusterLayout = clusterLayout(bodyLayout.tabContent)
     let replicaParts: [ScreenPart] =
       layout.cardRegions.isEmpty
@@ -69,20 +69,21 @@ struct ClusterDrawing: Drawing {
     return replicaParts + [
       ScreenPart("clients", layout.clientsRegion) { drawClients(&$0, layout.clientsRegion) }
     ]
-      + figureParts(layout.figuresRegion) + InFlightDrawing(scene: scene).parts(bodyLayout)
+      + networkAndDiagramParts(layout.diagramsRegion)
+      + InFlightDrawing(scene: scene).parts(bodyLayout)
   }
 
-  private func figureParts(_ region: Region) -> [ScreenPart] {
+  private func networkAndDiagramParts(_ region: Region) -> [ScreenPart] {
     guard region.rows > 0 else { return [] }
     let (network, diagram) = (NetworkDrawing(scene: scene), DiagramDrawing(scene: scene))
     guard display.fitsNetworkAndDiagram else {
       return [
         display.prefersDiagram
-          ? diagram.part("diagram", region) : network.part("network", region)
+          ? diagram.screenPart("diagram", region) : network.screenPart("network", region)
       ]
     }
     let halves: [Region] = region.columns(2, gap: 2)
-    return [network.part("network", halves[0]), diagram.part("diagram", halves[1])]
+    return [network.screenPart("network", halves[0]), diagram.screenPart("diagram", halves[1])]
   }
 }
 
@@ -95,16 +96,18 @@ extension ClusterDrawing {
     let height: Int = max(region.rows - 1, 1)
     let tableRegions: [Region] = region.inset(horizontally: 1).columns(
       (ids.count + height - 1) / height, gap: 1)
-    let replicasPerBlock: Int = (ids.count + tableRegions.count - 1) / tableRegions.count
+    let replicasPerTable: Int = (ids.count + tableRegions.count - 1) / tableRegions.count
     let table: Table = replicaTable(n, width: tableRegions.last?.columns ?? 0)
-    return tableRegions.map { block in
-      ScreenPart("heading", block.row(0)) { scene.put(&$0, [table.heading], in: block.row(0)) }
+    return tableRegions.map { tableRegion in
+      ScreenPart("heading", tableRegion.row(0)) {
+        scene.putLines(&$0, [table.heading], in: tableRegion.row(0))
+      }
     }
       + ids.map { id in
-        let row: Region = tableRegions[id.index / replicasPerBlock].row(
-          1 + id.index % replicasPerBlock)
+        let row: Region = tableRegions[id.index / replicasPerTable].row(
+          1 + id.index % replicasPerTable)
         return ScreenPart("\(id)", row, hitTest: { _ in .replica(id) }) {
-          scene.put(&$0, [table.row(id.index)], in: row)
+          scene.putLines(&$0, [table.row(id.index)], in: row)
         }
       }
   }
@@ -119,7 +122,7 @@ extension ClusterDrawing {
       return Table.Column(heading: heading, cells: cells, dropPriority: dropPriority)
     }
     let progress: [SequenceProgress] = world.machines.map { world.progress(of: n, at: $0) }
-    let equivocatedLabels: [String] = world.machines.map {
+    let conflictingRequestLabels: [String] = world.machines.map {
       scene.equivocatedRequests(at: n, by: $0).map { scene.requestLabel($0.digest) }.joined(
         separator: " and ")
     }
@@ -131,15 +134,17 @@ extension ClusterDrawing {
           cells: world.machines.map { scene.nameLabel($0, width: isWide ? 17 : 5) }),
         column("", dropPriority: 3) { scene.viewLabel($0, width: 10) },
         column("") {
-          equivocatedLabels[$0.index].isEmpty
-            ? scene.badge(progress[$0.index], padded: width >= 30) : ""
+          conflictingRequestLabels[$0.index].isEmpty
+            ? scene.colouredLetter(progress[$0.index], padded: width >= 30) : ""
         },
         column("seq \(n.number)", dropPriority: 1) {
-          equivocatedLabels[$0.index].isEmpty
+          conflictingRequestLabels[$0.index].isEmpty
             ? scene.phaseLabel(progress[$0.index], width: isWide ? 16 : 12)
-            : Span("sent " + equivocatedLabels[$0.index], .fault)
+            : Span("sent " + conflictingRequestLabels[$0.index], .fault)
         },
-        column("votes", dropPriority: 2) { scene.quorumLabel(n, at: $0, width: isWide ? 18 : 5) },
+        column("votes", dropPriority: 2) {
+          scene.replicaStatusLabel(n, at: $0, width: isWide ? 18 : 5)
+        },
         column("timer", dropPriority: 4) { scene.timerBar($0, width: 10) },
         column("watermarks", dropPriority: 6) { scene.watermarkLine($0, width: 0).first ?? "" },
         column("side") { id in
@@ -166,7 +171,7 @@ extension ClusterDrawing {
     func line(_ clientCount: Int, isLong: Bool) -> [Span] {
       let visibleClients: [Client] = activeClients.prefix(clientCount).sorted { $0.id < $1.id }
       return visibleClients.map {
-        [Span("\($0.id) ", Style(.client, .bold))] + clientState($0, isLong: isLong)
+        [Span("\($0.id) ", Style(.client, .bold))] + clientStatusSpans($0, isLong: isLong)
       }.joined(separator: ["   "])
         + (clientCount < activeClients.count
           ? [Span("   +\(activeClients.count - clientCount) more", .muted)] : [])
@@ -175,7 +180,7 @@ extension ClusterDrawing {
       row.columns - 24,
       [line(activeClients.count, isLong: true)]
         + (0...activeClients.count).reversed().map { line($0, isLong: false) })
-    scene.put(&buffer, [clientSpans], in: row)
+    scene.putLines(&buffer, [clientSpans], in: row)
     guard !scene.inFlight.isEmpty else { return }
     let inFlightKinds: [Message.Kind] = scene.inFlight.map(\.message.kind)
     let kindCountLabels: [[Span]] = inFlightKinds.uniqued().map { kind in
@@ -193,7 +198,7 @@ extension ClusterDrawing {
       endingAt: row.endX, y: row.y)
   }
 
-  func clientState(_ client: Client, isLong: Bool) -> [Span] {
+  func clientStatusSpans(_ client: Client, isLong: Bool) -> [Span] {
     guard let request = client.outstandingRequest else {
       return [
         Span(
@@ -202,7 +207,7 @@ extension ClusterDrawing {
         Span(text(glyphs.done), .success),
       ]
     }
-    return (world.proposedDigest(of: request).map { [scene.badge($0), " "] } ?? [])
+    return (world.proposedDigest(of: request).map { [scene.colouredLetter($0), " "] } ?? [])
       + [
         Span(isLong ? "\(request.operation.text), " : "", Style(.client)),
         scene.voteLabel(

@@ -57,7 +57,7 @@ extension ClusterDrawing {
   func logLines(of node: Principal, width: Int, atMost count: Int) -> [LogLine] {
     let lines = logEntries(of: node, atMost: count).flatMap { entry -> [LogLine] in
       let eventLine = LogLine(
-        spans: line(entry, width: width),
+        spans: styledSpans(for: entry, width: width),
         verdictMark: display.isZoomed ? entry.ruleResult.map(scene.resultSymbol) : nil,
         messageID: entry.messageID)
       // Add a line that says why a message was rejected. When the pane is zoomed, do so for every
@@ -90,18 +90,21 @@ extension ClusterDrawing {
   ///
   /// Older entries are dimmed, except for rejected messages. A timestamp is added if the user has
   /// zoomed in on the pane.
-  private func line(_ entry: LogEntry, width: Int) -> [Span] {
+  private func styledSpans(for entry: LogEntry, width: Int) -> [Span] {
     let timestampSpans: [Span] =
       display.isZoomed ? [Span(entry.time.roundedSecondsText.rightAligned(4) + " ", .muted)] : []
     let repeatSuffix: String = entry.countText
     let availableWidth: Int =
       width - timestampSpans.columns - repeatSuffix.columns - (display.isZoomed ? 2 : 0)
-    if let statusGroup = entry.statusGroup, statusGroup.rowCount > 1 {
-      return timestampSpans + [Span(firstFitting(availableWidth, statusGroup.summaryTexts), .muted)]
+    if let statusMessageGroup = entry.collapsedStatusMessages, statusMessageGroup.rowCount > 1 {
+      return timestampSpans + [
+        Span(firstFitting(availableWidth, statusMessageGroup.summaryTexts), .muted)
+      ]
     }
     guard let message = entry.message else {
       let entryText: String =
-        firstFitting(availableWidth, [entry.text] + entry.shorterTexts) + (entry.isTwin ? "'" : "")
+        firstFitting(availableWidth, [entry.text] + entry.abbreviatedTexts)
+        + (entry.happenedAtTwin ? "'" : "")
         + repeatSuffix
       return timestampSpans + [Span(entryText, entry.isNew ? entry.style.bold : .muted)]
     }
@@ -117,7 +120,7 @@ extension ClusterDrawing {
   /// abbreviating the message type.
   private func description(_ message: Message, _ entry: LogEntry, width: Int) -> String {
     let isWide: Bool = width + entry.countText.columns >= 28
-    let name: String = message.kind.rawValue + (entry.isTwin ? "'" : "")
+    let name: String = message.kind.rawValue + (entry.happenedAtTwin ? "'" : "")
     let requestText: String = message.requestDigest.map { " " + scene.requestLabel($0) } ?? ""
     var detailTexts: [String] = [requestText]
     if !message.replySuffix.isEmpty { detailTexts = [message.replySuffix, ""] }
@@ -140,14 +143,16 @@ extension ClusterDrawing {
       switch (entry.ruleResult?.verdict, entry.ruleResult?.rule) {
       case (nil, _): ("sent", glyphs.sent)
       case (.refused, _): ("rejected", glyphs.rejected)
-      case (_, .voteForOtherDigest): (text(glyphs.differs), glyphs.differs)
+      case (_, .voteForOtherDigest): (text(glyphs.notEqualSign), glyphs.notEqualSign)
       default: ("got", glyphs.incoming)
       }
-    let peerPhrase: String =
+    let peerWithPreposition: String =
       peerText.isEmpty ? "" : (entry.ruleResult == nil ? " to" : " from") + peerText
     let prefixes: [String] =
       isWide ? [verb + " " + name] : [text(arrow) + " " + name, text(arrow) + name]
-    for suffix in isWide || detailTexts == [""] ? [peerPhrase, peerText, ""] : [peerText, ""] {
+    for suffix in isWide || detailTexts == [""]
+      ? [peerWithPreposition, peerText, ""] : [peerText, ""]
+    {
       for detailText in detailTexts {
         for prefix in prefixes where prefix.columns + detailText.columns + suffix.columns <= width {
           return prefix + detailText + suffix
@@ -160,14 +165,14 @@ extension ClusterDrawing {
   private func logEntries(of node: Principal, atMost count: Int) -> [LogEntry] {
     var entries: [LogEntry] = []
     // How many older entries to search for a duplicate of an entry.
-    let maxRepeatDistance: Int = 2 * scene.machineCount
-    func foldedLog(isComplete: Bool) -> LogWithCollapsedRepeats {
+    let maxRepeatDistance: Int = 2 * scene.totalReplicaCount
+    func collapseRepeats(isComplete: Bool) -> LogWithCollapsedRepeats {
       LogWithCollapsedRepeats(
         entries, isComplete: isComplete, maxRepeatDistance: maxRepeatDistance,
         showsVerdicts: display.isZoomed)
     }
-    var entryCountAtNextCheck: Int = 0
-    let statusAnswers = display.collapsesStatusMessages ? history.statusAnswerIDs : []
+    var nextCollapseThreshold: Int = 0
+    let statusResponseIDs = display.collapsesStatusMessages ? history.idsOfAnswersToStatus : []
     var endIndex: Int = history.recentEvents.count
     while let index = history.lastRecentEventIndex(at: node, before: endIndex) {
       let traceEvents = history.recentEvents[index]
@@ -175,7 +180,7 @@ extension ClusterDrawing {
       var sentMessages: [Message] = []
       // A faulty replica may run as two copies. Attribute the sent messages to the copy that
       // received a message or timed out in this step.
-      let isByTwin = traceEvents.contains { traceEvent in
+      let isSentBySecondCopy = traceEvents.contains { traceEvent in
         switch traceEvent.kind {
         case .ofTwin(.receive(_, _, _, node, _)), .ofTwin(.timerFired(node, _)): true
         default: false
@@ -188,25 +193,26 @@ extension ClusterDrawing {
           sentMessages.append(message)
         }
         if var entry = entry(traceEvent, at: node) {
-          if case .ofTwin = traceEvent.kind { entry.isTwin = true }
-          if case .send = traceEvent.kind { entry.isTwin = isByTwin }
+          if case .ofTwin = traceEvent.kind { entry.happenedAtTwin = true }
+          if case .send = traceEvent.kind { entry.happenedAtTwin = isSentBySecondCopy }
           entry.isNew = scene.isNew(traceEvent)
           if display.collapsesStatusMessages {
-            entry.statusGroup = StatusGroup(traceEvent, in: statusAnswers)
+            entry.collapsedStatusMessages = StatusGroup(traceEvent, in: statusResponseIDs)
           }
-          if entry.statusGroup != nil, !entry.isNew, !display.isZoomed { continue }
+          if entry.collapsedStatusMessages != nil, !entry.isNew, !display.isZoomed { continue }
           entries.append(entry)
         }
       }
-      guard entries.count - maxRepeatDistance >= max(count, entryCountAtNextCheck) else { continue }
+      guard entries.count - maxRepeatDistance >= max(count, nextCollapseThreshold) else { continue }
       guard display.collapsesStatusMessages else { break }
-      let log: LogWithCollapsedRepeats = foldedLog(isComplete: false)
-      if log.completeEntryCount >= count { return Array(log.entries.prefix(count)) }
-      entryCountAtNextCheck = 2 * entries.count
+      let log: LogWithCollapsedRepeats = collapseRepeats(isComplete: false)
+      if log.finalisedEntryCount >= count { return Array(log.entries.prefix(count)) }
+      nextCollapseThreshold = 2 * entries.count
     }
     return Array(
-      (display.collapsesStatusMessages ? foldedLog(isComplete: true).entries : entries).prefix(
-        count))
+      (display.collapsesStatusMessages ? collapseRepeats(isComplete: true).entries : entries)
+        .prefix(
+          count))
   }
 
   private func entry(_ traceEvent: TraceEvent, at node: Principal) -> LogEntry? {
@@ -216,8 +222,8 @@ extension ClusterDrawing {
     }
     switch traceEvent.kind.unwrappingTwin {
     case .send(let id, let message, node, let to, _):
-      let isDirect: Bool = message.kind == .request || message.kind == .reply
-      return LogEntry(messageID: id, time: time, message: message, peer: isDirect ? to : nil)
+      let showsRecipient: Bool = message.kind == .request || message.kind == .reply
+      return LogEntry(messageID: id, time: time, message: message, peer: showsRecipient ? to : nil)
     case .receive(let id, let message, let from, node, let result):
       return LogEntry(messageID: id, time: time, message: message, peer: from, ruleResult: result)
     case .observed(node, .executed(let n, _, let request, _, let skipped)):
@@ -228,28 +234,29 @@ extension ClusterDrawing {
       let sequenceLabel: String = execution.sequence.label
       return LogEntry(
         time: time, text: "executed \(sequenceLabel) tentatively",
-        shorterTexts: ["\(sequenceLabel) tentative", "tentative"],
+        abbreviatedTexts: ["\(sequenceLabel) tentative", "tentative"],
         style: Style(.client))
     case .observed(node, .rolledBack(let execution)):
       return LogEntry(
-        time: time, text: "rolled back \(execution.sequence.label)", shorterTexts: ["rolled back"],
+        time: time, text: "rolled back \(execution.sequence.label)",
+        abbreviatedTexts: ["rolled back"],
         style: Style(.notice))
     case .observed(node, .answeredRead(let request, _, let n)):
       return LogEntry(
         time: time, text: "answered read \(request) after \(n.label)",
-        shorterTexts: ["answered \(request)", "answered read"], style: Style(.success))
+        abbreviatedTexts: ["answered \(request)", "answered read"], style: Style(.success))
     case .observed(node, .stable(let proof, _, _)):
-      return textEntry("seq \(proof.sequence.number) stable", Style(.maintenance))
+      return textEntry("seq \(proof.sequence.number) stable", Style(.maintenanceMessage))
     case .observed(node, .transferred(let n, _)):
-      return textEntry("fetched state \(n.number)", Style(.maintenance))
-    case .observed(node, .view(let view, let active, _)):
+      return textEntry("fetched state \(n.number)", Style(.maintenanceMessage))
+    case .observed(node, .view(let view, let isActive, _)):
       return textEntry(
-        "\(active ? "enters" : "requests") \(formatter.terms.view) \(view.name)",
+        "\(isActive ? "enters" : "requests") \(formatter.terms.view) \(view.name)",
         Style(.viewChange, .bold))
     case .timerFired(node, .viewChange): return textEntry("timeout", .fault)
     case .timerFired(node, let name):
       return LogEntry(
-        time: time, timer: name, text: "\(name.keyword) timer", shorterTexts: [name.keyword],
+        time: time, timer: name, text: "\(name.keyword) timer", abbreviatedTexts: [name.keyword],
         style: .muted)
     case .crash(let replica) where .replica(replica) == node: return textEntry("crash", .fault)
     case .restart(let replica) where .replica(replica) == node:
@@ -257,7 +264,7 @@ extension ClusterDrawing {
     case .alter(let id, _, node, _, let alteration):
       return textEntry("alters #\(id): \(alteration.text)", .fault)
     case .fault(let command):
-      guard case .replica(let id) = node, Self.concerns(command, id) else { return nil }
+      guard case .replica(let id) = node, Self.involvesReplica(command, id) else { return nil }
       return textEntry(Self.shortLabel(command), .fault)
     default: return nil
     }
@@ -278,7 +285,7 @@ extension ClusterDrawing {
     }
   }
 
-  private static func concerns(_ command: Command, _ replica: ReplicaID) -> Bool {
+  private static func involvesReplica(_ command: Command, _ replica: ReplicaID) -> Bool {
     switch command {
     case .silence(replica), .equivocate(replica, _), .honest(replica), .misbehave(replica, _),
       .twin(replica, _), .restartEmpty(replica), .corruptState(replica):

@@ -7,7 +7,7 @@ internal import Simulation
 
 /// Draws the zoomed pane: either one replica in full detail, or the messages in flight.
 extension ClusterDrawing {
-  func zoomParts(_ region: Region) -> [ScreenPart] {
+  func zoomedScreenParts(_ region: Region) -> [ScreenPart] {
     guard scene.cursor.focus == .replicas else {
       return [
         ScreenPart("messages", region, hitTest: { messageRow(at: $0, region) }) {
@@ -27,13 +27,14 @@ extension ClusterDrawing {
       &buffer, region, [" ", scene.title(replica, width: region.columns - 6), " "])
     let layout = zoomLayout(innerRegion, replica)
     let tableRegion: Region = layout.sequenceTableRegion
-    scene.put(&buffer, layout.statusLines, in: layout.leftRegion)
+    scene.putLines(&buffer, layout.statusLines, in: layout.leftRegion)
     let table = Table(sequenceColumns(replica, layout.sequences), width: tableRegion.columns)
     buffer.put(table.heading, at: tableRegion.origin, maxWidth: tableRegion.columns)
-    scene.put(&buffer, layout.sequences.indices.map(table.row), in: tableRegion.inset(top: 1))
-    if let state = layout.stateRegion {
-      scene.put(
-        &buffer, StateDrawing(scene: scene, id: scene.replica).stateLines, in: state.inset(top: 1))
+    scene.putLines(&buffer, layout.sequences.indices.map(table.row), in: tableRegion.inset(top: 1))
+    if let stateRegion = layout.stateRegion {
+      scene.putLines(
+        &buffer, StateDrawing(scene: scene, id: scene.replica).stateLines,
+        in: stateRegion.inset(top: 1))
     }
     drawLog(&buffer, layout.logRegion, of: .replica(replica))
   }
@@ -95,13 +96,14 @@ extension ClusterDrawing {
       // Add the sequence numbers that may be absent from the replica's log: those of PRE-PREPAREs
       // that it cannot authenticate yet, of committed batches that other replicas forwarded, and of
       // a rolled-back tentative execution.
-      let extraSequences: [SequenceNumber] =
+      let possiblyUnloggedSequences: [SequenceNumber] =
         replica.unverifiedProposals.map(\.prePrepare.sequence)
         + replica.forwardedDecisions.map(\.sequence)
-        + replica.forwardedSequences + [replica.rolledBack?.sequence].compactMap { $0 }
-      return (world.slotsInUse(at: replica).map(\.sequence) + extraSequences).uniqued().sorted()
+        + replica.sequencesReportedCommitted + [replica.rolledBack?.sequence].compactMap { $0 }
+      return (world.slotsInUse(at: replica).map(\.sequence) + possiblyUnloggedSequences).uniqued()
+        .sorted()
     }
-      ?? world.nodeSummary(of: id, last: display.size.rows)?.logRows.map(\.sequence) ?? []
+      ?? world.crashTolerantSummary(of: id, last: display.size.rows)?.logRows.map(\.sequence) ?? []
   }
 
   /// Returns the lines that show a replica's timers and key-value state and, under PBFT, its
@@ -125,7 +127,7 @@ extension ClusterDrawing {
     func line(_ name: String, _ values: [String], isNew: Bool) -> [Span] {
       let valueText = values.isEmpty ? "none" : values.joined(separator: ", ")
       let style: Style = values.isEmpty ? .muted : .plain
-      return [Span(name.leftAligned(9), .label), Span(valueText, style.changed(if: isNew))]
+      return [Span(name.leftAligned(9), .label), Span(valueText, style.markedAsChanged(if: isNew))]
     }
     return [
       line("timers", timerTexts, isNew: timersChanged),
@@ -142,19 +144,21 @@ extension ClusterDrawing {
   private func sequenceColumns(_ id: ReplicaID, _ sequences: [SequenceNumber]) -> [Table.Column] {
     let rows: [SequenceProgress] = sequences.map { world.progress(of: $0, at: id) }
     let voteLabels: [Span] = rows.map { row in
-      Span(row.votes.map { "\($0.have) of \($0.need) \($0.kind.pluralName)" } ?? "")
+      Span(
+        row.votes.map { "\($0.receivedCount) of \($0.requiredCount) \($0.kind.pluralName)" } ?? "")
     }
     return [
       Table.Column(heading: "seq", cells: sequences.map { Span("\($0.number)", .plain.bold) }),
-      Table.Column(heading: "", cells: rows.map { scene.badge($0) }),
+      Table.Column(heading: "", cells: rows.map { scene.colouredLetter($0) }),
       Table.Column(heading: "phase", cells: rows.map { scene.phaseLabel($0, width: 16) }),
     ]
-      + (rows.contains { $0.remark == .forwarded }
+      + (rows.contains { $0.detail == .reportedCommitted }
         ? [
           Table.Column(
             heading: "",
             cells: rows.map {
-              Span($0.remark == .forwarded ? formatter.remarkText($0) ?? "" : "", .muted)
+              Span(
+                $0.detail == .reportedCommitted ? formatter.phaseDetailText($0) ?? "" : "", .muted)
             })
         ] : [])
       + (world.pbft(id).map { pbftColumns($0, sequences) } ?? [
@@ -165,11 +169,11 @@ extension ClusterDrawing {
   /// Returns the PBFT-only columns: the requests, the prepared certificate, and the votes with
   /// their senders.
   private func pbftColumns(_ replica: Replica, _ sequences: [SequenceNumber]) -> [Table.Column] {
-    let previousReplica = scene.previousWorld.pbft(replica.id) ?? replica
+    let previousReplicaState = scene.previousWorld.pbft(replica.id) ?? replica
     let rows = sequences.map {
       (
         current: world.slotSummary(of: $0, at: replica),
-        previous: scene.previousWorld.slotSummary(of: $0, at: previousReplica)
+        previous: scene.previousWorld.slotSummary(of: $0, at: previousReplicaState)
       )
     }
     func column(
@@ -191,19 +195,23 @@ extension ClusterDrawing {
           slot.certificate.map { "\(scene.requestLabel($0.digest)) in \($0.view)" } ?? "",
           Style(.viewChange))
       },
-      column("PREPAREs") { slot, previous in tallyLabel(slot.prepares, previous.prepares, .prepare)
+      column("PREPAREs") { slot, previous in
+        voteCountLabel(slot.prepares, previous.prepares, .prepare)
       },
       column("from", dropPriority: 2) { slot, _ in votersLabel(slot, slot.prepareVotes) },
-      column("COMMITs") { slot, previous in tallyLabel(slot.commits, previous.commits, .commit) },
+      column("COMMITs") { slot, previous in voteCountLabel(slot.commits, previous.commits, .commit)
+      },
       column("from", dropPriority: 2) { slot, _ in votersLabel(slot, slot.commitVotes) },
     ]
   }
 
-  private func tallyLabel(_ tally: QuorumTally, _ previousTally: QuorumTally, _ role: Role) -> Span
+  private func voteCountLabel(_ tally: QuorumTally, _ previousTally: QuorumTally, _ role: Role)
+    -> Span
   {
     let style = tally.have >= tally.need ? Style(role, .bold) : tally.have > 0 ? .plain : .muted
     return Span(
-      "\(min(tally.have, tally.need)) of \(tally.need)", style.changed(if: tally != previousTally))
+      "\(min(tally.have, tally.need)) of \(tally.need)",
+      style.markedAsChanged(if: tally != previousTally))
   }
 
   /// Lists the replicas that voted.
@@ -224,17 +232,18 @@ extension ClusterDrawing {
   func drawMessageTable(_ buffer: inout CellBuffer, _ region: Region) {
     let title = [Span(" in flight \(scene.inFlight.count) ", Style(.focus))]
     let innerRegion = drawZoomFrame(&buffer, region, title)
-    let list: ListViewport = messageViewport(region)
-    let visibleMessages = Array(scene.inFlight[list.visibleIndices])
+    let viewport: ListViewport = messageViewport(region)
+    let visibleMessages = Array(scene.inFlight[viewport.visibleIndices])
     guard !visibleMessages.isEmpty else {
-      scene.put(&buffer, [[Span("no message is in flight", .muted)]], in: innerRegion)
+      scene.putLines(&buffer, [[Span("no message is in flight", .muted)]], in: innerRegion)
       return
     }
-    let table = Table(messageColumns(visibleMessages), width: list.region.columns)
-    buffer.put(table.heading, at: innerRegion.origin.moved(right: 1), maxWidth: list.region.columns)
+    let table = Table(messageColumns(visibleMessages), width: viewport.region.columns)
+    buffer.put(
+      table.heading, at: innerRegion.origin.moved(right: 1), maxWidth: viewport.region.columns)
     for (row, envelope) in visibleMessages.enumerated() {
-      let line = list.region.row(row)
-      scene.put(&buffer, [table.row(row)], in: line)
+      let line = viewport.region.row(row)
+      scene.putLines(&buffer, [table.row(row)], in: line)
       if envelope.id == scene.selectedInFlightMessage?.id {
         scene.highlightSelectedRow(&buffer, line)
       }
@@ -243,10 +252,10 @@ extension ClusterDrawing {
 
   /// Returns the viewport of the message table, centred on the selected message.
   func messageViewport(_ region: Region) -> ListViewport {
-    let list = region.inset(by: 1).split(top: 1).rest.inset(horizontally: 1)
+    let listRegion = region.inset(by: 1).split(top: 1).rest.inset(horizontally: 1)
     let selectedIndex =
       scene.inFlight.firstIndex { $0.id == scene.selectedInFlightMessage?.id } ?? 0
-    return ListViewport(list, count: scene.inFlight.count, centring: selectedIndex)
+    return ListViewport(listRegion, count: scene.inFlight.count, centring: selectedIndex)
   }
 
   /// Returns the message whose row is at a screen position.
@@ -263,7 +272,9 @@ extension ClusterDrawing {
     }
     let arrow = text(glyphs.arrowRight)
     return [
-      column("#") { Span("#\($0.id)", Style.muted.changed(if: !previousIDs.contains($0.id))) },
+      column("#") {
+        Span("#\($0.id)", Style.muted.markedAsChanged(if: !previousIDs.contains($0.id)))
+      },
       column("link") { Span("\($0.link.ends.from)\(arrow)\($0.link.ends.to)") },
       column("message") { Span($0.message.kind.rawValue, scene.style($0.message)) },
       column("view", dropPriority: 1) { Span($0.message.view.map(\.description) ?? "") },
@@ -271,7 +282,7 @@ extension ClusterDrawing {
       column("for") {
         Span(
           $0.message.requestDigest.map(scene.requestLabel) ?? "",
-          Style(scene.role(of: $0.message.requestDigest)))
+          Style(scene.requestColour(of: $0.message.requestDigest)))
       },
       column("content", dropPriority: 4) { Span(contentSummary($0.message)) },
       column(settings.usesMACs ? "author" : "signer", dropPriority: 5) { Span(authorLabel($0)) },

@@ -8,16 +8,16 @@ internal import Simulation
 struct ClusterTab: TabDefinition {
   /// The scroll position in a replica's log, if the user has scrolled one; nil if every log shows
   /// its newest lines.
-  var logScroll: LogScroll?
+  var logScroll: LogScrollPosition?
 
   static let title = "Cluster"
-  static let purpose = "each replica's phases, timer and log"
+  static let shortDescription = "each replica's phases, timer and log"
 
   static let keys: [KeyBinding] = [
-    key(
+    keyBinding(
       [.character("/")], "/", ClusterAction.swapNetworkAndDiagram, "swap",
       "switch between the diagram and the network below the replicas (large screens only)"
-    ).allowingUnbound
+    ).withKeyOptional
   ]
 
   static let listsMessages: Bool = true
@@ -34,7 +34,7 @@ struct ClusterTab: TabDefinition {
   }
 
   /// Returns the kinds of data that this tab needs from a scan of the history.
-  func lookups(on display: Display) -> [Lookup] {
+  func requiredHistoryData(on display: Display) -> [HistoryLookup] {
     let showsDiagram: Bool =
       display.fitsNetworkAndDiagram || display.fitsNetworkOrDiagram && display.prefersDiagram
     return display.isZoomed ? [.costs] : showsDiagram ? [.messages] : []
@@ -43,12 +43,12 @@ struct ClusterTab: TabDefinition {
   mutating func refresh(_ context: inout ActionContext) {
     guard let scroll = logScroll else { return }
     let history: History = context.history
-    if (scroll.step, scroll.branch) != (history.step, history.branches[history.branch].id) {
+    if (scroll.step, scroll.branchID) != (history.step, history.branches[history.branch].id) {
       logScroll = nil
     }
   }
 
-  static let queries: [TabQuery] = [
+  static let plainModeQueries: [TabQuery] = [
     query(
       "replicas", requiresPBFT: true,
       "list each replica's view, watermarks, last executed request and timer"
@@ -96,7 +96,7 @@ extension ClusterDrawing {
       if events.count > 2 * count { events.removeFirst(events.count - count) }
     }
     guard !events.isEmpty else { return ["nothing has happened at \(node)"] }
-    return events.suffix(count).map(scene.plainFormatter.traceLine)
+    return events.suffix(count).map(scene.exactTimeFormatter.traceLine)
   }
 
   private func forEachPastEvent(_ body: (TraceEvent) -> Void) {
@@ -141,14 +141,14 @@ extension ClusterDrawing {
     guard world.lastSequence > .zero else { return [] }
     let n: SequenceNumber = scene.focusedSequence
     return world.machines.map { id in
-      let equivocatedLabels: [String] = scene.equivocatedRequests(at: n, by: id).map {
+      let conflictingRequestLabels: [String] = scene.equivocatedRequests(at: n, by: id).map {
         scene.requestLabel($0.digest)
       }
       let progress: SequenceProgress = world.progress(of: n, at: id)
       return "at \(id): "
-        + (equivocatedLabels.isEmpty
+        + (conflictingRequestLabels.isEmpty
           ? formatter.sentence(progress)
-          : "seq \(n.number) sent as " + equivocatedLabels.joined(separator: " and "))
+          : "seq \(n.number) sent as " + conflictingRequestLabels.joined(separator: " and "))
     }
   }
 }
@@ -207,7 +207,7 @@ extension ClusterDrawing {
         title: "Symbols in a replica's log",
         lines: [
           (Span.symbol(word: text(glyphs.sent) + text(glyphs.incoming)), "sent, received"),
-          (Span.symbol(glyphs.differs), "a vote for another request"),
+          (Span.symbol(glyphs.notEqualSign), "a vote for another request"),
           (Span.symbol(word: "x5"), "the same message or timer, five times recently"),
           (
             Span.symbol(glyphs.delivery.rejected, .fault),
@@ -218,7 +218,7 @@ extension ClusterDrawing {
             Span.symbol(glyphs.delivery.stored),
             "buffered, or a vote for another request (shown when zoomed)"
           ),
-          (Span.symbol(glyphs.delivery.late), "not needed (shown when zoomed)"),
+          (Span.symbol(glyphs.delivery.notNeeded), "not needed (shown when zoomed)"),
         ]),
     ] + scene.optimisationLegend
   }

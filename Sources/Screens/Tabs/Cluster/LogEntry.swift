@@ -14,17 +14,17 @@ struct LogEntry {
   /// The timer that fired, if it is a recurring timer.
   var timer: TimerName?
   var text: String = ""
-  var shorterTexts: [String] = []
+  var abbreviatedTexts: [String] = []
   var style: Style = .plain
   /// The result of checking a received message; nil for other events.
   var ruleResult: RuleResult?
   /// Whether the event happened at the replica's twin, a second instance with the same identity.
-  var isTwin: Bool = false
+  var happenedAtTwin: Bool = false
   /// Whether the event happened in the last step.
   var isNew: Bool = false
   /// The consecutive STATUS messages (retransmission requests) and responses that this entry
   /// summarises; nil for any other event.
-  var statusGroup: StatusGroup?
+  var collapsedStatusMessages: StatusGroup?
   /// The number of repeated events that the entry represents.
   var repeatCount: Int = 1
 
@@ -36,11 +36,11 @@ struct LogEntry {
   /// Two copies of a received message must have the same verdict from the same rule if either was
   /// rejected, or if `showsVerdicts` is true.
   func canMerge(_ other: LogEntry, showsVerdicts: Bool) -> Bool {
-    if statusGroup != nil || other.statusGroup != nil {
-      return statusGroup != nil && other.statusGroup != nil
+    if collapsedStatusMessages != nil || other.collapsedStatusMessages != nil {
+      return collapsedStatusMessages != nil && other.collapsedStatusMessages != nil
     }
     guard message != nil || timer != nil, timer == other.timer, peer == other.peer,
-      isTwin == other.isTwin, message == other.message
+      happenedAtTwin == other.happenedAtTwin, message == other.message
     else { return false }
     guard let result = ruleResult, let otherResult = other.ruleResult else {
       return ruleResult == other.ruleResult
@@ -51,8 +51,8 @@ struct LogEntry {
 
   /// Merges an earlier repeat into this entry.
   mutating func merge(_ earlierEntry: LogEntry) {
-    if let group = earlierEntry.statusGroup {
-      statusGroup?.add(group)
+    if let group = earlierEntry.collapsedStatusMessages {
+      collapsedStatusMessages?.add(group)
       (messageID, ruleResult) = (nil, nil)
     } else {
       repeatCount += earlierEntry.repeatCount
@@ -70,7 +70,7 @@ struct LogWithCollapsedRepeats {
   /// The merged entries, newest first.
   private(set) var entries: [LogEntry] = []
   /// The number of entries at the start of `entries` into which no more events can be merged.
-  private(set) var completeEntryCount: Int = 0
+  private(set) var finalisedEntryCount: Int = 0
 
   /// Creates a log from the given events, merging repeated ones.
   ///
@@ -84,12 +84,12 @@ struct LogWithCollapsedRepeats {
       func isRepeat(_ other: LogEntry) -> Bool {
         event.canMerge(other, showsVerdicts: showsVerdicts)
       }
-      if let laterEntryIndex = entries[completeEntryCount...].firstIndex(where: isRepeat) {
+      if let laterEntryIndex = entries[finalisedEntryCount...].firstIndex(where: isRepeat) {
         entries[laterEntryIndex].merge(event)
       } else {
         entries.append(event)
         if !events[(index + 1)...].prefix(maxRepeatDistance).contains(where: isRepeat) {
-          completeEntryCount = entries.count
+          finalisedEntryCount = entries.count
         }
       }
     }

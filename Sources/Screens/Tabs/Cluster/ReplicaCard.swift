@@ -14,7 +14,7 @@ struct ReplicaCard {
   }
 
   /// The lines that each replica's box shows for one sequence number.
-  struct Block {
+  struct SequenceEntry {
     /// The sequence number; nil for the row that summarises everything up to the latest stable
     /// checkpoint.
     let n: SequenceNumber?
@@ -43,33 +43,34 @@ extension ClusterDrawing {
     let width: Int = (regions.map(\.columns).min() ?? 0) - 2
     let statusRows: Int = world.supports(.checkpoints) ? 3 : 2
     let availableRows: Int = (regions.map(\.rows).min() ?? 0) - 3 - statusRows
-    let extraLines: [[ReplicaCard.Line]] = ids.map {
+    let progressLabelLines: [[ReplicaCard.Line]] = ids.map {
       extraProgressLabels($0, width: width).map { ReplicaCard.Line(spans: [$0]) }
     }
-    let extraRows: Int = extraLines.map(\.count).max() ?? 0
+    let progressLabelRowCount: Int = progressLabelLines.map(\.count).max() ?? 0
     // The list of sequence numbers shares the box with the log. Unless the box is very short, leave
     // the log at least two rows, for its heading and its newest line.
-    let (blocks, hiddenCount): ([ReplicaCard.Block], Int) = blocks(
+    let (sequenceEntries, hiddenCount): ([ReplicaCard.SequenceEntry], Int) = sequenceEntries(
       width: width,
       rows: (availableRows < 6 ? availableRows : min(availableRows - 2, max(availableRows / 2, 6)))
-        - extraRows)
+        - progressLabelRowCount)
     let sequenceRowCount: Int = max(
-      min(max(availableRows * 2 / 5, 3), 10), blocks.reduce(extraRows) { $0 + $1.height })
+      min(max(availableRows * 2 / 5, 3), 10),
+      sequenceEntries.reduce(progressLabelRowCount) { $0 + $1.height })
     return zip(ids, regions).map { id, region in
       let (status, rest): (Region, Region) = region.inset(by: 1).split(top: statusRows)
       let (sequences, below): (Region, Region) = rest.inset(top: 1).split(
         top: availableRows - sequenceRowCount < 2 ? availableRows : sequenceRowCount)
-      let lines: [ReplicaCard.Line] = blocks.flatMap { block in
-        let replicaLines: [[Span]] = block.linesByReplica[id.index]
-        return (replicaLines + Array(repeating: [], count: block.height - replicaLines.count)).map {
-          ReplicaCard.Line(spans: $0, sequence: block.n)
+      let lines: [ReplicaCard.Line] = sequenceEntries.flatMap { entry in
+        let replicaLines: [[Span]] = entry.linesByReplica[id.index]
+        return (replicaLines + Array(repeating: [], count: entry.height - replicaLines.count)).map {
+          ReplicaCard.Line(spans: $0, sequence: entry.n)
         }
       }
       return ReplicaCard(
         id: id, region: region, statusRegion: status, sequencesRegion: sequences,
         logRegion: below.inset(top: 1),
         lines: (lines.isEmpty ? [ReplicaCard.Line(spans: [Span("no proposal", .muted)])] : lines)
-          + extraLines[id.index],
+          + progressLabelLines[id.index],
         hiddenSequenceCount: hiddenCount)
     }
   }
@@ -78,53 +79,61 @@ extension ClusterDrawing {
   /// were left out.
   ///
   /// If space is short, votes are shown only for the most important sequence number.
-  private func blocks(width: Int, rows: Int) -> (blocks: [ReplicaCard.Block], hidden: Int) {
+  private func sequenceEntries(width: Int, rows: Int) -> (
+    blocks: [ReplicaCard.SequenceEntry], hidden: Int
+  ) {
     let (candidates, inUseCount): ([SequenceNumber], Int) = sequencesByImportance
     let faultyReplicas: [ReplicaID] = world.machines.filter(world.isFaulty)
     // Omit proposals that a faulty primary logged but never sent, because they would only distract.
     // The most important sequence number is always kept.
     let sequencesToShow: [SequenceNumber] = candidates.filter { n in
       n == candidates[0]
-        || !faultyReplicas.contains { world.progress(of: n, at: $0).remark == .withheld }
+        || !faultyReplicas.contains { world.progress(of: n, at: $0).detail == .withheld }
         || world.correctReplicas.contains { world.progress(of: n, at: $0).digest != nil }
     }
     let checkpointedRangeLines: [[[Span]]] = world.machines.map { id in
-      guard let range = world.checkpointedRange(at: id) else { return [] }
+      guard let range = world.checkpointProgress(at: id) else { return [] }
       let sequenceRange: ClosedRange<Int> =
         range.sequences.lowerBound.number...range.sequences.upperBound.number
-      let isListed: Bool =
+      let isEachSequenceShown: Bool =
         range.state == .notExecuted
         && sequenceRange.allSatisfy { sequencesToShow.contains(SequenceNumber($0)) }
-      return isListed ? [] : [[rangeLabel(range, width: width)]]
+      return isEachSequenceShown ? [] : [[rangeLabel(range, width: width)]]
     }
-    let checkpointedBlock: ReplicaCard.Block = ReplicaCard.Block(
+    let checkpointSummary: ReplicaCard.SequenceEntry = ReplicaCard.SequenceEntry(
       n: nil, linesByReplica: checkpointedRangeLines)
-    func fittingBlocks(hasDetails: Bool) -> [ReplicaCard.Block] {
-      var (blocks, freeRows): ([ReplicaCard.Block], Int) = ([], rows - checkpointedBlock.height)
+    func entriesThatFit(hasDetails: Bool) -> [ReplicaCard.SequenceEntry] {
+      var (sequenceEntries, freeRows): ([ReplicaCard.SequenceEntry], Int) = (
+        [], rows - checkpointSummary.height
+      )
       for n in sequencesToShow {
-        let block: ReplicaCard.Block = ReplicaCard.Block(
+        let entry: ReplicaCard.SequenceEntry = ReplicaCard.SequenceEntry(
           n: n,
           linesByReplica: world.machines.map {
-            sequenceLines(n, at: $0, width: width, hasDetail: hasDetails || blocks.isEmpty)
+            sequenceLines(n, at: $0, width: width, hasDetail: hasDetails || sequenceEntries.isEmpty)
           })
-        guard block.height <= freeRows || blocks.isEmpty else { break }
-        blocks.append(block)
-        freeRows -= block.height
+        guard entry.height <= freeRows || sequenceEntries.isEmpty else { break }
+        sequenceEntries.append(entry)
+        freeRows -= entry.height
       }
-      return blocks
+      return sequenceEntries
     }
-    var blocks: [ReplicaCard.Block] = fittingBlocks(hasDetails: true)
-    if blocks.count < sequencesToShow.count { blocks = fittingBlocks(hasDetails: false) }
+    var sequenceEntries: [ReplicaCard.SequenceEntry] = entriesThatFit(hasDetails: true)
+    if sequenceEntries.count < sequencesToShow.count {
+      sequenceEntries = entriesThatFit(hasDetails: false)
+    }
     let hiddenCount: Int = max(
-      inUseCount - (candidates.count - sequencesToShow.count) - blocks.count, 0)
-    if blocks.isEmpty || blocks.reduce(checkpointedBlock.height, { $0 + $1.height }) <= rows {
-      blocks.append(checkpointedBlock)
+      inUseCount - (candidates.count - sequencesToShow.count) - sequenceEntries.count, 0)
+    if sequenceEntries.isEmpty
+      || sequenceEntries.reduce(checkpointSummary.height, { $0 + $1.height }) <= rows
+    {
+      sequenceEntries.append(checkpointSummary)
     }
-    return (blocks.sorted { $0.n ?? .zero < $1.n ?? .zero }, hiddenCount)
+    return (sequenceEntries.sorted { $0.n ?? .zero < $1.n ?? .zero }, hiddenCount)
   }
 
   /// Returns a label for a checkpointed range of sequence numbers, such as `1-10 discarded`.
-  private func rangeLabel(_ range: CheckpointedRange, width: Int) -> Span {
+  private func rangeLabel(_ range: CheckpointProgress, width: Int) -> Span {
     let (first, last): (Int, Int) = (
       range.sequences.lowerBound.number, range.sequences.upperBound.number
     )
@@ -141,7 +150,7 @@ extension ClusterDrawing {
   /// The sequence numbers that can still be shown after a stable checkpoint covers them.
   ///
   /// These are the numbers that the lesson highlights, and a number with conflicting requests.
-  private var pinnedSequences: [SequenceNumber] {
+  private var emphasisedSequences: [SequenceNumber] {
     scene.lessonHighlightedSequences + [world.sequenceInConflict].compactMap { $0 }
   }
 
@@ -152,7 +161,7 @@ extension ClusterDrawing {
     guard lastSequence > 0 else { return ([], 0) }
     let stableSequence: SequenceNumber = world.latestStableCheckpoint
     let checkpointedSequences: [SequenceNumber] =
-      (pinnedSequences.filter { $0 <= stableSequence } + world.unfinishedCheckpointedSequences)
+      (emphasisedSequences.filter { $0 <= stableSequence } + world.unexecutedSequencesUpToCheckpoint)
       .uniqued()
     let currentSequence: Int = world.sequenceInProgress.number
     let nearbySequences: [Int] =
@@ -182,12 +191,12 @@ extension ClusterDrawing {
         at: n, by: id)
     let progress: SequenceProgress = world.progress(of: n, at: id)
     // This replica has discarded the slot; the row exists only for a replica that lags behind.
-    if progress.remark == .discarded, !pinnedSequences.contains(n) { return [] }
-    if let equivocatorLabel = scene.equivocatorPhase(n, at: id, width: width) {
+    if progress.detail == .discarded, !emphasisedSequences.contains(n) { return [] }
+    if let equivocatorLabel = scene.equivocatorPhaseLabel(n, at: id, width: width) {
       return conflictingProposals.enumerated().map { index, proposal in
         let prefix: [Span] = [
           index == 0 ? sequenceLabel : Span("".leftAligned(sequenceLabel.columns)),
-          scene.badge(proposal.digest),
+          scene.colouredLetter(proposal.digest),
         ]
         let recipientsText: String = proposal.recipients.map(\.description).joined(separator: " ")
         let recipientCountText: String = " to \(proposal.recipients.count)"
@@ -203,20 +212,22 @@ extension ClusterDrawing {
       } + [[equivocatorLabel]]
     }
     let prefixes: [[Span]] = [true, false].map { padded in
-      let badge: Span = scene.badge(progress, padded: padded)
-      return badge.columns > 0 ? [sequenceLabel, badge, " "] : [sequenceLabel]
+      let requestLabel: Span = scene.colouredLetter(progress, padded: padded)
+      return requestLabel.columns > 0 ? [sequenceLabel, requestLabel, " "] : [sequenceLabel]
     }
     // If the phase was reached in an earlier view, name that view on the line below. If that line
     // is hidden or shows votes, name the view beside the phase instead.
-    let viewNote: Span? =
+    let earlierViewLabel: Span? =
       hasDetail && progress.votes == nil
-      ? progress.earlierView.map { Span(formatter.phrase(in: $0), .muted) } : nil
+      ? progress.earlierView.map { Span(formatter.inViewPhrase($0), .muted) } : nil
     let phaseLabel: Span =
-      viewNote == nil
+      earlierViewLabel == nil
       ? scene.phaseLabel(progress, width: width - prefixes[1].columns) : scene.phaseLabel(progress)
     let fittingPrefix: [Span]? = prefixes.first { $0.columns + phaseLabel.columns <= width }
     let lines: [[Span]] = fittingPrefix.map { [$0 + [phaseLabel]] } ?? [prefixes[0], [phaseLabel]]
-    guard hasDetail, let detail = viewNote ?? scene.detailLabel(progress, width: width) else {
+    guard hasDetail,
+      let detail = earlierViewLabel ?? scene.votesOrRemarkLabel(progress, width: width)
+    else {
       return lines
     }
     return lines + [
@@ -233,19 +244,20 @@ extension ClusterDrawing {
     let viewChangeLabel: Span? = world.viewChangeVotes(at: id).map {
       Span(scene.voteLabel($0, width: width).text, Style(.viewChange))
     }
-    let twinLabel: Span? = world.twin(of: id).map { twinLabel in
-      let progress: SequenceProgress = world.progress(of: scene.focusedSequence, at: twinLabel)
+    let twinLabel: Span? = world.twin(of: id).map { twin in
+      let progress: SequenceProgress = world.progress(of: scene.focusedSequence, at: twin)
       let (phaseText, requestText): (String, String) = (
         formatter.phaseWord(progress), progress.digest.map { scene.requestLabel($0) + " " } ?? ""
       )
-      let texts: [String] = [
-        "view \(twinLabel.view.name), " + formatter.sentence(progress), requestText + phaseText,
+      let alternativeLabels: [String] = [
+        "view \(twin.view.name), " + formatter.sentence(progress), requestText + phaseText,
         phaseText, requestText,
       ]
-      return Span(firstFitting(width, texts.map { "\(id)' \($0)" }), .fault)
+      return Span(firstFitting(width, alternativeLabels.map { "\(id)' \($0)" }), .fault)
     }
     return [
-      viewChangeLabel, scene.readLabel(id, width: width), scene.checkpointLabel(id, width: width),
+      viewChangeLabel, scene.pendingReadsLabel(id, width: width),
+      scene.checkpointLabel(id, width: width),
       twinLabel,
     ]
     .compactMap { $0 }
@@ -261,7 +273,7 @@ extension ClusterDrawing {
   func draw(_ buffer: inout CellBuffer, _ card: ReplicaCard) {
     let footer: [Span] = scene.linkLabel(card.id, width: card.statusRegion.columns)
     scene.drawReplicaFrame(&buffer, card.region, card.id, footer: footer) { buffer, inside in
-      scene.put(&buffer, statusLines(card.id, width: inside.columns), in: card.statusRegion)
+      scene.putLines(&buffer, statusLines(card.id, width: inside.columns), in: card.statusRegion)
       let titlesWithHiddenCount: [String] =
         card.hiddenSequenceCount > 0
         ? [
@@ -282,7 +294,7 @@ extension ClusterDrawing {
           style: Style(.frame))
         buffer.put(" \(title) ", at: start, style: Style(.frame), maxWidth: inside.columns)
       }
-      scene.put(&buffer, card.lines.map(\.spans), in: card.sequencesRegion)
+      scene.putLines(&buffer, card.lines.map(\.spans), in: card.sequencesRegion)
       drawLog(&buffer, card.logRegion, of: .replica(card.id))
     }
   }

@@ -5,15 +5,15 @@ internal import Simulation
 
 /// An action on the Compare tab.
 enum CompareAction: TabAction {
-  case move(Int), choose(Int)
+  case moveSelection(Int), selectProtocol(Int)
   case toggleExpanded
 
   func perform(on tab: inout CompareTab, _ context: inout ActionContext) {
-    let protocolCount = tab.mirroredSimulations.count + 1
+    let protocolCount = tab.otherProtocolSimulations.count + 1
     switch self {
-    case .move(let distance):
+    case .moveSelection(let distance):
       tab.selectedIndex = (tab.selectedIndex + distance + protocolCount) % protocolCount
-    case .choose(let index): tab.selectedIndex = index
+    case .selectProtocol(let index): tab.selectedIndex = index
     case .toggleExpanded: tab.isExpanded.toggle()
     }
   }
@@ -24,9 +24,11 @@ extension CompareTab {
   ///
   /// Returns nil in the side-by-side layout. Also returns nil for the main simulation, which
   /// `scene` already describes.
-  func expandedScene(in scene: Scene) -> Scene? {
-    guard isExpanded, mirroredSimulations.indices.contains(selectedIndex - 1) else { return nil }
-    let history: History = mirroredSimulations[selectedIndex - 1].history
+  func sceneForExpandedProtocol(in scene: Scene) -> Scene? {
+    guard isExpanded, otherProtocolSimulations.indices.contains(selectedIndex - 1) else {
+      return nil
+    }
+    let history: History = otherProtocolSimulations[selectedIndex - 1].history
     return Scene(scene, showing: (history, logs[selectedIndex - 1], history.previousWorld))
   }
 
@@ -35,29 +37,30 @@ extension CompareTab {
   /// The list is empty unless the protocols are shown side by side.
   var protocolsWithViolations: [ReplicationProtocol] {
     !isExpanded
-      ? mirroredSimulations.filter { !$0.world.violations.isEmpty }.map(\.protocol) : []
+      ? otherProtocolSimulations.filter { !$0.world.violations.isEmpty }.map(\.protocol) : []
   }
 
   /// Returns an error message if `action` is not allowed at present.
   ///
   /// When the user expands one of the compared protocols, its display is read-only. The main
   /// simulation has no such restriction.
-  func rejection(of action: Action) -> String? {
+  func rejectionReason(of action: Action) -> String? {
     guard isExpanded, selectedIndex > 0 else { return nil }
-    let isInspection: Bool =
+    let needsMainSimulation: Bool =
       switch action {
-      case .selectReplica, .actionsMenu, .showReplicaState, .explainProgress, .watchExpressions,
-        .compareBranches, .faultMenu, .zoom:
+      case .selectReplica, .actionsMenu, .showReplicaState, .explainProgress,
+        .chooseVariableToWatch,
+        .compareBranches, .faultMenu, .togglePaneZoom:
         true
       default: false
       }
-    guard isInspection || action.needsSelection else { return nil }
+    guard needsMainSimulation || action.needsSelection else { return nil }
     return "this view is read-only; press Esc, then act on all protocols at once"
   }
 
   /// Moves the other protocols' simulations to the main simulation's current point in time.
   mutating func synchronise(with scene: Scene) {
-    guard scene.world.supports(.inspection) else { return mirroredSimulations = [] }
+    guard scene.world.supports(.inspection) else { return otherProtocolSimulations = [] }
     // Compare with the protocols that the scenario names or, if it names none, with every other
     // protocol.
     let namedProtocols: [ReplicationProtocol] = scene.lesson?.scenario.otherProtocols ?? []
@@ -65,17 +68,17 @@ extension CompareTab {
       namedProtocols.isEmpty
       ? ReplicationProtocol.allCases.filter { $0 != scene.settings.protocol } : namedProtocols
     let configurations = otherProtocols.map(scene.world.configuration.adapted)
-    if mirroredSimulations.map(\.configuration) != configurations {
-      mirroredSimulations = configurations.map(MirroredSimulation.init)
-      logs = configurations.map { _ in MessageLog() }
+    if otherProtocolSimulations.map(\.configuration) != configurations {
+      otherProtocolSimulations = configurations.map(MirroredSimulation.init)
+      logs = configurations.map { _ in MessageDiagramLog() }
     }
-    for index in mirroredSimulations.indices {
-      let previousRestartCount = mirroredSimulations[index].restartCount
-      mirroredSimulations[index].follow(scene.history)
-      if mirroredSimulations[index].restartCount != previousRestartCount {
-        logs[index] = MessageLog()
+    for index in otherProtocolSimulations.indices {
+      let previousRestartCount = otherProtocolSimulations[index].restartCount
+      otherProtocolSimulations[index].follow(scene.history)
+      if otherProtocolSimulations[index].restartCount != previousRestartCount {
+        logs[index] = MessageDiagramLog()
       }
-      logs[index].follow(mirroredSimulations[index].history)
+      logs[index].update(from: otherProtocolSimulations[index].history)
     }
   }
 }

@@ -25,7 +25,7 @@ struct CompareDrawing: Drawing {
     return zip(bodyLayout.tabArea.columns(scenes.count), scenes.indices).map { region, index in
       ScreenPart(
         scenes[index].world.protocolName, region,
-        hitTest: { _ in .action(.onTab(CompareAction.choose(index))) }
+        hitTest: { _ in .action(.onTab(CompareAction.selectProtocol(index))) }
       ) {
         CompareDrawing(scene: scenes[index], tab: tab).drawColumn(
           &$0, region, comparedColumn(scenes[index], index, rows: 0), conflictingSequence,
@@ -44,19 +44,19 @@ struct CompareDrawing: Drawing {
   var comparedScenes: [Scene] {
     // Give each request the same label in all columns, even in a protocol that has not seen the
     // request yet.
-    var requestLabels: DigestList = formatter.labelledDigests
-    for digest in tab.mirroredSimulations.flatMap({ $0.world.requestLabels.suffix(26) }) {
-      requestLabels.insert(digest)
+    var labelledDigests: DigestList = formatter.labelledDigests
+    for digest in tab.otherProtocolSimulations.flatMap({ $0.world.requestLabels.suffix(26) }) {
+      labelledDigests.insert(digest)
     }
-    return [Scene(scene, requestLabels: requestLabels)]
-      + zip(tab.mirroredSimulations, tab.logs).map {
-        Scene(scene, showing: ($0.history, $1, nil), requestLabels: requestLabels)
+    return [Scene(scene, requestLabels: labelledDigests)]
+      + zip(tab.otherProtocolSimulations, tab.logs).map {
+        Scene(scene, showing: ($0.history, $1, nil), requestLabels: labelledDigests)
       }
   }
 
-  private func comparedColumn(_ scene: Scene, _ index: Int, rows: Int) -> ComparedColumn {
+  private func comparedColumn(_ scene: Scene, _ index: Int, rows: Int) -> ComparisonColumn {
     let inapplicableCommand: MirroredSimulation.InapplicableCommand? =
-      index == 0 ? nil : tab.mirroredSimulations[index - 1].inapplicableCommands.last
+      index == 0 ? nil : tab.otherProtocolSimulations[index - 1].inapplicableCommands.last
     return scene.formatter.column(
       of: scene.world,
       inapplicableCommand: inapplicableCommand?.step == world.step ? inapplicableCommand : nil,
@@ -64,7 +64,7 @@ struct CompareDrawing: Drawing {
   }
 
   private func drawColumn(
-    _ buffer: inout CellBuffer, _ region: Region, _ column: ComparedColumn,
+    _ buffer: inout CellBuffer, _ region: Region, _ column: ComparisonColumn,
     _ conflictingSequence: SequenceNumber?,
     isChosen: Bool
   ) {
@@ -86,7 +86,7 @@ struct CompareDrawing: Drawing {
       conflictingSequence.flatMap(drawing.diagram(of:)) ?? drawing.shownDiagram
     let diagramTitle: String = formatter.title(of: diagram.subject)
 
-    scene.put(
+    scene.putLines(
       &buffer, [[Span(firstFitting(innerRegion.columns, [" \(diagramTitle) ", ""]), .muted)]],
       in: region.split(bottom: 1).bottom.inset(horizontally: 1))
 
@@ -96,18 +96,18 @@ struct CompareDrawing: Drawing {
     // Always show the safety verdict; show other remarks only if enough rows remain for the
     // diagram.
     for (kind, remark) in column.remarks {
-      let isAlarming: Bool =
+      let isWarning: Bool =
         kind == .safety && world.gravestViolation != nil
         || kind == .guarantee && world.guarantee.exceedsTolerance
-      let remarkLines: [[Span]] = [Span(remark, isAlarming ? .fault : .plain)].wrapped(
+      let remarkLines: [[Span]] = [Span(remark, isWarning ? .fault : .plain)].wrapped(
         width: innerRegion.columns)
-      let diagramRows: Int =
-        (isAlarming || kind == .inapplicableCommand ? 1 : 2) * diagram.nodes.count
-      if kind == .safety || lines.count + remarkLines.count + diagramRows <= innerRegion.rows {
+      let minDiagramHeight: Int =
+        (isWarning || kind == .inapplicableCommand ? 1 : 2) * diagram.nodes.count
+      if kind == .safety || lines.count + remarkLines.count + minDiagramHeight <= innerRegion.rows {
         lines += remarkLines
       }
     }
-    scene.put(&buffer, lines, in: innerRegion)
+    scene.putLines(&buffer, lines, in: innerRegion)
     let diagramArea: Region = innerRegion.inset(top: lines.count)
     guard diagramArea.rows >= 3 else { return }
     drawing.drawDiagram(
@@ -119,20 +119,22 @@ struct CompareDrawing: Drawing {
   /// Details are omitted if space is short. A replica that has crashed or is changing view shows
   /// its status instead.
   private func replicaLines(_ n: SequenceNumber, _ size: Size) -> [[Span]] {
-    let replicasPerRow: Int = (scene.machineCount + max(size.rows, 1) - 1) / max(size.rows, 1)
+    let replicasPerRow: Int = (scene.totalReplicaCount + max(size.rows, 1) - 1) / max(size.rows, 1)
     let width: Int = size.columns / replicasPerRow
     let cells: [[Span]] = world.machines.map { id in
       let title: Span = scene.title(id, width: world.isCrashed(id) ? width - 1 : min(5, width - 1))
       let name: Span = id == scene.replica ? Span(title.text, title.style.reverse) : title
       let namePrefix: [Span] = [name, Span("".leftAligned(max(5 - name.columns, 1)))]
       let phase: [Span] = scene.phaseLine(n, at: id, width: 14)
-      let phasesWithSequence: [[Span]] = ["seq \(n.number) ", "\(n.number) ", ""].filter {
+      let prefixedPhaseLabels: [[Span]] = ["seq \(n.number) ", "\(n.number) ", ""].filter {
         $0.columns + 19 <= width
       }.map { [Span($0)] + phase }
       let stateLabels: [[Span]] =
         world.isCrashed(id)
         ? []
-        : phasesWithSequence + [phase, [scene.badge(world.progress(of: n, at: id), padded: false)]]
+        : prefixedPhaseLabels + [
+          phase, [scene.colouredLetter(world.progress(of: n, at: id), padded: false)],
+        ]
       let summary: ReplicaSummary = world.summary(of: id)
       let roleLabels: [[Span]] =
         summary.isActive || world.isCrashed(id)

@@ -7,10 +7,10 @@ internal import Simulation
 /// times, side by side.
 struct CompareTab: TabDefinition {
   /// One simulation per other protocol; each replays the commands of the main simulation.
-  var mirroredSimulations: [MirroredSimulation] = []
+  var otherProtocolSimulations: [MirroredSimulation] = []
   /// The message log of each entry in `otherProtocolSimulations`, from which its sequence diagram
   /// is drawn.
-  var logs: [MessageLog] = []
+  var logs: [MessageDiagramLog] = []
   /// The index of the selected column; 0 is the main simulation, which the other tabs show.
   var selectedIndex = 0
   /// Whether the selected protocol's cluster fills the tab.
@@ -18,20 +18,21 @@ struct CompareTab: TabDefinition {
 
   static let title = "Compare"
   static let stableName: String = "beside"
-  static let purpose = "the same scenario in PBFT, VR and Multi-Paxos, side by side"
+  static let shortDescription = "the same scenario in PBFT, VR and Multi-Paxos, side by side"
 
   static let keys: [KeyBinding] = [
-    key([.up], "↑", CompareAction.move(-1), "protocol", "select the protocol to the left"),
-    key(
-      [.down, .character("j")], "↓ j", CompareAction.move(1), "protocol",
+    keyBinding(
+      [.up], "↑", CompareAction.moveSelection(-1), "protocol", "select the protocol to the left"),
+    keyBinding(
+      [.down, .character("j")], "↓ j", CompareAction.moveSelection(1), "protocol",
       "select the protocol to the right",
       rank: 1),
-    key(
+    keyBinding(
       [.enter], "Enter", CompareAction.toggleExpanded, "open",
       "show the selected protocol in full (Esc: back)", rank: 0),
   ]
 
-  static let queries: [TabQuery] = ["compare", "beside"].map { name in
+  static let plainModeQueries: [TabQuery] = ["compare", "beside"].map { name in
     query(
       name, name == "compare" ? "show the same scenario in each protocol" : "the same as compare"
     ) { tab, context, arguments in
@@ -57,5 +58,5 @@ struct CompareTab: TabDefinition {
     if context.cursor.tab == .compare { synchronise(with: context.scene) }
   }
 
-  func lookups(on display: Display) -> [Lookup] { [.messages] }
+  func requiredHistoryData(on display: Display) -> [HistoryLookup] { [.messages] }
 }

@@ -32,8 +32,8 @@ extension DiagramDrawing {
   var diagramIndex: DiagramIndex {
     // Bring a local copy of the message log up to date; this costs nothing if the log is already
     // current.
-    var log: MessageLog = scene.lookups.messages
-    log.follow(history)
+    var log: MessageDiagramLog = scene.historyCache.messages
+    log.update(from: history)
     return DiagramIndex(log, in: world)
   }
 

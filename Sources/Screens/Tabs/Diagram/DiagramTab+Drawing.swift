@@ -11,7 +11,7 @@ struct DiagramLayout {
   let nodes: [Principal]
   /// The number of rows between the timelines of two replicas; clients are one row apart.
   let rowSpacing: Int
-  private let extraClientRows: Int
+  private let rowsAboveLastClient: Int
 
   init(_ region: Region, _ diagram: MessageDiagram, nameWidth: Int, selected: ReplicaID) {
     let (top, body): (Region, Region) = region.split(
@@ -23,13 +23,13 @@ struct DiagramLayout {
       visibleNodes[visibleNodes.count - 1] = .replica(selected)
     }
     nodes = visibleNodes
-    extraClientRows = max(
+    rowsAboveLastClient = max(
       visibleNodes.count { if case .client = $0 { true } else { false } } - 1, 0)
     // Reserve a row below the last replica's name for its phase, unless the name column is narrow.
     rowSpacing = min(
       max(
-        (body.rows - extraClientRows - (nameWidth > 6 ? 2 : 1))
-          / max(visibleNodes.count - extraClientRows - 1, 1), 1
+        (body.rows - rowsAboveLastClient - (nameWidth > 6 ? 2 : 1))
+          / max(visibleNodes.count - rowsAboveLastClient - 1, 1), 1
       ), 8)
   }
 
@@ -39,7 +39,7 @@ struct DiagramLayout {
 
   func y(_ node: Principal) -> Int? {
     nodes.firstIndex(of: node).map {
-      plotRegion.y + min($0, extraClientRows) + max($0 - extraClientRows, 0) * rowSpacing
+      plotRegion.y + min($0, rowsAboveLastClient) + max($0 - rowsAboveLastClient, 0) * rowSpacing
     }
   }
 }
@@ -52,12 +52,13 @@ struct DiagramDrawing: Drawing {
   /// current one.
   var selectedSubject: MessageDiagram.Subject?
 
-  func part(_ name: String, _ region: Region) -> ScreenPart {
+  func screenPart(_ name: String, _ region: Region) -> ScreenPart {
     let (caption, area): (Region, Region) = region.inset(horizontally: 1).split(bottom: 1)
     func makeLayout(_ diagram: MessageDiagram) -> DiagramLayout {
-      let isDense: Bool = 2 * diagram.nodes.count >= area.rows
+      let isShortOfRows: Bool = 2 * diagram.nodes.count >= area.rows
       return DiagramLayout(
-        area, diagram, nameWidth: area.columns < 70 ? 7 : isDense ? 21 : 17, selected: scene.replica
+        area, diagram, nameWidth: area.columns < 70 ? 7 : isShortOfRows ? 21 : 17,
+        selected: scene.replica
       )
     }
     return ScreenPart(
@@ -86,7 +87,7 @@ struct DiagramDrawing: Drawing {
       let costTexts: [String] = scene.tab == .diagram ? costSummaries(diagram) : []
       let hasFreeRow: Bool = lastTimelineY < plot.endY - 1
       if hasFreeRow, !costTexts.isEmpty {
-        scene.put(
+        scene.putLines(
           &buffer, [[Span(firstFitting(plot.columns, costTexts), .label)]],
           in: plot.row(plot.rows - 1))
       }
@@ -95,7 +96,7 @@ struct DiagramDrawing: Drawing {
         let texts: [String] = costTexts.map { "   " + $0 } + [""]
         line.append(Span(firstFitting(caption.columns - line.columns, texts), .label))
       }
-      scene.put(&buffer, [line], in: caption)
+      scene.putLines(&buffer, [line], in: caption)
     }
   }
 
@@ -113,8 +114,8 @@ struct DiagramDrawing: Drawing {
       }
     }.uniqued()
     guard let request = requests.first else { return [] }
-    var log: MessageLog = scene.lookups.messages
-    log.follow(history)
+    var log: MessageDiagramLog = scene.historyCache.messages
+    log.update(from: history)
     guard let cost = log.cost(of: request), cost.isAccepted else { return [] }
     return cost.summaries.map { requests.count > 1 ? "\(request): \($0)" : $0 }
   }
@@ -130,9 +131,9 @@ struct DiagramDrawing: Drawing {
       var lineGlyph: Unicode.Scalar = glyphs.lightLines.horizontal
       if case .replica(let id) = node {
         if world.isCrashed(id) { lineGlyph = glyphs.dashedHorizontal }
-        scene.put(&buffer, lineLabel(id, n, area.size), in: area)
+        scene.putLines(&buffer, replicaLabel(id, n, area.size), in: area)
       } else {
-        scene.put(&buffer, [[Span("\(node)", Style(.client, .bold))]], in: area)
+        scene.putLines(&buffer, [[Span("\(node)", Style(.client, .bold))]], in: area)
       }
       buffer.drawHorizontalLine(
         at: Position(x: layout.plotRegion.x, y: area.y), length: layout.plotRegion.columns,
@@ -147,7 +148,7 @@ struct DiagramDrawing: Drawing {
   ///
   /// The label is the replica's name. If there is space and the replica has not crashed, its phase
   /// and any vote count follow. If `n` is nil, its view and phase follow instead.
-  private func lineLabel(_ id: ReplicaID, _ n: SequenceNumber?, _ size: Size) -> [[Span]] {
+  private func replicaLabel(_ id: ReplicaID, _ n: SequenceNumber?, _ size: Size) -> [[Span]] {
     guard size.columns >= 14, !world.isCrashed(id) else {
       return [
         [
@@ -158,19 +159,20 @@ struct DiagramDrawing: Drawing {
     }
     let width: Int = size.rows > 1 ? size.columns : size.columns - 6
     let phase: [Span] = scene.phaseLine(n ?? scene.focusedSequence, at: id, width: width)
-    let state: [Span] = n == nil ? [scene.viewLabel(id, width: width)] : phase
+    let viewOrPhaseLabel: [Span] = n == nil ? [scene.viewLabel(id, width: width)] : phase
     let name: Span = scene.nameLabel(id, width: size.rows > 1 ? size.columns : 5)
     guard size.rows > 1 else {
       return [
         firstFitting(
-          size.columns, [[name, Span("".leftAligned(6 - name.columns))] + state, [name]])
+          size.columns,
+          [[name, Span("".leftAligned(6 - name.columns))] + viewOrPhaseLabel, [name]])
       ]
     }
-    return [[name], state]
+    return [[name], viewOrPhaseLabel]
       + (n.map {
         world.progress(of: $0, at: id).votes != nil
           || !scene.equivocatedRequests(at: $0, by: id).isEmpty
-          ? [[scene.quorumLabel($0, at: id, width: width)]] : []
+          ? [[scene.replicaStatusLabel($0, at: id, width: width)]] : []
       } ?? [phase])
   }
 
@@ -220,50 +222,57 @@ struct DiagramDrawing: Drawing {
   private func diagramCaption(_ diagram: MessageDiagram, _ layout: DiagramLayout, width: Int)
     -> [Span]
   {
-    var items: [[Span]] = [[Span(formatter.title(of: diagram), .plain.bold)]]
+    var captionParts: [[Span]] = [[Span(formatter.title(of: diagram), .plain.bold)]]
     if diagram.digests.count > 1 {
-      items.append([
-        Span("conflict: ", .fault), scene.badge(diagram.digests[0]), " against ",
-        scene.badge(diagram.digests[1]), " (dashed)",
+      captionParts.append([
+        Span("conflict: ", .fault), scene.colouredLetter(diagram.digests[0]), " against ",
+        scene.colouredLetter(diagram.digests[1]), " (dashed)",
       ])
     }
     let replies: [Reply] = diagram.arrows.compactMap {
       if case .reply(let reply) = $0.message { reply } else { nil }
     }
     if replies.contains(where: { $0.kind == .tentative }) {
-      items.append([Span("tentative replies", Style(.client))])
+      captionParts.append([Span("tentative replies", Style(.client))])
     }
     if replies.contains(where: \.isDigest) {
-      items.append([
+      captionParts.append([
         Span(Scene.digestReplyMark, Style(.client, .bold)), Span(" = digest reply", .muted),
       ])
     }
     for (mark, word) in Self.statusesWithSymbols
     where diagram.arrows.contains(where: { $0.status.category == mark }) {
-      items.append([
+      captionParts.append([
         Span(text(scene.glyph(of: mark)), scene.style(of: mark, .plain)),
         Span(" = \(word) message", .muted),
       ])
     }
     if diagram.arrows.contains(where: { $0.status.category == .inFlight }) {
-      items.append([Span(text(glyphs.delivery.inFlightPosition)), Span(" = in flight", .muted)])
+      captionParts.append([
+        Span(text(glyphs.delivery.inFlightPosition)), Span(" = in flight", .muted),
+      ])
     }
     if showsOnlySelectedReplicaVotes {
-      items.append([Span("only votes to or from \(scene.replica)", .muted)])
+      captionParts.append([Span("only votes to or from \(scene.replica)", .muted)])
     }
     if layout.nodes.count < diagram.nodes.count {
-      items.append([
+      captionParts.append([
         Span(
           "\(diagram.nodes.count - layout.nodes.count) more replicas: \(scene.keyLabel(.nextPane)) selects",
           .muted)
       ])
     }
     if display.diagramAxis == .time {
-      let kinds: [Message.Kind] = diagram.columns + (diagram.repliesDuringCommit ? [.reply] : [])
-      items.append(kinds.uniqued().map { Span($0.rawValue.lowercased() + " ", Style(Role($0))) })
+      let kinds: [Message.Kind] =
+        diagram.columns + (diagram.hasRepliesInCommitColumn ? [.reply] : [])
+      captionParts.append(
+        kinds.uniqued().map { Span($0.rawValue.lowercased() + " ", Style(Role($0))) })
     }
     return firstFitting(
-      width, (1...items.count).reversed().map { Array(items.prefix($0).joined(separator: ["   "])) }
+      width,
+      (1...captionParts.count).reversed().map {
+        Array(captionParts.prefix($0).joined(separator: ["   "]))
+      }
     )
   }
 
@@ -296,7 +305,7 @@ struct DiagramDrawing: Drawing {
         Self.statusesWithSymbols.first { $0.mark == arrow.status.category }?.word
         ?? (arrow.status.hasArrived ? "arrived" : "in flight")
       let requestLabel: String =
-        diagram.competingDigest(of: arrow).map { " " + scene.requestLabel($0) } ?? ""
+        diagram.digestInConflict(of: arrow).map { " " + scene.requestLabel($0) } ?? ""
       return "\(requestLabel)\(arrow.message.replySuffix) to \(arrow.to) \(status)"
     }
     return "\(first.message.kind.rawValue) from \(first.from):"
@@ -315,7 +324,7 @@ extension DiagramDrawing {
   ///
   /// In a large cluster, the arrows between all pairs of replicas would fill a phase's column.
   var showsOnlySelectedReplicaVotes: Bool {
-    scene.machineCount > 5 && world.supports(.certificates)
+    scene.totalReplicaCount > 5 && world.supports(.certificates)
   }
 
   /// Returns the full line segment of an arrow; nil if the arrow is not drawn.
@@ -356,18 +365,18 @@ extension DiagramDrawing {
     // Where arrows cross, the last one drawn determines the colour. Draw two kinds last to keep
     // them visible: messages for a conflicting request, and tentative replies, which cross the
     // COMMITs.
-    func isOnTop(_ arrow: MessageDiagram.Arrow) -> Bool {
+    func isDrawnLast(_ arrow: MessageDiagram.Arrow) -> Bool {
       diagram.isConflicting(arrow) || arrow.message.replyKind == .tentative
     }
     let selectedMessageID: Int? = scene.tab == .compare ? nil : scene.selectedInFlightMessage?.id
-    for arrow in diagram.arrows.filter({ !isOnTop($0) }) + diagram.arrows.filter(isOnTop) {
+    for arrow in diagram.arrows.filter({ !isDrawnLast($0) }) + diagram.arrows.filter(isDrawnLast) {
       guard let segment = segment(of: arrow, diagram, layout) else { continue }
-      let conflictingDigest: Digest? = diagram.competingDigest(of: arrow)
+      let conflictingDigest: Digest? = diagram.digestInConflict(of: arrow)
       let (status, extent): (DeliveryStatus.Category, Double) = (
         arrow.status.category, drawnFraction(of: arrow)
       )
       let arrowStyle: Style =
-        conflictingDigest.map { Style(scene.role(of: $0)) } ?? scene.style(arrow.message)
+        conflictingDigest.map { Style(scene.requestColour(of: $0)) } ?? scene.style(arrow.message)
       let pattern: Segment.Pattern =
         status == .lost ? .dotted : diagram.isConflicting(arrow) ? .dashed : .solid
       buffer.draw(
@@ -390,7 +399,7 @@ extension DiagramDrawing {
         marks.append(
           (
             isForOtherRequest ? 1 : 2, segment.end,
-            Span(text(isForOtherRequest ? glyphs.differs : glyphs.arrowRight), arrowStyle)
+            Span(text(isForOtherRequest ? glyphs.notEqualSign : glyphs.arrowRight), arrowStyle)
           ))
       } else {
         marks.append(
@@ -404,7 +413,8 @@ extension DiagramDrawing {
           ))
       }
       if let conflictingDigest, arrow.message.kind.role(in: settings.protocol) == .propose {
-        marks.append((3, segment.cell(at: extent), scene.badge(conflictingDigest, padded: false)))
+        marks.append(
+          (3, segment.cell(at: extent), scene.colouredLetter(conflictingDigest, padded: false)))
       }
     }
     for mark in marks.sorted(by: { $0.rank < $1.rank })

@@ -11,23 +11,23 @@ struct DiagramTab: TabDefinition {
   var selectedSubject: MessageDiagram.Subject?
 
   static let title: String = "Diagram"
-  static let purpose: String =
+  static let shortDescription: String =
     "the messages of one request or view change, with time running to the right"
 
   static let keys: [KeyBinding] = [
-    key(
+    keyBinding(
       [.up], "↑", DiagramAction.move(-1), "earlier", "show the previous request or view change",
       rank: 1),
-    key(
+    keyBinding(
       [.down, .character("j")], "↓ j", DiagramAction.move(1), "later",
       "show the next request or view change; after the last, always show the newest", rank: 2),
-    key(
+    keyBinding(
       [.character("/")], "/", DiagramAction.switchAxis, "time",
       "switch between a time axis and one column per phase", rank: 0
-    ).allowingUnbound,
+    ).withKeyOptional,
   ]
 
-  static let queries: [TabQuery] = [
+  static let plainModeQueries: [TabQuery] = [
     query(
       "diagram", as: "diagram [2]",
       "list the messages of the current request or view change, or of a sequence number"
@@ -35,7 +35,7 @@ struct DiagramTab: TabDefinition {
       let drawing: DiagramDrawing = DiagramDrawing(
         scene: context.scene, selectedSubject: tab.selectedSubject)
       guard !arguments.isEmpty else { return drawing.lines(of: drawing.shownDiagram) }
-      return arguments.firstNumber.map {
+      return arguments.firstWordAsNumber.map {
         drawing.diagram(of: SequenceNumber($0)).map(drawing.lines(of:)) ?? [
           "no recent message is about seq \($0)"
         ]
@@ -51,7 +51,7 @@ struct DiagramTab: TabDefinition {
 
   func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
     [
-      DiagramDrawing(scene: scene, selectedSubject: selectedSubject).part(
+      DiagramDrawing(scene: scene, selectedSubject: selectedSubject).screenPart(
         "page", bodyLayout.tabContent)
     ]
       + InFlightDrawing(scene: scene).parts(bodyLayout)
@@ -65,5 +65,5 @@ struct DiagramTab: TabDefinition {
     if context.cursor.tab != .diagram { selectedSubject = nil }
   }
 
-  func lookups(on display: Display) -> [Lookup] { [.messages] }
+  func requiredHistoryData(on display: Display) -> [HistoryLookup] { [.messages] }
 }

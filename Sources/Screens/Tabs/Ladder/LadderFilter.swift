@@ -15,7 +15,7 @@ package struct LadderFilter: Hashable, Sendable {
     case events
 
     static let all: [Kind] =
-      (Message.Kind.allCases + Message.Kind.optimisationKinds).uniqued().map(Kind.message) + [
+      (Message.Kind.allCases + Message.Kind.optionalPBFTKinds).uniqued().map(Kind.message) + [
         .events
       ]
 
@@ -79,6 +79,6 @@ extension SequenceDiagramRow {
     if case .event(.observed(_, .rolledBack(let undoneExecution))) = content {
       return undoneExecution.sequence == n
     }
-    return message?.concerns(n) ?? false
+    return message?.refers(to: n) ?? false
   }
 }

@@ -5,7 +5,7 @@ internal import PBFT
 internal import Simulation
 
 /// One option in the window that filters the Ladder tab's message sequence diagram.
-enum LadderFilterLine: Hashable {
+enum LadderFilterOption: Hashable {
   case everything
   case sequence
   case view
@@ -23,83 +23,83 @@ enum LadderFilterLine: Hashable {
 
 /// The window that filters the rows of the message sequence diagram on the Ladder tab.
 struct LadderFilterWindow: ListWindow {
-  var choice: Int = 0
+  var selectedItemIndex: Int = 0
   private var filter: LadderFilter = LadderFilter()
   /// The number of matching rows as text, such as `14 rows`.
   private var matchCountText: String?
 
   mutating func refresh(from model: Model) -> Bool {
-    let rows: LadderRows = model.tabs[LadderTab.self].rows
+    let rows: LadderRowLoader = model.tabs[LadderTab.self].rows
     (filter, matchCountText) = (rows.filter, rows.countText)
     return true
   }
 
   mutating func click(line: Int, _ context: inout ActionContext) {
-    choice = line
+    selectedItemIndex = line
     _ = handle(.enter, &context)
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
-    let lines: [LadderFilterLine] = options(in: context.world)
-    choice = min(choice, lines.count - 1)
+    let lines: [LadderFilterOption] = options(in: context.world)
+    selectedItemIndex = min(selectedItemIndex, lines.count - 1)
     switch key {
-    case .enter, .character(" "): change(lines[choice], by: nil, &context)
-    case .right: change(lines[choice], by: 1, &context)
-    case .left: change(lines[choice], by: -1, &context)
+    case .enter, .character(" "): change(lines[selectedItemIndex], by: nil, &context)
+    case .right: change(lines[selectedItemIndex], by: 1, &context)
+    case .left: change(lines[selectedItemIndex], by: -1, &context)
     case .character("/"): context.request(.closeWindow)
     default: return moveSelection(key, among: lines.count)
     }
     return true
   }
 
-  func options(in world: World) -> [LadderFilterLine] {
+  func options(in world: World) -> [LadderFilterOption] {
     let activeClients = world.clients.filter { $0.lastTimestamp.number > 0 }.map {
       Principal.client($0.id)
     }
     let replicas = world.cluster.replicas.map(Principal.replica)
     let kinds: [LadderFilter.Kind] =
       Message.Kind.all(under: world.settings).map(LadderFilter.Kind.message) + [.events]
-    return [.everything, .sequence, .view] + kinds.map(LadderFilterLine.kind)
-      + (replicas + activeClients).map(LadderFilterLine.node)
+    return [.everything, .sequence, .view] + kinds.map(LadderFilterOption.kind)
+      + (replicas + activeClients).map(LadderFilterOption.node)
   }
 
   /// Changes a filter option.
   ///
   /// A positive `distance` increases a number or ticks a checkbox, and a negative one does the
   /// opposite. Nil toggles the option. The option `everything` always clears the filter.
-  private func change(_ line: LadderFilterLine, by distance: Int?, _ context: inout ActionContext) {
+  private func change(_ line: LadderFilterOption, by distance: Int?, _ context: inout ActionContext)
+  {
     let world: World = context.world
     var filter: LadderFilter = filter
     switch line {
     case .everything: filter = LadderFilter()
-    case .kind(let kind): updateMembership(&filter.kinds, kind, distance)
-    case .node(let node): updateMembership(&filter.nodes, node, distance)
+    case .kind(let kind): updateCheckbox(&filter.kinds, kind, distance)
+    case .node(let node): updateCheckbox(&filter.nodes, node, distance)
     case .sequence:
       let highestSequences = world.summaries.map { max($0.lastExecuted, $0.lastLoggedSequence) }
-      let newValue = steppedValue(
+      let newValue = adjustedFilterValue(
         filter.sequence?.number, distance, 1, highestSequences.max()?.number ?? 0, "seq ",
         "no sequence number has been assigned", &context)
       if let newValue { filter.sequence = newValue.value.map { SequenceNumber($0) } }
     case .view:
       // A view is a pair (epoch, number), and a Multi-Paxos ballot is a pair (round, replica).
       // Flatten each pair to one index, so that the user can step through them.
-      let viewsPerRound: Int =
+      let indexStride: Int =
         world.settings.protocol.hasBallots ? world.machines.count : View(0, in: 1).number
-      func index(_ view: View) -> Int { view.epoch * viewsPerRound + view.numberInEpoch }
+      func index(_ view: View) -> Int { view.epoch * indexStride + view.numberInEpoch }
       let highestViewIndex = world.summaries.map { index($0.view) }.max() ?? 0
-      let viewTerm: String = world.settings.protocol.terms.view
-      let newValue = steppedValue(
-        filter.view.map(index), distance, 0, highestViewIndex, "\(viewTerm) ",
-        "no \(viewTerm) has been requested", &context)
+      let wordForView: String = world.settings.protocol.terms.view
+      let newValue = adjustedFilterValue(
+        filter.view.map(index), distance, 0, highestViewIndex, "\(wordForView) ",
+        "no \(wordForView) has been requested", &context)
       if let newValue {
-        filter.view = newValue.value.map { View($0 % viewsPerRound, in: $0 / viewsPerRound) }
+        filter.view = newValue.value.map { View($0 % indexStride, in: $0 / indexStride) }
       }
     }
     context.request(.action(.onTab(LadderAction.setFilter(filter))))
   }
 
-  private func updateMembership<Value>(_ values: inout Set<Value>, _ value: Value, _ distance: Int?)
-  {
+  private func updateCheckbox<Value>(_ values: inout Set<Value>, _ value: Value, _ distance: Int?) {
     let isOn = distance.map { $0 > 0 } ?? !values.contains(value)
     if isOn { values.insert(value) } else { values.remove(value) }
   }
@@ -108,7 +108,7 @@ struct LadderFilterWindow: ListWindow {
   ///
   /// The values run from "any" through `minimum` to `maximum`. Moving past either end shows an
   /// error and returns nil.
-  private func steppedValue(
+  private func adjustedFilterValue(
     _ current: Int?, _ distance: Int?, _ minimum: Int, _ maximum: Int, _ valuePrefix: String,
     _ missingValueText: String,
     _ context: inout ActionContext
@@ -132,10 +132,10 @@ struct LadderFilterWindow: ListWindow {
     }
   }
 
-  func chooser(in scene: Scene) -> Chooser {
+  func listContent(in scene: Scene) -> ListContent {
     let allOptions = options(in: scene.world)
-    let selectedIndex = min(max(choice, 0), allOptions.count - 1)
-    var lines: [Chooser.Line] = []
+    let selectedIndex = min(max(selectedItemIndex, 0), allOptions.count - 1)
+    var lines: [ListContent.Line] = []
     var heading: String?
     for (index, line) in allOptions.enumerated() {
       if let newHeading = line.heading, newHeading != heading {
@@ -144,13 +144,13 @@ struct LadderFilterWindow: ListWindow {
       }
       lines.append(.init(spans: spans(line, in: scene), itemIndex: index))
     }
-    return Chooser(
+    return ListContent(
       title: "Filter the Ladder tab", lines: lines, selectedIndex: selectedIndex,
-      detail: filterDetail(in: scene),
+      detail: filterSummaryLines(in: scene),
       keyHints: "Enter: toggle  ← →: change value  Esc: close")
   }
 
-  private func spans(_ line: LadderFilterLine, in scene: Scene) -> [Span] {
+  private func spans(_ line: LadderFilterOption, in scene: Scene) -> [Span] {
     func checkbox(_ isOn: Bool) -> Span { Span(isOn ? "[x] " : "[ ] ", isOn ? .success : .muted) }
     switch line {
     case .everything: return [checkbox(!filter.isActive), Span("everything")]
@@ -181,7 +181,7 @@ struct LadderFilterWindow: ListWindow {
     ]
   }
 
-  private func filterDetail(in scene: Scene) -> [[Span]] {
+  private func filterSummaryLines(in scene: Scene) -> [[Span]] {
     guard filter.isActive else {
       return [[Span("All rows are shown. Press Enter on an option to show only matching rows.")]]
     }

@@ -15,7 +15,7 @@ enum LadderAction: TabAction {
 
   func perform(on tab: inout LadderTab, _ context: inout ActionContext) {
     switch self {
-    case .move(let distance): tab.moveDiagramRow(by: distance, &context)
+    case .move(let distance): tab.moveRowSelection(by: distance, &context)
     case .selectMessage(let id): context.cursor.select(messageID: id)
     case .selectRow(let position): tab.select(position, &context)
     case .openFilter: context.request(.open(LadderFilterWindow()))
@@ -25,7 +25,7 @@ enum LadderAction: TabAction {
 }
 
 extension LadderTab {
-  fileprivate mutating func moveDiagramRow(by distance: Int, _ context: inout ActionContext) {
+  fileprivate mutating func moveRowSelection(by distance: Int, _ context: inout ActionContext) {
     let (loadedRows, index) = (rows.loadedRows, rows.selectedIndex)
     guard !loadedRows.isEmpty else {
       return context.showError(

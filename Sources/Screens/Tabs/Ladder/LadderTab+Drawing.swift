@@ -4,7 +4,7 @@ internal import PBFT
 internal import Simulation
 
 /// The screen regions of the Ladder tab, which shows a message sequence diagram.
-struct LadderLayout {
+struct LadderTabLayout {
   /// The areas of the tab, from top to bottom.
   ///
   /// The heading is empty unless a filter is active. The legend is empty on a short screen.
@@ -29,16 +29,17 @@ struct LadderDrawing: ClickableDrawing {
 
   func draw(_ buffer: inout CellBuffer, _ region: Region) {
     guard region.rows >= 3 else { return }
-    let layout = LadderLayout(region, hasHeading: tab.rows.filter.isActive)
+    let layout = LadderTabLayout(region, hasHeading: tab.rows.filter.isActive)
     let diagram = visibleSequenceDiagram(layout.rowsRegion.rows)
-    let lanes = ladderLanes(layout.rowsRegion, diagram.diagramRows)
+    let lanes = laneLayout(layout.rowsRegion, diagram.diagramRows)
     drawDiagramRows(&buffer, layout.namesRegion.y, lanes, diagram)
-    drawLadderHeading(&buffer, layout.headingRegion)
-    drawLadderLegend(&buffer, layout.legendRegion, lanes)
+    drawFilterHeading(&buffer, layout.headingRegion)
+    drawSymbolLegend(&buffer, layout.legendRegion, lanes)
     drawScrollBar(&buffer, layout.scrollBar, diagram)
-    if let id = scene.selectedInFlightMessage?.id, let head = arrowheadRegion(ofMessage: id, region)
+    if let id = scene.selectedInFlightMessage?.id,
+      let arrowhead = arrowheadRegion(ofMessage: id, region)
     {
-      buffer.restyle(head) { $0.reverse }
+      buffer.restyle(arrowhead) { $0.reverse }
     }
     if diagram.diagramRows.isEmpty {
       let placeholder =
@@ -58,21 +59,21 @@ struct LadderDrawing: ClickableDrawing {
   ///
   /// The selected row is centred, as far as the ends of the diagram allow.
   func visibleSequenceDiagram(_ rows: Int) -> SequenceDiagram {
-    let ladderRows = tab.rows
-    let diagramRows = ladderRows.loadedRows
+    let tabRows = tab.rows
+    let diagramRows = tabRows.loadedRows
     let firstRowIndex = ListViewport.startIndex(
-      centring: ladderRows.selectedIndex, of: diagramRows.count, in: rows)
+      centring: tabRows.selectedIndex, of: diagramRows.count, in: rows)
     let visibleRows = Array(diagramRows.dropFirst(firstRowIndex).prefix(rows))
-    let chunks = ladderRows.cache.chunks(
+    let diagramChunks = tabRows.cache.chunks(
       from: visibleRows.first?.position.step ?? 1, upTo: world.step)
     let selectedPosition =
-      scene.selectedInFlightMessage == nil ? ladderRows.selectedRow?.position : nil
+      scene.selectedInFlightMessage == nil ? tabRows.selectedRow?.position : nil
     return SequenceDiagram(
-      diagramRows: visibleRows, chunks: chunks, selectedPosition: selectedPosition,
+      diagramRows: visibleRows, diagramChunks: diagramChunks, selectedPosition: selectedPosition,
       showsArrivalTimes: true)
   }
 
-  private func drawLadderHeading(_ buffer: inout CellBuffer, _ region: Region) {
+  private func drawFilterHeading(_ buffer: inout CellBuffer, _ region: Region) {
     guard region.rows > 0 else { return }
     let filterText = "only \(tab.rows.filter.text(in: settings.protocol))"
     let countText = tab.rows.countText ?? ""
@@ -83,12 +84,12 @@ struct LadderDrawing: ClickableDrawing {
         "\(filterText): \(countText)\(keyHintText)", "\(filterText): \(countText)   /: edit filter",
         filterText,
       ])
-    scene.put(&buffer, [[Span(heading, Style(.notice))]], in: region)
+    scene.putLines(&buffer, [[Span(heading, Style(.notice))]], in: region)
   }
 
   /// Draws the legend, listing the symbols that are on the screen first and then as many others as
   /// fit.
-  private func drawLadderLegend(
+  private func drawSymbolLegend(
     _ buffer: inout CellBuffer, _ region: Region, _ lanes: SequenceDiagramLanes
   ) {
     guard region.rows > 0 else { return }
@@ -99,16 +100,18 @@ struct LadderDrawing: ClickableDrawing {
         visibleGlyphs.insert(buffer[x, y].glyph)
       }
     }
-    let marks = deliverySymbols
-    let orderedMarks =
-      marks.filter { visibleGlyphs.contains($0.right) || visibleGlyphs.contains($0.left) }
-      + marks.filter { !visibleGlyphs.contains($0.right) && !visibleGlyphs.contains($0.left) }
+    let legendSymbols = deliverySymbols
+    let orderedSymbols =
+      legendSymbols.filter { visibleGlyphs.contains($0.right) || visibleGlyphs.contains($0.left) }
+      + legendSymbols.filter {
+        !visibleGlyphs.contains($0.right) && !visibleGlyphs.contains($0.left)
+      }
     var spans: [Span] = []
-    for mark in orderedMarks {
+    for symbol in orderedSymbols {
       let glyph =
-        visibleGlyphs.contains(mark.left) && !visibleGlyphs.contains(mark.right)
-        ? mark.left : mark.right
-      let entry = [Span(text(glyph) + " ", Style(.key)), Span(mark.meaning + "  ", .muted)]
+        visibleGlyphs.contains(symbol.left) && !visibleGlyphs.contains(symbol.right)
+        ? symbol.left : symbol.right
+      let entry = [Span(text(glyph) + " ", Style(.key)), Span(symbol.meaning + "  ", .muted)]
       if (spans + entry).columns > region.columns + 2 { break }
       spans += entry
     }
@@ -124,13 +127,13 @@ struct LadderDrawing: ClickableDrawing {
     guard region.rows >= 3, let firstStep = diagram.diagramRows.first?.position.step,
       let lastStep = diagram.diagramRows.last?.position.step
     else { return }
-    let ladderRows = tab.rows
+    let tabRows = tab.rows
     let showsAllRows =
-      diagram.diagramRows.count == ladderRows.loadedRows.count && !ladderRows.hasMoreRows.before
-      && !ladderRows.hasMoreRows.after
+      diagram.diagramRows.count == tabRows.loadedRows.count && !tabRows.hasMoreRows.before
+      && !tabRows.hasMoreRows.after
     guard !showsAllRows else { return }
     let rows = region.rows
-    let isAtEnd = ladderRows.selectedPosition == nil
+    let isAtEnd = tabRows.selectedPosition == nil
     let top = min((firstStep - 1) * rows / max(world.step, 1), rows - 1)
     let bottom =
       isAtEnd ? rows - 1 : max(top, min((lastStep - 1) * rows / max(world.step, 1), rows - 1))
@@ -145,12 +148,12 @@ struct LadderDrawing: ClickableDrawing {
   /// Returns the screen cell of the arrowhead for the message with this ID; nil if its row is not
   /// visible.
   func arrowheadRegion(ofMessage id: Int, _ region: Region) -> Region? {
-    let rowsRegion = LadderLayout(region, hasHeading: tab.rows.filter.isActive).rowsRegion
+    let rowsRegion = LadderTabLayout(region, hasHeading: tab.rows.filter.isActive).rowsRegion
     let diagram = visibleSequenceDiagram(rowsRegion.rows)
-    let lanes = ladderLanes(rowsRegion, diagram.diagramRows)
+    let lanes = laneLayout(rowsRegion, diagram.diagramRows)
     for (row, diagramRow) in diagram.diagramRows.enumerated() {
-      if let copy = diagramRow.recipientCopies.first(where: { $0.id == id }),
-        let lane = lanes.lane(of: copy.to)
+      if let message = diagramRow.recipientCopies.first(where: { $0.id == id }),
+        let lane = lanes.lane(of: message.to)
       {
         return Region(x: lanes.x(lane), y: rowsRegion.y + row, columns: 1, rows: 1)
       }
@@ -160,7 +163,7 @@ struct LadderDrawing: ClickableDrawing {
 
   /// Returns the click target at a screen position, if any.
   func target(at position: Position, _ region: Region) -> ClickTarget? {
-    let layout = LadderLayout(region, hasHeading: tab.rows.filter.isActive)
+    let layout = LadderTabLayout(region, hasHeading: tab.rows.filter.isActive)
     if layout.headingRegion.contains(position) { return .action(.onTab(LadderAction.openFilter)) }
     if layout.scrollBar.contains(position) {
       let row = position.y - layout.scrollBar.y
@@ -171,7 +174,7 @@ struct LadderDrawing: ClickableDrawing {
     let row = position.y - layout.rowsRegion.y
     let diagram = visibleSequenceDiagram(layout.rowsRegion.rows)
     if layout.namesRegion.contains(position) {
-      let lanes: SequenceDiagramLanes = ladderLanes(layout.rowsRegion, diagram.diagramRows)
+      let lanes: SequenceDiagramLanes = laneLayout(layout.rowsRegion, diagram.diagramRows)
       return world.machines.first { id in
         lanes.lane(of: .replica(id)).map { abs(lanes.x($0) - position.x) <= lanes.laneSpacing / 2 }
           ?? false
@@ -181,14 +184,14 @@ struct LadderDrawing: ClickableDrawing {
       return nil
     }
     let diagramRow = diagram.diagramRows[row]
-    let lanes = ladderLanes(layout.rowsRegion, diagram.diagramRows)
+    let lanes = laneLayout(layout.rowsRegion, diagram.diagramRows)
     let clickTolerance = lanes.laneSpacing >= 5 ? 1 : 0
-    if let copy = diagramRow.recipientCopies.first(where: { copy in
-      lanes.lane(of: copy.to).map { abs(lanes.x($0) - position.x) <= clickTolerance } ?? false
+    if let message = diagramRow.recipientCopies.first(where: { message in
+      lanes.lane(of: message.to).map { abs(lanes.x($0) - position.x) <= clickTolerance } ?? false
     }) {
-      return scene.inFlight.contains { $0.id == copy.id }
-        ? .message(copy.id) : .action(.inspect(copy.id))
+      return scene.inFlight.contains { $0.id == message.id }
+        ? .message(message.id) : .action(.inspectMessage(message.id))
     }
-    return .item(.onTab(LadderAction.selectRow(diagramRow.position)))
+    return .selectableItem(.onTab(LadderAction.selectRow(diagramRow.position)))
   }
 }

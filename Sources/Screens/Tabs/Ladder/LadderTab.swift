@@ -6,19 +6,19 @@ internal import Simulation
 /// The Ladder tab: a sequence diagram of the messages from sender to recipient, with time running
 /// downwards.
 struct LadderTab: TabDefinition {
-  var rows: LadderRows = LadderRows()
+  var rows: LadderRowLoader = LadderRowLoader()
 
   var isScanningHistory: Bool { rows.isScanningHistory }
 
   static let title = "Ladder"
-  static let purpose = "a sequence diagram of all messages, with time running down"
+  static let shortDescription = "a sequence diagram of all messages, with time running down"
 
   static let keys: [KeyBinding] = [
-    key([.up], "↑", LadderAction.move(-1), "row", "select the previous row"),
-    key(
+    keyBinding([.up], "↑", LadderAction.move(-1), "row", "select the previous row"),
+    keyBinding(
       [.down, .character("j")], "↓ j", LadderAction.move(1), "row",
       "select the next row; after the last, follow new events", rank: 4),
-    key(
+    keyBinding(
       [.character("/")], "/", LadderAction.openFilter, "filter",
       "filter by message type, replica or client, sequence number or view", rank: 2),
   ]
@@ -26,7 +26,7 @@ struct LadderTab: TabDefinition {
   /// The commands that print this tab's contents in `--plain` mode.
   ///
   /// There are none, because the `log` command already lists a replica's messages.
-  static let queries: [TabQuery] = []
+  static let plainModeQueries: [TabQuery] = []
 
   static let listsMessages: Bool = true
   static let messageSelectionHint: String = "press ↑ to select one"
@@ -50,12 +50,12 @@ struct LadderTab: TabDefinition {
       return [OfferedAction(action: .toggleStatusCollapsing, title: "Unfold the STATUS messages")]
     }
     let inFlightIDs: [Int] = scene.world.inFlight.map(\.id)
-    let inFlightCopies: [SequenceDiagramRow.Copy] = row.recipientCopies.filter {
+    let pendingDeliveries: [SequenceDiagramRow.Copy] = row.recipientCopies.filter {
       inFlightIDs.contains($0.id)
     }
-    guard inFlightCopies.count > 1 else { return [] }
+    guard pendingDeliveries.count > 1 else { return [] }
     return [.inspectMessageAction]
-      + inFlightCopies.map {
+      + pendingDeliveries.map {
         OfferedAction(
           action: .onTab(LadderAction.selectMessage($0.id)), title: "Select the copy to \($0.to)")
       }
@@ -75,13 +75,13 @@ struct LadderTab: TabDefinition {
   mutating func handleWheel(by distance: Int, at position: Position, _ context: inout ActionContext)
     -> Bool
   {
-    guard context.layout.inFlight.contains(position) else { return false }
+    guard context.layout.inFlightList.contains(position) else { return false }
     context.request(.action(distance < 0 ? .up : .down))
     return true
   }
 
   /// Returns the screen area of the arrowhead that represents the message with the given ID.
-  func region(ofCopy id: Int, in tabRegion: Region, _ scene: Scene) -> Region? {
+  func region(ofMessage id: Int, in tabRegion: Region, _ scene: Scene) -> Region? {
     LadderDrawing(scene: scene, tab: self).arrowheadRegion(ofMessage: id, tabRegion)
   }
 
@@ -106,17 +106,18 @@ extension LadderDrawing {
       let leftGlyphText = mark.left == mark.right ? "" : text(mark.left)
       return (mark: Span.symbol(word: text(mark.right) + leftGlyphText), meaning: mark.meaning)
     }
-    let travellingSymbol =
+    let inFlightSymbol =
       deliveryGlyphs.inFlightPosition == glyphs.bullet ? "" : text(deliveryGlyphs.inFlightPosition)
     return arrowheadEntries + [
       (Span.symbol(deliveryGlyphs.unknown), "outcome still loading"),
       (Span.symbol(glyphs.received), "the sender"),
       (
-        Span.symbol(word: text(glyphs.bullet) + travellingSymbol),
+        Span.symbol(word: text(glyphs.bullet) + inFlightSymbol),
         "a local event; on an arrow during a run, the current position of the message"
       ),
       (
-        Span.symbol(word: text(deliveryGlyphs.duplicatePath) + text(deliveryGlyphs.duplicatePath)),
+        Span.symbol(
+          word: text(deliveryGlyphs.duplicateArrowShaft) + text(deliveryGlyphs.duplicateArrowShaft)),
         "the arrow of a duplicated message"
       ),
       (

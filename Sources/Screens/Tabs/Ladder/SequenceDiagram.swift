@@ -9,7 +9,7 @@ struct SequenceDiagram {
   /// The rows to draw, oldest first.
   let diagramRows: [SequenceDiagramRow]
   /// Cached sections of the diagram, used to look up whether each message arrived.
-  let chunks: [SequenceDiagramChunk]
+  let diagramChunks: [SequenceDiagramChunk]
   var selectedPosition: SequenceDiagramIndex?
   /// Whether a message's arrival time is shown beside each arrowhead, where it fits.
   var showsArrivalTimes = false
@@ -36,7 +36,7 @@ extension LadderDrawing {
       guard row < diagram.diagramRows.count else { continue }
       let diagramRow = diagram.diagramRows[row]
       let outcomes = diagramRow.recipientCopies.map {
-        diagram.chunks.outcome(of: $0, diagramRow, upTo: world.step, inFlight: inFlight)
+        diagram.diagramChunks.outcome(of: $0, diagramRow, upTo: world.step, inFlight: inFlight)
       }
       drawRow(
         &buffer, diagramRow, outcomes, y, lanes, inFlight,
@@ -63,13 +63,13 @@ extension LadderDrawing {
     buffer.put(
       timeText,
       at: Position(x: x + max(SequenceDiagramLanes.timeWidth - 2 - timeText.columns, 0), y: y),
-      style: .muted.changed(if: isNew))
+      style: .muted.markedAsChanged(if: isNew))
     let style = style(diagramRow)
     let availableWidth = max(lanes.labelsRegion.columns - 1, 0)
     let label = Span(firstFitting(availableWidth, labels(diagramRow)), style)
     let spans =
       if case .message(let message) = diagramRow.content {
-        scene.colouring(message, in: label)
+        scene.colouringRequestLabels(message, in: label)
       } else {
         [label]
       }
@@ -78,7 +78,7 @@ extension LadderDrawing {
       maxWidth: availableWidth, ellipsis: glyphs.ellipsis)
     if case .collapsedStatusExchange(let statusGroup) = diagramRow.content {
       for lane in statusGroup.senders.compactMap(lanes.lane) {
-        buffer[lanes.x(lane), y] = Cell(startGlyph(diagramRow), style.bold)
+        buffer[lanes.x(lane), y] = Cell(originSymbol(diagramRow), style.bold)
       }
       return
     }
@@ -91,7 +91,7 @@ extension LadderDrawing {
       return
     }
     guard let senderLane = lanes.lane(of: from) else { return }
-    drawPath(&buffer, diagramRow, outcomes, y, lanes, senderLane)
+    drawArrowLine(&buffer, diagramRow, outcomes, y, lanes, senderLane)
     let deliveries = zip(diagramRow.recipientCopies, outcomes).compactMap { copy, outcome in
       lanes.lane(of: copy.to).map { (copy: copy, outcome: outcome, target: $0) }
     }.filter { $0.target != senderLane }
@@ -105,10 +105,10 @@ extension LadderDrawing {
       drawInFlightMarker(
         &buffer, envelope, from: lanes.x(senderLane), to: lanes.x(delivery.target), y, style)
     }
-    buffer[lanes.x(senderLane), y] = Cell(startGlyph(diagramRow), style.bold)
+    buffer[lanes.x(senderLane), y] = Cell(originSymbol(diagramRow), style.bold)
   }
 
-  private func drawPath(
+  private func drawArrowLine(
     _ buffer: inout CellBuffer, _ diagramRow: SequenceDiagramRow, _ outcomes: [DeliveryOutcome],
     _ y: Int,
     _ lanes: SequenceDiagramLanes, _ senderLane: Int
@@ -121,7 +121,7 @@ extension LadderDrawing {
     guard let firstLane = recipientLanes.min(), let lastLane = recipientLanes.max() else { return }
     let (left, right) = (lanes.x(min(firstLane, senderLane)), lanes.x(max(lastLane, senderLane)))
     let glyph =
-      if case .duplicate = diagramRow.content { glyphs.delivery.duplicatePath } else {
+      if case .duplicate = diagramRow.content { glyphs.delivery.duplicateArrowShaft } else {
         glyphs.lightLines.horizontal
       }
     buffer.drawHorizontalLine(
@@ -134,15 +134,16 @@ extension LadderDrawing {
   ) {
     let pointsRight = end > start
     let statusJustChanged = outcome.step == world.step && !isNew
-    let headStyle = scene.style(of: outcome.category, style)
+    let arrowheadStyle = scene.style(of: outcome.category, style)
     buffer[end, y] = Cell(
       scene.glyph(of: outcome.category, isRight: pointsRight),
-      headStyle.changed(if: statusJustChanged))
+      arrowheadStyle.markedAsChanged(if: statusJustChanged))
     var symbolText = ""
-    if outcome.state.isAltered { symbolText += text(glyphs.differs) }
+    if outcome.state.isAltered { symbolText += text(glyphs.notEqualSign) }
     if outcome.isOvertaken {
       symbolText += text(
-        pointsRight ? glyphs.delivery.overtakenRight : glyphs.delivery.overtakenLeft)
+        pointsRight
+          ? glyphs.delivery.overtakenMarkPointingRight : glyphs.delivery.overtakenMarkPointingLeft)
     }
     let arrivalTime =
       showsArrivalTime && outcome.category.hasArrived
@@ -156,8 +157,8 @@ extension LadderDrawing {
     guard annotation.columns <= width - 2 else { return }
     var column = pointsRight ? end - annotation.columns : end + 1
     for scalar in annotation.unicodeScalars {
-      let isMark = symbolText.unicodeScalars.contains(scalar)
-      buffer[column, y] = Cell(scalar, isMark ? headStyle : .muted)
+      let isStatusSymbol = symbolText.unicodeScalars.contains(scalar)
+      buffer[column, y] = Cell(scalar, isStatusSymbol ? arrowheadStyle : .muted)
       column += 1
     }
   }
@@ -167,12 +168,12 @@ extension LadderDrawing {
     _ buffer: inout CellBuffer, _ envelope: Envelope, from start: Int, to end: Int, _ y: Int,
     _ style: Style
   ) {
-    guard scene.isRunning, let instant = scene.shownInstant, let due = envelope.due,
-      due > envelope.sent
+    guard scene.isRunning, let instant = scene.shownInstant, let arrivalTime = envelope.due,
+      arrivalTime > envelope.sent
     else {
       return
     }
-    let travelTime = due.microseconds - envelope.sent.microseconds
+    let travelTime = arrivalTime.microseconds - envelope.sent.microseconds
     let elapsed = min(max(instant.microseconds - envelope.sent.microseconds, 0), travelTime)
     let x = start + (end - start) * elapsed / travelTime
     if x != start, x != end { buffer[x, y] = Cell(glyphs.delivery.inFlightPosition, style.bold) }
@@ -238,10 +239,10 @@ extension LadderDrawing {
   }
 
   /// Returns the symbol that marks a message's sender, or the node at which an event happened.
-  func startGlyph(_ diagramRow: SequenceDiagramRow) -> Unicode.Scalar {
+  func originSymbol(_ diagramRow: SequenceDiagramRow) -> Unicode.Scalar {
     switch diagramRow.content {
     case .message, .collapsedStatusExchange: glyphs.received
-    case .duplicate: glyphs.delivery.duplicateStart
+    case .duplicate: glyphs.delivery.duplicateArrowTail
     case .event(.crash): glyphs.crashed
     case .event(.observed(_, .accepted)): glyphs.done
     case .event: glyphs.bullet
@@ -254,16 +255,19 @@ extension LadderDrawing {
     let deliveryGlyphs = glyphs.delivery
     return [
       (deliveryGlyphs.counted, deliveryGlyphs.counted, "accepted"),
-      (deliveryGlyphs.inFlightRight, deliveryGlyphs.inFlightLeft, "in flight"),
+      (deliveryGlyphs.rightArrowhead, deliveryGlyphs.leftArrowhead, "in flight"),
       (deliveryGlyphs.rejected, deliveryGlyphs.rejected, "rejected"),
       (deliveryGlyphs.lost, deliveryGlyphs.lost, "lost"),
-      (deliveryGlyphs.late, deliveryGlyphs.late, "not needed"),
+      (deliveryGlyphs.notNeeded, deliveryGlyphs.notNeeded, "not needed"),
       (deliveryGlyphs.stored, deliveryGlyphs.stored, "buffered"),
       (deliveryGlyphs.held, deliveryGlyphs.held, "held"),
-      (deliveryGlyphs.overtakenRight, deliveryGlyphs.overtakenLeft, "overtaken"),
-      (deliveryGlyphs.duplicateStart, deliveryGlyphs.duplicateStart, "duplicate"),
+      (
+        deliveryGlyphs.overtakenMarkPointingRight, deliveryGlyphs.overtakenMarkPointingLeft,
+        "overtaken"
+      ),
+      (deliveryGlyphs.duplicateArrowTail, deliveryGlyphs.duplicateArrowTail, "duplicate"),
       (deliveryGlyphs.withheld, deliveryGlyphs.withheld, "withheld"),
-      (glyphs.differs, glyphs.differs, "altered"),
+      (glyphs.notEqualSign, glyphs.notEqualSign, "altered"),
     ]
   }
 }

@@ -25,7 +25,7 @@ struct SequenceDiagramCache: Sendable {
   /// Discards the chunks that do not belong to the current branch, and returns the last step that
   /// is still valid.
   mutating func synchronise(with history: History) -> Int {
-    let lastCommonStep = cursor.adoptPath(of: history)
+    let lastCommonStep = cursor.markAllStepsProcessed(in: history)
     for chunkIndex in chunks.keys.sorted()
     where (chunks[chunkIndex]?.lastStep ?? 0) > lastCommonStep {
       chunks[chunkIndex] = nil

@@ -24,16 +24,16 @@ struct SequenceDiagramLanes {
   init(_ region: Region, replicas: [ReplicaID], clients: [ClientID]) {
     self.region = region
     let availableWidth = region.columns - Self.timeWidth
-    func width(_ laneCount: Int, _ labelWidth: Int) -> Int {
+    func laneWidth(_ laneCount: Int, _ labelWidth: Int) -> Int {
       (availableWidth - labelWidth) / max(laneCount, 1)
     }
     // If the lanes are too narrow, first shrink the labels, then let clients share one lane.
     let maxLabelWidth = min(max(region.columns / 4, 18), 44)
     var (clientLaneCount, labelWidth) = (clients.count, maxLabelWidth)
     while labelWidth > 9,
-      width(replicas.count + clientLaneCount, labelWidth) < min(6, 2 + labelWidth / 4)
+      laneWidth(replicas.count + clientLaneCount, labelWidth) < min(6, 2 + labelWidth / 4)
     { labelWidth -= 1 }
-    while clientLaneCount > 1, width(replicas.count + clientLaneCount, labelWidth) < 3 {
+    while clientLaneCount > 1, laneWidth(replicas.count + clientLaneCount, labelWidth) < 3 {
       clientLaneCount -= 1
     }
     let sharedLane: [Principal?] = clientLaneCount < clients.count ? [nil] : []
@@ -41,7 +41,7 @@ struct SequenceDiagramLanes {
       Principal?.some(.client($0))
     }
     nodes = clientsWithOwnLane + sharedLane + replicas.map { .replica($0) }
-    self.laneSpacing = min(max(width(nodes.count, labelWidth), 2), 30)
+    self.laneSpacing = min(max(laneWidth(nodes.count, labelWidth), 2), 30)
     firstLaneX = region.x + Self.timeWidth + self.laneSpacing / 2
     let lanesEndX = min(region.x + Self.timeWidth + self.laneSpacing * nodes.count + 1, region.endX)
     labelsRegion = Region(
@@ -60,7 +60,7 @@ struct SequenceDiagramLanes {
 }
 
 extension LadderDrawing {
-  func ladderLanes(_ region: Region, _ diagramRows: [SequenceDiagramRow]) -> SequenceDiagramLanes {
+  func laneLayout(_ region: Region, _ diagramRows: [SequenceDiagramRow]) -> SequenceDiagramLanes {
     var clients = Set(world.clients.filter { $0.lastTimestamp.number > 0 }.map(\.id))
     for diagramRow in diagramRows {
       for case .client(let client) in [diagramRow.from].compactMap({ $0 })
@@ -95,16 +95,17 @@ extension LadderDrawing {
     for (index, lane) in lanes.nodes.enumerated() {
       let availableWidth = max(lanes.laneSpacing - 1, 1)
       let name = firstFitting(availableWidth, laneNames(lane, lanes))
-      let isNew = lane.map { lane in scene.hasChanged { laneStatusFlags(lane, in: $0) } } ?? false
+      let hasStatusChanged =
+        lane.map { lane in scene.hasChanged { laneStatusFlags(lane, in: $0) } } ?? false
       let nameWidth = min(name.columns, availableWidth)
-      let centre = min(nameWidth, max(lane?.description.columns ?? 2, 1)) / 2
-      let start = max(lanes.x(index) - centre, lanes.x(index) - lanes.laneSpacing / 2)
+      let centringOffset = min(nameWidth, max(lane?.description.columns ?? 2, 1)) / 2
+      let startX = max(lanes.x(index) - centringOffset, lanes.x(index) - lanes.laneSpacing / 2)
       let style: Style =
         if case .replica(let id) = lane, scene.isSelected(id) { laneStyle(lane).reverse } else {
           laneStyle(lane)
         }
       buffer.put(
-        name, at: Position(x: start, y: y), style: style.changed(if: isNew),
+        name, at: Position(x: startX, y: y), style: style.markedAsChanged(if: hasStatusChanged),
         maxWidth: availableWidth)
     }
   }
@@ -119,16 +120,16 @@ extension LadderDrawing {
       return ["others", "+\(max(activeClientCount - namedClientCount, 1))", "+"]
     case .client(let client): return [client.description, String(client.description.prefix(1))]
     case .replica(let id):
-      var marks: [String] = []
-      if world.isFaulty(id) { marks.append(text(glyphs.faulty)) }
+      var statusSymbols: [String] = []
+      if world.isFaulty(id) { statusSymbols.append(text(glyphs.faulty)) }
       if world.isCrashed(id) {
-        marks.append(text(glyphs.crashed))
+        statusSymbols.append(text(glyphs.crashed))
       } else if world.isLeading(id) {
-        marks.append(text(glyphs.primary))
+        statusSymbols.append(text(glyphs.primary))
       }
-      let lanePrefix = marks.last ?? "R"
+      let lanePrefix = statusSymbols.last ?? "R"
       return [
-        ([id.description] + marks).joined(separator: " "), "\(lanePrefix)\(id.index)",
+        ([id.description] + statusSymbols).joined(separator: " "), "\(lanePrefix)\(id.index)",
         "\(id.index)",
         "\(id.index % 10)",
       ]

@@ -5,9 +5,9 @@ internal import Simulation
 /// The window that lists the ways to alter one in-flight message.
 struct AlterationWindow: ListWindow {
   let messageID: Int
-  var choice: Int
+  var selectedItemIndex: Int
 
-  private func items(in world: World) -> [AlterationItem] {
+  private func items(in world: World) -> [AlterationMenuItem] {
     world.inFlight.first { $0.id == messageID }.map(world.alterations) ?? []
   }
 
@@ -17,19 +17,19 @@ struct AlterationWindow: ListWindow {
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
-    let items: [AlterationItem] = items(in: context.world)
+    let items: [AlterationMenuItem] = items(in: context.world)
     guard [.enter, .tab, .character(":")].contains(key) else {
       return moveSelection(key, among: items.count)
     }
-    guard items.indices.contains(choice) else { return true }
-    let command: Command = items[choice].command
-    context.request(key == .enter ? .applyAndClose([command]) : .prompt(command.text))
+    guard items.indices.contains(selectedItemIndex) else { return true }
+    let command: Command = items[selectedItemIndex].command
+    context.request(key == .enter ? .applyAndClose([command]) : .openPrompt(command.text))
     return true
   }
 
-  func chooser(in scene: Scene) -> Chooser {
+  func listContent(in scene: Scene) -> ListContent {
     let items = items(in: scene.world)
-    let selectedIndex = min(max(choice, 0), max(items.count - 1, 0))
+    let selectedIndex = min(max(selectedItemIndex, 0), max(items.count - 1, 0))
     let texts = items.map { item -> String in
       if case .alter(_, let alteration) = item.command { alteration.text } else { "" }
     }
@@ -44,17 +44,17 @@ struct AlterationWindow: ListWindow {
             Span($0.reason, .muted),
           ]
         } ?? [Span("  "), Span(text.leftAligned(width), Style(.key)), Span(item.title)]
-      return Chooser.Line(spans: spans, itemIndex: index)
+      return ListContent.Line(spans: spans, itemIndex: index)
     }
     let recipientSuffix =
       scene.world.inFlight.first { $0.id == messageID }.map { ", in flight to \($0.to)" } ?? ""
-    return Chooser(
+    return ListContent(
       title: "Alter #\(messageID)\(recipientSuffix)", lines: lines, selectedIndex: selectedIndex,
       detail: items.indices.contains(selectedIndex) ? detail(items[selectedIndex]) : [],
       keyHints: "Enter: apply  Tab: edit  Esc: close")
   }
 
-  private func detail(_ item: AlterationItem) -> [[Span]] {
+  private func detail(_ item: AlterationMenuItem) -> [[Span]] {
     var lines = [[Span(": ", .label), Span(item.command.text, Style(.key))]]
     if let reason = item.unavailableReason {
       lines.append([Span("unavailable: \(reason.description)", .fault)])

@@ -7,21 +7,22 @@ enum MessageAction: TabAction {
   /// Moves the selection by this many rows in the list of recipients.
   ///
   /// If the details pane has the focus, scrolls that instead.
-  case move(Int)
+  case moveSelection(Int)
   /// Selects one recipient's copy of the message, by its ID.
   case selectRecipientCopy(Int)
   /// Switches the focus between the list of recipients and the details pane.
   case switchPane
   /// Opens the window for altering the selected recipient's copy of the message.
-  case alter
+  case alterMessage
 
   func perform(on tab: inout MessageTab, _ context: inout ActionContext) {
     switch self {
-    case .move(let distance) where tab.isDetailsFocused: tab.scrollDetails(by: distance, &context)
-    case .move(let distance): tab.moveSelection(by: distance, &context)
+    case .moveSelection(let distance) where tab.isDetailsFocused:
+      tab.scrollDetails(by: distance, &context)
+    case .moveSelection(let distance): tab.moveSelection(by: distance, &context)
     case .selectRecipientCopy(let id): tab.selectMessage(id, &context)
     case .switchPane: tab.toggleDetailsFocus(&context)
-    case .alter: tab.beginAltering(&context)
+    case .alterMessage: tab.openAlterationWindow(&context)
     }
   }
 }
@@ -37,7 +38,7 @@ extension MessageTab {
     let originTab: Tab = context.cursor.tab == .message ? previousTab : context.cursor.tab
     self = MessageTab(
       previousTab: originTab,
-      messageID: messageID ?? selectedID ?? defaultMessage(in: context.scene))
+      messageID: messageID ?? selectedID ?? defaultMessageID(in: context.scene))
     context.cursor.tab = .message
     context.request(.closeWindow)
     syncInFlightSelection(&context)
@@ -45,7 +46,7 @@ extension MessageTab {
 
   /// Returns the ID of the next message to arrive or, if none is in flight, of the last one
   /// received or sent.
-  private func defaultMessage(in scene: Scene) -> Int? {
+  private func defaultMessageID(in scene: Scene) -> Int? {
     if let next = scene.world.inFlight.first { return next.id }
     for traceEvent in scene.history.recentEvents.reversed().joined() {
       if case .receive(let id, _, _, _, _) = traceEvent.kind.unwrappingTwin { return id }
@@ -63,11 +64,11 @@ extension MessageTab {
     let maxScroll = MessageDrawing(scene: context.scene, tab: self).maxDetailsScroll
     let newOffset = min(scrollOffset, maxScroll) + distance
     guard (0...maxScroll).contains(newOffset) else {
-      let returnHint = isDetailsFocused ? "; Tab returns to the list" : ""
-      let boundaryText = newOffset < 0 ? "the first" : "the last"
+      let tabKeyHint = isDetailsFocused ? "; Tab returns to the list" : ""
+      let firstOrLast = newOffset < 0 ? "the first" : "the last"
       return context.showError(
         (maxScroll == 0
-          ? "all details are already on the screen" : "this is \(boundaryText) line") + returnHint)
+          ? "all details are already on the screen" : "this is \(firstOrLast) line") + tabKeyHint)
     }
     scrollOffset = newOffset
   }
@@ -75,7 +76,7 @@ extension MessageTab {
   fileprivate mutating func toggleDetailsFocus(_ context: inout ActionContext) {
     if isDetailsFocused {
       isDetailsFocused = false
-    } else if selectedCopy == nil {
+    } else if selectedMessageCopy == nil {
       context.showError("there is no message to show yet; \(context.scene.hint(.request))")
     } else if MessageDrawing(scene: context.scene, tab: self).maxDetailsScroll == 0 {
       context.showError("all details are already on the screen")
@@ -104,7 +105,7 @@ extension MessageTab {
     if sentMessage.copies.indices.contains(currentIndex + distance) {
       return selectMessage(sentMessage.copies[currentIndex + distance].id, &context)
     }
-    let originalIDs = sentMessage.copies.filter { $0.original == nil }.map(\.id)
+    let originalIDs = sentMessage.copies.filter { $0.originalID == nil }.map(\.id)
     guard let firstID = originalIDs.first, let lastID = originalIDs.last else { return }
     // Skip network duplicates, which are listed with their original message.
     let candidateIDs =
@@ -112,8 +113,9 @@ extension MessageTab {
       ? Array((lastID + 1)..<max(min(lastID + 17, context.world.copiesSent + 1), lastID + 1))
       : Array(max(firstID - 16, 1)..<max(firstID, 1)).reversed()
     for id in candidateIDs {
-      if let other = context.history.sentMessage(of: id), other.copy(id)?.original == nil,
-        other.copies.first?.id != firstID
+      if let candidateMessage = context.history.sentMessage(of: id),
+        candidateMessage.copy(id)?.originalID == nil,
+        candidateMessage.copies.first?.id != firstID
       {
         return selectMessage(id, &context)
       }
@@ -138,25 +140,27 @@ extension MessageTab {
   /// Called after every input, but does nothing unless the Message tab is open.
   mutating func refresh(_ context: inout ActionContext) {
     guard context.cursor.tab == .message else { return }
-    if messageID == nil { messageID = defaultMessage(in: context.scene) }
+    if messageID == nil { messageID = defaultMessageID(in: context.scene) }
     guard let messageID else { return }
-    let currentKey = CacheKey(
+    let currentCacheKey = CacheKey(
       id: messageID, branch: context.history.branches[context.history.branch].id,
       step: context.history.step, branchEndStep: context.history.end)
-    if cacheKey != currentKey {
-      cacheKey = currentKey
+    if cacheKey != currentCacheKey {
+      cacheKey = currentCacheKey
       sentMessage = context.history.sentMessage(of: messageID)
       futureSendStep = sentMessage == nil ? context.history.stepOfSending(messageID) : nil
-      causedEvents = findConsequences(in: context.scene)
+      causedEvents = findCausedEvents(in: context.scene)
     }
-    if selectedCopy?.status.isPending == true { context.cursor.selectedMessageID = messageID }
+    if selectedMessageCopy?.status.isPending == true {
+      context.cursor.selectedMessageID = messageID
+    }
   }
 
   /// Returns the events that the selected message caused when it arrived, such as phase changes,
   /// executions and sends.
-  private func findConsequences(in scene: Scene) -> [TraceEvent] {
-    guard let selectedCopy,
-      let arrival = selectedCopy.traceEvents.first(where: {
+  private func findCausedEvents(in scene: Scene) -> [TraceEvent] {
+    guard let selectedMessageCopy,
+      let arrival = selectedMessageCopy.traceEvents.first(where: {
         if case .receive = $0.kind.unwrappingTwin { true } else { false }
       })
     else { return [] }
@@ -178,9 +182,9 @@ extension MessageTab {
   /// Opens the window for altering the displayed message, if that message is in flight.
   ///
   /// If a later step sends the message, jumps to that step instead. Otherwise shows an error.
-  mutating func beginAltering(_ context: inout ActionContext) {
+  mutating func openAlterationWindow(_ context: inout ActionContext) {
     if sentMessage == nil, let futureSendStep {
-      return context.request(.time(.goTo(step: futureSendStep, branch: nil)))
+      return context.request(.timeCommand(.goTo(step: futureSendStep, branch: nil)))
     }
     guard let messageID, let envelope = context.world.inFlight.first(where: { $0.id == messageID })
     else {
@@ -193,6 +197,6 @@ extension MessageTab {
     let firstAvailableIndex =
       context.world.alterations(of: envelope).firstIndex { $0.unavailableReason == nil } ?? 0
     context.request(
-      .open(AlterationWindow(messageID: messageID, choice: firstAvailableIndex)), .pause)
+      .open(AlterationWindow(messageID: messageID, selectedItemIndex: firstAvailableIndex)), .pause)
   }
 }

@@ -12,20 +12,20 @@ struct MessageDrawing: ClickableDrawing {
 
   func draw(_ buffer: inout CellBuffer, _ region: Region) {
     let layout = messageLayout(region)
-    guard let sentMessage = tab.sentMessage, let selectedCopy = tab.selectedCopy else {
+    guard let sentMessage = tab.sentMessage, let selectedCopy = tab.selectedMessageCopy else {
       scene.drawLines(&buffer, region.inset(horizontally: 2, vertically: 1), placeholderLines)
       return
     }
-    scene.put(
+    scene.putLines(
       &buffer, [messageTitle(sentMessage, selectedCopy, layout.title.columns)], in: layout.title)
     let width: Int = layout.list.region.columns
-    let columns = copyColumns(sentMessage, width)
+    let columns = recipientTableColumns(sentMessage, width)
     buffer.put(
       columns.heading, at: layout.heading.origin, style: .label, maxWidth: layout.heading.columns)
     scene.drawList(
       &buffer, layout.list, selected: sentMessage.copies.firstIndex { $0.id == selectedCopy.id }
     ) {
-      copySpans(sentMessage.copies[$0], sentMessage, columns, width)
+      recipientRow(sentMessage.copies[$0], sentMessage, columns, width)
     }
     drawDetails(&buffer, layout, selectedCopy)
   }
@@ -39,9 +39,9 @@ struct MessageDrawing: ClickableDrawing {
       at: layout.divider.origin, length: layout.divider.columns,
       glyph: isDetailsFocused ? glyphs.heavyLines.horizontal : glyphs.lightLines.horizontal,
       style: Style(isDetailsFocused ? .focus : .frame))
-    let name = " #\(copy.id) to \(recipient(copy)) "
+    let dividerLabel = " #\(copy.id) to \(recipient(copy)) "
     buffer.put(
-      name, at: layout.divider.origin.moved(right: 2),
+      dividerLabel, at: layout.divider.origin.moved(right: 2),
       style: isDetailsFocused ? Style(.focus) : .label)
     let details = detailColumns(copy, layout)
     for (region, lines) in details {
@@ -99,26 +99,29 @@ struct MessageDrawing: ClickableDrawing {
   private func messageTitle(_ sentMessage: SentMessage, _ copy: SentCopy, _ width: Int) -> [Span] {
     let message = copy.message
     let isFaulty = world.isFaultySender(sentMessage.from)
-    let name = scene.colouring(message, in: Span(heading(message), scene.style(message).bold))
+    let name = scene.colouringRequestLabels(
+      message, in: Span(heading(message), scene.style(message).bold))
     let abbreviation = Span(" (\(message.kind.abbreviation))", .muted)
     let senderSpans = [
       Span("  from "), Span("\(sentMessage.from)", Style(.plain, .bold)),
       Span(isFaulty ? " \(text(glyphs.faulty)) faulty" : "", .fault),
       authorNote(message, sentMessage),
     ]
-    let isNew = sentMessage.step == world.step
-    let sendTime = Span(
-      "  sent \(sentMessage.time.roundedSecondsText) s", .plain.changed(if: isNew))
+    let wasJustSent = sentMessage.step == world.step
+    let sendTimeSpan = Span(
+      "  sent \(sentMessage.time.roundedSecondsText) s", .plain.markedAsChanged(if: wasJustSent))
     let stepSpan = Span(", step \(sentMessage.step)", .muted)
     let versionCount = Set(sentMessage.copies.map(\.message)).count
     let versionCountSpans =
-      versionCount > 1 ? [Span("  \(text(glyphs.differs)) \(versionCount) versions", .fault)] : []
+      versionCount > 1
+      ? [Span("  \(text(glyphs.notEqualSign)) \(versionCount) versions", .fault)] : []
     return firstFitting(
       width,
       [
-        name + [abbreviation] + senderSpans + [sendTime, stepSpan] + versionCountSpans,
-        name + senderSpans + [sendTime, stepSpan] + versionCountSpans,
-        name + senderSpans + [sendTime] + versionCountSpans, name + senderSpans + versionCountSpans,
+        name + [abbreviation] + senderSpans + [sendTimeSpan, stepSpan] + versionCountSpans,
+        name + senderSpans + [sendTimeSpan, stepSpan] + versionCountSpans,
+        name + senderSpans + [sendTimeSpan] + versionCountSpans,
+        name + senderSpans + versionCountSpans,
       ])
   }
 
@@ -144,24 +147,24 @@ struct MessageDrawing: ClickableDrawing {
 
   /// Returns whether a screen position is inside the details pane.
   func isInDetails(at position: Position, _ region: Region) -> Bool {
-    guard tab.selectedCopy != nil else { return false }
+    guard tab.selectedMessageCopy != nil else { return false }
     return messageLayout(region).detailRegions.contains { $0.contains(position) }
   }
 
   /// Returns the click target at a screen position, if any.
   func target(at position: Position, _ region: Region) -> ClickTarget? {
     let layout = messageLayout(region)
-    guard let sentMessage = tab.sentMessage, let selectedCopy = tab.selectedCopy else {
+    guard let sentMessage = tab.sentMessage, let selectedCopy = tab.selectedMessageCopy else {
       return nil
     }
     if let row = layout.list.index(at: position) {
-      return .item(.onTab(MessageAction.selectRecipientCopy(sentMessage.copies[row].id)))
+      return .selectableItem(.onTab(MessageAction.selectRecipientCopy(sentMessage.copies[row].id)))
     }
     if layout.divider.contains(position) { return .action(.onTab(MessageAction.switchPane)) }
     for (region, lines) in detailColumns(selectedCopy, layout) {
       let list: ListViewport = ListViewport(region, count: lines.count, offset: tab.scrollOffset)
-      if let line = list.index(at: position), lines[line].opensAlterationWindow {
-        return .action(.onTab(MessageAction.alter))
+      if let lineIndex = list.index(at: position), lines[lineIndex].opensAlterationWindow {
+        return .action(.onTab(MessageAction.alterMessage))
       }
     }
     return nil
@@ -185,18 +188,18 @@ extension MessageDrawing {
     let (list, underList) = underHeading.split(top: min(copies.count, maxListRows))
     let (divider, rest) = underList.split(top: 1)
     let selectedIndex = copies.firstIndex { $0.id == tab.messageID } ?? 0
-    let inner = rest.inset(horizontally: 2)
+    let detailsRegion = rest.inset(horizontally: 2)
     let isWide = region.columns >= 130
     return MessageLayout(
       title: title.inset(horizontally: 1), heading: heading.inset(horizontally: 2),
       divider: divider.inset(horizontally: 1),
       list: ListViewport(list.inset(horizontally: 2), count: copies.count, centring: selectedIndex),
-      detailRegions: isWide ? inner.columns(2, gap: 4) : [inner])
+      detailRegions: isWide ? detailsRegion.columns(2, gap: 4) : [detailsRegion])
   }
 }
 
 /// The column widths of the table that lists each recipient's copy of a message.
-struct CopyColumns {
+struct RecipientTableColumns {
   let idWidth: Int
   let recipientWidth: Int
   /// The width of the send-time column; zero if it does not fit.
@@ -218,7 +221,7 @@ struct CopyColumns {
 
 /// Draws the table that lists each recipient's copy of a message.
 extension MessageDrawing {
-  func copyColumns(_ sentMessage: SentMessage, _ width: Int) -> CopyColumns {
+  func recipientTableColumns(_ sentMessage: SentMessage, _ width: Int) -> RecipientTableColumns {
     let idWidth = (sentMessage.copies.map { "#\($0.id)".columns }.max() ?? 2) + 1
     let recipientWidth = max(
       (sentMessage.copies.map { "\(recipient($0))".columns }.max() ?? 2) + 1, 4)
@@ -232,7 +235,7 @@ extension MessageDrawing {
       hasMACs ? (sentMessage.copies.map { macLabel($0, sentMessage).columns }.max() ?? 0) + 2 : 0
     let availableWidth = max(
       width - idWidth - recipientWidth - sendTimeWidth - statusWidth - macWidth - 20, 0)
-    return CopyColumns(
+    return RecipientTableColumns(
       idWidth: max(idWidth, 5), recipientWidth: recipientWidth, sendTimeWidth: sendTimeWidth,
       differingFields: fields,
       valueWidth: fields.isEmpty ? 0 : min(valueWidth, max(availableWidth, 10)),
@@ -242,9 +245,9 @@ extension MessageDrawing {
   /// Returns a label with the key number and the validity of the recipient's MAC, or "none" if
   /// there is no such MAC.
   private func macLabel(_ copy: SentCopy, _ sentMessage: SentMessage) -> Span {
-    let delivery: DeliveryFormatter = DeliveryFormatter(
+    let deliveryFormatter: DeliveryFormatter = DeliveryFormatter(
       copy, of: sentMessage, to: recipient(copy), in: world, formatter)
-    guard delivery.hasMACs, let recipientMAC = delivery.recipientMAC else {
+    guard deliveryFormatter.hasMACs, let recipientMAC = deliveryFormatter.recipientMAC else {
       return Span("none", .fault)
     }
     return Span(
@@ -275,10 +278,10 @@ extension MessageDrawing {
   /// Lists the first three of `fields` with their values in one recipient's copy of a message, as
   /// in `digest B`.
   private func differingValuesText(_ copy: SentCopy, _ fields: [MessageField.Kind]) -> String {
-    let copyFields = formatter.fields(copy.message)
+    let messageFields = formatter.fields(copy.message)
     return fields.prefix(3).map { kind in
       let value =
-        copyFields.first { $0.kind == kind && !$0.isNested }?.briefValue ?? text(glyphs.empty)
+        messageFields.first { $0.kind == kind && !$0.isNested }?.briefValue ?? text(glyphs.empty)
       return "\(kind.shortName) \(value)"
     }.joined(separator: ", ")
   }
@@ -292,14 +295,14 @@ extension MessageDrawing {
     return LinkEndpoint(principal: copy.to, isTwin: isTwin)
   }
 
-  func copySpans(
-    _ copy: SentCopy, _ sentMessage: SentMessage, _ columns: CopyColumns, _ width: Int
+  func recipientRow(
+    _ copy: SentCopy, _ sentMessage: SentMessage, _ columns: RecipientTableColumns, _ width: Int
   ) -> [Span] {
-    let isNew = copy.traceEvents.last?.step == world.step
+    let hasJustChanged = copy.traceEvents.last?.step == world.step
     let differsFromFirst = copy.message != sentMessage.copies.first?.message
     let valuesText = differingValuesText(copy, columns.differingFields)
-    let truncatedValues = valuesText.cut(
-      columns: columns.valueWidth - 1, ellipsis: text(glyphs.ellipsis))
+    let truncatedValues = valuesText.truncated(
+      toColumns: columns.valueWidth - 1, ellipsis: text(glyphs.ellipsis))
     var spans = [
       Span("#\(copy.id)".leftAligned(columns.idWidth), .muted),
       Span("\(recipient(copy))".leftAligned(columns.recipientWidth), Style(.plain, .bold)),
@@ -316,14 +319,14 @@ extension MessageDrawing {
     }
     let status = deliveryStatusText(copy)
     spans += [
-      Span(status, .plain.changed(if: isNew)),
+      Span(status, .plain.markedAsChanged(if: hasJustChanged)),
       Span("".leftAligned(columns.statusWidth - status.columns)),
     ]
     if columns.macWidth > 0 {
       let mac: Span = macLabel(copy, sentMessage)
       spans.append(Span(mac.text.leftAligned(columns.macWidth), mac.style))
     }
-    return spans + firstFitting(width - spans.columns, verdictSpans(copy, sentMessage))
+    return spans + firstFitting(width - spans.columns, outcomeTextVariants(copy, sentMessage))
   }
 
   private func deliveryStatusText(_ copy: SentCopy) -> String {
@@ -338,26 +341,26 @@ extension MessageDrawing {
   }
 
   /// Returns alternative texts for what happened to the message, the most detailed first.
-  private func verdictSpans(_ copy: SentCopy, _ sentMessage: SentMessage) -> [[Span]] {
+  private func outcomeTextVariants(_ copy: SentCopy, _ sentMessage: SentMessage) -> [[Span]] {
     var notesSuffix = ""
     if copy.alteration != nil { notesSuffix += ", altered" }
-    if let originalMessageID = copy.original {
+    if let originalMessageID = copy.originalID {
       notesSuffix += ", duplicate of #\(originalMessageID)"
     }
     let statusSymbol = text(scene.glyph(of: copy.status.category))
     switch copy.status {
     case .judged(let result):
-      return verdictWordings(result).flatMap { firstVerdict -> [[Span]] in
-        guard let laterVerdict = copy.judgedLater else {
+      return verdictTextVariants(result).flatMap { firstVerdict -> [[Span]] in
+        guard let laterVerdict = copy.deferredResult else {
           return [firstVerdict + [Span(notesSuffix)], firstVerdict]
         }
-        let bothVerdicts = verdictWordings(laterVerdict.finding).map {
+        let bothVerdicts = verdictTextVariants(laterVerdict.finding).map {
           firstVerdict + [Span(", at \(laterVerdict.time.roundedSecondsText) s ")] + $0
         }
         return bothVerdicts.map { $0 + [Span(notesSuffix)] } + bothVerdicts
       }
     case .lost(let loss):
-      let reason = formatter.reason(loss, sentMessage.from, copy.to)
+      let reason = formatter.lossExplanation(loss, sentMessage.from, copy.to)
       return [[Span("\(statusSymbol) \(reason)\(notesSuffix)", .fault)]]
     case .held: return [[Span("\(statusSymbol) held back until released\(notesSuffix)", .muted)]]
     default: return [[Span("\(statusSymbol) in flight\(notesSuffix)", .muted)]]
@@ -368,20 +371,20 @@ extension MessageDrawing {
   /// within-watermarks`.
   ///
   /// The most detailed text comes first, so that the caller can pick the first one that fits.
-  private func verdictWordings(_ result: RuleResult) -> [[Span]] {
+  private func verdictTextVariants(_ result: RuleResult) -> [[Span]] {
     let verdictSymbol = scene.resultSymbol(result)
     let style = verdictSymbol.style
-    let notNeededSuffix = result.isSurplusVote ? ", not needed" : ""
+    let surplusVoteNote = result.isSurplusVote ? ", not needed" : ""
     return [
       [
         verdictSymbol,
-        Span(" \(result.verdict.label) by rule \(result.rule.name)\(notNeededSuffix)", style),
+        Span(" \(result.verdict.label) by rule \(result.rule.name)\(surplusVoteNote)", style),
       ],
       [
         verdictSymbol,
-        Span(" \(result.verdict.label) by \(result.rule.name)\(notNeededSuffix)", style),
+        Span(" \(result.verdict.label) by \(result.rule.name)\(surplusVoteNote)", style),
       ],
-      [verdictSymbol, Span(" \(result.verdict.label)\(notNeededSuffix)", style)],
+      [verdictSymbol, Span(" \(result.verdict.label)\(surplusVoteNote)", style)],
       [
         verdictSymbol,
         Span(" \(result.verdict == .accepted ? "accepted" : result.rule.name)", style),

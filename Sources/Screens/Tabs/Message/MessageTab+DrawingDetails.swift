@@ -47,7 +47,7 @@ extension MessageDrawing {
 
   /// The maximum scroll offset of the details pane at the current screen size.
   var maxDetailsScroll: Int {
-    guard let copy = tab.selectedCopy else { return 0 }
+    guard let copy = tab.selectedMessageCopy else { return 0 }
     return maxScrollOffset(detailColumns(copy, messageLayout(BodyLayout(scene).tabArea)))
   }
 
@@ -59,10 +59,10 @@ extension MessageDrawing {
     -> MessageDetailSection
   {
     var section = MessageDetailSection("at \(recipient(copy))")
-    for judgement in formatter.verdicts { add(judgement, to: &section) }
+    for verdictText in formatter.verdicts { add(verdictText, to: &section) }
     if let statusText = formatter.statusSentence { section.add(statusText) }
     switch formatter.prediction {
-    case .judged(let judgement): add(judgement, to: &section)
+    case .received(let verdictText): add(verdictText, to: &section)
     case .lost(let sentence): section.add(sentence)
     case nil: break
     }
@@ -72,14 +72,14 @@ extension MessageDrawing {
   /// Adds lines that say whether the message was accepted, which protocol rule decided this, and
   /// which property that rule protects.
   private func add(
-    _ judgement: DeliveryFormatter.VerdictText, to section: inout MessageDetailSection
+    _ verdictText: DeliveryFormatter.VerdictText, to section: inout MessageDetailSection
   ) {
-    let rule = judgement.ruleResult.rule
+    let rule = verdictText.ruleResult.rule
     section.add(
       [
-        Span(judgement.prefix), Span(rule.name, Style(.plain, .bold)),
-        Span(": \(judgement.reason)"),
-      ], after: [scene.resultSymbol(judgement.ruleResult), Span(" ")])
+        Span(verdictText.textBeforeRuleName), Span(rule.name, Style(.plain, .bold)),
+        Span(": \(verdictText.reason)"),
+      ], after: [scene.resultSymbol(verdictText.ruleResult), Span(" ")])
     let replicationProtocol = settings.protocol
     let ruleSentence = scene.cluster.replacingFormulas(in: rule.sentence(under: settings))
     let citation: String = rule.source(in: replicationProtocol).inlineText
@@ -133,7 +133,7 @@ extension MessageDrawing {
           [
             Span("\(row.kind.name): ", .label), Span(row.one, .fault),
             Span(" here, but \(row.other) for \(recipients)"),
-          ], after: [Span("\(text(glyphs.differs)) ", .fault)])
+          ], after: [Span("\(text(glyphs.notEqualSign)) ", .fault)])
       }
     }
     return section
@@ -145,11 +145,12 @@ extension MessageDrawing {
   {
     var section = MessageDetailSection("history")
     for traceEvent in copy.traceEvents {
-      let isNew = traceEvent.step == world.step
+      let isAtCurrentStep = traceEvent.step == world.step
       section.add(
         [Span(formatter.sentence(traceEvent))],
         after: [
-          Span("\(traceEvent.time.roundedSecondsText) s", .plain.changed(if: isNew)),
+          Span(
+            "\(traceEvent.time.roundedSecondsText) s", .plain.markedAsChanged(if: isAtCurrentStep)),
           Span("  step \(traceEvent.step)  ", .muted),
         ])
     }
@@ -168,7 +169,7 @@ extension MessageDrawing {
   {
     var section = MessageDetailSection("alter")
     section.opensAlterationWindow = true
-    let enterKeysSpan = Span("Enter Enter ", Style(.key))
+    let shortcutHint = Span("Enter Enter ", Style(.key))
     guard copy.status.isPending else {
       let lastEventStep = copy.traceEvents.last { $0.step <= world.step }?.step ?? sentMessage.step
       section.add(
@@ -178,30 +179,30 @@ extension MessageDrawing {
     }
     let hasMACs: Bool = !copy.message.authenticator.isEmpty
     let isUnsigned: Bool = !settings.protocol.signsMessages && world.rulesOff.contains(.authentic)
-    let correctSenderText: String =
+    let whyForgeryIsImpossible: String =
       isUnsigned
       ? "is correct, so it follows the protocol. "
       : "is correct, so its \(hasMACs ? "MACs" : "signed messages") cannot be forged. "
     if world.isFaultySender(sentMessage.from) {
-      let abilityText: String = isUnsigned ? "send" : hasMACs ? "make valid MACs for" : "sign"
+      let forgeryVerb: String = isUnsigned ? "send" : hasMACs ? "make valid MACs for" : "sign"
       section.add([
-        enterKeysSpan,
-        Span("alters this copy. \(sentMessage.from) is faulty, so it can \(abilityText) anything."),
+        shortcutHint,
+        Span("alters this copy. \(sentMessage.from) is faulty, so it can \(forgeryVerb) anything."),
       ])
       return section
     }
-    section.add([enterKeysSpan, Span("corrupts this copy, as a faulty network could.")])
+    section.add([shortcutHint, Span("corrupts this copy, as a faulty network could.")])
     switch sentMessage.from {
     case .replica(let replica):
       section.add([
-        Span("\(replica) \(correctSenderText)"),
+        Span("\(replica) \(whyForgeryIsImpossible)"),
         Span("\(replica.index) e ", Style(.key)), Span("makes \(replica) faulty, and "),
         Span(": misbehave \(replica) by-hand", Style(.key)),
         Span(" makes it faulty only in the messages you alter or forge."),
       ])
     case .client(let client):
       section.add([
-        Span("\(client) \(correctSenderText)"),
+        Span("\(client) \(whyForgeryIsImpossible)"),
         Span(": misbehave \(client) mute", Style(.key)), Span(" makes \(client) faulty."),
       ])
     }

@@ -38,32 +38,33 @@ struct MessageTab: TabDefinition {
   }
 
   /// The selected message as sent to one recipient; a multicast has one such copy per recipient.
-  var selectedCopy: SentCopy? { messageID.flatMap { sentMessage?.copy($0) } }
+  var selectedMessageCopy: SentCopy? { messageID.flatMap { sentMessage?.copy($0) } }
 
   static let title = "Message"
-  static let purpose = "the fields, signature and history of one message, which you can also alter"
+  static let shortDescription =
+    "the fields, signature and history of one message, which you can also alter"
 
   static let keys: [KeyBinding] = [
-    key(
-      [.up], "↑", MessageAction.move(-1), "copy",
+    keyBinding(
+      [.up], "↑", MessageAction.moveSelection(-1), "copy",
       "select the previous recipient's copy, then the previous message"),
-    key(
-      [.down, .character("j")], "↓ j", MessageAction.move(1), "copy",
+    keyBinding(
+      [.down, .character("j")], "↓ j", MessageAction.moveSelection(1), "copy",
       "select the next recipient's copy, then the next message", rank: 2),
-    key(
+    keyBinding(
       [.tab, .backTab], "Tab", MessageAction.switchPane, "details",
       "switch the arrow keys between scrolling the details and selecting a copy",
       rank: 2),
   ]
 
   func selection(in scene: Scene) -> SelectedItem {
-    guard let shownMessage = sentMessage, let selectedCopy else {
+    guard let shownMessage = sentMessage, let selectedMessageCopy else {
       return .other(name: messageID.map { "#\($0), which has not been sent yet," } ?? "nothing")
     }
-    return .copy(
+    return .messageCopy(
       MessageCopy(
-        id: selectedCopy.id, kind: selectedCopy.message.kind, from: shownMessage.from,
-        to: selectedCopy.to))
+        id: selectedMessageCopy.id, kind: selectedMessageCopy.message.kind, from: shownMessage.from,
+        to: selectedMessageCopy.to))
   }
 
   func actions(in scene: Scene) -> [OfferedAction] {
@@ -71,7 +72,7 @@ struct MessageTab: TabDefinition {
     guard isSentLater || !scene.envelopes(of: selection(in: scene)).isEmpty else { return [] }
     return [
       OfferedAction(
-        action: .onTab(MessageAction.alter),
+        action: .onTab(MessageAction.alterMessage),
         title: isSentLater ? "Go to the step that sends it" : "Alter")
     ]
   }
@@ -98,13 +99,13 @@ struct MessageTab: TabDefinition {
     return true
   }
 
-  static let queries: [TabQuery] = [
+  static let plainModeQueries: [TabQuery] = [
     query("messages", "list the messages in flight") { tab, context, _ in
       MessageDrawing(scene: context.scene, tab: tab).messageLines
     },
     query("message", as: "message #31", "show the fields and the history of a message") {
       tab, context, words in
-      words.firstNumber.map {
+      words.firstWordAsNumber.map {
         MessageDrawing(scene: context.scene, tab: tab).messageDetailLines($0)
       }
     },
@@ -118,12 +119,12 @@ extension MessageDrawing {
     guard let sentMessage = history.sentMessage(of: id), let copy = sentMessage.copy(id) else {
       return ["#\(id) has not been sent yet"]
     }
-    let formatter = scene.plainFormatter
+    let formatter = scene.exactTimeFormatter
     var lines = formatter.fields(copy.message).map { "\($0.name): \($0.value)" }
-    let delivery: DeliveryFormatter = DeliveryFormatter(
+    let deliveryFormatter: DeliveryFormatter = DeliveryFormatter(
       copy, of: sentMessage, to: recipient(copy), in: world, formatter)
-    for text in (delivery.hasMACs ? [delivery.authenticatorText] : [])
-      + delivery.embeddedAuthenticators
+    for text in (deliveryFormatter.hasMACs ? [deliveryFormatter.authenticatorText] : [])
+      + deliveryFormatter.embeddedAuthenticators
     {
       lines.append((text.heading.headline + text.heading.detail).trimmed)
       lines += text.entries.map {

@@ -4,7 +4,7 @@ internal import PBFT
 internal import Simulation
 
 /// One way to alter a message in flight, as listed in the alteration window.
-struct AlterationItem {
+struct AlterationMenuItem {
   let command: Command
   /// A short name for the alteration.
   let title: String
@@ -18,11 +18,11 @@ struct AlterationItem {
 extension World {
   /// Returns the alterations offered for this type of message, in the order in which the scenario
   /// language lists them.
-  func alterations(of envelope: Envelope) -> [AlterationItem] {
+  func alterations(of envelope: Envelope) -> [AlterationMenuItem] {
     candidateAlterations(envelope).map { alteration in
       let command = Command.alter(.number(envelope.id), alteration)
       let texts = alterationTexts(alteration, envelope)
-      return AlterationItem(
+      return AlterationMenuItem(
         command: command, title: texts.title, explanation: texts.sentence,
         unavailableReason: validationError(for: command))
     }
@@ -49,15 +49,15 @@ extension World {
   /// Returns replacements for `digest`: up to three recent request digests, the null request's
   /// digest, and a bogus digest.
   private func digests(otherThan digest: Digest?) -> [DigestName] {
-    let otherIndices = requestLabels.indices.suffix(4).filter { requestLabels[$0] != digest }
-    return otherIndices.suffix(3).map { .letter($0) } + [.null, .bogus]
+    let otherRequestIndices = requestLabels.indices.suffix(4).filter { requestLabels[$0] != digest }
+    return otherRequestIndices.suffix(3).map { .letter($0) } + [.null, .bogus]
   }
 
   private func alterationTexts(
     _ alteration: Alteration, _ envelope: Envelope
   ) -> (title: String, sentence: String) {
     let (from, to, kind) = (envelope.from, envelope.to, envelope.message.kind)
-    let attachmentNote =
+    let attachedRequestsSentence =
       kind == .prePrepare ? " The matching requests are attached if they are known." : ""
     let verb: String = envelope.message.authenticator.isEmpty ? "sign" : "authenticate"
     switch alteration {
@@ -98,17 +98,17 @@ extension World {
     case .digest(.null):
       return (
         "use the null request",
-        "The message names the null request, which does nothing (section 4.4).\(attachmentNote)"
+        "The message names the null request, which does nothing (section 4.4).\(attachedRequestsSentence)"
       )
-    case .digest(let name):
+    case .digest(let digestName):
       return (
         "change the digest",
-        "The message to \(to) names \(name.text), unlike the copies for other recipients.\(attachmentNote)"
+        "The message to \(to) names \(digestName.text), unlike the copies for other recipients.\(attachedRequestsSentence)"
       )
-    case .sender(let other):
+    case .sender(let claimedSender):
       return (
         "change the sender",
-        "The message claims to come from \(other), but \(from) has only its own key. "
+        "The message claims to come from \(claimedSender), but \(from) has only its own key. "
           + "The rule authentic rejects it."
       )
     case .result(let result):

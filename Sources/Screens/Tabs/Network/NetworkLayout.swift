@@ -7,7 +7,7 @@ internal import PBFT
 /// the hub, with a horizontal line to each other node that fits.
 struct NetworkLayout {
   struct Node {
-    let name: Principal
+    let principal: Principal
     let region: Region
   }
 
@@ -58,13 +58,13 @@ struct NetworkLayout {
       let origin: Position = area.origin.moved(
         right: (area.columns - size.columns) * corner.x / 100,
         down: (area.rows - size.rows) * corner.y / 100)
-      return Node(name: .replica(id), region: Region(origin: origin, size: size))
+      return Node(principal: .replica(id), region: Region(origin: origin, size: size))
     }
     let firstClientRow: Int = region.y + region.rows / 2 - clients.count + 1
     for (index, id) in clients.enumerated() {
       nodes.append(
         Node(
-          name: .client(id),
+          principal: .client(id),
           region: Region(
             x: region.x, y: firstClientRow + 2 * index, columns: Self.clientWidth, rows: 1)))
     }
@@ -75,10 +75,10 @@ struct NetworkLayout {
           $0.region.centred(Size(columns: 1, rows: 1)).origin
         }
         guard
-          let segment = Segment(from: nodeCentres[0], to: nodeCentres[1]).between(
-            replicaNode.region, and: other.region)
+          let segment = Segment(from: nodeCentres[0], to: nodeCentres[1]).trimmed(
+            toExclude: replicaNode.region, and: other.region)
         else { continue }
-        links.append(Edge(pair: NodePair(replicaNode.name, other.name), segment: segment))
+        links.append(Edge(pair: NodePair(replicaNode.principal, other.principal), segment: segment))
       }
     }
   }
@@ -97,21 +97,22 @@ struct NetworkLayout {
     let hubRegion: Region =
       sideCount == 1 ? Region(origin: area.origin, size: size) : area.centred(size)
     let width: Int = (region.columns - hubRegion.columns) / sideCount >= 44 ? 22 : Self.clientWidth
-    nodes = [Node(name: .replica(id), region: hubRegion)]
+    nodes = [Node(principal: .replica(id), region: hubRegion)]
     for (index, name) in otherNodes.prefix(sideCount * nodesPerSide).enumerated() {
       let y: Int = area.y + index % nodesPerSide * rowSpacing + rowSpacing / 2
       let isLeft: Bool = sideCount == 2 && index < nodesPerSide
       let nodeRegion: Region = Region(
         x: isLeft ? area.x : area.endX - width, y: y, columns: width, rows: 1)
-      let hubEnd: Position = Position(x: isLeft ? hubRegion.x - 1 : hubRegion.endX, y: y)
-      let nodeEnd: Position = Position(x: isLeft ? nodeRegion.endX : nodeRegion.x - 2, y: y)
+      let hubEndpoint: Position = Position(x: isLeft ? hubRegion.x - 1 : hubRegion.endX, y: y)
+      let nodeEndpoint: Position = Position(x: isLeft ? nodeRegion.endX : nodeRegion.x - 2, y: y)
       let pair: NodePair = NodePair(.replica(id), name)
-      nodes.append(Node(name: name, region: nodeRegion))
+      nodes.append(Node(principal: name, region: nodeRegion))
       links.append(
         Edge(
           pair: pair,
           segment: pair.first == name
-            ? Segment(from: nodeEnd, to: hubEnd) : Segment(from: hubEnd, to: nodeEnd))
+            ? Segment(from: nodeEndpoint, to: hubEndpoint)
+            : Segment(from: hubEndpoint, to: nodeEndpoint))
       )
     }
   }

@@ -24,7 +24,7 @@ struct NetworkPicture {
   private(set) var labels: [Label] = []
   /// The number of in-flight messages that could not be drawn, for lack of space or of a visible
   /// link.
-  var unlabelledCount: Int = 0
+  var hiddenMessageCount: Int = 0
   private var labelPlacer: LabelPlacer
 
   init(_ region: Region, _ layout: NetworkLayout) {
@@ -36,15 +36,15 @@ struct NetworkPicture {
   ///
   /// Each of `texts` is tried at each of `cells` until one fits. `leftFraction` aligns the text on
   /// the cell: 0 starts it there, and 0.5 centres it.
-  mutating func add(
-    _ texts: [[Span]], over cells: [Position], lead: Double, _ pair: NodePair,
+  mutating func addLabel(
+    _ texts: [[Span]], over cells: [Position], leftFraction: Double, _ pair: NodePair,
     _ messages: [Envelope]
   ) -> Bool {
     for spans in texts {
       for cell in cells {
         guard
           let labelRegion = labelPlacer.reserve(
-            width: spans.columns, over: cell, leftFraction: lead)
+            width: spans.columns, over: cell, leftFraction: leftFraction)
         else {
           continue
         }
@@ -94,9 +94,9 @@ extension NetworkDrawing {
         (onlyDirection.map { ["\(condition.text) to \($0.to)"] } ?? []) + [
           condition.text, condition.kindName,
         ]
-      _ = picture.add(
+      _ = picture.addLabel(
         texts.map { [Span(symbolPrefix + $0, style(condition))] },
-        over: edge.segment.cells(near: 0.5, within: 0.5), lead: 0.5, edge.pair, [])
+        over: edge.segment.cells(near: 0.5, within: 0.5), leftFraction: 0.5, edge.pair, [])
     }
     return picture
   }
@@ -104,14 +104,14 @@ extension NetworkDrawing {
   /// The messages in flight at the simulated time being displayed, starting with the selected
   /// message.
   private var visibleMessages: [Envelope] {
-    let justRemovedMessages: [Envelope] = (scene.playback.stepAnimation?.inFlight ?? []).filter {
+    let noLongerInFlight: [Envelope] = (scene.playback.stepAnimation?.inFlight ?? []).filter {
       old in
       !scene.inFlight.contains { $0.id == old.id }
     }
     let messages: [Envelope] =
       scene.playback.stepAnimation == nil
       ? scene.inFlight
-      : (justRemovedMessages + scene.inFlight).filter {
+      : (noLongerInFlight + scene.inFlight).filter {
         $0.sent <= scene.now && $0.due ?? scene.now >= scene.now
       }
     guard let selectedID = selectedMessage?.id else { return messages }
@@ -131,7 +131,7 @@ extension NetworkDrawing {
       uniqueKeysWithValues: picture.layout.links.map { ($0.pair, $0.segment) })
     for envelope in visibleMessages {
       guard let segment = segments[NodePair(envelope.from, envelope.to)] else {
-        picture.unlabelledCount += 1
+        picture.hiddenMessageCount += 1
         continue
       }
       let path: Segment =
@@ -155,17 +155,17 @@ extension NetworkDrawing {
         isHorizontal
         ? deltaX > 0 ? glyphs.arrowRight : glyphs.arrowLeft
         : path.end.y > path.start.y ? glyphs.arrowDown : glyphs.arrowUp
-      let leadingFraction: Double =
+      let labelAlignment: Double =
         !isHorizontal ? 0.5 : deltaX > 0 ? travelledFraction(first) : 1 - travelledFraction(first)
       let texts: [[Span]] = messageLabels(
         messages, arrow: arrow, showsEndpoints: picture.layout.hub == nil)
       // The selected message is placed first, and its label may go anywhere on its link.
       let cells: [Position] = path.cells(
         near: travelledFraction(first), within: first.id == selectedMessage?.id ? 1 : 0.4)
-      if !picture.add(
-        texts, over: cells, lead: leadingFraction, NodePair(first.from, first.to), messages)
+      if !picture.addLabel(
+        texts, over: cells, leftFraction: labelAlignment, NodePair(first.from, first.to), messages)
       {
-        picture.unlabelledCount += messages.count
+        picture.hiddenMessageCount += messages.count
       }
     }
   }
@@ -184,14 +184,16 @@ extension NetworkDrawing {
       ? scene.style(first.message).bold.reverse : scene.style(first.message).bold
     let body: [Span] =
       [Span((first.isHeld ? "held " : "") + first.message.kind.rawValue, style)]
-      + (first.message.requestDigest.map { [Span(" ", style), scene.badge($0, padded: false)] }
+      + (first.message.requestDigest.map {
+        [Span(" ", style), scene.colouredLetter($0, padded: false)]
+      }
         ?? [])
     let extraCountSuffix: String = messages.count > 1 ? " +\(messages.count - 1)" : ""
     let endpointsText: String =
       showsEndpoints ? " \(first.link.ends.from)\(text(glyphs.sent))\(first.link.ends.to)" : ""
-    let heldLabels: [[Span]] =
+    let abbreviatedLabels: [[Span]] =
       first.isHeld ? [[Span("held " + first.message.kind.abbreviation, style)]] : []
-    return ([body, Array(body.prefix(1))] + heldLabels).map { name in
+    return ([body, Array(body.prefix(1))] + abbreviatedLabels).map { name in
       let label: [Span] =
         [Span("[", style)] + name + [Span(extraCountSuffix + endpointsText + "]", style)]
       return arrow == glyphs.arrowRight

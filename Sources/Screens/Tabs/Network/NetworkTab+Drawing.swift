@@ -9,8 +9,8 @@ struct NetworkDrawing: Drawing {
   let scene: Scene
   var selectedLink: NodePair?
 
-  func part(_ name: String, _ region: Region) -> ScreenPart {
-    ScreenPart(name, region, hitTest: { networkTarget(at: $0, region) }) { buffer in
+  func screenPart(_ name: String, _ region: Region) -> ScreenPart {
+    ScreenPart(name, region, hitTest: { clickTarget(at: $0, region) }) { buffer in
       let picture: NetworkPicture = networkPicture(region)
       for edge in shownLinks(picture) {
         drawLink(&buffer, edge, picture.faults[edge.pair]?.condition)
@@ -47,16 +47,16 @@ struct NetworkDrawing: Drawing {
   private func drawLink(
     _ buffer: inout CellBuffer, _ edge: NetworkLayout.Edge, _ condition: LinkCondition?
   ) {
-    let isChosen: Bool = edge.pair == selectedLink
+    let isSelected: Bool = edge.pair == selectedLink
     let (pattern, parts): (Segment.Pattern, [ClosedRange<Double>]) =
       switch condition?.kind {
-      case nil: (isChosen ? .solid : .dotted, [0...1])
+      case nil: (isSelected ? .solid : .dotted, [0...1])
       case .slow, .duplicating, .held: (.dashed, [0...1])
       case .lossy: (.solid, [0...0.1, 0.22...0.32, 0.45...0.55, 0.68...0.78, 0.9...1])
       case .cut: (.solid, [0...0.3, 0.7...1])
       case .partitioned: (.dotted, [0...0.2, 0.8...1])
       }
-    let style: Style = isChosen ? Style(.focus) : condition.map(style) ?? Style(.frame)
+    let style: Style = isSelected ? Style(.focus) : condition.map(style) ?? Style(.frame)
     for part in parts {
       buffer.draw(edge.segment, part: part, pattern, style: style, isASCII: glyphs.isASCII)
     }
@@ -66,7 +66,7 @@ struct NetworkDrawing: Drawing {
   {
     let region: Region = node.region
     buffer.fill(region)
-    switch node.name {
+    switch node.principal {
     case .client(let id):
       let client: Client = world.clients[id.index]
       let name: Span = Span("\(id) ", Style(.client, .bold))
@@ -80,15 +80,19 @@ struct NetworkDrawing: Drawing {
         client.outstandingRequest != nil
         ? waitingLabel
         : client.lastAcceptedReply == nil ? "" : Span(text(glyphs.done), .success)
-      scene.put(&buffer, [firstFitting(region.columns, [[name, stateLabel], [name]])], in: region)
+      scene.putLines(
+        &buffer, [firstFitting(region.columns, [[name, stateLabel], [name]])], in: region)
     case .replica(let id) where region.rows < 3:
       let name: Span = scene.nameLabel(id, width: world.isCrashed(id) ? region.columns : 5)
       let namePrefix: [Span] = [name, Span("".leftAligned(6 - name.columns))]
       let stateLabels: [[Span]] =
         world.isCrashed(id)
         ? []
-        : [scene.phaseLine(n, at: id, width: 16), [scene.badge(world.progress(of: n, at: id))]]
-      scene.put(
+        : [
+          scene.phaseLine(n, at: id, width: 16),
+          [scene.colouredLetter(world.progress(of: n, at: id))],
+        ]
+      scene.putLines(
         &buffer, [firstFitting(region.columns, stateLabels.map { namePrefix + $0 } + [[name]])],
         in: region)
     case .replica(let id):
@@ -109,11 +113,12 @@ struct NetworkDrawing: Drawing {
 
         let lines: [[Span]] = [
           firstFitting(
-            width, [[sequenceLabel] + phase, phase, [scene.badge(world.progress(of: n, at: id))]]),
-          [scene.quorumLabel(n, at: id, width: width)],
+            width,
+            [[sequenceLabel] + phase, phase, [scene.colouredLetter(world.progress(of: n, at: id))]]),
+          [scene.replicaStatusLabel(n, at: id, width: width)],
           timerBarSpan.text.isEmpty || region.rows < 5 ? [] : ["timer ", timerBarSpan],
         ]
-        scene.put(&buffer, lines.filter { (1...width).contains($0.columns) }, in: inside)
+        scene.putLines(&buffer, lines.filter { (1...width).contains($0.columns) }, in: inside)
       }
     }
   }
@@ -124,10 +129,10 @@ struct NetworkDrawing: Drawing {
     _ buffer: inout CellBuffer, _ row: Region, _ picture: NetworkPicture, _ n: SequenceNumber
   ) {
     guard row.rows > 0 else { return }
-    let unlabelledNote: [Span] =
-      picture.unlabelledCount > 0
-      ? [Span("  +\(picture.unlabelledCount) more in flight", .muted)] : []
-    buffer.put(unlabelledNote, endingAt: row.endX, y: row.y)
+    let hiddenMessagesNote: [Span] =
+      picture.hiddenMessageCount > 0
+      ? [Span("  +\(picture.hiddenMessageCount) more in flight", .muted)] : []
+    buffer.put(hiddenMessagesNote, endingAt: row.endX, y: row.y)
     var captionTexts: [String] =
       picture.layout.hub.map { ["Traffic of \($0), seq \(n.number)"] } ?? []
     var keys: [(Action, String)] =
@@ -150,30 +155,30 @@ struct NetworkDrawing: Drawing {
         (.hold, envelope.isHeld ? "release" : "hold"),
       ]
     } else if !scene.network.partitionSides.isEmpty {
-      captionTexts = [scene.network.sentences[0]] + captionTexts
+      captionTexts = [scene.network.faultDescriptions[0]] + captionTexts
     }
     let prefixes: [[Span]] = captionTexts.isEmpty ? [[]] : captionTexts.map { [Span($0 + "   ")] }
     let lines: [[Span]] = (0...keys.count).reversed().flatMap { count in
       prefixes.map { $0 + scene.keyHints(keys.prefix(count)) }
     }
-    scene.put(
-      &buffer, [firstFitting(row.columns - unlabelledNote.columns, lines)],
-      in: row.inset(right: unlabelledNote.columns))
+    scene.putLines(
+      &buffer, [firstFitting(row.columns - hiddenMessagesNote.columns, lines)],
+      in: row.inset(right: hiddenMessagesNote.columns))
   }
 
-  private func networkTarget(at position: Position, _ region: Region) -> ClickTarget? {
+  private func clickTarget(at position: Position, _ region: Region) -> ClickTarget? {
     let picture: NetworkPicture = networkPicture(region)
     if let label = picture.labels.first(where: { $0.region.contains(position) }) {
       // A label may represent several messages. A selected message is always first in the label's
       // list, so clicking the label keeps it selected.
       return label.messages.first.map { .message($0.id) }
-        ?? .item(.onTab(NetworkAction.chooseLink(label.pair)))
+        ?? .selectableItem(.onTab(NetworkAction.chooseLink(label.pair)))
     }
     if let node = picture.layout.nodes.first(where: { $0.region.contains(position) }) {
-      return if case .replica(let id) = node.name { .replica(id) } else { nil }
+      return if case .replica(let id) = node.principal { .replica(id) } else { nil }
     }
     return shownLinks(picture).last { $0.segment.passesNear(position) }.map {
-      .item(.onTab(NetworkAction.chooseLink($0.pair)))
+      .selectableItem(.onTab(NetworkAction.chooseLink($0.pair)))
     }
   }
 }

@@ -7,25 +7,27 @@ struct NetworkTab: TabDefinition {
   var selectedLink: NodePair?
 
   static let title: String = "Network"
-  static let purpose: String = "the links and the current position of every message"
+  static let shortDescription: String = "the links and the current position of every message"
 
   static let keys: [KeyBinding] = [
-    key(
+    keyBinding(
       [.character("/")], "/", NetworkAction.moveLinkSelection(1), "link",
       "select the next link; then d delays it, x cuts it, w holds its messages back and r heals it"
-    ).allowingUnbound,
-    key(
+    ).withKeyOptional,
+    keyBinding(
       [.character("\\")], "\\", NetworkAction.moveLinkSelection(-1), "link back",
       "select the previous link"
-    ).allowingUnbound,
+    ).withKeyOptional,
   ]
 
-  static let queries: [TabQuery] = [
+  static let plainModeQueries: [TabQuery] = [
     query("network", "list the faulty links and the messages in flight") {
       tab, context, arguments in
       guard arguments.isEmpty else { return nil }
       let scene: Scene = context.scene
-      return (scene.network.sentences.isEmpty ? ["all links work"] : scene.network.sentences)
+      return
+        (scene.network.faultDescriptions.isEmpty
+        ? ["all links work"] : scene.network.faultDescriptions)
         + (scene.inFlight.isEmpty
           ? ["no message is in flight"] : scene.inFlight.map(scene.description))
     }
@@ -44,11 +46,14 @@ struct NetworkTab: TabDefinition {
   mutating func clearSelection() { selectedLink = nil }
 
   func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
-    [NetworkDrawing(scene: scene, selectedLink: selectedLink).part("page", bodyLayout.tabContent)]
+    [
+      NetworkDrawing(scene: scene, selectedLink: selectedLink).screenPart(
+        "page", bodyLayout.tabContent)
+    ]
       + InFlightDrawing(scene: scene).parts(bodyLayout)
   }
 
-  func region(ofCopy id: Int, in tabRegion: Region, _ scene: Scene) -> Region? {
+  func region(ofMessage id: Int, in tabRegion: Region, _ scene: Scene) -> Region? {
     NetworkDrawing(scene: scene, selectedLink: selectedLink).networkPicture(tabRegion).labels.first
     {
       $0.messages.contains { $0.id == id }

@@ -39,29 +39,29 @@ struct QuorumsContent {
   /// - The replies, if none is selected.
   /// - The votes of each other section that fits completely.
   func lines(_ maxLineCount: Int, selected: VoteRow?) -> [QuorumLine] {
-    var availableRows = maxLineCount - prePrepareRows.count - sections.count
+    var freeLineCount = maxLineCount - prePrepareRows.count - sections.count
     var replies = selected.map(replyRows.contains) == true ? replyRows : []
-    replies = Array(replies.prefix(max(availableRows, 0)))
-    availableRows -= replies.count
+    replies = Array(replies.prefix(max(freeLineCount, 0)))
+    freeLineCount -= replies.count
     var visibleRows = sections.map { _ in [VoteRow]() }
-    let priorityIndex = prioritySectionIndex(selected)
-    if let priorityIndex {
-      let rows = sections[priorityIndex].rows
+    let preferredSection = preferredSectionIndex(selected)
+    if let preferredSection {
+      let rows = sections[preferredSection].rows
       let selectedIndex = selected.flatMap { rows.firstIndex(of: $0) } ?? 0
-      let visibleCount = max(min(availableRows, rows.count), 0)
+      let visibleCount = max(min(freeLineCount, rows.count), 0)
       let firstRowIndex = ListViewport.startIndex(
         centring: selectedIndex, of: rows.count, in: visibleCount)
-      visibleRows[priorityIndex] = Array(rows.dropFirst(firstRowIndex).prefix(visibleCount))
-      availableRows -= visibleCount
+      visibleRows[preferredSection] = Array(rows.dropFirst(firstRowIndex).prefix(visibleCount))
+      freeLineCount -= visibleCount
     }
     if replies.isEmpty {
-      replies = Array(self.replyRows.prefix(max(availableRows, 0)))
-      availableRows -= replies.count
+      replies = Array(self.replyRows.prefix(max(freeLineCount, 0)))
+      freeLineCount -= replies.count
     }
     for index in sections.indices
-    where index != priorityIndex && sections[index].rows.count <= availableRows {
+    where index != preferredSection && sections[index].rows.count <= freeLineCount {
       visibleRows[index] = sections[index].rows
-      availableRows -= sections[index].rows.count
+      freeLineCount -= sections[index].rows.count
     }
     let sectionLines = sections.indices.flatMap { index in
       [QuorumLine.header(sections[index].kind)] + visibleRows[index].map(QuorumLine.voteStatuses)
@@ -73,7 +73,7 @@ struct QuorumsContent {
   }
 
   /// Returns the index of the section whose votes are shown first when space is short.
-  private func prioritySectionIndex(_ selected: VoteRow?) -> Int? {
+  private func preferredSectionIndex(_ selected: VoteRow?) -> Int? {
     sections.firstIndex { section in selected.map(section.rows.contains) ?? false }
       ?? sections.firstIndex { $0.isIncompleteAtSelectedReplica && !$0.rows.isEmpty }
       ?? sections.firstIndex { $0.isIncompleteAtAnyReplica && !$0.rows.isEmpty }
@@ -138,7 +138,8 @@ extension QuorumTable {
   func voteStatus(_ row: VoteRow, in column: Int) -> VoteStatus? {
     let statuses =
       switch row {
-      case .vote(let kind, let sender): block(kind).rows.first { $0.sender == sender }?.statuses
+      case .vote(let kind, let sender):
+        votes(ofKind: kind).rows.first { $0.sender == sender }?.statuses
       case .reply(let request): replies.first { $0.request == request }?.statuses
       }
     guard let statuses, statuses.indices.contains(column) else { return nil }

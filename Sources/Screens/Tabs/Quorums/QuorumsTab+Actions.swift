@@ -14,13 +14,13 @@ package enum VoteRow: Hashable, Sendable {
 enum QuorumsAction: TabAction {
   /// Moves to a higher sequence number if the value is positive, or to a lower one if it is
   /// negative.
-  case move(Int)
+  case changeSequenceNumber(Int)
   /// Selects the next vote in the selected replica's column.
   case selectNextVote
   /// Selects the vote in this row and this replica's column.
   case selectVote(VoteRow, at: ReplicaID)
   /// Opens a window that explains the selected replica's progress on the displayed sequence number.
-  case openWhyWindow
+  case explainProgress
 
   func perform(on tab: inout QuorumsTab, _ context: inout ActionContext) {
     tab.perform(self, &context)
@@ -31,19 +31,19 @@ extension QuorumsTab {
   fileprivate mutating func perform(_ action: QuorumsAction, _ context: inout ActionContext) {
     let (world, replica): (World, ReplicaID) = (context.world, context.cursor.replica)
     guard world.supports(.certificates) else {
-      if case .move(let distance) = action {
-        return moveSelectionInVROrPaxos(by: distance, &context)
+      if case .changeSequenceNumber(let distance) = action {
+        return changeSequenceNumberInVROrPaxos(by: distance, &context)
       }
       return context.showError(
         "this key inspects PBFT certificates, and \(world.protocolName) has none")
     }
     switch action {
-    case .move(let distance): moveSequence(by: distance, &context)
+    case .changeSequenceNumber(let distance): changeSequenceNumber(by: distance, &context)
     case .selectNextVote: selectNextVote(&context)
     case .selectVote(let row, let id):
       context.cursor.select(id)
       selectedVoteRow = row
-    case .openWhyWindow:
+    case .explainProgress:
       let shownSequence: SequenceNumber = drawing(context.scene).shownSequence
       guard world.queryableSequences(at: replica).contains(shownSequence.number) else {
         let lowWatermark: SequenceNumber =
@@ -55,11 +55,11 @@ extension QuorumsTab {
           : "\(replica) has no messages for \(shownSequence.label) yet"
         return context.showError(reason)
       }
-      context.request(.open(WhyWindow(cell: WhyCell(shownSequence, at: replica, in: world))))
+      context.request(.open(WhyWindow(cell: PhaseGridCell(shownSequence, at: replica, in: world))))
     }
   }
 
-  private mutating func moveSequence(by distance: Int, _ context: inout ActionContext) {
+  private mutating func changeSequenceNumber(by distance: Int, _ context: inout ActionContext) {
     let sequences = QuorumTable.sequenceNumbers(in: context.world)
     let currentSequence = drawing(context.scene).shownSequence
     let adjacentSequence =
@@ -95,7 +95,9 @@ extension QuorumsTab {
   ///
   /// Moving past the highest sequence number clears the selection, and the tab then follows the
   /// sequence number in progress.
-  private mutating func moveSelectionInVROrPaxos(by distance: Int, _ context: inout ActionContext) {
+  private mutating func changeSequenceNumberInVROrPaxos(
+    by distance: Int, _ context: inout ActionContext
+  ) {
     let n = (context.cursor.sequence ?? context.world.sequenceInProgress).number + distance
     context.cursor.sequence =
       n > context.world.lastSequence.number ? nil : SequenceNumber(max(n, 1))

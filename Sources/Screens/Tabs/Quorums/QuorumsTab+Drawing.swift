@@ -15,13 +15,14 @@ struct QuorumsDrawing: ClickableDrawing {
   func draw(_ buffer: inout CellBuffer, _ region: Region) {
     let content = quorumsContent
     let layout = quorumsLayout(region, content)
-    scene.put(&buffer, layout.title, in: region.inset(horizontally: 1))
+    scene.putLines(&buffer, layout.title, in: region.inset(horizontally: 1))
     drawHeading(&buffer, layout, content.table)
     // Build the previous step's table too, so that changes can be highlighted.
     let previousTable: QuorumTable = QuorumTable(
       content.table.sequence, in: scene.previousWorld, using: tab.uncountedVotes)
     for (row, line) in layout.lines.enumerated() {
-      drawLine(&buffer, layout, line, y: layout.list.y + row, content.table, since: previousTable)
+      drawLine(
+        &buffer, layout, line, y: layout.tableBody.y + row, content.table, since: previousTable)
     }
     drawOverflowArrows(&buffer, layout, content)
     let selectedVoteText = voteStatusText(content)
@@ -29,14 +30,14 @@ struct QuorumsDrawing: ClickableDrawing {
       &buffer, layout.missingVotesArea, selectedVoteText == nil ? "now" : "vote",
       selectedVoteText ?? missingVotesText(content))
     scene.drawLabelled(
-      &buffer, layout.costArea, "cost",
+      &buffer, layout.messageCountArea, "cost",
       [Span(firstFitting(region.columns - 8, messageCountTexts(content)))]
     )
   }
 
   /// Returns the screen region of a replica's vote count for a PBFT phase; nil if it is not visible
   /// or the cluster runs another protocol.
-  func tallyRegion(of cell: WhyCell, at id: ReplicaID, in tabRegion: Region) -> Region? {
+  func tallyRegion(of cell: PhaseGridCell, at id: ReplicaID, in tabRegion: Region) -> Region? {
     guard world.supports(.certificates), cell.sequence == shownSequence else { return nil }
     let layout: QuorumsLayout = quorumsLayout(tabRegion, quorumsContent)
     let row: Int? = layout.lines.firstIndex {
@@ -49,7 +50,7 @@ struct QuorumsDrawing: ClickableDrawing {
     }
     guard let row, layout.visibleColumns.contains(id.index) else { return nil }
     return Region(
-      x: layout.x(id.index), y: layout.list.y + row,
+      x: layout.columnStartX(id.index), y: layout.tableBody.y + row,
       columns: min(layout.cellWidth - 1, "0 of 0 ".columns), rows: 1)
   }
 
@@ -59,16 +60,16 @@ struct QuorumsDrawing: ClickableDrawing {
     /// The row of replica names, plus a row of view numbers if the views differ or a replica is
     /// changing view.
     let heading: Region
-    let list: Region
+    let tableBody: Region
     let lines: [QuorumLine]
     let labelWidth: Int
     let cellWidth: Int
     /// The indices of the replica columns that fit on the screen.
     let visibleColumns: Range<Int>
-    let missingVotesArea, costArea: Region
+    let missingVotesArea, messageCountArea: Region
 
-    func x(_ index: Int) -> Int {
-      list.x + labelWidth + (index - visibleColumns.lowerBound) * cellWidth
+    func columnStartX(_ index: Int) -> Int {
+      tableBody.x + labelWidth + (index - visibleColumns.lowerBound) * cellWidth
     }
   }
 
@@ -79,16 +80,17 @@ struct QuorumsDrawing: ClickableDrawing {
     let viewRows = content.table.areAllActiveInSameView ? 0 : 1
     let (heading, below) = remainingRegion.split(top: 1 + viewRows)
     remainingRegion = below
-    let (costArea, regionAboveCost) = remainingRegion.split(bottom: region.rows < 11 ? 0 : 1)
+    let (messageCountArea, regionAboveCounts) = remainingRegion.split(
+      bottom: region.rows < 11 ? 0 : 1)
     // The explanation below the table has up to three rows. It may take two of them (one on a small
     // screen) even if that hides part of the table.
     let tableRows =
       content.prePrepareRows.count + content.replyRows.count
       + content.sections.reduce(0) { $0 + 1 + $1.rows.count }
-    let textRows = scene.labelledRowCount(
+    let textRows = scene.labelledTextHeight(
       of: voteStatusText(content) ?? missingVotesText(content), region.columns)
-    let maxTextRows = max(regionAboveCost.rows - tableRows, region.rows < 10 ? 1 : 2)
-    let (missingVotesArea, list) = regionAboveCost.split(bottom: min(textRows, maxTextRows, 3))
+    let maxTextRows = max(regionAboveCounts.rows - tableRows, region.rows < 10 ? 1 : 2)
+    let (missingVotesArea, list) = regionAboveCounts.split(bottom: min(textRows, maxTextRows, 3))
     let columnCount = content.table.columns.count
     let labelWidth =
       (width - 21) / columnCount >= 20 ? 21 : (width - 18) / columnCount >= 8 ? 18 : 12
@@ -101,12 +103,12 @@ struct QuorumsDrawing: ClickableDrawing {
       Region(x: region.x - 1, y: region.y, columns: region.columns + 2, rows: region.rows)
     }
     return QuorumsLayout(
-      title: title, heading: heading, list: list,
+      title: title, heading: heading, tableBody: list,
       lines: content.lines(list.rows, selected: tab.selectedVoteRow), labelWidth: labelWidth,
       cellWidth: cellWidth,
       visibleColumns: firstVisibleColumn..<firstVisibleColumn + visibleCount,
       missingVotesArea: widened(missingVotesArea),
-      costArea: widened(costArea))
+      messageCountArea: widened(messageCountArea))
   }
 
   // MARK: The heading
@@ -115,8 +117,10 @@ struct QuorumsDrawing: ClickableDrawing {
     _ buffer: inout CellBuffer, _ layout: QuorumsLayout, _ table: QuorumTable
   ) {
     let y = layout.heading.y
-    let sequences = QuorumTable.sequenceNumbers(in: world)
-    let (first, last) = (sequences[0].number, sequences[sequences.count - 1].number)
+    let sequenceNumbers = QuorumTable.sequenceNumbers(in: world)
+    let (first, last) = (
+      sequenceNumbers[0].number, sequenceNumbers[sequenceNumbers.count - 1].number
+    )
     let arrows = text(glyphs.arrowUp) + text(glyphs.arrowDown)
     let rangeText = "\(arrows) seq \(first)-\(last)"
     buffer.put(
@@ -126,15 +130,19 @@ struct QuorumsDrawing: ClickableDrawing {
       let column = table.columns[index]
       buffer.put(
         columnHeading(column, width: layout.cellWidth - 1),
-        at: Position(x: layout.x(index), y: y), maxWidth: layout.cellWidth)
+        at: Position(x: layout.columnStartX(index), y: y), maxWidth: layout.cellWidth)
       guard layout.heading.rows > 1, let replica = world.replicaState(of: column) else { continue }
-      let view = column.isActive ? "\(column.view)" : "\(column.view) to \(replica.view)"
+      let viewDescription = column.isActive ? "\(column.view)" : "\(column.view) to \(replica.view)"
       let viewText = Screens.firstFitting(
-        layout.cellWidth - 1, ["in \(view)", view, "\(column.view)"])
-      let isNew = scene.hasChanged { $0.views(of: column) }
+        layout.cellWidth - 1, ["in \(viewDescription)", viewDescription, "\(column.view)"])
+      let hasViewChanged = scene.hasChanged { $0.views(of: column) }
       buffer.put(
-        [Span(viewText, Style(column.isActive ? .label : .viewChange).changed(if: isNew))],
-        at: Position(x: layout.x(index), y: y + 1), maxWidth: layout.cellWidth)
+        [
+          Span(
+            viewText,
+            Style(column.isActive ? .label : .viewChange).markedAsChanged(if: hasViewChanged))
+        ],
+        at: Position(x: layout.columnStartX(index), y: y + 1), maxWidth: layout.cellWidth)
     }
     let columnCount = table.columns.count
     if layout.visibleColumns.count < columnCount {
@@ -174,7 +182,7 @@ struct QuorumsDrawing: ClickableDrawing {
     _ table: QuorumTable, since previousTable: QuorumTable
   ) {
     buffer.put(
-      label(line, table, width: layout.labelWidth - 1), at: Position(x: layout.list.x, y: y),
+      label(line, table, width: layout.labelWidth - 1), at: Position(x: layout.tableBody.x, y: y),
       maxWidth: layout.labelWidth)
     for index in layout.visibleColumns {
       let availableWidth = layout.cellWidth - 1
@@ -182,10 +190,10 @@ struct QuorumsDrawing: ClickableDrawing {
       switch line {
       case .header(let kind):
         span = quorumCell(kind, of: table.sequence, table.columns[index], width: availableWidth)
-        let isNew =
+        let hasTallyChanged =
           !previousTable.columns.indices.contains(index)
           || table.columns[index].tally(kind) != previousTable.columns[index].tally(kind)
-        span.style = span.style.changed(if: isNew)
+        span.style = span.style.markedAsChanged(if: hasTallyChanged)
       case .voteStatuses(let row):
         let voteStatus = table.voteStatus(row, in: index)
         if case .reply(let request) = row {
@@ -198,13 +206,14 @@ struct QuorumsDrawing: ClickableDrawing {
             voteStatus.map { quorumCell($0, digests(of: $0.kind, table), width: availableWidth) }
             ?? Span("")
         }
-        span.style = span.style.changed(if: voteStatus != previousTable.voteStatus(row, in: index))
+        span.style = span.style.markedAsChanged(
+          if: voteStatus != previousTable.voteStatus(row, in: index))
         if row == tab.selectedVoteRow, index == scene.replica.index {
           span = Span(span.text.isEmpty ? " " : span.text, span.style.reverse)
         }
       }
       buffer.put(
-        [span], at: Position(x: layout.x(index), y: y), maxWidth: availableWidth,
+        [span], at: Position(x: layout.columnStartX(index), y: y), maxWidth: availableWidth,
         ellipsis: glyphs.ellipsis)
     }
   }
@@ -244,7 +253,7 @@ struct QuorumsDrawing: ClickableDrawing {
       // A reply's label has four formats. Use the longest format in which every reply's label fits.
       let labels = table.replies.map { row in
         let tallyText = "\(min(row.tally.have, row.tally.need))/\(row.tally.need)"
-        let kind: Message.Kind = row.isRead ? .read : .reply
+        let kind: Message.Kind = row.isReadOnlyRequest ? .read : .reply
         return [
           "\(kind.rawValue) \(row.request) \(tallyText)",
           "\(kind.abbreviation) \(row.request) \(tallyText)",
@@ -262,12 +271,12 @@ struct QuorumsDrawing: ClickableDrawing {
         ]
         return [Span(firstFitting(width, texts), Style(.client, .bold))]
       }
-      let wordingIndices = 0..<4
-      let wordingIndex =
-        wordingIndices.first { wordingIndex in
-          labels.allSatisfy { $0[wordingIndex].columns <= width }
+      let formatIndices = 0..<4
+      let fittingFormatIndex =
+        formatIndices.first { formatIndex in
+          labels.allSatisfy { $0[formatIndex].columns <= width }
         } ?? 3
-      return [Span(labels[index][wordingIndex], Style(.client, .bold))]
+      return [Span(labels[index][fittingFormatIndex], Style(.client, .bold))]
     }
   }
 
@@ -294,10 +303,10 @@ struct QuorumsDrawing: ClickableDrawing {
       guard visibleRows.count < section.rows.count,
         let headerIndex = layout.lines.firstIndex(of: .header(section.kind))
       else { continue }
-      let y = layout.list.y + headerIndex
+      let y = layout.tableBody.y + headerIndex
       let hasMoreBelow = visibleRows.last != section.rows.last
       let arrow = visibleRows.isEmpty || hasMoreBelow ? glyphs.arrowDown : glyphs.arrowUp
-      buffer[layout.list.endX, y] = Cell(arrow, .label)
+      buffer[layout.tableBody.endX, y] = Cell(arrow, .label)
     }
   }
 }
@@ -314,24 +323,27 @@ extension QuorumsDrawing {
     let layout = quorumsLayout(region, content)
     guard
       let index = layout.visibleColumns.first(where: {
-        (layout.x($0)..<layout.x($0) + layout.cellWidth).contains(position.x)
+        (layout.columnStartX($0)..<layout.columnStartX($0) + layout.cellWidth).contains(position.x)
       })
     else { return nil }
     let column = content.table.columns[index]
     let id = column.replica
     if column.isTwin { return .replica(id) }
     if layout.heading.contains(position) { return .replica(id) }
-    let row = position.y - layout.list.y
-    guard layout.list.contains(position), layout.lines.indices.contains(row) else { return nil }
+    let row = position.y - layout.tableBody.y
+    guard layout.tableBody.contains(position), layout.lines.indices.contains(row) else {
+      return nil
+    }
     switch layout.lines[row] {
-    case .voteStatuses(let row): return .item(.onTab(QuorumsAction.selectVote(row, at: id)))
+    case .voteStatuses(let row):
+      return .selectableItem(.onTab(QuorumsAction.selectVote(row, at: id)))
     case .header(let kind):
       let n = content.table.sequence
       guard let milestone = kind.milestone, world.queryableSequences(at: id).contains(n.number)
       else {
         return .replica(id)
       }
-      return .phaseExplanation(id, WhyCell(n, milestone))
+      return .phaseExplanation(id, PhaseGridCell(n, milestone))
     }
   }
 }

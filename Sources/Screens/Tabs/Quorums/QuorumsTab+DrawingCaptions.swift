@@ -7,7 +7,7 @@ internal import Simulation
 
 /// Builds the title of the Quorums tab.
 extension QuorumsDrawing {
-  private var discardedText: String {
+  private var garbageCollectedNotice: String {
     // With MACs, do not call the CHECKPOINTs a proof: a third party cannot verify them.
     "discarded by every replica (section 4.3). "
       + (settings.usesMACs ? "The stable checkpoint:" : "The checkpoint proof:")
@@ -15,7 +15,9 @@ extension QuorumsDrawing {
 
   /// Returns the tab's title for the line-based `--plain` mode.
   func plainTitle(_ content: QuorumsContent) -> [String] {
-    guard !content.prePrepareRows.isEmpty else { return [shownSequence.label, discardedText] }
+    guard !content.prePrepareRows.isEmpty else {
+      return [shownSequence.label, garbageCollectedNotice]
+    }
     let table: QuorumTable = content.table
     let digestDescriptions: [String] = table.digests.map { legend($0, table, isLong: true).text }
     return [
@@ -37,7 +39,8 @@ extension QuorumsDrawing {
     ]
     if content.prePrepareRows.isEmpty {
       return Array(
-        ([spans[0], Span("  \(discardedText)", .label)]).wrapped(width: width).prefix(rows))
+        ([spans[0], Span("  \(garbageCollectedNotice)", .label)]).wrapped(width: width).prefix(rows)
+      )
     }
     if table.digests.isEmpty { spans.append(Span("   no messages yet", .muted)) }
     // If the title is too long with each request's operation, show only the requests' names.
@@ -54,7 +57,7 @@ extension QuorumsDrawing {
   /// Returns a digest's coloured label, its requests, and the replicas that prepared it in an
   /// earlier view.
   private func legend(_ digest: Digest, _ table: QuorumTable, isLong: Bool) -> [Span] {
-    let style = Style(scene.role(of: digest, among: table.digests), .bold)
+    let style = Style(scene.requestColour(of: digest, among: table.digests), .bold)
     var spans = [
       Span(scene.requestLabel(digest), style),
       Span(" = \(requestDescription(digest, table, isLong: isLong))"),
@@ -75,14 +78,14 @@ extension QuorumsDrawing {
   /// Describes the view that the table's votes belong to.
   private func viewDescription(_ table: QuorumTable) -> String {
     guard table.hasSingleView else { return "views differ" }
-    let leavingReplicaNames = table.columns.filter { !$0.isActive }.map(\.name)
+    let viewChangingReplicaNames = table.columns.filter { !$0.isActive }.map(\.name)
     let viewText = "view \(table.view.name)"
-    guard !leavingReplicaNames.isEmpty else {
+    guard !viewChangingReplicaNames.isEmpty else {
       return "\(viewText), primary \(world.settings(of: table.view).primary(of: table.view))"
     }
-    return leavingReplicaNames.count == table.columns.count
+    return viewChangingReplicaNames.count == table.columns.count
       ? "\(viewText), left by all"
-      : "\(viewText), left by \(leavingReplicaNames.joined(separator: " "))"
+      : "\(viewText), left by \(viewChangingReplicaNames.joined(separator: " "))"
   }
 
   /// Describes the requests that have the given digest.
@@ -111,9 +114,9 @@ extension QuorumsDrawing {
     else { return nil }
     let formatter = quorumFormatter(content)
     return switch row {
-    case .reply(let request): [Span(formatter.sentence(voteStatus, replyTo: request))]
+    case .reply(let request): [Span(formatter.describeReply(voteStatus, replyTo: request))]
     case .vote:
-      [Span(formatter.sentence(voteStatus, at: content.table.columns[scene.replica.index]))]
+      [Span(formatter.describeVote(voteStatus, at: content.table.columns[scene.replica.index]))]
     }
   }
 
@@ -157,7 +160,7 @@ extension QuorumsDrawing {
       ]
     }
     let messageCostsByRequest = names.map {
-      ($0, scene.lookups.messageCosts.cost(of: $0, upTo: world.step))
+      ($0, scene.historyCache.messageCosts.cost(of: $0, upTo: world.step))
     }
     if let batchCost: Cost = messageCostsByRequest.first?.1, batchCost.batchSize > 1,
       batchCost.batchSize == messageCostsByRequest.count

@@ -9,7 +9,7 @@ extension QuorumsDrawing {
   /// The symbol for a vote status.
   func glyph(_ voteStatus: VoteStatus) -> Unicode.Scalar {
     switch voteStatus.state {
-    case .counts: scene.glyph(of: voteStatus.isSurplus ? .late : .counted)
+    case .counts: scene.glyph(of: voteStatus.arrivedAfterQuorum ? .notNeeded : .counted)
     case .otherDigest, .early, .later, .withoutRequests: scene.glyph(of: .kept)
     case .copy(let status): scene.glyph(of: status.category)
     case .absent: glyphs.empty
@@ -49,12 +49,13 @@ extension QuorumsDrawing {
   }
 
   private func style(_ voteStatus: VoteStatus, _ digests: [Digest]) -> Style {
-    let role = scene.role(of: voteStatus.digest, among: digests)
+    let colourRole = scene.requestColour(of: voteStatus.digest, among: digests)
     switch voteStatus.state.deliveryStatus?.category {
-    case .late: return .muted
+    case .notNeeded: return .muted
     case .rejected, .lost, .withheld: return .fault
     default:
-      return voteStatus.state.isCounted && !voteStatus.isSurplus ? Style(role, .bold) : Style(role)
+      return voteStatus.state.isCounted && !voteStatus.arrivedAfterQuorum
+        ? Style(colourRole, .bold) : Style(colourRole)
     }
   }
 
@@ -70,7 +71,7 @@ extension QuorumsDrawing {
     switch voteStatus.state {
     case .counts(let count) where count > 1: return ["x\(count)"]
     case .counts where voteStatus.isOwn && voteStatus.kind != .prePrepare: return ["own"]
-    case .counts: return voteStatus.isSurplus ? ["not needed", "extra"] : []
+    case .counts: return voteStatus.arrivedAfterQuorum ? ["not needed", "extra"] : []
     case .otherDigest: return voteStatus.isOwn ? ["own"] : []
     case .early where voteStatus.kind == .prePrepare: return ["unverified"]
     case .early: return voteStatus.isOwn ? ["own"] : ["early"]
@@ -88,7 +89,7 @@ extension QuorumsDrawing {
       return ["\(idText) \(status.arrivalTime.map(\.roundedSecondsText) ?? "")", idText]
     case .held: return ["\(idText) held", idText]
     case .rejected: return ["rejected"]
-    case .late: return ["too late", "late"]
+    case .notNeeded: return ["too late", "late"]
     case .withheld: return ["withheld", "lost"]
     case .lost: return ["lost"]
     case .counted, .kept, .absent, .unknown: return []
@@ -146,7 +147,7 @@ extension QuorumsDrawing {
     let voteStatus = row.statuses[index]
     let mark = text(glyph(voteStatus))
     switch voteStatus.state {
-    case .absent where world.pbft(voteStatus.sender)?.isHolding(read: row.request) == true:
+    case .absent where world.pbft(voteStatus.sender)?.hasPendingRead(named: row.request) == true:
       return Span(firstFitting(width, ["\(mark) waiting", mark]), Style(.notice))
     case .absent: return Span(mark, .muted)
     case .counts, .otherDigest:
@@ -154,14 +155,14 @@ extension QuorumsDrawing {
       let resultText: String =
         reply?.isDigest == true
         ? "\(mark) digest" : row.results[index].map { "\(mark) \"\($0)\"" } ?? mark
-      let tentativeTexts: [String] =
+      let tentativeReplyTexts: [String] =
         reply.flatMap { $0.kind == .tentative ? $0.view : nil }.map {
           ["\(resultText) tentative \($0)", "\(resultText) tentative", "\(resultText) tent."]
         } ?? []
       let abbreviatedTexts: [String] =
         reply?.isDigest == true ? ["\(mark) dig.", "\(mark) \(Scene.digestReplyMark)"] : []
       return Span(
-        firstFitting(width, tentativeTexts + [resultText] + abbreviatedTexts + [mark]),
+        firstFitting(width, tentativeReplyTexts + [resultText] + abbreviatedTexts + [mark]),
         voteStatus.state.isCounted ? Style(.success) : Style(.fault))
     default:
       // A reply is shown as late if the client already had enough replies. A forged reply is shown
@@ -169,7 +170,7 @@ extension QuorumsDrawing {
       let style: Style =
         switch voteStatus.state.deliveryStatus?.category {
         case .rejected: .fault
-        case .late: .muted
+        case .notNeeded: .muted
         default: .plain
         }
       let texts: [String] = (rejectionReasons(voteStatus) + remarks(voteStatus)).map {

@@ -32,7 +32,7 @@ extension QuorumsDrawing {
     let recentDigests: [Digest] = formatter.labelledDigests.suffix(32)
     return [table.heading]
       + textTable.rows.indices.map {
-        table.row($0).flatMap { scene.colouring(recentDigests, in: $0) }
+        table.row($0).flatMap { scene.colouringRequestLabels(recentDigests, in: $0) }
       }
   }
 

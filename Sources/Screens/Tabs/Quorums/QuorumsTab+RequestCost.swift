@@ -28,9 +28,10 @@ extension QuorumsDrawing {
     }
     guard !requests.isEmpty else { return ["no request has been sent yet"] }
     return requests.flatMap { request -> [String] in
-      let cost: RequestCost = scene.lookups.messageCosts.fullCost(of: request, upTo: world.step)
+      let cost: RequestCost = scene.historyCache.messageCosts.fullCost(
+        of: request, upTo: world.step)
       return ["\(request): \(cost.delayText)", "  messages: \(cost.messages.label)"]
-        + cost.operationTexts.map { "  " + $0 }
+        + cost.cryptoSummaries.map { "  " + $0 }
     }
   }
 }

@@ -15,17 +15,19 @@ struct QuorumsTab: TabDefinition {
   private(set) var uncountedVotes: EventArchive = EventArchive(of: .strayVotes)
 
   static let title = "Quorums"
-  static let purpose =
+  static let shortDescription =
     "each replica's votes for one sequence number, the missing votes, and the message cost"
   static let requiresPBFT = true
 
   static let keys: [KeyBinding] = [
-    key([.up], "↑", QuorumsAction.move(-1), "seq", "show the previous sequence number"),
-    key(
-      [.down, .character("j")], "↓ j", QuorumsAction.move(1), "seq",
+    keyBinding(
+      [.up], "↑", QuorumsAction.changeSequenceNumber(-1), "seq", "show the previous sequence number"
+    ),
+    keyBinding(
+      [.down, .character("j")], "↓ j", QuorumsAction.changeSequenceNumber(1), "seq",
       "show the next sequence number; after the last, follow the one in progress",
       rank: 10),
-    key(
+    keyBinding(
       [.character("/")], "/", QuorumsAction.selectNextVote, "vote",
       "select and explain the next vote at the selected replica; after the last, show the missing votes",
       rank: 11
@@ -41,7 +43,7 @@ struct QuorumsTab: TabDefinition {
     else { return .replica(scene.replica) }
     let recipient: Principal =
       if case .reply(let request) = row { .client(request.client) } else { .replica(scene.replica) }
-    return .copy(
+    return .messageCopy(
       MessageCopy(id: vote.messageID, kind: vote.kind, from: .replica(vote.sender), to: recipient))
   }
 
@@ -51,7 +53,7 @@ struct QuorumsTab: TabDefinition {
     guard scene.world.supports(.certificates) else { return [] }
     return [
       OfferedAction(
-        action: .onTab(QuorumsAction.openWhyWindow),
+        action: .onTab(QuorumsAction.explainProgress),
         title: "Explain \(drawing(scene).shownSequence.label) at \(scene.replica)")
     ]
   }
@@ -72,21 +74,21 @@ struct QuorumsTab: TabDefinition {
     QuorumsDrawing(scene: scene, tab: self, sequence: scene.cursor.sequence)
   }
 
-  func region(of cell: WhyCell, at replica: ReplicaID, in tabRegion: Region, _ scene: Scene)
+  func region(of cell: PhaseGridCell, at replica: ReplicaID, in tabRegion: Region, _ scene: Scene)
     -> Region?
   {
     drawing(scene).tallyRegion(of: cell, at: replica, in: tabRegion)
   }
 
-  func lookups(on display: Display) -> [Lookup] { [.costs] }
+  func requiredHistoryData(on display: Display) -> [HistoryLookup] { [.costs] }
 
   mutating func refresh(_ context: inout ActionContext) {
     guard context.cursor.tab == .quorums, context.world.supports(.certificates) else { return }
-    uncountedVotes.follow(context.history, atMost: Lookups.chunksPerInput)
-    context.scannedStep = uncountedVotes.lastVisitedStep(of: context.history)
+    uncountedVotes.follow(context.history, atMost: HistoryLookupCache.historyChunksPerUpdate)
+    context.lastScannedStep = uncountedVotes.lastVisitedStep(of: context.history)
   }
 
-  static let queries: [TabQuery] = [
+  static let plainModeQueries: [TabQuery] = [
     query(
       "quorums", as: "quorums 2", requiresPBFT: true, needs: [.costs],
       "show each replica's votes for one sequence number"
@@ -110,7 +112,7 @@ struct QuorumsTab: TabDefinition {
       return ["\(n.label) is not in any log; choose a sequence number from \(first) to \(last)"]
     }
     uncountedVotes.follow(scene.history)
-    return QuorumsDrawing(scene: scene, tab: self, sequence: n).plainQuorumLines
+    return QuorumsDrawing(scene: scene, tab: self, sequence: n).plainTextQuorumLines
   }
 }
 
@@ -118,7 +120,7 @@ extension [String] {
   /// The first word of the query's arguments, parsed as a sequence number; nil if it is not a valid
   /// one.
   var sequenceArgument: SequenceNumber? {
-    firstNumber.flatMap {
+    firstWordAsNumber.flatMap {
       (1...TabQuery.maxNumericArgument).contains($0) ? SequenceNumber($0) : nil
     }
   }
@@ -128,15 +130,15 @@ extension [String] {
 extension QuorumsDrawing {
   /// Text lines with the title, each replica's received and missing votes, the replies, and the
   /// number of messages sent.
-  var plainQuorumLines: [String] {
+  var plainTextQuorumLines: [String] {
     let content = quorumsContent
     return plainTitle(content)
-      + world.pbftReplicas.flatMap { plainLines($0, content) }
+      + world.pbftReplicas.flatMap { plainTextLines($0, content) }
       + content.table.replies.compactMap(quorumFormatter(content).summary)
       + ["message cost: \(messageCountTexts(content)[0])"]
   }
 
-  private func plainLines(_ replica: Replica, _ content: QuorumsContent) -> [String] {
+  private func plainTextLines(_ replica: Replica, _ content: QuorumsContent) -> [String] {
     let id: ReplicaID = replica.id
     let table = content.table
     let formatter = quorumFormatter(content)
@@ -144,7 +146,8 @@ extension QuorumsDrawing {
     guard !table.isDiscarded, table.sequence == shownSequence else { return [missingVotesText] }
     let column = table.columns[id.index]
     let phase = replica.phase(of: table.sequence)
-    let acceptedSuffix = column.acceptedDigest.map { ", accepted \(scene.requestLabel($0))" } ?? ""
+    let acceptedRequestText =
+      column.acceptedDigest.map { ", accepted \(scene.requestLabel($0))" } ?? ""
     let voteStatuses = [table.proposals, table.prepares, table.commits].flatMap { block in
       block.rows.map { $0.statuses[id.index] }
     }
@@ -155,7 +158,7 @@ extension QuorumsDrawing {
       ]
     }
     let phaseText = phase == .empty ? "not pre-prepared" : phase.name
-    return ["\(id) in view \(column.view.name): \(phaseText)\(acceptedSuffix)"]
+    return ["\(id) in view \(column.view.name): \(phaseText)\(acceptedRequestText)"]
       + [(table.prepares, column.prepares), (table.commits, column.commits)].map { block, tally in
         let voters = block.rows.filter { $0.statuses[id.index].state.isCounted }.map {
           "\($0.sender)"
@@ -163,7 +166,7 @@ extension QuorumsDrawing {
         return "\(id) has \(tally.have) of \(tally.need) \(block.voteKind.messageKind.rawValue)s"
           + (voters.isEmpty ? "" : ", from \(voters.joined(separator: ", "))")
       }
-      + voteStatuses.filter(\.needsExplanation).map { formatter.sentence($0, at: column) } + [
+      + voteStatuses.filter(\.needsExplanation).map { formatter.describeVote($0, at: column) } + [
         missingVotesText
       ]
   }
@@ -177,7 +180,7 @@ extension VoteStatus {
     switch state {
     case .counts: conflictingVote != nil
     case .otherDigest, .early, .later, .withoutRequests: true
-    case .copy(let status): ![.inFlight, .late].contains(status.category)
+    case .copy(let status): ![.inFlight, .notNeeded].contains(status.category)
     case .absent, .discarded, .unexpected: false
     }
   }

@@ -55,24 +55,24 @@ struct RulesDrawing: ClickableDrawing {
     let wasJustToggled = scene.hasChanged { $0.rulesOff.contains(rule) }
     let stateStyle: Style = isOff ? .fault : canBeDisabled ? .success : .muted
     return [
-      Span(stateText, stateStyle.changed(if: wasJustToggled)),
+      Span(stateText, stateStyle.markedAsChanged(if: wasJustToggled)),
       Span("".leftAligned(7 - stateText.columns)),
       Span(rule.name.leftAligned(columns.nameWidth), isOff ? .fault : Style(.plain, .bold)),
       Span(fitToColumn(rule.section(in: settings.protocol), columns.sectionWidth), .muted),
       Span(columns.label(rule.protectedProperty), style),
     ]
-      + zip(counts(of: rule), countChangeFlags(rule)).flatMap { count, isNew in
+      + zip(acceptedAndBlockedCounts(of: rule), whichCountsChanged(rule)).flatMap { count, isNew in
         let countText = count > 99_999 ? ">99999" : count > 0 ? String(count) : text(glyphs.empty)
         return [
           Span("".leftAligned(columns.countWidth - countText.columns)),
-          Span(countText, (count > 0 ? style : .muted).changed(if: isNew)),
+          Span(countText, (count > 0 ? style : .muted).markedAsChanged(if: isNew)),
         ]
       } + [Span(columns.titleWidth > 0 ? "  " + rule.title(under: settings) : "", style)]
   }
 
   /// Returns two flags: whether the last step changed the rule's count of acceptances, and whether
   /// it changed the rule's count of blocked actions.
-  private func countChangeFlags(_ rule: Rule) -> [Bool] {
+  private func whichCountsChanged(_ rule: Rule) -> [Bool] {
     [
       scene.hasChanged { $0.coverage[rule].accepted },
       scene.hasChanged { $0.coverage[rule].heldBack },
@@ -87,7 +87,7 @@ struct RulesDrawing: ClickableDrawing {
 
   /// Returns two counts: the messages or actions that the rule has accepted so far, and those that
   /// it has blocked.
-  func counts(of rule: Rule) -> [Int] {
+  func acceptedAndBlockedCounts(of rule: Rule) -> [Int] {
     let counts = world.coverage[rule]
     return [counts.accepted, counts.heldBack]
   }
@@ -95,7 +95,7 @@ struct RulesDrawing: ClickableDrawing {
   /// Returns the paths of the scenarios that demonstrate why the rule is needed; nil if there are
   /// none.
   func demoPathsText(for rule: Rule) -> String? {
-    guard let ruleScenarios = scene.library.ruleScenarioNames else {
+    guard let ruleScenarios = scene.scenarioLibrary.ruleDemoNames else {
       return rule.reasonCannotBeDisabled == nil && rule.redundancyReason == nil
         ? "demos/rules/\(rule.name).pbft" : nil
     }

@@ -11,7 +11,7 @@ internal import Simulation
 struct RulesTab: TabDefinition {
   /// The index of the selected rule among those that are listed.
   var selectedIndex: Int = 0
-  private(set) var filter: TypedFilter = TypedFilter()
+  private(set) var filter: SearchFilter = SearchFilter()
   /// The rules that match the search text, cached because searching is too slow to repeat for every
   /// frame.
   private(set) var matchingRules: [Rule] = Rule.allCases
@@ -21,15 +21,15 @@ struct RulesTab: TabDefinition {
   var isSearchable: Bool = true
 
   static let title = "Rules"
-  static let purpose = "the protocol's rules, which you can disable one by one"
+  static let shortDescription = "the protocol's rules, which you can disable one by one"
   static let requiresPBFT = true
 
   static let keys: [KeyBinding] = [
-    key([.up], "↑", RulesAction.move(-1), "rule", "select the previous rule"),
-    key([.down], "↓", RulesAction.move(1), "rule", "select the next rule", rank: 1),
-    key([.pageUp], "PgUp", RulesAction.move(-10), "rules", "move up ten rules"),
-    key([.pageDown], "PgDn", RulesAction.move(10), "rules", "move down ten rules"),
-    key(
+    keyBinding([.up], "↑", RulesAction.move(-1), "rule", "select the previous rule"),
+    keyBinding([.down], "↓", RulesAction.move(1), "rule", "select the next rule", rank: 1),
+    keyBinding([.pageUp], "PgUp", RulesAction.move(-10), "rules", "move up ten rules"),
+    keyBinding([.pageDown], "PgDn", RulesAction.move(10), "rules", "move down ten rules"),
+    keyBinding(
       [.enter], "Enter", RulesAction.toggle, "off/on",
       "disable or enable the selected rule from this step on",
       command: "rule NAME off", rank: 0),
@@ -37,9 +37,9 @@ struct RulesTab: TabDefinition {
 
   func selection(in scene: Scene) -> SelectedItem { .other(name: "a rule") }
 
-  var search: TypedFilter? { isSearchable ? filter : nil }
+  var searchFilter: SearchFilter? { isSearchable ? filter : nil }
 
-  mutating func setSearch(_ filter: TypedFilter, in scene: Scene) {
+  mutating func setSearchFilter(_ filter: SearchFilter, in scene: Scene) {
     let ruleToKeepSelected: Rule? = filter.isEmpty ? selectedRule(in: scene) : nil
     let settings: Settings = scene.settings
     self.filter = filter
@@ -51,12 +51,14 @@ struct RulesTab: TabDefinition {
 
   /// Clears the search and selects `rule`, so that a lesson can highlight it.
   mutating func show(_ rule: Rule?, in scene: Scene) {
-    (filter, matchingRules) = (TypedFilter(), Rule.allCases)
+    (filter, matchingRules) = (SearchFilter(), Rule.allCases)
     selectedIndex = rule.flatMap(rules(in: scene).firstIndex) ?? selectedIndex
   }
 
   mutating func refresh(_ context: inout ActionContext) {
-    if context.cursor.tab != .rules, !filter.isEmpty { setSearch(TypedFilter(), in: context.scene) }
+    if context.cursor.tab != .rules, !filter.isEmpty {
+      setSearchFilter(SearchFilter(), in: context.scene)
+    }
   }
 
   func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
@@ -70,7 +72,7 @@ struct RulesTab: TabDefinition {
     }
   }
 
-  static let queries: [TabQuery] = [
+  static let plainModeQueries: [TabQuery] = [
     query("faults", "list the faults that count against f, and the faulty links") {
       tab, context, _ in RulesDrawing(scene: context.scene, tab: tab).faultLines
     },
@@ -78,10 +80,10 @@ struct RulesTab: TabDefinition {
       "fault-menu", as: "fault-menu [lie]",
       "list the fault menu of the selected replica, or the lines that match"
     ) { tab, context, words in
-      let items: [FaultMenuItem] = FaultWindow(filter: TypedFilter(words.joined(separator: " ")))
+      let items: [FaultMenuItem] = FaultWindow(filter: SearchFilter(words.joined(separator: " ")))
         .items(in: context.scene)
       let lines: [String] = items.filter { $0.unavailableReason == nil }.map {
-        "\($0.name), \($0.title): " + $0.commands.map(\.text).joined(separator: "; ")
+        "\($0.name), \($0.summary): " + $0.commands.map(\.text).joined(separator: "; ")
       }
       return lines.isEmpty ? ["no available fault matches"] : lines
     },
@@ -95,7 +97,7 @@ struct RulesTab: TabDefinition {
       "rules", as: "rules [quorum]", requiresPBFT: true,
       "list the protocol's rules, or those that match, and how often each accepted or blocked something"
     ) { tab, context, words in
-      tab.setSearch(TypedFilter(words.joined(separator: " ")), in: context.scene)
+      tab.setSearchFilter(SearchFilter(words.joined(separator: " ")), in: context.scene)
       let lines: [String] = RulesDrawing(scene: context.scene, tab: tab).ruleLines
       return lines.isEmpty ? ["no rule matches"] : lines
     },
@@ -121,14 +123,14 @@ extension RulesDrawing {
     let width = Rule.allCases.map(\.name.count).max() ?? 0
     let settings = world.settings
     return tab.rules(in: scene).map { rule in
-      let offPrefix = world.settings.rulesOff.contains(rule) ? "OFF, " : ""
+      let disabledPrefix = world.settings.rulesOff.contains(rule) ? "OFF, " : ""
       return
-        "\(rule.name.leftAligned(width))  \(offPrefix)\(countsText(rule)): \(scene.cluster.replacingFormulas(in: rule.sentence(under: settings)))"
+        "\(rule.name.leftAligned(width))  \(disabledPrefix)\(countsText(rule)): \(scene.cluster.replacingFormulas(in: rule.sentence(under: settings)))"
     }
   }
 
   fileprivate func countsText(_ rule: Rule) -> String {
-    let counts = counts(of: rule)
+    let counts = acceptedAndBlockedCounts(of: rule)
     return "accepted \(counts[0]), blocked \(counts[1])"
   }
 
@@ -142,7 +144,7 @@ extension RulesDrawing {
     if !disabledRules.isEmpty {
       lines.append("disabled rules: \(disabledRules.map(\.name).joined(separator: ", "))")
     }
-    return lines + scene.network.sentences
+    return lines + scene.network.faultDescriptions
       + history.faults.map { "`retract \($0.step)` takes back `\($0.commands.summary)`" }
   }
 }

@@ -11,7 +11,7 @@ package struct DemoFile: Hashable, Sendable {
   package let title: String
   /// The number of points at which the lesson pauses; nil for a saved session or a file that was
   /// not read or is invalid.
-  package let stopCount: Int?
+  package let lessonStopCount: Int?
   package let kind: Kind
   /// The course topics that the scenario covers.
   package let topics: [CourseTopic]
@@ -42,14 +42,14 @@ package struct DemoFile: Hashable, Sendable {
   }
 
   package init(
-    name: String, path: String, title: String, stopCount: Int?, kind: Kind,
+    name: String, path: String, title: String, lessonStopCount: Int?, kind: Kind,
     topics: [CourseTopic] = [],
     exercise: ExerciseIdentity? = nil
   ) {
     self.name = name
     self.path = path
     self.title = title
-    self.stopCount = stopCount
+    self.lessonStopCount = lessonStopCount
     self.kind = kind
     self.topics = topics
     self.exercise = exercise

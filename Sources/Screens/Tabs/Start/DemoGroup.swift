@@ -5,22 +5,22 @@ package import PBFT
 ///
 /// The cases are in display order.
 package enum DemoGroup: Hashable, Sendable, CaseIterable {
-  case firstLecture
+  case introduction
   /// Scenarios without a `topic` line, such as a user's own files.
   case other
   case topic(RuleDefinition.Topic)
 
   package static let allCases: [DemoGroup] =
-    [.firstLecture, .other] + RuleDefinition.Topic.allCases.map(topic)
+    [.introduction, .other] + RuleDefinition.Topic.allCases.map(topic)
 
   /// The lessons for one lecture: normal case, crash, slow link, equivocation and checkpoints.
-  private static let firstLessons: [String] = [
+  private static let introductoryLessons: [String] = [
     "1-normal-case", "2-primary-crash", "3-delayed-link", "4-equivocation", "9-checkpoints",
   ]
 
   package var title: String {
     switch self {
-    case .firstLecture: "Start here: five lessons for one lecture"
+    case .introduction: "Start here: five lessons for one lecture"
     case .other: "Scenarios without a topic"
     case .topic(.normalCase): "The normal case and clients"
     case .topic(.quorums): "Quorums and fault tolerance"
@@ -37,7 +37,7 @@ package enum DemoGroup: Hashable, Sendable, CaseIterable {
   }
 
   /// The groups that are not empty, each with the indices of its demos in their original order.
-  package static func grouping(_ demos: [DemoFile]) -> [(group: DemoGroup, indices: [Int])] {
+  package static func nonEmptyGroups(of demos: [DemoFile]) -> [(group: DemoGroup, indices: [Int])] {
     let groups: [DemoGroup] = demos.map(\.group)
     return allCases.map { group in (group, demos.indices.filter { groups[$0] == group }) }
       .filter { !$0.indices.isEmpty }
@@ -49,8 +49,8 @@ package enum DemoGroup: Hashable, Sendable, CaseIterable {
   /// rule's topic. Other scenarios are grouped by their first topic, or go under `other` if they
   /// have none.
   init(name: String, kind: DemoFile.Kind, topics: [CourseTopic]) {
-    if kind == .lesson, Self.firstLessons.contains(name) {
-      self = .firstLecture
+    if kind == .lesson, Self.introductoryLessons.contains(name) {
+      self = .introduction
     } else if kind == .rule, let rule = Rule(name: name) {
       self = .topic(rule.definition.topic)
     } else {
@@ -60,17 +60,18 @@ package enum DemoGroup: Hashable, Sendable, CaseIterable {
 
   private init(_ topic: CourseTopic) {
     switch topic {
-    case .messageCost, .prepareQuorum, .voteCounts, .prePrepareChecks, .twoPhases, .noCommit,
+    case .messageCost, .prepareQuorum, .voteCounts, .prePrepareChecks, .twoPhases,
+      .withoutCommitPhase,
       .replies,
       .retransmission, .nondeterminism:
       self = .topic(.normalCase)
     case .tentative: self = .topic(.optimisations)
     case .tolerance, .quorumIntersection: self = .topic(.quorums)
-    case .leader, .viewChange, .newView, .nullRequests, .highestView, .exactlyOnce:
+    case .leader, .viewChange, .newView, .nullRequests, .highestViewWins, .exactlyOnce:
       self = .topic(.viewChanges)
     case .viewChangeTriggers, .asynchrony: self = .topic(.timeouts)
     case .equivocation, .signatures, .newViewChecks, .slowPrimary: self = .topic(.byzantine)
-    case .checkpoints, .watermarks, .excludedBackup: self = .topic(.checkpoints)
+    case .checkpoints, .watermarks, .backupIgnoredByPrimary: self = .topic(.checkpoints)
     case .recovery: self = .topic(.recovery)
     case .macs: self = .topic(.macs)
     case .membership: self = .topic(.reconfiguration)

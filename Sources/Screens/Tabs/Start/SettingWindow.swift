@@ -18,7 +18,7 @@ struct SettingWindow: ListWindow {
   let currentValue: String
   let receivesRawKeys: Bool = true
   /// The index of the selected line; the line after the suggested values holds the typed value.
-  var choice: Int
+  var selectedItemIndex: Int
   var typedValue = ""
 
   /// The maximum length of a typed value.
@@ -32,7 +32,8 @@ struct SettingWindow: ListWindow {
       if case .cluster(let setting) = subject { setting.text(in: draftConfiguration) } else {
         scene.preferences.speed.label
       }
-    choice = Self.suggestedValues(of: subject).map(\.text).firstIndex(of: currentValue) ?? 0
+    selectedItemIndex =
+      Self.suggestedValues(of: subject).map(\.text).firstIndex(of: currentValue) ?? 0
   }
 
   /// The suggested values that the window lists.
@@ -63,16 +64,18 @@ struct SettingWindow: ListWindow {
   var acceptsTypedValue: Bool { if case .cluster = subject { true } else { false } }
 
   /// Returns the suggested or typed value on the given line; nil if the user has yet to type it.
-  func value(_ line: Int) -> String? {
+  func value(onLine line: Int) -> String? {
     if suggestedValues.indices.contains(line) { return suggestedValues[line].text }
     return typedValue.isEmpty ? nil : typedValue
   }
 
   /// Returns the draft configuration with the setting changed, or the error if the value is
   /// invalid.
-  func applying(_ setting: Setting, to text: String) -> Result<Configuration, LanguageError> {
+  func configurationByChanging(_ setting: Setting, to text: String) -> Result<
+    Configuration, LanguageError
+  > {
     do throws(LanguageError) {
-      return .success(try setting.set(to: text, in: draftConfiguration))
+      return .success(try setting.applyingValue(text, to: draftConfiguration))
     } catch {
       return .failure(error)
     }
@@ -83,7 +86,7 @@ struct SettingWindow: ListWindow {
   /// The message offers the nearest valid suggested value, if there is one.
   func validationError(for text: String) -> String? {
     guard case .cluster(let setting) = subject,
-      case .failure(let error) = applying(setting, to: text)
+      case .failure(let error) = configurationByChanging(setting, to: text)
     else { return nil }
     return error.message
       + (nearestValidValue(to: text, setting).map { "; try \(setting.keyword)=\($0)" } ?? "")
@@ -94,7 +97,7 @@ struct SettingWindow: ListWindow {
     func number(_ text: String) -> Int { Int(text.prefix { $0.isNumber }) ?? 0 }
     let target = number(text)
     let validValues = setting.suggestedValues.map(\.text).filter { value in
-      if case .success = applying(setting, to: value) { true } else { false }
+      if case .success = configurationByChanging(setting, to: value) { true } else { false }
     }
     return validValues.min { abs(number($0) - target) < abs(number($1) - target) }
   }
@@ -102,18 +105,18 @@ struct SettingWindow: ListWindow {
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
     let lastLineIndex = suggestedValues.count - (acceptsTypedValue ? 0 : 1)
     switch key {
-    case .up: choice = max(choice - 1, 0)
-    case .down: choice = min(choice + 1, lastLineIndex)
-    case .pageUp, .home: choice = 0
-    case .pageDown, .end: choice = lastLineIndex
+    case .up: selectedItemIndex = max(selectedItemIndex - 1, 0)
+    case .down: selectedItemIndex = min(selectedItemIndex + 1, lastLineIndex)
+    case .pageUp, .home: selectedItemIndex = 0
+    case .pageDown, .end: selectedItemIndex = lastLineIndex
     case .enter:
       applySelectedValue(&context)
     case .backspace where acceptsTypedValue:
-      if typedValue.isEmpty { choice = 0 } else { typedValue.removeLast() }
+      if typedValue.isEmpty { selectedItemIndex = 0 } else { typedValue.removeLast() }
     case .character(let character) where isValueCharacter(character):
       guard typedValue.count < SettingWindow.maxTypedLength else { return true }
       typedValue.append(character)
-      choice = lastLineIndex
+      selectedItemIndex = lastLineIndex
     default: return false
     }
     return true
@@ -132,16 +135,16 @@ struct SettingWindow: ListWindow {
 
   /// Applies the value on the selected line, or shows why it is invalid.
   private func applySelectedValue(_ context: inout ActionContext) {
-    guard let value = value(choice) else {
+    guard let value = value(onLine: selectedItemIndex) else {
       return context.showError("type a value for \(name) first")
     }
     switch subject {
     case .playbackSpeed:
-      let speed: Speed = Speed.allCases[min(choice, Speed.allCases.count - 1)]
+      let speed: Speed = Speed.allCases[min(selectedItemIndex, Speed.allCases.count - 1)]
       context.request(.setSpeed(speed))
       context.notice = Notice("pace \(speed.label): \(speed.explanation)")
     case .cluster(let setting):
-      guard case .success(let configuration) = applying(setting, to: value) else {
+      guard case .success(let configuration) = configurationByChanging(setting, to: value) else {
         return context.showError(validationError(for: value) ?? "")
       }
       context.request(.action(.onTab(StartAction.configure(configuration))))
@@ -152,9 +155,9 @@ struct SettingWindow: ListWindow {
   }
 
   /// Returns the window's content: the list of values, the selection and an explanation.
-  func chooser(in scene: Scene) -> Chooser {
+  func listContent(in scene: Scene) -> ListContent {
     let width = (suggestedValues.map(\.text.columns).max() ?? 0) + 2
-    var lines: [Chooser.Line] = []
+    var lines: [ListContent.Line] = []
     for (index, value) in suggestedValues.enumerated() {
       lines.append(.init(spans: line(value, width, in: scene), itemIndex: index))
     }
@@ -165,8 +168,8 @@ struct SettingWindow: ListWindow {
           spans: [Span("  other value: ", .label), Span(typedTextWithCursor, Style(.key))],
           itemIndex: suggestedValues.count))
     }
-    return Chooser(
-      title: name, lines: lines, selectedIndex: choice, detail: detail(in: scene),
+    return ListContent(
+      title: name, lines: lines, selectedIndex: selectedItemIndex, detail: detail(in: scene),
       keyHints: acceptsTypedValue
         ? "Enter: select  Esc: close  or type a value" : "Enter: select  Esc: close")
   }
@@ -190,7 +193,7 @@ struct SettingWindow: ListWindow {
 
   private func detail(in scene: Scene) -> [[Span]] {
     let explanationLine = [Span(scene.asciiIfNeeded(explanation))]
-    guard let value = value(choice) else { return [explanationLine] }
+    guard let value = value(onLine: selectedItemIndex) else { return [explanationLine] }
     if let problem = validationError(for: value) {
       return [explanationLine, [Span("not possible: \(problem)", .fault)]]
     }

@@ -29,7 +29,7 @@ enum StartRow: Hashable {
   /// A demo, identified by its index in the library.
   case demo(Int)
   /// A question that students commonly ask, with the index of the lesson that answers it.
-  case topic(CourseTopic, Int)
+  case commonQuestion(CourseTopic, Int)
   case setting(Setting)
   case playbackSpeed
   case startCluster
@@ -42,8 +42,8 @@ extension StartTab {
       .replicas, .checkpointInterval, .logSize, .proposalWindow, .batch, .timeout, .clientTimeout,
       .clients,
       .seed,
-      .latency, .primaries, .idle, .spare, .outstanding, .order, .voteWait, .clock, .skew,
-      .timerSpread, .scheme,
+      .latency, .primaries, .idle, .spare, .outstanding, .order, .maxPrepareDelay, .clock, .skew,
+      .timerJitter, .scheme,
     ] + Setting.optimisations
 
   /// Returns the tab's sections with their rows.
@@ -54,7 +54,7 @@ extension StartTab {
     // Omit the "common questions" rows, because searching for a question already finds the lesson
     // that answers it.
     let rows: [StartRow] = allSections(in: scene).flatMap(\.rows).uniqued().filter {
-      if case .topic = $0 { false } else { true }
+      if case .commonQuestion = $0 { false } else { true }
     }
     let matches: [StartRow] = filter.rankedMatches(rows, name: { searchTerms($0, in: scene).name })
     {
@@ -62,16 +62,18 @@ extension StartTab {
     }
     // If a setting matches the search, also list the row that starts a new cluster, because the
     // user needs that row after changing the setting.
-    let hasSetting: Bool = matches.contains { if case .setting = $0 { true } else { false } }
-    return [("Matches", (matches + (hasSetting ? [.startCluster] : [])).uniqued())]
+    let hasMatchingSetting: Bool = matches.contains {
+      if case .setting = $0 { true } else { false }
+    }
+    return [("Matches", (matches + (hasMatchingSetting ? [.startCluster] : [])).uniqued())]
   }
 
   private func searchTerms(_ row: StartRow, in scene: Scene) -> (name: String, description: String)
   {
     switch row {
     case .file(let path): return (path, "")
-    case .demo(let index), .topic(_, let index):
-      let demo: DemoFile = scene.library.demos[index]
+    case .demo(let index), .commonQuestion(_, let index):
+      let demo: DemoFile = scene.scenarioLibrary.demos[index]
       return (
         "\(demo.name) \(demo.title)",
         (["\(demo.kind)", demo.group.title] + demo.topics.map(\.question)).joined(separator: " ")
@@ -83,34 +85,36 @@ extension StartTab {
   }
 
   private func allSections(in scene: Scene) -> [(title: String, rows: [StartRow])] {
-    let (demos, openFile): ([DemoFile], String?) = (scene.library.demos, scene.library.openFilePath)
+    let (demos, openFile): ([DemoFile], String?) = (
+      scene.scenarioLibrary.demos, scene.scenarioLibrary.openFilePath
+    )
     let isOpenFileADemo = demos.contains { $0.path == openFile }
     let openFileRows = openFile.flatMap { isOpenFileADemo ? nil : [StartRow.file($0)] } ?? []
     let exerciseIndices: [Int] = demos.indices.filter { demos[$0].kind == .exercise }
     // These two settings apply only when MACs are used.
     let hiddenSettings: [Setting] =
       draftConfiguration(in: scene).settings.usesMACs ? [] : [.requests, .keyRefresh]
-    let setupRows =
+    let newClusterRows =
       Self.settings.filter { !hiddenSettings.contains($0) }.map(StartRow.setting) + [
         .playbackSpeed, .startCluster,
       ]
-    let groups: [(title: String, rows: [StartRow])] = DemoGroup.grouping(demos).map {
+    let groups: [(title: String, rows: [StartRow])] = DemoGroup.nonEmptyGroups(of: demos).map {
       ($0.group.title, $0.indices.map(StartRow.demo))
     }
     let overviewSections: [(title: String, rows: [StartRow])] = [
       ("All exercises in order", exerciseIndices.map(StartRow.demo)),
-      ("Common questions, and the lessons that answer them", topicRows(in: scene)),
+      ("Common questions, and the lessons that answer them", commonQuestionRows(in: scene)),
     ]
     return (openFileRows.isEmpty ? [] : [("The open file", openFileRows)])
       + (groups.isEmpty && openFileRows.isEmpty ? [("Lessons", [])] : groups)
-      + overviewSections.filter { !$0.rows.isEmpty } + [("Set up a new cluster", setupRows)]
+      + overviewSections.filter { !$0.rows.isEmpty } + [("Set up a new cluster", newClusterRows)]
   }
 
   /// Selects the row of the demo at `path`, or the first row if there is no such demo.
   ///
   /// An exercise is listed twice; its row under "All exercises in order" is selected.
   mutating func select(demoAt path: String?, in scene: Scene) {
-    let index: Int? = scene.library.demos.firstIndex { $0.path == path }
+    let index: Int? = scene.scenarioLibrary.demos.firstIndex { $0.path == path }
     selectedIndex = index.flatMap { rows(in: scene).lastIndex(of: .demo($0)) } ?? 0
   }
 
@@ -130,10 +134,10 @@ extension StartTab {
 
   /// Returns a row for each common student question that a lesson answers, linked to the first such
   /// lesson.
-  private func topicRows(in scene: Scene) -> [StartRow] {
+  private func commonQuestionRows(in scene: Scene) -> [StartRow] {
     CourseTopic.allCases.compactMap { topic in
-      scene.library.demos.firstIndex { $0.kind == .lesson && $0.topics.contains(topic) }
-        .map { .topic(topic, $0) }
+      scene.scenarioLibrary.demos.firstIndex { $0.kind == .lesson && $0.topics.contains(topic) }
+        .map { .commonQuestion(topic, $0) }
     }
   }
 
@@ -164,23 +168,24 @@ extension StartTab {
       if selectedIndex == row { return activateSelectedRow(&context) }
       selectedIndex = row
     case .configure(let configuration): changedConfiguration = configuration
-    case .openByName: context.request(.prompt("open "))
+    case .openByName: context.request(.openPrompt("open "))
     }
   }
 
   private func activateSelectedRow(_ context: inout ActionContext) {
     let scene: Scene = context.scene
     switch selectedRow(in: scene) {
-    case .file(let path): context.request(.effect(.open(path)))
-    case .demo(let index), .topic(_, let index):
-      context.request(.effect(.open(scene.library.demos[index].path)))
+    case .file(let path): context.request(.eventLoopEffect(.open(path)))
+    case .demo(let index), .commonQuestion(_, let index):
+      context.request(.eventLoopEffect(.open(scene.scenarioLibrary.demos[index].path)))
     case .setting(let setting):
       context.request(
         .open(SettingWindow(.cluster(setting), of: draftConfiguration(in: scene), in: scene)))
     case .playbackSpeed:
       context.request(
         .open(SettingWindow(.playbackSpeed, of: draftConfiguration(in: scene), in: scene)))
-    case .startCluster: context.request(.effect(.startCluster(draftConfiguration(in: scene))))
+    case .startCluster:
+      context.request(.eventLoopEffect(.startCluster(draftConfiguration(in: scene))))
     case nil: context.showError("nothing matches")
     }
   }

@@ -7,41 +7,41 @@ struct StartTab: TabDefinition {
   var selectedIndex: Int = 0
   /// The settings for a new cluster; nil until the user changes a setting.
   var changedConfiguration: Configuration?
-  private(set) var filter: TypedFilter = TypedFilter()
+  private(set) var filter: SearchFilter = SearchFilter()
 
   static let title = "Start"
-  static let purpose = "lessons, exercises and settings for a new cluster"
+  static let shortDescription = "lessons, exercises and settings for a new cluster"
 
   static let keys: [KeyBinding] = [
-    key([.up], "↑", StartAction.move(-1), "choose", "select the previous row"),
-    key(
+    keyBinding([.up], "↑", StartAction.move(-1), "choose", "select the previous row"),
+    keyBinding(
       [.down], "↓", StartAction.move(1), "choose", "select the next row",
       rank: 1),
-    key([.pageUp], "PgUp", StartAction.move(-10), "up", "move up ten rows"),
-    key([.pageDown], "PgDn", StartAction.move(10), "down", "move down ten rows"),
-    key(
+    keyBinding([.pageUp], "PgUp", StartAction.move(-10), "up", "move up ten rows"),
+    keyBinding([.pageDown], "PgDn", StartAction.move(10), "down", "move down ten rows"),
+    keyBinding(
       [.tab], "Tab", StartAction.jumpToSection(1), "next topic", "jump to the next section", rank: 1
     ),
-    key(
+    keyBinding(
       [.backTab], "S-Tab", StartAction.jumpToSection(-1), "previous topic",
       "jump to the previous section"),
-    key(
+    keyBinding(
       [.enter], "Enter", StartAction.activateSelection, "open",
       "open the selected demo, change the selected setting, or start the new cluster",
       command: "open again", rank: 0),
-    key(
+    keyBinding(
       [.character("/")], "/", StartAction.openByName, "by name",
       "open a demo or a file by name", command: "open 2-primary-crash", rank: 2),
   ]
 
-  static let queries: [TabQuery] = [
+  static let plainModeQueries: [TabQuery] = [
     query(
       "find-demo", as: "find-demo checkpoint",
       "list the lessons, exercises and rule demos that match"
     ) { tab, context, words in
       guard !words.isEmpty else { return nil }
-      let demos: [DemoFile] = context.scene.library.demos
-      tab.filter = TypedFilter(words.joined(separator: " "))
+      let demos: [DemoFile] = context.scene.scenarioLibrary.demos
+      tab.filter = SearchFilter(words.joined(separator: " "))
       let lines: [String] = tab.rows(in: context.scene).compactMap {
         if case .demo(let index) = $0 {
           "open \(demos[index].name)  # \(demos[index].title)"
@@ -56,9 +56,9 @@ struct StartTab: TabDefinition {
   func selection(in scene: Scene) -> SelectedItem { .other(name: "a line of this list") }
 
   /// The search text that filters the list.
-  var search: TypedFilter? { filter }
+  var searchFilter: SearchFilter? { filter }
 
-  mutating func setSearch(_ filter: TypedFilter, in scene: Scene) {
+  mutating func setSearchFilter(_ filter: SearchFilter, in scene: Scene) {
     let rowToKeepSelected: StartRow? = filter.isEmpty ? selectedRow(in: scene) : nil
     self.filter = filter
     selectedIndex = rowToKeepSelected.flatMap(rows(in: scene).firstIndex) ?? 0
@@ -66,11 +66,13 @@ struct StartTab: TabDefinition {
 
   /// Returns the areas of the screen that this tab draws.
   func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
-    [StartDrawing(scene: scene, tab: self).part(bodyLayout.tabArea)]
+    [StartTabDrawing(scene: scene, tab: self).part(bodyLayout.tabArea)]
   }
 
   mutating func refresh(_ context: inout ActionContext) {
-    if context.cursor.tab != .start, !filter.isEmpty { setSearch(TypedFilter(), in: context.scene) }
+    if context.cursor.tab != .start, !filter.isEmpty {
+      setSearchFilter(SearchFilter(), in: context.scene)
+    }
     if selectedIndex > 0 {
       selectedIndex = max(min(selectedIndex, rows(in: context.scene).count - 1), 0)
     }

@@ -16,7 +16,7 @@ enum TimelineAction: TabAction {
   /// branch.
   case goToSelectedBranch
   /// Selects the branch at this index and, if `step` is not nil, goes to that step of it.
-  case choose(Int, step: Int?)
+  case selectBranch(Int, step: Int?)
 
   func perform(on tab: inout TimelineTab, _ context: inout ActionContext) {
     let history: History = context.history
@@ -31,10 +31,10 @@ enum TimelineAction: TabAction {
         "you are already on \(history.branches[tab.selectedBranch].name); End goes to its last step"
       )
     case .goToSelectedBranch: context.request(.goToBranch(tab.selectedBranch))
-    case .choose(let index, let step):
+    case .selectBranch(let index, let step):
       tab.selectedBranch = index
       if let step {
-        context.request(.time(.goTo(step: step, branch: history.branches[index].name)))
+        context.request(.timeCommand(.goTo(step: step, branch: history.branches[index].name)))
       }
     }
   }
@@ -48,8 +48,9 @@ extension TimelineTab {
 
   private func cachedSummary(_ branch: Int, in scene: Scene) -> BranchSummary? {
     guard summaries.indices.contains(branch), let cached = summaries[branch] else { return nil }
-    let branchState = scene.history.branches[branch]
-    return cached.id == branchState.id && cached.endStep == branchState.end ? cached.summary : nil
+    let historyBranch = scene.history.branches[branch]
+    return cached.id == historyBranch.id && cached.endStep == historyBranch.end
+      ? cached.summary : nil
   }
 
   /// Updates the tab after an input event.
@@ -66,9 +67,10 @@ extension TimelineTab {
     guard context.cursor.tab == .timeline, context.display.meetsMinimumSize else { return }
     let tree = BranchTree(history.branches)
     let drawing: TimelineDrawing = TimelineDrawing(scene: context.scene, tab: self)
-    let list: ListViewport = drawing.timelineTabLayout(context.layout.tabArea, tree).list
+    let branchListViewport: ListViewport = drawing.timelineTabLayout(context.layout.tabArea, tree)
+      .list
     summaries += Array(repeating: nil, count: max(history.branches.count - summaries.count, 0))
-    for row in tree.rows[list.visibleIndices]
+    for row in tree.rows[branchListViewport.visibleIndices]
     where cachedSummary(row.branch, in: context.scene) == nil {
       let branch = history.branches[row.branch]
       summaries[row.branch] = CachedBranchSummary(

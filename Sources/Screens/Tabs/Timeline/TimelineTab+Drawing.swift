@@ -10,7 +10,7 @@ struct TimelineLayout {
   let list: ListViewport
   /// The three columns of the list: branch names, timeline bars and summaries.
   let namesRegion, barsRegion, summariesRegion: Region
-  let bar: TimelineBar
+  let stepScale: TimelineBar
 }
 
 /// Draws the Timeline tab: the tree of branches, with a timeline bar and a summary for each.
@@ -24,17 +24,17 @@ struct TimelineDrawing: ClickableDrawing {
     let (list, rest) = below.split(top: min(tree.rows.count, max(below.rows - 5, 1)))
     let nameWidths = tree.rows.map { history.branches[$0.branch].name.columns + $0.depth + 3 }
     // Keep the column wide enough for its heading even if all names are short.
-    let width = min(max(nameWidths.max() ?? 0, 9), max(innerRegion.columns / 4, 12))
-    let (left, remainingRegion) = list.split(left: width)
+    let nameColumnWidth = min(max(nameWidths.max() ?? 0, 9), max(innerRegion.columns / 4, 12))
+    let (left, remainingRegion) = list.split(left: nameColumnWidth)
     let (right, middle) = remainingRegion.split(right: summaryWidth)
     let bars = middle.inset(right: 1)
-    let row = tree.row(of: tab.selectedBranch)
+    let selectedRow = tree.row(of: tab.selectedBranch)
     return TimelineLayout(
       heading: heading, detail: rest.split(top: 1).rest,
-      list: ListViewport(list, count: tree.rows.count, centring: row), namesRegion: left,
+      list: ListViewport(list, count: tree.rows.count, centring: selectedRow), namesRegion: left,
       barsRegion: bars,
       summariesRegion: right,
-      bar: TimelineBar(lastStep: tree.maxStep, columns: bars.columns))
+      stepScale: TimelineBar(lastStep: tree.maxStep, columns: bars.columns))
   }
 
   func draw(_ buffer: inout CellBuffer, _ region: Region) {
@@ -42,22 +42,23 @@ struct TimelineDrawing: ClickableDrawing {
     let tree = BranchTree(history.branches)
     let layout = timelineTabLayout(region, tree)
     drawTreeHeading(&buffer, layout)
-    let junctionRows = drawConnectingLines(&buffer, layout, tree)
+    let rowsWithTJunction = drawConnectingLines(&buffer, layout, tree)
     let currentPath = history.path(of: history.branch)
     for (row, line) in tree.rows[layout.list.visibleIndices].enumerated() {
       drawName(&buffer, layout.namesRegion.row(row), line)
       let segment = currentPath.first { $0.branch == line.branch }
       let branch = history.branches[line.branch]
-      let currentMoment = history.moment
+      let currentPosition = history.moment
       TimelineRowDrawing(scene: scene).drawLine(
-        &buffer, layout.barsRegion.row(row), layout.bar,
+        &buffer, layout.barsRegion.row(row), layout.stepScale,
         markSelector: TimelineMarkSelector(history, branch: line.branch),
         steps: branch.forkStep...branch.end,
         forkGlyph: line.parentRowIndex == nil
           ? nil
-          : junctionRows.contains(row) ? glyphs.lightLines.teeRight : glyphs.lightLines.bottomLeft,
+          : rowsWithTJunction.contains(row)
+            ? glyphs.lightLines.teeRight : glyphs.lightLines.bottomLeft,
         reachedStep: segment.map { min($0.lastStep, history.step) },
-        currentStep: currentMoment.branch == line.branch ? currentMoment.step : nil)
+        currentStep: currentPosition.branch == line.branch ? currentPosition.step : nil)
       buffer.put(
         summarySpans(line.branch), at: layout.summariesRegion.row(row).origin,
         maxWidth: summaryWidth)
@@ -76,18 +77,19 @@ struct TimelineDrawing: ClickableDrawing {
     guard let row = layout.list.index(at: position) else { return nil }
     let index = tree.rows[row].branch
     let branch = history.branches[index]
-    let cell = position.x - layout.barsRegion.x
+    let clickedCell = position.x - layout.barsRegion.x
     let (firstCell, lastCell) = (
-      layout.bar.cell(of: branch.forkStep), layout.bar.cell(of: branch.end)
+      layout.stepScale.cell(of: branch.forkStep), layout.stepScale.cell(of: branch.end)
     )
-    guard layout.barsRegion.contains(position), firstCell...max(firstCell + 1, lastCell) ~= cell
+    guard layout.barsRegion.contains(position),
+      firstCell...max(firstCell + 1, lastCell) ~= clickedCell
     else {
-      return .action(.onTab(TimelineAction.choose(index, step: nil)))
+      return .action(.onTab(TimelineAction.selectBranch(index, step: nil)))
     }
     // A click on the last cell goes to the branch's end, even if that cell also covers earlier
     // steps.
-    let step = cell >= lastCell ? branch.end : layout.bar.step(at: cell)
-    return .action(.onTab(TimelineAction.choose(index, step: max(step, branch.forkStep))))
+    let step = clickedCell >= lastCell ? branch.end : layout.stepScale.step(at: clickedCell)
+    return .action(.onTab(TimelineAction.selectBranch(index, step: max(step, branch.forkStep))))
   }
 
   private func drawTreeHeading(_ buffer: inout CellBuffer, _ layout: TimelineLayout) {
@@ -98,7 +100,8 @@ struct TimelineDrawing: ClickableDrawing {
     put("  branch", layout.heading.x)
     put("0", layout.barsRegion.x)
     buffer.put(
-      [Span("\(layout.bar.lastStep)", Style(.label, .bold))], endingAt: layout.barsRegion.endX, y: y
+      [Span("\(layout.stepScale.lastStep)", Style(.label, .bold))],
+      endingAt: layout.barsRegion.endX, y: y
     )
     put("   end \(formatter.terms.view)  exec safe", layout.summariesRegion.x)
   }
@@ -111,26 +114,26 @@ struct TimelineDrawing: ClickableDrawing {
     _ buffer: inout CellBuffer, _ layout: TimelineLayout, _ tree: BranchTree
   ) -> Set<Int> {
     let (list, firstVisibleRow): (Region, Int) = (layout.list.region, layout.list.firstVisibleIndex)
-    var junctionRows: Set<Int> = []
+    var rowsWithTJunction: Set<Int> = []
     for (rowIndex, row) in tree.rows.enumerated() {
       guard let parentRowIndex = row.parentRowIndex, rowIndex > firstVisibleRow else { continue }
-      let cell = layout.bar.cell(of: history.branches[row.branch].forkStep)
+      let forkCell = layout.stepScale.cell(of: history.branches[row.branch].forkStep)
       let top = max(parentRowIndex + 1 - firstVisibleRow, 0)
       for y in top..<max(min(rowIndex - firstVisibleRow, list.rows), top) {
-        buffer[layout.barsRegion.x + cell, list.y + y] = Cell(
+        buffer[layout.barsRegion.x + forkCell, list.y + y] = Cell(
           glyphs.lightLines.vertical, Style(.frame))
         let otherBranch = tree.rows[firstVisibleRow + y].branch
-        if layout.bar.cell(of: history.branches[otherBranch].forkStep) == cell {
-          junctionRows.insert(y)
+        if layout.stepScale.cell(of: history.branches[otherBranch].forkStep) == forkCell {
+          rowsWithTJunction.insert(y)
         }
       }
     }
-    return junctionRows
+    return rowsWithTJunction
   }
 
   private func drawName(_ buffer: inout CellBuffer, _ region: Region, _ row: BranchTree.Row) {
     let isCurrent = row.branch == history.branch
-    let isChosen = row.branch == tab.selectedBranch
+    let isSelected = row.branch == tab.selectedBranch
     let mark = Span((isCurrent ? text(glyphs.currentPosition) : " ") + " ", Style(.focus))
     let name = history.branches[row.branch].name
     // Reduce the indent rather than truncate the name; the connecting lines still show the tree's
@@ -140,13 +143,13 @@ struct TimelineDrawing: ClickableDrawing {
     buffer.put(
       [mark, Span(indent), Span(name, isCurrent ? Style(.focus) : .plain)], at: region.origin,
       maxWidth: region.columns - 1, ellipsis: glyphs.ellipsis)
-    if isChosen { scene.highlightSelectedRow(&buffer, region.inset(right: 1)) }
+    if isSelected { scene.highlightSelectedRow(&buffer, region.inset(right: 1)) }
   }
 
   /// The width of the column that shows each branch's view (or Multi-Paxos ballot), including the
   /// leading space.
-  private var viewWidth: Int { formatter.terms.view.columns + 1 }
-  private var summaryWidth: Int { 17 + viewWidth }
+  private var viewColumnWidth: Int { formatter.terms.view.columns + 1 }
+  private var summaryWidth: Int { 17 + viewColumnWidth }
 
   /// Returns a branch's last step, with the view, the last executed sequence number and the safety
   /// status at that step.
@@ -160,7 +163,7 @@ struct TimelineDrawing: ClickableDrawing {
     return [
       Span("\(end)".rightAligned(6)),
       Span(
-        (summary.view.map { formatter.shortLabel($0) } ?? "-").rightAligned(viewWidth),
+        (summary.view.map { formatter.shortLabel($0) } ?? "-").rightAligned(viewColumnWidth),
         Style(.viewChange)),
       Span("\(summary.lastExecuted.number)".rightAligned(6)), safetyLabel,
     ]

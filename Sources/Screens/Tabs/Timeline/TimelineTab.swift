@@ -13,14 +13,14 @@ struct TimelineTab: TabDefinition {
   var summaries: [CachedBranchSummary?] = []
 
   static let title = "Timeline"
-  static let purpose = "the tree of branches you have explored"
+  static let shortDescription = "the tree of branches you have explored"
 
   static let keys: [KeyBinding] = [
-    key([.up], "↑", TimelineAction.move(-1), "branch", "select the previous branch"),
-    key(
+    keyBinding([.up], "↑", TimelineAction.move(-1), "branch", "select the previous branch"),
+    keyBinding(
       [.down, .character("j")], "↓ j", TimelineAction.move(1), "branch", "select the next branch",
       rank: 1),
-    key(
+    keyBinding(
       [.enter], "Enter", TimelineAction.goToSelectedBranch, "go to",
       "go to the end of the selected branch",
       rank: 0),
@@ -36,7 +36,7 @@ struct TimelineTab: TabDefinition {
     selectedBranch = context.history.branch
   }
 
-  static let queries: [TabQuery] = [
+  static let plainModeQueries: [TabQuery] = [
     query("branches", "list the branches and how each ends") { tab, context, _ in
       TimelineDrawing(scene: context.scene, tab: tab).branchLines
     },
@@ -48,7 +48,7 @@ struct TimelineTab: TabDefinition {
 
 extension TimelineDrawing {
   fileprivate var branchLines: [String] {
-    let formatter = scene.plainFormatter
+    let formatter = scene.exactTimeFormatter
     return history.branches.indices.map { index in
       let branch = history.branches[index]
       let originText =

@@ -11,7 +11,7 @@ internal import Simulation
 /// NEW-VIEW.
 struct ViewChangeGrid {
   /// A segment of text that occupies a range of columns in one line of the table.
-  private typealias Piece = ViewChangeLine.Piece
+  private typealias Piece = ViewChangeLine.TextSegment
   private typealias Row = ViewChangeTable.Row
 
   private let drawing: ViewChangeDrawing
@@ -39,13 +39,15 @@ struct ViewChangeGrid {
     let labelWidths: [Int] = table.viewChangeRows.map {
       drawing.rowName($0, in: table).columns + 1 + captions.statusLabel(for: $0).columns
     }
-    let names: [String] =
+    let senderColumnTexts: [String] =
       captions.senderHeading + table.newViewRows.indices.map(captions.name) + ["R0 timed out  "]
     let preferredWidths: ViewChangeColumns.PreferredWidths = ViewChangeColumns.PreferredWidths(
-      sender: (labelWidths + names.map(\.columns)).max() ?? 0,
+      sender: (labelWidths + senderColumnTexts.map(\.columns)).max() ?? 0,
       checkpoint: captions.checkpointOrViewHeading.map(\.columns).max() ?? 0,
-      wideEntry: entryWidth(isWide: true), narrowEntry: entryWidth(isWide: false), contents: 26,
-      deliverySymbol: (table.deliveryColumns.count > 8 || width < 56) && table.members.count <= 10
+      wideSequenceColumn: entryWidth(isWide: true), narrowSequenceColumn: entryWidth(isWide: false),
+      messageContents: 26,
+      deliverySymbolColumn: (table.deliveryColumns.count > 8 || width < 56)
+        && table.members.count <= 10
         ? 2 : 3)
     // Unless a sequence number is selected, scroll to the first one at which the VIEW-CHANGEs
     // disagree, leave a gap, or differ from the NEW-VIEW.
@@ -87,42 +89,50 @@ struct ViewChangeGrid {
     let hiddenCountSuffixes: [String] =
       columns.hiddenSequenceCount == 0
       ? [""] : [", \(columns.hiddenSequenceCount) more", " +\(columns.hiddenSequenceCount)"]
-    let titles: [String] = captions.entryHeading(namesSequences: !columns.isWide).flatMap { title in
-      hiddenCountSuffixes.map { title + $0 }
-    }
-    lines[0].pieces.append(
+    let titles: [String] = captions.sequenceColumnsHeading(namesSequences: !columns.usesLongLabels)
+      .flatMap { title in
+        hiddenCountSuffixes.map { title + $0 }
+      }
+    lines[0].segments.append(
       Piece(
         columns: entryArea,
         spans: [Span(firstFitting(entryArea.count - 1, titles + [""]), headingStyle)]))
     for kind in table.deliveryColumns.map(\.kind).uniqued() {
-      let spans: [Range<Int>] = columns.deliveryColumns.filter { $0.column.kind == kind }.map(
-        \.span)
-      guard let first = spans.first, let last = spans.last else { continue }
-      let isLast: Bool = kind == columns.deliveryColumns.last?.column.kind
-      let area: Range<Int> =
-        first.lowerBound..<(isLast ? max(width, last.upperBound) : last.upperBound)
-      let hiddenCount: Int = isLast ? columns.hiddenDeliveryCount : 0
+      let columnRanges: [Range<Int>] = columns.deliveryColumns.filter { $0.column.kind == kind }
+        .map(
+          \.span)
+      guard let firstRange = columnRanges.first, let lastRange = columnRanges.last else { continue }
+      let isLastKind: Bool = kind == columns.deliveryColumns.last?.column.kind
+      let headingRange: Range<Int> =
+        firstRange
+        .lowerBound..<(isLastKind ? max(width, lastRange.upperBound) : lastRange.upperBound)
+      let hiddenCount: Int = isLastKind ? columns.hiddenDeliveryCount : 0
       let titles: [String] =
         hiddenCount == 0
         ? captions.deliveryHeading(kind)
         : captions.deliveryHeading(kind).map { "\($0) (\(hiddenCount) more)" } + [
           "\(hiddenCount) more", "+\(hiddenCount)",
         ]
-      lines[0].pieces.append(
-        Piece(columns: area, spans: [Span(firstFitting(area.count, titles + [""]), headingStyle)]))
+      lines[0].segments.append(
+        Piece(
+          columns: headingRange,
+          spans: [Span(firstFitting(headingRange.count, titles + [""]), headingStyle)]))
     }
-    lines[1].pieces += columns.sequenceColumns.map { n, span in
+    lines[1].segments += columns.sequenceColumns.map { n, span in
       Piece(
-        columns: span, spans: [Span(columns.isWide ? n.label : "\(n.number)", headingStyle)],
+        columns: span,
+        spans: [Span(columns.usesLongLabels ? n.label : "\(n.number)", headingStyle)],
         target: clickTarget(.sequence(n)),
         isSelected: selectedItem == .sequence(n))
     }
-    lines[1].pieces += columns.deliveryColumns.map { column, span in
+    lines[1].segments += columns.deliveryColumns.map { column, span in
       let id: ReplicaID = column.recipient
-      let marks: String = drawing.statusSymbols(of: id, in: table).joined()
+      let statusSymbols: String = drawing.statusSymbols(of: id, in: table).joined()
       let name: String = firstFitting(
         span.count,
-        (columns.showsStatusWords ? ["to \(id) \(marks)"] : []) + ["\(id)\(marks)", "\(id)"])
+        (columns.showsStatusWords ? ["to \(id) \(statusSymbols)"] : []) + [
+          "\(id)\(statusSymbols)", "\(id)",
+        ])
       return Piece(
         columns: span,
         spans: [Span(name, id == table.primary ? Style(.leader, .bold) : headingStyle)])
@@ -131,14 +141,14 @@ struct ViewChangeGrid {
   }
 
   private func clickTarget(_ item: ViewChangeItem) -> ClickTarget {
-    .item(.onTab(ViewChangeAction.choose(item)))
+    .selectableItem(.onTab(ViewChangeAction.choose(item)))
   }
 
   /// Returns the line for a replica's VIEW-CHANGE.
   ///
   /// If the replica has yet to join the view change, the line shows its timer, unless the view
   /// change was abandoned.
-  func line(ofReport row: ViewChangeTable.Row) -> ViewChangeLine {
+  func viewChangeLine(for row: ViewChangeTable.Row) -> ViewChangeLine {
     let name: String = drawing.rowName(row, in: table)
     let isCrashedOrFaulty: Bool =
       scene.world.isCrashed(row.sender) || scene.world.isFaulty(row.sender)
@@ -146,23 +156,26 @@ struct ViewChangeGrid {
     let style: Style =
       isCrashedOrFaulty ? .fault : row.sender == table.primary ? Style(.leader, .bold) : .plain.bold
     let statusStyle: Style =
-      row.isFalsified ? .fault : row.hasEntries && !row.isUnused ? Style(.viewChange) : .muted
+      row.isFalsified
+      ? .fault : row.hasEntries && !row.isUnusedByPrimary ? Style(.viewChange) : .muted
     let label: [Span] = [
       Span(name, isSelected ? style.reverse : style), " ",
-      Span(captions.statusLabel(for: row), statusStyle.changed(if: row.step == scene.world.step)),
+      Span(
+        captions.statusLabel(for: row),
+        statusStyle.markedAsChanged(if: row.step == scene.world.step)),
     ]
     var pieces: [Piece] = [
       Piece(columns: columns.senderRange, spans: label, target: .replica(row.sender)), divider,
     ]
     pieces +=
       row.hasEntries
-      ? entries(of: row) : [Piece(columns: columns.contentsRange, spans: timerSpans(row))]
-    return ViewChangeLine(pieces + deliveries(of: row))
+      ? entryCells(of: row) : [Piece(columns: columns.messageContentsRange, spans: timerSpans(row))]
+    return ViewChangeLine(pieces + deliveryCells(of: row))
   }
 
   private func timerSpans(_ row: Row) -> [Span] {
     guard row.status == .notStarted, !table.isAbandoned else { return [] }
-    let availableWidth: Int = columns.contentsRange.count - 1
+    let availableWidth: Int = columns.messageContentsRange.count - 1
     let prefix: String =
       availableWidth >= 21 ? "times out in " : availableWidth >= 14 ? "timer " : ""
     let bar: Span = scene.timerBar(row.sender, width: min(availableWidth - prefix.columns, 16))
@@ -170,25 +183,25 @@ struct ViewChangeGrid {
     let (terms, status): (Terminology, ViewStatus?) = (
       scene.formatter.terms, scene.world.viewStatus(of: row.sender)
     )
-    let roleTexts: [String] =
+    let noTimerLabels: [String] =
       if let status, !status.isActive {
         ["changing to \(terms.view) \(status.view.name)", "to \(terms.view) \(status.view.name)"]
       } else {
         scene.world.isLeading(row.sender) ? ["\(terms.primary), timer off"] : []
       }
-    return [Span(firstFitting(availableWidth, roleTexts + ["timer off"]), .muted)]
+    return [Span(firstFitting(availableWidth, noTimerLabels + ["timer off"]), .muted)]
   }
 
-  private func entries(of row: Row) -> [Piece] {
+  private func entryCells(of row: Row) -> [Piece] {
     let checkpointText: String =
       row.checkpoint.map { "\($0.number)" } ?? row.lastNormalView?.name ?? ""
     let pieces: [Piece] = columns.sequenceColumns.map { n, span in
       let spans: [Span] =
-        row.entries[n].map { drawing.spans(of: $0, isWide: columns.isWide) } ?? [
+        row.entries[n].map { drawing.spans(of: $0, isWide: columns.usesLongLabels) } ?? [
           Span(Screens.text(scene.glyphs.empty), .muted)
         ]
       return Piece(
-        columns: span, spans: row.isUnused ? [Span(spans.text, .muted)] : spans,
+        columns: span, spans: row.isUnusedByPrimary ? [Span(spans.text, .muted)] : spans,
         target: clickTarget(.sequence(n)))
     }
     let placeholder: [Piece] =
@@ -201,12 +214,12 @@ struct ViewChangeGrid {
     return [
       Piece(
         columns: columns.checkpointRange,
-        spans: [Span(checkpointText, row.isUnused ? .muted : .plain)])
+        spans: [Span(checkpointText, row.isUnusedByPrimary ? .muted : .plain)])
     ]
       + pieces + placeholder
   }
 
-  private func deliveries(of row: Row) -> [Piece] {
+  private func deliveryCells(of row: Row) -> [Piece] {
     columns.deliveryColumns.compactMap { column, span in
       guard let delivery = row.deliveries[column] else { return nil }
       let (statusWord, category): (String, DeliveryStatus.Category) = (
@@ -214,13 +227,13 @@ struct ViewChangeGrid {
       )
       guard !statusWord.isEmpty else { return nil }
       let symbol: String = drawing.symbol(of: delivery)
-      let isOwn: Bool = delivery.record.status == .own
-      let texts: [String] =
-        isOwn
+      let isOwnMessage: Bool = delivery.record.status == .own
+      let candidateLabels: [String] =
+        isOwnMessage
         ? [statusWord, "-"]
         : (category.isPending ? [] : ["\(statusWord) \(symbol)"]) + [statusWord, symbol]
       let style: Style =
-        isOwn || category == .late
+        isOwnMessage || category == .notNeeded
         ? .muted
         : delivery.needsAcknowledgement
           ? Style(.notice)
@@ -231,8 +244,10 @@ struct ViewChangeGrid {
         columns: span,
         spans: [
           Span(
-            columns.showsStatusWords ? firstFitting(span.count, texts) : texts[texts.count - 1],
-            style.changed(if: delivery.record.step == scene.world.step && !isOwn))
+            columns.showsStatusWords
+              ? firstFitting(span.count, candidateLabels)
+              : candidateLabels[candidateLabels.count - 1],
+            style.markedAsChanged(if: delivery.record.step == scene.world.step && !isOwnMessage))
         ],
         target: row.hasSentMessage(in: column) ? clickTarget(deliveryItem) : nil,
         isSelected: selectedItem == deliveryItem,
@@ -253,13 +268,17 @@ struct ViewChangeGrid {
       else {
         return nil
       }
-      let countText: String = "\(votes.have)/\(votes.need)"
+      let countText: String = "\(votes.receivedCount)/\(votes.requiredCount)"
       return Piece(
         columns: span,
         spans: [
           Span(
             firstFitting(
-              span.count, ["\(votes.have) of \(votes.need)", countText, "\(votes.have)"]),
+              span.count,
+              [
+                "\(votes.receivedCount) of \(votes.requiredCount)", countText,
+                "\(votes.receivedCount)",
+              ]),
             Style(.viewChange))
         ])
     }
@@ -279,20 +298,20 @@ struct ViewChangeGrid {
       [Piece(columns: 0..<columns.dividerX + 1, spans: spans)] + voteCountPieces)
   }
 
-  func line(ofResult index: Int) -> ViewChangeLine {
+  func newViewLine(at index: Int) -> ViewChangeLine {
     let row: Row = table.newViewRows[index]
-    let style: Style = (row.status == .sent ? Style(.viewChange, .bold) : .label).changed(
+    let style: Style = (row.status == .sent ? Style(.viewChange, .bold) : .label).markedAsChanged(
       if: row.step == scene.world.step)
     let label: Piece = Piece(
       columns: columns.senderRange, spans: [Span(captions.name(ofResult: index), style)])
-    let area: Range<Int> = columns.dividerX + 2..<max(width, columns.dividerX + 2)
+    let deliveryRange: Range<Int> = columns.dividerX + 2..<max(width, columns.dividerX + 2)
     let notSentText: String = firstFitting(
-      area.count, (table.isAbandoned ? [] : ["not sent yet"]) + ["not sent"])
+      deliveryRange.count, (table.isAbandoned ? [] : ["not sent yet"]) + ["not sent"])
     let notSentPieces: [Piece] =
       row.status == .sent || columns.deliveryColumns.isEmpty || !row.deliveries.isEmpty
-      ? [] : [Piece(columns: area, spans: [Span(notSentText, .muted)])]
+      ? [] : [Piece(columns: deliveryRange, spans: [Span(notSentText, .muted)])]
     return ViewChangeLine(
-      [label, divider] + (row.hasEntries ? entries(of: row) : []) + deliveries(of: row)
+      [label, divider] + (row.hasEntries ? entryCells(of: row) : []) + deliveryCells(of: row)
         + notSentPieces)
   }
 
@@ -307,14 +326,16 @@ struct ViewChangeGrid {
         spans: [Span(captions.statusLabel(for: table.newViewRows[0]), .muted)]),
       divider,
     ]
-    if let derivation = table.derivations.first, derivation.isDecided,
-      !derivation.viewChanges.isEmpty,
-      derivation.decision == nil
+    if let newViewDerivation = table.derivations.first, newViewDerivation.areProposalsDetermined,
+      !newViewDerivation.viewChanges.isEmpty,
+      newViewDerivation.macDecision == nil
     {
       pieces.append(Piece(columns: columns.checkpointRange, spans: [Span("min-s", .muted)]))
-      if let maxSColumn = columns.sequenceColumns.first(where: { $0.n == derivation.selection.maxS }
+      if let maxSColumn = columns.sequenceColumns.first(where: {
+        $0.n == newViewDerivation.expectedProposals.maxS
+      }
       ),
-        maxSColumn.n > derivation.selection.minS
+        maxSColumn.n > newViewDerivation.expectedProposals.minS
       {
         pieces.append(
           Piece(
@@ -334,11 +355,11 @@ struct ViewChangeGrid {
         timerBars.append(Piece(columns: span, spans: [bar]))
       }
     }
-    if let first = columns.deliveryColumns.first?.span, let bar = timerBars.first,
-      bar.columns != first
+    if let firstRange = columns.deliveryColumns.first?.span, let bar = timerBars.first,
+      bar.columns != firstRange
     {
-      let label: String = firstFitting(first.count, ["timeout in", "timer:", ""])
-      pieces.append(Piece(columns: first, spans: [Span(label, .muted)]))
+      let label: String = firstFitting(firstRange.count, ["timeout in", "timer:", ""])
+      pieces.append(Piece(columns: firstRange, spans: [Span(label, .muted)]))
     }
     return ViewChangeLine(pieces + timerBars)
   }
@@ -349,16 +370,16 @@ struct ViewChangeGrid {
     let visibleDeliveries: [ViewChangeTable.Delivery] = table.rows.flatMap { row in
       columns.deliveryColumns.compactMap { row.deliveries[$0.column] }
     }
-    var meanings: [String] = visibleDeliveries.filter {
+    var legendEntries: [String] = visibleDeliveries.filter {
       !columns.showsStatusWords && $0.record.status != .own && $0.record.status != .unsent
     }.map {
       "\(drawing.symbol(of: $0)) \(captions.statusLabel(for: $0))"
     }.uniqued()
-    let hasPrePrepared: Bool = table.viewChangeRows.flatMap(\.entries.values).contains {
+    let hasPrePreparedEntry: Bool = table.viewChangeRows.flatMap(\.entries.values).contains {
       if case .prePrepared = $0 { true } else { false }
     }
-    if hasPrePrepared { meanings.append("(Q) only pre-prepared") }
-    return meanings.isEmpty ? nil : [Span(meanings.joined(separator: "   "), .muted)]
+    if hasPrePreparedEntry { legendEntries.append("(Q) only pre-prepared") }
+    return legendEntries.isEmpty ? nil : [Span(legendEntries.joined(separator: "   "), .muted)]
   }
 }
 
@@ -367,7 +388,7 @@ extension ViewChangeDrawing {
   /// VIEW-CHANGE.
   fileprivate func rowName(_ row: ViewChangeTable.Row, in table: ViewChangeTable) -> String {
     var parts: [String] = ["\(row.sender)"] + statusSymbols(of: row.sender, in: table)
-    if case .report(_, let viewChangeIndex) = row.id,
+    if case .viewChange(_, let viewChangeIndex) = row.id,
       table.viewChangeRows.count(where: { $0.sender == row.sender }) > 1
     {
       parts.append("(\(viewChangeIndex + 1))")
@@ -379,9 +400,9 @@ extension ViewChangeDrawing {
   ///
   /// The array holds a single string with all the symbols, or is empty if none applies.
   fileprivate func statusSymbols(of id: ReplicaID, in table: ViewChangeTable) -> [String] {
-    let fault: Unicode.Scalar? =
+    let faultSymbol: Unicode.Scalar? =
       world.isCrashed(id) ? glyphs.crashed : world.isFaulty(id) ? glyphs.faulty : nil
-    let symbolsText: String = [id == table.primary ? glyphs.primary : nil, fault].compactMap {
+    let symbolsText: String = [id == table.primary ? glyphs.primary : nil, faultSymbol].compactMap {
       $0.map(text)
     }.joined()
     return symbolsText.isEmpty ? [] : [symbolsText]
@@ -393,7 +414,7 @@ extension ViewChangeDrawing {
 
   fileprivate func spans(of entry: ViewChangeTable.Entry, isWide: Bool) -> [Span] {
     func name(_ digest: Digest) -> Span {
-      Span(scene.requestLabel(digest), Style(scene.role(of: digest), .bold))
+      Span(scene.requestLabel(digest), Style(scene.requestColour(of: digest), .bold))
     }
     let gap: String = isWide ? " " : ""
     return switch entry {
@@ -403,11 +424,15 @@ extension ViewChangeDrawing {
     case .reported(let digest, let view):
       [name(digest)] + (view.map { [Span("\(gap)(\($0.name))")] } ?? [])
     case .prePrepared(let digest):
-      [Span(scene.requestLabel(digest), Style(scene.role(of: digest))), Span("\(gap)(Q)", .muted)]
+      [
+        Span(scene.requestLabel(digest), Style(scene.requestColour(of: digest))),
+        Span("\(gap)(Q)", .muted),
+      ]
     case .proposed(let digest):
       [
         digest == Batch.null.digest
-          ? Span(scene.requestLabel(digest), .plain.bold) : scene.badge(digest, padded: false)
+          ? Span(scene.requestLabel(digest), .plain.bold)
+          : scene.colouredLetter(digest, padded: false)
       ]
     case .wrongProposal(let digest):
       [Span((digest.map(scene.requestLabel) ?? "none") + gap + text(glyphs.rejected), .fault)]

@@ -2,7 +2,7 @@ internal import Cells
 
 /// One row of the View change tab, as segments of text, some of which can be clicked.
 struct ViewChangeLine {
-  struct Piece {
+  struct TextSegment {
     let columns: Range<Int>
     let spans: [Span]
     var target: ClickTarget?
@@ -11,9 +11,11 @@ struct ViewChangeLine {
     var messageID: Int?
   }
 
-  var pieces: [Piece] = []
+  var segments: [TextSegment] = []
 
-  init(_ pieces: [Piece] = []) { self.pieces = pieces }
+  init(_ segments: [TextSegment] = []) { self.segments = segments }
 
-  init(text spans: [Span], width: Int) { pieces = [Piece(columns: 0..<width, spans: spans)] }
+  init(text spans: [Span], width: Int) {
+    segments = [TextSegment(columns: 0..<width, spans: spans)]
+  }
 }

@@ -37,7 +37,7 @@ enum ViewChangeAction: TabAction {
   case moveAcross(Int)
   case choose(ViewChangeItem)
   /// Shows the next view change, wrapping around after the last.
-  case nextView
+  case showNextViewChange
   case show(View)
   /// Opens a window with the details of the view change, starting with those of the selected item.
   case showDetails
@@ -48,7 +48,7 @@ enum ViewChangeAction: TabAction {
     case .move(let distance): tab.move(by: distance, in: table, &context)
     case .moveAcross(let distance): tab.moveAcross(by: distance, in: table, &context)
     case .choose(let item): tab.choose(item, in: table)
-    case .nextView: tab.showNextView(after: table, &context)
+    case .showNextViewChange: tab.showNextViewChange(after: table, &context)
     case .show(let view): tab.show(view, in: context.scene)
     case .showDetails: tab.showDetails(of: table, &context)
     }
@@ -63,19 +63,19 @@ extension ViewChangeTab {
     let table: ViewChangeTable = ViewChangeTable(
       of: view, viewChangeEvents.pastEvents(of: scene.history), in: scene.world)
     let isQuestionOpen: Bool =
-      scene.activeQuestion.map { !$0.isRevealed && $0.question.kind == .proposals } ?? false
+      scene.activeQuestion.map { !$0.isRevealed && $0.question.answerKind == .proposals } ?? false
     return isQuestionOpen ? table.withoutProposals : table
   }
 
   /// The selected item, if the table still has it.
   func selectedItem(in table: ViewChangeTable) -> ViewChangeItem? {
-    item.flatMap {
-      viewOfItem == table.view && table.items.contains($0) ? $0 : nil
+    tableSelection.flatMap {
+      viewWhenSelected == table.view && table.items.contains($0) ? $0 : nil
     }
   }
 
   fileprivate mutating func choose(_ item: ViewChangeItem?, in table: ViewChangeTable) {
-    (self.item, viewOfItem) = (item, table.view)
+    (self.tableSelection, viewWhenSelected) = (item, table.view)
   }
 
   fileprivate mutating func move(
@@ -115,10 +115,10 @@ extension ViewChangeTab {
       }
       return nil
     }
-    let columnsToReplica: [ViewChangeTable.Column] = table.deliveryColumns.filter {
+    let recipientColumns: [ViewChangeTable.Column] = table.deliveryColumns.filter {
       $0.recipient == replica
     }
-    return firstPendingItem(table.newViewRows, columnsToReplica) ?? firstPendingItem(
+    return firstPendingItem(table.newViewRows, recipientColumns) ?? firstPendingItem(
       table.newViewRows, table.deliveryColumns)
       ?? firstPendingItem(
         table.viewChangeRows.filter { $0.sender == replica }, table.deliveryColumns)
@@ -146,7 +146,7 @@ extension ViewChangeTab {
       in: table)
   }
 
-  fileprivate mutating func showNextView(
+  fileprivate mutating func showNextViewChange(
     after table: ViewChangeTable, _ context: inout ActionContext
   ) {
     guard table.views.count > 1, let currentIndex = table.views.firstIndex(of: table.view) else {

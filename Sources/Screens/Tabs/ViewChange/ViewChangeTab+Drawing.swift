@@ -19,19 +19,21 @@ struct ViewChangeDrawing: Drawing {
   func parts(_ region: Region) -> [ScreenPart] {
     let table: ViewChangeTable = tab.table(in: scene)
     let (panel, tableRegion): (Region, Region) = region.split(
-      left: display.usesLargeDisplay && region.columns >= 76
+      left: display.isBigMode && region.columns >= 76
         ? scene.viewPanelWidths(table.view)[0] : 0)
-    let pieces: [(piece: ViewChangeLine.Piece, region: Region)] = viewChangePieces(
+    let segments: [(segment: ViewChangeLine.TextSegment, region: Region)] = visibleTextSegments(
       table, in: tableRegion)
     let tablePart: ScreenPart = ScreenPart(
       "page", tableRegion,
-      hitTest: { position in pieces.last { $0.region.contains(position) }?.piece.target }
+      hitTest: { position in segments.last { $0.region.contains(position) }?.segment.target }
     ) { buffer in
-      for (piece, pieceRegion) in pieces { scene.put(&buffer, [piece.spans], in: pieceRegion) }
-      for (piece, pieceRegion) in pieces where piece.isSelected {
+      for (segment, segmentRegion) in segments {
+        scene.putLines(&buffer, [segment.spans], in: segmentRegion)
+      }
+      for (segment, segmentRegion) in segments where segment.isSelected {
         let highlightRegion: Region = Region(
-          x: pieceRegion.x - 1, y: pieceRegion.y,
-          columns: min(piece.spans.columns, pieceRegion.columns) + 2, rows: 1)
+          x: segmentRegion.x - 1, y: segmentRegion.y,
+          columns: min(segment.spans.columns, segmentRegion.columns) + 2, rows: 1)
         buffer[highlightRegion.x, highlightRegion.y] = Cell("[", Style(.focus))
         buffer[highlightRegion.endX - 1, highlightRegion.y] = Cell("]", Style(.focus))
         buffer.restyle(highlightRegion) { $0.reverse }
@@ -43,20 +45,20 @@ struct ViewChangeDrawing: Drawing {
   /// Returns the table cell that shows the delivery status of the message with this ID; nil if it
   /// is not visible.
   func deliveryRegion(ofCopy id: Int, _ region: Region) -> Region? {
-    viewChangePieces(tab.table(in: scene), in: region).first { $0.piece.messageID == id }?
+    visibleTextSegments(tab.table(in: scene), in: region).first { $0.segment.messageID == id }?
       .region
   }
 
-  private func viewChangePieces(_ table: ViewChangeTable, in region: Region) -> [(
-    piece: ViewChangeLine.Piece, region: Region
+  private func visibleTextSegments(_ table: ViewChangeTable, in region: Region) -> [(
+    segment: ViewChangeLine.TextSegment, region: Region
   )] {
     let area: Region = region.inset(horizontally: 1)
     return viewChangeLines(table, area.size).prefix(area.rows).enumerated().flatMap { row, line in
-      line.pieces.map { piece in
-        let pieceRegion: Region = Region(
-          x: area.x + piece.columns.lowerBound, y: area.y + row, columns: piece.columns.count,
+      line.segments.map { segment in
+        let segmentRegion: Region = Region(
+          x: area.x + segment.columns.lowerBound, y: area.y + row, columns: segment.columns.count,
           rows: 1)
-        return (piece, pieceRegion.intersection(area))
+        return (segment, segmentRegion.intersection(area))
       }
     }.filter { !$0.region.isEmpty }
   }
@@ -71,59 +73,64 @@ struct ViewChangeDrawing: Drawing {
     let grid: ViewChangeGrid = ViewChangeGrid(
       self, table, captions, selectedItem: item, width: size.columns)
     var freeRows: Int = size.rows
-    func allocate(_ lines: [ViewChangeLine]) -> [ViewChangeLine] {
+    func reserveRows(_ lines: [ViewChangeLine]) -> [ViewChangeLine] {
       guard lines.count <= freeRows else { return [] }
       freeRows -= lines.count
       return lines
     }
-    func allocate(text spans: [Span]?) -> [ViewChangeLine] {
-      allocate(spans.map { [ViewChangeLine(text: $0, width: size.columns)] } ?? [])
+    func reserveRows(text spans: [Span]?) -> [ViewChangeLine] {
+      reserveRows(spans.map { [ViewChangeLine(text: $0, width: size.columns)] } ?? [])
     }
-    let newViewLines: [ViewChangeLine] = allocate(
-      table.newViewRows.indices.prefix(3).map(grid.line(ofResult:)))
-    var reportCount: Int = min(table.viewChangeRows.count, 4, max(freeRows - 2, 1))
-    freeRows -= reportCount + 2
-    let heading: [ViewChangeLine] = allocate([grid.headings[0]]) + [grid.headings[1]]
-    let stageLines: [ViewChangeLine] = allocate(
+    let newViewLines: [ViewChangeLine] = reserveRows(
+      table.newViewRows.indices.prefix(3).map(grid.newViewLine(at:)))
+    var replicaRowCount: Int = min(table.viewChangeRows.count, 4, max(freeRows - 2, 1))
+    freeRows -= replicaRowCount + 2
+    let heading: [ViewChangeLine] = reserveRows([grid.headings[0]]) + [grid.headings[1]]
+    let stageLines: [ViewChangeLine] = reserveRows(
       text: stageLine(table, captions, width: size.columns))
-    let footer: [ViewChangeLine] = allocate([grid.footer])
+    let footer: [ViewChangeLine] = reserveRows([grid.footer])
     // The "Selected:" caption adds little if the table already highlights the selected replica. In
     // that case, reserve its row only after the important notes have theirs.
     let isSelectedReplicaInTable: Bool =
       item == nil && table.viewChangeRows.contains { $0.sender == scene.replica }
     var caption: [ViewChangeLine] =
-      isSelectedReplicaInTable ? [] : allocate(text: selectionCaption(table, width: size.columns))
-    let title: [ViewChangeLine] = allocate([titleLine(table, captions, width: size.columns)])
-    let legend: [ViewChangeLine] = allocate(text: grid.legend)
-    let extraReportCount: Int = min(table.viewChangeRows.count - reportCount, max(freeRows - 2, 0))
-    (reportCount, freeRows) = (reportCount + extraReportCount, freeRows - extraReportCount)
+      isSelectedReplicaInTable
+      ? [] : reserveRows(text: selectionCaption(table, width: size.columns))
+    let title: [ViewChangeLine] = reserveRows([titleLine(table, captions, width: size.columns)])
+    let legend: [ViewChangeLine] = reserveRows(text: grid.legend)
+    let extraReplicaRowCount: Int = min(
+      table.viewChangeRows.count - replicaRowCount, max(freeRows - 2, 0))
+    (replicaRowCount, freeRows) = (
+      replicaRowCount + extraReplicaRowCount, freeRows - extraReplicaRowCount
+    )
     let selectedSequence: SequenceNumber? = if case .sequence(let n) = item { n } else { nil }
     var notes: NoteLayout = NoteLayout(
       captions.notes(selecting: selectedSequence), width: size.columns)
     notes.fill(upTo: .rejection, rows: &freeRows)
     if isSelectedReplicaInTable {
-      caption = allocate(text: selectionCaption(table, width: size.columns))
+      caption = reserveRows(text: selectionCaption(table, width: size.columns))
     }
-    let gapBelow: [ViewChangeLine] = allocate([ViewChangeLine()])
-    if !display.usesLargeDisplay { notes.fill(upTo: .background, rows: &freeRows) }
-    let gapAbove: [ViewChangeLine] = allocate([ViewChangeLine()])
-    if !display.usesLargeDisplay, size.rows >= 24 { notes.fill(upTo: .detail, rows: &freeRows) }
+    let gapBelow: [ViewChangeLine] = reserveRows([ViewChangeLine()])
+    if !display.isBigMode { notes.fill(upTo: .background, rows: &freeRows) }
+    let gapAbove: [ViewChangeLine] = reserveRows([ViewChangeLine()])
+    if !display.isBigMode, size.rows >= 24 { notes.fill(upTo: .detail, rows: &freeRows) }
     let firstVisibleIndex: Int = ListViewport.startIndex(
-      centring: selectedRowIndex(in: table, item), of: table.viewChangeRows.count, in: reportCount)
+      centring: selectedRowIndex(in: table, item), of: table.viewChangeRows.count,
+      in: replicaRowCount)
     let hiddenCountsAndArrows: [(Int, Unicode.Scalar)] = [
       (firstVisibleIndex, glyphs.arrowUp),
-      (table.viewChangeRows.count - firstVisibleIndex - reportCount, glyphs.arrowDown),
+      (table.viewChangeRows.count - firstVisibleIndex - replicaRowCount, glyphs.arrowDown),
     ]
     let hiddenCountsText: String = hiddenCountsAndArrows.filter { $0.0 > 0 }.map {
       "\(text($0.1)) \($0.0) more"
     }.joined(
       separator: " ")
-    let reportLines: [ViewChangeLine] = table.viewChangeRows[
-      firstVisibleIndex..<firstVisibleIndex + reportCount
+    let replicaLines: [ViewChangeLine] = table.viewChangeRows[
+      firstVisibleIndex..<firstVisibleIndex + replicaRowCount
     ].map(
-      grid.line(ofReport:))
+      grid.viewChangeLine(for:))
     let body: [ViewChangeLine] =
-      heading + reportLines + [grid.separator(remark: hiddenCountsText)] + newViewLines + footer
+      heading + replicaLines + [grid.separator(remark: hiddenCountsText)] + newViewLines + footer
       + legend
     let padding: [ViewChangeLine] = Array(repeating: ViewChangeLine(), count: max(freeRows, 0))
     return [title, stageLines, gapAbove, body, gapBelow, notes.lines, padding, caption].flatMap(
@@ -144,7 +151,7 @@ struct ViewChangeDrawing: Drawing {
   private func titleLine(_ table: ViewChangeTable, _ captions: ViewChangeCaptions, width: Int)
     -> ViewChangeLine
   {
-    var pieces: [ViewChangeLine.Piece] = []
+    var segments: [ViewChangeLine.TextSegment] = []
     var endX: Int = width
     if table.views.count > 1, let currentViewIndex = table.views.firstIndex(of: table.view) {
       let firstVisibleIndex: Int = ListViewport.startIndex(
@@ -153,9 +160,9 @@ struct ViewChangeDrawing: Drawing {
         [
           (
             Span(
-              "\(scene.keyLabel(.onTab(ViewChangeAction.nextView))) \(formatter.terms.view)s",
+              "\(scene.keyLabel(.onTab(ViewChangeAction.showNextViewChange))) \(formatter.terms.view)s",
               .label),
-            .nextView
+            .showNextViewChange
           )
         ]
         + table.views.dropFirst(firstVisibleIndex).prefix(3).map { view in
@@ -165,8 +172,8 @@ struct ViewChangeDrawing: Drawing {
           )
         }
       for (span, action) in choices.reversed() {
-        pieces.append(
-          ViewChangeLine.Piece(
+        segments.append(
+          ViewChangeLine.TextSegment(
             columns: endX - span.columns..<endX, spans: [span], target: .action(.onTab(action))))
         endX -= span.columns + 1
       }
@@ -176,7 +183,8 @@ struct ViewChangeDrawing: Drawing {
       Span(name, Style(.viewChange, .bold)),
       Span(firstFitting(endX - 1 - name.columns, detailTexts)),
     ]
-    return ViewChangeLine([ViewChangeLine.Piece(columns: 0..<max(endX, 0), spans: spans)] + pieces)
+    return ViewChangeLine(
+      [ViewChangeLine.TextSegment(columns: 0..<max(endX, 0), spans: spans)] + segments)
   }
 
   /// Returns the line of the four view-change stages, with a tick on completed stages.
@@ -223,10 +231,14 @@ struct ViewChangeDrawing: Drawing {
     }
     hints.append((.actionsMenu, "actions and details"))
     let idSuffix: String = selection.copies.first?.id.map { " (#\($0))" } ?? ""
-    let name: [Span] = [Span("Selected: ", .label), Span(selection.name + idSuffix + "   ")]
+    let selectionLabel: [Span] = [
+      Span("Selected: ", .label), Span(selection.name + idSuffix + "   "),
+    ]
     return firstFitting(
       width,
-      (0...hints.count).reversed().map { name + scene.keyHints(hints.prefix($0)) } + [[name[1]]])
+      (0...hints.count).reversed().map { selectionLabel + scene.keyHints(hints.prefix($0)) } + [
+        [selectionLabel[1]]
+      ])
   }
 }
 

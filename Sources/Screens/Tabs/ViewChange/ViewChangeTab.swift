@@ -10,38 +10,39 @@ struct ViewChangeTab: TabDefinition {
   /// The view whose view change is shown; nil shows the latest view change.
   var view: View?
   /// The message delivery or sequence number that is selected in the table; nil if there is none.
-  var item: ViewChangeItem?
+  var tableSelection: ViewChangeItem?
   /// The view that the table showed when `tableSelection` was set.
-  var viewOfItem: View?
+  var viewWhenSelected: View?
   /// The view-change events found so far on the current branch.
   var viewChangeEvents: EventArchive = EventArchive(of: .viewChanges)
 
   static let title: String = "View change"
-  static let purpose: String = "timers, VIEW-CHANGE messages, and what the new primary re-proposes"
+  static let shortDescription: String =
+    "timers, VIEW-CHANGE messages, and what the new primary re-proposes"
   static let requiresPBFT: Bool = true
   static let messageSelectionHint: String = "press ↓ to select one"
 
   static let keys: [KeyBinding] = [
-    key(
+    keyBinding(
       [.up], "↑", ViewChangeAction.move(-1), "select",
       "select the previous delivery or sequence number"),
-    key(
+    keyBinding(
       [.down, .character("j")], "↓ j", ViewChangeAction.move(1), "select",
       "select the next delivery or sequence number; from a replica, select its message in flight",
       rank: 1),
-    key(
+    keyBinding(
       [.tab], "Tab", ViewChangeAction.moveAcross(1), "column",
       "select the next column, or the next replica if one is selected"),
-    key(
+    keyBinding(
       [.backTab], "S-Tab", ViewChangeAction.moveAcross(-1), "column back",
       "select the previous column or replica"),
-    key(
-      [.character("/")], "/", ViewChangeAction.nextView, "view",
+    keyBinding(
+      [.character("/")], "/", ViewChangeAction.showNextViewChange, "view",
       "show the next view change; after the last, return to the first", rank: 22),
   ]
 
   func selection(in scene: Scene) -> SelectedItem {
-    guard item != nil else { return .replica(scene.replica) }
+    guard tableSelection != nil else { return .replica(scene.replica) }
     let table: ViewChangeTable = table(in: scene)
     switch selectedItem(in: table) {
     case nil: return .replica(scene.replica)
@@ -56,14 +57,14 @@ struct ViewChangeTab: TabDefinition {
       // created it.
       let sender: Principal =
         scene.world.inFlight.first { $0.id == delivery.record.id }?.from ?? .replica(row.sender)
-      return .copy(
+      return .messageCopy(
         MessageCopy(
           id: delivery.record.id, kind: delivery.kind, from: sender, to: .replica(column.recipient))
       )
     }
   }
 
-  mutating func clearSelection() { item = nil }
+  mutating func clearSelection() { tableSelection = nil }
 
   func actions(in scene: Scene) -> [OfferedAction] {
     [OfferedAction(action: .onTab(ViewChangeAction.showDetails), title: "Show details")]
@@ -75,20 +76,20 @@ struct ViewChangeTab: TabDefinition {
   }
 
   /// Returns the screen region of the table cell for the message with the given ID.
-  func region(ofCopy id: Int, in tabRegion: Region, _ scene: Scene) -> Region? {
+  func region(ofMessage id: Int, in tabRegion: Region, _ scene: Scene) -> Region? {
     ViewChangeDrawing(scene: scene, tab: self).deliveryRegion(ofCopy: id, tabRegion)
   }
 
   mutating func refresh(_ context: inout ActionContext) {
     guard context.scene.tab == .viewChange else { return }
-    viewChangeEvents.follow(context.history, atMost: Lookups.chunksPerInput)
-    context.scannedStep = viewChangeEvents.lastVisitedStep(of: context.history)
-    if item != nil {
-      item = selectedItem(in: table(in: context.scene))
+    viewChangeEvents.follow(context.history, atMost: HistoryLookupCache.historyChunksPerUpdate)
+    context.lastScannedStep = viewChangeEvents.lastVisitedStep(of: context.history)
+    if tableSelection != nil {
+      tableSelection = selectedItem(in: table(in: context.scene))
     }
   }
 
-  static let queries: [TabQuery] = [
+  static let plainModeQueries: [TabQuery] = [
     query(
       "view-change", as: "view-change [1]", requiresPBFT: true,
       "show the VIEW-CHANGEs for a view, what each replica waits for, and the NEW-VIEW"
@@ -99,7 +100,7 @@ struct ViewChangeTab: TabDefinition {
   ///
   /// `words` may give the view number. Returns nil if they are invalid.
   mutating func viewChangeLines(for words: [String], in scene: Scene) -> [String]? {
-    let viewNumber: Int? = words.firstNumber
+    let viewNumber: Int? = words.firstWordAsNumber
     guard
       words.isEmpty || viewNumber.map({ (0...TabQuery.maxNumericArgument).contains($0) }) == true
         || !scene.world.supports(.certificates)

@@ -15,7 +15,7 @@ struct Accomplice: Adversary {
 
   /// Suppresses the replica's normal PREPARE and COMMIT for the conflicting proposals, and lets
   /// other messages through.
-  mutating func outgoing(
+  mutating func intercept(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
   ) -> [OutgoingMessage] {
     guard let proposals, message.kind == .prepare || message.kind == .commit,
@@ -31,7 +31,7 @@ struct Accomplice: Adversary {
   }
 
   /// Adds this adversary's state to a hash.
-  func combineState(into fingerprint: inout Fingerprint) {
+  func hashState(into fingerprint: inout Fingerprint) {
     fingerprint.combine(hasVoted)
     guard let proposals else { return }
     fingerprint.combine(proposals.view, proposals.sequence, proposals.digests)

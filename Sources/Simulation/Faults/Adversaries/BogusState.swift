@@ -39,7 +39,7 @@ struct BogusState: Adversary {
   /// Answers a FETCH for the fabricated state.
   ///
   /// The replica's normal protocol code does not have that state, and would not send it.
-  func answers(to message: Message, at replica: Replica) -> [AddressedMessage] {
+  func extraResponses(to message: Message, at replica: Replica) -> [AddressedMessage] {
     guard case .fetch(let fetch) = message, case .state(_, Self.digest) = fetch.item else {
       return []
     }

@@ -8,14 +8,14 @@ internal import PBFT
 struct ConflictingViewChanges: Adversary {
   /// Whether the user chose which replicas receive the false VIEW-CHANGE.
   ///
-  /// If so, `outgoing` is called only for messages to those replicas.
+  /// If so, `intercept` is called only for messages to those replicas.
   let hasNamedRecipients: Bool
 
-  mutating func outgoing(
+  mutating func intercept(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
   ) -> [OutgoingMessage] {
     guard let viewChange = replica.ownViewChange(in: message),
-      hasNamedRecipients || replica.isInUpperHalf(recipient)
+      hasNamedRecipients || replica.shouldDeceive(recipient)
     else { return [OutgoingMessage(message)] }
     return [OutgoingMessage(.viewChange(viewChange.withoutProofs(by: replica.signer)))]
   }

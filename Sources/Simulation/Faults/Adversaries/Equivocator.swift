@@ -62,7 +62,7 @@ struct Equivocator: Adversary {
 
   init(_ plan: Equivocation) { self.plan = plan }
 
-  mutating func outgoing(
+  mutating func intercept(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
   ) -> [OutgoingMessage] {
     alteredMessage(message, to: recipient, from: replica).map { [OutgoingMessage($0)] } ?? []
@@ -76,8 +76,9 @@ struct Equivocator: Adversary {
       switch message {
       case .prePrepare(_, let batch):
         // Do not propose any of the conflicting requests again.
-        let isRepeated = batch?.requests.contains(where: sentProposals.requests.contains) ?? false
-        return isRepeated ? nil : message
+        let isAlreadyProposed =
+          batch?.requests.contains(where: sentProposals.requests.contains) ?? false
+        return isAlreadyProposed ? nil : message
       case .commit(let commit)
       where commit.view == sentProposals.view && commit.sequence == sentProposals.sequence:
         return nil
@@ -87,12 +88,12 @@ struct Equivocator: Adversary {
     switch message {
     case .prePrepare(let prePrepare, _) where prePrepare.replica == replica.id: return nil
     case .prepare, .commit:
-      guard message.kind == .prepare || !replica.isPrimary, replica.isInUpperHalf(recipient) else {
+      guard message.kind == .prepare || !replica.isPrimary, replica.shouldDeceive(recipient) else {
         return message
       }
       return message.altered(.digest(.bogus, nil), by: replica.signer)
         .altered(.sender(replica.id), by: replica.signer)
-    case .decided: return replica.isInUpperHalf(recipient) ? replica.falsified(message) : message
+    case .decided: return replica.shouldDeceive(recipient) ? replica.falsified(message) : message
     default: return message
     }
   }
@@ -133,7 +134,7 @@ struct Equivocator: Adversary {
     return messages
   }
 
-  func combineState(into fingerprint: inout Fingerprint) {
+  func hashState(into fingerprint: inout Fingerprint) {
     if !accomplices.isEmpty { fingerprint.combine(accomplices) }
     if hasVoted, !plan.votes { fingerprint.combine(hasVoted) }
     fingerprint.combine(sentProposals != nil)
@@ -149,11 +150,11 @@ struct Equivocator: Adversary {
   {
     if plan.shares.isEmpty {
       guard requests.count >= 2 else { return nil }
-      let backups: [ReplicaID] = otherReplicas.filter { !accomplices.contains($0) }
-      let firstGroupSize = (backups.count + 1) / 2
+      let nonAccomplices: [ReplicaID] = otherReplicas.filter { !accomplices.contains($0) }
+      let firstGroupSize = (nonAccomplices.count + 1) / 2
       return [
-        (requests[0], backups.prefix(firstGroupSize) + accomplices),
-        (requests[1], Array(backups.dropFirst(firstGroupSize))),
+        (requests[0], nonAccomplices.prefix(firstGroupSize) + accomplices),
+        (requests[1], Array(nonAccomplices.dropFirst(firstGroupSize))),
       ]
     }
     var assignments: [RequestAssignment] = []
@@ -173,16 +174,16 @@ struct Equivocator: Adversary {
 /// The leader withholds its proposals until it has two requests, or those that `plan` names.
 /// Afterwards it falls silent, or continues and announces that the sequence number is decided.
 extension Equivocator {
-  mutating func outgoing(
+  mutating func intercept(
     _ message: Message, to recipient: Principal, from nodeContext: FaultyNodeContext
   ) -> [OutgoingMessage] {
     let proposal = nodeContext.proposal(in: message)
     guard let sentProposals else { return proposal == nil ? [OutgoingMessage(message)] : [] }
     guard plan.votes else { return [] }
     // Do not propose any of the conflicting requests again.
-    let isRepeated =
+    let isAlreadyProposed =
       proposal?.batch.requests.contains(where: sentProposals.requests.contains) ?? false
-    return isRepeated ? [] : [OutgoingMessage(message)]
+    return isAlreadyProposed ? [] : [OutgoingMessage(message)]
   }
 
   mutating func unpromptedMessages(of nodeContext: FaultyNodeContext, at now: Instant)

@@ -7,7 +7,7 @@ internal import PBFT
 struct ForgedSender: Adversary {
   let claimedSender: ReplicaID
 
-  mutating func outgoing(
+  mutating func intercept(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
   ) -> [OutgoingMessage] {
     guard message.author == .replica(replica.id) else { return [OutgoingMessage(message)] }
@@ -19,7 +19,7 @@ struct ForgedSender: Adversary {
     ]
   }
 
-  mutating func outgoing(
+  mutating func intercept(
     _ message: Message, to recipient: Principal, from nodeContext: FaultyNodeContext
   ) -> [OutgoingMessage] {
     guard message.author == .replica(nodeContext.id) else { return [OutgoingMessage(message)] }

@@ -12,9 +12,9 @@ struct InventedCheckpoint: Adversary {
     let n = SequenceNumber((replica.lastExecuted.number / interval + 1) * interval)
     if let claims = original.claims {
       let falseClaims: Claims = claims.withStableCheckpoint(at: n, BogusState.digest)
-      return .viewChange(original.withClaims(falseClaims, by: replica.signer))
+      return .viewChange(original.withReportedSets(falseClaims, by: replica.signer))
     }
-    let forgedProof = StableProof.invented(
+    let forgedProof = StableProof.forged(
       n, BogusState.digest, from: replica.settings.members.replicas, by: replica.signer)
     return .viewChange(
       ViewChange(
@@ -26,7 +26,7 @@ struct InventedCheckpoint: Adversary {
 
 extension StableProof {
   /// Returns a forged proof with a CHECKPOINT from each claimed sender, all signed with one key.
-  static func invented(
+  static func forged(
     _ n: SequenceNumber, _ digest: Digest, from claimedSenders: [ReplicaID], by key: Signer
   ) -> StableProof {
     StableProof(

@@ -28,7 +28,7 @@ struct ProposingBackup: Adversary {
     return messages
   }
 
-  func combineState(into fingerprint: inout Fingerprint) {
+  func hashState(into fingerprint: inout Fingerprint) {
     fingerprint.combine(view, proposedRequests)
   }
 }

@@ -4,7 +4,7 @@ internal import PBFT
 struct RepeatedVotes: Adversary {
   let count: Int
 
-  mutating func outgoing(
+  mutating func intercept(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
   ) -> [OutgoingMessage] {
     let copyCount = replica.isOwnVote(message) ? count : 1

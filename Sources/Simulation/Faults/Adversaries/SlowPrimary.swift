@@ -16,7 +16,7 @@ struct SlowPrimary: Adversary {
   init(pause: Duration) { self.pause = pause }
 
   /// Returns `message` for sending, with a delay if it is one of this primary's own proposals.
-  mutating func outgoing(
+  mutating func intercept(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
   ) -> [OutgoingMessage] {
     guard let (prePrepare, _) = replica.ownProposal(in: message) else {
@@ -35,7 +35,7 @@ struct SlowPrimary: Adversary {
     return [OutgoingMessage(message, after: Duration(microseconds: delay))]
   }
 
-  func combineState(into fingerprint: inout Fingerprint) {
+  func hashState(into fingerprint: inout Fingerprint) {
     fingerprint.combine(scheduledSends.count)
     for scheduledSend in scheduledSends {
       fingerprint.combine(scheduledSend.view, scheduledSend.sequence, scheduledSend.time)

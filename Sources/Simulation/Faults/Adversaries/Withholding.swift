@@ -4,13 +4,13 @@ internal import PBFT
 struct Withholding: Adversary {
   let kind: Message.Kind
 
-  mutating func outgoing(
+  mutating func intercept(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
   ) -> [OutgoingMessage] {
     message.kind == kind ? [] : [OutgoingMessage(message)]
   }
 
-  mutating func outgoing(
+  mutating func intercept(
     _ message: Message, to recipient: Principal, from nodeContext: FaultyNodeContext
   ) -> [OutgoingMessage] {
     message.kind == kind ? [] : [OutgoingMessage(message)]

@@ -6,10 +6,10 @@ struct HiddenLog: Adversary {
   func replacement(for message: Message, from nodeContext: FaultyNodeContext) -> Message? {
     guard let original = nodeContext.ownMessage(in: message) else { return nil }
     switch original.content {
-    case .doViewChange(_, let lastNormal):
+    case .doViewChange(_, let lastNormalView):
       let emptyLog = ViewLog(after: .zero, [], committed: .zero)
       return nodeContext.makeMessage(
-        .doViewChange(emptyLog, lastNormal: lastNormal), in: original.view)
+        .doViewChange(emptyLog, lastNormal: lastNormalView), in: original.view)
     case .promise: return nodeContext.makeMessage(.promise([]), in: original.view)
     default: return nil
     }

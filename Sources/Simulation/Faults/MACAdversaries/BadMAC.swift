@@ -9,7 +9,7 @@ struct BadMAC: Adversary {
   /// The receivers whose MACs are invalid; nil for all.
   let receivers: [Principal]?
 
-  mutating func outgoing(
+  mutating func intercept(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
   ) -> [OutgoingMessage] {
     guard message.author == .replica(replica.id), !message.authenticator.isEmpty else {
@@ -27,7 +27,8 @@ struct BadMAC: Adversary {
       getsInvalidMAC(.replica($0))
     }
     return [
-      OutgoingMessage(message.altered(nil, by: signer.failing(for: ReplicaSet(affectedReceivers))))
+      OutgoingMessage(
+        message.altered(nil, by: signer.withInvalidSignatures(for: ReplicaSet(affectedReceivers))))
     ]
   }
 

@@ -28,7 +28,7 @@ struct Diff: ParsableCommand {
   var historyLimit = History.defaultLimit
 
   func run() throws {
-    let limit = try checkedLimit(historyLimit)
+    let limit = try validatedHistoryLimit(historyLimit)
     var (sideA, sideB) = (try DiffSide("A", a, limit), try DiffSide("B", b, limit))
     var lines = DiffReport.settingsDifference(sideA, sideB).map { [$0] } ?? []
     let firstDifference = try FirstDifference(&sideA, &sideB)
@@ -52,7 +52,7 @@ struct FirstDifference {
   /// The last few entries before the difference, which both runs share.
   private(set) var commonEntries: [DiffSide.Entry] = []
   /// The step of the last entry that both runs share.
-  var lastStep: Int { commonEntries.last?.step ?? 0 }
+  var lastCommonStep: Int { commonEntries.last?.step ?? 0 }
 
   /// The number of shared entries that are kept as context.
   private static let contextLength = 3
@@ -61,15 +61,15 @@ struct FirstDifference {
   init(_ sideA: inout DiffSide, _ sideB: inout DiffSide) throws {
     while true {
       (self.entryA, self.entryB) = (try sideA.next(), try sideB.next())
-      guard let first = self.entryA, let second = self.entryB else { return }
+      guard let nextA = self.entryA, let nextB = self.entryB else { return }
       // Identical lines need no parsing.
-      if first.bytes != second.bytes,
-        !TraceFields.differingNames(try sideA.fields(of: first), try sideB.fields(of: second))
+      if nextA.bytes != nextB.bytes,
+        !TraceFields.differingNames(try sideA.fields(of: nextA), try sideB.fields(of: nextB))
           .isEmpty
       {
         return
       }
-      commonEntries.append(first)
+      commonEntries.append(nextA)
       if commonEntries.count > Self.contextLength { commonEntries.removeFirst() }
     }
   }

@@ -16,9 +16,11 @@ struct DiffReport {
   /// Describes how the cluster settings of two runs differ, or returns nil if they are equal.
   static func settingsDifference(_ sideA: DiffSide, _ sideB: DiffSide) -> String? {
     // Ignore the program version, because different versions can produce the same run.
-    let names = TraceFields.differingNames(sideA.header, sideB.header).filter { $0 != "program" }
-    guard !names.isEmpty else { return nil }
-    let differences = names.map { fieldDifference($0, sideA.header, sideB.header) }
+    let differingFieldNames = TraceFields.differingNames(sideA.header, sideB.header).filter {
+      $0 != "program"
+    }
+    guard !differingFieldNames.isEmpty else { return nil }
+    let differences = differingFieldNames.map { fieldDifference($0, sideA.header, sideB.header) }
     return "the cluster settings differ: " + differences.joined(separator: "; ")
   }
 
@@ -46,7 +48,7 @@ struct DiffReport {
 
   /// The length of the longer run, such as `143 steps`.
   var lengthText: String {
-    let steps = max(sideA.stepCount ?? 0, sideB.stepCount ?? 0, firstDifference.lastStep)
+    let steps = max(sideA.stepCount ?? 0, sideB.stepCount ?? 0, firstDifference.lastCommonStep)
     return pluralised(steps, "step")
   }
 
@@ -56,9 +58,9 @@ struct DiffReport {
     switch (firstDifference.entryA, firstDifference.entryB) {
     case (let first?, let second?): return mismatchLines(first, second)
     case (nil, let extraEntry?):
-      return [earlyEndLine(sideA, sideB, describe(extraEntry))] + contextLines
+      return [describeUnequalLengths(sideA, sideB, describe(extraEntry))] + contextLines
     case (let extraEntry?, nil):
-      return [earlyEndLine(sideB, sideA, describe(extraEntry))] + contextLines
+      return [describeUnequalLengths(sideB, sideA, describe(extraEntry))] + contextLines
     case (nil, nil): return lengthMismatchLines
     }
   }
@@ -78,20 +80,27 @@ struct DiffReport {
     if let fields = first.fields, let otherFields = second.fields,
       fields["kind"] == otherFields["kind"]
     {
-      let names = TraceFields.differingNames(fields, otherFields).filter { $0 != "step" }
-      let differences = names.prefix(4).map { Self.fieldDifference($0, fields, otherFields) }
-      let omittedNote = names.count > 4 ? ["and \(names.count - 4) more"] : []
-      if !names.isEmpty {
-        lines.append("different: " + (differences + omittedNote).joined(separator: "; "))
+      let differingFieldNames = TraceFields.differingNames(fields, otherFields).filter {
+        $0 != "step"
+      }
+      let differences = differingFieldNames.prefix(4).map {
+        Self.fieldDifference($0, fields, otherFields)
+      }
+      let omittedCountSuffix =
+        differingFieldNames.count > 4 ? ["and \(differingFieldNames.count - 4) more"] : []
+      if !differingFieldNames.isEmpty {
+        lines.append("different: " + (differences + omittedCountSuffix).joined(separator: "; "))
       }
     }
     return lines + contextLines
   }
 
-  private func earlyEndLine(_ shorterSide: DiffSide, _ longerSide: DiffSide, _ continuation: String)
+  private func describeUnequalLengths(
+    _ shorterSide: DiffSide, _ longerSide: DiffSide, _ continuation: String
+  )
     -> String
   {
-    "\(shorterSide.name) ends at step \(shorterSide.stepCount ?? firstDifference.lastStep); \(longerSide.name) continues: \(continuation)"
+    "\(shorterSide.name) ends at step \(shorterSide.stepCount ?? firstDifference.lastCommonStep); \(longerSide.name) continues: \(continuation)"
   }
 
   /// The report lines for two runs that have the same events but different lengths.
@@ -102,7 +111,10 @@ struct DiffReport {
       return nil
     }
     let (shorterSide, longerSide) = steps < otherSteps ? (sideA, sideB) : (sideB, sideA)
-    return [earlyEndLine(shorterSide, longerSide, "time passes, to step \(max(steps, otherSteps))")]
+    return [
+      describeUnequalLengths(
+        shorterSide, longerSide, "time passes, to step \(max(steps, otherSteps))")
+    ]
       + contextLines
   }
 

@@ -51,8 +51,8 @@ struct DiffSide {
   private static func open(_ path: String) throws -> (file: InputFile, isJSON: Bool) {
     do throws(FileError) {
       let file: InputFile = try InputFile(path, expected: "a scenario or a trace")
-      let line: String = FileKind.firstLine(of: try file.peekStart()) ?? ""
-      return (file, ["{", "["].contains(Typography.tidied(line).unicodeScalars.first))
+      let line: String = FileKind.firstContentLine(of: try file.peekFirstBytes()) ?? ""
+      return (file, ["{", "["].contains(TextNormalizer.normalized(line).unicodeScalars.first))
     } catch { throw fail(error.message) }
   }
 
@@ -81,7 +81,7 @@ struct DiffSide {
     switch source {
     case .trace(let reader):
       guard let bytes = try reader.nextTraceLine() else { return nil }
-      if let step: Int = Self.leadingStep(of: bytes) {
+      if let step: Int = Self.stepNumber(atStartOf: bytes) {
         return Entry(bytes: bytes, step: step, lineNumber: reader.lineNumber, plainText: nil)
       }
       let fields: TraceFields = try parse(bytes, line: reader.lineNumber)
@@ -123,7 +123,7 @@ struct DiffSide {
   /// Reads the step number from a trace line without parsing all of its JSON.
   ///
   /// The line must begin with `{"step":`, like the lines that this program writes.
-  private static func leadingStep(of bytes: [UInt8]) -> Int? {
+  private static func stepNumber(atStartOf bytes: [UInt8]) -> Int? {
     guard bytes.starts(with: stepPrefix), bytes.last == UInt8(ascii: "}") else { return nil }
     var step: Int = 0
     // Eighteen digits cannot overflow.

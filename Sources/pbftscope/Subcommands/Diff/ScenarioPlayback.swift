@@ -59,10 +59,10 @@ struct ScenarioPlayback {
         hash: history.stateHash(at: Moment(branch: index, step: branch.end)))
     }
     stepCount = history.end
-    let isLinear =
+    let runsOnlyForwards =
       branches.count == 1
       && zip(lastStepByLine, lastStepByLine.dropFirst()).allSatisfy { $0.last <= $1.last }
-    self.lastStepByLine = isLinear ? lastStepByLine : []
+    self.lastStepByLine = runsOnlyForwards ? lastStepByLine : []
     labeller = DigestLabeller(
       configuration, requestLabels: history.world(at: history.end).requestLabels)
     replay = Replay(history)

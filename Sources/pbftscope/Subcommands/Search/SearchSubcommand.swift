@@ -66,22 +66,23 @@ struct SearchSubcommand: ParsableCommand {
     let (jobs, shard): (Int, Shard) = try parallel.validatedValues()
     // Open the output first, so that a bad path fails before the possibly slow search.
     let scenarioFile: OutputFile? = try output.map(outputFile)
-    let start: SearchStart = try SearchStart(file: file, settings: world, rulesOff: without)
+    let startingState: InitialSearchState = try InitialSearchState(
+      file: file, settings: world, rulesOff: without)
     let limits: SearchLimits = SearchLimits(
-      maxByzantine: byzantine, maxMovesPerPlan: moves, planLimit: plans, maxSeconds: seconds,
+      maxByzantine: byzantine, maxMovesPerPlan: moves, maxPlans: plans, maxSeconds: seconds,
       seed: seed)
-    var search: AttackSearch = try makeSearch(from: start.world, limits)
+    var search: AttackSearch = try makeSearch(from: startingState.world, limits)
     let elapsedSeconds: Double = runToCompletion(
       &search, shard: shard, jobs: jobs, seconds: limits.maxSeconds)
     let explanation: AttackExplanation? = search.attack.map {
-      AttackExplanation($0, from: start.world)
+      AttackExplanation($0, from: startingState.world)
     }
     var scenarioText: String?
     if let attack = search.attack, let explanation {
-      scenarioText = start.scenario(with: attack, explanation).text
+      scenarioText = startingState.scenario(with: attack, explanation).text
     }
     var lines: [String] =
-      [search.summary(from: start.world, limits: limits)] + (explanation?.lines ?? [])
+      [search.summary(from: startingState.world, limits: limits)] + (explanation?.lines ?? [])
     var savedPath: String?
     if let scenarioFile, let scenarioText {
       scenarioFile.write(scenarioText)
@@ -94,7 +95,7 @@ struct SearchSubcommand: ParsableCommand {
     if parallel.json {
       let attackJSON: JSON? = search.attack.map { attack in
         .object([
-          ("plan", .number(attack.planNumber)), ("moves", .number(attack.moveCount)),
+          ("plan", .number(attack.attemptNumber)), ("moves", .number(attack.attackerMoveCount)),
           ("explanation", .array((explanation?.lines ?? []).map(JSON.string))),
           ("file", savedPath.map(JSON.string) ?? .null),
           ("scenario", scenarioText.map(JSON.string) ?? .null),
@@ -135,16 +136,16 @@ struct SearchSubcommand: ParsableCommand {
   )
     -> Double
   {
-    let start: ContinuousClock.Instant = ContinuousClock.now
+    let startTime: ContinuousClock.Instant = ContinuousClock.now
     var progress: ProgressLine = ProgressLine()
-    search.finish(shard: shard, jobs: jobs) { search in
-      let elapsedSeconds: Int = Int(Bench.seconds(since: start))
+    search.runToCompletion(shard: shard, jobs: jobs) { search in
+      let elapsedSeconds: Int = Int(Bench.seconds(since: startTime))
       progress.show(
         "searching: \(search.planCount.withThousandsSeparators) plans tried, \(elapsedSeconds) s",
         atSecond: elapsedSeconds)
       return elapsedSeconds >= limit ?? .max
     }
     progress.clear()
-    return Bench.seconds(since: start)
+    return Bench.seconds(since: startTime)
   }
 }

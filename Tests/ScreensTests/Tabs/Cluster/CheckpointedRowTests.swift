@@ -10,16 +10,16 @@ import Testing
     throws
   {
     var driver = try ScreenDriver("")
-    driver.keys("3 c n n n n n n n n n n n n")
+    driver.pressKeys("3 c n n n n n n n n n n n n")
     driver.command("run 10s")
-    driver.keys("r right")
+    driver.pressKeys("r right")
     for name in ["R0", "R1", "R2"] {
       #expect(
         driver.words(of: name).contains(
           #/1-10 discarded\W+11 K executed\W+12 L executed\W+13 M executed/#), "\(driver.text)")
     }
     #expect(driver.words(of: "R3").contains("1-10 not executed") && !driver.shows("hidden"))
-    driver.keys("+")
+    driver.pressKeys("+")
     #expect(driver.words(of: "number").hasPrefix("seq 11 "))
   }
 

@@ -35,7 +35,7 @@ import Testing
 
   @Test func `the "Waiting for" line ignores an in-flight vote for a different request`() throws {
     var driver = try ScreenDriver()
-    driver.keys("e right right right right")
+    driver.pressKeys("e right right right right")
     #expect(
       driver.model.commentary.waitingTexts[0].contains(
         "at R1; PREPARE from R2 reaches R1"))
@@ -54,9 +54,9 @@ import Testing
 
   @Test func `the "Waiting for" line says that a restarted replica will fetch the state`() throws {
     var driver = try ScreenDriver()
-    driver.keys("3 c n n n n n n n n n n n n")
+    driver.pressKeys("3 c n n n n n n n n n n n n")
     driver.command("run 10s")
-    driver.keys("r right")
+    driver.pressKeys("r right")
     driver.expect("Waiting for R3 to fetch the state at seq 10; DATA")
   }
 
@@ -75,7 +75,9 @@ import Testing
   }
 
   @Test(arguments: ["protocol=pbft", "auth=macs", "protocol=vr"])
-  func `stepping through a view change shows no events about ignored messages`(settings: String) throws {
+  func `stepping through a view change shows no events about ignored messages`(settings: String)
+    throws
+  {
     var driver = try ScreenDriver(settings, "request alice append x a", "crash R0")
     let sentences = stepAndCollectCommentary(&driver, 22)
     #expect(sentences.contains { $0.contains("enters view 1") })
@@ -89,7 +91,7 @@ import Testing
       "auth=macs latency=50ms", "request alice put x 1", "run 1s", "misbehave R1 omit-in-new-view",
       "fire R2 view-change", "fire R3 view-change", "run until R2 refused new-view-computed")
     driver.expect("R2 rejects NEW-VIEW for view 1 from R1", "requests view 2")
-    driver.keys("V")
+    driver.pressKeys("V")
     driver.expect("rejected v1")
   }
 }

@@ -10,7 +10,7 @@ import Testing
   /// the current view 3.
   private func driver() throws -> ScreenDriver {
     var driver = try ScreenDriver("", "crash R0", "cut NEW-VIEW *>*")
-    driver.keys(") ) )")
+    driver.pressKeys(") ) )")
     return driver
   }
 
@@ -28,14 +28,14 @@ import Testing
     _ keys: String, _ label: String
   ) throws {
     var driver = try driver()
-    driver.keys(keys)
+    driver.pressKeys(keys)
     driver.expect(label)
   }
 
   @Test func `plain-text output shows the view number for a phase reached in an earlier view`()
     throws
   {
-    var conversation = `Plain mode`.Conversation(try driver())
+    var conversation = `Plain mode`.PlainModeSession(try driver())
     #expect(conversation.enter("replicas").output.contains("at R1: seq 1 A pre-prepared in view 1"))
   }
 

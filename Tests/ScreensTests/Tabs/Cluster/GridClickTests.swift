@@ -32,11 +32,11 @@ import Testing
     #expect(driver.render(columns, rows).text.contains("Why R3 has not prepared seq 1"))
   }
 
-  @Test(arguments: PictureTests.sizes)
+  @Test(arguments: ScreenRenderingTests.sizes)
   func `clicking a phase in a replica's pane opens the Why window for that replica`(
     _ columns: Int, _ rows: Int
   ) throws {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     driver.resize(columns, rows)
     for id in driver.model.world.machines {
       driver.press(.escape, .character("C"))
@@ -62,7 +62,7 @@ import Testing
   }
 
   @Test func `every cell of the Why window can be selected with a click`() throws {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     driver.resize(100, 28)
     driver.press(.character("1"), .character("y"))
     for milestone in Milestone.all(in: .pbft).reversed() {
@@ -86,11 +86,11 @@ import Testing
   @Test func `a click on a log line focuses its replica, and a second click opens the message`()
     throws
   {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     driver.resize(100, 28)
     driver.press(.character("0"))
     let buffer = driver.render(100, 28)
-    let pane = buffer.panes(4)[2]
+    let pane = buffer.replicaPaneRegions(4)[2]
     let lines = buffer.lines(of: pane)
     let row = try #require(
       lines.firstIndex { $0.contains("← P") })

@@ -43,7 +43,10 @@ import Testing
     }
   }
 
-  @Test func `after the primary crashes, its pane is dimmed and a backup's pane shows VIEW-CHANGEs`() throws {
+  @Test
+  func `after the primary crashes, its pane is dimmed and a backup's pane shows VIEW-CHANGEs`()
+    throws
+  {
     let driver = try ScreenDriver("", "crash R0", "step 46")
     #expect(
       driver.words(of: "R2").contains("VIEW-CHANGE v1 R1")
@@ -58,10 +61,10 @@ import Testing
       if tab == "V" { driver.command("fire R1 view-change") }
       driver.press(.character(tab))
       let colouredCells = driver.render(100, 30).cells.filter {
-        [.digestA, .digestB, .digestC, .digestD].contains($0.style.role)
+        [.requestA, .requestB, .requestC, .requestD].contains($0.style.role)
       }
       #expect(
-        Set(colouredCells.filter { $0.glyph == "B" }.map(\.style.role)) == [.digestB], "\(tab)")
+        Set(colouredCells.filter { $0.glyph == "B" }.map(\.style.role)) == [.requestB], "\(tab)")
     }
   }
 
@@ -72,7 +75,7 @@ import Testing
       "K=2 L=4 W=4 seed=3", "equivocate R0 alice/1>R1,R2 bob/1>R3", "request bob append x b",
       "run 570ms")
     driver.type("+")
-    for (columns, rows) in LargeModeTests.sizes {
+    for (columns, rows) in BigModeTests.sizes {
       driver.resize(columns, rows)
       #expect(driver.words(of: "number").hasPrefix("seq 1 CONFLICT"))
       #expect(
@@ -117,7 +120,7 @@ import Testing
       let words = driver.words(of: name)
       #expect(
         words.contains("R0 ✗ CRASHED") && (0..<count).allSatisfy { words.contains("R\($0) ") })
-      #expect(words.unicodeScalars.contains { Braille.block.contains($0.value) })
+      #expect(words.unicodeScalars.contains { Braille.codePoints.contains($0.value) })
     }
     driver = try ScreenDriver(
       "", "equivocate R0 alice/1>R1 bob/1>R2 votes", "request bob append x b", "run 1s")

@@ -10,9 +10,9 @@ import Testing
     var driver = try ScreenDriver("", "fire R2 view-change", "run 10s")
     #expect(driver.text.ranges(of: #/VIEW-CHANGE (R2|v1) x\d/#).count == 4, "\(driver.text)")
     #expect(driver.text.ranges(of: "VIEW-CHANGE").count == 4, "\(driver.text)")
-    driver.keys("2 z")
+    driver.pressKeys("2 z")
     #expect(driver.text.ranges(of: "sent VIEW-CHANGE view 1 x").count == 1, "\(driver.text)")
-    driver.keys(";")
+    driver.pressKeys(";")
     #expect(!driver.shows("view 1 x"))
   }
 
@@ -46,19 +46,21 @@ import Testing
     for count in 1...allLines.count { #expect(lines(count) == Array(allLines.prefix(count))) }
   }
 
-  @Test func `on a wide screen, the log marks a PREPARE that conflicts with the accepted request`() throws {
+  @Test func `on a wide screen, the log marks a PREPARE that conflicts with the accepted request`()
+    throws
+  {
     var driver = try ScreenDriver("")
     driver.resize(120, 36)
-    driver.keys("e")
+    driver.pressKeys("e")
     driver.press(.right, times: 9)
     driver.expect("≠ PREPARE B seq 1 from R3", "got PREPARE A seq 1 from R1")
-    driver.inASCII.expect("! PREPARE B seq 1 from R3")
+    driver.withASCIIGlyphs.expect("! PREPARE B seq 1 from R3")
     #expect(!driver.words(of: "R1").contains("got PREPARE B"))
   }
 
   @Test func `the log gives the reason for a rejected message in words`() throws {
     var driver = try ScreenDriver("", "crash R0", "cut NEW-VIEW *>*")
-    driver.keys(") ) )")
+    driver.pressKeys(") ) )")
     #expect(driver.words(of: "R1").contains("old view"), "\(driver.text)")
     try ScreenDriver("", "fire R2 view-change", "run 1s").expect("changing view")
   }

@@ -87,15 +87,15 @@ import Testing
     driver.press(.character("L"))
     for _ in 0..<100 {
       driver.press(.up)
-      let position = try #require(driver.model.ladder.selectedPosition)
-      let diagramRow = driver.model.visibleLadderRows(200).first {
+      let position = try #require(driver.model.ladderTabRows.selectedPosition)
+      let diagramRow = driver.model.visibleDiagramRows(200).first {
         $0.diagramRow.position == position
       }?
       .diagramRow
       guard case .collapsedStatusExchange? = diagramRow?.content else { continue }
       driver.press(.enter, .enter)
       #expect(!driver.model.display.collapsesStatusMessages && driver.model.tab == .ladder)
-      #expect(driver.model.ladder.selectedPosition == position)
+      #expect(driver.model.ladderTabRows.selectedPosition == position)
       return
     }
     Issue.record("no line was folded")

@@ -65,12 +65,13 @@ import Testing
           func containsRequest(_ log: Log) -> Bool {
             log.slots.contains { $0.batch?.requests.contains(request) == true }
           }
-          let isOnlyAtTwin = containsRequest(twin.log) && !containsRequest(world.replicas[0].log)
-          if isOnlyAtTwin, world.waitingRequests().first?.request == request {
+          let isOnlyInSecondCopy =
+            containsRequest(twin.log) && !containsRequest(world.replicas[0].log)
+          if isOnlyInSecondCopy, world.waitingRequests().first?.request == request {
             #expect(CommentaryDrawing(scene: scene).waitingTexts[0].contains("R0' has "))
           }
           let reasons = Narrator(world).reasonsForWaiting
-          if isOnlyAtTwin {
+          if isOnlyInSecondCopy {
             let parts = reasons.split(separator: #/(^|; )(?=(alice|bob)\/\d+: )/#)
             for part in parts where part.hasPrefix("\(request): ") {
               guard
@@ -90,15 +91,16 @@ import Testing
   }
 
   @Test
-  func `when a replica runs as two copies, the Quorums tab explains why one misses a vote`() throws {
+  func `when a replica runs as two copies, the Quorums tab explains why one misses a vote`() throws
+  {
     var driver = try ScreenDriver()
     for line in ["twin R3 R1 alice | R0 R2 bob", "run 400ms"] { driver.command(line) }
     var reasonsSeen: Set<String> = []
     for step in 1...driver.model.history.end {
       driver.model.goTo(step: step)
       driver.press(.character("Q"), .character("3"))
-      let explanation = driver.model.quorumsDrawing.missingVotesText(
-        driver.model.quorumsDrawing.quorumsContent
+      let explanation = driver.model.quorumsTabDrawing.missingVotesText(
+        driver.model.quorumsTabDrawing.quorumsContent
       ).text
       #expect(!explanation.contains("no longer stored here"), "step \(step): \(explanation)")
       for words in ["R0 (connected to R3' only)", "R1 (connected to R3 only)"]
@@ -116,7 +118,7 @@ import Testing
   }
 
   /// Matches `R3'`, the name of the second running copy of R3, but not the possessive `R3's`.
-  private static var twinName: Regex<Substring> { #/R3'[ :]/# }
+  private static var secondCopyNamePattern: Regex<Substring> { #/R3'[ :]/# }
 
   @Test(arguments: [(80, 24), (120, 36)])
   func `when a replica stops running as two copies, the second copy disappears from the tabs`(
@@ -127,12 +129,14 @@ import Testing
     driver.command("run 200ms")
     for tabLetter in ["C", "Q", "V"] {
       driver.press(.character(Character(tabLetter)))
-      #expect(driver.render(columns, rows).text.contains(Self.twinName), "\(tabLetter)")
+      #expect(
+        driver.render(columns, rows).text.contains(Self.secondCopyNamePattern), "\(tabLetter)")
     }
     driver.command("honest R3")
     for tabLetter in ["C", "Q", "V"] {
       driver.press(.character(Character(tabLetter)))
-      #expect(!driver.render(columns, rows).text.contains(Self.twinName), "\(tabLetter)")
+      #expect(
+        !driver.render(columns, rows).text.contains(Self.secondCopyNamePattern), "\(tabLetter)")
     }
   }
 

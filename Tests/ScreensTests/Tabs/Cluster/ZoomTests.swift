@@ -8,10 +8,10 @@ import Testing
 @Suite struct `Zooming in on one pane` {
   @Test
   func `the z key zooms in on the focused replica's full state, and Esc zooms out`() throws {
-    var driver = try GoldenState.changed.driver()
+    var driver = try ScreenshotState.changed.driver()
     driver.press(.character("z"), .function(12))
     #expect(driver.model.display.isZoomed)
-    for (columns, rows) in PictureTests.sizes + [(60, 18), (300, 100)] {
+    for (columns, rows) in ScreenRenderingTests.sizes + [(60, 18), (300, 100)] {
       let text = driver.render(columns, rows).text
       for other in [0, 2, 3] { #expect(driver.pane(of: ReplicaID(other), columns, rows) == nil) }
       #expect(text.contains("━ R1 ★") && text.contains("timers") && text.contains(#/x +(= )?ab/#))
@@ -33,10 +33,10 @@ import Testing
 
   @Test
   func `zooming on the message list shows every message in flight`() throws {
-    var driver = try GoldenState.changing.driver()
+    var driver = try ScreenshotState.changing.driver()
     driver.press(.down, .character("w"), .character("z"), .function(12))
     let inFlight = driver.model.world.inFlight
-    for (columns, rows) in PictureTests.sizes + [(60, 18)] {
+    for (columns, rows) in ScreenRenderingTests.sizes + [(60, 18)] {
       var listedIDs: Set<Int> = []
       driver.press(.up, times: inFlight.count)
       for _ in inFlight {
@@ -79,7 +79,7 @@ import Testing
     throws
   {
     for tabKey: Key in [.character("T"), .character("L")] {
-      var driver = try GoldenState.changing.driver()
+      var driver = try ScreenshotState.changing.driver()
       driver.press(tabKey)
       let normalRegion = try #require(driver.region(of: "page", 80, 24))
       driver.press(.character("z"))

@@ -7,7 +7,7 @@ import Testing
     throws
   {
     var driver: ScreenDriver = try ScreenDriver("", "cut *>alice", "run 700ms", "heal", "run 1s")
-    driver.keys("D")
+    driver.pressKeys("D")
     driver.expect("7 message delays")
   }
 
@@ -17,7 +17,7 @@ import Testing
     var driver: ScreenDriver = try ScreenDriver(
       "", "step 1", "delay alice>* 800ms", "fire alice retry", "cut *>alice", "run 700ms",
       "heal *>alice", "run until alice/1 accepted")
-    driver.keys("D")
+    driver.pressKeys("D")
     driver.expect("5 message delays")
   }
 }

@@ -41,7 +41,9 @@ import Testing
   }
 
   @Test(arguments: [("", [2, 8, 5, 8, 0, 0]), ("auth=macs", [2, 8, 0, 0, 8, 8])])
-  func `with the read-only optimisation, a read takes one round trip`(_ settings: String, _ expected: [Int]) throws {
+  func `with the read-only optimisation, a read takes one round trip`(
+    _ settings: String, _ expected: [Int]
+  ) throws {
     let driver = try ScreenDriver(
       "reads=fast " + settings, "run 1s", "request alice get x", "run 1s")
     #expect(costCounts(driver, 2) == expected)
@@ -57,20 +59,22 @@ import Testing
     #expect(Set(multicastMessages.map(\.macCount)) == [n - 1])
   }
 
-  @Test func `a request's hop count grows with relays and retries, but not with message reordering`()
+  @Test
+  func `a request's hop count grows with relays and retries, but not with message reordering`()
     throws
   {
     // R3 gets COMMITs before its PRE-PREPARE, and the client needs R3's reply.
-    let reorderedDriver = try ScreenDriver(
+    let driverWithDelayedLink = try ScreenDriver(
       "replies=quorum", "cut R1>alice", "delay R0>R3 300ms", "run 900ms")
-    #expect(costCounts(reorderedDriver)[0] == 5)
+    #expect(costCounts(driverWithDelayedLink)[0] == 5)
     // The backups relay the repeated request to the primary.
     #expect(costCounts(try ScreenDriver("", "drop #1", "cut alice>R0", "run 2s"))[0] == 6)
     // The only reply with the full result is lost, so the client retransmits and the replicas
     // resend their stored replies.
     #expect(costCounts(try ScreenDriver("digest-replies=on", "cut R1>alice", "run 2s"))[0] == 7)
-    let afterViewChange = try ScreenDriver("", "crash R0", "run 5s")
-    #expect(afterViewChange.plainOutput("cost").first == "alice/1: delayed by a view change")
+    let driverAfterViewChange = try ScreenDriver("", "crash R0", "run 5s")
+    #expect(
+      driverAfterViewChange.plainTextOutput("cost").first == "alice/1: delayed by a view change")
   }
 
   @Test func `the cost report for a batched request says how many requests share its votes`()
@@ -79,8 +83,8 @@ import Testing
     let batchingDriver = try ScreenDriver(
       "auth=macs batch=2 W=1 clients=3", "step 1", "request bob put y b", "request carol put z c",
       "run 2s")
-    #expect(batchingDriver.plainOutput("cost bob/1")[1].hasSuffix("votes shared by 2 requests"))
-    #expect(batchingDriver.plainOutput("cost bob/1")[2] == "  32 MACs made, 32 checked")
+    #expect(batchingDriver.plainTextOutput("cost bob/1")[1].hasSuffix("votes shared by 2 requests"))
+    #expect(batchingDriver.plainTextOutput("cost bob/1")[2] == "  32 MACs made, 32 checked")
     #expect(costCounts(try ScreenDriver("", "duplicate #1", "run 900ms")) == [5, 29, 13, 33, 0, 0])
   }
 
@@ -90,25 +94,25 @@ import Testing
     var driver = try ScreenDriver("auth=macs", "run 900ms")
     driver.type("D")
     #expect(driver.shows("5 message delays, 29 messages, 32 MACs made, 32 checked"))
-    #expect(driver.plainOutput("cost alice/1").last == "  32 MACs made, 32 checked")
-    #expect(driver.plainOutput("state R1").contains { $0.hasSuffix(" 5 message delays") })
+    #expect(driver.plainTextOutput("cost alice/1").last == "  32 MACs made, 32 checked")
+    #expect(driver.plainTextOutput("state R1").contains { $0.hasSuffix(" 5 message delays") })
     driver.command("goto 2")
     #expect(!driver.shows("delays"))
     #expect(
-      driver.plainOutput("cost") == [
+      driver.plainTextOutput("cost") == [
         "alice/1: not accepted yet",
         "  messages: 4 (1 REQUEST, 3 PRE-PREPARE, 0 PREPARE, 0 COMMIT, 0 REPLY)",
         "  7 MACs made, 1 checked",
       ])
-    #expect(driver.plainOutput("cost bob/1") == ["bob/1 has not been sent yet"])
-    #expect(driver.plainOutput("cost nobody/1") == ["expected cost [alice/1]"])
+    #expect(driver.plainTextOutput("cost bob/1") == ["bob/1 has not been sent yet"])
+    #expect(driver.plainTextOutput("cost nobody/1") == ["expected cost [alice/1]"])
   }
 }
 
 extension ScreenDriver {
   /// Returns the lines that the line-based `--plain` mode prints for a command, without changing
   /// the model.
-  func plainOutput(_ line: String) -> [String] {
+  func plainTextOutput(_ line: String) -> [String] {
     var (modelCopy, lines) = (model, [String]())
     _ = modelCopy.handleLine(line) { lines.append($0) }
     return lines

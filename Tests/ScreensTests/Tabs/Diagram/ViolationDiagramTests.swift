@@ -8,7 +8,7 @@ import Testing
   {
     var driver: ScreenDriver = try ScreenDriver(
       "", "delay COMMIT R0>R3 20s", "run 1s", "heal", "rule one-pre-prepare off")
-    driver.keys("F esc")
+    driver.pressKeys("F esc")
     driver.expect("agreement is violated at seq 2", "Seq 2 in view 0")
   }
 }

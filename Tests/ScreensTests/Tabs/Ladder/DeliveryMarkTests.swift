@@ -28,7 +28,7 @@ import Testing
     for line in Self.scenarios[index] { driver.command(line) }
     // Turn off the merging of log lines, so that each message has its own line.
     driver.press(.character(";"), .character("z"))
-    var marksSeen: Set<String> = []
+    var symbolsSeen: Set<String> = []
     for step in 1...driver.model.history.end {
       driver.model.goTo(step: step)
       for case .receive(let id, let message, _, .replica(let to), let result) in driver.model
@@ -39,18 +39,19 @@ import Testing
           .first {
             $0.messageID == id && $0.verdictMark != nil
           }
-        let logMark = try #require(line?.verdictMark?.text)
-        marksSeen.insert(logMark)
+        let symbolInLog = try #require(line?.verdictMark?.text)
+        symbolsSeen.insert(symbolInLog)
         // The Ladder tab draws the status symbol at the head of the message's arrow.
-        let diagram = driver.model.ladderDrawing.fullSequenceDiagram
+        let diagram = driver.model.ladderTabDrawing.fullSequenceDiagram
         let inFlight = Dictionary(driver.model.world.inFlight.map { ($0.id, $0) }) { first, _ in
           first
         }
         for diagramRow in diagram.diagramRows {
           for copy in diagramRow.recipientCopies where copy.id == id {
-            let outcome = diagram.chunks.outcome(
+            let outcome = diagram.diagramChunks.outcome(
               of: copy, diagramRow, upTo: step, inFlight: inFlight)
-            #expect(text(scene.glyph(of: outcome.category)) == logMark, "#\(id) at step \(step)")
+            #expect(
+              text(scene.glyph(of: outcome.category)) == symbolInLog, "#\(id) at step \(step)")
           }
         }
         let voteKinds: [VoteKind] = [.prepare, .commit]
@@ -66,7 +67,7 @@ import Testing
             ? slot?.matchingPrepares(in: worldBefore.settings) ?? 0
               >= worldBefore.settings.voteThresholds.prepares
             : slot?.matchingCommits() ?? 0 >= worldBefore.settings.voteThresholds.quorum
-          #expect(logMark == (hadQuorum ? "≡" : "✓"), "#\(id) at step \(step)")
+          #expect(symbolInLog == (hadQuorum ? "≡" : "✓"), "#\(id) at step \(step)")
         }
         let events = driver.model.history.traceEvents(in: 1...step).joined()
         let table = QuorumTable(n, in: driver.model.world, strays: Array(events))
@@ -74,27 +75,28 @@ import Testing
           voteStatus.digest == message.digest, voteStatus.view == message.view
         else { continue }
         #expect(
-          text(driver.model.quorumsDrawing.glyph(voteStatus)) == logMark,
+          text(driver.model.quorumsTabDrawing.glyph(voteStatus)) == symbolInLog,
           "#\(id) at step \(step): \(voteStatus.state)")
       }
     }
-    #expect(marksSeen.contains("✓"))
-    if index == 0 { #expect(marksSeen.contains("≡")) }
+    #expect(symbolsSeen.contains("✓"))
+    if index == 0 { #expect(symbolsSeen.contains("≡")) }
   }
 
   @Test
   func `no two delivery status symbols look alike`() {
     let lookalikeGroups = ["►▶▸▹▻‣>", "◄◀◂◃◅<", "○◦◯o", "●•∙", "✗✘×xX", "✓✔√", "■▪◼", "◇◊"]
     for glyphs in [Glyphs.unicode, .ascii] {
-      let marks = glyphs.delivery
-      let statusMarks = [
-        marks.counted, marks.stored, marks.late, marks.rejected, marks.lost, marks.withheld,
-        marks.held,
-        marks.inFlightRight, marks.inFlightLeft, marks.unknown,
+      let deliverySymbols = glyphs.delivery
+      let statusSymbols = [
+        deliverySymbols.counted, deliverySymbols.stored, deliverySymbols.notNeeded,
+        deliverySymbols.rejected, deliverySymbols.lost, deliverySymbols.withheld,
+        deliverySymbols.held,
+        deliverySymbols.rightArrowhead, deliverySymbols.leftArrowhead, deliverySymbols.unknown,
       ].map { Character($0) }
-      #expect(Set(statusMarks).count == statusMarks.count)
+      #expect(Set(statusSymbols).count == statusSymbols.count)
       for group in lookalikeGroups {
-        #expect(statusMarks.count { group.contains($0) } <= 1, "\(group)")
+        #expect(statusSymbols.count { group.contains($0) } <= 1, "\(group)")
       }
     }
   }
@@ -119,7 +121,8 @@ import Testing
           var driverAtStep = driver
           driverAtStep.model.goTo(step: shownStep)
           driverAtStep.press(.character("L"))
-          let outcomes = driverAtStep.model.visibleLadderRows(200).flatMap { diagramRow, outcomes in
+          let outcomes = driverAtStep.model.visibleDiagramRows(200).flatMap {
+            diagramRow, outcomes in
             zip(diagramRow.recipientCopies, outcomes).filter {
               diagramRow.message == message && $0.0.to == .replica(replica)
             }.map(\.1.category)

@@ -13,8 +13,8 @@ import Testing
     var selectedRows: [SequenceDiagramRow] = []
     while true {
       driver.press(.up)
-      guard driver.model.notice == nil, let position = driver.model.ladder.selectedPosition,
-        let diagramRow = driver.model.visibleLadderRows(9).first(where: {
+      guard driver.model.notice == nil, let position = driver.model.ladderTabRows.selectedPosition,
+        let diagramRow = driver.model.visibleDiagramRows(9).first(where: {
           $0.diagramRow.position == position
         }
         )?.diagramRow
@@ -36,7 +36,7 @@ import Testing
     _ model: Model, _ expectedDeliveries: [Int: SequenceDiagramFuzzer.ExpectedDelivery],
     rows: Int = 40, _ seed: UInt64
   ) {
-    for (diagramRow, outcomes) in model.visibleLadderRows(rows) {
+    for (diagramRow, outcomes) in model.visibleDiagramRows(rows) {
       for (copy, outcome) in zip(diagramRow.recipientCopies, outcomes) {
         let expectedDelivery = expectedDeliveries[copy.id]
         #expect(
@@ -49,8 +49,8 @@ import Testing
         if outcome.category.isFinal {
           #expect(outcome.time == expectedDelivery?.time, "seed \(seed): #\(copy.id)")
         }
-        if case .duplicate(_, let original) = diagramRow.content {
-          #expect(expectedDelivery?.originalID == original)
+        if case .duplicate(_, let originalID) = diagramRow.content {
+          #expect(expectedDelivery?.originalID == originalID)
         }
       }
     }
@@ -76,18 +76,20 @@ import Testing
     #expect(zip(diagramRows, diagramRows.dropFirst()).allSatisfy { $0.position > $1.position })
     // Check the rows one screenful at a time, from the top.
     var shownIDs: Set<Int> = []
-    while driver.model.ladder.selectedPosition != nil {
+    while driver.model.ladderTabRows.selectedPosition != nil {
       expectVisibleRowsMatch(driver.model, expectedDeliveries, seed)
       shownIDs.formUnion(
-        driver.model.visibleLadderRows(40).flatMap { $0.diagramRow.recipientCopies.map(\.id) })
-      for _ in 0..<20 where driver.model.ladder.selectedPosition != nil { driver.press(.down) }
+        driver.model.visibleDiagramRows(40).flatMap { $0.diagramRow.recipientCopies.map(\.id) })
+      for _ in 0..<20 where driver.model.ladderTabRows.selectedPosition != nil {
+        driver.press(.down)
+      }
     }
     #expect(shownIDs == Set(expectedDeliveries.keys), "seed \(seed)")
     guard seed == 1 else { return }
     // Check that the run is varied enough: it must have messages that were accepted, lost, late,
     // delivered out of order and duplicated.
     let statuses = Set(expectedDeliveries.values.map(\.status))
-    #expect(statuses.isSuperset(of: [.counted, .lost, .late]), "seed \(seed): \(statuses)")
+    #expect(statuses.isSuperset(of: [.counted, .lost, .notNeeded]), "seed \(seed): \(statuses)")
     #expect(
       expectedDeliveries.values.contains { $0.isOvertaken }
         && expectedDeliveries.values.contains { $0.originalID != nil })
@@ -110,7 +112,7 @@ import Testing
         expectVisibleRowsMatch(
           driver.model, SequenceDiagramFuzzer.expectedDeliveries(of: driver.model.history), seed)
         #expect(
-          driver.model.visibleLadderRows(40).allSatisfy {
+          driver.model.visibleDiagramRows(40).allSatisfy {
             $0.diagramRow.position.step <= driver.model.world.step
           })
       }
@@ -126,48 +128,53 @@ import Testing
     driver.press(.character("C"))
     driver.command("goto 3000")
     driver.press(.character("L"))
-    #expect(driver.model.ladder.cache.chunks.count <= LadderRows.maxChunksPerInput)
+    #expect(driver.model.ladderTabRows.cache.chunks.count <= LadderRowLoader.maxChunkLoadsPerUpdate)
     driver.command("goto 7000")
-    #expect(driver.model.ladder.cache.chunks.count <= 2 * LadderRows.maxChunksPerInput)
+    #expect(
+      driver.model.ladderTabRows.cache.chunks.count <= 2 * LadderRowLoader.maxChunkLoadsPerUpdate)
     expectVisibleRowsMatch(
       driver.model, SequenceDiagramFuzzer.expectedDeliveries(of: driver.model.history), 9)
     driver.press(.character("/"), .down, .right, .escape)
-    var previousChunkCount = driver.model.ladder.cache.chunks.count
+    var previousChunkCount = driver.model.ladderTabRows.cache.chunks.count
     var tickCount = 0
-    while driver.model.ladder.isScanningHistory {
+    while driver.model.ladderTabRows.isScanningHistory {
       #expect(driver.model.tickInterval != nil)
       _ = driver.model.update(.tick)
-      let chunkCount = driver.model.ladder.cache.chunks.count
-      #expect(chunkCount <= previousChunkCount + LadderRows.maxChunksPerInput)
+      let chunkCount = driver.model.ladderTabRows.cache.chunks.count
+      #expect(chunkCount <= previousChunkCount + LadderRowLoader.maxChunkLoadsPerUpdate)
       (previousChunkCount, tickCount) = (chunkCount, tickCount + 1)
       if tickCount > 10 { break }
     }
     // The model stops requesting timer ticks once its background search for matching rows has
     // finished.
-    #expect(!driver.model.ladder.isScanningHistory && driver.model.tickInterval == nil)
-    var referenceChunk = SequenceDiagramChunk(from: 1)
-    driver.model.history.visit(1...7_000) { referenceChunk.append($0) }
-    let filter = driver.model.ladder.filter
+    #expect(!driver.model.ladderTabRows.isScanningHistory && driver.model.tickInterval == nil)
+    var expectedDiagram = SequenceDiagramChunk(from: 1)
+    driver.model.history.visit(1...7_000) { expectedDiagram.append($0) }
+    let filter = driver.model.ladderTabRows.filter
     #expect(
-      driver.model.ladder.matchCount == referenceChunk.diagramRows.count { filter.matches($0) })
-    #expect(driver.model.ladder.matchCount ?? 0 > 0)
+      driver.model.ladderTabRows.matchCount
+        == expectedDiagram.diagramRows.count { filter.matches($0) })
+    #expect(driver.model.ladderTabRows.matchCount ?? 0 > 0)
   }
 
   @Test
-  func `the Ladder tab can be filtered by message type, replica, sequence number and view`() throws {
+  func `the Ladder tab can be filtered by message type, replica, sequence number and view`() throws
+  {
     let fuzzer = try SequenceDiagramFuzzer(seed: 7, steps: 1_050)
     var driver = try driver(fuzzer.history)
     let allRows = selectEveryRow(&driver)
     driver.press(.escape)
     func expectOnly(_ matches: (SequenceDiagramRow) -> Bool) {
       let expectedRows = allRows.filter(matches)
-      for _ in 0..<20 where driver.model.ladder.isScanningHistory { _ = driver.model.update(.tick) }
-      #expect(driver.model.ladder.matchCount == expectedRows.count && !expectedRows.isEmpty)
+      for _ in 0..<20 where driver.model.ladderTabRows.isScanningHistory {
+        _ = driver.model.update(.tick)
+      }
+      #expect(driver.model.ladderTabRows.matchCount == expectedRows.count && !expectedRows.isEmpty)
       #expect(selectEveryRow(&driver).map(\.position) == expectedRows.map(\.position))
       driver.press(.escape)
     }
-    func choose(_ line: LadderFilterLine, _ key: Key = .enter) throws {
-      let position = try #require(driver.model.ladderFilterLines.firstIndex(of: line))
+    func choose(_ line: LadderFilterOption, _ key: Key = .enter) throws {
+      let position = try #require(driver.model.ladderTabFilterOptions.firstIndex(of: line))
       driver.press(.character("/"), .home)
       driver.press(.down, times: position)
       driver.press(key, .escape)
@@ -180,7 +187,7 @@ import Testing
     try choose(.node(replica3))
     try choose(.sequence, .right)
     try choose(.sequence, .right)
-    #expect(driver.model.ladder.filter.text(in: .pbft) == "PREPARE, COMMIT for seq 2 at R3")
+    #expect(driver.model.ladderTabRows.filter.text(in: .pbft) == "PREPARE, COMMIT for seq 2 at R3")
     expectOnly { diagramRow in
       (diagramRow.message?.kind == .prepare || diagramRow.message?.kind == .commit)
         && diagramRow.message?.sequence?.number == 2
@@ -194,22 +201,23 @@ import Testing
     expectOnly { $0.message?.kind == .prepare && $0.message?.view == View(0) }
     // While a filter is active, Esc clears it instead of leaving the tab.
     driver.press(.escape)
-    #expect(driver.model.tab == .ladder && !driver.model.ladder.filter.isActive)
+    #expect(driver.model.tab == .ladder && !driver.model.ladderTabRows.filter.isActive)
     try choose(.kind(.events))
     expectOnly { $0.message == nil }
   }
 
   @Test func `the Ladder tab's filter rejects a sequence number that has not been assigned`() throws
   {
-    var driver = try GoldenState.changed.driver()
+    var driver = try ScreenshotState.changed.driver()
     driver.press(.character("L"), .character("/"), .down)
     driver.press(.left)
-    #expect(driver.model.notice?.isError == true && driver.model.ladder.filter.sequence == nil)
+    #expect(
+      driver.model.notice?.isError == true && driver.model.ladderTabRows.filter.sequence == nil)
     driver.press(.right, times: 3)
-    #expect(driver.model.ladder.filter.sequence?.number == 2)
+    #expect(driver.model.ladderTabRows.filter.sequence?.number == 2)
     #expect(driver.model.notice?.text == "no sequence number has been assigned above seq 2")
     driver.press(.enter)
-    #expect(driver.model.ladder.filter.sequence == nil)
+    #expect(driver.model.ladderTabRows.filter.sequence == nil)
     // Keys that the filter window does not handle do not reach the tab behind it.
     let replica = driver.model.replica
     driver.press(.character("2"))
@@ -220,33 +228,33 @@ import Testing
   func `the selected row of the Ladder tab stays selected while stepping`()
     throws
   {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     driver.press(.character("L"))
     driver.press(.up, times: 3)
-    let position = try #require(driver.model.ladder.selectedPosition)
+    let position = try #require(driver.model.ladderTabRows.selectedPosition)
     for key: Key in [.right, .right, .left, .right, .character("]")] {
       driver.press(key)
-      #expect(driver.model.ladder.selectedPosition == position)
-      let diagram = driver.model.ladderDrawing.visibleSequenceDiagram(9)
+      #expect(driver.model.ladderTabRows.selectedPosition == position)
+      let diagram = driver.model.ladderTabDrawing.visibleSequenceDiagram(9)
       #expect(
         diagram.selectedPosition == position
           && diagram.diagramRows.contains { $0.position == position })
     }
     driver.press(.down, times: 40)
-    #expect(driver.model.ladder.selectedPosition == nil)
+    #expect(driver.model.ladderTabRows.selectedPosition == nil)
     driver.press(.step, times: 5)
-    let newestVisibleRow = driver.model.visibleLadderRows(5).last?.diagramRow
-    let lastDiagramRow = driver.model.ladderDrawing.fullSequenceDiagram.diagramRows.last
+    let newestVisibleRow = driver.model.visibleDiagramRows(5).last?.diagramRow
+    let lastDiagramRow = driver.model.ladderTabDrawing.fullSequenceDiagram.diagramRows.last
     #expect(newestVisibleRow?.position == lastDiagramRow?.position && newestVisibleRow != nil)
   }
 
   @Test
   func `pressing M on the Ladder tab opens the selected message in the Message tab`() throws {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     _ = driver.model.update(.resize(Size(columns: 100, rows: 28)))
     driver.press(.character("L"))
     let inFlightIDs = driver.model.world.inFlight.map(\.id)
-    let row = driver.model.visibleLadderRows(9).last {
+    let row = driver.model.visibleDiagramRows(9).last {
       $0.diagramRow.recipientCopies.contains { inFlightIDs.contains($0.id) }
     }
     let diagramRow = try #require(row?.diagramRow)
@@ -260,22 +268,24 @@ import Testing
     #expect(driver.model.tab == .ladder)
     // Click every "►" and "○" on the screen.
     let screen = driver.render(100, 28)
-    var selectingClickCount = 0
+    var selectedMessageCount = 0
     for y in 0..<28 {
       for x in 0..<100 where screen[x, y].glyph == "►" || screen[x, y].glyph == "○" {
-        var clickedDriver = driver
-        _ = clickedDriver.model.update(.mouse(MouseEvent(.left, at: Position(x: x, y: y))))
-        guard case .copy(let copy) = clickedDriver.model.selection, let id = copy.id else {
+        var driverCopy = driver
+        _ = driverCopy.model.update(.mouse(MouseEvent(.left, at: Position(x: x, y: y))))
+        guard case .messageCopy(let selectedMessage) = driverCopy.model.selection,
+          let id = selectedMessage.id
+        else {
           continue
         }
-        selectingClickCount += 1
-        let visibleRow = driver.model.visibleLadderRows(20).first {
+        selectedMessageCount += 1
+        let visibleRow = driver.model.visibleDiagramRows(20).first {
           $0.diagramRow.recipientCopies.contains { $0.id == id }
         }
         #expect(visibleRow != nil)
       }
     }
-    #expect(selectingClickCount > 0)
+    #expect(selectedMessageCount > 0)
   }
 
   @Test
@@ -308,13 +318,15 @@ import Testing
       let fuzzer = try SequenceDiagramFuzzer(seed: 8, replicas: replicaCount, steps: 120)
       var driver = try driver(fuzzer.history)
       for columns in [60, 64, 72, 80, 100, 160, 300] {
-        let layout = LadderLayout(
+        let layout = LadderTabLayout(
           Region(x: 0, y: 0, columns: columns, rows: 20), hasHeading: false)
-        let lanes = driver.model.ladderDrawing.ladderLanes(
-          layout.rowsRegion, driver.model.ladderDrawing.visibleSequenceDiagram(20).diagramRows)
-        let columnsOfLanes = lanes.nodes.indices.map { lanes.x($0) }
-        #expect(zip(columnsOfLanes, columnsOfLanes.dropFirst()).allSatisfy { $1 - $0 >= 2 })
-        #expect(columnsOfLanes[0] >= 7 && (columnsOfLanes.last ?? 0) < lanes.labelsRegion.x)
+        let lanes = driver.model.ladderTabDrawing.laneLayout(
+          layout.rowsRegion, driver.model.ladderTabDrawing.visibleSequenceDiagram(20).diagramRows)
+        let verticalLinePositions = lanes.nodes.indices.map { lanes.x($0) }
+        #expect(
+          zip(verticalLinePositions, verticalLinePositions.dropFirst()).allSatisfy { $1 - $0 >= 2 })
+        #expect(
+          verticalLinePositions[0] >= 7 && (verticalLinePositions.last ?? 0) < lanes.labelsRegion.x)
         #expect(lanes.labelsRegion.columns >= 8, "\(replicaCount) at \(columns)")
         // The heading row names every replica.
         let screen = driver.render(columns, 24)

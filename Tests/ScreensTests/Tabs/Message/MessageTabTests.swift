@@ -15,41 +15,41 @@ import Testing
   }
 
   /// Returns a driver that shows an equivocating primary's PRE-PREPARE on the Message tab.
-  static func conflictingPrePrepares() throws -> ScreenDriver {
+  static func driverShowingEquivocation() throws -> ScreenDriver {
     var driver = try ScreenDriver(request: false)
     driver.command("equivocate R0")
     driver.command("request alice append x a")
     driver.command("request bob append x b")
     driver.press(.right, .right)
-    try driver.openFirst(.prePrepare)
+    try driver.openFirstMessage(.prePrepare)
     return driver
   }
 
   /// Returns a driver that shows the NEW-VIEW for view 1 on the Message tab.
   static func driverShowingNewView() throws -> ScreenDriver {
-    var driver = try GoldenState.changing.driver()
+    var driver = try ScreenshotState.changing.driver()
     try driver.step { $0.inFlight.contains { $0.message.kind == .newView } }
-    try driver.openFirst(.newView)
+    try driver.openFirstMessage(.newView)
     return driver
   }
 
   /// Returns a driver that shows an in-flight COMMIT that R3 forged in R2's name.
-  static func forgedCommit() throws -> ScreenDriver {
-    var driver = try GoldenState.request.driver()
+  static func driverShowingForgedCommit() throws -> ScreenDriver {
+    var driver = try ScreenshotState.request.driver()
     driver.command("forge R3>R1 as R2 COMMIT v0 n1 a")
-    try driver.open(driver.model.world.copiesSent)
+    try driver.openMessage(driver.model.world.copiesSent)
     return driver
   }
 
   @Test func `the Message tab shows both versions of an equivocating primary's PRE-PREPARE`() throws
   {
-    var driver = try Self.conflictingPrePrepares()
+    var driver = try Self.driverShowingEquivocation()
     #expect(driver.shows("2 versions") && driver.shows("digest A") && driver.shows("digest B"))
-    try expectGoldens(driver, "message-two-stories")
+    try expectGoldens(driver, "message-equivocation")
     driver.press(.character("i"))
     let asciiScreen = driver.render(80, 24)
     #expect(asciiScreen.isASCII)
-    try expectGolden(asciiScreen, "message-two-stories-80x24-ascii")
+    try expectGolden(asciiScreen, "message-equivocation-80x24-ascii")
     // Select the conflicting PRE-PREPARE. The tab lists each field in which it differs from the
     // other version.
     driver.press(.character("i"), .down, .down)
@@ -77,7 +77,7 @@ import Testing
   }
 
   @Test func `the Message tab explains why a forged COMMIT is rejected`() throws {
-    var driver = try Self.forgedCommit()
+    var driver = try Self.driverShowingForgedCommit()
     #expect(driver.shows("would reject the message if it arrived now"))
     #expect(driver.shows("posing as R2"))
     driver.press(.character("g"))
@@ -93,7 +93,7 @@ import Testing
   @Test func `the Message tab updates as soon as the user alters the message`() throws {
     var driver = try ScreenDriver()
     driver.press(.right)
-    try driver.openFirst(.prePrepare)
+    try driver.openFirstMessage(.prePrepare)
     let id = try #require(driver.model.messageTab.messageID)
     driver.press(.enter, .enter)
     #expect(
@@ -132,7 +132,7 @@ import Testing
   {
     var driver = try ScreenDriver()
     driver.press(.right)
-    try driver.openFirst(.prePrepare)
+    try driver.openFirstMessage(.prePrepare)
     driver.press(.down)
     let id = try #require(driver.model.messageTab.messageID)
     driver.press(.character("w"))
@@ -153,7 +153,7 @@ import Testing
 
   @Test
   func `the Up and Down keys move through all messages in the order they were sent`() throws {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     driver.press(.character("M"))
     driver.press(.up, times: 200)
     #expect(
@@ -171,7 +171,7 @@ import Testing
   func `for a message that is not sent yet, the Message tab can jump ahead to when it is sent`()
     throws
   {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     driver.press(.character("M"))
     let id = try #require(driver.model.messageTab.messageID)
     driver.press(.home)
@@ -187,7 +187,7 @@ import Testing
   func `the M key opens the Message tab, and Esc returns to the previous tab`()
     throws
   {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     for tabLetter in ["R", "T", "C"] {
       driver.press(.character(Character(tabLetter)))
       let previousTab = driver.model.tab
@@ -217,7 +217,7 @@ import Testing
       var driver = try ScreenDriver()
       driver.resize(columns, rows)
       driver.press(.right)
-      try driver.openFirst(.prePrepare)
+      try driver.openFirstMessage(.prePrepare)
       let firstID = try #require(driver.model.messageTab.messageID)
       for id in [firstID + 2, firstID + 1, firstID] {
         driver.click(try #require(driver.firstPosition(of: "#\(id) ", below: 2)))
@@ -239,7 +239,7 @@ import Testing
 
 fileprivate extension ScreenDriver {
   /// Opens the Message tab on the message with the given ID.
-  mutating func open(_ id: Int) throws {
+  mutating func openMessage(_ id: Int) throws {
     press(.character("M"))
     for _ in 0..<600 {
       guard let currentID = model.messageTab.messageID, currentID != id else { break }
@@ -249,9 +249,9 @@ fileprivate extension ScreenDriver {
   }
 
   /// Opens the Message tab on the first in-flight message of the given kind.
-  mutating func openFirst(_ kind: Message.Kind) throws {
+  mutating func openFirstMessage(_ kind: Message.Kind) throws {
     let ids = model.world.inFlight.filter { $0.message.kind == kind }.map(\.id)
-    try open(try #require(ids.min()))
+    try openMessage(try #require(ids.min()))
   }
 
   /// Steps forward until the condition holds.

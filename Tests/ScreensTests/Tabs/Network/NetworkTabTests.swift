@@ -14,7 +14,7 @@ import Testing
     driver.type("N")
     let label = try #require(driver.network.labels.last)
     let id = label.messages[0].id
-    driver.mouse(.press, label.region.x, label.region.y)
+    driver.sendMouseEvent(.press, label.region.x, label.region.y)
     #expect(driver.shows("#\(id) ") && driver.shows("g deliver"))
     driver.type("M")
     #expect(driver.model.messageTab.messageID == id)
@@ -36,7 +36,7 @@ import Testing
     let cell = try #require(
       driver.network.layout.links.first { $0.pair.first == .replica(ReplicaID(2)) }
     ).segment.cell(at: 0.5)
-    driver.mouse(.press, cell.x, cell.y)
+    driver.sendMouseEvent(.press, cell.x, cell.y)
     driver.type("x")
     #expect(
       driver.shows("cut R2<>R3") && driver.shows("✗ cut")

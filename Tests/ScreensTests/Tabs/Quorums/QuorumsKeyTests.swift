@@ -33,7 +33,8 @@ extension QuorumsTabTests {
   }
 
   @Test
-  func `pressing the slash key repeatedly explains each vote sent to the selected replica`() throws {
+  func `pressing the slash key repeatedly explains each vote sent to the selected replica`() throws
+  {
     var driver = try Fixture.equivocation.driver()
     driver.press(.character("3"), .character("/"))
     #expect(driver.shows("R3 counts R0's PRE-PREPARE v0 seq 1 B"))
@@ -44,7 +45,7 @@ extension QuorumsTabTests {
     var rows: [VoteRow] = []
     while let row = driver.model.tabs[QuorumsTab.self].selectedVoteRow, rows.count < 50 {
       rows.append(row)
-      for (columns, height) in PictureTests.sizes {
+      for (columns, height) in ScreenRenderingTests.sizes {
         #expect(driver.render(columns, height).text.contains("\n vote  "), "\(row)")
       }
       driver.press(.character("/"))
@@ -54,7 +55,8 @@ extension QuorumsTabTests {
     #expect(rows.count == 1 + 2 + 4 + 2 && driver.quorumStatusContains("R3 needs 1 more"))
   }
 
-  @Test func `the Quorums tab marks a rejected vote and identifies the rule that it broke`() throws {
+  @Test func `the Quorums tab marks a rejected vote and identifies the rule that it broke`() throws
+  {
     var driver = try Fixture.refused.driver()
     driver.press(.character("1"))
     #expect(driver.render(160, 45).text.contains("✗"))
@@ -75,7 +77,10 @@ extension QuorumsTabTests {
     #expect(driver.shows("R3 has not prepared seq 1"))
   }
 
-  @Test func `on the Quorums tab, the Left and Right keys step the simulation and Esc leaves the tab`() throws {
+  @Test
+  func `on the Quorums tab, the Left and Right keys step the simulation and Esc leaves the tab`()
+    throws
+  {
     var driver = try Fixture.equivocation.driver()
     let bindings = KeyTable.table.filter { $0.group == .tab(.quorums) }
     #expect(bindings.count == 3)

@@ -62,7 +62,7 @@ import Testing
     let parsedTab = try #require(ParsedQuorumsTab(screen), "\(screen.text)")
     var checkedCellCount = 0
     for kind in [VoteKind.prePrepare, .prepare, .commit] {
-      for row in table.block(kind).rows {
+      for row in table.votes(ofKind: kind).rows {
         for voteStatus in row.statuses.enumerated() {
           let cellText = parsedTab.cell(kind.messageKind, row.sender, voteStatus.offset)
           let context =
@@ -71,9 +71,10 @@ import Testing
             cellText?.hasPrefix(Self.glyph(voteStatus.element)) == true,
             "\(context): \(cellText ?? "-")")
           if let digest = voteStatus.element.digest, let cellText {
-            let name = EventFormatter(labelledDigests: driver.model.world.requestLabels).name(
-              of: digest)
-            #expect(cellText.contains(" \(name)"), "\(context): \(cellText)")
+            let requestLabel = EventFormatter(labelledDigests: driver.model.world.requestLabels)
+              .name(
+                of: digest)
+            #expect(cellText.contains(" \(requestLabel)"), "\(context): \(cellText)")
           }
           checkedCellCount += 1
         }
@@ -97,7 +98,7 @@ import Testing
 
   private static func glyph(_ voteStatus: VoteStatus) -> String {
     switch voteStatus.state {
-    case .counts: voteStatus.isSurplus ? "≡" : "✓"
+    case .counts: voteStatus.arrivedAfterQuorum ? "≡" : "✓"
     case .otherDigest, .early, .later, .withoutRequests: "○"
     case .copy(.onItsWay): "►"
     case .copy(.held): "■"
@@ -133,7 +134,7 @@ import Testing
     driver.press(.character("Q"))
     for index in 0..<min(replicaCount, 10) {
       driver.press(.character(Character(String(index))))
-      for (columns, rows) in PictureTests.sizes + [(60, 18)] {
+      for (columns, rows) in ScreenRenderingTests.sizes + [(60, 18)] {
         let text = driver.render(columns, rows).text
         #expect(text.contains("[R\(index)]"), "R\(index) of \(replicaCount) at \(columns)x\(rows)")
         #expect(text.contains(" now   R\(index) needs "))
@@ -268,14 +269,14 @@ import Testing
     for _ in 0..<20 {
       driver.press(.right)
       let lastStepEvents = driver.model.history.recentEvents.last ?? []
-      let isVote = lastStepEvents.contains {
+      let didDeliverVote = lastStepEvents.contains {
         if case .receive(_, let message, _, .replica, _) = $0.kind {
           message.kind == .prepare || message.kind == .commit
         } else {
           false
         }
       }
-      guard isVote else { continue }
+      guard didDeliverVote else { continue }
       let screen = driver.render(160, 45)
       #expect(!screen.changeMarks(in: Region(x: 0, y: 2, columns: 160, rows: 20)).isEmpty)
       checkedStepCount += 1

@@ -12,9 +12,9 @@ import Testing
   {
     var driver: ScreenDriver = try ScreenDriver("")
     driver.press(.right, times: 8)
-    driver.keys("1 f")
+    driver.pressKeys("1 f")
     driver.press(.right, times: 14)
-    driver.keys("Q")
+    driver.pressKeys("Q")
     driver.expect("✗changing view", "R0 R3 (rejected: changing view)")
     #expect(!driver.shows("active"))
     driver.resize(120, 36)
@@ -25,16 +25,16 @@ import Testing
     var driver: ScreenDriver = try ScreenDriver(
       "K=2 L=2 W=2", "cut CHECKPOINT *>R3", "run 1s", "request alice append x b", "run 1s",
       "request alice append x c", "run 400ms")
-    driver.keys("3 Q")
+    driver.pressKeys("3 Q")
     driver.expect("✗ out of range", "(rejected: outside the watermarks)")
     #expect(!driver.shows("within-"))
   }
 
   @Test func `a digest that matches no request is shown as "made-up", not in hexadecimal`() throws {
     var driver: ScreenDriver = try ScreenDriver("")
-    driver.keys("2 e right right")
+    driver.pressKeys("2 e right right")
     driver.expect("→ PREPARE made-up")
-    driver.keys("Q")
+    driver.pressKeys("Q")
     driver.expect("made-up = no request", "► made-up #7")
     let world: World = driver.model.world
     let digest: Digest = try #require(world.digest(of: .bogus))

@@ -7,8 +7,8 @@ import Testing
 @Suite struct `The Rules tab and the display of disabled rules` {
   @Test
   func `every rule on the Rules tab can be reached by keyboard at any terminal size`() throws {
-    for (columns, rows) in PictureTests.sizes + [(60, 18), (300, 100)] {
-      var driver = try GoldenState.request.driver()
+    for (columns, rows) in ScreenRenderingTests.sizes + [(60, 18), (300, 100)] {
+      var driver = try ScreenshotState.request.driver()
       driver.press(.character("R"))
       let rules = Rule.allCases.filter { $0.applies(to: .pbft) }
       for (index, rule) in rules.enumerated() {
@@ -33,7 +33,7 @@ import Testing
   }
 
   @Test func `the simulation can be stepped while the Rules tab is open`() throws {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     driver.press(.character("R"))
     let step = driver.model.history.step
     driver.press(.right)
@@ -43,7 +43,7 @@ import Testing
   }
 
   @Test func `the Enter key disables the selected rule and enables it again`() throws {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     driver.select(.oneVote)
     #expect(driver.shows("Enter disables this rule (:rule one-vote off)"))
     driver.press(.enter)
@@ -56,14 +56,14 @@ import Testing
   }
 
   @Test func `if a rule is disabled, opening the Rules tab selects that rule`() throws {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     driver.command("rule prepared off")
     driver.press(.character("R"))
     #expect(driver.selectedLine?.contains("OFF    prepared ") == true)
   }
 
   @Test func `disabling a rule at a past step starts a new branch`() throws {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     driver.press(.stepBack, times: 3)
     driver.select(.oneVote)
     driver.press(.enter)
@@ -77,7 +77,7 @@ import Testing
   @Test func `the undo notice on the Rules tab says to press T to list the branches`()
     throws
   {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     driver.command("crash R1")
     driver.press(.stepBack, .character("R"), .character("U"))
     #expect(driver.model.notice?.text.hasSuffix("(press T to list both)") == true)
@@ -85,7 +85,7 @@ import Testing
 
   @Test func `the Rules tab explains why a mandatory rule cannot be disabled`() throws {
     let mandatoryRule = try #require(Rule.allCases.first { $0.reasonCannotBeDisabled != nil })
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     driver.select(mandatoryRule)
     #expect(
       driver.shows("always \(mandatoryRule.name)")
@@ -96,7 +96,7 @@ import Testing
 
   @Test
   func `the Rules tab shows how many messages have passed a rule's check so far`() throws {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     driver.select(.prepareCounts)
     let acceptedCount = driver.model.world.coverage[.prepareCounts].accepted
     #expect(acceptedCount > 0)
@@ -108,7 +108,7 @@ import Testing
 
   @Test
   func `the header still warns of a disabled rule after switching tabs or resizing`() throws {
-    var driver = try GoldenState.request.driver()
+    var driver = try ScreenshotState.request.driver()
     driver.command("rule one-vote off")
     let keySequences: [[Key]] = [
       [], [.character("L")], [.character("R")], [.character("C"), .character("b")],
@@ -154,8 +154,8 @@ import Testing
   @Test
   func `the Rules tab names a rule's demo scenario if one exists`() throws {
     var driver = try ScreenDriver()
-    driver.model.library.demos = ["one-vote", "prepared", "prepared-proofs"].map {
-      DemoFile(name: $0, path: "demos/rules/\($0).pbft", title: "", stopCount: 1, kind: .rule)
+    driver.model.scenarioLibrary.demos = ["one-vote", "prepared", "prepared-proofs"].map {
+      DemoFile(name: $0, path: "demos/rules/\($0).pbft", title: "", lessonStopCount: 1, kind: .rule)
     }
     driver.select(.oneVote)
     #expect(driver.shows("demos/rules/one-vote.pbft"))
@@ -174,9 +174,9 @@ extension ScreenDriver {
   mutating func select(_ rule: Rule) {
     press(.character("R"))
     while Rule.allCases[model.tabs[RulesTab.self].selectedIndex] != rule {
-      let isBelow =
+      let isRuleBelowSelection =
         model.tabs[RulesTab.self].selectedIndex < Rule.allCases.firstIndex(of: rule) ?? 0
-      press(isBelow ? .down : .up)
+      press(isRuleBelowSelection ? .down : .up)
     }
   }
 

@@ -21,7 +21,8 @@ import Testing
     try expectGolden(driver.render(columns, rows), "start-ascii-80x24")
   }
 
-  @Test func `every Start tab row can be selected and is then visible, in small and large terminals`()
+  @Test
+  func `every Start tab row can be selected and is then visible, in small and large terminals`()
     throws
   {
     for (columns, rows) in Self.sizes + [(60, 18), (300, 100)] {
@@ -73,9 +74,11 @@ import Testing
     #expect(driver.shows("►n "), "\(driver.text)")
   }
 
-  @Test func `the Start tab lists the open file even if it is not a demo, and Enter reopens it`() throws {
+  @Test func `the Start tab lists the open file even if it is not a demo, and Enter reopens it`()
+    throws
+  {
     var driver = try ScreenDriver.onStartTab()
-    driver.model.openFile = "/lectures/monday.pbft"
+    driver.model.openFilePath = "/lectures/monday.pbft"
     #expect(driver.shows("The open file") && driver.shows("►/lectures/monday.pbft  open now"))
     #expect(driver.press(.enter) == .open("/lectures/monday.pbft"))
   }
@@ -210,7 +213,7 @@ import Testing
     expectedConfiguration.settings.checkpointInterval = 2
     #expect(driver.press(.enter) == .startCluster(expectedConfiguration))
     // With no file open, `open again` restarts the simulation with the same configuration.
-    driver.model.openFile = nil
+    driver.model.openFilePath = nil
     driver.press(.control("u"))
     driver.type("open again")
     #expect(driver.press(.enter) == .startCluster(driver.model.world.configuration))
@@ -240,25 +243,25 @@ import Testing
 
   @Test func `opening another scenario keeps the display preferences and the demo list`() throws {
     var driver = try ScreenDriver.onStartTab()
-    driver.keys("C t i + m * S")
+    driver.pressKeys("C t i + m * S")
     let modelBefore = driver.model
     driver.model.open(History(Configuration(scheme: .ideal)), nil)
     let modelAfter = driver.model
     #expect(
       modelAfter.preferences.theme.name == modelBefore.preferences.theme.name
         && modelAfter.preferences.glyphs.isASCII
-        && modelAfter.display.usesLargeDisplay)
+        && modelAfter.display.isBigMode)
     #expect(
       modelAfter.preferences.capturesMouse == modelBefore.preferences.capturesMouse
         && modelAfter.preferences.speed == modelBefore.preferences.speed
-        && modelAfter.library.demos == modelBefore.library.demos)
+        && modelAfter.scenarioLibrary.demos == modelBefore.scenarioLibrary.demos)
     #expect(modelAfter.tab == .cluster && modelAfter.history.step == 0)
   }
 
   @Test func `the Start tab says whether the session is autosaved`() throws {
     var driver = try ScreenDriver.onStartTab()
     #expect(driver.shows("is autosaved (pbftscope resume --list)"))
-    driver.model.library.isAutosaved = false
+    driver.model.scenarioLibrary.isAutosaved = false
     #expect(driver.shows("is not autosaved. To keep it, type :save"))
   }
 }
@@ -267,18 +270,18 @@ extension ScreenDriver {
   /// Returns a driver on the Start tab with a few demos, the second of which is open.
   static func onStartTab() throws -> ScreenDriver {
     var driver = try ScreenDriver()
-    driver.model.library.demos =
+    driver.model.scenarioLibrary.demos =
       [("normal", "The normal case", 8), ("crash", "The primary crashes", 9)].map {
         DemoFile(
-          name: $0.0, path: "demos/\($0.0).pbft", title: $0.1, stopCount: $0.2, kind: .lesson)
+          name: $0.0, path: "demos/\($0.0).pbft", title: $0.1, lessonStopCount: $0.2, kind: .lesson)
       }
       + [("join", "nobody follows f + 1 others", 2), ("one-vote", "each copy of a vote counts", 1)]
       .map {
         DemoFile(
           name: $0.0, path: "demos/rules/\($0.0).pbft", title: "Without \($0.0): \($0.1)",
-          stopCount: $0.2, kind: .rule)
+          lessonStopCount: $0.2, kind: .rule)
       }
-    driver.model.openFile = "demos/crash.pbft"
+    driver.model.openFilePath = "demos/crash.pbft"
     driver.press(.character("S"))
     return driver
   }

@@ -46,10 +46,11 @@ import Testing
         world.correctReplicas.map { world.replicas[$0.index].lastExecuted.number }.max() ?? 0
       let row = try #require(
         rows.first { $0.contains(" \(branch.name) ") && ($0.contains("├") || $0.contains("└")) })
-      let words = row.split(separator: " ").suffix(4).map(String.init)
+      let statusFields = row.split(separator: " ").suffix(4).map(String.init)
       let safetyMark = world.violations.isEmpty ? "✓" : "!\(world.violations.count)"
       #expect(
-        words == ["\(branch.end)", "v\(view)", "\(lastExecutedSequence)", safetyMark], "\(row)")
+        statusFields == ["\(branch.end)", "v\(view)", "\(lastExecutedSequence)", safetyMark],
+        "\(row)")
     }
   }
 
@@ -97,7 +98,7 @@ import Testing
         for x in [bar.startOffset, (bar.startOffset + bar.endOffset) / 2, bar.endOffset] {
           var clickedDriver = driver
           clickedDriver.resize(columns, rows)
-          clickedDriver.mouse(.press, bar.x + x, bar.y)
+          clickedDriver.sendMouseEvent(.press, bar.x + x, bar.y)
           #expect(
             clickedDriver.model.history.branch == index
               && clickedDriver.model.tabs[TimelineTab.self].selectedBranch == index)
@@ -107,7 +108,7 @@ import Testing
         }
         var clickedDriver = driver
         clickedDriver.resize(columns, rows)
-        clickedDriver.mouse(.press, 4, bar.y)
+        clickedDriver.sendMouseEvent(.press, 4, bar.y)
         #expect(clickedDriver.model.tabs[TimelineTab.self].selectedBranch == index)
         #expect(clickedDriver.model.history.branch == driver.model.history.branch)
       }
@@ -125,7 +126,7 @@ import Testing
     }
     try #require(driver.model.history.branches.count == 31, "\(driver.text)")
     driver.press(.character("T"))
-    for (columns, rows) in PictureTests.sizes + [(60, 18)] {
+    for (columns, rows) in ScreenRenderingTests.sizes + [(60, 18)] {
       for _ in 0..<31 { driver.press(.up) }
       for _ in 0..<31 {
         let name = driver.model.history.branches[driver.model.tabs[TimelineTab.self].selectedBranch]
@@ -150,7 +151,7 @@ import Testing
       driver.press(.step, times: 3)
     }
     try #require(driver.model.history.branches.count == 31)
-    for (columns, rows) in PictureTests.sizes + [(60, 18)] {
+    for (columns, rows) in ScreenRenderingTests.sizes + [(60, 18)] {
       #expect(
         driver.timelineTabText(columns, rows).contains(" delay-R0-30 "),
         "\(driver.timelineTabText(columns, rows))")

@@ -29,11 +29,12 @@ import Testing
       guard !table.record.newViews.isEmpty else { continue }
       checkedStepCount += 1
       let row = try #require(table.derivations[0].rows.first)
-      let holderNames = row.proofs[0].holders.map(\.description).joined(separator: " ")
+      let certificateSenders = row.proofs[0].reportingReplicas.map(\.description).joined(
+        separator: " ")
       let reason = ViewChangeDrawing(scene: driver.scene, tab: ViewChangeTab()).captions(of: table)
         .details(of: row.sequence)[0]
       let acceptedWordings: [String] = [
-        "reported by \(holderNames))", "one certificate (from \(holderNames))",
+        "reported by \(certificateSenders))", "one certificate (from \(certificateSenders))",
       ]
       #expect(
         acceptedWordings.contains { reason.contains($0) } && reason.contains("view 0"),

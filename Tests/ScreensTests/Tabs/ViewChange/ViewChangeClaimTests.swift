@@ -42,7 +42,9 @@ import Testing
     #expect(text.containsWords(expectedText), "\(text)")
   }
 
-  @Test func `a NEW-VIEW is shown as verified once the backup gets the missing VIEW-CHANGE-ACKs`() throws {
+  @Test func `a NEW-VIEW is shown as verified once the backup gets the missing VIEW-CHANGE-ACKs`()
+    throws
+  {
     var driver = try driver("unconfirmed")
     driver.command("heal")
     driver.command("run until R2 view 1")
@@ -63,7 +65,7 @@ import Testing
   )
     throws
   {
-    let text = try ViewChangeTabTests.demo("rules/\(rule)", stop: 20).render(120, 36).text
+    let text = try ViewChangeTabTests.lessonDriver("rules/\(rule)", stop: 20).render(120, 36).text
     #expect(text.containsWords(expectedText), "\(text)")
   }
 
@@ -126,10 +128,12 @@ import Testing
           #expect(record.viewChanges.count { $0.sender == replica.id } <= 1, "seed \(seed)")
           guard replica.isPrimary, !fuzzer.world.isCrashed(replica.id) else { continue }
           comparisonCount += 1
-          let derivation = try #require(record.derivations(in: fuzzer.world).first)
+          let newViewComputation = try #require(record.derivations(in: fuzzer.world).first)
           let usedViewChanges =
             replica.isActive ? replica.newView?.viewChanges : replica.acknowledgedViewChanges
-          #expect(derivation.viewChanges == usedViewChanges && derivation.isCorrect, "seed \(seed)")
+          #expect(
+            newViewComputation.viewChanges == usedViewChanges && newViewComputation.isCorrect,
+            "seed \(seed)")
         }
         let text = Model(history: fuzzer.history).viewChangeLines(for: [])?.joined(separator: "\n")
         #expect(text?.contains(#/proof|certificate|signed|signature/#) == false, "\(text ?? "")")

@@ -104,7 +104,7 @@ extension TraceEvent.Kind {
   /// Returns whether this event reports that `replica` moved to `view`.
   ///
   /// Pass true for `active` to match the end of the view change, or false to match its start.
-  func begins(_ view: View, at replica: ReplicaID, active: Bool) -> Bool {
+  func isTransition(to view: View, at replica: ReplicaID, active: Bool) -> Bool {
     if case .observed(.replica(replica), .view(view, active, _)) = self { true } else { false }
   }
 }

@@ -12,7 +12,7 @@ extension ViewChangeTabTests {
   @Test func `the Down key cycles through the messages and sequence numbers in the table`()
     throws
   {
-    var driver = try Self.crashDemo(stop: 6)
+    var driver = try Self.crashLessonDriver(stop: 6)
     var names: [String] = []
     for _ in 0..<12 {
       driver.press(.down)
@@ -26,22 +26,22 @@ extension ViewChangeTabTests {
     #expect(driver.model.selection.name == "the NEW-VIEW from R1 to R3")
     driver.press(.tab)
     #expect(driver.model.selection.name == "seq 1")
-    driver.keys("2 tab")
+    driver.pressKeys("2 tab")
     #expect(driver.model.selection == .replica(ReplicaID(3)))
   }
 
   @Test func `pressing Enter twice shows the details of the selected item`() throws {
-    var driver = try Self.crashDemo(stop: 6)
+    var driver = try Self.crashLessonDriver(stop: 6)
     driver.resize(120, 36)
-    driver.keys("2 enter enter")
+    driver.pressKeys("2 enter enter")
     driver.expect(
       "Details of R2", "P has seq 1 = A, prepared in view 0 (PRE-PREPARE from R0",
       "the timeout doubles each time a view change fails")
-    driver.keys("esc up enter enter")
+    driver.pressKeys("esc up enter enter")
     driver.expect(
       "Details of seq 3", "R1 has no prepared certificate for seq 3", "R2 has C, prepared in view 0"
     )
-    driver.keys("esc 3 down M")
+    driver.pressKeys("esc 3 down M")
     #expect(
       driver.model.tab == .message && driver.model.selection.name == "the NEW-VIEW from R1 to R3")
     driver.press(.escape)
@@ -50,7 +50,7 @@ extension ViewChangeTabTests {
 
   @Test
   func `the / key cycles through the view changes, and a click selects one`() throws {
-    var driver = try Self.demo("rules/highest-view", stop: 3)
+    var driver = try Self.lessonDriver("rules/highest-view", stop: 3)
     #expect(driver.shows("Change to view 2") && driver.shows("1 [2]"), "\(driver.text)")
     driver.press(.character("/"))
     #expect(driver.shows("Change to view 1") && driver.shows("[1] 2"), "\(driver.text)")
@@ -61,10 +61,10 @@ extension ViewChangeTabTests {
     let viewOneRange = try #require(lines[row].range(of: " 1 [2]"))
     let x = lines[row].distance(from: lines[row].startIndex, to: viewOneRange.lowerBound) + 1
     driver.resize(80, 24)
-    driver.mouse(.press, x, row)
+    driver.sendMouseEvent(.press, x, row)
     #expect(driver.shows("Change to view 1"), "\(driver.text)")
     // If there has been only one view change, pressing `/` just shows a message that says so.
-    var singleViewChangeDriver = try Self.crashDemo(stop: 6)
+    var singleViewChangeDriver = try Self.crashLessonDriver(stop: 6)
     singleViewChangeDriver.press(.character("/"))
     #expect(singleViewChangeDriver.shows("the change to view 1 is the only view change so far"))
   }
@@ -74,16 +74,16 @@ extension ViewChangeTabTests {
     throws
   {
     var driver = try ScreenDriver(settings, "run 500ms", "crash R0", "request bob append x b")
-    driver.keys("V")
+    driver.pressKeys("V")
     for id in driver.model.world.machines.dropFirst().prefix(settings == "protocol=paxos" ? 1 : 15)
     {
       driver.command("fire \(id) view-change")
     }
     for _ in 0..<300 where driver.model.viewChangeTable.completedStageCount < 4 {
-      driver.keys("0 down")
+      driver.pressKeys("0 down")
       // Deliver the selected message with `g`. If none is selected, step forward instead, because
       // VIEW-CHANGE-ACKs cannot be selected in the table.
-      driver.keys(driver.model.selectedEnvelopes.isEmpty ? "right" : "g")
+      driver.pressKeys(driver.model.selectedEnvelopes.isEmpty ? "right" : "g")
     }
     #expect(
       driver.model.viewChangeTable.completedStageCount == 4
@@ -125,7 +125,7 @@ extension ViewChangeTabTests {
   }
 
   @Test func `the View change tab shows only what had happened by the current step`() throws {
-    var driver = try Self.crashDemo(stop: 9)
+    var driver = try Self.crashLessonDriver(stop: 9)
     #expect(driver.shows("R1, R2 and R3 entered view 1"))
     driver.press(.home)
     #expect(driver.shows("No view change yet"))

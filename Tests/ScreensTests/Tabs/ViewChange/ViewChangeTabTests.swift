@@ -11,14 +11,14 @@ import Testing
 @Suite struct ViewChangeTabTests {
   /// Opens the lesson about a primary crash, advances it to pause number `stop`, and shows the View
   /// change tab.
-  static func crashDemo(stop: Int) throws -> ScreenDriver {
+  static func crashLessonDriver(stop: Int) throws -> ScreenDriver {
     var driver = try ScreenDriver(lesson: Demo.crash.lesson)
     driver.press(.character(" "), times: stop)
     driver.press(.character("V"))
     return driver
   }
 
-  static func demo(_ name: String, stop: Int) throws -> ScreenDriver {
+  static func lessonDriver(_ name: String, stop: Int) throws -> ScreenDriver {
     var driver = try ScreenDriver(lesson: Demo.lesson(name))
     driver.press(.character(" "), times: stop)
     driver.press(.character("V"))
@@ -27,7 +27,7 @@ import Testing
 
   /// Returns a driver on the View change tab for seven replicas whose primary crashes, run until
   /// the condition holds.
-  static func sevenReplicas(until condition: String) throws -> ScreenDriver {
+  static func sevenReplicaDriver(until condition: String) throws -> ScreenDriver {
     var driver = try ScreenDriver(replicas: 7)
     driver.press(.step, times: 20)
     driver.command("crash R0")
@@ -40,8 +40,10 @@ import Testing
   // MARK: Golden files
 
   @Test(arguments: [3, 5, 6, 8])
-  func `the View change tab matches its golden files as the cluster replaces a crashed primary`(_ stop: Int) throws {
-    let driver = try Self.crashDemo(stop: stop)
+  func `the View change tab matches its golden files as the cluster replaces a crashed primary`(
+    _ stop: Int
+  ) throws {
+    let driver = try Self.crashLessonDriver(stop: stop)
     try expectGolden(driver.render(80, 24), "viewchange-crash-\(stop)-80x24")
   }
 
@@ -49,7 +51,7 @@ import Testing
   func `the display of a NEW-VIEW matches its golden file at several screen sizes`(
     _ columns: Int, _ rows: Int
   ) throws {
-    var driver = try Self.crashDemo(stop: 6)
+    var driver = try Self.crashLessonDriver(stop: 6)
     try expectGolden(driver.render(columns, rows), "viewchange-new-view-\(columns)x\(rows)")
     guard columns == 100 else { return }
     driver.press(.character("i"))
@@ -81,7 +83,7 @@ import Testing
   @Test func `with validation disabled, an invalid NEW-VIEW is shown as accepted without checks`()
     throws
   {
-    let driver = try Self.demo("rules/new-view-computed", stop: 4)
+    let driver = try Self.lessonDriver("rules/new-view-computed", stop: 4)
     let screen = driver.render(160, 45)
     #expect(screen.text.contains("accepted a wrong NEW-VIEW unchecked"))
     // The tab lists two NEW-VIEWs from the faulty primary: the invalid one that it sent, then the
@@ -117,9 +119,9 @@ import Testing
   @Test func `the View change tab hides a crashed replica's timer and its "time out now" hint`()
     throws
   {
-    var driver = try Self.demo("2-primary-crash", stop: 4)
+    var driver = try Self.lessonDriver("2-primary-crash", stop: 4)
     #expect(driver.text.contains(#/R0 ✗ crashed +│/#) && !driver.shows("time out now"))
-    driver.keys("2")
+    driver.pressKeys("2")
     driver.expect("f time out now")
   }
 
@@ -127,7 +129,7 @@ import Testing
     "conflict", "null", "lost", "false", "twice", "macs", "vr", "paxos", "waiting", "asking",
   ])
   func `typical view-change states match their golden files at 80x24`(_ name: String) throws {
-    try expectGolden(try Self.driverInState(name).render(80, 24), "viewchange-moment-\(name)")
+    try expectGolden(try Self.driverInState(name).render(80, 24), "viewchange-state-\(name)")
   }
 
   @Test(arguments: [(44, 16), (80, 24)])
@@ -135,7 +137,7 @@ import Testing
     _ columns: Int, _ rows: Int
   ) throws {
     var driver = try Self.driverInState("lost")
-    driver.keys("+")
+    driver.pressKeys("+")
     try expectGolden(driver.render(columns, rows), "viewchange-big-\(columns)x\(rows)")
   }
 
@@ -143,10 +145,12 @@ import Testing
     throws
   {
     var driver = try ScreenDriver("")
-    driver.keys("+ 2 f")
-    #expect(driver.scene.prevailingView == View(0) && driver.words(of: "view").hasPrefix("view"))
-    driver.keys("3 f")
-    #expect(driver.scene.prevailingView == View(1) && driver.words(of: "view").hasPrefix("to view"))
+    driver.pressKeys("+ 2 f")
+    #expect(
+      driver.scene.displayedClusterView == View(0) && driver.words(of: "view").hasPrefix("view"))
+    driver.pressKeys("3 f")
+    #expect(
+      driver.scene.displayedClusterView == View(1) && driver.words(of: "view").hasPrefix("to view"))
     driver.expect("new view ●○○")
   }
 
@@ -191,7 +195,7 @@ import Testing
       driver.command(String(line))
       try #require(driver.model.overlay == nil, "\(line): \(driver.text)")
     }
-    driver.keys("V")
+    driver.pressKeys("V")
     return driver
   }
 
@@ -228,7 +232,8 @@ import Testing
     #expect(output.contains("(2): sent at 0.75 s, after its timer expired\n"), "\(output)")
   }
 
-  @Test func `when a replica runs as two copies, the second copy's VIEW-CHANGE is not called forged`()
+  @Test
+  func `when a replica runs as two copies, the second copy's VIEW-CHANGE is not called forged`()
     throws
   {
     var driver: ScreenDriver = try ScreenDriver("", "twin R3 R0 alice | R1 R2 bob", "crash R0")
@@ -239,9 +244,9 @@ import Testing
     var checkedStepCount: Int = 0
     for step in 1...driver.model.history.end {
       driver.model.goTo(step: step)
-      let record = driver.model.viewChangeTable.record
-      guard record.initiations[3] == nil,
-        record.viewChanges.contains(where: { $0.sender == ReplicaID(3) })
+      let viewChangeRecord = driver.model.viewChangeTable.record
+      guard viewChangeRecord.viewChangeStarts[3] == nil,
+        viewChangeRecord.viewChanges.contains(where: { $0.sender == ReplicaID(3) })
       else { continue }
       checkedStepCount += 1
       #expect(!driver.words(of: "page").contains("forged"), "step \(step)")
@@ -251,16 +256,18 @@ import Testing
 
   @Test
   func `the tab shows a view change among seven replicas, in progress and completed`() throws {
-    let inProgressDriver = try Self.sevenReplicas(until: "R2 changing 1")
+    let inProgressDriver = try Self.sevenReplicaDriver(until: "R2 changing 1")
     try expectGolden(inProgressDriver.render(80, 24), "viewchange-seven-asking-80x24")
-    let completedDriver = try Self.sevenReplicas(until: "R1 view 1")
+    let completedDriver = try Self.sevenReplicaDriver(until: "R1 view 1")
     #expect(completedDriver.render(160, 45).text.contains("2f + 1 = 5"))
   }
 
   // MARK: Explanations
 
   @Test
-  func `before the first view change, the View change tab shows the running view-change timers`() throws {
+  func `before the first view change, the View change tab shows the running view-change timers`()
+    throws
+  {
     var driver = try ScreenDriver()
     driver.press(.step, times: 8)
     driver.press(.character("V"))
@@ -289,8 +296,10 @@ import Testing
   }
 
   @Test
-  func `the View change tab shows each VIEW-CHANGE as arrived or in flight for each recipient`() throws {
-    var driver = try Self.crashDemo(stop: 5)
+  func `the View change tab shows each VIEW-CHANGE as arrived or in flight for each recipient`()
+    throws
+  {
+    var driver = try Self.crashLessonDriver(stop: 5)
     var totals = (received: 0, inFlight: 0)
     for _ in 0..<12 {
       let world = driver.model.world
@@ -318,16 +327,18 @@ import Testing
   }
 
   @Test(arguments: ["", "auth=macs", "protocol=vr"])
-  func `a view change is shown as failed only when it can no longer complete`(_ settings: String) throws {
+  func `a view change is shown as failed only when it can no longer complete`(_ settings: String)
+    throws
+  {
     var driver = try ScreenDriver(settings)
-    driver.keys("V 2 f 2 f 3 f 1 f /")
+    driver.pressKeys("V 2 f 2 f 3 f 1 f /")
     #expect(driver.shows("Change to view 1") && driver.shows("│ not sent yet"), "\(driver.text)")
     #expect(!driver.words(of: "page").contains("✗"), "\(driver.text)")
     // Make one more replica time out and give up on view 1. If it is R1, view 1 loses its primary.
     // If it is R3, too few replicas remain for a PBFT quorum.
     for keys in ["1 f"] + (settings == "protocol=vr" ? [] : ["3 f"]) {
       var abandonedViewDriver = driver
-      abandonedViewDriver.keys(keys)
+      abandonedViewDriver.pressKeys(keys)
       abandonedViewDriver.expect("Change to view 1", "✗")
       #expect(
         abandonedViewDriver.shows("│ not sent") && !abandonedViewDriver.shows("│ not sent yet"),
@@ -339,7 +350,7 @@ import Testing
     throws
   {
     var driver = try ScreenDriver("")
-    driver.keys("V 2 f 2 f 3 f")
+    driver.pressKeys("V 2 f 2 f 3 f")
     driver.expect("Change to view 2", "R3 not yet changing to view 1")
   }
 
@@ -347,13 +358,13 @@ import Testing
     throws
   {
     var driver = try ScreenDriver("auth=macs")
-    driver.keys("V 2 f down g")
+    driver.pressKeys("V 2 f down g")
     driver.expect("needs ACK", "1 of 3", "R1 holds no acknowledged VIEW-CHANGE")
   }
 
   @Test func `on the smallest screen, the table says how many columns are hidden`() throws {
     var driver = try ScreenDriver("")
-    driver.keys("V 2 f 3 f down")
+    driver.pressKeys("V 2 f 3 f down")
     let text = driver.render(44, 16).text
     #expect(
       text.contains("│ 1 more") && text.contains("not sent") && !text.contains("not sent…"),

@@ -1,0 +1,186 @@
+package import PBFT
+package import Simulation
+
+/// A cache of recently sent messages and their delivery states, from which a ``MessageDiagram`` is
+/// built.
+///
+/// Queries give the same result whether the user reached the current step by running forward or by
+/// rewinding. For exports, a ``DiagramSource`` builds a log of all messages, not only the recent
+/// ones.
+package struct MessageDiagramLog: Sendable {
+  /// A message to one recipient, with the history of its delivery.
+  struct Record: Sendable {
+    /// The message's delivery state from `step` on.
+    struct State: Sendable {
+      let step: Int
+      let message: Message
+      private(set) var delivery: DeliveryState
+
+      init(_ event: DeliveryEvent, after previousState: DeliveryState = DeliveryState()) {
+        (step, message, delivery) = (event.step, event.message, previousState)
+        delivery.apply(event)
+      }
+
+      var status: DeliveryStatus { delivery.latestStatus }
+      var arrivalTime: Instant? { delivery.arrivalTime }
+    }
+
+    let id: Int
+    let from: Principal
+    let to: Principal
+    let step: Int
+    let sendTime: Instant
+    /// Identifies the diagram that shows this message.
+    ///
+    /// The value is nil for background messages such as STATUS, which are recorded only for
+    /// exports.
+    let diagramSubject: MessageDiagram.Subject?
+    /// Whether the message is a retransmission, triggered by the resend timer or by a peer's STATUS
+    /// message.
+    ///
+    /// In exports, the heartbeats of an idle leader also count as retransmissions.
+    let isResend: Bool
+    var states: [State]
+
+    func state(at step: Int) -> State { states.last { $0.step <= step } ?? states[0] }
+
+    func arrow(in state: State) -> MessageDiagram.Arrow {
+      MessageDiagram.Arrow(
+        id: id, message: state.message, from: from, to: to, sendTime: sendTime,
+        arrivalTime: state.arrivalTime,
+        status: state.status)
+    }
+  }
+
+  /// The records in order of message ID.
+  ///
+  /// After a rewind, the array may still hold messages that were sent after the current step.
+  private var records: [Record] = []
+  private var cursor: HistoryCursor = HistoryCursor()
+  /// The steps that `records` covers.
+  private var coveredSteps: Range<Int> = 1..<1
+  private(set) var step: Int = 0
+  private var costLedger: CostLedger = CostLedger()
+  /// Maps each step that violated an invariant to the sequence number involved, if there is one.
+  private var violationSequenceNumbers: [Int: SequenceNumber] = [:]
+
+  /// Whether the log keeps every message and its outcome, as exports require; the log for the
+  /// screen keeps only a subset.
+  private(set) var keepsAllMessages: Bool = false
+
+  package init() {}
+
+  /// An empty log that keeps every message added with ``append(_:at:in:)``.
+  static var keepingAllMessages: MessageDiagramLog {
+    var log: MessageDiagramLog = MessageDiagramLog()
+    log.keepsAllMessages = true
+    return log
+  }
+
+  /// Adds the events of one step to a log that keeps all messages.
+  mutating func append(
+    _ events: [TraceEvent], at step: Int, in replicationProtocol: ReplicationProtocol
+  ) {
+    self.step = step
+    add(events, replicationProtocol)
+  }
+
+  /// Returns each delivery state of the message with this ID, and the step at which it began; empty
+  /// for an unknown ID.
+  package func states(of id: Int) -> [(step: Int, arrow: MessageDiagram.Arrow)] {
+    guard let index = recordIndex(of: id) else { return [] }
+    return records[index].states.map { ($0.step, records[index].arrow(in: $0)) }
+  }
+
+  /// The records up to the current step.
+  var pastRecords: ArraySlice<Record> { records[..<records.partitionPoint { $0.step > step }] }
+
+  /// Updates the log to the current step of `history`.
+  package mutating func update(from history: History) {
+    step = history.step
+    // Keep only the current and the previous window of steps. The window grows with the number of
+    // replicas n, because a request takes about 2n² steps in PBFT and 3n in the other protocols.
+    let replicaCount: Int = history.world.settings.machineCount
+    let windowStepCount: Int =
+      history.world.supports(.certificates)
+      ? max(16 * replicaCount * replicaCount, 512) : 64 * replicaCount
+    let firstStep: Int = max(step / windowStepCount - 1, 0) * windowStepCount + 1
+    if cursor.markAllStepsProcessed(in: history) < coveredSteps.upperBound - 1
+      || !coveredSteps.contains(firstStep)
+    {
+      (records, coveredSteps, costLedger, violationSequenceNumbers) = (
+        [], firstStep..<firstStep, CostLedger(), [:]
+      )
+    } else if firstStep > coveredSteps.lowerBound {
+      records.removeFirst(records.partitionPoint { $0.step >= firstStep })
+      costLedger.discardEntries(before: firstStep)
+      violationSequenceNumbers = violationSequenceNumbers.filter { $0.key >= firstStep }
+    }
+    if coveredSteps.upperBound <= step {
+      let replicationProtocol: ReplicationProtocol = history.world.settings.protocol
+      history.visit(coveredSteps.upperBound...step) { add($0, replicationProtocol) }
+    }
+    coveredSteps = firstStep..<max(coveredSteps.upperBound, step + 1)
+  }
+
+  /// Returns the messages, message delays, signatures and MACs that a PBFT request has needed so
+  /// far.
+  ///
+  /// The result is nil if the request began before the steps that the log covers. It is also nil in
+  /// other protocols and in a log built for an export.
+  package func cost(of request: RequestName) -> RequestCost? {
+    costLedger.startStep(of: request) == nil ? nil : costLedger.cost(of: request, upTo: step)
+  }
+
+  /// Returns the sequence number at which `step` violated an invariant.
+  ///
+  /// If the step has several violations, an agreement violation takes priority.
+  package func sequenceNumberOfViolation(at step: Int) -> SequenceNumber? {
+    violationSequenceNumbers[step]
+  }
+
+  private mutating func add(_ events: [TraceEvent], _ replicationProtocol: ReplicationProtocol) {
+    if replicationProtocol.hasCertificates, !keepsAllMessages { costLedger.add(events) }
+    let cause: ResendCause? = events.first.flatMap(ResendCause.init)
+    let isResend: Bool =
+      cause == .idleTimer
+      ? keepsAllMessages && replicationProtocol.toleratesOnlyCrashes : cause != nil
+    for traceEvent in events {
+      if case .violation(let violation) = traceEvent.kind, violation.sequence > .zero,
+        violation.invariant == .agreement || violationSequenceNumbers[traceEvent.step] == nil
+      {
+        violationSequenceNumbers[traceEvent.step] = violation.sequence
+      }
+      if let delivery = DeliveryEvent(traceEvent) {
+        add(delivery, isResend: isResend, replicationProtocol)
+      }
+    }
+  }
+
+  private mutating func add(
+    _ event: DeliveryEvent, isResend: Bool, _ replicationProtocol: ReplicationProtocol
+  ) {
+    let subject: MessageDiagram.Subject? = MessageDiagram.Subject(
+      event.message, in: replicationProtocol)
+    guard keepsAllMessages || subject != nil && event.idAndSender != nil else { return }
+    if case .sent = event.change, let (id, from) = event.idAndSender {
+      return records.append(
+        Record(
+          id: id, from: from, to: event.to, step: event.step, sendTime: event.time,
+          diagramSubject: subject,
+          isResend: isResend, states: [Record.State(event)]))
+    }
+    let index: Int? =
+      if let id = event.idAndSender?.id { recordIndex(of: id) } else {
+        records.lastIndex { $0.state(at: .max).delivery.leavesBuffer(in: event) }
+      }
+    guard let index else { return }
+    records[index].states.append(
+      Record.State(event, after: records[index].state(at: .max).delivery))
+  }
+
+  private func recordIndex(of id: Int) -> Int? {
+    let index: Int = records.partitionPoint { $0.id >= id }
+    return index < records.count && records[index].id == id ? index : nil
+  }
+}

@@ -1,0 +1,52 @@
+package import PBFT
+package import Simulation
+
+/// How far one replica has caught up with the cluster's latest stable checkpoint (§4.3).
+package struct CheckpointProgress: Hashable, Sendable {
+  package enum State: Hashable, Sendable {
+    /// The checkpoint is stable at this replica too, so the replica has discarded the messages.
+    case discarded
+    /// The replica has executed the range, but does not have the stable checkpoint yet.
+    case executed
+    /// The replica has yet to execute the range or fetch the state.
+    case notExecuted
+  }
+
+  package let sequences: ClosedRange<SequenceNumber>
+  package let state: State
+}
+
+extension World {
+  /// The highest checkpoint that is stable at any replica; zero if there is none.
+  package var latestStableCheckpoint: SequenceNumber {
+    pbftReplicas.map(\.lowWatermark).max() ?? .zero
+  }
+
+  /// Returns a replica's progress towards the latest stable checkpoint; nil until some replica has
+  /// a stable checkpoint.
+  package func checkpointProgress(at id: ReplicaID) -> CheckpointProgress? {
+    let checkpoint: SequenceNumber = latestStableCheckpoint
+    guard checkpoint > .zero, let replica = pbft(id) else { return nil }
+    if replica.lastExecuted < checkpoint {
+      return CheckpointProgress(
+        sequences: replica.lastExecuted.next...checkpoint, state: .notExecuted)
+    }
+    return replica.lowWatermark < checkpoint
+      ? CheckpointProgress(sequences: replica.lowWatermark.next...checkpoint, state: .executed)
+      : CheckpointProgress(sequences: SequenceNumber(1)...checkpoint, state: .discarded)
+  }
+
+  /// The sequence numbers that lagging replicas have logged but not yet executed.
+  ///
+  /// Crashed replicas, and sequence numbers above the cluster's latest stable checkpoint, are left
+  /// out.
+  package var unexecutedSequencesUpToCheckpoint: [SequenceNumber] {
+    let checkpoint: SequenceNumber = latestStableCheckpoint
+    return pbftReplicas.filter { $0.lastExecuted < checkpoint && !isCrashed($0.id) }.flatMap {
+      replica in
+      slotsInUse(at: replica).map(\.sequence).filter {
+        $0 > replica.lastExecuted && $0 <= checkpoint
+      }
+    }.uniqued().sorted()
+  }
+}

@@ -1,0 +1,152 @@
+internal import Evidence
+internal import Explanations
+internal import Language
+internal import PBFT
+internal import Screens
+internal import Simulation
+
+/// One cluster's messages in an exported range of steps, grouped into diagrams.
+///
+/// The export options select which diagrams are included.
+struct ClusterRecording {
+  /// The number of earlier steps to scan for messages that are still undelivered at the start of
+  /// the exported range.
+  private static let lookBackStepCount: Int = 20_000
+
+  let source: DiagramSource
+  let steps: ClosedRange<Int>
+  /// The state of the cluster after the last exported step.
+  let world: World
+  let formatter: EventFormatter
+  let options: ExportOptions
+  /// The selected diagrams, in the order in which they begin.
+  let diagrams: [RecordedDiagram]
+  /// A placeholder diagram without arrows, shown when there are no messages.
+  let emptyDiagram: RecordedDiagram
+
+  /// Returns a recording of the main cluster, and one of each cluster that it is compared with.
+  ///
+  /// If `keepingContext` is true, the diagrams also show messages that arrived before `part`
+  /// begins.
+  static func recordClusters(
+    in part: ExportPlan.Part, of model: Model, _ options: ExportOptions, keepingContext: Bool
+  ) -> [ClusterRecording] {
+    var model: Model = model
+    let firstScannedStep: Int = max(part.steps.lowerBound - lookBackStepCount, 0)
+    model.seek(Moment(branch: part.branch, step: firstScannedStep))
+    var sources: [DiagramSource] = model.comparedHistories.map {
+      DiagramSource($0, at: firstScannedStep)
+    }
+    for step in stride(from: firstScannedStep + 1, through: part.steps.upperBound, by: 1) {
+      model.seek(Moment(branch: part.branch, step: step))
+      for (index, history) in model.comparedHistories.enumerated() {
+        sources[index].recordNewEvents(history, at: step)
+      }
+    }
+    return zip(sources, zip(model.comparedHistories, model.formattersPerProtocol)).map {
+      ClusterRecording($0, steps: part.steps, $1.0.world, $1.1, options, keepingContext)
+    }
+  }
+
+  private init(
+    _ source: DiagramSource, steps: ClosedRange<Int>, _ world: World, _ formatter: EventFormatter,
+    _ options: ExportOptions, _ keepsContext: Bool
+  ) {
+    (self.source, self.steps, self.world) = (source, steps, world)
+    (self.formatter, self.options) = (formatter, options)
+    let diagramIndex: DiagramIndex = DiagramIndex(source.log, in: world)
+    var view: View = source.initialView
+    var allDiagrams: [RecordedDiagram] = []
+    for subject in diagramIndex.subjects {
+      view = subject.view ?? view
+      if case .maintenanceTraffic = subject, !options.includesBackgroundTraffic { continue }
+      let diagram: MessageDiagram = diagramIndex.diagram(
+        of: subject, in: world, since: keepsContext ? 0 : steps.lowerBound)
+      guard !diagram.arrows.isEmpty else { continue }
+      allDiagrams.append(
+        RecordedDiagram(diagram, in: source.log, view: view, emptyAt: steps.lowerBound))
+    }
+    var nextDiagramStart: Int = steps.upperBound + 1
+    for position in allDiagrams.indices.reversed() {
+      allDiagrams[position].lastShownStep = max(
+        allDiagrams[position].lastShownStep, nextDiagramStart - 1)
+      if !allDiagrams[position].diagram.subject.isBackgroundTraffic {
+        nextDiagramStart = min(nextDiagramStart, allDiagrams[position].proposalStep)
+      }
+    }
+    diagrams = allDiagrams.filter { recorded in
+      recorded.lastShownStep >= steps.lowerBound && options.sequence.map(recorded.concerns) != false
+        && options.view.map { recorded.belongs(to: $0, of: world.settings.protocol) } != false
+    }
+    var placeholderDiagram: RecordedDiagram = RecordedDiagram(
+      diagramIndex.diagram(of: .sequence(world.sequenceInProgress, view), in: world, since: .max),
+      in: source.log, view: view, emptyAt: steps.lowerBound)
+    placeholderDiagram.lastShownStep = steps.upperBound
+    emptyDiagram = placeholderDiagram
+  }
+
+  /// The range of steps covered by the messages that match `--seq` or `--view`; nil if none match.
+  ///
+  /// Without those options, this is the whole of `steps`.
+  var selectedSteps: ClosedRange<Int>? {
+    guard options.filtersMessages else { return steps }
+    guard let first = diagrams.map(\.steps.lowerBound).min(),
+      let last = diagrams.map(\.steps.upperBound).max()
+    else { return nil }
+    return (first...last).clamped(to: steps)
+  }
+
+  /// The legend of the letters that label requests in the diagrams, with lines such as `A = alice:
+  /// append x a`.
+  var requestLegend: [String] {
+    let proposals: [Batch] = source.sequenceDiagramRows.diagramRows.compactMap {
+      $0.message?.proposedBatch
+    }
+    let batches: [Digest: Batch] = Dictionary(proposals.map { ($0.digest, $0) }) { first, _ in first
+    }
+    return diagrams.flatMap(\.diagram.digests).uniqued().compactMap { digest in
+      guard let requests = batches[digest]?.requests, !requests.isEmpty else { return nil }
+      return "\(formatter.name(of: digest)) = "
+        + requests.map { "\($0.client): \($0.operation.text)" }.joined(separator: "; ")
+    }
+  }
+
+  /// Returns the index of the diagram that the Diagram tab would show at a step, or nil if there
+  /// are no diagrams.
+  func shownDiagramIndex(at step: Int) -> Int? {
+    func isDown(_ node: Principal) -> Bool {
+      source.health(of: node, at: step)?.isCrashed == true
+    }
+    if let n = source.log.sequenceNumberOfViolation(at: step),
+      let index = diagrams.lastIndex(where: {
+        $0.diagram.subject.sequence == n && $0.proposalStep <= step
+      })
+    {
+      return index
+    }
+    let activeDiagrams: [(index: Int, kinds: [Message.Kind])] = diagrams.indices
+      .filter { diagrams[$0].steps.contains(step) }
+      .map { ($0, diagrams[$0].activeMessageKinds(at: step, excluding: isDown)) }.filter {
+        !$0.1.isEmpty
+      }
+    let activeDiagramSubjects: [MessageDiagram.Subject] = activeDiagrams.filter { index, kinds in
+      diagrams[index].proposalStep <= step && kinds.contains { $0 != .reply }
+    }.map { diagrams[$0.index].diagram.subject }.filter { !$0.isBackgroundTraffic }
+    if let chosenSubject = DiagramIndex.subjectToShow(among: activeDiagramSubjects) {
+      return activeDiagrams.first { diagrams[$0.index].diagram.subject == chosenSubject }?.index
+    }
+    return activeDiagrams.first?.index
+      ?? diagrams.lastIndex { !$0.diagram.subject.isBackgroundTraffic && $0.proposalStep <= step }
+      ?? diagrams.indices.first
+  }
+}
+
+extension [ClusterRecording] {
+  /// The clients that appear in any diagram, followed by all replicas.
+  var participants: [Principal] {
+    let nodesInDiagrams: Set<Principal> = Set(flatMap(\.diagrams).flatMap { $0.diagram.nodes })
+    return flatMap(\.world.clients).map { Principal.client($0.id) }.uniqued().filter(
+      nodesInDiagrams.contains)
+      + flatMap(\.world.machines).uniqued().map(Principal.replica)
+  }
+}

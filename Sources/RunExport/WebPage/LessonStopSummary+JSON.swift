@@ -1,0 +1,43 @@
+internal import FileFormats
+internal import Language
+internal import Scenarios
+internal import Screens
+internal import Simulation
+
+extension LessonStopSummary {
+  /// The text, question and task that the lesson shows when it stops here, as JSON for the exported
+  /// web page.
+  var json: JSON {
+    .object([
+      ("text", .string(text)), ("revealsAnswer", .bool(revealsAnswer)),
+      ("question", question.map(json) ?? .null), ("task", assignment.map(Self.json) ?? .null),
+    ])
+  }
+
+  private func json(_ block: Scenario.QuestionBlock) -> JSON {
+    let answer: JSON? = solution.map { solution in
+      .object([
+        ("text", .string(block.question.correctAnswerText(solution))),
+        ("right", .array(solution.correctChoices.map(JSON.number))),
+        ("remarks", Self.jsonArray(solution.choiceFeedback.map { $0 ?? "" })),
+        ("reasons", Self.jsonArray(solution.reasons)),
+      ])
+    }
+    return .object([
+      ("id", .number(block.questionLineIndex)), ("text", .string(block.question.text)),
+      ("choices", Self.jsonArray(block.question.choices)), ("answer", answer ?? .null),
+    ])
+  }
+
+  private static func json(_ assignment: Assignment) -> JSON {
+    .object([
+      ("goals", jsonArray(assignment.goals.map { $0.text ?? $0.condition.text })),
+      ("hints", jsonArray(assignment.hints)),
+      // Leave out the solution of a graded assignment, as the app does until the assignment is
+      // solved.
+      ("solution", jsonArray(assignment.isGraded ? [] : assignment.solution.map(\.text))),
+    ])
+  }
+
+  private static func jsonArray(_ texts: [String]) -> JSON { .array(texts.map(JSON.string)) }
+}

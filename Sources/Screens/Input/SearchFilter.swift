@@ -1,0 +1,101 @@
+internal import Cells
+internal import Language
+
+/// The search text that filters a list as the user types.
+package struct SearchFilter: Hashable, Sendable {
+  private(set) var text: String = ""
+
+  private static let maxLength: Int = 40
+
+  init(_ text: String = "") { self.text = text }
+
+  var isEmpty: Bool { text.isEmpty }
+
+  /// Returns the filter as edited by a key press, or nil if that key does not edit the filter.
+  ///
+  /// While the filter is empty, Space, punctuation and Backspace remain shortcuts and do not edit
+  /// it.
+  func applying(_ key: Key) -> SearchFilter? {
+    switch key {
+    case .backspace where !isEmpty: SearchFilter(String(text.dropLast()))
+    case .control("u") where !isEmpty: SearchFilter()
+    case .character(let character)
+    where character.isLetter || character.isNumber || !isEmpty && " -.".contains(character):
+      SearchFilter(String((text + String(character)).prefix(Self.maxLength)))
+    default: nil
+    }
+  }
+
+  /// Returns whether every typed word is a prefix of some word in `candidate`.
+  func matches(_ candidate: String) -> Bool {
+    if isEmpty { return true }
+    let words: [Substring] = Self.words(candidate)
+    return Self.words(text).allSatisfy { typed in words.contains { $0.hasPrefix(typed) } }
+  }
+
+  /// Returns the matching items, best matches first.
+  ///
+  /// Items whose name begins with the search text come first, then other matches by name, then
+  /// matches by description. Equally good matches keep their order.
+  func rankedMatches<Item>(_ items: [Item], name: (Item) -> String, description: (Item) -> String)
+    -> [Item]
+  {
+    guard !isEmpty else { return items }
+    let query: String = Self.words(text).joined(separator: " ")
+    var matchesByRank: [[Item]] = [[], [], []]
+    for item in items {
+      let name: String = name(item)
+      if matches(name) {
+        matchesByRank[Self.words(name).joined(separator: " ").hasPrefix(query) ? 0 : 1].append(item)
+      } else if matches(name + " " + description(item)) {
+        matchesByRank[2].append(item)
+      }
+    }
+    return matchesByRank.flatMap(\.self)
+  }
+
+  /// Returns a colon, the search text and a cursor symbol, for appending to a title.
+  func titleSuffix(_ glyphs: Glyphs) -> String {
+    ": \(text.escapingControlCharacters)\(Character(glyphs.cursor))"
+  }
+
+  /// The message shown when no item matches the filter.
+  var noMatchMessage: String {
+    "Nothing matches \"\(text.escapingControlCharacters)\". Press Backspace to change the search."
+  }
+
+  private static func words(_ text: String) -> [Substring] {
+    text.lowercased().split { !isPartOfWord($0) }
+  }
+
+  /// Returns whether a lowercased character belongs to a word.
+  ///
+  /// The ASCII path avoids the slow lookup of Unicode properties.
+  private static func isPartOfWord(_ character: Character) -> Bool {
+    guard let byte = character.asciiValue else { return character.isLetter || character.isNumber }
+    return switch Unicode.Scalar(byte) {
+    case "a"..."z", "0"..."9", ".": true
+    default: false
+    }
+  }
+}
+
+extension Model {
+  /// The filter that receives typed letters; nil if letters act as shortcuts.
+  var activeFilter: SearchFilter? { overlay == nil ? tabs[tab].searchFilter : window?.search }
+
+  /// Applies a key press to the search filter of the open window or the current tab.
+  ///
+  /// Returns false if the key is not search input and must be handled as a shortcut.
+  mutating func typeIntoFilter(_ key: Key) -> Bool {
+    guard let filter = activeFilter?.applying(key) else { return false }
+    // If the user has rebound a letter key to Up or Down, that key moves the selection instead of
+    // starting a search.
+    if activeFilter?.isEmpty == true, [.up, .down].contains(keys.defaultKey(key)) { return false }
+    if window != nil { return window?.setSearchFilter(filter, after: key) == true }
+    // Uppercase letters still switch tabs.
+    if case .character(let character) = key, character.isUppercase { return false }
+    withContext { $0.tabs[$0.tab].setSearchFilter(filter, in: $1.scene) }
+    return true
+  }
+}

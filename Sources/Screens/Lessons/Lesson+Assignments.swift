@@ -1,0 +1,171 @@
+internal import Cells
+internal import Explanations
+internal import Language
+internal import PBFT
+internal import Scenarios
+internal import Simulation
+
+/// Tracks the user's progress on the assignments of a lesson.
+extension Model {
+  /// Updates the lesson after user input.
+  ///
+  /// This method computes the correct answer to a question that has just been revealed, and checks
+  /// the user's progress on the current assignment.
+  mutating func refreshLesson() {
+    guard let lesson, let stopIndex = lesson.latestStopIndex(in: history) else {
+      self.lesson?.assignmentProgress = nil
+      return
+    }
+    updateSolution(lesson, stopIndex)
+    updateAttempt(lesson, stopIndex)
+  }
+
+  /// Computes a question's solution from the simulation's state at the step where the lesson
+  /// reveals the answer.
+  ///
+  /// That state is used even if the user has since moved to another step.
+  private mutating func updateSolution(_ lesson: Lesson, _ stopIndex: Int) {
+    guard let lineIndex = lesson.lineIndex(ofStop: stopIndex),
+      let question = lesson.scenario.question(revealedAt: lineIndex),
+      lesson.answers[question.questionLineIndex]?.solution == nil
+    else { return }
+    var historyAtStop = history
+    historyAtStop.seek(lesson.reachedStops[stopIndex].step)
+    do throws(CommandError) {
+      let solution = try question.solution(in: historyAtStop.world)
+      self.lesson?.answers[question.questionLineIndex, default: QuestionResponse()].solution =
+        solution
+    } catch {
+      showError("line \(lesson.scenario.lines[lineIndex].number): \(error.description)")
+    }
+  }
+
+  private mutating func updateAttempt(_ lesson: Lesson, _ stopIndex: Int) {
+    guard let lineIndex = lesson.lineIndex(ofStop: stopIndex),
+      let assignment = lesson.scenario.assignment(at: lineIndex)
+    else {
+      self.lesson?.assignmentProgress = nil
+      return
+    }
+    var attempt: Attempt
+    if let storedAttempt = lesson.assignmentProgress, storedAttempt.stop == stopIndex {
+      attempt = storedAttempt.attempt
+    } else {
+      var historyAtStop = history
+      historyAtStop.seek(lesson.reachedStops[stopIndex].step)
+      attempt = Attempt(assignment, from: historyAtStop)
+      self.lesson?.shownHintCount = 0
+    }
+    // Drop the stored attempt first, so that updating the local one does not trigger copy-on-write.
+    self.lesson?.assignmentProgress = nil
+    let wasSolved = attempt.isSolved
+    attempt.updateProgress(from: history)
+    self.lesson?.assignmentProgress = (stopIndex, attempt)
+    if attempt.isSolved, !wasSolved {
+      isRunning = false
+      recordSolvedTask(attempt)
+    }
+  }
+
+  /// Shows the next hint for the current assignment, repeating the last hint once all are used.
+  mutating func giveHint() {
+    guard let attempt = lesson?.assignmentProgress?.attempt, !attempt.assignment.hints.isEmpty
+    else {
+      return showError("there is no hint here")
+    }
+    let hints = attempt.assignment.hints
+    let index = min(lesson?.shownHintCount ?? 0, hints.count - 1)
+    notice = Notice("hint \(index + 1) of \(hints.count): \(hints[index])")
+    lesson?.shownHintCount = min(index + 1, hints.count)
+  }
+}
+
+extension LessonDrawing {
+  /// Returns the lines shown below an assignment: the latest feedback, the goals, and the status of
+  /// the user's attempt.
+  func assignmentLines(_ attempt: Attempt, width: Int) -> [[Span]] {
+    let assignment = attempt.assignment
+    var spans: [Span] = []
+    let latestFeedback = zip(attempt.remarkTriggerSteps, assignment.remarks)
+      .compactMap { step, remark in step.map { ($0, remark.text) } }.max { $0.0 < $1.0 }
+    if let latestFeedback { spans.append(Span(latestFeedback.1 + "  ", Style(.lesson))) }
+    for (index, goal) in assignment.goals.enumerated() {
+      let isReached = attempt.isReached(index)
+      let isGoalViolated = goal.mustHoldThroughout && attempt.goalDecisionSteps[index] != nil
+      let statusGlyph = isReached ? glyphs.done : isGoalViolated ? glyphs.rejected : glyphs.empty
+      let pointsSuffix = assignment.isGraded ? " (\(goal.points))" : ""
+      let prefix: String = assignment.isGraded ? "" : "Goal: "
+      spans.append(
+        Span(
+          "\(text(statusGlyph)) \(prefix)\(goal.text ?? goal.condition.text)\(pointsSuffix)  ",
+          isReached ? .success : isGoalViolated ? .fault : .plain))
+    }
+    if let commandLimit = assignment.maxCommands {
+      spans.append(Span("\(attempt.commands.count) of \(commandLimit) commands  ", .label))
+    }
+    spans += statusSpans(attempt)
+    if !attempt.isSolved, attempt.taskViolation == nil, !assignment.hints.isEmpty {
+      spans.append(Span(applyingKeyBindings(scene.hint(.hints)), .label))
+    }
+    return spans.wrapped(width: width)
+  }
+
+  /// The status of the current assignment, which the line-based `--plain` mode prints after a
+  /// command; empty if there is nothing to report.
+  var assignmentStatusText: String {
+    scene.lesson?.assignmentProgress.map { statusSpans($0.attempt).text } ?? ""
+  }
+
+  /// Returns the status text for the user's attempt at an assignment.
+  ///
+  /// The text says that the assignment is solved, that the user broke one of its rules, or why the
+  /// simulation is stuck. In other cases the text is empty.
+  private func statusSpans(_ attempt: Attempt) -> [Span] {
+    if attempt.isSolved {
+      let nextStopHint = scene.lesson?.isOver == false ? "; \(scene.hint(.nextLessonStop))" : ""
+      return [Span(applyingKeyBindings("solved\(nextStopHint)"), Style(.success, .bold))]
+    }
+    if let assignmentViolation = attempt.taskViolation {
+      return [
+        Span(applyingKeyBindings("\(assignmentViolation.text); \(scene.hint(.goBack))"), .fault)
+      ]
+    }
+    guard history.step == history.end, !attempt.commands.isEmpty else { return [] }
+    let unreachedGoals = attempt.assignment.goals.indices.filter { !attempt.isReached($0) }
+      .map { attempt.assignment.goals[$0] }.filter { !$0.mustHoldThroughout }
+    return obstacle(to: unreachedGoals.map(\.condition)).map {
+      [Span(applyingKeyBindings($0), .fault)]
+    }
+      ?? []
+  }
+
+  /// Explains why letting the simulation continue will not satisfy the goal conditions; nil if no
+  /// obstacle is found.
+  private func obstacle(to conditions: [Condition]) -> String? {
+    for condition in conditions {
+      if let reason = formatter.whyUnreachable(condition, in: world) {
+        return "`\(condition.text)` was missed (\(reason)); \(scene.hint(.goBack))"
+      }
+    }
+    guard let unmetCondition = conditions.first else { return nil }
+    let briefReason = formatter.briefReason(whyNot: unmetCondition, in: world)
+    let reason = briefReason.isEmpty ? "" : " (\(briefReason))"
+    if world.nextEvent == nil { return "nothing more will happen until you act\(reason)" }
+    let crashedReplicas = world.members.replicas.filter(world.isCrashed)
+    let (runningCount, quorum) = (
+      world.cluster.replicaCount - crashedReplicas.count, settings.voteThresholds.quorum
+    )
+    // Messages still in flight from the crashed replicas may complete a quorum.
+    guard runningCount < quorum,
+      !world.inFlight.contains(where: { crashedReplicas.map(Principal.replica).contains($0.from) })
+    else { return nil }
+    return
+      "a quorum needs \(quorum) replicas, but only \(runningCount) \(runningCount == 1 ? "is" : "are") up\(reason); "
+      + scene.hint(.goBack)
+  }
+
+  /// Rewrites the key names in `text` to match the user's key bindings, except in `--plain` mode.
+  private func applyingKeyBindings(_ text: String) -> String {
+    display.isPlainMode ? text : scene.asciiIfNeeded(scene.keys.replacingKeyNames(text))
+  }
+}

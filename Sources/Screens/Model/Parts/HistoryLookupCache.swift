@@ -1,0 +1,75 @@
+internal import Evidence
+package import Simulation
+
+/// A kind of data that a visible tab or window needs, and that is found by scanning the
+/// simulation's history.
+enum HistoryLookup: Sendable {
+  case messages, costs, violations, watchedValues
+  case expressionValues([WatchExpression])
+}
+
+/// The cached results of scanning the history, shared by tabs and windows.
+///
+/// The history is scanned in small chunks of steps, so that key presses are not delayed.
+package struct HistoryLookupCache: Sendable {
+  /// How many chunks of the history a scan reads after each key press or timer tick.
+  ///
+  /// A chunk is the steps between two snapshots. Reading two chunks takes about half the time of
+  /// one screen frame.
+  static let historyChunksPerUpdate: Int = 2
+
+  /// The simulation one step earlier; nil at the first step or when it is not cached.
+  @CopyOnWrite package internal(set) var previousWorld: World?
+  /// The step that the slowest background scan of the history has reached; nil when all scans are
+  /// complete.
+  var slowestScanStep: Int?
+  var messages: MessageDiagramLog = MessageDiagramLog()
+  private(set) var messageCosts: MessageCostTracker = MessageCostTracker()
+  private(set) var violations: EventArchive = EventArchive(of: .violations)
+  /// The past values of the expressions that the user is watching.
+  private(set) var watchedExpressionHistory: WatchHistory = WatchHistory()
+  /// The past values of the expressions listed in the Values window.
+  private(set) var listedExpressionHistory: WatchHistory = WatchHistory()
+
+  /// Scans up to `chunkLimit` more chunks of the history, or all the rest if `chunkLimit` is nil.
+  ///
+  /// The limit does not apply to `.messages`.
+  mutating func continueScan(
+    _ lookup: HistoryLookup, in history: History, atMost chunkLimit: Int? = historyChunksPerUpdate
+  ) {
+    func scanValues(_ expressions: [WatchExpression], _ watchHistory: inout WatchHistory) -> Int {
+      if watchHistory.watchExpressions != expressions { watchHistory = WatchHistory(expressions) }
+      guard !expressions.isEmpty else { return history.step }
+      watchHistory.follow(history, atMost: chunkLimit)
+      return watchHistory.lastVisitedStep(in: history)
+    }
+    switch lookup {
+    case .messages: messages.update(from: history)
+    case .costs:
+      guard history.world.supports(.certificates) else { return }
+      messageCosts.follow(history, atMost: chunkLimit)
+      recordProgress(messageCosts.lastVisitedStep(of: history), in: history)
+    case .violations:
+      violations.follow(history, atMost: chunkLimit)
+      recordProgress(violations.lastVisitedStep(of: history), in: history)
+    case .watchedValues:
+      recordProgress(scanValues(history.watchExpressions, &watchedExpressionHistory), in: history)
+    case .expressionValues(let expressions):
+      recordProgress(scanValues(expressions, &listedExpressionHistory), in: history)
+    }
+  }
+
+  /// Records the step that a scan of the history has reached.
+  ///
+  /// If that is before the current step, the scan continues on the next timer tick.
+  mutating func recordProgress(_ reachedStep: Int, in history: History) {
+    if reachedStep < history.step {
+      slowestScanStep = min(slowestScanStep ?? reachedStep, reachedStep)
+    }
+  }
+}
+
+extension History {
+  /// The simulation one step earlier; nil at the first step.
+  var previousWorld: World? { step > 0 ? world(at: step - 1) : nil }
+}

@@ -1,0 +1,17 @@
+/// The scenarios that can be opened, and the one that is open.
+package struct ScenarioLibrary: Sendable {
+  /// The demo files; empty until the program has searched for them.
+  package var demos: [DemoFile] = []
+  package var solvedExercises: SolvedExercises = SolvedExercises()
+  /// The path of the open file as it is shown to the user; nil for a new cluster.
+  var openFilePath: String?
+  /// Whether the session is saved automatically, so that it is not lost when another file is
+  /// opened.
+  package var isAutosaved: Bool = true
+
+  /// The names of the demos that show why a protocol rule is needed; nil if `demos` has none.
+  var ruleDemoNames: [String]? {
+    let names = demos.filter { $0.kind == .rule }.map(\.name)
+    return names.isEmpty ? nil : names
+  }
+}

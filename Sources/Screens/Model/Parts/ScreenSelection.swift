@@ -1,0 +1,24 @@
+package import PBFT
+
+/// The current tab, and the selections that all tabs share.
+package struct ScreenSelection: Sendable {
+  package internal(set) var tab: Tab = .cluster
+  package internal(set) var focus: Focus = .replicas
+  package internal(set) var replica: ReplicaID = ReplicaID(0)
+  /// The ID of the selected message.
+  ///
+  /// Once that message is no longer in flight, the selection moves to the next one to arrive.
+  package internal(set) var selectedMessageID: Int?
+  /// The selected sequence number; nil means the one currently in progress.
+  package internal(set) var sequence: SequenceNumber?
+
+  mutating func select(_ id: ReplicaID) { (replica, focus) = (id, .replicas) }
+  mutating func select(messageID id: Int?) { (selectedMessageID, focus) = (id, .messages) }
+}
+
+/// The kind of item that has the keyboard focus.
+package enum Focus: Hashable, Sendable {
+  case replicas
+  /// The list of messages in flight.
+  case messages
+}

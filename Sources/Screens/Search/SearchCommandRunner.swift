@@ -1,0 +1,140 @@
+internal import Explanations
+internal import Language
+internal import PBFT
+internal import Search
+internal import Simulation
+
+/// Runs a `search`, `needed` or `retract` command in small increments.
+///
+/// `search` looks for an attack, `needed` finds which faults were necessary, and `retract` removes
+/// an earlier command. The work is done on a copy of the history, so interrupting it changes
+/// nothing.
+struct SearchCommandRunner: Sendable {
+  /// The current stage of the work.
+  ///
+  /// The enum is indirect because each stage holds several simulation states, which would otherwise
+  /// enlarge every copy of the model.
+  private indirect enum Stage: Sendable {
+    case searching(AttackSearch, SearchLimits)
+    case minimisingFaults(NeededFaultsSearch)
+    case replayingWithoutCommand(ReplayWithoutFault)
+    case buildingBranch(BranchBuilder, Report)
+  }
+
+  /// The result that is shown when the command finishes.
+  struct Report: Sendable {
+    let summary: String
+    var lines: [String] = []
+    /// Whether `lines` describe an attack that the search found.
+    ///
+    /// The same description is also stored in notes on the attack's branch of the history.
+    var isAttack: Bool = false
+    /// The step at which the `retract` command starts a new history branch: the last step before
+    /// the command that it removes.
+    var forkStep: Int?
+  }
+
+  let command: SearchCommand
+  private var stage: Stage
+  /// The clock's latest reading, used to accumulate `elapsed`.
+  private var lastClockReading: Duration?
+  private var elapsed: Duration = .seconds(0)
+
+  /// How many steps one call of `runNextChunk` may replay, and how many it may record on a new
+  /// history branch.
+  ///
+  /// These limits keep a call to a few milliseconds.
+  private static let (replayStepsPerCall, recordedStepsPerCall): (Int, Int) = (1_000, 16)
+
+  init(_ command: SearchCommand, in history: History) throws(CommandError) {
+    self.command = command
+    switch command {
+    case .search(let goal, let options):
+      let limits: SearchLimits = SearchLimits(options)
+      stage = .searching(try AttackSearch(for: goal, from: history.world, limits: limits), limits)
+    case .findNecessaryFaults(let condition):
+      stage = .minimisingFaults(try NeededFaultsSearch(for: condition, in: history))
+    case .replayWithoutCommand(let step):
+      stage = .replayingWithoutCommand(try ReplayWithoutFault(of: step, in: history))
+    }
+  }
+
+  /// Does a small part of the work, and returns nil if more remains.
+  ///
+  /// The last call returns the report. If the command added a branch, that call also returns the
+  /// updated history.
+  mutating func runNextChunk(in history: History, at time: Duration) throws(CommandError)
+    -> (report: Report, history: History?)?
+  {
+    let deltaMicroseconds: Int = time.microseconds - (lastClockReading ?? time).microseconds
+    (lastClockReading, elapsed) = (
+      time, Duration(microseconds: elapsed.microseconds + max(deltaMicroseconds, 0))
+    )
+    switch stage {
+    case .searching(var search, let limits):
+      if let seconds = limits.maxSeconds, elapsed >= .seconds(seconds) { search.stopTryingPlans() }
+      search.advanceSearch()
+      stage = .searching(search, limits)
+      guard search.isOver else { return nil }
+      let summary: String = search.summary(from: history.world, limits: limits)
+      guard let attack = search.attack else { return (Report(summary: summary), nil) }
+      let explanation: AttackExplanation = AttackExplanation(attack, from: history.world)
+      stage = .buildingBranch(
+        BranchBuilder(
+          attack.commands, notes: explanation.sentences, named: "attack", from: history.step,
+          of: history), Report(summary: summary, lines: explanation.lines, isAttack: true))
+    case .minimisingFaults(var neededFaults):
+      try neededFaults.proceed(for: Self.replayStepsPerCall)
+      stage = .minimisingFaults(neededFaults)
+      guard neededFaults.isOver else { return nil }
+      let report: Report = Report(summary: neededFaults.summary, lines: neededFaults.faultListLines)
+      guard neededFaults.faults.contains(where: { !$0.isNeeded }) else { return (report, nil) }
+      stage = .buildingBranch(
+        BranchBuilder(neededFaults.bestReplayCommands, named: "needed", from: 0, of: history),
+        report)
+    case .replayingWithoutCommand(var retraction):
+      let isOver: Bool = retraction.continueReplay(for: Self.replayStepsPerCall)
+      stage = .replayingWithoutCommand(retraction)
+      guard isOver else { return nil }
+      let skippedCommandsText: String =
+        retraction.skippedCommands.isEmpty
+        ? "" : "; no longer applicable: \(retraction.skippedCommands.summary)"
+      stage = .buildingBranch(
+        BranchBuilder(
+          retraction.commands, named: "no-\(retraction.omittedCommands[0].branchName)",
+          from: retraction.forkStep,
+          of: history),
+        Report(
+          summary: "took back `\(retraction.omittedCommands.summary)`" + skippedCommandsText,
+          forkStep: retraction.forkStep))
+    case .buildingBranch(var builder, let report):
+      do throws(CommandError) {
+        if try builder.build(maxSteps: Self.recordedStepsPerCall) {
+          return (report, builder.history)
+        }
+      } catch {
+        throw CommandError(
+          "\(report.summary), but the branch does not fit: \(error.reason)", help: error.help)
+      }
+      stage = .buildingBranch(builder, report)
+    }
+    return nil
+  }
+
+  /// The progress message, such as `searching: 12,400 plans tried, 3 of 10 s`.
+  var progressText: String {
+    switch stage {
+    case .searching(let search, _) where search.isMinimising:
+      "found an attack after \(search.planCount.withThousandsSeparators) plans; shortening it"
+    case .searching(let search, let limits):
+      "searching: \(search.planCount.withThousandsSeparators)\(limits.maxPlans.map { " of \($0.withThousandsSeparators)" } ?? "") "
+        + "plans tried, \(elapsed.microseconds / 1_000_000)\(limits.maxSeconds.map { " of \($0)" } ?? "") s"
+    case .minimisingFaults(let neededFaults):
+      "replaying the branch with fewer faults: \(pluralised(neededFaults.replayCount, "replay")) so far"
+    case .replayingWithoutCommand(let retraction):
+      "replaying the branch without `\(retraction.omittedCommands.summary)`"
+    case .buildingBranch(let builder, _):
+      "recording the branch: step \(builder.history.step.withThousandsSeparators)"
+    }
+  }
+}

@@ -1,0 +1,162 @@
+internal import Cells
+internal import Evidence
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// Draws the Cluster tab in big mode (the layout for projectors), which shows each replica's
+/// request and phase for one sequence number.
+extension ClusterDrawing {
+  /// The minimum size of a replica's box in big mode (the layout for projectors).
+  ///
+  /// The box has a border and three lines of text, and is wide enough for the longest phase name.
+  private static let minimumBigCardSize: Size = Size(columns: 16, rows: 5)
+
+  func bigModeParts(_ region: Region) -> [ScreenPart] {
+    let n: SequenceNumber = scene.bigModeSequence
+    let (heading, body): (Region, Region) = region.split(top: 1)
+    let ids: [ReplicaID] = display.isZoomed ? [scene.replica] : world.machines
+    func rowCount(_ columns: Int) -> Int {
+      let cardsPerRow: Int = max(columns / Self.minimumBigCardSize.columns, 1)
+      return (ids.count + cardsPerRow - 1) / cardsPerRow
+    }
+    let cardRowCount: Int = rowCount(body.columns)
+    let view: View = scene.displayedClusterView
+    guard cardRowCount * Self.minimumBigCardSize.rows <= body.rows else {
+      let (panel, table): (Region, Region) = region.split(
+        left: region.columns >= 80 ? scene.viewPanelWidths(view)[1] : 0)
+      return [scene.viewPanel(view, panel)] + replicaRowParts(table, n)
+    }
+    // The view number is drawn to the left of the replica boxes. Keep it narrow enough that the
+    // boxes need no extra row.
+    let (panel, cardArea): (Region, Region) = body.split(
+      left: scene.viewPanelWidths(view).first { rowCount(body.columns - $0) == cardRowCount } ?? 0)
+    let replicaBoxes: [Region] = cardArea.rows(cardRowCount).flatMap {
+      $0.columns((ids.count + cardRowCount - 1) / cardRowCount)
+    }
+    // All replica boxes use the content size of the smallest box, so that they are easy to compare.
+    let contentSize: Size = replicaBoxes[replicaBoxes.count - 1].inset(by: 1).size
+    return [
+      scene.viewPanel(view, panel),
+      ScreenPart("number", heading) {
+        scene.putLines(&$0, [bigModeHeading(n, width: heading.columns)], in: heading)
+      },
+    ]
+      + zip(ids, replicaBoxes).map { id, card in
+        ScreenPart("\(id)", card, hitTest: { _ in .replica(id) }) { buffer in
+          scene.drawReplicaFrame(
+            &buffer, card, id, footer: scene.linkLabel(id, width: contentSize.columns)
+          ) {
+            drawBigCard(&$0, $1.centred(contentSize), id, n)
+          }
+        }
+      }
+  }
+
+  /// Returns the heading, which shows the sequence number and each request proposed for it.
+  private func bigModeHeading(_ n: SequenceNumber, width: Int) -> [Span] {
+    let digests: [Digest] = world.machines.flatMap { id -> [Digest] in
+      let progress: SequenceProgress = world.progress(of: n, at: id)
+      let loggedDigests: [Digest] =
+        progress.detail == .withheld ? [] : [progress.digest].compactMap { $0 }
+      return scene.equivocatedRequests(at: n, by: id).map(\.digest) + loggedDigests
+    }.uniqued()
+    let batches: [Batch] = world.pbftReplicas.compactMap { world.slotSummary(of: n, at: $0).batch }
+    let prefix: [Span] = [
+      Span(" seq \(n.number)", Style(.focus)), Span(digests.count > 1 ? "  CONFLICT" : "", .fault),
+    ]
+    return firstFitting(
+      width,
+      [true, false].map { includesOperations in
+        prefix
+          + digests.flatMap { digest -> [Span] in
+            let requests: [Request] =
+              includesOperations ? batches.first { $0.digest == digest }?.requests ?? [] : []
+            return [
+              "  ", scene.colouredLetter(digest),
+              Span(
+                requests.map { " \($0.client): \($0.operation.text)" }.joined(separator: ","),
+                Style(.client)),
+            ]
+          }
+      })
+  }
+
+  private func drawBigCard(
+    _ buffer: inout CellBuffer, _ region: Region, _ id: ReplicaID, _ n: SequenceNumber
+  ) {
+    let width: Int = region.columns
+    let viewLine: [Span] = [scene.viewLabel(id, width: width)]
+    let timerBar: Span = scene.timerBar(id, width: min(width, 22))
+    // If there is no space for both, show the running timer instead of the watermarks.
+    let watermarksOrTimer: [Span] =
+      timerBar.text.isEmpty ? scene.watermarkLine(id, width: min(width, 18)) : [timerBar]
+    let statusLines: [[Span]] =
+      region.rows == 3 || region.rows == 3 + BlockLetters.height
+      ? [
+        firstFitting(
+          width,
+          [12, 0].map { watermarkWidth in
+            [scene.viewLabel(id, width: 0), "  "]
+              + (timerBar.text.isEmpty
+                ? scene.watermarkLine(id, width: watermarkWidth)
+                : [scene.timerBar(id, width: width - scene.viewLabel(id, width: 0).columns - 2)])
+          } + [viewLine])
+      ]
+      : region.rows > 4 + BlockLetters.height
+        ? [viewLine, scene.watermarkLine(id, width: min(width, 18)), [timerBar]]
+        : [viewLine, watermarksOrTimer]
+    let (top, below): (Region, Region) = region.split(top: statusLines.count)
+    let (bottom, middle): (Region, Region) = below.split(bottom: 2)
+    for (lines, area) in [
+      (statusLines, top),
+      (
+        [
+          scene.phaseLine(n, at: id, width: width),
+          [scene.replicaStatusLabel(n, at: id, width: width)],
+        ],
+        bottom
+      ),
+    ] {
+      for (row, line) in lines.enumerated() {
+        scene.putLines(
+          &buffer, [line], in: area.row(row).centred(Size(columns: line.columns, rows: 1)))
+      }
+    }
+    let progress: SequenceProgress = world.progress(of: n, at: id)
+    let equivocatedDigests: [Digest] = scene.equivocatedRequests(at: n, by: id).map(\.digest)
+    let (phaseBarArea, labelArea): (Region, Region) = middle.split(
+      bottom: middle.rows > BlockLetters.height + 1 ? 2 : 0)
+    if equivocatedDigests.isEmpty, progress.detail != .withheld {
+      drawPhaseBar(&buffer, phaseBarArea.row(1), progress)
+    }
+    let digests: [Digest?] =
+      equivocatedDigests.isEmpty || world.isCrashed(id)
+      ? [progress.detail == .withheld ? nil : progress.digest] : equivocatedDigests
+    for (digest, area) in zip(digests, labelArea.columns(digests.count)) {
+      let requestLetters: BlockLetters = BlockLetters(
+        world.isCrashed(id) ? "✗" : digest.map(scene.shortRequestLabel)?.uppercased() ?? "-")
+      guard let scale = BlockLetters.scale(in: area.size, width: max(requestLetters.width, 5) + 1)
+      else {
+        continue
+      }
+      buffer.put(
+        requestLetters, in: area, scale: scale, dot: glyphs.barFilled,
+        style: digest == nil ? .muted : Style(scene.requestColour(of: digest)))
+    }
+  }
+
+  /// Draws one block per protocol phase, filled up to the phase that the replica has reached.
+  private func drawPhaseBar(_ buffer: inout CellBuffer, _ row: Region, _ progress: SequenceProgress)
+  {
+    let phases: [Milestone] = Milestone.all(in: settings.protocol)
+    let reachedPhaseIndex: Int = progress.phase.flatMap(phases.firstIndex) ?? -1
+    for (index, block) in row.inset(horizontally: 1).columns(phases.count, gap: 1).enumerated() {
+      buffer.fill(
+        block,
+        with: index <= reachedPhaseIndex
+          ? Cell(glyphs.barFilled, scene.phaseLabel(progress).style)
+          : Cell(glyphs.barUnfilled, Style(.frame)))
+    }
+  }
+}

@@ -1,0 +1,118 @@
+internal import Cells
+internal import Simulation
+
+/// The content of a list window: its lines, the selected item, and an explanation of that item.
+struct ListContent {
+  struct Line {
+    let spans: [Span]
+    /// The line's index among the selectable items; nil for a heading.
+    let itemIndex: Int?
+  }
+
+  let title: String
+  let lines: [Line]
+  let selectedIndex: Int
+  /// The explanation of the selected item, which is wrapped to the window's width.
+  let detail: [[Span]]
+  let keyHints: String
+  /// The maximum number of rows for the explanation.
+  var maxDetailRows: Int = 5
+  /// The window's minimum inner width, if the screen allows.
+  var minimumWidth: Int = 64
+  /// Whether the window uses the full height, so that it keeps its size while a search shortens the
+  /// list.
+  var fillsHeight: Bool = false
+
+  /// The index in `lines` of the chosen item.
+  var selectedLine: Int? { lines.firstIndex { $0.itemIndex == selectedIndex } }
+}
+
+/// The regions of a list window, shared by drawing and hit testing.
+struct ListWindowLayout {
+  let windowRegion, detailRegion: Region
+  let list: ListViewport
+
+  /// Centres the window in `region`, sized to fit its lines unless it uses the full height.
+  init(_ listContent: ListContent, in region: Region) {
+    let maxLineWidth = listContent.lines.map(\.spans.columns).max() ?? 0
+    let innerWidth = max(
+      min(
+        max(maxLineWidth, listContent.minimumWidth, listContent.title.columns), region.columns - 4),
+      1)
+    // Reserve a fixed number of rows for the explanation, so that the layout does not jump as the
+    // selection moves.
+    let detailRows = min(listContent.maxDetailRows, max(region.rows - 2, 0) * 2 / 5)
+    windowRegion = region.centred(
+      Size(
+        columns: innerWidth + 4,
+        rows: listContent.fillsHeight ? region.rows : listContent.lines.count + detailRows + 3
+      ))
+    let innerRegion = windowRegion.inset(by: 1)
+    let (below, above) = innerRegion.split(bottom: detailRows)
+    detailRegion = below.inset(horizontally: 1)
+    list = ListViewport(
+      above.split(bottom: detailRows > 0 ? 1 : 0).rest.inset(horizontally: 1),
+      count: listContent.lines.count,
+      centring: listContent.selectedLine ?? 0)
+  }
+}
+
+/// A window with a list of selectable items.
+protocol ListWindow: Window {
+  /// The index of the selected item.
+  var selectedItemIndex: Int { get set }
+  func listContent(in scene: Scene) -> ListContent
+  mutating func click(line: Int, _ context: inout ActionContext)
+}
+
+extension ListWindow {
+  func draw(_ buffer: inout CellBuffer, _ region: Region, _ scene: Scene) {
+    let listContent: ListContent = listContent(in: scene)
+    let layout: ListWindowLayout = ListWindowLayout(listContent, in: region)
+    let innerRegion: Region = scene.drawFrame(
+      &buffer, layout.windowRegion, listContent.title, keys: listContent.keyHints)
+    scene.drawList(&buffer, layout.list, selected: listContent.selectedLine) {
+      listContent.lines[$0].spans
+    }
+    if layout.detailRegion.rows > 0 {
+      scene.drawDetails(&buffer, listContent.detail, in: layout.detailRegion, of: innerRegion)
+    }
+  }
+
+  mutating func click(at position: Position, _ context: inout ActionContext) {
+    let listContent: ListContent = listContent(in: context.scene)
+    let lineIndex: Int? = ListWindowLayout(listContent, in: context.layout.tabArea).list.index(
+      at: position)
+    if let lineIndex, let itemIndex = listContent.lines[lineIndex].itemIndex {
+      click(line: itemIndex, &context)
+    }
+  }
+
+  /// Selects the clicked item or, if it is already selected, acts as if Enter was pressed.
+  ///
+  /// `line` counts only the selectable lines.
+  mutating func click(line: Int, _ context: inout ActionContext) {
+    if line == selectedItemIndex { _ = handle(.enter, &context) } else { selectedItemIndex = line }
+  }
+
+  /// Moves the selection in a list of `count` lines; returns false if `key` is not a navigation
+  /// key.
+  mutating func moveSelection(_ key: Key, among count: Int) -> Bool {
+    switch key {
+    case .up: selectedItemIndex -= 1
+    case .down, .character("j"): selectedItemIndex += 1
+    case .pageUp: selectedItemIndex -= 8
+    case .pageDown: selectedItemIndex += 8
+    case .home: selectedItemIndex = 0
+    case .end: selectedItemIndex = count - 1
+    default: return false
+    }
+    selectedItemIndex = max(min(selectedItemIndex, count - 1), 0)
+    return true
+  }
+
+  /// Formats the commands that a menu item performs, such as `: crash R0`.
+  func commandPreview(_ commands: [Command]) -> [Span] {
+    [Span(": ", .label), Span(commands.summary, Style(.key))]
+  }
+}

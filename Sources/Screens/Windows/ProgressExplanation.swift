@@ -1,0 +1,120 @@
+internal import Evidence
+internal import Explanations
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// The Why window's explanation of a replica's progress, with suggested commands that would unblock
+/// the replica.
+struct ProgressExplanation: Hashable {
+  var lines: [String]
+  var suggestedCommands: [Command] = []
+  /// Whether the first suggested command is enough by itself to unblock progress.
+  var isFirstSuggestionSufficient = true
+  /// The heading for an explanation of why a client is waiting; nil to use the window's default
+  /// heading.
+  var heading: String?
+}
+
+/// Computes the explanations shown in the Why window.
+extension WhyWindowDrawing {
+  /// Explains why a sequence number has or has not reached a phase at the selected replica.
+  ///
+  /// This is slow, because it tries out each command that might unblock the replica.
+  func computeAnswer(_ cell: PhaseGridCell) -> ProgressExplanation {
+    if world.hasReached(cell.milestone, cell.sequence, at: scene.replica) {
+      return explainReachedMilestone(cell)
+    }
+    guard let reason = world.whyNot(cell.milestone, cell.sequence, at: scene.replica) else {
+      return ProgressExplanation(lines: ["no explanation is available"])
+    }
+    if let answer = explainWaitingClients(insteadOf: reason, cell) { return answer }
+    let remedies = world.remedies(for: reason, cell.milestone, cell.sequence, at: scene.replica)
+    return ProgressExplanation(
+      lines: formatter.lines(reason, remedies),
+      suggestedCommands: Self.removingExtraRunCommands(remedies.commands),
+      isFirstSuggestionSufficient: remedies.firstCommandEndsStall)
+  }
+
+  /// Explains why clients are waiting even though no request is left to order.
+  ///
+  /// The optimisations of §5 make this possible; for example, a read-only request may lack replies.
+  /// Returns nil if no client is waiting in this way, or if `cell` is not the pre-prepare phase of
+  /// the next sequence number.
+  private func explainWaitingClients(insteadOf reason: Reason, _ cell: PhaseGridCell)
+    -> ProgressExplanation?
+  {
+    guard world.settings.hasOptimisations, cell.milestone == .prePrepared,
+      !world.isCrashed(scene.replica), cell.sequence == world.lastExecuted(of: scene.replica).next,
+      world.summaries.allSatisfy({ $0.lastLoggedSequence < cell.sequence })
+    else { return nil }
+    func isCausedByLackOfRequests(_ reason: Reason) -> Bool {
+      reason.fact == .nothingRequested || reason.causes.contains(where: isCausedByLackOfRequests)
+    }
+    // Continue only if no request is waiting for a sequence number. Read-only requests do not need
+    // one.
+    guard
+      isCausedByLackOfRequests(reason)
+        || world.clients.allSatisfy({ $0.outstandingRequest == nil || $0.isReading })
+    else { return nil }
+    let waitingRequests: [WaitingRequest] = world.waitingRequests()
+    guard let first = waitingRequests.first else { return nil }
+    let remedies: Remedies = world.remedies(
+      for: first.reason, until: [.accepted(RequestName(first.request), result: nil)])
+    let otherClientLines: [String] = waitingRequests.dropFirst().flatMap {
+      formatter.answer(.client($0.request.client), in: world)
+    }
+    return ProgressExplanation(
+      lines: formatter.lines(first.reason, remedies) + otherClientLines,
+      suggestedCommands: Self.removingExtraRunCommands(remedies.commands),
+      isFirstSuggestionSufficient: remedies.firstCommandEndsStall,
+      heading: "\(scene.replica) is up to date. Why \(first.request) is waiting")
+  }
+
+  /// Describes the event at which the selected sequence number reached the selected phase, with the
+  /// protocol rules that applied.
+  private func explainReachedMilestone(_ cell: PhaseGridCell) -> ProgressExplanation {
+    for traceEvent in history.recentEvents.reversed().joined().reversed()
+    where reachesMilestone(traceEvent.kind, scene.replica, cell) {
+      let lines = ["\(traceEvent.time.roundedSecondsText) s  \(formatter.sentence(traceEvent))"]
+      return ProgressExplanation(lines: lines + formatter.ruleLines(behind: traceEvent))
+    }
+    // The event is no longer among the recent events, so explain from the current state.
+    return ProgressExplanation(
+      lines: formatter.answer(
+        .replicaPhase(scene.replica, cell.milestone, cell.sequence), in: world))
+  }
+
+  private func reachesMilestone(_ kind: TraceEvent.Kind, _ id: ReplicaID, _ cell: PhaseGridCell)
+    -> Bool
+  {
+    switch (kind, cell.milestone) {
+    case (.observed(.replica(id), .phase(.prePrepared, _, cell.sequence, _, _)), .prePrepared),
+      (.observed(.replica(id), .phase(.prepared, _, cell.sequence, _, _)), .prepared),
+      (.observed(.replica(id), .phase(.committed, _, cell.sequence, _, _)), .committed),
+      (.observed(.replica(id), .phase(.logged, _, cell.sequence, _, _)), .logged),
+      (.observed(.replica(id), .phase(.accepted, _, cell.sequence, _, _)), .accepted),
+      (.observed(.replica(id), .phase(.chosen, _, cell.sequence, _, _)), .chosen),
+      (.observed(.replica(id), .executedBatch(cell.sequence, _)), .executed):
+      true
+    case (.observed(.replica(id), .transferred(let n, _)), _): n >= cell.sequence
+    default: false
+    }
+  }
+
+  /// Keeps the first suggested `run` command and removes those with other durations, so that the
+  /// user is told to wait only once.
+  private static func removingExtraRunCommands(_ remedies: [Command]) -> [Command] {
+    func isRunCommand(_ command: Command) -> Bool {
+      if case .run = command { true } else { false }
+    }
+    let firstRunCommand = remedies.first(where: isRunCommand)
+    return remedies.filter { !isRunCommand($0) || $0 == firstRunCommand }
+  }
+
+  /// Descriptions of the rules that applied in the last step, without duplicates.
+  var lastStepRuleDescriptions: [String] {
+    let lastEvents = history.recentEvents.last ?? []
+    return lastEvents.flatMap { formatter.ruleLines(behind: $0, among: lastEvents) }.uniqued()
+  }
+}

@@ -1,0 +1,69 @@
+internal import Cells
+internal import Language
+internal import Search
+
+/// The window in which the user picks an injected fault to undo.
+///
+/// It lists the faults of the current history branch, newest first. Typing filters the list and
+/// ranks the matches.
+struct UndoFaultWindow: ListWindow {
+  let faults: [InjectedFault]
+  /// The index of the selected fault in `matchingFaults`.
+  var selectedItemIndex: Int = 0
+  var filter: SearchFilter = SearchFilter()
+
+  /// The search text that the user has typed.
+  var search: SearchFilter? { filter }
+
+  private var matchingFaults: [InjectedFault] {
+    filter.rankedMatches(faults, name: \.commands.summary) { "step \($0.step)" }
+  }
+
+  mutating func setSearchFilter(_ filter: SearchFilter, after key: Key) -> Bool {
+    self = UndoFaultWindow(faults: faults, filter: filter)
+    return true
+  }
+
+  mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
+    if moveSelection(key, among: matchingFaults.count) { return true }
+    guard key == .enter || context.scene.keys.action(for: key) == .undoCommand else { return false }
+    if matchingFaults.indices.contains(selectedItemIndex) {
+      context.request(.search(.replayWithoutCommand(step: matchingFaults[selectedItemIndex].step)))
+    }
+    return true
+  }
+
+  /// Returns the window's contents: the list of faults, and the command that undoes the selected
+  /// one.
+  func listContent(in scene: Scene) -> ListContent {
+    let matchingFaults: [InjectedFault] = matchingFaults
+    let width: Int = "step \(faults[0].step)  ".columns
+    let detail: [[Span]] =
+      matchingFaults.indices.contains(selectedItemIndex)
+      ? [
+        [
+          Span(": ", .label),
+          Span(
+            SearchCommand.replayWithoutCommand(step: matchingFaults[selectedItemIndex].step).text,
+            Style(.key)),
+        ],
+        [
+          Span(
+            "The run is replayed without this fault on a new branch. The other commands are given at the same times."
+          )
+        ],
+      ] : [[Span(filter.noMatchMessage)]]
+    return ListContent(
+      title: "Take back a fault" + (filter.isEmpty ? "" : filter.titleSuffix(scene.glyphs)),
+      lines: matchingFaults.enumerated().map {
+        ListContent.Line(
+          spans: [
+            Span("step \($1.step)".leftAligned(width), .label),
+            Span($1.commands.summary, Style(.key)),
+          ],
+          itemIndex: $0)
+      }, selectedIndex: selectedItemIndex, detail: detail,
+      keyHints: "type to search  Enter: take back  Esc: close",
+      maxDetailRows: 3)
+  }
+}

@@ -1,0 +1,81 @@
+internal import PBFT
+internal import Simulation
+
+/// One attempt at an attack: the commands to perform in each of several consecutive views.
+///
+/// Time is counted in ticks. A tick is half the maximum network latency, so the same plan works at
+/// any latency.
+struct AttackPlan: Hashable, Sendable {
+  var stages: [Stage] = []
+
+  /// One part of a plan, usually the actions for one view.
+  ///
+  /// A plan may begin with set-up stages, which repair faults or run requests before the attack
+  /// starts.
+  struct Stage: Hashable, Sendable {
+    /// The stage's actions, sorted by tick.
+    var actions: [Action] = []
+    var endCondition: EndCondition = .whenNetworkIdle
+  }
+
+  /// The condition that ends a stage.
+  enum EndCondition: Hashable, Sendable {
+    /// The stage ends when no message is due within the normal network latency, or at a time limit
+    /// if the network stays busy.
+    case whenNetworkIdle
+    /// The stage ends at this tick, even if messages are in flight.
+    case atTick(Int)
+    /// The stage lasts for this many view-change timeouts, so that timers expire naturally.
+    case afterTimeouts(Int)
+    /// The stage ends when every client has its results, or after a few timeouts.
+    case whenRequestsComplete
+  }
+
+  /// A command, scheduled for one tick of a stage.
+  struct Action: Hashable, Sendable {
+    /// The fault, view change or request that this command helps to cause.
+    let move: Move
+    /// The time since the start of the stage, in units of half the maximum network latency.
+    let tick: Int
+    let command: Command
+    /// The view that a forced timeout should move its replica to.
+    ///
+    /// The timeout is skipped if the replica has already reached that view.
+    var targetView: View?
+
+    /// The `tick` values for actions that run at the very start of a stage.
+    ///
+    /// Forced timeouts use `timeoutsTick`, and actions that must precede them use
+    /// `beforeTimeoutsTick`. Both are negative so that they sort first. No simulated time passes
+    /// between them.
+    static let (beforeTimeoutsTick, timeoutsTick): (Int, Int) = (-2, -1)
+  }
+
+  /// One move by the attacker: a fault, a view change or a request.
+  ///
+  /// A move may take several commands.
+  struct Move: Hashable, Sendable {
+    let id: Int
+    /// Whether this counts towards the maximum number of faults and view changes in an attack.
+    ///
+    /// Client requests do not count.
+    let countsTowardsLimit: Bool
+  }
+
+  /// Returns a copy of the plan with only the actions that satisfy `isKept`.
+  func filter(_ isKept: (Action) -> Bool) -> AttackPlan {
+    AttackPlan(
+      stages: stages.map {
+        Stage(actions: $0.actions.filter(isKept), endCondition: $0.endCondition)
+      })
+  }
+}
+
+extension [AttackPlan.Action] {
+  /// The distinct faults, view changes and requests that these actions cause, in order.
+  var distinctMoves: [AttackPlan.Move] {
+    var moves: [AttackPlan.Move] = []
+    for action in self where !moves.contains(action.move) { moves.append(action.move) }
+    return moves
+  }
+}

@@ -1,0 +1,65 @@
+package import PBFT
+
+/// A series of random walks (randomised fault-injection runs), one per seed, with their combined
+/// results.
+package struct FuzzCampaign: SearchAccumulator {
+  package let rulesOff: RuleSet
+  /// Whether the random runs repeatedly reconfigure the cluster (PBFT only).
+  package let changesMembers: Bool
+  /// Whether the random runs combine optional PBFT features, as `soak --mixed` does.
+  package let mixesFeatures: Bool
+  /// The protocol that the replicas run.
+  package let `protocol`: ReplicationProtocol
+  package private(set) var statistics = RandomWalkStatistics()
+  /// The failed run with the lowest seed, if any run failed.
+  package private(set) var failure: RandomWalkOutcome?
+
+  /// Prepares a series of random runs on clusters in which the rules in `rulesOff` are disabled.
+  package init(
+    of protocol: ReplicationProtocol = .pbft, rulesOff: RuleSet = [],
+    changingMembers: Bool = false, mixed: Bool = false
+  ) {
+    self.protocol = `protocol`
+    self.rulesOff = rulesOff
+    changesMembers = changingMembers
+    mixesFeatures = mixed
+  }
+
+  /// Performs one random run with the given seed and the options of `campaign`.
+  static func outcome(
+    of seed: UInt64, like campaign: FuzzCampaign, until isOver: () -> Bool
+  ) -> RandomWalkOutcome {
+    let (rulesOff, replicationProtocol) = (campaign.rulesOff, campaign.protocol)
+    return replicationProtocol.toleratesOnlyCrashes
+      ? CrashTolerantWalk.outcome(
+        of: seed, in: replicationProtocol, rulesOff: rulesOff, until: isOver)
+      : RandomWalk.outcome(
+        of: seed, rulesOff: rulesOff, changingMembers: campaign.changesMembers,
+        mixed: campaign.mixesFeatures,
+        until: isOver)
+  }
+
+  /// Performs random runs in parallel until one fails, `count` seeds are used or `isOver` returns
+  /// true.
+  ///
+  /// The reported failure is the one with the lowest seed. The results do not depend on the number
+  /// of jobs.
+  package mutating func search(
+    from firstSeed: UInt64, count: Int = .max, shard: Shard = .wholeSearch, jobs: Int,
+    until isOver: @escaping (FuzzCampaign) -> Bool = { _ in false }
+  ) {
+    let initialCampaign: FuzzCampaign = self
+    // Limit the number of runs so that the last seed does not overflow.
+    let runCount: Int = min(count - 1, Int(clamping: .max - firstSeed)) + 1
+    run(shard.workUnitIndices(below: runCount), jobs: jobs, until: isOver) { unit, isCancelled in
+      Self.outcome(of: firstSeed + UInt64(unit), like: initialCampaign, until: isCancelled)
+    }
+  }
+
+  static func endsSearch(_ outcome: RandomWalkOutcome) -> Bool { !outcome.isSuccess }
+
+  mutating func record(_ outcome: RandomWalkOutcome) {
+    statistics.add(outcome.statistics)
+    if !outcome.isSuccess, outcome.seed <= failure?.seed ?? .max { failure = outcome }
+  }
+}

@@ -1,0 +1,108 @@
+internal import PBFT
+package import Simulation
+
+/// Finds which faults on a history branch are needed to make a condition true.
+///
+/// The search incrementally replays the branch with fewer and fewer faults, until none can be left
+/// out.
+package struct NeededFaultsSearch: Sendable {
+  /// A command that injected a fault, with its step on the original branch and whether the
+  /// condition depends on it.
+  package struct Fault: Hashable, Sendable {
+    package let step: Int
+    package let command: Command
+    package let isNeeded: Bool
+  }
+
+  package let condition: Condition
+  /// The number of completed replays.
+  package private(set) var replayCount: Int = 0
+  /// All commands of the best replay so far, which is the one that met the condition with the
+  /// fewest faults.
+  package private(set) var bestReplayCommands: [Command] = []
+  package private(set) var isOver: Bool = false
+
+  private let initialWorld: World
+  private var recordedRun: RecordedRun
+  /// The latest replay; nil until `recordedRun` is complete.
+  private var replay: PartialReplay?
+  /// The delta-debugging search that shrinks the list of faults; nil until a replay with all faults
+  /// has met the condition.
+  ///
+  /// Each fault is an index into `recordedRun.entries`.
+  private var faultMinimiser: DeltaDebugger<Int>?
+
+  /// Creates a search over the faults on the history's current branch.
+  ///
+  /// If the condition holds at the current step, later steps are ignored.
+  ///
+  /// - Throws: `CommandError` if the condition is invalid for this simulation, or the protocol does
+  ///   not support fault injection.
+  package init(for condition: Condition, in history: History) throws(CommandError) {
+    try history.world.require(.faultInjection)
+    try history.world.validate(condition)
+    self.condition = condition
+    initialWorld = World(history.world.configuration).fastCopy(for: condition)
+    let lastStep: Int = history.world.holds(condition) ? history.step : history.end
+    recordedRun = RecordedRun(history.recordedActions(upTo: lastStep), from: initialWorld)
+  }
+
+  /// The faults in the examined part of the branch, in order.
+  package var faults: [Fault] {
+    let neededIndices: Set<Int> = Set(faultMinimiser?.shortestPassingList ?? faultIndices)
+    return faultIndices.compactMap { index in
+      let entry: RecordedRun.Entry = recordedRun.entries[index]
+      return entry.command.map {
+        Fault(step: entry.step, command: $0, isNeeded: neededIndices.contains(index))
+      }
+    }
+  }
+
+  private var faultIndices: [Int] {
+    recordedRun.entries.indices.filter { recordedRun.entries[$0].command?.isFault ?? false }
+  }
+
+  /// Continues the search for about `steps` simulation steps.
+  ///
+  /// - Throws: `CommandError` if `condition` stays false even in the replay that keeps every fault.
+  package mutating func proceed(for steps: Int) throws(CommandError) {
+    guard !isOver else { return }
+    guard replay != nil else {
+      if recordedRun.continueRecording(for: steps) {
+        beginReplay(keeping: faultIndices, grace: .seconds(0))
+      }
+      return
+    }
+    replay?.advance(bySteps: steps)
+    guard let replay, let wasConditionMet = replay.wasConditionMet else { return }
+    replayCount += 1
+    guard wasConditionMet || faultMinimiser != nil else {
+      throw CommandError(
+        "the condition does not become true on this branch",
+        help: "run until it does, or use `search` to find faults that make it true")
+    }
+    if wasConditionMet { bestReplayCommands = replay.commands }
+    if faultMinimiser == nil {
+      faultMinimiser = DeltaDebugger(replay.usedFaultIndices)
+    } else if wasConditionMet {
+      faultMinimiser?.accept(replay.usedFaultIndices)
+    } else {
+      faultMinimiser?.reject()
+    }
+    guard let candidate = faultMinimiser?.candidate else {
+      isOver = true
+      return
+    }
+    // Run a little past the original end, because leaving out faults changes the random latencies.
+    // The extra time is kept short, so that an unrelated event such as a later timeout cannot make
+    // the condition true.
+    let maxLatency: Duration = initialWorld.configuration.mostLatency
+    beginReplay(keeping: candidate, grace: Duration(microseconds: 5 * maxLatency.microseconds))
+  }
+
+  private mutating func beginReplay(keeping faults: [Int], grace: Duration) {
+    replay = PartialReplay(
+      recordedRun.entries, leavingOut: Set(faultIndices).subtracting(faults), from: initialWorld,
+      until: condition, gracePeriod: grace)
+  }
+}

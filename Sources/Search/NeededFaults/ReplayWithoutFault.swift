@@ -1,0 +1,68 @@
+internal import PBFT
+package import Simulation
+
+/// Incrementally replays a history branch without one of its faults.
+///
+/// Later commands run at their original simulated times, provided that they are still valid.
+package struct ReplayWithoutFault: Sendable {
+  /// The commands that injected the fault, which the replay leaves out.
+  package let omittedCommands: [Command]
+  /// The step at which the replay branches off from the original run, just before the fault.
+  package let forkStep: Int
+  private let worldAtFork: World
+  private var recordedRun: RecordedRun
+  /// The replay in progress; nil until `recordedRun` has collected the original commands and their
+  /// times.
+  private var replay: PartialReplay?
+
+  /// Prepares a replay without the command at `step`.
+  ///
+  /// `step` defaults to the next step if that step is a command, and otherwise to the step of the
+  /// latest fault.
+  ///
+  /// - Throws: `CommandError` if the current branch has no such command.
+  package init(of step: Int?, in history: History) throws(CommandError) {
+    let nextCommandStep: Int? = history.nextCommand == nil ? nil : history.step + 1
+    guard let step = step ?? nextCommandStep ?? history.faults.last?.step else {
+      throw CommandError("there is no fault to take back on this branch")
+    }
+    let laterFaults: [InjectedFault] = InjectedFault.all(
+      in: history.recordedCommands(upTo: history.end).filter { $0.step >= step })
+    guard let fault = laterFaults.first, fault.step == step else {
+      let faultStepTexts: [String] = history.faults.suffix(6).map { "\($0.step)" }
+      throw CommandError(
+        "no command was given at step \(step)",
+        help: faultStepTexts.isEmpty
+          ? "this branch has no fault so far"
+          : "steps with a fault: " + faultStepTexts.joined(separator: ", "))
+    }
+    (omittedCommands, forkStep, worldAtFork) = (
+      fault.commands, step - 1, history.world(at: step - 1)
+    )
+    recordedRun = RecordedRun(
+      history.recordedActions(after: forkStep, upTo: history.end), from: worldAtFork)
+  }
+
+  /// The commands to perform after ``forkStep``; never empty, because a branch needs at least one
+  /// step.
+  package var commands: [Command] {
+    guard let commands = replay?.commands, !commands.isEmpty else {
+      return [worldAtFork.nextEvent == nil ? .run(BranchBuilder.idleWaitDuration) : .step]
+    }
+    return commands
+  }
+
+  /// The commands that the replay skipped, because removing the fault made them invalid.
+  package var skippedCommands: [Command] { replay?.skippedCommands ?? [] }
+
+  /// Continues for about `steps` steps, and returns whether the replay is over.
+  package mutating func continueReplay(for steps: Int) -> Bool {
+    if replay == nil {
+      guard recordedRun.continueRecording(for: steps) else { return false }
+      replay = PartialReplay(
+        recordedRun.entries, leavingOut: Set(omittedCommands.indices), from: worldAtFork)
+    }
+    replay?.advance(bySteps: steps)
+    return replay?.wasConditionMet != nil
+  }
+}

@@ -1,0 +1,94 @@
+internal import Dispatch
+
+/// The accumulated result of a search.
+///
+/// The search is split into numbered units of work, and their outcomes are recorded in that order.
+protocol SearchAccumulator: Sendable {
+  associatedtype Outcome: Sendable
+
+  /// Whether `outcome` makes all later units of work unnecessary.
+  static func endsSearch(_ outcome: Outcome) -> Bool
+
+  mutating func record(_ outcome: Outcome)
+}
+
+extension SearchAccumulator {
+  /// Runs units of work in parallel, with the same result as running them sequentially.
+  ///
+  /// - Parameters:
+  ///   - units: The numbers of the units, in order.
+  ///   - jobs: How many units may be in progress at once.
+  ///   - isOver: Returns true to stop. It is called before and during each unit, by one job at a
+  ///     time.
+  ///   - work: Runs one unit. It should stop when its second argument returns true.
+  mutating func run(
+    _ units: StrideTo<Int>, jobs: Int, until isOver: @escaping (Self) -> Bool,
+    work: @Sendable (_ unit: Int, _ isCancelled: () -> Bool) -> Outcome
+  ) {
+    let queue: OrderedWorkQueue<Self> = OrderedWorkQueue(units, self, isOver)
+    DispatchQueue.concurrentPerform(iterations: jobs) { _ in
+      while let (position, unit) = queue.beginNextUnit() {
+        queue.finishUnit(position, work(unit) { queue.isCancelled(position) })
+      }
+    }
+    self = queue.result
+  }
+}
+
+/// Hands out units of work to parallel jobs, and records their outcomes in the original order of
+/// the units.
+///
+/// All state is accessed on one serial queue, so several jobs can share it.
+private final class OrderedWorkQueue<Totals: SearchAccumulator>: @unchecked Sendable {
+  private let lock: DispatchQueue = DispatchQueue(label: "ordered jobs")
+  private var remainingWorkUnits: StrideToIterator<Int>
+  private var totals: Totals
+  private let shouldStop: (Totals) -> Bool
+  /// The number of work units that have been started, and the number whose outcomes have been added
+  /// to `totals`.
+  private var (startedCount, recordedCount): (Int, Int) = (0, 0)
+  /// The outcomes that are waiting for an earlier unit to finish, keyed by their unit's position.
+  private var pendingOutcomes: [Int: Totals.Outcome] = [:]
+  /// The queue position of the earliest work unit whose outcome ends the search; `Int.max` until
+  /// such a unit is found.
+  private var lastNeededPosition: Int = .max
+
+  init(
+    _ remainingWorkUnits: StrideTo<Int>, _ totals: Totals, _ shouldStop: @escaping (Totals) -> Bool
+  ) {
+    self.remainingWorkUnits = remainingWorkUnits.makeIterator()
+    self.totals = totals
+    self.shouldStop = shouldStop
+  }
+
+  var result: Totals { lock.sync { totals } }
+
+  /// Returns the next unit of work and its position, or nil if no more units are needed.
+  func beginNextUnit() -> (position: Int, unit: Int)? {
+    lock.sync {
+      guard lastNeededPosition == .max, !shouldStop(totals), let unit = remainingWorkUnits.next()
+      else { return nil }
+      startedCount += 1
+      return (startedCount - 1, unit)
+    }
+  }
+
+  /// Returns whether the work unit at `position` should stop, because an earlier unit has ended the
+  /// search or `shouldStop` returns true.
+  func isCancelled(_ position: Int) -> Bool {
+    lock.sync { position > lastNeededPosition || shouldStop(totals) }
+  }
+
+  func finishUnit(_ position: Int, _ outcome: Totals.Outcome) {
+    lock.sync {
+      if Totals.endsSearch(outcome) { lastNeededPosition = min(position, lastNeededPosition) }
+      pendingOutcomes[position] = outcome
+      while recordedCount <= lastNeededPosition,
+        let outcome = pendingOutcomes.removeValue(forKey: recordedCount)
+      {
+        totals.record(outcome)
+        recordedCount += 1
+      }
+    }
+  }
+}

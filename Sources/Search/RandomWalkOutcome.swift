@@ -1,0 +1,48 @@
+internal import PBFT
+package import Simulation
+
+/// The result of one randomised run: its commands, its statistics, and any safety or liveness
+/// failure.
+package struct RandomWalkOutcome: Sendable {
+  package let seed: UInt64
+  package let configuration: Configuration
+  /// Whether the run combined several optional protocol features (`pbftscope soak --mixed`), and so
+  /// had additional checks.
+  let combinesOptionalFeatures: Bool
+  /// All commands that the run performed.
+  package let commands: [Command]
+  /// The number of commands performed before fault injection stopped.
+  package let commandCountWhenFaultsStopped: Int
+  package let statistics: RandomWalkStatistics
+  /// The invariants that did not hold.
+  package let violations: [Violation]
+  /// A description of how the cluster failed to make progress after the faults stopped; nil if it
+  /// did not fail.
+  package let livenessFailure: String?
+  /// The condition to check when the commands are replayed.
+  ///
+  /// If only a liveness check failed, this is that check's condition. Otherwise the condition is
+  /// that no invariant is violated.
+  package let expectation: Condition
+  /// The final state, which is kept only if an invariant was violated.
+  package let violatingWorld: World?
+
+  init(_ trial: Trial, seed: UInt64) {
+    self.seed = seed
+    combinesOptionalFeatures = trial.combinesOptionalFeatures
+    let world = trial.world
+    configuration = world.configuration
+    commands = trial.commands
+    commandCountWhenFaultsStopped = trial.commandCountWhenFaultsStopped ?? trial.commands.count
+    statistics = trial.statistics
+    violations = world.violations
+    livenessFailure = trial.livenessFailure?.message
+    expectation =
+      violations.isEmpty
+      ? trial.livenessFailure?.condition ?? .not(.violated(nil)) : .not(.violated(nil))
+    violatingWorld = violations.isEmpty ? nil : world
+  }
+
+  /// Whether the run had neither a safety violation nor a liveness failure.
+  package var isSuccess: Bool { violations.isEmpty && livenessFailure == nil }
+}

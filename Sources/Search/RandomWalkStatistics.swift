@@ -1,0 +1,67 @@
+package import PBFT
+internal import Simulation
+
+/// Event counts for one or more randomised runs.
+package struct RandomWalkStatistics: Hashable, Sendable {
+  package internal(set) var runCount = 0
+  package internal(set) var stepCount = 0
+  /// The number of messages that a replica or client received.
+  package private(set) var deliveryCount = 0
+  /// The number of sequence numbers executed, summed over all replicas.
+  package private(set) var executionCount = 0
+  /// How often a replica entered a new view.
+  package private(set) var viewEntryCount = 0
+  /// The highest view that any replica was active in.
+  package private(set) var highestView = View(0)
+  package internal(set) var violationCount = 0
+  /// The number of runs in which the cluster failed to make progress after the faults stopped.
+  package internal(set) var livenessFailureCount = 0
+  /// The number of runs that were stopped before the liveness check reached a verdict.
+  package internal(set) var abandonedRunCount = 0
+  /// The number of runs in which a dropped message left a correct replica lagging even after the
+  /// network had healed.
+  package internal(set) var lagAfterMessageLossCount = 0
+  /// The number of runs in which a replica fell behind because it started a view change that no
+  /// other replica had a reason to join.
+  package internal(set) var loneViewChangeCount = 0
+  /// The number of messages that each rule rejected, indexed by the rule's raw value.
+  private var rejectionCounts = Array(repeating: 0, count: Rule.allCases.count)
+
+  package init() {}
+
+  /// Each rule that rejected a message, with its count, in the order of `Rule.allCases`.
+  package var rejections: [(rule: Rule, count: Int)] {
+    zip(Rule.allCases, rejectionCounts).compactMap { $1 > 0 ? ($0, $1) : nil }
+  }
+
+  mutating func record(_ traceEvent: TraceEvent) {
+    switch traceEvent.kind {
+    case .receive(_, _, _, _, let result):
+      deliveryCount += 1
+      if result.verdict == .refused { rejectionCounts[Int(result.rule.rawValue)] += 1 }
+    case .observed(_, .judgedLater(_, let result)):
+      if result.verdict == .refused { rejectionCounts[Int(result.rule.rawValue)] += 1 }
+    case .observed(_, .executedBatch): executionCount += 1
+    case .observed(_, .view(let view, active: true, _)):
+      viewEntryCount += 1
+      highestView = max(highestView, view)
+    default: break
+    }
+  }
+
+  /// Adds the counts of other runs.
+  package mutating func add(_ other: RandomWalkStatistics) {
+    runCount += other.runCount
+    stepCount += other.stepCount
+    deliveryCount += other.deliveryCount
+    executionCount += other.executionCount
+    viewEntryCount += other.viewEntryCount
+    highestView = max(highestView, other.highestView)
+    violationCount += other.violationCount
+    livenessFailureCount += other.livenessFailureCount
+    abandonedRunCount += other.abandonedRunCount
+    lagAfterMessageLossCount += other.lagAfterMessageLossCount
+    loneViewChangeCount += other.loneViewChangeCount
+    for index in rejectionCounts.indices { rejectionCounts[index] += other.rejectionCounts[index] }
+  }
+}

@@ -1,0 +1,25 @@
+internal import PBFT
+
+/// An adversary that hides its prepared certificates by sending VIEW-CHANGEs with an empty P.
+///
+/// With MACs it also hides Q (its pre-prepared requests) and its checkpoints after the stable one.
+/// Those entries could confirm what other replicas report in their VIEW-CHANGEs.
+struct HiddenCertificates: Adversary {
+  func replacement(for message: Message, from replica: Replica) -> Message? {
+    guard let viewChange = replica.ownViewChange(in: message) else { return nil }
+    let strippedViewChange: ViewChange =
+      viewChange.claims.map {
+        viewChange.withReportedSets($0.withOnlyStableCheckpoint, by: replica.signer)
+      }
+      ?? viewChange.withoutProofs(by: replica.signer)
+    return .viewChange(strippedViewChange)
+  }
+}
+
+extension ViewChange {
+  /// Returns a copy of this VIEW-CHANGE with an empty P.
+  func withoutProofs(by signer: Signer) -> ViewChange {
+    if let claims { return withReportedSets(claims.with(prepared: []), by: signer) }
+    return ViewChange(view: view, stable: stable, prepared: [], replica: replica, by: signer)
+  }
+}

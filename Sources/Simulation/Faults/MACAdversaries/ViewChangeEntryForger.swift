@@ -1,0 +1,54 @@
+internal import PBFT
+
+/// The faults `invent-prepared` and `invent-pre-prepared`, which put a false entry in the replica's
+/// MAC-authenticated VIEW-CHANGEs (TOCS 2002, §4.5).
+///
+/// In a VIEW-CHANGE for view v + 1, the entry is for sequence number h + 1 in view v. Its request
+/// differs from the one that the replica really prepared.
+struct ViewChangeEntryForger: Adversary {
+  /// Whether the false entry goes into the prepared set *P* as well as the pre-prepared set *Q*.
+  let claimsPrepared: Bool
+
+  func replacement(for message: Message, from replica: Replica) -> Message? {
+    guard let original = replica.ownViewChange(in: message), let originalClaims = original.claims,
+      original.view.numberInEpoch > 0
+    else { return nil }
+    let n: SequenceNumber = originalClaims.low.next
+    let preparedDigest: Digest? = replica.claims.prepared.first { $0.sequence == n }?.digest
+    let digest: Digest =
+      candidateBatches(at: replica).map(\.digest).first { $0 != preparedDigest } ?? .bogus
+    let inventedEntry: Claims.Entry = Claims.Entry(
+      n, digest, in: View(original.view.numberInEpoch - 1, in: original.view.epoch))
+    // Remove the true entries for n, because a receiver accepts only a limited number of entries
+    // per sequence number.
+    let withInventedEntry: ([Claims.Entry]) -> [Claims.Entry] = {
+      [inventedEntry] + $0.filter { $0.sequence != n }
+    }
+    let falseClaims: Claims = originalClaims.with(
+      prepared: claimsPrepared ? withInventedEntry(originalClaims.prepared) : nil,
+      prePrepared: withInventedEntry(originalClaims.prePrepared))
+    return .viewChange(original.withReportedSets(falseClaims, by: replica.signer))
+  }
+
+  /// Answers a FETCH for the batch named in the false VIEW-CHANGE entry.
+  ///
+  /// The replica's normal handler cannot answer, because its log does not hold that batch at that
+  /// sequence number.
+  func extraResponses(to message: Message, at replica: Replica) -> [AddressedMessage] {
+    guard case .fetch(let fetch) = message, case .batch(let n, let digest) = fetch.item,
+      n == replica.lowWatermark.next,
+      let batch = candidateBatches(at: replica).first(where: { $0.digest == digest })
+    else { return [] }
+    let data: DataMessage = DataMessage(
+      fetch.item, .batch(batch), replica: replica.id,
+      by: replica.signer.usingSingleMAC(for: fetch.replica))
+    return [(.data(data), .replica(fetch.replica))]
+  }
+
+  /// Returns the real batches that the false entry may refer to.
+  ///
+  /// Each waiting request forms one batch. The batches in the log come after those.
+  private func candidateBatches(at replica: Replica) -> [Batch] {
+    replica.waitingRequests.map { Batch([$0.request]) } + replica.log.slots.compactMap(\.batch)
+  }
+}

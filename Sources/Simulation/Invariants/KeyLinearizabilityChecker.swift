@@ -1,0 +1,172 @@
+internal import PBFT
+
+/// Checks incrementally that the clients' operations on one key of the key-value store are
+/// linearizable.
+///
+/// The checker searches for an order of the operations that explains their results. A write with a
+/// known result usually fits only one position in that order. A write whose result is still pending
+/// could fit anywhere, which makes the search exponential. The search therefore includes only a few
+/// pending operations at a time. When the result of one of them arrives, the search goes back to
+/// that operation's invocation.
+///
+/// An event is searched again at most once per overlapping operation, so the time is linear in the
+/// length of the history.
+struct KeyLinearizabilityChecker: Equatable, Sendable {
+  enum Status: Equatable, Sendable {
+    case checking
+    /// The search is paused because too many orders of the operations are possible.
+    ///
+    /// The result of a pending operation may rule some of them out.
+    case blocked
+    /// The search has given up, because too many orders of the operations are possible and no
+    /// pending result could rule any out.
+    case abandoned
+    case violated
+  }
+
+  private enum Event: Equatable, Sendable {
+    case invocation(LinearizationSearch.Call)
+    /// The client accepted a call's result.
+    ///
+    /// The value is the position of the call's invocation in the history.
+    case resultAccepted(of: Int)
+  }
+
+  /// The maximum number of writes with pending results that the linearization search considers at
+  /// once.
+  static let maxPendingWrites: Int = 4
+  /// A limit on overlapping operations in the linearization search.
+  ///
+  /// Once this many overlap, the search waits for an operation's result before including that
+  /// operation.
+  static let maxConcurrentCalls: Int = 16
+
+  let key: String
+  private(set) var status: Status = .checking
+  /// The invocations and accepted results, in order.
+  ///
+  /// Old events are discarded, so `events[0]` is at `firstEventPosition` in the full history.
+  private var events: ChunkedList<Event> = ChunkedList()
+  private var firstEventPosition: Int = 0
+  /// The position of each invocation whose result is awaited.
+  private var pendingInvocationPositions: [RequestName: Int] = [:]
+  /// The search states to go back to when results arrive, oldest first.
+  ///
+  /// One is saved each time the search passes an invocation whose result is pending.
+  private var savedSearchStates: [LinearizationSearch] = []
+  private var searchState: LinearizationSearch = LinearizationSearch()
+  /// The most recent call whose result a client accepted.
+  private var lastAcceptedCall: Violation.Call?
+  private var lastAcceptancePosition: Int = -1
+
+  init(key: String) { self.key = key }
+
+  var eventCount: Int { events.count }
+
+  /// The number of accepted results that the search has not checked yet; 0 once the search has
+  /// ended.
+  var uncheckedResultCount: Int {
+    guard isSearchActive else { return 0 }
+    return events[(searchState.position - firstEventPosition)...].count {
+      if case .resultAccepted = $0 { true } else { false }
+    }
+  }
+
+  private var isSearchActive: Bool { status == .checking || status == .blocked }
+  private var endPosition: Int { firstEventPosition + events.count }
+
+  /// Records that a client has invoked an operation, whose result will later be passed to
+  /// `recordResult(_:for:)`.
+  mutating func recordInvocation(_ operation: Operation, as name: RequestName) {
+    guard isSearchActive else { return }
+    pendingInvocationPositions[name] = endPosition
+    append(operation, name, isPending: true)
+  }
+
+  /// Adds an operation whose result will never be known.
+  mutating func recordInvocationWithoutResult(_ operation: Operation, as name: RequestName) {
+    if isSearchActive { append(operation, name, isPending: false) }
+  }
+
+  private mutating func append(_ operation: Operation, _ name: RequestName, isPending: Bool) {
+    events.append(
+      .invocation(
+        LinearizationSearch.Call(
+          position: endPosition, name: name, operation: operation, predecessor: lastAcceptedCall,
+          isPending: isPending)))
+  }
+
+  /// Records the result of a pending operation; a nil result means that it will never be known.
+  ///
+  /// If the search then finds that the history is not linearizable, returns a call whose result
+  /// fits no order of the operations.
+  mutating func recordResult(_ result: String?, for name: RequestName) -> LinearizationSearch
+    .Call?
+  {
+    guard let position = pendingInvocationPositions.removeValue(forKey: name),
+      case .invocation(var call) = events[position - firstEventPosition]
+    else { return nil }
+    let shouldBlameNewResult: Bool = lastAcceptancePosition < searchState.position && result != nil
+    call.isPending = false
+    if let result {
+      (call.result, call.completionPosition) = (result, endPosition)
+      lastAcceptedCall = Violation.Call(request: name, operation: call.operation, result: result)
+      lastAcceptancePosition = endPosition
+      events.append(.resultAccepted(of: position))
+    }
+    events[position - firstEventPosition] = .invocation(call)
+    if let index = savedSearchStates.firstIndex(where: { $0.position == position }) {
+      searchState = savedSearchStates[index]
+      savedSearchStates.removeSubrange(index...)
+      status = .checking
+    }
+    guard let nonLinearizableCall = search() else { return nil }
+    endSearch(as: .violated)
+    // If all earlier results had passed the check, report the new result as the cause of the
+    // violation.
+    return shouldBlameNewResult ? call : nonLinearizableCall
+  }
+
+  /// Advances the search as far as the limits allow; returns a call whose result no linearization
+  /// explains, if it finds one.
+  private mutating func search() -> LinearizationSearch.Call? {
+    while status == .checking, searchState.position < endPosition {
+      switch events[searchState.position - firstEventPosition] {
+      case .invocation(let call):
+        if call.isPending {
+          guard mayAdvance(past: call) else { return nil }
+          savedSearchStates.append(searchState)
+        }
+        searchState.invoke(call)
+      case .resultAccepted(let position):
+        switch searchState.complete(position) {
+        case .linearizable: discardUnneededEvents()
+        case .notLinearizable: return searchState.openCalls.first { $0.position == position }
+        case .tooManyStates:
+          if savedSearchStates.isEmpty { endSearch(as: .abandoned) } else { status = .blocked }
+        }
+      }
+    }
+    return nil
+  }
+
+  private func mayAdvance(past call: LinearizationSearch.Call) -> Bool {
+    searchState.openCalls.count < Self.maxConcurrentCalls
+      && (call.isRead
+        || searchState.openCalls.count { $0.isPending && !$0.isRead } < Self.maxPendingWrites)
+  }
+
+  /// Discards the events that the search will never revisit, once they make up at least half of the
+  /// list.
+  private mutating func discardUnneededEvents() {
+    let firstNeededPosition: Int = savedSearchStates.first?.position ?? searchState.position
+    guard 2 * (firstNeededPosition - firstEventPosition) >= events.count else { return }
+    events = ChunkedList(events[(firstNeededPosition - firstEventPosition)...])
+    firstEventPosition = firstNeededPosition
+  }
+
+  private mutating func endSearch(as status: Status) {
+    self = KeyLinearizabilityChecker(key: key)
+    self.status = status
+  }
+}

@@ -1,0 +1,103 @@
+internal import Language
+internal import PBFT
+internal import Scenarios
+internal import Simulation
+
+/// The initial state for `pbftscope search`, together with the scenario statements that reproduce
+/// that state.
+struct InitialSearchState {
+  private(set) var world: World
+  private(set) var statements: [Scenario.Statement] = []
+
+  /// Starts from the final state of `file`, or from a new cluster if no file is given.
+  init(file: String?, settings: String?, rulesOff: [String]) throws {
+    guard let file else {
+      var configuration: Configuration = Configuration()
+      do throws(LanguageError) {
+        if let settings {
+          configuration = try Configuration(parsing: settings, base: configuration)
+        }
+      } catch { throw fail("--world: \(error.message)") }
+      try configuration.disableRules(rulesOff)
+      world = World(configuration)
+      return
+    }
+    guard settings == nil else {
+      throw fail("--world: \(file) sets up its own cluster; edit its `world` line instead")
+    }
+    let text: String = try readText(file)
+    // Accept a file that has only a cluster configuration (a `world` line). The parser rejects a
+    // scenario without commands, so append `stop`.
+    if let paddedScenario = try? Scenario(parsing: text + "\nstop\n"),
+      paddedScenario.lines.count == 1,
+      !text.allSatisfy(\.isWhitespace)
+    {
+      world = World(paddedScenario.configuration)
+      try disableRules(rulesOff)
+      return
+    }
+    let loadedRun: SessionFile.LoadedRun = try SessionFile.loadOrExit(file, text: text)
+    let history: History =
+      loadedRun.session == nil ? try Self.play(loadedRun.scenario, of: file) : loadedRun.history
+    for line in loadedRun.report.lines {
+      StandardStreams.writeMessage("pbftscope: \(file): \(line)")
+    }
+    world = history.world
+    statements = Self.statements(leadingTo: history, of: loadedRun.scenario)
+    try disableRules(rulesOff)
+  }
+
+  /// Plays a scenario and returns its history.
+  ///
+  /// A failed `expect` line is only a warning. This lets a search start from a failure saved by
+  /// random testing (`pbftscope soak`), whose last `expect` line fails.
+  private static func play(_ scenario: Scenario, of file: String) throws -> History {
+    var player: ScenarioPlayer = ScenarioPlayer(scenario)
+    do throws(LanguageError) { try player.play() } catch {
+      throw fail("\(file): line \(error.line): \(error.message)")
+    }
+    for outcome in player.outcomes {
+      guard let failure = outcome.failure else { continue }
+      StandardStreams.writeMessage(
+        "pbftscope: \(file): line \(outcome.line): \(outcome.text): \(failure)")
+    }
+    return player.history
+  }
+
+  private mutating func disableRules(_ names: [String]) throws {
+    var configuration: Configuration = world.configuration
+    configuration.settings.rulesOff = world.rulesOff
+    try configuration.disableRules(names)
+    for rule in configuration.settings.rulesOff.rules where !world.rulesOff.contains(rule) {
+      let command: Command = .rule(rule, isOn: false)
+      do throws(CommandError) { _ = try world.perform(command) } catch {
+        throw fail("--without: \(error.description)")
+      }
+      statements.append(.command(command))
+    }
+  }
+
+  /// Returns scenario statements that reproduce `history`.
+  ///
+  /// The scenario's own commands are used if they lead to the same state. If they do not, or the
+  /// run is a saved session or has several branches, the statements are built from `history`.
+  private static func statements(leadingTo history: History, of scenario: Scenario)
+    -> [Scenario.Statement]
+  {
+    var replay: History = History(withoutPast: history.world.configuration)
+    if scenario.session == nil, history.branches.count == 1,
+      scenario.commands.allSatisfy({ (try? replay.perform($0) { _ in }) != nil }),
+      replay.step == history.step, replay.world.stateHash == history.world.stateHash
+    {
+      return scenario.commands.map { .command($0) }
+    }
+    return history.recordedActions(upTo: history.step).compactMap { action in
+      switch action {
+      case .steps(let count): .timeCommand(.forward(count))
+      case .wait(let duration): .command(.run(duration))
+      case .command(let command): .command(command)
+      case .skipped: nil
+      }
+    }
+  }
+}

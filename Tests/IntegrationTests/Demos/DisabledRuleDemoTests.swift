@@ -1,0 +1,133 @@
+import Evidence
+import Language
+import PBFT
+import Scenarios
+import Simulation
+import Testing
+
+/// The scenarios in `demos/rules` show why a protocol rule is needed by disabling it.
+///
+/// For comparison, the tests also run each scenario with the rule enabled (the control run).
+@Suite struct `Demos that disable one rule` {
+  /// The one demo that disables no rule, and instead makes more than f replicas faulty.
+  static let tooManyFaultsDemoPath = "demos/rules/more-than-f.pbft"
+
+  static func scenario(_ path: String) throws -> Scenario {
+    try Scenario(parsing: RepositoryFiles.text(of: path))
+  }
+
+  /// Returns the rule that a demo file is named after.
+  static func rule(of path: String) -> Rule? {
+    path.split(separator: "/").last?.split(separator: ".").first.flatMap { Rule(name: String($0)) }
+  }
+
+  @Test func `every rule that the protocol needs and that the user can disable has a demo`()
+    throws
+  {
+    let rulesWithDemo = try RepositoryFiles.disabledRuleDemos().compactMap(Self.rule)
+    for rule in Rule.allCases {
+      let needsDemo = rule.reasonCannotBeDisabled == nil && rule.protectedProperty != .nothing
+      #expect(rulesWithDemo.contains(rule) == needsDemo, "\(rule.name)")
+      #expect(
+        (rule.redundancyReason != nil) == (rule.protectedProperty == .nothing), "\(rule.name)")
+    }
+  }
+
+  @Test(arguments: try RepositoryFiles.disabledRuleDemos())
+  func `each demo that disables a rule has that rule's name as its file name`(path: String) throws {
+    guard path != Self.tooManyFaultsDemoPath else { return }
+    let scenario = try Self.scenario(path)
+    let rule = try #require(Self.rule(of: path))
+    #expect(scenario.configuration.settings.rulesOff.contains(rule))
+    #expect(scenario.title?.hasPrefix("Without \(rule.name): ") == true)
+  }
+
+  /// This test ignores the `withinWindow` invariant, because a sequence number outside the
+  /// watermarks affects memory use, not safety.
+  @Test(arguments: try RepositoryFiles.disabledRuleDemos())
+  func `a demo violates an invariant if and only if its disabled rule protects safety`(path: String)
+    throws
+  {
+    guard let rule = Self.rule(of: path) else { return }
+    var player = ScenarioPlayer(try Self.scenario(path))
+    try player.play()
+    let safetyViolations = player.history.world.violations.filter { $0.invariant != .withinWindow }
+    #expect(safetyViolations.isEmpty == (rule.protectedProperty != .safety), "\(safetyViolations)")
+    let world = player.history.world
+    #expect(
+      world.guarantee.count <= max(1, world.cluster.faultsTolerated),
+      "more than f replicas are faulty")
+  }
+
+  @Test(arguments: try RepositoryFiles.disabledRuleDemos())
+  func `the failure that a demo expects does not occur while all rules are enabled`(path: String)
+    throws
+  {
+    guard path != Self.tooManyFaultsDemoPath else { return }
+    let scenario = try Self.scenario(path)
+    let statements = scenario.statements.compactMap { statement -> Scenario.Statement? in
+      switch statement {
+      case .expect(let condition): .controlExpectation(condition)
+      case .controlExpectation: nil
+      default: statement
+      }
+    }
+    var player = ScenarioPlayer(
+      Scenario(title: nil, configuration: scenario.configuration, statements: statements),
+      isControlRun: true)
+    try player.play()
+    #expect(player.outcomes.contains { !$0.passed })
+  }
+
+  @Test(arguments: try RepositoryFiles.disabledRuleDemos())
+  func `each demo shows the failure that it expects`(path: String) throws {
+    let scenario = try Self.scenario(path)
+    var player = ScenarioPlayer(scenario)
+    try player.play()
+    for outcome in player.outcomes where !outcome.passed {
+      Issue.record("\(path): line \(outcome.line): \(outcome.text): \(outcome.failure ?? "")")
+    }
+    let expectationCount = scenario.statements.count {
+      if case .expect = $0 { true } else { false }
+    }
+    #expect(expectationCount >= 1)
+    #expect(player.outcomes.count >= expectationCount)
+  }
+
+  @Test(arguments: try RepositoryFiles.disabledRuleDemos())
+  func `each demo passes its checks for correct behaviour when all rules are enabled`(path: String)
+    throws
+  {
+    let scenario = try Self.scenario(path)
+    var player = ScenarioPlayer(scenario, isControlRun: true)
+    try player.play()
+    for outcome in player.outcomes where !outcome.passed {
+      Issue.record(
+        "\(path), with all rules: line \(outcome.line): \(outcome.text): \(outcome.failure ?? "")")
+    }
+    #expect(!player.outcomes.isEmpty)
+    // Skip the demo with two faulty replicas out of four, which violates safety even with all rules
+    // enabled. Its own safety check passes because it runs while only one replica is faulty.
+    if path != Self.tooManyFaultsDemoPath { #expect(player.history.world.violations.isEmpty) }
+  }
+
+  @Test(arguments: try RepositoryFiles.disabledRuleDemos())
+  func `each demo is unchanged after being converted to text and parsed again`(
+    path: String
+  ) throws {
+    let scenario = try Self.scenario(path)
+    // A demo must also explain itself, with at least two captions and two pauses.
+    var narrationCount = 0
+    var stopCount = 0
+    for statement in scenario.statements {
+      if case .say = statement { narrationCount += 1 }
+      if case .stop = statement { stopCount += 1 }
+    }
+    #expect(narrationCount >= 2)
+    #expect(stopCount >= 2)
+    let reparsed = try Scenario(parsing: scenario.text)
+    #expect(reparsed.title == scenario.title)
+    #expect(reparsed.statements == scenario.statements)
+    #expect(reparsed.configuration == scenario.configuration)
+  }
+}

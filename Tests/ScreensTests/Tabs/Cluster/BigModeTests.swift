@@ -1,0 +1,171 @@
+import Cells
+import PBFT
+import Screens
+import Simulation
+import Testing
+
+/// Tests big mode, the enlarged layout for projectors, which shows fewer items so that they can be
+/// read from the back of a room.
+@Suite struct BigModeTests {
+  /// Terminal sizes (columns, rows) to test: first those of a projector that uses a 28-point font,
+  /// then larger ones.
+  static let sizes = [(44, 16), (55, 17), (83, 22), (100, 28), (160, 45), (300, 100)]
+
+  @Test(arguments: ScreenshotState.allCases)
+  func `big mode (for projectors) matches its golden files at several screen sizes`(
+    _ state: ScreenshotState
+  ) throws {
+    var driver = try state.driver()
+    driver.press(.character("+"), .f12)
+    for (columns, rows) in Self.sizes.dropLast(2) {
+      try expectGolden(
+        driver.render(columns, rows), "big-\(state.rawValue)-\(columns)x\(rows)")
+    }
+    driver.press(.character("i"))
+    let asciiScreen = driver.render(83, 22)
+    #expect(asciiScreen.isASCII)
+    try expectGolden(asciiScreen, "big-\(state.rawValue)-83x22-ascii")
+  }
+
+  @Test func `the timeline responds to the mouse on a very small screen`()
+    throws
+  {
+    var driver = try ScreenshotState.changed.driver()
+    let end = driver.model.history.step
+    _ = driver.model.update(.resize(Size(columns: 55, rows: 17)))
+    func drag(_ driver: inout ScreenDriver) {
+      _ = driver.model.update(.mouse(MouseEvent(.left, .press, at: Position(x: 30, y: 15))))
+      _ = driver.model.update(.mouse(MouseEvent(.left, .drag, at: Position(x: 26, y: 15))))
+    }
+    var narrowScreenDriver = driver
+    _ = narrowScreenDriver.model.update(.resize(Size(columns: 43, rows: 17)))
+    drag(&narrowScreenDriver)
+    #expect(narrowScreenDriver.model.history.step == end, "what is too small shows no line of time")
+    drag(&driver)
+    let step = driver.model.history.step
+    #expect(step > 0 && step < end)
+    _ = driver.model.update(.mouse(MouseEvent(.left, .release, at: Position(x: 26, y: 15))))
+    _ = driver.model.update(.mouse(MouseEvent(.wheelUp, at: Position(x: 26, y: 15))))
+    #expect(driver.model.history.step < step)
+  }
+
+  @Test
+  func `big mode (for projectors) shows each replica's phase graphically and in words`() throws {
+    var driver = try ScreenDriver()
+    driver.press(.character("+"))
+    var phasesSeen: Set<String> = []
+    for _ in 0..<60 {
+      driver.press(.right)
+      let world = driver.model.world
+      let screen = driver.render(160, 45)
+      let screenText = screen.text
+      for replica in world.replicas {
+        let n = SequenceNumber(1)
+        let slot = replica.log[n]
+        let isExecuted = n <= replica.lastExecuted
+        let phase = slot?.phase(in: world.settings) ?? .empty
+        let phaseName = isExecuted ? "executed" : phase == .empty ? "no proposal" : phase.name
+        phasesSeen.insert(phaseName)
+        let paneLines = screen.lines(of: try #require(driver.pane(of: replica.id, 160, 45)))
+        #expect(
+          paneLines.contains { $0.contains(" \(phaseName) ") },
+          "\(replica.id): \(phaseName)\n\(screenText)")
+        if phaseName == "pre-prepared" {
+          let voteCount = slot?.matchingPrepares(in: world.settings) ?? 0
+          #expect(paneLines.contains { $0.contains("prepares " + ["○○", "●○"][voteCount]) })
+        }
+        if phaseName == "prepared" {
+          let voteCount = slot?.matchingCommits() ?? 0
+          #expect(
+            paneLines.contains { $0.contains("commits " + ["○○○", "●○○", "●●○"][voteCount]) })
+        }
+        #expect(paneLines.joined().contains("█"))
+      }
+    }
+    #expect(phasesSeen.isSuperset(of: ["no proposal", "pre-prepared", "prepared", "executed"]))
+  }
+
+  @Test func `big mode (for projectors) shows a crash and a view change`() throws {
+    var driver = try ScreenshotState.changing.driver()
+    driver.press(.character("+"))
+    let crashedPaneLines = driver.render(83, 22).lines(
+      of: try #require(driver.pane(of: ReplicaID(0), 83, 22)))
+    #expect(
+      crashedPaneLines.contains { $0.contains("CRASHED") }
+        && crashedPaneLines.joined().contains("█"))
+    let viewChangePaneLines = driver.render(83, 22).lines(
+      of: try #require(driver.pane(of: ReplicaID(1), 83, 22)))
+    #expect(viewChangePaneLines.contains { $0.contains("view-changes ●○○") })
+    #expect(driver.model.world.replicas[1].viewChanges.count { $0.view == View(1) } == 1)
+  }
+
+  @Test(arguments: [4, 7, 13])
+  func `big mode (for projectors) keeps the selected replica visible at each screen size`(
+    _ replicaCount: Int
+  )
+    throws
+  {
+    var driver = try ScreenDriver(replicas: replicaCount)
+    driver.press(.step, times: 20)
+    driver.press(.character("+"))
+    for _ in 0..<replicaCount {
+      for (columns, rows) in Self.sizes {
+        let pane = try #require(driver.pane(of: driver.model.replica, columns, rows))
+        #expect(
+          driver.render(columns, rows).lines(of: pane)[0].contains("\(driver.model.replica) "),
+          "\(columns)x\(rows)")
+      }
+      driver.press(.tab)
+    }
+  }
+
+  @Test
+  func `the plus and minus keys switch big mode (for projectors) on and off`()
+    throws
+  {
+    var driver = try ScreenDriver()
+    #expect(driver.render(43, 16).text.contains("The terminal is too small"))
+    driver.press(.character("-"))
+    #expect(driver.model.notice?.isError == true && driver.shows("already at normal size"))
+    driver.press(.character("+"))
+    #expect(driver.model.display.isBigMode && driver.render(44, 16).text.contains("R0"))
+    driver.press(.character("+"))
+    #expect(driver.model.display.isBigMode && driver.shows("already large"))
+    driver.press(.character("-"))
+    #expect(!driver.model.display.isBigMode && driver.model.notice?.isError == false)
+  }
+
+  @Test func `big mode (for projectors) shows the last event and what the cluster is waiting for`()
+    throws
+  {
+    var driver = try ScreenshotState.changing.driver()
+    driver.press(.character("+"), .left, .right)
+    for (columns, rows) in Self.sizes {
+      let text = driver.render(columns, rows).text
+      #expect(
+        text.contains("requests view 1") && text.contains("Waiting for "), "\(columns)x\(rows)")
+    }
+  }
+
+  @Test func `a click selects a replica's pane in big mode (for projectors)`() throws {
+    var driver = try ScreenshotState.request.driver()
+    driver.press(.character("+"))
+    _ = driver.model.update(.resize(Size(columns: 83, rows: 22)))
+    let pane = try #require(driver.pane(of: ReplicaID(2), 83, 22))
+    let position = Position(x: pane.x + 3, y: pane.y + 3)
+    _ = driver.model.update(.mouse(MouseEvent(.left, at: position)))
+    #expect(driver.model.replica == ReplicaID(2))
+  }
+}
+
+extension Key {
+  /// An unbound key, pressed only to clear the previous notice.
+  fileprivate static let f12 = Key.function(12)
+}
+
+extension ScreenDriver {
+  /// Returns the region of a replica's pane at the given screen size.
+  func pane(of replica: ReplicaID, _ columns: Int, _ rows: Int) -> Region? {
+    parts(of: model, Size(columns: columns, rows: rows)).first { $0.name == "\(replica)" }?.region
+  }
+}

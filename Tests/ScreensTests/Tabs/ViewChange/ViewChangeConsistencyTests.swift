@@ -1,0 +1,265 @@
+import Cells
+import Evidence
+import PBFT
+import Simulation
+import Testing
+
+@testable import Screens
+
+@Suite struct `The View change tab agrees with the simulation` {
+  @Test(arguments: [4, 7])
+  func
+    `each VIEW-CHANGE's delivery status agrees with the state of the replicas and network`(
+      _ replicaCount: Int
+    ) throws
+  {
+    var comparisonCounts = (stored: 0, inFlight: 0, refused: 0, late: 0, lost: 0)
+    for seed in 1...25 {
+      var fuzzer = try ViewChangeFuzzer(UInt64(seed), replicas: replicaCount)
+      for round in 0..<60 {
+        try fuzzer.performRandomCommand()
+        let context = Comment(rawValue: "seed \(seed), n = \(replicaCount), round \(round)")
+        let world = fuzzer.world
+        for view in ViewChangeRecord.views(in: fuzzer.viewChangeEvents).all {
+          let record = fuzzer.record(of: view)
+          for replica in world.replicas {
+            if !world.isCrashed(replica.id) {
+              comparisonCounts.stored += checkStoredViewChanges(record, replica, context)
+            }
+            for viewChange in record.viewChanges {
+              let deliveryRecord = viewChange.deliveryRecord(at: replica.id)
+              let lastEvent = fuzzer.lastEvent(of: viewChange.content, at: replica.id)
+              switch deliveryRecord.status {
+              case .onItsWay(let arrivalTime):
+                let envelope = world.inFlight.first { $0.id == deliveryRecord.id }
+                #expect(
+                  envelope?.due == arrivalTime && envelope?.to == .replica(replica.id), context)
+                #expect(envelope?.message == .viewChange(viewChange.content), context)
+                comparisonCounts.inFlight += 1
+              case .held:
+                #expect(
+                  world.inFlight.first { $0.id == deliveryRecord.id }?.isHeld == true, context)
+              case .judged(let result) where result.verdict == .refused:
+                // The VIEW-CHANGE may have been resent, so look for the rejection among all its
+                // deliveries.
+                let results = fuzzer.results(for: viewChange.content, at: replica.id)
+                #expect(result.verdict == .refused && results.contains(result), context)
+                comparisonCounts.refused += 1
+              case .judged(let result) where result.deliveryCategory == .notNeeded:
+                let results = fuzzer.results(for: viewChange.content, at: replica.id)
+                #expect(results.contains { $0.verdict == .nothingNew }, context)
+                comparisonCounts.late += 1
+              case .lost(let lossReason):
+                guard case .drop(_, _, _, _, lossReason)? = lastEvent else {
+                  Issue.record(context)
+                  continue
+                }
+                comparisonCounts.lost += 1
+              case .unsent, .gone, .judged, .own, .unknown: break
+              }
+            }
+          }
+        }
+      }
+    }
+    #expect(comparisonCounts.stored > 100 && comparisonCounts.inFlight > 100, "\(comparisonCounts)")
+    #expect(
+      comparisonCounts.refused > 0 && comparisonCounts.late > 20 && comparisonCounts.lost > 20,
+      "\(comparisonCounts)")
+  }
+
+  /// Checks that `record` agrees with the replica about which VIEW-CHANGEs it has collected.
+  ///
+  /// The check applies only while the replica is changing to the record's view. It allows for a
+  /// VIEW-CHANGE being replaced by another from the same sender.
+  ///
+  /// Returns the number of stored VIEW-CHANGEs from other replicas, or 0 if the check does not
+  /// apply.
+  private func checkStoredViewChanges(
+    _ record: ViewChangeRecord, _ replica: Replica, _ comment: Comment
+  ) -> Int {
+    guard replica.view == record.view, !replica.isActive else { return 0 }
+    var storedCount = 0
+    for viewChange in record.viewChanges where viewChange.sender != replica.id {
+      let isStored = replica.viewChanges.contains(viewChange.content)
+      let isReplaced = replica.viewChanges.contains {
+        $0.replica == viewChange.sender && $0 != viewChange.content
+      }
+      let isCounted = viewChange.deliveryRecord(at: replica.id).isReceivedAndAccepted
+      #expect(isStored ? isCounted : !isCounted || isReplaced, comment)
+      storedCount += isStored ? 1 : 0
+    }
+    for storedViewChange in replica.viewChanges
+    where storedViewChange.view == record.view && storedViewChange.replica == replica.id {
+      let ownMessage = record.viewChanges.first { $0.content == storedViewChange }
+      #expect(ownMessage?.deliveryRecord(at: replica.id).status == .own, comment)
+    }
+    return storedCount
+  }
+
+  @Test(arguments: [4, 7])
+  func `the PRE-PREPAREs that the tab derives for a NEW-VIEW match an independent computation`(
+    _ replicaCount: Int
+  ) throws {
+    var (correctCount, wrongCount, previewCount) = (0, 0, 0)
+    for seed in 101...140 {
+      var fuzzer = try ViewChangeFuzzer(UInt64(seed), replicas: replicaCount)
+      for _ in 0..<60 { try fuzzer.performRandomCommand() }
+      let context = Comment(rawValue: "seed \(seed), n = \(replicaCount)")
+      let world = fuzzer.world
+      for view in ViewChangeRecord.views(in: fuzzer.viewChangeEvents).all {
+        let record = fuzzer.record(of: view)
+        for newView in record.newViews {
+          let derivation = NewViewDerivation(
+            from: newView.content.viewChanges, newView, rulesOff: world.rulesOff,
+            under: world.settings)
+          // Recompute O independently: each sequence number gets the digest prepared in the highest
+          // view in V.
+          let expectedO = referenceProposals(newView.content.viewChanges)
+          let derivedO = derivation.expectedProposals.rows.map { "\($0.sequence) \($0.digest)" }
+          #expect(derivedO == expectedO, context)
+          let sentO = newView.content.prePrepares.map { "\($0.sequence) \($0.digest)" }
+          #expect(derivation.isCorrect == (sentO == expectedO), context)
+          #expect(
+            derivation.rows.contains(where: \.hasWrongProposal) == (sentO != expectedO), context)
+          if derivation.isCorrect { correctCount += 1 } else { wrongCount += 1 }
+          // If there was only one NEW-VIEW, the replicas that entered the view must have used the
+          // derived set O.
+          for entry in record.viewChangeCompletions.compactMap({ $0?.reproposals })
+          where record.newViews.count == 1 {
+            #expect(entry == derivation.expectedProposals, context)
+          }
+          previewCount += checkStepBeforeNewView(fuzzer, record, newView, context)
+        }
+      }
+    }
+    #expect(
+      correctCount > 20 && previewCount > 10,
+      "\(correctCount) right, \(wrongCount) wrong, \(previewCount) previews")
+  }
+
+  /// Checks that the tab shows the new primary one VIEW-CHANGE short of a quorum just before it
+  /// sends the NEW-VIEW.
+  ///
+  /// The NEW-VIEW must include all the VIEW-CHANGEs shown. Returns 1, or 0 if the check is skipped
+  /// because the primary is faulty or in another view.
+  private func checkStepBeforeNewView(
+    _ fuzzer: ViewChangeFuzzer, _ record: ViewChangeRecord, _ newView: TrackedMessage<NewView>,
+    _ comment: Comment
+  ) -> Int {
+    let world = fuzzer.history.world(at: newView.step - 1)
+    let earlierRecord = ViewChangeRecord(of: record.view, fuzzer.viewChangeEvents, in: world)
+    guard world.replicas[newView.sender.index].view == record.view,
+      !world.isFaulty(newView.sender)
+    else { return 0 }
+    let collectedViewChanges = earlierRecord.viewChangesForNewView(in: world)
+    #expect(collectedViewChanges.count == world.settings.voteThresholds.newView - 1, comment)
+    #expect(collectedViewChanges.allSatisfy(newView.content.viewChanges.contains), comment)
+    #expect(
+      earlierRecord.progress(of: newView.sender, in: world)
+        == .collectingViewChanges(
+          have: collectedViewChanges.count, need: world.settings.voteRequirement(for: .newView)),
+      comment)
+    return 1
+  }
+
+  private func referenceProposals(_ viewChanges: [ViewChange]) -> [String] {
+    let minS = viewChanges.map(\.stable.sequence.number).max() ?? 0
+    let proofs = viewChanges.flatMap(\.prepared)
+    let maxS = max(proofs.map(\.sequence.number).max() ?? minS, minS)
+    return (minS..<maxS).map { number in
+      let n = number + 1
+      let highestViewProof = proofs.filter { $0.sequence.number == n }.max { $0.view < $1.view }
+      return "\(SequenceNumber(n)) \(highestViewProof?.digest ?? Batch.null.digest)"
+    }
+  }
+
+  @Test(arguments: [4, 7])
+  func `the times at which each replica starts and completes a view change match the trace`(
+    _ replicaCount: Int
+  ) throws {
+    var (joinCount, timeoutCount) = (0, 0)
+    for seed in 201...215 {
+      var fuzzer = try ViewChangeFuzzer(UInt64(seed), replicas: replicaCount)
+      for _ in 0..<50 { try fuzzer.performRandomCommand() }
+      let context = Comment(rawValue: "seed \(seed), n = \(replicaCount)")
+      for view in ViewChangeRecord.views(in: fuzzer.viewChangeEvents).all {
+        let record = fuzzer.record(of: view)
+        for id in fuzzer.world.cluster.replicas {
+          let viewChangeStartEvent = fuzzer.traceEvents.first {
+            $0.kind.isTransition(to: view, at: id, active: false)
+          }
+          let viewEntryEvent = fuzzer.traceEvents.last {
+            $0.kind.isTransition(to: view, at: id, active: true)
+          }
+          #expect(record.viewChangeStarts[id.index]?.time == viewChangeStartEvent?.time, context)
+          #expect(record.viewChangeCompletions[id.index]?.time == viewEntryEvent?.time, context)
+          guard let viewChangeStartEvent else { continue }
+          // A replica that collected f + 1 VIEW-CHANGEs in the step in which it requested the view
+          // was joining the others. Otherwise its own timer expired.
+          let didJoinOthers = fuzzer.traceEvents.contains {
+            guard case .observed(.replica(id), .held(let result)) = $0.kind else { return false }
+            return $0.step == viewChangeStartEvent.step && result.rule == .join
+              && result.verdict == .accepted
+          }
+          #expect(
+            record.viewChangeStarts[id.index]?.cause == (didJoinOthers ? .joining : .timeout),
+            context)
+          if didJoinOthers { joinCount += 1 } else { timeoutCount += 1 }
+        }
+      }
+    }
+    #expect(joinCount > 10 && timeoutCount > 10, "\(joinCount) joined, \(timeoutCount) timed out")
+  }
+
+  @Test(arguments: [4, 7])
+  func `the view-change progress shown for each replica matches the replica's state`(
+    _ replicaCount: Int
+  )
+    throws
+  {
+    var statesSeen: Set<String> = []
+    for seed in 301...320 {
+      var fuzzer = try ViewChangeFuzzer(UInt64(seed), replicas: replicaCount)
+      for round in 0..<50 {
+        try fuzzer.performRandomCommand()
+        let context = Comment(rawValue: "seed \(seed), n = \(replicaCount), round \(round)")
+        let world = fuzzer.world
+        guard let view = ViewChangeRecord.views(in: fuzzer.viewChangeEvents).latest else {
+          continue
+        }
+        let record = fuzzer.record(of: view)
+        for replica in world.replicas {
+          let progress = record.progress(of: replica.id, in: world)
+          let senders = Set(replica.viewChanges.filter { $0.view >= view }.map(\.replica))
+          statesSeen.insert("\(progress)".prefix { $0 != "(" }.description)
+          switch progress {
+          case .crashed: #expect(world.isCrashed(replica.id), context)
+          case .inHigherView(let higherView, _):
+            #expect(replica.view == higherView && higherView > view, context)
+          case .active: #expect(replica.view == view && replica.isActive, context)
+          case .inLowerView: #expect(replica.view < view, context)
+          case .collectingViewChanges(let receivedCount, let requirement):
+            #expect(
+              replica.isPrimary && !replica.isActive && receivedCount <= requirement.effectiveCount,
+              context)
+            let missingSenders = Set(record.missingViewChanges(replica.id, in: world).map(\.sender))
+            let sendersForView = replica.viewChanges.filter { $0.view == view }.map(\.replica)
+            #expect(missingSenders.union(sendersForView) == Set(world.cluster.replicas), context)
+          case .cannotBuildNewView, .verifyingViewChanges: #expect(world.settings.usesMACs, context)
+          case .waitsForViewChanges(let receivedCount, let requirement):
+            #expect(
+              receivedCount == senders.count && receivedCount < requirement.effectiveCount, context)
+            let missingSenders = Set(record.missingViewChanges(replica.id, in: world).map(\.sender))
+            #expect(missingSenders == Set(world.cluster.replicas).subtracting(senders), context)
+          case .waitsForNewView(let deliveryStatus):
+            #expect(
+              senders.count >= world.settings.voteThresholds.quorum || deliveryStatus != nil,
+              context)
+          }
+        }
+      }
+    }
+    #expect(statesSeen.count >= 6, "\(statesSeen.sorted())")
+  }
+}
