@@ -74,8 +74,15 @@ extension WhyWindowDrawing {
   /// Describes the event at which the selected sequence number reached the selected phase, with the
   /// protocol rules that applied.
   private func explainReachedMilestone(_ cell: PhaseGridCell) -> ProgressExplanation {
-    for traceEvent in history.recentEvents.reversed().joined().reversed()
-    where reachesMilestone(traceEvent.kind, scene.replica, cell) {
+    let events = history.recentEvents.joined().filter {
+      reachesMilestone($0.kind, scene.replica, cell)
+    }
+    // A view change repeats the phases, so prefer the latest event. A state transfer is the
+    // explanation only if there is no other.
+    let latestPhaseEvent = events.last {
+      if case .observed(_, .transferred) = $0.kind { false } else { true }
+    }
+    if let traceEvent = latestPhaseEvent ?? events.first {
       let lines = ["\(traceEvent.time.roundedSecondsText) s  \(formatter.sentence(traceEvent))"]
       return ProgressExplanation(lines: lines + formatter.ruleLines(behind: traceEvent))
     }

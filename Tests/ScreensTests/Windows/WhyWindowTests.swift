@@ -115,6 +115,15 @@ import Testing
       driver.press(.escape)
     }
   }
+
+  @Test func `a request that prepared in two views is explained with the later view`() throws {
+    var driver = try ScreenDriver()
+    for line in ["lose COMMIT *>* v0", "request alice put x 1", "run until view = 1", "run 200ms"] {
+      driver.command(line)
+    }
+    driver.press(.character("2"), .character("y"), .up, .left, .left, .left, .right)
+    driver.expect("R2 has prepared A at seq 1 in view 1")
+  }
 }
 
 @Suite struct `The replica state window` {
