@@ -13,14 +13,11 @@ extension Size {
 
   /// Reads a size such as `80x24`.
   package init?(ofScreen text: String) {
-    let dimensions: [Int] = text.split(separator: "x", omittingEmptySubsequences: false).compactMap
-    {
-      Int($0)
-    }
-    guard dimensions.count == 2,
-      (minimumBigModeSize.columns...Self.largestScreen.columns).contains(dimensions[0]),
-      (minimumBigModeSize.rows...Self.largestScreen.rows).contains(dimensions[1])
+    let dimensions = text.split(separator: "x", omittingEmptySubsequences: false)
+    guard dimensions.count == 2, let columns = Int(dimensions[0]), let rows = Int(dimensions[1]),
+      (minimumBigModeSize.columns...Self.largestScreen.columns).contains(columns),
+      (minimumBigModeSize.rows...Self.largestScreen.rows).contains(rows)
     else { return nil }
-    self.init(columns: dimensions[0], rows: dimensions[1])
+    self.init(columns: columns, rows: rows)
   }
 }

@@ -187,14 +187,8 @@ extension Model {
       printLine("expected \(PlainModeCommand.tab.usagePattern); the tabs are \(Tab.nameList)")
       return
     }
-    let dimensions = arguments.dropFirst().first?.lowercased().split(separator: "x").compactMap {
-      Int($0)
-    }
-    let size =
-      dimensions.map { Size(columns: $0.first ?? 0, rows: $0.count == 2 ? $0[1] : 0) }
-      ?? display.size
-    guard (minimumScreenSize.columns...400).contains(size.columns),
-      (minimumScreenSize.rows...200).contains(size.rows)
+    let size: Size? = arguments.count > 1 ? Size(ofScreen: arguments[1].lowercased()) : display.size
+    guard let size, size.columns >= minimumScreenSize.columns, size.rows >= minimumScreenSize.rows
     else {
       printLine(
         "expected a size from \(minimumScreenSize.columns)x\(minimumScreenSize.rows) to 400x200, such as 100x28"

@@ -76,6 +76,7 @@ import Testing
     ("--at 999", "expected a step from 0 to 221, or end"),
     ("--at=-1", "expected a step from 0 to 221, or end"),
     ("--size 3x3", "from 44x16 to 400x200"), ("--size 80", "like 100x28"),
+    ("--size 80x3ox24", "like 100x28"),
     ("--page foo", "quorums, view-change, message, rules, timeline, compare, start"),
     ("--theme pink", "dark, light, high-contrast, mono"),
     ("--stop 16", "has stops 1 to 15"), ("-o x.png", "ends in .svg or .txt"),

@@ -254,4 +254,10 @@ import Testing
     #expect(Tab(stableName: "") == nil)
     #expect(Tab(stableName: "x") == nil)
   }
+
+  @Test(arguments: ["80x3ox24", "80", "50x16", "401x24"])
+  func `the "tab" command rejects a malformed or unsupported screen size`(size: String) throws {
+    var session = PlainModeSession(try ScreenDriver())
+    #expect(session.enter("tab cluster \(size)").output.joined().contains("expected a size from"))
+  }
 }
