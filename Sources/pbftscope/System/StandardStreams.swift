@@ -51,7 +51,7 @@ enum StandardStreams {
   /// Shortens an overlong line by replacing its middle with an ellipsis.
   static func abbreviated(_ line: String) -> String {
     let (prefixLength, suffixLength) = (700, 300)
-    guard line.utf8.count > prefixLength + suffixLength else { return line }
+    guard line.unicodeScalars.count > prefixLength + suffixLength else { return line }
     // Count Unicode scalars, because a single character can have any number of combining marks.
     return String(line.unicodeScalars.prefix(prefixLength)) + " … "
       + String(line.unicodeScalars.suffix(suffixLength))

@@ -139,6 +139,12 @@ import Testing
       #expect(result.output.contains("page.pbft: line 1, column "))
     }
   }
+
+  @Test func `an error prints a path of 400 Japanese characters exactly once`() throws {
+    let path = Array(repeating: String(repeating: "語", count: 50), count: 8).joined(separator: "/")
+    let output = try Program.run("run '\(path)'").output
+    #expect(output.contains(path) && output.count { $0 == "語" } == 400, "\(output)")
+  }
 }
 
 /// Checks exit codes and messages when stdout or stderr is closed, full or a broken pipe.
