@@ -14,10 +14,12 @@ extension World {
     }
     let remainingMembers = members.replicas.filter { !change.leaving.contains($0) }
     let nextMembers = remainingMembers + change.joining.filter { !remainingMembers.contains($0) }
-    guard let cluster = Cluster(replicaCount: nextMembers.count) else {
-      if nextMembers.count > 16 { return "will be rejected: the maximum is 16 members" }
+    guard nextMembers.count <= 16 else { return "will be rejected: the maximum is 16 members" }
+    guard !nextMembers.isEmpty else { return "will be rejected: no member would remain" }
+    guard nextMembers.count >= 4 || rulesOff.contains(.leastMembers) else {
       return "will be rejected: the minimum is 4 members, and \(nextMembers.count) would remain"
     }
+    let cluster = Cluster(memberCount: nextMembers.count)
     let currentCluster = members.cluster
     let (byzantineCount, faultyCount) = (
       nextMembers.count(where: isFaulty), nextMembers.count { isFaulty($0) || isCrashed($0) }

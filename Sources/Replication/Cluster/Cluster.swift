@@ -32,7 +32,7 @@ public struct Cluster: Hashable, Sendable {
   /// Creates the cluster of an epoch (the period between two reconfigurations).
   ///
   /// It can have fewer than 4 members only if the rule `least-members` is disabled.
-  init(memberCount: Int) {
+  package init(memberCount: Int) {
     precondition(
       (1...16).contains(memberCount), "an epoch has up to 16 members, got \(memberCount)")
     let faults = (memberCount - 1) / 3
