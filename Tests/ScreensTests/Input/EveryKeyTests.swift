@@ -44,6 +44,8 @@ import Testing
       // Some keys start a slow operation that is the same on every tab. To save time, run it to
       // completion only on the Cluster tab.
       tabDriver.model.workQueue.runsWorkInSlices = tab != .cluster
+      // Removing an earlier notice must not count as a response.
+      tabDriver.model.notice = nil
       let screenBefore = tabDriver.render(120, 40)
       for entry in KeyTable.table {
         // Escape is exempt, because it does nothing when there is nothing to close.

@@ -32,7 +32,7 @@ import Testing
         driver.press(.step, times: 45)
         try driver.addNote("R2 votes first")
         driver.press(key == .character(".") ? .home : .end, key == .character(".") ? .home : .end)
-        for _ in 0..<speed { driver.press(.character("+")) }
+        for _ in 0..<speed { driver.press(.character("*")) }
         driver.press(key)
         for _ in 0..<end where driver.model.isRunning && !driver.shows("R2 votes first") {
           driver.tickToNextEvent()

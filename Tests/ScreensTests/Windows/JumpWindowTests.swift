@@ -140,7 +140,7 @@ import Testing
       driver.command(line)
     }
     for _ in 0..<6 { driver.press(.character("n")) }
-    for _ in 0..<3 { driver.press(.character("+")) }
+    for _ in 0..<3 { driver.press(.character("*")) }
     func stepsWherePlaybackPauses(_ key: Character, maxPauses stopLimit: Int) -> [Int] {
       var pauseSteps: [Int] = []
       for _ in 0..<stopLimit {

@@ -93,9 +93,9 @@ import Testing
           let (result, replicaBit) = (
             ["a", "b"][randomInteger(below: 12) / 11], UInt16(1) << UInt16(randomInteger(below: 4))
           )
-          let entryIndex = log.recordExecution(
-            request, n, randomInteger(below: 2) / 2, result, replicaBit)
-          if entryIndex != reference.recordExecution(request, n, 0, result, replicaBit) {
+          let indexInBatch = randomInteger(below: 8) == 0 ? 1 : 0
+          let entryIndex = log.recordExecution(request, n, indexInBatch, result, replicaBit)
+          if entryIndex != reference.recordExecution(request, n, indexInBatch, result, replicaBit) {
             fail("execution \(iteration) is found elsewhere", seed)
           }
         }
