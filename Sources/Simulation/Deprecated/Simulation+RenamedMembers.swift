@@ -1,5 +1,6 @@
 // Members under their names from earlier releases, forwarded to their replacements.
 
+public import CrashTolerant
 public import PBFT
 
 extension ActiveFault {
@@ -405,5 +406,5 @@ extension Forgery.CrashTolerantFields {
 
 extension World.Records {
   @available(*, deprecated, renamed: "fullHistory")
-  public static var memory: Records { fullHistory }
+  public static var memory: Self { fullHistory }
 }
