@@ -17,7 +17,7 @@ import Testing
     #expect(actualSections == expectedSections)
   }
 
-  @Test func `a rule that appears in no paper gives "extension" as its source`() {
+  @Test func `a rule that is not from a paper is labelled as an extension to the protocol`() {
     let rules: [Rule] = [.bodyHeld, .tentativeSameView, .readAfterRollBack, .duelBackOff]
     for rule in rules { #expect(rule.section == "extension", "\(rule.name)") }
   }
@@ -27,7 +27,7 @@ import Testing
     #expect(Rule.statusHelps.section == "6.1")
   }
 
-  @Test func `the rules of Multi-Paxos do not cite the VR paper`() {
+  @Test func `the only paper that the Multi-Paxos rules cite is Paxos Made Simple`() {
     for rule in Rule.allCases where rule.applies(to: .paxos) {
       let source: String = rule.section(in: .paxos)
       #expect(source == "extension" || source.hasPrefix("PMS "), "\(rule.name)")

@@ -23,7 +23,7 @@ import TmuxSupport
     return identifiers(in: line.prefix { !"([=;".contains($0) }).last
   }
 
-  @Test func `no C file uses a definition from a file that internal.h lists after it`() throws {
+  @Test func `no C source file depends on a file in a higher layer`() throws {
     let markPrefix = "// MARK: "
     let layers = try lines(of: "internal.h").filter { $0.hasPrefix(markPrefix) }
       .map { String($0.dropFirst(markPrefix.count)) }

@@ -10,7 +10,9 @@ struct RequestExecutor: Hashable, Sendable {
   /// The last executed sequence number.
   private(set) var lastExecuted = SequenceNumber.zero
   private(set) var state = Snapshot()
-  /// The newest unexecuted request that `forward` has queued for each client, in order of receipt.
+  /// The requests that this replica received as a non-leader and has not yet executed.
+  ///
+  /// They are in order of arrival. Only the newest request of each client is kept.
   private(set) var waitingRequests: [Request] = []
 
   func isOff(_ rule: Rule) -> Bool { settings.rulesOff.contains(rule) }
@@ -33,14 +35,10 @@ struct RequestExecutor: Hashable, Sendable {
 
   // MARK: Requests
 
-  /// Handles a request that must not be ordered, because it is forged or not newer than its
-  /// client's last executed request.
+  /// Rejects a forged request, ignores an outdated one, or resends the reply to a repeated one.
   ///
-  /// Returns nil for any other request. A forgery is detected only if the rule `authentic` is
-  /// enabled.
-  ///
-  /// In VR Revisited §4.1, only the leader replies. Here, every replica replies to a repeated
-  /// request, because the leader may have crashed unnoticed.
+  /// Returns nil if the request is none of these. Forgeries are detected only if the rule
+  /// `authentic` is enabled.
   func handleIfForgedOrStale(_ request: Request, in view: View, _ effects: inout [Effect])
     -> RuleResult?
   {
@@ -54,16 +52,17 @@ struct RequestExecutor: Hashable, Sendable {
     guard request.timestamp == lastReply.timestamp else {
       return .nothingNew(.requestFresh, comparedTimestamps)
     }
-    // Resend the reply, which may have been lost.
+    // Resend the reply, which may have been lost. In VR Revisited §4.1, only the leader replies.
+    // Here every replica does, because the leader may have crashed unnoticed.
     reply(to: request, lastReply.result, in: view, &effects)
     return .accepted(.requestFresh, comparedTimestamps)
   }
 
-  /// Queues a request at a non-leader, and forwards it if it came directly from a client and the
-  /// leader is known.
+  /// Handles a client request at a replica that is not the leader.
   ///
-  /// In VR Revisited §4.1, backups ignore clients. Here, a backup keeps each client's newest
-  /// request, so that it notices if that request is never executed.
+  /// The replica remembers each client's newest request, to notice if it is never executed. A
+  /// request that came directly from the client is forwarded to the leader, if one is known. This
+  /// differs from VR Revisited §4.1, where backups ignore clients.
   mutating func forward(
     _ request: Request, _ link: Principal, to leader: ReplicaID?, in view: View,
     _ effects: inout [Effect]
@@ -84,8 +83,8 @@ struct RequestExecutor: Hashable, Sendable {
     Values(.timestamp, request.timestamp.number, .heldTimestamp, request.timestamp.number)
   }
 
-  /// Queues a request if it is newer than its client's queued request, and returns whether it was
-  /// queued.
+  /// Queues a request and returns true, unless an equally new or newer request from the same client
+  /// is already queued.
   private mutating func enqueue(_ request: Request) -> Bool {
     if let index = waitingRequests.firstIndex(where: { $0.client == request.client }) {
       guard waitingRequests[index].timestamp < request.timestamp else { return false }

@@ -14,8 +14,7 @@ extension WaitAnalyser {
     guard world.settings.hasOptimisations, milestone == .executed, !world.isCrashed(id) else {
       return baseReason
     }
-    // If the missing execution was already explained earlier in the analysis, `baseReason` has no
-    // causes. Do not explain it again.
+    // A reason without causes refers to an explanation given earlier, so add nothing to it.
     if case .notYet(id, .executed, n) = baseReason.fact, baseReason.causes.isEmpty {
       return baseReason
     }
@@ -26,11 +25,11 @@ extension WaitAnalyser {
     return Reason(.rolledBack(id, n, rollback.view), [reason])
   }
 
-  /// Extends an explanation with the DECIDED messages that would let the replica execute `n`.
+  /// Adds to an explanation the DECIDED messages that the replica still needs in order to execute
+  /// `n`.
   ///
-  /// A DECIDED message reports a batch as committed, and f + 1 matching ones replace the usual
-  /// votes. The explanation is unchanged if DECIDED messages cannot help, for example because too
-  /// few replicas have executed `n`.
+  /// A DECIDED message tells a lagging replica which batch was committed. The replica can execute
+  /// the batch once f + 1 senders agree. Nothing is added if such messages cannot help.
   private mutating func addingMissingDecidedMessages(
     to baseReason: Reason, _ n: SequenceNumber, _ replica: Replica
   )
@@ -57,19 +56,18 @@ extension WaitAnalyser {
       : replicasAhead.filter { holder in !decisions.contains { $0.replica == holder.id } }
         .map { whyDecisionIsNotForwarded(n, from: $0.id, at: replica) }.uniqued()
     let fact: Reason.Fact = .decisions(replica.id, n, have: matchingCount, need: requiredCount)
-    // If the replicas that executed `n` are in another view, this replica cannot get their votes,
-    // so report the missing DECIDED messages as the main reason.
+    // If the replica cannot receive the usual votes, the missing DECIDED messages are the main
+    // reason for the wait.
     return canReceiveVotes
       ? Reason(
         baseReason.fact, remedy: baseReason.remedy, baseReason.causes + [Reason(fact, causes)])
       : Reason(fact, causes + [baseReason])
   }
 
-  /// Explains why `holder`, which has executed `n`, has not forwarded the committed batch to
-  /// `replica`.
+  /// Explains why `replica` has no DECIDED message for `n` from `holder`, which has executed `n`.
   ///
-  /// A replica forwards a batch (in a DECIDED message) only in answer to a retransmission request
-  /// (a STATUS message).
+  /// A DECIDED message carries a committed batch. A correct replica sends it only in answer to a
+  /// retransmission request (a STATUS message).
   private func whyDecisionIsNotForwarded(
     _ n: SequenceNumber, from holder: ReplicaID, at replica: Replica
   )

@@ -150,10 +150,9 @@ extension EventFormatter {
     }
   }
 
-  /// Returns why a condition can never hold for the replicas in `scope`; nil if no reason is found.
+  /// Explains why a condition can never hold in `scope`; nil if no reason is found.
   ///
-  /// `reason` returns why one replica can never satisfy the condition. For `.allCorrect`, one such
-  /// replica is enough. For `.anyCorrect`, there must be a reason for every correct replica.
+  /// The closure `reason` answers the same question for a single replica.
   private func blockingReason(
     _ scope: Scope, in world: World, _ reason: (ReplicaSummary) -> String?
   ) -> String? {
@@ -163,6 +162,7 @@ extension EventFormatter {
       return world.correctReplicas.compactMap { reason(world.summary(of: $0)) }.first
     case .anyCorrect:
       let reasons = world.correctReplicas.map { reason(world.summary(of: $0)) }
+      // The condition needs only one correct replica, so all of them must be ruled out.
       return reasons.contains(nil) ? nil : reasons.first ?? nil
     }
   }

@@ -18,8 +18,7 @@ extension RequestCost {
     }
   }
 
-  /// Alternative one-line summaries of the request's delays, messages and cryptographic operations,
-  /// from most to least detailed.
+  /// Alternative one-line summaries of the request's cost, from most to least detailed.
   package var summaries: [String] {
     let messageCountText: String = pluralised(messages.total, "message")
     let longText: String = "\(delayText), \(messageCountText)"

@@ -5,7 +5,7 @@ package import Simulation
 package struct Completion: Hashable, Sendable {
   /// The complete word, including the part that has already been typed.
   package let text: String
-  /// What the word does, in a short sentence.
+  /// A short description of the word.
   package let explanation: String
 
   package init(_ text: String, _ explanation: String) {
@@ -32,7 +32,7 @@ package struct CompletionContext: Hashable, Sendable {
   package var vocabulary: Vocabulary
   package var messages: [InFlightMessage]
   package var requests: [RequestName]
-  /// The number of letters (A, B and so on) that currently name requests.
+  /// The number of requests that have been given a short label (A, B and so on).
   package var requestLabelCount: Int
   /// The names of the timeline's branches.
   package var branchNames: [String]

@@ -8,11 +8,11 @@ extension Parser {
 
   private static let firstNonLatinLetter: Unicode.Scalar = "\u{370}"
 
-  /// Parses the whole line with `read`.
+  /// Parses the whole line with `read`, tolerating Unicode arrows and full-width characters.
   ///
   /// If parsing fails, words near the error are converted to ASCII and the line is parsed again. A
-  /// conversion is kept only if parsing then gets further. A valid line, such as `put x 你好，世界`, is
-  /// never changed.
+  /// conversion is kept only if parsing then gets further. Very long lines are not converted, nor
+  /// are valid lines such as `put x 你好，世界`.
   func parseLine<Value>(_ read: ParseFunction<Value>) throws(LanguageError) -> Value {
     var parser: Parser = self
     var result: Result<Value, LanguageError> = attempt(read)
@@ -122,11 +122,11 @@ extension Parser {
     return nil
   }
 
-  /// Names the rejected word's first non-ASCII character in the error, if that character is easy to
-  /// overlook.
+  /// Extends `error` with the Unicode name of a character that the user may have overlooked.
   ///
-  /// This applies to non-letters, and to non-Latin letters among ASCII characters, such as the
-  /// Cyrillic letter in `сrash`.
+  /// For example, `сrash` looks correct but starts with a Cyrillic letter. The rejected word's
+  /// first non-ASCII character is named if it is a non-letter, or a non-Latin letter mixed with
+  /// ASCII.
   private func addingCharacterName(in error: LanguageError) -> LanguageError {
     guard let token = tokens.first(where: { $0.column == error.column }),
       error.problem.contains(token.quotedExcerpt), let scalar = token.firstNonASCII,

@@ -32,8 +32,8 @@ extension ReplayChecksum {
   /// Returns the first step at which a replay is seen to differ from the saved run, or nil if they
   /// match.
   ///
-  /// Each step's hash is saved as one of 62 characters. Different hashes can give the same
-  /// character, so the true first difference may be earlier.
+  /// The true first difference may be earlier, because the saved per-step hashes are only one
+  /// character long and can collide.
   package func firstDifference(from replayedHash: (Int) -> UInt64) -> Int? {
     if replayedHash(step) == hash.bits { return nil }
     return zip((step - stepHashCharacters.utf8.count + 1)..., stepHashCharacters.utf8)

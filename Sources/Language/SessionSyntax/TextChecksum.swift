@@ -1,11 +1,12 @@
 internal import PBFT
 package import Simulation
 
-/// The running checksum of a session file's text.
+/// A running checksum that detects edits to a saved session file.
 ///
-/// If a replay differs from the saved run, the checksum shows whether the file was edited or the
-/// engine changed. Each `checksum` line hashes the previous checksum and all lines since that
-/// checksum. Line endings, blank lines, comment lines and whitespace around a line are ignored.
+/// If a replay differs from the saved run, this shows whether the file or the simulator changed.
+///
+/// In the file, each block of lines ends with a `checksum` line, and the checksums form a hash
+/// chain. Line endings, blank lines, comment lines and whitespace around a line are ignored.
 package struct TextChecksum: Hashable, Sendable {
   private var fingerprint: Fingerprint = Fingerprint()
   /// The line number of the last `checksum` line read; 0 if there was none.

@@ -14,9 +14,9 @@ struct LineScanner: Sendable {
   private(set) var commentStart: Int?
   private(set) var isASCII: Bool = true
 
-  /// Continues scanning a line, given all its bytes so far.
+  /// Continues searching for the end of the line; `line` holds all the bytes received so far.
   ///
-  /// Returns the length of the line ending, or nil if none has been found yet.
+  /// Returns the size of the line-break character in bytes, or nil if the line has not ended yet.
   mutating func scan(_ line: UnsafePointer<UInt8>, count: Int) -> Int? {
     while scannedByteCount < count {
       let byte: UInt8 = line[scannedByteCount]

@@ -9,8 +9,8 @@ extension Client {
 
   /// Sends further queued requests while an earlier request is outstanding.
   ///
-  /// Replicas store only a limited number of replies per client. A new timestamp must therefore
-  /// stay below the oldest outstanding timestamp plus `maxOutstanding`.
+  /// Outstanding requests must fit in a window of `maxOutstanding` consecutive timestamps, because
+  /// replicas store only a limited number of replies per client.
   mutating func sendPipelinedRequests(_ effects: inout [Effect]) {
     guard let oldestTimestamp = outstandingRequest?.timestamp else { return }
     while lastTimestamp.next.number < oldestTimestamp.number + settings.maxOutstanding,

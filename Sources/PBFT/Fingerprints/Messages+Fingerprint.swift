@@ -43,9 +43,10 @@ extension StableProof: Fingerprintable {
 }
 
 extension ViewChange: Fingerprintable {
-  /// Adds the signature and the digest to the fingerprint.
+  /// Hashes this VIEW-CHANGE into `fingerprint`.
   ///
-  /// The digest covers the whole content, including the signers of embedded messages.
+  /// The digest and signature are enough, because the digest covers the whole content, including
+  /// the signers of embedded messages.
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(digest, signature)
   }

@@ -28,8 +28,10 @@ extension Model {
     return true
   }
 
-  /// Shows a notice that names the commands performed, and says whether they created or reused a
-  /// branch.
+  /// Shows a notice that names the commands performed.
+  ///
+  /// After a rewind, the notice also says whether the commands started a new history branch or
+  /// repeated the steps of an existing one.
   mutating func showCommandNotice(
     _ commandsText: String, _ explanation: String?, _ work: PendingWork
   ) {

@@ -12,7 +12,7 @@ struct UndoFaultWindow: ListWindow {
   var selectedItemIndex: Int = 0
   var filter: SearchFilter = SearchFilter()
 
-  /// The search text that the user has typed.
+  /// The search text that the user has typed; never nil, because this window is always searchable.
   var search: SearchFilter? { filter }
 
   private var matchingFaults: [InjectedFault] {

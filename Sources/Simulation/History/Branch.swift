@@ -1,6 +1,7 @@
 public import PBFT
 
-/// One timeline in a history: the steps taken after forking from a parent branch.
+/// One timeline in a history: the steps taken from the start, or after forking from a parent
+/// branch.
 public struct Branch: Sendable {
   /// The branch's serial number, from zero.
   ///
@@ -21,23 +22,24 @@ public struct Branch: Sendable {
   /// This cache lets a long timeline be drawn without reading every step.
   private(set) var eventFlagsByChunk: [StepMarks] = []
   static let chunkSize = 64
-  /// The fixed memory cost of a branch, expressed in steps.
+  /// The number of steps that creating a branch uses up from the history's step limit.
   ///
-  /// It counts towards the history's size limit, because even the shortest branch takes 600 bytes.
+  /// The limit bounds memory use, and even the shortest branch takes 600 bytes.
   public static let overheadInSteps = 4
   /// The steps at which each view was first entered by any replica, in step order.
   private(set) var enteredViews: [(step: Int, view: View)] = []
 
   private(set) var actions = ActionList()
-  /// The ``EventHash`` after each step of the branch.
+  /// For each step of the branch, a hash of the observable events up to that step.
   var eventHashes: [UInt64] = []
   /// Copies of the simulation at regular step intervals, starting at `firstSnapshotStep`.
   var snapshots: [World]
   /// The cached summary and hash of the branch's last step; cleared when the branch grows.
   var cachedEndState: EndState?
 
-  /// The summary and state hash at the end of a branch, cached instead of the whole simulation (28
-  /// kB).
+  /// The summary and state hash at the end of a branch.
+  ///
+  /// Caching these avoids keeping a copy of the whole simulation, which takes 28 kB.
   struct EndState: Sendable {
     let summary: BranchSummary
     let hash: StateHash
@@ -100,7 +102,8 @@ public struct BranchSummary: Hashable, Sendable {
 
 /// Navigating and extending the tree of branches.
 extension History {
-  /// Returns the branch that stores a step: the current branch or one of its ancestors.
+  /// Returns the index of the branch that stores a step: the current branch or one of its
+  /// ancestors.
   ///
   /// Step 0 belongs to the root branch.
   public func owner(of step: Int) -> Int { owner(of: Moment(branch: branch, step: step)) }
@@ -122,7 +125,7 @@ extension History {
   /// Returns the existing branch that continues from the current step with this action, if there is
   /// one.
   func branch(continuingWith action: Action) -> Int? {
-    // No branch forks from the last step, because an action there extends the current branch.
+    // At the end of the current branch, no next step has been recorded yet.
     guard step < end else { return nil }
     let owningBranch = owner(of: step)
     if step < branches[owningBranch].end,
@@ -145,14 +148,11 @@ extension History {
     branchLookup.add(branches[branch], begunBy: action, at: branch)
   }
 
-  /// Returns the step of the first snapshot for a branch that forks after `step`.
-  ///
-  /// A branch's first snapshot is costly, because it shares little memory with other snapshots. It
-  /// is therefore delayed by at least half a snapshot interval, so that short branches need none.
-  /// There is no delay if the previous snapshot is already two intervals back, as in a long chain
-  /// of forks.
+  /// Returns the step at which to take the first snapshot of a branch that forks after `step`.
   private func firstSnapshotStep(after step: Int) -> Int {
     let hasRecentSnapshot = step - snapshot(atOrBefore: step).step < 2 * Self.snapshotInterval
+    // A branch's first snapshot is costly, because it shares little memory with other snapshots.
+    // Postpone it so that short branches need none, unless the previous snapshot is far back.
     let earliestStep = hasRecentSnapshot ? step + Self.snapshotInterval / 2 : step + 1
     return (earliestStep + Self.snapshotInterval - 1) / Self.snapshotInterval
       * Self.snapshotInterval
@@ -201,7 +201,7 @@ extension History {
   /// Returns the kinds of event that occurred at a step of the current branch.
   public func marks(of step: Int) -> StepMarks {
     guard step >= 1, step <= end else { return [] }
-    // Do not copy the branch into a variable: that would add reference counting for its snapshots.
+    // Access the branch in place, to avoid the reference-counting cost of copying it.
     let owningBranch = owner(of: step)
     return branches[owningBranch].marks[step - branches[owningBranch].forkStep - 1]
   }

@@ -49,8 +49,7 @@ extension LessonOutline {
     return (lines + ["</body></html>", ""]).joined(separator: "\n")
   }
 
-  /// Returns the bullet points for one pause in the lesson: a question's answer or choices, or a
-  /// task's goals, hints and solution.
+  /// Returns the bullet points for one lesson stop, such as a question's answer or a task's goals.
   private func details(_ stop: Stop) -> [String] {
     if let question = stop.question, let solution = stop.solution {
       return ["Answer: \(question.correctAnswerText(solution))"] + solution.reasons

@@ -41,10 +41,10 @@ struct Roster {
     disambiguateNames { $0.name = $0.submittedFileOrFolder.path }
   }
 
-  /// Returns the submissions in a folder; nil if the folder cannot be read.
+  /// Returns the entries of a folder that may be submissions; nil if the folder cannot be read.
   ///
-  /// If the folder merely wraps one subfolder that holds a Canvas or Moodle download, returns the
-  /// submissions in that subfolder.
+  /// If the folder merely wraps one subfolder that holds a Canvas or Moodle download, the entries
+  /// come from that subfolder.
   private mutating func submissionEntries(of folder: SubmittedFile) -> [SubmittedFile]? {
     guard let allEntries = folder.contents else { return nil }
     var contents: [SubmittedFile] = []
@@ -101,9 +101,10 @@ struct Roster {
   /// same person. Every other entry counts as a separate student.
   private mutating func groupByStudent(_ entries: [SubmittedFile], _ folderArguments: Set<[UInt8]>)
   {
-    // An ordinary file name can look like a Canvas upload: `week_10_2024_anna` and
-    // `week_10_2024_bob` both parse as upload 2024 by student `week_10`. To keep such files apart,
-    // treat a file as a Canvas upload only if no other file has the same student and number.
+    // The course platform Canvas puts a student name and an upload number in each file name.
+    // Ordinary names such as `week_10_2024_anna` and `week_10_2024_bob` match that pattern by
+    // accident, and would be merged into one student. So trust the pattern only if the pair of
+    // student name and upload number is unique.
     var uploadCounts: [[String]: Int] = [:]
     for case let upload? in entries.map(\.canvasUpload) {
       uploadCounts[[upload.student, String(upload.number)], default: 0] += 1

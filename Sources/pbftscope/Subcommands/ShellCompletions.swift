@@ -7,9 +7,9 @@ internal import Screens
 
 /// The shell completions for the program's arguments.
 extension CompletionKind {
-  /// Completes demo names and file paths.
+  /// Completes file paths and the names of built-in scenarios.
   ///
-  /// If nothing has been typed yet, demos other than lessons are left out.
+  /// Until the user types something, the only built-in scenarios offered are the lessons.
   static var scenario: CompletionKind {
     .custom { _, _, typedPrefix in
       let demos = BuiltInScenario.all.filter {

@@ -57,7 +57,7 @@ import Testing
     ("2-primary-crash", "committed"), ("4-equivocation", "proofs-in-view-change"),
     ("9-checkpoints", "highest-view"),
   ])
-  func `with a safety rule disabled midway through a lesson, a search finds an attack`(
+  func `an attack search can break agreement once a safety check is disabled in mid-run`(
     lesson: String, rule: String
   ) throws {
     var scenario = try Scenario(parsing: RepositoryFiles.text(of: "demos/\(lesson).pbft"))
@@ -84,7 +84,7 @@ import Testing
   }
 
   @Test(arguments: [("search --plans 1100", "plans"), ("soak --simulations 9", "simulations")])
-  func `the counts from the shards of a search add up to the counts of an unsharded search`(
+  func `a search split into four shards takes the same total number of steps as a whole search`(
     command: String, unit: String
   )
     throws
@@ -111,7 +111,7 @@ import Testing
     #expect(try JSON(parsing: Array(result.output.utf8)).text + "\n" == result.output)
   }
 
-  @Test func `in plain-text mode, a search explains the attack that it finds and applies it`()
+  @Test func `in plain-text mode, the search command finds an attack and runs it on the cluster`()
     throws
   {
     let result = try Program.shell(

@@ -19,7 +19,7 @@ import Testing
     #expect(Tab(stableName: name) == .compare)
   }
 
-  @Test func `old tab abbreviations, keys and the --page flag still work`() throws {
+  @Test func `the ways to select a tab in earlier releases still work`() throws {
     #expect(Tab(stableName: "c") == .cluster)
     #expect(Tab.compare.title == "Compare" && Tab.compare.shortcutKey == "B")
     for flag in ["--tab", "--page"] {

@@ -6,9 +6,10 @@ import Simulation
 import Testing
 
 @Suite struct `Event descriptions for MACs and protocol optimisations` {
-  /// Commands that cause a tentative execution, a rollback, a view change and a delayed read.
+  /// A scenario that exercises the protocol optimisations.
   ///
-  /// Finally R0 restarts, and the other replicas send it the committed request that it missed.
+  /// A write executes tentatively and is rolled back in a view change. A read waits for that write
+  /// to commit. Finally, R0 restarts and catches up.
   private static let scenarioCommands = """
     cut COMMIT *>* v0
     request alice put x 1
@@ -21,7 +22,7 @@ import Testing
     """
 
   @Test(arguments: ["n=4", "n=5 requests=signed"])
-  func `the event descriptions of a run with MACs mention each protocol optimisation`(
+  func `event descriptions cover tentative execution, read-only requests and MACs`(
     settings: String
   ) throws {
     let allOptimisations = "auth=macs tentative=on reads=fast digest-replies=on scheme=ideal"
@@ -78,7 +79,7 @@ import Testing
     (.refused(.digestReply, Values(.replica, 1)), "R1 did not send the result"),
     (.notYet(.digestReply, Values(.replica, 1)), "from R1 has not arrived (section 5.1)"),
   ])
-  func `event descriptions explain outdated keys, too few checkpoint votes and missing results`(
+  func `the description of a failed protocol check says why it failed`(
     result: RuleResult, expectedText: String
   ) {
     #expect(EventFormatter().sentence(result).contains(expectedText))

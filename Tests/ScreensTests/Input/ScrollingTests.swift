@@ -10,13 +10,13 @@ import Testing
     _ columns: Int, _ rows: Int
   ) throws {
     var scrollableWindowShortcuts: [String] = []
+    // The key `?` opens the help window, and `k` opens the replica state window.
     for openingKey in ["?", "k"] {
       var driver = try ScreenshotState.changed.driver()
       driver.resize(columns, rows)
       driver.type(openingKey)
       let screenAtTop = driver.render(columns, rows).text
-      // In the replica state window (key `k`), Page Down advances the simulation instead of
-      // scrolling.
+      // Page Down scrolls only the help window. In the other window, it advances the simulation.
       if openingKey == "?" { driver.press(.pageDown, times: 70) }
       driver.press(.down, times: 100)
       let screenAtBottom = driver.render(columns, rows).text

@@ -22,7 +22,7 @@ import Testing
     #expect(testCluster.replicas(thatTriggered: .timeout).isEmpty)
   }
 
-  @Test func `the view-change timer stops when fetched state already includes the pending request`() throws {
+  @Test func `a replica stops its view-change timer after catching up by state transfer`() throws {
     var testCluster = TestCluster()
     // Until the other replicas have a stable checkpoint, R3 receives nothing except the client's
     // request.
@@ -77,7 +77,7 @@ import Testing
     #expect(testCluster.replica(r1).view == View(1))
   }
 
-  @Test func `forced timeouts in an idle cluster cause exactly one view change`()
+  @Test func `when two backups of an idle cluster time out, the view changes exactly once`()
     throws
   {
     var testCluster = TestCluster()
@@ -150,12 +150,11 @@ import Testing
     #expect(
       testCluster.executedBatches(at: r0).isEmpty && testCluster.executedBatches(at: r1).isEmpty)
 
-    // R1 is alone in view 1 and R3 is silent, so R0 can get the earlier COMMITs of R1 and R3 only
-    // through R2.
+    // R1 has left view 0 and R3 is silent, so R0 depends on R2 to relay the missing COMMITs.
     try testCluster.run(until: .accepted(alice), within: 120)
     try testCluster.run(until: .executed(1, by: r0), within: 120)
     #expect(testCluster.replica(r0).view == v0)
-    // A new pending request moves the other replicas to view 1, where R1 executes both requests.
+    // A second request lets R1 catch up too.
     try testCluster.request(bob, "b")
     try testCluster.run(until: .executed(2), within: 120)
     #expect(testCluster.world.violations.isEmpty)

@@ -44,9 +44,10 @@ import Testing
     }
   }
 
-  /// Removes backslash escapes from `text`, or returns nil if a scalar in `special` is not escaped.
+  /// Removes backslash escapes from `text`.
   ///
-  /// The parameter `backslashN` is the scalar that the escape `\n` stands for.
+  /// Returns nil if a scalar in `special` is not escaped, or if the last escape is incomplete. The
+  /// parameter `backslashN` is the scalar that the escape `\n` stands for.
   private func unescaped(_ text: String, special: String, backslashN: Unicode.Scalar = "n")
     -> [UInt8]?
   {

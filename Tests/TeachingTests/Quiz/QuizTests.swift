@@ -67,7 +67,7 @@ import Testing
     }
   }
 
-  @Test func `when the quiz asks which message lets a replica execute, exactly one choice does so`()
+  @Test func `the question "which message makes this replica execute?" has exactly one right answer`()
     throws
   {
     var questionCount = 0
@@ -90,7 +90,7 @@ import Testing
     #expect(questionCount > 10 || Seeds.fromEnvironment != nil, "\(questionCount)")
   }
 
-  @Test func `with MACs or optimisations, the quiz skips questions that do not apply`() {
+  @Test func `the quiz omits questions about the parts of PBFT that an enabled optimisation changes`() {
     var askedKinds: Set<QuizKind> = []
     for seed in Seeds.group(0, of: 1, seedCount: 200) {
       var walk = RandomWalk(seed: seed, mixed: true)

@@ -34,9 +34,9 @@ struct ReplicaCard {
 }
 
 extension ClusterDrawing {
-  /// Returns one replica card per region.
+  /// Lays out a box for each replica, in the given regions of the screen.
   ///
-  /// All cards show the same sequence numbers on the same rows, for easy comparison.
+  /// A sequence number is on the same row in every box, for easy comparison.
   func cards(in regions: [Region]) -> [ReplicaCard] {
     guard !regions.isEmpty else { return [] }
     let ids: [ReplicaID] = world.machines
@@ -47,8 +47,8 @@ extension ClusterDrawing {
       extraProgressLabels($0, width: width).map { ReplicaCard.Line(spans: [$0]) }
     }
     let progressLabelRowCount: Int = progressLabelLines.map(\.count).max() ?? 0
-    // The list of sequence numbers shares the box with the log. Unless the box is very short, leave
-    // the log at least two rows, for its heading and its newest line.
+    // The list of sequence numbers shares the box with the log. Try to leave the log at least two
+    // rows, for its heading and its newest line.
     let (sequenceEntries, hiddenCount): ([ReplicaCard.SequenceEntry], Int) = sequenceEntries(
       width: width,
       rows: (availableRows < 6 ? availableRows : min(availableRows - 2, max(availableRows / 2, 6)))
@@ -85,7 +85,7 @@ extension ClusterDrawing {
     let (candidates, inUseCount): ([SequenceNumber], Int) = sequencesByImportance
     let faultyReplicas: [ReplicaID] = world.machines.filter(world.isFaulty)
     // Omit proposals that a faulty primary logged but never sent, because they would only distract.
-    // The most important sequence number is always kept.
+    // Always keep the first candidate, which has the highest priority.
     let sequencesToShow: [SequenceNumber] = candidates.filter { n in
       n == candidates[0]
         || !faultyReplicas.contains { world.progress(of: n, at: $0).detail == .withheld }
@@ -147,9 +147,10 @@ extension ClusterDrawing {
     return Span(firstFitting(width, stateTexts.map { "\(rangeText) \($0)" }), style)
   }
 
-  /// The sequence numbers that can still be shown after a stable checkpoint covers them.
+  /// The sequence numbers that are worth showing even after garbage collection.
   ///
-  /// These are the numbers that the lesson highlights, and a number with conflicting requests.
+  /// A sequence number qualifies if the current lesson highlights it, or if it is the site of a
+  /// detected conflict between requests.
   private var emphasisedSequences: [SequenceNumber] {
     scene.lessonHighlightedSequences + [world.sequenceInConflict].compactMap { $0 }
   }
@@ -190,7 +191,7 @@ extension ClusterDrawing {
       scene.equivocatedRequests(
         at: n, by: id)
     let progress: SequenceProgress = world.progress(of: n, at: id)
-    // This replica has discarded the slot; the row exists only for a replica that lags behind.
+    // Show nothing for a garbage-collected sequence number, unless it is pinned.
     if progress.detail == .discarded, !emphasisedSequences.contains(n) { return [] }
     if let equivocatorLabel = scene.equivocatorPhaseLabel(n, at: id, width: width) {
       return conflictingProposals.enumerated().map { index, proposal in
@@ -215,8 +216,8 @@ extension ClusterDrawing {
       let requestLabel: Span = scene.colouredLetter(progress, padded: padded)
       return requestLabel.columns > 0 ? [sequenceLabel, requestLabel, " "] : [sequenceLabel]
     }
-    // If the phase was reached in an earlier view, name that view on the line below. If that line
-    // is hidden or shows votes, name the view beside the phase instead.
+    // A request may have reached its phase in an earlier view. That view is named below the phase
+    // if there is room, and otherwise beside it.
     let earlierViewLabel: Span? =
       hasDetail && progress.votes == nil
       ? progress.earlierView.map { Span(formatter.inViewPhrase($0), .muted) } : nil
@@ -237,13 +238,13 @@ extension ClusterDrawing {
 
   /// Returns the labels shown below a replica's sequence numbers; empty if the replica has crashed.
   ///
-  /// The labels describe view-change votes, waiting reads and a checkpoint. If a Byzantine replica
-  /// runs as two instances, another label describes the second instance.
+  /// For example, they count the votes for a view change or a checkpoint.
   func extraProgressLabels(_ id: ReplicaID, width: Int) -> [Span] {
     guard !world.isCrashed(id) else { return [] }
     let viewChangeLabel: Span? = world.viewChangeVotes(at: id).map {
       Span(scene.voteLabel($0, width: width).text, Style(.viewChange))
     }
+    // A Byzantine replica can run as two instances with the same identity.
     let twinLabel: Span? = world.twin(of: id).map { twin in
       let progress: SequenceProgress = world.progress(of: scene.focusedSequence, at: twin)
       let (phaseText, requestText): (String, String) = (

@@ -26,8 +26,8 @@ struct InitialSearchState {
       throw fail("--world: \(file) sets up its own cluster; edit its `world` line instead")
     }
     let text: String = try readText(file)
-    // Accept a file that has only a cluster configuration (a `world` line). The parser rejects a
-    // scenario without commands, so append `stop`.
+    // A search can start from a file that only configures the cluster. The parser requires at least
+    // one statement, so append a dummy `stop` statement.
     if let paddedScenario = try? Scenario(parsing: text + "\nstop\n"),
       paddedScenario.lines.count == 1,
       !text.allSatisfy(\.isWhitespace)
@@ -49,8 +49,8 @@ struct InitialSearchState {
 
   /// Plays a scenario and returns its history.
   ///
-  /// A failed `expect` line is only a warning. This lets a search start from a failure saved by
-  /// random testing (`pbftscope soak`), whose last `expect` line fails.
+  /// A failed assertion in the scenario only prints a warning. A search can therefore start from a
+  /// failing scenario, such as one saved by the random tester `pbftscope soak`.
   private static func play(_ scenario: Scenario, of file: String) throws -> History {
     var player: ScenarioPlayer = ScenarioPlayer(scenario)
     do throws(LanguageError) { try player.play() } catch {
@@ -77,10 +77,10 @@ struct InitialSearchState {
     }
   }
 
-  /// Returns scenario statements that reproduce `history`.
+  /// Returns scenario statements that reproduce the current state of `history`.
   ///
-  /// The scenario's own commands are used if they lead to the same state. If they do not, or the
-  /// run is a saved session or has several branches, the statements are built from `history`.
+  /// The commands of `scenario` are preferred. The fallback is to convert the actions recorded in
+  /// `history`.
   private static func statements(leadingTo history: History, of scenario: Scenario)
     -> [Scenario.Statement]
   {

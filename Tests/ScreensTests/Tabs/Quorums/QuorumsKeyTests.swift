@@ -7,7 +7,7 @@ import Testing
 
 /// Tests the keyboard shortcuts of the Quorums tab.
 extension QuorumsTabTests {
-  @Test func `a sequence number selected with the arrow keys stays selected while stepping`() throws
+  @Test func `the selected sequence number does not change when the simulation steps backwards`() throws
   {
     var driver = try ScreenDriver()
     for letter in "bc" { driver.command("request bob append x \(letter)") }
@@ -33,7 +33,7 @@ extension QuorumsTabTests {
   }
 
   @Test
-  func `pressing the slash key repeatedly explains each vote sent to the selected replica`() throws
+  func `each press of the slash key selects the next vote and explains it`() throws
   {
     var driver = try Fixture.equivocation.driver()
     driver.press(.character("3"), .character("/"))
@@ -50,8 +50,7 @@ extension QuorumsTabTests {
       }
       driver.press(.character("/"))
     }
-    // The nine rows are three PREPAREs (the first was selected before the loop), four COMMITs and
-    // two rows of replies.
+    // The loop visits nine rows: three for PREPAREs, four for COMMITs and two for replies.
     #expect(rows.count == 1 + 2 + 4 + 2 && driver.quorumStatusContains("R3 needs 1 more"))
   }
 
@@ -78,7 +77,7 @@ extension QuorumsTabTests {
   }
 
   @Test
-  func `on the Quorums tab, the Left and Right keys step the simulation and Esc leaves the tab`()
+  func `the Left and Right keys move the simulation by one step on the Quorums tab`()
     throws
   {
     var driver = try Fixture.equivocation.driver()

@@ -8,12 +8,18 @@ import Testing
 
 /// Tests the Quorums tab, which shows the votes that each replica holds for a sequence number.
 @Suite struct QuorumsTabTests {
-  /// Simulations in which the Quorums tab has something to show.
+  /// Simulation states in which the Quorums tab is tested.
+  ///
+  /// The raw values appear in the names of golden files.
   enum Fixture: String, CaseIterable {
-    /// The raw values are used in the names of golden files.
+    /// Each case describes what has happened so far.
     ///
-    /// In `fresh`, the first request has just started. In `lost` and `refused`, some votes are lost
-    /// or rejected. In `left`, R1 has left view 0. In `entered`, the cluster has entered view 1.
+    /// - `fresh`: the first request has just started.
+    /// - `equivocation`: the primary has sent conflicting proposals.
+    /// - `lost`: some votes were lost.
+    /// - `refused`: forged votes were rejected.
+    /// - `left`: R1 has left view 0.
+    /// - `entered`: the cluster has entered view 1.
     case fresh, equivocation, lost, refused, left, entered
 
     func driver() throws -> ScreenDriver {
@@ -124,7 +130,7 @@ import Testing
   }
 
   @Test(arguments: [7, 13])
-  func `the Quorums tab always shows the focused replica, with 7 or 13 replicas`(
+  func `in a large cluster, the Quorums tab keeps the selected replica visible`(
     _ replicaCount: Int
   )
     throws
@@ -286,7 +292,7 @@ import Testing
 }
 
 extension ScreenDriver {
-  /// All trace events on the current branch, up to the current step.
+  /// The trace events of the current branch, from step 1 to the current step.
   var traceEvents: [TraceEvent] {
     Array(model.history.traceEvents(in: 1...max(model.history.step, 1)).joined())
       .filter { $0.step <= model.history.step }

@@ -9,7 +9,7 @@ import Testing
 
 /// Tests of keys and mouse input on the View change tab.
 extension ViewChangeTabTests {
-  @Test func `the Down key cycles through the messages and sequence numbers in the table`()
+  @Test func `on the View change tab, the Down key selects each message and sequence number in turn`()
     throws
   {
     var driver = try Self.crashLessonDriver(stop: 6)
@@ -30,7 +30,7 @@ extension ViewChangeTabTests {
     #expect(driver.model.selection == .replica(ReplicaID(3)))
   }
 
-  @Test func `pressing Enter twice shows the details of the selected item`() throws {
+  @Test func `pressing Enter twice on a replica or a sequence number shows its details`() throws {
     var driver = try Self.crashLessonDriver(stop: 6)
     driver.resize(120, 36)
     driver.pressKeys("2 enter enter")
