@@ -25,7 +25,9 @@ package struct CrashTolerantWalk: Sendable {
     self.randomSource = randomSource
   }
 
-  /// Performs one random run until it ends or `isOver` returns true, and returns the outcome.
+  /// Performs one random run and returns its outcome.
+  ///
+  /// `isOver` can cut short the final liveness check.
   package static func outcome(
     of seed: UInt64, in protocol: ReplicationProtocol, rulesOff: RuleSet = [],
     until isOver: () -> Bool = { false }
@@ -120,6 +122,8 @@ extension Trial {
     let longestTimeout = world.machines.map { world.currentTimeout(of: $0).microseconds }.max() ?? 0
     let timeLimit = Duration.seconds(400).microseconds + longestTimeout << 4
     let end = world.now + Duration(microseconds: timeLimit)
+    // Keep sending requests, because a new request is what makes a lagging replica notice its
+    // missing entries.
     attempt(.load(every: .milliseconds(900)))
     attempt(.run(.seconds(20)))
     var isLoadRunning = true
@@ -127,9 +131,8 @@ extension Trial {
       wasStoppedEarly = world.step >= Self.maxSteps || isOver()
       if wasStoppedEarly { return }
       attempt(.run(.seconds(1)))
-      // Stop sending new requests once no client is waiting. Until then they are needed, because
-      // only a new request makes a lagging replica notice its missing entries. The leader announces
-      // the final commit without a further request.
+      // Stop the load once all requests are answered. The leader announces the last commit without
+      // needing another request.
       if isLoadRunning, world.clients.allSatisfy({ $0.outstandingRequest == nil }) {
         attempt(.load(every: nil))
         isLoadRunning = false

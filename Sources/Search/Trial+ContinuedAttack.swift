@@ -1,10 +1,9 @@
 internal import PBFT
 internal import Simulation
 
-/// A check that the cluster makes progress while Byzantine replicas keep attacking after the
-/// network has healed.
+/// A liveness check in which the network is reliable but Byzantine replicas keep attacking.
 ///
-/// The `soak --mixed` command runs this check.
+/// `pbftscope soak --mixed` runs this check.
 extension Trial {
   /// A view-change timeout long enough for a correct primary to start its view and execute a
   /// request over the slowest links.
@@ -63,10 +62,12 @@ extension Trial {
 
   /// Returns the view by which a request must execute: normally f + 1 views after `first`.
   ///
-  /// More views are allowed in two cases:
-  /// - Primaries are chosen in random order, and more than f faulty ones come in a row.
-  /// - A PRE-PREPARE arrived so late that the backups reject its timestamp as stale. Resending it
-  ///   does not update the timestamp.
+  /// The limit is extended until it includes a view that must succeed. A view may fail for two
+  /// reasons:
+  /// - Its primary is faulty. With a random order of primaries, this can happen more than f times
+  ///   in a row.
+  /// - A backup rejected a delayed PRE-PREPARE because its timestamp was too old. Resending does
+  ///   not update the timestamp.
   private func lastViewAllowed(after first: View) -> View {
     var (view, viewCount, includesViewThatMustSucceed): (View, Int, Bool) = (first, 0, false)
     let members: Membership = world.members

@@ -3,7 +3,7 @@ import TmuxSupport
 
 extension ProgramInTerminal {
   @Suite struct `The Network and Diagram tabs in a terminal` {
-    @Test func `the Network and Diagram tabs show an equivocation that ends in a view change`()
+    @Test func `a primary's conflicting proposals appear in both the Network and Diagram tabs`()
       async throws
     {
       let tmux = try Tmux()

@@ -23,7 +23,7 @@ extension RealTerminalTests {
       ExitCase(keys: "O", status: 139),
       ExitCase(keys: "A", status: 134),
     ])
-    func `the terminal is restored after a key makes the program exit or crash`(exitCase: ExitCase)
+    func `the terminal is restored whether the program exits normally or crashes`(exitCase: ExitCase)
       async throws
     {
       try await expectRestored(status: exitCase.status, message: exitCase.message) { terminal in
@@ -120,11 +120,12 @@ extension RealTerminalTests {
       "PROF", "SYS", "SEGV", "ABRT",
     ]
 
-    /// The test suspends the program with Ctrl-Z or with SIGSTOP.
+    /// The program is first suspended in one of two ways.
     ///
-    /// Only Ctrl-Z lets the program restore the terminal before it stops.
+    /// Ctrl-Z lets it restore the terminal before it stops. SIGSTOP cannot be caught, so it does
+    /// not.
     @Test(arguments: terminatingSignals, ["C-z", "STOP"])
-    func `a signal ends a background program and leaves the terminal restored`(
+    func `the terminal is restored when the program is killed in the background`(
       signal: String, suspendMethod: String
     ) async throws {
       let terminal = try Tmux()
@@ -161,7 +162,7 @@ extension RealTerminalTests {
       }
     }
 
-    @Test func `a background program takes over the terminal again when brought to the foreground`()
+    @Test func `the program returns to full-screen mode after Ctrl-Z, "bg" and "fg"`()
       async throws
     {
       let terminal = try Tmux()
@@ -221,8 +222,8 @@ extension RealTerminalTests {
 
     @Test func `repeated Ctrl-C ends a hung program and restores the terminal`() async throws {
       let terminal = try Tmux()
-      // With `trap : INT`, the shell still runs the final `echo` after Ctrl-C. Pressing Ctrl-C too
-      // often only prints extra prompts.
+      // `trap : INT` keeps the shell running after Ctrl-C, so that it prints the exit status. A
+      // Ctrl-C that arrives after the program has ended is harmless.
       try terminal.run(#"trap : INT; clear; '\#(ProbeProgram.path)'; echo "left with $?""#)
       try await terminal.waitForText("probe 80x24")
       try terminal.press("H")
@@ -239,8 +240,10 @@ extension RealTerminalTests {
       #expect(try terminal.modes().hasPrefix("alternate 0 cursor 1 mouse 0"))
     }
 
-    /// The program either receives SIGHUP or, with SIGHUP ignored, must detect the closed terminal
-    /// itself.
+    /// Closing the terminal sends SIGHUP.
+    ///
+    /// In the second case SIGHUP is ignored, so the program must notice by itself that the terminal
+    /// is gone.
     @Test(arguments: ["", "trap '' HUP;"])
     func `the program exits when its terminal is closed`(prefix: String) async throws {
       let terminal = try Tmux()

@@ -33,7 +33,8 @@ extension Message {
     }
   }
 
-  /// The requests that the message proposes, or nil if it is not a proposal.
+  /// The requests attached to a proposal; nil if none are attached or the message is not a
+  /// proposal.
   package var proposedBatch: Batch? {
     if case .prePrepare(_, let batch) = self { return batch }
     guard case .benign(let message) = self else { return nil }

@@ -9,8 +9,9 @@ package enum MissingRequirement: Hashable, Sendable {
   case notMember(Membership)
   /// The replica is fetching the state of this checkpoint.
   case checkpointState(SequenceNumber)
-  /// Nothing is missing: this stable checkpoint covers the sequence number, so its messages are
-  /// discarded (§4.3).
+  /// Nothing is missing, because a stable checkpoint covers the sequence number (§4.3).
+  ///
+  /// The value is the proof of that checkpoint.
   case discarded(StableProof)
   /// Nothing is missing, but the batch that the replica executed differs from the one in its
   /// current PRE-PREPARE.
@@ -18,8 +19,8 @@ package enum MissingRequirement: Hashable, Sendable {
   /// The value is the digest of the executed batch.
   case executedOtherDigest(Digest)
   case nothing
-  /// The replica has executed the sequence number, and has some CHECKPOINTs for the next
-  /// checkpoint, which is not stable yet.
+  /// The replica has executed the sequence number, but needs more CHECKPOINT messages to make the
+  /// next checkpoint stable.
   case checkpoints
   /// The replica lacks the PRE-PREPARE.
   case proposal
@@ -42,10 +43,10 @@ extension World {
     return column.isTwin ? twin(of: column.replica) ?? original : original
   }
 
-  /// Returns two view numbers for the replica in this column: the view that it is in or changing
-  /// to, and the view that it last entered.
+  /// Returns the current view and the last entered view of the replica in a column of the quorum
+  /// table.
   ///
-  /// The result is empty if that replica does not exist.
+  /// The two differ during a view change. The result is empty if there is no such PBFT replica.
   package func views(of column: QuorumColumn) -> [View] {
     if column.isTwin, twin(of: column.replica) == nil { return [] }
     return replicaState(of: column).map { [$0.view, $0.enteredView] } ?? []

@@ -4,13 +4,11 @@ internal import Simulation
 /// Explains why no view has a quorum of active replicas, or why one replica is in a different view
 /// from the rest (§4.4).
 extension WaitAnalyser {
-  /// Explains why no view has an active quorum.
-  ///
-  /// It examines the most common view among the correct replicas. If view changes are under way
-  /// only to other views, it examines the highest of those instead.
+  /// Explains why no quorum of replicas is working in the same view.
   mutating func whyNoActiveView() -> Reason {
     let firstViewOfEpoch: View = View(0, in: world.members.epoch)
     let replicasInEpoch: [Replica] = runningMembers.filter { $0.view >= firstViewOfEpoch }
+    // Find the most common view among the correct replicas.
     var bestCandidate: (view: View, count: Int) = (firstViewOfEpoch, 0)
     for replica in replicasInEpoch where !world.isFaulty(replica.id) {
       let count = replicasInEpoch.count { $0.view == replica.view && !world.isFaulty($0.id) }
@@ -23,6 +21,8 @@ extension WaitAnalyser {
       }
     }
     let targetViews = replicasInEpoch.filter { !$0.isActive && !world.isFaulty($0.id) }.map(\.view)
+    // A view change in progress takes priority: the one to the most common view, or else the one to
+    // the highest view.
     let view =
       targetViews.contains(bestCandidate.view)
       ? bestCandidate.view : targetViews.max() ?? bestCandidate.view
@@ -109,8 +109,8 @@ extension WaitAnalyser {
   private mutating func whyViewChangeNotSent(_ sender: Replica, _ view: View, at replica: Replica)
     -> Reason
   {
-    // A sender in a later view never returns to an earlier one, so the lagging replicas must move
-    // to its view (§4.5.2).
+    // The sender is already past this view change and will not go back, so `replica` must catch up
+    // with it (§4.5.2).
     if sender.view > view || (sender.view == view && sender.isActive) {
       return Reason(
         .elsewhere(sender.id, sender.view, isActive: sender.isActive),
@@ -132,9 +132,9 @@ extension WaitAnalyser {
       .fewActive(view, have: activeCount, need: world.settings.voteThresholds.quorum), causes)
   }
 
-  /// Explains when the backups will stop waiting for a NEW-VIEW.
+  /// Explains why the backups have not yet timed out waiting for the NEW-VIEW.
   ///
-  /// The result names their timer, or says why no timer is running.
+  /// The result names the timer that is still running, or says why there is none.
   private mutating func whyNoNewViewTimeout(for view: View) -> Reason {
     if let timerReason = earliestViewChangeTimerReason { return timerReason }
     guard let replica = runningMembers.first(where: { $0.view == view && !$0.isActive }) else {

@@ -189,7 +189,9 @@ struct JSONReader {
     return codeUnit
   }
 
-  /// The next byte as a scalar, for comparison with ASCII; nil at the end.
+  /// The next byte, or nil at the end of the input.
+  ///
+  /// It is a `Unicode.Scalar` so that it can be compared with literals such as `"{"`.
   private var nextByte: Unicode.Scalar? {
     offset < bytes.count ? Unicode.Scalar(bytes[offset]) : nil
   }

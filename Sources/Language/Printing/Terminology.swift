@@ -13,8 +13,8 @@ package struct Terminology: Sendable {
   package let primary: String
   /// The term for a replica that does not propose: `backup` or `follower`.
   package let backup: String
-  /// The term for the replica to which a view number is assigned: `primary`, or in Multi-Paxos
-  /// `owner`, as in `the owner of ballot 1.1`.
+  /// The term for the replica that may lead a given view: `primary`, or `owner` for a Multi-Paxos
+  /// ballot.
   package let termForViewLeader: String
   /// The verb in `R1 enters view 1` or `R1 adopts ballot 1.1`.
   package let enterViewVerb: String

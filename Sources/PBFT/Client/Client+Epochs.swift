@@ -5,8 +5,8 @@ extension Client {
   ///
   /// Returns a rejection if the check fails, and nil if it passes or does not apply.
   mutating func checkEpoch(of reply: Reply, _ effects: inout [Effect]) -> RuleResult? {
-    // Crash-tolerant protocols skip the check, because in Multi-Paxos `view.epoch` holds the
-    // ballot's round instead of a membership epoch.
+    // The check applies only to PBFT. Multi-Paxos uses `view.epoch` for something else: the round
+    // of its ballot.
     if settings.protocol.toleratesOnlyCrashes || isOff(.repliesOfEpoch) { return nil }
     if reply.view.epoch == view.epoch, settings.members.contains(reply.replica) { return nil }
     requestEpochProofs(of: reply, &effects)
@@ -27,8 +27,9 @@ extension Client {
     effects.append(.send(.epoch(proofRequest), to: .replica(reply.replica)))
   }
 
-  /// Handles an EPOCH message, which proves reconfigurations, by verifying and adopting each new
-  /// membership in turn.
+  /// Handles an EPOCH message, which carries proofs of membership changes.
+  ///
+  /// The client adopts the new memberships in order, and stops at the first invalid proof.
   mutating func receive(_ message: Epoch, _ effects: inout [Effect]) -> RuleResult {
     let previousEpoch = view.epoch
     for proof in message.proofs where proof.members.epoch == view.epoch + 1 {

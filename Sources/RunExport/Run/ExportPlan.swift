@@ -14,18 +14,19 @@ struct ExportPlan {
     var lessonStops: [LessonStop] = []
   }
 
-  /// A point at which the lesson pauses.
+  /// A point at which a lesson waits for the user.
   struct LessonStop {
-    /// The zero-based index of this pause among the lesson's pauses.
+    /// The zero-based position of this stop in the lesson.
     let index: Int
     let step: Int
   }
 
   /// The parts in the order in which they are shown; there is always at least one.
   private(set) var parts: [Part]
-  /// The names of the history's branches that the export does not follow to their end.
+  /// The names of the history branches that the export leaves out, wholly or in part.
   ///
-  /// Steps cut off by `--from` and `--to` are not taken into account.
+  /// A branch is not listed just because `--from` or `--to` shortens it. The list is meaningful
+  /// only without `--branch`.
   private(set) var omittedBranches: [String] = []
 
   /// The range from the earliest to the latest step of all parts.
@@ -54,7 +55,7 @@ struct ExportPlan {
     try restrictToRequestedSteps(options, in: history)
   }
 
-  /// Plans an export that follows a lesson from pause to pause, and also covers the rest of the
+  /// Plans an export that replays a lesson in the order of its stops, followed by the rest of the
   /// current branch.
   ///
   /// If the options name a branch, only that branch is exported.
@@ -132,9 +133,9 @@ extension History {
 }
 
 extension Model {
-  /// The lesson's pauses reached so far, each with its index and its position in the history.
+  /// The index and history position of each lesson stop reached so far.
   ///
-  /// Pauses on deleted history branches are omitted.
+  /// Stops on deleted history branches are omitted.
   fileprivate var lessonStopPositions: [(index: Int, moment: Moment)] {
     (lesson?.stopPositions ?? []).enumerated().compactMap { index, moment in
       moment.map { (index, $0) }

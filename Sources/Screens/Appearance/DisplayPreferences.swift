@@ -73,8 +73,9 @@ package struct DisplayPreferences: Sendable {
     return key
   }
 
-  /// Records an error if rebinding `key` has left actions without any key, and suggests a line that
-  /// fixes it.
+  /// Records an error if rebinding `key` has left an action without a key.
+  ///
+  /// If it can, the error suggests a free key for that action.
   private mutating func reportUnboundActions(of key: Key, _ line: Int, _ column: Int) {
     let unboundActionNames = keys.bindingsLeftWithoutKey(of: key).compactMap(\.name)
     guard let first = unboundActionNames.first else { return }

@@ -65,10 +65,10 @@ extension SharedState {
 }
 
 extension Model {
-  /// The hint that tells the user how to switch to another branch of the simulation's history.
+  /// The hint that tells the user how to reach another branch of the simulation's history.
   ///
-  /// The usual key is `o`. On a tab with a search field, `o` would be typed into that field, so the
-  /// hint suggests `T` instead.
+  /// It suggests `T` on a tab with a search field, because the field would consume the usual key,
+  /// `o`.
   var otherBranchesHint: String {
     tabs[tab].searchFilter != nil && !display.isPlainMode
       ? "press T to list both" : hint(.otherBranches)

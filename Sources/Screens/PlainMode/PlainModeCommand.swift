@@ -76,7 +76,8 @@ enum PlainModeCommand: String, CaseIterable {
     }
     guard let command = Self.aliases[first] ?? Self(rawValue: first) else { return nil }
     switch command {
-    // Leave a line with arguments, such as `next view`, to the general command parser.
+    // These commands take no arguments here. A line such as `next view` is left to the general
+    // command parser.
     case .next, .previous, .forward, .backward, .phase, .event, .start, .end:
       guard words.count == 1 else { return nil }
     // Only an unquoted file path is handled here. Quoted paths, demo names and `open again` are
@@ -144,8 +145,7 @@ extension Model {
     return perform(action)
   }
 
-  /// Moves to the lesson's next pause or, without a lesson, one event forward, and prints the
-  /// result.
+  /// Advances to the next lesson stop, or by one event if no lesson is open, and prints the result.
   private mutating func advanceAndPrint(_ printLine: (String) -> Void) -> UpdateEffect {
     guard lesson != nil else {
       return runAndPrintSteps(printLine) { $0.performAndRefresh(.forward) }
@@ -158,7 +158,7 @@ extension Model {
     return effect
   }
 
-  /// Prints the explanatory text and any question for the lesson's most recent pause.
+  /// Prints the explanation and any question for the point that the lesson has reached.
   private func printNarration(_ printLine: (String) -> Void) {
     guard let lesson, let lessonStopIndex = lesson.latestStopIndex(in: history) else { return }
     let narration =
@@ -175,7 +175,7 @@ extension Model {
     if let quizSession = teachingAids.quizSession, !quizSession.activeQuestion.isRevealed {
       printLine("# " + quizSession.activeQuestion.question.text)
     }
-    // Use a very large width to avoid wrapping lines, which is unnecessary for screen readers.
+    // Screen readers do not need wrapped lines, so use a very large width.
     for line in LessonDrawing(scene: Scene(plainModeModel)).questionOrAssignmentLines(width: 2_000)
     {
       printLine("# " + line.text)
@@ -241,8 +241,8 @@ extension Model {
     let name: String = PlainModeCommand([firstWord])?.rawValue ?? firstWord
     let plainModeLines = plainModeHelpEntries.filter { $0.name == name }
       .map { "\($0.pattern): \($0.explanation)" }
-    // The commands listed here also exist in the full-screen interface, so show both help texts for
-    // them.
+    // `next`, `rule` and the others below are also full-screen commands, so their full-screen help
+    // is shown too.
     let isPlainModeOnly: Bool =
       !plainModeLines.isEmpty && !["next", "rule", "open", "help", "state", "log"].contains(name)
     let usageLines: [String] =

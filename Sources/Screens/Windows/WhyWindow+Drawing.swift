@@ -40,8 +40,8 @@ struct WhyWindowDrawing: Drawing {
         .wrapped(width: innerWidth)
     }
     let reasons = reasonLines(cell, width: innerWidth)
-    // Allocate screen rows to the grid first and to the explanation second. The description of the
-    // last event gets the remaining rows, but may always use two (one on a small screen).
+    // When space is short, the grid has priority, then the explanation, then the last event's
+    // description.
     let gridRows = min(sequenceNumbers.count, availableRows < 14 ? 3 : 6)
     let reasonRows = min(reasons.count, max(availableRows - gridRows - 3, 0))
     let eventRows = min(
@@ -107,8 +107,8 @@ struct WhyWindowDrawing: Drawing {
     scene.drawScrollArrows(&buffer, list.region, from: list.firstVisibleIndex, of: list.count)
   }
 
-  /// Returns a cell such as `✓ 2/3`, showing whether the phase is reached and how many of the
-  /// needed votes have arrived.
+  /// Returns a cell such as `✓ 3/3`: a mark for whether the phase is reached, then the vote count
+  /// if there is one.
   private func phaseSpan(_ n: SequenceNumber, _ milestone: Milestone, _ id: ReplicaID) -> Span {
     let isReached = world.hasReached(milestone, n, at: id)
     let votes = Self.tally(n, milestone, id, in: world)
@@ -140,7 +140,7 @@ struct WhyWindowDrawing: Drawing {
     return tally.map { ($0.have, $0.need) }
   }
 
-  /// Returns the explanation of the selected cell, wrapped to `width`.
+  /// Returns the explanation of the selected cell, with its body wrapped to `width`.
   private func reasonLines(_ cell: PhaseGridCell, width: Int) -> [[Span]] {
     let isReached = world.hasReached(cell.milestone, cell.sequence, at: scene.replica)
     let question =
@@ -199,10 +199,10 @@ struct WhyWindowLayout {
     )
   }
 
-  /// Returns the grid cell at a screen position; nil if the position is not on a row.
+  /// Returns the cell that a click at `position` selects; nil if the click misses the grid's rows.
   ///
-  /// A position on a row's label, or beyond its last column, gives that row's cell in the currently
-  /// selected column.
+  /// A click to the left or right of the phase columns selects the row and keeps the column of
+  /// `cell`.
   func cell(at position: Position, chosen cell: PhaseGridCell) -> PhaseGridCell? {
     guard let row = sequenceList.index(at: position) else { return nil }
     let column =

@@ -1,9 +1,8 @@
 internal import PBFT
 
-/// Runs a history forward in search of an event, a condition or a change of value.
+/// Runs the simulation forward until an event occurs, a condition becomes true or a value changes.
 ///
-/// It works on a copy of the history, so a search that finds nothing leaves the branch and its
-/// memory use unchanged.
+/// It works on a copy of the history, so a failed search adds no steps to the original.
 struct ForwardSearch: Sendable {
   /// The test that decides whether a step matches the search.
   private enum Criterion: Sendable {

@@ -20,7 +20,7 @@ public struct WatchExpression: Hashable, Sendable {
   public enum Value: Hashable, Sendable {
     case number(Int)
     case status(Status)
-    /// The phase of a sequence number; nil if it has no proposal yet.
+    /// The latest phase that a sequence number has reached; nil if it has reached none.
     case milestone(Milestone?)
     /// A textual value; nil if there is no value, as for a missing key.
     case text(String?)

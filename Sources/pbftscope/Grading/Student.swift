@@ -5,11 +5,10 @@ internal import Teaching
 struct Student: Sendable {
   struct File: Sendable {
     let entry: SubmittedFile
-    /// The file's folder names and its name without the extension, joined by hyphens, as in
-    /// `anna-answer`.
+    /// The file's path as a single name: `anna/answer.pbft` becomes `anna-answer`.
     ///
-    /// The label names the result file and, with `--seed-from file`, determines the student's
-    /// random seed.
+    /// The result file is given this name. With `--seed-from file`, the name also determines the
+    /// student's random seed.
     let label: String
   }
 
@@ -77,18 +76,18 @@ struct Student: Sendable {
     notes.append("\(entry.path): not graded, because \(reason)")
   }
 
-  /// Chooses the first file that looks like an answer, so that a student gains nothing by
-  /// submitting many attempts.
+  /// Chooses the one file to grade.
   ///
-  /// If no file looks like an answer, a readable file is preferred.
+  /// The first file that looks like an answer is chosen, so submitting many attempts gains nothing.
+  /// Files such as a README are tried last.
   func chooseSubmission(for exercise: Exercise) -> ChosenSubmission {
     var bestCandidate: (file: File, submission: Submission, resemblance: Exercise.SubmissionKind)?
     for file in files.filter({ !$0.entry.isAuxiliaryFile }) + files.filter(\.entry.isAuxiliaryFile)
     {
       let submission: Submission = Self.read(file.entry, for: exercise)
       var submissionKind: Exercise.SubmissionKind = exercise.submissionKind(of: submission)
-      // Rank a README or similar file lowest, unless it looks like an answer. The error then names
-      // the student's real attempt, such as an unreadable `answer.docx`, rather than the README.
+      // Rank a README or similar file lowest unless it looks like an answer. Otherwise the README
+      // would be graded instead of an unreadable attempt such as `answer.docx`.
       if file.entry.isAuxiliaryFile, submissionKind != .answer { submissionKind = .unreadable }
       if bestCandidate.map({ submissionKind > $0.resemblance }) ?? true {
         bestCandidate = (file, submission, submissionKind)

@@ -100,7 +100,7 @@ import Testing
     }
   }
 
-  @Test func `only the file that initialises libsodium imports it`() throws {
+  @Test func `libsodium is imported only by Sodium.swift`() throws {
     let files = try RepositoryFiles.swiftFiles(in: "Sources/Replication").filter {
       try RepositoryFiles.imports(of: $0).contains("CSodium")
     }

@@ -51,7 +51,7 @@ import Testing
       migratedSession.history.branches.map(\.notes) == oldSession.history.branches.map(\.notes))
   }
 
-  @Test func `an old session keeps its branches and notes when it includes a network repair`()
+  @Test func `an old session in which the network heals loads with its history and notes intact`()
     throws
   {
     let history = try read("4009fe6/sessions/heal-then-branch").history
@@ -64,12 +64,13 @@ import Testing
         == [Note(step: 61, text: "before"), Note(step: 51, text: "no link was touched here")])
   }
 
-  // Under the rule `reconnect`, replicas exchange STATUS messages when a link recovers.
+  // The rule `reconnect` makes replicas exchange STATUS messages when a link recovers. Each case
+  // gives a session, and whether it must load with that rule disabled.
   @Test(arguments: [
     ("4009fe6/sessions/partition-heal", true), ("07f9d94/sessions/partition-heal", false),
     ("4009fe6/sessions/primary-restart", false), ("4009fe6/corrected/demo-stable-checkpoint", true),
   ])
-  func `catching up after a reconnection is disabled only for old sessions that need it off`(
+  func `replicas catch up on reconnection unless that would change an old session's replay`(
     name: String, isOff: Bool
   ) throws {
     #expect(try read(name).history.world.rulesOff.contains(.reconnect) == isOff)
@@ -118,7 +119,7 @@ import Testing
     #expect(session.history.world.isCrashed(ReplicaID(1)))
   }
 
-  @Test func `an old session keeps its branches and notes even if it replays differently`() throws {
+  @Test func `the user's notes and history branches survive when an old session replays differently`() throws {
     // Changing the cluster size imitates a protocol fix that alters the replay.
     let text = try RepositoryFiles.text(of: "Tests/Released/07f9d94/sessions/vr-branches.pbft")
     let session = try SessionReader.read(text.replacing("n=5", with: "n=7"))

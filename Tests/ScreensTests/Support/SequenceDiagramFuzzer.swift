@@ -63,6 +63,7 @@ struct SequenceDiagramFuzzer {
     let message: Message
     var status: DeliveryStatus.Category
     var time: Instant?
+    /// Whether a message sent later on the same link arrived first.
     var isOvertaken = false
     /// The ID of the original message if this message is a duplicate; otherwise `nil`.
     var originalID: Int?
@@ -125,8 +126,9 @@ struct SequenceDiagramFuzzer {
 }
 
 extension Model {
-  /// Returns the visible rows of the Ladder tab's sequence diagram, each with its message's outcome
-  /// at every recipient.
+  /// Returns the visible rows of the sequence diagram.
+  ///
+  /// Each row comes with its message's outcome at each recipient.
   func visibleDiagramRows(_ rowCount: Int) -> [(
     diagramRow: SequenceDiagramRow, outcomes: [DeliveryOutcome]
   )] {

@@ -104,7 +104,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `the only backup to enter view 1 moves on to view 2 when f + 1 replicas ask for it`()
+  @Test func `a backup that entered view 1 alone joins the other backups' change to view 2`()
     throws
   {
     var testCluster = try clusterInViewChange(.withhold, .message(.newView), to: [r0, r3])
@@ -175,8 +175,8 @@ import Testing
         testCluster.phase($0, 1, in: 1) != "committed alice/1"
       })
     try testCluster.run(until: .and(.executed(1), .accepted(alice)))
-    // R2 and R3 reported that they had no proposal for sequence number 1, so R1 sent them alice's
-    // request. No other request can gather a quorum for that sequence number.
+    // R1 resent its proposal of alice's request after R2 and R3 reported having none for sequence
+    // number 1. No other request can gather a quorum for that sequence number.
     #expect(
       testCluster.world.correctReplicas.allSatisfy {
         testCluster.phase($0, 1, in: 1) == "committed alice/1"

@@ -14,7 +14,7 @@ import Testing
   @Test(
     arguments: ["drop", "hold", "deliver"],
     ["COMMIT", "COMMIT *>R2", "COMMIT R1>* v0 n1", "COMMIT n1"])
-  func `a command such as "drop each COMMIT" equals one command per matching message`(
+  func `acting on all matching messages at once gives the same state as acting one by one`(
     verb: String, pattern: String
   )
     throws
@@ -47,7 +47,7 @@ import Testing
     )
   }
 
-  @Test func `the "deliver each" command delivers only messages that were already in flight`()
+  @Test func `delivering all matching messages does not deliver the new messages that they trigger`()
     throws
   {
     var harness = try ScenarioHarness()
@@ -58,7 +58,7 @@ import Testing
   }
 
   @Test(arguments: ["drop", "hold", "deliver", "release"])
-  func `a command such as "drop each" fails if nothing matches, unless it ends in "if any"`(
+  func `a command that matches no message fails, unless it ends with the words "if any"`(
     verb: String
   )
     throws
@@ -71,7 +71,7 @@ import Testing
   }
 
   @Test
-  func `an exercise that limits the number of commands forbids acting on many messages at once`()
+  func `a student with a limited number of commands cannot drop many messages with one command`()
     throws
   {
     let scenario = try Scenario(parsing: "task \"Stop it.\"\ngoal view 1\nlimit 2 commands\n")

@@ -27,14 +27,14 @@ extension Replica {
       if message.kind != .status { startKeyTimer(&effects) }
       return nil
     }
-    // The sender used an outdated key, so send it the current one. Its message is rejected below,
-    // so this replica assumes that it has missed something.
+    // The sender used an outdated key, so send it the current one.
     effects.append(.send(newKeyMessage, to: .replica(sender)))
+    // The message is about to be rejected, so this replica will need it retransmitted.
     isBehind = true
     if clearPendingStatus(to: sender) { resend(.status(statusMessage), to: sender, &effects) }
-    // If a STATUS shows that one of the two replicas has missed a reconfiguration, answer despite
-    // the outdated key: there may be no further STATUS. Answering is safe, because the proof of a
-    // reconfiguration is signed.
+    // Different epochs mean that the sender or this replica has missed a reconfiguration. Resolve
+    // that despite the outdated key, because no further STATUS may come. This is safe because the
+    // proof of a reconfiguration is signed.
     if case .status(let status) = message, status.view.epoch != view.epoch {
       _ = reconcileEpoch(status.view.epoch, of: message.author, &effects)
     }
@@ -52,15 +52,14 @@ extension Replica {
     .newKey(NewKey(counter: keyCounter, replica: id, by: signer))
   }
 
-  /// Starts the key-refresh timer, unless it is running, key refresh is off or the replica is
-  /// stalled.
+  /// Schedules the next key refresh, if one is needed.
   ///
-  /// This is called only when a received message uses the current key, so that an idle cluster has
-  /// no timer running.
+  /// Only the arrival of a message starts the timer, so an idle cluster stops refreshing its keys.
   private mutating func startKeyTimer(_ effects: inout [Effect]) {
     guard let period = settings.keyRefresh, keyRefreshState.value.timerToken == nil else { return }
-    // A key change invalidates the messages in flight, so on slow links repeated changes could
-    // prevent all progress. Wait for progress first (not in the paper).
+    // If messages were missing at the last refresh, wait until another request executes (not in the
+    // paper). Each refresh invalidates the messages in flight, so on slow links repeated refreshes
+    // could prevent all progress.
     guard keyRefreshState.value.lastExecutedWhenStalled != lastExecuted else { return }
     let token: Int = nextTimerToken()
     keyRefreshState.value.timerToken = token
@@ -111,8 +110,8 @@ extension Replica {
     keyCountersByReplica[sender.index] = newKey.counter
     keyRefreshState.value.newKeyCounters = keyCountersByReplica
     signer.useKey(newKey.counter, for: sender)
-    // `sender` now rejects messages that use its old key, including those in flight. Resend the
-    // ones that it still needs.
+    // Messages in flight to `sender` use the old key and will be rejected, so resend those that it
+    // still needs.
     if isMember, settings.members.contains(sender) { resendPendingMessages(to: sender, &effects) }
     if clearPendingStatus(to: sender) || isAwaitingRetransmission {
       resend(.status(statusMessage), to: sender, &effects)
@@ -121,16 +120,15 @@ extension Replica {
     return .accepted(.keyCurrent, reportedValues)
   }
 
-  /// Records that a STATUS was sent to `receivers`.
-  ///
-  /// If a MAC key shared with one of them turns out to be outdated, that receiver is sent the
-  /// STATUS once more.
+  /// Allows the STATUS sent to `receivers` to be resent once to each of them, in case a MAC key
+  /// turns out to be outdated.
   mutating func recordPendingStatus(to receivers: [ReplicaID]) {
     guard settings.usesMACs, !settings.usesLegacy(.recoveringOnlyByTimer) else { return }
     for receiver in receivers { keyRefreshState.value.statusRetryRecipients.insert(receiver) }
   }
 
-  /// Removes `receiver` from `statusRetryRecipients`, and returns whether it was in that set.
+  /// Returns whether the last STATUS may be resent to `receiver`, and if so, uses up that one
+  /// retry.
   private mutating func clearPendingStatus(to receiver: ReplicaID) -> Bool {
     guard keyRefreshState.value.statusRetryRecipients.contains(receiver) else { return false }
     keyRefreshState.value.statusRetryRecipients = ReplicaSet(
@@ -152,8 +150,8 @@ extension Replica {
 
   /// This replica's own VIEW-CHANGE, ready to be resent.
   ///
-  /// The message keeps a MAC for every replica, because the new primary may include it in the
-  /// NEW-VIEW.
+  /// With MACs, it is authenticated for all replicas rather than for one recipient, because the new
+  /// primary may pass it on in the NEW-VIEW.
   var viewChangeToResend: Message? {
     viewChanges.first { $0.replica == id }.map {
       .viewChange(settings.usesMACs ? $0.altered(nil, by: signer) : $0)

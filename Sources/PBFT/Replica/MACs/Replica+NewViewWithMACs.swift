@@ -1,6 +1,6 @@
-/// Starts a new view when MACs are in use (TOCS 2002, §4.5).
+/// Starting a new view when MACs are in use (§4.5 of the 2002 journal version of the PBFT paper).
 ///
-/// A VIEW-CHANGE then carries its sender's unproven claims about its log instead of certificates.
+/// With MACs, a VIEW-CHANGE carries no certificates. Its sender only states what its log contains.
 extension Replica {
   func newViewDecision(on viewChanges: [ViewChange]) -> ClaimDecision {
     ClaimDecision(
@@ -68,24 +68,22 @@ extension Replica {
     }
   }
 
-  /// Returns whether a message embedded in a NEW-VIEW passes the signature check.
+  /// Checks the signature of a message inside a NEW-VIEW; always true with MACs.
   ///
-  /// With MACs there is no such check: the NEW-VIEW's own MACs cover O, and VIEW-CHANGE-ACKs
-  /// authenticate V.
+  /// With MACs, the embedded PRE-PREPAREs are covered by the NEW-VIEW's own MACs, and the embedded
+  /// VIEW-CHANGEs are authenticated separately, with the help of VIEW-CHANGE-ACKs.
   func isAuthenticInNewView(_ embeddedMessage: some Signed) -> Bool {
     settings.usesMACs || embeddedMessage.isAuthentic(for: id)
   }
 
   /// Rejects an invalid NEW-VIEW when MACs are in use (TOCS 2002, §4.5).
-  ///
-  /// If the replica was waiting for this NEW-VIEW from this primary, it requests the next view at
-  /// once, unless the legacy behaviour `waitingAfterWrongNewView` is on. Any other NEW-VIEW is only
-  /// rejected, so that the primary of a later view cannot make the replica skip views.
   private mutating func reject(
     _ invalidNewView: NewView, with result: RuleResult, _ effects: inout [Effect]
   )
     -> RuleResult
   {
+    // Move on to the next view only if this is the NEW-VIEW that the replica was waiting for.
+    // Otherwise the primary of a later view could make the replica skip views.
     if !isActive, invalidNewView.view == view, invalidNewView.replica == primary,
       !settings.usesLegacy(.waitingAfterWrongNewView)
     {
@@ -110,8 +108,9 @@ extension Replica {
     }
   }
 
-  /// Returns whether this replica is the new primary and holds `request` in a batch that its
-  /// NEW-VIEW must re-propose.
+  /// Returns whether this replica, as the new primary, must re-propose `request` in its NEW-VIEW.
+  ///
+  /// Only batches that the replica already holds are searched.
   func isAwaitedForNewView(_ request: Request) -> Bool {
     guard isPrimary,
       case .decided(let selection) = newViewDecision(on: acknowledgedViewChanges).choice
@@ -150,8 +149,8 @@ extension Replica {
 
   /// Records the checkpoint that a new view starts from, without making it stable.
   ///
-  /// Only f + 1 VIEW-CHANGEs need to list the checkpoint, so perhaps just one correct replica holds
-  /// it. Making it stable would discard log entries that the other replicas may need to catch up.
+  /// Making it stable would discard log entries that other replicas may still need. Only f + 1
+  /// replicas have to report the checkpoint, and f of them may be faulty.
   private mutating func recordStartingCheckpoint(of selection: Selection) {
     macState.startingCheckpoint = selection.stableProof.digest.map {
       Claims.Entry(selection.minS, $0)

@@ -30,8 +30,7 @@ enum DiagramAction: TabAction {
 
 extension DiagramDrawing {
   var diagramIndex: DiagramIndex {
-    // Bring a local copy of the message log up to date; this costs nothing if the log is already
-    // current.
+    // The cached message log may be out of date, so update a copy of it.
     var log: MessageDiagramLog = scene.historyCache.messages
     log.update(from: history)
     return DiagramIndex(log, in: world)

@@ -1,17 +1,17 @@
 internal import PBFT
 
-/// A primary that skips one sequence number per view, and shifts its later proposals in that view
-/// up by one.
+/// A faulty primary that skips at most one sequence number per view.
 ///
-/// Retransmissions of earlier proposals keep their sequence numbers.
+/// If it skips 3, it sends its proposals 3 and 4 as 4 and 5. Retransmissions of earlier proposals
+/// keep their sequence numbers.
 struct SkippedSequenceNumber: Adversary {
-  /// The range in which a sequence number may be skipped; nil allows any.
+  /// The sequence numbers that the primary may skip; nil if it may skip any.
   let skippableRange: ClosedRange<SequenceNumber>?
   /// The skipped sequence number and its view.
   private var skippedSlot: ViewAndSequence?
-  /// The primary's view and last assigned sequence number, as of its previous step.
+  /// The last sequence number that the primary assigned before the current step, with its view.
   ///
-  /// A proposal with a higher sequence number is new, not a retransmission.
+  /// In that view, a proposal with a higher sequence number is new, not a retransmission.
   private var lastAssignedSlot: ViewAndSequence?
 
   private struct ViewAndSequence: Equatable {
@@ -48,6 +48,8 @@ struct SkippedSequenceNumber: Adversary {
     return replica.newView?.prePrepares.last?.sequence ?? replica.lowWatermark
   }
 
+  /// Records the last assigned sequence number after each step; this adversary sends no extra
+  /// messages.
   mutating func unpromptedMessages(of replica: Replica, at now: Instant) -> [AddressedMessage] {
     lastAssignedSlot = ViewAndSequence(view: replica.view, sequence: replica.lastAssigned)
     return []

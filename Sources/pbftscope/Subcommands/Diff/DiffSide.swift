@@ -22,7 +22,9 @@ struct DiffSide {
   struct Entry {
     let bytes: [UInt8]
     let step: Int
-    /// The number of the trace line, or of the scenario line that caused the event.
+    /// The line of the input file that this entry comes from.
+    ///
+    /// For a scenario, it is the line that caused the event.
     let lineNumber: Int?
     /// The event as `run --plain` prints it; nil for an entry from a trace file.
     let plainText: String?
