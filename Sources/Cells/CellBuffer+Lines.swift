@@ -22,7 +22,7 @@ extension CellBuffer {
   ///
   /// - Parameters:
   ///   - region: The outer bounds of the border.
-  ///   - title: The title, which starts one column after the left corner and is truncated to fit.
+  ///   - title: The title, which starts in the region's third column and is truncated to fit.
   ///   - lines: The line glyphs: ``Glyphs/lightLines``, or ``Glyphs/heavyLines`` for a focused box.
   ///   - style: The style of the border; the title keeps its own styles.
   ///   - ellipsis: The character that ends a truncated title.

@@ -26,8 +26,8 @@ struct DeltaDebugger<Element: Sendable>: Sendable {
 
   /// Records that the candidate passed the test.
   ///
-  /// Minimisation continues from `usedElements`. Pass the candidate itself, or a sublist if the
-  /// test ignored some of its elements.
+  /// `usedElements` is the part of the candidate that the test actually used. It becomes the new
+  /// shortest list.
   mutating func accept(_ usedElements: [Element]) {
     (shortestPassingList, hasShrunk) = (usedElements, true)
     startNextPassIfDue()

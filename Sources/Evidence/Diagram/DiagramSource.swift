@@ -1,14 +1,15 @@
 package import PBFT
 package import Simulation
 
-/// Every message and event in a range of steps, from which diagrams of the whole range are drawn.
+/// The messages and events of a range of steps, from which diagrams of the whole range are drawn.
 package struct DiagramSource: Sendable {
-  /// A node's status from a given step on: whether it is crashed, Byzantine or running as two
-  /// copies.
+  /// A node's fault status from a given step on.
   package struct Health: Hashable, Sendable {
     package let step: Int
     package let isCrashed: Bool
     package let isFaulty: Bool
+    /// Whether the replica runs as two copies with the same identity, which simulates a Byzantine
+    /// fault.
     package let hasTwin: Bool
 
     init(of node: Principal, in world: World, at step: Int) {
@@ -25,14 +26,12 @@ package struct DiagramSource: Sendable {
   /// The highest view in which a replica was active when recording began.
   package let initialView: View
   private let principals: [Principal]
-  /// The changes to each node's fault status, indexed like `principals`.
+  /// The changes to each node's fault status, indexed like `nodes`.
   private var healthChanges: [[Health]]
   /// The last recorded step of the source history.
   private var lastRecordedStep: Int
 
-  /// Starts recording at the current step of `history`.
-  ///
-  /// `step` is the step number that the diagrams show for this starting point.
+  /// Starts recording from the current state of `history`, which the diagrams label as step `step`.
   package init(_ history: History, at step: Int) {
     let world: World = history.world
     sequenceDiagramRows = SequenceDiagramChunk(from: step + 1)
@@ -45,8 +44,8 @@ package struct DiagramSource: Sendable {
 
   /// Records the events that have occurred in `history` since the last call.
   ///
-  /// The events are all renumbered to `step`. This lets two simulations that are being compared
-  /// share the same step numbers.
+  /// The diagrams show all of these events at step `step`, so that two simulations can be compared
+  /// step by step.
   package mutating func recordNewEvents(_ history: History, at step: Int) {
     guard lastRecordedStep < history.step else { return }
     let world: World = history.world

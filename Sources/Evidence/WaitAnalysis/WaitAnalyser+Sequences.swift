@@ -3,7 +3,9 @@ internal import Simulation
 
 /// Explains why a sequence number has not reached a milestone (phase) at a PBFT replica.
 extension WaitAnalyser {
-  /// Explains why sequence number `n` has not reached `milestone` at a replica; nil if it has.
+  /// Explains why sequence number `n` has not reached `milestone` at a replica.
+  ///
+  /// Returns nil if it has, or if the replica's stable checkpoint covers `n`.
   mutating func blockingPhaseReason(
     _ milestone: Milestone, _ n: SequenceNumber, _ id: ReplicaID
   ) -> Reason? {
@@ -32,8 +34,8 @@ extension WaitAnalyser {
     if members.epoch > world.members.epoch, members.epoch > replica.view.epoch {
       return whyEpochHasNotEnded(at: members.since, seenFrom: id)
     }
-    // A replica that has missed a reconfiguration may still commit `n` in its old epoch, if
-    // messages for `n` are on their way to it.
+    // Do not blame a missed reconfiguration while messages for `n` are on their way to the replica.
+    // Those messages may still let it commit `n`.
     let mayCommitInOwnEpoch: Bool =
       replica.isMember && members.epoch == replica.view.epoch
       && inFlight.contains {
@@ -43,8 +45,8 @@ extension WaitAnalyser {
     guard replica.isMember else {
       return Reason(.hasLeft(id, epoch: replica.view.epoch), remedy: joinCommand(for: id))
     }
-    // A silent replica cannot ask for missing messages; other Byzantine replicas catch up like
-    // correct ones.
+    // A Byzantine replica that sends nothing cannot ask for missing messages. Other kinds of
+    // misbehaviour do not keep a replica from catching up.
     if let faultBehaviour = world.firstActiveFault(of: id)?.behaviour, faultBehaviour == .silence,
       !replica.isActive || phase == .empty
     {
@@ -67,7 +69,8 @@ extension WaitAnalyser {
     }
     guard replica.isActive, newerViewWithQuorum == nil else {
       let wrongViewReason = whyInOtherView(replica, from: newerViewWithQuorum)
-      // A view change alone cannot help if there is no request to order.
+      // If no client has sent a request, report that too, because entering the right view would not
+      // be enough.
       return hasRequestToOrder(at: n)
         ? wrongViewReason
         : Reason(
@@ -197,8 +200,8 @@ extension WaitAnalyser {
         remedy: .fire(.replica(replica.id), .resend))
   }
 
-  /// Explains the wait of a replica that knows only a PRE-PREPARE's digest and is fetching its
-  /// requests (§4.4).
+  /// Explains why a replica has a PRE-PREPARE but still lacks the requests that its digest refers
+  /// to (§4.4).
   mutating func whyOnlyDigestKnown(_ slot: Slot, at replica: Replica) -> Reason {
     Reason(
       .requestsUnknown(replica.id, slot.sequence), [whyBatchMissing(slot.sequence, for: replica)])
@@ -261,8 +264,8 @@ extension WaitAnalyser {
     // Until the sender has entered this view, its log holds the votes of an earlier view.
     let isInSameView = sender.view == replica.view && sender.isActive
     let sentVote = isInSameView ? sender.log[n].flatMap { vote(of: sender.id, kind, in: $0) } : nil
-    // The sender has discarded its log up to its low watermark (§4.3), so treat a vote in that
-    // range as sent.
+    // If the sender has garbage-collected `n` (§4.3), its log cannot show whether it voted. Assume
+    // that it did.
     let isDiscarded = n <= sender.lowWatermark
     return whyMissing(
       kind, from: .replica(sender.id), to: .replica(replica.id),
@@ -286,8 +289,8 @@ extension WaitAnalyser {
 
   // MARK: Checkpoints and state
 
-  /// Explains why the replica's next checkpoint is not stable, which keeps its low watermark from
-  /// advancing (§4.3).
+  /// Explains why the replica has no newer stable checkpoint, and so cannot advance its low
+  /// watermark (§4.3).
   ///
   /// The result is empty if this has already been explained.
   mutating func whyNotStable(_ replica: Replica) -> [Reason] {
@@ -375,7 +378,8 @@ extension WaitAnalyser {
 extension WaitAnalyser {
   /// Explains why a lagging replica has not caught up to `n` by state transfer.
   ///
-  /// Returns nil if the normal three phases may still commit `n` at that replica.
+  /// Returns nil if no other correct, running replica has a stable checkpoint that covers `n`, or
+  /// if votes for `n` are still in flight to the replica.
   mutating func whyBehind(_ n: SequenceNumber, _ replica: Replica) -> Reason? {
     let checkpointHolders = runningMembers.filter {
       $0.id != replica.id && !world.isFaulty($0.id) && $0.lowWatermark >= n
@@ -389,8 +393,7 @@ extension WaitAnalyser {
       !hasVoteInFlight
     else { return nil }
     if world.rulesOff.contains(.stateTransfer) {
-      // No state transfer is needed while a quorum of replicas have not discarded `n` from their
-      // logs.
+      // The replica can do without a state transfer while a quorum can still vote on `n`.
       let untruncatedLogCount = runningMembers.count { $0.lowWatermark < n }
       return untruncatedLogCount >= world.settings.voteThresholds.quorum
         ? nil

@@ -114,8 +114,8 @@ extension EventFormatter {
   ///
   /// Returns an empty string if the check passed, and for the `rollBack` rule.
   func verdictNote(_ result: RuleResult) -> String {
-    // The `rollBack` rule decides whether to undo a tentative execution. When there is nothing to
-    // undo, its label would wrongly suggest that the replica is waiting.
+    // The `rollBack` rule reports "not yet" when a tentative execution becomes final. Showing that
+    // verdict would wrongly suggest that the replica is waiting.
     result.verdict == .accepted || result.rule == .rollBack ? "" : " (\(result.verdict.label))"
   }
 

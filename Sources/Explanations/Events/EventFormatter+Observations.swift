@@ -165,7 +165,7 @@ extension EventFormatter {
     return String(resultSentence.dropLast(redundantEnding.count))
   }
 
-  /// Returns a clause that lists up to 20 of a new view's re-proposals; empty if `selection` is
+  /// Returns a clause that lists up to 20 of a new view's re-proposals; empty if the argument is
   /// nil.
   private func reproposalClause(_ selection: Selection?) -> String {
     guard let selection else { return "" }

@@ -36,6 +36,8 @@ extension EventFormatter {
 
   /// Returns alternative labels for an event in a sequence diagram, from longest to shortest, so
   /// that the caller can pick one that fits.
+  ///
+  /// An event that has no label yields one empty string.
   package func labels(of kind: TraceEvent.Kind, at node: Principal?) -> [String] {
     let name: String = node?.description ?? ""
     switch kind {

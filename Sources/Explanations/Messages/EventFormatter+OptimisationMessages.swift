@@ -67,10 +67,8 @@ extension EventFormatter {
     ]
   }
 
-  /// Explains why a MAC-authenticated NEW-VIEW contains `proposal`.
-  ///
-  /// The text lists the replicas that claim to have prepared or pre-prepared the request. If none
-  /// claims to have prepared it, the text says so or names it as the null request.
+  /// Explains why a MAC-authenticated NEW-VIEW contains `proposal`, based on what its VIEW-CHANGEs
+  /// report as prepared and pre-prepared.
   func macProposalExplanation(of proposal: PrePrepare, in message: NewView) -> String {
     func claimants(_ set: KeyPath<Claims, [Claims.Entry]>) -> [ReplicaID] {
       message.viewChanges.filter { viewChange in

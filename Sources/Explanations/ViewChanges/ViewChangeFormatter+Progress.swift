@@ -80,11 +80,10 @@ extension ViewChangeFormatter {
     world.firstActiveFault(of: id) == nil ? "" : " because it is faulty"
   }
 
-  /// Lists the replicas from which replica `id` still lacks a VIEW-CHANGE, each with the message's
-  /// delivery status.
+  /// Lists the replicas whose VIEW-CHANGE replica `id` still lacks, as in `R2 (lost)`.
   ///
-  /// Messages in flight come first, in order of arrival. `count` is the number of VIEW-CHANGEs
-  /// still needed.
+  /// Senders whose message is in flight come first, in order of arrival. `count` is the number of
+  /// additional VIEW-CHANGEs that the replica needs.
   private func missingSendersText(_ id: ReplicaID, _ count: Int) -> String {
     let entries = viewChangeRecord.missingViewChanges(id, in: world).map {
       entry -> (due: Instant?, text: String) in

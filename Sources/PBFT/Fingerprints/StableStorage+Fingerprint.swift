@@ -1,12 +1,12 @@
 extension StableStorage: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(view, isActive, viewChange, newView)
-    // Fingerprints in saved sessions must still match. Release 0.1 hashed `lastExecutionView` here,
-    // and later releases hash the constant `View(0)` in its place.
+    // Sessions saved by release 0.1 include `lastExecutionView` in their fingerprints. Newer
+    // sessions have `View(0)` in its place. Both kinds must still verify.
     fingerprint.combine(fingerprint.usesLegacyHashing ? lastExecutionView : View(0))
     fingerprint.combine(stableProof, checkpoints, entries)
     if !epochProofs.isEmpty { fingerprint.combine(epochProofs) }
-    // Include the stored state of a VR or Multi-Paxos replica.
+    // Only Viewstamped Replication and Multi-Paxos replicas have this state.
     if let crashTolerant { fingerprint.combine(crashTolerant) }
   }
 }

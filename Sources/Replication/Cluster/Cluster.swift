@@ -5,7 +5,7 @@ public struct Cluster: Hashable, Sendable {
   /// *f*, the number of faulty replicas tolerated: ⌊(n − 1) / 3⌋ (§3), or ⌊(n − 1) / 2⌋ for a
   /// crash-tolerant protocol.
   ///
-  /// In a deliberately undersized cluster, this is the f that was requested.
+  /// The exception is the deliberately undersized cluster ``three``, which has f = 1.
   public let faultsTolerated: Int
   /// The number of Byzantine replicas tolerated: f for PBFT, and 0 for a crash-tolerant protocol.
   public let byzantineFaultsTolerated: Int
@@ -79,14 +79,15 @@ public struct Cluster: Hashable, Sendable {
 
   /// The fewest replicas whose failure makes a quorum impossible: *f + 1* when n = 3f + 1.
   ///
-  /// Each additional replica raises it by at most one. It is never less than `weakQuorum`, even in
-  /// an undersized cluster.
+  /// Adding a replica to the cluster increases this number by at most one. In an undersized
+  /// cluster, the value is raised to `weakQuorum`.
   @inlinable public var blockingSetSize: Int { max(replicaCount - quorum + 1, weakQuorum) }
 
-  /// Returns the limit on faulty replicas, counting both crashed and Byzantine ones.
+  /// Returns how many faulty replicas the cluster tolerates in total, given that `byzantineCount`
+  /// of them are Byzantine.
   ///
-  /// Normally, the limit is the number of replicas that can fail without making a quorum
-  /// impossible. If `byzantineCount` exceeds `byzantineFaultsTolerated`, the limit is *f*.
+  /// This is the number of replicas that can fail while a quorum remains, which may exceed *f*. If
+  /// too many replicas are Byzantine, the result is just *f*.
   public func toleratedFaults(byzantineCount: Int) -> Int {
     byzantineCount > byzantineFaultsTolerated ? faultsTolerated : blockingSetSize - 1
   }

@@ -33,10 +33,10 @@ extension Digest: Fingerprintable {
 }
 
 extension Signature: Fingerprintable {
-  /// Adds the signature to the fingerprint, without its cryptographic bytes.
+  /// Adds the signer's identity to the fingerprint, rather than the signature's bytes.
   ///
-  /// The fingerprint covers the verified signer, if any. For each MAC, it covers the receiver and
-  /// which session key was used.
+  /// An invalid signature adds a constant instead. Each MAC, if there are any, adds its receiver
+  /// and the number of its session key.
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(Int(bitsForComparison))
     if !storedAuthenticator.isEmpty { fingerprint.combine(storedAuthenticator) }

@@ -51,7 +51,7 @@ struct FigureLegend {
           sample: writer.group(.fault, writer.line(from: start, to: end, dashes: "5 5")),
           caption: "crashed replica"))
     }
-    // Plain arrows need no legend.
+    // Omit the legend if its only entry would be the arrow for a delivered message.
     self.entries = entries.count == 1 && usedArrowEndings == [.delivered] ? [] : entries
   }
 }

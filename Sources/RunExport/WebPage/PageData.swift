@@ -22,8 +22,8 @@ struct PageData {
 
   /// A message with its display name.
   ///
-  /// The same message can have several names, because a request may be labelled A in one branch of
-  /// the simulation's history and B in another.
+  /// The message alone does not determine the name, because each branch of the simulation's history
+  /// labels its requests (A, B, …) independently.
   private struct NamedMessage: Hashable {
     let message: Message
     let name: String
@@ -39,10 +39,9 @@ struct PageData {
     ])
   }
 
-  /// Adds the data for one range of simulation steps.
+  /// Adds the messages that the diagrams show for one exported range of steps.
   ///
-  /// The data consists of the name of the history branch and the messages in each cluster's
-  /// sequence diagrams.
+  /// `branch` is the name of the history branch that contains those steps.
   mutating func addStepRange(branch: String, _ clusters: [ClusterRecording]) {
     let encodedClusters: [JSON] = clusters.map { cluster in
       let messages: [(String, JSON)] = cluster.diagrams.flatMap(\.arrowHistories).map {

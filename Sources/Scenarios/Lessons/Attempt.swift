@@ -16,24 +16,25 @@ package struct Attempt: Sendable {
   /// For a goal that must hold throughout the run, the entry is instead the step at which the goal
   /// was first violated.
   package private(set) var goalDecisionSteps: [Int?]
-  /// For each remark, the step at which it was first triggered, or nil if it has not been.
-  ///
-  /// A remark is a message that is shown to the student once a given condition holds.
+  /// For each of the assignment's feedback messages (`remarks`), the step at which its condition
+  /// first held; nil if it has not held yet.
   package private(set) var remarkTriggerSteps: [Int?]
   /// The student's commands that count towards the command limit.
   package private(set) var commands: [Command] = []
-  /// The first violation of the task's rules, after which no further goal can be reached.
+  /// The first violation of the assignment's restrictions, after which no further goal can be
+  /// reached.
   package private(set) var taskViolation: TaskViolation?
-  /// Whether the student has reached the last outstanding goal, which makes the score final.
+  /// Whether the student has reached all the goals, which makes the score final.
   ///
-  /// Goals that must hold throughout the run are ignored. If there are no other goals, this stays
-  /// false.
+  /// Only goals that need to become true once are counted, and there must be at least one.
   private var hasReachedGoals: Bool = false
   private var lastCommandTime: Instant
   private var cursor = HistoryCursor()
   /// The last step of the history that has been evaluated.
   private var lastEvaluatedStep: Int
 
+  /// A breach of the assignment's restrictions: a forbidden command, too many commands or too many
+  /// faulty replicas.
   package struct TaskViolation: Hashable, Sendable {
     package let step: Int
     package let text: String
@@ -154,11 +155,10 @@ package struct Attempt: Sendable {
 
 extension Attempt {
   /// Returns whether the goal at `index` is met.
-  ///
-  /// A goal that must hold throughout the run is not met by doing nothing: if the task has goals to
-  /// reach, the student must also have reached one of them.
   package func isReached(_ index: Int) -> Bool {
     guard assignment.goals[index].mustHoldThroughout else { return goalDecisionSteps[index] != nil }
+    // Doing nothing could keep this goal true. So if the assignment also has goals to reach, the
+    // student must reach at least one.
     let goalsToReach = assignment.goals.indices.filter { !assignment.goals[$0].mustHoldThroughout }
     return goalDecisionSteps[index] == nil && (taskViolation == nil || hasReachedGoals)
       && (goalsToReach.isEmpty || goalsToReach.contains { goalDecisionSteps[$0] != nil })
@@ -169,10 +169,10 @@ extension Attempt {
     !assignment.goals.isEmpty && assignment.goals.indices.allSatisfy(isReached)
   }
 
-  /// Runs the simulation until every goal is reached, the task's rules are broken, or time or steps
-  /// run out.
+  /// Runs the simulation until the score is final or no events remain.
   ///
-  /// The attempt must already have evaluated the history up to its current step.
+  /// The run also stops after the assignment's time limit or after `maxSteps` steps. Call this only
+  /// after evaluating the history up to its current step.
   package mutating func runUntilScoreIsFinal(in history: inout History, atMost maxSteps: Int = .max)
   {
     let deadline = history.world.now + assignment.timeLimit

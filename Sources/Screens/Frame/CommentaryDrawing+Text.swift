@@ -61,14 +61,12 @@ extension CommentaryDrawing {
 
   /// Whether the "next event" row may end with a hint on which key to press.
   ///
-  /// Outside a lesson, the "No client is waiting" text carries the hint instead.
+  /// This is allowed only in a lesson. Otherwise, the hint belongs in the "waiting for" row.
   var allowsHintInNextEventRow: Bool { scene.lesson != nil && !isHintAlreadyShown }
 
-  /// Whether the screen already tells the user what to do next, so that a second hint is not
-  /// needed.
+  /// Whether an error message or the start-up text already tells the user what to do next.
   ///
-  /// An error message counts as such a hint, and so does the opening text at step 0 unless a lesson
-  /// is in progress.
+  /// The start-up text does not count during a lesson.
   private var isHintAlreadyShown: Bool {
     isShowingError || world.step == 0 && scene.lesson?.isOver != false
   }
@@ -79,7 +77,9 @@ extension CommentaryDrawing {
     scene.lesson?.isOver == false ? .nextLessonStop : .requestOrCommand
   }
 
-  /// Appends a hint to a text; except in `--plain` mode, keys are named as the user has bound them.
+  /// Returns `text` followed by a hint on what to do next.
+  ///
+  /// In the full-screen interface, the hint uses the user's own key bindings.
   private func appendingHint(_ text: String, _ hint: NextStepHint) -> String {
     let textWithHint: String = text + scene.asciiIfNeeded(scene.hint(hint))
     return display.isPlainMode ? textWithHint : scene.keys.replacingKeyNames(textWithHint)

@@ -15,10 +15,10 @@ package struct ReplayWithoutFault: Sendable {
   /// times.
   private var replay: PartialReplay?
 
-  /// Prepares a replay without the command at `step`.
+  /// Prepares a replay that leaves out the command given at `step`.
   ///
-  /// `step` defaults to the next step if that step is a command, and otherwise to the step of the
-  /// latest fault.
+  /// If `step` is nil, the replay leaves out `history.nextCommand` or, if there is none, the most
+  /// recent fault.
   ///
   /// - Throws: `CommandError` if the current branch has no such command.
   package init(of step: Int?, in history: History) throws(CommandError) {
@@ -43,10 +43,10 @@ package struct ReplayWithoutFault: Sendable {
       history.recordedActions(after: forkStep, upTo: history.end), from: worldAtFork)
   }
 
-  /// The commands to perform after ``forkStep``; never empty, because a branch needs at least one
-  /// step.
+  /// The commands that reproduce the replay as a new history branch, starting at ``forkStep``.
   package var commands: [Command] {
     guard let commands = replay?.commands, !commands.isEmpty else {
+      // A branch cannot be empty, so return one command that only advances the simulation.
       return [worldAtFork.nextEvent == nil ? .run(BranchBuilder.idleWaitDuration) : .step]
     }
     return commands

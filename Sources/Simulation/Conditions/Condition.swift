@@ -4,9 +4,9 @@ public import PBFT
 public enum Scope: Hashable, Sendable {
   /// `R2 …`: one named replica.
   case replica(ReplicaID)
-  /// `… at all correct`: every member of the cluster that does not currently count as faulty.
+  /// `… at all correct`: every member of the cluster that is not faulty.
   ///
-  /// This is the default if no replica is named.
+  /// This is the default if no replica is named. The condition is false if no replica is correct.
   case allCorrect
   /// `… at any correct`: at least one correct replica.
   case anyCorrect
@@ -14,21 +14,25 @@ public enum Scope: Hashable, Sendable {
 
 /// A predicate on the state of a simulation, used by `run until`, `expect` and searches.
 public indirect enum Condition: Hashable, Sendable {
-  /// `R2 prepared 1` (or `pre-prepared`, `committed`): the replica has reached this phase for the
-  /// sequence number, in any view.
+  /// `R2 prepared 1` (or `pre-prepared`, `committed`): the replica has reached this phase for
+  /// sequence number 1, in any view.
   ///
-  /// `R2 prepared 1 a` also requires a particular digest.
+  /// `R2 prepared 1 A` also requires the batch to be the one labelled A. The condition is false
+  /// once the simulation has discarded its record of that sequence number.
   case phase(Phase, SequenceNumber, DigestName?, Scope)
-  /// `R1 tentative 1`, `R1 tentative 1 A`: the replica has at some point executed this sequence
-  /// number tentatively (§5.1).
-  case tentative(SequenceNumber, DigestName?, Scope)
-  /// `R1 rolled-back 1`, `R1 rolled-back 1 A`: the replica has at some point undone a tentative
-  /// execution of this sequence number (§5.1).
-  case rolledBack(SequenceNumber, DigestName?, Scope)
-  /// `executed 3 at all correct`: the last executed sequence number is at least 3.
+  /// `R1 tentative 1`: the replica has at some point executed sequence number 1 tentatively (§5.1).
   ///
-  /// `R1 executed 1 alice/1` instead requires that the replica executed the named batch at sequence
-  /// number 1.
+  /// If a digest is given, only the batch with that digest counts.
+  case tentative(SequenceNumber, DigestName?, Scope)
+  /// `R1 rolled-back 1`: the replica has at some point undone a tentative execution of sequence
+  /// number 1 (§5.1).
+  ///
+  /// If a digest is given, only the batch with that digest counts.
+  case rolledBack(SequenceNumber, DigestName?, Scope)
+  /// `R1 executed 3`: the replica's last executed sequence number is at least 3.
+  ///
+  /// If a digest is given, the replica must have executed the batch with that digest at sequence
+  /// number 3.
   case executed(SequenceNumber, DigestName?, Scope)
   /// `view 1 at all correct`: the replica is active in view 1 or later.
   case view(View, Scope)
@@ -44,7 +48,7 @@ public indirect enum Condition: Hashable, Sendable {
   case accepted(RequestName, result: String?)
   /// `R0 crashed`: the replica is currently down.
   case crashed(ReplicaID)
-  /// `R0 faulty`: the replica is down or counts as faulty, for example because it has misbehaved.
+  /// `R0 faulty`: the replica is currently down, or has been Byzantine at some point.
   case faulty(ReplicaID)
   /// `R1 view = 2`, `executed <= 3 at all correct`: compares a numeric property of the replica with
   /// a constant.
@@ -66,11 +70,10 @@ public indirect enum Condition: Hashable, Sendable {
   /// `R1 sent VIEW-CHANGE v2`, `sent PREPARE <= 9`: compares the number of matching messages sent,
   /// including lost ones, with a constant.
   case sent(LinkPattern, Relation, Int)
-  /// A set in a view-change message contains the given entry or, if the entry is nil, is empty.
+  /// `R1 P 2 A`: the set P of R1's last VIEW-CHANGE contains batch A at sequence number 2.
   ///
-  /// The sets are the paper's: C and P in the replica's last VIEW-CHANGE, and V and O in its last
-  /// accepted NEW-VIEW. For example, `R1 P 2 A` means that R1's set P has batch A at sequence
-  /// number 2.
+  /// The set can also be C of that message, or V or O of the last NEW-VIEW that the replica
+  /// accepted. A nil entry tests whether the set is empty.
   case contains(ViewChangeSet, ViewChangeSet.Entry?, DigestName?, Scope)
   /// `R1 disk prepared 1`: the inner condition is true of the state that the replica has saved to
   /// disk.
@@ -87,10 +90,9 @@ public indirect enum Condition: Hashable, Sendable {
   case idle
   /// `time 3s`: simulated time has reached this instant.
   case time(Instant)
-  /// `in paxos violated agreement`: tests the inner condition only if the cluster runs one of the
-  /// listed protocols, here Multi-Paxos.
+  /// `in paxos <condition>`: restricts a condition to the listed protocols.
   ///
-  /// Under any other protocol, the result is true.
+  /// If the cluster runs any other protocol, the result is true.
   case among([ReplicationProtocol], Condition)
   /// The Boolean operators `not C`, `C and D` and `C or D`.
   case not(Condition)

@@ -5,8 +5,8 @@ extension World {
   /// Runs a closed-loop workload, in which each client sends a request as soon as its previous one
   /// is answered.
   ///
-  /// The run ends at the first timer after all `requests` requests have been answered, or when no
-  /// events remain.
+  /// The clients send up to `requests` requests in total. Once all are answered, the run stops
+  /// before the next timer would fire. It also stops if no events remain.
   ///
   /// - Returns: The number of messages delivered.
   public mutating func runLoad(requests: Int) -> Int {

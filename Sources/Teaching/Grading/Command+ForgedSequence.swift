@@ -4,7 +4,8 @@ internal import Simulation
 extension Command {
   /// The highest sequence number that the command specifies for a forged or altered message.
   ///
-  /// It is nil for other commands, and for a forged REQUEST, REPLY, NEW-VIEW, STATUS or EPOCH.
+  /// It is nil if the command specifies none, and for a forged REQUEST, REPLY, NEW-VIEW, STATUS or
+  /// EPOCH.
   var highestForgedSequence: SequenceNumber? {
     switch self {
     case .among(_, let inner), .ifAny(let inner): inner.highestForgedSequence

@@ -43,7 +43,7 @@ import TmuxSupport
     }
   }
 
-  @Test func `every course topic but one has a lesson, an exercise or a quiz question`()
+  @Test func `every course topic except nondeterminism has a lesson, an exercise or a quiz question`()
     throws
   {
     let exercises = try Self.scenarioPaths(in: "demos/exercises").map {
@@ -58,7 +58,7 @@ import TmuxSupport
     #expect(CourseTopic.allCases.count(where: \.lacksTeachingMaterial) == 1)
   }
 
-  @Test func `the manual's course index matches the outline of the lessons`() throws {
+  @Test func `the manual's course index matches the output of the "outline" command`() throws {
     let outline = try Program.run("outline").output
     try expectGolden(
       """
@@ -80,7 +80,7 @@ import TmuxSupport
   }
 
   @Test
-  func `each exercise gives full marks for its model solution and none for just letting time run`()
+  func `each exercise gives full marks for its model solution and none for doing nothing`()
     throws
   {
     let paths = try Self.scenarioPaths(in: "demos/exercises")
@@ -106,7 +106,7 @@ import TmuxSupport
     ("05-silent-primary", "fire R1 idle"), ("12-early-view-change", "fire R1 idle"),
     ("16-held-messages", "release COMMIT R0>R1"), ("22-different-views", "fire R1 idle"),
   ])
-  func `a submission that lets time pass and then issues a useless command earns no points`(
+  func `a submission cannot earn points by waiting 700 seconds before its only command`(
     name: String, command: String
   ) throws {
     let exercise = try Exercise(
@@ -143,7 +143,7 @@ import TmuxSupport
     #expect(result.status == 2 && result.output.contains(expectedText), "\(result.output)")
   }
 
-  @Test func `each submission in a folder is graded once, despite symlinks and similar file names`()
+  @Test func `grading a folder produces one report per submission, even if file names are similar`()
     throws
   {
     let scratch = try ScratchDirectory()

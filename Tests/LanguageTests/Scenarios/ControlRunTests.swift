@@ -49,7 +49,7 @@ import Testing
   }
 
   @Test
-  func `the "primaries", "idle" and "without" settings are unchanged by printing and reparsing`()
+  func `a configuration with disabled rules is unchanged by printing and parsing it`()
     throws
   {
     let text = "primaries=random idle=3s seed=9 without=join,back-off"

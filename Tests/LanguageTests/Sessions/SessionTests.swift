@@ -77,7 +77,7 @@ import Testing
     }
   }
 
-  @Test func `the session writer emits only what has changed since its last call`() throws {
+  @Test func `each incremental save writes only the changes since the previous save`() throws {
     var history = History(Configuration(seed: 1, scheme: .ideal))
     var writer = SessionWriter()
     #expect(writer.lines(history) == [])
@@ -157,7 +157,7 @@ import Testing
     #expect(loadedSession.history.branch == 2 && loadedSession.history.world == history.world)
   }
 
-  @Test func `a timeline branch that begins by letting time pass survives saving and loading`()
+  @Test func `a timeline branch that only advances the clock survives saving and loading`()
     throws
   {
     let scenario = Scenario(configuration: Configuration(seed: 1, scheme: .ideal), lines: [])

@@ -26,7 +26,7 @@ import Testing
     #expect(driver.text.containsWords("ran 4 pasted lines"))
   }
 
-  @Test func `an overlong paste is rejected, and a paste in a Markdown code fence is accepted`()
+  @Test func `a paste that exceeds the size limit is rejected without affecting the next paste`()
     throws
   {
     var (driver, typingDriver) = (try driver(inSlices: false), try driver(inSlices: false))
@@ -35,6 +35,7 @@ import Testing
     #expect(
       driver.model.world == typingDriver.model.world
         && driver.text.containsWords("pasted text is too long"))
+    // This paste has a Markdown code fence and unusual whitespace, both of which are accepted.
     _ = driver.model.update(.paste("```\r: crash\u{a0}R1\u{2028}cut R0→R2\r\n```\n"))
     for line in ["crash R1", "cut R0>R2"] { typingDriver.command(line) }
     #expect(
@@ -44,7 +45,7 @@ import Testing
 
   /// The pasted commands run in time slices of `sliceMilliseconds`, or all at once if it is nil.
   @Test(arguments: [nil, 1, 2, 3, 5, 70])
-  func `a paste stops at a failing line, keeps it for editing and skips the rest`(
+  func `a pasted script stops at the first failing line and leaves that line in the prompt`(
     sliceMilliseconds: Int?
   ) throws {
     let overlongLine =
@@ -86,7 +87,7 @@ import Testing
         && driver.text.containsWords("bytes long, but the limit is"))
   }
 
-  @Test func `a pasted script continues after a save command and stops at a quit command`() throws {
+  @Test func `a pasted script continues after "save" but stops at "quit"`() throws {
     var driver = try driver(inSlices: true)
     driver.type(":")
     _ = driver.model.update(.paste("step\nsave \"a.pbft\"\ncrash R0\nquit\ncrash R1\n"))

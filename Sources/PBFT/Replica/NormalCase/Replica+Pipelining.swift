@@ -1,24 +1,22 @@
 /// Support for several outstanding requests per client, executed in timestamp order or in any order
 /// (not in the paper).
 extension Replica {
-  /// Returns whether two requests map to the same entry in the waiting queue.
+  /// Returns whether two requests would occupy the same entry in the queue of waiting requests.
   ///
-  /// The queue has one entry per client, or one per timestamp if a client may have several requests
-  /// outstanding.
+  /// The queue normally has one entry per client. With pipelining, it has one entry for each
+  /// timestamp of each client.
   @inline(__always)
   func haveSameQueueEntry(_ first: Request, _ second: Request) -> Bool {
     first.client == second.client
       && (settings.maxOutstanding == 1 || first.timestamp == second.timestamp)
   }
 
-  /// Checks that a request's timestamp is not too far ahead of its client's last executed
-  /// timestamp.
+  /// Returns the reason to reject a request whose timestamp is out of range, or nil if it is in
+  /// range.
   ///
-  /// Returns nil if the request may proceed. A request also fails if `hasTimestampBelowOne` is true
-  /// for it.
-  ///
-  /// The limit bounds the size of the last-reply table. A client that skips timestamps blocks only
-  /// its own requests.
+  /// A timestamp may be at most `maxOutstanding` ahead of the client's last executed one, which
+  /// bounds the size of the reply table. A client that skips timestamps blocks only its own
+  /// requests.
   func checkTimestampJump(_ request: Request, _ effects: inout [Effect]) -> RuleResult? {
     let lastTimestamp: Timestamp = state.replies.lastTimestamp(of: request.client) ?? Timestamp(0)
     assert(settings.maxOutstanding > 1)
@@ -35,8 +33,8 @@ extension Replica {
 
   /// Returns whether a request can never execute because its timestamp is below 1.
   ///
-  /// This applies only if pipelined requests must execute in timestamp order, which starts at 1.
-  /// Some earlier releases lacked the check, so it is skipped when emulating them.
+  /// This check applies only if pipelined requests must execute in timestamp order, starting at 1.
+  /// It is skipped in compatibility mode for releases that lacked it.
   @inline(__always)
   func hasTimestampBelowOne(_ request: Request) -> Bool {
     settings.maxOutstanding > 1 && settings.keepsOrder && request.timestamp.number < 1
@@ -62,9 +60,10 @@ extension Replica {
     return isNext
   }
 
-  /// The oldest waiting request that a correct primary could get executed.
+  /// The oldest waiting request that is not blocked by a missing earlier request from its client.
   ///
-  /// Only such a request may start the view-change timer (§4.4).
+  /// The view-change timer normally runs for this request (§4.4). Even a correct primary cannot
+  /// make progress on a blocked one.
   @inline(__always)
   var oldestExecutableRequest: Request? {
     if settings.maxOutstanding == 1 { return waitingRequests.first?.request }
@@ -75,9 +74,9 @@ extension Replica {
 
   /// Whether the replica should ask for retransmissions because requests are waiting to execute.
   ///
-  /// A request may be blocked because an earlier one from its client is missing. Asking can still
-  /// help, since other replicas may have executed the missing request. If every waiting request is
-  /// blocked, the replica gives up after three resend periods without progress.
+  /// The replica asks even if a gap in a client's timestamps blocks every waiting request, because
+  /// other replicas may have executed the missing one. In that case, it gives up after three
+  /// timeouts without progress.
   @inline(__always)
   var needsRetransmissionForRequests: Bool {
     !waitingRequests.isEmpty
@@ -86,8 +85,8 @@ extension Replica {
 
   /// Returns whether the primary may assign a sequence number to a pipelined request.
   ///
-  /// If requests must execute in timestamp order, the client's previous request must already have a
-  /// sequence number.
+  /// If timestamp order is enforced, the client's previous request must already have a sequence
+  /// number.
   func mayPropose(_ request: Request) -> Bool {
     assert(settings.maxOutstanding > 1)
     guard settings.keepsOrder, isOn(.clientOrder) else {
@@ -101,19 +100,19 @@ extension Replica {
       }
   }
 
-  /// Returns whether the batch at sequence number `n` has already been executed.
+  /// Returns whether pipelining is enabled and the batch at sequence number `n` has been executed.
   ///
-  /// Any request that was postponed from that batch needs a new sequence number. The result is
-  /// false without pipelining, or when emulating a release that lacked this check.
+  /// If a request of that batch is still waiting, it needs a new sequence number. The result is
+  /// false in compatibility mode for releases that lacked this check.
   func hasExecutedPipelinedBatch(_ n: SequenceNumber) -> Bool {
     settings.maxOutstanding > 1 && n <= lastExecuted
       && !settings.usesLegacy(.waitingOnUnexecutableRequests)
   }
 
-  /// Puts a request back in the queue to get a new sequence number, because it must wait for an
-  /// earlier request of the same client.
+  /// Queues a request again, so that it gets a new sequence number.
   ///
-  /// All correct replicas make the same decision when they execute the batch.
+  /// This is needed if the request committed before an earlier request from the same client. All
+  /// correct replicas postpone the same requests.
   mutating func postpone(_ request: Request) {
     enqueue(request)
     for index in waitingRequests.indices where waitingRequests[index].request == request {
@@ -134,8 +133,7 @@ extension Replica {
 }
 
 extension Settings {
-  /// Returns whether `timestamp` exceeds `lastTimestamp` by at most the number of requests that a
-  /// client may have outstanding.
+  /// Returns whether `timestamp` is at most `lastTimestamp + maxOutstanding`.
   ///
   /// A Byzantine client may use any timestamp, so the addition is checked for overflow.
   fileprivate func isWithinClientWindow(_ timestamp: Timestamp, of lastTimestamp: Timestamp) -> Bool
@@ -144,12 +142,11 @@ extension Settings {
     return didOverflow || timestamp.number <= maxTimestamp
   }
 
-  /// Returns whether `request` could be executed under a correct primary, given a replica's stored
-  /// replies and waiting requests.
+  /// Returns whether `request` can execute without another request from its client having to arrive
+  /// first.
   ///
-  /// If requests must execute in timestamp order, each earlier request of the client must be
-  /// executed or waiting. The result is always true when emulating a release that lacked this
-  /// check.
+  /// If timestamp order is enforced, each earlier request of the client must be executed or in
+  /// `waiting`. The result is true in compatibility mode for releases that lacked this check.
   fileprivate func isExecutable(
     _ request: Request, after replies: ReplyTable, among waiting: [Replica.WaitingRequest]
   ) -> Bool {

@@ -9,7 +9,8 @@ extension Replica {
     } else {
       adoptStableCheckpoint(selection.stableProof, &effects)
     }
-    // Adopting the checkpoint may have completed a reconfiguration, which ends this view.
+    // Stop if the checkpoint completed a membership change, which moves the replica to another
+    // view.
     guard view == newView.view else { return }
     // The replicas redo the three phases for the PRE-PREPAREs of O, from min-s to max-s. A replica
     // skips any outside its own watermarks (not in the paper).
@@ -32,7 +33,8 @@ extension Replica {
   private mutating func reset(entering newView: NewView, _ effects: inout [Effect]) {
     let v: View = newView.view
     assert(v.epoch == view.epoch && satisfies(.newViewCurrent, canEnter(v)))
-    // Keep the timeout's exponential back-off only if the replica was waiting for this view.
+    // If this NEW-VIEW completes the replica's own view change, the timeout's exponential back-off
+    // continues. Otherwise, the back-off is reset.
     if isActive || view != v { consecutiveTimeouts = 0 } else { saveTimeoutCount() }
     leaveView(for: v, &effects)
     // Discard the old view's votes, because later VIEW-CHANGEs need only the prepared certificates.
@@ -66,8 +68,7 @@ extension Replica {
 
   /// Logs one PRE-PREPARE from the NEW-VIEW's set O (§4.4).
   ///
-  /// A backup also multicasts a PREPARE for it, unless the backup rejects the clock reading in the
-  /// batch.
+  /// A backup normally also multicasts a PREPARE for it.
   mutating func acceptReproposal(_ prePrepare: PrePrepare, _ effects: inout [Effect]) {
     let (n, d) = (prePrepare.sequence, prePrepare.digest)
     log.addSlotIfMissing(n)

@@ -62,7 +62,7 @@ import Testing
     #expect(driver.selectedLine?.contains("OFF    prepared ") == true)
   }
 
-  @Test func `disabling a rule at a past step starts a new branch`() throws {
+  @Test func `disabling a rule after stepping back starts a new timeline branch and keeps the old one`() throws {
     var driver = try ScreenshotState.request.driver()
     driver.press(.stepBack, times: 3)
     driver.select(.oneVote)
@@ -74,7 +74,7 @@ import Testing
     #expect(driver.model.world.settings.rulesOff.rules == [.oneVote])
   }
 
-  @Test func `the undo notice on the Rules tab says to press T to list the branches`()
+  @Test func `undoing a command on the Rules tab shows a hint on how to list the timeline branches`()
     throws
   {
     var driver = try ScreenshotState.request.driver()
