@@ -21,7 +21,6 @@ package struct ZipArchive: Sendable {
 
   package init() {}
 
-  /// Adds a file.
   package mutating func add(_ name: String, contents: [UInt8]) {
     // The fields that the local header and the central directory share.
     var sharedFields: [UInt8] = Self.littleEndian16(

@@ -25,7 +25,7 @@ import Testing
     8_737_331_026_246_616_903,
   ]
 
-  @Test func `a string of any length is fingerprinted as its length followed by its bytes`() {
+  @Test func `a string's fingerprint is the hash of its length followed by its bytes`() {
     for count in 0...40 {
       let text = String((0..<count).map { Character(Unicode.Scalar(UInt8($0 * 7 % 96 + 32))) })
       var expected = Fingerprint()
@@ -40,8 +40,8 @@ import Testing
   }
 
   @Test func `fingerprints distinguish values, their order and the boundaries between them`() {
-    // Fingerprints need to differ only between inputs of the same types, so each inner array is
-    // checked separately.
+    // Each group holds fingerprints of values of the same type, which must all differ. Values of
+    // different types may share a fingerprint.
     let groups = [
       [
         fingerprintBits(), fingerprintBits(0), fingerprintBits(0, 0), fingerprintBits(1),
@@ -112,7 +112,7 @@ import Testing
         && fingerprintBits(forgedBatch) != fingerprintBits(fixture.batchA))
   }
 
-  @Test func `two copies of a replica have the same fingerprint only while their states are equal`()
+  @Test func `a replica's fingerprint changes with its state and is the same for equal states`()
   {
     let fixture = ReplicaFixture()
     var (first, second) = (fixture.replica(1), fixture.replica(1))

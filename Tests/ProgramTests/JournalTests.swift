@@ -37,7 +37,7 @@ extension ProgramInTerminal {
       #expect(try resumedTerminal.loadedJournal().report.lines == [])
     }
 
-    @Test func `autosave begins at the user's first action, unless --no-journal is given`()
+    @Test func `no journal is written before the simulation changes, or with --no-journal`()
       async throws
     {
       var mirroredTerminal = try await MirroredTerminal.launch()
@@ -131,7 +131,7 @@ extension ProgramInTerminal {
       try await terminal.expectExit(status: 0)
     }
 
-    @Test func `autosave catches up as soon as the journal folder is writable again`()
+    @Test func `autosave writes the unsaved steps once the journal folder is writable again`()
       async throws
     {
       var mirroredTerminal = try await MirroredTerminal.launch(columns: 200)
@@ -227,10 +227,10 @@ extension MirroredTerminal {
     return try await resumed(expecting: "resumed the last session")
   }
 
-  /// Restarts the killed program and waits until `message` appears on screen.
+  /// Restarts the killed program, waits for `message` to appear, and checks that the screen is
+  /// restored.
   ///
-  /// Returns the terminal paired with a new in-process copy of the session, from which the test
-  /// computes the expected screen.
+  /// Use the returned terminal for the rest of the test.
   func resumed(
     _ arguments: String = "resume", expecting message: String
   ) async throws -> MirroredTerminal {

@@ -52,8 +52,8 @@ package struct SlotSummary: Hashable, Sendable {
 extension World {
   /// Summarises the log slot for sequence number `n` at a replica.
   package func slotSummary(of n: SequenceNumber, at replica: Replica) -> SlotSummary {
-    // A reconfiguration may change the quorum sizes for `n`. If the replica already has a log slot
-    // for `n`, use the replica's current sizes anyway.
+    // Quorum sizes can change in a reconfiguration. An existing slot uses the replica's current
+    // sizes; a missing slot uses those of the membership responsible for `n`.
     SlotSummary(n, replica.log[n], replica.log[n] == nil ? settings(at: n) : replica.settings)
   }
 

@@ -19,7 +19,8 @@ package struct AttackExplanation: Sendable {
     /// The simulation's step number just before the command ran.
     let startStep: Int
     let events: [TraceEvent]
-    /// Whether an in-flight message was about to arrive when the command ran.
+    /// Whether a message was in flight when the command ran, not counting messages that were held
+    /// back or delayed for long.
     let hadImminentMessage: Bool
   }
 
@@ -74,17 +75,17 @@ package struct AttackExplanation: Sendable {
     caveat = Self.caveat(in: world)
   }
 
-  /// Describes a violation as "the invariant X is violated …", or simply as "agreement is violated
-  /// …".
+  /// Describes a violation, as in "agreement is violated …".
+  ///
+  /// Any invariant other than agreement is introduced with the words "the invariant".
   private static func violationText(_ violation: Violation, in world: World) -> String {
     (violation.invariant == .agreement ? "" : "the invariant ")
       + world.formatter.sentence(violation)
   }
 
-  /// Returns the text that precedes "… is true" in the sentence that says that the attack's goal is
-  /// reached.
+  /// Returns the opening words of the explanation's final sentence, "Now GOAL is true".
   ///
-  /// It is normally just "now". After a `run until` command, it first describes the last event.
+  /// If `step` is a `run until` command, a description of its last event comes first.
   private static func goalSentencePrefix(of step: ReplayedStep, in world: World) -> String {
     guard case .runUntil = step.command else { return "now " }
     return Narrator(world).clauses(step.events.filter { $0.step == world.step })[0] + ". Now "
@@ -101,10 +102,10 @@ package struct AttackExplanation: Sendable {
 
   package var lines: [String] { sentences.map(\.text) + [caveat].compactMap { $0 } }
 
-  /// Groups the steps into index ranges: one for each action of the attacker, and one for each wait
-  /// between actions.
+  /// Splits an attack's steps into ranges that are each described as a unit.
   ///
-  /// If an action is repeated after a wait, both occurrences and the wait form one range.
+  /// A range covers either one attacker action or the steps between two actions. If the attacker
+  /// acts, waits and then repeats the same action, all of this forms one range.
   private static func groupedStepRanges(of steps: [Attack.Step]) -> [Range<Int>] {
     var ranges: [Range<Int>] = []
     for (index, step) in steps.enumerated() {
@@ -124,8 +125,7 @@ package struct AttackExplanation: Sendable {
 }
 
 extension Condition {
-  /// The sequence number, if this condition tests the progress of a single sequence number;
-  /// otherwise nil.
+  /// The sequence number whose progress this condition tests, such as 3 in `R1 prepared 3`, if any.
   fileprivate var sequence: SequenceNumber? {
     switch self {
     case .phase(_, let n, _, _), .tentative(let n, _, _), .rolledBack(let n, _, _): n
@@ -134,7 +134,7 @@ extension Condition {
     }
   }
 
-  /// Whether this condition tests for `violation`, directly or inside `and`, `or` or `among`.
+  /// Whether this condition, or one that it combines, tests for the given violation.
   fileprivate func matches(_ violation: Violation) -> Bool {
     switch self {
     case .violated(let invariant): invariant == nil || invariant == violation.invariant

@@ -7,9 +7,9 @@ package struct ViewChangeFormatter: Sendable {
   let formatter: EventFormatter
   let world: World
   package let viewChangeRecord: ViewChangeRecord
-  /// Whether any replica has asked to change to this view.
+  /// Whether the view change has begun.
   ///
-  /// If none has, the formatter describes the next possible view change.
+  /// If it has not, the formatter shows a preview of it.
   package let hasBegun: Bool
   let symbols: Symbols
   let pendingTimers: [PendingTimer]
@@ -55,7 +55,7 @@ package struct ViewChangeFormatter: Sendable {
   /// Lists replicas, as in `R1, R2 and R3`.
   package func list(_ replicas: [ReplicaID]) -> String { EventFormatter.list(replicas) }
 
-  /// The calculation that selects this view's primary, such as `1 mod 4`.
+  /// How this view's primary is chosen, as short text such as `1 mod 4`.
   package var primaryFormula: String {
     if view.epoch > 0 {
       // After a reconfiguration, the members take turns as primary in the order of a list, not by

@@ -6,7 +6,7 @@ package struct JSONNumber: Hashable, Sendable {
   /// many zeros.
   package let text: String
 
-  /// The maximum number of zeros that plain notation may add to the significant digits.
+  /// The most leading or trailing zeros to write out before switching to exponent notation.
   private static let maxPaddingZeros: Int = 20
 
   init(_ integer: Int) { text = String(integer) }

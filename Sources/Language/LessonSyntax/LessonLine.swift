@@ -12,7 +12,8 @@ package enum LessonLine: Hashable, Sendable {
   case focus(ReplicaID)
   /// `big on`: switches on big mode, the enlarged layout for projectors.
   case bigMode(Bool)
-  /// `point R1 prepared 1`: highlights an item on screen during the lesson's next pause.
+  /// `point R1 prepared 1`: highlights an item on screen the next time that the lesson waits for
+  /// the learner.
   ///
   /// The value is nil for `point off`, which removes all highlights.
   case highlight(HighlightTarget?)
@@ -105,7 +106,7 @@ package enum LessonLine: Hashable, Sendable {
 }
 
 extension LessonLine {
-  /// Whether the lesson pauses for the learner at this line.
+  /// Whether the lesson waits for the learner at this line.
   package var pausesLesson: Bool {
     switch self {
     case .ask, .reveal, .freePlay, .task: true
@@ -123,10 +124,9 @@ extension LessonLine {
     }
   }
 
-  /// Whether this line belongs to an earlier line that pauses the lesson.
+  /// Whether this line adds detail to the preceding lesson stop (a line at which the lesson waits).
   ///
-  /// For example, a `hint` belongs to the `task` above it. Other lines set up or begin the next
-  /// pause.
+  /// For example, a `hint` belongs to the `task` above it.
   package var belongsToPreviousStop: Bool {
     switch self {
     case .choice, .answer, .answerExplanation, .conditionalText, .targetCondition, .goal,

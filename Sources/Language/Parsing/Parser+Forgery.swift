@@ -63,11 +63,13 @@ extension Parser {
     }
   }
 
-  /// Parses the fields of a forged VR or Multi-Paxos message.
+  /// Parses the fields of a forged VR or Multi-Paxos message, such as `v1 n2 of v9 alice/1`.
   ///
-  /// For example, `v1 n2 of v9 alice/1` is a message for view 1 and sequence number 2. It carries
-  /// alice's first request as a log entry from view 9. Several requests may be listed. Only the
-  /// first field is required.
+  /// Only the first field is required. In the example:
+  /// - `v1` is the message's view;
+  /// - `n2` is its sequence number;
+  /// - `of v9` is the view of the log entries that it carries;
+  /// - `alice/1` is a request in those entries, and more may follow.
   private mutating func crashTolerantContent(_ kind: Message.Kind) throws(LanguageError)
     -> Forgery.Content
   {

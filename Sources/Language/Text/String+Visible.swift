@@ -2,7 +2,7 @@ extension Unicode.Scalar {
   /// Whether the scalar can disturb the layout of printed text.
   ///
   /// Such scalars are control characters (except the tab), line and paragraph separators, and
-  /// text-direction controls.
+  /// bidirectional embeddings, overrides and isolates.
   package var isLayoutControl: Bool {
     if value >= 0x20, value < 0x7f { return false }
     return switch value {

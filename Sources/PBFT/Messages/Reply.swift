@@ -24,9 +24,9 @@ public struct Reply: Signed {
   /// This is the sequence number of the last write to the key, or of the last checkpoint if that is
   /// later.
   ///
-  /// Replies match only if their versions are equal. Suppose that a value changes from A to B and
-  /// back to A. Without versions, replies with the old A and the new A could form one quorum, and a
-  /// later read could still return B.
+  /// A client counts read-only replies together only if their versions are equal. This matters when
+  /// a value changes from A to B and back to A. Without versions, replies from before and after B
+  /// could form a quorum for A, although a later read could still return B.
   public let version: SequenceNumber
 
   public init(

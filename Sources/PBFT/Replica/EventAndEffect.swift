@@ -39,7 +39,9 @@ public enum Event: Sendable {
   case timer(TimerName, token: Int)
   /// The replica restarts after a crash, with the state that survived.
   case restart
-  /// The link to another replica is restored; `isWhole` is true if it works in both directions.
+  /// The link to another replica is restored.
+  ///
+  /// `isWhole` is true if the link now works in both directions.
   case reconnected(ReplicaID, isWhole: Bool)
 }
 
@@ -56,7 +58,6 @@ public enum Phase: UInt8, Hashable, Comparable, Sendable, CaseIterable {
   case accepted
   case chosen
 
-  /// The phase's name as text.
   public var name: String {
     switch self {
     case .empty: "empty"
@@ -77,10 +78,9 @@ public enum Phase: UInt8, Hashable, Comparable, Sendable, CaseIterable {
   }
 }
 
-/// The optional reports that a replica makes to observers such as the user interface.
+/// Selects which frequent events, such as executions, a replica reports to observers.
 ///
-/// Only frequent events, such as executions, are optional. Rare ones, such as view changes, are
-/// always reported.
+/// Rare events, such as view changes, are always reported.
 public struct ReportingOptions: OptionSet, Hashable, Sendable {
   public let rawValue: UInt8
 
@@ -108,7 +108,9 @@ public struct ReportingOptions: OptionSet, Hashable, Sendable {
 public enum Effect: Hashable, Sendable {
   case broadcast(Message)
   case send(Message, to: Principal)
-  /// Writes a record to disk before any later message is sent.
+  /// Writes a record to disk.
+  ///
+  /// The write must finish before the messages that follow it in the list of effects are sent.
   case write(StableRecord)
   /// Starts a timer that fires with `token` after the given delay, to which the simulation adds
   /// random jitter.
@@ -121,15 +123,13 @@ public enum Effect: Hashable, Sendable {
 }
 
 extension [Effect] {
-  /// Appends an observation to the effects.
   @inline(__always)
   mutating func observe(_ observation: @autoclosure () -> Observation) {
     append(.observed(observation()))
   }
 
-  /// Reports the result of a protocol check to observers, such as the finding that a timer is
-  /// outdated.
+  /// Tells observers the result of a protocol check, such as whether a timer is outdated.
   ///
-  /// Whether a received message was accepted is reported separately.
+  /// The decision to accept or reject a received message is reported separately.
   mutating func report(_ result: RuleResult) { observe(.held(result)) }
 }

@@ -21,14 +21,14 @@ package struct ActiveQuestion: Hashable, Sendable {
 }
 
 extension Lesson {
-  /// Returns the index of the scenario line at which the lesson makes pause number `stopIndex`.
+  /// Returns the index of the scenario line for a lesson stop (a point where the lesson waits).
   ///
-  /// The result is nil for the implicit pause at the end of the scenario, which has no line.
+  /// The result is nil for the implicit stop at the end of the scenario, which has no line.
   func lineIndex(ofStop stopIndex: Int) -> Int? {
     stopLineIndices.indices.contains(stopIndex) ? stopLineIndices[stopIndex] : nil
   }
 
-  /// Returns the question that the lesson asks or answers at pause number `stopIndex`, if any.
+  /// Returns the question that is asked or answered at the given lesson stop, if any.
   func questionBlock(at stopIndex: Int) -> Scenario.QuestionBlock? {
     lineIndex(ofStop: stopIndex).flatMap {
       scenario.question(askedAt: $0) ?? scenario.question(revealedAt: $0)
@@ -48,8 +48,9 @@ extension Lesson {
 }
 
 extension Model {
-  /// Records the user's answer and reveals the solution; shows an error if a lesson has no open
-  /// question.
+  /// Records the user's answer to the current quiz or lesson question.
+  ///
+  /// A lesson then advances to its next stop. Shows an error if there is no question to answer.
   mutating func answer(_ guess: StudentAnswer) {
     if teachingAids.quizSession != nil {
       teachingAids.quizSession?.recordAnswer(guess)

@@ -2,27 +2,27 @@ package import Language
 package import Scenarios
 package import Simulation
 
-/// What a lesson shows the student at one pause: the narration, and any question or assignment.
+/// What the student sees at a lesson stop, which is a point where the lesson waits.
 ///
-/// The presenter's notes are not included.
+/// This is the narration and any question or assignment, but not the presenter's notes.
 package struct LessonStopSummary: Sendable {
   package let text: String
-  /// The question that is asked or answered at this pause of the lesson.
+  /// The question that is asked or answered at this point in the lesson.
   package let question: Scenario.QuestionBlock?
-  /// Whether this pause of the lesson reveals the answer to `question`, rather than asking it.
+  /// Whether the lesson reveals the answer to `question` here, rather than asking it.
   package let revealsAnswer: Bool
-  /// The question's solution; nil if there is no question or its solution is not available, as
-  /// before the lesson reaches the answer.
+  /// The solution to `question`, if it is available.
+  ///
+  /// It is nil until the lesson has revealed the answer.
   package let solution: Solution?
   package let assignment: Assignment?
 
-  /// Whether there is no narration, question or assignment, as at the end of a scenario that is not
-  /// a lesson.
+  /// Whether there is no narration, question or assignment to show.
   package var isEmpty: Bool { text.isEmpty && question == nil && assignment == nil }
 }
 
 extension Lesson {
-  /// The position in the simulation's history of each lesson pause reached so far.
+  /// The position in the simulation's history of each lesson stop reached so far.
   ///
   /// An element is nil if that branch of the history has been deleted.
   package var stopPositions: [Moment?] {
@@ -31,7 +31,7 @@ extension Lesson {
     }
   }
 
-  /// Returns a summary of each lesson pause reached so far.
+  /// Returns a summary of each lesson stop reached so far.
   package func stopSummaries(in history: History) -> [LessonStopSummary] {
     let positions: [Moment?] = stopPositions
     func solution(of block: Scenario.QuestionBlock) -> Solution? {

@@ -89,8 +89,9 @@ public struct MirroredSimulation: Sendable {
 }
 
 extension Configuration {
-  /// Returns an equivalent configuration for another protocol, sized to tolerate the same number of
-  /// faults.
+  /// Returns a comparable configuration for another protocol.
+  ///
+  /// If possible, the new cluster is sized to tolerate the same number of faults.
   public func adapted(to protocol: ReplicationProtocol) -> Configuration {
     guard `protocol` != settings.protocol else { return self }
     let toleratedFaultCount = settings.cluster.faultsTolerated

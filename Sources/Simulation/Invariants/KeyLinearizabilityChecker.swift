@@ -3,14 +3,15 @@ internal import PBFT
 /// Checks incrementally that the clients' operations on one key of the key-value store are
 /// linearizable.
 ///
-/// The checker searches for an order of the operations that explains their results. A write with a
-/// known result usually fits only one position in that order. A write whose result is still pending
-/// could fit anywhere, which makes the search exponential. The search therefore includes only a few
-/// pending operations at a time. When the result of one of them arrives, the search goes back to
-/// that operation's invocation.
+/// The checker searches for an order of the operations that explains their results.
 ///
-/// An event is searched again at most once per overlapping operation, so the time is linear in the
-/// length of the history.
+/// A write with a known result usually fits only one place in that order, but a write that still
+/// awaits its result could fit anywhere. To avoid an exponential search, the checker considers only
+/// a few such pending operations at a time. When one of them gets its result, the checker repeats
+/// the search from that operation's invocation.
+///
+/// Each part of the history is repeated at most once per operation that overlaps it, so the running
+/// time is linear in the length of the history.
 struct KeyLinearizabilityChecker: Equatable, Sendable {
   enum Status: Equatable, Sendable {
     case checking
@@ -26,19 +27,15 @@ struct KeyLinearizabilityChecker: Equatable, Sendable {
 
   private enum Event: Equatable, Sendable {
     case invocation(LinearizationSearch.Call)
-    /// The client accepted a call's result.
-    ///
-    /// The value is the position of the call's invocation in the history.
+    /// A client accepted the result of the call that was invoked at the given position in the
+    /// history.
     case resultAccepted(of: Int)
   }
 
   /// The maximum number of writes with pending results that the linearization search considers at
   /// once.
   static let maxPendingWrites: Int = 4
-  /// A limit on overlapping operations in the linearization search.
-  ///
-  /// Once this many overlap, the search waits for an operation's result before including that
-  /// operation.
+  /// The number of concurrent calls at which the search stops adding calls that have no result yet.
   static let maxConcurrentCalls: Int = 16
 
   let key: String
@@ -50,9 +47,10 @@ struct KeyLinearizabilityChecker: Equatable, Sendable {
   private var firstEventPosition: Int = 0
   /// The position of each invocation whose result is awaited.
   private var pendingInvocationPositions: [RequestName: Int] = [:]
-  /// The search states to go back to when results arrive, oldest first.
+  /// Snapshots of the search, one from just before each pending call that it has included, oldest
+  /// first.
   ///
-  /// One is saved each time the search passes an invocation whose result is pending.
+  /// When a call's result arrives, the search restarts from that call's snapshot.
   private var savedSearchStates: [LinearizationSearch] = []
   private var searchState: LinearizationSearch = LinearizationSearch()
   /// The most recent call whose result a client accepted.
@@ -122,8 +120,7 @@ struct KeyLinearizabilityChecker: Equatable, Sendable {
     }
     guard let nonLinearizableCall = search() else { return nil }
     endSearch(as: .violated)
-    // If all earlier results had passed the check, report the new result as the cause of the
-    // violation.
+    // If the history was linearizable until this result arrived, this call caused the violation.
     return shouldBlameNewResult ? call : nonLinearizableCall
   }
 

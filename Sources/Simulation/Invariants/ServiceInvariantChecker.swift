@@ -21,8 +21,9 @@ struct ServiceInvariantChecker: Equatable, Sendable {
 
   /// Whether the checker treats a request without its client's signature as forged.
   ///
-  /// This is false in two cases. Crash-tolerant protocols trust a request's client ID. With MACs, a
-  /// replica accepts a request whose MAC is invalid if other replicas vouch for it.
+  /// This is false for crash-tolerant protocols, which trust a request's client ID. It is also
+  /// false if requests use MACs, because a replica may accept a request with an invalid MAC when
+  /// other replicas vouch for it.
   let needsSignatures: Bool
 
   init(settings: Settings, clients: Int, discardsOldRecords: Bool) {
@@ -143,10 +144,9 @@ struct ServiceInvariantChecker: Equatable, Sendable {
     newViolations.append(violation)
   }
 
-  /// Sets the view of a recorded violation to the view in which it was detected, and returns the
-  /// updated violation.
+  /// Labels a recorded violation with the view in which it was detected, and returns it.
   ///
-  /// A violation that already concerns a specific view is returned unchanged.
+  /// A violation that already has its own view is left unchanged.
   mutating func assignView(to violation: Violation, detectedIn view: View) -> Violation {
     guard violation.isViewIndependent, let index = violations.lastIndex(of: violation)
     else {
@@ -211,9 +211,10 @@ extension ServiceInvariantChecker {
     return newViolations
   }
 
-  /// Returns whether the client is faulty or sent a request with this digest.
+  /// Returns whether the named client could have sent this request.
   ///
-  /// The request's authenticator is not compared.
+  /// A faulty client could have sent anything. A correct client must have sent a request with the
+  /// same digest; the MACs may differ.
   private func mayHaveBeenSent(_ request: Request, _ clientIndex: Int) -> Bool {
     isFaulty(request.client)
       || requestLogs[clientIndex].positions(of: request.timestamp).contains { position in

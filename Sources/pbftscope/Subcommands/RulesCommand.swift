@@ -24,7 +24,7 @@ struct RulesCommand: ParsableCommand {
     try LineWriter.print(lines)
   }
 
-  /// Returns the rule with this name, or throws an error that suggests the closest name.
+  /// Returns the rule with this name, or throws an error that may suggest a similar name.
   private func rule(_ name: String) throws -> Rule {
     do throws(LanguageError) {
       return try Rule(parsing: name)

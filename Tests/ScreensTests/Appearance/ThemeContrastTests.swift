@@ -45,7 +45,7 @@ import Testing
   }
 
   @Test(arguments: ["dark", "light", "high-contrast"])
-  func `phase colours and digest colours stay distinct under colour blindness`(_ name: String)
+  func `colour-blind users can tell apart the colours that mark protocol phases or digests`(_ name: String)
     throws
   {
     for (roles, minimumDistance) in [(Self.phaseColourRoles, 15.0), (Self.digestColourRoles, 20)] {
@@ -65,8 +65,9 @@ import Testing
     }
   }
 
-  /// Returns a role's foreground colour in the named theme; throws if the theme leaves that colour
-  /// to the terminal.
+  /// Returns the foreground colour that the named theme gives to a kind of text.
+  ///
+  /// Throws if the theme uses the terminal's default colour for it.
   private func foregroundColour(_ role: Role, _ name: String) throws -> RGB {
     let theme = try #require(Themes.named(name))
     guard case .index(let index) = theme.attributes(for: Style(role), depth: .indexed256).foreground
@@ -119,7 +120,7 @@ import Testing
     }
   }
 
-  @Test func `important text styles differ from plain text even without colour`() {
+  @Test func `alerts, faults, headers and notices stand out from plain text even without colour`() {
     for theme in Themes.all {
       let plainAttributes = theme.attributes(for: .plain, depth: .none)
       for role: Role in [.alert, .fault, .focus, .key, .header, .notice] {

@@ -103,7 +103,7 @@ import Testing
   }
 
   @Test
-  func `the mouse wheel moves the selection only when it is over the message list`() throws {
+  func `the wheel changes the selected message over the message list, but not over a diagram`() throws {
     var driver = try ScreenshotState.request.driver()
     driver.resize(160, 45)
     let scene = Scene(driver.model)
@@ -132,7 +132,7 @@ import Testing
   }
 
   @Test
-  func `on the Message tab, the wheel scrolls the details or moves the list selection`()
+  func `the wheel scrolls the Message tab's details pane and its message list separately`()
     throws
   {
     var driver = try driver(80, 24)
@@ -151,7 +151,7 @@ import Testing
   }
 
   @Test
-  func `the Message tab shows a notice when it cannot scroll or has no message`() throws {
+  func `the Message tab shows a notice when a navigation key has no effect`() throws {
     var driver = try driver(64, 20)
     driver.press(.character("M"), .tab, .up)
     #expect(driver.model.notice?.text == "this is the first line; Tab returns to the list")
@@ -172,7 +172,7 @@ import Testing
   }
 
   @Test
-  func `if the selected message is not sent yet, the Up key selects the latest sent message`()
+  func `after rewinding to before the selected message was sent, Up selects the newest message`()
     throws
   {
     var driver = try ScreenshotState.request.driver()

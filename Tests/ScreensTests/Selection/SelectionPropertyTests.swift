@@ -51,8 +51,8 @@ import Testing
 
   /// Returns a driver after random key presses.
   ///
-  /// The last keys force timeouts to start a view change if the seed is even, and otherwise send a
-  /// request.
+  /// With an even seed, the run ends by starting a view change. With an odd seed, it ends by
+  /// sending a request.
   private func randomRun(_ settings: String, _ seed: UInt64) throws -> ScreenDriver {
     var random = SplitMix64(seed)
     var driver = try ScreenDriver("seed=\(seed) " + settings)
@@ -64,7 +64,7 @@ import Testing
     return driver
   }
 
-  /// Finds the selectable items on the current tab by trying many key presses and clicks.
+  /// Looks for selectable items on the current tab by trying many key presses and clicks.
   ///
   /// For each item found, returns a copy of the driver with that item selected.
   private func driversForEachSelection(from start: ScreenDriver) -> [ScreenDriver] {
@@ -95,7 +95,7 @@ import Testing
     return discoveryOrder.compactMap { driversBySelection[$0] }
   }
 
-  /// Checks that the selected replica, link or message is highlighted.
+  /// Checks that the screen shows which replica, link or message is selected.
   ///
   /// For a link or message, clicking the highlight must keep the selection and either open the
   /// actions menu or show a notice.
@@ -128,7 +128,8 @@ import Testing
     guard driver.model.tab == .viewChange, case .messageCopy(let selectedMessage) = selection,
       let cell = highlightedPositions.last(where: { screen[$0.x, $0.y].glyph == "[" })
     else { return }
-    // The selected table cell must be in the sender's row and the recipient's column.
+    // The selected table cell must be in the recipient's column and the sender's row. A NEW-VIEW or
+    // START-VIEW has its own row.
     let rows = screen.text.split(separator: "\n", omittingEmptySubsequences: false).map(Array.init)
     let heading = rows.first { String($0).hasPrefix(" from") } ?? []
     #expect(
@@ -142,10 +143,10 @@ import Testing
       context)
   }
 
-  /// Presses a key and checks that it issues a command for the selected item, shows an error or is
-  /// typed into a filter.
+  /// Presses a key and returns whether it issued a command.
   ///
-  /// Returns whether a command was issued.
+  /// The command must act on the selected item. If there is no command, the screen must show an
+  /// error or have text in its filter field.
   private func expectCommands(for key: Key, _ originalDriver: ScreenDriver, _ context: Comment)
     -> Bool
   {

@@ -1,11 +1,11 @@
 import PBFT
 import Testing
 
-/// Explores every order of message delivery in a small cluster without timers.
+/// Explores the possible orders of message delivery in a small cluster without timers.
 ///
-/// Delivering the same messages in another order should change only the order of the votes in a
-/// log. The explorer therefore continues from each set of delivered messages only once. When it
-/// reaches a set again, it checks that the replicas are in the same phases as before.
+/// Two orders that deliver the same messages should lead to the same state, apart from the order of
+/// the logged votes. The explorer checks that they agree on each replica's progress, and then
+/// continues from only one of them.
 private struct DeliveryOrderExplorer {
   let faultyReplicas: Set<ReplicaID>
   private(set) var deliveries: [(message: Message, to: ReplicaID)] = []
@@ -57,7 +57,7 @@ private struct DeliveryOrderExplorer {
     }
   }
 
-  /// Visits every state reachable from `start`.
+  /// Explores the delivery orders from `start`, and records any failed check in `problems`.
   mutating func explore(_ start: State) {
     var stack = [start]
     while let state = stack.popLast() {
@@ -89,7 +89,7 @@ private struct DeliveryOrderExplorer {
     }
   }
 
-  /// Checks three safety invariants against the replicas' logs: `prepared-unique`,
+  /// Checks three safety invariants at the correct replicas: `prepared-unique`,
   /// `committed-means-prepared` and `agreement`.
   private mutating func checkInvariants(_ state: State) {
     let correctReplicas = state.replicas.filter { !faultyReplicas.contains($0.id) }

@@ -91,7 +91,7 @@ import Testing
   }
 
   @Test
-  func `if f + 1 replicas ask for different higher views, the others join the lowest one`()
+  func `if f + 1 replicas ask for different new views, the others join the lowest such view`()
     throws
   {
     var testCluster = TestCluster()

@@ -126,7 +126,7 @@ import Testing
     #expect(world.replicas[0].lowWatermark >= .zero)
   }
 
-  @Test func `a replica discards invalid extra CHECKPOINTs in a checkpoint certificate`() throws {
+  @Test func `a replica keeps only the valid CHECKPOINTs of a checkpoint certificate`() throws {
     var testCluster = TestCluster()
     try testCluster.isolate(r3)
     for text in ["a", "b"] { try testCluster.request(alice, text) }

@@ -26,19 +26,19 @@ extension Replica {
         reportDetail(.notYet(.changeAtCheckpoint, Values(.n, nextMembers.since.number)), &effects)
       }
     }
-    // The epoch may have begun before its membership proof could be built, if the user has disabled
-    // the wait for a stable checkpoint. Try to build the missing proof now.
+    // Build the current epoch's membership proof if it is still missing. This can happen if the
+    // user has disabled the rule that an epoch begins only after a stable checkpoint.
     if epochProofs.count < view.epoch, buildEpochProof(settings.members, &effects) {
       announceEpoch(&effects)
     }
     if isOff(.stayUntilTakenOver), newMembersWithState != nil { stopServingState() }
   }
 
-  /// Starts a new membership epoch at its view 0, whether or not this replica belongs to the new
-  /// membership.
+  /// Starts a new membership epoch at its view 0, even if this replica is not one of the new
+  /// members.
   ///
-  /// A member adopts `checkpoint`, the previous epoch's last checkpoint, if one is given. It does
-  /// so before it proposes or votes, unless an old release is emulated.
+  /// `checkpoint`, if given, is the previous epoch's last checkpoint. A member normally adopts it
+  /// before proposing or voting.
   mutating func beginEpoch(
     _ nextMembers: Membership, from checkpoint: StableProof?, _ effects: inout [Effect]
   ) {
@@ -56,8 +56,8 @@ extension Replica {
     effects.observe(.epoch(nextMembers))
     guard isMember else {
       for entry in waitingRequests { relay(entry.request, &effects) }
-      // A non-member never uses `lastAssigned`. However, the value is part of the state hash, which
-      // must match the hashes saved in session files of format 1.
+      // A non-member never uses `lastAssigned`. It is set only so that the state hash matches the
+      // hashes in older session files (file format 1).
       lastAssigned = max(lowWatermark, min(lastExecuted, nextMembers.since))
       waitingRequests.removeAll()
       bufferedMessages.removeAll()
@@ -67,9 +67,9 @@ extension Replica {
       return
     }
     if settings.usesLegacy(.keepingSlotsAcrossEpochs) {
-      // When release 0.2 is emulated, buffered messages are processed before the checkpoint is
-      // adopted. That is safe only if the messages for the old epoch's sequence numbers are dropped
-      // first.
+      // For compatibility with release 0.2, this path adopts the checkpoint only after processing
+      // the buffered messages. To make that safe, first drop the messages for the old epoch's
+      // sequence numbers.
       bufferedMessages.removeAll {
         $0.kind != .viewChange && $0.sequence ?? nextMembers.since.next <= nextMembers.since
       }
@@ -82,8 +82,8 @@ extension Replica {
     if settings.usesLegacy(.keepingSlotsAcrossEpochs), let checkpoint {
       adoptStableCheckpoint(checkpoint, &effects)
     }
-    // Repeat the request for missing messages (STATUS). Other replicas answer a STATUS from an old
-    // epoch only with proof of the new membership, not with the missing messages.
+    // Ask again for the missing messages. The earlier request (a STATUS message) named the old
+    // epoch, so the other replicas answer it only with proof of the new membership.
     if hasRequestedCatchUp { effects.append(.broadcast(.status(statusMessage))) }
   }
 

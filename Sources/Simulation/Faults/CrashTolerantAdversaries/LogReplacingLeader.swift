@@ -3,7 +3,7 @@ internal import PBFT
 
 /// A Byzantine leader that tampers with the log when it takes over.
 ///
-/// It puts a forged request in place of the first request carried over from earlier views.
+/// It puts a forged batch in place of the first batch carried over from earlier views.
 struct LogReplacingLeader: Adversary {
   func replacement(for message: Message, from nodeContext: FaultyNodeContext) -> Message? {
     guard let original = nodeContext.ownMessage(in: message) else { return nil }

@@ -44,12 +44,15 @@ struct SearchSubcommand: ParsableCommand {
   @Option(help: "How many replicas may be Byzantine. Default: as many as the protocol tolerates.")
   var byzantine: Int?
 
+  // The maximum number of attacker actions, such as faults or view changes, in one attempted
+  // attack.
   @Option(help: "The most faults and view changes in one plan.")
   var moves: Int = SearchLimits.defaultMaxMovesPerPlan
 
   @Option(help: "The time limit. Default: \(SearchLimits.defaultMaxSeconds), or none with --plans.")
   var seconds: Int?
 
+  // The maximum number of attacks to try; the help text calls each attempt a "plan".
   @Option(help: "How many plans to try, counted over all shards.")
   var plans: Int?
 

@@ -21,13 +21,13 @@ import Testing
     ]
   }
 
-  // The expected counts for n replicas follow. The five-term sums are REQUEST + PRE-PREPARE +
-  // PREPARE + COMMIT + REPLY.
-  // - messages: 1 + (n - 1) + (n - 1)² + n(n - 1) + n;
-  // - signatures or MACs checked: one per message, plus n - 1 for the request embedded in the
-  //   PRE-PREPARE;
-  // - signatures made: 1 + 1 + (n - 1) + n + n;
-  // - MACs made: one per recipient of each message, but n for the request.
+  // With n replicas, one request is expected to cost:
+  // - messages: 1 REQUEST, n - 1 PRE-PREPAREs, (n - 1)² PREPAREs, n(n - 1) COMMITs and n REPLYs;
+  // - signatures made: 1 for the REQUEST, 1 for the PRE-PREPARE, n - 1 for PREPAREs, n for COMMITs
+  //   and n for REPLYs;
+  // - MACs made: n for the REQUEST, and one for each other message;
+  // - signatures or MACs checked: one per message, plus n - 1 for the request inside the
+  //   PRE-PREPAREs.
   @Test(arguments: [
     ("", [5, 29, 13, 32, 0, 0]), ("auth=macs", [5, 29, 0, 0, 32, 32]),
     ("auth=macs requests=signed", [5, 29, 1, 4, 28, 28]), ("tentative=on", [4, 29, 13, 32, 0, 0]),
@@ -77,7 +77,7 @@ import Testing
       driverAfterViewChange.plainTextOutput("cost").first == "alice/1: delayed by a view change")
   }
 
-  @Test func `the cost report for a batched request says how many requests share its votes`()
+  @Test func `the cost report for a batched request says how many requests are in the batch`()
     throws
   {
     let batchingDriver = try ScreenDriver(

@@ -15,14 +15,14 @@ import Testing
     return driver
   }
 
-  @Test func `after a view change, the table lists both a genuine VIEW-CHANGE and its forgery`()
+  @Test func `a forged and a genuine VIEW-CHANGE from the same replica get separate rows`()
     throws
   {
     try driver(atLessonStop: 4).expect(
       "R0 ◆ (1) forged 0 made-up rejected rejected rejected", "R0 ◆ (2) not in V 0 A (0) own")
   }
 
-  @Test func `a VIEW-CHANGE with a certificate left out is labelled as altered, not as forged`() throws {
+  @Test func `a VIEW-CHANGE from which a certificate was removed is labelled "altered"`() throws {
     try driver(atLessonStop: 9).expect(
       "R0 ◆ (1) forged 5", "R0 ◆ (2) altered 0", "R0 ◆ (3) not in V 0 A (1)")
   }
