@@ -12,13 +12,13 @@ package struct EventFormatter: Hashable, Sendable {
   package var cluster: Cluster
   /// The settings that affect the wording, such as the use of MACs.
   ///
-  /// The cluster size in these settings is out of date after a reconfiguration; use `cluster` for
-  /// the size.
+  /// For the number of replicas, use `cluster`: these settings are not updated after a
+  /// reconfiguration.
   package var settings: Settings = Settings()
   /// The protocol whose events are formatted.
   package var `protocol` = ReplicationProtocol.pbft
-  /// The cluster sizes before each reconfiguration, so that a past event is described with the
-  /// quorum size that applied then.
+  /// The sizes that the cluster had earlier, so that a past event is described with the quorum size
+  /// that applied then.
   package var earlierClusters: [Cluster] = []
   /// Whether times are rounded to a hundredth of a second, as on screen, instead of exact to the
   /// microsecond.
@@ -68,10 +68,10 @@ package struct EventFormatter: Hashable, Sendable {
     isMadeUp(digest) ? "a made-up digest" : name(of: digest)
   }
 
-  /// Returns whether `digest` should be displayed as "made-up".
+  /// Returns whether `digest` is displayed as "made-up".
   ///
-  /// This applies to `bogusDigest`, the fake digest that faulty nodes send. Once a primary has
-  /// proposed it, it is displayed as a letter like any other digest.
+  /// That name is used for the fake digest that faulty nodes send, as long as no primary has
+  /// proposed it.
   package func isMadeUp(_ digest: Digest) -> Bool {
     digest == Self.bogusDigest && labelledDigests.firstIndex(of: digest) == nil
   }
@@ -111,14 +111,15 @@ package struct EventFormatter: Hashable, Sendable {
   /// The name of the null request in the command language.
   package var nullRequestName: String { "null" }
 
-  /// Names a digest that has no display letter, given its first eight bytes: `made-up` or four
-  /// hexadecimal digits.
+  /// Returns a digest's first four hexadecimal digits, or `made-up` for `bogusDigest`.
+  ///
+  /// `prefix` holds the digest's first eight bytes.
   private static func name(ofUnlabelled prefix: UInt64) -> String {
     prefix == bogusDigest.firstWord
       ? "made-up" : String(prefix >> 48, radix: 16).leftPadded(4, with: "0")
   }
 
-  /// Formats a time in seconds, such as `3.42 s`, rounded if `roundsTimes` is set.
+  /// Formats a time in seconds, such as `3.42 s`, rounded if `usesRoundedTimes` is set.
   func seconds(_ instant: Instant) -> String {
     roundsTimes ? "\(instant.roundedSecondsText) s" : Self.seconds(instant)
   }

@@ -14,7 +14,8 @@ extension ProgramInTerminal {
       var mirroredTerminal = try await MirroredTerminal.launch(
         demo: "2-primary-crash.pbft", columns: columns, rows: rows)
 
-      // Each press of Space runs the lesson up to its next pause.
+      // Each press of Space runs the simulation to the next lesson stop, where it waits for the
+      // user.
       while !mirroredTerminal.hasExecuted(3, at: 2, in: 1) {
         try mirroredTerminal.press(.character(" "), "Space")
         if mirroredTerminal.model.tab != .cluster { try mirroredTerminal.type("C") }

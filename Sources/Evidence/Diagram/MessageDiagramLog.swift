@@ -30,15 +30,13 @@ package struct MessageDiagramLog: Sendable {
     let to: Principal
     let step: Int
     let sendTime: Instant
-    /// Identifies the diagram that shows this message.
-    ///
-    /// The value is nil for background messages such as STATUS, which are recorded only for
-    /// exports.
+    /// Identifies the diagram that shows this message; nil if no diagram shows it, as for a STATUS
+    /// message.
     let diagramSubject: MessageDiagram.Subject?
     /// Whether the message is a retransmission, triggered by the resend timer or by a peer's STATUS
     /// message.
     ///
-    /// In exports, the heartbeats of an idle leader also count as retransmissions.
+    /// If `keepsAllMessages` is set, the heartbeats of an idle VR or Multi-Paxos leader count too.
     let isResend: Bool
     var states: [State]
 
@@ -77,7 +75,7 @@ package struct MessageDiagramLog: Sendable {
     return log
   }
 
-  /// Adds the events of one step to a log that keeps all messages.
+  /// Adds the events of one step, without discarding older messages.
   mutating func append(
     _ events: [TraceEvent], at step: Int, in replicationProtocol: ReplicationProtocol
   ) {
@@ -98,8 +96,9 @@ package struct MessageDiagramLog: Sendable {
   /// Updates the log to the current step of `history`.
   package mutating func update(from history: History) {
     step = history.step
-    // Keep only the current and the previous window of steps. The window grows with the number of
-    // replicas n, because a request takes about 2n² steps in PBFT and 3n in the other protocols.
+    // The log keeps only recent steps: the history is divided into equal blocks, and the current
+    // and previous blocks are kept. Larger clusters need larger blocks, because with n replicas a
+    // request takes about 2n² steps in PBFT and 3n in the other protocols.
     let replicaCount: Int = history.world.settings.machineCount
     let windowStepCount: Int =
       history.world.supports(.certificates)
@@ -123,11 +122,10 @@ package struct MessageDiagramLog: Sendable {
     coveredSteps = firstStep..<max(coveredSteps.upperBound, step + 1)
   }
 
-  /// Returns the messages, message delays, signatures and MACs that a PBFT request has needed so
-  /// far.
+  /// Returns a PBFT request's cost so far, such as the number of messages and signatures.
   ///
-  /// The result is nil if the request began before the steps that the log covers. It is also nil in
-  /// other protocols and in a log built for an export.
+  /// Returns nil if the request is older than the log's first step. Costs are not recorded for
+  /// other protocols, or if `keepsAllMessages` is set.
   package func cost(of request: RequestName) -> RequestCost? {
     costLedger.startStep(of: request) == nil ? nil : costLedger.cost(of: request, upTo: step)
   }

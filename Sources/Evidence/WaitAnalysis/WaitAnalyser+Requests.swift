@@ -16,16 +16,16 @@ extension WaitAnalyser {
       ? whyNoResult(request, client, finalExecutors: replicasThatExecuted.map(\.id))
       : replicasThatExecuted.isEmpty
         ? whyNotExecuted(request) : whyNotAnswered(request, client, replicasThatExecuted.map(\.id))
-    // Replicas that have executed the request can reply even if they are partitioned from each
-    // other.
     let quorumSizes: Thresholds = world.settings.voteThresholds
     let canAnswer: Bool =
       replicasThatExecuted.count
       >= (world.settings.needsReplyQuorum ? quorumSizes.quorum : quorumSizes.weakQuorum)
       || replicasThatExecuted.count + tentativeExecutors(of: request).count >= quorumSizes.quorum
+    // Once enough replicas have executed the request, a partition between them no longer matters:
+    // each replies directly to the client.
     if !canAnswer, let partitionReason = addingPartitionCause(reason) { return partitionReason }
-    // Here link faults are blocking a reconfiguration. A view change would not help, so do not
-    // mention its timer.
+    // If link faults are blocking a reconfiguration, a view change would not help, so leave the
+    // view-change timer out of the explanation.
     if reason.hasLinkFault, case .epochEnds = reason.fact { return reason }
     var extraCauses: [Reason] = []
     // Progress is not guaranteed without 2f + 1 running, non-Byzantine replicas, so list the
@@ -118,10 +118,9 @@ extension WaitAnalyser {
 
   // MARK: Requests that no replica has executed
 
-  /// The highest view in which a quorum of replicas is active, considering only views of the
-  /// current membership.
+  /// The highest view of the current membership in which a quorum of replicas is active.
   ///
-  /// A crashed replica counts towards the view that it was in when it crashed.
+  /// Crashed replicas are counted too, each in its last view.
   var highestViewWithQuorum: View? {
     var highestView: View?
     let views: [View] = members.compactMap { $0.isActive ? $0.view : nil }
@@ -184,11 +183,11 @@ extension WaitAnalyser {
     return nil
   }
 
-  /// Returns the request's sequence number in `view`, and the correct replica at which the request
-  /// has progressed furthest.
+  /// Finds the replica that is closest to executing the request in `view`, and the request's
+  /// sequence number there.
   ///
-  /// Replicas that have crashed or have already executed the request are ignored. The result is nil
-  /// if no other correct replica in `view` has logged it.
+  /// Only correct, running replicas that have logged the request but not executed it are
+  /// considered.
   private func mostAdvancedSlot(
     of request: Request, in view: View
   ) -> (n: SequenceNumber, replica: ReplicaID)? {

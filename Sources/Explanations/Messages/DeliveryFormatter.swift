@@ -10,8 +10,7 @@ package struct DeliveryFormatter: Sendable {
   let recipientCopy: SentCopy
   /// The recipient of the message.
   ///
-  /// The `twin` fault runs a replica as two instances; the endpoint says which instance receives
-  /// the message.
+  /// If a Byzantine replica runs as two instances, this value also identifies the instance.
   let recipient: LinkEndpoint
 
   package init(

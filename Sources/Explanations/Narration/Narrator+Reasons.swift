@@ -29,8 +29,8 @@ extension Narrator {
   /// Describes how a newly received REPLY or CHECKPOINT conflicts with one that the recipient
   /// already holds.
   ///
-  /// Returns nil if there is no conflict, if the message was rejected, or if enough messages
-  /// already match.
+  /// Only conflicts in the current step are described. Returns nil if the message was rejected or
+  /// ignored, or if enough messages already match.
   func mismatchClause(in cause: TraceEvent) -> String? {
     // The recipient's state is available only for the simulation's current step.
     guard cause.step == world.step,

@@ -8,7 +8,7 @@ package import Simulation
 package struct Session: Hashable, Sendable {
   /// The version of the session format that this program writes.
   ///
-  /// It also reads all earlier versions.
+  /// Files in earlier versions can still be read.
   package static let currentFormatVersion: Int = 2
 
   /// The line that starts a session and records its versions and protocol, such as `session 2 "0.1"
@@ -47,22 +47,24 @@ package struct Session: Hashable, Sendable {
     ///
     /// It still takes one step in the history, but has no effect.
     case skipped(Command)
-    /// `reached 3`: the user reached the lesson's third pause here.
+    /// `reached 3`: the user reached the third lesson stop, a point at which the lesson waits.
     ///
     /// `reached 0` cancels all earlier `reached` lines.
     case reachedLessonStop(Int)
     /// `state 57 ~a41f09c21b7733d0`: the hash of the simulation's internal state at step 57, used
     /// by version 1 of the session format.
     case stateHash(step: Int, StateHash)
-    /// `check 5 ~a41f09c21b7733d0 k3Jd9`: the hash of the events up to step 5, with which a replay
-    /// is verified.
+    /// A `check` line, which holds a hash of the events up to a given step.
+    ///
+    /// A replay must produce the same hash.
     case eventHash(ReplayChecksum)
     /// `checksum ~a41f09c21b7733d0`: the hash of the text that precedes this line.
     case checksum(StateHash)
-    /// An additional `session` line, which marks a change of format version or engine revision
-    /// within the file.
+    /// A further `session` line, added when a different version of the program continues the
+    /// session.
     ///
-    /// The program that added this line verified the lines above it and wrote the lines below it.
+    /// It gives the format version and engine revision of the lines below it. The lines above it
+    /// were verified before it was added.
     case header(Header)
   }
 
@@ -82,7 +84,7 @@ package struct Session: Hashable, Sendable {
   /// The line number of the header, counted from one.
   package let headerLineNumber: Int
   package var lines: [Line] = []
-  /// The running checksum after the whole file has been read.
+  /// The checksum of the file's text, which reveals whether the file was edited.
   package internal(set) var checksum: TextChecksum = TextChecksum()
   /// The file's last line, if it is not replayed because it may be truncated.
   package internal(set) var ignoredLastLine: IgnoredLine?
@@ -120,8 +122,8 @@ extension Session.Entry {
     }
   }
 
-  /// The step at which this entry compares a replay with the saved run; nil if the entry is not a
-  /// check.
+  /// The step at which this entry compares a replay with the saved run; nil except for `state` and
+  /// `check` lines.
   package var stepToVerify: Int? {
     switch self {
     case .stateHash(let step, _): step

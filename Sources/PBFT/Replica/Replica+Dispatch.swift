@@ -44,8 +44,8 @@ extension Replica {
     if settings.hasOptimisations { retryDeferredWork(&effects) }
     updateResendTimer(&effects)
     if settings.idleInterval != nil { updateIdleTimer(&effects) }
-    // The event handlers rely on these two invariants, which must hold even if protocol rules are
-    // disabled.
+    // These two invariants must hold even if the user disables parts of the protocol, because the
+    // event handlers rely on them.
     assert(lowWatermark == stableProof.sequence, "h is the last stable checkpoint")
     assert(enteredView <= view && view.epoch == settings.members.epoch)
   }
@@ -69,8 +69,8 @@ extension Replica {
     case .checkpoint(let checkpoint): return receive(checkpoint, &effects)
     case .viewChange(let viewChange): return receive(viewChange, &effects)
     case .newView(let newView): return receive(newView, &effects)
-    // STATUS and the following messages up to DECIDED are not in §4, and are handled during a view
-    // change too.
+    // The next eight message types are not in §4 of the paper. They are handled even during a view
+    // change.
     case .status(let status): return receive(status, &effects)
     case .fetch(let fetch): return receive(fetch, &effects)
     case .data(let data): return receive(data, &effects)
@@ -79,16 +79,16 @@ extension Replica {
     case .viewChangeAck(let ack): return receive(ack, &effects)
     case .newKey(let newKey): return receive(newKey, &effects)
     case .decided(let decidedMessage): return receive(decidedMessage, &effects)
-    // A PBFT replica rejects REPLYs, which are for clients, and VR or Multi-Paxos messages
-    // (`.benign`).
+    // Neither kind is meant for a PBFT replica: REPLYs are for clients, and `.benign` wraps the
+    // messages of the crash-fault-tolerant protocols.
     case .reply, .benign: return .refused(.replyCurrent)
     }
   }
 
   /// Returns whether a message is a PRE-PREPARE, PREPARE or COMMIT signed by a cluster member.
   ///
-  /// This is the fast path: such a message needs no further check of its sender. The result is
-  /// always false with MACs or after a reconfiguration.
+  /// This quick test lets the most common messages skip `checkSender`. It returns false if the
+  /// cluster uses MACs or has been reconfigured.
   @inline(__always)
   private func isVoteSignedByMember(_ message: Message) -> Bool {
     let (sender, signature): (ReplicaID, Signature)
@@ -128,10 +128,9 @@ extension Replica {
     }
   }
 
-  /// Handles a previously buffered message by calling `handle`.
+  /// Calls `handle` to process a buffered message, and reports the result in `effects`.
   ///
-  /// In `effects`, a record of whether the message was accepted comes before the effects that
-  /// `handle` produces.
+  /// The report is inserted ahead of any effects that `handle` adds.
   mutating func processDeferred(
     _ message: Message, _ effects: inout [Effect],
     by handle: (inout Replica, inout [Effect]) -> RuleResult

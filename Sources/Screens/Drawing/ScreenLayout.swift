@@ -47,7 +47,9 @@ struct BodyLayout {
   /// The regions below the tab's content, from the bottom up: lesson text, next event, description
   /// of the last event, and watch expressions.
   let lesson, nextEvent, commentary, watchExpressions: Region
-  /// The remaining region, which the tab fills and a window may cover.
+  /// The region in which the current tab is drawn.
+  ///
+  /// An open window may cover it.
   let tabArea: Region
   /// The bottom rows of `tabArea` that list the messages in flight; empty if the list is not shown.
   let inFlightList: Region
@@ -74,7 +76,7 @@ struct BodyLayout {
       LessonDrawing(scene: scene).lessonPanelHeight(
         region.columns, narrationLimit: isTall ? 4 : region.rows >= 17 ? 3 : 2,
         totalLimit: region.rows / 3))
-    // Hide the next event while a question is open, because it could give away the answer.
+    // Hide the next event during a quiz question, because it could give away the answer.
     nextEvent = takeBottomRows(scene.display.showsDetails && !hasOpenQuestion ? 1 : 0)
     let hasLesson: Bool = lesson.rows > 0
     let minCommentaryRows: Int =
@@ -95,9 +97,8 @@ struct BodyLayout {
       scene.display.showsDetails || scene.tab == .ladder
       || scene.tab != .network
         && (scene.cursor.focus == .messages || !scene.highlightedMessageIDs.isEmpty)
-    // Zooming and big mode (the layout for projectors) hide the list of messages in flight, unless
-    // a message is selected. Even then, the Network tab and the zoomed Cluster tab need no list,
-    // because they already show that message.
+    // The Network tab and the zoomed Cluster tab draw the selected message themselves. Other tabs
+    // need the list of messages in flight to show it.
     let needsListForSelection: Bool =
       scene.cursor.focus == .messages && scene.tab != .network
       && !(scene.tab == .cluster && scene.display.isZoomed)

@@ -59,9 +59,10 @@ extension Tab: CustomStringConvertible {
     title.lowercased().replacing(" ", with: "-")
   }
 
-  /// Finds a tab from a prefix of its `stableName` or, if none has that prefix, of its title.
+  /// Finds a tab from the start of its name, such as `net` for the Network tab.
   ///
-  /// It fails unless exactly one tab matches. For example, `net` finds the Network tab.
+  /// Identifiers (`stableName`) are searched first, then titles. Returns nil unless exactly one tab
+  /// matches.
   package init?(stableName: String) {
     let prefix = stableName.lowercased()
     let nameMatches: [Tab] = Tab.allCases.filter { $0.stableName.hasPrefix(prefix) }

@@ -5,7 +5,10 @@ package import Simulation
 package struct Attack: Hashable, Sendable {
   package let goal: Condition
   package let steps: [Step]
-  /// The number of faults and view changes that the attack needs.
+  /// The size of the attack: the number of faults and view changes that the attacker causes.
+  ///
+  /// Link cuts that only keep a request from the primary are not counted, but an attack with
+  /// nothing else has size 1.
   package let attackerMoveCount: Int
   /// The number, counted from 1, of the search attempt that found this attack.
   package let attemptNumber: Int

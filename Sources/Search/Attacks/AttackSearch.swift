@@ -45,10 +45,10 @@ package struct AttackSearch: SearchAccumulator {
     !isMinimising && (attack != nil || finishedBatchTotals.plans >= maxPlans || isOutOfTime)
   }
 
-  /// Runs the next attack plan.
+  /// Does one small unit of work: tries the next attack plan, or tries to shorten a plan that has
+  /// reached the goal.
   ///
-  /// Once a finished batch contains plans that reached the goal, each call instead takes one step
-  /// towards shortening them.
+  /// Does nothing once the search is over.
   package mutating func advanceSearch() {
     guard !isOver else { return }
     guard !isMinimising else { return minimise() }
@@ -69,10 +69,10 @@ package struct AttackSearch: SearchAccumulator {
     (batch, isOutOfTime) = (nil, true)
   }
 
-  /// Runs the whole search from its beginning.
+  /// Runs the search from start to finish.
   ///
-  /// When `isOutOfTime` returns true, the search stops trying new plans, but still shortens the
-  /// successful ones.
+  /// Once `isOutOfTime` returns true, the search stops looking for attacks, but still minimises
+  /// those already found.
   package mutating func runToCompletion(
     shard: Shard = .wholeSearch, jobs: Int = 1,
     until isOutOfTime: @escaping (AttackSearch) -> Bool = { _ in false }

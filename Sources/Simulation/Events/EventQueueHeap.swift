@@ -1,12 +1,11 @@
 /// The 16-byte heap key of a scheduled event.
 ///
-/// It holds the event's due time, its position in the order of scheduling (its ticket), and its
-/// storage slot.
+/// It holds the event's due time, a serial number that breaks ties, and the index at which the
+/// event is stored.
 struct EventQueueKey: Comparable, Sendable {
   /// The due time, in microseconds.
   let due: Int
-  /// The event's scheduling order (its ticket) in the upper 40 bits, and its storage slot in the
-  /// lower 24 bits.
+  /// `serialNumber` in the upper 40 bits, and `storageIndex` in the lower 24 bits.
   private let ticketAndSlot: UInt64
 
   init(due: Int, serialNumber: Int, slot: Int) {

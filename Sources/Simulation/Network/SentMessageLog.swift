@@ -96,13 +96,12 @@ struct SentMessageCounts: Sendable {
 extension World {
   /// The number of messages sent, counting a broadcast once per recipient.
   ///
-  /// It equals the ID of the latest message, so it also counts duplicates made by the network and
-  /// messages that a faulty sender withheld.
+  /// The count includes duplicates made by the network, and messages that a faulty sender withheld.
   public var copiesSent: Int { lastMessageID }
 
   /// Returns the number of sent messages that match a pattern, including lost ones.
   ///
-  /// Messages are counted only while `records` contains `.fullHistory`.
+  /// Messages are counted only while the simulation records its full history (`.fullHistory`).
   public func copiesSent(like pattern: LinkPattern) -> Int {
     var counts = SentMessageCounts()
     return counts.count(pattern, in: runRecord.sentMessages)

@@ -19,8 +19,8 @@ extension EventLoop {
   /// This mode neither needs nor reconfigures a terminal, and shows a prompt only if stdin is a
   /// terminal. `problems` lists the errors in the settings file, which are printed first.
   mutating func runPlainMode(reporting problems: [String] = []) throws {
-    // The first update may announce that an exercise is already solved. That announcement depends
-    // on the list of demos and on `isPlainMode`, so set both first.
+    // Load the demo list and set `isPlainMode` before the first update. That update needs both if
+    // it has to announce that an exercise is already solved.
     loadDemoList()
     model.display.isPlainMode = true
     _ = model.update(.resize(Self.defaultScreenSize))
@@ -59,8 +59,7 @@ extension EventLoop {
     // Autosave before printing, so that a command is already saved by the time the user sees its
     // response.
     writeJournal()
-    // Ctrl-C normally stops the printing. But if the user pressed Ctrl-C to interrupt the command
-    // itself, still print the whole response, provided that it has at most 100 lines.
+    // If Ctrl-C has already interrupted the command, it should not also cut off a short response.
     let printsDespiteInterrupt =
       model.workQueue.isInterruptRequested() && responseLines.count <= 100
     for line in responseLines {

@@ -5,7 +5,7 @@ import Testing
 
 @testable import Screens
 
-/// Checks that the legend explains every symbol that any tab draws.
+/// Checks that the legend explains the special symbols that the tabs draw.
 @Suite struct LegendTests {
   /// Command sequences that put votes, messages and replicas into many different states.
   static let scenarios: [[String]] = [
@@ -73,8 +73,9 @@ import Testing
       })
   }
 
-  /// Returns whether a character needs a legend entry; ASCII, letters, arrows, Braille and
-  /// line-drawing characters do not.
+  /// Returns whether a character needs a legend entry.
+  ///
+  /// ASCII, letters, the four basic arrows, Braille and line-drawing characters need none.
   static func needsLegendEntry(_ scalar: Unicode.Scalar) -> Bool {
     switch scalar.value {
     case ..<0x80, 0x2190...0x2193, 0x2500...0x257F, Braille.codePoints: false

@@ -68,8 +68,7 @@ import Testing
     }
     let tabIndex = Tab.allCases.firstIndex(of: tab) ?? 0
     for columns in 1...120 {
-      // Each tab is tested at only every fifth height. The heights differ between tabs, so that
-      // together they cover every size.
+      // Each tab is tested at a fifth of the sizes. Together, the tabs cover every size.
       for rows in 1...50 where (columns + 2 * rows + tabIndex) % 5 == 0 {
         let modelIndex = (columns + rows) % models.count
         let (model, size) = (models[modelIndex], Size(columns: columns, rows: rows))

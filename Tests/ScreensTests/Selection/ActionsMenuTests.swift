@@ -34,7 +34,7 @@ import Testing
   }
 
   @Test(arguments: [("V 2 f 3 f 0 down down", 3), ("2 down", 0), ("3 N /", 0), ("c V ) down", 1)])
-  func `with a message or link selected, the fault menu opens for one of the replicas involved`(
+  func `with a message or link selected, the b key offers faults for a replica at one end`(
     keys: String, replica: Int
   ) throws {
     var driver = try ScreenDriver("")
@@ -44,7 +44,7 @@ import Testing
     #expect(driver.model.selection == .replica(ReplicaID(replica)))
   }
 
-  @Test func `under VR, delivering a PBFT message gives an error that lists VR's message kinds`()
+  @Test func `naming a PBFT message in Viewstamped Replication gives an error listing valid kinds`()
     throws
   {
     var driver = try ScreenDriver("protocol=vr")
@@ -89,7 +89,7 @@ import Testing
     #expect(driver.commands.suffix(2) == ["cut NEW-VIEW *>* v1", "drop each NEW-VIEW R1>* v1"])
   }
 
-  @Test func `a dropped NEW-VIEW is resent unless the user also blocks its retransmissions`() throws
+  @Test func `a dropped NEW-VIEW causes another view change only if resent copies are dropped too`() throws
   {
     for (key, view) in [("X", 1), ("^x", 2)] {
       var driver = try driverWithNewViewInFlight()
@@ -99,7 +99,7 @@ import Testing
     }
   }
 
-  @Test func `a single key press can hold back, release or deliver every copy of a multicast`()
+  @Test func `a multicast can be held back, released or delivered for all recipients at once`()
     throws
   {
     var driver = try driverWithNewViewInFlight()
@@ -114,7 +114,7 @@ import Testing
     driver.expect("4 check and enter ✓", "R1, R2 and R3 entered view 1")
   }
 
-  @Test func `the user is told when a command affects only one recipient of a multicast`() throws {
+  @Test func `a notice appears when a command matches several messages but affects only one`() throws {
     var driver = try driverWithNewViewInFlight()
     driver.command("drop NEW-VIEW")
     driver.expect("took 1 of 3 copies, the one to R0; `drop each NEW-VIEW *>*` takes all")
@@ -126,7 +126,7 @@ import Testing
   }
 
   @Test
-  func `a digit key selects a replica, and changes tab only if the current tab cannot show it`()
+  func `a digit key selects the replica with that number, switching tabs if necessary`()
     throws
   {
     var driver = try driverWithNewViewInFlight()
@@ -138,7 +138,7 @@ import Testing
     #expect(driver.model.tab == .cluster && driver.model.selection == .replica(ReplicaID(2)))
   }
 
-  @Test func `a selected message is visible in big mode, the enlarged layout for projectors`()
+  @Test func `the enlarged layout for projectors shows the selected message`()
     throws
   {
     var driver = try ScreenDriver("")
@@ -148,7 +148,7 @@ import Testing
 
   @Test(
     arguments: ["e 1 e", "e 3 e", "2 e 0 e", "l l l e 1 e", "e 1 b e q enter"], ["", "auth=macs"])
-  func `two replicas that the user tells to equivocate collude and violate agreement`(
+  func `making two of four replicas equivocate leads to a violation of agreement`(
     keys: String, settings: String
   ) throws {
     var driver = try ScreenDriver(settings)

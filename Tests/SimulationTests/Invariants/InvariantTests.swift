@@ -26,7 +26,7 @@ import Testing
     return testCluster
   }
 
-  @Test func `without the last-reply table a request is executed twice`() throws {
+  @Test func `with duplicate detection disabled, a request that is proposed twice executes twice`() throws {
     let unsafeRun = try clusterWithDuplicateProposal(without: [.exactlyOnce])
     #expect(unsafeRun.executedBatches(at: r1) == ["1:alice/1", "2:alice/1"])
     let violation = try #require(
@@ -99,8 +99,8 @@ import Testing
           SequenceNumber(3), 0, request(3, by: clientSigner), "aaa", r2)) == [
           "only-requested"
         ])
-    // A faulty client may sign requests that the checker never saw, so executing such a request is
-    // allowed. A request with a forged signature is still a violation.
+    // Once the client is marked as faulty, any request that it signed may be executed. Executing a
+    // request with a forged signature is still a violation.
     checker.serviceChecker.markFaulty(alice)
     #expect(
       checker.serviceChecker.recordRequestExecution(
@@ -144,7 +144,7 @@ import Testing
   }
 
   @Test
-  func `the invariant checker advances the watermarks only on a valid checkpoint certificate`()
+  func `the check of the watermark invariant ignores invalid checkpoint certificates`()
     throws
   {
     var checker = InvariantChecker(settings: Settings(), clients: 1, discardsOldRecords: false)
@@ -168,7 +168,7 @@ import Testing
     #expect(checker.checkWatermarks(SequenceNumber(99), v0, r2, checksLowWatermark: true).isEmpty)
   }
 
-  @Test func `a stable checkpoint must be held by f + 1 correct replicas`() throws {
+  @Test func `it is a violation if fewer than f + 1 correct replicas hold a stable checkpoint`() throws {
     var checker = InvariantChecker(settings: Settings(), clients: 1, discardsOldRecords: false)
     let stableProof = checkpointCertificate(5, of: [r0, r1, r2])
     let digest = try #require(stableProof.digest)
@@ -182,14 +182,14 @@ import Testing
       _ = checker.serviceChecker.recordCheckpoint(stableProof.sequence, digest, replica)
     }
     #expect(checker.checkStableCheckpoint(stableProof, at: r3).isEmpty)
-    // If R1 was faulty from the start, only one correct replica holds the checkpoint.
+    // Marking R1 as faulty leaves R0 as the only correct replica that holds the checkpoint.
     checker.serviceChecker.markFaulty(r1, at: .start)
     violations = checker.checkStableCheckpoint(stableProof, at: r2)
     #expect(invariantNames(of: violations) == ["stable-held"])
   }
 
   @Test
-  func `when two checkpoints become stable at once, the trace shows the watermarks after each`()
+  func `the trace gives each stable checkpoint its own watermarks, even for two in one step`()
     throws
   {
     let settings = Settings(
@@ -222,7 +222,7 @@ import Testing
     #expect(checkpointsByStep.values.contains { $0.count == 2 }, "nowhere two at once")
   }
 
-  @Test func `the invariant checker still checks recent requests after it has forgotten old ones`()
+  @Test func `discarding old records does not hide violations that involve recent requests`()
   {
     var checker = InvariantChecker(settings: Settings(), clients: 1, discardsOldRecords: true)
     let signer = Self.configuration.signer(of: .client(alice))

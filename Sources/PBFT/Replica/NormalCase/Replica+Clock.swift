@@ -1,5 +1,7 @@
-/// Optional agreement on the time, in which proposals carry the primary's clock reading (not in the
-/// paper).
+/// An optional feature that lets replicas agree on the time: the primary puts its clock reading
+/// into its proposals.
+///
+/// The reading is an example of the non-deterministic values of §4.6.
 extension Replica {
   /// The key under which the service stores the agreed time.
   package static let timeKey: String = "time"
@@ -24,7 +26,8 @@ extension Replica {
     return nil
   }
 
-  /// Returns the reason why the clock value in a proposal is rejected, or nil.
+  /// Returns a rejection if the batch's clock reading is too far from this replica's clock,
+  /// otherwise nil.
   func rejectionOfClock(in batch: Batch) -> RuleResult? {
     guard let bound = settings.clockBound, let proposedClock = batch.clock else { return nil }
     let (distance, didOverflow) = proposedClock.subtractingReportingOverflow(clock)
@@ -41,12 +44,13 @@ extension Replica {
       .put(key: Self.timeKey, value: "\(max(clock, previousTime.next.number))"))
   }
 
-  /// Returns whether correct replicas have already accepted the batch's clock reading.
+  /// Returns whether the batch's clock reading needs no new check, because correct replicas have
+  /// already accepted it.
   ///
-  /// That is so if the batch has 2f + 1 COMMITs or was re-proposed in the NEW-VIEW. Such a reading
-  /// need not be close to the current time. The result is always false if the rule `clock-once` is
-  /// disabled, or if release 0.1 or 0.2 is emulated.
+  /// A batch qualifies if it has 2f + 1 COMMITs or was re-proposed in the NEW-VIEW.
   func isClockAlreadyAccepted(of batch: Batch, at n: SequenceNumber) -> Bool {
+    // No batch qualifies if the rule `clock-once` is disabled, or when emulating release 0.1 or 0.2
+    // of this program.
     guard !settings.usesLegacy(.recheckingCommittedClocks), isOn(.clockOnce), let slot = log[n]
     else {
       return false

@@ -34,8 +34,8 @@ extension Replica {
     enqueue(request, evenIfExecuted: isOff(.requestFresh))
     if isFetchingReproposals { fillInMissingBatches(&effects) }
     guard isPrimary else {
-      // A backup relays a request that came directly from a client to the primary, and starts its
-      // timer if needed (§4.4).
+      // A backup relays the request to the primary only if it came directly from a client. The
+      // backup also starts its timer if needed (§4.4).
       let result: RuleResult = isFromClient ? relay(request, &effects) : .notRelayed(to: primary)
       startTimerIfNeeded(&effects)
       return result
@@ -60,8 +60,7 @@ extension Replica {
 
   /// Adds a request to the waiting queue, unless it is outdated or already there.
   ///
-  /// If clients have one request outstanding at a time, it normally replaces the client's older
-  /// request.
+  /// By default the queue holds one request per client, so a newer request replaces an older one.
   mutating func enqueue(_ request: Request, evenIfExecuted: Bool = false) {
     if state.replies.hasExecuted(request), !evenIfExecuted { return }
     if hasTimestampBelowOne(request) { return }
@@ -123,8 +122,8 @@ extension Replica {
   /// last executed sequence number. The settings can disable these limits.
   @inline(__always)
   func mayAssign(_ n: SequenceNumber) -> Bool {
-    // `nextSequence` saturates at `Int.max`. The first check keeps that number from being assigned
-    // twice.
+    // `n > lastAssigned` prevents `Int.max` from being assigned twice, since sequence numbers stop
+    // growing there.
     guard n > lastAssigned, n <= epochEnd else { return false }
     if isOff(.flowControl) { return true }
     return n <= lastExecuted + settings.assignAhead

@@ -23,21 +23,21 @@ extension Replica {
     case .checkpoint(let checkpoint): return members(at: checkpoint.sequence).contains(sender)
     default:
       if settings.members.contains(sender) { return true }
-      // A non-member may only exchange catch-up messages and keys.
+      // A non-member may send only catch-up messages and new keys.
       let isCatchUpMessage: Bool = [.status, .fetch, .data, .epoch, .newKey].contains(message.kind)
       return isCatchUpMessage && sender.index < settings.machineCount
     }
   }
 
-  /// Handles a message that belongs to another membership epoch, or that arrives while this replica
-  /// is not a member.
+  /// Intercepts a message that cannot be handled normally because of a change of membership.
   ///
-  /// Returns nil if the normal handler should run. Even a rejected message may show that a later
-  /// epoch has begun.
+  /// For example, a VIEW-CHANGE from a later epoch is buffered. Returns nil if the normal handler
+  /// should run, or `rejection` if an earlier check has rejected the message.
   mutating func checkEpoch(
     of message: Message, rejectedWith rejection: RuleResult?, _ effects: inout [Effect]
   ) -> RuleResult? {
     if !rejection.isNil || !isMember {
+      // Even a rejected message may show that a later epoch has begun.
       requestProofsIfLaterEpoch(message, &effects)
       if let result = rejection ?? receiveAsNonMember(message, &effects) { return result }
     }
@@ -55,17 +55,18 @@ extension Replica {
     return v > view ? buffer(message, for: v, from: sender) : .epochMismatch(v, ownView: view)
   }
 
-  /// Rejects a CHECKPOINT that is not from the epoch of its sequence number, unless the rule
-  /// `old-votes-void` is disabled.
+  /// Rejects a CHECKPOINT that names the wrong membership epoch for its sequence number.
+  ///
+  /// The check is skipped if the rule `old-votes-void` is disabled.
   @inline(__always)
   func checkEpoch(of checkpoint: Checkpoint) -> RuleResult? {
     satisfies(.oldVotesVoid, checkpoint.epoch == members(at: checkpoint.sequence).epoch)
       ? nil : .epochMismatch(View(0, in: checkpoint.epoch), ownView: view)
   }
 
-  /// Rejects a sequence number beyond the end of the current epoch.
+  /// Rejects a sequence number that comes after a pending change of membership.
   ///
-  /// Only the next epoch's members may order requests after this epoch's last checkpoint.
+  /// Only the new members may order requests from that point on.
   @inline(__always)
   func checkEndOfEpoch(_ n: SequenceNumber) -> RuleResult? {
     n <= epochEnd ? nil : .refused(.oldVotesVoid, Values(.n, n.number, .high, epochEnd.number))

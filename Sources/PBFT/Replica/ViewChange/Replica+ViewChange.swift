@@ -9,11 +9,10 @@ extension Replica {
     if settings.usesMACs {
       sendViewChangeWithClaims(after: previousView, &effects)
     } else {
-      // `leaveView` normally saves no certificates if a view change is already under way. A batch
-      // that was missing may have arrived during that view change and completed a certificate, so
+      // A missing batch may have arrived during an unfinished view change and completed a
+      // certificate. `leaveView` normally saves certificates only when it leaves an active view, so
       // save them here too.
       log.savePreparedCertificates(in: settings)
-      // `stableProof` supplies the message's n (the last stable checkpoint) and C (its proof).
       let preparedProofs: [PreparedProof] = preparedCertificates(&effects)
       multicast(
         ViewChange(view: v, stable: stableProof, prepared: preparedProofs, replica: id, by: signer),
@@ -27,7 +26,6 @@ extension Replica {
   /// Every change of view, other than by reconfiguration or restart, starts with this call.
   mutating func leaveView(for v: View, _ effects: inout [Effect]) {
     if settings.hasOptimisations { discardTentativeWork(&effects) }
-    // Save the prepared certificates of the view that is ending.
     if satisfies(.active, isActive) { log.savePreparedCertificates(in: settings) }
     view = v
     isActive = false
@@ -37,7 +35,7 @@ extension Replica {
   /// Returns the VIEW-CHANGE's set P: a certificate for each sequence number between the watermarks
   /// that prepared at this replica (§4.4).
   ///
-  /// The set is empty if the rule `proofsInViewChange` is disabled.
+  /// The set is empty if the rule `proofs-in-view-change` is disabled.
   func preparedCertificates(_ effects: inout [Effect]) -> [PreparedProof] {
     guard isOn(.proofsInViewChange) else { return [] }
     let certificates: [PreparedProof] = log.slots.compactMap(\.certificate).filter {

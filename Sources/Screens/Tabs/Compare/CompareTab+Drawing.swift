@@ -18,8 +18,8 @@ struct CompareDrawing: Drawing {
       return tab.selectedIndex == 0 ? parts : parts.map(\.withoutClicks)
     }
     let scenes: [Scene] = comparedScenes
-    // If a protocol has conflicting requests at some sequence number, all columns show that
-    // sequence number. The first such protocol decides.
+    // If any protocol has assigned one sequence number to conflicting requests, show that sequence
+    // number in all columns.
     let conflictingSequence: SequenceNumber? = scenes.lazy.compactMap(\.world.sequenceInConflict)
       .first
     return zip(bodyLayout.tabArea.columns(scenes.count), scenes.indices).map { region, index in
@@ -93,8 +93,8 @@ struct CompareDrawing: Drawing {
     var lines: [[Span]] = replicaLines(
       conflictingSequence ?? scene.bigModeSequence,
       Size(columns: innerRegion.columns, rows: innerRegion.rows - 1))
-    // Always show the safety verdict; show other remarks only if enough rows remain for the
-    // diagram.
+    // The remark that says whether safety holds is always added. Other remarks are added only if
+    // they leave enough rows for the diagram.
     for (kind, remark) in column.remarks {
       let isWarning: Bool =
         kind == .safety && world.gravestViolation != nil

@@ -1,11 +1,10 @@
 internal import Evidence
 internal import Simulation
 
-/// The sequence diagram of a whole branch, computed on demand in chunks of consecutive steps.
+/// A cache of the sequence diagram, divided into chunks of consecutive simulation steps.
 ///
-/// Computing a chunk is as slow as jumping to another step. A chunk is therefore computed only when
-/// it is needed: for the rows near the selection, for the arrival or loss of their messages, or to
-/// count a filter's matches. Chunks stay cached while the user moves along the branch.
+/// Computing a chunk is as slow as jumping to another step, so chunks are computed on demand. They
+/// stay cached while the user moves along the same branch of the history.
 struct SequenceDiagramCache: Sendable {
   /// The number of steps per chunk, chosen so that each chunk begins at a history snapshot.
   static let stepsPerChunk = History.snapshotInterval
@@ -33,9 +32,7 @@ struct SequenceDiagramCache: Sendable {
     return lastCommonStep
   }
 
-  /// Returns whether a chunk is cached and complete.
-  ///
-  /// Steps after the history's current step may be missing.
+  /// Returns whether a chunk has been computed to its end, or at least to the current step.
   func hasChunk(_ chunkIndex: Int, of history: History) -> Bool {
     (chunks[chunkIndex]?.lastStep ?? 0) >= min((chunkIndex + 1) * Self.stepsPerChunk, history.step)
   }
@@ -81,7 +78,8 @@ struct SequenceDiagramCache: Sendable {
 }
 
 extension [SequenceDiagramChunk] {
-  /// Returns the delivery outcome, as of `step`, of the message in `diagramRow` for one recipient.
+  /// Returns what has happened to one recipient's copy of a message by `step`, such as its arrival
+  /// or loss.
   func outcome(
     of copy: SequenceDiagramRow.Copy, _ diagramRow: SequenceDiagramRow, upTo step: Int,
     inFlight: [Int: Envelope]
@@ -91,7 +89,6 @@ extension [SequenceDiagramChunk] {
     for chunk in self where chunk.lastStep >= diagramRow.position.step && chunk.firstStep <= step {
       chunk.applyEvents(for: copy, of: diagramRow, upTo: step, to: &outcome)
       if outcome.state.isFinal { break }
-      // The search has reached `step`, and the message is still in flight.
       if envelope != nil, chunk.lastStep >= step { break }
     }
     if let envelope {

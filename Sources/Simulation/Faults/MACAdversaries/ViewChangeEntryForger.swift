@@ -1,10 +1,11 @@
 internal import PBFT
 
-/// The faults `invent-prepared` and `invent-pre-prepared`, which put a false entry in the replica's
-/// MAC-authenticated VIEW-CHANGEs (TOCS 2002, §4.5).
+/// A Byzantine behaviour that falsely reports a request as prepared or pre-prepared in a
+/// VIEW-CHANGE.
 ///
-/// In a VIEW-CHANGE for view v + 1, the entry is for sequence number h + 1 in view v. Its request
-/// differs from the one that the replica really prepared.
+/// It implements the faults `invent-prepared` and `invent-pre-prepared`, which apply to view
+/// changes with MACs (TOCS 2002, §4.5). The false entry names the previous view and sequence number
+/// h + 1, with a request other than the one that the replica prepared there.
 struct ViewChangeEntryForger: Adversary {
   /// Whether the false entry goes into the prepared set *P* as well as the pre-prepared set *Q*.
   let claimsPrepared: Bool
@@ -45,9 +46,8 @@ struct ViewChangeEntryForger: Adversary {
     return [(.data(data), .replica(fetch.replica))]
   }
 
-  /// Returns the real batches that the false entry may refer to.
-  ///
-  /// Each waiting request forms one batch. The batches in the log come after those.
+  /// Returns the batches that the replica could falsely report: one for each waiting request,
+  /// followed by those in its log.
   private func candidateBatches(at replica: Replica) -> [Batch] {
     replica.waitingRequests.map { Batch([$0.request]) } + replica.log.slots.compactMap(\.batch)
   }
