@@ -1,8 +1,8 @@
 extension Unicode.Scalar {
-  /// Whether every terminal shows this scalar in exactly one column.
+  /// Whether the scalar is printable and occupies exactly one terminal column.
   ///
-  /// False when in doubt, because a scalar whose width varies between terminals would garble the
-  /// row.
+  /// False for scalars classed as `Width.ambiguous`, because a wrong guess at the width would
+  /// garble the row.
   package var isOneColumnWide: Bool { width == .one }
 
   /// The number of columns that a scalar occupies on its own.
@@ -11,7 +11,7 @@ extension Unicode.Scalar {
     case two
     /// The width depends on the terminal.
     case ambiguous
-    /// The scalar is not printable on its own: a control, format, combining, private-use or
+    /// The scalar is not printable on its own, as with a control character, a combining mark or an
     /// unassigned code point.
     case none
   }

@@ -67,8 +67,8 @@ package struct Minimiser: Sendable {
       trial.attempt(command)
       if trial.world.violations.contains(where: { $0.invariant == invariant }) { return trial }
     }
-    // Stop injecting faults and let the cluster recover, unless the original run violated its
-    // invariant before that point.
+    // The failure has not recurred yet. Continue without faults only if the original run also
+    // failed after its faults had stopped.
     guard invariant == nil || originalRun.commands.count > originalRun.commandCountWhenFaultsStopped
     else { return nil }
     trial.checkRecovery(until: isOver)

@@ -59,7 +59,7 @@ import Testing
     #expect(fixture.viewChange(1, from: 1).isFromClaimedSender)
   }
 
-  @Test func `messages compare equal whether their signatures are simulated or real`() {
+  @Test func `message equality does not depend on the signature scheme`() {
     let simulatedSignatureFixture = ReplicaFixture(signatureScheme: .ideal)
     #expect(
       simulatedSignatureFixture.prepare(0, 1, digest, from: 1)

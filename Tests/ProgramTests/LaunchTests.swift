@@ -71,7 +71,7 @@ extension ProgramInTerminal {
       #expect(try terminal.modes() == modes)
     }
 
-    @Test func `the demos command groups demos by topic in a terminal, with "Start here" first`()
+    @Test func `"pbftscope demos" lists the demos under topic headings when run in a terminal`()
       async throws
     {
       let terminal = try Tmux(columns: 120, rows: 250)
@@ -86,10 +86,11 @@ extension ProgramInTerminal {
       #expect(!screen.contains("  [View changes]"))
     }
 
-    @Test func `an exercise listed in a version 1 progress file is shown as solved`() async throws {
+    @Test func `an exercise that was solved in an earlier session is still shown as solved`() async throws {
       let terminal = try Tmux()
       let folder = terminal.stateHome + "/pbftscope"
       try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
+      // The progress file lists exercise 2 under its former name.
       try "solved 1\n02-two-and-two 1\n".write(
         toFile: folder + "/solved", atomically: false, encoding: .utf8)
       try terminal.runProgram()

@@ -17,21 +17,22 @@ public struct QuorumTable: Hashable, Sendable {
   public let prepares: QuorumBlock
   public let commits: QuorumBlock
   public let checkpoints: QuorumBlock
-  /// The replies to clients, with one row per request.
+  /// The replies to each request at this sequence number, one row per request.
   ///
-  /// The requests pre-prepared at this sequence number come first. Then comes each client's latest
-  /// request, if it uses the read-only optimisation (§5.1) and so has no sequence number.
+  /// Extra rows at the end show the clients' current read-only requests (§5.1), which have no
+  /// sequence number.
   public let replies: [ReplyRow]
   /// Every batch digest seen for the sequence number, sorted by request label (A, B, …), with
   /// unlabelled digests last.
   public let digests: [Digest]
-  /// The batches that `digests` identify, omitting any batch that is in no log or message.
+  /// The batches proposed for the sequence number, as found in the replicas and in PRE-PREPARE
+  /// messages.
   public let batches: [Batch]
 
   /// The highest view that any member has entered.
   public var view: View { columns.filter(\.isMember).map(\.view).max() ?? View(0) }
 
-  /// Whether the most recently entered view is the same at every member of the cluster.
+  /// Whether all members of the cluster are in the same view, ignoring unfinished view changes.
   public var hasSingleView: Bool { columns.allSatisfy { $0.view == view || !$0.isMember } }
 
   /// Whether every member has discarded its messages for the sequence number.
@@ -47,18 +48,18 @@ public struct QuorumTable: Hashable, Sendable {
     }
   }
 
-  /// Builds the table from the simulation's current state.
+  /// Builds the table from the simulation's current state and from past events.
   ///
-  /// `strays` supplies the past trace events that the table also needs: those for replies and for
-  /// uncounted votes.
+  /// Pass the trace events of replies and of lost or rejected votes as `strays`, because the
+  /// replicas' logs do not record them.
   public init(
     _ sequence: SequenceNumber, in world: World, strays: some Sequence<TraceEvent>
   ) {
     let builder = QuorumTableBuilder(sequence, world, strays)
     self.sequence = sequence
     checkpoint = builder.checkpoint
-    // A Byzantine replica can run as two copies. The second copy has its own log and messages, so
-    // it gets its own column.
+    // A Byzantine replica can run a second copy of itself, called its twin. The twin has its own
+    // log and messages, so it gets its own column.
     let receivingReplicas: [Replica] = Array(world.pbftReplicas)
     let secondCopies = receivingReplicas.compactMap { world.twin(of: $0.id) }
     let secondCopyBuilders = secondCopies.map {
@@ -114,7 +115,8 @@ public struct QuorumTable: Hashable, Sendable {
     let checkpoint: SequenceNumber = QuorumTableBuilder.checkpoint(of: sequence, in: world)
     let votes: [TraceEvent] = archive.voteEvents(
       about: [.sequence(sequence), .sequence(checkpoint)], upTo: world.step)
-    // The nil element stands for the ordinary replicas.
+    // A Byzantine replica can run a second copy of itself, called its twin. Collect requests from
+    // the original replicas (`toTwin: nil`), and then from each twin.
     let secondCopyIDs: [ReplicaID?] = [nil] + world.machines.filter(world.hasTwin)
     let requests: [Request] = secondCopyIDs.flatMap {
       QuorumTableBuilder(sequence, world, votes, toTwin: $0).batches
@@ -139,8 +141,9 @@ public struct QuorumTable: Hashable, Sendable {
       ?? SequenceNumber(1)
   }
 
-  /// Returns the sequence numbers that a table can show, from the lowest low watermark to the
-  /// highest sequence number in any log.
+  /// Returns the sequence numbers for which a table can be shown, in ascending order.
+  ///
+  /// They cover the logs of all replicas.
   public static func sequenceNumbers(in world: World) -> [SequenceNumber] {
     var usedSequences: [SequenceNumber] = []
     for replica in world.pbftReplicas + world.pbftReplicas.compactMap({ world.twin(of: $0.id) }) {
@@ -154,8 +157,8 @@ public struct QuorumTable: Hashable, Sendable {
     }
     usedSequences.sort()
     let firstSequence = usedSequences[0].number
-    // List consecutive sequence numbers, used or not, for at most 8,000 after the first. Beyond
-    // that, list only the used ones, because a forged sequence number can be very large.
+    // Fill the gaps between the used sequence numbers, but only within the first 8,000. Otherwise
+    // one huge forged number would make the list enormous.
     let consecutiveRangeEnd =
       usedSequences.last { $0.number <= firstSequence + 8_000 }?.number ?? firstSequence
     return (firstSequence...consecutiveRangeEnd).map { SequenceNumber($0) }

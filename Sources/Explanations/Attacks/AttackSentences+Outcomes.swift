@@ -55,7 +55,7 @@ extension AttackSentences {
         else { return nil }
         return digest
       }.first
-      // Omit a Byzantine primary's proposal, because the logged one may differ from the one sent.
+      // Do not say what a Byzantine primary proposes: it may log one request and send another.
       let proposalText: String =
         world.isFaulty(replica)
         ? "" : proposedDigest.map { " and proposes \(requestPhrase($0))" } ?? ""
@@ -77,10 +77,10 @@ extension AttackSentences {
     return candidates.min { $0.step < $1.step }.map { [$0] } ?? []
   }
 
-  /// Returns a clause such as `in view 0, R1, R2 and R3 prepare A at seq 1, and R3 executes it` for
-  /// each request at the sequence number under attack.
+  /// Describes which correct replicas prepare or execute a request at the sequence number under
+  /// attack.
   ///
-  /// Only correct replicas are listed.
+  /// An example is `in view 0, R1, R2 and R3 prepare A at seq 1, and R3 executes it`.
   private func progressClauses(in events: [TraceEvent]) -> [EffectClause] {
     var progressEvents: [(digest: Digest, replica: ReplicaID, isExecuted: Bool, step: Int)] = []
     for event in events {

@@ -87,6 +87,7 @@ extension EventFormatter {
     }
   }
 
+  /// Marks an event as belonging to a twin: the second running copy of a Byzantine replica.
   private func appendingSecondCopyLabel(_ fields: (nodes: String, details: [String])) -> (
     nodes: String, details: [String]
   ) {
@@ -116,10 +117,10 @@ extension EventFormatter {
     "at " + decimalSeconds(instant.microseconds, atLeast: 3)
   }
 
-  /// Formats the result of checking a protocol rule as two fields of a trace line.
+  /// Returns the trace fields for the check of a protocol rule: the verdict, and then the rule's
+  /// name with details.
   ///
-  /// For a PREPARE that completes a quorum, they might be `accepted` and `prepare-counts 2 of 2`:
-  /// the outcome, then the rule's name and values.
+  /// An example is `["accepted", "prepare-counts 2 of 2"]`.
   func traceFields(_ result: RuleResult) -> [String] {
     [
       result.verdict.keyword,

@@ -13,9 +13,11 @@ package struct Parser {
   /// Whether strings are kept as written instead of being Unicode-normalised, so that a saved
   /// session replays with its original values.
   var skipsNormalisation = false
-  /// The number of logical operators parsed so far on this line.
+  /// Counts the logical operators, such as `and`, so that the parser can reject a condition that is
+  /// too long.
   var operatorCount = 0
-  /// The number of protocol prefixes, such as `in vr`, parsed so far in the current command.
+  /// How many `in <protocol>` clauses the parser has read, so that it can reject a command that
+  /// nests too many.
   var protocolPrefixCount: Int = 0
 
   package init(
@@ -47,7 +49,7 @@ package struct Parser {
 
   package mutating func skip() { index += 1 }
 
-  /// Returns whether the next token is the given keyword, ignoring case.
+  /// Returns whether the next token, converted to lower case, is the given keyword.
   func nextIs(_ word: String) -> Bool {
     // Avoid lowercasing a token that is too long to match. The factor 3 is needed because
     // lowercasing can shrink a character from three bytes to one.
@@ -125,7 +127,7 @@ package struct Parser {
     return parseError("unexpected \(next.quotedExcerpt)", at: next, expected, among: words)
   }
 
-  /// Returns an error at the token, suggesting the closest match among `words`.
+  /// Returns an error at the token, with a suggestion if one of `words` has a similar spelling.
   func parseError(
     _ problem: String, at token: Token, _ expected: String? = nil, among words: [String] = []
   ) -> LanguageError {

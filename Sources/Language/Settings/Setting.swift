@@ -11,6 +11,7 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
   case checkpointInterval = "K"
   case logSize = "L"
   case proposalWindow = "W"
+  /// The maximum number of requests in one PRE-PREPARE.
   case batch
   case timeout = "T"
   case clientTimeout = "client-timeout"
@@ -18,10 +19,14 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
   /// How many requests a client may have outstanding, and whether they execute in timestamp order.
   case outstanding, order
   case maxPrepareDelay = "vote-wait"
+  /// The largest clock difference that a backup accepts in a proposal, and how far ahead a
+  /// replica's clock may be.
   case clock, skew
   case timerJitter = "timer-spread"
   case auth, requests
   case keyRefresh = "key-refresh"
+  /// The settings for tentative execution, read-only requests and the number of replies that a
+  /// client needs.
   case tentative, reads, replies
   case digestReplies = "digest-replies"
   /// The protocol rules to disable.
@@ -32,7 +37,7 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
     .auth, .requests, .keyRefresh, .tentative, .reads, .replies, .digestReplies,
   ]
 
-  /// The setting's name in a scenario's `world` command.
+  /// The name that the user types for the setting, such as `n` in `n=7`.
   package var keyword: String { rawValue }
 
   /// Looks up a setting by name, ignoring case.
@@ -257,13 +262,14 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
 
   /// Returns the value to write for this setting in a scenario file, or nil to omit the setting.
   ///
-  /// Settings that do not apply to the protocol are omitted. So are the less common settings when
-  /// they have their default values. `f` is always omitted, because `n` determines it.
+  /// A setting is omitted if it does not apply to the protocol. Many are also omitted at their
+  /// default values.
   func serialisedValue(in configuration: Configuration) -> String? {
     let settings: Settings = configuration.settings
     guard inapplicableReason(in: settings.protocol) == nil else { return nil }
     return switch self {
     case .protocol: settings.protocol.nameUnlessDefault
+    // The number of replicas already determines f.
     case .faults: nil
     case .replicas: "\(settings.cluster.replicaCount)"
     case .checkpointInterval: "\(settings.checkpointInterval)"

@@ -3,14 +3,15 @@ package struct RuleDefinition: Sendable {
   /// The rule's name, which must never change because saved files contain it.
   let name: String
   let title: String
-  /// Where the rule is published.
+  /// The publication and section that describe the rule.
   ///
-  /// If several protocols share the rule, this cites the source for `protocols[0]`.
+  /// If several protocols share the rule, the citation is for the first one in `protocols`.
   package let source: Citation
   let protocols: [ReplicationProtocol]
   package let topic: Topic
   let purpose: Purpose
-  /// The labels of the numbers that a check of this rule can report.
+  /// The kinds of value, such as a view or a vote count, that a replica can report when it checks
+  /// this rule.
   let reportedQuantities: [Quantity]
   /// The optional feature that must be enabled for the rule to apply, or nil if the rule needs
   /// none.
@@ -51,8 +52,10 @@ package struct RuleDefinition: Sendable {
     case forbidden(because: String)
   }
 
-  /// The parts of a rule's definition that differ in another protocol or with MACs.
+  /// An alternative title, statement or citation for a rule, used with a particular protocol or
+  /// with MACs.
   struct Variant {
+    /// Where a variant applies; `vr` is Viewstamped Replication.
     enum Scope { case vr, paxos, crashTolerant, macs, requestMACs }
 
     let scope: Scope
@@ -65,10 +68,10 @@ package struct RuleDefinition: Sendable {
     }
   }
 
-  /// Returns a field, such as the title, from the first variant that defines it and applies to the
-  /// given protocol and settings.
+  /// Looks up a field, such as the title, in the rule's variants for the given protocol and
+  /// settings.
   ///
-  /// Returns nil if there is no such variant.
+  /// Returns the first value found, or nil if there is none.
   func overridingValue<Field>(
     _ field: (Variant) -> Field?, in protocol: ReplicationProtocol, under settings: Settings? = nil
   ) -> Field? {

@@ -33,7 +33,7 @@ public struct Thresholds: Hashable, Sendable {
   }
 
   init(_ cluster: Cluster, without rulesOff: RuleSet) {
-    // Any two quorums share a correct replica (§4). Disabling the rule `quorum` or `majority`
+    // Any two PBFT quorums share a correct replica (§4). Disabling the rule `quorum` or `majority`
     // shrinks quorums by one vote, which removes that guarantee.
     let isQuorumReduced = rulesOff.contains(.quorum) || rulesOff.contains(.majority)
     let quorum = isQuorumReduced ? cluster.quorum - 1 : cluster.quorum

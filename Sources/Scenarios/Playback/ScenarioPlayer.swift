@@ -7,35 +7,36 @@ package import Simulation
 package struct ScenarioPlayer: Sendable {
   package let scenario: Scenario
   package internal(set) var history: History
-  /// The simulations of the other protocols being compared, which receive the same commands.
+  /// Simulations that run the same commands under other protocols, such as Multi-Paxos, for
+  /// comparison.
   ///
-  /// Each is brought up to date only when it is queried.
+  /// They are updated on demand.
   package internal(set) var comparedSimulations: [MirroredSimulation] = []
-  /// The result of each expectation checked so far.
+  /// The pass or fail results of the scenario lines checked so far.
   package internal(set) var outcomes: [Outcome] = []
-  /// The correct answer to each of the lesson's questions, keyed by the index of the scenario line
-  /// that reveals the answer.
-  package internal(set) var solutions: [Int: Solution] = [:]
-  /// The indices of the scenario lines that have highlighted something on screen since the lesson
-  /// last paused.
+  /// The correct answers to the lesson's questions played so far.
   ///
-  /// At the next pause, the player checks that each highlighted item exists.
+  /// Each key is the index of the question's `reveal` statement in `scenario.lines`.
+  package internal(set) var solutions: [Int: Solution] = [:]
+  /// The indices of the `highlight` and `show message` lines that still need checking.
+  ///
+  /// The item that such a line refers to must exist by the time the lesson next waits for the user.
   var pendingHighlights: [Int] = []
-  /// Whether the scenario is played without disabling any protocol rules, like the control in an
-  /// experiment.
+  /// Whether the player ignores the scenario's instructions to disable protocol rules.
+  ///
+  /// Such a run is the control in an experiment: it shows how the unmodified protocol behaves.
   package let isControlRun: Bool
-  /// The commands that the simulation rejected and the player skipped; empty unless `isControlRun`
-  /// is true.
+  /// The commands that the player skipped because the simulation rejected them.
+  ///
+  /// The player skips commands only if `keepsRulesEnabled` is true.
   package internal(set) var skippedCommands: [Outcome] = []
   /// Whether an earlier `run until` command failed to reach its condition.
   var hasMissedStopCondition = false
-  /// The options for replaying the scenario's saved session, if it has one.
+  /// The replay options, used if the scenario file contains a recorded session.
   let replayPlan: SessionReplay.Plan
   package internal(set) var report: ReplayReport = ReplayReport()
 
-  /// Whether one line of a scenario passed or failed, and why.
-  ///
-  /// Examples are an expectation, a lesson's answer, a saved session's hash and a rejected command.
+  /// The result of checking one line of a scenario, such as an `expect` line.
   package struct Outcome: Hashable, Sendable {
     /// The line number, counted from one.
     package let line: Int
@@ -55,12 +56,14 @@ package struct ScenarioPlayer: Sendable {
 
   /// Creates a player for a scenario.
   ///
-  /// If `isControlRun` is true, the player shows how the unmodified protocol behaves. It disables
-  /// no rules, and uses four replicas if the scenario has too few. It checks the scenario's
-  /// `control` lines instead of its `expect` lines, and skips rejected commands.
+  /// Set `keepsRulesEnabled` to see how the unmodified protocol behaves. The player then:
+  /// - ignores the scenario's instructions to disable protocol rules;
+  /// - uses four replicas if the scenario has too few;
+  /// - checks the assertions marked `control` instead of those marked `expect`;
+  /// - skips the commands that the simulation rejects.
   ///
-  /// If `keepsPast` is false, the player discards past steps, unless the scenario needs them. That
-  /// saves memory, and the step limit `limit` then does not apply.
+  /// Set `keepsPast` to false to save memory. Unless the scenario needs its past steps, the player
+  /// then discards them and ignores the step limit.
   package init(
     _ scenario: Scenario, isControlRun: Bool = false, limit: Int = History.defaultLimit,
     keepingPast keepsPast: Bool = true
@@ -92,12 +95,12 @@ package struct ScenarioPlayer: Sendable {
   /// Whether every checked line has passed so far, and any replayed session matches the saved run.
   package var passed: Bool { outcomes.allSatisfy(\.passed) && report.matchesSavedRun }
 
-  /// Plays the whole scenario, passing each line and the events of each step to `onEvents`.
+  /// Plays the scenario, passing each line and its events to `onEvents`.
   ///
-  /// If the scenario has a saved session, the session is replayed from the start instead.
-  /// - Throws: `LanguageError`, with the line, if the simulation rejects a command. If
-  ///   `isControlRun` is true or a `run until` has failed, the rejection is only recorded. An unmet
-  ///   expectation is never thrown.
+  /// If the scenario file contains a recorded session, that session is replayed instead.
+  ///
+  /// A failed expectation is recorded in `outcomes`. A rejected command throws an error, unless
+  /// `keepsRulesEnabled` is true or a `run until` command has failed.
   package mutating func play(
     onEvents: (Scenario.Line, [TraceEvent]) -> Void = { _, _ in }
   ) throws(LanguageError) {
@@ -145,8 +148,8 @@ package struct ScenarioPlayer: Sendable {
 
   /// Runs a command, and records it as skipped if the simulation rejects it.
   ///
-  /// The scenario's disabled rules stay enabled in this run, so a command may refer to a message or
-  /// event that never occurs.
+  /// A scenario written for a weakened protocol may refer to messages that the unmodified protocol
+  /// never sends.
   private mutating func playInControlRun(
     _ command: Command, _ line: Scenario.Line, _ onEvents: (Scenario.Line, [TraceEvent]) -> Void
   ) {
@@ -158,15 +161,14 @@ package struct ScenarioPlayer: Sendable {
     }
   }
 
-  /// Records whether an expected condition holds.
-  ///
-  /// If `isSkipped` is true, the condition is not evaluated. An invalid condition is then still
-  /// recorded as a failure, unless `isControlRun` is true.
+  /// Records whether an expected condition holds, unless `isSkipped` is true.
   private mutating func check(
     _ condition: Condition, _ line: Scenario.Line, unless isSkipped: Bool
   ) {
     if isSkipped, isControlRun { return }
     do throws(CommandError) {
+      // A normal run validates even the conditions that it skips, so that mistakes in them are
+      // reported.
       try history.world.validate(condition)
       if isSkipped { return }
       outcomes.append(
@@ -183,10 +185,10 @@ package struct ScenarioPlayer: Sendable {
     }
   }
 
-  /// Records a failure if `condition` is false in `comparedSimulations[index]`, which runs another
-  /// protocol.
+  /// Checks an expectation under another protocol, and records a failure if it is not met.
   ///
-  /// A condition that is invalid for that simulation is ignored.
+  /// `index` selects one of `comparedSimulations`. A condition that does not apply to that
+  /// simulation is ignored.
   private mutating func check(_ condition: Condition, _ line: Scenario.Line, in index: Int) {
     comparedSimulations[index].follow(history)
     let world = comparedSimulations[index].world

@@ -23,7 +23,8 @@ extension Scene {
     putLines(&buffer, wrap(spans, area.size), in: area)
   }
 
-  /// Returns the number of rows that `drawLabelled` needs for a text in a region `columns` wide.
+  /// Returns the number of rows that `drawLabelledText` needs for a text in a region `columns`
+  /// wide.
   func labelledTextHeight(of spans: [Span], _ columns: Int) -> Int {
     spans.wrapped(width: columns - Self.labelColumnWidth - 2).count
   }

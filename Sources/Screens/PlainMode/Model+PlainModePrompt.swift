@@ -29,13 +29,14 @@ extension Model {
     }
   }
 
-  /// Parses a line as informally worded commands; returns nil if it cannot be understood.
+  /// Translates informal input into commands, such as `select R1` into `focus R1`; returns nil if
+  /// the line cannot be understood.
   func informalCommands(in line: String) -> [PromptCommand]? {
     try? PromptCommand.interpretInformalLine(
       line, rejectedWith: LanguageError(line: 1, column: 1, problem: ""), in: promptContext)
   }
 
-  /// Prints the standard form of commands that the user worded informally, and then executes them.
+  /// Tells the user how their input was interpreted (`read as: …`), and then executes the commands.
   mutating func executeAndPrint(
     interpreted commands: [PromptCommand], _ printLine: (String) -> Void
   )
@@ -84,7 +85,8 @@ extension Model {
     case .statement:
       let oldStatus: String = LessonDrawing(scene: Scene(plainModeModel)).assignmentStatusText
       let effect: UpdateEffect = runAndPrintSteps(printLine) { $0.submitToPrompt(line, printLine) }
-      // Drop a notice that only echoes the command; the printed events already confirm it.
+      // Omit a status message that only repeats the command, because the printed events already
+      // confirm it.
       if notice?.text == line { notice = nil }
       let newStatus: String = LessonDrawing(scene: Scene(plainModeModel)).assignmentStatusText
       if notice == nil, newStatus != oldStatus, !newStatus.isEmpty { printLine("# \(newStatus)") }
@@ -96,8 +98,7 @@ extension Model {
     -> UpdateEffect
   {
     switch command {
-    // In the line-based `--plain` mode, `respond(to:_:)` prints the output of these commands as
-    // text.
+    // These commands only show information, so print that information as text.
     case .help, .state, .log, .simple(.whereAmI), .simple(.faults), .simple(.invariants):
       return respond(to: command.text, printLine)
     case .simple(.play):

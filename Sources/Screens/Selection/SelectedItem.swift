@@ -10,9 +10,7 @@ enum SelectedItem: Hashable, Sendable {
   case replica(ReplicaID)
   /// Both directions of a link.
   case link(NodePair)
-  /// One recipient's copy of a message.
-  ///
-  /// Selecting a vote, such as a PREPARE, also selects the message that carries the vote.
+  /// One recipient's copy of a message, such as the PREPARE from R1 to R3.
   case messageCopy(MessageCopy)
   /// A message together with all its recipients, as shown in one row of the sequence diagram.
   case message([MessageCopy])
@@ -57,7 +55,8 @@ enum SelectedItem: Hashable, Sendable {
 
 /// One recipient's copy of a message, whether or not it is still in flight.
 struct MessageCopy: Hashable, Sendable {
-  /// The message ID; nil if the message has not been sent or the tab does not know the ID.
+  /// The ID that the network gave the message; nil if it is unknown or the message has not been
+  /// sent.
   let id: Int?
   let kind: Message.Kind
   let from, to: Principal

@@ -9,7 +9,7 @@ struct InvariantsWindow: ListWindow {
   /// The index of the selected invariant.
   var selectedItemIndex: Int = 0
 
-  /// Returns the kinds of data that this window needs from a scan of the history.
+  /// Declares that the window needs the list of past invariant violations.
   func requiredHistoryData(in scene: Scene) -> [HistoryLookup] { [.violations] }
   mutating func click(line: Int, _ context: inout ActionContext) { selectedItemIndex = line }
 
@@ -76,7 +76,9 @@ struct InvariantsWindow: ListWindow {
     return (isViolated ? "violated" : "holds", isViolated)
   }
 
-  /// Returns the invariant's first violation in the part of the history scanned so far.
+  /// Returns the invariant's first known violation, up to the current step.
+  ///
+  /// The history is scanned for violations gradually, so nil can also mean "not found yet".
   private func firstViolation(_ invariant: Invariant, in scene: Scene) -> (
     step: Int, violation: Violation
   )? {

@@ -48,14 +48,15 @@ struct LinearizationSearch: Equatable, Sendable {
     }
   }
 
-  /// Limits the search for each result to this many states, plus one for each call in progress.
+  /// The approximate number of states after which the check of one call's result gives up.
   static let maxStates: Int = 1_000
-  /// The maximum number of writes that may still take effect but whose results will never be known.
+  /// The search gives up if it has to track more than this many writes whose results will never be
+  /// known.
   static let maxWritesWithoutResult: Int = 64
 
   /// The position of the next event to examine in the key's history of invocations and completions.
   private(set) var position: Int = 0
-  /// The calls in progress at `position`, sorted by when they will complete.
+  /// The calls in progress at `position` that can still affect the search, in order of completion.
   private(set) var openCalls: [Call] = []
   private var states: Set<State> = [State()]
 
@@ -68,9 +69,10 @@ struct LinearizationSearch: Equatable, Sendable {
       call, at: openCalls.partitionPoint { $0.completionPosition > call.completionPosition })
   }
 
-  /// Processes the completion of the call that was invoked at `callPosition`.
+  /// Checks that the result of a completed call is linearizable, and if so advances to the next
+  /// event.
   ///
-  /// Nothing changes unless a valid linearization is found.
+  /// `callPosition` identifies the call.
   mutating func complete(_ callPosition: Int) -> Outcome {
     guard openCalls.count(where: \.isResultUnknowable) <= Self.maxWritesWithoutResult else {
       return .tooManyStates
@@ -92,8 +94,8 @@ struct LinearizationSearch: Equatable, Sendable {
       }
     }
     guard !statesAfterCompletion.isEmpty else { return .notLinearizable }
-    // A write whose result will never be known has no completion event. Stop tracking it once every
-    // possible state has applied it.
+    // If a client never receives a write's result, the write would stay in `openCalls` forever.
+    // Remove it once it has taken effect in all the remaining states.
     let writesAppliedInAllStates: [Int] = openCalls.filter { call in
       call.isResultUnknowable
         && statesAfterCompletion.allSatisfy { $0.appliedCallPositions.contains(call.position) }
@@ -116,7 +118,8 @@ struct LinearizationSearch: Equatable, Sendable {
     return .linearizable
   }
 
-  /// Returns the states reachable by applying one more write.
+  /// Returns the states reachable by applying one more write, followed by the reads that saw its
+  /// value.
   private func successors(of state: State) -> [State] {
     var triedCalls: [Call] = []
     var successors: [State] = []
@@ -136,7 +139,7 @@ struct LinearizationSearch: Equatable, Sendable {
     return successors
   }
 
-  /// Returns the state after applying every read in progress whose result equals the key's value.
+  /// Marks each read in progress as applied if it returned the value that the key has in `state`.
   ///
   /// A read changes nothing, so it is safe to apply it as early as possible.
   private func applyingReads(_ state: State) -> State {

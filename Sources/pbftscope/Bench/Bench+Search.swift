@@ -52,8 +52,8 @@ extension Bench {
     return world
   }
 
-  /// Measures random simulations per second, doubling the number of jobs up to the number of
-  /// processors.
+  /// Measures how many random simulations run per second with 1, 2, 4, … parallel jobs, up to the
+  /// processor count.
   func measureRandomSimulations(_ name: String) {
     var jobs = 1
     while jobs <= ParallelOptions.processorCount {

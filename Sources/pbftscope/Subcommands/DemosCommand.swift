@@ -16,6 +16,7 @@ struct DemosCommand: ParsableCommand {
         pbftscope demos --copy my-demos
       """)
 
+  // The folder to copy the demos into, or nil to list them instead.
   @Option(
     help: "Copy the demos into this folder, creating it if needed. Existing files are kept.",
     completion: .directory)

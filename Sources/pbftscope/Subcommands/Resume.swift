@@ -97,9 +97,6 @@ struct Resume: ParsableCommand {
   }
 
   /// Opens and replays the journal (autosave file) of the session to resume.
-  ///
-  /// If no file was named and the newest journal cannot be loaded, the error suggests an older one,
-  /// if any loads.
   private func recover(
     _ folder: StateFolder, _ limit: Int, _ preferences: ResolvedPreferences
   ) throws(FileError) -> (JournalFile, RecoveredSession) {
@@ -112,7 +109,7 @@ struct Resume: ParsableCommand {
       return (journal, recoveredSession)
     } catch {
       guard file == nil else { throw error }
-      // Suggest an older journal only after checking that it loads.
+      // The user named no file, so suggest the newest of the older journals that still loads.
       let fallbackJournal = folder.journals.drop { $0.path != journal.path }.dropFirst().first {
         entry in
         guard let olderJournal = try? JournalFile(appendingTo: entry.path) else { return false }

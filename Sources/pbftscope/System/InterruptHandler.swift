@@ -1,11 +1,10 @@
 internal import Platform
 internal import Scenarios
 
-/// Handles Ctrl-C in the line-based `--plain` mode: Ctrl-C cancels the running command, or at the
-/// prompt ends the program.
+/// Handles Ctrl-C when the line-based `--plain` mode reads from a terminal.
 ///
-/// While a command runs, the signal is blocked and polled, so that no operation is cut off in the
-/// middle.
+/// At the prompt, Ctrl-C ends the program. During a command, it cancels the command. The signal is
+/// then blocked and polled, so that no operation is cut off in the middle.
 enum InterruptHandler {
   private static var interruptSignalSet: sigset_t {
     var signals = sigset_t()

@@ -5,7 +5,7 @@ import Simulation
 import Testing
 
 @Suite struct `Highlighting the changes of the last step` {
-  @Test func `receiving a vote highlights the recipient's new log line and nothing else`() throws {
+  @Test func `when a replica receives a PREPARE, only the new line in its log is highlighted`() throws {
     let screen = try ScreenshotState.request.driver().render(80, 24)
     #expect(
       screen.replicaPaneRegions(4).map(screen.newLogLines) == [["← PREPARE A R1"], [], [], []])
@@ -56,7 +56,7 @@ import Testing
   }
 
   @Test
-  func `the label "held" is highlighted when a message is held back, but not after its release`()
+  func `holding back a message highlights its status, and releasing it clears the highlight`()
     throws
   {
     var driver = try ScreenDriver()
@@ -119,7 +119,7 @@ import Testing
 
   @Test
   func
-    `the windows that show a replica's votes and state highlight the changed values`()
+    `changed values are highlighted in a replica's detail windows`()
     throws
   {
     var driver = try ScreenshotState.request.driver()

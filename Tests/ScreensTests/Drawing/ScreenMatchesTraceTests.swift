@@ -14,10 +14,9 @@ import Testing
     "", "K=2 L=4", "n=5", "n=7", "n=16", "spare=1 K=2 L=4", "protocol=vr", "protocol=paxos n=5",
   ]
 
-  /// Gives 80 random commands, and calls `check` after each.
+  /// Runs 80 random commands, such as crashes and rewinds, and calls `check` after each.
   ///
-  /// The commands inject faults, repair them, or move forwards or backwards in time. Before each
-  /// check, the simulation takes a random number of steps and the screen gets a random size.
+  /// Each check happens a random number of steps later, at a random screen size.
   private func checkRandomRun(
     _ cluster: String, on tab: String, _ check: (ScreenDriver, String) throws -> Void
   )
@@ -128,8 +127,8 @@ import Testing
           world.now.microseconds - first.sent.microseconds,
           due.microseconds - first.sent.microseconds
         )
-        // Count the labels that are near their expected position. Some are not, because a label
-        // moves along its link to avoid an overlap.
+        // A label's position on its link should show how far the message has travelled. Labels
+        // shift to avoid overlaps, so the test only requires most of them to be close.
         if (label.region.x - 1...label.region.endX).contains(
           start.x + (end.x - start.x) * elapsed / latency),
           abs(label.region.y - start.y - (end.y - start.y) * elapsed / latency) <= 2

@@ -26,7 +26,6 @@ import Testing
     let stepText = driver.model.history.step.withThousandsSeparators
     #expect(driver.text.containsWords("running: step \(stepText), "))
     #expect(driver.text.containsWords("of 99,999 s") && driver.text.containsWords("Esc stops"))
-    // The screen shows the step that the run has reached.
     #expect(driver.text.containsWords("step \(driver.model.history.step)/"))
     // The displayed rate is the work done divided by the elapsed time.
     let rate = driver.model.workQueue.completedStepCount * 1_000 / 51
@@ -105,7 +104,7 @@ import Testing
     "break executed 70 at R2", "run 40s", "back 9s", "crash R0", "run 25s", "goto 0",
   ]
 
-  @Test func `splitting a long command into time slices does not change its result`() throws {
+  @Test func `a long command gives the same result when run incrementally or all at once`() throws {
     var incrementalDriver = try driver()
     var blockingDriver = incrementalDriver
     blockingDriver.model.workQueue.runsWorkInSlices = false
@@ -119,7 +118,7 @@ import Testing
       incrementalDriver.press(.escape)
     }
     #expect(blockingDriver.model.history.branches.count == 2)
-    // Time slicing must not change the result of the keys that jump through the history either.
+    // The keys that jump through the history must also give the same result in both drivers.
     for key: Key in [.character("("), .character(")"), .character("]"), .character("["), .home] {
       blockingDriver.press(key)
       incrementalDriver.press(key)
@@ -128,7 +127,7 @@ import Testing
     }
   }
 
-  @Test func `the user can interrupt a lesson's run to its next pause, and then retry it`() throws {
+  @Test func `the user can interrupt a running lesson with Esc and resume it with Space`() throws {
     let source = """
       load 200ms
       run 5s
@@ -166,7 +165,7 @@ import Testing
   }
 
   @Test
-  func `interrupting a lesson undoes the breakpoint changes that it made since its last pause`()
+  func `interrupting a running lesson restores the previous breakpoints`()
     throws
   {
     let source =
@@ -190,7 +189,7 @@ import Testing
   }
 
   @Test
-  func `a lesson still knows where it paused after an unrelated branch of the run is deleted`()
+  func `a lesson's saved progress stays correct after a branch of the history is deleted`()
     throws
   {
     let source = """

@@ -77,7 +77,7 @@ import Testing
   }
 
   @Test
-  func `the screen shows that a replica caught up by learning of a commit from other replicas`()
+  func `the screen explains how a replica executed a request despite missing its PRE-PREPARE`()
     throws
   {
     let driver = try ScreenDriver("auth=macs", "cut PRE-PREPARE R0>R3", "run 3s")
@@ -131,7 +131,7 @@ import Testing
     }
   }
 
-  @Test func `the description of a NEW-VIEW with MACs mentions no signature`() throws {
+  @Test func `when MACs replace signatures, the details of a NEW-VIEW do not mention a signature`() throws {
     let driver = try ScreenDriver(
       "auth=macs", "cut COMMIT *>*", "misbehave R3 bad-mac to R2", "cut VIEW-CHANGE R0>R1",
       "run until sent NEW-VIEW")
@@ -229,7 +229,7 @@ import Testing
     #expect(text.contains(#/alice/1 \d digests/#) && text.contains("✓ dig"), "\(text)")
   }
 
-  @Test func `the sequence diagram does not abbreviate REPLY in the label of a tentative reply`()
+  @Test func `the sequence diagram labels a tentative digest reply "REPLY tent. digest"`()
     throws
   {
     let text = textAfterKeys(
@@ -245,7 +245,7 @@ import Testing
       driver.shows("COMMITs cut, link cut") && driver.text.ranges(of: "COMMITs cut").count == 3)
   }
 
-  @Test func `every tab has a valid layout after replica faults and a reconfiguration`()
+  @Test func `every tab fits an 80x24 screen after replica faults and a reconfiguration`()
     throws
   {
     var driver = try ScreenDriver(
@@ -258,11 +258,11 @@ import Testing
       #expect(driver.model.tab == tab)
       expectValidLayout(driver.model, Size(columns: 80, rows: 24), "\(tab)")
     }
-    // Bob's read has finished, so the Quorums tab must not show its reply counts. Asking for them
-    // with `quorums 5` must give the old membership's quorum size, 3.
+    // The Quorums tab must not show the reply counts of these requests by default.
     #expect(
       !textAfterKeys("Q", driver).containsWords("bob/1 has")
         && !textAfterKeys("Q", driver).containsWords("alice/2 has"))
+    // Bob's read ran on the original four replicas, so it needed three replies.
     #expect(
       driver.plainTextOutput("quorums 5").contains {
         $0.containsWords("bob/1 has 3 of 3 replies needed (2f + 1)")
@@ -288,7 +288,7 @@ import Testing
   }
 
   @Test(arguments: [4, 16])
-  func `every tab has a valid layout with all optimisations on`(_ n: Int) throws {
+  func `the tabs fit the screen without overlaps when all protocol optimisations are on`(_ n: Int) throws {
     var driver = try ScreenDriver(
       "n=\(n) auth=macs tentative=on reads=fast digest-replies=on", "cut COMMIT *>*", "run 400ms",
       "request bob get x", "run 100ms")

@@ -37,7 +37,7 @@ import Testing
     #expect(try harness.holds("R2 C R1 and R2 C R2 and R2 sent VIEW-CHANGE n2 and not R2 P 1"))
   }
 
-  @Test func `conditions can compare views and sequence numbers using =, <= and >=`() throws {
+  @Test func `a scenario can compare a replica's view or sequence number with a given value`() throws {
     var harness = try ScenarioHarness("latency=60ms scheme=ideal")
     try harness.play("request alice append x a\nrequest alice append x b\nrun until executed 2")
     #expect(try harness.holds("executed = 2 and R1 executed <= 2 and executed >= 1 and executed 1"))
@@ -57,8 +57,8 @@ import Testing
       "heal\nrequest bob get x\nrequest bob get x\nrun until R3 executed 6 within 60s")
     #expect(try harness.holds("R3 accepted state-transfer and not R0 accepted state-transfer"))
     #expect(try harness.holds("accepted state-transfer at any correct"))
-    // Cross-check the "accepted" condition: if it holds for a rule, the simulator's own counter for
-    // that rule must be above zero.
+    // If the condition says that a replica applied a rule, the simulator's coverage statistics must
+    // agree.
     for rule in Rule.allCases where rule.applies(to: .pbft) && rule.feature == nil {
       let holdsAtAnyReplica = try harness.holds("accepted \(rule.name) at any correct")
       if holdsAtAnyReplica { #expect(harness.world.coverage[rule].accepted > 0, "\(rule.name)") }
@@ -66,7 +66,7 @@ import Testing
     #expect(try harness.holds("R0 accepted within-watermarks"))
   }
 
-  @Test func `the message counts of the "sent" condition match the send events in the trace`() throws {
+  @Test func `a scenario condition such as "sent PREPARE = 3" counts the same messages as the trace`() throws {
     var harness = try ScenarioHarness(
       "scheme=ideal seed=9 K=2 L=4 clients=3",
       "load 200ms\nlose *>* 10%\nrun 4s\ntwin R2 R0 | R1\nrun 1s\nfire R1 view-change\nfire R3 view-change\nrun 5s"

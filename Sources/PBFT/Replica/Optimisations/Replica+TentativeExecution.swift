@@ -1,11 +1,10 @@
 /// Tentative execution (§5.1): a replica executes and replies once a request is prepared, and rolls
 /// back on a view change.
 extension Replica {
-  /// Executes the next batch on a copy of the state, if it has prepared and all earlier batches
-  /// have committed (§5.1).
+  /// Executes the next batch on a copy of the state, and sends tentative replies (§5.1).
   ///
-  /// Does nothing during a view change or a state transfer, or if the batch may not execute
-  /// tentatively.
+  /// The batch must be prepared, unless that check is disabled. Nothing executes during a view
+  /// change or a state transfer.
   mutating func executeTentatively(_ effects: inout [Effect]) {
     let n: SequenceNumber = lastExecuted.next
     guard isActive, transfer.isNil, n <= epochEnd, isOn(.executeInOrder),
@@ -45,18 +44,18 @@ extension Replica {
       && !batch.requests.contains { if case .members = $0.operation { true } else { false } }
   }
 
-  /// Reports that the prepared batch at n cannot execute tentatively yet, if an earlier batch is
-  /// still unexecuted (§5.1).
+  /// If an earlier batch has not executed yet, reports that the batch at `n` must wait for it
+  /// (§5.1).
   func reportBlockedTentativeExecution(below n: SequenceNumber, _ effects: inout [Effect]) {
     guard n > lastExecuted.next else { return }
     let values: Values = Values(.n, n.number, .executed, lastExecuted.number)
     reportDetail(.notYet(.tentativePrepared, values), &effects)
   }
 
-  /// Makes the tentative execution of a committed batch final, without running it again.
+  /// Keeps the result of a tentative execution now that its batch has committed, and returns true.
   ///
-  /// If that batch was not executed tentatively, rolls back any other tentative execution and
-  /// returns false.
+  /// Returns false if `batch` was not executed tentatively at `n`. Any other tentative execution is
+  /// then rolled back.
   mutating func confirmTentativeExecution(
     _ batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]
   ) -> Bool {
@@ -84,16 +83,16 @@ extension Replica {
     return true
   }
 
-  /// Undoes the tentative execution, for example because a new view may order another batch at its
-  /// sequence number.
+  /// Undoes the tentative execution, for example when a view change starts.
   ///
-  /// The replica discards its tentative copy of the state, whereas §5.1 reverts to a checkpoint. If
-  /// the rule `rollBack` is disabled, it adopts that copy instead.
+  /// The paper reverts to a checkpoint (§5.1). Here the batch ran on a copy of the state, so
+  /// discarding the copy is enough.
   mutating func rollBack(_ effects: inout [Effect]) {
     guard let tentativeExecution, let tentativeState = optimisations.tentativeState else { return }
     optimisations.tentativeExecution = nil
     optimisations.tentativeState = nil
     guard isOn(.rollBack) else {
+      // With rollback disabled, the uncommitted changes become permanent.
       state = tentativeState
       return
     }
@@ -106,7 +105,8 @@ extension Replica {
     reportDetail(.accepted(.rollBack, values), &effects)
   }
 
-  /// Resends the tentative reply to a client that has retransmitted its request.
+  /// Resends the tentative reply to a retransmitted request, if the request has executed
+  /// tentatively.
   ///
   /// The reply carries the full result rather than its digest.
   func repeatTentativeReply(to request: Request, _ effects: inout [Effect]) {

@@ -16,9 +16,10 @@ struct ViewChangeColumns {
   /// The horizontal range that shows what each VIEW-CHANGE contains: the checkpoint column and the
   /// sequence-number columns.
   let messageContentsRange: Range<Int>
+  /// One column for each visible recipient, showing whether the messages have reached it.
   let deliveryColumns: [(column: ViewChangeTable.Column, span: Range<Int>)]
-  /// Whether the sequence-number columns have space for the long forms: `seq 5` instead of `5`, and
-  /// `A (0)` instead of `A(0)`.
+  /// Whether the sequence-number columns have space for long labels, such as `seq 5` instead of
+  /// `5`.
   let usesLongLabels: Bool
   /// Whether there is space to show each delivery status as a word rather than a symbol.
   let showsStatusWords: Bool
@@ -30,9 +31,8 @@ struct ViewChangeColumns {
   struct PreferredWidths {
     let sender, checkpoint: Int
     let wideSequenceColumn, narrowSequenceColumn: Int
-    /// The combined width of the checkpoint and sequence-number columns.
-    ///
-    /// Headings, timers and remarks are written across these columns.
+    /// The preferred total width of the checkpoint and sequence-number columns, which leaves room
+    /// for text that spans them.
     let messageContents: Int
     let deliverySymbolColumn: Int
   }
