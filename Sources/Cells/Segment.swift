@@ -16,10 +16,10 @@ package struct Segment: Hashable, Sendable {
     return Position(x: x >> 1, y: y >> 2)
   }
 
-  /// Returns cells of the segment near the point at `fraction`, the nearest first.
+  /// Returns cells of the segment near a given point, the nearest first.
   ///
-  /// Positions run from 0 at the start to 1 at the end. For example, `cells(near: 0.5, within:
-  /// 0.1)` returns the cells at 0.5, 0.6 and 0.4.
+  /// Both arguments are fractions of the segment's length, which is sampled in steps of 0.1. For
+  /// example, `cells(near: 0.5, within: 0.1)` returns the cells at 0.5, 0.6 and 0.4.
   package func cells(near fraction: Double, within distance: Double) -> [Position] {
     let offsetsInTenths: [Int] = (0...Int(distance * 10)).flatMap { [$0, -$0] }
     let offsets: [Double] = offsetsInTenths.map { Double($0) / 10 }
@@ -28,8 +28,8 @@ package struct Segment: Hashable, Sendable {
     }
   }
 
-  /// Returns the part of the segment that lies outside both `startRegion` and `endRegion`, or nil
-  /// if there is no such part.
+  /// Returns the segment with its ends shortened to lie outside both regions, or nil if nothing
+  /// remains.
   package func trimmed(toExclude startRegion: Region, and endRegion: Region) -> Segment? {
     let cells: [Position] = cells.filter { !startRegion.contains($0) && !endRegion.contains($0) }
     guard let first = cells.first, let last = cells.last else { return nil }

@@ -19,8 +19,8 @@ extension LanguageError {
     -> LanguageError
   {
     let context: PromptContext = PromptContext(configuration)
-    // Suggest nothing for a valid prompt command. Such a line is spelt correctly, but is not
-    // allowed at this point in a file.
+    // If the interactive prompt would accept the line exactly as written, it needs no correction.
+    // The line is merely not allowed at this point in a file.
     guard let interpreter = PromptInterpreter(text, in: context),
       (try? PromptCommand(parsing: text, in: context.vocabulary)) == nil
     else { return self }

@@ -30,8 +30,8 @@ struct PromptInterpreter {
     if let command = try? PromptCommand(parsing: line, in: context.vocabulary) {
       return .commands([command])
     }
-    // Check a bare condition, such as `R0 crashed`, as if it followed `expect`. Otherwise it could
-    // be mistaken for a command to crash R0. `--plain` mode does the same.
+    // Treat a line that is just a condition as an assertion, as `--plain` mode does. For example,
+    // `R0 crashed` means `expect R0 crashed`, and must not be mistaken for a command to crash R0.
     if let condition = try? Condition(parsing: line, in: context.vocabulary) {
       return .commands([.statement(.expect(condition))])
     }
@@ -82,9 +82,9 @@ struct PromptInterpreter {
     return try PromptCommand(parsing: line, in: context.vocabulary)
   }
 
-  /// Rewrites the informal argument at `column` in canonical form, such as `R0` for `primary`.
+  /// Returns the line with the informal argument at `column` replaced, such as `primary` by `R0`.
   ///
-  /// Returns nil unless the parser gets further with the rewritten line.
+  /// Returns nil if no replacement fixes the parse error at that column.
   private func rewriteArgument(in line: String, at column: Int) -> String? {
     guard let terms = Term.split(line: line),
       let start = terms.firstIndex(where: { $0.token.column == column })
@@ -112,7 +112,8 @@ extension PromptCommand {
   /// Interprets a line that the strict parser rejected with `error`, and returns the commands that
   /// the line means.
   ///
-  /// - Throws: An error with suggested corrections if the line is ambiguous or not understood.
+  /// - Throws: An error, with any suggested corrections, if the line is ambiguous or not
+  ///   understood.
   package static func interpretInformalLine(
     _ line: String, rejectedWith error: LanguageError, in context: PromptContext
   ) throws(LanguageError) -> [PromptCommand] {
@@ -149,8 +150,8 @@ extension Scenario.Statement {
       commands = try PromptCommand.interpretInformalLine(text, rejectedWith: rejection, in: context)
     } catch {
       var error: LanguageError = error
-      // Keep only the suggestions that are simulation or history commands; others may work only at
-      // the prompt.
+      // Some suggestions work only at the interactive prompt. Keep only simulation commands, such
+      // as `crash R0`, and history commands, such as `back 12`.
       error.suggestions.removeAll {
         switch try? Self(parsing: $0, in: context.vocabulary) {
         case .command, .timeCommand: false

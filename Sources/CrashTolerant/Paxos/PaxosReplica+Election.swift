@@ -6,13 +6,13 @@ public import PBFT
 /// PROMISEs for that ballot.
 extension PaxosReplica {
   mutating func startElection(_ effects: inout [Effect]) {
-    // A replica records its own ballots on disk, so that it reuses none after a restart (Paxos Made
-    // Simple §2.5), unless the disk is lost or `promise-durable` is off.
     highestRound += 1
     promisedBallot = View(id.index, in: highestRound)
     electionCountSinceProgress += 1
     role = .candidate
     (votes, pendingCatchUp) = ([], nil)
+    // Record the ballot on disk, so that it is not reused after a restart (Paxos Made Simple §2.5).
+    // This protection fails if the disk is lost or the rule `promise-durable` is disabled.
     write(.view(promisedBallot, isNormal: true, lastNormal: promisedBallot), &effects)
     reportRuleResult(
       .accepted(
@@ -72,8 +72,8 @@ extension PaxosReplica {
     let highestAccepted = promises.flatMap(\.acceptedEntries).map(\.sequence).max() ?? executed
     nextSequence = max(highestAccepted, logEnd, executed).next
     execute(&effects)
-    // Other replicas may lack entries that this leader has executed and will not re-propose.
-    // Resetting this value makes the leader announce again that those entries are chosen.
+    // Force a new announcement of which entries are chosen. The leader does not re-propose entries
+    // that it has executed, and other replicas may still lack them.
     lastAnnouncedCommit = .zero
     var n = executed
     while n.next < nextSequence {
@@ -100,8 +100,9 @@ extension PaxosReplica {
     }
   }
 
-  /// Returns the entry to re-propose at n: the entry known to be chosen, or else the entry selected
-  /// from the PROMISEs.
+  /// Returns the entry that a new leader must re-propose at sequence number `n`, if any.
+  ///
+  /// A chosen entry in the leader's own log takes priority over the entries in the PROMISEs.
   func entryToRepropose(at n: SequenceNumber) -> AcceptedEntry? {
     self[n].flatMap { $0.isChosen ? $0 : nil } ?? entryFromPromises(at: n)
   }

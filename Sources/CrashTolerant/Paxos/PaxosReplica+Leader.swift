@@ -1,9 +1,9 @@
 public import PBFT
 
-/// The Multi-Paxos leader's ordering of requests.
+/// Phase 2 of Paxos, in which the leader proposes requests and counts the votes.
 ///
-/// Each request needs only phase 2, because a phase 1 promise covers all later sequence numbers
-/// (Paxos Made Simple §3).
+/// The leader need not repeat phase 1 for each request, because its election covers all later
+/// sequence numbers (Paxos Made Simple §3).
 extension PaxosReplica {
   /// Always nil, because a Multi-Paxos replica has no state in which it ignores all requests.
   var reasonToIgnoreRequests: RuleResult? { nil }
@@ -52,7 +52,7 @@ extension PaxosReplica {
     guard let index = votes.firstIndex(where: { $0.sequence == n }) else {
       let reportedValues = Values(.n, n.number, .executed, executed.number)
       guard n <= executed else { return .refused(.acceptedByMajority, reportedValues) }
-      // A follower that repeats its ACCEPTED has not learnt that the value is chosen.
+      // The sender may not have learnt that the value is chosen, so send it a COMMIT.
       send(.commit(executed), to: message.replica, &effects)
       return .nothingNew(.acceptedByMajority, reportedValues)
     }

@@ -3,12 +3,13 @@ internal import PBFT
 /// The learner role: the leader announces which values are chosen, and a replica fetches any that
 /// it lacks (Paxos Made Simple §2.3, §3).
 extension PaxosReplica {
-  /// Handles COMMIT(b, k), which announces that all entries up to sequence number k are chosen (not
-  /// in the paper).
+  /// Handles the leader's announcement that all entries up to `committed` are chosen.
   ///
-  /// The replica marks the entries that it accepted in ballot b as chosen, and fetches the others.
-  /// A COMMIT carries no values, and an entry accepted in another ballot may differ from the chosen
-  /// value.
+  /// The announcement names a ballot but carries no values. The replica therefore marks as chosen
+  /// only the entries that it accepted in that ballot. It fetches the rest, because an entry from
+  /// another ballot may differ from the chosen value.
+  ///
+  /// The COMMIT message that carries this announcement is not part of Paxos Made Simple.
   mutating func learn(
     upTo committed: SequenceNumber, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
@@ -68,7 +69,8 @@ extension PaxosReplica {
       ? .accepted(.commitTold, ruleValues) : .nothingNew(.commitTold, ruleValues)
   }
 
-  /// Stores an entry that another replica reports as chosen.
+  /// Stores an entry that another replica reports as chosen, unless this replica already has a
+  /// chosen entry for that sequence number.
   mutating func storeChosenEntry(_ entry: AcceptedEntry, _ effects: inout [Effect]) {
     guard self[entry.sequence].map({ !$0.isChosen }) ?? true else { return }
     storeEntry(entry.batch, at: entry.sequence, in: entry.ballot, isChosen: true, &effects)
@@ -77,7 +79,7 @@ extension PaxosReplica {
       &effects)
   }
 
-  /// Permanently marks the entry at this index as chosen.
+  /// Marks the entry at this index as chosen, and records that on disk.
   mutating func markChosen(at index: Int, _ result: RuleResult, _ effects: inout [Effect]) {
     entries[index].isChosen = true
     write(.entry(entries[index]), &effects)

@@ -54,8 +54,8 @@ extension ViewChangeFormatter {
   private func timerName(_ replica: Replica) -> String {
     if case .runs(.change) = replica.timerState { return "its timer for the reconfiguration" }
     guard case .runs(.request(let request)) = replica.timerState else { return "its timer" }
-    // The timer can run for an already executed request only if the rule `timer-stops` is disabled
-    // (§4.4).
+    // Executing a request normally stops its timer (§4.4). The "already executed" case arises only
+    // if that rule, `timer-stops`, is disabled.
     return replica.waitingRequests.contains { $0.request == request }
       ? "its timer for \(request)" : "its timer for \(request) (already executed)"
   }

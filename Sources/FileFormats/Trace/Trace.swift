@@ -9,7 +9,7 @@ package import Simulation
 package enum Trace {
   /// The version of the trace format.
   ///
-  /// Programs that read traces ignore unknown fields and event kinds.
+  /// For compatibility, programs that read traces should ignore unknown fields and event kinds.
   package static let version = 1
 
   /// Returns the first line of a trace, which records the format version and the configuration.
@@ -79,8 +79,8 @@ package enum Trace {
     return JSON.object(fields + optimisationFields(settings)).text
   }
 
-  /// Returns the header fields for MACs and the optimisations of section 5, omitting those that are
-  /// turned off.
+  /// Returns the header fields for the enabled optimisations, such as MACs and tentative execution
+  /// (PBFT paper, §5).
   private static func optimisationFields(_ settings: Settings) -> [(String, JSON)] {
     var fields: [(String, JSON)] = []
     if settings.usesMACs {

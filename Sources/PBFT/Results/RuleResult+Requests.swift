@@ -74,8 +74,8 @@ extension RuleResult {
     RuleResult(.oneReply, isRedundant ? .nothingNew : .refused, Values(.replica, i.index))
   }
 
-  /// The result of a client receiving a reply in a crash-fault-tolerant protocol, where the first
-  /// reply is enough.
+  /// The result of handling a reply in Viewstamped Replication or Multi-Paxos, where a client needs
+  /// only one reply.
   static func replyFromLeader(_ t: Timestamp, isFirst: Bool) -> Self {
     RuleResult(.firstReply, isFirst ? .accepted : .nothingNew, Values(.timestamp, t.number))
   }

@@ -10,7 +10,7 @@
   @usableFromInline var groups: [[[Element]]] = []
   @usableFromInline var length: Int = 0
   @inlinable static var chunkSize: Int { 32 }
-  /// The number of elements in a full group of chunks.
+  /// The number of elements that fit in one entry of `groups`.
   @inlinable static var groupSize: Int { 32 * chunkSize }
 
   @inlinable package init() {}

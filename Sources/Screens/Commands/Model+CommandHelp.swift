@@ -22,8 +22,9 @@ extension Model {
     if topic == "commands" { return Self.commandList }
     let firstWord: String = String(topic.prefix { $0 != " " })
     let guide: CommandGuide? = CommandGuide(meaning: topic) ?? CommandGuide(meaning: firstWord)
-    // Show help for a key binding if no command matches the topic. Outside `--plain` mode, a key
-    // binding that has no command also takes priority over a command alias of the same name.
+    // A topic can name both a command and a key binding. The command normally wins. In the
+    // full-screen interface, however, an action that only a key can trigger wins over a command's
+    // alias.
     if guide?.name != topic, !display.isPlainMode || guide == nil,
       let binding = keyBinding(named: topic),
       binding.command == nil || guide == nil
@@ -46,10 +47,10 @@ extension Model {
     "there is no help for \(topic); try `help \(CommandGuide.closestCommandName(to: topic) ?? "commands")`"
   }
 
-  /// Finds a key binding by name, among those that work on the current tab, except the one that
-  /// opens the command palette.
+  /// Finds a key binding that works on the current tab, by its on-screen hint or its name in the
+  /// settings file.
   ///
-  /// `words` may be the binding's on-screen hint or its name in the settings file.
+  /// The binding that opens the command prompt is never returned.
   func keyBinding(named words: String) -> KeyBinding? {
     let name: String = words.lowercased().split(whereSeparator: " -_".contains).joined(
       separator: "-")

@@ -4,7 +4,7 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// The list of the messages in flight.
+/// Draws the list of the messages in flight.
 struct InFlightDrawing: Drawing {
   let scene: Scene
 

@@ -10,25 +10,28 @@ package enum Action: Hashable, Sendable {
   case stepToSignificantEvent(Int)
   /// Jumps to the start or the end of the history.
   ///
-  /// If a file was opened at a later step than 0, `goToStart` stops there first on the way back.
+  /// If the simulation was opened at step 40, for example, `goToStart` goes back to step 40 first,
+  /// and to step 0 when repeated.
   case goToStart, goToEnd
-  /// Goes to the next (1) or previous (-1) pause in the lesson; outside a lesson, steps by one
-  /// event.
+  /// Goes to the next (1) or previous (-1) point at which the lesson waits; outside a lesson, steps
+  /// by one event.
   case pageUpOrDown(Int)
   /// Jumps to the next or previous event of a given kind, such as the start of a view.
   case next(NavigationTarget), previous(NavigationTarget)
   /// Moves through the history by this many screen columns of the timeline bar; a negative count
   /// moves back.
   case moveOnTimeline(Int)
-  /// Continues the lesson or tour, or moves on from a solved exercise; otherwise starts or pauses
-  /// playback.
-  case continueOrPause
-  /// Goes back to the previous pause in the lesson or tour.
-  case goBackInLesson
-  /// Reruns the simulation without one of the user's commands.
+  /// Starts or pauses playback.
   ///
-  /// If the next recorded step is a command, that command is left out. Otherwise the user picks
-  /// from a list of the faults injected earlier.
+  /// In a lesson or the tour, it continues to the next part instead. After an exercise is solved,
+  /// it opens the next exercise, if there is one.
+  case continueOrPause
+  /// Goes back to the previous point at which the lesson or tour waited for the user.
+  case goBackInLesson
+  /// Replays the simulation without one of the user's commands.
+  ///
+  /// If the user has rewound to just before a command, that command is left out. Otherwise the user
+  /// picks an earlier fault to leave out.
   case undoCommand
   /// Opens or closes the window that compares two branches side by side.
   case compareBranches
@@ -58,7 +61,8 @@ package enum Action: Hashable, Sendable {
   /// Opens the Message tab for the message with this ID.
   case inspectMessage(Int)
   case showReplicaState
-  /// Explains the last event and the phases that the selected replica has or has not reached.
+  /// Opens or closes the window that explains the selected replica's progress through the protocol
+  /// phases.
   case explainProgress
   // Actions on the selected replica
   /// Opens the menu of faults that can be injected.

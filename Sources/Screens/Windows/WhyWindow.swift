@@ -75,10 +75,11 @@ struct WhyWindow: Window {
   }
 }
 
-/// A sequence number and a protocol phase, which together identify the grid cell that the Why
-/// window explains.
+/// A cell of the grid in `WhyWindow`, which has a row for each sequence number and a column for
+/// each protocol phase.
 struct PhaseGridCell: Hashable, Sendable {
   var sequence: SequenceNumber
+  /// The phase, such as prepared, committed or executed.
   var milestone: Milestone
   /// The scroll offset of the explanation, in rows.
   var scroll = 0
@@ -88,8 +89,10 @@ struct PhaseGridCell: Hashable, Sendable {
     self.milestone = milestone
   }
 
-  /// Selects the replica's first unexecuted sequence number, and the phase that it is waiting to
-  /// reach.
+  /// Creates the cell for what the replica is waiting for: the next phase of its next sequence
+  /// number to execute.
+  ///
+  /// The sequence number is capped at the last row of the grid.
   init(for replica: ReplicaID, in world: World) {
     let nextSequence = world.lastExecuted(of: replica).number + 1
     self.init(
@@ -98,8 +101,9 @@ struct PhaseGridCell: Hashable, Sendable {
       in: world)
   }
 
-  /// Selects the first phase that the sequence number has not reached at the replica, or execution
-  /// if it has reached them all.
+  /// Creates the cell for the first phase that `sequence` has not reached at the replica.
+  ///
+  /// If it has reached every phase, the cell is the one for `executed`.
   init(_ sequence: SequenceNumber, at replica: ReplicaID, in world: World) {
     let milestones = Milestone.all(in: world.settings.protocol)
     let firstUnreachedMilestone = milestones.first { !world.hasReached($0, sequence, at: replica) }

@@ -24,7 +24,8 @@ package struct NeededFaultsSearch: Sendable {
 
   private let initialWorld: World
   private var recordedRun: RecordedRun
-  /// The latest replay; nil until `recordedRun` is complete.
+  /// The current replay with a subset of the faults; nil while the original run is still being
+  /// recorded.
   private var replay: PartialReplay?
   /// The delta-debugging search that shrinks the list of faults; nil until a replay with all faults
   /// has met the condition.
@@ -32,9 +33,10 @@ package struct NeededFaultsSearch: Sendable {
   /// Each fault is an index into `recordedRun.entries`.
   private var faultMinimiser: DeltaDebugger<Int>?
 
-  /// Creates a search over the faults on the history's current branch.
+  /// Creates a search for the faults that are needed to make `condition` true.
   ///
-  /// If the condition holds at the current step, later steps are ignored.
+  /// If the condition holds at the current step, the search covers the branch up to that step.
+  /// Otherwise it covers the whole branch.
   ///
   /// - Throws: `CommandError` if the condition is invalid for this simulation, or the protocol does
   ///   not support fault injection.
@@ -47,7 +49,7 @@ package struct NeededFaultsSearch: Sendable {
     recordedRun = RecordedRun(history.recordedActions(upTo: lastStep), from: initialWorld)
   }
 
-  /// The faults in the examined part of the branch, in order.
+  /// The faults that the search considers, in the order of injection, each marked as needed or not.
   package var faults: [Fault] {
     let neededIndices: Set<Int> = Set(faultMinimiser?.shortestPassingList ?? faultIndices)
     return faultIndices.compactMap { index in
@@ -93,9 +95,9 @@ package struct NeededFaultsSearch: Sendable {
       isOver = true
       return
     }
-    // Run a little past the original end, because leaving out faults changes the random latencies.
-    // The extra time is kept short, so that an unrelated event such as a later timeout cannot make
-    // the condition true.
+    // Leaving out faults changes the random latencies, so the condition may become true slightly
+    // later than in the original run. Allow a little extra time, but not so much that an unrelated
+    // timeout could make it true.
     let maxLatency: Duration = initialWorld.configuration.mostLatency
     beginReplay(keeping: candidate, grace: Duration(microseconds: 5 * maxLatency.microseconds))
   }

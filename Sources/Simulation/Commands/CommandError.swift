@@ -13,9 +13,11 @@ public struct CommandError: Error, Hashable, Sendable, CustomStringConvertible {
   public var description: String { help.isEmpty ? reason : "\(reason); \(help)" }
 }
 
-/// Repeats a lookup that succeeded while a command was being validated, and returns its result.
+/// Returns the result of a lookup that cannot fail, because it succeeded when the command was
+/// validated.
 ///
-/// It traps if the lookup now throws, so the simulation must not have changed since the validation.
+/// Like `try!`, this traps if the lookup throws. The simulation must not have changed since the
+/// validation.
 func assumingValidated<Value>(_ lookup: @autoclosure () throws(CommandError) -> Value) -> Value {
   do throws(CommandError) {
     return try lookup()

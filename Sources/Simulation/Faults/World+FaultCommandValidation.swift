@@ -17,8 +17,8 @@ extension World {
     case .forge(let forgery):
       try checkIsUp(forgery.from)
       try check(forgery.to)
-      // A forged message may claim a sender outside the cluster, as long as its ID is below
-      // `claimableIDCount`. Replicas treat that sender as unknown.
+      // A forged message may name a replica outside the cluster as its sender; recipients treat
+      // that sender as unknown. Reject only IDs that are too large for any supported cluster.
       if let claimedSender = forgery.claim, claimedSender.index >= Forgery.claimableIDCount {
         try check(.replica(claimedSender))
       }
@@ -85,9 +85,9 @@ extension World {
 }
 
 extension Equivocation {
-  /// Returns an error if a PBFT replica cannot propose the requests that this equivocation names.
+  /// Returns an error if `replica` cannot propose the conflicting requests that the user specified.
   ///
-  /// That happens if the replica is a backup or has already executed one of the requests.
+  /// A replica cannot propose a request if it is a backup or has already executed that request.
   func validationError(for replica: Replica) -> CommandError? {
     for share in shares {
       guard replica.isPrimary else {

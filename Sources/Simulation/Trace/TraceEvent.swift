@@ -42,7 +42,9 @@ public struct TraceEvent: Hashable, Sendable {
     case send(id: Int, Message, from: Principal, to: Principal, arrives: Instant?)
     case receive(id: Int, Message, from: Principal, to: Principal, RuleResult)
     case drop(id: Int, Message, from: Principal, to: Principal, Loss)
-    /// The message with the ID `of` is duplicated under the new `id`.
+    /// A message is duplicated.
+    ///
+    /// `id` identifies the new copy, and `of` identifies the original.
     case duplicate(id: Int, of: Int, Message, from: Principal, to: Principal, arrives: Instant)
     case hold(id: Int, Message, from: Principal, to: Principal)
     case release(id: Int, Message, from: Principal, to: Principal, arrives: Instant)
@@ -55,12 +57,13 @@ public struct TraceEvent: Hashable, Sendable {
     case restart(ReplicaID)
     /// A replica writes a record to its disk before sending the messages that depend on it.
     case write(ReplicaID, StableRecord)
-    /// A command injected or removed a fault, changed a timeout, or switched a protocol rule on or
-    /// off.
+    /// A command injected or removed a fault, changed timers or a timeout, or switched a protocol
+    /// rule on or off.
     case fault(Command)
-    /// A replica or client reports a change in its own state.
+    /// A replica or client reports something that it did, such as entering a new view.
     ///
-    /// Whether it accepted an arriving message is recorded in the `receive` case instead.
+    /// Its decision to accept or reject a message on arrival is part of the `receive` event
+    /// instead.
     case observed(Principal, Observation)
     /// An invariant is violated.
     ///
@@ -71,7 +74,8 @@ public struct TraceEvent: Hashable, Sendable {
     /// The `send`, `drop` and `hold` events of a twin are not wrapped in `ofTwin`.
     indirect case ofTwin(Kind)
 
-    /// The event without its `ofTwin` wrapper, if it has one.
+    /// The inner event if this is an `ofTwin` event (one at the second copy of a replica);
+    /// otherwise `self`.
     public var unwrappingTwin: Kind { if case .ofTwin(let kind) = self { kind } else { self } }
 
     /// The recipient of the message that this event concerns, if any.
@@ -107,10 +111,10 @@ public struct TraceEvent: Hashable, Sendable {
 }
 
 extension TraceEvent.Kind {
-  /// The replica or client at which the event occurred; nil for commands, client faults, and
-  /// network or cluster-wide events.
+  /// The replica or client at which the event occurred; for a `send` event, the sender.
   ///
-  /// For a `send` event, this is the sender.
+  /// It is nil for commands, violations and network events such as drops. A `fault` event has a
+  /// participant only if it makes a replica faulty or honest.
   public var participant: Principal? {
     switch self {
     case .receive(_, _, _, let node, _), .send(_, _, let node, _, _), .observed(let node, _),

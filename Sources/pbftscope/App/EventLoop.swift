@@ -9,12 +9,13 @@ internal import Terminal
 
 /// The application's event loop, which owns the model and the files of the session.
 ///
-/// It reads input, updates the model, performs each `UpdateEffect`, writes the journal and draws
+/// It reads input, updates the model, performs each `UpdateEffect`, autosaves the session and draws
 /// the next frame.
 struct EventLoop {
   var model: Model
   /// The scenario on which the current session is based.
   private var scenario: Scenario
+  /// The file to which the session is autosaved, if any.
   private var journal: Journal?
   /// The file given on the command line.
   ///
@@ -85,7 +86,7 @@ struct EventLoop {
     model.openFilePath = launchFile.map { demoPath(of: $0, among: model.scenarioLibrary.demos) }
   }
 
-  /// Reads input, updates the model, writes the journal and draws until the user quits.
+  /// Reads input, updates the model, autosaves and draws until the user quits.
   ///
   /// Returns the signal that should end the process, if one arrived.
   private mutating func runUntilQuit(_ console: inout Console) -> QuitReason? {
@@ -99,7 +100,7 @@ struct EventLoop {
     while true {
       let frameStart: ContinuousClock.Instant = ContinuousClock.now
       console.present(draw(model, console.size), theme: model.preferences.theme)
-      // After a failed journal write, wake up every second to retry, even without input.
+      // After a failed autosave, wake up every second to retry, even without input.
       let retryInterval = journal?.lastWriteError == nil ? nil : 1_000
       // Subtract the drawing time from the tick interval, so that slow drawing does not slow down
       // playback.
@@ -129,10 +130,11 @@ struct EventLoop {
     }
   }
 
-  /// Returns whether a Ctrl-C was probably meant for a long command that finished less than a
-  /// second ago.
+  /// Ignores a Ctrl-C that arrives within a second after a long command finished, and returns
+  /// whether it did so.
   ///
-  /// If so, it shows a notice, and the next Ctrl-C quits.
+  /// The user probably meant to cancel that command rather than quit. A notice says that the next
+  /// Ctrl-C quits.
   private mutating func isLateInterrupt() -> Bool {
     guard let longCommandEndTime, longCommandEndTime.duration(to: .now) < .seconds(1) else {
       return false
@@ -327,7 +329,7 @@ struct EventLoop {
     }
   }
 
-  /// Switches to a newly opened scenario or session, and starts a new autosave journal for it.
+  /// Switches to a newly opened scenario or session, and restarts autosaving if it is enabled.
   private mutating func switchToRun(_ loadedRun: SessionFile.LoadedRun, from file: String?) {
     model.open(loadedRun.history, loadedRun.lesson)
     model.openFilePath = file.map { demoPath(of: $0, among: model.scenarioLibrary.demos) }

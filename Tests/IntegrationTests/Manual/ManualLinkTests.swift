@@ -11,7 +11,7 @@ import Testing
       .map(ManualPage.init(path:))
   }
 
-  @Test func `every link in the manual points to an existing file and heading`() throws {
+  @Test func `every relative link in the manual points to an existing file and heading`() throws {
     var linkCount = 0
     for page in try Self.pages() {
       let folder = page.path.split(separator: "/").dropLast()
@@ -37,13 +37,13 @@ import Testing
     #expect(try scratch.text(of: "manual/Tutorial.md").contains("](../pictures/tutorial-step.svg)"))
   }
 
-  @Test func `every manual page is the target of a link in the manual`() throws {
-    // Also check that each row of the README's table is in the manual's table of contents.
+  @Test func `every manual page is linked from the README or the manual`() throws {
     let index = try ManualPage("Manual")
     let tableOfContents = index.text.drop { $0 != "|" }.replacing(
       "](", with: "](\(ManualPage.folder)/")
     let readme = try ManualPage(path: "README.md")
     let rows = readme.text.split(separator: "\n").filter { $0.hasPrefix("| [") }
+    // The README's list of manual pages must agree with the manual's table of contents.
     #expect(!rows.isEmpty && rows.allSatisfy { tableOfContents.contains($0) })
     #expect(readme.links.contains("\(ManualPage.folder)/Manual.md"))
     let linkedPages = try Set(

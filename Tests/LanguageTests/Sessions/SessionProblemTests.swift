@@ -34,7 +34,7 @@ import Testing
     return #expect(throws: SessionProblem.self) { try SessionReader.read(editedText, limit: limit) }
   }
 
-  @Test func `the sample session has the lines that the other tests assume`() throws {
+  @Test func `the undamaged sample session file has the expected contents and loads in full`() throws {
     let lines = try Self.sampleLines()
     #expect(
       lines[3...].map { String($0.split(separator: " ~")[0]) } == [
@@ -145,7 +145,7 @@ import Testing
     }
   }
 
-  @Test func `a session truncated anywhere after its header loads its complete lines`() throws {
+  @Test func `a truncated session file loads up to its last complete line`() throws {
     let lines = try Self.sampleLines()
     let fullText = Self.text(lines)
     let headerLength = fullText.utf8.count - Self.text(Array(lines[4...])).utf8.count
@@ -159,7 +159,7 @@ import Testing
       let loadedSession = try SessionReader.read(text)
       let lineCount = text.split(separator: "\n").count
       guard let ignoredLine = loadedSession.scenario.session?.ignoredLastLine else {
-        // If no line was ignored, the last line must be complete.
+        // The reader accepted the last line, so the truncation must have removed only its newline.
         #expect(fullText.hasPrefix(text + "\n"), "\(text)")
         #expect(loadedSession.replayedLineCount == lineCount - 4)
         continue
@@ -173,7 +173,7 @@ import Testing
   }
 
   @Test(arguments: 0..<4)
-  func `a randomly edited session file loads either fully or up to the reported error`(part: Int)
+  func `a randomly edited session file still loads, at least in part`(part: Int)
     throws
   {
     for seed in Seeds.group(part, of: 4, seedCount: 16) {

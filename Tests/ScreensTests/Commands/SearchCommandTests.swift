@@ -146,7 +146,7 @@ import Testing
     ("search alice/1 accepted seed", "search alice/1 accepted seed"),
     ("needed", "needed violated agreement"),
   ])
-  func `a search command round-trips through its canonical text`(
+  func `a search command prints in a standard form that parses back to the same command`(
     line: String, canonicalText: String
   ) throws {
     let command = try PromptCommand(parsing: line, in: Vocabulary())
@@ -156,7 +156,7 @@ import Testing
   }
 
   @Test
-  func `minimising the injected faults creates a history branch without the unnecessary ones`()
+  func `minimising the faults adds a history branch that omits the unnecessary faults`()
     throws
   {
     var driver = try ScreenDriver(
@@ -178,7 +178,7 @@ import Testing
   }
 
   @Test
-  func `minimising faults adds no history branch if the unnecessary fault comes last`()
+  func `minimising the faults adds no branch if the goal is met before any unnecessary fault`()
     throws
   {
     var driver = try ScreenDriver("", "crash R3", "run 1s", "crash R2")
@@ -187,7 +187,7 @@ import Testing
       driver.text.containsWords("step 2 of the branch main") && branchNames(driver) == ["main"])
   }
 
-  @Test func `when several commands are pasted, those after a search wait for it to finish`() throws
+  @Test func `a command pasted after a search command runs only when the search has finished`() throws
   {
     var driver = try ScreenDriver("")
     driver.model.workQueue.runsWorkInSlices = true
@@ -199,7 +199,7 @@ import Testing
         && driver.model.world.viewStatus(of: ReplicaID(1))?.view == View(1))
   }
 
-  @Test func `a student cannot use the attack search before solving the current exercise`() throws {
+  @Test func `the attack search is unavailable during an unsolved exercise`() throws {
     let scenario = try Scenario(
       parsing: Checkout.text(of: "demos/exercises/15-no-commit-phase.pbft"))
     var driver = try ScreenDriver(lesson: Lesson(scenario))
@@ -212,7 +212,7 @@ import Testing
     }
   }
 
-  @Test func `the lesson on finding an attack shows the same attack that the search finds`() throws
+  @Test func `the attack search finds the same attack that the attack-finding lesson demonstrates`() throws
   {
     let scenario = try Scenario(parsing: Checkout.text(of: "demos/38-find-the-attack.pbft"))
     var driver = try ScreenDriver(lesson: Lesson(scenario))

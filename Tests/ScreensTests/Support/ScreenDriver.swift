@@ -80,8 +80,8 @@ enum ScreenshotState: String, CaseIterable {
     case .start: break
     case .request: driver.press(.step, times: 12)
     case .changing, .changed:
-      // The primary crashes, so the next request causes a change to view 1.
       driver.press(.step, times: 12)
+      // Crash the primary, so that the next request causes a change to view 1.
       driver.command("crash R0")
       driver.command("request bob append x b")
       driver.command("run until " + (self == .changing ? "R1 changing 1" : "bob/1 accepted"))
@@ -98,8 +98,7 @@ extension Key {
 }
 
 extension ScreenDriver {
-  /// Creates a driver in the program's initial state with the given settings, then runs the
-  /// commands.
+  /// Creates a driver with the given settings, submits one client request, then runs the commands.
   init(_ settings: String, _ commands: String...) throws {
     try self.init()
     var history = History(

@@ -37,7 +37,7 @@ import Testing
   }
 
   @Test(arguments: [Key.character(":"), .tab])
-  func `pressing ":" or Tab in the fault menu puts the fault's command in the prompt to edit`(
+  func `pressing ":" or Tab copies the selected fault's command into the command prompt`(
     _ key: Key
   ) throws {
     var driver = try ScreenDriver()
@@ -87,7 +87,7 @@ import Testing
   }
 
   @Test(arguments: ScreenshotState.allCases)
-  func `choosing any item in the fault menu either closes the menu or shows a message`(
+  func `every fault menu item responds to Enter by closing the menu or showing a notice`(
     _ state: ScreenshotState
   ) throws {
     for replica in 0..<4 {

@@ -86,7 +86,7 @@ import Testing
   }
 
   @Test
-  func `if a replica runs as two instances, staggering the timers gives both the same deadline`()
+  func `staggering the timers gives both copies of a duplicated replica the same deadline`()
     throws
   {
     var testCluster = try clusterWithRunningTimers()
@@ -124,7 +124,7 @@ import Testing
         == "only R3's view-change timer is running")
   }
 
-  @Test func `synchronising the timers is deterministic, and rewinding the history undoes it`()
+  @Test func `a run with synchronised view-change timers is reproducible`()
     throws
   {
     var firstCluster = try clusterWithRunningTimers()

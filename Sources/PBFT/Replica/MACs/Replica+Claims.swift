@@ -28,7 +28,8 @@ extension Replica {
   /// Adds a digest that this replica proposes or votes for to its pre-prepared set *Q*.
   ///
   /// *Q* keeps every digest for a sequence number until a stable checkpoint covers it, with no size
-  /// limit (TOCS 2002, §4.5). If the rule `prePreparedSet` is off, only the latest digest is kept.
+  /// limit (TOCS 2002, §4.5). If the rule `pre-prepared-set` is off, only the latest digest is
+  /// kept.
   mutating func recordPrePrepared(_ entry: Claims.Entry) {
     let n: SequenceNumber = entry.sequence
     let keepsOtherDigests: Bool = isOn(.prePreparedSet)
@@ -44,8 +45,8 @@ extension Replica {
 
   /// Multicasts the VIEW-CHANGE used with MACs, which describes the replica's log without proofs.
   mutating func sendViewChangeWithClaims(after previousView: View, _ effects: inout [Effect]) {
-    // With MACs, the VIEW-CHANGE carries no certificates. This call is made only for its side
-    // effect, which reports the number of prepared certificates.
+    // Report how many requests have prepared. The certificates themselves are discarded, because a
+    // VIEW-CHANGE with MACs carries none.
     _ = preparedCertificates(&effects)
     let claims: Claims = claims
     let reportedValues: Values = Values(.have, claims.prePrepared.count, .view, view.number)
@@ -57,10 +58,10 @@ extension Replica {
     updateAcknowledgements(after: previousView, &effects)
   }
 
-  /// Returns a rejection if the sets P, Q and C of a VIEW-CHANGE with MACs are malformed, otherwise
-  /// nil.
+  /// Returns a rejection if a VIEW-CHANGE with MACs has a malformed prepared, pre-prepared or
+  /// checkpoint set; otherwise nil.
   ///
-  /// Whether their entries are true cannot be checked here: ``ClaimDecision`` compares them with
+  /// Whether the entries are true cannot be checked here: ``ClaimDecision`` compares them with
   /// those of the other replicas.
   func rejectionOfClaims(in viewChange: ViewChange) -> RuleResult? {
     let h: SequenceNumber = viewChange.lowWatermark
@@ -81,7 +82,7 @@ extension Replica {
         entry.view >= View(0, in: viewChange.view.epoch), entry.view < viewChange.view
       else { return rejection(entry.sequence) }
     }
-    // P has at most one entry for each sequence number.
+    // The prepared set must not list a sequence number twice.
     var seenSequences: Set<SequenceNumber> = []
     return claims.prepared.first { !seenSequences.insert($0.sequence).inserted }.map {
       rejection($0.sequence)

@@ -4,7 +4,7 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The regions of the Cluster tab; a part that is not shown has no rows.
+/// The screen regions of the Cluster tab; the region of a hidden part has zero height.
 struct ClusterLayout {
   /// The region that holds all the replicas.
   let replicasRegion: Region
@@ -26,7 +26,7 @@ struct ClusterLayout {
     let (top, bottom): (Region, Region) = region.split(
       top: hasDiagrams && region.rows - preferredRows > 10 ? preferredRows + 1 : .max)
     diagramsRegion = bottom
-    // Omit the row of client statuses if the replicas need that space to get one row each.
+    // Hide the clients' row if the replica table fits only without it.
     (clientsRegion, replicasRegion) = top.split(
       bottom: !hasCards && top.rows == replicaCount + 1 ? 0 : 1)
     cardRegions =
@@ -159,8 +159,10 @@ extension ClusterDrawing {
   }
 }
 
-/// Draws the row below the replicas, with as many clients' requests or results as fit and a count
-/// of the messages in flight.
+/// Draws the status row below the replicas.
+///
+/// The left side shows the clients' requests or results. The right side counts the messages in
+/// flight.
 extension ClusterDrawing {
   func drawClients(_ buffer: inout CellBuffer, _ region: Region) {
     let row: Region = region.inset(horizontally: 1)

@@ -81,8 +81,8 @@ extension LadderDrawing {
 
   /// Returns one screen cell of a node's lifeline.
   ///
-  /// The line is dotted if the replica is crashed or is not a cluster member at `step`. It is
-  /// dashed if one of the node's links is faulty.
+  /// The line is dotted for a replica that is currently crashed, or that was not a cluster member
+  /// at `step`. Otherwise it is dashed if one of the node's links is faulty.
   func laneCell(_ lane: Principal?, atStep step: Int) -> Cell {
     if isInactive(lane, atStep: step) { return Cell(glyphs.empty, .muted) }
     let hasFaultyLink = lane.map(scene.network.hasFaultyLink) ?? false

@@ -13,14 +13,15 @@ struct NetworkLayout {
 
   struct Edge {
     let pair: NodePair
-    /// The line from the pair's first node to its second.
+    /// The line on screen from `pair.first` to the other node.
     let segment: Segment
   }
 
   private(set) var nodes: [Node] = []
   private(set) var links: [Edge] = []
-  /// The central replica of a hub layout, which shows only that replica's messages; nil in a ring
-  /// layout.
+  /// The replica at the centre of a hub-and-spoke layout; nil in a ring layout.
+  ///
+  /// A hub-and-spoke layout shows only the messages to and from this replica.
   private(set) var hub: ReplicaID?
 
   /// The clockwise node positions for each ring size, in percent of the width and height.

@@ -5,12 +5,11 @@ internal import Simulation
 
 /// Answers the `cost` command of the line-based `--plain` mode.
 extension QuorumsDrawing {
-  /// Describes how many message delays, messages and cryptographic operations a PBFT request
-  /// needed.
+  /// Describes the cost of a PBFT request in message delays, messages and cryptographic operations.
   ///
-  /// `words` holds the command's argument, such as `alice/1` for the first request of the client
-  /// alice. Without an argument, each client's latest request is described. Returns nil if the
-  /// argument is invalid. For other protocols, returns a line saying that costs are not counted.
+  /// - Parameter words: The name of a request, such as `alice/1`. If empty, each client's latest
+  ///   request is described.
+  /// - Returns: The cost or the reason why it is unavailable; nil if `words` is invalid.
   func costLines(_ words: [String]) -> [String]? {
     guard world.supports(.certificates) else {
       return ["the cost of a request is counted only in PBFT; `diagram` lists its messages"]

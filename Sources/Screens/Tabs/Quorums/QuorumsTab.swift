@@ -10,8 +10,9 @@ struct QuorumsTab: TabDefinition {
   ///
   /// The selected replica determines the column.
   var selectedVoteRow: VoteRow?
-  /// The trace events for votes that were lost or not accepted on arrival, and for replies that
-  /// were received or lost.
+  /// The trace events that explain missing votes and replies.
+  ///
+  /// They cover votes that were lost or not accepted, and replies that were received or lost.
   private(set) var uncountedVotes: EventArchive = EventArchive(of: .strayVotes)
 
   static let title = "Quorums"
@@ -173,9 +174,8 @@ extension QuorumsDrawing {
 }
 
 extension VoteStatus {
-  /// Whether the vote needs a sentence of explanation.
-  ///
-  /// A vote that is simply counted, late or still awaited does not.
+  /// Whether the vote is unusual enough to need a sentence of explanation, for example because it
+  /// is for another digest.
   fileprivate var needsExplanation: Bool {
     switch state {
     case .counts: conflictingVote != nil

@@ -110,9 +110,10 @@ extension StartTab {
       + overviewSections.filter { !$0.rows.isEmpty } + [("Set up a new cluster", newClusterRows)]
   }
 
-  /// Selects the row of the demo at `path`, or the first row if there is no such demo.
+  /// Selects the row of the demo at `path`, or the first row if that demo is not listed.
   ///
-  /// An exercise is listed twice; its row under "All exercises in order" is selected.
+  /// An exercise appears both in its own section and under "All exercises in order". This method
+  /// selects the row under "All exercises in order".
   mutating func select(demoAt path: String?, in scene: Scene) {
     let index: Int? = scene.scenarioLibrary.demos.firstIndex { $0.path == path }
     selectedIndex = index.flatMap { rows(in: scene).lastIndex(of: .demo($0)) } ?? 0

@@ -1,10 +1,9 @@
 internal import PBFT
 
-/// The fault `private-view-change`: a replica sends its VIEW-CHANGE only to the new primary, and
-/// includes only the primary's MAC.
+/// The fault `private-view-change`: a replica sends its VIEW-CHANGE only to the new primary.
 ///
-/// No backup can verify that VIEW-CHANGE when it appears in a NEW-VIEW. VIEW-CHANGE-ACKs exist to
-/// defend against this attack (TOCS 2002, §4.5).
+/// The message carries a MAC for the primary alone, so the other backups cannot verify it when it
+/// appears in a NEW-VIEW. VIEW-CHANGE-ACKs defend against this attack (TOCS 2002, §4.5).
 struct PrimaryOnlyViewChange: Adversary {
   mutating func intercept(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
