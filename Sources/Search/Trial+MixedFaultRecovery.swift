@@ -4,13 +4,12 @@ internal import Simulation
 /// The recovery checks that the randomised stress test (`soak --mixed`) runs after the network has
 /// healed.
 extension Trial {
-  /// Checks that the cluster recovers from the faults of the randomised stress test (`soak
-  /// --mixed`).
+  /// Checks that the cluster recovers from the faults of the randomised stress test.
   ///
   /// - Requests must complete while Byzantine replicas attack.
   /// - A replica that missed a reconfiguration must catch up.
-  /// - Clients must reject replies forged in the name of an earlier membership, whose keys the
-  ///   replicas have erased.
+  /// - Clients must reject forged replies that claim to predate a reconfiguration, because replicas
+  ///   erase their old keys.
   mutating func checkRecoveryFromMixedFaults(until isOver: () -> Bool) {
     var trialUnderAttack: Trial = self
     trialUnderAttack.checkProgressUnderAttack(until: isOver)
@@ -18,8 +17,8 @@ extension Trial {
       return self = trialUnderAttack
     }
     checkConvergence(until: isOver)
-    // The next check needs a client that still believes in the initial membership. Run it before
-    // submitting more requests, because a reply tells a client the current membership.
+    // Forge replies before submitting more requests. The forgery targets a client that is unaware
+    // of any reconfiguration, and a real reply would inform it.
     var forgedReplyTrial: Trial = self
     forgedReplyTrial.forgeRepliesFromInitialMembers()
     guard forgedReplyTrial.world.violations.isEmpty else { return self = forgedReplyTrial }
@@ -29,10 +28,10 @@ extension Trial {
     }
   }
 
-  /// Sends forged replies to an idle client that knows only the initial membership, if there is
-  /// such a client.
+  /// Tries to deceive an idle client that is unaware of any reconfiguration, if there is one.
   ///
-  /// The senders are the initial members that have since gone through a reconfiguration.
+  /// The client sends a request. Each original member that has moved on to a later epoch answers
+  /// with a false result.
   private mutating func forgeRepliesFromInitialMembers() {
     guard
       let client = world.clients.first(where: {
@@ -73,8 +72,8 @@ extension Trial {
       attempt(.restart(crashedReplica))
       checkConvergence(until: isOver)
     } else {
-      // Shut down the removed replicas, which may be the only peers known to the restarted replica.
-      // It can then learn of the new membership only from the messages of later requests.
+      // Crash the removed replicas, which may be the only peers that the lagging replica knows.
+      // That replica must then discover the new members from the traffic of later requests.
       for machine in removedReplicas { attempt(.crash(machine)) }
       attempt(.restart(crashedReplica))
     }

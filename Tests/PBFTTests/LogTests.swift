@@ -4,8 +4,8 @@ import Testing
 @testable import PBFT
 
 @Suite struct `A replica's message log` {
-  /// Returns a random sequence number: usually near the watermarks, and sometimes an extreme value
-  /// that only a Byzantine replica would send.
+  /// Returns a random sequence number: usually near the watermarks, and sometimes a boundary value
+  /// such as -1 or `Int.max`.
   private func randomSequenceNumber(near low: Int, _ random: inout SplitMix64) -> SequenceNumber {
     let extremes = [Int.min, -1, 0, 1, Int.max - 1, Int.max]
     return SequenceNumber(
@@ -15,7 +15,7 @@ import Testing
   }
 
   @Test(arguments: 1...50 as ClosedRange<UInt64>)
-  func `looking up a sequence number succeeds only if it was added and not yet discarded`(
+  func `the log holds exactly the sequence numbers that were added and not garbage-collected`(
     _ seed: UInt64
   ) {
     var random = SplitMix64(seed)

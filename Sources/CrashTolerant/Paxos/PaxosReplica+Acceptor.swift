@@ -14,8 +14,8 @@ extension PaxosReplica {
     guard ballot >= promisedBallot else { return reject(.promiseHigher, message, &effects) }
     let isNew = ballot > promisedBallot
     if isNew { recordPromise(ballot, &effects) }
-    // A PROMISE lists every value accepted from `start` on, each with its ballot (Paxos Made Simple
-    // §2.2, §3).
+    // Unless this rule is disabled, a PROMISE lists every value accepted from `start` on, each with
+    // its ballot (Paxos Made Simple §2.2, §3).
     let acceptedEntries =
       isOff(.promiseTells) ? [] : Array(entries[firstEntryIndex(from: start)...])
     reportRuleResult(
@@ -28,15 +28,16 @@ extension PaxosReplica {
       : .nothingNew(.promiseHigher, comparedViewNumbers(message))
   }
 
-  /// Returns the values to report when a sender does not own its ballot: the sender, the real owner
-  /// and the ballot.
+  /// Returns the details for rejecting a message that uses another replica's ballot.
+  ///
+  /// They name the sender, the ballot's owner and the ballot.
   func ownerMismatchDetails(_ message: CrashTolerantMessage) -> Values {
     Values(
       .replica, message.replica.index, .need, settings.primary(of: message.view).index, .view,
       message.view.number)
   }
 
-  /// Promises a ballot, after which the replica accepts nothing in a lower ballot.
+  /// Records the promise not to accept values in ballots lower than `ballot`.
   private mutating func recordPromise(_ ballot: View, _ effects: inout [Effect]) {
     stepDown(supersededBy: ballot, &effects)
     promisedBallot = ballot

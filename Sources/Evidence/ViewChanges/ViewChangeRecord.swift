@@ -8,8 +8,8 @@ package struct ViewChangeRecord: Sendable {
   /// The VIEW-CHANGEs for the view, sorted by sender; a Byzantine replica may have sent several
   /// versions.
   package private(set) var viewChanges: [TrackedMessage<ViewChange>] = []
-  /// Every NEW-VIEW for the view in order of sending, followed by those that a Byzantine replica
-  /// withheld.
+  /// The NEW-VIEWs for the view: first those that were sent, in order, then those that a Byzantine
+  /// replica withheld.
   package private(set) var newViews: [TrackedMessage<NewView>] = []
   /// The messages of the view change in VR or Multi-Paxos.
   private(set) var crashTolerantViewChange: CrashTolerantViewChange
@@ -139,7 +139,9 @@ package struct ViewChangeRecord: Sendable {
     return rules
   }
 
-  /// Whether a backup that accepted a NEW-VIEW at `step` verified it by recomputing O (§4.4).
+  /// Whether the NEW-VIEW check was enabled at `step`.
+  ///
+  /// In that check, a backup recomputes the set O from the VIEW-CHANGEs (§4.4).
   package func isNewViewVerified(at step: Int, in world: World) -> Bool {
     !rulesOff(at: step, in: world).contains(.newViewComputed)
   }
@@ -179,8 +181,8 @@ package struct ViewChangeRecord: Sendable {
     case .altered:
       for index in viewChanges.indices { viewChanges[index].record(.gone, from: event, at: to) }
       for index in newViews.indices { newViews[index].record(.gone, from: event, at: to) }
-    // Ignore the delayed processing of a buffered message, unless it is a NEW-VIEW authenticated
-    // with MACs. Replicas buffer no other view-change message.
+    // Ignore buffered messages, except a MAC-authenticated NEW-VIEW: the only view-change message
+    // that replicas buffer. Ignore that too at a replica's second copy.
     case .processedAfterBuffering
     where !usesMACs || event.message.kind != .newView || event.isAtTwin: return
     default: break
@@ -236,13 +238,12 @@ package struct ViewChangeRecord: Sendable {
   /// Adds the VIEW-CHANGEs that a Byzantine replica withheld, or that appear only inside a
   /// NEW-VIEW.
   ///
-  /// Also records that each sender holds its own VIEW-CHANGE.
+  /// Also marks each replica's own VIEW-CHANGE as stored in that replica's log.
   private mutating func addUnsentViewChanges(_ world: World) {
     for replica in world.pbftReplicas {
       guard let viewChangeStart = viewChangeStarts[replica.id.index] else { continue }
-      // The disk writes have already supplied some VIEW-CHANGEs, but a replica may have no disk, so
-      // add those in its log. The log alone is not enough either, because a replica deletes its
-      // VIEW-CHANGE when it enters the view.
+      // Collect the replica's own VIEW-CHANGE from its log as well as from its disk writes. Both
+      // are needed: a replica may have no disk, and the log drops the message once the view starts.
       untamperedViewChanges += replica.viewChanges.filter {
         $0.replica == replica.id && $0.view == view
       }
@@ -270,10 +271,10 @@ package struct ViewChangeRecord: Sendable {
     }
   }
 
-  /// Removes each VIEW-CHANGE that a Byzantine backup created but replaced before sending.
+  /// Removes a Byzantine backup's unsent VIEW-CHANGE if the backup sent a different one instead.
   ///
-  /// Listing both versions would wrongly suggest that the backup sent both. A VIEW-CHANGE is kept
-  /// if a NEW-VIEW contains it, or if it is the new primary's own, which becomes part of the set V.
+  /// Listing both would wrongly suggest that both were sent. A VIEW-CHANGE that appears in a
+  /// NEW-VIEW is kept. So is the new primary's own, which becomes part of the set V.
   private mutating func removeReplacedViewChanges() {
     let digestsInNewViews: [Digest] = newViews.flatMap { $0.content.viewChanges.map(\.digest) }
     for unsentViewChange in viewChanges
@@ -311,11 +312,10 @@ extension NewView {
 }
 
 extension ViewChangeRecord {
-  /// Returns, in ascending order, the views that replicas requested or entered and the views named
-  /// in messages.
+  /// Returns the views that occur in the events, in ascending order, and the latest view.
   ///
-  /// `latest` is the highest view that a replica requested or entered. If no replica has changed
-  /// its view, `latest` is the highest view in any message, even a forged one.
+  /// The latest view is the highest that a replica requested or entered. If there is none, it is
+  /// the highest view in any message, even a forged one.
   package static func views(in pastEvents: some Sequence<TraceEvent>) -> (
     all: [View], latest: View?
   ) {

@@ -39,10 +39,10 @@ struct WaitAnalyser {
     runningMembers = members.filter { !world.isCrashed($0.id) }
   }
 
-  /// Returns the PBFT replica with this ID, and traps if the cluster runs another protocol.
+  /// Returns the PBFT replica with this ID.
   ///
-  /// The entry points `World.waitingRequests` and `World.whyNot` reach this method only for PBFT
-  /// clusters.
+  /// Traps if the cluster runs another protocol. `World.waitingRequests` and `World.whyNot`, which
+  /// start the analysis, check the protocol first.
   func pbftReplica(_ id: ReplicaID) -> Replica {
     guard let replica = world.pbft(id) else { preconditionFailure("\(id) is not a PBFT replica") }
     return replica
@@ -52,8 +52,8 @@ struct WaitAnalyser {
 
   /// Explains why an expected message has not arrived.
   ///
-  /// If the message was never sent, and neither a crash nor a Byzantine fault of the sender
-  /// explains that, the closure `unsent` supplies the reason.
+  /// The closure `unsent` explains why the message was never sent. It is not called if a crash or a
+  /// Byzantine fault of the sender is the cause.
   mutating func whyMissing(
     _ kind: Message.Kind, from: Principal, to: Principal, isSent: Bool, _ message: Message? = nil,
     where matches: (Message) -> Bool, unsent: (inout Self) -> Reason
@@ -125,8 +125,8 @@ struct WaitAnalyser {
       : makeReason(.held, .release(.number(envelope.id)))
   }
 
-  /// Returns a `Reason` if the link is currently cut or lossy for messages of `kind`, otherwise
-  /// nil.
+  /// Returns a `Reason` if the two nodes are not connected, or if their link is cut or lossy for
+  /// this message or kind.
   func linkFaultReason(
     _ kind: Message.Kind, _ from: Principal, _ to: Principal, _ message: Message? = nil
   ) -> Reason? {
@@ -149,11 +149,10 @@ struct WaitAnalyser {
       .message(kind, from: from, to: to, problem), remedy: .heal(LinkPattern(from: from, to: to)))
   }
 
-  /// Explains that two nodes cannot communicate because one is connected only to the other's twin;
-  /// nil if that is not so.
+  /// Explains why two nodes are not connected; nil if they are.
   ///
-  /// A twin is a second instance of a Byzantine replica. The analyser examines only the original
-  /// instance.
+  /// A Byzantine replica can run as two copies, each with its own peers. Only connections to the
+  /// original copy count here.
   private func whyDisconnected(_ first: Principal, _ second: Principal) -> Reason? {
     for (endpoint, peer) in [(first, second), (second, first)] {
       guard case .replica(let replica) = endpoint,
@@ -189,8 +188,8 @@ struct WaitAnalyser {
     if case .replica(let replica) = requester, world.isCrashed(replica) {
       return crashReason(replica)
     }
-    // A link fault may block the request to resend. Check this for STATUS only under PBFT, because
-    // the other protocols have no such message.
+    // A link fault may block the client's retry or the replica's STATUS. Only PBFT has STATUS
+    // messages.
     if kind == .request || world.supports(.certificates),
       let fault = linkFaultReason(kind, requester, responder)
     {
@@ -207,6 +206,7 @@ struct WaitAnalyser {
 
   // MARK: Timers
 
+  /// Returns a `Reason` that says when a timer will fire; nil if the timer is not running.
   func timerReason(_ owner: Principal, _ name: TimerName) -> Reason? {
     guard
       let pendingTimer = pendingTimers.first(where: {
@@ -223,8 +223,7 @@ struct WaitAnalyser {
     .run(Duration(microseconds: max(0, instant.microseconds - world.now.microseconds)))
   }
 
-  /// Returns a `Reason` that says when a replica's view-change timer will fire, or why it is not
-  /// running.
+  /// Explains why a replica's view-change timer has not fired yet.
   mutating func viewChangeTimerReason(of id: ReplicaID) -> Reason {
     let owner = Principal.replica(id)
     let replica = pbftReplica(id)
@@ -246,7 +245,7 @@ struct WaitAnalyser {
     }
     let causes =
       inactiveReason == .nothingWaits ? request.map { whyNotReceived($0, at: id) } ?? [] : []
-    // Firing the timer manually does not help while a link is faulty.
+    // Firing the timer manually does not help if a link fault keeps the request from the replica.
     return Reason(
       .noTimer(owner, .viewChange, idleReason),
       remedy: causes.contains(where: \.hasLinkFault) ? nil : .fire(owner, .viewChange), causes)
@@ -264,10 +263,10 @@ struct WaitAnalyser {
       + retryTimerReasons
   }
 
-  /// Adds a suggested command to `reason` if it has none.
+  /// Returns `reason`, adding a suggested command if it has none.
   ///
-  /// The suggestion is to run until the next event. If no event is scheduled, it is to fire a
-  /// replica's resend timer or to restart a crashed replica.
+  /// Suggests running until the next event. If no event is scheduled, suggests firing a resend
+  /// timer or restarting a crashed replica.
   func withFallbackRemedy(_ reason: Reason) -> Reason {
     guard reason.remedies.isEmpty else { return reason }
     if let due = world.nextEvent?.due {

@@ -12,8 +12,8 @@ package enum SearchCommand: Hashable, Sendable {
   case findNecessaryFaults(Condition)
   /// Replays the current run without the command that was given at `step`, as in `retract 12`.
   ///
-  /// If `step` is nil, the command right after the current step is omitted. If there is no such
-  /// command, the latest fault is omitted.
+  /// `step` defaults to the next step if that is a command, and otherwise to the step of the latest
+  /// fault.
   case replayWithoutCommand(step: Int?)
 
   /// A numeric option of `search`, such as `--moves 4`; `explanation` describes each one.

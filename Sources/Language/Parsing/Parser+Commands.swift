@@ -1,7 +1,7 @@
 internal import PBFT
 internal import Simulation
 
-/// The keywords that start a simulation command, in the order in which help shows them.
+/// The keywords that start a simulation command.
 package let commandWords = [
   "step", "run", "deliver", "drop", "duplicate", "hold", "release", "alter", "request", "load",
   "crash", "restart", "fire", "delay", "jitter", "cut", "lose", "heal", "partition", "rule",
@@ -115,9 +115,11 @@ extension Parser {
     }
   }
 
-  /// Parses the arguments of `timers` (`tie`, `spread` or `spread 250ms`).
+  /// Parses the arguments of the `timers` command, and returns the gap between view-change timer
+  /// expiries.
   ///
-  /// Returns the gap to leave between timer expiries, which is zero for `tie`.
+  /// `timers spread 250ms` gives 250 ms, `timers spread` gives the default gap, and `timers tie`
+  /// gives zero.
   private mutating func gapBetweenTimers() throws(LanguageError) -> Duration {
     if consume("tie") { return .seconds(0) }
     guard consume("spread") else { throw unexpected("tie or spread", among: ["tie", "spread"]) }
@@ -160,7 +162,12 @@ extension Parser {
     return groups
   }
 
-  /// Parses the arguments of `equivocate`, such as `alice/1>R1,R2 bob/1>R3 votes` or `with R0`.
+  /// Parses the arguments of the `equivocate` command.
+  ///
+  /// - `alice/1>R1,R2` proposes Alice's first request to R1 and R2. Several such groups may be
+  ///   listed.
+  /// - A final `votes` also sends each group a vote for its proposal.
+  /// - `with R0` instead makes a backup collude with the primary R0.
   private mutating func equivocation() throws(LanguageError) -> Equivocation {
     if consume("with") { return Equivocation(with: try replica()) }
     var groupProposals: [Equivocation.GroupProposal] = []

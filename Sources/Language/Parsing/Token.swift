@@ -13,7 +13,7 @@ package struct Token: Hashable, Sendable {
   /// The token's column, counted from one in Unicode scalars.
   package let column: Int
 
-  /// The token's text, truncated if long and in quotation marks, for error messages.
+  /// The token's `excerpt` in quotation marks, for error messages.
   package var quotedExcerpt: String { "\"\(excerpt)\"" }
 
   /// The token's text, truncated if it is long.

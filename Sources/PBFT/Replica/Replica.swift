@@ -25,24 +25,23 @@ public struct Replica: Hashable, Sendable {
   /// Normally only the newest request of each client is kept.
   public internal(set) var waitingRequests: [WaitingRequest] = []
 
-  /// The proof of the last stable checkpoint.
+  /// The proof of the stable checkpoint at the low watermark.
   public internal(set) var stableProof = StableProof.initial
-  /// The proof of a stable checkpoint that has not moved the watermarks, because garbage collection
-  /// is disabled.
+  /// The proof of a checkpoint that became stable while garbage collection was disabled.
   ///
-  /// The watermarks move when garbage collection is enabled again.
+  /// The watermarks move to this checkpoint when garbage collection is enabled again.
   var deferredStableProof: StableProof?
   /// The replica's own checkpoints, oldest first.
   ///
-  /// Those before the last stable checkpoint are garbage-collected.
+  /// Those below the low watermark are garbage-collected.
   public internal(set) var ownCheckpoints: [OwnCheckpoint] = []
 
   /// Messages of views not yet entered, in order of arrival.
   public internal(set) var bufferedMessages: [Message] = []
   /// The last view in which the replica executed a new request.
   ///
-  /// When PBFTScope 0.1 is emulated, the view-change timeout doubles once for each view after this
-  /// one.
+  /// Under the legacy timeout policy (`doublingTimeoutPerView`), the view-change timeout doubles
+  /// for each later view.
   var lastExecutionView: View = View(0)
 
   /// The state transfer in progress, if any.
@@ -59,9 +58,9 @@ public struct Replica: Hashable, Sendable {
   /// The simulation advances this clock only if the cluster is configured to put clock readings in
   /// proposals.
   public var clock = 0
-  /// The token of the resend timer, or nil if the timer is not running.
+  /// The number that identifies the running resend timer, or nil if it is not running.
   var resendTimerToken: Int?
-  /// The token of the primary's idle timer, or nil if the timer is not running.
+  /// The number that identifies the primary's running idle timer, or nil if it is not running.
   var idleTimerToken: Int?
   var progressAtResendTimerStart = ProgressMarker()
   /// Whether the replica has seen evidence that it missed messages, and so should ask for
@@ -74,6 +73,7 @@ public struct Replica: Hashable, Sendable {
   var resendTimeoutsWithoutProgress = 0
   var lastTimerToken = 0
   var keyRefreshState: Boxed<KeyRefreshState> = .empty
+  /// The state of protocol optimisations such as tentative execution and read-only requests.
   var optimisationState: Boxed<OptimisationState> = .empty
 
   /// A request that waits for its execution.
@@ -102,11 +102,11 @@ public struct Replica: Hashable, Sendable {
     public internal(set) var attempt: Int
     public var source: ReplicaID { sources[attempt % sources.count] }
 
-    /// Returns the replicas to send FETCH to: one source on the first attempt, and all sources
-    /// afterwards (not in the paper).
+    /// Returns the replicas to send FETCH to.
     ///
-    /// If some sources are silent, asking one at a time could take longer than the view-change
-    /// timeout. The legacy behaviour `fetchingStateFromOneReplica` does so anyway.
+    /// The first attempt asks one source. Unlike in the paper, a retry asks all sources, because
+    /// trying silent ones in turn could outlast the view-change timeout. With the legacy setting
+    /// `fetchingStateFromOneReplica`, every attempt asks one source.
     package func sourcesToAsk(under settings: Settings) -> [ReplicaID] {
       attempt == 0 || settings.usesLegacy(.fetchingStateFromOneReplica)
         ? [source] : [source] + sources.filter { $0 != source }
@@ -146,9 +146,9 @@ public struct Replica: Hashable, Sendable {
     var lowWatermark = SequenceNumber.zero
   }
 
-  /// The token that marks a timer expiry as triggered by the user.
+  /// The timer identifier that is used when the user fires a timer manually.
   ///
-  /// Such an expiry is never treated as stale.
+  /// The replica accepts it in place of the running timer's identifier.
   public static let forcedToken = -1
 
   public init(

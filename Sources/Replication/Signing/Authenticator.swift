@@ -47,8 +47,9 @@ public struct Authenticator: Hashable, Sendable {
     return entry == 0 ? nil : entry - 1
   }
 
-  /// Returns false if the authenticator has MACs for other replicas but none for `receiver`, and
-  /// true otherwise.
+  /// Returns whether the authenticator has a MAC for `receiver`.
+  ///
+  /// Also returns true for a signed message and for a REPLY, which have no per-replica MACs.
   @usableFromInline func isAddressed(to receiver: ReplicaID) -> Bool {
     isEmpty || self == .addressedToClient || keyNumber(for: receiver) != nil
   }

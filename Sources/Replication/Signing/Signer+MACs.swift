@@ -22,7 +22,8 @@ extension Signer {
     return signer
   }
 
-  /// Returns a copy that computes a MAC for `receiver` only; digital signatures are unaffected.
+  /// Returns a copy that computes a MAC for `receiver` only, or an unchanged copy if it has no MAC
+  /// key for `receiver`.
   package func usingSingleMAC(for receiver: ReplicaID) -> Signer {
     authenticator.isEmpty ? self : withAuthenticator(authenticator.restricted(to: receiver))
   }
@@ -30,8 +31,8 @@ extension Signer {
   /// A copy that makes digital signatures instead of MACs.
   package var usingSignatures: Signer { withAuthenticator(.none) }
 
-  /// Returns a copy that computes MACs for the recipients in `authenticator`, using the keys that
-  /// it names.
+  /// Returns a copy that computes MACs with the recipients and session keys listed in
+  /// `authenticator`.
   ///
   /// With an empty authenticator, the copy makes digital signatures.
   package func withAuthenticator(_ authenticator: Authenticator) -> Signer {

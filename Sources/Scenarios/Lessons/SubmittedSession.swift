@@ -2,7 +2,7 @@ package import Language
 internal import PromptLanguage
 package import Simulation
 
-/// A student's saved session of an exercise, with the actions taken since the task began.
+/// A saved session that a student submits as the solution to an exercise.
 package struct SubmittedSession: Sendable {
   /// A line of the session that advanced the simulation by one or more steps.
   package struct StudentMove: Sendable {
@@ -27,8 +27,10 @@ package struct SubmittedSession: Sendable {
 
   /// The submitted copy of the scenario, which is never run because the student may have edited it.
   package let scenario: Scenario
-  /// The student's actions, from the start of the task to the end of the timeline branch on which
-  /// the session was saved.
+  /// The student's actions since the task began.
+  ///
+  /// They cover the whole history branch that was current when the session was saved, including any
+  /// actions after `savedStep`.
   package private(set) var studentMoves: [StudentMove] = []
   /// The step at which the session was saved, which may be before the end of its branch.
   package private(set) var savedStep: Int = 0
@@ -68,7 +70,8 @@ package struct SubmittedSession: Sendable {
         else {
           continue
         }
-        // Ignore a last line that may be truncated: `heal` could be the start of `heal R1>R2`.
+        // Ignore a last line that may have been cut short, because it could parse as a different
+        // command. For example, `heal R1>R2` could become `heal`.
         guard lines.hadLineEnding || entry.isComplete(as: line, in: vocabulary) else { break }
         try tree.apply(entry, line: lines.lineNumber)
       }
@@ -107,8 +110,8 @@ package struct SubmittedSession: Sendable {
     else {
       return nil
     }
-    // A student can skip the introduction of an exercise that has no setup commands. The task then
-    // starts at step 0.
+    // If the student skipped the introduction, the session records no start for the task. Use step
+    // 0, provided that the exercise has no setup commands.
     return tree.pausePositions[pauseIndex + 1]
       ?? (scenario.commands.isEmpty ? Moment(branch: 0, step: 0) : nil)
   }

@@ -11,9 +11,8 @@ extension Model {
     do throws(LanguageError) {
       return execute(try PromptCommand(parsing: line, in: Vocabulary(world.configuration)))
     } catch {
-      // The line is not a command, so try it as the name of a key binding. Skip `.advance`, whose
-      // name is `run`: typing `run` should run the simulation, not advance a lesson or the guided
-      // tour.
+      // The line is not a command, so try it as the name of a key binding. Skip the Space binding,
+      // which is named `run`: typing `run` should run the simulation, not advance a lesson or tour.
       if let binding = bindingWithoutCommand(line), binding.action != .continueOrPause {
         return perform(binding, typed: line)
       }
@@ -23,7 +22,8 @@ extension Model {
 
   /// Performs the action of a key binding whose name the user typed.
   ///
-  /// If the name is ambiguous, a notice mentions the other command that the user may have meant.
+  /// For a name such as `status`, which the user may have meant differently, it also suggests
+  /// another command.
   private mutating func perform(_ binding: KeyBinding, typed line: String) -> UpdateEffect {
     let effect: UpdateEffect = closePromptAndPerform(binding.action)
     if let alternativeHint = Self.hintsForAmbiguousNames[line.lowercased().filter(\.isLetter)] {
@@ -37,6 +37,7 @@ extension Model {
     "viewchange": "`force view change` starts a view change",
   ]
 
+  /// Tries to interpret and execute a line that the strict command parser rejected.
   private mutating func executeInformalLine(_ line: String, rejectedWith rejection: LanguageError)
     -> UpdateEffect
   {
@@ -90,8 +91,8 @@ extension Model {
       do throws(LanguageError) {
         let effect: UpdateEffect = try execute(command)
         overlay = nil
-        // `reset` fails if no exercise is open. In that case restart the current run instead,
-        // unless the Start tab is showing.
+        // If `reset` found no exercise to reset, restart the current run instead. Do not do so from
+        // the start menu.
         guard command == .reset, notice?.isError == true, tab != .start else { return effect }
         notice = nil
         return execute(FileCommand.openAgain)
@@ -103,9 +104,6 @@ extension Model {
   }
 
   /// Opens the window that answers a query.
-  ///
-  /// A query about whether an existing replica has reached a phase opens a `WhyWindow`; any other
-  /// query opens a `QueryWindow`.
   private mutating func showAnswer(_ query: Query) {
     if case .replicaPhase(let queriedReplica, let queriedPhase, let n) = query,
       queriedReplica.index < world.machines.count
@@ -176,9 +174,9 @@ extension Model {
       : commands.map(\.text).joined(separator: "; ")
   }
 
-  /// Shows the user which commands the typed line was understood to mean.
+  /// Shows the user how the typed line was interpreted, in front of any current notice or error.
   ///
-  /// The commands appear before any current notice or error. Nothing is added for an `expect`.
+  /// Does nothing if the line is an assertion (`expect`).
   private mutating func showInterpretation(_ commands: [PromptCommand]) {
     if case .statement(.expect) = commands[0] { return }
     let text: String = Self.canonicalText(of: commands)

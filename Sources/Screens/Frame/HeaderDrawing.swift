@@ -115,14 +115,14 @@ struct HeaderDrawing: Drawing {
     guard let shortestLabel = networkLabels.last else {
       return statusTexts.first { $0.columns + leftSideWidth <= columns } ?? statusTexts[3]
     }
-    // Name the faulty links only if the left side of the header still has room for the time and the
-    // leader.
+    // Use a detailed network-fault label only if it leaves room for the time and the leader on the
+    // left.
     let detailedLabel = networkLabels.dropLast(2).first {
       statusTexts[0].columns + $0.columns + 2 + 2 * leftSideWidth <= columns
     }
     if let detailedLabel { return networkSpans(detailedLabel) + statusTexts[0] }
-    // A warning about disabled rules takes extra space, so use the shortest status text in that
-    // case. The view and the leader, on the left side, matter more.
+    // The warning about disabled rules is long. If it is shown, use the shortest status text to
+    // leave room for the view and the leader.
     let candidateStatusTexts: [[Span]] =
       scene.disabledRulesWarnings.isEmpty ? statusTexts : [statusTexts[3]]
     let networkAndStatusTexts = networkLabels.suffix(3).flatMap { networkLabel in

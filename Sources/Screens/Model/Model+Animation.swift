@@ -15,8 +15,9 @@ struct PlaybackAnimation: Hashable, Sendable {
   /// Whether the last event concerns a message, usually its delivery, rather than a timer or a
   /// command.
   let endsWithDelivery: Bool
-  /// The step that playback has reached; the animation is stale if the history is at any other
-  /// step.
+  /// The history position that playback has reached.
+  ///
+  /// The animation is discarded if the user moves to another position.
   var historyPosition: Moment
   /// The completed fraction of the animation, from 0 to 1.
   var progress: Double = 0
@@ -27,10 +28,10 @@ struct PlaybackAnimation: Hashable, Sendable {
 
   /// Returns the animation's length in microseconds of real time.
   ///
-  /// The animation takes one `speed.interval` per 20 ms of simulated time, but at least 1 interval
-  /// and at most 4. If it ends with a delivery, the maximum is 10, so that a slow message still
-  /// looks slow.
+  /// The length is proportional to the simulated time that passes, within limits. The upper limit
+  /// is higher for a message delivery, so that a slow message still looks slow.
   func lengthInMicroseconds(at speed: Speed) -> Double {
+    // One playback interval (`speed.interval`) shows 20 ms of simulated time.
     let intervalCount: Double = Double(end.microseconds - start.microseconds) / 20_000
     return min(max(intervalCount, 1), endsWithDelivery ? 10 : 4)
       * Double(speed.interval.microseconds)
@@ -88,7 +89,8 @@ extension Model {
     return animation.firstStep + dueEventCount - history.step
   }
 
-  /// Discards a stale playback animation and plans the next one; called after every input.
+  /// Discards an outdated playback animation and, if playback needs one, plans the next; called
+  /// after every input.
   mutating func refreshPlaybackAnimation() {
     if playback.animation?.historyPosition != positionInHistory(ofStep: history.step)
       || playback.direction == .backwards

@@ -71,10 +71,10 @@ extension Model {
     showError("paused: \(violation.invariant.name) is violated")
   }
 
-  /// If playback has just moved past steps that have a text annotation, shows the annotation passed
-  /// last.
+  /// Shows the text note of a step that playback has just passed.
   ///
-  /// The text is stored in `notice`, so it stays on screen while playback continues.
+  /// If it passed several notes, the one nearest to `nextStep` is shown. The note stays on screen
+  /// while playback continues.
   private mutating func showNoteBetweenSteps(from step: Int, to nextStep: Int) {
     let notes = history.notes(along: history.path(of: history.branch))
     let noteToShow =

@@ -35,7 +35,7 @@ enum LinkEffect: Hashable, Sendable {
     }
   }
 
-  /// A number that identifies the kind of effect, regardless of its amount.
+  /// A number that identifies the kind of effect, regardless of its magnitude.
   var kindID: Int {
     switch self {
     case .delay: 0
@@ -55,10 +55,10 @@ enum LinkEffect: Hashable, Sendable {
     }
   }
 
-  /// The size of the effect: microseconds for delay or jitter, and a percentage for loss or
-  /// duplication.
+  /// The size of the effect, where zero means no effect.
   ///
-  /// Zero means no effect, so `hold` and `cut`, which have no size, return 1.
+  /// It is in microseconds for delay and jitter, and in percent for loss and duplication. It is
+  /// always 1 for `hold` and `cut`.
   var amount: Int {
     switch self {
     case .delay(let duration), .jitter(let duration): duration.microseconds
@@ -109,7 +109,7 @@ package struct Links: Hashable, Sendable {
   /// Second copies of replicas (twins) are not counted, and their endpoint indices start at this
   /// value.
   var endpointCount: Int { replicaCount + clientCount }
-  /// The number of replicas, clients and twins (second copies of replicas).
+  /// The number of endpoints, including one reserved for a second copy of each replica.
   private var endpointCountWithTwins: Int { endpointCount + replicaCount }
 
   @inline(__always)
@@ -183,8 +183,8 @@ package struct Links: Hashable, Sendable {
 
   /// Adds a fault to the selected links.
   ///
-  /// On those links, the new fault replaces older faults of the same kind that it fully covers. For
-  /// example, a delay of all messages replaces a delay of COMMITs.
+  /// On those links, it replaces an older fault of the same kind if it applies to all of that
+  /// fault's messages. For example, a delay of all messages replaces a delay of COMMITs.
   mutating func add(
     _ effect: LinkEffect, only: MessageFilter = .everything, by command: Command,
     where isSelected: (Link) -> Bool
@@ -196,8 +196,8 @@ package struct Links: Hashable, Sendable {
         faults[index].affectedLinks[linkIndex] = false
       }
     }
-    // A fault such as 0% loss does nothing by itself. Store it only if it makes an exception to
-    // another fault.
+    // Keep a zero-valued fault only if it overrides another. For example, 0% loss of COMMITs
+    // exempts them from a 50% loss of all messages.
     let overridesAnotherFault = faults.contains { fault in
       fault.effect.kindID == effect.kindID && fault.filter.overlaps(only)
         && affectedLinks.indices.contains { affectedLinks[$0] && fault.affectedLinks[$0] }
@@ -258,8 +258,8 @@ package struct Links: Hashable, Sendable {
     }
   }
 
-  /// The links on which a twin (the second copy of a replica) has different faults from the
-  /// original replica.
+  /// The links of replicas' second copies whose entry in `states` differs from that of the original
+  /// replica's link.
   var differingTwinLinkStates: [(linkIndex: Int, state: LinkState)] {
     states.indices.compactMap { linkIndex in
       guard let link = link(at: linkIndex), link.fromTwin || link.toTwin else { return nil }

@@ -9,8 +9,6 @@ extension World {
   mutating func broadcast(
     _ message: Message, from: Principal, _ traceEvents: inout [TraceEvent]
   ) {
-    // `hasAdministrator` means that a client can reconfigure the cluster, so some replicas may not
-    // be members.
     guard case .replica(let sender) = from, byzantineMask == 0, !hasTwins, !links.hasAdministrator
     else {
       for recipient in broadcastRecipients(to: message, of: from) where .replica(recipient) != from
@@ -19,8 +17,8 @@ extension World {
       }
       return
     }
-    // Fast path: no replica is Byzantine or runs as two copies, so messages go straight onto the
-    // links.
+    // Fast path: the membership is fixed, and no replica is Byzantine or runs as two copies.
+    // Messages can go straight onto the links.
     for index in 0..<links.replicaCount where index != sender.index {
       transmitSingleCopy(
         message, from: from, to: .replica(ReplicaID(index)), after: Duration(microseconds: 0),
@@ -36,8 +34,7 @@ extension World {
     if !canChangeMembers || message.kind == .epoch { return machines }
     return switch from {
     case .replica(let replica): currentInstance(of: replica).settings.members.replicas
-    // After more than two retries, a client also sends to the replicas that it believes are not
-    // members.
+    // From its third retry on, a client sends to all replicas, including non-members.
     case .client(let client):
       clients[client.index].retryCount > 2
         ? machines : clients[client.index].settings.members.replicas
@@ -84,6 +81,7 @@ extension World {
     }
   }
 
+  // Puts a message on one link: to the recipient or, if `toTwin` is true, to its second copy.
   @inline(__always)
   private mutating func transmitSingleCopy(
     _ message: Message, from: Principal, to: Principal, after delay: Duration, toTwin: Bool,
@@ -173,11 +171,10 @@ extension World {
         below: configuration.mostLatency.microseconds - minLatency + 1)
   }
 
-  /// Assigns the next display label (A, B and so on) to a digest that is proposed for the first
-  /// time.
+  /// Assigns the next display label (A, B and so on) to a newly proposed digest, other than the
+  /// null request's.
   ///
-  /// The null request gets no label, and no labels are assigned unless past messages are being
-  /// recorded.
+  /// Labels are assigned only while the full history is being recorded.
   @inline(__always)
   mutating func assignRequestLabel(_ message: Message) {
     guard recordingOptions.contains(.fullHistory) else { return }

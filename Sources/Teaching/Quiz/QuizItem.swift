@@ -30,6 +30,8 @@ package struct QuizSubject: Hashable, Sendable {
   /// The other replicas that the question mentions, sorted by ID.
   package var otherReplicas: [ReplicaID] = []
   /// The IDs of the in-flight messages that are offered as choices, in the order of the choices.
+  ///
+  /// In a `QuestionDraft`, the correct choice comes first.
   package var messageIDs: [Int] = []
   package var messageKind: Message.Kind?
 }

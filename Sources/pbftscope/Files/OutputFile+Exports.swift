@@ -2,10 +2,10 @@ internal import FileFormats
 internal import Language
 internal import Platform
 
-/// Checks that keep an export from overwriting the user's other files.
+/// Safeguards against overwriting the user's other files with an export.
 extension OutputFile {
-  /// Opens the file for an export; throws if the file already holds a scenario or a session,
-  /// whatever its extension.
+  /// Opens the file for an export; throws if its current contents look like a scenario or a
+  /// session.
   convenience init(exportingTo path: String, sparing inputs: [String]) throws(FileError) {
     try self.init(path, sparing: inputs)
     guard replacedFileDescription != nil, Self.looksLikeScenario(path) else { return }
@@ -30,8 +30,7 @@ extension OutputFile {
   private static func looksLikeScenario(_ path: String) -> Bool {
     let bytes: [UInt8] = readBytes(of: path, from: 0, count: 100_000) ?? []
     let text: String = (try? DecodedText(bytes).text) ?? String(decoding: bytes, as: UTF8.self)
-    // A configuration line such as `world n=4` is not a complete scenario, so add a dummy command
-    // (`step`) before parsing each line.
+    // A line such as `world n=4` parses only if a command follows it, so append the command `step`.
     return !isExport(bytes)
       && TextLines(text).filter { !TextLines.isBlankOrComment($0) }.prefix(3).contains {
         (try? Scenario(parsing: $0 + "\nstep")) != nil

@@ -46,7 +46,8 @@ import Testing
 
   /// Returns the PBFT demos that start with all rules enabled.
   ///
-  /// With a rule disabled, a phase may need fewer votes; VR and Multi-Paxos are tested separately.
+  /// Other demos may not use PBFT's standard quorum sizes. VR and Multi-Paxos are tested
+  /// separately.
   private static func demosOfPBFT() throws -> [String] {
     try RepositoryFiles.demos().filter { demo in
       let text = try RepositoryFiles.text(of: demo)

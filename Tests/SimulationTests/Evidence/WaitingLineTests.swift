@@ -22,7 +22,7 @@ import Testing
   }
 
   @Test(arguments: 0..<4)
-  func `the "Waiting for" line names the next event that advances a pending request`(
+  func `the "Waiting for" status line predicts which event will next advance a request`(
     clusterIndex: Int
   ) throws {
     var (predictionCount, noPredictionCount) = (0, 0)

@@ -18,8 +18,8 @@ import Testing
           settings: Settings(of: replicationProtocol), seed: seed, clientCount: 2, scheme: .ideal))
       _ = try world.perform(.load(every: .milliseconds(200)))
       _ = try world.perform(.run(.seconds(1)))
-      // The fuzzer requires a PBFT cluster even for these protocols. It picks sequence numbers and
-      // views that are either close to that cluster's or extreme.
+      // The fuzzer needs a PBFT cluster as a source of plausible sequence numbers and views. It
+      // also tries extreme values.
       var fuzzer = Fuzzer(TestCluster().world, as: r1, RandomSource(seed))
       for _ in 0..<150 {
         let message = fuzzer.vrOrPaxosMessage()

@@ -4,7 +4,7 @@ import Testing
 
 @Suite struct `A flood of messages for higher and higher views` {
   @Test
-  func `after VIEW-CHANGEs for views 1 to 200, a replica keeps only the first and the last`()
+  func `a replica flooded with VIEW-CHANGEs for views 1 to 200 keeps only those for 1 and 200`()
     throws
   {
     var settings = Settings()

@@ -3,7 +3,7 @@ import Teaching
 import Testing
 
 @Suite struct `An exercise with a condition that can never hold` {
-  @Test func `a goal about rollbacks is rejected if tentative execution is off`()
+  @Test func `an exercise that checks for a rollback fails to load if tentative execution is off`()
     throws
   {
     let scenario = try Scenario(

@@ -98,8 +98,8 @@ struct NetworkDrawing: Drawing {
     case .replica(let id):
       let width: Int = region.columns - 2
       let timerBarSpan: Span = scene.timerBar(id, width: width - (region.rows < 5 ? 8 : 6))
-      // A box with few rows shows a running timer in its bottom border, unless the replica is
-      // changing view.
+      // In a short replica box, a running timer replaces the view label in the bottom border.
+      // During a view change, the view label stays.
       let timerFooters: [[Span]] =
         region.rows < 5 && !timerBarSpan.text.isEmpty && world.summary(of: id).isActive
         ? [["timer ", timerBarSpan]] : []
@@ -169,8 +169,8 @@ struct NetworkDrawing: Drawing {
   private func clickTarget(at position: Position, _ region: Region) -> ClickTarget? {
     let picture: NetworkPicture = networkPicture(region)
     if let label = picture.labels.first(where: { $0.region.contains(position) }) {
-      // A label may represent several messages. A selected message is always first in the label's
-      // list, so clicking the label keeps it selected.
+      // A label may stand for several messages, and a click selects the first. The selected message
+      // is listed first, so it stays selected.
       return label.messages.first.map { .message($0.id) }
         ?? .selectableItem(.onTab(NetworkAction.chooseLink(label.pair)))
     }

@@ -25,8 +25,8 @@ import Testing
     )
     .map(\.spans.text).filter { $0.hasPrefix("sent VIEW-CHANGE") }
     .map { $0.firstMatch(of: #/ x(\d+)$/#).flatMap { Int($0.1) } ?? 1 }
-    // Each multicast sends exactly one message to R0, so count those messages. R0 gets no extra
-    // retransmissions, because it has crashed and cannot ask for any.
+    // Count R2's multicasts by counting its messages to R0. R0 has crashed, so it cannot inflate
+    // the count by asking for retransmissions.
     let multicastCount = driver.traceEvents.count {
       guard case .send(_, .viewChange, let from, let to, _) = $0.kind else { return false }
       return from == .replica(ReplicaID(2)) && to == .replica(ReplicaID(0))
@@ -46,7 +46,7 @@ import Testing
     for count in 1...allLines.count { #expect(lines(count) == Array(allLines.prefix(count))) }
   }
 
-  @Test func `on a wide screen, the log marks a PREPARE that conflicts with the accepted request`()
+  @Test func `a replica's log marks a PREPARE that does not match the accepted PRE-PREPARE`()
     throws
   {
     var driver = try ScreenDriver("")
