@@ -49,7 +49,7 @@ package struct Theme: Hashable, Sendable {
 
   /// Creates a theme from one table for each colour depth.
   ///
-  /// Each table has an entry for each text role, at the index ``Role/rawValue``.
+  /// Each table is indexed by the ``Role/rawValue`` of a text role.
   ///
   /// - Parameters:
   ///   - name: The name by which the user selects the theme.

@@ -6,16 +6,18 @@ public import Simulation
 public struct Guarantee: Hashable, Sendable {
   /// The number of faulty replicas that the cluster tolerates; nil for a user-defined protocol.
   ///
-  /// This is normally *f*. A cluster with more replicas than it needs may tolerate extra crashes,
-  /// unless too many replicas are Byzantine.
+  /// This is normally *f*. It can be higher in a cluster above the minimum size, where a quorum may
+  /// survive more than *f* crashes.
   public let faultsTolerated: Int?
-  /// The number of members that are Byzantine or have lost their state irrecoverably.
+  /// The number of members that have ever been Byzantine or have lost their state irrecoverably.
   package let byzantineCount: Int
   package let byzantineFaultsTolerated: Int
   /// One entry for each faulty member, in replica order.
   public let faults: [Fault]
-  /// Whether no protocol rule is disabled, the cluster has enough replicas, and no invariant has
-  /// been violated.
+  /// Whether the usual safety argument applies.
+  ///
+  /// It does not if the user has disabled a protocol rule, the cluster is too small for f faults,
+  /// or an invariant is already violated.
   let meetsSafetyAssumptions: Bool
 
   /// The guarantees that remain under the current faults.
@@ -59,7 +61,7 @@ public struct Guarantee: Hashable, Sendable {
   public var exceedsTolerance: Bool {
     faultsTolerated.map { count > $0 || byzantineCount > byzantineFaultsTolerated } ?? false
   }
-  /// The guarantees that still hold.
+  /// The guarantees that remain under the current faults.
   ///
   /// If `meetsSafetyAssumptions` is true, crashes alone do not endanger safety, because any two
   /// quorums still share a non-Byzantine replica.
@@ -71,9 +73,9 @@ public struct Guarantee: Hashable, Sendable {
     return faults.count { $0.isCrashed || $0.isRecovering } > faultsTolerated
       ? .noProgress : .mayStall
   }
-  /// Whether Byzantine faults are reported separately from crashes.
+  /// Whether to show separate counts of Byzantine and crashed replicas.
   ///
-  /// This is true for a cluster that tolerates no Byzantine faults, as in VR and Multi-Paxos.
+  /// This is true for a cluster that tolerates only crashes, as in VR and Multi-Paxos.
   package var countsByzantineSeparately: Bool {
     faultsTolerated != nil && byzantineFaultsTolerated == 0
   }
@@ -82,10 +84,10 @@ public struct Guarantee: Hashable, Sendable {
 }
 
 extension World {
-  /// The faults among the current members, and the guarantees that remain.
+  /// The cluster's faults, and the safety and liveness guarantees that remain.
   ///
-  /// After a reconfiguration, a correct replica may still be using an old membership. If more than
-  /// f of those old members are Byzantine, the result describes the old membership instead.
+  /// The result normally describes the current membership. It describes an earlier one if a correct
+  /// replica still uses that membership and more than f of its members are Byzantine.
   public var guarantee: Guarantee {
     let compromisedEpoch = unfinishedEpochs.first {
       $0.replicas.count(where: isFaulty) > $0.cluster.faultsTolerated

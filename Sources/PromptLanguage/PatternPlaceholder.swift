@@ -8,11 +8,11 @@ enum PatternPlaceholder: String {
   case number = "NUMBER"
   /// A number with or without a decimal point.
   case decimal = "DECIMAL"
-  /// A number below 20, which may be a replica's index.
+  /// A number that is small enough to be taken as a replica's index: 0 to 19.
   case index = "INDEX"
   /// A delay typed without a unit, such as `500`, which is read as milliseconds.
   ///
-  /// Only numbers from 20 upwards match, because they are unlikely to mean seconds.
+  /// Numbers below 20 do not match, because the user may have meant seconds.
   case milliseconds = "MILLISECONDS"
   /// How many times to run the command, such as the 3 in `send 3 requests`.
   case repeatCount = "REPEATS"
@@ -25,7 +25,9 @@ enum PatternPlaceholder: String {
   case text = "TEXT"
   /// One token in quotation marks.
   case quotedText = "QUOTED"
-  /// A key of the key-value store, excluding words that could be the name of a setting or command.
+  /// A key of the key-value store.
+  ///
+  /// A word of three or more characters does not match if it could name a setting or a command.
   case key = "KEY"
   /// The rest of the line, as it was typed.
   case restOfLine = "REST"

@@ -14,8 +14,8 @@ import Testing
     let effects = replica.step(.receive(testCase.message, link: testCase.message.author))
 
     #expect(effects == [.observed(.judged(testCase.expectedResult))])
-    // One change is allowed: the replica records the senders of messages above its high watermark.
-    // It learns from f + 1 such senders that it has fallen behind.
+    // Exclude one field from the comparison. A replica remembers who sent it messages above its
+    // high watermark, because f + 1 such senders show that it has fallen behind.
     replica.epochState.votersAboveHighWatermark = replicaBefore.epochState.votersAboveHighWatermark
     #expect(replica == replicaBefore)
   }

@@ -17,10 +17,10 @@ extension WaitAnalyser {
     return whyNoEpochProof(at: .replica(replica.id), in: replica.settings.members)
   }
 
-  /// Explains why no replica has begun the next membership epoch.
+  /// Explains why a membership change has not yet taken effect at any replica.
   ///
-  /// It examines replica `id` if that replica is a running member. Otherwise it examines the
-  /// running correct member with the highest executed sequence number.
+  /// The explanation is about replica `id` if it is a running member. Otherwise it is about the
+  /// running correct member that has executed the most.
   mutating func whyEpochHasNotEnded(at lastSequence: SequenceNumber, seenFrom id: ReplicaID? = nil)
     -> Reason
   {
@@ -40,8 +40,10 @@ extension WaitAnalyser {
     return Reason(.epochEnds(replica.id, epoch: world.members.epoch, at: lastSequence), causes)
   }
 
-  /// Explains why a replica or client has not received an EPOCH message, which would prove that
-  /// `knownMembers` has been replaced by a new membership.
+  /// Explains why a replica or client still lacks proof of a membership change.
+  ///
+  /// The proof arrives in an EPOCH message. `knownMembers` is the old membership that the node
+  /// still uses.
   func whyNoEpochProof(at laggingNode: Principal, in knownMembers: Membership) -> Reason {
     let missingProofFact: Reason.Fact = .epochUnknown(laggingNode, epoch: knownMembers.epoch + 1)
     let replicasWithProof: [ReplicaID] = world.summaries.filter {
@@ -80,11 +82,11 @@ extension WaitAnalyser {
       ])
   }
 
-  /// Explains why a lagging replica or client has not yet heard from a replica that can prove the
-  /// new membership.
+  /// Explains why a lagging replica or client has not heard from any replica that knows the new
+  /// membership.
   ///
-  /// A client makes contact by retrying its request. A replica makes contact by sending a STATUS
-  /// message, but only to the members that it knows about.
+  /// A client gets an answer by retrying its request. A replica gets one by reporting its progress
+  /// in a STATUS message, which goes only to the members that it knows.
   private func whyNoContact(
     between laggingNode: Principal, in knownMembers: Membership, and replicasWithProof: [Principal]
   )

@@ -33,10 +33,10 @@ extension Narrator {
     return multicasts
   }
 
-  /// Returns a long and a short description of an equivocation; nil if no faulty node equivocates
-  /// in its own name.
+  /// Returns a long and a short description of an equivocation in this step; nil if there is none.
   ///
-  /// An example is `R0 equivocates: seq 1 is A for R1 and R2, B for R3`.
+  /// An example is `R0 equivocates: seq 1 is A for R1 and R2, B for R3`. Messages with a forged
+  /// sender are ignored.
   func equivocationDescriptions(in stepEvents: [TraceEvent]) -> [String]? {
     let unforgedMulticasts: [Multicast] = multicasts(in: stepEvents).filter {
       $0.message.author == $0.sender
@@ -68,8 +68,8 @@ extension Narrator {
     return nil
   }
 
-  /// Returns a clause for each message that a faulty node sends, and for each kind of message that
-  /// it withholds.
+  /// Describes what a faulty node sends or withholds in a step, in phrases such as `withholds
+  /// COMMIT from R2`.
   func faultySendClauses(in stepEvents: [TraceEvent]) -> [String] {
     var withheldMessages: [(kind: Message.Kind, recipients: [Principal])] = []
     for case .drop(_, let message, _, let to, .withheld) in stepEvents.map(\.kind) {
@@ -146,10 +146,10 @@ extension Narrator {
     return "\(message.kind.rawValue) (\(fields.joined(separator: ", ")))"
   }
 
-  /// Returns a label such as `forged request` if the requests or state attached to a message are
-  /// invalid.
+  /// Returns labels such as `forged request` for an invalid payload: a PRE-PREPARE's requests, or a
+  /// transferred state.
   ///
-  /// The message's digest alone would not show the user such a defect.
+  /// The user could not see these defects from the message's digest.
   private func attachmentDefects(in message: Message) -> [String] {
     switch message {
     case .prePrepare(let proposal, let batch?):

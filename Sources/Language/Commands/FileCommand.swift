@@ -1,14 +1,14 @@
 package import Simulation
 
-/// A prompt command that reads or writes a file, or starts a new simulation.
+/// A command that reads or writes a file, or starts a new simulation.
 ///
-/// A scenario cannot run these commands; its own `world` line only gives its initial settings.
+/// These commands can be typed at the prompt, but a scenario file cannot run them.
 package enum FileCommand: Hashable, Sendable {
   /// `save "FILE"`: writes the session to a file.
   case save(String)
   /// `load "FILE"`: reads a session from a file.
   ///
-  /// With `to line 56`, only the lines before line 56 are loaded.
+  /// `load "FILE" to line 56` stops before line 56.
   case load(String, toLine: Int?)
   /// `export "FILE" --seq 1`: writes the run as a figure, a web page or a recording.
   case export(String, ExportOptions)
@@ -23,8 +23,10 @@ package enum FileCommand: Hashable, Sendable {
   /// The maximum length of a file path, in bytes of UTF-8.
   package static let maxPathLength = 4_096
 
-  /// Returns whether a line is a file command; `load "FILE"` is one, but the simulation command
-  /// `load 300ms` is not.
+  /// Returns whether a line starts like a file command.
+  ///
+  /// `load` counts only if a quoted file name follows, because `load 300ms` is a different command,
+  /// which generates client requests.
   package static func isFileCommand(_ text: String) -> Bool {
     let line = text.unicodeScalars.drop { $0 == " " }
     let word = line.prefix { $0 != " " && $0 != "\"" }

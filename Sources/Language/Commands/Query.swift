@@ -1,10 +1,10 @@
 package import PBFT
 package import Simulation
 
-/// A `why` question about the simulation.
+/// A `why` question, which asks for an explanation without changing the simulation.
 ///
-/// It changes nothing. A scenario can contain one only as the explanation of a quiz answer, after
-/// `because`.
+/// In a scenario file, it is allowed only after the keyword `because`, where it explains the answer
+/// to a quiz question.
 package enum Query: Hashable, Sendable {
   /// `why`: asks what each pending request is waiting for.
   case pendingRequests
@@ -13,7 +13,7 @@ package enum Query: Hashable, Sendable {
   /// `why R3 prepared 2`: why a replica has or has not reached a phase for a sequence number.
   case replicaPhase(ReplicaID, Milestone, SequenceNumber)
 
-  /// Returns whether a line starts with `why`.
+  /// Returns whether the first word of a line is `why`.
   package static func isWhyQuery(_ text: String) -> Bool {
     let word = text.unicodeScalars.drop { $0 == " " }.prefix { $0 != " " }
     return String(word.prefix(8)).lowercased() == "why"

@@ -25,9 +25,9 @@ public struct Client: Hashable, Sendable {
   /// The cluster's membership after each reconfiguration that the client has verified, oldest
   /// first.
   public internal(set) var memberships: [Membership] = []
-  /// The latest reconfiguration, by epoch number, that the client has asked the replicas to prove.
+  /// The number of the last membership change (epoch) for which the client requested proof.
   ///
-  /// The value is reset to 0 when the client retransmits a request.
+  /// It prevents duplicate requests for the proof, and is reset to 0 when the retry timer expires.
   var requestedEpoch = 0
   /// Whether the outstanding request was sent as a read-only request (§5.1) and has not yet been
   /// retried as an ordinary request.
@@ -102,10 +102,10 @@ public struct Client: Hashable, Sendable {
     }
   }
 
-  /// Handles a message, and returns whether it was accepted and by which rule.
+  /// Handles a message, and returns the verdict on it with the protocol rule that applied.
   ///
-  /// The client rejects everything except a REPLY or an EPOCH, which proves a reconfiguration. The
-  /// result is not appended to `effects`.
+  /// A client accepts only replies and proofs of a membership change (EPOCH messages). Unlike
+  /// ``step(_:into:)``, this method does not add the verdict to `effects`.
   public mutating func receive(_ message: Message, into effects: inout [Effect]) -> RuleResult {
     switch message {
     case .reply(let reply): receive(reply, &effects)

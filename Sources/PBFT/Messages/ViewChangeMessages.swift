@@ -53,7 +53,9 @@ extension StableProof {
 /// (§4.4).
 public struct NewView: Signed {
   public let view: View
-  /// *V*: the 2f + 1 VIEW-CHANGEs that the new primary has collected, including its own.
+  /// *V*: the VIEW-CHANGEs that the new primary has collected, normally 2f + 1 including its own.
+  ///
+  /// With MACs, there may be more.
   public let viewChanges: [ViewChange]
   /// *O*: a PRE-PREPARE for each sequence number above min-s, up to and including max-s.
   public let prePrepares: [PrePrepare]

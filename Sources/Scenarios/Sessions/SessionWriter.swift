@@ -2,9 +2,9 @@ package import Language
 internal import PBFT
 package import Simulation
 
-/// The branch and step at which a lesson reached one of its pauses.
+/// The branch and step at which a lesson stopped to wait for the user.
 package struct ReachedLessonStop: Hashable, Sendable {
-  /// The number of this pause within the lesson, counted from 1.
+  /// The number of this stop within the lesson, counted from 1.
   package let number: Int
   package let moment: Moment
 
@@ -18,10 +18,10 @@ package struct ReachedLessonStop: Hashable, Sendable {
 ///
 /// A writer remembers what it has written, so each call writes only what is new.
 package struct SessionWriter: Sendable {
-  /// The maximum number of steps between two `check` lines, which hold the hashes that verify a
-  /// replay.
+  /// The maximum number of steps between two hashes in a session file.
   ///
-  /// Each batch of written actions also ends with a `check` line.
+  /// The hashes are used to verify a replay. One is also written after the last new step of each
+  /// branch.
   package static let stepsBetweenHashChecks: Int = 1_024
 
   /// What has been written of a branch so far.
@@ -39,6 +39,7 @@ package struct SessionWriter: Sendable {
     let step: Int
   }
 
+  /// A point at which a lesson stopped to wait for the user, in the form in which it is saved.
   struct LessonStop: Hashable, Sendable {
     let number: Int
     let cursor: Cursor
@@ -54,10 +55,9 @@ package struct SessionWriter: Sendable {
   /// The lines produced by the current call of `lines(_:reached:)`.
   var lines: [String] = []
   private var checksum: TextChecksum = TextChecksum()
-  /// A heading that records the current program version, to be written before any new lines.
+  /// A header with the current program version, to be written before the next lines.
   ///
-  /// It is needed only when appending to a file that a different revision of the simulation engine
-  /// last wrote.
+  /// It is set only when appending to a file from a different version of the simulator.
   private var pendingHeading: Session.Header?
 
   /// Creates a writer for a new session, with nothing written yet.
@@ -117,8 +117,8 @@ package struct SessionWriter: Sendable {
     return header + writer.lines(history, reached: reached).map { $0 + "\n" }.joined()
   }
 
-  /// Returns the start of a new session file: the scenario, a heading that records the program
-  /// version, and a checksum of both.
+  /// Returns the start of a new session file: the scenario, a header line with the program version,
+  /// and a checksum of both.
   package mutating func fileHeader(_ scenario: Scenario, program: String) -> String {
     var scenario = scenario
     let heading: Session.Header = Session.Header(
@@ -131,10 +131,10 @@ package struct SessionWriter: Sendable {
     Cursor(branchID: history.branches[history.branch].id, step: history.step)
   }
 
-  /// Converts the pauses that a lesson has reached to their saved form, which identifies branches
-  /// by ID instead of by index.
+  /// Converts the stops that a lesson has reached to their saved form, which identifies branches by
+  /// ID instead of by index.
   ///
-  /// A pause is omitted if its branch or step has been deleted.
+  /// A stop is omitted if its branch or step no longer exists.
   private static func lessonStops(_ reachedStops: [ReachedLessonStop], _ history: History)
     -> [LessonStop]
   {

@@ -14,7 +14,8 @@ struct UndoLog: Sendable {
 
   private static let maxEntries: Int = 200
 
-  /// Records a command that ran from step `start` to the history's current step.
+  /// Records a command that ran from step `start` to the current step, unless it did not move
+  /// forward.
   mutating func record(from start: Int, in history: History) {
     guard history.step > start else { return }
     if entries.count == Self.maxEntries { entries.removeFirst() }
@@ -26,16 +27,16 @@ struct UndoLog: Sendable {
 
   /// Returns the number of steps that `undo` goes back.
   ///
-  /// If a recorded command ended at the current step, all its steps are undone. Otherwise one step
-  /// is undone.
+  /// This is the length of the command that ended at the current step, or 1 if the log has no such
+  /// command.
   func stepsBack(in history: History) -> Int {
     stepCount(in: history) { $0.endStep == history.step }
   }
 
   /// Returns the number of steps that `redo` goes forward.
   ///
-  /// If a recorded command began at the current step, all its steps are redone. Otherwise one step
-  /// is redone.
+  /// This is the length of the command that began at the current step, or 1 if the log has no such
+  /// command.
   func stepsForward(in history: History) -> Int {
     stepCount(in: history) { $0.startStep == history.step }
   }

@@ -113,16 +113,17 @@ extension Replica {
     return newView
   }
 
-  /// Whether the message is this replica's own PREPARE, COMMIT or DECIDED (a message that forwards
-  /// a committed request).
+  /// Returns whether the message is this replica's own PREPARE, COMMIT or DECIDED.
+  ///
+  /// A DECIDED message tells another replica which batch of requests was committed.
   func isOwnVote(_ message: Message) -> Bool {
     [.prepare, .commit, .decided].contains(message.kind) && message.author == .replica(id)
   }
 
-  /// Returns a copy of a vote with a wrong digest.
+  /// Returns a copy of `vote` that has a wrong digest.
   ///
-  /// A DECIDED message carries a committed batch as well as its digest, so both are replaced. The
-  /// new batch holds another pending request, the null request or a forged request.
+  /// If the message also carries the batch of requests, as a DECIDED does, the batch is replaced to
+  /// match the new digest.
   func falsified(_ vote: Message) -> Message {
     guard case .decided(let decidedMessage) = vote else {
       return vote.altered(.digest(.bogus, nil), by: signer)
@@ -160,11 +161,10 @@ extension Replica {
 }
 
 extension Signer {
-  /// Returns a copy of this signer that makes signatures if `message` is signed, or this signer
-  /// itself if `message` has MACs.
+  /// Returns a signer that uses the same kind of authentication as `message`: signatures or MACs.
   ///
-  /// A cluster that uses MACs still signs some messages, such as the last CHECKPOINT before a
-  /// reconfiguration takes effect.
+  /// This matters because a cluster that uses MACs still signs some messages, such as the last
+  /// CHECKPOINT before a reconfiguration.
   func usingAuthentication(of message: Message) -> Signer {
     message.authenticator.isEmpty ? usingSignatures : self
   }

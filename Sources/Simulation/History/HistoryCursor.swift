@@ -11,36 +11,39 @@ public struct HistoryCursor: Sendable {
 
   public init() {}
 
-  /// Marks every step from step 0 to the end of the current branch as processed.
+  /// Marks all steps up to the end of the current branch as processed, without reading their
+  /// events.
   ///
-  /// Returns the last of those steps that had been processed before. No events are read, which
-  /// suits callers that fetch steps on demand.
+  /// This suits callers that fetch steps on demand.
+  ///
+  /// - Returns: The last step up to which the caller's earlier results are still valid.
   public mutating func markAllStepsProcessed(in history: History) -> Int {
     let path = path(of: history)
     defer { processedRanges = path }
     return lastCommonStep(with: path)
   }
 
-  /// Returns the last processed step that is part of the current branch, or that the branch
-  /// inherits from an ancestor.
+  /// Returns the last processed step that lies on the way from step 0 to the end of the current
+  /// branch.
+  ///
+  /// The caller's results for later steps are out of date, for example after a switch of branch.
   package func lastCommonStep(with history: History) -> Int {
     lastCommonStep(with: path(of: history))
   }
 
   /// Passes the trace events of each unprocessed step, up to the current one, to `body`.
   ///
-  /// If `intervals` is given, one call covers at most `intervals` × `History.snapshotInterval`
-  /// steps. Callers must first discard their results for the steps after ``lastCommonStep(with:)``.
+  /// To limit the work per call, pass `chunkCount`; a chunk is `History.snapshotInterval` steps.
+  /// Callers must first discard their results for the steps after ``lastCommonStep(with:)``.
   package mutating func processNewSteps(
     of history: History, atMost intervals: Int?, _ body: ([TraceEvent]) -> Void
   ) {
     advance(along: history, atMost: intervals) { history.visit($0, body) }
   }
 
-  /// Passes the range of unprocessed steps, up to the current one, to `visit`.
+  /// Calls `visit` with the range of unprocessed steps up to the current one, if there are any.
   ///
-  /// If `intervals` is given, one call covers at most `intervals` × `History.snapshotInterval`
-  /// steps.
+  /// To limit the work per call, pass `chunkCount`; a chunk is `History.snapshotInterval` steps.
   mutating func advance(
     along history: History, atMost intervals: Int?, _ visit: (ClosedRange<Int>) -> Void
   ) {

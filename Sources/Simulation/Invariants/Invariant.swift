@@ -1,16 +1,16 @@
 public import PBFT
 
-/// A safety property that must hold at every step while at most f replicas are faulty.
+/// A safety property that must hold at every step while the cluster has no more faults than it
+/// tolerates.
 ///
-/// The invariant checker evaluates each one incrementally, as the trace events occur.
+/// The invariant checker evaluates each one incrementally, as the trace events occur. The first
+/// three cases are also referred to as I1, I2 and I3.
 public enum Invariant: UInt8, Hashable, Sendable, CaseIterable {
-  /// No two correct replicas prepare different requests for the same view and sequence number
-  /// (invariant I1).
+  /// No two correct replicas prepare different requests for the same view and sequence number.
   case preparedUnique
-  /// A request that is committed-local at a correct replica is prepared at f + 1 correct replicas
-  /// (invariant I2).
+  /// A request that is committed-local at a correct replica is prepared at f + 1 correct replicas.
   case committedMeansPrepared
-  /// A committed request keeps its sequence number in every later view (invariant I3).
+  /// A committed request keeps its sequence number in every later view.
   case committedSurvives
   /// Correct replicas execute the same requests in the same order.
   case agreement
@@ -88,18 +88,17 @@ public enum Invariant: UInt8, Hashable, Sendable, CaseIterable {
     // VR and Multi-Paxos have no certificates, because only the leader counts votes. They use these
     // three invariants in place of PBFT's certificate invariants.
     case .heldOnce, .decidedMeansHeld, .decidedSurvives: `protocol`?.hasCertificates == false
-    // Linearizability is reported only when optimisations such as fast reads are enabled, and only
-    // PBFT has them.
+    // Linearizability needs its own check only with optimisations such as read-only requests
+    // (§5.1). Only PBFT has those here.
     case .linearizable: `protocol` == .pbft
     }
   }
 
-  /// Whether the invariant is checked and reported with these settings.
+  /// Returns whether these settings call for checking and reporting the invariant.
   ///
-  /// The result is false only for ``linearizable`` when all optimisations are off. Linearizability
-  /// then follows from ``agreement`` and ``clientAgrees``, so those are reported instead.
-  ///
-  /// A scenario can still test for `violated linearizable` with any settings and protocol.
+  /// Only ``linearizable`` depends on the settings. It is skipped when all optimisations are off,
+  /// because it then follows from ``agreement`` and ``clientAgrees``. A scenario can still test for
+  /// it explicitly, with `violated linearizable`.
   public func isChecked(under settings: Settings) -> Bool {
     self != .linearizable || settings.hasOptimisations
   }

@@ -17,10 +17,10 @@ package struct Grade: Hashable, Sendable {
     package let text: String
     package let points: Int
     package let isReached: Bool
-    /// The simulation step that decided the goal, if any.
+    /// The simulation step at which the goal was reached, if any.
     ///
-    /// An ordinary goal is decided when it is reached. A goal that must hold throughout the run is
-    /// decided when it is violated.
+    /// For a goal that must hold throughout the run, this is instead the step at which it was
+    /// violated.
     package let step: Int?
     /// The reasons why the goal was missed, as the `why` command prints them, with each cause
     /// indented under its effect.

@@ -139,8 +139,8 @@ extension StateFolder.Entry {
     else { return "unreadable: permission denied" }
     let lines = ((try? DecodedText(head).text) ?? "").split(
       separator: "\n", omittingEmptySubsequences: false)
-    // A journal starts with a scenario, followed by a `session` line. Check that the scenario
-    // parses, unless it is too long to fit in `head`.
+    // Check that the scenario at the start of the journal parses. It ends at the line that starts
+    // with `session`. A scenario longer than `head` is not checked.
     if let sessionLineIndex = lines.dropLast().firstIndex(where: { $0.hasPrefix("session ") }) {
       do throws(LanguageError) {
         _ = try Scenario(parsing: lines[...sessionLineIndex].joined(separator: "\n"))

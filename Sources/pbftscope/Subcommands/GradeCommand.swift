@@ -80,11 +80,12 @@ struct GradeCommand: ParsableCommand {
     StandardStreams.writeMessage(notes.map { "pbftscope: \($0)" }.joined(separator: "\n"))
   }
 
-  /// Returns whether to grade all files as one student's submission.
+  /// Returns whether to grade all files as one student's submission, because the output can hold
+  /// only one result.
   ///
-  /// This is necessary when the output can hold only one result, as a Gradescope file does.
+  /// A Gradescope results file is an example of such an output.
   ///
-  /// - Throws: If that output is stdout and several students appear to have submitted answers.
+  /// - Throws: If the single result would go to stdout, but several students submitted answers.
   private func mustGradeAsOneStudent(_ students: [Student], _ exercise: Exercise) throws -> Bool {
     guard format.isSingleSubmission, students.count > 1 else { return false }
     if let output {
@@ -108,8 +109,8 @@ struct GradeCommand: ParsableCommand {
 
   /// Grades one student's submission.
   ///
-  /// If `scenario` is given, the exercise is rebuilt from it with a seed derived from the submitted
-  /// file's name.
+  /// Pass the exercise's `scenario` to give the student a random seed of their own, derived from
+  /// the submitted file's name. With nil, `baseExercise` is used unchanged.
   private static func grade(
     _ student: Student, _ baseExercise: Exercise, seeding scenario: Scenario?
   )

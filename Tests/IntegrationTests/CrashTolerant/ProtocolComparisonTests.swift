@@ -33,12 +33,11 @@ import Testing
 
   /// Counts the messages of one request in a run without faults.
   ///
-  /// 2n messages are sent before the client has its result. The COMMITs sent to the followers bring
-  /// the total to 3n - 1.
+  /// The last n - 1 messages are the leader's COMMITs to the followers.
   @Test(arguments: [
     (ReplicationProtocol.vr, 3), (.vr, 5), (.vr, 7), (.paxos, 3), (.paxos, 5), (.paxos, 7),
   ])
-  func `a VR or Multi-Paxos request takes 2n messages, or 3n - 1 with the COMMITs`(
+  func `a VR or Multi-Paxos request takes 2n messages up to the reply, and 3n - 1 in total`(
     replicationProtocol: ReplicationProtocol, n: Int
   ) throws {
     var world = try Self.world(of: replicationProtocol, n)

@@ -2,7 +2,6 @@ import Language
 import Scenarios
 import Testing
 
-/// A setting, rule or message of another protocol is rejected with a one-line error.
 @Suite struct `Errors for terms that belong to another protocol` {
   @Test(arguments: [
     ("world protocol=vr K=5", "VR has no K"),

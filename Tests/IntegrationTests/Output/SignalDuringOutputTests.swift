@@ -30,7 +30,7 @@
     }
 
     @Test(arguments: FileEvent.allCases)
-    func `the soak subcommand finishes saving a failing scenario despite a SIGTERM`(
+    func `the fuzzer finishes saving a failing scenario despite a SIGTERM`(
       event: FileEvent
     ) throws {
       let folder = try runUntilSignalled("soak --without committed --seed 1", at: event)
@@ -46,7 +46,8 @@
       let scenario = try home.file("world seed=1\nrequest alice append x a\nstep 3\n")
       let (process, pipe) = (Process(), Pipe())
       process.executableURL = URL(fileURLWithPath: "/bin/sh")
-      // The shell waits for a line, so that the notification is set up before the program starts.
+      // `read start` blocks the shell until the test writes to stdin. This lets the test set up the
+      // signal before the program starts.
       process.arguments = [
         "-c", "read start && cd '\(folder.path)' && exec '\(Program.path)' \(arguments)",
       ]

@@ -11,7 +11,8 @@ import Testing
 
   /// Returns a history with one request, followed by two `run` commands of 130 ms each.
   ///
-  /// Each command ends between two events, which adds a step that only advances the clock.
+  /// No event occurs at exactly 130 or 260 ms, so the last step of each run only advances the
+  /// clock.
   private func historyWithTwoRuns() throws -> History {
     var history = try historyWithOneRequest()
     try history.perform(.run(.milliseconds(130)))
@@ -37,7 +38,7 @@ import Testing
     #expect(history.branches.count == 1 && history.end > end)
   }
 
-  @Test func `a time breakpoint triggers in both directions even if no event occurs at that time`()
+  @Test func `a breakpoint at a time between two events stops both forward and backward runs`()
     throws
   {
     var history = try historyWithTwoRuns()
@@ -85,7 +86,7 @@ import Testing
     #expect(history.step == expectedStep && history.stoppedAt == nil)
   }
 
-  @Test func `jumping to the next user note or injected fault searches only the recorded steps`()
+  @Test func `jumping to the next note or fault never simulates new steps to find one`()
     throws
   {
     var history = try historyWithOneRequest()
@@ -128,7 +129,7 @@ import Testing
   }
 
   @Test
-  func `comparing two history branches clamps an out-of-range step to each branch's last step`()
+  func `comparing two history branches beyond their ends uses the last step of each`()
     throws
   {
     var history = try historyWithTwoRuns()

@@ -89,6 +89,8 @@ struct ReferenceAnswers {
   }
 
   /// Returns whether `rule` alone would reject the message that the quiz question asks about.
+  ///
+  /// The result is false for any rule other than the four listed below.
   func isRejected(by rule: String) -> Bool {
     guard let n = questionParameters.sequence, let sender = questionParameters.otherReplicas.first
     else { return false }

@@ -1,6 +1,6 @@
 /// Taking checkpoints, making them stable, and garbage-collecting the log (§4.3).
 extension Replica {
-  /// Produces a checkpoint and multicasts ⟨CHECKPOINT, n, d, i⟩ (§4.3).
+  /// Takes a checkpoint of the current state and publishes it as ⟨CHECKPOINT, n, d, i⟩ (§4.3).
   mutating func takeCheckpoint(_ effects: inout [Effect]) {
     let checkpoint = Checkpoint(
       sequence: lastExecuted, digest: state.digest, replica: id, in: view.epoch,
@@ -51,9 +51,9 @@ extension Replica {
     return .checkpointCounted(n, have: matchingCount, need: thresholds(at: n).stableCheckpoint)
   }
 
-  /// Returns whether sequence number n gets a checkpoint.
+  /// Returns whether a checkpoint is due at sequence number n.
   ///
-  /// With all protocol rules on, n must be a positive multiple of the checkpoint interval K (§4.3).
+  /// Normally, that is at every positive multiple of the checkpoint interval K (§4.3).
   @inline(__always)
   func isCheckpoint(_ n: SequenceNumber) -> Bool {
     n > .zero
@@ -113,7 +113,6 @@ extension Replica {
     }
     effects.report(
       .checkpointQuorumCheck(of: n, have: matchingCheckpoints.count, need: requiredCount))
-    // These 2f + 1 messages are the proof of the checkpoint.
     let proof: [Checkpoint] =
       [ownCheckpoint] + matchingCheckpoints.filter { $0.replica != id }.prefix(requiredCount - 1)
     moveWatermarks(

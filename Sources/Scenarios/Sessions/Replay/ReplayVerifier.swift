@@ -18,10 +18,10 @@ struct ReplayVerifier: Sendable {
   /// Maps a branch's ID to the index of that branch's entry in `differences`.
   private var differenceIndices: [Int: Int] = [:]
 
-  /// Compares the replay with the hash saved in `line`.
+  /// Checks the replay against the hash saved in `line`.
   ///
-  /// Returns nil if they match, and otherwise the first point at which the current branch differs
-  /// from the saved run.
+  /// Returns nil if the hash matches or the line has none. Otherwise returns the current branch's
+  /// first mismatch, which an earlier call may have found.
   mutating func compare(
     _ line: Session.Line, with history: History, _ stepMap: StepMap
   ) -> ReplayReport.Difference? {

@@ -5,12 +5,12 @@ internal import Simulation
 
 /// A key or click action specific to the Cluster tab.
 enum ClusterAction: TabAction {
-  /// Switches the area below the replicas between the network and the sequence diagram, if there is
-  /// room for just one of them.
+  /// Toggles between the network picture and the sequence diagram, on a screen that has room for
+  /// only one of them.
   case swapNetworkAndDiagram
-  /// Handles a click on a message in a replica's log.
+  /// A click on a message in a replica's log.
   ///
-  /// The click selects the replica, or opens the message if the replica is already selected.
+  /// The first click selects the replica, and a second click opens the message.
   case clickLogLine(ReplicaID, message: Int)
 
   func perform(on tab: inout ClusterTab, _ context: inout ActionContext) {

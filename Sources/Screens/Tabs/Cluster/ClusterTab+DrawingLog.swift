@@ -36,10 +36,10 @@ extension ClusterDrawing {
     let messageID: Int?
   }
 
-  /// Returns the part of a node's log that is visible in `region`.
+  /// Returns the lines of a node's log that are visible in `region`, from top to bottom.
   ///
-  /// The result holds the scroll offset (0 at the newest line), the visible lines from top to
-  /// bottom, and the number of lines that were formatted, including hidden ones.
+  /// `first` is the number of newer lines hidden below the region. `count` is the total of those
+  /// lines, the visible lines and at most one older line.
   func visibleLog(
     of node: Principal, _ region: Region
   ) -> (first: Int, lines: [LogLine], count: Int) {
@@ -60,13 +60,12 @@ extension ClusterDrawing {
         spans: styledSpans(for: entry, width: width),
         verdictMark: display.isZoomed ? entry.ruleResult.map(scene.resultSymbol) : nil,
         messageID: entry.messageID)
-      // Add a line that says why a message was rejected. When the pane is zoomed, do so for every
-      // message with a verdict other than `accepted`.
+      // A rejected message gets a second line with the reason. A zoomed pane also explains other
+      // messages that were not accepted.
       guard let result = entry.ruleResult,
         result.verdict == .refused || display.isZoomed && result.verdict != .accepted
       else { return [eventLine] }
       let style: Style = result.verdict == .refused ? .fault : .muted
-      // Show what was wrong with the message. The rule's title would say only what is required.
       let reasonSpan = Span(firstFitting(width, reasonTexts(result)), style)
       return [LogLine(spans: [reasonSpan], messageID: entry.messageID), eventLine]
     }
@@ -132,8 +131,8 @@ extension ClusterDrawing {
           requestText.isEmpty ? " \(n.number)" : requestText
         ]
     }
-    // When a repeated message's line is too long, drop its details but keep its sender, which is
-    // more useful for telling such lines apart.
+    // The sender is what best distinguishes the lines of repeated messages, so drop the details
+    // first if such a line is too long.
     if entry.repeatCount > 1, entry.peer != nil { detailTexts.append("") }
     // Only the primary sends a valid PRE-PREPARE, so a narrow log can omit the sender.
     let isSenderImplied: Bool =
@@ -164,7 +163,8 @@ extension ClusterDrawing {
 
   private func logEntries(of node: Principal, atMost count: Int) -> [LogEntry] {
     var entries: [LogEntry] = []
-    // How many older entries to search for a duplicate of an entry.
+    // Identical entries are merged into one line. This limits how many entries back to look for a
+    // match.
     let maxRepeatDistance: Int = 2 * scene.totalReplicaCount
     func collapseRepeats(isComplete: Bool) -> LogWithCollapsedRepeats {
       LogWithCollapsedRepeats(
@@ -178,8 +178,8 @@ extension ClusterDrawing {
       let traceEvents = history.recentEvents[index]
       endIndex = index
       var sentMessages: [Message] = []
-      // A faulty replica may run as two copies. Attribute the sent messages to the copy that
-      // received a message or timed out in this step.
+      // A faulty replica may have a twin: a second instance with the same identity. If the twin
+      // handled this step's message or timeout, it also sent this step's messages.
       let isSentBySecondCopy = traceEvents.contains { traceEvent in
         switch traceEvent.kind {
         case .ofTwin(.receive(_, _, _, node, _)), .ofTwin(.timerFired(node, _)): true

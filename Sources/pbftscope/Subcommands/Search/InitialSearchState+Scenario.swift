@@ -23,9 +23,8 @@ extension InitialSearchState {
         title: "An attack that reaches: \(attack.goal.text)", configuration: world.configuration,
         statements: lines.dropLast() + checks + lines.suffix(1))
     }
-    // A `.control` statement is an expectation for a second run with all protocol rules enabled.
-    // Keep it only if the attack fails in that run, which shows that the attack needs a disabled
-    // rule.
+    // If the attack depends on a disabled protocol rule, the scenario should also check that the
+    // attack fails with all rules enabled. Try that control run here to find out.
     let scenarioWithAllRulesCheck: Scenario = scenario(checking: [
       .expect(attack.goal), .controlExpectation(.not(attack.goal)),
     ])
@@ -39,8 +38,8 @@ extension InitialSearchState {
 
   /// Returns scenario statements that perform `command` and show `sentences` as narration.
   ///
-  /// A `run` command is split into shorter runs, so that each sentence appears when the event that
-  /// it describes happens. Times are rounded up to a whole millisecond.
+  /// A `run` command is split so that the scenario stops at each narrated event. The times of the
+  /// stops are rounded up to whole milliseconds.
   private static func lines(
     for command: Command, _ sentences: [BranchBuilder.StepNote], in world: inout World
   ) -> [Scenario.Statement] {

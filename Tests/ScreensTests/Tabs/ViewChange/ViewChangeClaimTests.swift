@@ -60,7 +60,7 @@ import Testing
     ("checkpoint-choice", "Starts from checkpoint 5, as checkpoint-choice is disabled"),
     ("vouched-prepared", "seq 1 gets d6c3: vouched-prepared is disabled"),
   ])
-  func `the View change tab shows the effect of a disabled rule`(
+  func `the tab shows the effect of disabling one of the view change's safety checks`(
     _ rule: String, _ expectedText: String
   )
     throws
@@ -69,7 +69,7 @@ import Testing
     #expect(text.containsWords(expectedText), "\(text)")
   }
 
-  @Test func `a VIEW-CHANGE that falsely reports a prepared request is listed once, as forged`()
+  @Test func `a VIEW-CHANGE that falsely reports a prepared request is marked as forged`()
     throws
   {
     let scenario = try Scenario(parsing: Checkout.text(of: "demos/35-why-macs.pbft"))
@@ -94,7 +94,7 @@ import Testing
         && text.containsWords("R2's claim of B fails: only R2"), "\(text)")
   }
 
-  @Test func `with seven replicas, a sequence gap in the NEW-VIEW is shown as a null request`()
+  @Test func `the tab shows a null request at a sequence number that no replica prepared`()
     throws
   {
     var driver = try ScreenDriver(
