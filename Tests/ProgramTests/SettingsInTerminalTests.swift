@@ -60,10 +60,11 @@ extension ProgramInTerminal {
       try await terminal.waitForText("the screen needs a terminal")
     }
 
-    /// Each test case pairs a shell command, which makes the settings file unusable, with the text
+    /// Each test case has a shell command that makes the settings file unusable, and the text
     /// expected on screen.
     ///
-    /// Only one word of each error is matched, because the message may wrap.
+    /// Only one word of an error is matched, because the message may wrap. For the dangling link,
+    /// the test checks only that the program starts.
     @Test(arguments: [
       ("mkdir", "folder;"), ("head -c 30000 /dev/zero >", "long;"),
       ("mkfifo", "cannot"), ("printf '\\0\\377\\n' >", "U+0000"),

@@ -19,10 +19,9 @@ import Testing
       campaign.statistics.livenessFailureCount == 0 && campaign.statistics.abandonedRunCount < 4)
   }
 
-  /// 4,000 runs should be enough to find each violation.
+  /// Tries up to 4,000 random runs for each disabled rule.
   ///
-  /// A separate design model of VR and Multi-Paxos found a violation for each disabled rule within
-  /// that many runs.
+  /// That many runs were enough to find each violation in a separate model of the two protocols.
   @Test(arguments: [
     (Rule.recoveringSilent, ReplicationProtocol.vr), (.latestNormalView, .vr),
     (.lastNormalOnNormal, .vr), (.transferKeepsLog, .vr), (.logInOrder, .vr),
@@ -30,7 +29,7 @@ import Testing
     (.promiseTells, .paxos), (.highestBallotValue, .paxos), (.promiseKept, .paxos),
     (.commitOwnBallot, .paxos), (.promiseDurable, .paxos), (.majority, .paxos),
   ])
-  func `random runs find a violation when a VR or Multi-Paxos safety rule is off`(
+  func `random runs detect a safety violation when a VR or Multi-Paxos safety rule is disabled`(
     rule: Rule, replicationProtocol: ReplicationProtocol
   ) throws {
     var campaign = FuzzCampaign(of: replicationProtocol, rulesOff: [rule])

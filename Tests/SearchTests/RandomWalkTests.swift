@@ -4,14 +4,14 @@ import Simulation
 import Testing
 
 @Suite struct `Fault injection in random runs` {
-  @Test func `random runs inject every kind of Byzantine replica fault and message alteration`() {
+  @Test func `random runs cover every kind of Byzantine replica and every way to alter a message`() {
     var replicaFaults: Set<FaultKind> = []
     var clientFaults: Set<String> = []
     var alterations: Set<String> = []
     var otherFaults: Set<String> = []
-    // After seed 400, continue until some run alters a PRE-PREPARE inside a NEW-VIEW (keyword `O`).
-    // This is rare: only every fifth seed alters parts of messages, and a NEW-VIEW with
-    // PRE-PREPAREs is seldom available.
+    // Random runs rarely alter the PRE-PREPAREs inside a NEW-VIEW (the paper's set O), because few
+    // NEW-VIEWs contain any. So continue after seed 400 until one run does. Only every fifth seed
+    // can make such an alteration, so skip the others.
     for seed in Array(UInt64(1)...400) + stride(from: 404, to: 30_000, by: 5)
     where seed <= 400 || !alterations.contains("O") {
       var randomRun = RandomWalk(seed: seed)

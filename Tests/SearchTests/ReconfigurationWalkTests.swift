@@ -21,8 +21,8 @@ import Testing
       if randomWalk.outcome.statistics.abandonedRunCount > 0 { fail("given up", seed) }
       reconfigurationCount += randomWalk.world.members.epoch
     }
-    // Require enough reconfigurations, or this test would only repeat the ordinary random runs.
     guard Seeds.fromEnvironment == nil else { return }
+    // Require enough reconfigurations, or this test would only repeat the ordinary random runs.
     #expect(
       reconfigurationCount > Self.seedCount / Self.seedGroupCount / 2,
       "only \(reconfigurationCount) changes")

@@ -5,7 +5,8 @@ internal import Simulation
 extension WaitAnalyser {
   /// Explains why one replica would reject the MAC on another replica's message.
   ///
-  /// Returns nil if it would accept the MAC, or if the author or the receiver is a client.
+  /// Returns nil if the MAC would be accepted or is not checked, or if the author or the receiver
+  /// is a client.
   func whyMACRejected(_ message: Message, from sender: Principal, to receiver: Principal) -> Reason?
   {
     guard world.settings.usesMACs, !world.rulesOff.contains(.authentic),

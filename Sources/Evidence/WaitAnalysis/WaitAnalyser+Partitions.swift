@@ -52,12 +52,14 @@ extension WaitAnalyser {
     world.members.replicas.contains { canDeliver(client, .replica($0), .request) }
   }
 
-  /// Adds the network partition as the first cause of `reason`, which explains why a request is
-  /// waiting.
+  /// Returns a copy of `reason` that names a network partition as its first cause.
   ///
-  /// Causes that concern timers are removed, because no timeout can overcome a partition. Returns
-  /// nil if no partition blocks progress, if `reason` is itself a crash, or if it refers to a
-  /// message that is still in flight.
+  /// The copy omits running timers, because no timeout can overcome a partition.
+  ///
+  /// Returns nil in these cases:
+  /// - The network is not partitioned.
+  /// - `reason` reports a crashed replica.
+  /// - `reason` refers to a message that is still in flight.
   func addingPartitionCause(_ reason: Reason) -> Reason? {
     if case .down = reason.fact { return nil }
     guard !hasMessageInFlight(reason), isPartitioned else { return nil }

@@ -56,9 +56,8 @@ extension WaitAnalyser {
     if let reason = whyOutdatedClientWaits(client, request) { return Reason(fact, [reason]) }
     var causes: [Reason] =
       reasonsForLargerQuorum(rule, need: requiredCount, of: client) + viewMismatchCauses
-    // The client depends on replicas that have yet to execute the request in two cases: too few
-    // replicas have executed it, or the client needs more than f + 1 replies and no correct
-    // replica's reply is in flight.
+    // Lagging replicas matter if too few replicas have executed the request. They also matter if
+    // the client needs more than f + 1 replies and none is in flight from a correct replica.
     let dependsOnLaggingReplicas: Bool =
       finalExecutors.count + tentativelyExecutedBy.count < requiredCount
       || (requiredCount > quorumSizes.replies && pendingReply == nil)
@@ -142,8 +141,9 @@ extension WaitAnalyser {
       .max { rank($0) < rank($1) }
   }
 
-  /// Wraps the in-flight reply in a `ReplyGroup`, which tells how many matching replies the client
-  /// will need; nil if the message is not a reply.
+  /// Returns a `ReplyGroup` that contains only this reply, or nil if the message is not a reply.
+  ///
+  /// The caller uses the group to find out which quorum size applies to the reply.
   private func singleReplyGroup(of envelope: Envelope, at client: Client) -> Client.ReplyGroup? {
     guard case .reply(let reply) = envelope.message else { return nil }
     return client.replyGroup(of: reply, among: [reply])
@@ -181,8 +181,8 @@ extension WaitAnalyser {
       let reply = client.replies.first(where: { $0.replica == id })
     else { return nil }
     let hasSameResult: Bool = reply.hasSameResult(as: referenceReply)
-    // A tentative reply from another view is not a lasting mismatch: the replica sends a new reply
-    // when it executes the request again.
+    // Do not report a tentative reply unless a faulty replica sent a different result. The mismatch
+    // is temporary: the replica replies again when it re-executes the request.
     if reply.kind == .tentative, hasSameResult || firstFault(of: id, affecting: .reply) == nil {
       return nil
     }
@@ -250,7 +250,7 @@ extension WaitAnalyser {
 
   // MARK: Reads
 
-  /// Explains why a client has too few matching replies to its READ.
+  /// Explains why a client has no result yet for its read-only request.
   mutating func whyReadWaits(_ request: Request, _ client: Client) -> Reason {
     let leadingReplyGroup: Client.ReplyGroup? = replyGroupClosestToQuorum(of: client)
     if let leadingReplyGroup, leadingReplyGroup.isEnough { return whyNoFullResult(request, client) }

@@ -29,9 +29,9 @@ extension World {
 
   /// Returns the commands that may make one of `goals` true.
   ///
-  /// If waiting is enough, the result is a single `run until` command. Otherwise it lists the
-  /// commands that `reason` suggests. If some command reaches a goal on a copy of the simulation,
-  /// that command comes first.
+  /// If waiting for up to `trialDuration` is enough, the result is a single `run until` command.
+  /// Otherwise it lists the commands that `reason` suggests. A few commands are tried on a copy of
+  /// the simulation, and the first that works is put at the front.
   package func remedies(for reason: Reason, until goals: [Condition]) -> Remedies {
     var scratchWorld = self
     // Use simulated signatures, which are much faster than real ones and give the same outcome.

@@ -92,7 +92,12 @@ extension Parser {
     return RequestName(client, Timestamp(timestamp))
   }
 
-  /// Parses a digest's name: `A`, `alice/1+bob/1`, `null` or `bogus`.
+  /// Parses a reference to a digest.
+  ///
+  /// - `A`: the digest that is labelled with this letter.
+  /// - `alice/1+bob/1`: the digest of the batch of these requests.
+  /// - `null`: the digest of the null request.
+  /// - `bogus`: a digest that matches no request.
   mutating func digestName() throws(LanguageError) -> DigestName {
     let expected = "a digest: A, B, …, alice/1, null or bogus"
     let token = try word(expected)

@@ -6,12 +6,12 @@ package struct Scenario: Hashable, Sendable {
   /// The parsed content of one line in a scenario's body.
   package enum Statement: Hashable, Sendable {
     case command(Command)
-    /// A timeline command, such as `back 12` or `goto 41 of crash-R2`.
+    /// A command that navigates or annotates the history, such as `back 12` or `note "here"`.
     case timeCommand(TimeCommand)
     /// `expect CONDITION`: asserts that the condition holds at this point of the scenario.
     case expect(Condition)
-    /// `control CONDITION`: an assertion for the control run, in which the scenario is rerun with
-    /// every protocol rule enabled.
+    /// `control CONDITION`: an assertion that is checked when the scenario is rerun with every
+    /// protocol rule enabled.
     case controlExpectation(Condition)
     /// `say "…"`: narration; several in a row make a paragraph.
     case say(String)
@@ -77,7 +77,9 @@ package struct Scenario: Hashable, Sendable {
     }
   }
 
-  /// The number of points at which the lesson pauses, including the end of the scenario.
+  /// The number of lesson stops, the points at which a lesson waits for the user.
+  ///
+  /// The end of the scenario counts as one, unless the scenario already ends with a lesson stop.
   package var lessonStopCount: Int {
     let endsWithPause = statements.last { !$0.belongsToPreviousStop }?.pausesLesson == true
     return statements.count(where: \.pausesLesson) + (endsWithPause ? 0 : 1)
@@ -114,7 +116,7 @@ extension Scenario.Statement {
     }
   }
 
-  /// Whether the lesson pauses at this statement.
+  /// Whether the lesson waits for the user at this statement.
   package var pausesLesson: Bool {
     switch self {
     case .stop: true
@@ -123,8 +125,10 @@ extension Scenario.Statement {
     }
   }
 
-  /// Whether the statement is a detail of the question, task or other pause above it, such as a
-  /// task's `hint` line.
+  /// Whether the statement belongs to the preceding lesson stop (a point where the lesson waits for
+  /// the user).
+  ///
+  /// For example, a `hint` line belongs to the `task` above it.
   package var belongsToPreviousStop: Bool {
     if case .lesson(let line) = self { line.belongsToPreviousStop } else { false }
   }

@@ -9,10 +9,10 @@ public struct Coverage: Hashable, Sendable {
   /// new`).
   package private(set) var rulesThatIgnoredInput: RuleSet = []
 
-  /// Creates coverage counts that start at zero.
+  /// Creates the coverage counts for a new run.
   ///
-  /// If `settings` are for PBFT, this also checks the cluster size and counts that result. The
-  /// settings need not be valid.
+  /// All counts start at zero, with one exception: given PBFT `settings`, the check of the cluster
+  /// size is counted immediately. The settings need not be valid.
   public init(of settings: Settings? = nil) {
     if let settings, settings.protocol == .pbft {
       count(settings.clusterSizeResult, without: settings.rulesOff)
@@ -25,11 +25,10 @@ public struct Coverage: Hashable, Sendable {
     (Int(counts[2 * Int(rule.rawValue)]), Int(counts[2 * Int(rule.rawValue) + 1]))
   }
 
-  /// Counts a rule result; `kind` is the kind of message that was checked, or nil if there was
-  /// none.
+  /// Adds the result of a rule check to the counts.
   ///
-  /// Rules are checked in order, so each rule before `result.rule` is counted as having accepted
-  /// the message. Disabled rules are not counted.
+  /// If the check was of a message, pass the message's `kind`. The earlier checks that the message
+  /// passed are then counted too. Rules in `rulesOff` are not counted.
   public mutating func count(
     _ result: RuleResult, of kind: Message.Kind? = nil, without rulesOff: RuleSet = []
   ) {
@@ -38,9 +37,9 @@ public struct Coverage: Hashable, Sendable {
         add(rule, true, rulesOff)
       }
     }
-    // One result can decide several rules: a COMMIT that leaves a quorum incomplete also leaves the
-    // rule `committed` unsatisfied. Count each of these rules. A buffered message counts as "not
-    // accepted".
+    // Also count what the result implies for other rules. For example, accepting the second of
+    // three required COMMITs implies that the rule `committed` is not satisfied yet. A buffered
+    // message counts as not accepted.
     result.forEachConclusion(of: kind) { conclusion in
       add(conclusion.rule, conclusion.verdict == .accepted, rulesOff)
       if conclusion.verdict == .notYet { rulesThatWaited.insert(conclusion.rule) }
@@ -68,17 +67,18 @@ public struct Coverage: Hashable, Sendable {
 extension RuleResult {
   /// Returns the rules that a message passed before it received this result.
   ///
-  /// `path` lists the rules applied to that kind of message, in order.
+  /// `orderedChecks` lists the rules applied to that kind of message.
   func passedRules(in path: [Rule], for kind: Message.Kind) -> ArraySlice<Rule> {
     let passedRuleCount: Int?
     switch rule {
-    // A client rejects a message that is not a reply before applying any other rule.
+    // A client's first check is that the message is a reply, so any other message has passed no
+    // rules.
     case .replyCurrent where kind != .reply: passedRuleCount = path.startIndex
     case .recoveringSilent: passedRuleCount = path.startIndex
     // In a reconfigurable cluster, the epoch is checked first.
     case .sameEpoch, .oldVotesVoid: passedRuleCount = path.startIndex
-    // These two checks directly follow the MAC check. `ownWords` rejects a forwarded message, and
-    // `keyCurrent` rejects a message with an outdated key.
+    // The checks for a forwarded message (`ownWords`) and for an outdated key (`keyCurrent`) come
+    // directly after the MAC check (`authentic`).
     case .ownWords where verdict == .refused, .keyCurrent where kind != .newKey:
       passedRuleCount = path.firstIndex(of: .authentic).map { $0 + 1 }
     case .requestVouched: passedRuleCount = path.firstIndex(of: .requestsAuthentic)
@@ -93,14 +93,15 @@ extension RuleResult {
     case .withinWatermarks where kind == .decided, .requestsAuthentic where kind == .decided:
       passedRuleCount = path.firstIndex(of: .decisionVouched)
     case .repliesOfEpoch: passedRuleCount = path.firstIndex(of: .replyCurrent)
-    // In these two cases, a message for a later view was not buffered, because the buffer was full
-    // or the message was a duplicate. The message passed the rules before `higherViewKept`.
+    // The next two cases arise while buffering a message for a later view: the buffer is full, or
+    // the message is a duplicate. The message has passed the checks that precede buffering
+    // (`higherViewKept`).
     case .bufferBound: passedRuleCount = path.firstIndex(of: .higherViewKept)
     case .oneVote where values[.n] == nil: passedRuleCount = path.firstIndex(of: .higherViewKept)
     default: passedRuleCount = path.firstIndex(of: rule)
     }
-    // Some rules, such as those for proposing a request, run after all the checks listed in `path`.
-    // A message that reaches such a rule has passed the whole list.
+    // The count is nil for a rule that runs after all the listed checks, such as a rule for
+    // proposing a request. The message has then passed the whole list.
     return path[..<(passedRuleCount ?? path.endIndex)]
   }
 }
@@ -109,8 +110,8 @@ extension Rule {
   /// Returns the main rules that check a message of this kind, in the order in which they are
   /// applied.
   ///
-  /// A message that one rule rejects has passed all earlier rules. A test checks this order against
-  /// the handlers. The list is empty for the message kinds of VR and Multi-Paxos.
+  /// A test checks this order against the message handlers. The list is empty for the message kinds
+  /// that only VR and Multi-Paxos use.
   public static func path(for kind: Message.Kind) -> [Rule] {
     switch kind {
     case .request: CheckOrder.requestChecks

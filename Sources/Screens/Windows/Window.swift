@@ -17,11 +17,14 @@ protocol Window: Sendable {
   /// If false, a custom shortcut from the user's settings is first translated to the default key
   /// for the same action.
   var receivesRawKeys: Bool { get }
-  /// The text typed to search the window's list; nil if letters act as shortcuts.
-  var search: SearchFilter? { get }
-  /// Replaces the window's search text with `filter`, which results from typing `key`.
+  /// The search text that filters the window's list.
   ///
-  /// Returns false if the window does not treat `key` as search input.
+  /// The value is nil if the window treats typed letters as shortcuts instead.
+  var search: SearchFilter? { get }
+  /// Updates the window's search text after the user presses `key`.
+  ///
+  /// `filter` is the new search text. Returns false if the window does not treat `key` as search
+  /// input.
   mutating func setSearchFilter(_ filter: SearchFilter, after key: Key) -> Bool
   /// Returns the kinds of data that this window needs from the simulation's history, such as the
   /// list of invariant violations.

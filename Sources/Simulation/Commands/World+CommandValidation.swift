@@ -118,8 +118,8 @@ extension World {
           "\(client) has no outstanding request", help: "send a request to start its timer")
       }
     }
-    // `protocol` is nil for a user-defined protocol. Its code might not handle a timer that it
-    // never set, so allow only a running timer to fire.
+    // A user-defined protocol (`protocol == nil`) might not handle a timer that it never set. For
+    // such a protocol, allow only a running timer to fire.
     guard
       `protocol` != nil || pendingTimers.contains(where: { $0.owner == owner && $0.name == name })
     else {
@@ -140,7 +140,9 @@ extension World {
     for replica in change.joining + change.leaving { try check(.replica(replica)) }
   }
 
-  /// Throws unless the replica or client exists and has a timer with this name.
+  /// Throws unless the replica or client exists and can have this kind of timer.
+  ///
+  /// The timer need not be running.
   func check(_ owner: Principal, hasTimer name: TimerName) throws(CommandError) {
     try check(owner)
     let isClient = if case .client = owner { true } else { false }
@@ -174,7 +176,9 @@ extension World {
 
 /// Validating a command without performing it.
 extension World {
-  /// Returns why the command is invalid in the current state, or nil if it is valid.
+  /// Returns why the command is invalid in the current state, or nil if it passes validation.
+  ///
+  /// A valid command can still fail, as when `run until` never reaches its condition.
   public func validationError(for command: Command) -> CommandError? {
     do throws(CommandError) {
       try check(command)

@@ -5,7 +5,7 @@ internal import PBFT
 /// The slots are stored in small groups. When a message is added or removed, copy-on-write then
 /// duplicates only one group.
 struct InFlightMessages: Sendable {
-  /// The contents of one slot: a message and its ticket (its serial number in the event queue).
+  /// The contents of one slot: a message and its serial number in the event queue.
   private struct Entry: Sendable {
     /// The message's serial number in the event queue, starting at 1.
     ///

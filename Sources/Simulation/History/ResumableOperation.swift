@@ -14,7 +14,8 @@ public struct ResumableOperation: Sendable {
     case step(Int)
     /// A search of earlier steps has reached this step.
     ///
-    /// The history's current step does not move during the search.
+    /// The history's current step does not move during the search. A search for a change in a
+    /// watched value always reports step 0.
     case past(Int)
     /// A search of later steps has reached this step.
     ///
@@ -51,8 +52,11 @@ public struct ResumableOperation: Sendable {
 
   /// Creates an operation that performs a command.
   ///
-  /// After the user has gone back in the history, `run` normally replays the commands recorded at
-  /// later steps. Set `onOwnWay` to true to ignore those commands.
+  /// - Parameters:
+  ///   - command: The command to perform.
+  ///   - breakpoints: The breakpoints that must not stop the operation.
+  ///   - onOwnWay: Whether to ignore the commands recorded after the current step. By default,
+  ///     running forward after a rewind replays them.
   public init(
     _ command: Command, ignoring breakpoints: [Condition] = [], onOwnWay: Bool = false
   ) {
@@ -68,8 +72,9 @@ public struct ResumableOperation: Sendable {
 
   /// Creates an operation that replays a command from a saved session.
   ///
-  /// Unlike an ordinary `run`, a replayed `run` records a step even if no event occurs during it.
-  /// That step may start a branch, so it is needed to recreate the saved session's branches.
+  /// Unlike an ordinary `run`, a replayed `run` adds a step to the history even if time passes
+  /// without any event. The saved history may have branched at that step, and the branch could not
+  /// be restored without it.
   public init(again command: Command) { stage = .savedCommand(command) }
 
   /// Creates a forward search for a step at which one of the conditions becomes true.
@@ -87,7 +92,10 @@ public struct ResumableOperation: Sendable {
     stage = .stepping(to: lastStep, ConditionMonitor(conditions, history.world))
   }
 
-  /// The operation's destination or search progress; nil before it has started.
+  /// The information for a progress display: where a run will end, or which step a search has
+  /// reached.
+  ///
+  /// The value is nil while the operation holds a command that has not started a run or search.
   public var goal: Goal? {
     switch stage {
     case .command, .savedCommand, .timeCommand: nil
@@ -107,11 +115,14 @@ public struct ResumableOperation: Sendable {
     while !(try proceed(in: &history, for: &stepBudget, onEvents)) {}
   }
 
-  /// Continues the operation for about `steps` steps, and returns whether it has finished.
+  /// Performs the next part of the operation.
   ///
-  /// A run or search subtracts the steps that it takes from `steps`. Except during a search or
-  /// jump, trace events are passed to `onEvents`. No other code may change the history between
-  /// calls.
+  /// - Parameters:
+  ///   - history: The history to operate on. No other code may change it between calls.
+  ///   - steps: Roughly how many steps this call may take. A run or search subtracts the steps that
+  ///     it takes.
+  ///   - onEvents: Receives the trace events, except during a search or a jump to another step.
+  /// - Returns: Whether the operation has finished.
   /// - Throws: `CommandError`, as `History.perform` does.
   public mutating func proceed(
     in history: inout History, for steps: inout Int, _ onEvents: ([TraceEvent]) -> Void = { _ in }
@@ -283,8 +294,9 @@ extension History {
     stoppedAt = match.flatMap { breakpoints.contains($0.condition) ? $0.condition : nil }
   }
 
-  /// Moves to the next recorded step that has an event of the kind `target`, and returns whether
-  /// there was such a step.
+  /// Moves to the next recorded step that matches `target`, and returns whether there was one.
+  ///
+  /// If `target` is a note or a fault, finding none is an error.
   fileprivate mutating func goToNext(_ target: NavigationTarget) throws(CommandError) -> Bool {
     try check(target)
     if let matchingStep = find(target, in: (step + 1)..<(end + 1), isLast: false) {

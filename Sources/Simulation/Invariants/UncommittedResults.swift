@@ -68,9 +68,12 @@ extension ServiceInvariantChecker {
       Violation.Witness(replica, request.digest, result: result), for: request)
   }
 
-  /// Checks an accepted result that no correct replica has committed.
+  /// Checks a result that a client has accepted, although no correct replica has committed that
+  /// result.
   ///
-  /// Returns the executions that contradict it, or nil if it is correct so far.
+  /// Returns nil if the result is valid so far. A valid tentative result is saved, to be checked
+  /// again when its request commits. For an invalid result, returns the executions to cite in the
+  /// violation report, which may be none.
   mutating func contradictingExecutions(
     of result: String, _ entry: UncommittedResults.Entry, committed: [Violation.Witness]
   ) -> [Violation.Witness]? {
@@ -109,11 +112,13 @@ extension ServiceInvariantChecker {
     }
   }
 
-  /// Returns whether committed batches have replaced all of these tentative executions.
+  /// Returns whether a batch has committed at the sequence number of each tentative execution.
   ///
-  /// An execution counts as replaced once a correct replica has executed a committed batch at its
-  /// sequence number, or the checker has discarded that sequence number's record. The batch's
-  /// contents are not checked, so call this only for an uncommitted request.
+  /// A sequence number counts as committed once a correct replica has executed its committed batch,
+  /// or once the checker has discarded its record.
+  ///
+  /// This does not check which requests the batches contain, so call it only for a request that has
+  /// not committed.
   private func areReplacedByCommits(_ executions: [Violation.Witness]) -> Bool {
     executions.compactMap(\.sequence).allSatisfy { n in
       n.number <= executionRecords.discardedUpTo

@@ -165,11 +165,11 @@ struct Run: ParsableCommand {
     return chosenProtocol
   }
 
-  /// Returns the history of `tracedProtocol`, which is `mainHistory` if that already uses this
-  /// protocol.
+  /// Returns the history to write to the trace file.
   ///
-  /// Otherwise, the commands of `mainHistory` are rerun under `tracedProtocol` at the same
-  /// simulated times.
+  /// If the main simulation uses `tracedProtocol`, this is `mainHistory`. Otherwise, its commands
+  /// are rerun under `tracedProtocol` at the same simulated times. Commands that do not apply there
+  /// are skipped with a warning.
   private func history(of tracedProtocol: ReplicationProtocol, beside mainHistory: History) throws
     -> History
   {

@@ -7,7 +7,8 @@ import Testing
 
   init() throws { scratch = try ScratchDirectory() }
 
-  /// Runs the program outside the checkout, where only the built-in demos are available.
+  /// Runs the program in a scratch directory, so that it does not pick up the repository's `demos`
+  /// folder.
   private func run(_ arguments: String, input: String = "") throws -> String {
     let result = try Program.shell(
       "cd '\(scratch.path)' && printf '\(input)' | XDG_STATE_HOME=$PWD '\(Program.path)' \(arguments)"
@@ -32,7 +33,7 @@ import Testing
     }
   }
 
-  @Test func `a lesson's topic line still accepts each old keyword, with the same meaning`() throws {
+  @Test func `course topic names from an earlier release still refer to the same topics`() throws {
     let lines = try linesFromEarlierRelease(of: "topics.txt")
     #expect(lines.count == 31)
     for line in lines {
@@ -45,13 +46,13 @@ import Testing
   @Test(arguments: [
     "19-amnesia", "demos/19-amnesia.pbft", RepositoryFiles.path("demos/19-amnesia.pbft"),
   ])
-  func `a demo's former name or path works as an argument and at the prompt`(name: String) throws {
+  func `a renamed demo can still be run, opened and loaded by its old name or path`(name: String) throws {
     #expect(try run("run '\(name)'") == run("run 19-lost-disk"))
     let output = try run("--plain --no-journal", input: "open \"\(name)\"\\nload \"\(name)\"\\n")
     #expect(output.contains("opened: ") && output.contains("loaded: "), "\(output)")
   }
 
-  @Test func `a user's file with a demo's former name takes precedence over the built-in demo`()
+  @Test func `if a local file has the old name of a built-in demo, the local file is run`()
     throws
   {
     _ = try scratch.file("title \"My edit\"\nrequest alice get x\n", "19-amnesia.pbft")
@@ -68,7 +69,7 @@ import Testing
   }
 
   @Test(arguments: ["17-a-number-for-nobody", "17-force-a-null-request"])
-  func `renaming an exercise does not change the random seed used to grade a student`(name: String)
+  func `grading an exercise simulates the same runs under its old and new names`(name: String)
     throws
   {
     _ = try scratch.file("lose PREPARE *>* v0 n1\n", "anna.txt")

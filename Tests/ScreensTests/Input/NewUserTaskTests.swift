@@ -23,18 +23,18 @@ import Testing
     }
   }
 
-  @Test func `the next-phase key advances a request until every replica has executed it`()
+  @Test func `stepping phase by phase takes a request through to execution at every replica`()
     throws
   {
     var driver = try ScreenDriver()
     #expect(driver.render(120, 36).text.contains("] phase") && driver.shows("→ step"))
     var pressCount = 0
+    // Each press of the `]` key jumps to the next phase. The last press stops where the client
+    // accepts the result.
     while !driver.shows("got the result"), pressCount < 20 {
       driver.press(.character("]"))
       pressCount += 1
     }
-    // Each press of the `]` key jumps to the next phase. The last press stops where the client
-    // accepts the result.
     #expect(driver.shows("alice got the result \"a\""), "\(pressCount) times ]:\n\(driver.text)")
     for index in 0..<4 { #expect(replica(driver, index).lastExecuted == SequenceNumber(1)) }
     #expect(driver.text.split(separator: "executed ✓").count == 5, "\(driver.text)")
@@ -171,7 +171,7 @@ import Testing
   }
 
   @Test(arguments: [4, 7, 13])
-  func `the fault menu targets one backup for equivocation in clusters of different sizes`(
+  func `the fault menu can make the primary lie to one backup, with 4, 7 or 13 replicas`(
     _ replicas: Int
   )
     throws
@@ -210,7 +210,7 @@ import Testing
     #expect(driver.shows("branched from main") || driver.shows("main") && driver.shows("drop"))
   }
 
-  @Test func `the header says "next primary" until the first replica enters the new view`() throws {
+  @Test func `during a view change, the screen shows "next primary" until a replica enters the view`() throws {
     var driver = try ScreenDriver()
     driver.press(.step, times: 5)
     driver.press(.character("c"), .character("n"))
@@ -262,7 +262,7 @@ import Testing
     #expect(driver.model.history.end == end && driver.model.history.branches.count == 1)
   }
 
-  @Test func `autocompletion adds no space after ">", so that the recipient can follow directly`()
+  @Test func `tab completion adds no trailing space when it completes only part of an argument`()
     throws
   {
     var driver = try ScreenDriver()

@@ -55,7 +55,7 @@ import Testing
   }
 
   @Test(arguments: [Rule.durableNewView, .durableCheckpoint, .durableExecuted])
-  func `a replica catches up safely after forgetting a NEW-VIEW, checkpoint or execution`(
+  func `a restarted replica catches up safely even if its latest progress was not saved to disk`(
     rule: Rule
   )
     throws
@@ -137,7 +137,7 @@ import Testing
     #expect(clusterWithRule.world.violations.isEmpty)
   }
 
-  @Test func `a lost disk plus a Byzantine primary exceeds f faults and breaks agreement`()
+  @Test func `with f = 1, agreement can break if the primary is Byzantine and a backup loses its disk`()
     throws
   {
     let testCluster = try runWithRestartAfterVoting(without: [], losingDisk: true)
@@ -272,8 +272,10 @@ import Testing
 }
 
 extension TestCluster {
-  /// Returns the rules that require a disk write whose data was missing when `replica` restarted,
-  /// without duplicates.
+  /// Returns the stable-storage rules that `replica` broke, each listed once.
+  ///
+  /// Each such rule requires some data to be on disk. It is broken if that data is missing after a
+  /// restart.
   func storageRulesBroken(by replica: ReplicaID) -> [Rule] {
     traceEvents.reduce(into: []) { rules, traceEvent in
       if case .observed(.replica(replica), .held(let result)) = traceEvent.kind,

@@ -135,7 +135,6 @@ import Testing
   {
     var testCluster = try clusterWithLaggingR3()
     let (source, n) = try runUntilTransferStarts(&testCluster)
-    // Hold R3's FETCH in the network.
     try testCluster.hold(.fetch, r3, source)
     let heldFetch = try #require(testCluster.world.inFlight.first { $0.message.kind == .fetch })
     for text in ["i", "j", "k", "l", "m", "n"] { try testCluster.request(alice, text) }
@@ -151,7 +150,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `the "forge" command refuses to send state to a replica that is not fetching any`()
+  @Test func `forging a state-transfer response fails if the recipient has not requested any state`()
     throws
   {
     var testCluster = TestCluster()

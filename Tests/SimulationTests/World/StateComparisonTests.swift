@@ -41,7 +41,7 @@ import Testing
       }
   }
 
-  @Test func `a replica's hash depends on every stored property that is not explicitly exempt`() {
+  @Test func `a replica's hash depends on all its stored properties, with three known exceptions`() {
     let fields: [Field<Replica>] = [
       Field("id", \.id), Field("settings", \.settings), Field("signer", \.signer),
       Field("reporting", \.reporting), Field("lastExecuted", \.lastExecuted),
@@ -78,16 +78,16 @@ import Testing
     #expect(
       fields.unlistedProperties(of: samples[0][0]) == []
         && epochFields.unlistedProperties(of: samples[0][0].epochState) == [])
-    // Three properties never change the hash in this test:
-    // - `reporting` is hashed, but is constant during a run.
-    // - `epochEnd` is derived from `state`.
+    // The three exceptions:
+    // - `reporting` is constant during a run, so this test cannot vary it.
+    // - `epochEnd` is not hashed, because it is derived from `state`.
     // - `lastExecutionView` is hashed only when emulating release 0.1.
     #expect(
       (fields + epochFields).ignoredFields(in: samples, by: hash) == [
         "reporting", "epochEnd", "lastExecutionView",
       ])
-    // `situation` is the hash by which a search recognises equivalent states. It also ignores the
-    // clock, the timeout count and the last timer token.
+    // A state-space search detects repeated states with a second hash, `situation`. That hash also
+    // ignores three properties that relate to timing.
     #expect(
       (fields + epochFields).ignoredFields(in: samples, by: \.situation) == [
         "reporting", "epochEnd", "lastExecutionView", "consecutiveTimeouts", "lastTimerToken",
@@ -137,7 +137,7 @@ import Testing
     #expect(fields.ignoredFields(in: samples, by: hash) == [])
   }
 
-  @Test func `a client's hash depends on every stored property except its signer`() {
+  @Test func `a client's hash depends on every stored property except its signing key`() {
     let fields: [Field<Client>] = [
       Field("id", \.id), Field("settings", \.settings), Field("signer", \.signer),
       Field("outstandingRequest", \.outstandingRequest), Field("replies", \.replies),
@@ -153,8 +153,8 @@ import Testing
     #expect(fields.unlistedProperties(of: samples[0][0]) == [])
     // The hash ignores `signer`, which is derived from the client's ID.
     #expect(fields.ignoredFields(in: samples, by: hash) == ["signer"])
-    // `situation` is the hash by which a search recognises equivalent states. It can ignore
-    // `settings` because the replicas' hashes include them.
+    // A state-space search detects repeated states with a second hash, `situation`. That hash can
+    // ignore the client's `settings`, because the replicas' hashes include them.
     #expect(
       fields.ignoredFields(in: samples, by: \.situation) == [
         "signer", "settings", "lastAcceptedReply", "retryTimerToken",

@@ -3,11 +3,16 @@
 ///
 /// The state belongs to one membership epoch.
 struct MACState: EmptyByDefault {
-  /// *Q*, the last view in which this replica pre-prepared each pair of sequence number and digest.
+  /// The batches that this replica has pre-prepared (the set *Q* in TOCS 2002).
+  ///
+  /// Each entry holds a sequence number, a digest and the last view in which the replica
+  /// pre-prepared them.
   var prePrepared: [Claims.Entry] = []
   var acknowledgements: [ViewChangeAck] = []
-  /// Acknowledged VIEW-CHANGEs for the current or next view that a later VIEW-CHANGE from the same
-  /// sender has replaced.
+  /// Older VIEW-CHANGEs from replicas that have since sent a newer one.
+  ///
+  /// This replica has acknowledged them, and keeps them while they are for its current or next
+  /// view.
   var replacedViewChanges: [ViewChange] = []
   var unconfirmedNewViews: [NewView] = []
   var unverifiedProposals: [UnverifiedProposal] = []
@@ -22,14 +27,17 @@ struct KeyRefreshState: EmptyByDefault {
   /// The counter of the last NEW-KEY (session key announcement) from each replica, by replica
   /// number; missing entries are 0.
   var newKeyCounters: [Int] = []
-  /// The value of `lastExecuted` when the replica refreshed its keys while it was missing messages.
+  /// The value of `lastExecuted` at the last key refresh, recorded only if the replica was missing
+  /// messages then.
   ///
-  /// The next refresh waits until `lastExecuted` changes. The value is nil if nothing was missing,
-  /// or if an earlier release is emulated.
+  /// The next refresh waits until `lastExecuted` changes, so that repeated refreshes cannot prevent
+  /// progress. Nothing is recorded when emulating a release that did not wait.
   var lastExecutedWhenStalled: SequenceNumber?
-  /// The replicas to which this replica has sent a STATUS (a request for missing messages).
+  /// The replicas to which this replica may resend its last STATUS (a request for missing
+  /// messages).
   ///
-  /// If a MAC key turns out to be outdated, the STATUS is resent once to the affected replica.
+  /// Each gets one retry, which is used if a MAC key shared with that replica turns out to be
+  /// outdated.
   var statusRetryRecipients: ReplicaSet = ReplicaSet()
 }
 
@@ -45,16 +53,20 @@ extension Replica {
     _modify { yield &epochState.macState.value }
   }
 
-  /// The VIEW-CHANGE-ACKs received for views that this replica has not entered.
+  /// The stored VIEW-CHANGE-ACKs for views that this replica has not entered.
   public var acknowledgements: [ViewChangeAck] { macState.acknowledgements }
 
   /// The NEW-VIEWs that name a VIEW-CHANGE which this replica cannot verify yet.
   public var unconfirmedNewViews: [NewView] { macState.unconfirmedNewViews }
 
-  /// The PRE-PREPAREs with a request that this replica cannot authenticate, buffered until enough
-  /// other backups send matching PREPAREs.
+  /// The PRE-PREPAREs that this replica has buffered because it cannot authenticate a request in
+  /// them.
+  ///
+  /// Each waits for enough other backups to send matching PREPAREs.
   public var unverifiedProposals: [UnverifiedProposal] { macState.unverifiedProposals }
 
-  /// The counter of the last NEW-KEY message in which this replica announced fresh session keys.
+  /// The number of times that this replica has refreshed its MAC keys.
+  ///
+  /// Its NEW-KEY messages carry this number.
   public var keyCounter: Int { signer.keyRefreshCount }
 }

@@ -1,15 +1,18 @@
 /// Rebuilding a batch from requests that the replica already holds, so that it fetches only missing
 /// batches (§4.4).
 extension Replica {
-  /// The maximum number of combinations of two or more requests to try when rebuilding a batch from
-  /// its digest, before fetching the batch instead.
+  /// The limit on how many multi-request batches `localBatch(with:)` tries.
+  ///
+  /// That method combines waiting requests until a combination has the wanted digest. If it reaches
+  /// the limit, the batch must be fetched instead.
   private static let maxCandidateBatches: Int = 400
 
   /// Returns the batch with this digest, if it is in the log or can be rebuilt from waiting
   /// requests.
   ///
-  /// A batch that the primary has timestamped cannot be rebuilt from its requests alone. Returns
-  /// nil under the legacy behaviour `refetchingStoredRequests`.
+  /// Rebuilding is limited by `maxCandidateBatches`, and fails if the digest also covers the
+  /// primary's clock reading. Always returns nil when emulating a release that did not reuse stored
+  /// requests.
   func localBatch(with digest: Digest) -> Batch? {
     guard !settings.usesLegacy(.refetchingStoredRequests) else { return nil }
     if let loggedBatch = log.slots.lazy.flatMap(\.batches).first(where: { $0.digest == digest }) {
@@ -31,10 +34,10 @@ extension Replica {
     return nil
   }
 
-  /// Resumes processing each PRE-PREPARE that was accepted without its requests, if the requests
+  /// Resumes processing the PRE-PREPAREs that were accepted without their requests, if the requests
   /// have since arrived.
   ///
-  /// Batches that the primary has timestamped are skipped.
+  /// Skips any batch that carries a reading of the primary's clock.
   mutating func fillInMissingBatches(_ effects: inout [Effect]) {
     for n in log.sequenceNumbers {
       guard log.hasSlot(n), let prePrepare = log[at: n].prePrepare,

@@ -9,7 +9,9 @@ package struct Playback: Sendable {
   let initialPosition: (branch: Int, step: Int)
   /// The direction of playback; nil while paused.
   package internal(set) var direction: PlaybackDirection?
-  /// The animation towards the next event; it keeps its progress while playback is paused.
+  /// The animation that shows simulated time passing between two events.
+  ///
+  /// Pausing playback does not reset it.
   var animation: PlaybackAnimation?
   /// The short animation after a manual step.
   var stepAnimation: StepAnimation?

@@ -16,7 +16,8 @@ struct LogEntry {
   var text: String = ""
   var abbreviatedTexts: [String] = []
   var style: Style = .plain
-  /// The result of checking a received message; nil for other events.
+  /// The result of checking a received message; nil for other events and for merged STATUS
+  /// messages.
   var ruleResult: RuleResult?
   /// Whether the event happened at the replica's twin, a second instance with the same identity.
   var happenedAtTwin: Bool = false
@@ -33,8 +34,9 @@ struct LogEntry {
 
   /// Returns whether both entries can be merged into one line.
   ///
-  /// Two copies of a received message must have the same verdict from the same rule if either was
-  /// rejected, or if `showsVerdicts` is true.
+  /// Two copies of a message may have been handled differently. They then stay on separate lines if
+  /// either was rejected, or if `showsVerdicts` is true. Groups of STATUS messages always merge
+  /// with each other.
   func canMerge(_ other: LogEntry, showsVerdicts: Bool) -> Bool {
     if collapsedStatusMessages != nil || other.collapsedStatusMessages != nil {
       return collapsedStatusMessages != nil && other.collapsedStatusMessages != nil
@@ -64,12 +66,14 @@ struct LogEntry {
 
 /// A log that shows repeated occurrences of an event as one line.
 ///
-/// Alternating events are merged too: A B A B becomes two lines. An event that occurs only once
-/// ends the merging: A B A stays three lines.
+/// The events A B A B become two lines, `A x2` and `B x2`. Repeats are not merged across an event
+/// that occurs only once, so A B A stays three lines.
 struct LogWithCollapsedRepeats {
   /// The merged entries, newest first.
   private(set) var entries: [LogEntry] = []
-  /// The number of entries at the start of `entries` into which no more events can be merged.
+  /// How many entries, counted from the newest, are fully merged.
+  ///
+  /// Reading older events cannot change these entries.
   private(set) var finalisedEntryCount: Int = 0
 
   /// Creates a log from the given events, merging repeated ones.
