@@ -34,8 +34,8 @@ extension RandomWalk {
     .init(1) { $0.attempt(.silence($1)) },
     .init(2) { $0.attempt(.equivocate($1, Equivocation())) },
     .init(2) { $0.attempt(.equivocate($1, Equivocation(votes: true))) },
-    // Silencing the replica and undoing it at once marks the replica as faulty, but leaves it
-    // following the protocol.
+    // Produce a replica that counts as faulty but follows the protocol: silence it, and then undo
+    // the silence.
     .init(3) {
       $0.attempt(.silence($1))
       $0.attempt(.honest($1))
@@ -49,7 +49,7 @@ extension RandomWalk {
   }
 
   mutating func performByzantineAction(by replica: ReplicaID) {
-    // REPLYs are seldom in flight, so take the opportunity to falsify one.
+    // Give REPLY messages an extra chance of being falsified, because they are seldom in flight.
     if usesFineGrainedFaults, randomSource.chance(40),
       let reply = world.inFlight.first(where: {
         $0.from == .replica(replica) && $0.message.kind == .reply
@@ -103,11 +103,10 @@ extension RandomWalk {
     }
   }
 
-  /// Randomly splits the other replicas and clients into two groups, one for each copy of a replica
-  /// that runs twice (a twin).
+  /// Picks two random groups of peers for a Byzantine replica that runs as two copies.
   ///
-  /// A peer in neither group exchanges messages with both copies. Sometimes no groups are returned,
-  /// so that this applies to all peers.
+  /// Each group talks to one copy, and the remaining peers talk to both. An empty result means that
+  /// all peers talk to both.
   private mutating func randomTwinGroups(without replica: Principal) -> [[Principal]] {
     guard randomSource.chance(85) else { return [] }
     var groups: [[Principal]] = [[], []]

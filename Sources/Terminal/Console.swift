@@ -92,10 +92,11 @@ extension Console {
 
   /// Displays a frame.
   ///
-  /// Unchanged rows are not sent again, unless the size or the theme has changed. A frame larger
-  /// than the screen is clipped, and a smaller one leaves the rest blank. While the terminal
-  /// accepts no output, frames are dropped; ``Input/resize(_:)`` signals when it accepts output
-  /// again.
+  /// Unchanged rows are normally not sent again. A frame larger than the screen is clipped, and a
+  /// smaller one leaves the rest blank.
+  ///
+  /// Frames are dropped while the terminal accepts no output. When it accepts output again,
+  /// ``wait(milliseconds:)`` returns an ``Input/resize(_:)``.
   package mutating func present(_ screen: borrowing CellBuffer, theme: Theme) {
     guard ct_accepts_output() else { return }
     let buffer = screen.withPortableWidths
@@ -138,7 +139,7 @@ extension Console {
 // MARK: - Input
 
 extension Console {
-  /// Blocks until there is input, and returns the pending inputs.
+  /// Blocks until there is input or the timeout passes, and returns the pending inputs.
   ///
   /// Batching lets a burst of key repeats or resizes cost only one frame. A very large burst is
   /// split over several calls, so that signals are handled in between. Ctrl-Z suspends the program

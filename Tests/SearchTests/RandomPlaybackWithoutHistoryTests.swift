@@ -19,8 +19,8 @@ import Testing
     var error: LanguageError?
 
     init(_ scenario: Scenario, keepingPast: Bool) {
-      // With `isControlRun`, the player keeps every protocol rule enabled and skips the commands
-      // that then fail.
+      // `isControlRun` makes the player leave the protocol's rules enabled, and skip any command
+      // that the simulation rejects.
       var player = ScenarioPlayer(scenario, isControlRun: true, keepingPast: keepingPast)
       do throws(LanguageError) { try player.play { traceEvents += $1 } } catch {
         self.error = error

@@ -60,9 +60,9 @@ extension EventFormatter {
     }
   }
 
-  /// Explains what a field means; nil if there is no explanation for it.
+  /// Returns the help text for a message field, if it has any.
   ///
-  /// Nested fields have none. In a VR or Multi-Paxos message, only the type field has one.
+  /// There is no help text for nested fields, or for most fields of VR and Multi-Paxos messages.
   package func meaning(
     of field: MessageField, in message: Message, under settings: Settings
   ) -> String? {

@@ -29,10 +29,10 @@ extension Narrator {
     } + firstRequestTexts
   }
 
-  /// The unanswered requests, roughly in order of execution.
+  /// The unanswered requests, roughly in the order in which they will complete.
   ///
-  /// Requests that lack only replies come first, then those that wait for votes or a phase (lowest
-  /// sequence number first), and then the rest.
+  /// Requests that lack only replies come first. Those that wait for votes or a phase follow, in
+  /// order of sequence number.
   package var waitingRequests: [WaitingRequest] {
     func sortKey(_ waiting: WaitingRequest) -> Int {
       switch waiting.reason.fact {
@@ -45,6 +45,8 @@ extension Narrator {
   }
 
   private func descriptionVariants(_ waiting: WaitingRequest) -> [String] {
+    // A Byzantine replica may run a second copy of itself, its twin. Mention the twin if it has got
+    // further with the request than the original.
     if let secondCopyProgress = world.twinProgress(with: waiting.request).first {
       return [
         "a reply to \(waiting.request.client); \(formatter.sentence(secondCopyProgress))",
@@ -129,8 +131,8 @@ extension Narrator {
   /// Returns the condition that an unanswered request is currently waiting for.
   package func waitExplanation(for waiting: WaitingRequest) -> WaitExplanation {
     var reason: Reason = waiting.reason
-    // "Executed tentatively" or "rolled back" does not tell the user which message is missing. If
-    // such a reason has a single cause, report that cause instead.
+    // The user wants to know which message is missing, and "executed tentatively" or "rolled back"
+    // does not say. Report the underlying cause instead, if there is just one.
     while [.tentative, .rolledBack].contains(reason.fact.topic), reason.causes.count == 1 {
       reason = reason.causes[0]
     }
@@ -146,10 +148,9 @@ extension Narrator {
 
   private typealias DescribedCondition = (subject: AwaitedCondition, phrases: [String])
 
-  /// Returns the condition that a stalled request is waiting for, with alternative texts that
-  /// describe the condition.
+  /// Returns what a stalled request is waiting for, such as "1 more COMMIT at R2".
   ///
-  /// Returns nil if `reason` implies no specific condition.
+  /// Returns nil if `reason` points to nothing specific.
   private func awaitedCondition(_ reason: Reason, for name: RequestName) -> DescribedCondition? {
     let wordForPrimary: String = formatter.terms.primary
     switch reason.fact {
@@ -214,8 +215,7 @@ extension Narrator {
     }
   }
 
-  /// Describes the state transfer that a lagging replica is waiting for, instead of executing the
-  /// requests that it missed.
+  /// Describes the state transfer that a lagging replica is waiting for.
   ///
   /// Returns nil if `fact` is about something else, state transfer is disabled, or the replica has
   /// caught up.
@@ -233,6 +233,7 @@ extension Narrator {
     }
   }
 
+  /// Describes what a replica is waiting for in the cases that arise only with MAC authentication.
   private func awaitedConditionWithMACs(_ fact: Reason.Fact) -> DescribedCondition? {
     switch fact {
     case .unverifiedRequest(let id, let n, _, _):

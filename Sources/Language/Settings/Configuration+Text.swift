@@ -13,9 +13,7 @@ extension Configuration {
     }
   }
 
-  /// The settings as text, such as `n=7 seed=3`.
-  ///
-  /// In a scenario file, this text follows the `world` command, which creates the cluster.
+  /// The settings as they are written in a scenario file, such as `n=7 seed=3`.
   package var text: String {
     func assignmentText(_ setting: Setting) -> String? {
       setting.serialisedValue(in: self).map { "\(setting.keyword)=\($0)" }
@@ -245,8 +243,8 @@ extension Parser {
     let validRangeText =
       "\(`protocol`.supportedSizes.lowerBound) to \(`protocol`.supportedSizes.upperBound)"
     let token = try word("\(validRangeText) replicas")
-    // Three replicas are fewer than 3f + 1, but a later setting may disable that requirement.
-    // Accept them for now.
+    // Accept `n=3` for now, because a later setting on the line may disable the rule that requires
+    // 3f + 1 replicas.
     if naturalNumber(token.text) == 3, Rule.clusterSize.applies(to: `protocol`) { return .three }
     guard let number = naturalNumber(token.text),
       let cluster = Cluster(replicaCount: number, of: `protocol`)

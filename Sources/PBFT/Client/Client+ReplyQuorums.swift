@@ -76,8 +76,9 @@ extension Client {
     return .repliesCounted(replyGroup)
   }
 
-  /// Returns the group's replies, starting with a reply that carries the full result, or nil if no
-  /// such reply has arrived.
+  /// Returns the replies to accept, or nil if the full result has not arrived yet.
+  ///
+  /// The first reply carries the full result. The others may carry only its digest.
   private func repliesWithFullResult(
     _ quorumGroup: ReplyGroup, to request: Request, _ effects: inout [Effect]
   )
@@ -101,8 +102,7 @@ extension Client {
     return nil
   }
 
-  /// Returns a quorum of replies that match one of the digest replies, or nil if there is no such
-  /// quorum.
+  /// Looks for a quorum for a result that some replica sent only as a digest (§5.1).
   private func digestQuorum(among receivedReplies: [Reply]) -> ReplyGroup? {
     receivedReplies.filter(\.isDigest).map { replyGroup(of: $0, among: receivedReplies) }.first(
       where: \.isEnough)
@@ -126,8 +126,8 @@ extension Client {
   /// Turns a timed-out read-only request into an ordinary request (§5.1), and returns whether it
   /// did so.
   ///
-  /// If enough digests agree and only the full result is missing, the client first asks all
-  /// replicas for that result.
+  /// On the first timeout, a quorum may already agree on the result's digest. The client then asks
+  /// all replicas for the full result instead.
   mutating func fallBackToOrderedRequest(_ request: Request, _ effects: inout [Effect]) -> Bool {
     if retryCount == 1, digestQuorum(among: replies) != nil {
       effects.append(.broadcast(retransmission(of: request)))
@@ -148,10 +148,10 @@ extension Client {
 extension Reply {
   /// Returns whether this reply replaces an earlier reply from the same replica.
   ///
-  /// A committed or later-view reply replaces a tentative reply. A full reply replaces a digest
-  /// reply of the same kind; if both are tentative, their views must match too.
+  /// For example, a committed reply replaces a tentative one.
   fileprivate func supersedes(_ earlier: Reply) -> Bool {
     if earlier.kind == .tentative, kind == .committed || view > earlier.view { return true }
+    // A full result replaces a digest. Two tentative replies must also be from the same view.
     return earlier.isDigest && !isDigest && kind == earlier.kind
       && (kind != .tentative || view == earlier.view)
   }

@@ -18,7 +18,8 @@ public struct EpochProof: Hashable, Sendable {
 
   /// Returns the stable checkpoint at which the new membership takes over.
   ///
-  /// `earlierMemberships` lists the membership after each earlier reconfiguration.
+  /// `earlierMemberships` holds the results of the earlier reconfigurations, which the checkpoint's
+  /// digest also covers.
   func startingCheckpoint(after earlierMemberships: some Sequence<Membership>) -> StableProof {
     StableProof(
       sequence: members.since,
@@ -48,7 +49,8 @@ public struct EpochProof: Hashable, Sendable {
 /// the message as a request to send its proofs back.
 public struct Epoch: Hashable, Sendable {
   public let number: Int
-  /// The proof of each reconfiguration, oldest first.
+  /// The proofs of reconfigurations that the sender holds, oldest first; empty in a client's
+  /// message.
   public let proofs: [EpochProof]
   /// The replica or client that sent this message.
   ///

@@ -20,10 +20,10 @@ extension DiagramPanel {
     lanes.flatMap { node in markupOverTime(of: node) { lane(of: node, at: $0).marks } }
   }
 
-  /// Returns the SVG for a node, calling `draw` with each step that must be drawn.
+  /// Returns the SVG for a node, whose appearance may change from step to step.
   ///
-  /// A static figure needs only the last step. A web page needs every step at which the node's
-  /// appearance changes, and shows each drawing until the next one.
+  /// `draw` returns the SVG at one step. A static figure shows only the last step. A web page gets
+  /// one drawing for each change, and shows the one for its current step.
   private func markupOverTime(of node: Principal, draw: (Int) -> String) -> [String] {
     let redrawSteps: [Int] =
       cluster.source.health(of: node).map(\.step) + [0, recordedDiagram.proposalStep]

@@ -89,7 +89,7 @@ package enum Themes {
     ] + colours.requestColours.map { attributes($0, .bold) }
   }
 
-  /// The text attributes of each role on dark terminals with 8 or 16 colours.
+  /// The text attributes for dark terminals with 8 or 16 colours, indexed by `Role.rawValue`.
   ///
   /// The terminal's own background colour is kept.
   private static let darkSixteenColourAttributes: [TextAttributes] = [
@@ -108,7 +108,7 @@ package enum Themes {
     TextAttributes(.index(5), emphasis: .bold), TextAttributes(.index(2), emphasis: .bold),
   ]
 
-  /// The text attributes of each role on light terminals with 8 or 16 colours.
+  /// The text attributes for light terminals with 8 or 16 colours, indexed by `Role.rawValue`.
   ///
   /// Only red, blue and magenta are dark enough to read there. Coloured text is rarely bold,
   /// because many terminals brighten bold text.

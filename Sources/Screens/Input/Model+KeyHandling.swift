@@ -9,8 +9,7 @@ extension Model {
   package mutating func update(_ input: Input) -> UpdateEffect {
     let stateBeforeInput = stateSnapshot
     defer { refreshDerivedState(stateBeforeInput) }
-    // Any input other than a timer tick ends the animation of a manual step, so that it never
-    // delays a key press.
+    // Cancel the current step's animation, so that the user's input does not have to wait for it.
     if input != .tick { playback.stepAnimation = nil }
     if isWorking, let response = handleInputWhileBusy(input) { return response }
     switch input {
@@ -42,8 +41,9 @@ extension Model {
     }
   }
 
-  /// Refreshes derived state after an input: validates the selections, and scans the history for
-  /// the data that the screen needs.
+  /// Brings the tabs, the lesson and the open window up to date after an input.
+  ///
+  /// Also continues to scan the history for the data that they display.
   mutating func refreshDerivedState(_ beforeInput: (moment: Moment, world: World)) {
     updatePreviousWorld(beforeInput)
     historyCache.slowestScanStep = nil
@@ -102,8 +102,8 @@ extension Model {
     case .back: performHistoryCommand(.back(1))
     case .stepToSignificantEvent(let direction):
       if direction > 0 { skipToNextSignificantStep() } else { skipToPreviousSignificantStep() }
-    // A presentation clicker sends only Page Up and Page Down, so in a lesson these keys move
-    // between the lesson's pauses.
+    // A presentation clicker sends only Page Up and Page Down, so these keys move between lesson
+    // stops, the points at which a lesson waits.
     case .pageUpOrDown(let distance) where lesson != nil:
       if distance > 0 { goToNextStop() } else { goToPreviousStop() }
     case .pageUpOrDown(let distance):

@@ -4,15 +4,14 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The Why window's explanation of a replica's progress, with suggested commands that would unblock
+/// The Why window's explanation of a replica's progress, with suggested commands that may unblock
 /// the replica.
 struct ProgressExplanation: Hashable {
   var lines: [String]
   var suggestedCommands: [Command] = []
   /// Whether the first suggested command is enough by itself to unblock progress.
   var isFirstSuggestionSufficient = true
-  /// The heading for an explanation of why a client is waiting; nil to use the window's default
-  /// heading.
+  /// A heading that replaces the window's default heading, if any.
   var heading: String?
 }
 
@@ -20,7 +19,7 @@ struct ProgressExplanation: Hashable {
 extension WhyWindowDrawing {
   /// Explains why a sequence number has or has not reached a phase at the selected replica.
   ///
-  /// This is slow, because it tries out each command that might unblock the replica.
+  /// This can be slow, because it tests suggested commands on copies of the simulation.
   func computeAnswer(_ cell: PhaseGridCell) -> ProgressExplanation {
     if world.hasReached(cell.milestone, cell.sequence, at: scene.replica) {
       return explainReachedMilestone(cell)
@@ -36,11 +35,11 @@ extension WhyWindowDrawing {
       isFirstSuggestionSufficient: remedies.firstCommandEndsStall)
   }
 
-  /// Explains why clients are waiting even though no request is left to order.
+  /// Explains why clients are still waiting although the selected replica is up to date.
   ///
-  /// The optimisations of §5 make this possible; for example, a read-only request may lack replies.
-  /// Returns nil if no client is waiting in this way, or if `cell` is not the pre-prepare phase of
-  /// the next sequence number.
+  /// This can happen with the optimisations of §5: for example, a read-only request may lack
+  /// replies. Returns nil in other situations, or if `cell` is not the pre-prepare phase of the
+  /// next sequence number.
   private func explainWaitingClients(insteadOf reason: Reason, _ cell: PhaseGridCell)
     -> ProgressExplanation?
   {
@@ -51,8 +50,8 @@ extension WhyWindowDrawing {
     func isCausedByLackOfRequests(_ reason: Reason) -> Bool {
       reason.fact == .nothingRequested || reason.causes.contains(where: isCausedByLackOfRequests)
     }
-    // Continue only if no request is waiting for a sequence number. Read-only requests do not need
-    // one.
+    // This explanation does not apply while a request still needs a sequence number. Read-only
+    // requests need none.
     guard
       isCausedByLackOfRequests(reason)
         || world.clients.allSatisfy({ $0.outstandingRequest == nil || $0.isReading })
@@ -77,8 +76,8 @@ extension WhyWindowDrawing {
     let events = history.recentEvents.joined().filter {
       reachesMilestone($0.kind, scene.replica, cell)
     }
-    // A view change repeats the phases, so prefer the latest event. A state transfer is the
-    // explanation only if there is no other.
+    // After a view change, a replica can reach the same phase again, so use the latest such event.
+    // If there is none, fall back to a state transfer.
     let latestPhaseEvent = events.last {
       if case .observed(_, .transferred) = $0.kind { false } else { true }
     }

@@ -5,7 +5,7 @@ internal import Simulation
 /// start from.
 struct SearchSpace: Sendable {
   let goal: Condition
-  /// The simulation run in its starting state, before any attack plan has been applied.
+  /// A runner that holds the simulation as it was when the search began.
   let initialRun: AttackPlanRunner
   let seed: UInt64
   /// The maximum number of faults and view changes in one attack plan.
@@ -35,7 +35,7 @@ struct SearchSpace: Sendable {
 
   /// Generates a random attack plan and runs it from a randomly chosen starting state.
   ///
-  /// The returned plan begins with the steps that lead from `initialRun` to that state.
+  /// The returned plan includes the stages that set up that state.
   func play(_ seeds: AttackPlanSeeds) -> (plan: AttackPlan, run: AttackPlanRunner) {
     var random: RandomSource = seeds[.startingState]
     let startingState: StartingState = random.weightedElement(from: startingStates)

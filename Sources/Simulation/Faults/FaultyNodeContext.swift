@@ -35,8 +35,8 @@ struct FaultyNodeContext {
     .benign(CrashTolerantMessage(content, in: view, from: id, by: signer))
   }
 
-  /// Unwraps a VR or Multi-Paxos message that this replica created; returns nil for any other
-  /// message.
+  /// Returns the VR or Multi-Paxos message inside `message`; nil unless it names this replica as
+  /// its sender.
   func ownMessage(in message: Message) -> CrashTolerantMessage? {
     guard case .benign(let message) = message, message.replica == id else { return nil }
     return message

@@ -65,14 +65,16 @@ extension World {
     allReplicas.currentTimeout(of: replica) ?? settings.viewChangeTimeout
   }
 
-  /// Whether the only activity is the leader's heartbeats and the timers that wait for them.
+  /// Whether the only activity is the leader's heartbeats and the timers that send or await them.
   var hasOnlyHeartbeats: Bool {
     settings.heartbeat != nil && clients.allSatisfy { $0.outstandingRequest == nil }
       && inFlight.allSatisfy { $0.message.kind == .commit }
       && pendingTimers.allSatisfy { $0.name == .idle || $0.name == .viewChange }
   }
 
-  /// Passes an event other than a message to a replica, leaving its effects in `pendingEffects`.
+  /// Makes a replica handle an event that is not a message, such as a timeout.
+  ///
+  /// The replica's output is added to `pendingEffects`.
   @inline(__always)
   mutating func step(_ event: Event, at replica: ReplicaID) {
     if usesOtherProtocol {

@@ -23,8 +23,7 @@ extension Bench {
     }
   }
 
-  /// Steps the simulation with repeated key presses, and measures the time to draw one tab after
-  /// each.
+  /// Measures the median time to draw a tab while key presses step the simulation forward.
   ///
   /// The key presses are timed separately, because handling one may compute the tab's contents.
   private func measureFrame(_ name: String, _ model: Model, _ tab: Tab) {

@@ -3,8 +3,7 @@ import PBFT
 import Simulation
 import Testing
 
-/// The replica and client names that the parser must accept, because the random generator can
-/// produce them.
+/// The names of all replicas and clients that the randomly generated commands can mention.
 private let validParticipantNames = Vocabulary(replicaCount: 13, clientCount: 12)
 
 @Suite struct `Printing and reparsing commands and conditions` {
@@ -120,7 +119,7 @@ private let validParticipantNames = Vocabulary(replicaCount: 13, clientCount: 12
       parsed == .or(.idle, .and(.not(.crashed(ReplicaID(0))), .violated(nil))))
   }
 
-  @Test func `digest labels such as A or AA can be parsed, but keywords are not read as labels`() {
+  @Test func `short names for digests, such as A or AA, are parsed, but keywords such as "at" are not`() {
     for index in 0..<20_000 {
       #expect(DigestShortNames.index(of: DigestShortNames.name(of: index)) == index)
     }

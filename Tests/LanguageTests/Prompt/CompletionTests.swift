@@ -100,7 +100,7 @@ private let completionsAfterOpenParenthesis = completionTexts("expect ").map { "
     }
   }
 
-  @Test func `more than half of the commands built from random completions are valid`() throws {
+  @Test func `picking completions at random usually produces a valid command`() throws {
     var random = SplitMix64(5)
     var parsedCount = 0
     for _ in 0..<2_000 {

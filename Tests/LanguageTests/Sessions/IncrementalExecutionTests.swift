@@ -8,7 +8,7 @@ import Testing
 /// at once.
 @Suite struct `Running long operations a few steps at a time` {
   @Test(arguments: 0..<4)
-  func `commands give the same history and output when run a few steps at a time as all at once`(
+  func `running commands a few steps at a time does not change their history or output`(
     shard: Int
   )
     throws
@@ -83,7 +83,7 @@ import Testing
     #expect(interruptedHistory.branches.map(\.end) == shorterHistory.branches.map(\.end))
   }
 
-  @Test func `an unfinished search for a violation does not change the simulation's current step`()
+  @Test func `while a search for a safety violation is unfinished, the simulation stays where it was`()
     throws
   {
     var history = History(Configuration(seed: 5, scheme: .ideal))

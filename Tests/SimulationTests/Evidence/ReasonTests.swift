@@ -29,7 +29,7 @@ import Testing
     #expect(reasonCount > 0 || Seeds.fromEnvironment != nil)
   }
 
-  @Test func `with reconfiguration, following the program's advice completes stalled requests`() {
+  @Test func `in a reconfigured cluster, the commands suggested for a stalled request unblock it`() {
     var stalledRunCount = 0
     for seed in Seeds.group(0, of: 1, seedCount: 60) {
       var world = FaultyCluster.reconfigured.world(seed: seed)
@@ -95,7 +95,7 @@ import Testing
   }
 
   @Test(arguments: [ReplicationProtocol.vr, .paxos])
-  func `in Viewstamped Replication and Paxos, the program's advice unblocks stalled requests`(
+  func `in VR and Multi-Paxos, the commands suggested for a stalled request unblock it`(
     replicationProtocol: ReplicationProtocol
   ) {
     var stalledRunCount = 0
@@ -139,7 +139,7 @@ import Testing
   private func factCount(in reason: Reason) -> Int { 1 + reason.causes.map(factCount).reduce(0, +) }
 
   @Test(arguments: 0..<shardCount)
-  func `following the program's advice completes the stalled requests of correct clients`(part: Int)
+  func `the commands suggested for a correct client's stalled request unblock it`(part: Int)
   {
     var stalledRunCount = 0
     for seed in Seeds.group(part, of: Self.shardCount, seedCount: Self.seedCount) {
@@ -181,8 +181,8 @@ import Testing
       for (index, remedy) in suggestedCommands.enumerated()
       where appliedCommands.count < maxCommands && !suggestedCommands[..<index].contains(remedy) {
         switch remedy {
-        // Do not repair Byzantine replicas (`honest`), because the cluster must tolerate up to f of
-        // them. The code below advances time (`run`) and fires timers (`fire`).
+        // Skip `honest`, which repairs a Byzantine replica, because the cluster must tolerate up to
+        // f of them. Skip `run` and `fire`, because time and timers are handled below.
         case .run, .honest, .fire: continue
         default: if (try? world.perform(remedy)) != nil { appliedCommands.append(remedy) }
         }

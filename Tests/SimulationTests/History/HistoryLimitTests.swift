@@ -3,7 +3,7 @@ import Testing
 
 @testable import Simulation
 
-/// A history's memory use must grow only with its steps and branches.
+/// Checks what a simulation's history stores, and the limit on its size.
 @Suite struct `Memory use of a history` {
   private func history(steps: Int, limit: Int = History.defaultLimit) throws -> History {
     var history = History(Configuration(scheme: .ideal), limit: limit)
@@ -40,7 +40,7 @@ import Testing
     }
   }
 
-  @Test func `a history that does not record its steps cannot be rewound`() throws {
+  @Test func `a simulation that does not record its past steps cannot be rewound`() throws {
     var history = History(withoutPast: Configuration(scheme: .ideal))
     try history.perform(.request(alice, .get(key: "x")))
     try history.perform(.forward(20))
@@ -67,7 +67,7 @@ import Testing
     #expect(store["count"].flatMap(Int.init) ?? 0 > 300)
   }
 
-  @Test func `short history branches count towards the size limit but store no state snapshots`()
+  @Test func `forking a run into many short branches eventually reaches the history's size limit`()
     throws
   {
     // The branches fork just before a step at which a snapshot is taken.
@@ -89,6 +89,7 @@ import Testing
       }
     }
     #expect(branchCount > 100 && branchCount <= remainingSteps / Branch.overheadInSteps)
+    // Branches this short store no snapshots of their own.
     #expect(history.branches.map(\.snapshots.count).reduce(0, +) == snapshotCount)
     // Branches get unique names. Repeating a command at the same step reuses the existing branch.
     #expect(
@@ -107,7 +108,7 @@ import Testing
     #expect(history.branches[history.branch].name == "delay-5")
   }
 
-  @Test func `a long history branch stores periodic snapshots and restores past states exactly`()
+  @Test func `past states on a long branch of a forked run are restored exactly`()
     throws
   {
     var history = try history(steps: 2_000)

@@ -120,7 +120,7 @@ struct LadderDrawing: ClickableDrawing {
 
   /// Draws the scroll bar, which shows the visible steps as a share of all steps so far.
   ///
-  /// Draws nothing if every row is visible.
+  /// Draws nothing if every row is visible or the region is too short.
   private func drawScrollBar(
     _ buffer: inout CellBuffer, _ region: Region, _ diagram: SequenceDiagram
   ) {

@@ -17,7 +17,7 @@ struct MessageDetailLine {
 /// The pane shows whether the message was accepted, how it differs from the other recipients'
 /// copies, and its fields, signature and history.
 extension MessageDrawing {
-  /// The width of the margin that holds the section names.
+  /// The width of the left margin, which holds section names such as "fields" and "history".
   static let detailIndent = 11
 
   /// Returns the detail lines for each column, wrapped to the column's width.
@@ -109,8 +109,10 @@ extension MessageDrawing {
 
   // MARK: Differences
 
-  /// Returns the section that shows how one recipient's message differs from what was originally
-  /// sent, and from the other recipients' messages.
+  /// Returns the section that lists how this recipient's copy of a message differs from the other
+  /// copies.
+  ///
+  /// If the user altered the copy, the section also shows the original values.
   private func differencesSection(_ copy: SentCopy, _ sentMessage: SentMessage)
     -> MessageDetailSection
   {
@@ -213,8 +215,9 @@ extension MessageDrawing {
 /// A named group of lines in the Message tab's details pane.
 struct MessageDetailSection {
   let name: String
-  /// The section's lines, each with a prefix; wrapped text is indented by the prefix's width if
-  /// there is room.
+  /// The section's lines before wrapping.
+  ///
+  /// `head` is a prefix, such as a field's name, and `text` is the rest of the line.
   private(set) var lines: [(head: [Span], text: [Span])] = []
   var opensAlterationWindow = false
 
