@@ -1,10 +1,11 @@
 extension [Span] {
-  /// Wraps the text into lines of at most `width` columns, breaking between words where possible.
+  /// Wraps the text to fit `width` columns, breaking between words where possible.
   ///
   /// A word longer than a line is split, and Chinese and Japanese break between characters. The
   /// space at a break is dropped; other spaces, such as indentation, and all styles are kept.
   ///
-  /// - Parameter width: The maximum line width; less than 1 gives no lines.
+  /// - Parameter width: The line width, which only a single wide character can exceed; less than 1
+  ///   gives no lines.
   /// - Returns: The lines from top to bottom; empty for empty text.
   package func wrapped(width: Int) -> [[Span]] {
     guard width > 0 else { return [] }

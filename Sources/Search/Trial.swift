@@ -18,14 +18,13 @@ package struct Trial: Sendable {
   private let keepsTraceEvents: Bool
   /// A failure to make progress after fault injection ended; nil if none was found.
   var livenessFailure: LivenessFailure?
-  /// The reasons why correct replicas ended the run in different states, where the protocol allows
-  /// that.
+  /// The legitimate reasons, such as a lost message, why correct replicas ended this run in
+  /// different states.
   var divergenceCauses: Set<DivergenceCause> = []
-  /// Bit i is set if a lossy link or a command has dropped a message from or to replica i since the
-  /// mask was last cleared.
+  /// The replicas affected by message loss, as one bit per replica; see `hasLostMessage(_:)`.
   var messageLossMask: UInt16 = 0
   /// The views in which a correct backup rejected a correct primary's proposal because its
-  /// timestamp was too old.
+  /// timestamp was too far from the backup's clock.
   ///
   /// They are recorded only if `combinesOptionalFeatures` is true.
   private(set) var viewsWithLateProposals: Set<View> = []
@@ -87,7 +86,8 @@ package struct Trial: Sendable {
     for case .replica(let replica) in endpoints { messageLossMask |= 1 << UInt16(replica.index) }
   }
 
-  /// Whether a lossy link or a `drop` command discarded a message from or to `replica`.
+  /// Whether a lossy link or a `drop` command has discarded a message from or to `replica` since
+  /// `messageLossMask` was last reset.
   ///
   /// Messages lost on a cut link do not count, because healing the link triggers a resend.
   func hasLostMessage(_ replica: ReplicaID) -> Bool {
@@ -96,7 +96,8 @@ package struct Trial: Sendable {
 
   /// Appends a command to `commands`.
   ///
-  /// Consecutive `run` commands are merged into one, unless fault injection ended between them.
+  /// Consecutive timed runs, such as `run 1s` and `run 2s`, are merged unless fault injection ended
+  /// between them.
   private mutating func record(_ command: Command) {
     if case .run(let duration) = command, commands.count > commandCountWhenFaultsStopped ?? 0,
       case .run(let previousDuration)? = commands.last

@@ -35,7 +35,7 @@ extension ProgramInTerminal {
     }
 
     @Test
-    func `a lesson continues after the user answers a question and crashes a replica as asked`()
+    func `the user can complete a lesson that contains a question and a hands-on task`()
       async throws
     {
       let tmux = try Tmux()

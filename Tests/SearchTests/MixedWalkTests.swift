@@ -19,8 +19,9 @@ import Testing
     // Regression seeds in which a replica falls behind while it holds a conflicting proposal
     // (22_038) or a conflicting vote (5_021_215).
     let conflictSeed: UInt64 = part == 0 ? 22_038 : 5_021_215
-    // Two more regression seeds. With 44_464, a proposal arrives so late that its timestamp is too
-    // far from the receiver's clock. With 41_439, only one correct replica has executed a batch.
+    // Two more regression seeds:
+    // - 44_464: a proposal arrives so late that the receiver considers its timestamp too old.
+    // - 41_439: a batch is executed by only one correct replica.
     let rareCaseSeed: UInt64 = part == 0 ? 44_464 : 41_439
     for seed in Seeds.group(part, of: 2, seedCount: 300) + [conflictSeed, rareCaseSeed] {
       var walk = RandomWalk(seed: seed, mixed: true, optimised: seed != conflictSeed)
@@ -45,7 +46,7 @@ import Testing
   }
 
   @Test
-  func `a random run that emulates release 0.3 detects that release's stalled view change`()
+  func `random testing finds a known bug of release 0.3: a view change that never completes`()
     throws
   {
     var oldReleaseRun = RandomWalk(seed: 13, mixed: true, like: .third)

@@ -86,10 +86,10 @@ extension ViewChangeTable {
 }
 
 extension NewViewDerivation {
-  /// Returns the table cell that shows the NEW-VIEW's proposal for the row's sequence number.
+  /// Returns the table cell that shows what the NEW-VIEW proposes for the row's sequence number.
   ///
-  /// Until a NEW-VIEW is sent, the cell shows the expected proposal or is `.undecided`. The result
-  /// is nil if the sequence number neither has nor needs a proposal.
+  /// Before the NEW-VIEW is sent, the cell shows the predicted proposal, or `.undecided` if there
+  /// is no prediction yet. Nil means an empty cell.
   package func entry(for row: NewViewRow) -> ViewChangeTable.Entry? {
     if row.hasWrongProposal { return .wrongProposal(row.proposedDigest) }
     if newView != nil { return row.proposedDigest.map { .proposed($0) } }

@@ -51,7 +51,10 @@ extension Reason {
 }
 
 extension Reason.ReadObstacle {
-  /// Creates the case that corresponds to `result`, which comes from `Replica.reasonToDeferReads`.
+  /// Creates the reason for delaying a read-only request from the result of the check that delayed
+  /// it.
+  ///
+  /// `result` comes from `Replica.reasonToDeferReads`.
   init(_ result: RuleResult, in view: View) {
     guard let n = result.values[.n].map({ SequenceNumber($0) }) else {
       self = .changingView(view)

@@ -14,7 +14,8 @@ package enum DigestShortNames {
 
   private static let reservedOrdinals = reservedWords.compactMap(alphabeticOrdinal).sorted()
 
-  /// The name of the digest with this index, counted from zero.
+  /// Returns the short name at a position in the sequence of names: `A` for 0, `B` for 1, and so
+  /// on.
   package static func name(of index: Int) -> String {
     var ordinal = max(0, min(index, Int.max / 2))
     for reservedOrdinal in reservedOrdinals where reservedOrdinal <= ordinal { ordinal += 1 }
@@ -28,7 +29,7 @@ package enum DigestShortNames {
     return String(decoding: bytes, as: UTF8.self)
   }
 
-  /// The index of the digest with this name, or nil if the word names none.
+  /// Returns the position of a short name, such as 0 for `A`; nil if the word is not a valid name.
   package static func index(of word: String) -> Int? {
     let lowercased = word.lowercased()
     guard word == lowercased || word == word.uppercased(), !reservedWords.contains(lowercased),

@@ -63,10 +63,10 @@ package enum TimeLiteral {
       + timeUnit.name
   }
 
-  /// Returns the digits after the decimal point for the fraction `number` / 10 ^ `places`.
+  /// Returns the digits after the decimal point of a fixed-point fraction.
   ///
-  /// For example, 50 with 3 places gives `05`. Trailing zeros are removed as long as
-  /// `minimumDigits` digits remain.
+  /// For example, 50 with 3 places means 0.050 and gives `05`. Trailing zeros are dropped, except
+  /// those needed to keep `minimumDigits` digits.
   package static func fractionDigits(_ number: Int, places: Int, atLeast minimumDigits: Int)
     -> String
   {

@@ -24,8 +24,8 @@ extension Session.Header {
       }
       return (entry, parser.hasComment)
     }
-    // In format 1, curly quotes and no-break spaces are ordinary characters rather than delimiters,
-    // so try that reading first.
+    // Version 1 of the file format treats curly quotes and no-break spaces as ordinary characters.
+    // Treat them as quotes and spaces only if the line does not parse otherwise.
     if formatVersion == 1, let legacyResult = try? parse(ignoresTypography: true) {
       return legacyResult
     }
@@ -98,6 +98,7 @@ extension Parser {
     return .command(try command())
   }
 
+  /// Parses the arguments of a line such as `check 5 ~a41f09c21b7733d0 k3Jd9`.
   private mutating func parseCheckLine() throws(LanguageError) -> ReplayChecksum {
     let step: Int = try stepNumber()
     let hash: StateHash = try stateHash()

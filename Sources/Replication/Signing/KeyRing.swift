@@ -2,18 +2,18 @@
 final class KeyRing: Sendable {
   /// The source of the private keys that this key ring signs with.
   ///
-  /// It must equal `publicKeyDirectory`, or receivers cannot verify the signatures.
+  /// A directory holds whole key pairs, so this is normally the same as `publicKeyDirectory`. Tests
+  /// use a different one to produce invalid signatures.
   let privateKeyDirectory: KeyDirectory
   /// The directory of public keys that receivers verify against.
   let publicKeyDirectory: KeyDirectory
-  /// The master keys for MACs: `sender` derives the keys that create them, and `receiver` derives
-  /// the keys that verify them.
+  /// The master keys from which MAC keys are derived: `sender` for creating MACs, and `receiver`
+  /// for verifying MACs.
   let masterKeys: (sender: [UInt8], receiver: [UInt8])
-  /// The owner's two key pairs: one for the current epoch, and one that stays the same across
-  /// epochs.
+  /// The owner's precomputed keys: one pair for the current cluster membership (epoch), and one
+  /// long-term pair.
   ///
-  /// An epoch is the period between two changes of membership. Each entry also holds the public key
-  /// that receivers verify against.
+  /// `publicKey` is the key that receivers verify against.
   private let cache: [(name: KeyID, pair: KeyPair, publicKey: [UInt8])]
 
   init(

@@ -3,9 +3,10 @@ internal import Simulation
 
 /// Converts `partition` commands to and from their form in a saved session.
 ///
-/// The two forms treat an unlisted client differently. In a command, that client can reach all
-/// groups. In a session file, it belongs to the first group, as existing files require. Saving
-/// therefore adds such a client to every group.
+/// The forms differ for a client that the command does not name. When the user types `partition R0
+/// R1 | R2 R3`, clients can reach both groups. In a session file, the same line puts them in the
+/// first group, and existing files rely on that. Saving therefore lists such clients in every
+/// group.
 extension Command {
   /// Returns the command in the form that a session file stores, for a cluster with `count`
   /// clients.

@@ -11,7 +11,7 @@ extension Size {
       + "to \(largestScreen.columns)x\(largestScreen.rows)"
   }
 
-  /// Reads a size such as `80x24`.
+  /// Parses a size such as `80x24`; fails if it is malformed or outside the supported range.
   package init?(ofScreen text: String) {
     let dimensions = text.split(separator: "x", omittingEmptySubsequences: false)
     guard dimensions.count == 2, let columns = Int(dimensions[0]), let rows = Int(dimensions[1]),

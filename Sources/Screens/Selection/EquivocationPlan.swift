@@ -4,17 +4,17 @@ internal import Simulation
 
 /// The commands that make a replica equivocate, as requested by a key press or from the fault menu.
 ///
-/// A primary cannot invent requests, so its plan may also send two client requests. A backup
-/// colludes with an equivocating primary if possible, and otherwise sends conflicting votes.
+/// A primary needs two real client requests to propose, so the commands may also make clients send
+/// them. A backup colludes with an equivocating primary if possible, and otherwise sends
+/// conflicting votes.
 struct EquivocationPlan {
   private(set) var commands: [Command] = []
   private(set) var explanation: String?
 
   /// Plans the equivocation of replica `id`.
   ///
-  /// Set `countsCommands` when the number of commands matters, as in an exercise. The plan then has
-  /// a single command and sends no client requests. `requestHint` is the text that tells the user
-  /// how to send them.
+  /// Set `countsCommands` to limit the plan to one command, as in an exercise that counts the
+  /// user's commands. The user must then send the client requests, and `requestHint` explains how.
   init(for id: ReplicaID, in world: World, countsCommands: Bool, _ requestHint: String) {
     let equivocators: [ReplicaID] = world.machines.filter {
       !world.isCrashed($0) && world.equivocation(of: $0) != nil
@@ -33,8 +33,9 @@ struct EquivocationPlan {
       return
     }
     let accomplices: [ReplicaID] = equivocators.filter { $0 != primary && $0 != id } + [id]
-    // This backup is about to become faulty. If the primary has not yet sent its two conflicting
-    // proposals, regroup their recipients so that each still reaches a correct backup.
+    // Each of the primary's two conflicting proposals should reach a correct backup, but this
+    // backup is about to become faulty. If the proposals have not been sent yet, choose their
+    // recipients again.
     if world.conflictingProposals(of: primary) == nil,
       let oldEquivocation = world.equivocation(of: primary),
       oldEquivocation.shares.count == 2
@@ -68,8 +69,8 @@ struct EquivocationPlan {
     let requestIDs: [RequestName] = zip(clients, unproposedRequests).map {
       RequestName($0.id, $1?.timestamp ?? $0.lastTimestamp.next)
     }
-    // By default, `equivocate` picks the first two waiting requests. One of those may already have
-    // been proposed; in that case, choose the two requests explicitly.
+    // By default, `equivocate` picks the first two waiting requests, even if one has already been
+    // proposed. Name the requests explicitly whenever that could happen.
     let hasUnexecutedProposal: Bool =
       world.summary(of: id).lastLoggedSequence > world.lastExecuted(of: id)
     commands = [
@@ -87,8 +88,8 @@ struct EquivocationPlan {
   /// Returns an equivocation that sends a different request to each half of the non-colluding
   /// backups.
   ///
-  /// Colluding backups receive the first request. With fewer than two non-colluding backups,
-  /// returns the default equivocation.
+  /// Colluding backups receive the first request. If fewer than two backups remain to split, the
+  /// choice of requests and recipients is left to the simulation.
   private static func makeEquivocation(
     _ requests: [RequestName], by primary: ReplicaID, with accomplices: [ReplicaID], in world: World
   )

@@ -4,7 +4,7 @@ internal import Simulation
 
 /// One entry of the "Jump to" window, which names a kind of step that the user can jump to.
 enum JumpWindowItem: Hashable {
-  /// A point at which the lesson pauses, by zero-based index.
+  /// A lesson stop (a point where the lesson waits for the user), by zero-based index.
   case lessonPause(Int)
   /// A kind of event, such as a timeout or a new view.
   case eventKind(NavigationTarget)
@@ -14,15 +14,12 @@ enum JumpWindowItem: Hashable {
 
 /// The window for jumping to the next or previous step of a chosen kind.
 struct JumpWindow: ListWindow {
-  /// The index of the selected item.
   var selectedItemIndex: Int = 0
-  /// Keeps the shortcuts that select a replica working while the window is open.
   let showsSelectedReplica: Bool = true
-  /// Keeps the shortcuts that move through the history working while the window is open.
   let showsCurrentStep: Bool = true
 
-  /// Returns everything that the user can jump to: the lesson's pauses, kinds of event, events at
-  /// the selected replica, and breakpoints.
+  /// Returns the window's entries: lesson stops, kinds of event, events at the selected replica,
+  /// and breakpoints.
   private func items(in scene: Scene) -> [JumpWindowItem] {
     let targets = NavigationTarget.withoutArguments + [.at(scene.replica)]
     let lessonPauseItems = (0..<(scene.lesson?.stopCount ?? 0)).map(JumpWindowItem.lessonPause)

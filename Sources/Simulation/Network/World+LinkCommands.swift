@@ -30,7 +30,7 @@ extension World {
     links.add(effect, only: pattern.filter, by: command) { pattern.matches($0) }
   }
 
-  /// Restores the matching links, and releases their held messages in sending order.
+  /// Restores the matching links, and releases the messages that they held back.
   ///
   /// Without a pattern, it restores all links and resets every overridden view-change timeout.
   private mutating func heal(

@@ -21,10 +21,10 @@ extension World {
     replicas.indices.contains(replica.index) ? replicas[replica.index] : nil
   }
 
-  /// The highest view that a correct replica has requested, and the highest view in which a correct
-  /// replica is active.
+  /// The highest view that any correct replica has asked to enter, and the highest that any has
+  /// entered and not left.
   ///
-  /// If no replica is correct, all replicas count.
+  /// If there are no correct replicas, the faulty ones are used.
   package var highestViews: (requested: View, entered: View?) {
     var statuses: [ViewStatus] = (correctReplicas.isEmpty ? machines : correctReplicas).compactMap(
       viewStatus)

@@ -41,6 +41,7 @@ extension World {
       invariantChecker.serviceChecker.faultyClientMask)
     if links.hasFaults { fingerprint.combine(links) }
     if hasTwins {
+      // A twin is a second copy of a Byzantine replica that runs under the same identity.
       for case let secondCopy? in twins {
         let secondCopyHash =
           secondCopy.replica?.situation ?? Fingerprint.bits { $0.combine(secondCopy.nonPBFTNode) }
@@ -57,7 +58,7 @@ extension World {
 }
 
 extension Envelope {
-  /// A hash of the message, its link and whether it is held.
+  /// A hash of the message, its sender, its recipient and whether its delivery is suspended.
   ///
   /// It is part of the ``SearchKey``, by which a search recognises states that it has already
   /// visited.

@@ -2,12 +2,13 @@ public import PBFT
 
 /// The past, current and pending members of the cluster (membership changes are not in the paper).
 extension World {
-  /// Whether the settings allow reconfiguration and the replicas implement it.
+  /// Whether the cluster runs PBFT with reconfiguration enabled.
   var canChangeMembers: Bool {
     @inline(__always) get { settings.isReconfigurable && !usesOtherProtocol }
   }
 
-  /// The next membership, if a correct member has executed a change that has not yet taken effect.
+  /// The next membership, if a correct member has executed a change that has not yet taken effect;
+  /// PBFT only.
   public var pendingMembers: Membership? {
     guard canChangeMembers else { return nil }
     let epoch = members.epoch
@@ -15,16 +16,18 @@ extension World {
       .first { $0.epoch > epoch }
   }
 
-  /// Returns a copy of the settings whose members are the replicas of `view`.
+  /// Returns the settings with the cluster membership that applies in `view`.
+  ///
+  /// Protocols other than PBFT always get the current settings.
   public func settings(of view: View) -> Settings {
     view.epoch == members.epoch
       ? settings : settings(for: invariantChecker.memberHistory.members(of: view))
   }
 
-  /// Returns a copy of the settings whose members are the replicas responsible for sequence number
-  /// `n`.
+  /// Returns the settings with the cluster membership that applies at sequence number `n`.
   ///
-  /// Only the membership changes executed so far are taken into account.
+  /// Only the membership changes executed so far are taken into account. Protocols other than PBFT
+  /// always get the current settings.
   public func settings(at n: SequenceNumber) -> Settings {
     settings(for: invariantChecker.memberHistory.members(at: n))
   }
@@ -36,10 +39,10 @@ extension World {
     return settings
   }
 
-  /// The earlier memberships in which some correct, running member has not yet moved to a later
-  /// membership.
+  /// The past memberships that still have a lagging member; PBFT only.
   ///
-  /// The Byzantine replicas of such a membership can still mislead that member.
+  /// A lagging member is a correct, running replica that has not yet moved on to a later
+  /// membership. Byzantine replicas of the old membership can still mislead it.
   public var unfinishedEpochs: [Membership] {
     guard members.epoch > 0, !usesOtherProtocol else { return [] }
     return invariantChecker.memberHistory.epochs.prefix(members.epoch).filter { membership in
@@ -63,7 +66,8 @@ extension World {
 
   /// Whether a replica was a member at `step`.
   ///
-  /// For a step in the current epoch, the result is that of ``takesPart(_:)``.
+  /// If the membership has not changed since that step, a removed member that is still transferring
+  /// its state also counts.
   public func tookPart(_ replica: ReplicaID, atStep step: Int) -> Bool {
     guard settings.isReconfigurable else { return true }
     let membersAtStep = invariantChecker.memberHistory.members(atStep: step)

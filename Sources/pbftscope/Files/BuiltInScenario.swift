@@ -17,7 +17,7 @@ struct BuiltInScenario {
     return DemoFile.Kind.allCases.flatMap { kind in scenarios.filter { $0.kind == kind } }
   }()
 
-  /// The lessons, in course order.
+  /// The lessons, ordered by number.
   static var lessons: [BuiltInScenario] { all.filter { $0.kind == .lesson } }
   static var exercises: [BuiltInScenario] { all.filter { $0.kind == .exercise } }
 

@@ -107,7 +107,7 @@ import Testing
   @Test(arguments: [
     "upload -o results.json", "upload/* -o results.json", "upload > results.json",
   ])
-  func `one student's submission of several files produces one Gradescope results file`(
+  func `grading writes a single Gradescope result for a student who submits several files`(
     arguments: String
   )
     throws
@@ -136,9 +136,11 @@ import Testing
     }
   }
 
-  @Test func `a submission cannot disable a protocol rule by prefixing the command with "in pbft"`()
+  @Test func `grading rejects a submission that tries to disable the quorum check`()
     throws
   {
+    // The prefix `in pbft` limits a command to one protocol. It must not hide the command from the
+    // grader.
     try createFiles(["rule-by-in.txt": "in pbft rule quorum off\n"])
     let output = try run("grade exercises/19-stuck-at-high-watermark rule-by-in.txt").output
     #expect(output.contains("0 of 4") && output.contains("rules cannot be changed here"))

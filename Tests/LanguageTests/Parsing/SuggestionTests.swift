@@ -51,7 +51,8 @@ private let largeClusterVocabulary = Vocabulary(replicaCount: 13, clientCount: 1
     }
   }
 
-  /// Returns the line with one word mistyped, swapped, omitted or repeated.
+  /// Randomly mistypes, swaps, omits or repeats a word of the line; this may leave the line
+  /// unchanged.
   private func damaged(_ line: String, _ generator: inout SyntaxGenerator) -> String {
     var words = line.split(separator: " ", omittingEmptySubsequences: false).map(String.init)
     let index = generator.integer(below: words.count)

@@ -18,7 +18,7 @@ import Testing
   }
 
   @Test
-  func `the palette suggests a command for the selected replica, and the Tab key completes it`()
+  func `the command palette completes "cra" to "crash R2" when replica R2 is selected`()
     throws
   {
     var driver = try ScreenDriver()
@@ -32,7 +32,7 @@ import Testing
     #expect(driver.shows("R2 ✗ CRASHED"))
   }
 
-  @Test func `the command palette lists every keyboard action of the Cluster tab`() throws {
+  @Test func `the command palette lists the keyboard actions available on the Cluster tab`() throws {
     var driver = try ScreenDriver()
     driver.type(":")
     let otherTabGroups = Tab.allCases.filter { $0 != .cluster }.map(KeyBinding.Group.tab)
@@ -47,12 +47,12 @@ import Testing
           "\(entry.hint) at \(columns)x\(rows)")
       }
     }
-    // The palette lists simulation commands after the keyboard actions; the right arrow jumps to
-    // the first command.
+    // The entry after the last keyboard action is the first simulation command, `step`.
     driver.press(.down, .tab)
     #expect(driver.shows(": step "))
     driver.press(.escape)
     driver.type(":")
+    // The right arrow skips the keyboard actions and selects the first simulation command.
     driver.press(.right, .enter)
     #expect(driver.shows(": step "))
   }

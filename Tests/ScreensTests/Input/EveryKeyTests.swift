@@ -44,7 +44,7 @@ import Testing
       // Some keys start a slow operation that is the same on every tab. To save time, run it to
       // completion only on the Cluster tab.
       tabDriver.model.workQueue.runsWorkInSlices = tab != .cluster
-      // Removing an earlier notice must not count as a response.
+      // Clear any old notice, so that the key is not credited with showing or dismissing it.
       tabDriver.model.notice = nil
       let screenBefore = tabDriver.render(120, 40)
       for entry in KeyTable.table {

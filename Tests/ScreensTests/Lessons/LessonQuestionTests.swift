@@ -41,7 +41,7 @@ import Testing
     try ScreenDriver(lesson: Lesson(Scenario(parsing: source)))
   }
 
-  @Test func `a lesson question opens the relevant tab and accepts a digit key as the answer`()
+  @Test func `the user can answer a lesson's multiple-choice question with a digit key`()
     throws
   {
     var driver = try driver()
@@ -77,7 +77,7 @@ import Testing
     }
   }
 
-  @Test func `a malformed typed answer gets a hint, and a correct one is confirmed`() throws {
+  @Test func `the answer prompt shows the expected format after invalid input, and allows a retry`() throws {
     var driver = try driver()
     driver.press(.character(" "), times: 3)
     driver.press(.character("A"))
@@ -128,9 +128,10 @@ import Testing
   {
     var (driverWithoutInput, driverWithInput) = (try driver(), try driver())
     for stopIndex in 0..<6 {
+      // These keys crash replicas, including R3, and send a request.
       if stopIndex == stop { for key in "c3cn" { driverWithInput.press(.character(key)) } }
-      // If the lesson is showing a question, typing "c3cn" may have opened the answer prompt. Close
-      // it.
+      // During a question, typing may open the answer prompt, which must be closed before the
+      // lesson can continue.
       if driverWithInput.model.overlay != nil { driverWithInput.press(.escape) }
       driverWithoutInput.press(.character(" "))
       driverWithInput.press(.character(" "))
@@ -194,7 +195,7 @@ import Testing
   @Test(arguments: [
     "R1", "R1 prepared 1", "PREPARE R2>R3", "R1 timer view-change", "rule prepared",
   ])
-  func `a lesson can highlight an item on screen, and ASCII mode prints "look at" and its name`(
+  func `a lesson can highlight an item on screen, such as a replica, a message or a timer`(
     target: String
   )
     throws
@@ -258,7 +259,7 @@ import Testing
   @Test(arguments: [
     (#""Take a backup down" R2 crashed"#, "Take a backup down"), ("R2 crashed", "R2 crashed"),
   ])
-  func `a lesson's task shows its goal in words if given, and otherwise as a raw condition`(
+  func `a goal with a description shows the description instead of the condition that it tests`(
     until: String, goal: String
   ) throws {
     var driver: ScreenDriver = try driver("free \"Try it.\"\nuntil \(until)\nstop \"The end.\"")
@@ -355,7 +356,7 @@ import Testing
   }
 
   @Test(arguments: ["in pbft rule quorum off", "disable quorum"])
-  func `an exercise also rejects the alternative spellings of a forbidden command`(
+  func `an exercise rejects an attempt to disable the quorum check, in either command syntax`(
     line: String
   ) throws {
     var driver = try driver()
@@ -366,7 +367,7 @@ import Testing
     #expect(driver.model.scenarioLibrary.solvedExercises.fewestCommands.isEmpty)
   }
 
-  @Test func `the number of solved exercises is shown only if the exercise list is loaded`() throws
+  @Test func `solving an exercise from a set shows the progress, such as "1 of 2 exercises solved"`() throws
   {
     var driverWithExerciseList = try driver()
     var driverWithoutExerciseList = try ScreenDriver(lesson: Lesson(Scenario(parsing: Self.source)))

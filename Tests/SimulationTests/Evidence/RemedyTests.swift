@@ -15,7 +15,7 @@ import Testing
   static let seedCount = 64
 
   @Test(arguments: 0..<seedGroupCount)
-  func `a command suggested for a blocked request unblocks it or changes the reported cause`(
+  func `after a suggested command, a request is no longer blocked for the same reason`(
     part: Int
   ) {
     var remedyCount = 0
@@ -30,7 +30,7 @@ import Testing
   }
 
   @Test(arguments: FaultyCluster.allCases)
-  func `suggested commands also work in VR, in Multi-Paxos and with membership changes`(
+  func `commands suggested for a blocked request help in VR, Multi-Paxos and reconfiguration`(
     cluster: FaultyCluster
   ) {
     // With seed 185 two VR replicas recover at once.

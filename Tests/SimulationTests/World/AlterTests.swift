@@ -59,7 +59,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a COMMIT is re-signed after a field is changed, but not after it is corrupted`()
+  @Test func `a COMMIT altered by its faulty sender has a valid signature; a corrupted one does not`()
     throws
   {
     var testCluster = try clusterWithCommitsInFlight()
@@ -110,7 +110,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `giving a PRE-PREPARE another request's digest also replaces the request it carries`()
+  @Test func `a faulty primary's PRE-PREPARE can be altered to propose a different request`()
     throws
   {
     var testCluster = TestCluster()
@@ -146,7 +146,7 @@ import Testing
     #expect(testCluster.acceptedResults(of: alice).first?.hasPrefix("a from") == true)
   }
 
-  @Test func `a correct replica's message can be corrupted in transit, but not edited`()
+  @Test func `the user can garble a correct replica's message, but cannot forge its fields`()
     throws
   {
     var testCluster = try clusterWithCommitsInFlight()

@@ -7,8 +7,10 @@ extension Replica {
     .epoch(Epoch(view.epoch, proofs: epochProofs, sender: .replica(id), by: signer))
   }
 
-  /// Announces the replica's membership epoch to all replicas, if it can already supply that
-  /// epoch's proof and initial state.
+  /// Tells all replicas which membership epoch this replica is in.
+  ///
+  /// Nothing is sent unless this replica has the proofs and state that others need to join the
+  /// epoch.
   func announceEpoch(_ effects: inout [Effect]) {
     if hasEpochProofsAndState { effects.append(.broadcast(epochMessage)) }
   }
@@ -19,8 +21,8 @@ extension Replica {
     epochState.deferredProofs.first { $0.members.epoch == view.epoch + 1 }?.members
   }
 
-  /// Whether the replica can send other replicas both the proof of its membership epoch and that
-  /// epoch's initial state.
+  /// Whether the replica holds a proof of each reconfiguration so far, and the service state with
+  /// which the current membership started.
   var hasEpochProofsAndState: Bool {
     epochProofs.count == view.epoch && holdsState(at: settings.members.since)
   }
@@ -28,9 +30,8 @@ extension Replica {
   /// Asks a message's sender for reconfiguration proofs if the message belongs to a later
   /// membership epoch.
   ///
-  /// This applies only if the sender or this replica is outside the membership that this replica
-  /// knows. Asking only the known members is not enough, because they may all have left the
-  /// cluster.
+  /// The members that this replica knows may all have left the cluster, so it must be able to ask
+  /// other replicas. It sends no request here if it regards both itself and the sender as members.
   mutating func requestProofsIfLaterEpoch(_ message: Message, _ effects: inout [Effect]) {
     guard settings.isReconfigurable, !settings.usesLegacy(.noRecoveryAcrossEpochs),
       let messageEpoch = message.keyEpoch, messageEpoch > view.epoch, message.isAuthentic(for: id),
@@ -44,21 +45,21 @@ extension Replica {
     _ = reconcileEpoch(messageEpoch, of: message.author, &effects)
   }
 
-  /// Records that the replica has requested messages that it missed.
-  ///
-  /// The replica then repeats the request after each reconfiguration. Nothing is recorded if the
-  /// membership is fixed.
+  /// Records that the replica has asked for missed messages, so that it asks again after a
+  /// reconfiguration.
   mutating func recordCatchUpRequest() {
     if settings.isReconfigurable, !settings.usesLegacy(.noRecoveryAcrossEpochs) {
       hasRequestedCatchUp = true
     }
   }
 
-  /// Sends an EPOCH message to a peer in another membership epoch, and returns the number of
-  /// messages sent.
+  /// Sends an EPOCH message to a peer in another membership epoch, so that whichever of the two is
+  /// behind can catch up.
   ///
-  /// A peer in a later epoch responds with its reconfiguration proofs. A peer in an earlier epoch
-  /// needs this replica's proofs, so nothing is sent to it if any are missing.
+  /// A peer that is ahead responds with its reconfiguration proofs. A peer that is behind gets the
+  /// message only if this replica holds a proof of each reconfiguration so far.
+  ///
+  /// - Returns: The number of messages sent, 0 or 1.
   mutating func reconcileEpoch(_ peerEpoch: Int, of peer: Principal, _ effects: inout [Effect])
     -> Int
   {
@@ -111,8 +112,8 @@ extension Replica {
     guard signerCount >= voteThresholds.stableCheckpoint else {
       return .refused(.epochProof, reportedValues)
     }
-    // A lagging member may still reach the reconfiguration by executing requests. It skips ahead
-    // only after its resend timer has fired without progress.
+    // A lagging member may still catch up by executing requests. It therefore postpones applying
+    // the proof until its resend timer fires with no progress made.
     guard lastExecuted >= proof.members.since || !isMember || resendTimeoutsWithoutProgress > 0
     else {
       isBehind = true

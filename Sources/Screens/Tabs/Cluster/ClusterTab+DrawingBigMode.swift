@@ -12,6 +12,7 @@ extension ClusterDrawing {
   /// The box has a border and three lines of text, and is wide enough for the longest phase name.
   private static let minimumBigCardSize: Size = Size(columns: 16, rows: 5)
 
+  /// Returns the parts of the Cluster tab in big mode (the layout for projectors).
   func bigModeParts(_ region: Region) -> [ScreenPart] {
     let n: SequenceNumber = scene.bigModeSequence
     let (heading, body): (Region, Region) = region.split(top: 1)
@@ -53,7 +54,8 @@ extension ClusterDrawing {
       }
   }
 
-  /// Returns the heading, which shows the sequence number and each request proposed for it.
+  /// Returns the heading, which shows the sequence number and the requests that the replicas hold
+  /// for it.
   private func bigModeHeading(_ n: SequenceNumber, width: Int) -> [Span] {
     let digests: [Digest] = world.machines.flatMap { id -> [Digest] in
       let progress: SequenceProgress = world.progress(of: n, at: id)

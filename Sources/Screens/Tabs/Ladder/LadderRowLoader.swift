@@ -2,7 +2,7 @@ internal import Evidence
 internal import Language
 internal import Simulation
 
-/// Loads and holds the rows of the sequence diagram that surround the selected row.
+/// Loads and holds the rows around the selection in the Ladder tab's sequence diagram.
 ///
 /// The history is divided into chunks of consecutive steps, and the rows are loaded a few chunks at
 /// a time.
@@ -14,11 +14,12 @@ struct LadderRowLoader: Sendable {
   private(set) var loadedRows: [SequenceDiagramRow] = []
   /// The index of the selected row in `loadedRows`.
   private(set) var selectedIndex = 0
-  /// Whether more rows exist before and after the loaded ones.
+  /// Whether more rows are known to exist before and after the loaded ones.
   private(set) var hasMoreRows = (before: false, after: false)
   /// The number of matching rows counted so far; nil without a filter.
   private(set) var matchCount: Int?
-  /// Whether some rows have yet to be loaded from the history.
+  /// Whether the last update reached its limit on loading history, so that another update is
+  /// needed.
   private(set) var isScanningHistory = false
   private(set) var cache = SequenceDiagramCache()
   /// For each chunk of history steps, the last step examined and the number of rows that match the
@@ -36,16 +37,15 @@ struct LadderRowLoader: Sendable {
   /// The maximum number of rows to load on each side of the selection, chosen to be more than a
   /// screen normally shows.
   static let maxRowsPerDirection = 120
-  /// The maximum number of chunks (blocks of history steps) to load after each key press or timer
-  /// tick.
+  /// The maximum number of chunks (blocks of history steps) that one update loads.
   ///
-  /// The limit aims to keep the response time under 1/60 of a second, even for a key that also
-  /// jumps to another step.
+  /// The limit aims to keep the response to a key press under 1/60 of a second, including any time
+  /// spent moving through the history.
   static let maxChunkLoadsPerUpdate = 3
 
-  /// Loads the rows for the history's current step.
+  /// Loads the rows around the selection, up to the history's current step.
   ///
-  /// While a filter is active, every matching row is shown and STATUS messages are not collapsed.
+  /// STATUS messages are not collapsed while a filter is active.
   mutating func update(_ history: History, inFlight: [Int: Envelope], foldsStatus: Bool) {
     collapsesStatusMessages = foldsStatus && !filter.isActive
     let lastCommonStep = cache.synchronise(with: history)
@@ -162,11 +162,10 @@ struct LadderRowLoader: Sendable {
     collapsesStatusMessages ? diagramRows.collapsingStatusExchanges : diagramRows
   }
 
-  /// Loads the later parts of the history that show whether the messages in the loaded rows arrived
-  /// or were lost.
+  /// Loads more history to find out whether each message in `loadedRows` arrived or was lost.
   ///
-  /// A message may arrive long after it was sent. The search looks ahead by at most half the
-  /// cache's capacity.
+  /// A message may arrive long after it was sent, so the search is limited to as much history as
+  /// fills half the cache.
   private mutating func loadDeliveryOutcomes(
     _ history: History, _ inFlight: [Int: Envelope], _ remainingChunkLoads: inout Int
   ) {

@@ -20,6 +20,7 @@ struct NetworkTab: TabDefinition {
     ).withKeyOptional,
   ]
 
+  /// The commands that print this tab's contents as text when the program runs with `--plain`.
   static let plainModeQueries: [TabQuery] = [
     query("network", "list the faulty links and the messages in flight") {
       tab, context, arguments in

@@ -70,8 +70,8 @@ struct RulesDrawing: ClickableDrawing {
       } + [Span(columns.titleWidth > 0 ? "  " + rule.title(under: settings) : "", style)]
   }
 
-  /// Returns two flags: whether the last step changed the rule's count of acceptances, and whether
-  /// it changed the rule's count of blocked actions.
+  /// Returns whether the last step changed the rule's "accepted" count and its "blocked" count, in
+  /// that order.
   private func whichCountsChanged(_ rule: Rule) -> [Bool] {
     [
       scene.hasChanged { $0.coverage[rule].accepted },
@@ -94,6 +94,8 @@ struct RulesDrawing: ClickableDrawing {
 
   /// Returns the paths of the scenarios that demonstrate why the rule is needed; nil if there are
   /// none.
+  ///
+  /// If the list of scenarios is not loaded, the path is guessed from the rule's name.
   func demoPathsText(for rule: Rule) -> String? {
     guard let ruleScenarios = scene.scenarioLibrary.ruleDemoNames else {
       return rule.reasonCannotBeDisabled == nil && rule.redundancyReason == nil

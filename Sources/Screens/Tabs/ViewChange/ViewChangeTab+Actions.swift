@@ -33,7 +33,9 @@ extension ViewChangeTable.Row {
 enum ViewChangeAction: TabAction {
   /// Selects the next or previous item.
   case move(Int)
-  /// Selects the next or previous column of the same row, or changes pane if nothing is selected.
+  /// Moves the selection left or right in the table.
+  ///
+  /// If nothing is selected, the focus moves to the previous or next pane of the screen instead.
   case moveAcross(Int)
   case choose(ViewChangeItem)
   /// Shows the next view change, wrapping around after the last.
