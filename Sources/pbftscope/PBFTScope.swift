@@ -50,8 +50,9 @@ struct PBFTScope: ParsableCommand {
     ],
     defaultSubcommand: OpenCommand.self)
 
-  /// Parses the arguments and runs the command; an error sets the exit code even if its message
-  /// cannot be printed.
+  /// Parses the arguments and runs the command.
+  ///
+  /// On an error, the program exits with the right code even if it cannot print the error message.
   static func main() {
     StandardStreams.prepare()
     do {
@@ -62,8 +63,8 @@ struct PBFTScope: ParsableCommand {
     } catch {
       let code = exitCode(for: error)
       let text = fullMessage(for: error)
-      // ArgumentParser reports `--help` and `--version` as errors with exit code 0. Print their
-      // text unchanged, because a shell may read it, and fail if it cannot be printed.
+      // ArgumentParser delivers output such as `--help` and `--version` as an error with exit code
+      // 0. That output is not escaped, because a shell may read it.
       if code.isSuccess,
         let problem = StandardStreams.writeUnescaped(text + "\n", on: STDOUT_FILENO)
       {

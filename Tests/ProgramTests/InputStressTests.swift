@@ -43,7 +43,7 @@ extension ProgramInTerminal {
 
     @Test
     func
-      `the screen stays correct as letter keys are pressed, with the help window open or closed`()
+      `pressing the letter keys one after another does not corrupt the screen`()
       async throws
     {
       var mirroredTerminal = try await MirroredTerminal.launch()

@@ -21,10 +21,11 @@ extension CrashTolerantReplica {
     replicaTimers = timers
   }
 
-  /// The delay before the replica resends messages.
+  /// The delay before the replica resends messages, or nil if no resend is planned.
   ///
-  /// The value is nil if there is nothing to resend, resending is disabled, or the leader has
-  /// reached `maxCommitResendCount`.
+  /// Unless resending is disabled, a replica resends while it awaits an answer. A leader also
+  /// resends its COMMIT to lagging replicas, with exponential backoff, up to `maxCommitResendCount`
+  /// times.
   private var resendPeriod: Duration? {
     if isOff(.resend) { return nil }
     if awaitsAnswer { return settings.resendPeriod }

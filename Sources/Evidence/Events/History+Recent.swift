@@ -1,12 +1,11 @@
 package import PBFT
 package import Simulation
 
-/// Queries over the recent events that a history keeps in memory.
+/// Searches of the cached events of the most recent simulation steps.
 extension History {
-  /// Returns the index in ``recentEvents`` of the last step that ran a command or took place at
-  /// `node`.
+  /// Finds the most recent step that was either a user command or an event at `node`.
   ///
-  /// Only indices below `end` are searched.
+  /// The result is an index into ``recentEvents`` that is less than `end`.
   package func lastRecentEventIndex(at node: Principal, before end: Int) -> Int? {
     recentEvents[..<end].lastIndex { event in
       guard let triggeringEvent = event.first?.kind else { return false }
@@ -16,8 +15,10 @@ extension History {
     }
   }
 
-  /// The IDs of the recent messages that were sent in answer to a STATUS (a retransmission
-  /// request), excluding other STATUS messages.
+  /// The IDs of the messages that were recently sent in response to a retransmission request (a
+  /// STATUS message).
+  ///
+  /// A response that is itself a STATUS is left out.
   package var idsOfAnswersToStatus: Set<Int> {
     var answerIDs: Set<Int> = []
     for event in recentEvents where event.count > 1 {

@@ -60,7 +60,8 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
   /// The message may have been sent several times, so the result is the first of these that exists:
   /// - The replica's final acceptance or rejection.
   /// - The in-flight transmission that will arrive next.
-  /// - The outcome of the latest transmission.
+  /// - A transmission that the network is holding back.
+  /// - The last recorded outcome.
   package func deliveryRecord(at replica: ReplicaID) -> DeliveryRecord {
     var outcome = deliveryOutcomes[replica.index]
     if isFinal(outcome) { return outcome }
@@ -101,7 +102,8 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
 
   /// Records the new delivery status of one transmission.
   ///
-  /// Pass the status `.gone` if the transmission was altered into a different message.
+  /// If tampering has turned the transmission into a different message, pass `.gone` to stop
+  /// tracking it as in flight.
   mutating func record(_ status: DeliveryStatus, from event: DeliveryEvent, at to: ReplicaID) {
     if let id = event.idAndSender?.id {
       inFlightTransmissions[to.index].removeAll { $0.id == id }

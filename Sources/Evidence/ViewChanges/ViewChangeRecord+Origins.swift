@@ -6,9 +6,10 @@ extension ViewChangeRecord {
   package enum Origin: Hashable, Sendable {
     /// The replica created the VIEW-CHANGE when it left its view.
     case replica(ViewChangeStart)
-    /// The VIEW-CHANGE came from the replica's twin, a second running copy with the same identity.
+    /// The VIEW-CHANGE is attributed to the replica's twin, a second running copy with the same
+    /// identity.
     ///
-    /// A twin changes view independently, so the message is not a forgery.
+    /// A twin changes view independently, so the message does not count as a forgery.
     case twin
     /// The VIEW-CHANGE is not from its stated sender, or misreports that sender's state.
     case forged
@@ -40,7 +41,8 @@ extension ViewChange {
   /// Returns whether this VIEW-CHANGE has the same stable checkpoint as `other` and reports nothing
   /// that `other` does not.
   fileprivate func reportsSubset(of other: ViewChange) -> Bool {
-    // With MACs, a VIEW-CHANGE carries `claims`: the sets P, Q and C without proofs.
+    // When MACs replace signatures, a VIEW-CHANGE carries no proofs. Instead, its `claims` list the
+    // sender's checkpoints and its prepared and pre-prepared requests.
     guard let claims, let otherClaims = other.claims else {
       return stable == other.stable && prepared.allSatisfy { other.prepared.contains($0) }
     }

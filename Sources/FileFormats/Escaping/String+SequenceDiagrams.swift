@@ -22,8 +22,8 @@ extension String {
   /// Replaces each scalar with the escape that `code` returns, except for letters, digits and the
   /// given punctuation.
   ///
-  /// That punctuation is escaped too if it starts the text or is doubled. Non-ASCII letters are
-  /// kept only if `keepsNonASCII` is true.
+  /// That punctuation is escaped too if it starts the text or repeats the previous scalar.
+  /// Non-ASCII letters are kept only if `keepsNonASCII` is true.
   private func escapingScalars(
     keeping punctuation: String, andNonASCII keepsNonASCII: Bool,
     code: (Unicode.Scalar) -> String

@@ -10,13 +10,13 @@ private func isPunctuation(_ scalar: Unicode.Scalar) -> Bool {
 struct Lexer {
   private let scalars: [Unicode.Scalar]
   private let lineNumber: Int
-  /// The column of the first scalar, which is greater than one if the text is only part of a line.
+  /// The column of the source line at which `scalars` starts, counting from 1.
   private let firstColumn: Int
   /// Whether curly quotation marks and non-ASCII spaces are read as ordinary characters, rather
   /// than as quotes and separators.
   private let usesOnlyASCIIDelimiters: Bool
   private var index = 0
-  /// Whether the line contains a comment.
+  /// Whether the line is a Markdown code fence, or `tokens()` has found a comment in it.
   private(set) var hasComment: Bool
   /// The number of combining marks on the most recent letter.
   private var combiningMarkCount = 0
@@ -36,8 +36,7 @@ struct Lexer {
     self.lineNumber = lineNumber
     self.usesOnlyASCIIDelimiters = usesOnlyASCIIDelimiters
     self.firstColumn = firstColumn + allScalars[..<command.startIndex].count
-    // Saving a parsed file drops its Markdown code fences, just as it drops its comments, so count
-    // a fence as a comment.
+    // A Markdown code fence counts as a comment, because both are lost when a parsed file is saved.
     hasComment = command.isEmpty && allScalars.contains { $0 == "`" || $0 == "~" }
   }
 
@@ -151,9 +150,8 @@ struct Lexer {
 
   /// The index of the quotation mark that closes the double quote at the current position.
   ///
-  /// A closing mark of the same style (straight or curly) is preferred, so `"a “b”"` is one string.
-  /// If there is none, the first mark of the other style closes the string if it ends a word, as in
-  /// `"a”`.
+  /// Straight quotes normally pair with straight ones, and curly with curly. A mismatched pair such
+  /// as `"a”` is accepted as a last resort, if its closing mark ends a word.
   private var closingQuoteIndex: Int? {
     let openingQuote: Unicode.Scalar = scalars[index]
     var mismatchedQuoteIndex: Int?

@@ -11,7 +11,8 @@ extension Condition {
   /// The condition in scenario syntax, which parses back to the same condition.
   package var text: String { text(within: .protocolRestriction) }
 
-  /// Prints the condition, in parentheses if its operator has lower precedence than `outer`.
+  /// Returns the condition's text, in parentheses if its operator has lower precedence than
+  /// `outer`.
   private func text(within outer: Precedence) -> String {
     switch self {
     case .or(let left, let right):
@@ -36,8 +37,9 @@ extension Condition {
 
   /// Returns the text of a condition that has no operators.
   ///
-  /// `prefix` is either empty or the keyword `disk` and a space, as in `R1 disk prepared 3`. Only
-  /// conditions about a phase, a view or a stable checkpoint use the prefix.
+  /// Pass `"disk "` as `prefix` for a condition about a replica's disk, such as `R1 disk prepared
+  /// 3`. The prefix is ignored unless the condition is about a phase, a view or a stable
+  /// checkpoint.
   private func atomicConditionText(with prefix: String) -> String {
     switch self {
     case .phase(let phase, let n, let digest, let scope):

@@ -39,9 +39,10 @@ enum TextEncoding: Hashable, Sendable {
     }
   }
 
-  /// Guesses whether text without a byte order mark is UTF-16, from its first two code units.
+  /// Guesses whether text without a byte order mark is UTF-16.
   ///
-  /// The guess is yes if the first is `#`, or if the first is ASCII and the second is Latin-1.
+  /// When read as UTF-16, the text must start either with `#`, or with an ASCII character followed
+  /// by a Latin-1 character.
   private static func isUTF16(_ bytes: [UInt8], highByte highByteOffset: Int) -> Bool {
     let lowByteOffset: Int = 1 - highByteOffset
     guard bytes.count >= 4, bytes[highByteOffset] == 0, (1..<0x80).contains(bytes[lowByteOffset])

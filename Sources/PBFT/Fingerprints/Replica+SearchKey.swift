@@ -1,13 +1,10 @@
 /// State hashes that let a state-space search recognise equal states reached by different message
 /// orders.
 extension Replica {
-  /// A 64-bit hash of all state that determines how the replica handles future events.
+  /// A hash of the replica's state, which a state-space search uses to detect repeated states.
   ///
-  /// A state-space search uses the hash to detect repeated states. It ignores when timers expire,
-  /// the order in which votes arrived, and which votes make up a proof.
-  ///
-  /// The hash is computed after every step, so independent parts are summed, which lets the
-  /// processor hash them in parallel.
+  /// The hash covers what determines how the replica handles future events. It ignores when timers
+  /// expire, the order in which votes arrived, and which votes make up a proof.
   public var situation: UInt64 {
     var fingerprint = Fingerprint()
     fingerprint.combine(id, settings, view, enteredView)
@@ -40,13 +37,15 @@ extension Replica {
         keyRefreshState.value.statusRetryRecipients)
     }
     if settings.hasOptimisations { fingerprint.combine(optimisationState.value) }
+    // The search hashes the state after every step, so speed matters. Summing independent hashes
+    // lets the processor compute them in parallel.
     var sum = fingerprint.bits
     for index in log.slots.indices {
       sum &+= Slot.searchStateHash(at: index, in: log.slots)
     }
     for checkpoint in ownCheckpoints {
-      // Hashing the checkpoint's digest is normally enough. If the digest check on state transfers
-      // is disabled, the snapshot may not match the digest, so hash both.
+      // If state transfers are not verified, a snapshot may not match its digest. In that case,
+      // hash the snapshot as well.
       sum &+= Fingerprint.bits {
         $0.combine(
           checkpoint.sequence, checkpoint.digest, isOff(.dataDigest) ? checkpoint.snapshot : nil)
@@ -94,7 +93,7 @@ extension VoteSet {
 }
 
 extension PreparedProof {
-  /// A hash of the PRE-PREPARE, the number of PREPAREs, and how many of them are valid.
+  /// A hash of the prepared certificate that ignores which replicas sent its PREPAREs.
   fileprivate var searchStateHash: UInt64 {
     let validPrepareCount = prepares.count {
       $0.isFromClaimedSender && $0.view == view && $0.sequence == sequence && $0.digest == digest

@@ -33,7 +33,8 @@ public struct Duration: Hashable, Comparable, Sendable {
   }
   public static func seconds(_ count: Int) -> Duration { Duration(microseconds: count * 1_000_000) }
 
-  /// The duration in the largest unit that gives a whole number, for error messages: `2 s`, `500 ms`.
+  /// The duration as a whole number of seconds, milliseconds or microseconds, such as `2 s` or `500
+  /// ms`, for error messages.
   package var textInLargestUnit: String {
     if microseconds % 1_000_000 == 0 { return "\(microseconds / 1_000_000) s" }
     if microseconds % 1_000 == 0 { return "\(microseconds / 1_000) ms" }

@@ -1,6 +1,8 @@
 /// Identifies the secret key that one sender shares with one receiver.
 struct SessionKeyName: Hashable, Sendable {
-  /// The sender's identity, which includes the membership epoch if the message belongs to one.
+  /// The sender, and the epoch in which it uses the key, if any.
+  ///
+  /// An epoch is the period between two changes of membership.
   let sender: KeyID
   let receiver: Principal
   let keyNumber: Int
@@ -54,16 +56,16 @@ package struct MACCheck: Hashable, Sendable {
 }
 
 extension Authenticator {
-  /// Computes and verifies each MAC of a message.
+  /// Computes and verifies the MAC for each receiver of a message.
   ///
   /// - Parameters:
   ///   - content: The bytes of the message.
-  ///   - actualSender: The sender whose keys compute the MACs.
-  ///   - claimedSender: The sender whose keys the receivers verify the MACs with.
+  ///   - actualSender: The real sender, whose keys are used to compute the MACs.
+  ///   - claimedSender: The sender named in the message, whose keys are used to verify the MACs.
   ///   - client: The receiver, if the message is a REPLY.
   ///   - masters: The master keys from which the sender's and the receivers' keys derive.
-  ///   - isCorrupted: Whether the entry for a receiver is corrupted.
-  /// - Returns: One check for each entry.
+  ///   - isCorrupted: Returns whether the MAC for a given receiver is corrupted.
+  /// - Returns: One result for each receiver.
   func macChecks(
     over content: Encoder, by actualSender: KeyID, claiming claimedSender: KeyID,
     client: ClientID?,

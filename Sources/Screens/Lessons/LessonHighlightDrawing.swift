@@ -54,8 +54,7 @@ struct LessonHighlightDrawing: Drawing {
     }
   }
 
-  /// Highlights every cell that belongs to a clickable item for which `shouldHighlight` returns
-  /// true.
+  /// Highlights the clickable items in `rows` for which `shouldHighlight` returns true.
   private func highlightCells(
     _ buffer: inout CellBuffer, _ part: ScreenPart, rows: Range<Int>,
     _ shouldHighlight: (ClickTarget) -> Bool
@@ -68,9 +67,9 @@ struct LessonHighlightDrawing: Drawing {
     }
   }
 
-  /// Highlights the first occurrence of the text `name` on the current tab.
+  /// Highlights the first occurrence of the word `name` on the current tab.
   ///
-  /// If a pane has that name, as in `R2`, only that pane is searched.
+  /// For a replica that has its own pane, only that pane is searched.
   private func highlightName(_ name: String, _ buffer: inout CellBuffer, _ parts: [ScreenPart]) {
     let tabParts = parts.filter { !Self.partNamesOutsideTab.contains($0.name) }
     let matchingPanes = tabParts.filter { $0.name == name }

@@ -12,8 +12,9 @@ public struct Envelope: Hashable, Sendable {
   /// The real sender, which may differ from the sender named in the message.
   public let from: Principal
   public let to: Principal
-  /// Whether the message is held back because its link is paused, rather than by a command for this
-  /// one message.
+  /// Whether the message was held back by a fault that holds messages on its link.
+  ///
+  /// This is false if the user held back only this message.
   package let isHeldByLinkFault: Bool
   /// Whether the message is addressed to the recipient's twin (a second copy of that replica).
   public internal(set) var toTwin = false

@@ -4,7 +4,7 @@ internal import PBFT
 extension World {
   /// Takes the next event from the queue and processes it.
   ///
-  /// Returns false if the queue is empty.
+  /// Returns false if no event is scheduled.
   mutating func processNextEvent(_ traceEvents: inout [TraceEvent]) -> Bool {
     guard let (due, slot) = eventQueue.next() else { return false }
     now = max(now, due)
@@ -85,8 +85,8 @@ extension World {
 
   /// Applies the effects (messages, disk writes, timers) that a replica or client has produced.
   ///
-  /// A Byzantine replica then sends the extra messages that its faults generate. If the replica
-  /// runs as two copies, only the first copy sends them.
+  /// A Byzantine replica then also sends its malicious messages. That step is skipped for a twin (a
+  /// second running copy of the replica).
   @inline(__always)
   mutating func applyEffects(of owner: Principal, _ traceEvents: inout [TraceEvent]) {
     if !pendingEffects.isEmpty { drainPendingEffects(of: owner, &traceEvents) }
@@ -147,7 +147,6 @@ extension World {
       if !recordingOptions.isEmpty { handleObservation(.epoch(members), of: owner, &traceEvents) }
     case .observed(let observation):
       if usesOtherProtocol { recordRecovery(observation, of: owner) }
-      // Skip this work if nothing, such as the trace or the invariant checks, is enabled.
       if !recordingOptions.isEmpty { handleObservation(observation, of: owner, &traceEvents) }
     }
   }
@@ -186,8 +185,8 @@ extension World {
 
   /// Returns the slot of a replica's or client's timer in the event queue.
   ///
-  /// Like other non-mutating methods on the hot path, it is inlined because a call would copy the
-  /// whole `World`.
+  /// This method is inlined because it runs often, and each call would otherwise copy the whole
+  /// `World`.
   @inline(__always)
   func timerSlot(_ owner: Principal, _ name: TimerName) -> Int {
     if isApplyingTwinEffects, case .replica(let replica) = owner {
@@ -196,8 +195,7 @@ extension World {
     return links.index(of: owner) * TimerName.count + Int(name.rawValue)
   }
 
-  /// The event-queue slot of the timer that generates periodic client requests; it comes after the
-  /// replicas' and clients' timer slots.
+  /// The event queue's slot for the timer that generates periodic client requests.
   var workloadTimerSlot: Int { links.endpointCount * TimerName.count }
 
   private mutating func scheduleTimer(

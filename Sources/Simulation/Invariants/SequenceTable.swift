@@ -14,6 +14,7 @@ struct SequenceTable<Record: SequenceRecord>: Sendable {
   /// The storage position of a sequence number's record.
   struct Position: Sendable {
     fileprivate let index: Int
+    /// Whether `index` refers to the `outliers` array.
     fileprivate var isOutlier = false
   }
 
@@ -35,7 +36,7 @@ struct SequenceTable<Record: SequenceRecord>: Sendable {
   private var outliers: [Outlier] = []
   /// The sequence number up to which records have been discarded.
   private(set) var discardedUpTo = 0
-  /// The highest sequence number with a record, not counting outliers.
+  /// The highest sequence number that has been stored in `records` or `ringBuffer`.
   private var highestSequence = 0
   /// Whether to save memory by discarding records that the invariant checks no longer need.
   ///
@@ -54,8 +55,9 @@ struct SequenceTable<Record: SequenceRecord>: Sendable {
     return self[Position(index: index(of: n))]
   }
 
-  /// Returns the sequence numbers above `n` that may have a record, in ascending order except that
-  /// outliers come last.
+  /// Returns the sequence numbers above `n` that may have a record.
+  ///
+  /// They are in ascending order, except that those from the `outliers` array come last.
   func sequenceNumbers(above n: Int) -> [Int] {
     let lowerBound = min(max(n, discardedUpTo), highestSequence)
     return (lowerBound..<highestSequence).map { $0 + 1 } + outliers.map(\.n).filter { $0 > n }
@@ -140,8 +142,7 @@ struct SequenceTable<Record: SequenceRecord>: Sendable {
 }
 
 extension SequenceTable: Equatable {
-  /// Compares the live records only, ignoring the ring's capacity and any discarded records still
-  /// in it.
+  /// Compares the contents of two tables, ignoring the capacity of their ring buffers.
   static func == (lhs: SequenceTable, rhs: SequenceTable) -> Bool {
     guard lhs.isDiscardingOldRecords == rhs.isDiscardingOldRecords,
       lhs.discardedUpTo == rhs.discardedUpTo,

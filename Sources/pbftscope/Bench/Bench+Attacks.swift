@@ -71,11 +71,10 @@ extension Bench {
         + "\"memoryGrowth\":\((MemoryUsage.residentBytes ?? 0) - residentBytesBefore)")
   }
 
-  /// For each rule whose demo scenario expects an invariant violation, reports whether the search
-  /// finds that violation.
+  /// Reports whether the search can rediscover the invariant violation that each rule's demo shows.
   ///
-  /// The rules in `rulesPreventingDivergence` are skipped. The search uses the demo's
-  /// configuration, but none of its commands.
+  /// The search starts from the demo's configuration, without its commands. The rules in
+  /// `rulesPreventingDivergence` have their own benchmark and are skipped.
   private func measureDemoViolationSearch(_ name: String) throws {
     guard isSelected(name) else { return }
     for rule in Rule.allCases where !Self.rulesPreventingDivergence.contains(rule) {
@@ -104,7 +103,9 @@ extension Bench {
 }
 
 extension Scenario {
-  /// The invariant violation from the last `expect` line that requires one; nil if no line does.
+  /// The invariant violation that the scenario expects, if any.
+  ///
+  /// If several `expect` lines name a violation, the last line is used.
   fileprivate var expectedViolation: Condition? {
     func violation(in condition: Condition) -> Condition? {
       switch condition {

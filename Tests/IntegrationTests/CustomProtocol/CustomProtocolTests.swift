@@ -64,7 +64,7 @@ import Testing
       world.clients.allSatisfy { $0.lastAcceptedReply?.timestamp == Timestamp(4) }, "seed \(seed)")
   }
 
-  @Test func `the invariant checker catches followers that execute out of order`() throws {
+  @Test func `the invariant checker catches replicas that execute requests out of order`() throws {
     let violatedInvariants = try (1...50).flatMap { seed in
       try Self.runWithFaults(SequencerReplica<OutOfOrder>.self, seed: seed).world.violations.map(
         \.invariant)
@@ -152,8 +152,8 @@ import Testing
 @Suite struct `Random input with protocols other than PBFT` {
   /// Returns a model whose protocol depends on the seed.
   ///
-  /// There are four choices: the test protocol in `SequencerReplica`; VR; Multi-Paxos; and a
-  /// side-by-side comparison of VR, PBFT and Multi-Paxos.
+  /// The model runs the custom test protocol, Viewstamped Replication, Multi-Paxos, or a
+  /// side-by-side comparison of protocols.
   private static func model(_ seed: UInt64) throws -> Model {
     switch seed % 4 {
     case 0:
@@ -225,6 +225,7 @@ private struct WrappedReplica: Node {
     replica.step(event, into: &effects)
   }
 
+  /// Replaces the signer that authenticates the replica's messages.
   mutating func use(_ signer: Signer) { replica.use(signer) }
 
   var settings: Settings { replica.settings }

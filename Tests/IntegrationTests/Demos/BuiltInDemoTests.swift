@@ -27,7 +27,7 @@ import Testing
     #expect(listedDemos.count == demoPaths.count)
   }
 
-  @Test func `a demo can be opened by its number, unless a file has that name`() throws {
+  @Test func `a demo can be opened by a number such as 6, unless a local file is named "6"`() throws {
     for (number, name) in [("6", "6-why-3f-1"), ("exercises/2", "exercises/02-two-two-partition")] {
       let result = try runInEmptyFolder("outline \(number)")
       #expect(try result.status == 0 && result.output == runInEmptyFolder("outline \(name)").output)
@@ -91,16 +91,16 @@ import Testing
     #expect(!script.contains("…"))
   }
 
-  /// ArgumentParser's completion scripts do not treat `open` as the default command, so
-  /// `.packaging/package` patches them.
+  /// The script `.packaging/package` patches ArgumentParser's completion scripts to make `open` the
+  /// default command.
   ///
-  /// It searches for these strings to find the lines to patch.
+  /// The patch relies on finding the strings below.
   @Test(arguments: [
     ("bash", ["compgen -W 'open resume "]),
     ("zsh", ["_describe -V subcommand subcommands", #""_pbftscope_${words[1]}""#]),
     ("fish", [#"positional "pbftscope open" -eq 1"#]),
   ])
-  func `the packaging script's search strings appear in the shell completion scripts`(
+  func `the shell completion scripts contain the lines that are patched during packaging`(
     _ shell: String, _ anchors: [String]
   )
     throws

@@ -44,7 +44,7 @@ import Testing
     "", "--size 60x18 --ascii", "--page ladder --size 200x60", "--keys +",
     "--size 44x16 --keys '1 c 2 c'",
   ])
-  func `opening a screenshot as a scenario gives an error that says how to view the file`(
+  func `opening a screenshot file by mistake gives an error that says how to view it`(
     options: String
   )
     throws

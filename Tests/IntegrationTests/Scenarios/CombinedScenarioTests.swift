@@ -150,7 +150,7 @@ import Testing
   }
 
   @Test(arguments: ["R1 h", "R1 H", "R1 O", "R1 has COMMIT 1", "R2 lacks PREPARE-OK 1"])
-  func `a Viewstamped Replication lesson fails if it asks about state that the protocol lacks`(
+  func `a quiz question about state that Viewstamped Replication lacks is reported as an error`(
     question: String
   ) throws {
     let player = try playFailoverScenario("vr", then: "ask \"q\"\nanswer \(question)\nreveal\n")

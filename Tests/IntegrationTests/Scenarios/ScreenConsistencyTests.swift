@@ -6,8 +6,7 @@ import SeedSupport
 import Simulation
 import Testing
 
-/// The displayed text must not contradict itself or the cluster's state, whichever rule is
-/// disabled.
+/// The displayed text must not contradict the cluster's state, whichever rule is disabled.
 @Suite struct `Consistency of displayed text with the cluster's state` {
   static let shardCount = 4
   /// Only one in this many combinations of scenario and rule is tested, because testing all of them
@@ -17,7 +16,7 @@ import Testing
   static let samplingInterval = 16
   static let sampleOffset = Int(Seeds.fromEnvironment ?? 0)
 
-  /// Runs each scenario several times, with a different extra rule disabled in each run.
+  /// Runs each demo several times, disabling a different protocol rule each time.
   @Test(arguments: 0..<shardCount)
   func `displayed text matches the cluster's state even when a protocol rule is disabled`(
     shard: Int
@@ -37,8 +36,8 @@ import Testing
         configuration.settings.rulesOff.insert(rule)
         var output = RenderedOutput(History(configuration))
         let commands = scenario.commands
-        // Check the output after up to two of the scenario's commands. The choice depends on the
-        // rule.
+        // Check the output at no more than two points of the scenario. Deriving them from the
+        // disabled rule makes different runs check different points.
         let checkedCommandIndices = [0, 1].map {
           (Int(rule.rawValue) / 2 + $0 * commands.count / 2) % commands.count
         }
@@ -66,7 +65,7 @@ import Testing
   }
 }
 
-/// The text that the screen and the line-based `--plain` mode show at the history's current step.
+/// A sample of the text that the program displays at the history's current step.
 private struct RenderedOutput {
   var history: History
 
@@ -106,7 +105,8 @@ private struct ConsistencyCheck {
 
   init(_ world: World) {
     self.world = world
-    // Before any reconfiguration, f is at least 1, even with fewer than four replicas.
+    // The simulator uses f = 1 for a cluster that starts with fewer than four replicas, until its
+    // membership changes.
     f = max((world.cluster.replicaCount - 1) / 3, world.members.epoch == 0 ? 1 : 0)
   }
 
@@ -126,9 +126,8 @@ private struct ConsistencyCheck {
     }
   }
 
-  /// If the line says that a replica's view-change timer is off, checks that this is true.
-  ///
-  /// Also checks the stated reason, if it is that no request is waiting.
+  /// Reports a line that wrongly says that a replica's view-change timer is off, or wrongly gives
+  /// "no request is waiting" as the reason.
   private func timerProblems(_ line: String) -> [String] {
     guard line.contains("timer"),
       let match = line.firstMatch(of: noTimerPattern) ?? line.firstMatch(of: stoppedTimerPattern),
@@ -151,10 +150,8 @@ private struct ConsistencyCheck {
     return problems
   }
 
-  /// Checks that each rule that the line calls disabled really is disabled.
-  ///
-  /// For some view-change rules, also checks that the line does not describe a disabled rule as
-  /// taking effect.
+  /// Reports a line that calls an enabled rule disabled, or that describes a disabled rule as if it
+  /// still applied.
   private func disabledRuleProblems(_ line: String) -> [String] {
     var problems: [String] = []
     for match in line.contains(" is disabled") ? line.matches(of: disabledRulePattern) : [] {
@@ -180,7 +177,8 @@ private struct ConsistencyCheck {
     return problems
   }
 
-  /// Checks that a displayed count of VIEW-CHANGEs equals the number that the replica holds.
+  /// Checks a displayed count of VIEW-CHANGEs against those that the replica holds, counting each
+  /// sender once.
   private func viewChangeProblems(_ line: String) -> [String] {
     guard line.hasPrefix("R"), let match = line.firstMatch(of: viewChangeTallyPattern),
       line.contains("VIEW-CHANGEs and waits")

@@ -19,7 +19,7 @@ private func prepare(_ digest: Digest) -> Message {
 
 @Suite struct `Formatting events as sentences` {
   @Test(arguments: Rule.allCases)
-  func `every protocol check's result is formatted as one line, even with missing values`(
+  func `the result of checking any protocol rule is formatted as one line of text`(
     rule: Rule
   ) {
     let values: [Values] = [
@@ -78,13 +78,13 @@ private func prepare(_ digest: Digest) -> Message {
       "the timeout doubles with each consecutive view change and is 4s for view 2"
     ),
   ])
-  func `the description of a protocol check includes the values checked, such as vote counts`(
+  func `the reason for accepting or rejecting a message gives details such as vote counts`(
     result: RuleResult, sentence: String
   ) {
     #expect(formatter.sentence(result) == sentence)
   }
 
-  @Test func `a digest is shown as a request label such as B, as "null", or as a hex prefix`() {
+  @Test func `a digest is shown by its short name if it has one, and otherwise by its first digits`() {
     #expect(formatter.name(of: digestB) == "B")
     #expect(formatter.name(of: Batch.null.digest) == "null")
     #expect(EventFormatter().name(of: Batch.null.digest) == "null")
@@ -208,7 +208,7 @@ private func prepare(_ digest: Digest) -> Message {
       "from now on R3 sends PRE-PREPAREs although it is a backup (usurp), in view 0 to view 2"
     ),
   ])
-  func `the sentence for a Byzantine behaviour includes its parameters`(
+  func `the description of a Byzantine fault says what the replica does, to whom and when`(
     line: String, sentence: String
   ) throws {
     let command = try Command(parsing: line, in: Vocabulary())
@@ -261,7 +261,7 @@ private func prepare(_ digest: Digest) -> Message {
     )
   }
 
-  @Test func `a replica that restarts with an empty disk is described as faulty in PBFT but not in VR`()
+  @Test func `a replica that loses its disk is called faulty in PBFT, not in Viewstamped Replication`()
     throws
   {
     func sentences(_ protocolName: String) throws -> [String] {

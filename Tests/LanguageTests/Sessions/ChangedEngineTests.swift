@@ -19,8 +19,8 @@ import Testing
 
   /// Returns a session file for `history` that looks as if an older simulator had saved it.
   ///
-  /// The file has valid checksums, and its header lists `settings` instead of the settings of
-  /// `history`.
+  /// The file declares the given `settings`, so replaying it can give a different run. Its
+  /// checksums are valid.
   private func sessionText(_ history: History, settings: String) throws -> String {
     let scenario = try Scenario(parsing: "world \(settings)\nstop\n")
     var checksum = TextChecksum()
@@ -32,7 +32,7 @@ import Testing
       }.joined()
   }
 
-  @Test func `a replay reports where it first differs and which saved commands no longer apply`()
+  @Test func `a replay that differs from the saved run reports the step and any skipped commands`()
     throws
   {
     let history = try play(
@@ -54,7 +54,7 @@ import Testing
         "\nskipped drop STATUS R1>R2\n"))
   }
 
-  @Test func `notes and branch points move to the right step when a replay inserts extra steps`()
+  @Test func `a user's note stays with its event when the replay has more steps than the saved run`()
     throws
   {
     let history = try play(
@@ -69,7 +69,7 @@ import Testing
       session.report.differences.map(\.steps) == [2...2] && session.report.skippedCommands.isEmpty)
   }
 
-  @Test func `a replay is reported as matching if only internal state differs from the saved run`()
+  @Test func `a replay reports no difference if the state hash changes but the events stay the same`()
     throws
   {
     let history = try play("request alice get x\nrun 1s\n")
@@ -79,7 +79,7 @@ import Testing
   }
 
   @Test(arguments: 0..<4)
-  func `a replay that diverges still keeps the user's commands, notes and timeline branches`(
+  func `a replay that differs from the saved run still keeps the user's commands and notes`(
     shard: Int
   )
     throws

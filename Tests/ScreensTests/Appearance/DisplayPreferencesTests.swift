@@ -88,7 +88,7 @@ import Testing
   }
 
   @Test
-  func `an action's default key can be reused if the file gives the action a new key`() {
+  func `a key can be bound to a new action if its old action is given another key`() {
     #expect(DisplayPreferences(parsing: "key k up\nkey K state").parseErrors.isEmpty)
     #expect(DisplayPreferences(parsing: "key K state\nkey k up").parseErrors.isEmpty)
   }

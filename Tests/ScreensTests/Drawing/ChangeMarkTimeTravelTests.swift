@@ -52,8 +52,8 @@ struct `The highlighting of changes does not depend on how a step was reached` {
       for key in keys + keys + keys + keys {
         driver.press(key)
         let step = driver.model.history.step
-        // The screens cannot be compared if a status message is showing, or if the jump simulated
-        // new steps.
+        // Stop if a notice has changed the screen, or if the jump went beyond the steps recorded
+        // above.
         guard driver.model.notice == nil, driver.model.history.end == end else { break }
         #expect(Self.screens(driver) == expectedScreensByStep[step], "step \(step) by \(key)")
       }
@@ -63,8 +63,8 @@ struct `The highlighting of changes does not depend on how a step was reached` {
   @Test
   func `returning to a step in a lesson highlights the same log lines as the first visit`() throws {
     for demo in Demo.allCases {
-      // Do not use `ScreenDriver`, which turns off real signatures. They matter here, because the
-      // first visit computes them and later visits do not.
+      // This test needs real signatures, which are computed only on the first visit to a step. It
+      // therefore avoids `ScreenDriver`, which turns them off.
       let lesson = try demo.lesson
       var model = Model(history: History(lesson.scenario.configuration), lesson: lesson)
       var firstVisits: [(step: Int, marks: [String])] = []
@@ -81,7 +81,7 @@ struct `The highlighting of changes does not depend on how a step was reached` {
   }
 
   @Test(arguments: 1...8)
-  func `after random key presses, the same log lines are highlighted as in a fresh display`(
+  func `after random key presses, the cached highlighting matches a fresh computation`(
     _ seed: UInt64
   )
     throws
@@ -135,7 +135,7 @@ struct `The highlighting of changes does not depend on how a step was reached` {
       "\(uninvolvedCount) quiet, \(highlightedCount) marked")
   }
 
-  /// Returns the highlighted log lines of all replica panes, regardless of the focus.
+  /// Returns the log lines that the Cluster tab highlights for the four replicas.
   private static func highlightedLogLines(_ model: Model) -> [String] {
     var model = model
     _ = model.update(.key(.character("C")))

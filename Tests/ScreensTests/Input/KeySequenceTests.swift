@@ -49,7 +49,7 @@ import Testing
     #expect(driver.shows("R3 is running; run `crash R3` first"))
   }
 
-  @Test func `a command at a past step starts a new branch and keeps the old one`() throws {
+  @Test func `crashing a replica after rewinding branches the history and keeps the original run`() throws {
     var driver = try ScreenDriver()
     driver.press(.step, times: 8)
     driver.press(.stepBack, times: 4)
@@ -62,7 +62,7 @@ import Testing
   }
 
   @Test
-  func `repeating a command at a past step reuses the existing branch`() throws {
+  func `rewinding and repeating the same command does not create a duplicate history branch`() throws {
     var driver = try ScreenDriver()
     driver.press(.step, times: 8)
     driver.press(.stepBack, times: 4)
@@ -110,7 +110,7 @@ import Testing
     #expect(driver.press(.escape) == .none)
   }
 
-  @Test func `Esc never quits the program, and q quits only when no window is open`() throws {
+  @Test func `Esc does not quit the program, and q quits only when no pop-up window is open`() throws {
     var driver = try ScreenDriver()
     #expect(driver.press(.escape) == .none)
     driver.press(.character("p"))
@@ -172,8 +172,8 @@ import Testing
     driver.press(.character(" "))
     #expect(driver.shows("3/3 Done."))
 
-    // Crashing a replica between pauses 1 and 2 starts a new branch, which shows the text of pause
-    // 1. Space then returns to the original branch, at pause 2.
+    // Rewinding and crashing a replica starts a new history branch. The lesson must still be able
+    // to continue on the original branch.
     driver.press(.backspace)
     driver.press(.left)
     driver.press(.character("c"))
@@ -184,7 +184,7 @@ import Testing
     #expect(driver.shows("2/3 The primary proposes it.") && driver.model.history.branch == 0)
   }
 
-  @Test func `a paused lesson resumes on a new branch if the user has advanced the simulation`() throws
+  @Test func `a lesson continues on a separate history branch if the user has stepped ahead manually`() throws
   {
     let scenario = try Scenario(
       parsing: """
@@ -203,8 +203,7 @@ import Testing
       driver.text.containsWords(
         "the lesson continues on branch request-bob; your changes are on main (press o to switch)"))
     #expect(driver.shows("2/2 Two. Three.") && driver.model.history.branches.count == 2)
-    // Backspace returns to the first pause, and Space leads to the second pause on the new branch
-    // again.
+    // Going back and forward again must reuse the new branch.
     driver.press(.backspace)
     #expect(driver.shows("1/2 One.") && driver.model.history.step == 1)
     driver.press(.character(" "))

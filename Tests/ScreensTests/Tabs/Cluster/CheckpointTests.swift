@@ -24,7 +24,7 @@ import Testing
 
   @Test(arguments: scenarios.indices)
   func
-    `each replica's watermark bar and CHECKPOINT count on screen match its state`(
+    `the screen shows the right watermarks and CHECKPOINT count for each replica`(
       _ index: Int
     ) throws
   {

@@ -24,7 +24,7 @@ import Testing
   }
 
   @Test(arguments: [("+", "A pre-prep. v1"), ("N", "A pre-prep. v1"), ("1 z", "A pre-prepared v1")])
-  func `a one-line status shows the view number for a phase reached in an earlier view`(
+  func `a replica's short status shows the view if a request was pre-prepared in an earlier one`(
     _ keys: String, _ label: String
   ) throws {
     var driver = try driver()
@@ -40,7 +40,7 @@ import Testing
   }
 
   @Test(arguments: [("vr", "logged", "in view 0"), ("paxos", "accepted", "in ballot 0")])
-  func `a VR or Multi-Paxos replica's pane labels an old phase with its view or ballot`(
+  func `a crash-fault-tolerant replica shows which earlier view or ballot a log entry is from`(
     _ protocolName: String, _ phase: String, _ expectedViewText: String
   ) throws {
     let driver = try ScreenDriver(
