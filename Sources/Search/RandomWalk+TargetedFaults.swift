@@ -1,11 +1,11 @@
 internal import PBFT
 internal import Simulation
 
-/// Random test runs (`soak --mixed`) that combine optional features and concentrate faults on one
-/// replica.
+/// Adds random test runs in which one replica suffers most of the faults.
 ///
-/// The aim is that this replica lags behind just when it takes on a new role, such as primary. That
-/// rarely happens when faults are spread evenly.
+/// The aim is to make that replica lag behind just as it takes on a new role, such as primary.
+/// Evenly spread faults rarely do that. `pbftscope soak --mixed` uses these runs, with a random mix
+/// of optional features.
 extension RandomWalk {
   private typealias TargetedAction =
     @Sendable (_ walk: inout RandomWalk, _ target: ReplicaID) -> Void
@@ -50,8 +50,9 @@ extension RandomWalk {
       configuration.mostLatency.microseconds / 1_000 + randomSource.number(60...400))
   }
 
-  /// Injects 10 to 50 rounds of faults, focused on one random replica, and stops early if an
-  /// invariant is violated.
+  /// Performs 10 to 50 rounds of random requests and faults, focused on one random replica.
+  ///
+  /// Stops early if an invariant is violated.
   package mutating func injectTargetedFaults() {
     let target: ReplicaID = randomSource.element(of: replicas)
     for _ in 0..<randomSource.number(10...50) where world.violations.isEmpty {
@@ -97,8 +98,9 @@ extension RandomWalk {
     if randomSource.chance(50) { attempt(.fire(.client(administrator), .retry)) }
   }
 
-  /// Tries to interrupt a request with a view change, so that `target` holds votes for an abandoned
-  /// proposal.
+  /// Submits a request, and tries to start a view change before the request commits.
+  ///
+  /// The aim is to leave `target` with votes for a proposal that the other replicas have abandoned.
   private mutating func abandonProposal(seenBy target: ReplicaID) {
     submitRequestWithEarlyRetry()
     attempt(

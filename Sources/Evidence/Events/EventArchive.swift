@@ -9,13 +9,14 @@ public import Simulation
 public struct EventArchive: Sendable {
   /// The kind of event that an archive keeps.
   public enum Subject: Hashable, Sendable {
-    /// All events related to view changes.
+    /// The events that help to explain a view change.
     ///
-    /// - Every delivery event of a VIEW-CHANGE or NEW-VIEW, and received VIEW-CHANGE-ACKs.
-    /// - Views requested and entered, view-change timeouts, crashes, restarts, fetches and
-    ///   rollbacks.
-    /// - Rules that were enabled or disabled.
-    /// - Each VIEW-CHANGE that a replica writes to disk, which a Byzantine replica may never send.
+    /// - The sending, arrival, loss or manipulation of a VIEW-CHANGE or NEW-VIEW.
+    /// - The arrival of a VIEW-CHANGE-ACK.
+    /// - A replica timing out, requesting a view or entering a view.
+    /// - Crashes, restarts, FETCH messages and rollbacks.
+    /// - A protocol rule being enabled or disabled.
+    /// - A VIEW-CHANGE being written to disk, since a Byzantine replica may never send it.
     /// - In VR and Multi-Paxos, the messages of a view change or election, and a new leader's
     ///   re-proposals.
     case viewChanges
@@ -54,8 +55,9 @@ public struct EventArchive: Sendable {
 
   /// Brings the archive up to date by scanning the new steps of `history`.
   ///
-  /// An interval is the steps between two snapshots, and scanning one takes as long as seeking to a
-  /// step. Pass `maxIntervals` to stop early and spread the work over several frames.
+  /// To spread the work over several frames, pass `maxIntervals`. The call then scans at most
+  /// `maxIntervals * History.snapshotInterval` steps. Each interval takes about as long as seeking
+  /// to a step.
   public mutating func follow(_ history: History, atMost maxIntervals: Int? = nil) {
     let lastCommonStep = cursor.lastCommonStep(with: history)
     while let last = traceEvents.last, last.step > lastCommonStep {

@@ -43,8 +43,8 @@ public struct VoteStatus: Hashable, Sendable {
     /// The vote is stored, but cannot count until the recipient has the matching PRE-PREPARE or
     /// checkpoint.
     ///
-    /// This state also covers a PRE-PREPARE whose requests the recipient cannot authenticate. It
-    /// waits until other backups confirm those requests.
+    /// A PRE-PREPARE is in this state while the recipient waits for other backups to confirm that
+    /// the proposed requests are authentic.
     case early
     /// The vote is for a later view, and is buffered until the recipient enters that view.
     case later
@@ -112,7 +112,7 @@ public struct QuorumColumn: Hashable, Sendable {
   public let hasRequests: Bool
   public let prepares: QuorumTally
   public let commits: QuorumTally
-  /// The count of CHECKPOINTs for the first checkpoint at or above the sequence number.
+  /// The CHECKPOINT votes for the first checkpoint that covers the column's sequence number.
   public let checkpoints: QuorumTally
   public let isStable: Bool
   /// The replica's prepared certificate for the sequence number from an earlier view, if any.

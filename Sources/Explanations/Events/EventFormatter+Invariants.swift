@@ -128,7 +128,7 @@ extension EventFormatter {
       "\(witness.replica) executed it\(witness.isTentative ? " tentatively" : "")\(sequenceSuffix)\(result)"
   }
 
-  /// Describes the current faults and whether the protocol still guarantees safety and progress.
+  /// Describes the current faults and, where known, their effect on safety and progress.
   ///
   /// An example is `2 faulty, 1 tolerated: no guarantee (R0 equivocates, R3 is silent)`.
   package func sentence(_ guarantee: Guarantee) -> String {
@@ -175,9 +175,9 @@ extension EventFormatter {
     }
   }
 
-  /// How many correct replicas must prepare a request before it commits.
+  /// The number of correct replicas that must prepare a request before it commits, as text.
   ///
-  /// The text is a formula such as `f + 1 = 2` where that applies, and otherwise a plain number.
+  /// If the number equals f + 1, the text says so, as in `f + 1 = 2`.
   private var requiredReplicaCountText: String {
     cluster.blockingSetSize == cluster.weakQuorum
       ? "f + 1 = \(cluster.weakQuorum)" : "\(cluster.blockingSetSize)"

@@ -4,7 +4,7 @@ internal import PBFT
 /// Formats the numbers recorded when a protocol rule was checked, such as the view or the vote
 /// count, as English phrases.
 ///
-/// If a number was not recorded, its phrase uses generic words instead.
+/// Most phrases fall back to generic words if their number was not recorded.
 struct RuleValueFormatter {
   let values: Values
   let formatter: EventFormatter
@@ -72,8 +72,7 @@ struct RuleValueFormatter {
 
   /// Formats the numbers of received and required votes, as in `2 of 2 PREPAREs (2f needed)`.
   ///
-  /// The formula, here `2f`, is omitted if the required number does not come from the PBFT paper's
-  /// formula.
+  /// A formula such as `2f` appears only if the standard PBFT threshold applies.
   func voteCountText(_ step: VoteRequirement.Step, _ votes: String) -> String {
     let requirement = voteRequirement(step)
     let formula: String? =
@@ -116,10 +115,9 @@ struct RuleValueFormatter {
       ? "and at most f = \(f) of them can be faulty" : "but all of them could be faulty"
   }
 
-  /// Returns the end of a sentence about a vote count, normally "so" followed by `conclusion`.
+  /// Returns the end of a sentence about a vote count, such as "so it commits".
   ///
-  /// If there were too few votes, the text says instead that the conclusion was reached because
-  /// `rule` is disabled.
+  /// With too few votes, that example becomes "but it commits because the rule … is disabled".
   func conclusionClause(_ conclusion: String, of rule: Rule) -> String {
     guard let actualCount = values[.have], let requiredCount = values[.need],
       actualCount < requiredCount

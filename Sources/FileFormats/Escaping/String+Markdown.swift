@@ -28,8 +28,8 @@ extension String {
   /// The index of a character that could make Markdown read the line as a list item, a horizontal
   /// rule or a heading's underline.
   ///
-  /// It is a leading `-`, `+` or `=`, or the `.` or `)` after a leading number; nil if there is
-  /// none.
+  /// Examples are the `-` in `- a` and the `.` in `1. a`. The value is nil if there is no such
+  /// character.
   private var markdownBlockMarkerIndex: Index? {
     let scalars: UnicodeScalarView = unicodeScalars
     guard let index: Index = scalars.firstIndex(where: { !("0"..."9").contains($0) }) else {

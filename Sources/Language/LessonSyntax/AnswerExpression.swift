@@ -3,31 +3,37 @@ package import Simulation
 
 /// An expression that is evaluated on the cluster to give the answer to a question.
 package enum AnswerExpression: Hashable, Sendable {
-  /// `whether R1 prepared 1`: whether the condition holds.
+  /// Whether a condition holds, written as in `whether R1 prepared 1`.
   case conditionHolds(Condition)
-  /// `who prepared 1 A`: the replicas that satisfy the condition.
+  /// The replicas that satisfy a condition, written as in `who prepared 1 A`.
   ///
   /// The stored condition uses R0 as a placeholder. Evaluation replaces R0 with each member in
   /// turn.
   case replicasSatisfying(Condition)
-  /// `R1 view`, `R1 h` or `R1 phase 3`: any value of a replica that the `watch` command accepts.
+  /// A value from a replica's state, such as `R1 view`, in the syntax of the `watch` command.
   case watchExpression(WatchExpression)
-  /// `primary 5`: the replica that leads this view.
+  /// The primary of a view; `primary 5` asks about view 5.
   case primary(View)
-  /// `copies PREPARE R1>*`: the number of matching messages sent, counting one per recipient.
+  /// The number of matching messages sent, counting one per recipient.
+  ///
+  /// For example, `copies PREPARE R1>*` counts the PREPAREs that R1 has sent to anyone.
   case sentMessageCount(LinkPattern)
-  /// `R1 has COMMIT 1`: the number of votes of this kind that the replica has counted for the
-  /// sequence number.
+  /// The number of votes that a replica has counted for a sequence number, written as in `R1 has
+  /// COMMIT 1`.
   case votes(ReplicaID, Message.Kind, SequenceNumber)
-  /// `R1 lacks COMMIT 1`: the number of further votes that the replica needs for the sequence
-  /// number.
+  /// The number of further votes that a replica needs for a sequence number, written as in `R1
+  /// lacks COMMIT 1`.
   case missingVotes(ReplicaID, Message.Kind, SequenceNumber)
-  /// `R1 request 2`: the short display name of the request batch that the replica accepted at the
-  /// sequence number.
+  /// The request batch that a replica has at a sequence number.
+  ///
+  /// For example, `R1 request 2` asks about sequence number 2, and the answer is a label such as
+  /// `A`.
   case digest(ReplicaID, SequenceNumber)
-  /// `R1 O`: the proposals in the NEW-VIEW with which the replica entered its view.
+  /// The PRE-PREPAREs in a replica's NEW-VIEW.
+  ///
+  /// The paper calls this set *O*, so the syntax is `R1 O`.
   case proposals(ReplicaID)
-  /// `n`, `f` or `quorum`: a size parameter of the cluster.
+  /// A size parameter of the cluster, written as `n`, `f` or `quorum`.
   case size(ClusterSize)
   /// A literal answer, such as `36` or `yes`.
   ///

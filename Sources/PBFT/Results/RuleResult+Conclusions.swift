@@ -1,25 +1,24 @@
-/// Derives the results of related protocol rules from the result of one rule.
 extension RuleResult {
-  /// Calls `report` with a result for this rule, and then with the results that follow from it for
-  /// related rules.
+  /// Calls `report` with what this result implies for its own protocol rule and for related rules.
   ///
-  /// For example, counting the second of three required COMMITs also means that the rules
-  /// `committed` and `quorum` are not yet satisfied. All reported results have the same `values`.
+  /// For example, a result that counts two of three required COMMITs implies that the request has
+  /// not committed yet. All reported results have the same `values`.
   public func forEachConclusion(of kind: Message.Kind? = nil, _ report: (RuleResult) -> Void) {
     let isAccepted = verdict == .accepted
     let actualCount = values[.have] ?? 0
     let hasRequiredCount = actualCount >= values[.need] ?? 0
-    // An unsatisfied rule is reported as `.notYet`, unless this result is `.refused` or
-    // `.nothingNew`. Those two verdicts are passed on unchanged.
+    // An unsatisfied rule normally gets the verdict "not yet". If the message was rejected or
+    // ignored, the rule gets that verdict instead.
     let unsatisfiedVerdict = verdict == .refused || verdict == .nothingNew ? verdict : .notYet
     func reportImpliedResult(_ rule: Rule, _ isSatisfied: Bool) {
       report(RuleResult(rule, isSatisfied ? .accepted : unsatisfiedVerdict, values))
     }
     switch rule {
-    // The rules that count replies or VIEW-CHANGE-ACKs are satisfied only once enough messages
-    // match. The rule for STATUS messages is satisfied only if something was resent.
+    // Accepting one message does not satisfy these rules: they need enough matching messages.
     case .replyQuorum, .tentativeQuorum, .readQuorum, .writeQuorum, .viewChangeAck:
       reportImpliedResult(rule, isAccepted && hasRequiredCount)
+    // This rule is satisfied only if the replica resent something in response to the STATUS
+    // message.
     case .statusHelps: reportImpliedResult(rule, isAccepted && actualCount > 0)
     default: report(self)
     }
@@ -35,8 +34,8 @@ extension RuleResult {
       }
     case .flowControl where !isAccepted:
       reportImpliedResult(.assignNumber, false)
-      // Report `logSlack` only if the primary cannot propose because n is above the high watermark,
-      // rather than because too many of its proposals are unexecuted.
+      // The log has run out of room only if n is above the high watermark. Otherwise the primary is
+      // just waiting for its earlier proposals to execute.
       if let n = values[.n], let high = values[.high], n > high {
         reportImpliedResult(.logSlack, false)
       }
@@ -72,8 +71,8 @@ extension RuleResult {
     case .viewChangeCounts where !hasRequiredCount: reportImpliedResult(.newViewQuorum, false)
     case .join: reportImpliedResult(.joinWeak, isAccepted)
     case .claimsInWindow where !isAccepted: reportImpliedResult(.viewChangeCounts, false)
-    // Viewstamped Replication and Multi-Paxos use majorities, since their quorums need to share
-    // only one replica.
+    // The next four cases are rules of Viewstamped Replication and Multi-Paxos. In those protocols
+    // a quorum is a majority, because two quorums need only one replica in common.
     case .prepareOkCounts where !hasRequiredCount:
       reportImpliedResult(.committedByMajority, false)
       reportImpliedResult(.majority, false)

@@ -48,8 +48,7 @@ public enum CrashTolerantRecord: Hashable, Sendable {
 /// ``CrashTolerantRecord`` written to it.
 public struct CrashTolerantDisk: Hashable, Sendable {
   public private(set) var view = View(0)
-  /// Whether the last view record written says that the replica is in normal operation; initially
-  /// true.
+  /// Whether the replica's last recorded status is "normal"; true for a new disk.
   public private(set) var isNormal = true
   /// The last view in which the replica's status was "normal".
   public private(set) var lastNormalView = View(0)
@@ -82,7 +81,8 @@ public struct CrashTolerantDisk: Hashable, Sendable {
   /// Returns the disk as it is after losing its data.
   ///
   /// The recovery count survives, as in VR Revisited §4.3. If `keepingView` is true, the view
-  /// number survives too, as in the 1988 VR paper. Each needs only eight bytes of separate storage.
+  /// number survives too, as in the 1988 VR paper. A real system could store these two numbers
+  /// separately, in eight bytes each.
   public func afterDataLoss(keepingView: Bool) -> CrashTolerantDisk {
     var wipedDisk = CrashTolerantDisk()
     wipedDisk.isEmpty = true

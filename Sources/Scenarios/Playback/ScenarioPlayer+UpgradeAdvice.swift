@@ -5,16 +5,15 @@ internal import Simulation
 extension ScenarioPlayer {
   /// Suggests edits for a scenario that fails because it was written for an earlier release.
   ///
-  /// An edit is suggested only if it makes the scenario pass. Files with a recorded session get no
-  /// suggestions.
-  ///
-  /// The edits cover three differences in release 0.1. Its timers were different. Its replicas sent
-  /// no STATUS message when a link recovered (the `reconnect` rule). A client not listed in a
-  /// `partition` command joined the first group.
+  /// A typical edit adds a `compat=` setting, which emulates that release. An edit is suggested
+  /// only if it makes the scenario pass. Files with a recorded session get no suggestions.
   package func upgradeAdvice() -> [String] {
     guard scenario.session == nil else { return [] }
     let uneditedScenario: EditedScenario = EditedScenario(scenario: scenario)
     let partitionEdit: EditedScenario? = uneditedScenario.withClientsListedInPartitions
+    // Release 0.1 differs in three ways. It uses different timers. Its replicas send no STATUS
+    // message when a link recovers. A client that a `partition` command omits joins the first
+    // group.
     let editsForOldestRelease: [EditedScenario?] = [
       uneditedScenario.withReconnectRuleDisabled, partitionEdit,
       partitionEdit?.withReconnectRuleDisabled,

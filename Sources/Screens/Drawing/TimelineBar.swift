@@ -16,7 +16,7 @@ struct TimelineBar: Hashable {
 
   /// Returns the cell that shows a step.
   ///
-  /// In a bar with several cells, no step before the last one maps to the last cell.
+  /// If the bar has several cells, the last cell is reserved for `lastStep`.
   func cell(of step: Int) -> Int {
     guard lastStep > firstStep else { return 0 }
     return (min(max(step, firstStep), lastStep) - firstStep) * (columns - 1)
@@ -45,12 +45,13 @@ struct TimelineBar: Hashable {
 
 /// A symbol on the timeline bar.
 ///
-/// If several symbols fall in one cell, the one declared last here is shown. Events that the user
-/// can find in other ways therefore come first.
+/// Each cell of the bar shows at most one symbol. The cases are listed from lowest to highest
+/// priority; an event has a low priority if the user can find it in other ways.
 enum TimelineMark: Hashable {
   case checkpoint, viewChange, fork
-  /// A new view began; the value is the last view entered during the steps that the bar's cell
-  /// covers.
+  /// A view with this number began.
+  ///
+  /// If several views began within one cell of the bar, this is the last of them.
   case view(Int)
   case note, fault, violation, currentStep
 }

@@ -3,32 +3,34 @@ internal import PBFT
 internal import Scenarios
 package import Simulation
 
-/// A scenario that is played with pauses, together with the user's progress through it.
+/// A scenario that is played in stages, together with the user's progress through it.
 ///
-/// The user interface calls a pause a "stop".
+/// Each stage ends at a lesson stop, where the lesson waits for the user.
 package struct Lesson: Sendable {
   package let scenario: Scenario
-  /// A point at which the lesson has paused: its position in the history and its narration.
+  /// A point at which the lesson waits for the user, with its position in the history and its
+  /// narration.
   struct Stop: Hashable, Sendable {
     let step: Int
-    /// The index of the history branch on which the lesson paused; nil if that branch was deleted.
+    /// The index of the history branch that contains this lesson stop; nil if that branch was
+    /// deleted.
     var branch: Int?
-    /// The length of the branch, in steps, at the time of the pause; nil if unknown.
+    /// The length of the branch, in steps, when this lesson stop was reached; nil if unknown.
     var branchEnd: Int?
     let narration: String
   }
 
-  /// The points at which the lesson has paused so far, in order.
+  /// The lesson stops reached so far, in order.
   var reachedStops: [Stop] = []
-  /// The index in `reachedStops` of the pause that the user visited most recently.
+  /// The index in `reachedStops` of the lesson stop that the user visited most recently.
   var lastVisitedStopIndex: Int?
   /// The index of the next scenario line to run.
   var nextLineIndex = 0
 
   /// Creates a lesson, optionally restoring the progress of a saved session.
   ///
-  /// `reachedStops` gives the branch and step of each pause that was already reached; if it is
-  /// empty, the lesson starts from the beginning.
+  /// `reachedStops` gives the branch and step of each lesson stop already reached. If it is empty,
+  /// the lesson starts from the beginning.
   package init(_ scenario: Scenario, reachedStops: [Moment] = []) {
     self.scenario = scenario
     narrations = Self.narrations(scenario)
@@ -45,8 +47,7 @@ package struct Lesson: Sendable {
     skipLinesOfCurrentStop()
   }
 
-  /// Advances `nextLineIndex` past the lines that belong to the current pause, such as a task's
-  /// `hint` lines.
+  /// Skips the scenario lines that only add detail to the current lesson stop, such as hints.
   ///
   /// Otherwise a lesson that ends with such lines would appear unfinished.
   private mutating func skipLinesOfCurrentStop() {
@@ -57,15 +58,14 @@ package struct Lesson: Sendable {
     }
   }
 
-  /// The branch and step of each pause reached so far, for saving in a session file.
+  /// The branch and step of each lesson stop reached so far, for saving in a session file.
   ///
-  /// If a pause's branch was deleted, that pause and all later ones are omitted.
+  /// The list ends before the first stop whose branch was deleted.
   package var stopPositionsToSave: [Moment] {
     stopPositions.prefix { $0 != nil }.compactMap { $0 }
   }
 
-  /// Records that the lesson has reached a new pause; `lineIndex` is the index of the next scenario
-  /// line to run.
+  /// Records a newly reached lesson stop; the scenario will resume from `lineIndex`.
   mutating func recordReachedStop(_ stop: Stop, before lineIndex: Int) {
     reachedStops.append(stop)
     lastVisitedStopIndex = reachedStops.count - 1
@@ -84,26 +84,25 @@ package struct Lesson: Sendable {
     }
   }
 
-  /// The number of pauses in the lesson, counting the end of the scenario.
+  /// The number of points at which the lesson waits for the user, including its end.
   package var stopCount: Int { scenario.lessonStopCount }
 
   /// The indices of the scenario lines at which the lesson pauses.
   let stopLineIndices: [Int]
   /// The user's responses, keyed by the index of the scenario line that asks the question.
   var answers: [Int: QuestionResponse] = [:]
-  /// The user's progress on the current assignment.
-  ///
-  /// `stop` is the index of the lesson pause that introduced the assignment.
+  /// The user's attempt at the current assignment, with the index of the lesson stop at which the
+  /// assignment began.
   var assignmentProgress: (stop: Int, attempt: Attempt)?
-  /// The index of the pause that the user is jumping ahead to; non-nil while the lesson is being
-  /// played up to that pause.
+  /// The index of the lesson stop that the user is skipping ahead to; nil if no skip is in
+  /// progress.
   var targetStopIndex: Int?
   /// Whether the restart key was just pressed, so that a second press restarts the lesson.
   var awaitsRestartConfirmation = false
   /// The number of hints shown for the current assignment.
   var shownHintCount = 0
 
-  /// The text shown at each of the lesson's pauses.
+  /// The text shown at each lesson stop.
   let narrations: [String]
 
   private static func narrations(_ scenario: Scenario) -> [String] {
@@ -137,13 +136,12 @@ package struct Lesson: Sendable {
 
   var isOver: Bool { nextLineIndex >= scenario.lines.count }
 
-  /// Returns the index of the lesson's latest pause at or before the current step; nil before the
-  /// first pause.
+  /// Returns the index of the latest lesson stop at or before the current step; nil if there is
+  /// none.
   ///
-  /// Only pauses that lie on the history's current branch count.
+  /// Stops on other history branches are ignored.
   package func latestStopIndex(in history: History) -> Int? {
-    // If the lesson pauses several times at the current step, prefer the pause that was visited
-    // last.
+    // If several lesson stops share the current step, prefer the one that was visited last.
     if let lastVisitedStopIndex, reachedStops.indices.contains(lastVisitedStopIndex),
       reachedStops[lastVisitedStopIndex].step == history.step,
       isAtOrBeforeCurrentStep(reachedStops[lastVisitedStopIndex], in: history)
@@ -172,8 +170,8 @@ extension Lesson.Stop {
 }
 
 extension Model {
-  /// Moves to the lesson's next pause, playing more of the scenario if necessary; shows an error if
-  /// no pause is left.
+  /// Moves to the next lesson stop, playing more of the scenario if necessary; shows an error if
+  /// the lesson has ended.
   mutating func goToNextStop() {
     isRunning = false
     teachingAids.quizSession = nil
@@ -193,8 +191,7 @@ extension Model {
     }
   }
 
-  /// Goes back to the furthest pause that the lesson has reached, or to the lesson's start if it
-  /// has reached none.
+  /// Goes back to the furthest lesson stop reached, or to step 0 if the lesson has not started.
   mutating func returnToLesson() {
     if let lastStopIndex = lesson?.reachedStops.indices.last {
       revisitStop(lastStopIndex)
@@ -203,7 +200,7 @@ extension Model {
     }
   }
 
-  /// Moves to the lesson's pause with this index, playing the scenario up to it if necessary.
+  /// Moves to the lesson stop with this index, playing the scenario up to it if necessary.
   mutating func goTo(stop: Int) {
     isRunning = false
     guard let lesson else { return }
@@ -213,7 +210,7 @@ extension Model {
     playToNextPause()
   }
 
-  /// Moves back to the lesson's previous pause, or to the start if there is none.
+  /// Moves back to the previous lesson stop, or to the start if there is none.
   mutating func goToPreviousStop() {
     isRunning = false
     teachingAids.quizSession = nil
@@ -242,10 +239,10 @@ extension Model {
       history.branches.indices.contains(branch),
       history.branches[branch].end > end
     else { return }
-    // Do not report a single extra step as the user's change. The `search` command adds such a step
-    // itself, so that its result starts a new branch.
     let addedActions: [RecordedAction] = history.recordedActions(
       of: branch, after: end, upTo: history.branches[branch].end)
+    // A single added step does not count as a change by the user, because the `search` command adds
+    // one automatically to make the history fork.
     let hasChanges: Bool =
       addedActions != [.steps(1)] && addedActions != [.wait(BranchBuilder.idleWaitDuration)]
     notice = Notice(
@@ -269,10 +266,10 @@ extension Model {
   }
 }
 
-/// Animates a lesson event by event from one pause to the next.
+/// Animates a lesson event by event from one lesson stop to the next.
 extension Model {
-  /// Starts playback that ends at the lesson's next pause; returns false if ordinary playback
-  /// should be used instead.
+  /// Starts playback that ends at the next lesson stop; returns false if ordinary playback should
+  /// be used instead.
   ///
   /// For example, ordinary playback applies without a lesson, after the lesson's end, and while the
   /// user is experimenting or solving an assignment.
@@ -286,8 +283,8 @@ extension Model {
     if lesson.reachedStops.indices.contains(nextStopIndex) {
       let nextStop = lesson.reachedStops[nextStopIndex]
       guard nextStop.step > history.step, nextStop.isOnCurrentBranch(of: history) else {
-        // The next pause does not lie ahead on this branch, so playback cannot reach it. Jump to it
-        // if the history is still at the step of the current pause.
+        // Playing forward would never reach the next lesson stop. Jump there instead, unless the
+        // user has moved away from the current stop.
         guard let currentStopIndex, lesson.reachedStops[currentStopIndex].step == history.step
         else {
           return false
@@ -330,8 +327,8 @@ extension Model {
 
 /// Switches to the tab and selection that a lesson asks for.
 extension Model {
-  /// Applies the tab, selection and display size that the lesson specifies for its current pause;
-  /// the user may change them afterwards.
+  /// Applies the tab, selection and display size that the current lesson stop specifies; the user
+  /// may change them afterwards.
   mutating func showLessonTab() {
     guard let lesson, let stopIndex = lesson.latestStopIndex(in: history) else { return }
     let requestedDisplay = lesson.scenario.displaySettings(

@@ -69,9 +69,10 @@ extension Model {
       ?? unsolvedExercises.first
   }
 
-  /// Shows a success message with the user's command count and the shortest known solution.
+  /// Records the user's solution to the open exercise, if there is one, and shows a success
+  /// message.
   ///
-  /// If an exercise is open, also marks it as solved. Does nothing for an ungraded assignment.
+  /// Does nothing if the attempt is not graded.
   mutating func recordSolvedTask(_ attempt: Attempt) {
     guard attempt.assignment.isGraded else { return }
     if let openExercise {

@@ -28,7 +28,7 @@ protocol TabDefinition: Sendable {
 
   /// Returns the drawable parts of the tab, each with its click targets.
   ///
-  /// They fill `bodyLayout.tabArea`, the space above the rows that all tabs share.
+  /// The parts fill the region `bodyLayout.tabArea`.
   func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart]
 
   /// Returns the highlighted item, which key presses act on.

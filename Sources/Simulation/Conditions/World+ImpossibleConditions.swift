@@ -3,10 +3,11 @@ internal import PBFT
 /// Rejects scenario conditions that can never hold under the cluster's settings, because checking
 /// such a condition proves nothing.
 extension World {
-  /// Throws if the condition needs another protocol, or an optional PBFT feature that is off in
-  /// this PBFT cluster.
+  /// Throws if the condition refers to a feature that this cluster lacks, such as tentative
+  /// execution.
   ///
-  /// Nested conditions are not checked.
+  /// Nested conditions are not checked. The check is skipped for custom protocols, and when
+  /// emulating a release that did not have it.
   func checkSettings(allow condition: Condition) throws(CommandError) {
     guard let currentProtocol = `protocol`, !settings.usesLegacy(.acceptingImpossibleConditions),
       let requirement = Requirement(of: condition)
@@ -29,8 +30,9 @@ extension World {
   }
 }
 
-/// The protocols and the optional feature that a condition requires.
+/// The cluster settings without which a scenario condition can never be true.
 private struct Requirement {
+  /// The part of the condition that needs these settings, such as "idle timer", for error messages.
   let name: String
   var protocols: [ReplicationProtocol] = ReplicationProtocol.allCases
   var feature: OptionalFeature?
@@ -61,7 +63,7 @@ extension Requirement {
       self.init(of: .view(View(number), scope))
     case .timer(_, .idle): self.init(name: "idle timer", feature: .idleProposals)
     case .timer(_, .keyRefresh): self.init(name: "key-refresh timer", feature: .keyRefresh)
-    // Linearizability depends only on what clients observe, so this condition is allowed for every
+    // Linearizability is exempt: it depends only on what clients observe, so it applies to every
     // protocol.
     case .violated(let invariant?) where invariant != .linearizable:
       self.init(

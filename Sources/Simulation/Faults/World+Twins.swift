@@ -114,17 +114,19 @@ extension World {
       ? twins[replica.index]?.replica ?? replicas[replica.index] : replicas[replica.index]
   }
 
-  /// Returns whether the sender is connected to the recipient, ignoring network faults.
+  /// Returns whether the sender may send to the recipient, ignoring network faults.
   ///
-  /// The result can be false only if the sender is a replica that runs as two instances. It then
-  /// applies to the instance that is handling the current event.
+  /// A Byzantine sender can run as two instances, each limited to its own peers. This method checks
+  /// the instance that is handling the current event. Other senders have no such limit.
   func currentInstanceCanSend(from: Principal, to: Principal) -> Bool {
     guard case .replica(let replica) = from, let twin = twins[replica.index] else { return true }
     return twin.connects(to, toSecondCopy: isApplyingTwinEffects)
   }
 
-  /// Returns the instances of the recipient that the sender can reach: false stands for the
-  /// original, and true for a second instance (a twin).
+  /// Returns the `Envelope.toTwin` flag for each copy of a message that the recipient should get.
+  ///
+  /// The result is normally `[false]`. If the recipient also runs as a second instance (a twin),
+  /// each instance that is connected to the sender gets a copy.
   func reachableInstances(of to: Principal, from: Principal) -> [Bool] {
     guard case .replica(let replica) = to, let twin = twins[replica.index] else { return [false] }
     return [false, true].filter { twin.connects(from, toSecondCopy: $0) }

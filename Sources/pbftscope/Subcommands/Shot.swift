@@ -112,9 +112,9 @@ struct Shot: ParsableCommand {
     ("del", .delete),
   ]
 
-  /// Loads the file and plays it to the point given by `--stop`.
+  /// Loads the file and plays it to the lesson stop that the `--stop` option selects.
   ///
-  /// Without `--stop`, a scenario plays to its end, and a saved session stays at its saved step.
+  /// Without that option, a scenario plays to its end, and a saved session stays at its saved step.
   private func makeModel(_ theme: Theme) throws -> Model {
     let loadedRun = try SessionFile.loadOrExit(file)
     for line in loadedRun.report.lines {

@@ -57,7 +57,7 @@ import Testing
     ("request admin members 0: +R4", "the setting spare=; try `world spare=2`"),
     ("crash primary", "\"primary\" is not a replica (expected a replica: R0, R1, R2, R3)"),
   ])
-  func `informal wording in a scenario file is rejected, and the exact command is suggested`(
+  func `a scenario file rejects informal commands and suggests the standard syntax`(
     line: String, ending: String
   ) {
     let error = #expect(throws: LanguageError.self) {
@@ -111,7 +111,7 @@ import Testing
 }
 
 @Suite struct `The prompt's tables of alternative wordings and command help` {
-  @Test func `command patterns refer to no undefined variable, sub-pattern or help topic`()
+  @Test func `alternative command wordings use only placeholders and help topics that exist`()
     throws
   {
     let context = PromptContext(try clusterHistory().world)
@@ -146,7 +146,7 @@ import Testing
   }
 
   @Test(arguments: ["n=4", "n=7"])
-  func `every command's help has an example, and examples of simulation commands run`(
+  func `the help gives a usable example of every command`(
     settings: String
   ) throws {
     let setUpCommandsByName = [
@@ -167,7 +167,7 @@ import Testing
   }
 
   @Test
-  func `"crash R5" suggests a larger cluster, but "show R5" reports an unknown tab`() {
+  func `an error suggests a larger cluster only if the command expects a replica`() {
     func parseErrorText(_ line: String) -> String? {
       #expect(throws: LanguageError.self) {
         try Scenario(parsing: line, advice: LanguageError.suggestionProvider)

@@ -7,7 +7,7 @@ import Testing
 @testable import Screens
 
 @Suite struct `Undoing a fault` {
-  @Test func `after rewinding to just before a crash, pressing Delete continues without the crash`()
+  @Test func `pressing Delete skips a crash that is about to be replayed`()
     throws
   {
     var driver = try ScreenDriver(
@@ -79,7 +79,7 @@ import Testing
   }
 
   @Test
-  func `undoing a fault leaves no outdated message ID in a later "drop" command`()
+  func `undoing a fault rewrites or removes a later command that names a message by its ID`()
     throws
   {
     var driver = try ScreenDriver("", "silence R3", "run until R1 prepared 1")
@@ -92,7 +92,7 @@ import Testing
     #expect(!driver.commands.contains { $0.contains("#") })
   }
 
-  @Test func `undoing a fault from the middle of the history keeps the current simulated time`()
+  @Test func `undoing a fault after a rewind does not change the simulated time`()
     throws
   {
     var driver = try ScreenDriver("", "crash R3", "run 250ms")
@@ -131,7 +131,7 @@ import Testing
       "\(output)")
   }
 
-  @Test func `the hint "as you did before" is not shown for a fault that a lesson injected`() throws
+  @Test func `a fault that a lesson injected is not attributed to the user`() throws
   {
     var driver = try ScreenDriver(lesson: Demo.crash.lesson)
     driver.press(.character(" "), times: 4)

@@ -64,7 +64,6 @@ import Testing
       history.go(to: branch)
       for step in steps + [forkStep, forkStep + 1] {
         let time = history.world(at: step).now
-        // Find the first step that has this simulated time.
         var firstStepAtTime = step
         while firstStepAtTime > 0, history.world(at: firstStepAtTime - 1).now == time {
           firstStepAtTime -= 1

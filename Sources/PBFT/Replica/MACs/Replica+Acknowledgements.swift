@@ -3,8 +3,10 @@
 /// A VIEW-CHANGE that has MACs instead of a signature cannot prove its sender to a third party, so
 /// other replicas confirm the sender with these acknowledgements.
 extension Replica {
-  /// Acknowledges an accepted VIEW-CHANGE to the primary of the requested view, if an
-  /// acknowledgement is due.
+  /// Sends a VIEW-CHANGE-ACK for an accepted VIEW-CHANGE to the new primary, if the primary needs
+  /// one.
+  ///
+  /// If the requested view is more than one view ahead, the acknowledgement is postponed.
   mutating func acknowledge(_ viewChange: ViewChange, _ effects: inout [Effect]) {
     keepAcknowledgedViewChange(of: viewChange.replica)
     let h: SequenceNumber = viewChange.lowWatermark
@@ -12,8 +14,8 @@ extension Replica {
       .accepted(.claimsInWindow, Values(.low, h.number, .high, (h + settings.logSize).number)),
       &effects)
     let newPrimary: ReplicaID = settings.primary(of: viewChange.view)
-    // Acknowledge only for an upcoming view. This replica may have to resend the acknowledgement to
-    // other backups, and it might not keep a VIEW-CHANGE for a later view.
+    // Do not acknowledge a VIEW-CHANGE for a distant view yet. This replica might discard that
+    // message, and would then be unable to resend the acknowledgement to other backups.
     if newPrimary != id,
       isUpcomingView(viewChange.view) || settings.usesLegacy(.forgettingAcknowledgements)
     {
@@ -23,15 +25,16 @@ extension Replica {
 
   /// Returns whether `otherView` is the next view, or the target of a view change in progress.
   ///
-  /// Messages for these views are kept even if their sender later requests a higher view. The limit
-  /// of two views bounds memory use. The result is always false when emulating a release that did
-  /// not keep such messages.
+  /// The replica keeps superseded messages for these views; limiting them to two bounds memory use.
+  /// Returns false when emulating an older release that keeps no such messages.
   private func isUpcomingView(_ otherView: View) -> Bool {
     canEnter(otherView) && otherView <= view.next
       && !settings.usesLegacy(.forgettingAcknowledgements)
   }
 
-  /// Saves a sender's VIEW-CHANGE for an upcoming view before a later VIEW-CHANGE replaces it.
+  /// Keeps a copy of the sender's stored VIEW-CHANGE, which a newer one is about to replace.
+  ///
+  /// The copy is kept only if it is for a view that this replica may soon enter.
   private mutating func keepAcknowledgedViewChange(of sender: ReplicaID) {
     guard let storedViewChange = viewChanges.first(where: { $0.replica == sender }),
       isUpcomingView(storedViewChange.view),
@@ -42,10 +45,10 @@ extension Replica {
     macState.replacedViewChanges.append(storedViewChange)
   }
 
-  /// Sends the acknowledgements that become due when the replica moves to a higher view.
+  /// Sends postponed VIEW-CHANGE-ACKs after this replica has moved to a higher view.
   ///
-  /// These are for stored VIEW-CHANGEs whose view was too far ahead when they arrived. The method
-  /// also drops superseded VIEW-CHANGEs that are no longer needed.
+  /// An acknowledgement is postponed while its view is too far ahead. This method also drops
+  /// superseded VIEW-CHANGEs that are no longer needed.
   mutating func updateAcknowledgements(after previousView: View, _ effects: inout [Effect]) {
     macState.replacedViewChanges = macState.replacedViewChanges.filter { isUpcomingView($0.view) }
     for storedViewChange in viewChanges
@@ -110,15 +113,14 @@ extension Replica {
 
   /// Stores an acknowledgement unless it is a duplicate or obsolete, and returns whether it was
   /// stored.
-  ///
-  /// For example, R1 may acknowledge VIEW-CHANGEs from R2 for several views. This replica keeps the
-  /// acknowledgement for the highest view, and those for views that it may soon enter.
   private mutating func store(_ ack: ViewChangeAck) -> Bool {
     let involvesSameReplicas: (ViewChangeAck) -> Bool = {
       $0.replica == ack.replica && $0.subject == ack.subject
     }
     let storedAcks: [ViewChangeAck] = acknowledgements.filter(involvesSameReplicas)
     let latestView: View = storedAcks.map(\.view).reduce(ack.view, max)
+    // A newer acknowledgement replaces an older one, unless this replica may soon enter the older
+    // one's view.
     let shouldKeep: (ViewChangeAck) -> Bool = { [self] in
       $0.view == latestView || needsAcknowledgements(for: $0.view)
     }
@@ -136,8 +138,8 @@ extension Replica {
         && !settings.usesLegacy(.forgettingAcknowledgements))
   }
 
-  /// The number of acknowledgements that a VIEW-CHANGE needs: *2f − 1*, or 0 if the acknowledgement
-  /// rule is disabled.
+  /// The number of acknowledgements that a VIEW-CHANGE needs: normally *2f − 1*, or 0 if the
+  /// acknowledgement rule is disabled.
   ///
   /// Together with the VIEW-CHANGE's sender and the new primary, the acknowledging replicas form a
   /// quorum.
@@ -171,10 +173,9 @@ extension Replica {
       }
   }
 
-  /// Returns the VIEW-CHANGEs in a NEW-VIEW that this replica cannot yet verify independently of
-  /// the new primary.
+  /// Returns the VIEW-CHANGEs in a NEW-VIEW that this replica cannot yet authenticate.
   ///
-  /// The result is empty if this check (the rule `own-words`) is disabled.
+  /// The result is empty if the user has disabled this check.
   public func unconfirmedViewChanges(in newView: NewView) -> [ViewChange] {
     isOff(.ownWords) ? [] : newView.viewChanges.filter { !isConfirmed($0, in: newView) }
   }
@@ -201,7 +202,7 @@ extension Replica {
 
   /// Buffers a NEW-VIEW if this replica cannot yet authenticate all the VIEW-CHANGEs in it.
   ///
-  /// Returns nil, without buffering, if all of them are authenticated.
+  /// Returns nil if the NEW-VIEW was not buffered.
   mutating func bufferUnlessConfirmed(_ newView: NewView, _ effects: inout [Effect]) -> RuleResult?
   {
     let unconfirmedMessages: [ViewChange] = unconfirmedViewChanges(in: newView)
@@ -212,8 +213,8 @@ extension Replica {
       if isOn(.ownWords) { reportDetail(.accepted(.ownWords, values), &effects) }
       return nil
     }
-    // This replica may need the new primary's VIEW-CHANGE to start its timer or to join the view
-    // change. The primary will not resend it, so use the copy in the NEW-VIEW.
+    // Process the primary's own VIEW-CHANGE now, because the primary will not resend it. This
+    // replica may need that message to join the view change or to start the view-change timer.
     if let primaryViewChange = newView.viewChanges.first(where: { $0.replica == newView.replica }) {
       _ = receive(primaryViewChange, &effects)
     }

@@ -2,7 +2,7 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Loads a saved session by replaying its commands and checking the state hashes saved with them.
+/// Loads a saved session by replaying its commands and checking the hashes saved with them.
 ///
 /// The loader tries these approaches in order, until one succeeds:
 ///
@@ -18,12 +18,12 @@ struct SessionLoader: Sendable {
     let problem: SessionProblem
     let failure: SessionReplay.Failure
 
-    /// Whether the only failure was a hash mismatch: every command was accepted and the step count
-    /// was right.
+    /// Whether the replay stopped at a hash mismatch, rather than at a rejected command or a wrong
+    /// step count.
     var failedOnHashOnly: Bool { if case .hashMismatch = failure { true } else { false } }
   }
 
-  /// The value that `engineRevision`, the simulator's version number, had in release 0.3.
+  /// The simulator version that release 0.3 writes in the header of a session file.
   private static let legacyEngineRevision: Int = 2
 
   let scenario: Scenario
@@ -47,7 +47,8 @@ struct SessionLoader: Sendable {
     replay = SessionReplay(scenario, plan: SessionReplay.Plan(), limit: limit, playedBy: nodeType)
   }
 
-  /// Returns the replay plan that best reproduces a scenario's saved session.
+  /// Returns the replay options, such as the release to emulate, that best reproduce a scenario's
+  /// saved session.
   static func plan(for scenario: Scenario, limit: Int) -> SessionReplay.Plan {
     var scenario: Scenario = scenario
     // Use simulated signatures, which produce the same events as real ones and are much faster.
@@ -124,35 +125,34 @@ struct SessionLoader: Sendable {
       return session.header.recordedEngineRevision == Self.legacyEngineRevision
     }
     if legacyReplay.plan.emulatedRelease == .second {
-      // Releases 0.1 and 0.2 share a file format, but a session with standby replicas (`spare`)
-      // cannot come from 0.1.
+      // Standby replicas (`spare`) point to release 0.2. Release 0.1 uses the same file format, but
+      // has no standby replicas.
       return scenario.configuration.settings.spare > 0
         || (legacyReplay.failedOnHashOnly && !bestReplay.failedOnHashOnly)
     }
     if legacyReplay.verifier.sawLegacyStateHash { return true }
-    // A hash mismatch alone is expected from release 0.1, whose hashes covered invariants that were
-    // corrected later.
+    // Prefer the replay in which only a hash differs. Even a faithful replay of release 0.1 can
+    // have different hashes, because that release checks some invariants differently.
     if legacyReplay.failedOnHashOnly != bestReplay.failedOnHashOnly {
       return legacyReplay.failedOnHashOnly
     }
-    // Both replays fit equally well. Choose release 0.1 if the session restores a network link,
-    // because that release restored links differently.
+    // Break the tie in favour of release 0.1 if the session restores a network link, which is a
+    // command that behaves differently in that release.
     return restoresLinks
   }
 
-  /// Returns whether the session file has a state hash (a `check` or `state` line) at or after this
-  /// line.
+  /// Returns whether the session file has a hash at or after this line.
   ///
-  /// A command after the last hash is assumed to have been added by hand. An error in it is
-  /// therefore not attributed to a change in the simulator.
+  /// Lines after the last hash were probably added by hand, so an error in them does not suggest
+  /// that the simulator has changed.
   private func isCoveredBySavedHash(_ line: Int) -> Bool {
     session.lines.contains { $0.number >= line && $0.entry.stepToVerify != nil }
   }
 
-  /// Returns whether the line sets a breakpoint.
+  /// Returns whether this line of the session file sets a breakpoint.
   ///
-  /// Earlier releases accepted breakpoint conditions that can never be true. An invalid breakpoint
-  /// may therefore come from such a release, even though no state hash follows it in the file.
+  /// A rejected breakpoint suggests that the file comes from an earlier release, because those
+  /// releases allow conditions that can never be true.
   private func setsBreakpoint(_ line: Int) -> Bool {
     session.lines.contains {
       if case .historyCommand(.breakAt) = $0.entry { $0.number == line } else { false }
@@ -170,8 +170,8 @@ struct SessionLoader: Sendable {
           && !settings.rulesOff.contains(.reconnect)
       case .second: session.header.formatVersion == 1
       case .third:
-        // Release 0.3 either created the file, or continued an autosave file that begins in an
-        // older format.
+        // If the format version rises partway through the file, release 0.3 may have appended to an
+        // older autosave file.
         settings.emulatedRelease == nil
           && (session.header.recordedEngineRevision == Self.legacyEngineRevision
             || session.header.formatVersion < session.lastHeader.formatVersion)

@@ -106,10 +106,10 @@ struct TimelineDrawing: ClickableDrawing {
     put("   end \(formatter.terms.view)  exec safe", layout.summariesRegion.x)
   }
 
-  /// Draws the visible parts of the vertical lines that connect branches to their parents.
+  /// Draws the vertical lines that connect branches to their parents.
   ///
-  /// Returns the visible rows that need a T-junction (├), because a vertical line passes through
-  /// the start of the row's branch.
+  /// Returns the visible rows that need a T-junction (├) because a line continues down to another
+  /// branch.
   private func drawConnectingLines(
     _ buffer: inout CellBuffer, _ layout: TimelineLayout, _ tree: BranchTree
   ) -> Set<Int> {
@@ -151,8 +151,8 @@ struct TimelineDrawing: ClickableDrawing {
   private var viewColumnWidth: Int { formatter.terms.view.columns + 1 }
   private var summaryWidth: Int { 17 + viewColumnWidth }
 
-  /// Returns a branch's last step, with the view, the last executed sequence number and the safety
-  /// status at that step.
+  /// Formats the summary of a branch's final state in four columns: step, view, last executed
+  /// sequence number and safety.
   private func summarySpans(_ branch: Int) -> [Span] {
     let summary = tab.summary(of: branch, in: scene)
     let end = history.branches[branch].end

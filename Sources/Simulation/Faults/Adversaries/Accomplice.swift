@@ -24,6 +24,9 @@ struct Accomplice: Adversary {
     return []
   }
 
+  /// Returns the conflicting PREPAREs and COMMITs to send, once the primary has equivocated.
+  ///
+  /// The votes are returned only once for each set of proposals.
   mutating func unpromptedMessages(of replica: Replica, at now: Instant) -> [AddressedMessage] {
     guard let proposals, !hasVoted else { return [] }
     hasVoted = true
