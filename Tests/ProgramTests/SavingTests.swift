@@ -44,7 +44,7 @@ extension ProgramInTerminal {
       let loaded = try SessionReader.read(String(contentsOfFile: path, encoding: .utf8))
       #expect(loaded.history.world == savedModel.history.world)
       #expect(loaded.reachedStops.count == 2)
-      // The lesson continues from the last pause that it reached before the session was saved.
+      // Space must resume the lesson, not start it again.
       var continuedProgram = reopenedProgram
       try continuedProgram.press(.character(" "), "Space")
       try await continuedProgram.waitUntilScreenMatches()
@@ -75,8 +75,7 @@ extension ProgramInTerminal {
       }
       #expect(finalSteps.sorted() == [7, 11])
 
-      // Add a title to the saved file. Loading and saving must keep the title, even though it is
-      // the only line before the recorded session.
+      // Add a `title` line to the saved file by hand. The title must survive loading and saving.
       let textWithTitle =
         "title \"By hand\"\n" + (try String(contentsOfFile: path, encoding: .utf8))
       try textWithTitle.write(toFile: path, atomically: false, encoding: .utf8)
@@ -116,7 +115,7 @@ extension ProgramInTerminal {
     }
 
     @Test
-    func `the hint on how to load part of a damaged file is not cut off on a small screen`()
+    func `the error for a damaged file shows the whole recovery command on a small screen`()
       async throws
     {
       var mirroredTerminal = try await MirroredTerminal.launch()
@@ -143,7 +142,7 @@ extension ProgramInTerminal {
       try await mirroredTerminal.terminal.waitForText("step 1/1")
     }
 
-    @Test func `saved lesson progress is ignored if it skips an earlier part of the lesson`()
+    @Test func `saved lesson progress is discarded if it includes part 2 but not part 1`()
       async throws
     {
       let mirroredTerminal = try await MirroredTerminal.launch()
@@ -245,7 +244,7 @@ extension MirroredTerminal {
 }
 
 extension Model {
-  /// Checks that the running program has just opened this model's session.
+  /// Checks that the program's screen shows the history and lesson stored in `self`.
   ///
   /// If `arguments` is not nil, the program is first restarted with those arguments. Use the
   /// returned terminal for further key presses and screen checks.

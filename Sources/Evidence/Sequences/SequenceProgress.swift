@@ -148,11 +148,10 @@ extension World {
     return progress
   }
 
-  /// Returns the view in which a VR or Multi-Paxos replica held log entry `n`, if the replica has
-  /// left that view.
+  /// Returns the view of log entry `n`, if the VR or Multi-Paxos replica has since left that view.
   ///
-  /// In VR, this is the last normal view, and is returned only during a view change. In
-  /// Multi-Paxos, it is the entry's ballot, if the replica has promised a higher one.
+  /// - VR: the replica's last normal view, while a view change is in progress.
+  /// - Multi-Paxos: the entry's ballot, once the replica has promised a higher ballot.
   private func earlierView(of n: SequenceNumber, at id: ReplicaID) -> View? {
     if let replica = viewstampedReplica(id), replica.status == .viewChange,
       replica.lastNormalView < replica.view
@@ -167,7 +166,7 @@ extension World {
     return nil
   }
 
-  /// Whether a faulty primary has logged a batch without ever sending it in a PRE-PREPARE.
+  /// Whether a faulty primary has logged a non-null batch without ever sending it in a PRE-PREPARE.
   ///
   /// A batch's digest enters `requestLabels` when the batch is first sent, so a missing digest
   /// means an unsent batch.
@@ -183,8 +182,8 @@ extension World {
   private func isProposalWithheld(at n: SequenceNumber, by id: ReplicaID) -> Bool {
     guard isFaulty(id), isLeading(id), let view = viewStatus(of: id)?.view,
       machines.allSatisfy({ $0 == id || digest(at: n, of: $0) == nil }),
-      // A NEW-VIEW or VR's START-VIEW may also carry the proposal. `proposalFilter` below does not
-      // match those messages.
+      // The proposal may be on its way inside a NEW-VIEW or VR's START-VIEW, so do not call it
+      // withheld while one is in flight.
       !inFlight.contains(where: { $0.message.kind == .newView || $0.message.kind == .startView })
     else { return false }
     let proposalFilter: MessageFilter = MessageFilter(views: view...view, numbers: n...n)
@@ -206,7 +205,7 @@ extension Replica {
     pendingReads.contains { RequestName($0.request) == name }
   }
 
-  /// The sequence numbers above h that the replica executed because others reported them as
+  /// The recent sequence numbers that the replica executed because others reported them as
   /// committed, in DECIDED messages.
   package var sequencesReportedCommitted: [SequenceNumber] {
     guard settings.forwardsDecisions else { return [] }

@@ -41,8 +41,9 @@ package struct ViewChangeTable: Sendable {
 
   /// The content of a row for one sequence number.
   package enum Entry: Hashable, Sendable {
-    /// The sender prepared or accepted this digest in the given view; the view is nil in VR, whose
-    /// log entries have none.
+    /// The sender prepared or accepted this digest in the given view.
+    ///
+    /// The view is nil in VR, which does not record a view for each log entry.
     case reported(Digest, View?)
     /// With MACs: the VIEW-CHANGE lists the digest as pre-prepared (set Q) but not as prepared (set
     /// P).
@@ -124,9 +125,8 @@ package struct ViewChangeTable: Sendable {
 
   /// Builds the table for the change to `requestedView`.
   ///
-  /// If that view change has not begun, the table shows the latest one. If there has been none, it
-  /// previews the next one. `pastEvents` are the view-change events that an `EventArchive` has
-  /// collected.
+  /// If that change has not begun, the table shows the latest view change instead. Before the first
+  /// view change, the table is a preview. `pastEvents` holds the view-change events so far.
   package init(of requestedView: View?, _ pastEvents: ArraySlice<TraceEvent>, in world: World) {
     let recordedViews: (all: [View], latest: View?) = ViewChangeRecord.views(in: pastEvents)
     views = recordedViews.all.filter { $0 > View(0) }
@@ -202,7 +202,9 @@ package struct ViewChangeTable: Sendable {
     return record.movesToLaterViews[id.index].map { .movedOn($0.view) } ?? .notStarted
   }
 
-  /// Returns a message's delivery status for each column whose kind is `columnKind`.
+  /// Returns the table cells that show whether `message` has reached each recipient.
+  ///
+  /// `kind` is the message's own kind, and `columnKind` selects the columns to fill.
   func deliveries<Content>(
     of message: TrackedMessage<Content>, _ kind: Message.Kind, under columnKind: Message.Kind
   ) -> [Column: Delivery] {

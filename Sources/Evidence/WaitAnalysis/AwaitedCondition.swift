@@ -22,15 +22,16 @@ package enum AwaitedCondition: Hashable, Sendable {
   case result(RequestName)
   /// The expiry of a view-change timer.
   case timeout
-  /// A view-change timeout while the primary is faulty.
+  /// The expiry of a view-change timer while the primary is faulty.
   ///
-  /// Until the timeout, each PRE-PREPARE or NEW-VIEW that a backup accepts counts as progress.
+  /// Unlike `timeout`, this condition also tracks the PRE-PREPAREs and NEW-VIEWs that backups
+  /// accept in the meantime.
   case timeoutUnderFaultyPrimary(ReplicaID, View)
   /// Enough VIEW-CHANGEs (PBFT), DO-VIEW-CHANGEs (VR) or PROMISEs (Multi-Paxos) at a replica.
   case viewChanges(View, at: ReplicaID, need: Int)
   /// VIEW-CHANGE-ACKs for the VIEW-CHANGE of one replica, or of any replica if `of` is nil.
   case acknowledgements(View, of: ReplicaID?, at: ReplicaID)
-  /// A NEW-VIEW that the replica sends or accepts.
+  /// The replica enters the view, by sending or accepting its NEW-VIEW.
   case newView(View, at: ReplicaID)
   case replicasInView(View, need: Int)
 

@@ -8,8 +8,7 @@ public struct Reason: Hashable, Sendable {
   ///
   /// If the user only has to wait, this is the `run` command.
   public let remedy: Command?
-  /// The reasons that explain `fact` in turn, such as a cut link or a timer that has yet to fire;
-  /// empty for a root cause.
+  /// The underlying causes of `fact`, such as a cut link; empty if `fact` is itself a root cause.
   public let causes: [Reason]
 
   public init(_ fact: Fact, remedy: Command? = nil, _ causes: [Reason] = []) {
@@ -91,8 +90,8 @@ public struct Reason: Hashable, Sendable {
 
     /// The replica has fallen behind and needs a state transfer.
     ///
-    /// Other replicas have a stable checkpoint that covers the sequence number, and have discarded
-    /// its messages.
+    /// The replica `at` has a stable checkpoint that covers the sequence number, and has discarded
+    /// the messages for that number.
     case outdated(
       ReplicaID, SequenceNumber, checkpoint: SequenceNumber, at: ReplicaID, isKnown: Bool)
 
@@ -125,6 +124,9 @@ public struct Reason: Hashable, Sendable {
     /// The client's tentative replies do not match, because they were sent in different views.
     case mixedViews(ClientID, [View])
     /// A replica's reply differs from those that the client is counting.
+    ///
+    /// If `isOtherVersion` is true, the replica read the same value, but from a different version
+    /// of the key.
     case otherResult(ReplicaID, isOtherVersion: Bool)
     /// The client has enough matching result digests, but the full result from the designated
     /// replica is missing or wrong (§5.1).
@@ -137,7 +139,7 @@ public struct Reason: Hashable, Sendable {
     /// Neither the client's read-only request to this replica nor the replica's reply is in flight.
     case readLost(ReplicaID)
 
-    // Tentative execution and decision forwarding
+    // Execution without a quorum of COMMITs
     /// The replica has executed the sequence number only tentatively.
     case tentative(ReplicaID, SequenceNumber)
     /// The replica has undone what it executed tentatively in this view.
@@ -181,8 +183,8 @@ public struct Reason: Hashable, Sendable {
     case nothingRequested
     /// The simulation's next event is due at this time.
     ///
-    /// If the analysis finds no other command to suggest, it adds this fact and suggests running
-    /// until then.
+    /// This fact is the fallback when there is no better advice for the user than to run until that
+    /// event.
     case next(Instant)
   }
 
@@ -194,18 +196,16 @@ public struct Reason: Hashable, Sendable {
     ///
     /// The associated view is the one that it is in or changing to.
     case elsewhere(View, isActive: Bool)
-    /// The primary has lost its disk.
+    /// The VR primary has lost its disk, and cannot recover until another replica becomes primary.
     ///
-    /// A recovering replica needs the primary's log, so the primary itself cannot recover in this
-    /// view (VR Revisited §4.3).
+    /// Recovery needs a copy of the log from a working primary (VR Revisited §4.3).
     case recovering
     /// The leader has stepped down, after a restart or on learning of a higher ballot (Paxos Made
     /// Simple, §2.5).
     case steppedDown
   }
 
-  /// The reason why an expected message has not arrived: its delivery status, or a fault on its
-  /// link.
+  /// Why an expected message has not arrived, or has been rejected.
   public enum DeliveryProblem: Hashable, Sendable {
     /// What has happened to this recipient's copy of the message.
     ///
@@ -224,7 +224,8 @@ public struct Reason: Hashable, Sendable {
     /// The replica is not running its view-change timer, for example because no request is waiting
     /// to execute.
     case rests(TimerState.InactiveReason)
-    /// The node has not set the timer, because it does not know that it has missed a message.
+    /// A timer for resending messages is not set, because its owner does not know that a message is
+    /// missing.
     case unaware
   }
 }
@@ -265,7 +266,7 @@ extension World {
 }
 
 extension Reason.Fact {
-  /// The time at which this fact's timer fires or its message arrives; nil for other facts.
+  /// The time at which this fact's timer fires or its message arrives; nil if neither is scheduled.
   package var dueTime: Instant? {
     switch self {
     case .timer(_, _, let due): due

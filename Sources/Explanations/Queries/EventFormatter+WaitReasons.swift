@@ -17,8 +17,7 @@ extension EventFormatter {
 
   /// Describes a reason for waiting, without its underlying causes.
   ///
-  /// If the reason or its causes suggest commands other than `run`, the first such command is
-  /// appended.
+  /// The text ends with a hint such as "try `heal`" if the user can do more than wait.
   package func topLevelDescription(_ reason: Reason) -> String {
     let factText = clauses(of: Reason(reason.fact), under: nil).map(\.text).joined()
     let suggestedCommand = reason.remedies.first(where: Self.isWorthSuggesting)
@@ -87,7 +86,8 @@ extension EventFormatter {
     if let suggestedCommand = reason.remedy, Self.isWorthSuggesting(suggestedCommand) {
       text += " (try `\(suggestedCommand.text)`)"
     }
-    // Repeat a clause only to list causes that its earlier occurrence lacked.
+    // Skip text that is already in the list, unless the earlier entry had no causes and this one
+    // has some.
     guard !clauses.contains(where: { $0.text == text && ($0.isExplained || reason.causes.isEmpty) })
     else { return }
     clauses.append((text, depth, !reason.causes.isEmpty))
@@ -133,7 +133,7 @@ extension EventFormatter {
   /// Returns nil for other causes, such as a vote for a different request.
   private static func missingVoter(_ cause: Reason, to recipient: ReplicaID?) -> ReplicaID? {
     switch cause.fact {
-    // `recipient` sent the message to be voted on, but `voter` has not received it.
+    // The vote is missing because a message to the voter, such as the proposal, has not arrived.
     case .message(_, .replica(recipient), .replica(let voter), _): voter
     case .message(_, .replica(let replica), _, _), .down(let replica), .recovering(let replica),
       .misbehaves(let replica, _),

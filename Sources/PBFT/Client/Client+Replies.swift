@@ -86,8 +86,8 @@ extension Client {
       assert(request == outstandingRequest)
       (outstandingRequest, isReading) = (nil, false)
       lastAcceptedReply = ReplyTable.Entry(timestamp: t, result: r)
-      // Trust only the lowest view in the replies. At least one of the f + 1 replies is from a
-      // correct replica, so the cluster has reached that view.
+      // Trust only the lowest view in the replies. In PBFT, at least one of the f + 1 replies is
+      // from a correct replica, so the cluster has reached that view.
       view = max(view, matchingReplies.indices.lazy.map { matchingReplies[$0].view }.min() ?? view)
       effects.append(.stopTimer(.retry))
     }

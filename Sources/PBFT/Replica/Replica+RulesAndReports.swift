@@ -76,8 +76,10 @@ extension Replica {
       lastAssigned.next, executed: lastExecuted, window: settings.assignAhead, high: highWatermark)
   }
 
-  /// Reports that a committed batch cannot be executed until a lower sequence number has been
-  /// executed.
+  /// Reports that the committed batch at `n` is waiting for a lower sequence number to execute, if
+  /// that is so.
+  ///
+  /// Nothing is reported during a state transfer.
   @inline(__always)
   func reportBlockedExecution(of n: SequenceNumber, _ effects: inout [Effect]) {
     guard n > lastExecuted, transfer.isNil, isOn(.executeInOrder) else { return }

@@ -90,10 +90,9 @@ extension Scene {
     return ["\(role), epoch \(nextMembers.epoch) after seq \(nextMembers.since.number)", role]
   }
 
-  /// Returns alternative status texts for a replica that is joining, leaving, not a member, or
-  /// still using an old membership.
+  /// Describes a replica that is joining, leaving, not a member, or still using an old membership.
   ///
-  /// The result is nil for an up-to-date member.
+  /// Returns wordings from longest to shortest, or nil for an up-to-date member.
   private func membershipStatusTexts(_ replica: Replica) -> [String]? {
     guard world.settings.isReconfigurable else { return nil }
     let id: ReplicaID = replica.id

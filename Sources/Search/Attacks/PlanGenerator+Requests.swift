@@ -1,9 +1,9 @@
 internal import PBFT
 internal import Simulation
 
-/// Generates the client requests of an attack plan.
+/// Adds client requests to a randomly generated attack on the protocol.
 ///
-/// The timing aims to make each view's primary receive a different request first.
+/// The requests are timed to give each view's primary a different request to propose first.
 extension PlanGenerator {
   mutating func addRequests() {
     var random: RandomSource = seeds[.requests]
@@ -36,10 +36,10 @@ extension PlanGenerator {
     }
   }
 
-  /// Returns the timed commands that send a second or third client request, chosen by `index`.
+  /// Returns the timed commands that send the second (`index` 1) or third (`index` 2) client
+  /// request.
   ///
-  /// If the attack includes a view change, the new primary can propose this request in place of the
-  /// first one.
+  /// After a view change, the new primary can propose this request in place of the first one.
   private func competingRequestCommands(_ index: Int, _ random: inout RandomSource)
     -> [TimedCommand]
   {
@@ -66,11 +66,10 @@ extension PlanGenerator {
     return commands.map { (0, AttackPlan.Action.timeoutsTick, $0) }
   }
 
-  /// Returns the commands that make a client send the request at `index` in `competingRequests`,
-  /// unless it has already been sent.
+  /// Returns the commands that make a client send `competingRequests[index]`.
   ///
-  /// If `toAll` is true, the commands fire the client's retry timer in either case, so that the
-  /// client sends the request to all replicas (§4.1).
+  /// A request that has already been sent is not submitted again. If `toAll` is true, the last
+  /// command fires the client's retry timer, which makes the client broadcast the request (§4.1).
   private func commandsSendingRequest(_ index: Int, toAll: Bool) -> [Command] {
     let request: StartingState.CompetingRequest = startingState.competingRequests[index]
     // Each request appends a different letter, so the stored value shows the order of execution.

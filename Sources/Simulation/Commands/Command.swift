@@ -26,11 +26,10 @@ public indirect enum Command: Hashable, Sendable {
   case hold(MessageReference)
   /// `release REF`: lets a held message continue, with a new latency.
   case release(MessageReference)
-  /// `alter REF view 3`: changes an in-flight message from a faulty sender, and signs it again with
-  /// the sender's key.
+  /// `alter REF view 3`: tampers with an in-flight message from a faulty sender.
   ///
-  /// The `corrupt` alteration instead models damage by the network, so it applies to any sender's
-  /// message.
+  /// If a field changes, the message is signed again with the sender's key. The `corrupt`
+  /// alteration models damage by the network, so it applies to any sender's message.
   case alter(MessageReference, Alteration)
   /// `drop each NEW-VIEW R1>* v1`: applies an action to every in-flight message that matches the
   /// pattern.
@@ -92,11 +91,12 @@ public indirect enum Command: Hashable, Sendable {
   case holdLink(LinkPattern)
   /// `cut R1>R2`: drops every message sent over the link.
   case cut(LinkPattern)
-  /// `lose R1>R2 10%`: drops this percentage of the messages sent over the link.
+  /// `lose R1>R2 10%`: drops each message on the link with this probability.
   case lose(LinkPattern, percent: Int)
-  /// `duplicate R1>R2 20%`: delivers this percentage of the link's messages twice.
+  /// `duplicate R1>R2 20%`: duplicates each message on the link with this probability.
   case duplicateLink(LinkPattern, percent: Int)
-  /// `heal R1>R2`: restores the link and releases its held messages.
+  /// `heal R1>R2`: removes the link's faults, and releases the messages that those faults held
+  /// back.
   ///
   /// `heal` alone (nil) restores all links and undoes every `timeout` command.
   case heal(LinkPattern?)
@@ -121,12 +121,12 @@ public indirect enum Command: Hashable, Sendable {
   case equivocate(ReplicaID, Equivocation)
   /// `misbehave R0 withhold COMMIT to R1,R2`: gives the replica a Byzantine fault.
   ///
-  /// The new fault replaces `silence`, and may replace an earlier fault of the same kind. Other
-  /// faults stay active.
+  /// The new fault replaces `silence` and any earlier fault of the same kind. A few kinds, such as
+  /// `withhold`, can instead be active several times with different parameters.
   case misbehave(ReplicaID, FaultSpecification)
-  /// `honest R2`: removes the replica's Byzantine faults.
+  /// `honest R2`: makes a Byzantine replica follow the protocol again.
   ///
-  /// The replica still counts as faulty.
+  /// Having been Byzantine earlier in the run, the replica still counts as faulty.
   case honest(ReplicaID)
   /// `twin R3 R1 alice | R0 R2`: runs two copies of a replica, which both follow the protocol and
   /// sign with the same key.
@@ -171,8 +171,8 @@ public struct Equivocation: Hashable, Sendable {
   public let votes: Bool
   /// The equivocating primary that this backup colludes with, written `with R0`.
   ///
-  /// The primary and this backup then send each replica votes for the request that was proposed to
-  /// that replica.
+  /// For example, if the primary proposes A to R1 and B to R2, both colluders send R1 votes for A
+  /// and R2 votes for B.
   public let colludingPrimary: ReplicaID?
 
   public init(shares: [GroupProposal] = [], votes: Bool = false) {
@@ -208,26 +208,24 @@ public struct Forgery: Hashable, Sendable {
     /// certificate, signed only with the forger's key. With MACs there are no certificates, so the
     /// message just lists batch A as prepared and pre-prepared.
     case viewChange(View, stable: ClaimedCheckpoint? = nil, prepared: [ClaimedProof])
-    /// `NEW-VIEW v1 from R1 R2 R3`: a NEW-VIEW built from the VIEW-CHANGEs of the listed replicas,
-    /// if any.
+    /// `NEW-VIEW v1 from R1 R2 R3`: a NEW-VIEW built from the VIEW-CHANGEs of the listed replicas.
     ///
-    /// The forger must have received those of the other replicas. Adding `empty` omits the
-    /// PRE-PREPAREs (the paper's set O).
+    /// The forger can make up its own VIEW-CHANGE, but must have received the others. Adding
+    /// `empty` omits the PRE-PREPAREs (the paper's set O).
     case newView(View, from: [ReplicaID], emptyO: Bool)
     /// `STATUS v0`: a request for missed messages, in which the sender claims to be in the given
     /// view.
     case status(View)
     /// `FETCH n1 A`: a request for the batch with the given sequence number and digest.
     case fetch(SequenceNumber, DigestName)
-    /// `DATA n1 A`: an answer to a FETCH that carries an empty batch instead of the requested
-    /// batch.
+    /// `DATA n1 A`: answers a FETCH with an empty batch instead of the requested batch.
     case data(SequenceNumber, DigestName)
     /// `DATA state n5`: answers the recipient's state request with a bogus state.
     case dataState(SequenceNumber)
     /// `EPOCH 1 R0 R1 R2 R4 from R0 R1 R2`: announces that `members` form the new membership.
     ///
-    /// The attached proof names the `from` replicas as its signers. Faulty signers collude by
-    /// signing with their own keys. The forger fakes the other signatures with its key.
+    /// The message carries a proof, supposedly signed by the `from` replicas. Only the signatures
+    /// of faulty replicas are valid; the others are forged.
     case epoch(Int, members: [ReplicaID], from: [ReplicaID])
     /// `DECIDED n1 A`: claims that the replica has executed this batch.
     case decided(SequenceNumber, DigestName)
@@ -266,8 +264,8 @@ public struct Forgery: Hashable, Sendable {
     public let sequence: SequenceNumber
     /// The claimed state digest.
     ///
-    /// Writing `bogus` gives the digest of a fake state, the same one that the `bogus-state` fault
-    /// sends.
+    /// The name `bogus` stands for the made-up state that a replica sends after the command
+    /// `misbehave R0 bogus-state`.
     public let digest: DigestName
     /// `from R0 R1 R2`: the claimed senders of the proof's CHECKPOINTs; empty means all members.
     public let signers: [ReplicaID]

@@ -35,8 +35,9 @@ extension World {
 
   /// Expands a `deliver each` command into one `deliver` command per matching message.
   ///
-  /// Returns nil for any other command, or if no message matches. The commands deliver only the
-  /// messages that are in flight now, not those sent in response.
+  /// The command may be wrapped in `.ifAny` or `.among`. Returns nil if there is nothing to expand.
+  /// The resulting commands deliver only the messages that are in flight now, not those sent in
+  /// response.
   func singleDeliveries(of command: Command) -> [Command]? {
     switch command {
     case .ifAny(let inner): return singleDeliveries(of: inner)

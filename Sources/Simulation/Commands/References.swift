@@ -37,7 +37,8 @@ public enum MessageReference: Hashable, Sendable {
   case number(Int)
   /// `PREPARE R2>R3 v0 n1`, `COMMIT *>R2`: the oldest message that matches the pattern.
   ///
-  /// The pattern must name a message kind.
+  /// The pattern must name a message kind. `release` prefers a held message, and `hold` prefers one
+  /// that is not held.
   case described(LinkPattern)
 
   /// Returns a reference such as `PREPARE R2>R3 v0 n1`; a nil view or sequence number matches any.

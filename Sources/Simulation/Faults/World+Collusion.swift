@@ -17,10 +17,10 @@ extension World {
     return machines.filter { !isCrashed($0) && equivocation(of: $0)?.colludingPrimary == primary }
   }
 
-  /// Sends the messages that a Byzantine replica makes up on its own initiative.
+  /// Lets a Byzantine replica send unsolicited messages, such as conflicting proposals.
   ///
-  /// If the replica is part of a colluding group whose primary is running, the group's other
-  /// running members send theirs too.
+  /// While an equivocating primary is running, it acts together with the backups that collude with
+  /// it: the primary sends first, and then each running backup.
   mutating func sendAdversaryMessages(of replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     let primary: ReplicaID = equivocation(of: replica)?.colludingPrimary ?? replica
     guard equivocation(of: primary) != nil, !isCrashed(primary) else {

@@ -32,7 +32,8 @@ extension InvariantChecker {
       if otherAgreement.view == view {
         report(Violation(.heldOnce, n, view, witnesses), &violations)
       }
-      // In Multi-Paxos a quorum of acceptances decides a value; in VR the first execution does.
+      // The next check is for Multi-Paxos, where a value is decided once a quorum accepts it. In
+      // VR, a value is not decided until a replica executes it.
       guard settings.protocol.decidesOnAcceptance else { continue }
       let (earlierAgreement, laterAgreement) =
         agreement.view < otherAgreement.view
@@ -44,8 +45,9 @@ extension InvariantChecker {
     return violations
   }
 
-  /// Whether a quorum of correct replicas holds the value, so that every other quorum includes a
-  /// holder.
+  /// Whether a quorum of correct replicas has logged the value.
+  ///
+  /// Quorums intersect, so any other quorum then includes one of these replicas.
   private func isHeldByQuorum(_ agreement: VoteRecord.ProposalProgress) -> Bool {
     (agreement.phaseMasks.prePrepared & ~faultyMask).nonzeroBitCount >= settings.cluster.quorum
   }

@@ -52,8 +52,8 @@ extension Exercise {
 
   /// The goals that a student could reach just by letting time pass, with their line numbers.
   ///
-  /// Goals that must hold throughout the run (`keep` goals) are listed only if the task has no
-  /// other goals. In a task with other goals, they earn no points on their own.
+  /// A goal that must stay true for the whole run is omitted if the exercise also has a goal to
+  /// reach, because it then earns no points by itself.
   package var goalsReachedByWaiting: [(line: Int, goal: LessonLine.Goal)] {
     // Pause the run at each time that a goal mentions, as in `time 3s`. Otherwise the grader, which
     // checks goals after each event, could miss a goal that holds only between two events.

@@ -6,8 +6,9 @@ internal import Screens
 /// Lists the scenarios that the app offers: those in the opened file's folder, followed by the
 /// demos.
 ///
-/// The demos folder is looked for near the opened file, then at `./demos`. It must have scenarios
-/// in a `rules` subfolder. If there is no such folder, the built-in demos are used.
+/// The demos come from a folder that contains the opened file, a `demos` folder beside that file,
+/// or `./demos`, in that order. A folder qualifies only if its `rules` subfolder has scenarios. If
+/// none qualifies, the built-in demos are used.
 func findDemos(beside file: String?) -> [DemoFile] {
   let openedFileFolder = file.map(folder(of:))
   var candidateFolders = ["demos"]
@@ -72,7 +73,7 @@ private let maxDemoBytes = 100_000
 
 private func resolvedFolder(_ folder: String) -> String { SessionFile.absolutePath(of: folder) }
 
-/// Returns the last component of a folder's path, resolved against the current folder.
+/// Returns the folder's name; for `.`, this is the name of the working directory.
 private func lastComponent(of folder: String) -> String {
   URL(fileURLWithPath: folder).lastPathComponent
 }

@@ -44,8 +44,8 @@ struct RecoveredSession {
     guard let loadedSession else { throw SessionFile.cancelledError(file.path) }
     loadedRun = SessionFile.LoadedRun(loadedSession)
     warnings = damageWarnings + loadedRun.report.lines
-    // If the replay differs from the recording, the file's step numbers do not match the history,
-    // so do not append.
+    // New steps can be appended only if replaying the file reproduced the saved run. Otherwise the
+    // step numbers in the file would not match those in memory.
     isAppendable =
       decodedFile.isUTF8 && damageWarnings.isEmpty && loadedRun.session?.ignoredLastLine == nil
       && loadedRun.report.matchesSavedRun

@@ -14,13 +14,12 @@ import Testing
         result.output.firstMatch(of: #/"figure":"start-up","value":([0-9.]+),"unit":"ms"/#))
       let milliseconds = try #require(Double(resultMatch.output.1))
       #expect(milliseconds > 1 && milliseconds < 10_000)
-      // The benchmark's result must be the only line of output; the program that it launched must
-      // add none.
+      // The benchmark launches a child process, whose output must not appear in the report.
       #expect(result.output.split(separator: "\n").count == 1)
     }
   #endif
 
-  @Test func `the search benchmarks report a positive time per step`() throws {
+  @Test func `both benchmarks of the state-space search report a positive duration`() throws {
     let result = try Program.run("bench --only search-")
     #expect(result.status == 0)
     let searchMeasurements = try benchmarkResults(result.output)
@@ -57,6 +56,7 @@ import Testing
     #expect(runs.allSatisfy { $0.executed == 200 && $0.deliveries == 5_824 })
   }
 
+  /// One line of the benchmarks' JSON output; the property names are its keys.
   private struct BenchmarkResult: Decodable {
     /// The name of the measurement, such as `start-up`.
     let figure: String

@@ -83,15 +83,15 @@ import Testing
         modelsAtStops.append(model)
       }
     }
-    /// Whether the prompt accepts the lines at one or more pauses of the manual's sample lesson or
+    /// Whether the prompt accepts all the lines at some point in the manual's sample lesson or
     /// exercise.
     func succeedsAtSomeStop(_ lines: [String]) -> Bool {
       modelsAtStops.contains { pausedModel in
         var model = pausedModel
         return lines.allSatisfy { line in
           for character in ":" + line { _ = model.update(.key(.character(character))) }
-          // A command such as `save` only returns an effect, which this test does not perform.
-          // Count that as success.
+          // A command such as `save` asks the caller to perform I/O. Count the command as accepted,
+          // and skip the I/O.
           guard model.update(.key(.enter)) == .none else { return true }
           return model.isPromptOpen == false && model.notice?.isError != true
         }
@@ -113,7 +113,7 @@ import Testing
     #expect(keywords.filter { !documentedWords.contains($0) } == [])
   }
 
-  @Test func `the tutorial's screenshots are made with the keys that it tells the reader to press`()
+  @Test func `each tutorial screenshot is generated from the key presses described before it`()
     throws
   {
     let screenshotList = try RepositoryFiles.text(of: "demos/pictures/list")
@@ -132,7 +132,7 @@ import Testing
     #expect(screenshotCount == 8)
   }
 
-  @Test func `the tutorial's session file gives the same output as a fresh start`() throws {
+  @Test func `opening the tutorial's session file prints the same as starting without a file`() throws {
     let newSessionOutput = try Program.run("--plain --no-journal").output
     let tutorialOutput = try Program.run("demos/pictures/tutorial.session --plain --no-journal")
       .output

@@ -149,7 +149,7 @@ import Testing
   @Test(arguments: [
     "Kill", "primary", "the", "a", "to", "0", "R0", "$primary", "a;b", "now", "500-ms", "你好，世界",
   ])
-  func `translating an informal "put" command leaves its key and value unchanged`(word: String)
+  func `"put" takes its key and value literally, even if they are words such as "primary"`(word: String)
     throws
   {
     let world = try clusterHistory().world
@@ -197,7 +197,7 @@ import Testing
     #expect(try canonicalCommands("crash leader", in: worldAfter) == "crash R1")
   }
 
-  @Test func `a line of a student's submission is rejected unless it is a single scenario command`()
+  @Test func `a line of a student's answer cannot hold two commands or an interface command`()
     throws
   {
     let world = try clusterHistory().world

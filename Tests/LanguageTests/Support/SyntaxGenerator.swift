@@ -6,8 +6,8 @@ struct SyntaxGenerator {
   var random: SplitMix64
   /// The size of the cluster that the generated commands will run on.
   ///
-  /// If set, replica IDs, durations and most sequence numbers are kept small enough to have an
-  /// effect in a short run.
+  /// If set, the generator favours values that suit a short run: existing replicas, short durations
+  /// and low sequence numbers.
   var replicaCount: Int?
 
   init(seed: UInt64) { random = SplitMix64(seed) }

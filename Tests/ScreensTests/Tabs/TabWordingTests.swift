@@ -52,8 +52,7 @@ import Testing
     return problems
   }
 
-  /// Returns the items that lack a description, checking the legend's symbols and the kinds of
-  /// message in flight.
+  /// Returns the legend symbols and in-flight message kinds that have no description.
   private static func itemsWithoutDescription(_ scene: Scene) -> [String] {
     let undescribedSymbols: [String] = LegendDrawing(scene: scene).legend.flatMap(\.lines).filter {
       $0.meaning.isEmpty || $0.meaning.hasSuffix(": ")
@@ -92,7 +91,7 @@ import Testing
   }
 
   @Test
-  func `the wording check detects hexadecimal digests, truncated names and empty descriptions`()
+  func `the wordingProblems test helper finds all three mistakes in a sample line`()
     throws
   {
     let world: World = try ScreenDriver("", "run 1s").model.world

@@ -72,10 +72,11 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `one backup's VIEW-CHANGE does not replace the primary until other backups time out`()
+  @Test func `a view change started by one backup stalls until the other backups time out`()
     throws
   {
-    // The long client timeout delays bob's broadcast.
+    // Bob waits 10 s before resending his request to all replicas. Until then, R3 is the only
+    // backup that is waiting for that request.
     var testCluster = try clusterWithSplitProposals(clientTimeout: .seconds(10))
     try testCluster.forge(r0, r1, .commit(v0, n1, digestReference(alice)))
     try testCluster.forge(r0, r2, .commit(v0, n1, digestReference(alice)))

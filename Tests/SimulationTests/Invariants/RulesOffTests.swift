@@ -2,7 +2,7 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `Running with a rule disabled` {
+@Suite struct `Disabled protocol rules, and null requests from an idle primary` {
   private func world(_ settings: Settings, seed: UInt64 = 1) -> World {
     World(Configuration(settings: settings, seed: seed, clientCount: 3, scheme: .ideal))
   }
@@ -23,7 +23,7 @@ import Testing
   }
 
   @Test(arguments: protocolRulePairs)
-  func `disabling and re-enabling any optional rule during a run does not crash the program`(
+  func `the simulation keeps running when a protocol rule is turned off and on again`(
     replicationProtocol: ReplicationProtocol, rule: Rule
   ) throws {
     // Some rules are off by default in VR and Multi-Paxos, which do not sign messages.
@@ -55,7 +55,7 @@ import Testing
   }
 
   @Test
-  func `the simulator refuses to disable a mandatory rule or to make a redundant rule change`()
+  func `disabling a protocol rule fails if the rule is mandatory or already disabled`()
     throws
   {
     var world = world(Settings())
@@ -65,7 +65,7 @@ import Testing
     #expect(throws: CommandError.self) { try world.perform(.rule(.join, isOn: false)) }
   }
 
-  @Test func `the log grows without garbage collection and shrinks when it is re-enabled`() throws {
+  @Test func `logs grow while garbage collection is off, and shrink once it is back on`() throws {
     var world = world(
       Settings(checkpointInterval: 2, logSize: 4, assignAhead: 4, rulesOff: [.garbageCollection]))
     _ = try world.perform(.load(every: .milliseconds(300)))
@@ -84,7 +84,7 @@ import Testing
   }
 
   @Test(arguments: UInt64(1)...4)
-  func `without garbage collection, the configured log size does not affect the run`(
+  func `with garbage collection off, log size limits of 2 and 4,000 give the same run`(
     seed: UInt64
   ) throws {
     func run(_ logSize: Int) throws -> [TraceEvent] {
@@ -121,7 +121,7 @@ import Testing
   }
 
   @Test
-  func `a view change caps its proposals when a faulty primary used sequence number 1,000,000`()
+  func `with the watermark check off, a NEW-VIEW still has a limited number of PRE-PREPAREs`()
     throws
   {
     var world = world(Settings(rulesOff: [.withinWatermarks]))
@@ -151,7 +151,7 @@ import Testing
     #expect(proposalSelection.omittedRowCount == 1_000_000 - Selection.maxRows)
   }
 
-  @Test func `an idle primary proposes null requests, so new checkpoints keep becoming stable`()
+  @Test func `when clients go idle, the primary's null requests keep the low watermark advancing`()
     throws
   {
     var world = world(
@@ -166,7 +166,7 @@ import Testing
   }
 
   @Test(arguments: [PrimaryRotation.inTurn, .permuted(seed: 3)])
-  func `null requests produce stable checkpoints even if no client ever sends a request`(
+  func `the primary's null requests advance the low watermark without any client request`(
     primaries: PrimaryRotation
   ) throws {
     var world = world(

@@ -5,8 +5,8 @@ import Testing
 
 /// Compares the hash of each run's trace with a recorded hash.
 ///
-/// The hashes come from release 93a83adb. In compatibility mode, the simulator must reproduce that
-/// release's traces byte for byte.
+/// The hashes come from release 93a83adb. When set to emulate that release, the simulator must
+/// reproduce its traces byte for byte.
 @Suite struct `The same seed and commands give the same trace` {
   struct RecordedRun: Sendable, CustomTestStringConvertible {
     let name: String

@@ -52,8 +52,9 @@ extension Replica {
 
   /// Returns a rejection if the sender has already voted, or nil if this vote may count.
   ///
-  /// Disabling the rule `onePrePrepare` allows one vote per digest. Disabling `oneVote` allows any
-  /// number of votes.
+  /// With the check for conflicting PRE-PREPAREs off (`onePrePrepare`), a sender may vote once per
+  /// digest. With the check for duplicate votes off (`oneVote`), a sender may vote any number of
+  /// times.
   private mutating func checkSecondVote(_ vote: Vote, in round: Round) -> RuleResult? {
     let earlierVote: Vote? = log[at: vote.sequence][round].first {
       $0.replica == vote.replica && (isOn(.onePrePrepare) || $0.digest == vote.digest)

@@ -93,8 +93,8 @@ extension QuorumsTab {
 
   /// Changes the displayed sequence number in VR and Multi-Paxos.
   ///
-  /// Moving past the highest sequence number clears the selection, and the tab then follows the
-  /// sequence number in progress.
+  /// Moving past the highest sequence number clears the selection. The tab then shows whichever
+  /// sequence number is in progress.
   private mutating func changeSequenceNumberInVROrPaxos(
     by distance: Int, _ context: inout ActionContext
   ) {

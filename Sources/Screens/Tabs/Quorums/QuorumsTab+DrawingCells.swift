@@ -59,9 +59,10 @@ extension QuorumsDrawing {
     }
   }
 
-  /// Returns the text that follows a vote's symbol in its cell, in several lengths, longest first.
+  /// Returns a remark about the vote in wordings of decreasing length, such as `["not needed",
+  /// "extra"]`.
   ///
-  /// For example, a vote that arrived after the quorum gives `not needed` and `extra`.
+  /// The cell shows the first wording that fits.
   private func remarks(_ voteStatus: VoteStatus) -> [String] {
     if let secondVote = voteStatus.conflictingVote, secondVote.digest != voteStatus.digest {
       let secondVoteText =

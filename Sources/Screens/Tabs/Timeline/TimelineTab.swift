@@ -7,8 +7,9 @@ internal import Simulation
 struct TimelineTab: TabDefinition {
   /// The index of the selected branch.
   var selectedBranch: Int = 0
-  /// The stable ID of the history's current branch at the last refresh, used to detect a branch
-  /// switch.
+  /// The ID of the branch that was current when this tab was last updated.
+  ///
+  /// If another branch becomes current, the selection moves to it.
   var lastSeenBranchID: Int = 0
   var summaries: [CachedBranchSummary?] = []
 
@@ -36,6 +37,7 @@ struct TimelineTab: TabDefinition {
     selectedBranch = context.history.branch
   }
 
+  /// The commands that print this tab's content in the line-based `--plain` mode.
   static let plainModeQueries: [TabQuery] = [
     query("branches", "list the branches and how each ends") { tab, context, _ in
       TimelineDrawing(scene: context.scene, tab: tab).branchLines

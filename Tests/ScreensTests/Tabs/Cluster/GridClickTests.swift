@@ -7,7 +7,7 @@ import Testing
 
 @Suite struct `Clicks on replica panes, the Why window and the Quorums tab` {
   @Test(arguments: [(80, 24), (100, 28), (160, 45)])
-  func `on the Quorums tab, a click selects a replica or a vote, or explains a vote count`(
+  func `replicas, votes and vote counts on the Quorums tab respond to clicks`(
     _ columns: Int, _ rows: Int
   ) throws {
     var driver = try QuorumsTabTests.Fixture.equivocation.driver()
