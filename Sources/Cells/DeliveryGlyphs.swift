@@ -1,7 +1,7 @@
 /// The symbols for a message's delivery status, shared by all tabs and by the arrows of the
 /// sequence diagram.
 ///
-/// Each symbol has its own shape, so that nothing depends on colour.
+/// Each status has its own shape, so that nothing depends on colour.
 package struct DeliveryGlyphs: Hashable, Sendable {
   /// The symbol for a message that arrived and took effect, such as a vote that counts towards a
   /// quorum.

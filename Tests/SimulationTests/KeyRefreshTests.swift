@@ -31,7 +31,7 @@ import Testing
 
   @Test
   mutating func
-    `replicas refresh their MAC keys once after a request, but not again while idle`()
+    `replicas stop refreshing their MAC keys while the cluster is idle`()
     throws
   {
     try perform(.run(.seconds(30)), writeRequest, .run(.seconds(9)))
@@ -73,7 +73,7 @@ import Testing
     #expect(history.world.replicas.allSatisfy { $0.view == v0 && $0.lastExecuted.number > 200 })
   }
 
-  @Test func `real and simulated MACs give the same run, even after rewinding`() throws {
+  @Test func `a simulation produces the same events whether MACs are really computed or only modelled`() throws {
     let commands: [Command] = [
       writeRequest, .run(.milliseconds(170)), .fire(.replica(r2), .keyRefresh), .crash(r0),
       .request(bob, .get(key: "x")), .run(.seconds(8)), .restart(r0), .run(.seconds(8)),

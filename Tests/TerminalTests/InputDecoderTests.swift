@@ -26,14 +26,14 @@ import Testing
   }
 
   @Test(arguments: [false, true])
-  func `two arbitrary bytes of input never corrupt a following right arrow key`(isLatin1: Bool) {
+  func `the Right arrow key is decoded correctly whichever two bytes precede it`(isLatin1: Bool) {
     for first in UInt8.min...UInt8.max {
       for second in UInt8.min...UInt8.max {
         let inputsFromOneChunk = inputs([first, second] + Self.rightArrow, isLatin1: isLatin1)
         let inputsFromSeparateChunks = inputs(
           [first], [second], Self.rightArrow, isLatin1: isLatin1)
-        // This holds even if the preceding byte is Esc. Some terminals send Alt-Right as Esc
-        // followed by Right, which decodes as two keys.
+        // The Right key must be recognised even directly after Esc, because some terminals send
+        // Alt-Right that way.
         #expect(inputsFromOneChunk.last == .key(.right), "\(first) \(second)")
         #expect(inputsFromSeparateChunks.last == .key(.right), "\(first), \(second)")
         #expect(inputsFromOneChunk.count <= 3 && inputsFromSeparateChunks.count <= 3)
@@ -53,7 +53,7 @@ import Testing
   }
 
   @Test
-  func `a non-ASCII byte is a character in Latin-1 mode, but invalid UTF-8 is otherwise ignored`() {
+  func `a lone byte 0xE9 is decoded as a letter in Latin-1, but ignored as invalid in UTF-8`() {
     #expect(inputs([0xE9], isLatin1: true) == [.key(.character("é"))])
     #expect(inputs([0xE9]).isEmpty)
     // These invalid UTF-8 sequences are an overlong encoding of a space, a lone surrogate, and a
@@ -125,7 +125,7 @@ import Testing
     }
   }
 
-  @Test func `reading the terminal's background-colour report leaves key presses in the queue`() {
+  @Test func `keys typed around the terminal's background-colour report are not lost`() {
     var decoder = InputDecoder()
     decoder.feed("ab\u{1B}]11;rgb:f/f/f\u{7}c".utf8)
     #expect(decoder.takeBackgroundColourReply() == .background(isLight: true))

@@ -5,7 +5,9 @@ internal import PBFT
 struct ReplicaTimer: Hashable, Sendable {
   let name: TimerName
   private(set) var isSet = false
-  /// Identifies the latest start of the timer, so that an expiry from an earlier start can be
+  /// The number of times that the timer has been started.
+  ///
+  /// Each expiry carries this number as its token, so that an expiry from an earlier start can be
   /// ignored.
   private var token = 0
   /// The `progress` value that was passed to `update` when the timer was last started.
@@ -15,8 +17,8 @@ struct ReplicaTimer: Hashable, Sendable {
 
   /// Starts the timer for `duration`, or stops the timer if `duration` is nil.
   ///
-  /// `progress` is a counter of the replica's activity, such as executed requests. A running timer
-  /// restarts only if that counter has increased.
+  /// A timer that is already running restarts only if `progress` has increased. For example, a
+  /// replica can pass its last executed sequence number to restart the timer after each execution.
   mutating func update(_ duration: Duration?, progress: Int = 0, _ effects: inout [Effect]) {
     guard let duration else { return stop(&effects) }
     guard !isSet || progress > progressAtLastStart else { return }
@@ -31,7 +33,10 @@ struct ReplicaTimer: Hashable, Sendable {
     effects.append(.stopTimer(name))
   }
 
-  /// Handles an expiry; returns false if the token is stale.
+  /// Marks the timer as expired, and returns whether the replica should act on the expiry.
+  ///
+  /// An expiry is ignored if the timer has since been stopped or restarted. If the user fires the
+  /// timer manually, the expiry always counts.
   mutating func fire(_ token: Int) -> Bool {
     guard token == Replica.forcedToken || (isSet && token == self.token) else { return false }
     isSet = false

@@ -3,8 +3,9 @@ public import PBFT
 /// The normal case: the primary orders requests, the backups acknowledge them, and the primary
 /// announces the commits (VR Revisited §4.1).
 extension ViewstampedReplica {
-  /// The reason to ignore client requests while the replica is recovering; nil otherwise (VR
-  /// Revisited §4.3).
+  /// The reason why this replica ignores client requests, or nil if it handles them.
+  ///
+  /// A replica ignores requests while it is recovering (VR Revisited §4.3).
   var reasonToIgnoreRequests: RuleResult? {
     status == .recovering ? .refused(.recoveringSilent, Values(.replica, id.index)) : nil
   }

@@ -82,8 +82,8 @@ package struct NewViewDerivation: Sendable {
       sequences.insert(proposal.sequence)
     }
     for row in decision?.rows.prefix(Self.maxRows) ?? [] { sequences.insert(row.sequence) }
-    // Add rows for the sequence numbers after min-s and up to max-s (at most `maxRows`), so that
-    // the table shows where a null request is missing.
+    // Also show the sequence numbers between min-s and max-s that have no proposal. The primary
+    // should have filled these gaps with null requests.
     let lastSequence = min(selection.maxS, selection.minS + Self.maxRows).number
     for n in selection.minS.number..<max(lastSequence, selection.minS.number) {
       sequences.insert(SequenceNumber(n + 1))
@@ -157,9 +157,9 @@ extension ViewChangeRecord {
 
   /// Returns whether the new primary still has to fetch the requests for `digest`.
   ///
-  /// It may lack them because a PRE-PREPARE in a NEW-VIEW carries only the digest. The result is
-  /// false if it has already executed `n`, is still active in an earlier view, or has moved to a
-  /// later view.
+  /// A NEW-VIEW carries only digests, so the primary may never have seen the requests themselves.
+  /// The result is false if the primary has already executed `n`, is still active in an earlier
+  /// view, or has moved to a later view.
   package func primaryMustFetchRequests(of digest: Digest, at n: SequenceNumber, in world: World)
     -> Bool
   {

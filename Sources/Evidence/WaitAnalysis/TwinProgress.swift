@@ -1,15 +1,14 @@
 package import PBFT
 package import Simulation
 
-/// The progress of a request at a twin: a second instance of a Byzantine replica, with the same
-/// identity.
+/// How far a request has progressed at a twin.
 ///
-/// The explanation of a stalled request describes the original replica. It also mentions the twin
-/// if the request has progressed further there.
+/// A twin is a second instance of a Byzantine replica, with the same identity. When the user asks
+/// why a request is stalled, the answer mentions a twin that is ahead of the original replica.
 package struct TwinProgress: Hashable, Sendable {
   package let replica: ReplicaID
   package let progress: Progress
-  /// Whether the replica's second copy is the primary of its view.
+  /// Whether the twin, the second instance of the Byzantine replica, is the primary of its view.
   package let isPrimary: Bool
 
   /// The stage that a request has reached at a replica.
@@ -21,8 +20,9 @@ package struct TwinProgress: Hashable, Sendable {
 }
 
 extension World {
-  /// Returns the progress of `request` at each twin (a replica's second copy) that is ahead of the
-  /// first copy.
+  /// Returns the progress of `request` at each twin that is ahead of its original replica.
+  ///
+  /// A twin is a second instance of a Byzantine replica, with the same identity.
   package func twinProgress(with request: Request) -> [TwinProgress] {
     pbftReplicas.compactMap { original in
       guard let twinReplica = twin(of: original.id) else { return nil }

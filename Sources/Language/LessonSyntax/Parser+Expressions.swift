@@ -1,7 +1,7 @@
 internal import PBFT
 internal import Simulation
 
-/// The keywords that can follow `answer` in a lesson, offered as suggestions after a parse error.
+/// The keywords to suggest when a lesson's `answer` line cannot be parsed.
 private let expressionWords = ["whether", "who", "primary", "copies", "rule", "n", "f", "quorum"]
 
 extension Parser {
@@ -49,9 +49,9 @@ extension Parser {
     return try expression(of: try replica())
   }
 
-  /// Parses what follows a replica's name in an answer, such as `has COMMIT 1` after `R1`.
+  /// Parses the rest of a quiz answer that starts with a replica's name, such as `R1 has COMMIT 1`.
   ///
-  /// If nothing follows, or only an `if` condition, the answer is the replica itself.
+  /// The name alone is a valid answer too, with or without an `if` condition.
   private mutating func expression(of replica: ReplicaID) throws(LanguageError) -> AnswerExpression
   {
     if isAtEnd || nextIs("if") { return try literalAnswer(.replica(replica)) }
@@ -67,15 +67,16 @@ extension Parser {
     return .watchExpression(try watchExpression(of: replica))
   }
 
-  /// Parses the optional `if CONDITION` after a fixed answer such as `yes`, and returns both as one
-  /// expression.
+  /// Returns a quiz answer with the literal `value`, such as `yes`.
+  ///
+  /// If the line continues with `if CONDITION`, the method parses that condition too.
   private mutating func literalAnswer(_ value: AnswerValue) throws(LanguageError)
     -> AnswerExpression
   {
     .literal(value, given: consume("if") ? try condition() : nil)
   }
 
-  /// Parses the pattern of a `copies` expression, which counts sent messages.
+  /// Parses a pattern that selects the sent messages to count.
   ///
   /// Examples are `PREPARE`, `PREPARE v0 n1` and `PREPARE R1>R2`.
   private mutating func sentMessagePattern() throws(LanguageError) -> LinkPattern {
@@ -98,12 +99,12 @@ extension Parser {
 }
 
 extension AnswerExpression {
-  /// The expression in scenario syntax, without the keyword `answer`.
+  /// The expression as it is written in a scenario file, such as `who prepared 1`.
   package var text: String {
     switch self {
     case .conditionHolds(let condition): "whether \(condition.text)"
-    // `who prepared 1` is stored as `R0 prepared 1`, where R0 stands for any replica. Remove that
-    // placeholder.
+    // The parser stores `who prepared 1` as the condition `R0 prepared 1`, so replace `R0` with
+    // `who`.
     case .replicasSatisfying(let condition): "who \(condition.text.dropFirst("R0 ".count))"
     case .watchExpression(let watchExpression): watchExpression.text
     case .primary(let view): "primary \(view.name)"

@@ -1,10 +1,10 @@
 internal import PBFT
 package import Simulation
 
-/// The keywords of the commands that navigate or annotate the recorded timeline, in the order in
-/// which help shows them.
+/// The keywords of the commands that navigate or annotate the recorded timeline.
 ///
-/// The list omits `step`: `step 5` is a timeline command, but `step` alone is a simulation command.
+/// `step` is not listed, because it is a timeline command only when a count follows, as in `step
+/// 5`.
 package let timelineKeywords = ["back", "next", "goto", "name", "note", "break", "watch", "forget"]
 
 extension TimeCommand {

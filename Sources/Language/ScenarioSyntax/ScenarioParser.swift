@@ -76,8 +76,8 @@ package struct ScenarioParser: Sendable {
     let parser: Parser = try Parser(line, in: vocabulary, line: number)
     if parser.hasComment { hasComments = true }
     guard let firstToken = parser.next else { return }
-    // After an error, `parseLine` may retry the closure with some words converted to ASCII. The
-    // closure must therefore not change the scenario.
+    // The closure must not change the scenario, because it may run more than once. After an error,
+    // `parseLine` replaces characters such as Unicode arrows with ASCII and tries again.
     switch try parser.parseLine({ parser throws(LanguageError) in
       try scenarioLine(&parser, firstToken)
     }
@@ -99,13 +99,14 @@ package struct ScenarioParser: Sendable {
     scenario.session?.checksum = checksum
   }
 
-  /// A parsed line of the scenario, or the heading that starts the saved session after it.
+  /// The result of parsing one line of a scenario file.
   private enum ParsedLine {
     case title(String)
     case metadata(Scenario.Metadata)
     case compare([ReplicationProtocol])
     case world(Configuration)
     case statement(Scenario.Statement)
+    /// The `session` line, which ends the scenario and starts a saved session.
     case heading(Session.Header)
   }
 

@@ -33,19 +33,20 @@ extension Rule {
     definition.overridingValue(\.statement, in: settings.protocol, under: settings) ?? sentence
   }
 
-  /// The rule's source: a section of the OSDI '99 paper (`4.2`) or of another paper (`TOCS 4.5`).
+  /// Where the rule is specified, such as `4.2` for that section of the PBFT paper (OSDI '99).
   ///
-  /// A rule that this project adds has the source `extension`, `membership` or `stable storage`.
+  /// Other papers have a prefix, as in `TOCS 4.5`. For a rule that this project adds, the text is a
+  /// category instead: `extension`, `membership` or `stable storage`.
   public var section: String { definition.source.shortText }
 
   public func section(in protocol: ReplicationProtocol) -> String {
     source(in: `protocol`).shortText
   }
 
-  /// Returns the citation for the rule in the given protocol.
+  /// Returns where the rule is specified for the given protocol.
   ///
-  /// If VR or Multi-Paxos reuses a PBFT rule, the PBFT citation does not apply. The citation then
-  /// defaults to `.addition` (added by this project).
+  /// A PBFT rule that is reused for VR or Multi-Paxos counts as this project's addition, unless its
+  /// definition cites a source for that protocol.
   package func source(in protocol: ReplicationProtocol) -> Citation {
     definition.overridingValue(\.source, in: `protocol`)
       ?? (`protocol` != .pbft && applies(to: .pbft) ? .addition : definition.source)
@@ -58,12 +59,14 @@ extension Rule {
 
   package var isReconfigurationRule: Bool { definition.source == .reconfiguration }
   package var feature: OptionalFeature? { definition.feature }
+  /// Example settings that enable the optional feature to which the rule belongs, such as
+  /// `auth=macs`.
   package var enablingSettings: String? { feature?.settingsText }
 
-  /// The names of the values that a result of this rule can carry, such as a view or a vote count.
+  /// The kinds of value that a check of this rule may report, such as a view or a vote count.
   ///
-  /// A result need not carry all of them. The list is empty for a rule that is only reported as a
-  /// consequence of other rules: see ``RuleResult/forEachConclusion(of:_:)``.
+  /// The list is empty if the rule's outcome is only inferred from the checks of other rules (see
+  /// ``RuleResult/forEachConclusion(of:_:)``).
   public var quantities: [Quantity] { definition.reportedQuantities }
 
   /// The guarantee that is lost if the rule is disabled.
@@ -81,7 +84,7 @@ extension Rule {
     if case .redundant(let reason) = definition.purpose { reason } else { nil }
   }
 
-  /// Why the rule cannot be disabled; nil if it can.
+  /// Why the rule cannot be disabled in any protocol; nil if at least one protocol allows it.
   public var reasonCannotBeDisabled: String? {
     if case .forbidden(let reason) = definition.disablingPolicy { reason } else { nil }
   }
@@ -103,7 +106,7 @@ extension Rule {
     /// The rule prevents incorrect behaviour, such as executing two different requests at one
     /// sequence number.
     case safety
-    /// The rule ensures that every correct replica executes every request without undue delay.
+    /// The rule is needed for every correct replica to execute every request without undue delay.
     case liveness
     /// The rule only bounds memory use and work.
     case resources

@@ -1,7 +1,7 @@
 /// A message of Viewstamped Replication (VR) or Multi-Paxos, whose replicas trust one another.
 ///
-/// Neither protocol signs messages, so `signature` is a placeholder that identifies the real
-/// sender. Replicas ignore it unless the user enables the rule `authentic`.
+/// Neither protocol signs messages. The `signature` property only records who really sent the
+/// message, and replicas ignore it unless the user enables the rule `authentic`.
 public struct CrashTolerantMessage: Hashable, Sendable {
   /// *i*, the claimed sender.
   public let replica: ReplicaID
@@ -38,10 +38,10 @@ public struct CrashTolerantMessage: Hashable, Sendable {
     case getState(after: SequenceNumber)
     /// ⟨NEW-STATE, v, l, n, k⟩: answers GET-STATE with the requested log entries.
     case newState(ViewLog)
-    /// ⟨RECOVERY, i, x⟩: starts a recovery.
+    /// ⟨RECOVERY, i, x⟩: replica i has lost its state and asks the others for theirs; x is a nonce.
     ///
-    /// Unlike in the VR paper, the message also carries a view number, which the sender remembers
-    /// even after losing its disk.
+    /// Unlike in the VR paper, the message also carries the sender's last view, which it reads from
+    /// disk.
     case recovery(nonce: Int)
     /// ⟨RECOVERY-RESPONSE, v, x, l, n, k, j⟩: answers a RECOVERY.
     ///
@@ -86,12 +86,12 @@ public struct ViewLog: Hashable, Sendable {
     self.committed = committed
   }
 
-  /// *n*, the sequence number of the last batch.
+  /// *n*, the sequence number of the last batch; equal to `start` if there are no batches.
   public var end: SequenceNumber { start + batches.count }
 }
 
-/// The log entry that an acceptor holds at one sequence number: a batch and the ballot in which it
-/// was accepted.
+/// The log entry at one sequence number: a batch and the ballot (in VR, the view) in which it was
+/// accepted.
 public struct AcceptedEntry: Hashable, Sendable {
   public let sequence: SequenceNumber
   /// The ballot in which the batch was accepted.
@@ -109,8 +109,9 @@ public struct AcceptedEntry: Hashable, Sendable {
 }
 
 extension CrashTolerantMessage {
-  /// The sequence number that the message refers to, or the first one that it requests; nil if it
-  /// has neither.
+  /// The sequence number that the message is about, or nil if there is no single one.
+  ///
+  /// For a message that requests a range of log entries, it is the start of that range.
   public var sequence: SequenceNumber? {
     switch content {
     case .prepare(_, let n, _), .prepareOk(let n), .accept(_, let n, _), .accepted(let n),

@@ -32,10 +32,10 @@ extension TabQuery {
 }
 
 extension TabDefinition {
-  /// Creates a command that prints this tab's contents in the line-based `--plain` mode.
+  /// Creates a query: a command that prints this tab's contents in the line-based `--plain` mode.
   ///
-  /// `needs` lists the scans of the history that must finish before the command runs. `answer`
-  /// produces the output lines from a copy of the tab's state.
+  /// The query first looks up the data listed in `needs` in the simulation's history. It then calls
+  /// `answer` on a copy of the tab to get the output lines.
   static func query(
     _ name: String, as pattern: String? = nil, argumentCount count: Int? = nil,
     requiresPBFT: Bool = false,

@@ -3,12 +3,13 @@ internal import Simulation
 
 /// Generates link faults that lose, delay or duplicate messages.
 extension PlanGenerator {
-  /// Adds random link faults to one stage of the attack plan; each stage covers one view.
+  /// Adds random link faults to one stage of the attack plan.
   ///
-  /// One possible fault stops a kind of vote, such as COMMIT, from reaching some or all replicas.
+  /// A stage is the part of the plan that runs in one view. Its faults may block votes, such as
+  /// COMMITs, on their way to some or all replicas.
   ///
-  /// - Returns: The replicas that still receive that vote, or an empty array if this fault was not
-  ///   added.
+  /// - Returns: The replicas that are exempt from the blocking of votes; empty if there is no such
+  ///   blocking.
   mutating func addLinkFaults(in stage: Int) -> [ReplicaID] {
     // After the last view change, block messages only rarely, so that a request can commit.
     let isLastView: Bool = stage == viewChangeCount && stage > 0
@@ -41,6 +42,8 @@ extension PlanGenerator {
 
   /// Drops one kind of message on the links to `receivers`, or holds it back until the plan's next
   /// stage.
+  ///
+  /// Only messages of this stage's view are affected.
   private mutating func blockMessages(
     _ kind: Message.Kind, to receivers: [ReplicaID], in stage: Int, _ random: inout RandomSource
   ) {

@@ -2,21 +2,25 @@ internal import PBFT
 
 /// The priority queue of scheduled messages and timers.
 ///
-/// Events are ordered by due time, and then by ticket, a serial number assigned on scheduling. Each
-/// event is stored in a slot, and a heap holds keys that refer to the slots. Removing an event
-/// early empties its slot; the stale key stays in the heap and is skipped later.
+/// Events are ordered by due time. Events that are due at the same time keep the order in which
+/// they were queued.
 ///
-/// Each timer has a fixed slot and at most one valid key. Most timers are postponed repeatedly, so
-/// postponing leaves the heap unchanged. When the old key reaches the top of the heap, it is
+/// Each event is stored in a numbered slot, and a heap holds keys that refer to the slots. Removing
+/// an event early empties its slot. The stale key stays in the heap and is skipped later.
+///
+/// Each timer has a fixed slot and at most one valid key. Timers are often postponed, so postponing
+/// must be cheap and leaves the heap unchanged. When the old key reaches the top of the heap, it is
 /// reinserted with the new due time.
 struct EventQueue: Sendable {
   private struct Timer: Sendable {
     /// The serial number assigned when the timer was set; zero if it is not set.
     var serialNumber = 0
-    /// The replica's or client's timer; nil for the timer that generates periodic client requests.
+    /// The details of a timer that a replica or client has set.
+    ///
+    /// The value is nil for the simulator's own timer, which generates periodic client requests.
     var pendingTimer: PendingTimer?
     var dueMicroseconds = 0
-    /// The timer's entry in the heap; all its fields are zero if the timer is not in the heap.
+    /// The timer's latest key in the heap; all its fields are zero once that key is removed.
     var key = EventQueueKey(due: 0, serialNumber: 0, slot: 0)
 
     var pendingEvent: PendingEvent? {
@@ -28,7 +32,9 @@ struct EventQueue: Sendable {
   private var heap = EventQueueHeap()
   /// The timers, which occupy slots `0..<timers.count`.
   private var timers: [Timer]
-  /// The in-flight messages, which occupy the slots from `timers.count` upwards.
+  /// The in-flight messages.
+  ///
+  /// Their slot numbers start at `timers.count`, after those of the timers.
   private var messages = InFlightMessages()
   /// The serial number of the most recently queued event.
   private var lastTicket = 0

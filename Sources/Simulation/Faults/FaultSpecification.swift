@@ -26,7 +26,9 @@ public struct FaultSpecification: Hashable, Sendable {
     case count(Int)
     case view(View)
     case replica(ReplicaID)
-    /// A keyword that selects a variant of the fault, such as `twice`.
+    /// A keyword that selects a variant of the fault.
+    ///
+    /// For example, `twice` makes a faulty NEW-VIEW contain the same VIEW-CHANGE twice.
     case word(String)
   }
 }

@@ -16,7 +16,7 @@ public enum RecordedAction: Hashable, Sendable {
 extension History {
   /// Returns the actions recorded on a branch after step `first`, up to step `last`.
   ///
-  /// Both steps must belong to that branch.
+  /// Both steps must lie between the step at which the branch forked and its end.
   public func recordedActions(of branch: Int, after first: Int, upTo last: Int) -> [RecordedAction]
   {
     let branch = branches[branch]
@@ -60,8 +60,9 @@ extension History {
   /// The action recorded after the current step; nil at the end of the branch.
   public var nextRecordedAction: RecordedAction? { recordedAction(after: step) }
 
-  /// Returns the command that was skipped at this step because it was no longer valid when a
-  /// session was replayed; nil if none was skipped.
+  /// Returns the command that was skipped at `step`, if any.
+  ///
+  /// Replaying a saved session skips the commands that are no longer valid.
   package func skippedCommand(at step: Int) -> Command? {
     guard step > 0, step <= end, case .skipped(let command) = action(after: step - 1) else {
       return nil

@@ -18,8 +18,9 @@ protocol BuiltInNode: Node {
   /// How long the replica currently waits for its leader before it tries to replace that leader.
   var electionTimeout: Duration { get }
 
-  /// Returns the Paxos promises and accepted entries that are not saved on `disk`, and that a
-  /// restart would therefore lose.
+  /// Returns a rule violation for each Paxos promise or accepted entry that is not saved on `disk`.
+  ///
+  /// A restart would lose these items. The result is empty for a VR replica.
   func promisesAndVotes(missingFrom disk: StableStorage) -> [RuleResult]
 }
 

@@ -47,9 +47,9 @@ struct SubmittedFile: Sendable {
 
   /// Returns the existing files that a command-line argument names.
   ///
-  /// Swift replaces invalid UTF-8 in arguments, so the string may differ from the real path. If no
-  /// file has this path, the method tries the raw bytes of every argument that decodes to the same
-  /// string.
+  /// A path that is not valid UTF-8 is damaged when Swift converts it to a `String`. If the file is
+  /// not found, the method therefore tries the original bytes from the command line. Several paths
+  /// may convert to the same string, so there may be several results.
   static func files(namedBy argument: String) -> [SubmittedFile] {
     let file: SubmittedFile = SubmittedFile(Array(argument.utf8), followingLink: true)
     guard file.identity == nil else { return [file] }
@@ -138,8 +138,8 @@ extension SubmittedFile {
     guard parts.count > 1, !parts[0].isEmpty, case let lastPart = parts.removeLast().lowercased(),
       lastPart.count <= 4 || longExtensions.contains(lastPart)
     else { return (name, "") }
-    // Also drop a second extension: editors that hide extensions produce names such as
-    // `anna.pbft.txt`.
+    // Also drop a preceding `.txt`, `.pbft` or `.tar`: editors that hide extensions produce names
+    // such as `anna.pbft.txt`.
     if parts.count > 1, ["txt", "pbft", "tar"].contains(parts[parts.count - 1].lowercased()) {
       parts.removeLast()
     }
@@ -167,7 +167,7 @@ extension SubmittedFile {
 
   var isWebPage: Bool { ["html", "htm"].contains(fileExtension) }
 
-  /// Whether the extension is that of an archive, a document or an image.
+  /// Whether the extension is that of a web page or of a common archive, document or image format.
   var isNonPlainText: Bool {
     isWebPage || Self.nonPlainTextExtensions.contains(fileExtension)
   }
@@ -177,8 +177,9 @@ extension SubmittedFile {
     "rtf", "svg", "tar", "tgz", "xlsx", "zip",
   ]
 
-  /// The student in a Moodle file name, such as `Anna Meier_123` in `Anna
-  /// Meier_123_assignsubmission_file_`.
+  /// The student, parsed from the name of a file that the learning platform Moodle exported.
+  ///
+  /// For `Anna Meier_123_assignsubmission_file_` it is `Anna Meier_123`.
   var moodleStudent: String? {
     guard name.utf8.count > 18, name.utf8.contains(UInt8(ascii: "_")) else { return nil }
     return name.firstRange(of: "_assignsubmission_").map { String(name[..<$0.lowerBound]) }

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// Runs the line-based `--plain` mode in a separate process, connected through pipes.
+/// Runs the line-based `--plain` mode in a separate process, without a terminal.
 @Suite struct `The line-based --plain mode in a separate process` {
   private func runPlainMode(
     _ lines: [String], _ arguments: String = "", in scratch: ScratchDirectory
@@ -45,7 +45,7 @@ import Testing
     #expect(try Program.run("run \(sessionPath)").status == 0)
   }
 
-  @Test func `saving overwrites the open session file, unless the user has added comments to it`()
+  @Test func `saving a session refuses to overwrite a file to which the user has added comments`()
     throws
   {
     let scratch = try ScratchDirectory()
@@ -113,7 +113,7 @@ import Testing
         "the screenshot was not saved: pbftscope-main-1-cluster.svg: cannot be written: "))
   }
 
-  @Test func `--plain mode flushes each answer before reading the next line`() throws {
+  @Test func `--plain mode prints a command's output without waiting for more input`() throws {
     let scratch = try ScratchDirectory()
     let result = try Program.shell(
       "( ( printf 'R0 crashed\\n'; sleep 8 ) | XDG_STATE_HOME='\(scratch.path)' '\(Program.path)' --plain"

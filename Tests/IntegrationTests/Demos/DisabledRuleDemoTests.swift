@@ -7,7 +7,8 @@ import Testing
 
 /// The scenarios in `demos/rules` show why a protocol rule is needed by disabling it.
 ///
-/// For comparison, the tests also run each scenario with the rule enabled (the control run).
+/// A demo's `expect` lines assert what goes wrong. Its `control` lines assert the correct
+/// behaviour, and are checked in a second run with all rules enabled.
 @Suite struct `Demos that disable one rule` {
   /// The one demo that disables no rule, and instead makes more than f replicas faulty.
   static let tooManyFaultsDemoPath = "demos/rules/more-than-f.pbft"
@@ -21,7 +22,7 @@ import Testing
     path.split(separator: "/").last?.split(separator: ".").first.flatMap { Rule(name: String($0)) }
   }
 
-  @Test func `every rule that the protocol needs and that the user can disable has a demo`()
+  @Test func `every protocol rule that can be disabled has a demo, unless the rule is redundant`()
     throws
   {
     let rulesWithDemo = try RepositoryFiles.disabledRuleDemos().compactMap(Self.rule)
@@ -34,7 +35,7 @@ import Testing
   }
 
   @Test(arguments: try RepositoryFiles.disabledRuleDemos())
-  func `each demo that disables a rule has that rule's name as its file name`(path: String) throws {
+  func `each demo file is named after the rule that it disables`(path: String) throws {
     guard path != Self.tooManyFaultsDemoPath else { return }
     let scenario = try Self.scenario(path)
     let rule = try #require(Self.rule(of: path))
@@ -60,7 +61,7 @@ import Testing
   }
 
   @Test(arguments: try RepositoryFiles.disabledRuleDemos())
-  func `the failure that a demo expects does not occur while all rules are enabled`(path: String)
+  func `re-enabling a demo's disabled rule prevents the failure that the demo shows`(path: String)
     throws
   {
     guard path != Self.tooManyFaultsDemoPath else { return }
@@ -80,7 +81,7 @@ import Testing
   }
 
   @Test(arguments: try RepositoryFiles.disabledRuleDemos())
-  func `each demo shows the failure that it expects`(path: String) throws {
+  func `disabling a rule causes the failure that the rule's demo describes`(path: String) throws {
     let scenario = try Self.scenario(path)
     var player = ScenarioPlayer(scenario)
     try player.play()
@@ -95,7 +96,7 @@ import Testing
   }
 
   @Test(arguments: try RepositoryFiles.disabledRuleDemos())
-  func `each demo passes its checks for correct behaviour when all rules are enabled`(path: String)
+  func `with all rules enabled, each demo's assertions about correct behaviour hold`(path: String)
     throws
   {
     let scenario = try Self.scenario(path)
@@ -106,8 +107,9 @@ import Testing
         "\(path), with all rules: line \(outcome.line): \(outcome.text): \(outcome.failure ?? "")")
     }
     #expect(!player.outcomes.isEmpty)
-    // Skip the demo with two faulty replicas out of four, which violates safety even with all rules
-    // enabled. Its own safety check passes because it runs while only one replica is faulty.
+    // One demo ends with more than f faulty replicas, so it violates safety even with all rules
+    // enabled. Its assertion passes above because it is checked before the second replica turns
+    // faulty.
     if path != Self.tooManyFaultsDemoPath { #expect(player.history.world.violations.isEmpty) }
   }
 
@@ -116,7 +118,8 @@ import Testing
     path: String
   ) throws {
     let scenario = try Self.scenario(path)
-    // A demo must also explain itself, with at least two captions and two pauses.
+    // A demo must also explain itself: it needs at least two captions, and must stop for the user
+    // at least twice.
     var narrationCount = 0
     var stopCount = 0
     for statement in scenario.statements {

@@ -82,7 +82,7 @@ struct PageContent {
   var frames: [[Any]] { data["frames"] as? [[Any]] ?? [] }
   var texts: [String] { data["texts"] as? [String] ?? [] }
   var steps: [Int] { frames.compactMap { $0[1] as? Int } }
-  /// The indices of the lesson pauses that the page shows.
+  /// The indices of the lesson stops (the points where a lesson waits for the user) on the page.
   var lessonStopIndices: [Int] { frames.compactMap { $0[3] as? Int } }
   var branches: [String] {
     (data["parts"] as? [[String: Any]] ?? []).compactMap { $0["branch"] as? String }

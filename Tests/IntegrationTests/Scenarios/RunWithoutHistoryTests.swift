@@ -4,8 +4,9 @@ import Scenarios
 import Simulation
 import Testing
 
-/// Tests that results stay the same when `pbftscope run` skips recording a history, as it does for
-/// a scenario that never rewinds.
+/// Tests that recording past steps does not affect a scenario's results.
+///
+/// `pbftscope run` skips the recording if the scenario does not need it.
 @Suite struct `Running a scenario without a history` {
   private static let scenarioFiles =
     try? ScenarioCorpus.files() + RepositoryFiles.disabledRuleDemos()

@@ -60,7 +60,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a replica that times out alone waits for view 1 while the others stay in view 0`()
+  @Test func `one replica's timeout is not enough to make the other replicas change view`()
     throws
   {
     var testCluster = TestCluster()
@@ -114,8 +114,7 @@ import Testing
     for text in ["g", "h"] { try testCluster.request(alice, text) }
     try testCluster.run(until: .executed(8, by: r3))
 
-    // R3 fetches one checkpoint when its links heal and may fetch a later one too, so use a set to
-    // count R3 only once.
+    // Compare as a set, because R3 may need more than one state transfer.
     #expect(Set(testCluster.replicas(thatTriggered: .stateTransfer)) == [r3])
     #expect(testCluster.replica(r3).state == testCluster.replica(r0).state)
     try testCluster.request(alice, "i")
@@ -188,7 +187,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a PRE-PREPARE that carries only a bogus digest is neither prepared nor re-proposed`() throws {
+  @Test func `a digest that matches no request is neither prepared nor re-proposed in the next view`() throws {
     var testCluster = TestCluster()
     try testCluster.perform(.silence(r0))
     try testCluster.request(alice, "a")

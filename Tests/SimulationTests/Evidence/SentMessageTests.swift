@@ -6,7 +6,7 @@ import Simulation
 import Testing
 
 @Suite struct `Tracing a sent message through the history` {
-  /// Replays a random faulty run into a history, and returns the history with all its events.
+  /// Runs a simulation with random faults, and returns its history and trace events.
   private func randomHistory(_ seed: UInt64, rounds: Int) -> (
     history: History, traceEvents: [TraceEvent]
   ) {
@@ -53,7 +53,7 @@ import Testing
   }
 
   @Test(arguments: Seeds.group(0, of: 1, seedCount: 12))
-  func `looking up a message by ID gives the same events as scanning the whole trace`(
+  func `looking up a message by ID finds all trace events about that message`(
     _ seed: UInt64
   ) {
     var (history, allEvents) = randomHistory(seed, rounds: 60)

@@ -13,7 +13,7 @@ import Testing
   /// Delivers a message repeatedly, each time disabling the rule that rejected it.
   ///
   /// The rules must reject the message in the order that `Rule.path(for:)` lists.
-  @Test func `a received message is checked against the protocol rules in their declared order`() {
+  @Test func `the protocol rules check a received message in the order listed for its message type`() {
     var rejectingRules: [Message.Kind: Set<Rule>] = [:]
     var detectedSwapCount = 0
     for seed in Seeds.group(0, of: 1, seedCount: Self.runCount) {
@@ -66,10 +66,10 @@ private struct Recipient {
     client = randomSource.chance(10) ? randomSource.element(of: world.clients) : nil
   }
 
-  /// Returns a fuzzed message.
+  /// Returns a random message for this recipient.
   ///
-  /// Where possible, a DATA message answers the recipient's pending fetch, and a NEW-VIEW carries
-  /// genuine VIEW-CHANGEs.
+  /// Where possible, the message is made plausible. A DATA message (the reply to a fetch) names the
+  /// item that the replica is waiting for, and a NEW-VIEW carries genuine VIEW-CHANGEs.
   func message(from fuzzer: inout Fuzzer) -> Message {
     if let client { return .reply(fuzzer.reply(to: client.id)) }
     let message = fuzzer.message()
@@ -100,8 +100,10 @@ private struct Recipient {
     return slot.flatMap { slot in slot.prePrepare.map { .batch(slot.sequence, $0.digest) } }
   }
 
-  /// Returns the successive rejections of `message`, disabling each rejecting rule before the next
-  /// attempt.
+  /// Delivers `message` repeatedly, and returns the rejection from each attempt.
+  ///
+  /// Each attempt disables the rule that rejected the previous one. The attempts end at a rule that
+  /// cannot be disabled.
   func rejections(of message: Message) -> [RuleResult] {
     var settings = replica.settings
     var results: [RuleResult] = []
@@ -112,8 +114,8 @@ private struct Recipient {
       guard result.rule.reasonCannotBeDisabled == nil else { break }
       settings.rulesOff.insert(result.rule)
     }
-    // The signature check comes after the `knownSender` check, which cannot be disabled. If the
-    // loop stopped at `knownSender`, add the rejection that an invalid signature would have caused.
+    // The `knownSender` rule cannot be disabled, so the loop never reaches the signature check that
+    // follows it. Add the result of that check here.
     if results.last?.rule == .knownSender, !message.isFromClaimedSender {
       results.append(.refused(.authentic))
     }

@@ -50,7 +50,7 @@ import Testing
   }
 
   @Test(arguments: 0..<4)
-  func `a run that waits for a number of sent messages stops as soon as that number is reached`(
+  func `the simulation can be run until a given number of messages has been sent`(
     part: Int
   )
     throws

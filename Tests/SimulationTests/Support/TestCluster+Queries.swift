@@ -3,9 +3,11 @@ import Simulation
 
 /// Queries that summarise the trace in forms short enough to compare in an expectation.
 extension TestCluster {
-  /// Returns a readable name for a digest, such as `alice/1`, `alice/1+bob/1` or `null`.
+  /// Returns the names of the requests that have this digest, such as `alice/1` for alice's first
+  /// request.
   ///
-  /// The name is `bogus` if no PRE-PREPARE carried a batch with that digest.
+  /// A batch is written `alice/1+bob/1`, and the null request `null`. The result is `bogus` if no
+  /// PRE-PREPARE carried a batch with the digest.
   func name(of digest: Digest) -> String {
     if digest == Batch.null.digest { return "null" }
     for traceEvent in traceEvents {
@@ -18,9 +20,10 @@ extension TestCluster {
     return "bogus"
   }
 
-  /// Returns the batches that a replica executed, in order, such as `1:alice/1` or `2:null`.
+  /// Describes the batches that a replica executed, in order.
   ///
-  /// Parentheses, as in `2:(alice/1)`, mark a request skipped as a duplicate.
+  /// `1:alice/1` means that alice's first request ran at sequence number 1. `2:null` is a null
+  /// request, and `2:(alice/1)` is a request that was skipped as a duplicate.
   func executedBatches(at replica: ReplicaID) -> [String] {
     var lines: [String] = []
     var requests: [String] = []
@@ -113,7 +116,9 @@ extension TestCluster {
     }
   }
 
-  /// Returns the replicas at which `rule` was triggered, in order, once per occurrence.
+  /// Returns the replicas that took the action that `rule` prescribes, such as a state transfer.
+  ///
+  /// A replica is listed each time that it did so, in the order of the trace.
   func replicas(thatTriggered rule: Rule) -> [ReplicaID] {
     traceEvents.compactMap {
       if case .observed(.replica(let replica), .held(let result)) = $0.kind, result.rule == rule,
@@ -138,8 +143,9 @@ extension TestCluster {
     }
   }
 
-  /// Returns each result that a client accepted, with the replicas that sent it, such as `a from R0
-  /// R1`.
+  /// Describes the results that a client accepted.
+  ///
+  /// `a from R0 R1` means that the client accepted the result `a`, which R0 and R1 sent.
   func acceptedResults(of client: ClientID) -> [String] {
     traceEvents.compactMap {
       if case .observed(.client(client), .accepted(_, let result, let replicas)) = $0.kind {
@@ -151,6 +157,8 @@ extension TestCluster {
   }
 
   /// Returns the number of messages of the given kind that `replica` has sent.
+  ///
+  /// A multicast counts once for each recipient.
   func sentCount(of kind: Message.Kind, by replica: ReplicaID) -> Int {
     traceEvents.count {
       if case .send(_, let message, .replica(replica), _, _) = $0.kind {

@@ -4,7 +4,7 @@ extension Replica {
     let request: Request = read.request
     let ruleDetails: Values = Values(
       .client, Int(request.client.number), .timestamp, request.timestamp.number)
-    // The service decides whether an operation only reads (§5.1).
+    // Check that the operation really is read-only, instead of trusting the client (§5.1).
     guard settings.hasFastReads, request.operation.isReadOnly || isOff(.onlyReads) else {
       return .refused(.onlyReads, ruleDetails)
     }
@@ -25,8 +25,8 @@ extension Replica {
 
   /// The reason why this replica must defer read-only requests, or nil if it can answer them.
   public var reasonToDeferReads: RuleResult? {
-    // After a reconfiguration, the new members may already have accepted writes that this replica
-    // will never see.
+    // Once a membership change has taken effect, this replica's state may be stale: the new members
+    // may already have accepted writes without it.
     if let lastSequenceOfEpoch = pendingMembers?.since, lastExecuted >= lastSequenceOfEpoch,
       isOn(.noReadsAtChange)
     {
@@ -86,11 +86,10 @@ extension Replica {
       version: lastWriteSequence(of: request.operation.key, after: lastApplied), &effects)
   }
 
-  /// Returns the sequence number of the last executed batch that has a write operation on `key`, or
-  /// that of the last checkpoint if it is higher.
+  /// Returns the sequence number at which `key` was last written, as of sequence number `n`.
   ///
-  /// Every replica that has executed up to `n` holds the batches since that checkpoint, so all such
-  /// replicas compute the same value.
+  /// A write before the last checkpoint is reported as the checkpoint's sequence number. Replicas
+  /// may have discarded older batches, and this way they all compute the same value.
   private func lastWriteSequence(of key: String, after n: SequenceNumber) -> SequenceNumber {
     func writesKey(_ batch: Batch) -> Bool {
       (batch.clock != nil && key == Self.timeKey)

@@ -10,12 +10,12 @@ enum HistoryLookup: Sendable {
 
 /// The cached results of scanning the history, shared by tabs and windows.
 ///
-/// The history is scanned in small chunks of steps, so that key presses are not delayed.
+/// Most scans proceed in small chunks of steps, so that key presses are not delayed.
 package struct HistoryLookupCache: Sendable {
-  /// How many chunks of the history a scan reads after each key press or timer tick.
+  /// How many chunks of the history to scan after each key press or timer tick.
   ///
-  /// A chunk is the steps between two snapshots. Reading two chunks takes about half the time of
-  /// one screen frame.
+  /// A chunk runs from one stored snapshot of the simulation to the next. Scanning two chunks takes
+  /// about half as long as one screen frame.
   static let historyChunksPerUpdate: Int = 2
 
   /// The simulation one step earlier; nil at the first step or when it is not cached.
@@ -31,9 +31,10 @@ package struct HistoryLookupCache: Sendable {
   /// The past values of the expressions listed in the Values window.
   private(set) var listedExpressionHistory: WatchHistory = WatchHistory()
 
-  /// Scans up to `chunkLimit` more chunks of the history, or all the rest if `chunkLimit` is nil.
+  /// Continues to scan the history for the data that `lookup` names.
   ///
-  /// The limit does not apply to `.messages`.
+  /// One call reads at most `chunkLimit` chunks of steps; nil means no limit. The scan for messages
+  /// ignores the limit.
   mutating func continueScan(
     _ lookup: HistoryLookup, in history: History, atMost chunkLimit: Int? = historyChunksPerUpdate
   ) {
@@ -59,9 +60,8 @@ package struct HistoryLookupCache: Sendable {
     }
   }
 
-  /// Records the step that a scan of the history has reached.
-  ///
-  /// If that is before the current step, the scan continues on the next timer tick.
+  /// Records how far an unfinished scan of the history has got, so that scanning continues on the
+  /// next timer tick.
   mutating func recordProgress(_ reachedStep: Int, in history: History) {
     if reachedStep < history.step {
       slowestScanStep = min(slowestScanStep ?? reachedStep, reachedStep)

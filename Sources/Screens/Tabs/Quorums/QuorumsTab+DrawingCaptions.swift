@@ -123,13 +123,13 @@ extension QuorumsDrawing {
   /// Describes which votes the selected replica is missing for the displayed sequence number, and
   /// why.
   ///
-  /// A summary of the client's replies may follow.
+  /// If the client has a valid reply, the text also summarises the replies.
   func missingVotesText(_ content: QuorumsContent) -> [Span] {
     let formatter: QuorumFormatter = quorumFormatter(content)
     let rows: [ReplyRow] = content.table.replies
     let row: ReplyRow? = rows.last { !$0.isAccepted } ?? rows.last
-    // Summarise the replies only after the client has counted one. Until then, use the space to
-    // describe the missing votes.
+    // Omit the summary until the client has a valid reply, to leave more room for the missing
+    // votes.
     let repliesText: String? = row.flatMap { $0.tally.have > 0 ? formatter.summary(of: $0) : nil }
     return [
       Span(
@@ -141,11 +141,10 @@ extension QuorumsDrawing {
 
 /// Describes how many messages were sent to process a request.
 extension QuorumsDrawing {
-  /// Describes how many messages were sent to process each request at this sequence number, or the
-  /// normal-case cost if there is no request.
+  /// Describes how many messages the requests at the displayed sequence number have used.
   ///
-  /// Returns alternative texts, from longest to shortest, so that the caller can pick one that
-  /// fits.
+  /// If there is no request, the text gives the usual number of messages for one request. The
+  /// result holds several wordings, longest first, so that the caller can pick one that fits.
   func messageCountTexts(_ content: QuorumsContent) -> [String] {
     let table = content.table
     let requests = table.digests.flatMap { digest in

@@ -12,7 +12,8 @@ struct SettingWindow: ListWindow {
   }
 
   let subject: Subject
-  /// The settings for the new cluster.
+  /// The configuration that the user is editing on the Start tab, for a cluster that has not
+  /// started yet.
   let draftConfiguration: Configuration
   /// The setting's current value as text.
   let currentValue: String
@@ -92,7 +93,7 @@ struct SettingWindow: ListWindow {
       + (nearestValidValue(to: text, setting).map { "; try \(setting.keyword)=\($0)" } ?? "")
   }
 
-  /// Returns the valid suggested value that is numerically closest to `text`.
+  /// Returns the valid suggested value whose leading integer is closest to that of `text`.
   private func nearestValidValue(to text: String, _ setting: Setting) -> String? {
     func number(_ text: String) -> Int { Int(text.prefix { $0.isNumber }) ?? 0 }
     let target = number(text)

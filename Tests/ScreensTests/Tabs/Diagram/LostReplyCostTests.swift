@@ -11,7 +11,7 @@ import Testing
     driver.expect("7 message delays")
   }
 
-  @Test func `a request still takes five message delays if the client retried before it executed`()
+  @Test func `a retry sent before the request executes adds no message delays to the reported latency`()
     throws
   {
     var driver: ScreenDriver = try ScreenDriver(

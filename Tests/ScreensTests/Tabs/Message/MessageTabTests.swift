@@ -168,7 +168,7 @@ import Testing
   }
 
   @Test
-  func `for a message that is not sent yet, the Message tab can jump ahead to when it is sent`()
+  func `after rewinding, the Message tab can jump forward to the step that sends its message`()
     throws
   {
     var driver = try ScreenshotState.request.driver()
