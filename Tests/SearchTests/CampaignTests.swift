@@ -7,7 +7,7 @@ import Testing
 
 @testable import pbftscope
 
-@Suite struct `A series of random runs (Campaign)` {
+@Suite struct `A series of random runs (FuzzCampaign)` {
   @Test func `the statistics of a series of random runs do not depend on the order of the seeds`() {
     var campaign = FuzzCampaign()
     campaign.run(seeds: 1...8)
@@ -46,7 +46,7 @@ import Testing
     #expect(campaign.statistics.runCount == 2)
   }
 
-  @Test func `a random run is abandoned at the step limit, or earlier if asked to stop`() {
+  @Test func `a very long random run ends at the step limit, or earlier if the caller cancels it`() {
     // Seed 16,000 gives a very long run. A client is forced to retry many times, and its timeout
     // doubles until it waits for days of simulated time.
     let disabledRules: RuleSet = [.timeout, .resend, .reconnect]
@@ -105,7 +105,7 @@ import Testing
   }
 
   @Test
-  func `random runs find a lagging replica if replicas do not catch up after reconnecting`()
+  func `random runs report a liveness failure if catching up after a reconnection is disabled`()
     throws
   {
     var campaign = FuzzCampaign(rulesOff: [.reconnect])

@@ -2,13 +2,14 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Builds the clauses that describe the faults, timeouts and requests of an attack.
+/// Describes the faults, timeouts and requests of an attack in English.
 struct AttackSentences {
   /// The simulation at the end of the attack, when every proposed request has been given a display
   /// letter (A, B, …).
   let world: World
-  /// The sequence number of the invariant violation, or else the one named in the attack's goal;
-  /// nil if neither has one.
+  /// The sequence number at which the attack violated an invariant.
+  ///
+  /// If there was no violation, this is the sequence number that the attack aimed at, if any.
   let attackedSequence: SequenceNumber?
   /// The events of the whole attack.
   let allEvents: [TraceEvent]
@@ -84,7 +85,9 @@ struct AttackSentences {
     return mainClause + deliveryNote + lossNote
   }
 
-  /// Returns the label (A, B, …) of a request that was proposed in a batch of its own.
+  /// Returns the letter (A, B, …) that stands for a request on screen.
+  ///
+  /// Letters are given to proposed batches, so this is nil unless the request was proposed alone.
   private func requestLabel(of request: Request) -> String? {
     let digest: Digest = Batch([request]).digest
     return world.requestLabels.contains(digest) ? formatter.name(of: digest) : nil

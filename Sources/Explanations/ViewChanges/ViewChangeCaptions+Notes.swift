@@ -3,11 +3,11 @@ internal import Language
 package import PBFT
 internal import Simulation
 
-/// One sentence below a `ViewChangeTable`.
+/// A short explanation shown below a `ViewChangeTable`.
 package struct ViewChangeNote: Hashable, Sendable {
-  /// A note's priority, with the cases ordered from highest to lowest.
+  /// What a note is about, ordered from most to least important.
   ///
-  /// The priority decides which notes are shown when space is short.
+  /// When space is short, the more important notes are shown.
   package enum Importance: Hashable, Comparable, Sendable {
     case selected, progress, problem, waiting, choice, rejection, background, detail
   }
@@ -115,8 +115,8 @@ extension ViewChangeCaptions {
       notes.append(ViewChangeNote(.waiting, openingPhrases.map { "\($0) for \(awaitedText)." }))
     }
     let silentReplicas: [ReplicaID] = table.viewChangeRows.filter { !$0.hasEntries }.map(\.sender)
-    // In a larger cluster some rows may be off screen, so name the replicas that sent no
-    // VIEW-CHANGE.
+    // In a larger cluster some rows may be off screen. Name the replicas that sent no VIEW-CHANGE,
+    // if the list is short enough.
     guard table.members.count > 4, table.completedStageCount < 2,
       (1...8).contains(silentReplicas.count)
     else {
@@ -147,8 +147,10 @@ extension ViewChangeCaptions {
     }
   }
 
-  /// A note on the replicas whose timeout has doubled after consecutive view changes (§4.5.2);
-  /// empty unless the table shows the latest view.
+  /// A note that lists the replicas whose timeout has doubled after consecutive view changes
+  /// (§4.5.2).
+  ///
+  /// There is no note if no timeout has doubled, or if the table shows an earlier view change.
   private var timeoutNotes: [ViewChangeNote] {
     let baseTimeout: Duration = world.settings.viewChangeTimeout
     let backedOffReplicas: [ReplicaID] = table.members.filter { id in

@@ -14,7 +14,7 @@ struct Point {
 }
 
 extension Double {
-  /// The number with at most one decimal.
+  /// The number as text, rounded to one decimal place, such as `12.5` or `40`.
   var svgText: String {
     let tenths: Int = Int((self * 10).rounded())
     return tenths % 10 == 0

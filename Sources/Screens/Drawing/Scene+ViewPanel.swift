@@ -8,8 +8,8 @@ internal import Simulation
 extension Scene {
   /// The view to display for the whole cluster.
   ///
-  /// This is the highest view in which a correct replica is active, provided that a quorum is
-  /// active in it. Otherwise it is the highest view that a correct replica has requested.
+  /// This is the latest view that has started, as long as a quorum is active in it. Otherwise it is
+  /// the latest view that has been requested.
   var displayedClusterView: View {
     let (requestedView, enteredView): (View, View?) = world.highestViews
     let activeCount: Int = world.members.replicas.count { id in

@@ -15,6 +15,7 @@ final class Scene: SharedState {
   private(set) var playback: Playback
   let preferences: Preferences
   let display: Display
+  /// The current tab and the selections that all tabs share, such as the selected replica.
   private(set) var cursor: ScreenSelection
   let teachingAids: TeachingAids
   /// The scenarios that the user can open, and the one that is open.
@@ -22,8 +23,9 @@ final class Scene: SharedState {
   /// Cached results of scanning the simulation's history.
   private(set) var historyCache: HistoryLookupCache
   let glyphs: Glyphs
-  /// Whether to highlight the selected replica; false while the selection is another item, such as
-  /// a message.
+  /// Whether to highlight the selected replica.
+  ///
+  /// The main screen turns this off while another item, such as a message, is selected.
   let highlightsReplica: Bool
 
   /// The simulation one step earlier, used to highlight what the last step changed.

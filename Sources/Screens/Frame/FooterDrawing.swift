@@ -1,7 +1,7 @@
 internal import Cells
 internal import Scenarios
 
-/// Draws the bottom row of the screen, which lists the keys that are currently available.
+/// Draws the bottom row of the screen, which shows hints for the most useful keys.
 struct FooterDrawing: ClickableDrawing {
   let scene: Scene
   let selection: SelectedItem
@@ -49,10 +49,10 @@ struct FooterDrawing: ClickableDrawing {
     return placedHints
   }
 
-  /// Returns the key hint for answering the open question.
+  /// Returns the hint that shows how to answer the current question, such as `1-4 answer`.
   ///
-  /// Once the answer is revealed, the hint offers the next question in a quiz, and is empty outside
-  /// a quiz.
+  /// Once the answer is revealed, returns the `next question` hint if a quiz is running, and
+  /// otherwise no hint.
   private func hint(_ activeQuestion: ActiveQuestion) -> [Span] {
     if activeQuestion.isRevealed {
       return scene.teachingAids.quizSession == nil
@@ -78,8 +78,8 @@ struct FooterDrawing: ClickableDrawing {
       questionHint.isEmpty ? [] : [(-50, -1, .quiz, questionHint)]
     let isReplicaSelected: Bool = selection == .replica(scene.replica)
     for binding in scene.keys.table where (binding.group.tab ?? scene.tab) == scene.tab {
-      // Skip a binding whose key has a different action on the current tab.
       let offeredAction: OfferedAction? = offeredActions.first { $0.action == binding.action }
+      // Skip a binding whose key has a different action on the current tab.
       guard let rank = binding.footerPriority ?? offeredAction?.hint.map({ _ in 15 }),
         let key = binding.keys.first,
         world.isAvailable(binding.action),

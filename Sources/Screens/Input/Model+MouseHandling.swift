@@ -55,8 +55,8 @@ extension Model {
   }
 }
 
-/// The mouse wheel scrolls the open window, if there is one, and otherwise the area under the
-/// pointer.
+/// The mouse wheel scrolls the open window, if there is one, and otherwise the timeline or tab
+/// under the pointer.
 extension Model {
   mutating func handleWheel(_ key: Key, at position: Position) {
     notice = nil

@@ -3,10 +3,11 @@ internal import Language
 
 /// Checks a lesson by playing it without a terminal.
 extension Model {
-  /// Steps through the whole lesson by simulating presses of Space, and returns the problems found.
+  /// Plays the lesson by simulating presses of Space, and returns the problems found.
   ///
-  /// A problem is reported wherever the lesson pauses with more text than fits on the screen, and
-  /// for the first pause that cannot be reached.
+  /// Each press should reach the next lesson stop, a point where the lesson waits for the user. Two
+  /// problems are reported: a stop's text does not fit on the screen, or a stop is not reached. The
+  /// second problem ends the dry run.
   package mutating func dryRunLesson() -> [(line: Int, text: String)] {
     var problems: [(line: Int, text: String)] = []
     let stopCount = lesson?.stopCount ?? 0

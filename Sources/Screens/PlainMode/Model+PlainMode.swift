@@ -22,7 +22,8 @@ extension Model {
       output("the line has \(line.utf8.count) bytes, but the limit is \(Self.maxLineLength)")
       return .none
     }
-    // An empty line advances the lesson, but a comment or a Markdown code fence does nothing.
+    // Ignore comments and Markdown code fences. Keep an empty line, because it advances the lesson
+    // or the simulation.
     guard !TextLines.isBlankOrComment(line) || line.allSatisfy(\.isWhitespace) else { return .none }
     var line = TextNormalizer.normalized(line).replacing("\t", with: " ").escapingControlCharacters
       .trimmed
@@ -42,8 +43,8 @@ extension Model {
   mutating func respond(to line: String, _ printLine: (String) -> Void) -> UpdateEffect {
     let words: [String] = line.split(separator: " ").map { $0.lowercased() }
     let arguments: [String] = line.split(separator: " ").dropFirst().map(String.init)
-    // Commands such as `tab 2` and `tab next` do not name a tab, so translate them into standard
-    // commands first.
+    // The `tab` command expects a tab's name. Translate other arguments first: for example, `tab 2`
+    // becomes `show network`.
     if PlainModeCommand(words) == .tab, let name = arguments.first, Tab(stableName: name) == nil,
       let commands = informalCommands(in: line)
     {
@@ -72,11 +73,11 @@ extension Model {
     return "valid names are R0 to R\(totalReplicaCount - 1), \(clients)"
   }
 
-  /// Returns whether the line is a bare answer to the current quiz question, such as `3` instead of
-  /// `answer 3`.
+  /// Returns whether the line answers the current quiz question without the `answer` keyword, such
+  /// as `3` for `answer 3`.
   ///
-  /// If the question expects a word or a digest, only an integer counts as a bare answer, because
-  /// other text could be a command.
+  /// Answers that are words or digests need the keyword, because they could be mistaken for
+  /// commands.
   func isAnswerWithoutKeyword(_ line: String) -> Bool {
     guard let activeQuestion, !activeQuestion.isRevealed, !line.isEmpty else { return false }
     if Int(line) != nil { return true }
@@ -88,10 +89,14 @@ extension Model {
         != nil
   }
 
-  /// The maximum length of an input line in UTF-8 bytes, about twice the longest file path.
+  /// The maximum length of an input line in UTF-8 bytes.
+  ///
+  /// It leaves room for a command with the longest possible file path.
   static let maxLineLength = 10_000
 
-  /// Prints and clears any pending status or error message, and any open multi-line report.
+  /// Prints and clears the pending status or error message.
+  ///
+  /// If a window with paragraphs of text is open, also prints its text and closes it.
   package mutating func printNotice(_ output: (String) -> Void) {
     if let notice { output(notice.text.escapingControlCharacters) }
     notice = nil
@@ -128,8 +133,9 @@ extension Model {
 
   /// Returns the lines that answer a query.
   ///
-  /// In PBFT, a replica's certificate shows why it reached a phase. VR and Multi-Paxos keep no
-  /// certificates, so for them the answer adds reasons taken from the run's history.
+  /// A query may ask whether a replica has reached a phase, such as committed. In PBFT, the
+  /// replica's certificate explains how it got there. VR and Multi-Paxos keep no certificates, so
+  /// their explanation comes from the run's history.
   func answer(_ query: Query) -> [String] {
     let lines = exactTimeFormatter.answer(query, in: world)
     guard !world.supports(.certificates),

@@ -14,11 +14,11 @@ struct AttackPlanSeeds: Hashable, Sendable {
 
   private var seeds: [UInt64]
 
-  /// The number of seeds stored for each random choice: one for each of the attack's first four
-  /// views.
+  /// The number of seeds stored for each `RandomChoice`.
   ///
-  /// Later views reuse these seeds. The view's index is added to the seed, so each view still gets
-  /// different random numbers.
+  /// A choice that is made once per view uses the next seed in each view, and wraps around after
+  /// the last seed. The view's index is added to the seed, so a reused seed still gives different
+  /// random numbers.
   private static let seedsPerChoice: Int = 4
 
   init(_ random: inout RandomSource) {

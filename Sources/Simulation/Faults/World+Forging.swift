@@ -111,11 +111,11 @@ extension World {
     }
   }
 
-  /// Returns the sequence number of the last write, as a forged reply to a read-only request
-  /// reports it.
+  /// Returns the `version` field for a forged reply to a read-only request.
   ///
-  /// The client counts two replies as matching only if this number agrees. The number is therefore
-  /// copied from another reply with the same result, or is zero if there is none.
+  /// The version is the sequence number of the last write. The client counts replies together only
+  /// if their versions are equal. The forger therefore copies the version from another reply with
+  /// the same result, or uses zero if there is none.
   ///
   /// Returns nil if the client is not waiting for this read-only request.
   private func forgedLastWriteSequence(of name: RequestName, for result: String) -> SequenceNumber?
@@ -132,10 +132,10 @@ extension World {
     }?.version ?? .zero
   }
 
-  /// Returns the batch for a forged or altered DECIDED, the message that forwards committed
-  /// requests.
+  /// Returns the batch that `name` refers to, or throws if its requests are unknown.
   ///
-  /// Throws if no requests are known for the digest.
+  /// The batch goes into a forged or altered DECIDED message. Replicas use such messages to forward
+  /// committed requests.
   func batchForDecidedMessage(_ name: DigestName) throws(CommandError) -> Batch {
     guard let batch = try resolve(name).batch else {
       throw CommandError(
@@ -145,11 +145,10 @@ extension World {
     return batch
   }
 
-  /// Builds the sets C (checkpoints), P (prepared) and Q (pre-prepared) of a forged VIEW-CHANGE
-  /// with MACs.
+  /// Builds the contents of a forged VIEW-CHANGE for a cluster that uses MACs.
   ///
-  /// C holds `checkpoint`, or by default the forger's stable checkpoint. Both P and Q hold the
-  /// entries in `prepared`.
+  /// The set C (checkpoints) holds `checkpoint`, or by default the forger's stable checkpoint. The
+  /// sets P (prepared) and Q (pre-prepared) both hold the entries in `prepared`.
   private func forgedViewChangeSets(
     _ checkpoint: Forgery.ClaimedCheckpoint?, _ prepared: [Forgery.ClaimedProof], of forger: Replica
   ) throws(CommandError) -> Claims {
@@ -177,9 +176,10 @@ extension World {
     name == .bogus ? BogusState.digest : try resolve(name).digest
   }
 
-  /// Forges a proof that a reconfiguration made `members` the cluster's replicas.
+  /// Forges a proof that the cluster's membership changed to `members` at the forger's last stable
+  /// checkpoint.
   ///
-  /// The proof places that reconfiguration at the forger's last stable checkpoint.
+  /// Faulty replicas in `signers` sign with their own keys. The forger uses its key for the rest.
   private func forgedEpochProof(
     of epoch: Int, _ members: [ReplicaID], _ signers: [ReplicaID], by forger: Replica
   ) throws(CommandError) -> EpochProof {
@@ -202,8 +202,9 @@ extension World {
       })
   }
 
-  /// Forges the checkpoint proof C, whose CHECKPOINTs name other replicas but are signed with the
-  /// forger's key.
+  /// Forges the proof of a stable checkpoint.
+  ///
+  /// All of its CHECKPOINTs are signed with the forger's key, whichever sender they name.
   private func forgedStableProof(
     _ claim: Forgery.ClaimedCheckpoint, by forger: Replica
   ) throws(CommandError) -> StableProof {

@@ -7,9 +7,11 @@
 struct BackwardSearch: Sendable {
   private let conditions: [Condition]
   private let earliestStep: Int
-  /// The last step of the range that is being searched; the range begins at a snapshot.
+  /// The last step of the current interval.
+  ///
+  /// The search replays one interval at a time, starting each from a snapshot.
   private(set) var intervalEnd: Int
-  /// The state saved when a call ran out of steps, from which the next call continues.
+  /// The state from which `continueSearch` resumes if it stopped in the middle of an interval.
   private var resumePoint: (world: World, monitor: ConditionMonitor)?
   /// The matching step and condition, or nil if there is no match; valid once the search has
   /// finished.
@@ -21,8 +23,9 @@ struct BackwardSearch: Sendable {
     intervalEnd = endStep - 1
   }
 
-  /// The number of steps that a call may replay even if its budget is smaller; they take half a
-  /// millisecond.
+  /// A smaller step budget is raised to this value.
+  ///
+  /// Replaying this many steps takes about half a millisecond.
   private static let minimumStepsPerCall = 256
 
   /// Continues the search for roughly `steps` steps, and returns whether it has finished.

@@ -18,17 +18,16 @@ public struct Violation: Hashable, Sendable {
   public let acceptedResult: String?
   /// The replica's watermarks, if the violation is a sequence number outside them.
   public let window: Window?
-  /// The kind of message with which a restarted replica contradicted a message sent before its
-  /// restart.
+  /// The kind of message in which a replica contradicted what it had sent before a restart.
   ///
-  /// Only violations of ``Invariant/restartConsistent`` set this. They do so for a NEW-VIEW, a
-  /// CHECKPOINT, a REPLY, or a VIEW-CHANGE that omits an earlier entry of its set Q.
+  /// Only some violations of ``Invariant/restartConsistent`` set this. The message is one of the
+  /// following:
+  /// - A NEW-VIEW, a CHECKPOINT or a REPLY.
+  /// - A VIEW-CHANGE that omits a batch that the replica had pre-prepared (its set Q).
   public let contradictingMessageKind: Message.Kind?
   /// The operation whose accepted result is not linearizable.
   public private(set) var operation: Operation?
-  /// The operation that precedes ``operation`` in real time.
-  ///
-  /// It is the last operation on the same key to complete before ``operation`` was sent.
+  /// The last operation on the same key that completed before ``operation`` was sent.
   public private(set) var predecessor: Call?
 
   /// Whether this violation is not tied to a view, as with executions, results and checkpoints.
@@ -72,7 +71,7 @@ public struct Violation: Hashable, Sendable {
     }
   }
 
-  /// An operation and the result that its client accepted.
+  /// A completed client request, with its operation and the result that the client accepted.
   public struct Call: Hashable, Sendable {
     public let request: RequestName
     public let operation: Operation

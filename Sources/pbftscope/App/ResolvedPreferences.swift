@@ -29,7 +29,9 @@ struct ResolvedPreferences {
     displayPreferences.isASCIIOnly == true ? .ascii : console.glyphs
   }
 
-  /// Throws an error that suggests `advice` unless both stdin and stdout are terminals.
+  /// Throws unless both stdin and stdout are terminals.
+  ///
+  /// The error message suggests `advice` as an alternative.
   func requireTerminal(_ advice: String) throws {
     guard isatty(STDIN_FILENO) == 1, isatty(STDOUT_FILENO) == 1 else {
       printSettingsErrors()

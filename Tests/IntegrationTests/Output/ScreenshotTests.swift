@@ -60,7 +60,7 @@ import Testing
     #expect(try scratch.text(of: "x.txt") == result.output)
   }
 
-  @Test func `a screenshot can show any step and tab`() throws {
+  @Test func `the --at option chooses which simulation step a screenshot shows`() throws {
     let demo = "demos/2-primary-crash.pbft"
     for step in ["0", "57", "end"] {
       let result = try Program.run("shot \(demo) --at \(step) --page lad --ascii")

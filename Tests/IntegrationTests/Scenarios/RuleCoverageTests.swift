@@ -19,7 +19,7 @@ import Testing
   }
 
   @Test
-  func `each protocol rule reports the values that it declares, such as a view or vote count`() {
+  func `each protocol check reports the expected kinds of value, such as a view or vote count`() {
     var reportedQuantities = ScenarioCorpus.combinedResults.valueKindsByRule
     for seed in UInt64(1)...60 {
       var randomRun = RandomWalk(seed: seed, keepingTraceEvents: true)
@@ -40,7 +40,7 @@ import Testing
   }
 
   @Test
-  func `the explanation of a rule's verdict does not just repeat the rule's definition`() {
+  func `the explanation of why a protocol check passed or failed does not repeat its definition`() {
     let examples = ScenarioCorpus.combinedResults.exampleSentences
     for rule in Rule.allCases {
       let failureExplanations = [Verdict.kept, .refused, .notYet, .nothingNew].compactMap {
@@ -64,7 +64,7 @@ import Testing
     try expectGolden(page, at: cataloguePath)
   }
 
-  @Test func `every kind of explanation for a stalled request appears in some scenario`() {
+  @Test func `the scenarios cover every reason that the program can give for a stalled request`() {
     for topic in Reason.Topic.allCases
     where ScenarioCorpus.combinedResults.exampleSentences[topic] == nil {
       Issue.record("nobody has waited for: \(topic.sentence)")

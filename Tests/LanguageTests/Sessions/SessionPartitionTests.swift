@@ -7,7 +7,7 @@ import Testing
 @Suite struct `Partitions in sessions` {
   private let header = "world seed=3 clients=3 scheme=ideal\n"
 
-  @Test func `loading a version 1 session adds clients that a partition omits to its first group`()
+  @Test func `in a version 1 session file, unlisted clients join the first group of a partition`()
     throws
   {
     let version1Text = header + "session 1 \"0.1\"\npartition R2 R3 | R0 R1 bob\n"

@@ -32,7 +32,7 @@ import Testing
   }
 
   @Test(arguments: [("status", "`where`"), ("view change", "`force view change`")])
-  func `when a command has two possible meanings, the screen suggests the alternative`(
+  func `an ambiguous command such as "status" also suggests the command for its other meaning`(
     line: String, alternative: String
   ) throws {
     var driver = try ScreenDriver()
@@ -73,7 +73,7 @@ import Testing
     #expect(!driver.model.world.isCrashed(ReplicaID(1)))
   }
 
-  @Test func `undo and redo cover a whole command, however many events it simulated`() throws {
+  @Test func `one undo reverts a whole command, and one redo restores it`() throws {
     var driver = try ScreenDriver()
     var steps = [driver.model.history.step]
     for line in ["run 300ms", "force view change", "step 4"] {
@@ -159,14 +159,14 @@ import Testing
     #expect(driver.shows("last event: ") && !driver.shows("waiting: "), "\(driver.text)")
   }
 
-  @Test func `the reset command restarts the cluster when no exercise is open`() throws {
+  @Test func `the reset command starts a new cluster with the same configuration`() throws {
     var driver = try ScreenDriver()
     driver.type(":reset")
     #expect(driver.press(.enter) == .startCluster(driver.model.world.configuration))
   }
 
   @Test(arguments: ["kill primary", "crash 1 and 2", "force view change", "heal all"])
-  func `alternative wordings cannot bypass an exercise's list of allowed commands`(line: String)
+  func `a command that an exercise forbids cannot be run by typing a synonym`(line: String)
     throws
   {
     let scenario = try Scenario(

@@ -46,7 +46,7 @@ import Testing
     }
   }
 
-  @Test func `the message that a breakpoint was hit does not hide the user's note at that step`()
+  @Test func `when playback stops at a breakpoint, the user's note for that step is still shown`()
     throws
   {
     var driver = try ScreenshotState.changed.driver()
@@ -87,7 +87,7 @@ import Testing
   }
 
   @Test
-  func `a two-row note is shown in full, and a very long note is truncated`()
+  func `a note that wraps onto a second line is shown in full, but a very long one is truncated`()
     throws
   {
     let sentence =
@@ -116,7 +116,7 @@ import Testing
     }
   }
 
-  @Test func `a note of maximum length can be typed, and typing pauses playback`() throws {
+  @Test func `a note of maximum length can be pasted into the prompt, which pauses playback`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("."))
     driver.tickToNextEvent()
@@ -253,7 +253,7 @@ import Testing
     #expect(driver.model.history.breakpoints.count == 1 && driver.model.history.branches.count == 1)
   }
 
-  @Test func `continuing a lesson shows an error if its saved position is on a deleted branch`()
+  @Test func `continuing a lesson shows an error if the history branch that it was on no longer exists`()
     throws
   {
     let scenario = try Scenario(parsing: Self.lessonSource)

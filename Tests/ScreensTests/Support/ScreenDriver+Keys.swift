@@ -21,11 +21,10 @@ extension ScreenDriver {
   }
 
   /// A copy of this test driver with the screen switched to ASCII glyphs.
-  ///
-  /// The copy briefly opens the Cluster tab to press `i`, the key for ASCII, because some other
-  /// tabs treat letters as search text.
   var withASCIIGlyphs: ScreenDriver {
     var driver = self
+    // The `i` key toggles ASCII glyphs. Press it on the Cluster tab, because some other tabs treat
+    // letters as search text.
     driver.model.cursor.tab = .cluster
     driver.press(.character("i"))
     (driver.model.cursor.tab, driver.model.notice) = (model.tab, nil)
@@ -52,8 +51,9 @@ extension ScreenDriver {
     }
   }
 
-  /// The text of each command recorded on the current branch up to the current step, except the
-  /// first, which is normally the initial client request.
+  /// The commands that led to the current step, as text.
+  ///
+  /// The first command is omitted, because it is normally the initial client request.
   var commands: [String] {
     model.history.recordedCommands(upTo: model.history.step).dropFirst().map(\.command.text)
   }

@@ -9,6 +9,7 @@
 public struct ClaimDecision: Hashable, Sendable {
   /// A checkpoint that some replica lists in the set *C* of its VIEW-CHANGE.
   public struct CheckpointCandidate: Hashable, Sendable {
+    /// The checkpoint's sequence number and state digest.
     public let entry: Claims.Entry
     /// The replicas that claim to hold this checkpoint; f + 1 are needed.
     public let holders: [ReplicaID]
@@ -18,6 +19,8 @@ public struct ClaimDecision: Hashable, Sendable {
 
   /// A batch that some replica lists as prepared, in the set *P* of its VIEW-CHANGE.
   public struct Candidate: Hashable, Sendable {
+    /// The batch's sequence number and digest, and the view in which it is claimed to have
+    /// prepared.
     public let entry: Claims.Entry
     public let claimants: [ReplicaID]
     /// The replicas whose low watermark is below this sequence number and that report no
@@ -37,7 +40,7 @@ public struct ClaimDecision: Hashable, Sendable {
   public enum Outcome: Hashable, Sendable {
     case chosen(Claims.Entry)
     case null
-    /// More VIEW-CHANGEs are needed.
+    /// Nothing can be chosen until more VIEW-CHANGEs arrive.
     case waits
   }
 
@@ -99,10 +102,10 @@ public struct ClaimDecision: Hashable, Sendable {
       }
     chosenCheckpoint = checkpointCandidates.first(where: isEligible)
     guard let startSequence = chosenCheckpoint?.entry.sequence else { return }
-    // A quorum of replicas has its low watermark at or below `startSequence`, so nothing has
-    // committed above `startSequence + logSize`.
     let ignoresHighWatermark: Bool =
       rulesOff.contains(.withinWatermarks) || rulesOff.contains(.garbageCollection)
+    // Ignore claims above `startSequence + logSize`. Nothing can have committed there, because a
+    // quorum of replicas has its high watermark at or below that number.
     let maxSequence: SequenceNumber =
       startSequence + (ignoresHighWatermark ? Selection.maxRows : logSize)
     let highestPrepared: SequenceNumber =
@@ -161,24 +164,25 @@ public struct ClaimDecision: Hashable, Sendable {
       })
   }
 
-  /// Returns whether a quorum of replicas reports no conflicting batch (condition A1 of TOCS 2002),
-  /// or that check is disabled.
+  /// Returns whether a quorum of replicas reports no conflicting batch (condition A1 of TOCS 2002).
+  ///
+  /// Returns true if this check is disabled.
   private func hasNonConflictingQuorum(_ candidate: Candidate) -> Bool {
     candidate.nonConflictingReplicas.count >= quorum || rulesOff.contains(.noConflict)
   }
 
-  /// Returns whether f + 1 replicas pre-prepared the batch (condition A2 of TOCS 2002), or that
-  /// check is disabled.
+  /// Returns whether f + 1 replicas pre-prepared the batch, which shows that it was really proposed
+  /// (condition A2 of TOCS 2002).
   ///
-  /// The condition shows that the batch was really proposed.
+  /// Returns true if this check is disabled.
   private func hasEnoughPrePrepares(_ candidate: Candidate) -> Bool {
     candidate.vouchingReplicas.count >= weakQuorum || rulesOff.contains(.vouchedPrepared)
   }
 
   /// The decisions that become the PRE-PREPAREs of the NEW-VIEW (its set *O*).
   ///
-  /// The list ends at the last chosen batch. A prepared null request counts as such a batch,
-  /// because it may have committed.
+  /// Null requests at the end of the list are dropped if they only fill gaps. A null request that
+  /// prepared in an earlier view is kept, because it may have committed.
   private var decisionsToPropose: ArraySlice<Row> {
     let lastProposedIndex: Int? = rows.lastIndex { row in
       guard case .chosen(let entry) = row.outcome else { return false }
@@ -187,8 +191,8 @@ public struct ClaimDecision: Hashable, Sendable {
     return rows[..<(lastProposedIndex.map { $0 + 1 } ?? 0)]
   }
 
-  /// The overall decision: either the batches that the new view re-proposes, or the vote count that
-  /// is still too low to decide.
+  /// The batches that the new view re-proposes or, if they cannot be chosen yet, what the primary
+  /// is waiting for.
   public var choice: Selection.Choice {
     guard claims.count >= quorum else {
       return .waits(
@@ -226,10 +230,9 @@ public struct ClaimDecision: Hashable, Sendable {
         rows: reproposals))
   }
 
-  /// The vote count to report while no checkpoint can be chosen.
+  /// How many replicas hold the best-supported checkpoint, compared with the f + 1 needed.
   ///
-  /// It gives the largest number of replicas that hold the same checkpoint, and the f + 1 needed. A
-  /// checkpoint is counted only if a quorum still has the log entries above it.
+  /// A checkpoint is considered only if a quorum still has the log entries above it.
   private var checkpointVoteShortage: Selection.Shortage {
     let maxHolderCount: Int? = checkpointCandidates.filter { $0.replicasAtOrBelow.count >= quorum }
       .map(

@@ -5,13 +5,15 @@ internal import Simulation
 /// Replays a saved session line by line, to rebuild its history and check that the results match
 /// the original run.
 struct SessionReplay: Sendable {
-  /// The options for one replay pass, chosen by ``SessionLoader``.
+  /// The options for one attempt to replay a session, chosen by ``SessionLoader``.
   struct Plan: Sendable {
-    /// The earlier release of the program to emulate, or nil to use the current behaviour.
+    /// The earlier release of pbftscope whose behaviour the replay reproduces, or nil for the
+    /// current behaviour.
     var emulatedRelease: Release?
-    /// The last line of the session file that must replay exactly.
+    /// The number of the last line in the session file that must give the same result as in the
+    /// saved run.
     ///
-    /// On later lines, a difference from the saved run is reported but does not stop the replay.
+    /// After this line, the replay tolerates hash mismatches and tries to skip rejected commands.
     var toleratesDifferencesAfterLine: Int = .max
 
     func apply(to settings: inout Settings) {
@@ -28,7 +30,8 @@ struct SessionReplay: Sendable {
     /// different step.
     case wrongStep(saved: Int)
     case hashMismatch(ReplayReport.Difference)
-    /// The session file records a pause number greater than the number of pauses in the lesson.
+    /// The session file refers to a lesson stop that does not exist, such as stop 9 of a lesson
+    /// with five stops.
     case unknownLessonStop(Int)
   }
 
@@ -37,7 +40,7 @@ struct SessionReplay: Sendable {
   let lessonPauseCount: Int
   private(set) var history: History
   private(set) var verifier: ReplayVerifier = ReplayVerifier()
-  /// Keeps the replay going after it has diverged from the saved run.
+  /// Adapts the remaining commands and step numbers once the replay differs from the saved run.
   private(set) var divergenceAdapter: ReplayAdapter = ReplayAdapter()
   /// The number of session lines whose replay has begun.
   private(set) var startedLineCount: Int = 0
@@ -45,8 +48,7 @@ struct SessionReplay: Sendable {
   /// The command being replayed, or nil if none is in progress.
   private var runningCommand: ResumableOperation?
 
-  /// The cost of hashing the simulation's state, which takes about as long as running this many
-  /// steps.
+  /// Hashing the simulation's state takes about as long as running this many steps.
   private static let stateHashCostInSteps: Int = 100
 
   init(_ scenario: Scenario, plan: Plan, limit: Int, playedBy node: (any Node.Type)? = nil) {
@@ -65,7 +67,9 @@ struct SessionReplay: Sendable {
   /// Call `advance(for:)` at least once before reading it.
   var currentLine: Session.Line { lines[startedLineCount - 1] }
 
-  /// The points at which the lesson paused during the session, except those on deleted branches.
+  /// The lesson stops (points where the lesson waits) that the user has reached.
+  ///
+  /// Stops on deleted history branches are omitted.
   var reachedLessonStops: [ReachedLessonStop] {
     recordedLessonPauses.compactMap { stop in
       history.branches.firstIndex { $0.id == stop.cursor.branchID }.map {

@@ -20,10 +20,11 @@ enum CompareAction: TabAction {
 }
 
 extension CompareTab {
-  /// Returns the scene for the protocol that the user has expanded to full size.
+  /// Returns the scene to draw instead of `scene` when the user has expanded another protocol to
+  /// full size.
   ///
-  /// Returns nil in the side-by-side layout. Also returns nil for the main simulation, which
-  /// `scene` already describes.
+  /// Returns nil if nothing is expanded, or if the expanded protocol is the one that `scene`
+  /// already shows.
   func sceneForExpandedProtocol(in scene: Scene) -> Scene? {
     guard isExpanded, otherProtocolSimulations.indices.contains(selectedIndex - 1) else {
       return nil
@@ -32,18 +33,18 @@ extension CompareTab {
     return Scene(scene, showing: (history, logs[selectedIndex - 1], history.previousWorld))
   }
 
-  /// The compared protocols that have violated an invariant, excluding the main simulation.
+  /// The other protocols in the side-by-side comparison that have violated an invariant.
   ///
-  /// The list is empty unless the protocols are shown side by side.
+  /// The list is empty while one protocol is expanded to full size.
   var protocolsWithViolations: [ReplicationProtocol] {
     !isExpanded
       ? otherProtocolSimulations.filter { !$0.world.violations.isEmpty }.map(\.protocol) : []
   }
 
-  /// Returns an error message if `action` is not allowed at present.
+  /// Returns an error message if the Compare tab does not allow `action` at present.
   ///
-  /// When the user expands one of the compared protocols, its display is read-only. The main
-  /// simulation has no such restriction.
+  /// While another protocol is expanded to full size, the user cannot select or act on its replicas
+  /// and messages.
   func rejectionReason(of action: Action) -> String? {
     guard isExpanded, selectedIndex > 0 else { return nil }
     let needsMainSimulation: Bool =
@@ -59,6 +60,8 @@ extension CompareTab {
   }
 
   /// Moves the other protocols' simulations to the main simulation's current point in time.
+  ///
+  /// Discards them if the main simulation runs a custom protocol.
   mutating func synchronise(with scene: Scene) {
     guard scene.world.supports(.inspection) else { return otherProtocolSimulations = [] }
     // Compare with the protocols that the scenario names or, if it names none, with every other

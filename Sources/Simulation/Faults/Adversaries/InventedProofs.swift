@@ -1,10 +1,10 @@
 internal import PBFT
 
-/// An adversary whose VIEW-CHANGEs falsely claim that a request prepared in the previous view.
+/// An adversary that puts a forged prepared certificate into its VIEW-CHANGEs.
 ///
-/// The false certificate names a waiting request other than the one that really prepared, or a
-/// bogus digest if there is none. The adversary has only its own key with which to sign the
-/// certificate's PRE-PREPARE and PREPAREs.
+/// The certificate claims that a pending request prepared in the previous view, in place of any
+/// request that really did. If there is no other pending request, it names a bogus digest. The
+/// adversary has to sign the certificate's PRE-PREPARE and PREPAREs with its own key.
 struct InventedProofs: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard let original = replica.ownViewChange(in: message), original.view > View(0) else {

@@ -9,8 +9,8 @@ import Testing
 
 /// Tests of the View change tab as a user sees and operates it.
 @Suite struct ViewChangeTabTests {
-  /// Opens the lesson about a primary crash, advances it to pause number `stop`, and shows the View
-  /// change tab.
+  /// Opens the lesson about a primary crash, presses Space `stop` times, and shows the View change
+  /// tab.
   static func crashLessonDriver(stop: Int) throws -> ScreenDriver {
     var driver = try ScreenDriver(lesson: Demo.crash.lesson)
     driver.press(.character(" "), times: stop)
@@ -116,7 +116,7 @@ import Testing
     }
   }
 
-  @Test func `the View change tab hides a crashed replica's timer and its "time out now" hint`()
+  @Test func `the View change tab shows no timer for a crashed replica and does not offer to fire it`()
     throws
   {
     var driver = try Self.lessonDriver("2-primary-crash", stop: 4)
@@ -141,7 +141,7 @@ import Testing
     try expectGolden(driver.render(columns, rows), "viewchange-big-\(columns)x\(rows)")
   }
 
-  @Test func `big mode (for projectors) keeps showing view 0 until too few replicas remain in it`()
+  @Test func `big mode (for projectors) shows view 0 for as long as a quorum is active in that view`()
     throws
   {
     var driver = try ScreenDriver("")
@@ -233,7 +233,7 @@ import Testing
   }
 
   @Test
-  func `when a replica runs as two copies, the second copy's VIEW-CHANGE is not called forged`()
+  func `a VIEW-CHANGE sent by a Byzantine replica's clone is not labelled "forged"`()
     throws
   {
     var driver: ScreenDriver = try ScreenDriver("", "twin R3 R0 alice | R1 R2 bob", "crash R0")
@@ -296,7 +296,7 @@ import Testing
   }
 
   @Test
-  func `the View change tab shows each VIEW-CHANGE as arrived or in flight for each recipient`()
+  func `the View change tab shows which VIEW-CHANGEs have arrived and which are still in flight`()
     throws
   {
     var driver = try Self.crashLessonDriver(stop: 5)
@@ -362,7 +362,7 @@ import Testing
     driver.expect("needs ACK", "1 of 3", "R1 holds no acknowledged VIEW-CHANGE")
   }
 
-  @Test func `on the smallest screen, the table says how many columns are hidden`() throws {
+  @Test func `on the smallest screen, the View change tab says how many table columns are hidden`() throws {
     var driver = try ScreenDriver("")
     driver.pressKeys("V 2 f 3 f down")
     let text = driver.render(44, 16).text
