@@ -134,11 +134,11 @@ package struct RandomWalk: Sendable {
     trial.checkRecovery(until: isOver)
   }
 
-  /// Whether the run also injects faults that affect only one message kind, one part of a message
-  /// or one replica's timeout.
+  /// Whether the run also injects narrow faults, such as a fault that affects only one kind of
+  /// message.
   ///
-  /// These faults change the run that a seed produces. They are limited to every fifth seed, so
-  /// that results recorded for the other seeds stay reproducible.
+  /// Only every fifth seed uses them, so that the results recorded for the other seeds stay
+  /// reproducible.
   var usesFineGrainedFaults: Bool { seed % 5 == 4 }
 
   package var outcome: RandomWalkOutcome { RandomWalkOutcome(trial, seed: seed) }
@@ -154,7 +154,7 @@ package struct RandomWalk: Sendable {
   mutating func attempt(_ command: Command) { trial.attempt(command) }
 }
 
-/// The phase in which faults are injected.
+/// Random fault injection, which is the first part of a run.
 extension RandomWalk {
   /// The actions that one round of fault injection can take, with their weights.
   static let roundActions: [RandomSource.WeightedChoice<RandomAction>] = [

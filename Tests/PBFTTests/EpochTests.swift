@@ -9,8 +9,8 @@ import Testing
   /// The first view of epoch 1, the period after the first membership change.
   private static let view = View(0, in: 1).number
 
-  /// A replicated state whose membership has five replicas from sequence number 5 on, with R3 as
-  /// the first primary.
+  /// A replicated state in which R4 joins the cluster after sequence number 4, and R3 becomes the
+  /// primary.
   private static var state: Snapshot {
     var state = Snapshot()
     state.memberships = [
@@ -45,7 +45,7 @@ import Testing
       restoring: disk, as: ReplicaID(1), settings: fixture.settings, signer: fixture.signingKey(1))
   }
 
-  @Test func `the state digest distinguishes members 1, 2, 3, 4 from members 1, 2, 3, 4, 0`() {
+  @Test func `appending replica 0 to the member list changes the state digest`() {
     func digest(_ members: [Int]) -> Digest {
       var state = Snapshot()
       state.memberships = [
@@ -65,11 +65,11 @@ import Testing
       initialEpochReplica.members(at: SequenceNumber(9)) == Self.fixture.settings.initialMembers)
   }
 
-  @Test func `a restored replica uses the primary and quorum of its stored membership`() {
+  @Test func `a replica restarted after a membership change uses the new primary and quorum size`() {
     var replica = Self.restoredReplica()
     #expect(replica.primary == ReplicaID(3))
     #expect(replica.voteThresholds.quorum == 4 && replica.voteThresholds.prepares == 3)
-    // R4 is not in the initial membership.
+    // R4 is a new member, so only a replica that knows of the membership change accepts its vote.
     let vote = Message.prepare(
       Self.fixture.prepare(Self.view, 5, Self.fixture.batchA.digest, from: 4))
     #expect(replica.deliver(vote)?.verdict != .refused)
@@ -92,7 +92,7 @@ import Testing
     #expect(decidingRule(.checkpoint(Self.checkpoint(6, digest, from: 4))) == .checkpointCounts)
   }
 
-  @Test func `a CHECKPOINT signed for the wrong membership epoch does not count`() {
+  @Test func `a CHECKPOINT signed for an earlier or later membership does not count`() {
     var replica = Self.restoredReplica()
     #expect(
       replica.deliver(.checkpoint(Self.checkpoint(6, Self.state.digest, from: 2, in: 0)))?.rule

@@ -66,7 +66,7 @@ extension ProgramInTerminal {
     }
 
     @Test(arguments: [("TERM", 143), ("HUP", 129)])
-    func `SIGTERM or SIGHUP ends a long run, and the steps already shown are autosaved`(
+    func `SIGTERM or SIGHUP during a long run quits the program with its progress autosaved`(
       signal: String, status: Int
     ) async throws {
       let mirroredTerminal = try await startLongRun()
@@ -177,8 +177,8 @@ extension ProgramInTerminal {
 extension Session {
   /// The text of the session's commands, except `step` and `run`.
   ///
-  /// Those two are omitted because autosave records a long run as a series of `step` and `run`
-  /// lines that depends on timing.
+  /// Tests cannot predict those two, because the way autosave splits a long run into lines depends
+  /// on timing.
   fileprivate var nonSteppingCommands: [String] {
     lines.compactMap {
       guard case .command(let command) = $0.entry else { return nil }

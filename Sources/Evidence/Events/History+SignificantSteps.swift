@@ -11,9 +11,9 @@ extension History {
   /// state.
   package var isCurrentStepHousekeeping: Bool { isHousekeeping(step, recentEvents[...]) }
 
-  /// Returns the last of `steps` that affected the protocol or for which `isStop` returns true.
+  /// Searches `steps` backwards and returns the latest step that affected the protocol.
   ///
-  /// If there is no such step, the result is the first of `steps`.
+  /// The search also ends at a step for which `isStop` returns true, and at the start of the range.
   package func lastSignificantStep(in steps: ClosedRange<Int>, isStop: (Int) -> Bool) -> Int {
     var events: ArraySlice<[TraceEvent]> = traceEvents(
       in: (steps.lowerBound - Self.maxLookbackSteps)...steps.upperBound)[...]
@@ -45,9 +45,9 @@ extension History {
     }
   }
 
-  /// Returns whether a step resends a lost message.
+  /// Returns whether a step resends a message that was lost in `earlierSteps`.
   ///
-  /// A resend that the network drops immediately does not count.
+  /// Futile resends, such as one that the network drops immediately, do not count.
   private static func resendsLostMessage(
     _ stepEvents: [TraceEvent], after earlierSteps: ArraySlice<[TraceEvent]>
   )
@@ -69,8 +69,8 @@ extension History {
       else {
         continue
       }
-      // A resend to a replica that is still down would be lost again. So if a crash caused the
-      // loss, count the resend only if that replica asked for it.
+      // If the message was lost because its recipient had crashed, the recipient may still be down.
+      // Count that resend only if the recipient asked for it.
       if case .drop(_, _, _, _, let dropReason) = traceEvent.kind,
         dropReason != .crashed
           || stepEvents[0].kind.messageWithID?.message.author == messageKey.recipient
@@ -87,8 +87,8 @@ extension History {
     for event in events.reversed() {
       switch event.first?.kind {
       case .receive(_, message, _, node, let result): return result.verdict != .refused
-      // Stop at a command that affected the node, such as a restart, which makes a replica forget
-      // its pending requests.
+      // A command such as a restart may have made the node forget the message, so ignore deliveries
+      // before the command.
       case .command where event.contains { $0.kind.participant == node }: return false
       default: continue
       }
@@ -100,8 +100,8 @@ extension History {
 extension TraceEvent.Kind {
   fileprivate var changesState: Bool {
     switch unwrappingTwin {
-    // A Paxos leader that steps down changes state, but only this event shows it: there is no disk
-    // write or new ballot.
+    // Count it as a state change when a Paxos leader steps down, although that causes no disk write
+    // and no new ballot.
     case .observed(_, .held(let result)): result.rule == .stepDown && result.verdict == .accepted
     case .observed(_, .judged): false
     case .observed, .write, .violation, .timerSet(_, .viewChange, _): true

@@ -35,8 +35,9 @@ extension World {
       conflictingCount: votes.count - matchingCount, hasOwnCheckpoint: ownDigest != nil)
   }
 
-  /// Counts the votes for the lowest checkpoint above h for which the replica holds a CHECKPOINT;
-  /// nil if there is none.
+  /// Counts the votes for the next checkpoint above the replica's low watermark.
+  ///
+  /// Checkpoints without votes are skipped. Returns nil if none has a vote.
   package func nextCheckpointTally(at replica: Replica) -> CheckpointTally? {
     replica.checkpoints.map(\.sequence).filter { $0 > replica.lowWatermark }.min().map {
       checkpointTally(of: $0, at: replica)

@@ -72,7 +72,8 @@ extension WaitAnalyser {
     if let faultBehaviour = world.firstActiveFault(of: leader)?.behaviour {
       return Reason(.misbehaves(leader, faultBehaviour), remedy: .honest(leader))
     }
-    // A follower that lacks the entry fetches it once it receives the COMMIT.
+    // A follower that lacks the log entry must fetch it after the COMMIT arrives, so a link fault
+    // can also block that fetch.
     let faultBlockingFetch: Reason? =
       world.logRow(at: n, of: id) == nil
       ? linkFaultReason(fetchKind, to, from) ?? linkFaultReason(responseKind, from, to) : nil
@@ -126,8 +127,8 @@ extension WaitAnalyser {
           faults + (timerReason(to, .resend).map { [$0] } ?? []))
       }
       if world.logRow(at: n, of: follower)?.digest == logRow.digest {
-        // If the vote is neither in flight nor blocked by a link fault, assume that it has been
-        // counted.
+        // This follower has the proposal, so report it only if its vote is still in flight or is
+        // blocked by a link fault.
         return inFlight.first {
           $0.from == to && $0.to == from && $0.message.kind == voteKind
             && $0.message.sequence ?? .zero >= n

@@ -8,11 +8,13 @@ package import Simulation
 package struct WaitForecast: Sendable {
   /// The first event that makes progress towards the awaited condition.
   package private(set) var firstProgressEvent: PendingEvent?
-  /// The event that makes the replica leave its view while it is still waiting; nil if no such
+  /// The event that makes the waiting replica leave its view or step down as leader; nil if no such
   /// event is predicted.
   package private(set) var viewExitEvent: PendingEvent?
-  /// Whether the awaited condition becomes true within ``eventLimit(in:)`` events; false if it is
-  /// true already.
+  /// Whether the awaited condition is predicted to become true.
+  ///
+  /// It is false if the condition is true already. The prediction ends at ``viewExitEvent``, or
+  /// after ``eventLimit(in:)`` events.
   package private(set) var willConditionBeMet: Bool = false
 
   /// Returns the maximum number of events to simulate; the limit keeps the screen responsive when

@@ -28,8 +28,8 @@ extension WatchExpression.Value {
   /// The value as displayed, such as `3`, `view change`, `prepared` or `"a b"`.
   package var text: String {
     switch self {
-    // Format the number as a `View`, because Paxos ballots and views in later epochs print in two
-    // parts, such as `1.2`. Ordinary numbers are unaffected.
+    // The number may be a view or a Paxos ballot, which can have two parts, such as `1.2`.
+    // `View.name` formats those, and prints other numbers as usual.
     case .number(let number): View(number).name
     case .status(let status): status.rawValue
     case .milestone(let milestone): milestone?.name ?? "not proposed"

@@ -105,7 +105,8 @@ struct Vote: Hashable, Sendable {
   private let senderNumber: Int32
   /// The signature, encoded in 32 bits.
   ///
-  /// Its MAC vector (authenticator) is not stored, so that a vote fits in seven machine words.
+  /// If the message was authenticated with MACs, the MACs themselves are not stored. This keeps a
+  /// vote within seven machine words.
   private let signatureBits: Int32
 
   @inline(__always)
@@ -125,5 +126,5 @@ struct Vote: Hashable, Sendable {
   var isValidForAllReceivers: Bool { signature.isSignedBy(replica) }
 }
 
-/// The two rounds of voting on a PRE-PREPARE (§4.2).
+/// The two phases in which replicas vote on a PRE-PREPARE (§4.2).
 enum Round { case prepare, commit }

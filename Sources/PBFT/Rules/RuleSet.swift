@@ -1,4 +1,4 @@
-/// A set of rules.
+/// A set of protocol rules (see ``Rule``), stored as one bit per rule.
 public struct RuleSet: Hashable, Sendable, ExpressibleByArrayLiteral {
   private var bits: (first: UInt64, second: UInt64, third: UInt64) = (0, 0, 0)
 

@@ -2,7 +2,8 @@
 public enum PrimaryRotation: Hashable, Sendable {
   /// Round robin: *p = v mod |R|* (§4).
   case inTurn
-  /// Round robin in a shuffled order, so that no replica can choose its turn as primary.
+  /// Round robin in a shuffled order, so that a replica's ID alone does not decide when it becomes
+  /// primary.
   ///
   /// All replicas compute the same order from `seed`.
   case permuted(seed: UInt64)

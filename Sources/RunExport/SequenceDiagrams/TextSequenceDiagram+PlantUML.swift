@@ -37,7 +37,8 @@ extension TextSequenceDiagram {
   }
 
   private func plantUMLFragments(_ item: Item, at step: Int) -> [SourceFragment] {
-    // The widest label sets the distance between two lifelines, at up to 9 pixels a character.
+    // Limit the width of labels so that the diagram fits in the image. PlantUML moves lifelines
+    // apart to fit the widest label, and a character takes up to 9 pixels.
     let maxLabelColumns: Int = min((Self.plantUMLPixelLimit / participants.count - 45) / 9, 44)
     func fragment(_ text: String, columns: Int, padding: Int, _ line: (String) -> String)
       -> SourceFragment

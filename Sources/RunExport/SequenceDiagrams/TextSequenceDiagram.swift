@@ -10,8 +10,8 @@ struct TextSequenceDiagram {
   enum Item {
     /// A message to one or more recipients.
     ///
-    /// When several requests compete for one sequence number, dashed arrows mark the messages that
-    /// disagree with the first request.
+    /// If several batches compete for one sequence number, messages for the first batch have solid
+    /// arrows and messages for the others have dashed arrows.
     case message(from: Principal, deliveries: [Delivery], label: String, isDashed: Bool)
     /// A note on one node's lifeline, or across all lifelines if the node is nil.
     case note(String, at: Principal?)
@@ -37,7 +37,7 @@ struct TextSequenceDiagram {
   struct SourceFragment {
     let step: Int
     let text: String
-    /// The length in characters for Mermaid, or the rendered height in pixels for PlantUML.
+    /// The length in characters for Mermaid, or the estimated height in pixels for PlantUML.
     let size: Int
   }
 
@@ -111,13 +111,12 @@ struct TextSequenceDiagram {
     return items
   }
 
-  /// Returns the text of the note for an event in the sequence diagram.
-  ///
-  /// Messages get no note. Timeouts other than view-change and client-retry timeouts get one only
-  /// with `--housekeeping`.
+  /// Returns the note that describes a row's event, such as a crash, or nil if the row needs no
+  /// note.
   private static func note(for row: SequenceDiagramRow, of cluster: ClusterRecording) -> String? {
     guard case .event(let kind) = row.content else { return nil }
     switch kind {
+    // Routine timeouts are shown only with `--housekeeping`.
     case .timerFired(_, let timer)
     where timer != .viewChange && timer != .retry && !cluster.options.includesBackgroundTraffic:
       return nil
@@ -150,8 +149,8 @@ struct TextSequenceDiagram {
   {
     let totalSize: Int = fragments.reduce(0) { $0 + $1.size }
     guard totalSize > limit else { return fragments.map(\.text).joined() }
-    // Suggest a shorter range of steps in the error. Aim for 80% of the limit, because ending the
-    // range earlier adds "(in flight)" to some message labels.
+    // The error suggests a shorter range of steps that fits. Leave a 20% margin, because messages
+    // that arrive after that range get a longer label, ending in "(in flight)".
     var remainingSize: Int = limit * 4 / 5
     let firstFragmentOverLimit: SourceFragment? = fragments.sorted { $0.step < $1.step }.first {
       remainingSize -= $0.size

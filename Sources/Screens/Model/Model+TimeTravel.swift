@@ -15,10 +15,8 @@ extension Model {
   }
 
   /// Shows the result of a command that navigates or annotates the history.
-  ///
-  /// Deleting a branch renumbers the other branches, so this also updates the branch indices that
-  /// the lesson and the Timeline tab hold.
   mutating func reportHistoryCommand(_ command: TimeCommand, _ work: PendingWork) {
+    // Deleting a branch renumbers the others, so update the stored branch indices.
     if case .forget = command {
       teachingAids.lesson?.updateBranchIndices(work.initialBranchNames, toMatch: history)
       tabs[TimelineTab.self].updateBranchIndices(work.initialBranchNames, toMatch: history)
@@ -31,8 +29,8 @@ extension Model {
     reportBreakpoint()
   }
 
-  /// Returns the message that confirms a command; nil for commands that move through the history or
-  /// add a note.
+  /// Returns the message that confirms a command, such as "all breakpoints removed", or nil if the
+  /// command has none.
   private func confirmation(_ command: TimeCommand) -> String? {
     switch command {
     case .note(let text): text.isEmpty ? "removed the note at step \(history.step)" : nil
@@ -82,10 +80,11 @@ extension Model {
       : "no events are pending; \(hint(.request))"
   }
 
-  /// Goes back to the step that was shown when the scenario or session was loaded.
+  /// Goes back to the step at which the scenario or session was opened, because earlier steps are
+  /// seldom of interest.
   ///
-  /// The user seldom wants to revisit earlier steps. If that step does not precede the current one
-  /// on this branch, this goes to step 0.
+  /// Goes to step 0 instead if the user is already at or before that step, or on a branch that does
+  /// not contain it.
   mutating func goToFirstShownStep() {
     let (branch, step) = playback.initialPosition
     if history.step > step, history.branches[history.owner(of: step)].id == branch, step > 0 {
@@ -127,8 +126,9 @@ extension Model {
 
   // MARK: Timeline bar
 
-  /// Moves along the timeline bar to the nearest column that shows other steps: forwards if
-  /// `distance` is positive, otherwise backwards.
+  /// Moves one column along the timeline bar, skipping columns that contain no step.
+  ///
+  /// It moves forwards if `distance` is positive, otherwise backwards.
   mutating func moveOnTimelineBar(by distance: Int) {
     isRunning = false
     let bar = bar
@@ -168,9 +168,10 @@ extension Model {
 /// Stepping through the simulation by hand, optionally skipping routine events such as STATUS
 /// messages.
 extension Model {
-  /// The most events and simulated time that one key press may skip.
+  /// How far one key press may skip ahead, in number of events and in simulated time.
   ///
   /// Routine events, such as STATUS messages, can go on for ever, so skipping them needs a limit.
+  /// Skipping backwards uses only the limit on events.
   private static let eventSkippingLimit: (events: Int, time: Duration) = (600, .seconds(10))
 
   mutating func stepForward() {
@@ -220,7 +221,7 @@ extension Model {
   }
 
   /// Returns whether `step` must be shown rather than skipped, because it has a note, a lesson
-  /// pauses there, or a user command comes next.
+  /// stops there, or a command comes next.
   private func mustStopSkipping(_ step: Int) -> Bool {
     if case .command? = history.recordedAction(after: step) { return true }
     return history.note(at: step) != nil

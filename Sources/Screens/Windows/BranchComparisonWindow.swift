@@ -4,8 +4,9 @@ internal import Simulation
 /// The window that compares the current branch, on the left, with another branch.
 struct BranchComparisonWindow: Window {
   var otherBranch: Int
-  /// The point at which the branches are compared, in steps after their fork; nil compares their
-  /// ends.
+  /// The number of steps after the fork at which the two branches are compared.
+  ///
+  /// If it is nil, the last step of each branch is used.
   var stepsAfterFork: Int?
   var scrollOffset: Int = 0
   var cachedComparison: Comparison?

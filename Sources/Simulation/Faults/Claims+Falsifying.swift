@@ -37,9 +37,10 @@ extension ViewChange {
 extension Claims.Entry: ViewChangeElement {
   var entryID: ViewChangeSet.Entry { .number(sequence) }
 
-  /// Returns a copy of the entry with the change applied.
+  /// Returns a copy of the entry with its view, sequence number or digest changed; other changes
+  /// have no effect.
   ///
-  /// The key is unused, because an entry has no MAC of its own.
+  /// The signing key is unused, because an entry has no MAC of its own.
   func altered(_ change: Message.Change?, by key: Signer) -> Claims.Entry {
     switch change {
     case .view(let newView): Claims.Entry(sequence, digest, in: newView)

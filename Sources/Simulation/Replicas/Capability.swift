@@ -2,9 +2,10 @@ internal import PBFT
 
 /// A feature that only some protocols support.
 public enum Capability: Hashable, Sendable, CaseIterable {
-  /// PBFT's quorum certificates, which each replica builds from votes and sends in view changes.
+  /// Support for PBFT's quorum certificates, which replicas build from votes and send in view
+  /// changes.
   ///
-  /// See ``World/pbft(_:)``.
+  /// ``World/pbft(_:)`` returns the replica that holds them.
   case certificates
   /// Checkpoints, watermarks and the repair of a corrupt state.
   case checkpoints
@@ -13,7 +14,7 @@ public enum Capability: Hashable, Sendable, CaseIterable {
   /// Inspection tools: watch expressions, branch comparison, and explanations of why a replica is
   /// waiting.
   case inspection
-  /// Byzantine behaviour, rules that are switched off, and altered timers.
+  /// Support for making replicas Byzantine, disabling protocol checks and altering timers.
   case faultInjection
 
   /// Whether the given built-in protocol has this capability.

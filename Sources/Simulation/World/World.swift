@@ -27,10 +27,12 @@ public struct World: Sendable {
   /// Bit i is set while `activeFaults` holds a fault for replica i.
   var byzantineMask: UInt16 = 0
   var clientFaults: [ClientFault?]
+  /// The workload that submits requests automatically, or nil if there is none.
   var load: Load?
-  /// A random delay, in microseconds, that is added to the latency of the PREPARE being broadcast.
+  /// A random delay, in microseconds, for the PREPARE being broadcast; zero for other messages.
   ///
-  /// It is at most `configuration.voteWait`, and zero for other messages.
+  /// It keeps the PREPAREs of different backups from arriving together, and is at most
+  /// `configuration.voteWait`.
   var extraPrepareDelay = 0
   /// How far each replica's clock is ahead of simulated time, in milliseconds.
   ///
@@ -41,6 +43,7 @@ public struct World: Sendable {
   /// For each replica, its twin if it has one: a second instance with the same identity, which
   /// models a Byzantine fault.
   var twins: [Twin?]
+  /// Whether any replica has a second instance in `twins`.
   var hasTwins = false
   /// Whether the effects being applied come from a replica's twin (its second instance).
   var isApplyingTwinEffects = false
@@ -59,23 +62,24 @@ public struct World: Sendable {
 
     public init(rawValue: UInt8) { self.rawValue = rawValue }
 
-    /// Commands return their trace events, and the simulation keeps the event data that a
-    /// ``Condition`` can query.
+    /// Records trace events, so that commands can return them and a ``Condition`` can refer to
+    /// them.
     public static let traceEvents = Records(rawValue: 1)
-    /// The invariants are evaluated at every step.
+    /// Checks the invariants as the simulation runs.
     public static let invariants = Records(rawValue: 2)
-    /// Records of past messages, requests and results are kept, so a ``Condition`` can refer to any
-    /// past sequence number.
+    /// Keeps the records of past messages, requests and results, so that a ``Condition`` can refer
+    /// to old sequence numbers.
     public static let fullHistory = Records(rawValue: 4)
 
-    /// Replicas' disk writes are kept, and read back on restart.
+    /// Simulates each replica's disk, from which the replica restores its state when it restarts.
     ///
     /// Without this option a replica restarts with the complete state that it had when it crashed.
     public static let storage = Records(rawValue: 8)
 
     public static let everything: Records = [.traceEvents, .invariants, .fullHistory, .storage]
 
-    /// What replicas must report to the simulator when these options are on.
+    /// The kinds of event that replicas must report so that the simulation can record what these
+    /// options ask for.
     var requiredReports: ReportingOptions {
       let writes: ReportingOptions = contains(.storage) ? .writes : []
       if contains(.traceEvents) { return [.details, .phases, .executions, writes] }
@@ -93,7 +97,7 @@ public struct World: Sendable {
   ///
   /// - Parameters:
   ///   - configuration: The configuration of the cluster.
-  ///   - records: How much of the run is recorded.
+  ///   - recordingOptions: How much of the run is recorded.
   ///   - nodeType: The type that implements the replicas, or nil to use the protocol in the
   ///     settings.
   public init(
@@ -128,8 +132,8 @@ public struct World: Sendable {
     activeFaults = Array(repeating: [], count: replicaIDs.count)
     clientFaults = Array(repeating: nil, count: clients.count)
     twins = Array(repeating: nil, count: replicaIDs.count)
-    // Reserve a full set of timers for each client and two sets for each replica, because the
-    // `twin` command can run a second copy of it. Reserve one more timer for the background load.
+    // Each client needs one set of timers. Each replica needs two, because a Byzantine replica can
+    // run as two instances. The extra timer is for the background workload.
     eventQueue = EventQueue(
       timers: (2 * replicaIDs.count + clients.count) * TimerName.count + 1)
     if settings.clockBound != nil {
@@ -166,10 +170,10 @@ public struct World: Sendable {
     applyEffects(of: .replica(firstPrimary), &traceEvents)
   }
 
-  /// The current settings of all replicas and clients; rules may have been disabled since the
-  /// start.
+  /// The current protocol settings, which can differ from the initial ones in ``configuration``.
   public internal(set) var settings: Settings
-  /// The rules that are switched off now.
+  /// The protocol rules that are currently disabled, so that replicas and clients do not follow
+  /// them.
   public var rulesOff: RuleSet { settings.rulesOff }
   /// The latest membership that any correct replica has adopted.
   public var members: Membership { settings.members }
@@ -186,6 +190,8 @@ public struct World: Sendable {
   public func disk(of replica: ReplicaID) -> StableStorage { disks[replica.index] }
 
   /// Whether the replica is, or has ever been, Byzantine.
+  ///
+  /// An unrecoverable loss of its disk also counts (see ``hasAmnesia(_:)``). A crash does not.
   public func isFaulty(_ replica: ReplicaID) -> Bool {
     invariantChecker.serviceChecker.isFaulty(replica)
   }
@@ -212,21 +218,21 @@ public struct World: Sendable {
 
   /// The members that are running and have never been Byzantine.
   ///
-  /// A crashed replica is correct again once it has restarted and recovered its state. The user
-  /// interface and ``Condition`` use this list. The invariant checker does not: it also checks what
-  /// a replica did before it became faulty.
+  /// A crashed replica is correct again once it has restarted and recovered its state. The
+  /// invariant checker does not use this list, because it also checks what a replica did before it
+  /// failed.
   public var correctReplicas: [ReplicaID] {
     members.replicas.filter { !invariantChecker.serviceChecker.faultIntervals.isFaulty($0) }
   }
 
   /// Whether a replica counts as faulty because it restarted with an empty disk.
   ///
-  /// This is false in a protocol that can recover the lost state, such as VR.
+  /// This is false in a protocol that can recover the lost state, such as Viewstamped Replication.
   public func hasAmnesia(_ replica: ReplicaID) -> Bool {
     invariantChecker.serviceChecker.lostStorageMask & 1 << UInt16(replica.index) != 0
   }
 
-  /// The number of members that count against f because they are down or have ever misbehaved.
+  /// The number of members that count against f: those that are not in ``correctReplicas``.
   public var faultCount: Int { cluster.replicaCount - correctReplicas.count }
 
   /// The messages in flight in order of arrival, followed by the messages that are held back.
@@ -247,8 +253,8 @@ public struct World: Sendable {
 
   /// The faulty links, each with its delay, loss rate and other faults.
   ///
-  /// This omits faults that are restricted to certain messages, and the links of a replica's second
-  /// copy (twin). See ``networkFaults`` for those.
+  /// See ``networkFaults`` for faults that affect only certain messages, or the second instance of
+  /// a Byzantine replica.
   public var linkFaults: [(from: Principal, to: Principal, state: LinkState)] { links.faultyLinks }
 
   public var violations: [Violation] { invariantChecker.serviceChecker.violations }
@@ -261,8 +267,8 @@ public struct World: Sendable {
 
   /// Makes every replica and client sign with `scheme`.
   ///
-  /// Replays switch to simulated signatures (`.ideal`), which are faster than real ones and give
-  /// the same outcome.
+  /// Use simulated signatures (`.ideal`) to replay a run quickly. They give the same outcome as
+  /// real ones.
   package mutating func useSignatureScheme(_ scheme: Scheme) {
     var configuration = configuration
     configuration.scheme = scheme

@@ -14,10 +14,10 @@ struct ResultFileNamer {
   /// of a file name.
   private static let maxNameBytes: Int = 240
 
-  /// Creates a namer that names each result file after its submission.
+  /// Prepares a file name for each submission's result, such as `alice.json` for a submission named
+  /// `alice`.
   ///
-  /// If several submissions have the same name, their result files are named after the students
-  /// instead.
+  /// Where submissions share a name, the students' names are used instead.
   init(in folder: String, submissionNames: [String], students: [String]) {
     var submissionCountByName: [String: Int] = [:]
     for label in submissionNames { submissionCountByName[label, default: 0] += 1 }

@@ -162,7 +162,9 @@ struct QuizCommand: ParsableCommand {
     }
   }
 
-  /// Asks each question, reads its answer from a line of stdin, and prints the score.
+  /// Asks the questions until they or the input run out, and then prints the score.
+  ///
+  /// Each answer is one line of stdin.
   private func ask(_ items: [QuizItem]) throws {
     let isInteractive = isatty(STDIN_FILENO) == 1
     var output = LineWriter()

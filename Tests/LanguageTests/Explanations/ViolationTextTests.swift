@@ -19,7 +19,7 @@ private let formatter = EventFormatter(labelledDigests: [digestA, digestB])
     )
   }
 
-  @Test func `the description of each invariant violation states the conflicting values`() {
+  @Test func `a violation's description names the invariant and says what went wrong`() {
     let firstWitness = Violation.Witness(
       ReplicaID(1), digestA, result: "a", at: SequenceNumber(1))
     let secondWitness = Violation.Witness(

@@ -67,7 +67,7 @@ struct
   }
 
   @Test
-  func `cached votes stay correct when the user rewinds a run and continues it differently`()
+  func `the Quorums tab's cache stays correct when the user rewinds and starts a new branch`()
     throws
   {
     var driver = try driver()

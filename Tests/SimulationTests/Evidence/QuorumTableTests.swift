@@ -7,7 +7,7 @@ import Testing
 
 @Suite struct `The table of votes towards each quorum` {
   @Test(arguments: 0..<4)
-  func `every vote status and count in the quorum table matches the messages of a random run`(
+  func `in random runs, the quorum table agrees with the replicas' logs and the messages sent`(
     _ part: Int
   ) throws {
     for seed in Seeds.group(part, of: 4, seedCount: 24) {
@@ -22,7 +22,7 @@ import Testing
     }
   }
 
-  @Test func `running totals of votes and messages match a full recount, even after rewinding`()
+  @Test func `vote tables and message counts built step by step match those built from the full trace`()
     throws
   {
     for seed in Seeds.group(0, of: 1, seedCount: 6) {
@@ -142,7 +142,7 @@ import Testing
     #expect(table.replies.map(\.request) == [requestName(alice), requestName(bob)])
   }
 
-  @Test func `below the low watermark the quorum table shows only the checkpoint certificate`()
+  @Test func `once a log entry is discarded, the quorum table shows the checkpoint that covers it`()
     throws
   {
     var testCluster = TestCluster()
@@ -159,7 +159,8 @@ import Testing
   }
 }
 
-/// A random run in which messages are lost, duplicated, held and forged.
+/// A simulation with random faults, such as lost messages and crashes, that checks its own quorum
+/// tables.
 struct RandomQuorumRun {
   private(set) var history: History
   private var randomSource: RandomSource
@@ -230,7 +231,8 @@ struct RandomQuorumRun {
     for _ in 0..<randomSource.number(1...25) { performIfValid(.step) }
   }
 
-  /// Seeks back to a random step and starts a new branch there.
+  /// Seeks to a random step and submits a request there, which starts a new branch if that step is
+  /// in the past.
   mutating func branchFromRandomStep() {
     history.seek(randomSource.number(0...history.step))
     performIfValid(

@@ -34,14 +34,14 @@ import Testing
     return history
   }
 
-  /// Returns the changes of each watch expression, newest first, found by evaluating it at every
-  /// step.
+  /// Returns each watch expression's initial value and later changes, newest first, found by
+  /// evaluating it at every step.
   private func expectedChanges(_ history: History) -> [[String]] {
     var changes = [[String]](repeating: [], count: Self.watchExpressions.count)
     var previousValues = [WatchExpression.Value?](
       repeating: nil, count: Self.watchExpressions.count)
-    // Visit the steps in order, because seeking to an arbitrary step replays the steps that lead to
-    // it.
+    // Visit the steps in order. Jumping between them would be slow, because a jump replays earlier
+    // steps.
     var historyCopy = history
     for step in 0...history.step {
       historyCopy.seek(step)
@@ -58,7 +58,7 @@ import Testing
   }
 
   @Test(arguments: [1, 2, 3] as [UInt64])
-  func `a watched value's recorded changes match those found by checking every step`(seed: UInt64)
+  func `the watch history records each change of a value, such as a replica's view`(seed: UInt64)
     throws
   {
     var history = try makeHistory(seed)
@@ -80,7 +80,7 @@ import Testing
     #expect(changeCount > 100)
   }
 
-  @Test func `navigation finds the previous and next change of a watched value`() throws {
+  @Test func `the next and previous commands jump to the steps at which a watched value changes`() throws {
     var history = try makeHistory(4)
     history.go(to: 0)
     history.seek(history.end)

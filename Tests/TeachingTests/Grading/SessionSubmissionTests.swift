@@ -59,7 +59,7 @@ import Testing
     ("limit 1 command", "limit 2 commands", ["crash R0", "heal", "run 9s"]),
     ("n=4", "n=7", ["crash R6", "heal"]),
   ])
-  func `a student who tampers with the exercise text in a saved session earns no points`(
+  func `editing the exercise's goals or limits in a submitted session earns no points`(
     originalText: String, replacementText: String, typedLines: [String]
   ) throws {
     let text = try sessionText(
@@ -86,7 +86,7 @@ import Testing
   }
 
   @Test(arguments: 2...5 as ClosedRange<UInt64>)
-  func `a solution that delivers messages by ID still passes when graded with another seed`(
+  func `a submission that refers to message IDs passes even if the grader uses another seed`(
     seed: UInt64
   ) throws {
     let scenarioText = """

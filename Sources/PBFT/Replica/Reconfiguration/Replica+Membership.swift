@@ -42,9 +42,8 @@ extension Replica {
     let longestHistory: [Membership] =
       state.memberships.count >= epochProofs.count ? state.memberships : epochProofs.map(\.members)
     guard longestHistory.count < view.epoch else { return longestHistory }
-    // Neither `state.memberships` nor `epochProofs` covers all epochs, so merge the two. This can
-    // happen if the user has disabled reconfiguration rules, which lets an epoch begin without an
-    // `EpochProof`.
+    // Neither list reaches the current epoch, so merge them. This can happen when the user disables
+    // reconfiguration rules, because an epoch can then begin without an `EpochProof`.
     let knownMemberships: [Membership] = epochProofs.map(\.members) + state.memberships
     return (1...view.epoch).map { epoch in
       knownMemberships.first { $0.epoch == epoch } ?? settings.members
@@ -58,8 +57,9 @@ extension Replica {
       ? voteThresholds : Thresholds(lookUpMembers(at: n).cluster, without: settings.rulesOff)
   }
 
-  /// Updates the current epoch's membership and last sequence number, and recounts the votes if the
-  /// members have changed.
+  /// Recomputes who the current members are, and the sequence number at which their epoch ends.
+  ///
+  /// If the members have changed, the votes in the log are recounted.
   mutating func updateMembership() {
     epochEnd =
       isOff(.oldVotesVoid) ? SequenceNumber(.max) : pendingMembers?.since ?? SequenceNumber(.max)
@@ -74,7 +74,7 @@ extension Replica {
     for index in log.slots.indices { log.slots[index].recountVotes(in: settings) }
   }
 
-  /// Executes a reconfiguration request, with the same outcome at every replica.
+  /// Executes a reconfiguration request, with the same outcome at every correct replica.
   ///
   /// Returns the reply text: the sequence number after which the new epoch begins, or the reason
   /// for rejection.
@@ -86,8 +86,8 @@ extension Replica {
       reportDetail(result, &effects)
       return "refused: \(reason)"
     }
-    // The change takes effect after the first checkpoint at or above n, which is the same at every
-    // replica. That checkpoint lies within the watermarks, because the log size is a multiple of
+    // All replicas switch members at the same point: normally after the first checkpoint at or
+    // above n. That checkpoint lies within the watermarks, because the log size is a multiple of
     // the checkpoint interval.
     let interval = settings.checkpointInterval
     let nextCheckpoint = SequenceNumber((n.number + interval - 1) / interval * interval)

@@ -7,7 +7,7 @@ package struct WorkQueue: Sendable {
   package var runsWorkInSlices: Bool = false
   /// Returns whether the user has asked to interrupt the work.
   ///
-  /// Long operations that run all at once call it periodically.
+  /// Operations that block the user interface poll this closure so that they can stop early.
   package var isInterruptRequested: @Sendable () -> Bool = { false }
   /// The pasted lines being executed; nil once all are done.
   var pastedLines: PastedLines?
@@ -17,8 +17,7 @@ package struct WorkQueue: Sendable {
   @CopyOnWrite var work: PendingWork?
   /// The search in progress, if any.
   ///
-  /// The `search` command looks for an attack. The `needed` command finds which injected faults are
-  /// essential to a run's outcome.
+  /// It looks either for an attack or for the injected faults that caused a run's outcome.
   var search: SearchCommandRunner?
   /// The progress message, which replaces the usual status message while the work runs.
   package internal(set) var progress: Notice?

@@ -7,7 +7,10 @@ internal import PBFT
 struct PrematureVoter: Adversary {
   private var lastSentAt: Instant?
 
-  /// Returns a vote for the next sequence number, addressed to the leader, if one is due.
+  /// Returns a vote for the next sequence number, addressed to the leader.
+  ///
+  /// Returns no message if this replica is the leader, or if it sent such a vote within the last
+  /// resend period.
   mutating func unpromptedMessages(of nodeContext: FaultyNodeContext, at now: Instant)
     -> [AddressedMessage]
   {
