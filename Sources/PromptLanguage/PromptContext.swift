@@ -59,16 +59,16 @@ package struct PromptContext: Sendable {
     case "client": vocabulary.clients.prefix(1).map(\.description)
     case "next": (world?.inFlight ?? []).prefix(1).map { "#\($0.id)" }
     case "epoch": ["\(world?.members.epoch ?? 0)"]
-    // This cluster has no spare replicas. Substitute an ordinary replica, so that the command fails
-    // with an error that explains how to configure spares.
+    // A spare is a replica that can be added to the cluster. If none is configured, name an
+    // ordinary replica, so that the command's error explains how to configure spares.
     case "spare" where !vocabulary.hasAdministrator: [exampleReplica]
     case "spare": names(vocabulary.replicas.filter { !members.contains($0) }.prefix(1))
     case "undo": ["\(undoSteps)"]
     case "redo": ["\(redoSteps)"]
     case "nexttab": [tab(after: 1)]
     case "previoustab": [tab(after: TabSelection.tabNames.count - 1)]
-    // The variables below are used in example commands shown to the user, so each must expand to
-    // exactly one value.
+    // The remaining variables appear in example commands. Each has exactly one value, so that an
+    // example is neither omitted nor repeated.
     case "replica": [exampleReplica]
     case "other": [names(runningMembers + members).first { $0 != exampleReplica } ?? "R0"]
     case "down": [mentionedReplica ?? values(of: "crashed").first ?? exampleReplica]
@@ -125,6 +125,7 @@ package struct PromptContext: Sendable {
 
   private var exampleReplica: String { mentionedReplica ?? names(backups + members).first ?? "R0" }
 
+  /// The members split into two halves, such as `R0 R1 | R2 R3`.
   private var evenPartitionText: String {
     let memberNames: [String] = names(members)
     let middle: Int = (memberNames.count + 1) / 2
@@ -137,7 +138,7 @@ package struct PromptContext: Sendable {
 }
 
 extension Configuration {
-  /// The settings that differ from the defaults, as they are written after `world`.
+  /// The settings that differ from the defaults, each as text such as `n=7`.
   var nonDefaultSettings: [String] {
     let defaults: [Substring] = Configuration().text.split(separator: " ")
     return text.split(separator: " ").filter { !defaults.contains($0) }.map(String.init)

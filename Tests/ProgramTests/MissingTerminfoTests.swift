@@ -33,7 +33,7 @@ extension ProgramInTerminal {
     }
 
     @Test
-    func `the program reports when a terminfo entry is missing or replaced by a built-in one`()
+    func `the program tells the user that the system has no terminfo entry for the terminal`()
       async throws
     {
       let terminal = try Tmux(columns: 140)

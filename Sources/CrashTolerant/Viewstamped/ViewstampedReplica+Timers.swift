@@ -60,10 +60,10 @@ extension ViewstampedReplica {
 
   /// Resends the PREPAREs of uncommitted entries.
   ///
-  /// If there are none, resends the last COMMIT to lagging backups instead. The resend timer stops
-  /// after `maxCommitResendCount` such attempts.
+  /// If every entry is committed, the primary resends its COMMIT to lagging backups instead, up to
+  /// `maxCommitResendCount` times.
   private mutating func resendAsPrimary(_ effects: inout [Effect]) {
-    // A replica misled by a Byzantine peer may have executed beyond the end of its current log.
+    // `executed` can even exceed `logEnd` if a Byzantine replica has misled this one.
     guard logEnd > executed else { return resendCommitToLagging(&effects) }
     for n in executed.number..<logEnd.number {
       broadcastPrepare(entries[n], at: SequenceNumber(n + 1), &effects)

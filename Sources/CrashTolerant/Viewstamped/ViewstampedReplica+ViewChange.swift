@@ -14,8 +14,7 @@ extension ViewstampedReplica {
     hasIssuedDoViewChange = false
     bufferedPrepares = []
     stateRequest = nil
-    // Each consecutive view change doubles the timeout, until a new entry is executed (not in the
-    // paper).
+    // This count drives the exponential back-off of `electionTimeout` (not in the paper).
     consecutiveViewChanges += 1
     replicaTimers.viewChange.stop(&effects)
     persistView(&effects)
@@ -26,8 +25,8 @@ extension ViewstampedReplica {
 
   /// Submits this replica's DO-VIEW-CHANGE once a quorum has joined the view change.
   ///
-  /// Waiting ensures that other replicas still know of the new view if this one crashes (VR
-  /// Revisited §4.2, §8.2). With the rule `two-exchanges` disabled, the replica does not wait.
+  /// By then a quorum knows the new view number, so a crash of this replica cannot erase it (VR
+  /// Revisited §4.2, §8.2). If the rule `two-exchanges` is disabled, the replica submits at once.
   mutating func submitDoViewChangeIfReady(_ effects: inout [Effect]) {
     guard status == .viewChange, !hasIssuedDoViewChange else { return }
     let tally = joinedReplicasTally
@@ -43,7 +42,9 @@ extension ViewstampedReplica {
     }
   }
 
-  /// The result of checking whether a quorum, counting this replica, has joined the view change.
+  /// The result of checking that a quorum has joined the view change.
+  ///
+  /// This replica counts too, so it needs one message fewer than the quorum size.
   private var joinedReplicasTally: RuleResult {
     .checkingQuorum(
       .twoExchanges, have: viewChangeSenders.count, need: settings.voteThresholds.quorum - 1,
@@ -79,12 +80,11 @@ extension ViewstampedReplica {
       viewChangeSenders.insert(message.replica)
       return nil
     }
-    // The sender has missed the start of the current view, so the primary resends START-VIEW.
+    // The sender may have missed the start of the current view, so the primary resends START-VIEW.
     if isLeader { send(.startView(ownLog), to: message.replica, &effects) }
     return .nothingNew(.oneVoiceCalls, comparedViewNumbers(message))
   }
 
-  /// Handles a START-VIEW-CHANGE.
   mutating func handleStartViewChange(_ message: CrashTolerantMessage, _ effects: inout [Effect])
     -> RuleResult
   {
@@ -190,9 +190,9 @@ extension ViewstampedReplica {
     Values(.view, view.number, .ownView, lastNormalView.number)
   }
 
-  /// Returns to normal status in the current view.
+  /// Resumes normal operation in the current view.
   ///
-  /// The last normal view is updated here, not at the start of the view change (VR Revisited §4.2).
+  /// `lastNormalView` must advance only now, not when the view change starts (VR Revisited §4.2).
   mutating func becomeNormal(_ effects: inout [Effect]) {
     status = .normal
     lastNormalView = view

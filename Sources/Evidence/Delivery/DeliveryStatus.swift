@@ -3,7 +3,7 @@ public import Simulation
 
 /// The delivery status of a message to one recipient.
 ///
-/// All tabs, symbols and explanations use this type, so that they always agree.
+/// The tabs and explanations share this type, so that they agree.
 public enum DeliveryStatus: Hashable, Sendable {
   /// The message has not been sent to this recipient.
   case unsent
@@ -27,6 +27,8 @@ public enum DeliveryStatus: Hashable, Sendable {
   package init(due: Instant?) { self = due.map(Self.onItsWay) ?? .held }
 
   /// A delivery status without its details; each category is displayed as one symbol.
+  ///
+  /// A `kept` message has arrived but does not count yet, for example because it is early.
   package enum Category: Hashable, Sendable, CaseIterable {
     case inFlight, held, counted, kept, rejected, lost
     /// The message arrived but had no effect, for example as a duplicate or after the quorum was

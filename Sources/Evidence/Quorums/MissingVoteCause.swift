@@ -20,10 +20,9 @@ package enum MissingVoteCause: Hashable, Sendable {
 }
 
 extension QuorumTable {
-  /// Returns why a vote has not reached its recipient.
+  /// Returns why a vote has not reached the replica that `column` describes.
   ///
-  /// `column` is the recipient's column in the table. `isSent` says whether the sender has already
-  /// sent the vote.
+  /// `isSent` says whether the sender has already sent the vote.
   package func missingVoteCause(
     of voteStatus: VoteStatus, isSent: Bool, in column: QuorumColumn, _ world: World
   ) -> MissingVoteCause {
@@ -61,9 +60,10 @@ extension QuorumTable {
 }
 
 extension QuorumColumn {
-  /// Returns whether the replica cannot use a vote because the vote is for a later view.
+  /// Returns whether this replica is in an earlier view than the vote and has not buffered the
+  /// vote.
   ///
-  /// The result is false for a vote that the replica has buffered, and for a CHECKPOINT.
+  /// The result is false for a CHECKPOINT.
   package func isInEarlierView(than voteStatus: VoteStatus) -> Bool {
     guard let view = voteStatus.view, view > self.view else { return false }
     return voteStatus.state != .later && voteStatus.kind != .checkpoint

@@ -2,7 +2,7 @@ internal import PBFT
 
 /// A general explanation of view changes, which is shown before any view change has begun.
 extension ViewChangeFormatter {
-  /// The four steps of a view change, adjusted for any disabled rules.
+  /// The four steps of a view change, adjusted if one of the main view-change rules is disabled.
   package var explanation: [String] {
     [
       "1. A backup's timer expires. "
@@ -22,7 +22,7 @@ extension ViewChangeFormatter {
     ]
   }
 
-  /// The text of step 3, in which the new primary collects VIEW-CHANGEs and sends the NEW-VIEW.
+  /// Describes how the new primary collects VIEW-CHANGEs and sends the NEW-VIEW.
   private var thirdStepText: String {
     let sentenceEnding: String =
       "O, the PRE-PREPAREs for \(viewName), and sends both in a NEW-VIEW."
@@ -38,7 +38,7 @@ extension ViewChangeFormatter {
       + "\(acknowledgementClause). Once enough claims in V agree, it computes \(sentenceEnding)"
   }
 
-  /// The text of step 1, which describes what a backup does when its timer expires.
+  /// Describes what a backup does when its view-change timer expires.
   private var firstStepText: String {
     let acceptanceClause: String =
       isOff(.active)
@@ -58,7 +58,9 @@ extension ViewChangeFormatter {
       + "checkpoint (h), the checkpoint proof (C) and \(certificatesPhrase)."
   }
 
-  /// Returns `text`, or `disabledText` with a note if the rule is disabled.
+  /// Returns `text` if the rule is enabled.
+  ///
+  /// Otherwise, returns `disabledText` followed by a note that names the disabled rule.
   private func stepText(_ rule: Rule, _ disabledText: String, _ text: String) -> String {
     isOff(rule) ? "\(disabledText) (Rule \(rule.name) is disabled.)" : text
   }

@@ -60,11 +60,10 @@ extension ViewChangeFormatter {
     return rejectionTexts.isEmpty && !derivation.isCorrect ? [flawText] : rejectionTexts
   }
 
-  /// Returns alternative wordings, long and short, that explain one sequence number's entry in a
-  /// NEW-VIEW.
+  /// Explains what a NEW-VIEW proposes for one sequence number.
   ///
-  /// If the entry is correct and the new primary lacked the request, the first wordings also
-  /// mention that the primary fetches it.
+  /// The result holds the explanation in several lengths. The longer versions may add that the new
+  /// primary had to fetch the request.
   package func newViewEntryExplanations(_ row: NewViewRow, _ derivation: NewViewDerivation)
     -> [String]
   {
@@ -75,9 +74,9 @@ extension ViewChangeFormatter {
       ?? formatter.reasons(row, derivation.rulesOff)
     guard !row.hasWrongProposal, let digest = row.expectedProposal?.digest else { return reasons }
     let requestLabel = formatter.name(of: digest)
-    // With MACs, the new primary fetches missing requests before it sends the NEW-VIEW. The fetch
-    // may therefore have happened at any step since the primary began the view change.
     let newViewStep: Int = derivation.newView?.step ?? -1
+    // With MACs, the new primary fetches missing requests before it sends the NEW-VIEW, so search
+    // from the start of the view change.
     let earliestFetchStep: Int =
       settings.usesMACs
       ? viewChangeRecord.viewChangeStarts[primary.index]?.step ?? newViewStep : newViewStep

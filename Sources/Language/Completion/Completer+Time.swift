@@ -53,8 +53,10 @@ extension Completer {
     return rest.isEmpty ? fixedCompletions + durationCompletions + targets : targets
   }
 
-  /// Returns the completions for the kind of event that `next` or `back` jumps to, such as `view`
-  /// or `at R1`; nil or empty if no further word can follow.
+  /// Returns the completions for the event that `next` or `back` jumps to, such as `view` in `next
+  /// view`.
+  ///
+  /// The result is nil or empty if no further word can follow.
   private func navigationTargetCompletions(_ rest: [String]) -> [Completion]? {
     if rest.isEmpty {
       return NavigationTarget.withoutArguments.map {

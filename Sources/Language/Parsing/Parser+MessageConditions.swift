@@ -44,15 +44,18 @@ extension Parser {
     return .sent(pattern, relation, number)
   }
 
+  /// Whether the next tokens name a network link, such as `R1>R2`.
   private var nextIsLink: Bool {
-    // The `>` in `PREPARE >= 9` is part of a comparison, not of a link.
+    // Do not mistake the comparison in `PREPARE >= 9` for a link such as `R1>R2`.
     nextIs(sign: "*") || secondToken?.text == "<>"
       || (secondToken?.text == ">" && thirdToken?.text != "=")
   }
 
-  /// Parses a condition on the set C or P of a VIEW-CHANGE, or V or O of a NEW-VIEW.
+  /// Parses a condition on the contents of a VIEW-CHANGE (its set C or P) or a NEW-VIEW (its set V
+  /// or O).
   ///
-  /// The argument is an entry, such as `2 A` or `R3`, or the word `empty`.
+  /// The condition is the word `empty`, or an entry that the set must contain. For example, `2 A`
+  /// is request A at sequence number 2, and `R3` is the message from R3.
   mutating func viewChangeSetCondition(
     of set: ViewChangeSet, _ replica: ReplicaID?
   ) throws(LanguageError) -> Condition {

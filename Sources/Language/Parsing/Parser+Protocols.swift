@@ -22,10 +22,9 @@ extension Parser {
     }
   }
 
-  /// Calls `read`, parsing as if the cluster ran the first of `protocols`.
+  /// Runs `read` with the names that are valid in the first protocol in `protocols`.
   ///
-  /// The protocol affects which names are valid. For example, to tolerate one fault PBFT has
-  /// replicas R0 to R3, but VR has only R0 to R2.
+  /// For example, to tolerate one fault PBFT has replicas R0 to R3, but VR has only R0 to R2.
   mutating func withVocabulary<Value>(
     of protocols: [ReplicationProtocol],
     _ read: (inout Parser) throws(LanguageError) -> Value
@@ -38,10 +37,11 @@ extension Parser {
 }
 
 extension Vocabulary {
-  /// Returns the vocabulary (the valid replica and client names) for a cluster that runs the
-  /// `other` protocol.
+  /// Returns the valid replica and client names for a comparable cluster that runs the `other`
+  /// protocol.
   ///
-  /// That cluster is sized to tolerate as many faults as this one, and at least one.
+  /// If the protocol differs, the cluster is resized to tolerate the same number of faults (at
+  /// least one).
   package func equivalent(in other: ReplicationProtocol) -> Vocabulary {
     guard other != `protocol` else { return self }
     let toleratedFaultCount = max(1, (replicaCount - 1) / (`protocol`.replicas(tolerating: 1) - 1))

@@ -58,7 +58,7 @@ extension Command {
 }
 
 extension Equivocation {
-  /// The arguments of `equivocate` after the replica's name, with a leading space.
+  /// The arguments of `equivocate` after the replica's name, each preceded by a space.
   fileprivate var text: String {
     let parts = shares.map { share in
       " \(share.request)>" + share.replicas.map(\.description).joined(separator: ",")
@@ -107,10 +107,7 @@ extension Forgery.Content {
 }
 
 extension Forgery.CrashTolerantFields {
-  /// The fields in scenario syntax.
-  ///
-  /// For example, `v1 n1 of v9 alice/1` means view 1, sequence number 1, and a log entry from view
-  /// 9 that holds the request alice/1.
+  /// The fields of a forged VR or Multi-Paxos message in scenario syntax, such as `v1 n1 alice/1`.
   fileprivate var text: String {
     let words =
       ["\(view)"] + (sequence.map { ["\($0)"] } ?? []) + (logView.map { ["of", "\($0)"] } ?? [])
@@ -129,8 +126,7 @@ extension Forgery.ClaimedCheckpoint {
 }
 
 extension ViewChangeSet.Entry {
-  /// The sequence number or sender that identifies this entry, in scenario syntax, such as `2` or
-  /// `R3`.
+  /// The entry in scenario syntax: a sequence number such as `2`, or a sender such as `R3`.
   var text: String {
     switch self {
     case .number(let n): "\(n.number)"

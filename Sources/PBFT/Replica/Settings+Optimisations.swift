@@ -48,7 +48,8 @@ extension Settings {
     set { optimisations.set(.replyQuorum, to: newValue) }
   }
 
-  /// Whether one replica sends the result and the others its digest (§5.1).
+  /// Whether normally only one replica sends the full result, and the others send its digest
+  /// (§5.1).
   public var usesDigestReplies: Bool {
     @inline(__always) get { optimisations.contains(.digestReplies) }
     set { optimisations.set(.digestReplies, to: newValue) }
@@ -73,9 +74,9 @@ extension Settings {
 
   /// Whether replicas forward committed batches, in DECIDED messages, to a replica that lags.
   ///
-  /// Two settings need this. With MACs, a replica cannot prove a commit by passing on other
-  /// replicas' votes. With a reply quorum of 2f + 1, a client may need a reply even from a replica
-  /// that has left the view.
+  /// This is needed with MACs, because a replica cannot prove a commit by passing on other
+  /// replicas' votes. It is also needed if clients wait for 2f + 1 replies, because even a replica
+  /// that has left the view may then have to reply.
   public var forwardsDecisions: Bool { @inline(__always) get { usesMACs || needsReplyQuorum } }
 
   /// Returns the replica that sends a request's full result while the others send only its digest.
@@ -109,7 +110,8 @@ extension Settings {
     if `protocol` != .pbft {
       return "\(setting): this is a variant of PBFT, which \(`protocol`.name) does not have"
     }
-    // `emulatedRelease` is the earlier release of this program that the replicas emulate.
+    // Versions 0.1 and 0.2 of this program had no optimisations, so reject them when emulating
+    // those versions.
     if let emulatedRelease, emulatedRelease != .third {
       return "\(setting): release \(emulatedRelease.rawValue) did not have it (add compat=off)"
     }

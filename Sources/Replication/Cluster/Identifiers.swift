@@ -42,7 +42,7 @@ public struct ClientID: Hashable, Comparable, Sendable, CustomStringConvertible 
   /// Equality and order depend only on this index.
   @inlinable public var index: Int { Int(number & 0x7F) }
 
-  /// The clients' names, by client index.
+  /// The names of the first eight clients, by client index.
   public static let names = ["alice", "bob", "carol", "dave", "erin", "frank", "grace", "heidi"]
 
   public var description: String {
@@ -97,9 +97,9 @@ public struct View: Hashable, Comparable, Sendable, CustomStringConvertible {
   /// Creates a view from its zero-based number within an epoch.
   public init(_ numberInEpoch: Int, in epoch: Int) { number = epoch << 40 | numberInEpoch }
 
-  /// The membership epoch that the view belongs to, 0 until the first reconfiguration.
+  /// The view's epoch, which counts the changes of membership before this view.
   ///
-  /// In Multi-Paxos, this is the ballot's round number instead.
+  /// Multi-Paxos represents a ballot as a `View`, and stores the ballot's round number here.
   public var epoch: Int { number < 0 ? 0 : number >> 40 }
 
   @inlinable public var numberInEpoch: Int { number < 0 ? number : number & (1 << 40 - 1) }

@@ -11,9 +11,9 @@ package struct Assignment: Hashable, Sendable {
   /// The remarks for the student; each appears when its condition becomes true.
   package var remarks: [Remark] = []
   package var goals: [LessonLine.Goal] = []
-  /// The keywords of the commands that the student may use.
+  /// The keywords of the commands that the student may use, in addition to `step` and `run`.
   ///
-  /// An empty list allows every command except `rule`, which turns protocol rules on and off.
+  /// An empty list allows every keyword except `rule`, which turns protocol rules on and off.
   package var allowedCommands: [String] = []
   package var maxCommands: Int?
   package var maxFaults: Int?
@@ -28,11 +28,10 @@ package struct Assignment: Hashable, Sendable {
     package let text: String
   }
 
-  /// Explains why one of the assignment's conditions can never hold in this cluster.
-  ///
-  /// The result is nil if no such condition is found, or if the emulated release did not make this
-  /// check.
+  /// Explains why one of the assignment's conditions can never hold in this cluster; nil if no such
+  /// condition is found.
   package func impossibleConditionReason(in world: World) -> String? {
+    // Skip the check when emulating an earlier version of this program that lacked it.
     guard !world.settings.usesLegacy(.acceptingImpossibleConditions) else { return nil }
     for condition in goals.map(\.condition) + remarks.map(\.condition) {
       do throws(CommandError) {
@@ -82,8 +81,7 @@ extension Command {
 }
 
 extension Scenario {
-  /// Returns the assignment that begins at the given line of the scenario; nil unless that line
-  /// starts with the keyword `free` or `task`.
+  /// Returns the assignment that begins at `lines[index]`; nil if none begins there.
   package func assignment(at index: Int) -> Assignment? {
     var assignment: Assignment
     switch lines[index].statement {

@@ -4,14 +4,15 @@ package import Language
 extension Question {
   /// Whether the choices are listed as 1), 2), 3) for the student to pick from.
   ///
-  /// Choices that already contain distinct numbers, such as `R1` and `R2`, are not numbered again.
-  /// The student types the number in the choice.
+  /// Choices such as `R1` and `R2` need no such list, because the student can type the replica's
+  /// number.
   package var hasNumberedChoices: Bool {
     let values: [String] = numbersInChoices.compactMap { $0 }
     return !choices.isEmpty && (values.isEmpty || Set(values).count < values.count)
   }
 
-  /// The choices as displayed: `2) It waits` if they are numbered, and `[5]` otherwise.
+  /// The choices as displayed: after a list number, as in `2) Yes`, or else in brackets, as in
+  /// `[R1]`.
   package var listedChoices: [String] {
     hasNumberedChoices ? choices.enumerated().map { "\($0 + 1)) \($1)" } : choices.map { "[\($0)]" }
   }
@@ -46,7 +47,7 @@ extension Question {
     return numbers.count { $0?.first == digit } == 1 ? numbers.firstIndex(of: String(digit)) : nil
   }
 
-  /// Returns whether a typed answer may start with `character`.
+  /// Returns whether pressing `character` should open the prompt to type an answer.
   ///
   /// `requestLabelCount` is the number of letters (A, B, …) that currently name requests.
   package func answerCanBegin(with character: Character, requestLabelCount: Int) -> Bool {
@@ -69,8 +70,8 @@ extension Question {
 
   /// Parses a student's answer, which is either a choice or a value.
   ///
-  /// Scripts set `acceptsPosition` to select from an unnumbered list by position. `2` then means
-  /// the second choice, unless a choice has the value 2.
+  /// If `acceptsPosition` is true, `2` selects the second choice even in an unnumbered list. A
+  /// choice that contains the number, such as `R2`, takes precedence there.
   ///
   /// - Throws: A `LanguageError` that describes the expected input if the answer is of the wrong
   ///   kind.

@@ -13,18 +13,17 @@ extension Scenario {
       || statements.contains { statement in
         switch statement {
         case .timeCommand(let command): command.needsPast
-        // An exercise needs the history, because its solution is checked on a copy of that history.
         case .lesson(.freePlay), .lesson(.task): true
         default: false
         }
       }
   }
 
-  /// Whether the simulation must keep its records of old sequence numbers.
+  /// Whether the simulation must remember past messages, requests and results.
   ///
-  /// The records are needed if the scenario queries them or could violate safety, for example with
-  /// a Byzantine fault or a disabled rule. Otherwise no replica acts on a sequence number once all
-  /// low watermarks have passed it, so its record can be discarded.
+  /// They are needed if the scenario asks about them, or if it could violate safety, for example
+  /// with a Byzantine fault. In other runs they can be discarded, because no replica acts on a
+  /// sequence number below its low watermark.
   var needsPastRecords: Bool {
     let settings = configuration.settings
     return !settings.rulesOff.isEmpty || !settings.cluster.hasEnoughReplicas
@@ -42,7 +41,7 @@ extension Scenario {
 }
 
 extension LessonLine {
-  /// Whether this lesson statement may refer to old sequence numbers or requests.
+  /// Whether this line of a lesson may ask about past messages, requests or results.
   fileprivate var needsPastRecords: Bool {
     switch self {
     case .answer, .choice, .answerExplanation, .highlight, .conditionalText, .targetCondition,
@@ -71,8 +70,7 @@ extension Command {
 }
 
 extension Condition {
-  /// Whether evaluating the condition may require the records of old sequence numbers, requests or
-  /// sent messages.
+  /// Whether the condition may ask about past messages, requests or results.
   fileprivate var needsPastRecords: Bool {
     switch self {
     case .phase, .accepted, .sent, .contains(_, _, .some, _), .executed(_, .some, _): true

@@ -4,8 +4,8 @@ internal import Simulation
 
 /// The guided tour for new users.
 ///
-/// Each step suggests keys to press, and is complete once their effect is seen, however the user
-/// brought it about.
+/// Each step asks the user to do something, such as crash a replica. The tour checks the result,
+/// not which keys were pressed.
 package struct Tour: Hashable, Sendable {
   /// The index in `instructionTexts` of the instruction being shown.
   package internal(set) var step = 0
@@ -35,7 +35,7 @@ package struct Tour: Hashable, Sendable {
 }
 
 extension Model {
-  /// Begins the tour, or leaves it.
+  /// Leaves the tour if it is running, and otherwise starts it, unless a lesson is open.
   package mutating func toggleTour() {
     guard teachingAids.tour == nil else {
       leaveTour()
@@ -100,8 +100,10 @@ extension Model {
     }
   }
 
-  /// Advances the tour if the current step is complete and does not require a manual advance;
-  /// called after every input.
+  /// Moves to the next tour step once the user has followed the current instruction.
+  ///
+  /// The tour stays put if the user went back to reread a completed step, or while the program is
+  /// busy.
   mutating func advanceTourIfStepDone() {
     // Do not advance while an error is shown, so that the user can read it; Space still advances.
     guard teachingAids.tour != nil, notice?.isError != true, !isWorking else { return }

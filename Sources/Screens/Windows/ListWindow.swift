@@ -23,7 +23,7 @@ struct ListContent {
   /// list.
   var fillsHeight: Bool = false
 
-  /// The index in `lines` of the chosen item.
+  /// The index in `lines` of the selected item.
   var selectedLine: Int? { lines.firstIndex { $0.itemIndex == selectedIndex } }
 }
 

@@ -26,8 +26,9 @@ extension Scene {
     return innerRegion
   }
 
-  /// Alternative warnings that the user has disabled protocol rules, longest first; empty if the
-  /// user has disabled none.
+  /// The warning about disabled protocol rules, in one or more lengths, longest first.
+  ///
+  /// The array is empty if the user has disabled no rule.
   var disabledRulesWarnings: [String] {
     let disabledRules = settings.rulesDisabledByUser
     guard let firstRule = disabledRules.first else { return [] }

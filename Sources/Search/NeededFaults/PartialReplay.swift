@@ -12,7 +12,7 @@ struct PartialReplay: Sendable {
   private(set) var skippedCommands: [Command] = []
   /// Whether the condition was met; nil until the replay is over.
   ///
-  /// A replay without a condition ends with true.
+  /// If there is no condition to check, it counts as met when the replay ends.
   private(set) var wasConditionMet: Bool?
 
   private var world: World
@@ -21,13 +21,13 @@ struct PartialReplay: Sendable {
   private let condition: Condition?
   /// Whether to check the condition only when the replay ends, instead of after each step.
   ///
-  /// This is true if the condition holds initially, as `not alice/1 accepted` does, or if there is
-  /// no condition.
+  /// This is needed if the condition already holds at the start, for example "the request is
+  /// unanswered". It is also true if there is no condition.
   private let checksOnlyAtEnd: Bool
-  /// The extra time to run after the last recorded command, because leaving out faults changes the
-  /// timing.
+  /// How long to wait for the condition after the last recorded command.
   ///
-  /// It is not used if `checksOnlyAtEnd` is true.
+  /// With faults left out, the condition may be met later than in the recorded run. The replay does
+  /// not wait if `checksOnlyAtEnd` is true.
   private let gracePeriod: Duration
   private var entryIndex: Int = 0
   private var hasLeftOutFault: Bool = false
@@ -87,10 +87,10 @@ struct PartialReplay: Sendable {
     checkCondition()
   }
 
-  /// Returns whether a recorded command still has its original meaning after an earlier command was
-  /// left out.
+  /// Returns whether a recorded command still makes sense after an earlier command was left out.
   ///
-  /// For example, `heal` may find no faulty link, or a message ID may refer to a different message.
+  /// For example, there may be no network fault left to repair, or a message ID may now belong to a
+  /// different message.
   private func stillApplies(_ command: Command, of entry: RecordedRun.Entry) -> Bool {
     if case .heal = command { return !world.networkFaults.isEmpty }
     guard let messageReference = command.reference, case .number = messageReference,
@@ -125,7 +125,7 @@ struct PartialReplay: Sendable {
 }
 
 extension Command {
-  /// Whether the command injects a fault; requests and commands that end a fault do not.
+  /// Whether the command counts as injecting a fault, as `crash R0` does.
   package var isFault: Bool {
     switch self {
     case .step, .run, .runUntil, .request, .load, .restart, .heal, .release, .each(.release, _),

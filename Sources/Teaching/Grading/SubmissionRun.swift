@@ -11,9 +11,6 @@ struct SubmissionRun {
   /// The problem that stopped the run; later lines are ignored.
   private(set) var problem: Grade.Problem?
   /// Whether the submission is a saved session.
-  ///
-  /// A session recorded with another random seed may ask for more steps than this simulation has.
-  /// That is not treated as an error.
   private let isSavedSession: Bool
   private var stepsLeft: Int = Exercise.maxSteps
   private var commandsLeft: Int = Submission.maxCommands
@@ -26,7 +23,7 @@ struct SubmissionRun {
 
   /// Runs the submission's lines until one fails.
   ///
-  /// A saved session also stops once it has run a command and the exercise is solved.
+  /// In a saved session, the lines after the student has solved the exercise are ignored.
   mutating func play(_ lines: [Submission.Line]) {
     for line in lines {
       if problem != nil || (isSavedSession && attempt.isSolved && !attempt.commands.isEmpty) {
@@ -53,6 +50,8 @@ struct SubmissionRun {
       } catch { return error.message }
     case .steps(let count):
       let failure: String? = runStepByStep(ResumableOperation(.forward(count)), "step \(count)")
+      // A session saved with another random seed may have more steps than this run, so running out
+      // of events is not an error.
       return isSavedSession && history.world.nextEvent == nil ? nil : failure
     case .command(let command) where !command.countsTowardsLimit:
       return runStepByStep(ResumableOperation(command), command.text)

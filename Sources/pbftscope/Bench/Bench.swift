@@ -64,8 +64,8 @@ struct Bench: ParsableCommand {
 
   /// Measures message deliveries per second.
   ///
-  /// The run uses checkpoint interval K = 100, log size L = 200, two keys in the key-value store,
-  /// and ten clients that each keep one request pending.
+  /// The run uses two keys in the key-value store, and ten clients that each keep one request
+  /// pending. PBFT runs with checkpoint interval K = 100 and log size L = 200.
   private func measureEngine(
     _ name: String, _ scheme: Scheme, observing: World.Records, _ requestCount: Int,
     of protocol: ReplicationProtocol = .pbft
@@ -106,8 +106,9 @@ struct Bench: ParsableCommand {
         "\"without\":\(Self.rounded(uncheckedTime)),\"with\":\(Self.rounded(checkedTime))")
   }
 
-  /// Measures how resident memory and running time grow when a run without history is made ten
-  /// times as long.
+  /// Compares the resident memory and running time of two runs, one ten times as long as the other.
+  ///
+  /// Neither run records its history.
   private func measureMemoryGrowth(_ name: String) {
     guard isSelected(name) else { return }
     func run(_ requests: Int) -> (resident: Int, seconds: Double) {

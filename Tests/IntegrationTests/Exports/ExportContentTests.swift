@@ -64,7 +64,7 @@ import Testing
     }
   }
 
-  @Test func `export options select diagrams by sequence number, view and step`() throws {
+  @Test func `an export can be limited to a sequence number, a view or a range of steps`() throws {
     let run = try ExportedRun(demo: "4-equivocation")
     #expect(try run.titles("--seq 1 --view 0") == ["Seq 1 in view 0"])
     #expect(
@@ -122,7 +122,7 @@ import Testing
     "5-what-if", "15-back-off", "27-removing-the-primary", "33-vr-and-paxos-diverge",
     "37-a-stale-read",
   ])
-  func `an exported lesson pauses at the same steps as the original, on every history branch`(
+  func `exporting a lesson keeps each lesson stop at its original simulation step`(
     demo: String
   ) throws {
     let run = try ExportedRun(demo: demo)
@@ -131,6 +131,7 @@ import Testing
     )
     #expect(page.lessonStopIndices == Array(stopPositions.indices) && Set(page.branches).count > 1)
     for frame in page.frames {
+      // A lesson stop is a point at which the lesson waits for the user.
       guard let lessonStopIndex = frame[3] as? Int, let eventTextIndex = frame[4] as? Int else {
         continue
       }
@@ -166,9 +167,8 @@ import Testing
       model.show(.diagram, at: Size(columns: 100, rows: 36))
       let title = titles[try #require((frame[7] as? [[Any]])?[0][0] as? Int)]
       let screen = draw(model, Size(columns: 100, rows: 36)).text
-      // Skip the cases in which the screen differs from the export: it has no diagram for a
-      // retransmission or a state transfer, and no sequence number for a request that is not yet
-      // proposed.
+      // The screen and the export differ for retransmissions, state transfers and requests that
+      // have no sequence number yet, so skip those diagrams.
       guard title.hasPrefix("Seq") || title.hasPrefix("Change"), !screen.contains("\n Request ")
       else { continue }
       #expect(screen.contains("\n \(title)"), "step \(frame[1]): \(title)")
@@ -229,7 +229,7 @@ import Testing
     #expect(try run.titles("--seq 40").allSatisfy { $0.hasPrefix("Seq 40 in view") })
   }
 
-  @Test func `an exported lesson omits the part that was on a deleted history branch`()
+  @Test func `an export omits a lesson stop whose history branch was deleted`()
     throws
   {
     let run = try ExportedRun(
@@ -260,7 +260,7 @@ import Testing
     #expect(try run.text(.mermaid, "--to 9").contains("title run\n"))
   }
 
-  @Test func `exporting a range of steps includes messages sent earlier but released within it`()
+  @Test func `an export that starts mid-run includes earlier messages that the network held back`()
     throws
   {
     let run = try ExportedRun(
@@ -308,7 +308,7 @@ import Testing
 
   @Test
   func
-    `of two conflicting PRE-PREPAREs, only the forged one is drawn as a dashed arrow`()
+    `a Mermaid export draws a forged PRE-PREPARE as a dashed arrow`()
     throws
   {
     let runWithForgery = try ExportedRun(

@@ -94,12 +94,12 @@ import Testing
     }
     #expect(try Data(contentsOf: URL(fileURLWithPath: path)) == Data(text.utf8))
 
-    // Loading up to the suggested line succeeds. The program then fails only because it has no
-    // terminal.
     if damage == .invalidScenario { return }
     let suggestionMatch = try Program.run(path).output.firstMatch(of: #/--to-line (\d+)`/#)
     let suggestedLine = try #require(suggestionMatch?.output.1)
     let partialLoadResult = try Program.run("\(path) --to-line \(suggestedLine)")
+    // Loading up to the suggested line succeeds. The program then fails only because it has no
+    // terminal.
     #expect(
       partialLoadResult.output.contains("the screen needs a terminal"),
       "\(partialLoadResult.output)")
@@ -153,7 +153,7 @@ import Testing
     }
   }
 
-  @Test func `the run command replays a session and checks its hashes`() throws {
+  @Test func `the "run" command replays a saved session and verifies the result`() throws {
     let path = try scratch.file(
       try Self.sessionLines().joined(separator: "\n") + "\n", "session.pbft")
     let result = try Program.run("run \(path)")
@@ -211,7 +211,7 @@ import Testing
     }
   }
 
-  @Test func `a session file's last line is ignored with a warning if it may be incomplete`() throws
+  @Test func `a session file's last line is ignored, with a warning, if it lacks a newline`() throws
   {
     let lines = try Self.sessionLines()
     let index = try #require(lines.firstIndex { $0.wholeMatch(of: #/step \d+/#) != nil })
@@ -270,7 +270,7 @@ import Testing
     #expect(diffResult.output.contains("its limit of 7 steps"), "\(diffResult.output)")
     #expect(
       try Program.run("diff \(scenarioPath) \(scenarioPath) --history-limit 1000").status == 0)
-    // A scenario that never goes back in time keeps no history, so the limit does not apply.
+    // This scenario never rewinds and needs no history, so the limit does not apply.
     let noRewindScenarioPath = try scratch.file("request alice get x\nrun 1s\nrun 1s\n")
     #expect(try Program.run("run \(noRewindScenarioPath) --history-limit 7").status == 0)
   }
@@ -291,7 +291,7 @@ import Testing
     #expect(try scratch.text(of: "page.pbft") == "request alice get x\n")
   }
 
-  @Test func `the --without option is rejected when opening a saved session`() throws {
+  @Test func `protocol rules cannot be disabled with --without when opening a saved session`() throws {
     let path = try scratch.file(
       try Self.sessionLines().joined(separator: "\n") + "\n", "session.pbft")
     let result = try Program.run("\(path) --without join")

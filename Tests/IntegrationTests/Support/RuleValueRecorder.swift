@@ -5,10 +5,9 @@ import Simulation
 /// checks a message.
 struct RuleValueRecorder: Sendable {
   private var quantities: [Rule: Set<Quantity>] = [:]
-  /// An example of wrong output for each rule whose reported values do not match its `quantities`
-  /// list.
+  /// The rules that reported unexpected values, with the latest example of each.
   ///
-  /// Either a value is not in that list, or the values are in a different order.
+  /// A rule is expected to report only values listed in `Rule.quantities`, in that order.
   private(set) var mismatches: [Rule: Values] = [:]
 
   subscript(rule: Rule) -> Set<Quantity> { quantities[rule] ?? [] }

@@ -93,7 +93,7 @@ private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
     #expect(error?.description == message)
   }
 
-  @Test func `a command given after rewinding starts a history branch with a valid name`() throws {
+  @Test func `automatically generated names of history branches are valid`() throws {
     var generator = SyntaxGenerator(seed: 77)
     var branchCount = 0
     for form in 0..<SyntaxGenerator.commandFormCount {

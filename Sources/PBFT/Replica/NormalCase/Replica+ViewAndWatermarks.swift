@@ -3,14 +3,14 @@
 extension Replica {
   /// Checks the view v and sequence number n of a message from replica i.
   ///
-  /// Returns nil if the message can be processed, and otherwise the reason why it was rejected or
-  /// buffered.
+  /// Returns nil if the message can be processed, and otherwise the reason why it was rejected,
+  /// ignored or buffered.
   @inline(__always)
   mutating func checkViewAndWatermarks(
     _ message: @autoclosure () -> Message, _ v: View, _ n: SequenceNumber, _ i: ReplicaID
   ) -> RuleResult? {
-    // The replica must be in view v (§4.2). During a view change it accepts no PRE-PREPARE, PREPARE
-    // or COMMIT (§4.4).
+    // The replica must be in view v (§4.2), and not in a view change (§4.4), unless the user has
+    // disabled these rules.
     guard (v == view && isActive) || acceptsStaleView(v) else {
       if v >= view { return buffer(message(), for: v, from: i) }
       if v.epoch < view.epoch {
@@ -27,10 +27,10 @@ extension Replica {
     return checkEndOfEpoch(n)
   }
 
-  /// The primary of the view that the logged votes belong to.
+  /// The primary of the last view that the replica entered.
   ///
-  /// That view is normally the current one. During a view change, it is the last view that the
-  /// replica entered.
+  /// During a view change this is still the old primary, because the votes in the log belong to the
+  /// old view.
   @inline(__always)
   var primaryOfEnteredView: ReplicaID { settings.primary(of: isActive ? view : enteredView) }
 

@@ -53,14 +53,16 @@ extension Replica {
     }
   }
 
-  /// Rejects a message that a non-member must not process, or returns nil if the normal handler
-  /// applies.
+  /// Filters the messages that reach this replica while it is not a member of the cluster.
+  ///
+  /// Returns a rejection, or nil if the message should be handled as usual.
   mutating func receiveAsNonMember(_ message: Message, _ effects: inout [Effect]) -> RuleResult? {
     switch message {
     case .epoch, .status, .fetch, .data, .newKey: return nil
     case .checkpoint(let checkpoint) where checkpoint.sequence <= lowWatermark: return nil
     case .request, .read:
-      // The client's list of replicas is outdated, so send it proof of the current membership.
+      // If the membership has changed, the client's list of replicas is outdated. Send the client
+      // proof of the current membership.
       if view.epoch > 0 { _ = reconcileEpoch(0, of: message.author, &effects) }
     default: break
     }

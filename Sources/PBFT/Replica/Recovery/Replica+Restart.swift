@@ -2,8 +2,8 @@
 extension Replica {
   /// Restores a crashed replica from its disk alone.
   ///
-  /// The replica repeats the votes recorded on the disk. If the disk records that it left a view,
-  /// it does not become active in that view again.
+  /// The replica stays bound by the votes recorded on the disk. It does not return to a view that,
+  /// according to the disk, it has left.
   public init(
     restoring disk: StableStorage, as id: ReplicaID, settings: Settings, signer: Signer,
     telling reporting: ReportingOptions = .everything
@@ -62,9 +62,10 @@ extension Replica {
     }
   }
 
-  /// Restores the replica's epoch, which is the period between two changes of membership.
+  /// Restores the replica's epoch (the period between two changes of membership).
   ///
-  /// The replica enters a newer epoch only if the checkpoint that starts that epoch is stable.
+  /// If the stable checkpoint includes a newer change of membership, the replica enters the first
+  /// view of that epoch.
   private mutating func restoreEpoch() {
     if let latestMembers = state.memberships.last(where: { $0.since <= stableProof.sequence }),
       latestMembers.epoch > view.epoch
@@ -135,7 +136,8 @@ extension Replica {
 }
 
 extension StableStorage {
-  /// Returns violations for state that `replica` should have written to this disk but has not.
+  /// Checks that `replica` has saved its state to this disk, and returns a violation for each
+  /// missing part.
   ///
   /// The check covers its view, its own votes and checkpoints, its prepared certificates and its
   /// executed batches.

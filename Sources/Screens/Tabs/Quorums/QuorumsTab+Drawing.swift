@@ -7,7 +7,7 @@ internal import Simulation
 struct QuorumsDrawing: ClickableDrawing {
   let scene: Scene
   let tab: QuorumsTab
-  /// The selected sequence number; if nil, `QuorumTable.defaultSequence(in:)` is shown.
+  /// The sequence number that the user selected; nil to show a default one.
   let sequence: SequenceNumber?
 
   var shownSequence: SequenceNumber { sequence ?? QuorumTable.defaultSequence(in: world) }
@@ -82,13 +82,12 @@ struct QuorumsDrawing: ClickableDrawing {
     remainingRegion = below
     let (messageCountArea, regionAboveCounts) = remainingRegion.split(
       bottom: region.rows < 11 ? 0 : 1)
-    // The explanation below the table has up to three rows. It may take two of them (one on a small
-    // screen) even if that hides part of the table.
     let tableRows =
       content.prePrepareRows.count + content.replyRows.count
       + content.sections.reduce(0) { $0 + 1 + $1.rows.count }
     let textRows = scene.labelledTextHeight(
       of: voteStatusText(content) ?? missingVotesText(content), region.columns)
+    // Leave room for the explanation below the table, even if that hides part of the table.
     let maxTextRows = max(regionAboveCounts.rows - tableRows, region.rows < 10 ? 1 : 2)
     let (missingVotesArea, list) = regionAboveCounts.split(bottom: min(textRows, maxTextRows, 3))
     let columnCount = content.table.columns.count
@@ -234,8 +233,7 @@ struct QuorumsDrawing: ClickableDrawing {
       let checkpointSuffix: String = kind == .checkpoint ? " \(table.checkpoint.number)" : ""
       let name: String = kind.messageKind.rawValue
       let longName: String = kind == .checkpoint ? "\(name) \(table.checkpoint.label)" : name
-      // A narrow label can shorten `2f=2` to `2f`, because the cells beside it also show the number
-      // of votes needed.
+      // If space is short, show `2f` instead of `2f=2`. The cells in this row also show the number.
       let formula: Substring = requirement.prefix { $0 != "=" }
       let labels: [String] = [
         "\(longName) \(requirement)", "\(name)\(checkpointSuffix) \(requirement)",
@@ -250,7 +248,6 @@ struct QuorumsDrawing: ClickableDrawing {
       ]
     case .voteStatuses(.vote(_, let sender)): return [Span("  \(sender)", .label)]
     case .voteStatuses(.reply(let request)):
-      // A reply's label has four formats. Use the longest format in which every reply's label fits.
       let labels = table.replies.map { row in
         let tallyText = "\(min(row.tally.have, row.tally.need))/\(row.tally.need)"
         let kind: Message.Kind = row.isReadOnlyRequest ? .read : .reply
@@ -271,6 +268,7 @@ struct QuorumsDrawing: ClickableDrawing {
         ]
         return [Span(firstFitting(width, texts), Style(.client, .bold))]
       }
+      // Use the same format for all replies: the longest one in which every label fits.
       let formatIndices = 0..<4
       let fittingFormatIndex =
         formatIndices.first { formatIndex in
@@ -312,7 +310,7 @@ struct QuorumsDrawing: ClickableDrawing {
 }
 
 extension QuorumTable {
-  /// Whether all replicas are in the same view and none is changing view.
+  /// Whether all members of the cluster are in the same view, and no replica is changing view.
   var areAllActiveInSameView: Bool { hasSingleView && columns.allSatisfy(\.isActive) }
 }
 

@@ -36,8 +36,8 @@ struct TraceFields {
     let names: [String] =
       first.orderedFields.filter { second[$0.name] != $0.value }.map(\.name)
       + second.orderedFields.filter { first[$0.name] == nil }.map(\.name)
-    // Older traces lack the header field `quorum` and the event field `clock`. Both follow from
-    // other fields, so their absence is not a difference.
+    // Older traces lack the header field `quorum` and the event field `clock`. Ignore their
+    // absence, because both can be derived from other fields.
     let optionalField: String = first["format"] == nil ? "clock" : "quorum"
     return names.filter {
       $0 != optionalField || (first[optionalField] != nil && second[optionalField] != nil)
