@@ -54,9 +54,9 @@ package struct Glyphs: Hashable, Sendable {
   package var received: Unicode.Scalar
   /// Marks something incomplete: a partial quorum, or a proposal whose requests are missing.
   package var incomplete: Unicode.Scalar
-  /// Marks a vote or a phase that has not been received or reached yet.
+  /// Marks a missing vote, or a phase that has not been reached yet.
   package var empty: Unicode.Scalar
-  /// Marks a message that a rule rejected.
+  /// Marks a failure, such as a rejected message, a violated invariant or a wrong answer.
   package var rejected: Unicode.Scalar
   /// Marks success, such as an executed request, an accepted result or a met condition.
   package var done: Unicode.Scalar
@@ -113,7 +113,7 @@ package struct Glyphs: Hashable, Sendable {
   package var barFilled: Unicode.Scalar
   /// The part of a bar that is not filled yet.
   package var barUnfilled: Unicode.Scalar
-  /// One unit in a row of counted items, such as executed sequence numbers.
+  /// One segment of a bar that shows a count, as in `▐▐▐··`.
   package var tallyMark: Unicode.Scalar
 }
 

@@ -26,8 +26,8 @@ extension PatternMatcher {
     } else if hasCommaAfterName.count(where: { !$0 }) <= 1
       && (hasCommaAfterName.contains(true) || delimiters.isEmpty)
     {
-      // Commas join the members of a group, and a space starts the second group, as in `R0,R1
-      // R2,R3`. The second group is optional.
+      // In `R0,R1 R2,R3`, commas join the members of a group and the space separates the two
+      // groups. A single group is also accepted.
       endsGroupAfterName = hasCommaAfterName.map { !$0 }
     } else {
       return nil
@@ -42,8 +42,10 @@ extension PatternMatcher {
     return groups.map { $0.joined(separator: " ") }.joined(separator: " | ")
   }
 
-  /// Returns the node names from `start` to the end of the line, and the separators between each
-  /// pair of adjacent names.
+  /// Returns the node names from `start` to the end of the line, and the separators between
+  /// adjacent names.
+  ///
+  /// Returns nil if there are no names or a word is not recognised.
   private func nodeList(from start: Int) -> (names: [String], gaps: [Set<String>])? {
     var names: [String] = []
     var delimiters: [Set<String>] = []

@@ -1,7 +1,7 @@
 import PBFT
 import Testing
 
-@Suite struct `Disabling rules` {
+@Suite struct `Disabling individual rules of the protocol` {
   @Test func `every rule has a title, a description and a unique name`() {
     var names: [String] = []
     for rule in Rule.allCases {
@@ -12,7 +12,7 @@ import Testing
     #expect(Set(names).count == Rule.allCases.count)
   }
 
-  @Test func `every PBFT rule can be disabled, except for a fixed list of mandatory rules`() {
+  @Test func `the user can disable any rule of the PBFT protocol except the mandatory ones`() {
     let mandatoryRules = Rule.allCases.filter {
       $0.applies(to: .pbft) && $0.reasonCannotBeDisabled != nil
     }
@@ -68,7 +68,7 @@ import Testing
     #expect((0..<4).contains(settings.primary(of: View(-1)).index))
   }
 
-  @Test func `the statistics count how often each enabled rule passed and failed`() {
+  @Test func `coverage statistics count how often each protocol check passed and failed`() {
     var coverage = Coverage()
     let rejection = RuleResult.refused(.withinWatermarks, Values(.n, 14))
     coverage.count(rejection, of: .commit)

@@ -39,19 +39,21 @@ struct MessageDelayCounter {
     }
   }
 
-  /// Returns the hop count of the messages that had to arrive before the message in `entry` could
-  /// be sent (§4.1, §4.2, §5.1).
+  /// Returns the number of hops from the client's request until the message in `entry` could be
+  /// sent (§4.1, §4.2, §5.1).
+  ///
+  /// For example, the result for a PREPARE is normally 2: the REQUEST and the PRE-PREPARE.
   private func hopCountBeforeSending(
     _ entry: CostLedger.Entry, isRelayed: Bool, _ reply: Reply.Kind?
   )
     -> Int
   {
     let hopCountsAtSender: [Message.Kind: Int] = receivedHopCounts[entry.node] ?? [:]
-    // Count a client's retry as coming after the replies to its earlier attempt, even if those
-    // replies were all lost.
+    // When a client retries, keep counting from the replies to its previous attempt, even if those
+    // replies were lost.
     if case .client = entry.node { return hopCountsAtSender[.reply] ?? maxReplyHopCount }
     let requestHopCount: Int? = lastRequest.flatMap { $0.step == entry.step ? $0.depth : nil }
-    // A forwarded request depends only on the request that the replica has just received.
+    // When a replica forwards a request, keep counting from the copy that it has just received.
     if entry.kind == .request, let requestHopCount { return requestHopCount }
     let prerequisiteKinds: [Message.Kind] =
       switch (entry.kind, reply) {
@@ -64,8 +66,8 @@ struct MessageDelayCounter {
       }
     let prerequisiteHopCount: Int =
       prerequisiteKinds.compactMap { hopCountsAtSender[$0] }.first ?? 0
-    // A resent reply depends on both the request's execution and the client's retry, so use the
-    // higher of the two hop counts.
+    // A replica resends a reply only after it has both executed the request and received the
+    // client's retry. Count the longer of those two message chains.
     return entry.kind == .reply
       ? max(prerequisiteHopCount, requestHopCount ?? 0) : prerequisiteHopCount
   }

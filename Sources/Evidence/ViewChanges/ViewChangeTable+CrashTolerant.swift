@@ -5,8 +5,8 @@ internal import Simulation
 /// Builds the table rows for a view change in Viewstamped Replication (VR Revisited, §4.2) or an
 /// election in Multi-Paxos (Paxos Made Simple, §2.2).
 ///
-/// The new primary sends no DO-VIEW-CHANGE or PROMISE to itself, so its log entries are read from
-/// its state. That is possible only while it remains in the view.
+/// The new primary sends no DO-VIEW-CHANGE or PROMISE to itself, so its row is filled from its
+/// current state. That row's entries are unavailable once the primary has moved to a later view.
 extension ViewChangeTable {
   mutating func fillForCrashTolerant(in world: World) {
     let replicationProtocol: ReplicationProtocol = world.settings.protocol
@@ -105,7 +105,7 @@ extension ViewChangeTable {
 }
 
 extension ViewChangeTable.Row {
-  /// Fills the row's entries from a message that carries a log or accepted values.
+  /// Fills the row with the log entries in a DO-VIEW-CHANGE, START-VIEW or PROMISE message.
   fileprivate mutating func fill(from content: CrashTolerantMessage.Content) {
     func setEntries(from log: ViewLog, as entry: (Digest) -> ViewChangeTable.Entry) {
       entries = [:]

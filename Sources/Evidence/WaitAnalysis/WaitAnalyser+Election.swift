@@ -4,10 +4,10 @@ internal import Simulation
 
 /// Explains why VR or Multi-Paxos has no leader, and why a replica is still recovering.
 extension WaitAnalyser {
-  /// Explains why the cluster has no working leader.
+  /// Explains why the cluster has no working leader to order the pending `requests`.
   ///
-  /// The explanation is about the primary of the highest view among the running replicas, or among
-  /// all replicas if none is running. It mentions only the clients that sent `requests`.
+  /// The expected leader is the primary of the highest view that a replica has reached. Crashed
+  /// replicas are ignored unless all have crashed.
   func whyNoLeader(for requests: [Request]) -> Reason {
     let summaries: [ReplicaSummary] = world.summaries
     let liveReplicas: [ReplicaSummary] = summaries.filter { !world.isCrashed($0.id) }

@@ -37,7 +37,7 @@ package struct ActiveLinkFault: Hashable, Sendable {
   package var isCut: Bool { effect == .cut }
 }
 
-/// A replica whose view-change timeout differs from that of the others.
+/// A view-change timeout that was set for one replica.
 package struct TimeoutOverride: Hashable, Sendable {
   package let replica: ReplicaID
   /// The timeout as shown on screen, such as `T=500ms`.
@@ -70,8 +70,8 @@ extension Command {
     {
       let filterWords = LinkPattern(from: nil, to: nil, only: links.filter).text.split(
         separator: " ")
-      // A delay of 0 s or a rate of 0% exempts these messages from a broader fault on the link, so
-      // the label is "normal".
+      // A delay of 0 s or a rate of 0% is labelled "normal". Such a command makes an exception to
+      // another fault, for example to delay all messages except COMMITs.
       return .other(
         ([hasNoEffect ? "normal" : effect] + filterWords.filter { $0 != "*>*" }.map(String.init))
           .joined(separator: " "))

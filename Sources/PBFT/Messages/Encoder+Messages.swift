@@ -67,8 +67,8 @@ extension Encoder {
   static func epoch(_ epochNumber: Int, _ proofs: [EpochProof], _ sender: Principal) -> Encoder {
     var encoder: Encoder = Encoder(tag: "EPOCH")
     encoder.append(epochNumber)
-    // Each proof carries its own signatures, so the sender signs only the proof's digest of the
-    // service state.
+    // A proof is already signed, so it need not be signed again in full. Include only the state
+    // digest that it contains.
     for proof in proofs { encoder.append(proof.service) }
     encoder.append(sender)
     return encoder

@@ -27,11 +27,14 @@ package enum EarlierBehaviour: Sendable {
   case doublingTimeoutPerView
   /// A replica does not treat votes above its high watermark as a sign that it has fallen behind.
   case ignoringVotesAboveWindow
-  /// When the user fires the resend timer manually, a replica that is missing no messages sends no
-  /// STATUS.
+  /// Firing the resend timer manually sends a STATUS (a request for missed messages) only if the
+  /// replica knows that it is missing messages.
   case noStatusOnForcedResend
 
-  /// Replicas and clients send no extra catch-up messages when they have missed a reconfiguration.
+  /// Replicas and clients retry less after a reconfiguration.
+  ///
+  /// For example, a client asks only one replica for proof of the new membership, even if that
+  /// replica never answers.
   case noRecoveryAcrossEpochs
   /// After a reconfiguration, a replica keeps the last log entries of the old epoch.
   ///
@@ -41,15 +44,16 @@ package enum EarlierBehaviour: Sendable {
   case cancellingStateRepair
   /// A replica validates the clock value in a proposal even if the proposal has already committed.
   case recheckingCommittedClocks
-  /// A request starts the view-change timer even if it must wait for an earlier request from the
-  /// same client.
+  /// A request starts the view-change timer even if it cannot execute until a missing request from
+  /// the same client arrives.
   ///
-  /// With this behaviour, the primary may re-propose the waiting request forever, or never.
+  /// The primary may also propose such a request again endlessly, or fail to propose it again when
+  /// needed.
   case waitingOnUnexecutableRequests
-  /// When a Byzantine replica runs as two instances (twins), the second instance ignores healed
-  /// links, changed settings and the clock.
+  /// When a Byzantine replica runs as two instances, the second instance is not told about repaired
+  /// links, changed settings or the current time.
   case byzantineTwinMissingUpdates
-  /// A cluster of 16 replicas, the maximum, cannot be reconfigured.
+  /// A cluster that starts with 16 replicas, the maximum, cannot be reconfigured.
   case noReconfigurationAtMaxSize
 
   /// A replica that joined a view change started by others does not double its timeout when its
@@ -65,13 +69,15 @@ package enum EarlierBehaviour: Sendable {
   case forgettingAcknowledgements
   /// A replica keeps refreshing its MAC keys even while it makes no progress.
   case refreshingKeysWhileStalled
-  /// A lagging replica repeats its catch-up requests only when its resend timer expires.
+  /// A lagging replica relies on its resend timer to repeat its catch-up requests.
+  ///
+  /// For example, it does not ask for missed messages as soon as a state transfer ends.
   case recoveringOnlyByTimer
   /// Each attempt of a state transfer asks only one replica, no matter how many attempts have
   /// failed.
   case fetchingStateFromOneReplica
-  /// A scenario condition that can never hold under the settings evaluates to false instead of
-  /// being an error.
+  /// A scenario may test an impossible condition, such as one about a disabled feature, without
+  /// causing an error.
   case acceptingImpossibleConditions
 
   /// The last release that had this behaviour.

@@ -89,9 +89,9 @@ public struct Membership: Hashable, Sendable {
     (senders.mask & members.mask).nonzeroBitCount
   }
 
-  /// Returns whether `senders` form a quorum of members.
+  /// Returns whether `senders` includes a quorum of members.
   ///
-  /// Any two quorums share a correct member (§4).
+  /// Any two quorums share a correct member, as long as at most f members are faulty (§4).
   @inlinable public func isQuorum(_ senders: ReplicaSet) -> Bool {
     count(of: senders) >= cluster.quorum
   }

@@ -24,10 +24,10 @@ struct ClusterRecording {
   /// A placeholder diagram without arrows, shown when there are no messages.
   let emptyDiagram: RecordedDiagram
 
-  /// Returns a recording of the main cluster, and one of each cluster that it is compared with.
+  /// Returns a recording of each simulated cluster over one range of steps, `part`.
   ///
-  /// If `keepingContext` is true, the diagrams also show messages that arrived before `part`
-  /// begins.
+  /// There are several clusters when protocols are compared. If `keepingContext` is true, the
+  /// diagrams may also show messages from before the range.
   static func recordClusters(
     in part: ExportPlan.Part, of model: Model, _ options: ExportOptions, keepingContext: Bool
   ) -> [ClusterRecording] {
@@ -85,9 +85,8 @@ struct ClusterRecording {
     emptyDiagram = placeholderDiagram
   }
 
-  /// The range of steps covered by the messages that match `--seq` or `--view`; nil if none match.
-  ///
-  /// Without those options, this is the whole of `steps`.
+  /// The exported steps, narrowed to the diagrams that `--seq` or `--view` selects; nil if those
+  /// options select nothing.
   var selectedSteps: ClosedRange<Int>? {
     guard options.filtersMessages else { return steps }
     guard let first = diagrams.map(\.steps.lowerBound).min(),
@@ -96,8 +95,9 @@ struct ClusterRecording {
     return (first...last).clamped(to: steps)
   }
 
-  /// The legend of the letters that label requests in the diagrams, with lines such as `A = alice:
-  /// append x a`.
+  /// The legend for the letters that label requests in the diagrams.
+  ///
+  /// Each line has the form `A = alice: append x a`.
   var requestLegend: [String] {
     let proposals: [Batch] = source.sequenceDiagramRows.diagramRows.compactMap {
       $0.message?.proposedBatch

@@ -11,6 +11,7 @@ struct CommentaryDrawing: Drawing {
   var notice: Notice?
   var progressNotice: Notice?
 
+  /// Returns the two screen areas to draw: the row for the next event, and the commentary rows.
   func parts(_ layout: BodyLayout) -> [ScreenPart] {
     [
       ScreenPart("next", layout.nextEvent) {
@@ -30,8 +31,8 @@ struct CommentaryDrawing: Drawing {
 
   /// Returns the lines of text that fit into `size`.
   ///
-  /// Rows are allocated by priority: first a notice, then an invariant violation, the user's note,
-  /// the last event, and finally what the cluster is waiting for.
+  /// When space is short, the status message has priority. Next come an invariant violation, the
+  /// user's note, the last event, and what the cluster is waiting for.
   private func commentaryLines(_ size: Size) -> [[Span]] {
     var freeRows: Int = size.rows
     func allocateRows(_ spans: [Span], leaving reservedRows: Int = 0) -> [[Span]] {
@@ -45,8 +46,8 @@ struct CommentaryDrawing: Drawing {
     // for the last event.
     let violationAndNoteLines: [[Span]] =
       allocateRows(violationSpans, leaving: 1) + allocateRows(noteSpans, leaving: 1)
-    // Omit what the cluster is waiting for if that could reveal the answer to a lesson's question,
-    // or if the View change tab already shows it.
+    // The wait reason says what the cluster is waiting for. Hide it if the View change tab already
+    // shows it, or if it could give away the answer to a lesson's question.
     let tabShowsWaitReason: Bool =
       scene.tab == .viewChange && world.highestViews.requested != world.highestViews.entered
     let showsWaitReason: Bool = scene.activeQuestion?.isRevealed != false && !tabShowsWaitReason
@@ -73,11 +74,12 @@ struct CommentaryDrawing: Drawing {
         ? allocateRows([Span(firstFitting(size.columns, waitingTexts))]) : [])
   }
 
-  /// Returns the text of the notice line.
+  /// Returns the status message, which is the first of the following that applies.
   ///
-  /// The line shows the first of these that exists: a progress notice, an ordinary notice, the
-  /// progress of a history search, or (while paused) the recorded command that the next step would
-  /// replay.
+  /// - The progress of a long-running command.
+  /// - The response to the user's last key or command.
+  /// - The progress of a search through the history.
+  /// - While paused, the recorded command that the next step will replay.
   private func noticeSpans(_ columns: Int) -> [Span] {
     guard let notice = progressNotice ?? notice else {
       return scene.historyCache.slowestScanStep.map {

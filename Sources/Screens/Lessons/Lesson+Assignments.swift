@@ -9,8 +9,8 @@ internal import Simulation
 extension Model {
   /// Updates the lesson after user input.
   ///
-  /// This method computes the correct answer to a question that has just been revealed, and checks
-  /// the user's progress on the current assignment.
+  /// This method checks the user's progress on the current assignment. If the lesson is due to show
+  /// the answer to a question, it also computes that answer.
   mutating func refreshLesson() {
     guard let lesson, let stopIndex = lesson.latestStopIndex(in: history) else {
       self.lesson?.assignmentProgress = nil
@@ -155,7 +155,8 @@ extension LessonDrawing {
     let (runningCount, quorum) = (
       world.cluster.replicaCount - crashedReplicas.count, settings.voteThresholds.quorum
     )
-    // Messages still in flight from the crashed replicas may complete a quorum.
+    // Do not report a missing quorum while messages from crashed replicas are in flight, because
+    // those messages may still complete one.
     guard runningCount < quorum,
       !world.inFlight.contains(where: { crashedReplicas.map(Principal.replica).contains($0.from) })
     else { return nil }

@@ -26,8 +26,8 @@ extension PlanGenerator {
     return chosenReplicas
   }
 
-  /// Gives the Byzantine replicas random faults that fit their roles (primary or backup) in this
-  /// attack plan.
+  /// Randomly gives some of the Byzantine replicas faults that fit their roles (primary or backup)
+  /// in this attack plan.
   mutating func addByzantineFaults() {
     var random: RandomSource = seeds[.byzantineFaults]
     for replica in byzantineReplicas + byzantineReplicas.filter({ _ in random.chance(15) })
@@ -49,8 +49,8 @@ extension PlanGenerator {
       }
       let randomFault: FaultSpecification = random.faultSpecification(
         random.element(of: kinds), in: startingState.preparedRun.world)
-      // Do not restrict the `lie-to-clients` fault to the randomly chosen recipients. They are all
-      // replicas, so no client would be lied to.
+      // The random recipients never include a client, so limiting the `lie-to-clients` fault to
+      // them would disable it.
       let recipients: [Principal]? =
         randomFault.kind == .lieToClients
         ? nil : randomFault.target.recipients?.filter { $0 != .replica(replica) }
@@ -82,8 +82,8 @@ extension PlanGenerator {
           at: AttackPlan.Action.beforeTimeoutsTick)
       } else if !settings.protocol.hasCertificates {
         guard sendsProposals else { continue }
-        // The `equivocate` command can specify which replicas get which request only for the
-        // current primary. So specify this only before the first view change (stage 0).
+        // Choose each request's recipients only in the starting view (stage 0), because the
+        // `equivocate` command accepts recipients only for the current primary.
         let groupProposals: [Equivocation.GroupProposal] = (0..<(stage == 0 ? 2 : 0)).map {
           requestIndex in
           .init(
@@ -121,8 +121,8 @@ extension PlanGenerator {
     .map {
       ($0, isSplit ? random.integerBelow(2) : commonRequestIndex)
     }
-    // Send request 0 first, because the screen labels requests A, B, … in the order in which they
-    // are proposed.
+    // Send request 0 first, so that it appears on screen as request A. Requests get their letters
+    // in the order in which they are proposed.
     return assignments.sorted { $0.requestIndex < $1.requestIndex }
   }
 
@@ -166,8 +166,8 @@ extension PlanGenerator {
     return kinds.flatMap { kind in
       assignments.map { replica, requestIndex in
         let name: RequestName = startingState.competingRequests[requestIndex].name
-        // If one client owns both requests, the second is still queued behind the first. Use the
-        // null request as the conflicting request instead.
+        // If both conflicting requests come from the same client, that client has not sent the
+        // second one yet. Use the null request in its place.
         let isQueued: Bool =
           requestIndex > 0 && name.client == startingState.competingRequests[0].name.client
         let digest: DigestName = isQueued ? .null : .requests([name])
@@ -182,9 +182,10 @@ extension PlanGenerator {
     }
   }
 
-  /// Returns a command that runs the replica as two copies, one for each conflicting request.
+  /// Returns a command that makes the replica equivocate by running as two copies.
   ///
-  /// Each copy is connected to its request's client and to the replicas assigned to that request.
+  /// Each copy handles one of the two conflicting requests. It communicates with the client that
+  /// sent that request and with the replicas chosen to receive it.
   private func duplicateReplicaCommand(_ replica: ReplicaID, _ assignments: RequestAssignments)
     -> Command
   {

@@ -2,9 +2,10 @@ internal import Simulation
 
 /// Shortens an attack plan that reached its goal, by testing one smaller version at a time.
 struct PlanMinimiser: Sendable {
-  /// What one minimisation pass tries to remove: single commands, or whole attacker moves.
+  /// What one minimisation pass tries to remove from the attack.
   ///
-  /// An attacker move consists of all the commands of one fault, view change or request.
+  /// `attackerMoves` removes a whole fault, view change or request, with all of its commands.
+  /// `singleCommands` removes individual commands.
   private enum Pass: Sendable { case attackerMoves, singleCommands }
 
   private let planNumber: Int
@@ -15,7 +16,7 @@ struct PlanMinimiser: Sendable {
   /// The last pass repeats the first, because removing single commands can make a whole fault
   /// unnecessary.
   private var passes: [Pass] = [.attackerMoves, .singleCommands, .attackerMoves]
-  /// Chooses which groups of actions the current pass tries to remove next, by delta debugging.
+  /// The delta-debugging search that chooses which actions to try removing next.
   private var deltaDebugger: DeltaDebugger<[AttackPlan.Action]> = DeltaDebugger([])
   private let goal: Condition
 
@@ -31,8 +32,8 @@ struct PlanMinimiser: Sendable {
   var attack: Attack {
     let attackerMoveCount: Int = shortestRun.performedActions.distinctMoves.count(
       where: \.countsTowardsLimit)
-    // A link cut that only keeps a request from the primary is not counted above. An attack that
-    // needs only such cuts is still reported as one attacker move, not as zero.
+    // Report at least one attacker move if the attack cuts a link. The count above could be zero,
+    // because it excludes cuts that only keep a request from reaching the primary.
     let hasLinkCut: Bool = shortestRun.performedActions.contains {
       if case .cut = $0.command { true } else { false }
     }
@@ -61,7 +62,7 @@ struct PlanMinimiser: Sendable {
     deltaDebugger.accept(removableActionGroups)
   }
 
-  /// The groups of performed actions that the current pass tries to remove.
+  /// The actions that the current pass may remove, in groups that are kept or removed together.
   private var removableActionGroups: [[AttackPlan.Action]] {
     let actions: [AttackPlan.Action] = shortestRun.performedActions
     guard passes.first == .singleCommands else {
@@ -76,10 +77,11 @@ struct PlanMinimiser: Sendable {
 }
 
 extension Command {
-  /// Whether the command is the core of a fault, so that the minimiser removes it only by removing
-  /// the whole fault.
+  /// Whether the minimiser must keep this command as long as it keeps the fault that the command
+  /// belongs to.
   ///
-  /// Without the command, the rest of the fault would be hard to understand in the reported attack.
+  /// For example, forged votes would be hard to understand without the forged PRE-PREPARE that they
+  /// vote for.
   fileprivate var isCoreOfFault: Bool {
     switch self {
     case .misbehave, .crash, .restart, .restartEmpty: true

@@ -30,7 +30,7 @@ public struct ActiveFault: Sendable {
       }
   }
 
-  /// A one-word label for displaying the fault.
+  /// A short label for displaying the fault, such as `silent` or `lie-to-clients`.
   public var label: String {
     switch behaviour {
     case .silence: "silent"

@@ -13,7 +13,7 @@ extension Branch {
   /// Returns whether the text is a valid branch name.
   ///
   /// A name consists of 1 to ``maxNameLength`` Unicode letters, combining marks, digits, hyphens
-  /// and underscores. It must not be a number or a reserved keyword, or start with a combining
+  /// and underscores. It must not be all digits, be a reserved keyword, or start with a combining
   /// mark.
   public static func isValidName(_ text: String) -> Bool {
     let scalars = text.unicodeScalars

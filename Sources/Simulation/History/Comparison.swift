@@ -61,7 +61,7 @@ public struct Comparison: Hashable, Sendable {
     return (moment(left), moment(right))
   }
 
-  /// Whether all compared values are equal.
+  /// Whether both sides have the same summary, replica states and client states.
   public var isEqual: Bool {
     summaries.left == summaries.right && replicas.allSatisfy { $0.left == $0.right }
       && clients.allSatisfy { $0.left == $0.right }

@@ -9,7 +9,7 @@ struct RunOperation: Sendable {
   /// The condition of a `run until`, with its time limit.
   private let condition: (Condition, limit: Duration?)?
   private let maxStep: Int
-  /// Whether the run skips the commands that the history has recorded for later steps.
+  /// Whether a run after a rewind skips the user's recorded commands instead of replaying them.
   ///
   /// Skipping a command starts a new branch of the history.
   private let ignoresRecordedCommands: Bool
@@ -72,8 +72,8 @@ struct RunOperation: Sendable {
   private mutating func advanceClockToEnd(
     in history: inout History, _ onEvents: ([TraceEvent]) -> Void
   ) throws(CommandError) {
-    // During a replay, leave the clock alone: recording a wait in the middle of the history would
-    // create a needless branch.
+    // Advancing the clock is recorded as a step of its own. During a replay, that extra step would
+    // needlessly start a new branch of the history.
     if history.step < history.end, !ignoresRecordedCommands { return }
     if history.world.now < endTime {
       onEvents(try history.performAndRecord(.wait(from: history.world.now, to: endTime)))

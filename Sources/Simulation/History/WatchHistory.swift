@@ -33,9 +33,9 @@ public struct WatchHistory: Sendable {
 
   /// Records the values of the watch expressions up to the history's current step.
   ///
-  /// To limit the work, pass `intervals`: the call then stops after replaying that many snapshot
-  /// intervals, and the next call continues from there. A snapshot interval is the run of steps
-  /// between two of the history's snapshots. Replaying one takes as long as `History.seek`.
+  /// This replays the history from one snapshot to the next, and each such interval takes as long
+  /// as a `History.seek`. Pass `intervals` to stop after that many; the next call continues from
+  /// there.
   public mutating func follow(_ history: History, atMost intervals: Int? = nil) {
     guard !watchExpressions.isEmpty else { return }
     let commonStep = cursor.lastCommonStep(with: history)

@@ -5,7 +5,7 @@ internal import PBFT
 /// The checker does not trust a replica's claim that a checkpoint is stable. It counts the signed
 /// CHECKPOINTs, and the replicas that really took the checkpoint.
 extension InvariantChecker {
-  /// Whether 2f + 1 different replicas have signed the checkpoint (§4.3).
+  /// Returns whether a quorum of members (normally 2f + 1) has signed the checkpoint (§4.3).
   func isSignedByQuorum(_ proof: StableProof) -> Bool {
     let members = memberHistory.members(at: proof.sequence)
     var signers = ReplicaSet()
@@ -21,10 +21,12 @@ extension InvariantChecker {
   /// Returns the sequence number of the latest genuine checkpoint listed in a NEW-VIEW, up to
   /// `maxSequence`.
   ///
-  /// With MACs, VIEW-CHANGEs list checkpoints without proof, and a fabricated checkpoint must not
-  /// let a NEW-VIEW omit earlier requests. A checkpoint counts as genuine if a correct replica has
-  /// taken it, or if it is too old to check. If none qualifies, the result is the start of the
-  /// view's epoch.
+  /// With MACs, VIEW-CHANGEs list checkpoints without proof. A faulty replica could therefore
+  /// invent one to make the NEW-VIEW omit earlier requests.
+  ///
+  /// A checkpoint counts as genuine if a correct replica took it, or if it is too old to check. If
+  /// none is genuine, the result is the sequence number of the last reconfiguration before the
+  /// view, or 0.
   func latestGenuineCheckpoint(in newView: NewView, upTo maxSequence: SequenceNumber)
     -> SequenceNumber
   {
@@ -45,9 +47,10 @@ extension InvariantChecker {
 
   /// Checks that f + 1 correct replicas took the checkpoint that a correct replica declares stable.
   ///
-  /// With fewer, there may be no replica from which to fetch the checkpoint's state (§4.3). The
-  /// check is skipped if the checkpoint's records have been discarded. A valid proof also advances
-  /// the low watermark recorded for the replica.
+  /// With fewer, there may be no replica from which to fetch the checkpoint's state (§4.3). A
+  /// checkpoint older than the checker's stored history is not checked.
+  ///
+  /// If a quorum signed `proof`, the checker also advances its copy of the replica's low watermark.
   mutating func checkStableCheckpoint(_ proof: StableProof, at replica: ReplicaID) -> [Violation] {
     guard !isFaulty(replica), let digest = proof.digest else { return [] }
     let n = proof.sequence
@@ -85,6 +88,8 @@ extension InvariantChecker {
 
   /// Reports a violation if a correct replica has accepted or executed sequence number `n` outside
   /// its watermarks (§4.2, §4.3).
+  ///
+  /// If `checksLowWatermark` is false, only the high watermark is checked.
   mutating func checkWatermarks(
     _ n: SequenceNumber, _ view: View, _ replica: ReplicaID, checksLowWatermark: Bool
   ) -> [Violation] {

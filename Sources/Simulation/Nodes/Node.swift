@@ -2,8 +2,8 @@ public import PBFT
 
 /// The simulation's interface to a replica that runs a protocol other than PBFT.
 ///
-/// PBFT replicas are stored and called directly, for speed. Other protocols use the same `Message`
-/// type, and may cite the existing `Rule` cases in their verdicts.
+/// PBFT replicas bypass this interface, for speed. Other protocols share PBFT's `Message` type, and
+/// may reuse its `Rule` cases to say why they accept or reject a message.
 public protocol Node: Equatable, Fingerprintable, Sendable {
   /// The name of the protocol.
   static var protocolName: String { get }

@@ -31,7 +31,7 @@ public struct ParticipantArray<Member: Participant>: Sendable {
 
     /// Computes and caches the hash of the replica's or client's state.
     ///
-    /// As a method of `Entry`, this reads `member` in place instead of copying it.
+    /// Hashing here, rather than in the caller, avoids copying `member`.
     mutating func computeAndCacheStateHash() -> UInt64 {
       let stateHash = member.situation
       cachedStateHash = stateHash
@@ -52,8 +52,8 @@ public struct ParticipantArray<Member: Participant>: Sendable {
   /// Returns the hash of a replica's or client's state, which is cached until the next write
   /// access.
   mutating func participantStateHash(at index: Int) -> UInt64 {
-    // Try a plain read first, because a mutating call would copy an entry that is shared with
-    // another array. An entry without a cached hash has usually just changed, and so is not shared.
+    // Check the cache before calling the mutating method, which could trigger copy-on-write. A
+    // cache miss rarely causes a copy, because the entry has usually just been written to.
     if let cachedHash = entries[index][0].cachedStateHash { return cachedHash }
     return entries[index][0].computeAndCacheStateHash()
   }

@@ -108,10 +108,10 @@ extension QuestionGenerator {
 
   /// Asks which message in flight would let a replica execute its next request.
   ///
-  /// The answer is found by trying up to 12 messages per correct replica, each in its own copy of
-  /// the simulation.
+  /// The correct answer is a COMMIT. It is found by trying up to 12 messages per correct replica,
+  /// each in its own copy of the simulation.
   func executionTriggerQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
-    // With tentative execution a PREPARE, not a COMMIT, triggers the execution (§5.1).
+    // Skip this question with tentative execution, which does not wait for COMMITs (§5.1).
     guard !settings.executesTentatively else { return nil }
     let inFlight = world.inFlight
     var (correctChoices, wrongChoices): ([(Envelope, Replica)], [(Envelope, Replica)]) = ([], [])
@@ -157,7 +157,7 @@ extension QuestionGenerator {
     return draft
   }
 
-  /// Returns whether the event rejects a message because of its MAC.
+  /// Returns whether the event rejects a message because it failed authentication.
   ///
   /// Offering such a message as a quiz answer would be unfair, because the question does not show
   /// MACs.

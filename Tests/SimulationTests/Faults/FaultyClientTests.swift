@@ -73,7 +73,7 @@ import Testing
     try testCluster.run(until: .accepted(alice))
   }
 
-  @Test func `a reused timestamp gets the cached reply, and an older one is dropped`() throws {
+  @Test func `a request that reuses an earlier timestamp is not executed`() throws {
     var testCluster = TestCluster()
     for text in ["a", "b"] { try testCluster.request(alice, text) }
     try testCluster.run(until: .accepted(alice, 2))
@@ -134,8 +134,8 @@ import Testing
     var testCluster = try testCluster(.twoOperations)
     try testCluster.perform(.silence(r0))
     try testCluster.request(alice, "a")
-    // The client sent a different operation with the same timestamp to the odd-numbered replicas.
-    // R1 proposes that operation as primary of view 1.
+    // The faulty client sends two operations with the same timestamp: "a" to R0 and R2, and "other"
+    // to R1 and R3. R0 is silent, so R1 becomes primary and proposes "other".
     try testCluster.run(until: .executed(1))
     try testCluster.run(5_000)
     #expect(Set([r1, r2, r3].map { testCluster.replica($0).state.store["x"] }) == ["other"])
@@ -186,7 +186,7 @@ import Testing
     try expectCorrectClientIsServed(&testCluster)
   }
 
-  @Test func `removing a client's fault is rejected if the client has none`() throws {
+  @Test func `the command that makes a faulty client honest fails if the client is already honest`() throws {
     var testCluster = TestCluster()
     let error = #expect(throws: CommandError.self) { try testCluster.perform(.honestClient(bob)) }
     #expect(error?.reason == "bob is not misbehaving")

@@ -56,7 +56,7 @@ import Testing
   }
 
   @Test(arguments: [false, true])
-  func `a client must not accept a tentative result from a request that then fails to commit`(
+  func `a violation is reported if a client accepts a tentative result that never commits`(
     acceptsBeforeCommits: Bool
   ) {
     var serviceChecker = checkerAfterTentativeExecutions()
@@ -85,7 +85,7 @@ import Testing
   }
 
   @Test(arguments: [false, true])
-  func `with MACs, a bad request signature is a violation only if clients must sign requests`(
+  func `with MACs, executing a badly signed request is reported only if signing is required`(
     signsRequests: Bool
   ) {
     var serviceChecker = checker { ($0.usesMACs, $0.signsRequests) = (true, signsRequests) }
@@ -100,7 +100,7 @@ import Testing
   }
 
   @Test(arguments: [(true, 5, true), (false, 5, false), (true, 0, false)])
-  func `a NEW-VIEW may omit a committed request only if a valid checkpoint includes it`(
+  func `a NEW-VIEW may omit a committed request only if it starts from a later valid checkpoint`(
     isCheckpointGenuine: Bool, chosenCheckpoint: Int, isCovered: Bool
   ) {
     var checker = checker { $0.usesMACs = true }
@@ -154,7 +154,7 @@ import Testing
       "\(sentences)")
   }
 
-  @Test func `a stale read is reported in both the violation message and the trace`() throws {
+  @Test func `a stale read is reported as a linearizability violation that names the missed write`() throws {
     var world = try play(
       """
       world latency=60ms scheme=ideal tentative=on reads=fast without=read-after-roll-back
@@ -175,7 +175,7 @@ import Testing
       ])
   }
 
-  @Test func `the linearizability checker catches up after a burst of requests from 64 clients`()
+  @Test func `the linearizability checker eventually checks all of 512 concurrent requests`()
     throws
   {
     var world = try play(
@@ -194,7 +194,7 @@ import Testing
       world.linearizabilityBacklog.map { world.formatter.uncheckedSummary(of: $0) } == .some(nil))
   }
 
-  @Test func `a request that reads the clock is not reported as a linearizability violation`()
+  @Test func `a client request for the current time is not reported as a linearizability violation`()
     throws
   {
     // The linearizability check is off by default.

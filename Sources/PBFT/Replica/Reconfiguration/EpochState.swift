@@ -13,6 +13,7 @@ struct EpochState: Hashable, Sendable {
   var viewChanges: [ViewChange] = []
   var newView: NewView?
   var consecutiveTimeouts: Int = 0
+  /// For a removed replica, the new members that have confirmed that they hold the service state.
   var newMembersWithState: ReplicaSet?
   /// A bit mask in which bit i is set if replica i has sent a vote above the high watermark.
   ///
@@ -68,7 +69,10 @@ extension Replica {
     @inline(__always) _modify { yield &epochState.log }
   }
 
-  /// The last sequence number known to be taken; as primary, this replica assigns the next one.
+  /// The last sequence number that this replica assigned as primary.
+  ///
+  /// A new view or a stable checkpoint also updates the value, so that the next proposal gets an
+  /// unused sequence number.
   public internal(set) var lastAssigned: SequenceNumber {
     @inline(__always) get { epochState.lastAssigned }
     @inline(__always) _modify { yield &epochState.lastAssigned }
@@ -96,17 +100,18 @@ extension Replica {
   /// The number of view-change timeouts in a row, which determines the exponential back-off
   /// (§4.5.2).
   ///
-  /// Progress, such as executing a new request, resets the count. A replica that joins a view
-  /// change without timing out backs off as if it had timed out once.
+  /// Progress, such as executing a new request, resets the count. Joining a view change that other
+  /// replicas started counts as the first timeout.
   public internal(set) var consecutiveTimeouts: Int {
     @inline(__always) get { epochState.consecutiveTimeouts }
     @inline(__always) _modify { yield &epochState.consecutiveTimeouts }
   }
 
-  /// For a replica that was removed from the cluster, the new members that have confirmed that they
-  /// hold the service state.
+  /// The new members that have confirmed that they hold the service state.
   ///
-  /// The value is nil once a quorum has confirmed, and at replicas that were not removed.
+  /// A replica that was removed from the cluster keeps serving its state until a quorum of the new
+  /// members has confirmed. The value is nil unless this replica is waiting for those
+  /// confirmations.
   public internal(set) var newMembersWithState: ReplicaSet? {
     @inline(__always) get { epochState.newMembersWithState }
     @inline(__always) _modify { yield &epochState.newMembersWithState }

@@ -31,8 +31,9 @@ package struct ReplayReport: Sendable {
 
   package private(set) var differences: [Difference] = []
   package private(set) var skippedCommands: [SkippedCommand] = []
-  /// The report's lines of text; empty if there is no problem and the replay did not need the rules
-  /// of an earlier release.
+  /// The text of the report.
+  ///
+  /// It lists the problems found, and says if the replay emulated an earlier release.
   package internal(set) var lines: [String] = []
 
   /// Whether the replay matches the saved run.
@@ -42,8 +43,8 @@ package struct ReplayReport: Sendable {
 
   /// Creates the report of a finished replay.
   ///
-  /// Set `isPartial` if only part of the file was read, so that a missing final checksum is not
-  /// reported.
+  /// A complete session file ends with a checksum. Set `isPartial` if reading stopped before the
+  /// end, so that the file is not reported as truncated.
   init(_ replay: SessionReplay, of session: Session, isPartial: Bool) {
     skippedCommands = replay.divergenceAdapter.skippedCommands
     differences = replay.verifier.differences.map { difference in
@@ -54,8 +55,7 @@ package struct ReplayReport: Sendable {
       return updatedDifference
     }
     lines = differences.map(\.text)
-    // If the file ends in the middle of a line, the user gets a separate warning. Do not report the
-    // missing final checksum as well.
+    // An incomplete last line has its own warning, so avoid reporting the truncation twice.
     let isPartial: Bool = isPartial || session.ignoredLastLine != nil
     if !matchesSavedRun {
       lines.append(session.causeOfDifference(isPartial: isPartial))
@@ -76,10 +76,10 @@ package struct ReplayReport: Sendable {
 }
 
 extension Session {
-  /// Describes the edit or truncation that the file's checksums reveal.
+  /// Describes the edit or truncation that the file's checksums reveal; nil if they reveal none.
   ///
-  /// Returns nil if the file is intact, or uses version 1 of the session format, which has no
-  /// checksums. A missing final checksum is ignored if `isPartial` is true.
+  /// If `isPartial` is true, only part of the file was read, so truncation is not reported. Version
+  /// 1 of the session format has no checksums.
   func damageDescription(isPartial: Bool) -> String? {
     if let lines = checksum.mismatchedLines {
       return "the file was edited or damaged in lines \(lines.lowerBound) to \(lines.upperBound)"

@@ -75,7 +75,7 @@ import Testing
     #expect(!driver.model.display.isZoomed && driver.model.activeFilter?.text == "z")
   }
 
-  @Test func `zooming enlarges the timeline and sequence diagram without hiding status messages`()
+  @Test func `pressing z enlarges the timeline or sequence diagram and shows how to go back`()
     throws
   {
     for tabKey: Key in [.character("T"), .character("L")] {
