@@ -12,15 +12,13 @@ extension Trial {
   }
 
   /// Stops the faults, and checks that lagging replicas catch up and pending requests complete.
-  ///
-  /// For PBFT, the method then isolates one replica for a while and checks that this replica
-  /// catches up. Runs that combine optional protocol features skip the isolation.
   mutating func checkRecovery(until isOver: () -> Bool = { false }) {
     stopFaults()
     if !world.supports(.certificates) { return checkCrashTolerantLiveness(until: isOver) }
     if combinesOptionalFeatures { return checkRecoveryFromMixedFaults(until: isOver) }
     checkConvergence(until: isOver)
     checkLiveness(until: isOver)
+    // Force a replica to fall behind by disconnecting it for a while, to test that it catches up.
     isolateOneReplica()
     checkConvergence(until: isOver)
   }
@@ -41,8 +39,8 @@ extension Trial {
 
   /// The default number of simulation steps after which a run is abandoned.
   ///
-  /// Exponential back-off can make a run very long. After twenty forced retries, a client waits
-  /// twelve days of virtual time, and the other nodes must be simulated throughout.
+  /// Exponential back-off can make a run very long: after twenty timeouts in a row, a client waits
+  /// twelve days of virtual time. The other nodes must be simulated for all that time.
   package static let maxSteps = 100_000
 
   /// The step limit for runs that combine optional protocol features.
@@ -54,11 +52,11 @@ extension Trial {
     combinesOptionalFeatures ? Self.maxStepsWithOptionalFeatures : Self.maxSteps
   }
 
-  /// Checks that each correct client's latest request is answered, and is executed by every correct
-  /// replica.
+  /// Checks that each correct client's latest request is answered, and that the correct replicas
+  /// catch up with it.
   ///
-  /// New requests keep the cluster busy until the replicas have caught up. Before each half second
-  /// of virtual time, the method gives up if the step limit is reached or `isOver` returns true.
+  /// The clients keep sending new requests in the meantime. The check ends early, without a
+  /// failure, if the step limit is reached or `isOver` returns true.
   package mutating func checkLiveness(until isOver: () -> Bool = { false }) {
     guard livenessFailure == nil, world.violations.isEmpty else { return }
     if !world.supports(.certificates) { return checkCrashTolerantLiveness(until: isOver) }
@@ -97,10 +95,12 @@ extension Trial {
 
   /// The virtual time that the cluster may take to recover after the faults have stopped.
   ///
-  /// The limit is 400 seconds plus 2^(f + 3) times the longest current timeout. Each consecutive
-  /// view change doubles the timeout (§4.5.2), and recovery may need f + 3 timeouts: the one
-  /// already running, f for views with silent primaries, one for a view that no quorum enters, and
-  /// one for the view that succeeds.
+  /// The limit is 400 seconds plus 2^(f + 3) times the longest current timeout. This allows for
+  /// f + 3 timeouts, each twice as long as the last (§4.5.2):
+  ///  - the timeout that is already running;
+  ///  - f timeouts in views whose primary is silent;
+  ///  - one in a view that too few replicas enter;
+  ///  - one in the view that succeeds.
   var recoveryTimeLimit: Duration {
     let cluster = world.cluster
     var longestTimeout = correctReplicas.map(\.timeout.microseconds).max() ?? 0
@@ -137,8 +137,8 @@ extension Trial {
       guard world.holds(.accepted(name, result: nil)) else {
         return unansweredRequestFailure(name, since: startTime)
       }
-      // A fast read (§5.1) is answered without being ordered, so replicas do not record it as
-      // executed.
+      // With the read-only optimisation (§5.1), replicas answer a read without ordering it, so they
+      // do not record it as executed.
       if world.usesReadOnlyOptimisation(name) { continue }
       for replica in correctReplicas {
         let reply = replica.state.replies[name.client]

@@ -159,7 +159,6 @@ private struct JournalledModel {
         SessionWriter.fileContents(scenario, model.history, reached: reachedStops, program: "0.1"))
       return
     }
-    // Bring the current journal up to date before it is replaced.
     updateJournal()
     open(loadedSession, journal: text)
   }
@@ -177,7 +176,7 @@ private struct JournalledModel {
 
   // MARK: Journalling
 
-  /// The points at which the lesson has paused so far.
+  /// The lesson stops (points where the lesson waits for the user) that have been reached so far.
   private var reachedStops: [ReachedLessonStop] {
     (model.lesson?.stopPositionsToSave ?? []).enumerated().map {
       ReachedLessonStop($0.offset + 1, $0.element)

@@ -10,9 +10,10 @@ public enum Seeds {
     UInt64($0)
   }
 
-  /// Splits the seeds `1...count` into `parts` groups for parallel tests, and returns group `part`.
+  /// Splits the seeds `1...count` into `parts` shards for parallel tests, and returns shard number
+  /// `part`.
   ///
-  /// If `PBFT_SEED` is set, group 0 holds only that seed and the other groups are empty.
+  /// If `PBFT_SEED` is set, shard 0 holds only that seed and the other shards are empty.
   public static func group(_ part: Int, of parts: Int, seedCount count: Int) -> [UInt64] {
     if let fromEnvironment { return part == 0 ? [fromEnvironment] : [] }
     return stride(from: part, to: count, by: parts).map { UInt64($0) + 1 }

@@ -14,7 +14,7 @@
       private static let commandBytes = Set([3, 26, 28] + Array("qmMtAEFHOSTWX".utf8))
 
       @Test(arguments: ["C.UTF-8", "C"])
-      func `a key press is still decoded after any stray byte or partial UTF-8 character`(
+      func `a key press is still decoded after a stray byte or a partial UTF-8 character`(
         locale: String
       ) throws {
         let inputLogger = try InputLoggerProcess(locale: locale)

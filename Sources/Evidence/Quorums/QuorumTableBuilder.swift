@@ -58,8 +58,8 @@ struct QuorumTableBuilder {
     self.world = world
     let checkpoint = Self.checkpoint(of: sequence, in: world)
     self.checkpoint = checkpoint
-    // The same members handle a sequence number and its checkpoint, because membership changes only
-    // at a checkpoint.
+    // These settings also apply to `checkpoint`, because membership cannot change between two
+    // checkpoints.
     settings = world.settings(at: sequence)
     func isRelevant(_ message: Message) -> Bool {
       switch message.kind {
@@ -94,8 +94,7 @@ struct QuorumTableBuilder {
     }
   }
 
-  /// Returns the checkpoint that covers a sequence number; checkpoints are taken at multiples of K
-  /// (§4.3).
+  /// Returns the sequence number of the first checkpoint at or after `sequence` (§4.3).
   static func checkpoint(of sequence: SequenceNumber, in world: World) -> SequenceNumber {
     let interval: Int = world.settings.checkpointInterval
     let remainder: Int = sequence.number % interval
@@ -344,7 +343,7 @@ struct QuorumTableBuilder {
 }
 
 extension VoteStatus {
-  /// Marks the vote as in flight in `envelope`.
+  /// Marks the vote as in flight, and records its message ID and delivery time.
   mutating func markInFlight(_ envelope: Envelope) {
     state = .copy(DeliveryStatus(due: envelope.due))
     messageID = envelope.id

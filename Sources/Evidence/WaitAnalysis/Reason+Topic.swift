@@ -8,6 +8,7 @@ extension Reason {
   public enum Topic: String, Hashable, Sendable, CaseIterable {
     // The progress of a request
     case replies, requestMissing, primaryCrashed, primaryMisbehaves, primaryElsewhere
+    /// No backup is waiting for the request, so no backup suspects the primary.
     case nobodySuspects
     // Sequence numbers
     case votes, notYet, votedOtherwise, notProposed, requestsUnknown, waitsForLower
@@ -19,6 +20,7 @@ extension Reason {
     // Root causes
     case down, recovering, misbehaves, timer, next, nothingRequested, ruleOff, apart, split
     case primaryRunsNoTimer, nothingWaits, nothingProposed, fetchesState, fewViewChanges, unset
+    /// A replica does not know that it has missed messages, so it does not ask for them.
     case unaware
     case epochUnknown, epochEnds, hasLeft, election, primaryRecovers, primarySteppedDown,
       earlierRequestMissing
@@ -27,6 +29,7 @@ extension Reason {
     case tentative, rolledBack, decisions
     // MACs
     case unusableMAC, invalidRequestMACs, unverifiedRequest, newViewWaits, acknowledgements
+    /// A backup cannot verify a VIEW-CHANGE inside the NEW-VIEW.
     case unconfirmed
 
     /// A one-sentence description of the situation that this topic stands for.

@@ -93,8 +93,8 @@ extension DeliveryFormatter {
     else {
       return nil
     }
-    // Two VIEW-CHANGEs need no check: the recipient's own and the primary's. The MAC of the
-    // NEW-VIEW already authenticates the primary's.
+    // Skip the recipient's own VIEW-CHANGE. Also skip the primary's VIEW-CHANGE, because the MAC on
+    // the NEW-VIEW already authenticates it.
     let otherViewChanges: [ViewChange] = newView.viewChanges.filter {
       $0.replica != id && $0.replica != newView.replica
     }
@@ -132,15 +132,14 @@ extension DeliveryFormatter {
       tag: Self.hexadecimal(tag))
   }
 
-  /// Returns whether the receiver rejected the message because it had already replaced `key`.
-  ///
-  /// If the receiver has not processed the message, returns whether `key` differs from the
-  /// receiver's current key.
+  /// Returns whether the message uses a session key that the receiver has replaced.
   private func isOldKey(_ key: Int, of message: Message, at receiver: Principal) -> Bool {
     // The keys of clients never change.
     guard case .replica = message.author, case .replica(let id) = receiver else { return false }
     let receiverCopy: SentCopy? =
       receiver == recipientCopy.to ? recipientCopy : sentMessage.copies.first { $0.to == receiver }
+    // If the message has arrived, use the receiver's verdict from that time instead of its current
+    // key.
     if case .judged(let result)? = receiverCopy?.status {
       return result.rule == .keyCurrent && result.verdict == .refused
     }

@@ -7,7 +7,7 @@ extension DeliveryFormatter {
   /// A description of one or more signatures, and whether they are valid.
   package struct SignatureText: Sendable {
     package let isValid: Bool
-    /// The main statement, which is highlighted and followed by `detail`.
+    /// The highlighted first part of the description, such as "The message is unsigned".
     package let headline: String
     package let detail: String
   }
@@ -52,8 +52,8 @@ extension DeliveryFormatter {
     !world.settings.protocol.signsMessages && world.rulesOff.contains(.authentic)
   }
 
-  /// A sentence saying that the sender relays another node's message; nil if the message is not
-  /// relayed.
+  /// A sentence saying that the sender relays another node's message; nil if the message is the
+  /// sender's own or is not authentic.
   package var relayNote: String? {
     let author = recipientCopy.message.author
     guard author != sentMessage.from, recipientCopy.message.isFromClaimedSender else { return nil }
@@ -113,8 +113,8 @@ extension DeliveryFormatter {
     }.joined()
   }
 
-  /// A description of the signatures on the messages nested inside this message; nil if there are
-  /// none.
+  /// A description of the signatures on the messages inside a PRE-PREPARE, DECIDED, VIEW-CHANGE or
+  /// NEW-VIEW; nil if there is nothing to describe.
   package var embeddedSignaturesText: SignatureText? {
     if world.settings.usesMACs, recipientCopy.message.kind == .newView {
       return embeddedViewChangesText

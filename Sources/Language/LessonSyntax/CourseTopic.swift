@@ -3,6 +3,7 @@
 ///
 /// A lesson lists its topics in a `topic` line, from which the manual's index is generated.
 package enum CourseTopic: String, Hashable, Sendable, CaseIterable {
+  /// The number of faults that a cluster can tolerate.
   case tolerance
   case quorumIntersection = "quorum-intersection"
   case messageCost = "message-cost"

@@ -18,9 +18,8 @@ public struct Slot: Hashable, Sendable {
   /// The certificate is saved when the replica leaves that view, and kept until a stable checkpoint
   /// covers the slot (§4.4).
   public internal(set) var certificate: PreparedProof?
-  /// The latest phase that the replica has handled in this view.
-  ///
-  /// For example, the replica handles the prepared phase by sending its COMMIT.
+  /// The latest phase for which the replica has taken the required action in this view, such as
+  /// sending its COMMIT once prepared.
   var handledPhase = Phase.empty
   /// Whether the batch was executed out of order, which happens only with the rule
   /// `execute-in-order` disabled.
@@ -32,16 +31,16 @@ public struct Slot: Hashable, Sendable {
   private var prepareTally = 0
   private var commitTally = 0
 
-  /// The PREPAREs of the current view, including the replica's own, one per sender in order of
-  /// arrival.
+  /// The PREPAREs of the current view in order of arrival, including the replica's own; normally
+  /// one per sender.
   public var prepares: [Prepare] { prepareVotes.map { Prepare($0) } }
-  /// The COMMITs of the current view, including the replica's own, one per sender in order of
-  /// arrival.
+  /// The COMMITs of the current view in order of arrival, including the replica's own; normally one
+  /// per sender.
   public var commits: [Commit] { commitVotes.map { Commit($0) } }
 
   init(for sequence: SequenceNumber) { self.sequence = sequence }
 
-  // The accessors below run for every message, so they are inlined to avoid copying the slot.
+  // Accessors that run for every message are marked `@inline(__always)` to avoid copying the slot.
 
   /// The batch that the accepted PRE-PREPARE orders, or nil if it is not known.
   public var batch: Batch? { batchIndex.map { batches[$0] } }
@@ -177,8 +176,8 @@ public struct Slot: Hashable, Sendable {
 
   /// Stores a vote without counting it.
   ///
-  /// Keeping this function out of line makes its caller `add` small enough to inline, which avoids
-  /// copying the settings.
+  /// This function is never inlined, so that `add` stays small. The compiler can then inline `add`
+  /// and avoid copying its `settings` argument.
   @inline(never)
   private mutating func append(_ vote: Vote, in round: Round) {
     if round == .prepare { prepareVotes.append(vote) } else { commitVotes.append(vote) }
@@ -194,8 +193,8 @@ public struct Slot: Hashable, Sendable {
 
   /// Removes the PREPARE and COMMIT sent by `replica`, and resets `handledPhase`.
   ///
-  /// A replica uses this to withdraw its own votes before it accepts a conflicting PRE-PREPARE,
-  /// which requires the rule `onePrePrepare` to be disabled.
+  /// If the rule `onePrePrepare` is disabled, a replica can accept a second, conflicting
+  /// PRE-PREPARE. It first withdraws its own votes with this method.
   mutating func removeVotes(of replica: ReplicaID) {
     prepareVotes.remove(replica)
     commitVotes.remove(replica)

@@ -1,6 +1,8 @@
-/// ⟨DECIDED, e, n, d, i⟩: replica i has executed this batch at sequence number n.
+/// ⟨DECIDED, e, n, d, i⟩: in epoch e, replica i has executed the batch with digest d at sequence
+/// number n.
 ///
-/// This is decision forwarding (Berger, Reiser and Bessani, SRDS 2021), which is not in the paper.
+/// This message is not in the PBFT paper. It implements decision forwarding (Berger, Reiser and
+/// Bessani, SRDS 2021).
 public struct Decided: Signed {
   public let sequence: SequenceNumber
   public let batch: Batch

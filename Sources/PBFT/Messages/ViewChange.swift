@@ -21,8 +21,9 @@ public struct ViewChange: Signed {
     case claims(Claims)
   }
 
-  /// The proof of the sender's last stable checkpoint, or the initial checkpoint if the message
-  /// uses MACs and so carries no proofs.
+  /// *C*, the proof of the sender's last stable checkpoint.
+  ///
+  /// A message that uses MACs carries no proofs, so the value is then `.initial`.
   public var stable: StableProof {
     if case .proofs(let stable, _) = evidence { stable } else { .initial }
   }

@@ -43,10 +43,9 @@ public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
   case administratorAsks, changeForEpoch, oneChange, leastMembers, changeAtCheckpoint
   case oldVotesVoid, fillToCheckpoint, pendingWaits, stableHandOver, sameEpoch, epochProof
   case stayUntilTakenOver, oldKeysErased, repliesOfEpoch
-  // Pipelined client requests, and checks on the clock reading in a PRE-PREPARE
+  // Clients with several outstanding requests, and checks on the primary's clock
   case clientOrder, clientWindow, clockNear, clockOnce
-  // MAC authentication, and the view change that works with MACs (§5.2; TOCS 2002, §4.3, §4.5,
-  // §5.2.2). `ownWords` requires a message with MACs to come directly from its author.
+  // Authentication and view changes with MACs (§5.2; TOCS 2002, §4.3, §4.5, §5.2.2)
   case ownWords, keyCurrent, requestVouched, prePreparedSet, claimsInWindow, viewChangeAck
   case checkpointChoice, noConflict, vouchedPrepared, bodyHeld, nullBelow, preparedNullKept
   /// A replica executes a batch that f + 1 replicas report having executed.
@@ -56,8 +55,7 @@ public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
   case onlyReads, readCommitted, readAfterRollBack, readQuorum, writeQuorum, noReadsAtChange
   // Viewstamped Replication and Multi-Paxos
   case majority, firstReply
-  // Viewstamped Replication: the normal case, the view change, recovery and state transfer.
-  // `oneVoiceCalls` lets a single replica start a view change.
+  // Viewstamped Replication: the normal case, the view change, recovery and state transfer
   case logInOrder, prepareOkCounts, committedByMajority, commitTold, viewChangingSilent
   case oneVoiceCalls, twoExchanges, doViewChangeQuorum, latestNormalView, lastNormalOnNormal
   case highestCommit, startViewOnce

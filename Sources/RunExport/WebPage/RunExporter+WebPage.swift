@@ -50,7 +50,7 @@ extension RunExporter {
             + "</template>")
       }
     }
-    // Omit the lesson's pauses that fall outside the exported range of steps.
+    // Omit the lesson stops that fall outside the exported range of steps.
     let exportedStopIndices: Set<Int> = Set(plan.parts.flatMap(\.lessonStops).map(\.index))
     let json: JSON = data.json(
       stops: stopSummaries.indices.map {
@@ -70,8 +70,8 @@ extension RunExporter {
 
   /// Returns HTML templates for one cluster's legend and space-time diagrams.
   ///
-  /// A diagram's template has a separate arrow for each state that a message passes through, such
-  /// as in flight and then delivered.
+  /// A template can hold several arrows for one message: for example, one to show while the message
+  /// is in flight and one to show after its delivery.
   private static func diagramTemplates(ofCluster index: Int, _ parts: [ClusterRecording])
     -> [String]
   {

@@ -61,7 +61,8 @@ struct TextWindow: ScrollingWindow {
   let lines: [String]
   /// Whether each element of `lines` is a paragraph.
   ///
-  /// Paragraphs are separated by blank lines, and keep their Unicode symbols even in ASCII mode.
+  /// If true, the window puts a blank line between the elements, and never replaces Unicode symbols
+  /// with ASCII.
   var linesAreParagraphs: Bool = false
   var scrollOffset: Int = 0
 

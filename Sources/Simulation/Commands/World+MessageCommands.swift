@@ -54,7 +54,7 @@ extension World {
         arrives: due), &traceEvents)
   }
 
-  /// Schedules a held message for delivery with a new latency.
+  /// Lets a message that was held back in the network continue, with a new random latency.
   mutating func release(
     at slot: Int, _ envelope: Envelope, _ traceEvents: inout [TraceEvent]
   ) {

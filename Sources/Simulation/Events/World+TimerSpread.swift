@@ -3,17 +3,17 @@ public import PBFT
 /// Reschedules view-change timers, so that the user can watch them expire together or one after
 /// another.
 ///
-/// The protocol does not depend on the order of expiry. A view change needs any 2f + 1 VIEW-CHANGEs
-/// (§4.4), and any f + 1 make the other replicas join it (§4.5.2). Timers are only postponed, so no
-/// replica times out early.
+/// Timers are only postponed, so no replica times out early. The order of expiry does not affect
+/// correctness, because a view change can proceed with VIEW-CHANGEs from any of the replicas (§4.4,
+/// §4.5.2).
 extension World {
   /// The default time between timer expiries for the `timers spread` command.
   public static let defaultTimerGap = Duration.milliseconds(300)
 
   /// The running view-change timers, ordered by replica ID.
   ///
-  /// If a replica runs as two copies, the timer of the second copy (its twin) follows the
-  /// original's.
+  /// A Byzantine replica may have a twin, a clone with the same ID. The twin's timer is listed
+  /// after the replica's own.
   var viewChangeTimers: [PendingTimer] {
     func sortKey(_ pendingTimer: PendingTimer) -> (Int, Int) {
       guard case .replica(let replica) = pendingTimer.owner else { return (.max, 0) }
@@ -22,11 +22,10 @@ extension World {
     return pendingTimers.filter { $0.name == .viewChange }.sorted { sortKey($0) < sortKey($1) }
   }
 
-  /// Returns new expiry times that are `gap` apart, in replica order.
+  /// Returns new expiry times that are `gap` apart, postponing each timer as little as possible.
   ///
-  /// Each timer is postponed as little as possible, and none expires earlier than before. For
-  /// example, with a gap of 2 s, timers due at 5 s and 6 s expire at 5 s and 7 s. With a gap of
-  /// zero, both expire at 6 s. Two copies of the same replica (twins) get the same time.
+  /// For example, with a gap of 2 s, timers due at 5 s and 6 s expire at 5 s and 7 s. With a gap of
+  /// zero, both expire at 6 s. Adjacent timers with the same owner get the same time.
   func spreadExpiryTimes(_ timers: [PendingTimer], by gap: Duration) -> [Instant] {
     var expiryPositions: [Int] = []
     for (index, pendingTimer) in timers.enumerated() {

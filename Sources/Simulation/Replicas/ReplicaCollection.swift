@@ -2,8 +2,8 @@ internal import PBFT
 
 /// Read access to the replicas of a simulation, whichever replication protocol they run.
 ///
-/// The conforming types are arrays of replicas. Unlike a single replica, an array is small enough
-/// to be stored in an `any` value without a heap allocation.
+/// This protocol describes the whole array of replicas to avoid heap allocations: an array fits
+/// inline in an `any` value, but a single replica does not.
 protocol ReplicaCollection {
   /// A proposal in a replica's log, with the phase that it has reached.
   typealias Proposal = (sequence: SequenceNumber, digest: Digest, phase: Phase)
@@ -20,10 +20,10 @@ protocol ReplicaCollection {
   /// user-defined protocol.
   func currentTimeout(of replica: ReplicaID) -> Duration?
 
-  /// Returns the replica's low watermark *h*; nil in a protocol without checkpoints.
+  /// Returns the replica's low watermark *h*; nil in protocols other than PBFT.
   func lowWatermark(of replica: ReplicaID) -> SequenceNumber?
 
-  /// The last stable checkpoint; nil in a protocol without checkpoints.
+  /// Returns the replica's last stable checkpoint; nil in protocols other than PBFT.
   func stableCheckpoint(of replica: ReplicaID) -> SequenceNumber?
 
   /// Returns the replica's signer for its current epoch; nil in a protocol in which keys never
@@ -51,7 +51,10 @@ protocol ReplicaCollection {
   /// protocol.
   func batch(with digest: Digest) -> Batch?
 
-  /// A second copy of a replica in its present state.
+  /// Returns a twin of the replica: a clone with the same ID and state.
+  ///
+  /// The nodes in the first of `groups` are connected only to the original, and those in the second
+  /// only to the twin.
   func twin(of replica: ReplicaID, groups: [[Principal]]) -> Twin
 }
 

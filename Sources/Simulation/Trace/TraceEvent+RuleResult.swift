@@ -10,7 +10,8 @@ extension TraceEvent.Kind {
     case .receive(_, let message, _, _, let result): (result, message.kind)
     case .write(_, let record): record.ruleResult.map { ($0, nil) }
     case .timerStopped(let node, _):
-      // Report the cancellation under the rule that a stopped timer can no longer fire (§4.4).
+      // A stopped timer must not fire (§4.4), so stopping one counts as a use of the rule that
+      // ignores stale timers.
       (.nothingNew(.timerCurrent, Self.identifyingValues(of: node)), nil)
     case .observed(let node, let observation): observation.ruleOutcome(at: node)
     case .ofTwin(let kind): kind.decision
@@ -18,7 +19,7 @@ extension TraceEvent.Kind {
     }
   }
 
-  /// Returns a replica's or client's number in the form that a `RuleResult` stores.
+  /// Returns the node's ID, labelled as a replica or a client, for the details of a `RuleResult`.
   fileprivate static func identifyingValues(of node: Principal) -> Values {
     switch node {
     case .replica(let replica): Values(.replica, replica.index)
@@ -28,8 +29,8 @@ extension TraceEvent.Kind {
 }
 
 extension Observation {
-  /// Returns the result of the protocol check that this observation records; nil if there is none
-  /// to report.
+  /// Returns the result of the protocol check behind this event at `node`; nil if there is none to
+  /// report.
   ///
   /// `kind` is the kind of message that was checked, if any.
   fileprivate func ruleOutcome(at node: Principal) -> (result: RuleResult, kind: Message.Kind?)? {
@@ -72,11 +73,10 @@ extension World {
   }
 
   /// Adds the result of an event's protocol check, if it has one, to the coverage statistics.
-  ///
-  /// Each replica has its own counters. One further set of counters is shared by the clients and by
-  /// the second copies of Byzantine replicas that run twice.
   mutating func recordCoverage(_ kind: TraceEvent.Kind) {
     guard let (result, messageKind) = kind.decision else { return }
+    // Each replica has its own counters. Clients and twins (clones of Byzantine replicas) share the
+    // counters at the last index.
     var index = links.replicaCount
     if !isApplyingTwinEffects, case .replica(let replica)? = kind.participant {
       index = replica.index

@@ -48,13 +48,14 @@ package struct Quiz: Sendable {
     return nil
   }
 
-  /// The default limit on consecutive failed attempts to find a new question.
+  /// The default `retryLimit` of `generateQuestions`: the number of consecutive attempts that may
+  /// fail to find a new question.
   package static let defaultRetryLimit: Int = 200
 
   /// Returns up to `count` distinct questions, each about a randomly chosen step of the history.
   ///
-  /// An attempt fails if it produces no new question. The search gives up when two limits are both
-  /// reached: `patience` failures in a row, and `count + 20` failures in total.
+  /// The search gives up after `retryLimit` attempts in a row find no new question. However, it
+  /// always allows at least `count + 20` failed attempts in total.
   package mutating func generateItems(
     _ count: Int, about history: History, patience: Int = Quiz.defaultRetryLimit
   ) -> [QuizItem] {

@@ -9,15 +9,16 @@ struct SolvedExercisesFile {
   private let path: String
   /// The solved exercises that were last read from the file or passed to `save`.
   private var storedExercises: SolvedExercises
-  /// The reason why the file must not be overwritten, such as a newer format version; nil if no
-  /// reason was found.
+  /// An error message if the file has an unknown format or version; otherwise nil.
+  ///
+  /// Such a file is never overwritten.
   private(set) var readError: String?
 
   private static let formatVersion = 1
   /// The maximum number of bytes that are read; a valid file is far shorter.
   private static let maxBytes = 100_000
 
-  /// Reads the file; a missing or unreadable file gives an empty list and no error.
+  /// Reads the file; the list is empty if the file is missing or cannot be opened.
   init(in folder: StateFolder) {
     path = "\(folder.path)/solved"
     storedExercises = SolvedExercises()

@@ -7,17 +7,16 @@ internal import Simulation
 struct DigestLabeller {
   private(set) var formatter: EventFormatter
 
-  /// Creates a labeller that starts with the labels in `requestLabels`.
+  /// Creates a labeller; `requestLabels` lists the digests that already have a label.
   init(_ configuration: Configuration, requestLabels: DigestList = []) {
     formatter = EventFormatter(
       labelledDigests: requestLabels, cluster: configuration.settings.cluster)
   }
 
-  /// Assigns a label to the digest of each proposal that is sent in the events, except for null
-  /// requests.
+  /// Labels the digests that are proposed in these events, except that of the null request.
   ///
-  /// Call this before printing any of the events. A primary logs a request before it sends the
-  /// proposal, and that earlier event already needs the label.
+  /// Call this before printing any of the events, because an event can mention a digest before its
+  /// proposal is sent.
   mutating func assignLabels(in traceEvents: some Sequence<TraceEvent>) {
     for traceEvent in traceEvents {
       switch traceEvent.kind.unwrappingTwin {

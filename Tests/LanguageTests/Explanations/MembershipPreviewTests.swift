@@ -4,7 +4,7 @@ import Simulation
 import Testing
 
 @Suite struct `The predicted effect of a membership change` {
-  @Test func `shrinking to three replicas is rejected only while the minimum size is enforced`()
+  @Test func `a change to three replicas is rejected unless the minimum-size check is disabled`()
     throws
   {
     var world = World(Configuration(scheme: .ideal))

@@ -5,7 +5,7 @@ import Simulation
 import Testing
 
 @Suite struct `Watched values, invariants and jumping through the history` {
-  @Test func `a watched value and the time of its last change stay visible after switching tabs`()
+  @Test func `a watched replica variable stays on screen when the user switches tabs`()
     throws
   {
     var driver = try ScreenshotState.changed.driver()
@@ -55,7 +55,7 @@ import Testing
     #expect(driver.model.history.watchExpressions == [WatchExpression(ReplicaID(2), .status)])
   }
 
-  @Test func `the list of values to watch preselects the phase that the user just asked about`()
+  @Test func `after asking why a replica waits, the user is offered its request's phase to watch`()
     throws
   {
     var driver = try ScreenDriver()
@@ -97,7 +97,7 @@ import Testing
   }
 
   @Test
-  func `the Home key rewinds to where the session began, and a second press rewinds to step 0`()
+  func `the Home key rewinds to the step shown at launch, and a second press rewinds to step 0`()
     throws
   {
     var driver = try ScreenDriver()
@@ -110,8 +110,8 @@ import Testing
     #expect(driver.model.history.step == 0)
     driver.press(.home)
     #expect(driver.shows("already at the first step"))
-    // On a branch that forks before the step at which the session opened, Home goes straight to
-    // step 0.
+    // Crashing R2 at step 0 starts a new branch. That branch does not contain the step shown at
+    // launch, so Home goes straight to step 0.
     driver.command("crash R2")
     driver.press(.step, times: 3)
     driver.press(.home)

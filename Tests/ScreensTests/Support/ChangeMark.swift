@@ -4,7 +4,7 @@ import GoldenSupport
 import Language
 import Screens
 
-/// A run of adjacent cells that are marked as changed.
+/// A horizontal run of screen cells that are highlighted as recently changed.
 struct ChangeMark: Hashable, CustomStringConvertible {
   let x: Int
   let y: Int

@@ -3,7 +3,7 @@ import Testing
 
 @testable import Simulation
 
-/// Tests histories in which each branch forks from the previous one after a few hundred steps.
+/// Tests histories in which each branch forks from the previous one.
 @Suite struct `Deeply nested history branches` {
   /// Returns a history with `branchCount` nested branches, each forking about `stepsPerBranch`
   /// steps after the previous one.
@@ -21,7 +21,7 @@ import Testing
   }
 
   @Test(arguments: [(1, 600), (2, 1_023), (30, 300), (20, 700)])
-  func `the distance from a step back to the previous state snapshot stays bounded`(
+  func `state snapshots are still taken regularly when branches are deeply nested`(
     branchCount: Int, stepsPerBranch: Int
   ) throws {
     let history = try branchChain(branchCount, every: stepsPerBranch)

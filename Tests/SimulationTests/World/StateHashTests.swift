@@ -5,17 +5,17 @@ import Simulation
 import Testing
 
 @Suite struct `Equality and hashes of simulation states` {
-  /// The publicly readable parts of a simulation that its state hash covers.
+  /// A selection of the simulation's public properties, all of which the state hash covers.
   private struct VisibleState: Equatable {
     let replicas: [Replica]
     let clients: [Client]
     let disks: [StableStorage]
-    /// The second copy of each replica that the `twin` fault has duplicated; nil for the other
-    /// replicas.
+    /// For each replica, the clone that runs under the same ID, or nil if it has none.
     let secondCopies: [Replica?]
     let inFlight: [Envelope]
     let timers: [PendingTimer]
     let now: Instant
+    /// Whether each replica has crashed, followed by whether each replica is Byzantine.
     let crashedAndFaultyFlags: [Bool]
     let links: [LinkState]
     let faultBehaviours: [[ActiveFault.Behaviour]]
@@ -151,13 +151,13 @@ import Testing
     #expect(healedWorld != initialWorld && healedWorld.step == initialWorld.step + 2)
   }
 
-  @Test func `real and simulated signatures give equal states and hashes`() throws {
+  @Test func `the state and its hash are the same with Ed25519 signatures as with mock signatures`() throws {
     var worlds = [Scheme.ed25519, .ideal].map { World(Configuration(seed: 7, scheme: $0)) }
     for command in script.prefix(9) {
       for index in worlds.indices { _ = try worlds[index].perform(command) }
       #expect(worlds[0] == worlds[1] && worlds[0].stateHash == worlds[1].stateHash)
     }
-    // With both real and simulated signatures, the hash depends on whether a signature is valid.
+    // Corrupting a message must change the hash under both signature schemes.
     var corruptedWorlds = worlds
     let messageID = try #require(worlds[0].inFlight.first { $0.message.isFromClaimedSender }?.id)
     for index in worlds.indices {
@@ -189,7 +189,7 @@ import Testing
   /// Update this value after a deliberate change to the protocol or to what the state hash covers.
   private let expectedHash = "~84f9f2b6058300cd"
 
-  @Test func `a fixed list of commands always gives the same known state hash`() throws {
+  @Test func `a fixed list of commands produces the expected hash`() throws {
     var world = World(Configuration(seed: 7, scheme: .ideal))
     var combinedHash = Fingerprint()
     for command in script {

@@ -12,8 +12,8 @@ extension Replica {
   @inline(__always)
   var stateTransferCandidate: (SequenceNumber, Digest)? {
     var highestCheckpoint: (SequenceNumber, Digest)?
-    // If this replica is fetching an earlier checkpoint to replace its corrupt state, ignore what
-    // it executed after that checkpoint.
+    // A replica with a corrupt state may be fetching a checkpoint below `lastExecuted`. Its
+    // executions after that checkpoint cannot be trusted.
     let lastTrustedSequence = min(lastExecuted, transfer?.sequence ?? lastExecuted)
     for checkpoint in checkpoints
     where checkpoint.sequence > lastTrustedSequence
@@ -22,9 +22,9 @@ extension Replica {
       // The 1999 paper requires 2f + 1 matching CHECKPOINTs. Fetching with f + 1 is also safe,
       // because at least one is from a correct replica (TOCS 2002, §4.4).
       let checkpointThresholds = thresholds(at: checkpoint.sequence)
-      // With `forwardsDecisions`, a lagging replica normally catches up from batches that others
-      // forward. But a replica that fetched its state has no batches to forward, and MACs cannot
-      // prove a stable checkpoint to a third party. So f + 1 CHECKPOINTs must suffice here too.
+      // f + 1 also suffice when replicas forward executed batches to lagging peers, because the
+      // other ways to catch up can fail. A peer that fetched its own state has no batches to
+      // forward, and a peer that uses MACs cannot prove that its checkpoint is stable.
       let requiredCount =
         isAboveWindow(checkpoint.sequence) || settings.forwardsDecisions
         ? checkpointThresholds.stateTransfer : checkpointThresholds.stableCheckpoint
@@ -58,8 +58,8 @@ extension Replica {
         highWatermark.number)
       reportDetail(.notYet(.checkpointVouched, reportedValues), &effects)
     }
-    // With MACs, even a healthy cluster loses messages whenever replicas replace their keys. So
-    // after one resend timeout without progress, also fetch a checkpoint within the watermarks.
+    // With MACs, replacing session keys loses messages even in a healthy cluster. So a replica that
+    // has been stuck for one resend timeout fetches a checkpoint even below its high watermark.
     // Waiting for a second timeout would trigger a view change.
     let isStalledWithMACs: Bool = settings.usesMACs && resendTimeoutsWithoutProgress > 0
     guard let (n, digest) = stateTransferCandidate, isAboveWindow(n) || isStalledWithMACs else {
@@ -79,9 +79,8 @@ extension Replica {
     let peersWithState = replicasWithState.filter { $0 != id }
     guard !peersWithState.isEmpty, isOn(.stateTransfer) else { return }
     if settings.executesTentatively { rollBack(&effects) }
-    // The first attempt asks only one replica, so do not reset the attempt count when a later
-    // checkpoint replaces the one being fetched. Otherwise a faulty replica that always sends its
-    // CHECKPOINT first would be the only one ever asked.
+    // Keep the attempt count of any transfer that this one replaces. A first attempt asks only one
+    // replica, so resetting the count could mean asking the same faulty replica forever.
     let attempt: Int =
       settings.usesLegacy(.fetchingStateFromOneReplica) ? 0 : transfer?.attempt ?? 0
     transfer = Transfer(sequence: n, digest: digest, sources: peersWithState, attempt: attempt)
@@ -112,8 +111,6 @@ extension Replica {
   }
 
   /// Fetches the batch of every logged PRE-PREPARE for which the replica knows only the digest.
-  ///
-  /// It normally asks the replicas that proposed, certified or voted for the batch.
   func fetchMissingBatches(_ effects: inout [Effect]) {
     for slot in log.slots where slot.prePrepare != nil && !slot.hasBatch {
       fetchBatch(at: slot.sequence, from: batchSources(for: slot), &effects)
@@ -122,9 +119,8 @@ extension Replica {
 
   private func batchSources(for slot: Slot) -> [ReplicaID] {
     guard let digest = slot.prePrepare?.digest else { return [] }
-    // With MACs, ask all members for a re-proposed batch. VIEW-CHANGEs do not show which replica
-    // holds the batch, and the correct replica that holds it may be missing from the NEW-VIEW's set
-    // V.
+    // With MACs, VIEW-CHANGEs do not show which replica holds a re-proposed batch, so ask all
+    // members. The NEW-VIEW may not even include that replica's VIEW-CHANGE.
     if settings.usesMACs, isReproposed(slot) { return settings.members.replicas }
     var replicas: [ReplicaID] = []
     for viewChange in newView?.viewChanges ?? [] {
@@ -220,9 +216,8 @@ extension Replica {
     }
   }
 
-  /// Returns the verdict on a DATA message that the replica is not waiting for.
-  ///
-  /// The message is ignored if the replica already has the data, and rejected otherwise.
+  /// Returns the verdict on a DATA message that the replica is not waiting for: ignored if
+  /// `isDuplicate` is true, and otherwise rejected.
   private func unrequestedDataResult(_ n: SequenceNumber, isDuplicate: Bool) -> RuleResult {
     RuleResult(.dataWanted, isDuplicate ? .nothingNew : .refused, Values(.n, n.number))
   }
@@ -277,20 +272,20 @@ extension Replica {
       sequence: n, digest: digest, replica: id, in: members(at: n).epoch, by: checkpointSigner)
     publishCheckpoint(checkpoint, snapshot, &effects)
     if !epochProofs.isEmpty { announceEpoch(&effects) }
-    // A reconfiguration may have been waiting for this state. Complete it if the old epoch's last
-    // checkpoint is stable.
+    // The replica now has the state, so it can complete a pending reconfiguration if the old
+    // members' final checkpoint is stable.
     if epochEnd <= lowWatermark { completeReconfiguration(&effects) }
     execute(&effects)
     updateTimer(&effects)
     propose(&effects)
-    // The replica rejected messages above its old high watermark, so it asks for them again.
+    // Ask peers to resend any messages that this replica rejected as above its old high watermark.
     if isMember, !settings.usesLegacy(.recoveringOnlyByTimer) {
       effects.append(.broadcast(.status(statusMessage)))
     }
   }
 
-  /// Fetches the state at checkpoint n if this replica's own copy is missing, has a different
-  /// digest, or derives from a corrupt state (not in the paper).
+  /// Fetches the state at checkpoint n, unless this replica already has a trustworthy copy with
+  /// this digest (not in the paper).
   mutating func repairState(
     at n: SequenceNumber, _ digest: Digest, from sources: [ReplicaID]?, _ effects: inout [Effect]
   ) {
@@ -303,17 +298,14 @@ extension Replica {
     startStateTransfer(n, digest, from: sources, &effects)
   }
 
-  /// Checks the replica's own state at n against a stable checkpoint's digest, and repairs the
-  /// state if they differ.
-  ///
-  /// The legacy behaviour `cancellingStateRepair` instead cancels any transfer of a checkpoint up
-  /// to n.
+  /// Fetches the state at stable checkpoint n if the replica's own copy is missing or wrong.
   mutating func verifyState(
     at n: SequenceNumber, _ digest: Digest, from sources: [ReplicaID], _ effects: inout [Effect]
   ) {
     guard settings.usesLegacy(.cancellingStateRepair) else {
       return repairState(at: n, digest, from: sources, &effects)
     }
+    // To emulate earlier releases, cancel the state transfer instead of repairing the state.
     if let transfer, transfer.sequence <= n { self.transfer = nil }
   }
 }

@@ -27,7 +27,8 @@ public enum TimerState: Hashable, Sendable {
     /// This can happen after the user enables or disables a protocol rule, or if the timer expires
     /// while the rule `timeout` is disabled.
     case unset
-    /// No waiting request can execute, because its client's previous requests have not all arrived.
+    /// Requests are waiting, but each must execute after an earlier request from the same client
+    /// that has not arrived.
     case earlierRequestMissing
   }
 }
@@ -44,8 +45,7 @@ extension Replica {
       ? timeout : settings.viewChangeTimeout.doubled(failedViewCount)
   }
 
-  /// The reason not to start the view-change timer, or nil if it may start; checked before every
-  /// start.
+  /// The reason not to start the view-change timer, or nil if it may start.
   @inline(__always)
   var reasonNotToStartTimer: TimerState.InactiveReason? {
     guard isActive else {
@@ -56,9 +56,9 @@ extension Replica {
       return viewChangeCount >= requirement.effectiveCount || isOff(.newViewTimer)
         ? nil : .fewViewChanges(have: viewChangeCount, need: requirement)
     }
-    // In the paper only backups run the timer (§4.4). Here the primary runs it too, once f other
-    // replicas have requested a higher view. Otherwise the view change could stall: the remaining
-    // backups may have executed the request, and then they never time out.
+    // In the paper, only backups run the timer (§4.4). But a view change can stall if only f
+    // replicas time out, because the other backups have executed the request. So here the primary
+    // also runs the timer once f other replicas have requested a higher view.
     if isPrimary, !othersRequestHigherView { return .leads }
     // A delay caused by this replica's own state transfer is not the primary's fault (not in the
     // paper).

@@ -92,8 +92,8 @@ extension MessageTab {
     guard let sentMessage,
       let currentIndex = sentMessage.copies.firstIndex(where: { $0.id == messageID })
     else {
-      // The selected message has not been sent yet, so moving up selects the most recently sent
-      // message.
+      // No sent message is selected, for example because the user rewound to before it was sent.
+      // Moving up then selects the latest sent message.
       if distance < 0, context.world.copiesSent > 0 {
         return selectMessage(context.world.copiesSent, &context)
       }
@@ -107,11 +107,11 @@ extension MessageTab {
     }
     let originalIDs = sentMessage.copies.filter { $0.originalID == nil }.map(\.id)
     guard let firstID = originalIDs.first, let lastID = originalIDs.last else { return }
-    // Skip network duplicates, which are listed with their original message.
     let candidateIDs =
       distance > 0
       ? Array((lastID + 1)..<max(min(lastID + 17, context.world.copiesSent + 1), lastID + 1))
       : Array(max(firstID - 16, 1)..<max(firstID, 1)).reversed()
+    // Skip duplicates made by the network, because the tab lists them under the original message.
     for id in candidateIDs {
       if let candidateMessage = context.history.sentMessage(of: id),
         candidateMessage.copy(id)?.originalID == nil,
@@ -126,8 +126,7 @@ extension MessageTab {
         : "no message was sent before this one")
   }
 
-  /// If the displayed message is in flight, also selects it in the in-flight list that the other
-  /// tabs show.
+  /// Selects the displayed message on the other tabs too, if it is still in flight.
   fileprivate mutating func syncInFlightSelection(_ context: inout ActionContext) {
     guard let messageID, context.world.inFlight.contains(where: { $0.id == messageID }) else {
       return
@@ -179,9 +178,10 @@ extension MessageTab {
     }
   }
 
-  /// Opens the window for altering the displayed message, if that message is in flight.
+  /// Opens the window for altering the displayed message, which must be in flight.
   ///
-  /// If a later step sends the message, jumps to that step instead. Otherwise shows an error.
+  /// If the user has rewound to before the message was sent, this method instead jumps to the step
+  /// that sends it.
   mutating func openAlterationWindow(_ context: inout ActionContext) {
     if sentMessage == nil, let futureSendStep {
       return context.request(.timeCommand(.goTo(step: futureSendStep, branch: nil)))
@@ -192,8 +192,8 @@ extension MessageTab {
         selection(in: context.scene).copies.first.map(context.scene.notInFlightReason)
           ?? "no message has been sent; \(context.scene.hint(.request))")
     }
-    // Preselect the first alteration that is allowed. A message from a correct sender allows only
-    // the last one in the list: corruption by the network.
+    // Some alterations may be unavailable: if the sender is correct, the user can only corrupt the
+    // message in transit.
     let firstAvailableIndex =
       context.world.alterations(of: envelope).firstIndex { $0.unavailableReason == nil } ?? 0
     context.request(

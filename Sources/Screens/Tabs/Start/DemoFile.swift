@@ -9,8 +9,9 @@ package struct DemoFile: Hashable, Sendable {
   package let path: String
   /// The scenario's title.
   package let title: String
-  /// The number of points at which the lesson pauses; nil for a saved session or a file that was
-  /// not read or is invalid.
+  /// The number of lesson stops, the points at which the lesson waits for the user.
+  ///
+  /// The value is nil if the file is a saved session, or could not be read or parsed.
   package let lessonStopCount: Int?
   package let kind: Kind
   /// The course topics that the scenario covers.
