@@ -7,7 +7,7 @@ extension World {
     summary(of: replica).isLeader && !isCrashed(replica)
   }
 
-  /// Whether a replica or client is Byzantine.
+  /// Whether a replica or client is, or has ever been, Byzantine.
   package func isFaultySender(_ principal: Principal) -> Bool {
     switch principal {
     case .replica(let replica): isFaulty(replica)
@@ -23,11 +23,10 @@ extension World {
 
   /// Returns the sequence numbers for which the user can query a replica's progress.
   ///
-  /// The range extends to the highest sequence number in any replica's log, because this replica
-  /// may have missed messages. It also covers the next one to execute. For a PBFT replica, the
-  /// range is then clamped to the watermarks.
+  /// In PBFT, the range stays within the replica's watermarks.
   package func queryableSequences(at id: ReplicaID) -> ClosedRange<Int> {
     let replica: ReplicaSummary = summary(of: id)
+    // Look at the logs of all replicas, because this replica may have missed messages.
     let lastSequence: Int = max(
       summaries.map(\.lastLoggedSequence).max() ?? .zero, replica.lastExecuted.next
     ).number

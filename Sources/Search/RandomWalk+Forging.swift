@@ -17,7 +17,6 @@ extension RandomWalk {
       content: randomForgeryContent(of: replica))
     guard forgery.to != .replica(replica) else { return }
     attempt(.forge(forgery))
-    // Often send the same forgery to all other replicas.
     guard randomSource.chance(40) else { return }
     for other in replicas where other != replica {
       attempt(
@@ -50,10 +49,9 @@ extension RandomWalk {
           content: .reply(world.summary(of: replica).view, name, result: "LIE"))))
   }
 
-  /// Returns a random view, up to three views after `current`.
+  /// Returns a random view with a number from 0 to that of `current` plus 3.
   ///
-  /// Views are numbered from 0 again after each membership change. The result may belong to an
-  /// earlier membership, with the same limit on its number.
+  /// If the membership has changed, the view may belong to an earlier membership (epoch).
   private mutating func randomView(near current: View) -> View {
     let viewsPerEpoch: Int = current.numberInEpoch + 4
     let index: Int = randomSource.number(0...(current.epoch + 1) * viewsPerEpoch - 1)

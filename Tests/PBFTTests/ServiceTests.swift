@@ -26,7 +26,7 @@ import Testing
     #expect(first["x"] == "ab" && second["x"] == "ba" && first != second)
   }
 
-  @Test func `a sum that overflows becomes 0, and a string that grows too long keeps only its end`()
+  @Test func `an overflowing sum becomes 0, and an overlong string loses its first characters`()
   {
     var store = KeyValueStore()
     _ = store.execute(.put(key: "n", value: String(Int.max)))

@@ -10,9 +10,9 @@ extension TraceEvent.Kind {
     guard case .send(_, let message, _, _, _) = self else { return false }
     switch cause.unwrappingTwin {
     case .timerFired(_, .resend):
+      if case .benign = message { return Self.messageKindsResentOnTimeout.contains(message.kind) }
       // In PBFT the resend timer repeats only the VIEW-CHANGE; any other message that it triggers
       // is new.
-      if case .benign = message { return Self.messageKindsResentOnTimeout.contains(message.kind) }
       return message.kind == .viewChange
     case .receive(_, .status, _, _, _), .receive(_, .newKey, _, _, _):
       return Self.messageKindsResentOnDemand.contains(message.kind)

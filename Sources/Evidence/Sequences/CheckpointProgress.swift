@@ -4,14 +4,18 @@ package import Simulation
 /// How far one replica has caught up with the cluster's latest stable checkpoint (§4.3).
 package struct CheckpointProgress: Hashable, Sendable {
   package enum State: Hashable, Sendable {
-    /// The checkpoint is stable at this replica too, so the replica has discarded the messages.
+    /// The checkpoint is stable at this replica too, so the replica has discarded its log up to the
+    /// checkpoint.
     case discarded
-    /// The replica has executed the range, but does not have the stable checkpoint yet.
+    /// The replica has executed up to the checkpoint, but the checkpoint is not yet stable at this
+    /// replica.
     case executed
-    /// The replica has yet to execute the range or fetch the state.
+    /// The replica has not reached the checkpoint yet, either by executing requests or by state
+    /// transfer.
     case notExecuted
   }
 
+  /// The sequence numbers that `state` describes, ending at the checkpoint.
   package let sequences: ClosedRange<SequenceNumber>
   package let state: State
 }
@@ -36,10 +40,8 @@ extension World {
       : CheckpointProgress(sequences: SequenceNumber(1)...checkpoint, state: .discarded)
   }
 
-  /// The sequence numbers that lagging replicas have logged but not yet executed.
-  ///
-  /// Crashed replicas, and sequence numbers above the cluster's latest stable checkpoint, are left
-  /// out.
+  /// The sequence numbers, up to the latest stable checkpoint, that some running replica has logged
+  /// but not yet executed.
   package var unexecutedSequencesUpToCheckpoint: [SequenceNumber] {
     let checkpoint: SequenceNumber = latestStableCheckpoint
     return pbftReplicas.filter { $0.lastExecuted < checkpoint && !isCrashed($0.id) }.flatMap {

@@ -52,7 +52,10 @@ extension Replica {
     unconfirmedNewViews.filter { $0.view == view }.flatMap(unconfirmedViewChanges)
   }
 
-  /// The low watermark or, with MACs, the checkpoint chosen by the NEW-VIEW if that is higher.
+  /// The checkpoint from which this replica continues in its current view.
+  ///
+  /// This is normally the low watermark. With MACs, the NEW-VIEW may have chosen a later
+  /// checkpoint.
   package var viewStartSequence: SequenceNumber {
     guard settings.usesMACs, let newView else { return lowWatermark }
     let decision: ClaimDecision = ClaimDecision(

@@ -35,11 +35,10 @@ extension World {
     return "\(sizeChanges); \(riskText) with \(faultyCount) faulty"
   }
 
-  /// Returns a membership change that swaps `replica` with another replica; nil if none is
-  /// available.
+  /// Returns a membership change that swaps `replica` into or out of the cluster.
   ///
-  /// If `replica` is a member, a running non-member replaces it. Otherwise `replica` joins, and the
-  /// first member in the rotation of primaries leaves.
+  /// A member is swapped with a running non-member; the result is nil if there is none. A
+  /// non-member is swapped with the first member in `primaryOrder`.
   package func replacement(of replica: ReplicaID) -> MembershipChange? {
     let isMember = members.contains(replica)
     guard
@@ -52,10 +51,10 @@ extension World {
       leaving: [isMember ? replica : counterpart])
   }
 
-  /// Returns the membership change to suggest for the selected replica.
+  /// Returns the membership change to suggest for a replica: add a non-member, or remove a member.
   ///
-  /// The change adds the replica if it is not a member, and removes it otherwise. In a cluster of
-  /// only four members, it replaces the replica instead of removing it, where possible.
+  /// If a removal would leave fewer than four members, the change also adds a spare replica, if one
+  /// is running.
   package func suggestedChange(of replica: ReplicaID) -> MembershipChange {
     let change = membershipChange(toggling: replica)
     let wouldLeaveTooFewMembers = !change.leaving.isEmpty && members.cluster.replicaCount <= 4

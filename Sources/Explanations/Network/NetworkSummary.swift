@@ -7,7 +7,8 @@ package struct NetworkSummary: Equatable, Sendable {
   /// The sides of the partition that the cut links form; empty if they do not partition the
   /// replicas.
   ///
-  /// A client belongs to a side if it reaches only that side.
+  /// A client belongs to a side if it is connected to all of that side's replicas and cut off from
+  /// the rest.
   package private(set) var partitionSides: [[LinkEndpoint]] = []
   /// The faults that are not part of the partition.
   package private(set) var otherFaults: [ActiveLinkFault] = []
@@ -45,8 +46,8 @@ package struct NetworkSummary: Equatable, Sendable {
     func areConnected(_ first: LinkEndpoint, _ second: LinkEndpoint) -> Bool {
       !isCut(first, second) && !isCut(second, first)
     }
-    // A replica and its clone (see the `twin` command) have no link to cut, so they always count as
-    // disconnected here.
+    // The `twin` command runs one replica as two copies. No link joins those copies, so they count
+    // as disconnected.
     func areDisconnected(_ first: LinkEndpoint, _ second: LinkEndpoint) -> Bool {
       first.principal == second.principal || (isCut(first, second) && isCut(second, first))
     }

@@ -7,8 +7,10 @@ internal import Simulation
 ///
 /// These are tentative execution, read-only requests and digest replies.
 extension QuorumFormatter {
-  /// Describes how many of the required replies a client has; nil unless the cluster uses an
-  /// optimisation from §5 of the paper.
+  /// Describes how many of the required replies a client has.
+  ///
+  /// Returns nil for basic PBFT, because this text is only for clusters that use an optimisation
+  /// from §5.
   package func summary(of row: ReplyRow) -> String? {
     guard let countedReplies = row.countedReplies else { return nil }
     let tallyText: String =

@@ -25,7 +25,7 @@ extension ViewChangeFormatter {
       + (twinStatus(id).map { ["\(id)' \($0)"] } ?? [])
   }
 
-  /// Describes why a VIEW-CHANGE was sent, which checkpoint and prepared requests it reports, and
+  /// Describes a VIEW-CHANGE: its origin, the checkpoint and prepared requests that it reports, and
   /// which replicas have received it.
   package func lines(_ message: TrackedMessage<ViewChange>) -> [String] {
     let originText: String =
@@ -207,11 +207,11 @@ extension ViewChangeFormatter {
       + [alreadyExecutedNote(row)].compactMap(\.self)
   }
 
-  /// Explains why the new primary has not chosen each of the other requests reported for this
-  /// sequence number.
+  /// Explains why candidate requests were not chosen for this sequence number, in a view change
+  /// with MACs.
   ///
-  /// This applies only to a view change with MACs. Each inner array words one explanation at
-  /// several lengths, longest first.
+  /// The result has one array for each such request. That array holds versions of the same
+  /// explanation, longest first.
   func candidateRejectionTexts(_ row: NewViewRow, _ derivation: NewViewDerivation) -> [[String]] {
     guard let claims = row.preparedClaims else { return [] }
     return claims.candidates.filter { claims.outcome != .chosen($0.entry) }.map { candidate in

@@ -9,8 +9,8 @@ extension Completer {
   func conditionCompletions(_ words: [String], isRunUntil: Bool) -> [Completion] {
     if let last = words.last?.lowercased(), last == "within" { return durationCompletions }
     if words.contains(where: { $0.lowercased() == "within" }) { return [] }
-    // The keywords `not yet`, `nothing new` and `refused` take the same arguments. Replace the
-    // first two with `refused`, so that one case handles all three.
+    // The conditions `refused RULE`, `not yet RULE` and `nothing new RULE` are completed in the
+    // same way, so treat all three as `refused`.
     let words: [String] = words.map { $0.lowercased() }
       .replacing(["not", "yet"], with: ["refused"]).replacing(
         ["nothing", "new"], with: ["refused"])

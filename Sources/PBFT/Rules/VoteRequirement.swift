@@ -13,11 +13,15 @@ public struct VoteRequirement: Hashable, Sendable {
     /// A replica needs the same number of VIEW-CHANGEs to start its timer during a view change
     /// (§4.5.2).
     case quorum
-    /// The CHECKPOINTs needed to make a checkpoint stable (`stable`) or to fetch its state
-    /// (`vouching`) (§4.3).
+    /// Thresholds for matching CHECKPOINTs (§4.3).
+    ///
+    /// `stable` is the number that makes a checkpoint stable. `vouching` is the smallest number
+    /// that lets a lagging replica fetch the checkpoint's state.
     case stable, vouching
-    /// The VIEW-CHANGEs needed to join a view change (`join`) or to send a NEW-VIEW (`newView`)
-    /// (§4.4, §4.5.2).
+    /// Thresholds for VIEW-CHANGEs (§4.4, §4.5.2).
+    ///
+    /// `join` is the number that makes a replica join a view change. `newView` is the number that
+    /// the new primary needs to send its NEW-VIEW.
     case join, newView
     /// The matching replies that a client needs to accept a result (§4.1).
     case replies
@@ -41,10 +45,10 @@ public struct VoteRequirement: Hashable, Sendable {
 
   /// Whether the cluster tolerates only crashes, so that quorums are majorities: *q = n − f*.
   private let isCrashTolerant: Bool
-  /// The number of replicas that may vote: the 5 in `4 of 5`.
+  /// The number of replicas that may vote in this step.
   ///
-  /// It is set only for a PBFT quorum when n exceeds 3f + 1, where the paper's formula does not
-  /// apply.
+  /// It is set only for a PBFT quorum with n > 3f + 1. The paper's formula does not apply there, so
+  /// the quorum is shown in the form `4 of 5`.
   private let eligibleVoterCount: Int?
 
   /// Creates the vote requirement for a protocol step.
@@ -65,7 +69,7 @@ public struct VoteRequirement: Hashable, Sendable {
       switch step {
       case .vouching, .join, .replies: nil
       case .quorum, .stable, .newView, .prepares:
-        // The primary sends no PREPARE (§4.2).
+        // The primary sends no PREPARE, so that step has one voter fewer (§4.2).
         !isCrashTolerant && cluster.replicaCount > cluster.minimumReplicaCount
           ? cluster.replicaCount - (step == .prepares ? 1 : 0) : nil
       }
@@ -86,8 +90,8 @@ public struct VoteRequirement: Hashable, Sendable {
 
   /// The number of votes needed, as text such as `2f + 1 = 3`.
   ///
-  /// Unlike `description`, it omits the number of voters, so it can follow a vote count and "of". A
-  /// PBFT quorum is shown without its formula if n exceeds 3f + 1.
+  /// For a PBFT quorum with n > 3f + 1, the text is just the number: `4`, where `description` gives
+  /// `4 of 5`.
   public var thresholdText: String {
     let normalThresholdText =
       eligibleVoterCount == nil ? "\(formula) = \(standardCount)" : "\(standardCount)"
@@ -136,8 +140,10 @@ extension Settings {
 }
 
 extension Cluster {
-  /// Replaces formulas such as `2f + 1` in a sentence with this cluster's vote counts, if it is a
-  /// PBFT cluster and n exceeds 3f + 1.
+  /// Replaces quorum formulas such as `2f + 1` in a sentence with actual counts such as `4 of 5`.
+  ///
+  /// The sentence changes only for a PBFT cluster with n > 3f + 1, where the formulas would be
+  /// wrong.
   public func replacingFormulas(in sentence: String) -> String {
     guard replicaCount > minimumReplicaCount, byzantineFaultsTolerated == faultsTolerated else {
       return sentence

@@ -21,9 +21,10 @@ extension ReplyTable.Entry {
 
   /// Returns a copy of this client's stored replies with one more reply added.
   ///
-  /// A reply is discarded once it is `count` or more timestamps behind the last consecutively
-  /// executed request. If `inOrder` is true, all requests before `timestamp` count as executed or
-  /// skipped.
+  /// `count` limits how many old replies are kept. For example, if requests 1 to 5 have executed
+  /// and `count` is 2, replies 1 to 3 are discarded.
+  ///
+  /// If `inOrder` is true, all requests before `timestamp` count as executed or skipped.
   package func adding(
     _ timestamp: Timestamp, _ result: String, keeping count: Int, inOrder: Bool
   ) -> Self {

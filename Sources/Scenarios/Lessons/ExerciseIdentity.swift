@@ -7,7 +7,7 @@ package struct ExerciseIdentity: Hashable, Sendable {
   private let setupCommands: [Command]
   private let goals: [Condition]
 
-  /// Creates the identity of a scenario's exercise; nil if the scenario has no task.
+  /// Creates the identity of a scenario's exercise; nil if the scenario has no exercise.
   package init?(_ scenario: Scenario) {
     guard let (taskIndex, assignment) = scenario.exercise else { return nil }
     setupCommands = scenario.lines[..<taskIndex].compactMap {

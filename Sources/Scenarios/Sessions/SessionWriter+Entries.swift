@@ -125,7 +125,7 @@ extension SessionWriter {
     cursor = Cursor(branchID: branch.id, step: firstStep)
   }
 
-  // MARK: Notes, lesson pauses, breakpoints and watch expressions
+  // MARK: Notes, lesson stops, breakpoints and watch expressions
 
   mutating func writeNotes(of index: Int, _ history: History) {
     let (oldNotes, newNotes) = (branches[index].notes, history.branches[index].notes)
@@ -174,11 +174,10 @@ extension SessionWriter {
 
 extension RecordedAction {
   /// Returns the line of the session file that replays this action.
-  ///
-  /// A single step is written as `step`, because that command can start a new timeline branch. The
-  /// command `step 1` would only move along the existing branch.
   fileprivate func text(in history: History) -> String {
     switch self {
+    // Write `step` without a count, because only that form can start a new timeline branch. With a
+    // count, the command would follow the existing branch.
     case .steps(1): Command.step.text
     case .steps(let count): TimeCommand.forward(count).text
     case .wait(let time): Command.run(time).text

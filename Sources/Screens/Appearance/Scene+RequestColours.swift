@@ -7,10 +7,10 @@ internal import Simulation
 /// Gives each request a letter (A, B, …) and a colour, by which the user can recognise it on any
 /// tab.
 extension Scene {
-  /// Returns the `Role` that selects the colour of the request with this digest.
+  /// Returns the colour of the request with this digest.
   ///
-  /// The colour follows from the request's label (A, B, …), or else from the digest's index in
-  /// `unlabelledDigests`. Any other digest, and the null request, get `.plain`.
+  /// The colour depends on the request's label (A, B, …). A request without a label is coloured by
+  /// its index in `unlabelledDigests`. Unknown requests and the null request get `.plain`.
   func requestColour(of digest: Digest?, among unlabelledDigests: [Digest] = []) -> Role {
     guard let digest, digest != Batch.null.digest,
       let index = formatter.labelledDigests.firstIndex(of: digest)
@@ -39,7 +39,6 @@ extension Scene {
     var spans: [Span] = []
     var rest: Substring = span.text[...]
     while let first = rest.first {
-      // Take the next run of capital letters, or the next run of other characters.
       let segment: Substring = rest.prefix { $0.isUppercase == first.isUppercase }
       rest = rest[segment.endIndex...]
       // Do not mistake the R in a replica name such as R1 for a request's label.

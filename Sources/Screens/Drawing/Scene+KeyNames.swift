@@ -7,7 +7,8 @@ extension Scene {
     asciiIfNeeded(keys.binding(action)?.firstLabel ?? "")
   }
 
-  /// Returns key hints for a tab's caption, omitting actions that have no key.
+  /// Formats each hint as the action's key followed by its description, omitting actions that have
+  /// no key.
   func keyHints(_ hints: some Sequence<(Action, String)>) -> [Span] {
     let hintsWithKeys: [(Action, String)] = hints.filter {
       keys.binding($0.0)?.keys.isEmpty == false

@@ -59,8 +59,8 @@ extension KeyMap {
 
   /// Binds `key` to the action with this name.
   ///
-  /// `key` becomes an alias of the action's first default key. The alias applies on all tabs,
-  /// unless the action belongs to a single tab.
+  /// `key` then does whatever the action's first default key does. If the action belongs to one
+  /// tab, the other tabs are unaffected.
   mutating func bind(_ key: Key, to name: String) {
     guard let binding = KeyTable.table.first(where: { $0.name == name }),
       let originalKey = binding.keys.first,
@@ -82,10 +82,9 @@ extension KeyMap {
     rebuildLookupTables()
   }
 
-  /// Returns the bindings that have no key left because the user gave their default key, `key`, to
-  /// another action.
+  /// Returns the bindings that lost their last key when the user reassigned `key`.
   ///
-  /// Bindings that do not need a key are left out.
+  /// Bindings for which a key is optional are left out.
   func bindingsLeftWithoutKey(of key: Key) -> [KeyBinding] {
     zip(KeyTable.table, table).filter {
       !$0.isKeyOptional && $0.keys.contains(key) && $1.keys.isEmpty
@@ -93,7 +92,9 @@ extension KeyMap {
     .map(\.0)
   }
 
-  /// Returns an unbound letter key, preferring the upper- or lower-case counterpart of `key`.
+  /// Suggests a letter key that is not in use; nil if none of the candidates is free.
+  ///
+  /// The upper- and lower-case forms of `key` are tried first.
   func unboundKey(similarTo key: Key) -> Key? {
     var letters = Array("AZEYUIOPDFGHJKXWBN")
     if case .character(let letter) = key {
@@ -105,11 +106,9 @@ extension KeyMap {
 }
 
 extension KeyBinding {
-  /// The name by which the settings file refers to this binding, such as `next-pane`.
+  /// The name of this binding in the settings file, such as `next-pane`.
   ///
-  /// Most names are derived from `hint`. A tab's own bindings start with the tab's name. The name
-  /// is nil for keys that cannot be rebound separately: the digits, and the keys that move through
-  /// a tab's list.
+  /// It is nil for keys that cannot be rebound separately, such as the digits.
   package var name: String? {
     if let explicitSettingsName { return explicitSettingsName }
     let hyphenatedHint = hint.lowercased().replacing("/", with: " ").split(separator: " ")
@@ -190,8 +189,10 @@ extension KeyMap {
   /// The words that precede the name of a key in a sentence.
   private static let wordsPrecedingKeyName = ["Press", "press", "(press", "then", "Then"]
 
-  /// Maps a default key's name to its replacement's name, for the global actions that the user has
-  /// moved to another key.
+  /// The key names to replace in on-screen text.
+  ///
+  /// For example, `n` maps to `x` if the user has moved an action from `n` to `x`. Actions that
+  /// belong to a single tab are left out.
   private var replacementLabels: [String: String] {
     guard !isStandard else { return [:] }
     var replacements: [String: String] = [:]
@@ -199,7 +200,7 @@ extension KeyMap {
     where defaultBinding.group.tab == nil {
       guard let key = defaultBinding.keys.first, !userBinding.keys.contains(key),
         !userBinding.keys.isEmpty,
-        // Never replace "a", which is also an English word.
+        // Skip the key `a`, because in a sentence it looks the same as the word "a".
         defaultBinding.firstLabel != "a"
       else { continue }
       replacements[defaultBinding.firstLabel] = userBinding.firstLabel

@@ -53,10 +53,10 @@ extension Model {
     (window, isRunning) = (menu, false)
   }
 
-  /// Lets the user see how the run would have gone without one of its commands.
+  /// Lets the user replay the run without one of their earlier commands.
   ///
-  /// If the next recorded step is a command, the run is replayed without it. Otherwise a window
-  /// lists the earlier faults, if any, so that the user can pick one to remove.
+  /// If `upcomingCommand` is set, that command is left out. Otherwise a window lists the faults
+  /// injected so far, if any, and the user picks the one to leave out.
   mutating func retractCommandOrListFaults() {
     guard upcomingCommand == nil else { return beginSearch(.replayWithoutCommand(step: nil)) }
     let faults: [InjectedFault] = history.faults.reversed()
@@ -68,8 +68,8 @@ extension Model {
 
   /// Opens or closes the Why window, which explains a replica's progress.
   ///
-  /// There is little to explain about a crashed replica, so a running one is selected instead. The
-  /// user can select the crashed replica again by pressing its number.
+  /// There is little to explain about a crashed replica, so a running one is selected instead, if
+  /// there is one. The user can select the crashed replica again by pressing its number.
   mutating func toggleWhyWindow() {
     if window is WhyWindow { return overlay = nil }
     if world.isCrashed(replica),
@@ -83,7 +83,7 @@ extension Model {
 
   /// The sequence number and phase that a newly opened `WhyWindow` explains.
   ///
-  /// The sequence number under the cursor is preferred, unless it is out of range for the selected
+  /// The window starts at the selected sequence number, if that number is in range for the selected
   /// replica.
   private var initialPhaseToExplain: PhaseGridCell {
     if let n = cursor.sequence, world.queryableSequences(at: replica).contains(n.number) {
@@ -94,8 +94,8 @@ extension Model {
 
   /// Opens the Values window, which lists the selected replica's variables.
   ///
-  /// The cursor starts on the row for sequence number `n`, if there is one. `n` comes from the open
-  /// `WhyWindow`, or else from the user's selection.
+  /// The cursor starts on the row of the sequence number that the user was inspecting, if there is
+  /// such a row.
   mutating func openValuesWindow() {
     let n: SequenceNumber? = (window as? WhyWindow)?.cell.sequence ?? cursor.sequence
     let expressions: [WatchExpression] = ValuesWindow.expressions(of: replica, in: world)
@@ -103,10 +103,10 @@ extension Model {
       selectedItemIndex: expressions.firstIndex { $0.quantity == n.map { .phase($0) } } ?? 0)
   }
 
-  /// Opens or closes a window that compares the current branch with another.
+  /// Opens or closes a window that compares the current timeline branch with another branch.
   ///
-  /// The other branch is the one selected on the Timeline tab. The default is the current branch's
-  /// parent or, if it has none, the last branch.
+  /// The user can select the other branch on the Timeline tab. Without a selection, a branch is
+  /// compared with its parent, and the root branch with the last branch.
   mutating func toggleBranchComparison() {
     if window is BranchComparisonWindow { return overlay = nil }
     guard history.branches.count > 1 else {

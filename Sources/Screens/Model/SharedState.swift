@@ -30,10 +30,11 @@ extension SharedState {
   /// Whether the open scenario compares several protocols side by side.
   var comparesProtocols: Bool { lesson?.scenario.otherProtocols.isEmpty == false }
 
-  /// The user's earlier command that stepping forward would replay.
+  /// The user's command that the next step would replay, after the user has gone back in the
+  /// history.
   ///
-  /// The value is nil if the next step is an event or a command from the lesson, or if the screen
-  /// is drawn for a recording.
+  /// A lesson's own commands do not count. The value is nil when the screen is drawn for a
+  /// recording.
   var upcomingCommand: Command? {
     guard let command = history.nextCommand, !display.isForRecording else { return nil }
     // Ignore the first request of a new cluster, which is sent by the program and not by the user.
@@ -44,15 +45,15 @@ extension SharedState {
     return isScripted ? nil : command
   }
 
-  /// Whether the user is attempting an exercise, in which the number of commands counts.
+  /// Whether the user is attempting a graded exercise.
   ///
-  /// If so, each keyboard shortcut issues as few commands as it can.
+  /// An exercise counts the user's commands, so some shortcuts behave differently. For example, the
+  /// shortcut for equivocation then issues only one command.
   var isCountingCommands: Bool { lesson?.assignmentProgress?.attempt.assignment.isGraded == true }
 
   /// Whether the user is working on an unsolved exercise in the full-screen interface.
   ///
-  /// If so, the space bar starts and pauses playback. The line-based `--plain` mode has no
-  /// playback.
+  /// If so, the space bar starts and pauses playback instead of advancing the lesson.
   var isSolvingExercise: Bool { !display.isPlainMode && hasUnsolvedExercise }
 
   /// Whether an unsolved exercise is open, in which case on-screen hints must not suggest commands.
@@ -68,7 +69,7 @@ extension SharedState {
     return lesson.activeQuestion(at: lastStop)
   }
 
-  /// The items that the lesson highlights at its current pause.
+  /// The items that the lesson highlights at the point that the user has reached.
   var highlightTargets: [HighlightTarget] {
     guard let lesson, let lastStop = lesson.latestStopIndex(in: history),
       let line = lesson.lineIndex(ofStop: lastStop)
@@ -76,6 +77,7 @@ extension SharedState {
     return lesson.scenario.displaySettings(at: line).highlights
   }
 
+  /// An event formatter that does not round times.
   var exactTimeFormatter: EventFormatter { EventFormatter(world) }
 
   /// The IDs of the in-flight messages that the lesson highlights.

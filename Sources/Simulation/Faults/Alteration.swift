@@ -2,7 +2,7 @@ public import PBFT
 
 /// A manual change to one in-flight message.
 ///
-/// Except for ``corrupt``, it models a faulty sender.
+/// ``corrupt`` simulates damage by the network. The other alterations simulate a Byzantine sender.
 public indirect enum Alteration: Hashable, Sendable {
   /// `view 3`: replaces the view.
   case view(View)
@@ -10,7 +10,8 @@ public indirect enum Alteration: Hashable, Sendable {
   case sequence(SequenceNumber)
   /// `digest B`: replaces the digest.
   ///
-  /// A PRE-PREPARE also gets that digest's requests, if they are known.
+  /// In a PRE-PREPARE, the batch of requests is replaced too, if a batch with the new digest is
+  /// known.
   case digest(DigestName)
   /// `sender R2`: makes the message claim to come from another replica.
   case sender(ReplicaID)

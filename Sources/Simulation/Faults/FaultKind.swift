@@ -9,6 +9,7 @@ public enum FaultKind: String, Hashable, Sendable, CaseIterable {
   case repeatRequest = "repeat-request"
   case inventRequest = "invent-request"
   case skipNumber = "skip-number"
+  /// The primary proposes a sequence number above the high watermark.
   case beyondWindow = "beyond-window"
   case censor = "censor"
   case slow = "slow"
@@ -17,6 +18,7 @@ public enum FaultKind: String, Hashable, Sendable, CaseIterable {
   case withhold = "withhold"
   /// A backup sends PRE-PREPAREs as if it were the primary.
   case usurp = "usurp"
+  /// The replica's votes carry a wrong digest, view or sequence number.
   case wrongVotes = "wrong-votes"
   case repeatVotes = "repeat-votes"
   case lieToClients = "lie-to-clients"
@@ -33,6 +35,7 @@ public enum FaultKind: String, Hashable, Sendable, CaseIterable {
   /// The replica follows the protocol, but the user may alter its messages.
   case byHand = "by-hand"
 
+  /// The new primary leaves all PRE-PREPAREs out of its NEW-VIEW.
   case omitInNewView = "omit-in-new-view"
   case twoNewViews = "two-new-views"
   /// The primary sends a NEW-VIEW without a valid quorum of VIEW-CHANGEs.
@@ -154,8 +157,8 @@ extension FaultSpecification {
     // Match every sequence number: after skipping one, the adversary must also renumber the later
     // proposals.
     case .skipNumber: FaultTarget(to: target.recipients, views: target.views)
-    // Match messages to every recipient, not only the targeted ones. All recipients must get the
-    // same list of MACs, including the invalid ones.
+    // Do not filter by recipient: every replica must get the same list of MACs, including the
+    // invalid ones.
     case .badMAC: FaultTarget(numbers: target.sequences, views: target.views)
     default: target
     }

@@ -60,8 +60,8 @@ internal import Platform
       self.processID = process
     }
 
-    /// Constants that Swift does not import: TIOCSPTLCK, TIOCGPTN, POSIX_SPAWN_SETSID and
-    /// POSIX_SPAWN_SETSIGDEF.
+    /// The Linux values of TIOCSPTLCK, TIOCGPTN, POSIX_SPAWN_SETSID and POSIX_SPAWN_SETSIGDEF, not
+    /// all of which Swift imports.
     private enum LinuxConstants {
       static let setTerminalLock: UInt = 0x4004_5431
       static let getTerminalNumber: UInt = 0x8004_5430

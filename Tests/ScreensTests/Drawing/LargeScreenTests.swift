@@ -128,7 +128,7 @@ import Testing
     case .timeline: return missingWords(model.history.branches.map(\.name))
     case .start:
       // While a lesson is open, a 45-row screen has no room for the "Start the new cluster" row.
-      // Expect a setting above that row instead.
+      // Look for the "digest-replies" row instead, which is higher up.
       let lastVisibleRowText =
         size.rows > 45 || model.lesson == nil ? "Start the new cluster" : "digest-replies"
       return missingWords(

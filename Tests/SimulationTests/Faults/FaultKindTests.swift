@@ -4,7 +4,7 @@ import Testing
 
 @Suite struct `The catalogue of Byzantine faults` {
   @Test(arguments: FaultKind.all(in: .pbft))
-  func `every fault kind has a description and a suggested command that works`(kind: FaultKind)
+  func `every fault kind has a description and a working example command`(kind: FaultKind)
     throws
   {
     #expect(!kind.title.isEmpty && !kind.explanation.isEmpty && !kind.explanation.hasSuffix("."))
@@ -23,7 +23,7 @@ import Testing
   }
 
   @Test(arguments: ReplicationProtocol.allCases)
-  func `each fault kind is in exactly one group: primary, new primary or any replica`(
+  func `grouping faults by the replica role that they require lists each fault exactly once`(
     replicationProtocol: ReplicationProtocol
   ) {
     let kindsInRoleOrder = FaultKind.Role.allCases.flatMap {
@@ -146,7 +146,7 @@ import Testing
     #expect(testCluster.world.step == stepBefore && testCluster.world.faultCount == 0)
   }
 
-  @Test func `a fault is rejected for a crashed replica, a silent replica or a past view`() throws {
+  @Test func `a fault that could have no effect, such as lying by a crashed replica, is rejected`() throws {
     var testCluster = TestCluster()
     try testCluster.perform(.crash(r2))
     #expect(throws: CommandError("R2 has crashed", help: "run `restart R2` first")) {
@@ -168,7 +168,7 @@ import Testing
     }
   }
 
-  @Test func `the user is told in which view a backup's primary-only fault will take effect`()
+  @Test func `if a fault must wait until its replica is primary, the user is told in which view`()
   {
     let world = TestCluster().world
     #expect(
@@ -181,7 +181,7 @@ import Testing
         == "the fault starts when R0 becomes the primary of a new view (view 4 at the earliest)")
   }
 
-  @Test func `a command to propose conflicting requests is rejected for a backup or executed request`()
+  @Test func `the "equivocate" command is rejected if the replica cannot propose the given requests`()
     throws
   {
     var testCluster = TestCluster()
@@ -204,7 +204,7 @@ import Testing
     try testCluster.perform(.equivocate(r2, Equivocation()))
   }
 
-  @Test func `forging a message needs an existing sender and recipient, and marks the sender faulty`()
+  @Test func `a command to forge a message is rejected if the sender or recipient does not exist`()
     throws
   {
     var testCluster = TestCluster()
@@ -213,8 +213,8 @@ import Testing
     let r9 = ReplicaID(9)
     #expect(throws: noR9Error) { try testCluster.forge(r9, r1, vote) }
     #expect(throws: noR9Error) { try testCluster.forge(r1, r9, vote) }
-    // A forged message may claim to come from a non-member such as R9. R16 is rejected, because no
-    // cluster has IDs above R15.
+    // Unlike the real sender, the claimed sender may be a non-member such as R9. R16 is still
+    // rejected, because no cluster has IDs above R15.
     let noR16Error = CommandError("there is no replica R16", help: "the replicas are R0 to R3")
     #expect(throws: noR16Error) {
       try testCluster.perform(
@@ -229,7 +229,7 @@ import Testing
   }
 
   @Test
-  func `a fault's reported start view is correct when replicas become primary in random order`()
+  func `with a shuffled order of primaries, the user is told the view in which a fault starts`()
     throws
   {
     for seed in UInt64(1)...8 {

@@ -32,7 +32,7 @@ import Testing
     #expect(testCluster.world.faultCount == 1)
   }
 
-  @Test func `when the primary's copies propose different requests, the one with a quorum runs first`()
+  @Test func `if the primary's two copies disagree, the request that reaches a quorum executes first`()
     throws
   {
     var testCluster = TestCluster()
@@ -65,8 +65,8 @@ import Testing
     #expect([r0, r1, r2].allSatisfy { testCluster.replica($0).lowWatermark == SequenceNumber(4) })
     #expect(testCluster.world.violations.isEmpty)
     if !hasSeparateGroups {
-      // When the peers are not divided into groups, both copies of R3 receive every message, so
-      // both have executed every request.
+      // In this case both copies of R3 receive every message sent to R3, so both have executed
+      // every request.
       #expect(testCluster.world.twin(of: r3)?.state == testCluster.replica(r0).state)
       #expect(testCluster.replica(r3).state == testCluster.replica(r0).state)
     }
@@ -76,7 +76,8 @@ import Testing
     var testCluster = TestCluster()
     try testCluster.perform(
       .twin(r3, [[.client(alice)], [.replica(r0), .replica(r1), .replica(r2)]]))
-    // The first copy of R3 receives messages only from alice, so only that copy times out.
+    // The first copy of R3 gets alice's request but hears from no replica. It cannot execute the
+    // request, so it times out, unlike the second copy.
     try testCluster.request(alice, "a")
     try testCluster.perform(.fire(.client(alice), .retry))
     try testCluster.run(5_000)
@@ -137,7 +138,7 @@ import Testing
     #expect(testCluster.world.violations.contains { $0.invariant == .agreement })
   }
 
-  @Test func `an invalid command to duplicate a replica, such as a crashed one, is rejected`()
+  @Test func `an invalid command to run a replica as two copies is rejected with a reason`()
     throws
   {
     var testCluster = TestCluster()

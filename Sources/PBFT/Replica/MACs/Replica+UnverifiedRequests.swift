@@ -17,8 +17,8 @@ extension Replica {
     if !unverifiedProposals.contains(where: { $0.prePrepare.sequence == n }) {
       macState.unverifiedProposals.append(UnverifiedProposal(prePrepare: prePrepare, batch: batch))
     }
-    // Make sure that n has a log slot, so that the replica asks the others to resend their messages
-    // for n.
+    // Add a log slot for n, because an uncommitted slot makes this replica ask the others for the
+    // missing votes.
     log.addSlotIfMissing(n)
     return .kept(.requestVouched, ruleResultValues(for: request, in: batch, at: n))
   }
@@ -84,12 +84,11 @@ extension Replica {
   }
 
   /// Discards the buffered, unverified PRE-PREPAREs when this replica leaves a view.
-  ///
-  /// If requests use MACs, the primary also stops waiting for requests that it proposed but that
-  /// did not prepare. Their MACs may be valid only at the primary, which would then time out in one
-  /// view after another. A correct client sends its request again.
   mutating func dropUnverifiedRequests() {
     macState.unverifiedProposals.removeAll()
+    // A request's MACs may be valid only at the primary. Waiting for such a request would make this
+    // replica time out in every later view. The primary therefore drops the requests that it
+    // proposed but could not prepare. A correct client sends its request again.
     guard settings.requestsUseMACs, isActive, isPrimary else { return }
     let unpreparedRequests: [Request] = log.slots.filter { $0.handledPhase < .prepared }
       .flatMap { $0.batch?.requests ?? [] }

@@ -93,9 +93,8 @@ extension ClusterDrawing {
 
   private func sequencesInUse(_ id: ReplicaID) -> [SequenceNumber] {
     world.pbft(id).map { replica in
-      // Add the sequence numbers that may be absent from the replica's log: those of PRE-PREPAREs
-      // that it cannot authenticate yet, of committed batches that other replicas forwarded, and of
-      // a rolled-back tentative execution.
+      // The log may have no entry for an unverified PRE-PREPARE, a batch that other replicas report
+      // as committed, or a rolled-back execution.
       let possiblyUnloggedSequences: [SequenceNumber] =
         replica.unverifiedProposals.map(\.prePrepare.sequence)
         + replica.forwardedDecisions.map(\.sequence)

@@ -63,10 +63,10 @@ struct LadderFilterWindow: ListWindow {
       + (replicas + activeClients).map(LadderFilterOption.node)
   }
 
-  /// Changes a filter option.
+  /// Changes a filter option in response to a key.
   ///
-  /// A positive `distance` increases a number or ticks a checkbox, and a negative one does the
-  /// opposite. Nil toggles the option. The option `everything` always clears the filter.
+  /// `increment` is 1 for the right arrow and -1 for the left arrow. It is nil for Enter or Space,
+  /// which toggle the option.
   private func change(_ line: LadderFilterOption, by distance: Int?, _ context: inout ActionContext)
   {
     let world: World = context.world
@@ -82,8 +82,9 @@ struct LadderFilterWindow: ListWindow {
         "no sequence number has been assigned", &context)
       if let newValue { filter.sequence = newValue.value.map { SequenceNumber($0) } }
     case .view:
-      // A view is a pair (epoch, number), and a Multi-Paxos ballot is a pair (round, replica).
-      // Flatten each pair to one index, so that the user can step through them.
+      // The arrow keys step through integers, so convert each view to one integer. A view has two
+      // parts: the membership epoch and a number within it. A Multi-Paxos ballot likewise has a
+      // round and a replica.
       let indexStride: Int =
         world.settings.protocol.hasBallots ? world.machines.count : View(0, in: 1).number
       func index(_ view: View) -> Int { view.epoch * indexStride + view.numberInEpoch }
@@ -104,10 +105,10 @@ struct LadderFilterWindow: ListWindow {
     if isOn { values.insert(value) } else { values.remove(value) }
   }
 
-  /// Adds `distance` to a numeric filter, or toggles the filter if `distance` is nil.
+  /// Returns the new value of the sequence number filter or the view filter.
   ///
-  /// The values run from "any" through `minimum` to `maximum`. Moving past either end shows an
-  /// error and returns nil.
+  /// A nil `increment` turns the filter on or off. Stepping below `minimum` also turns it off. If
+  /// no further step is possible, this method shows an error and returns nil.
   private func adjustedFilterValue(
     _ current: Int?, _ distance: Int?, _ minimum: Int, _ maximum: Int, _ valuePrefix: String,
     _ missingValueText: String,

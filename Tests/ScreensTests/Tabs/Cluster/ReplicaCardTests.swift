@@ -68,7 +68,7 @@ import Testing
     }
   }
 
-  @Test func `the enlarged layout shows which request each replica accepted after an equivocation`()
+  @Test func `after an equivocation, the projector layout shows the request that each replica accepted`()
     throws
   {
     var driver = try ScreenDriver(
@@ -87,7 +87,7 @@ import Testing
     }
   }
 
-  @Test func `the Cluster tab shows more detail on a larger screen, or when # is pressed`()
+  @Test func `a larger screen or the # key adds extra panes to the Cluster tab`()
     throws
   {
     var driver = try ScreenDriver("", "run 400ms", "request bob append x b", "step 9")
