@@ -1,17 +1,24 @@
 internal import Language
 
-/// A set of informal ways to type a command at the prompt, each given as a pattern and a template
-/// for the canonical command.
+/// A set of informal ways to type a command at the prompt, such as `kill R1` for `crash R1`.
 ///
-/// In a pattern, `a|b` is a choice and `[a]` is optional. A lower-case word matches itself, however
-/// it is hyphenated or spaced. A word in capitals is a placeholder, called a slot, which ``PlaceholderPatterns``
-/// or ``PatternPlaceholder`` defines.
+/// The user's line is matched against patterns. Each pattern has a template, from which the
+/// standard command is built.
 ///
-/// In a template, `$1` is the value of the first slot, `$primary` is a variable of the
-/// ``PromptContext``, and `;` separates commands. If a slot or variable has several values, the
-/// command is repeated for each value.
+/// In a pattern:
+/// - `a|b` is a choice, and `[a]` is optional.
+/// - A lower-case word matches itself, however it is hyphenated or spaced.
+/// - A word in capitals, such as `REPLICA`, is a placeholder. ``PlaceholderPatterns`` or
+///   ``PatternPlaceholder`` defines what it matches.
+///
+/// In a template:
+/// - `$1` is the value of the first placeholder, and `$primary` is a variable of the
+///   ``PromptContext``. If either has several values, the command is repeated for each.
+/// - `;` separates commands.
 struct Phrasing: Sendable {
-  /// The command that `help` describes when the user asks about one of `verbs`.
+  /// The command whose help is shown for these verbs.
+  ///
+  /// For example, `help kill` shows the help for `crash`.
   let helpTopic: String
   /// The accepted verbs, without hyphens.
   ///
@@ -37,8 +44,9 @@ struct Phrasing: Sendable {
     "the", "a", "an", "please", "now", "just", "make", "let", "be", "become", "becomes", "again",
   ]
 
-  /// Creates a phrasing whose verb may appear anywhere in the line; the patterns match the
-  /// remaining words.
+  /// Creates a set of wordings in which the verb may appear anywhere, as in `kill R1` or `R1 dies`.
+  ///
+  /// The patterns describe the line without its verb.
   init(
     _ helpTopic: String, verbs: String, ignoring ignoredWords: String = "",
     _ patterns: KeyValuePairs<String, Meaning>
@@ -70,7 +78,7 @@ struct Phrasing: Sendable {
   }
 }
 
-/// The interpretation of a line that matches a pattern.
+/// What the prompt does with a line that matches a pattern.
 enum Meaning: Sendable, ExpressibleByStringLiteral {
   /// Runs the commands that this template expands to.
   case commands(String)
@@ -85,7 +93,7 @@ enum Meaning: Sendable, ExpressibleByStringLiteral {
   init(stringLiteral template: String) { self = .commands(template) }
 }
 
-/// One pattern of an informal command, together with what a matching line means.
+/// One pattern of an informal command, and what to do with a line that matches it.
 struct CommandPattern: Sendable {
   struct Element: Sendable {
     let choices: [String]

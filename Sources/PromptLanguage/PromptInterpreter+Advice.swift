@@ -4,16 +4,18 @@ internal import Simulation
 
 /// Suggestions of valid commands to add to a prompt error.
 extension PromptInterpreter {
-  /// Adds suggested commands to `problem`, the error from interpreting an informally worded line.
+  /// Adds suggested commands to the error for an informally worded line.
   ///
-  /// The result takes its position from `strictError`, the error from parsing the same line with
-  /// the exact command syntax.
+  /// - Parameters:
+  ///   - problem: The error to add suggestions to.
+  ///   - strictError: The error from parsing the line exactly as typed. It gives the line and
+  ///     column.
   func addingSuggestions(to problem: LanguageError, at strictError: LanguageError) -> LanguageError
   {
     var error: LanguageError = problem
     (error.line, error.column) = (strictError.line, strictError.column)
-    // The interpreter rewrites the line before parsing it. If that led to a different error, drop
-    // the spelling suggestion, which may be for a word that the user never typed.
+    // The error may be about a rewritten form of the user's line. In that case, do not offer to
+    // correct a word that the user may never have typed.
     if problem.problem != strictError.problem { error.closestValidWord = nil }
     error.suggestions = error.suggestions.compactMap(validatedLine)
     if error.suggestions.isEmpty { error.suggestions = correction(strictError) ?? examples(guide) }
@@ -115,8 +117,8 @@ extension PromptInterpreter {
     guard terms[start].startsToken else { return nil }
     for end in (start..<min(start + 3, terms.count)).reversed() {
       let word: String = terms[start...end].map(\.text).joined()
-      // Ignore a single letter unless it is the whole first word, so that the `R` of `R0` is not
-      // taken for a command.
+      // A one-letter command must stand alone at the start of the line. Otherwise the `R` of `R0`
+      // would be mistaken for a command.
       guard word.count > 1 || terms[start].token.text.count == 1 && start == 0 else { continue }
       if let guide = CommandGuide(meaning: word) { return guide }
     }
@@ -125,7 +127,7 @@ extension PromptInterpreter {
 
   /// Returns up to two examples of a command, or `help commands` if there are none.
   ///
-  /// The examples use the replica that the user's line mentions, if any.
+  /// Where possible, the examples use the replica that the user's line mentions.
   func examples(_ guide: CommandGuide?) -> [String] {
     var context: PromptContext = context
     let replicas: [String] = context.vocabulary.replicas.map(\.description)

@@ -6,7 +6,9 @@ package struct FuzzCampaign: SearchAccumulator {
   package let rulesOff: RuleSet
   /// Whether the random runs repeatedly reconfigure the cluster (PBFT only).
   package let changesMembers: Bool
-  /// Whether the random runs combine optional PBFT features, as `soak --mixed` does.
+  /// Whether each run enables a random combination of optional PBFT features, such as MACs.
+  ///
+  /// The option `--mixed` of `pbftscope soak` turns this on.
   package let mixesFeatures: Bool
   /// The protocol that the replicas run.
   package let `protocol`: ReplicationProtocol
@@ -42,8 +44,8 @@ package struct FuzzCampaign: SearchAccumulator {
   /// Performs random runs in parallel until one fails, `count` seeds are used or `isOver` returns
   /// true.
   ///
-  /// The reported failure is the one with the lowest seed. The results do not depend on the number
-  /// of jobs.
+  /// The reported failure is the one with the lowest seed. Unless `isOver` stops the search, the
+  /// results do not depend on the number of jobs.
   package mutating func search(
     from firstSeed: UInt64, count: Int = .max, shard: Shard = .wholeSearch, jobs: Int,
     until isOver: @escaping (FuzzCampaign) -> Bool = { _ in false }

@@ -14,10 +14,10 @@ extension RandomWalk {
     attempt(.run(duration))
   }
 
-  /// Makes a random subset of the Byzantine replicas send VIEW-CHANGEs for the next few views.
+  /// Tries to disrupt a view change.
   ///
-  /// Then, with probability 80 %, fires the view-change timer of each correct replica that is
-  /// active in its view.
+  /// Randomly chosen Byzantine replicas send VIEW-CHANGEs for future views. In 80% of calls, the
+  /// correct replicas are then made to time out, unless they are already changing views.
   mutating func attackViewChange() {
     for attacker in byzantineReplicas where randomSource.chance(70) {
       sendFutureViewChanges(attacker)
@@ -45,11 +45,11 @@ extension RandomWalk {
     }
   }
 
-  /// Sends the attacker's VIEW-CHANGE for each of the next f + 1 views.
+  /// Sends the attacker's VIEW-CHANGEs for the next f + 1 views to only some of the replicas.
   ///
-  /// Each view's primary receives a copy that carries only the primary's MAC. Some randomly chosen
-  /// backups receive a normal copy, so the other backups depend on them to confirm the message.
-  /// Finally, the chosen backups receive a VIEW-CHANGE for an even later view.
+  /// Each one goes to its view's primary, without MACs for the backups, and then in full to a
+  /// random group of backups. The other backups can verify it only with that group's help. Finally,
+  /// the attacker sends the group a VIEW-CHANGE for an even later view.
   private mutating func sendFutureViewChanges(_ attacker: ReplicaID) {
     let (currentView, members): (View, Membership) = (trial.highestView, world.members)
     let views: [View] = (1...members.cluster.faultsTolerated + 1).map {

@@ -57,8 +57,8 @@ extension RandomWalk {
     }
   }
 
-  /// Submits a request, drops its COMMITs and fires most view-change timers, to provoke a rollback
-  /// of the tentative execution.
+  /// Tries to make replicas roll back a tentative execution, by dropping all COMMITs for a while
+  /// and then firing view-change timers.
   private mutating func loseCommits() {
     submitRandomRequest()
     attempt(.lose(LinkPattern(from: nil, to: nil, only: MessageFilter(.commit)), percent: 100))

@@ -13,7 +13,7 @@ import Testing
     #expect(main == Region(x: 0, y: 0, columns: 60, rows: 23))
   }
 
-  @Test func `an oversized split or margin never gives an area outside the original region`() {
+  @Test func `splitting off more rows than a region has gives the whole region and no remainder`() {
     #expect(screen.split(top: 100).top == screen)
     #expect(screen.split(top: 100).rest.isEmpty)
     #expect(screen.split(left: -5).rest == screen)
@@ -22,7 +22,7 @@ import Testing
   }
 
   @Test(arguments: 0...100, 1...7)
-  func `splitting a region into columns shares its width evenly and leaves gaps`(
+  func `a region splits into columns whose widths differ by at most one cell`(
     width: Int, count: Int
   ) {
     let region = Region(x: 3, y: 0, columns: width, rows: 1)

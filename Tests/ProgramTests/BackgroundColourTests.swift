@@ -83,7 +83,8 @@
             ["-c", shellCommand], of: "/bin/sh", columns: 80, rows: 24, state: stateFolder.path))
         #expect(terminal.read(for: Tmux.timeout, until: Self.backgroundQuery))
         terminal.type("q")
-        // The program waits up to one second for the reply to its colour query.
+        // Delay the reply until the program is quitting. It waits up to one second for the reply
+        // before it exits.
         terminal.read(for: .milliseconds(20))
         terminal.type("\u{1B}]11;rgb:0000/0000/0000\u{1B}\\" + Self.deviceAttributesReply)
         #expect(terminal.read(for: Tmux.timeout, until: "=="))

@@ -35,7 +35,7 @@ extension RealTerminalTests {
       ("TERM=xterm-256color", "indexed256", "38;5;75"), ("TERM=xterm", "sixteen", "[31m"),
       ("TERM=vt100", "none", "[1m"),
     ])
-    func `colour sequences match the terminal's colour depth`(
+    func `the output uses 256 colours, 16 colours or none, as the terminal supports`(
       environment: String, depth: String, escapeSequence: String
     ) async throws {
       let terminal = try await ProbeProgram.startInTerminal(environment: environment)
@@ -67,7 +67,7 @@ extension RealTerminalTests {
       #expect(try terminal.colouredScreen().contains("38;2;95;175;255"))
     }
 
-    @Test func `with colour off, the output uses bold but no colour sequences`()
+    @Test func `with colour turned off, the output has bold text but no colour escape codes`()
       async throws
     {
       let terminal = try Tmux()

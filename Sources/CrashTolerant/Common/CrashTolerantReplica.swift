@@ -11,9 +11,8 @@ protocol CrashTolerantReplica {
   var replicaTimers: ReplicaTimers { get set }
   /// The highest sequence number that this replica, as leader, has announced as committed.
   var lastAnnouncedCommit: SequenceNumber { get set }
-  /// The number of times that the leader has resent its COMMIT to lagging replicas.
-  ///
-  /// It is reset when the replica executes a batch or reconnects.
+  /// How often the leader has resent its COMMIT to lagging replicas since it last executed a batch
+  /// or reconnected.
   var commitResendCount: Int { get set }
 
   var id: ReplicaID { get }
@@ -26,7 +25,9 @@ protocol CrashTolerantReplica {
   /// The highest sequence number in the replica's log.
   var logEnd: SequenceNumber { get }
 
-  /// Handles a message from another replica, after the sender has been verified.
+  /// Handles a message from another replica.
+  ///
+  /// The caller has checked that the sender belongs to the cluster.
   mutating func process(_ message: CrashTolerantMessage, _ effects: inout [Effect]) -> RuleResult
 
   // MARK: Requests
@@ -51,8 +52,9 @@ protocol CrashTolerantReplica {
   /// Whether the replica has sent a message that still needs an answer.
   var awaitsAnswer: Bool { get }
 
-  /// Returns whether this leader still lacks `replica`'s acknowledgement of the last executed
-  /// sequence number.
+  /// Returns whether `replica` is behind this leader.
+  ///
+  /// A replica is behind if it has not acknowledged the log entry that the leader executed last.
   func isLagging(_ replica: ReplicaID) -> Bool
 
   /// Handles the expiry of the view-change timer.
@@ -104,8 +106,10 @@ extension CrashTolerantReplica {
     return result
   }
 
-  /// Proposes a new request at the leader, or relays it at any other replica (VR Revisited §4.1,
-  /// Paxos Made Simple §3).
+  /// Handles a client's request (VR Revisited §4.1, Paxos Made Simple §3).
+  ///
+  /// The leader proposes a new request. Any other replica stores it, and may forward it to the
+  /// leader.
   private mutating func process(
     _ request: Request, _ sender: Principal, _ effects: inout [Effect]
   ) -> RuleResult {

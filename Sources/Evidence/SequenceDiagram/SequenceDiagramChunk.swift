@@ -19,6 +19,9 @@ package struct SequenceDiagramChunk: Sendable {
 
   /// The delivery events of each message after it was sent, keyed by message ID.
   private var deliveryEvents: [Int: [DeliveryEvent]] = [:]
+  /// The events in which a recipient processed a message that it had buffered earlier.
+  ///
+  /// They have no message ID, so they cannot be stored in `deliveryEvents`.
   private var bufferedMessageVerdicts: [DeliveryEvent] = []
   /// The IDs of the messages that were overtaken by a later message on the same link.
   private var overtakenIDs: Set<Int> = []
@@ -117,7 +120,8 @@ package struct SequenceDiagramChunk: Sendable {
 
   private enum EventLocation { case at(Principal), everywhere }
 
-  /// Returns where an event occurred, or nil if the event gets no row in the diagram.
+  /// Returns where to draw an event such as a crash or a timeout; nil for message events and for
+  /// events that are not drawn.
   private static func eventLocation(of kind: TraceEvent.Kind) -> EventLocation? {
     switch kind {
     case .crash(let replica), .restart(let replica), .fault(.restartEmpty(let replica)),
@@ -134,7 +138,7 @@ package struct SequenceDiagramChunk: Sendable {
 
   // MARK: Queries
 
-  /// Returns whether message `id` was lost, or processed by its recipient, at or before `step`.
+  /// Returns whether message `id` was lost, or processed on arrival, at or before `step`.
   ///
   /// Only the events in this chunk are considered.
   package func hasFinalStatus(for id: Int, upTo step: Int) -> Bool {

@@ -130,10 +130,10 @@ extension EventFormatter {
     }
   }
 
-  /// Returns the vote counts that explain why a new primary cannot send NEW-VIEW yet, as in `: 2 of
-  /// 3 required replicas allow null`.
+  /// Returns a suffix with the vote counts that keep a new primary from sending NEW-VIEW.
   ///
-  /// The text is empty unless the primary is unable to choose a checkpoint or a request.
+  /// The suffix starts with a colon. It is empty unless the primary cannot choose a checkpoint, or
+  /// cannot choose which request to re-propose.
   func voteCountDetails(_ obstacle: NewViewObstacle) -> String {
     switch obstacle {
     case .checkpoint(let requiredHolderCount, let quorum):

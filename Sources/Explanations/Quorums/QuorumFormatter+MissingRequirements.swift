@@ -65,12 +65,12 @@ extension QuorumFormatter {
       return "has only the digest of \(acceptedRequestLabel) and is fetching the request"
     case .votes(let kind):
       let tally = column.tally(kind)
-      // During a view change, a replica accepts no PREPAREs or COMMITs (§4.4).
       let nextView: View = world.replicaState(of: column)?.view ?? column.view
       if case .rolledBack(let previousView)? = progress?.detail, !column.isActive {
         return "has rolled back \(n.label) and left view \(previousView.name). "
           + "\(acceptedRequestLabel) must prepare again in view \(nextView.name)"
       }
+      // During a view change, a replica accepts no PREPAREs or COMMITs (§4.4).
       let viewChangeNote: String =
         column.isActive
         ? ""
@@ -94,7 +94,8 @@ extension QuorumFormatter {
   private func missingVotesSuffix(_ block: QuorumBlock, _ columnIndex: Int) -> String {
     let column = table.columns[columnIndex]
     var groups: [(reason: String, names: [String])] = []
-    // Votes in flight that can still count form one group, labelled with the earliest arrival time.
+    // List the votes in flight together, with the time at which the first one arrives. Leave out
+    // votes for a later view or for another request.
     let inFlight = block.rows.map { $0.statuses[columnIndex] }.filter {
       $0.state.deliveryStatus?.arrivalTime != nil && !column.isInEarlierView(than: $0)
         && !isForOtherRequest($0, column)

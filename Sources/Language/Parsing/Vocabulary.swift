@@ -1,7 +1,7 @@
 package import PBFT
 package import Simulation
 
-/// The replica and client names that are valid in one cluster.
+/// The replica and client names that commands can use in one cluster, such as `R2` and `alice`.
 package struct Vocabulary: Hashable, Sendable {
   package let replicaCount: Int
   package let clientCount: Int
@@ -41,9 +41,10 @@ package struct Vocabulary: Hashable, Sendable {
     Self.numericSuffix(in: word, after: "r").flatMap { $0 < replicaCount ? ReplicaID($0) : nil }
   }
 
-  /// Returns the replica that the word names if it is outside this cluster, such as R9 when n = 4.
+  /// Parses the name of a replica that this cluster does not have, such as `R9` among four
+  /// replicas.
   ///
-  /// Returns nil if the ID is too high even for the largest supported cluster.
+  /// The replica must exist in the largest supported cluster. Returns nil for any other word.
   package func replicaOutsideCluster(named word: String) -> ReplicaID? {
     Self.numericSuffix(in: word, after: "r").flatMap {
       (replicaCount..<max(replicaCount, Forgery.claimableIDCount)).contains($0)

@@ -21,7 +21,7 @@ extension ReplicationProtocol {
     }
   }
 
-  /// The messages from a request to its reply, in order.
+  /// The kinds of message in normal-case operation, in order from REQUEST to REPLY.
   package var normalCaseKinds: [Message.Kind] {
     switch self {
     case .pbft: [.request, .prePrepare, .prepare, .commit, .reply]
@@ -84,7 +84,8 @@ extension ReplicationProtocol {
 
   /// Whether the protocol uses quorum certificates, as PBFT does (§4.2, §4.4).
   ///
-  /// Every replica then counts votes itself, and view changes carry those votes as proof.
+  /// Every replica then counts votes itself. Unless MACs are used, view changes carry those votes
+  /// as proof.
   package var hasCertificates: Bool {
     switch self {
     case .pbft: true
@@ -117,8 +118,8 @@ extension ReplicationProtocol {
     }
   }
 
-  /// Whether replicas sign their messages, as in PBFT (§2); VR trusts the network instead (VR
-  /// Revisited §2.1).
+  /// Whether replicas authenticate their messages, as in PBFT (§2); VR trusts the network instead
+  /// (VR Revisited §2.1).
   package var signsMessages: Bool {
     switch self {
     case .pbft: true

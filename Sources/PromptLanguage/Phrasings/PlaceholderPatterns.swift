@@ -17,6 +17,7 @@ enum PlaceholderPatterns {
 
   private typealias Table = KeyValuePairs<String, KeyValuePairs<String, Meaning>>
 
+  /// The ways to name replicas, clients and tabs.
   private static let nodeAndTabPhrases: Table = [
     // Unambiguous ways to name a replica, such as `R2` or `primary`. A bare `2` is excluded,
     // because it could be a count.
@@ -53,8 +54,8 @@ enum PlaceholderPatterns {
       "timeline|branches|history|tree": "timeline",
       "compare|comparison|beside": "compare",
     ],
-    // Arguments whose spelling the prompt corrects if a command fails to parse. For example, `2
-    // seconds` becomes `2s`.
+    // If a command fails to parse, the prompt tries to rewrite these kinds of argument in standard
+    // form. For example, "2 seconds" becomes "2s".
     "RESPELT": ["TIME|REPLICA|CLIENT|KIND|BEHAVIOUR|RULE|TIMER|PHASE": "$1"],
     "PHASE": ["pre-prepared": "pre-prepared"],
   ]
@@ -89,10 +90,10 @@ enum PlaceholderPatterns {
       "from|outgoing|outgoing-from|sent-by NODE": "$1>*",
       "to|into|incoming|incoming-to NODE": "*>$1",
     ],
-    // If two nodes are named without an arrow, the first is the sender and the second is the
+    // In a plain pair of nodes such as `R1 R2`, the first is the sender and the second is the
     // recipient.
     "FLOW": ["ARROW": "$1", "NODE [,] NODE": "$1>$2", "NODE": "$1>*", "EVERYONE": "*>*"],
-    // If nodes are named without an arrow, the command applies to both directions of the link.
+    // Here a plain pair of nodes such as `R1 R2` means both directions of the link.
     "CONNECTION": ["ARROW": "$1", "NODE [,|from|with] NODE|OTHERS": "$1<>$2", "NODE": "$1<>*"],
     "TRAFFIC": ["[KIND|KINDS] FLOW": "$1 $2", "FLOW KIND|KINDS": "$2 $1", "KIND|KINDS": "$1 *>*"],
     "MESSAGE": [

@@ -5,9 +5,9 @@ internal import Simulation
 /// The timeline branches of a saved session, reconstructed from the file without running the
 /// simulation.
 ///
-/// Step numbers can be counted from the text alone: a `step N` line advances N steps, and any other
-/// cluster command advances one. Building the tree therefore takes a time that depends only on the
-/// file's length, not on the cluster or the engine version.
+/// Steps are counted from the text alone: `step 5` is five steps, and a command such as `crash R0`
+/// is one. The work therefore depends only on the file's length, not on the cluster or the
+/// simulator's version.
 struct SessionTree {
   private struct Branch {
     let parent: Int?
@@ -18,10 +18,10 @@ struct SessionTree {
     var endStep: Int { recordedActions.last?.endStep ?? forkStep }
   }
 
-  /// The branch and step reached after the lines applied so far.
+  /// The current branch and step, which change as the session file is read.
   private(set) var position: Moment = Moment(branch: 0, step: 0)
-  /// The branch and step at which the lesson reached each of its pauses, keyed by the pause's
-  /// number.
+  /// The branch and step of each lesson stop (a point where the lesson waits for the student),
+  /// keyed by stop number.
   private(set) var pausePositions: [Int: Moment] = [:]
   private var branches: [Branch] = [Branch(parent: nil, forkStep: 0, name: "main")]
   private var indicesByName: [String: Int] = ["main": 0]
@@ -47,8 +47,10 @@ struct SessionTree {
     }
   }
 
-  /// Applies a timeline command; returns false if its destination is invalid or cannot be found
-  /// without simulating.
+  /// Applies a timeline command such as `back` or `goto`, and returns whether it succeeded.
+  ///
+  /// It fails if the target step does not exist. A command such as `goto 3s` also fails, because
+  /// only running the simulation could find its step.
   private mutating func apply(_ command: TimeCommand, line: Int) -> Bool {
     switch command {
     case .forward(let count):
@@ -89,8 +91,9 @@ struct SessionTree {
       SubmittedSession.StudentMove(line: line, action: action, endStep: position.step))
   }
 
-  /// Returns the recorded actions from `start` to the end of the current branch; nil if the branch
-  /// does not pass through `start`.
+  /// Returns what the student did between `start` and the end of the current timeline branch.
+  ///
+  /// Returns nil if `start` is not in that branch's history.
   func recordedActions(after start: Moment) -> [SubmittedSession.StudentMove]? {
     guard start.step <= branches[position.branch].endStep,
       originatingBranch(of: start)

@@ -3,10 +3,10 @@ internal import PBFT
 internal import PromptLanguage
 package import Simulation
 
-/// Parses a scenario and its saved session, and replays the session.
+/// Loads a scenario file and replays its saved session, which is the record of what a user did.
 ///
-/// ``read(_:limit:upTo:playedBy:)`` does all of this in one call. A long session can instead be
-/// loaded incrementally, so that the caller can show progress:
+/// ``read(_:limit:upTo:playedBy:)`` does this in one call. A long session can instead be loaded
+/// incrementally, so that the caller can show progress:
 ///
 /// ```swift
 /// var reader = SessionReader(text)
@@ -16,10 +16,11 @@ package import Simulation
 package struct SessionReader: Sendable {
   /// A scenario together with the history rebuilt from its saved session.
   package struct LoadedSession: Sendable {
-    /// The scenario, including the lines of its session that were replayed.
+    /// The parsed scenario file, without any session lines that were not loaded.
     package internal(set) var scenario: Scenario
     package internal(set) var history: History
-    /// The points at which the scenario's lesson paused during the replay.
+    /// The lesson stops (points where a lesson waits for the student) that the saved session
+    /// reached.
     package internal(set) var reachedStops: [ReachedLessonStop] = []
     /// The number of session lines that were replayed.
     package internal(set) var replayedLineCount = 0
@@ -132,11 +133,12 @@ package struct SessionReader: Sendable {
     throw pendingProblem
   }
 
-  /// Parses at most `count` lines, deducts them from `count`, and returns whether parsing is
-  /// finished.
+  /// Parses more lines, and returns whether parsing is finished.
   ///
-  /// - Throws: `SessionProblem` for an error before the saved session begins, since nothing can be
-  ///   loaded then, or for an error that is found only at the end of the text.
+  /// `count` limits the number of lines, and is decremented for each one. An error in a line of the
+  /// saved session is stored in `pendingProblem`, so that the earlier lines can still be replayed.
+  ///
+  /// - Throws: `SessionProblem` for any other parse error.
   private mutating func parse(for count: inout Int) throws(SessionProblem) -> Bool {
     while pendingProblem == nil, !hasReachedEndLine {
       guard count > 0 else { return false }

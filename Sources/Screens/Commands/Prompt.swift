@@ -12,16 +12,18 @@ package struct Prompt: Hashable, Sendable {
   package internal(set) var selectedIndex: Int?
   /// The parse error of the last entered line.
   package internal(set) var error: LanguageError?
-  /// The reason why the entered line was rejected, other than a parse error.
+  /// Why the input was rejected, for example because it is too long.
+  ///
+  /// Parse errors are stored in `error` instead.
   package internal(set) var rejectionReason: String?
   /// A note on how many lines ran and how many were skipped, set when one line of a multi-line
   /// paste fails.
   package internal(set) var pasteFailureNote: String?
 
-  /// The maximum line length, which fits a `note "…"` command with the longest allowed text.
+  /// The maximum length of a line, in UTF-8 bytes.
   ///
-  /// The length is counted in UTF-8 bytes, because one character can have any number of combining
-  /// marks.
+  /// It leaves room for the longest `note "…"` command. A limit on characters would not bound the
+  /// size, because one character can have any number of combining marks.
   static let maxBytes = Note.maxTextLength + 8
 
   mutating func insert(_ text: String) {
@@ -90,8 +92,9 @@ extension Model {
     matchingKeyBindings.map(PaletteItem.key) + promptCompletions.map(PaletteItem.completion)
   }
 
-  /// The key bindings that match the typed text; those whose on-screen hint begins with that text
-  /// come first.
+  /// The key bindings to suggest for the typed text.
+  ///
+  /// Matches in a binding's label are listed before matches in its command or help text.
   private var matchingKeyBindings: [KeyBinding] {
     let typedText = prompt.text.lowercased()
     guard !typedText.contains(" ") else { return [] }
@@ -110,8 +113,9 @@ extension Model {
     return hintMatches + otherMatches
   }
 
-  /// Returns the command equivalent to a key binding, filled in with the selected replica and
-  /// message.
+  /// Returns the command equivalent to a key binding, or nil if there is none.
+  ///
+  /// The command's arguments come from the current selection where possible.
   func command(of binding: KeyBinding) -> String? {
     if binding.action == .onTab(RulesAction.toggle) {
       return tabs[RulesTab.self].toggleCommand(in: Scene(self))?.text
@@ -163,7 +167,7 @@ extension Model {
     return .none
   }
 
-  /// Completes the line with the selected palette item.
+  /// Tries to complete the line with the selected palette item.
   ///
   /// If none is selected, uses the first completion or, failing that, the first key binding.
   private mutating func complete() {
@@ -197,13 +201,13 @@ extension Model {
     prompt.selectedIndex = (start + distance + count) % count
   }
 
-  /// Returns the line with a missing closing quotation mark added.
+  /// Appends a closing quotation mark if the line needs one.
   private static func addingMissingClosingQuote(_ line: String) -> String {
     let endsWithCurlyQuote: Bool = line.hasSuffix("”") && !line.contains("“")
     return isQuotationOpen(line) && !endsWithCurlyQuote ? line + "\"" : line
   }
 
-  /// Whether the line ends inside a quoted string, other than in the middle of a backslash escape.
+  /// Returns whether appending `"` to the line would close a quoted string.
   static func isQuotationOpen(_ line: String) -> Bool {
     var isOpen = false
     var isEscaped = false
@@ -233,8 +237,7 @@ extension Model {
     return execute(line: typedText)
   }
 
-  /// Returns the key binding whose label is `typedText`, provided that no prompt command does the
-  /// same thing.
+  /// Looks up a key binding by its label, among the bindings that have no equivalent command.
   func bindingWithoutCommand(_ typedText: String) -> KeyBinding? {
     let word = typedText.trimmed.lowercased()
     return matchingKeyBindings.first { $0.hint.lowercased() == word && command(of: $0) == nil }

@@ -10,13 +10,12 @@ struct ActionContext {
   let scene: Scene
   /// The current tab, and the selections that all tabs share.
   var cursor: ScreenSelection
-  /// The size of the screen, and how much is shown on it.
+  /// The screen size and display options, such as whether a pane is zoomed.
   var display: Display
   var notice: Notice?
-  /// How far the tab has read through the history, as a step number.
+  /// The last simulation step that the tab has scanned, for the progress indicator.
   ///
-  /// Some tabs read a long history in chunks, and the screen shows their progress. Other tabs leave
-  /// this at `.max`.
+  /// Only tabs that scan a long history in chunks set this. Other tabs leave it at `.max`.
   var lastScannedStep: Int = .max
   fileprivate var deferredActions: [DeferredAction] = []
 
@@ -45,8 +44,7 @@ struct ActionContext {
   }
 }
 
-/// An action that a tab or window requests while handling an input, and that the model performs
-/// afterwards.
+/// A change that an input handler requests, and that is performed after the handler returns.
 enum DeferredAction {
   case action(Action)
   case command(Command)
@@ -75,8 +73,8 @@ extension Model {
   /// Runs `body` with a new `ActionContext`, then applies its changes and performs the actions that
   /// it requested.
   ///
-  /// If `isPlain` is true, `body` sees the display settings of `--plain` mode: line-based output
-  /// and ASCII symbols.
+  /// If `isPlain` is true, the context's `scene` has the display settings of `--plain` mode:
+  /// line-based output and ASCII symbols.
   @discardableResult
   mutating func withContext(
     isPlain: Bool = false, _ body: (inout Model, inout ActionContext) -> Void

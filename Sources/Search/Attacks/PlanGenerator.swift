@@ -3,9 +3,10 @@ internal import Simulation
 
 /// Generates one random attack plan, which consists of client requests, view changes and faults.
 ///
-/// Message faults are chosen for a whole view, not message by message. This makes the search likely
-/// to find the long runs that break agreement. Generation does not depend on which protocol rules
-/// are disabled.
+/// Breaking agreement can take a long series of lost messages, which is unlikely if each loss is
+/// chosen separately. Message faults are therefore chosen for a whole view.
+///
+/// The plan does not depend on which protocol rules are disabled.
 struct PlanGenerator {
   let seeds: AttackPlanSeeds
   let startingState: StartingState
@@ -13,16 +14,18 @@ struct PlanGenerator {
   let viewChangeCount: Int
   /// The replicas that this plan may make Byzantine.
   private(set) var byzantineReplicas: [ReplicaID] = []
+  /// The parts of the plan, one for each view.
   private var stages: [AttackPlan.Stage]
   private var lastMoveID: Int = 0
   /// The faults generated so far.
   ///
-  /// A plan has a limit on its total number of faults and view changes, so some of these may be
-  /// dropped.
+  /// If there are more than the plan's limit allows, some are removed at random at the end.
   private var faults: [AttackPlan.Move] = []
 
-  /// A command and when to perform it: the stage of the attack plan (one stage per view), and the
-  /// time within that stage.
+  /// A command and when to perform it.
+  ///
+  /// `stage` counts the view changes since the attack began, and `tick` is the time within that
+  /// stage.
   typealias TimedCommand = (stage: Int, tick: Int, command: Command)
 
   /// Generates a random attack plan from `seeds`.
@@ -88,7 +91,7 @@ struct PlanGenerator {
     addFault(commands.map { (stage, tick, $0) })
   }
 
-  // Adds the commands of one move, which is a fault, a view change or a client request.
+  // Adds a group of commands that together form one fault, view change or client request.
   @discardableResult
   mutating func addMove(
     _ commands: [TimedCommand], countsTowardsLimit: Bool, targetView: View? = nil
@@ -105,22 +108,19 @@ struct PlanGenerator {
     return move
   }
 
-  /// Returns a random time early in one stage (view) of the attack, when messages may still be in
-  /// flight.
+  /// Returns a random time shortly after a view begins, when messages may still be in flight.
   ///
-  /// The time is measured in ticks. One tick is half the maximum network latency.
+  /// The unit of time is a tick, which is half the maximum network latency.
   func randomTick(in stage: Int, _ random: inout RandomSource) -> Int {
     random.number(0...(stage == 0 ? 7 : 11))
   }
 
   // MARK: View changes and restarts
 
-  /// Starts a view change by making replicas time out, usually after blocking one replica's
-  /// messages for the new view.
+  /// Adds a view change to the plan by making replicas time out.
   ///
-  /// `stage` is the part of the attack plan that runs in the new view. The replica to block is
-  /// preferably one of `replicasReceivingAllVotes`. Only they received all votes of the old view,
-  /// so the view change is most likely to go wrong without them.
+  /// Usually one replica is also kept out of the view change by blocking its messages. `stage` is
+  /// the index of the new view within the plan.
   private mutating func addViewChange(to stage: Int, replicasReceivingAllVotes: [ReplicaID]) {
     let (view, primary): (View, ReplicaID) = (
       startingState.view(at: stage), startingState.primary(at: stage)
@@ -128,6 +128,8 @@ struct PlanGenerator {
     var candidates: [ReplicaID] = startingState.members.filter { $0 != primary }
     var random: RandomSource = seeds[.excludedReplica, stage]
     if random.chance(75), !candidates.isEmpty {
+      // Prefer to exclude a replica whose incoming votes were not blocked in the old view, because
+      // the view change is most likely to go wrong without it.
       let preferredCandidates: [ReplicaID] = replicasReceivingAllVotes.filter(candidates.contains)
       let excludedReplica: ReplicaID = random.element(
         of: preferredCandidates.isEmpty || random.chance(40) ? candidates : preferredCandidates)
@@ -158,7 +160,7 @@ struct PlanGenerator {
       countsTowardsLimit: true, targetView: view)
   }
 
-  /// Sometimes restarts up to three replicas in turn, or crashes one replica permanently.
+  /// Sometimes restarts up to three replicas in turn, or crashes one replica without restarting it.
   private mutating func addRestarts(in stage: Int) {
     guard byzantineReplicas.count < settings.members.cluster.faultsTolerated else { return }
     var random: RandomSource = seeds[.restarts, stage]

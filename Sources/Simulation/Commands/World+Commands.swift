@@ -136,6 +136,7 @@ extension World {
     applyEffects(of: .client(client), &traceEvents)
   }
 
+  /// Starts submitting client requests periodically, or stops if `interval` is nil.
   private mutating func setLoad(_ interval: Duration?) {
     eventQueue.cancelTimer(workloadTimerSlot)
     load = interval.map { Load(interval: $0) }

@@ -2,7 +2,7 @@ internal import PBFT
 
 /// A second honest copy of a replica, which runs with the same ID and key.
 ///
-/// Each copy follows the protocol, but together they equivocate, because different parts of the
+/// Each copy follows the protocol, but together they can equivocate when different parts of the
 /// cluster talk to different copies. This produces attacks without attack-specific code (Bano et
 /// al., Twins).
 struct Twin: Equatable, Sendable {
@@ -10,10 +10,10 @@ struct Twin: Equatable, Sendable {
   var replica: Replica?
   /// The twin's state if the cluster runs a protocol other than PBFT; otherwise nil.
   var nonPBFTNode: AnyNode?
-  /// Two groups of participants: the first is connected only to the original replica, and the
-  /// second only to the twin.
+  /// The nodes that can reach only one of the two copies of the replica.
   ///
-  /// Unlisted participants are connected to both copies. The array may be empty.
+  /// The array is either empty or holds two groups: the original's peers, then the twin's peers.
+  /// Unlisted nodes can reach both copies.
   var peerGroups: [[Principal]]
 
   var peersOfOriginalOnly: [Principal] { peerGroups.first ?? [] }

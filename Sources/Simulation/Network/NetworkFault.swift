@@ -14,8 +14,10 @@ public struct NetworkFault: Hashable, Sendable {
 }
 
 extension World {
-  /// The active link faults, oldest first, followed by one entry for each replica whose view-change
-  /// timeout has been overridden.
+  /// The active network faults.
+  ///
+  /// Link faults come first, from oldest to newest. A view-change timeout that was changed for a
+  /// single replica also counts as a fault.
   public var networkFaults: [NetworkFault] {
     links.faults.map { fault in
       NetworkFault(

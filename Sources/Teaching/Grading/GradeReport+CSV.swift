@@ -2,7 +2,7 @@ internal import FileFormats
 
 /// The report for gradebooks, in the CSV of RFC 4180.
 extension GradeReport {
-  /// A header, then one row for each student, with a column of points for each goal.
+  /// A header, then one row for each submission, with a column of points for each goal.
   var csv: String {
     let goalHeadings: [String] = (grades.first?.goals ?? []).enumerated().map {
       "goal \($0.offset + 1): \($0.element.text)".escapedForCSV

@@ -10,7 +10,7 @@ internal import Terminal
 ///
 /// It is short enough that the program does not seem frozen.
 let progressDelayMilliseconds = 100
-/// The milliseconds of work between two screen updates while progress is shown.
+/// How long a slow operation runs before its progress is redrawn.
 let workSliceMilliseconds = 25
 
 /// A function that reads a session to its end; it returns false if the user has cancelled.

@@ -4,15 +4,18 @@ internal import PBFT
 internal import Search
 internal import Simulation
 
-/// The result of the `soak` command's random fault testing, as lines of text or as JSON.
+/// The report of a soak test (many runs with random faults), as lines of text or as JSON.
 struct SoakReport {
   private let totals: RandomWalkStatistics
   private let failure: RandomWalkOutcome?
   private let firstSeed: UInt64
+  /// The share of the seeds that this process tested.
+  ///
+  /// A search can be split across several machines.
   private let shard: Shard
   private let seconds: Double
   private let rulesOff: [Rule]
-  /// The failing run, reduced to the commands that are needed to reproduce the failure.
+  /// The shortest version of the failing run that was found.
   var minimisedFailure: RandomWalkOutcome?
   /// The path of the file in which the minimised failure was saved.
   var savedScenarioPath: String?

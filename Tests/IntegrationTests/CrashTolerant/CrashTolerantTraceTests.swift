@@ -4,8 +4,8 @@ import Scenarios
 import Simulation
 import Testing
 
-/// The trace alone must be enough to count the votes of each quorum, even in runs with Byzantine
-/// faults or crashes.
+/// Tests that the JSON trace records the votes that make up each quorum, even in runs with
+/// Byzantine faults or crashes.
 @Suite struct `The trace of VR and Multi-Paxos` {
   @Test(
     arguments: try `VR and Multi-Paxos compared with PBFT`.scenarioFiles().filter {

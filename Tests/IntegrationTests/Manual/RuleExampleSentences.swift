@@ -3,10 +3,11 @@ import Explanations
 import PBFT
 import Simulation
 
-/// Example sentences for the manual's rule catalogue, collected from real runs.
+/// Examples of the program's explanations, collected from real runs for the manual's list of
+/// protocol rules.
 ///
-/// The first sentence seen is kept for each outcome of each rule (such as accepted or rejected),
-/// and for each kind of reason for waiting.
+/// One sentence is kept for each outcome of a rule, such as accepted or rejected. One is also kept
+/// for each reason why a node may be waiting.
 struct RuleExampleSentences: Hashable, Sendable {
   private var sentencesByResult: [RuleResult: String] = [:]
   private var sentencesByTopic: [Reason.Topic: String] = [:]
@@ -16,19 +17,19 @@ struct RuleExampleSentences: Hashable, Sendable {
     sentencesByResult[RuleResult(rule, verdict)]
   }
 
-  /// The example sentence for this kind of reason why a node is waiting, or nil if none was
-  /// recorded.
+  /// The example sentence for one cause of waiting, such as an election; nil if none was recorded.
   subscript(topic: Reason.Topic) -> String? { sentencesByTopic[topic] }
 
-  /// Records example sentences for the rule check that a trace event reports, if any.
+  /// Records example sentences if the event reports that a protocol rule was checked.
   mutating func record(_ traceEvent: TraceEvent, _ formatter: EventFormatter) {
     guard let (result, kind) = traceEvent.kind.decision else { return }
     record(result, of: kind, formatter)
   }
 
-  /// Records example sentences for the rule that was checked and for related rules.
+  /// Records example sentences for the result of checking a protocol rule.
   ///
-  /// For example, counting a COMMIT also gives a verdict for the rules `committed` and `quorum`.
+  /// One result can illustrate several rules. For example, counting a COMMIT also illustrates the
+  /// rules `committed` and `quorum`.
   mutating func record(
     _ result: RuleResult, of kind: Message.Kind? = nil, _ formatter: EventFormatter
   ) {
@@ -40,12 +41,15 @@ struct RuleExampleSentences: Hashable, Sendable {
     }
   }
 
-  /// Records a reason for waiting and, recursively, its causes.
+  /// Records example sentences that explain why a node is waiting, from `reason` and its underlying
+  /// causes.
   mutating func record(_ reason: Reason, _ formatter: EventFormatter) {
     let topic = reason.fact.topic
     let nonPBFTTopics: [Reason.Topic] = [
       .recovering, .election, .primaryRecovers, .primarySteppedDown,
     ]
+    // Take the examples from PBFT runs, except for reasons that are specific to the other
+    // protocols.
     guard formatter.protocol == .pbft || nonPBFTTopics.contains(topic) else {
       for cause in reason.causes { record(cause, formatter) }
       return

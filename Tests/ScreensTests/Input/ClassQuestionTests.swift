@@ -100,7 +100,7 @@ import Testing
     Question(
       "What if quorums were smaller?", "R q u o enter C e ] ] ] } }", "RULE OFF", "VIOLATED"),
   ])
-  func `a lecturer can show the answer to each typical question in a few key presses`(
+  func `a lecturer can demonstrate each what-if question in at most 20 key presses`(
     _ question: Question
   )
     throws

@@ -35,7 +35,7 @@ import Testing
     (["ab", "abb"], "abb\n", 1), (["1 PREPARE", "1 COMMIT"], "2", 1), (["2", "none"], "no\n", 1),
     (["Yes", "No, R1 waits"], "2", 1), (["n = 2", "n = 1"], "1", 1),
   ])
-  func `typing a choice's visible text or label picks that choice`(
+  func `a student can answer a multiple-choice question by typing a choice's text or number`(
     _ choices: [String], _ keys: String, _ expectedIndex: Int
   )
     throws

@@ -68,7 +68,7 @@ struct ScenarioHarness {
     #expect(harness.networkFaultCommands == [] && harness.world.violations.isEmpty)
   }
 
-  @Test func `a filtered delay affects only the matching messages on a link`() throws {
+  @Test func `delaying one replica's PREPAREs does not delay any other message`() throws {
     var harness = try ScenarioHarness("latency=60ms scheme=ideal", "delay PREPARE R1>* 300ms")
     try harness.play("request alice append x a\nrun 5s")
     var delayedCount = 0
@@ -110,7 +110,7 @@ struct ScenarioHarness {
     #expect(harness.world.inFlight.allSatisfy { !$0.isHeld })
   }
 
-  @Test func `jitter on one link leaves all other random latencies unchanged`() throws {
+  @Test func `adding jitter to one link does not change the latency of messages on other links`() throws {
     let lines = "request alice append x a\nrequest bob append x b\nrun 3s"
     let baselineRun = try ScenarioHarness("scheme=ideal seed=5", lines)
     let jitteredRun = try ScenarioHarness("scheme=ideal seed=5", "jitter R3>alice 40ms\n" + lines)
@@ -151,7 +151,7 @@ struct ScenarioHarness {
     #expect(harness.networkFaultCommands == [])
   }
 
-  @Test func `a per-replica timeout applies until the heal command resets it`() throws {
+  @Test func `a view-change timeout set for one replica lasts until the network is healed`() throws {
     var harness = try ScenarioHarness(
       "latency=60ms scheme=ideal T=2s",
       "timeout R2 300ms\ncut R0>*\nrequest alice append x a\nrun 60ms\nfire alice retry\nrun 400ms")
@@ -167,7 +167,7 @@ struct ScenarioHarness {
   }
 
   /// Compares the delays that the network applies with delays recomputed from the list of commands.
-  @Test func `the latest matching delay command determines each message's delay`() throws {
+  @Test func `if several delay commands apply to a message, the most recent one wins`() throws {
     var randomSource = SplitMix64(41)
     func pick<Value>(_ values: [Value]) -> Value {
       values[Int.random(in: values.indices, using: &randomSource)]
@@ -216,7 +216,7 @@ struct ScenarioHarness {
   }
 
   @Test
-  func `each active network fault shows the command that created it and the links it affects`()
+  func `the list of active network faults gives each fault's command and affected links`()
     throws
   {
     var harness = try ScenarioHarness()

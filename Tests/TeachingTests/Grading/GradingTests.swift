@@ -88,7 +88,7 @@ import Testing
       "failed before the task started"
     ),
   ])
-  func `loading an exercise fails if it states no task or a setup command fails`(
+  func `a scenario is rejected as an exercise if it has no task or fails before the task`(
     text: String, problem: String
   ) throws {
     #expect { try Exercise(Scenario(parsing: text)) } throws: {

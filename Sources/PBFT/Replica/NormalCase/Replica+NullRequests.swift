@@ -24,7 +24,8 @@ extension Replica {
     guard isActive, isPrimary, transfer == nil, isOn(.idleNull) else { return }
     let n = nextSequence
     let values = Values(.n, n.number, .executed, lastExecuted.number, .high, highWatermark.number)
-    // Flow control applies to the null request as to any other batch (§4.2).
+    // Like any other proposal, the null request must wait until the primary may assign the next
+    // sequence number (§4.2).
     guard mayAssign(n), !isBatchMissing else { return effects.report(.notYet(.idleNull, values)) }
     effects.report(.accepted(.idleNull, values))
     assign(n, to: .null, &effects)

@@ -52,8 +52,8 @@ struct DiffReport {
     return pluralised(steps, "step")
   }
 
-  /// The lines that describe the first difference and its context; nil if the runs have the same
-  /// events and length.
+  /// The lines that describe the first difference and its context; nil if no difference in events
+  /// or length was found.
   var differenceLines: [String]? {
     switch (firstDifference.entryA, firstDifference.entryB) {
     case (let first?, let second?): return mismatchLines(first, second)
@@ -125,8 +125,8 @@ struct DiffReport {
 
   /// Describes one event of a run.
   ///
-  /// When two scenarios are compared, the text is what `pbftscope run --plain` prints, if
-  /// available. Otherwise it is a summary of the event's trace fields, or the raw trace line.
+  /// If both runs come from scenario files, prefers the wording of `pbftscope run --plain`.
+  /// Otherwise, uses the event's line in the JSON trace, summarised if possible.
   private func describe(_ entry: DiffSide.Entry) -> String {
     if sideA.isScenario, sideB.isScenario, let plainText = entry.plainText {
       return String(plainText.drop { $0 == " " })

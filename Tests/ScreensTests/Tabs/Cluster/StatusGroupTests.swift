@@ -109,7 +109,8 @@ import Testing
     let text = driver.render(120, 120).text
     #expect(text.contains(#/\d+ STATUS/#), "\(text)")
     #expect(!text.contains("resend timer\n"))
-    // R3 accepted the resent messages, so they get lines of their own.
+    // The PRE-PREPARE was resent in response to a STATUS. It is not collapsed, because R3 accepted
+    // it.
     #expect(text.contains("PRE-PREPARE"), "\(text)")
     driver.press(.character(";"))
     let expandedText = driver.render(120, 120).text

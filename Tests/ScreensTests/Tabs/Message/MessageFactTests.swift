@@ -70,7 +70,7 @@ extension MessageTabTests {
   }
 
   @Test(arguments: [4, 7, 13])
-  func `the Message tab names each kind of message at every screen size`(_ replicaCount: Int) throws
+  func `the Message tab shows the selected message's type on small and large screens`(_ replicaCount: Int) throws
   {
     var driver = try ScreenDriver(replicas: replicaCount)
     for line in ["load 200ms", "run 3s", "crash R1", "run 2s", "restart R1", "fire R2 view-change"]
