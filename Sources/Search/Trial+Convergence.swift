@@ -15,11 +15,12 @@ extension Trial {
     case loneViewChange
   }
 
-  /// Returns whether `replica` has logged a Byzantine proposal or vote for its next sequence
-  /// number, where a correct replica executed a different batch.
+  /// Returns whether a Byzantine message may keep `replica` from executing its next sequence
+  /// number.
   ///
-  /// A replica keeps only the first proposal or vote from each sender (§4.2). It may therefore be
-  /// stuck until new requests cause a checkpoint or a view change.
+  /// Such a message is a logged proposal or vote that conflicts with the batch that a correct
+  /// replica executed. A replica keeps only the first proposal or vote from each sender (§4.2). It
+  /// may therefore be stuck until new requests cause a checkpoint or a view change.
   private func hasConflictingByzantineMessage(_ replica: Replica) -> Bool {
     let n: SequenceNumber = replica.lastExecuted.next
     guard let slot = replica.log[n] else { return false }
@@ -106,8 +107,8 @@ extension Trial {
     guard let highestSequence = correctReplicas.map(\.lastExecuted).max(),
       let highestActiveView = correctReplicas.filter(\.isActive).map(\.view).max()
     else { return }
-    // If the primary keeps proposing null requests, the cluster never becomes idle and some replica
-    // may be just behind. Give it time to reach `highestSequence`.
+    // A primary that keeps proposing null requests never lets the cluster become idle. A replica
+    // may then lag only because messages are still in flight, so give it time to catch up.
     if !world.holds(.idle) { attempt(.run(.seconds(10))) }
     for replica in correctReplicas
     where replica.lastExecuted < highestSequence || replica.view < highestActiveView

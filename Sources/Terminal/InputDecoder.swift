@@ -3,9 +3,9 @@ internal import Cells
 /// Decodes the bytes that a terminal sends into input events.
 ///
 /// The decoder reads no clock: the same bytes and timeouts give the same inputs, however the bytes
-/// are split into chunks. An unknown escape sequence is skipped entirely. ESC always starts a new
-/// sequence, so that an unfinished sequence cannot consume a later key press. The grammar is that
-/// of ECMA-48, plus xterm's reports and paste markers.
+/// are split into chunks. Unknown escape sequences are skipped. ESC always starts a new sequence,
+/// so that an unfinished sequence cannot consume the next one. The grammar is that of ECMA-48, plus
+/// xterm's reports and paste markers.
 struct InputDecoder {
   /// The decoded inputs that have not been returned yet.
   private var inputs: [Input] = []
@@ -113,8 +113,9 @@ struct InputDecoder {
 
   private static let escapeByte: UInt8 = 27
 
-  /// Whether the last byte was an ESC that may be the Escape key, rather than the end of a terminal
-  /// reply.
+  /// Whether the last byte was an ESC that may be a press of the Escape key.
+  ///
+  /// An ESC inside a terminal reply does not count, because replies can end with `ESC \`.
   private var mayBeEscapeKey: Bool { if case .escape = state { replyBytes.isEmpty } else { false } }
 
   // MARK: Text

@@ -3,7 +3,7 @@ import Testing
 
 @Suite struct `A message with MACs that another replica forwards` {
   @Test(arguments: [(2, true, true), (3, true, false), (3, false, true)])
-  func `a forwarded PREPARE is rejected if MACs are accepted only from their author`(
+  func `a PREPARE with MACs must arrive directly from its author, unless that check is off`(
     _ sender: Int, _ isRuleOn: Bool, _ isCounted: Bool
   ) throws {
     var fixture = ReplicaFixture()

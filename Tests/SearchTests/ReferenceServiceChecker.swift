@@ -21,8 +21,8 @@ struct ReferenceServiceChecker {
   private(set) var violatedInvariants: Set<Invariant> = []
   /// The faulty client, if any.
   ///
-  /// The results that this client accepts are not checked, and it may sign requests that have no
-  /// `requested` event in the trace.
+  /// The results that this client accepts are not checked. Any request with its signature counts as
+  /// sent, even if the trace does not record the request.
   private let faultyClient: ClientID?
 
   init(faultyClient: ClientID?) { self.faultyClient = faultyClient }

@@ -10,7 +10,6 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
   public enum Role: Int, Hashable, Sendable {
     case follower, candidate, leader
 
-    /// The role's name as text.
     public var name: String {
       switch self {
       case .follower: "follower"
@@ -86,14 +85,14 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
       executor.execute(entry.batch, in: promisedBallot, isLeader: false, &discardedEffects)
     }
     // On the first start, R0 leads without an election, because no value can have been accepted
-    // yet. After a restart it needs a new ballot, because the others may have promised a higher one
-    // meanwhile (Paxos Made Simple §2.5).
+    // yet. Once its disk holds any state, it needs a new ballot, because the others may have
+    // promised a higher one meanwhile (Paxos Made Simple §2.5).
     if disk == CrashTolerantDisk(), settings.primary(of: promisedBallot) == id { role = .leader }
   }
 
   public var id: ReplicaID { executor.id }
   public var settings: Settings { executor.settings }
-  /// *k*, the last executed sequence number.
+  /// The last executed sequence number.
   public var executed: SequenceNumber { executor.lastExecuted }
   public var state: Snapshot { executor.state }
   /// The client requests that are waiting to be executed.
@@ -114,7 +113,8 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
     return index < entries.count && entries[index].sequence == n ? index : nil
   }
 
-  /// Returns the index of the first entry whose sequence number is at least n.
+  /// Returns the index of the first entry whose sequence number is at least `n`, or the end index
+  /// if there is none.
   package func firstEntryIndex(from n: SequenceNumber) -> Int {
     entries.firstIndex(from: n)
   }
@@ -133,7 +133,9 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
   /// Replaces the signer with another one that signs for the same replica.
   public mutating func use(_ signer: Signer) { executor.signer = signer }
 
-  /// Replaces the settings, then rechecks the quorums and updates the timers.
+  /// Replaces the settings and updates the timers.
+  ///
+  /// A leader also checks whether any of its proposals now has a quorum.
   public mutating func use(_ settings: Settings, into effects: inout [Effect]) {
     executor.settings = settings
     if isLeader { chooseAcceptedValues(&effects) }

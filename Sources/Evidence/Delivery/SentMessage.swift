@@ -26,7 +26,7 @@ public struct SentCopy: Hashable, Sendable {
   public let originalID: Int?
   /// The message as it was sent, before any alteration.
   public let originalMessage: Message
-  /// Every event that concerns the copy, in order, including its duplication.
+  /// The events of this copy of the message, such as being sent, duplicated or delivered, in order.
   public private(set) var traceEvents: [TraceEvent] = []
   /// The time at which the copy arrived or was lost; nil while it can still arrive.
   public private(set) var finalStatusTime: Instant?
@@ -64,10 +64,10 @@ public struct SentCopy: Hashable, Sendable {
   /// buffered for a higher view.
   var viewToWaitFor: View? { state.bufferingReason?.rule == .higherViewKept ? message.view : nil }
 
-  /// Whether the recipient has buffered the message to check it again later, as with a PRE-PREPARE
-  /// that cannot be verified yet or a READ that must wait.
+  /// Whether the recipient has buffered the message to check it again later.
   ///
-  /// Messages that are buffered for a higher view do not count.
+  /// An example is a PRE-PREPARE that cannot be verified yet. This is false for a message that is
+  /// waiting for a higher view.
   var isBufferedForRecheck: Bool {
     state.bufferingReason.map { $0.rule != .higherViewKept } ?? false
   }

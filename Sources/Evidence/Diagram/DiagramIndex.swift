@@ -3,6 +3,7 @@ package import Simulation
 
 /// The messages of a ``MessageDiagramLog``, sorted into diagrams.
 package struct DiagramIndex: Sendable {
+  /// What a diagram is about, such as a sequence number or a view change.
   package typealias Subject = MessageDiagram.Subject
 
   /// The subject of each diagram, such as a sequence number or a view change, in order of first
@@ -38,9 +39,11 @@ package struct DiagramIndex: Sendable {
       let record: MessageDiagramLog.Record = records[index]
       let state: MessageDiagramLog.Record.State = record.state(at: step)
       let kind: Message.Kind = state.message.kind
-      // Keep routine messages out of the main diagrams. They are STATUS and NEW-KEY messages,
-      // resent requests, other resent messages that the recipient has not counted, and forwarded
-      // decisions (DECIDED) that arrived too late.
+      // Keep these routine messages out of the main diagrams:
+      // - STATUS and NEW-KEY messages;
+      // - resent requests;
+      // - other resent messages that the recipient has not counted;
+      // - DECIDED messages that the recipient did not need.
       let isRoutineMessage: Bool =
         kind == .decided
         ? state.status.category == .notNeeded
@@ -75,8 +78,8 @@ package struct DiagramIndex: Sendable {
           }
         }
       } else if let containingDiagram = containingDiagrams[subject] {
-        // The request has already been proposed, so this copy is a retransmission. Leave it out of
-        // the proposal's diagram.
+        // A REQUEST sent after the primary has proposed it is a retransmission, which does not
+        // belong in the sequence number's diagram.
         if case .request(let request) = state.message {
           if log.keepsAllMessages {
             add(index, to: .retransmission(request.client, request.timestamp))
@@ -137,10 +140,10 @@ package struct DiagramIndex: Sendable {
     recordIndices[subject, default: []].append(index)
   }
 
-  /// Chooses which of the active diagrams to show: the latest view change if there is one,
-  /// otherwise the oldest diagram.
+  /// Chooses which diagram to show, among those whose messages are still being delivered.
   ///
-  /// The diagrams of requests that have not been proposed yet are skipped.
+  /// The latest view change is preferred, then the oldest diagram. Requests that have not been
+  /// proposed yet are skipped.
   package static func subjectToShow(among activeSubjects: [Subject]) -> Subject? {
     if let viewChange = activeSubjects.last(where: {
       if case .viewChange = $0 { true } else { false }
@@ -152,8 +155,8 @@ package struct DiagramIndex: Sendable {
 
   /// Returns the diagram for `subject`, with one arrow per message.
   ///
-  /// A message is left out if nothing has happened to it at or after `firstStep`. The diagram may
-  /// have no arrows.
+  /// Messages whose last event, such as their delivery, was before `firstStep` are left out. The
+  /// diagram may have no arrows.
   package func diagram(of subject: Subject, in world: World, since firstStep: Int = 0)
     -> MessageDiagram
   {
@@ -171,8 +174,8 @@ package struct DiagramIndex: Sendable {
       if subject.isBackgroundTraffic { continue }
       if let digest = message.requestDigest, !digests.contains(digest) { digests.append(digest) }
     }
-    // The diagram treats the first digest as the main request and all others as conflicting. Move
-    // digests that every recipient rejected to the end, so that they do not come first.
+    // The diagram draws every digest after the first as a conflicting request. A digest that all
+    // recipients rejected should not come first, so move it to the end.
     let rejectedDigests: [Digest] =
       digests.count < 2
       ? []

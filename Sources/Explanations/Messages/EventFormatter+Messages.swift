@@ -2,7 +2,7 @@ internal import Language
 package import PBFT
 
 extension EventFormatter {
-  /// Summarises a message without its sender, as in `PREPARE v0 seq 1 A`.
+  /// Returns a one-line summary of a message, such as `PREPARE v0 seq 1 A`.
   package func shortLabel(_ message: Message) -> String {
     let kind = message.kind.rawValue
     switch message {
@@ -62,7 +62,7 @@ extension EventFormatter {
     }
   }
 
-  /// Returns the fields to display for a message: its type, content, sender and authentication.
+  /// Returns the fields to display for a message: its type, content, sender and any authentication.
   ///
   /// Fields that appear in the paper have the paper's names.
   package func fields(_ message: Message) -> [MessageField] {
@@ -186,7 +186,8 @@ extension EventFormatter {
     return batch.requests.map { "\($0) \($0.operation.text)" }.joined(separator: ", ")
   }
 
-  /// Returns a field with a digest's short name and all its digits, in groups of sixteen.
+  /// Returns a field that shows a digest's short name, such as `A`, followed by its full
+  /// hexadecimal value.
   func field(_ kind: MessageField.Kind, _ digest: Digest) -> MessageField {
     let name: String = name(of: digest)
     return MessageField(

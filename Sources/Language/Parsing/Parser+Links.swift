@@ -45,7 +45,8 @@ extension Parser {
 
   /// Parses one end of a link, such as `*`, `R2` or `alice`.
   ///
-  /// `R2'` names the second copy (the twin) of a replica that runs twice.
+  /// A Byzantine replica can run as two instances. `R2'` names the second instance (the twin) of
+  /// R2.
   private mutating func linkEnd() throws(LanguageError) -> (Principal?, isTwin: Bool) {
     if consume(sign: "*") { return (nil, false) }
     if let token = next, token.kind == .word, token.text.hasSuffix("'"),

@@ -47,7 +47,7 @@ package struct PreferenceList: Sendable {
 
   /// The preferences, each with its line number, counted from one.
   package private(set) var entries: [(line: Int, preference: Preference)] = []
-  /// The errors in the lines that could not be parsed, in line order.
+  /// The errors for malformed lines and repeated settings, in line order.
   package private(set) var parseErrors: [LanguageError] = []
 
   /// Parses a settings file, collecting the errors of invalid lines in `parseErrors` instead of
@@ -102,7 +102,7 @@ extension Parser {
 
   /// Parses a word that must be one of `names`, ignoring case.
   ///
-  /// An error message calls the word a `kind`, such as "theme".
+  /// `kind` is the noun to use in error messages, such as "theme".
   package mutating func parseName(
     _ kind: String, among names: [String]
   ) throws(LanguageError) -> String {

@@ -8,6 +8,8 @@ package enum Citation: Hashable, Sendable {
   case viewstampedPaper(String)
   /// Lamport, *Paxos Made Simple*, 2001.
   case paxosPaper(String)
+  /// Additions that are not in the papers: for stable storage, for reconfiguration, or for anything
+  /// else.
   case stableStorage, reconfiguration, addition
 
   /// The short form used in tables: `4.2`, `TOCS 4.5` or `extension`.
@@ -32,7 +34,9 @@ package enum Citation: Hashable, Sendable {
     }
   }
 
-  /// The long form, which names the paper unless it is the original PBFT paper.
+  /// The long form, such as `Paxos Made Simple, section 2.2`.
+  ///
+  /// For the original PBFT paper, only the section is given.
   package var fullText: String {
     switch self {
     case .pbftPaper: inlineText

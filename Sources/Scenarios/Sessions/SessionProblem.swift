@@ -8,16 +8,15 @@ package struct SessionProblem: Error, Sendable, CustomStringConvertible {
   package let line: Int
   /// The column, counted from one; nil if the problem concerns the whole line.
   package let column: Int?
-  /// The step that the replay had reached; nil if the error is in the scenario at the top of the
-  /// session file.
+  /// The step that the replay had reached; nil if a parse error kept the replay from starting.
   package internal(set) var step: Int?
   /// What is wrong, in a few words.
   package let problem: String
   /// Advice on how to fix the problem, if there is any.
   package let help: String?
-  /// The first line that cannot be loaded; all earlier lines can.
+  /// The number of the first line that cannot be loaded.
   package let firstUnloadableLine: Int
-  /// The part of the file that was loaded; nil if even the scenario could not be parsed.
+  /// The part of the file that was loaded; nil if nothing could be loaded.
   package internal(set) var loadedPart: SessionReader.LoadedSession?
 
   /// The problem with its position and any advice, followed by how much of the file can still be

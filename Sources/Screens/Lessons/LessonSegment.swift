@@ -3,34 +3,37 @@ internal import Language
 internal import Scenarios
 internal import Simulation
 
-/// The state of a lesson while it plays from one pause to the next.
+/// The state of a lesson while it plays from one lesson stop (a point where it waits for the user)
+/// to the next.
 ///
-/// The lesson first plays to the pause, ignoring the user's breakpoints. It then rewinds to the
+/// The lesson first plays to the next stop, ignoring the user's breakpoints. It then rewinds to the
 /// first step that hit one, if any. Stopping at the breakpoint directly would cut a `run` command
 /// short, and the scenario's later commands would run too early.
 struct LessonSegment: Sendable {
-  /// The point in the history from which the lesson began playing towards its next pause.
+  /// The point in the history at which playback started.
   fileprivate let start: Moment
-  /// The stable ID of the branch from which the lesson began playing towards its next pause.
+  /// The stable ID of the branch on which playback started.
   fileprivate let startBranchID: Int?
   /// The breakpoints set by the user rather than by the scenario.
   fileprivate let userBreakpoints: [Condition]
-  /// The breakpoints that were active when the lesson began playing towards its next pause.
+  /// The breakpoints that were active when playback started.
   fileprivate let initialBreakpoints: [Condition]
-  /// Whether the user added steps after the lesson's previous pause; those steps stay on a separate
-  /// branch.
+  /// Whether the user ran extra simulation steps while the lesson was waiting.
+  ///
+  /// Those steps stay on a separate branch.
   fileprivate let hasUserSteps: Bool
-  /// Whether the lesson is shown event by event, instead of jumping straight to its next pause.
+  /// Whether the lesson is shown event by event, instead of jumping straight to the next lesson
+  /// stop.
   fileprivate var isAnimated = false
   /// The index of the next scenario line to run.
   fileprivate var nextLineIndex: Int
   fileprivate var narrationParts: [String] = []
-  /// The first error or failed expectation since the lesson's previous pause.
+  /// The first error or failed expectation since the previous lesson stop.
   fileprivate var firstProblem: String?
 }
 
 extension Model {
-  /// Starts playing the scenario up to the lesson's next pause.
+  /// Starts playing the scenario up to the next lesson stop.
   mutating func playToNextPause(running isAnimated: Bool = false) {
     guard let lesson else { return }
     let scenarioBreakpoints = lesson.breakpoints(upTo: lesson.nextLineIndex)
@@ -45,9 +48,9 @@ extension Model {
     startPendingWork()
   }
 
-  /// Runs scenario lines up to the lesson's next pause or the next command.
+  /// Runs scenario lines until it reaches a lesson stop, a command or the end of the scenario.
   ///
-  /// A command may take a long time, so it is stored in `pending.work` to be run later.
+  /// A command may take a long time, so it is queued to run later.
   mutating func continueSegment(_ segment: LessonSegment) {
     guard let lesson else { return }
     var segment = segment
@@ -86,17 +89,17 @@ extension Model {
     finishSegment(segment)
   }
 
-  /// Records a problem to show at the lesson's next pause, unless an earlier problem was recorded.
+  /// Records a problem to show at the next lesson stop, unless an earlier problem was recorded.
   mutating func recordProblem(_ text: String, on segment: inout LessonSegment) {
     guard segment.firstProblem == nil, let lesson else { return }
     segment.firstProblem =
       "line \(lesson.scenario.lines[segment.nextLineIndex - 1].number): \(text)"
   }
 
-  /// The step at which the lesson's own part of the current branch ends.
+  /// The last step of the current branch that belongs to the lesson.
   ///
-  /// This is usually the end of the branch. If the lesson is still at the step of its previous
-  /// pause, any steps that the user has added since then are excluded.
+  /// This is usually the end of the branch. If the lesson has run no steps since the previous
+  /// lesson stop, later steps were added by the user and do not count.
   private var lastLessonStep: Int {
     guard let lastStop = lesson?.reachedStops.last else {
       return history.step == 0 ? 0 : history.end
@@ -105,10 +108,10 @@ extension Model {
       ? lastStop.branchEnd ?? lastStop.step : history.end
   }
 
-  /// Returns text that explains why the current `run until` line did not reach its condition, and
-  /// how to go back.
+  /// Returns the text to append to the error of a failed `run until` line; empty for other lines.
   ///
-  /// The text is empty if the current line is not a `run until`.
+  /// The text says why the condition is not met, if known, and which key returns to the previous
+  /// lesson stop.
   func unmetConditionExplanation(_ segment: LessonSegment) -> String {
     guard let lesson,
       case .command(.runUntil(let condition, _)) = lesson.scenario.lines[segment.nextLineIndex - 1]
@@ -127,10 +130,10 @@ extension Model {
     return segment.userBreakpoints.filter { !scenarioBreakpoints.contains($0) }
   }
 
-  /// Records that the lesson has reached its next pause.
+  /// Records and shows the lesson stop that playback has reached.
   ///
-  /// The method may then rewind to the previous pause, to animate the new steps or to search them
-  /// for the user's breakpoints. If the user is jumping to a later pause, it plays on instead.
+  /// If the user is jumping to a later lesson stop, playback continues. Otherwise the new steps may
+  /// be replayed, to animate them or to check the user's breakpoints.
   private mutating func finishSegment(_ segment: LessonSegment) {
     if let firstProblem = segment.firstProblem { showError(firstProblem) }
     let end = lastLessonStep
@@ -157,8 +160,8 @@ extension Model {
       }
       return
     }
-    // Replay the new steps to check whether any of them hits one of the user's breakpoints. Skip
-    // this while a notice, such as an error, is shown, because it refers to the current step.
+    // Replay the new steps to check the user's breakpoints. Do not rewind while a notice, such as
+    // an error, is on screen, because the notice describes the current step.
     guard !segment.userBreakpoints.isEmpty, notice == nil, stopStep > segment.start.step,
       positionInHistory(ofStep: segment.start.step) == segment.start
     else { return showNoticeIfLessonBranched() }
@@ -168,7 +171,7 @@ extension Model {
     workQueue.work = PendingWork(.lessonBreakpointCheck, breakpointSearch, in: history)
   }
 
-  /// Cancels playback to the lesson's next pause, and restores the step and breakpoints from before
+  /// Cancels playback to the next lesson stop, and restores the step and breakpoints from before
   /// playback.
   ///
   /// Steps that were already simulated stay in the history.

@@ -9,7 +9,7 @@ package struct ClusterSummary: Sendable {
   package struct Card: Hashable, Sendable {
     package let title: Span
     package let isCrashed: Bool
-    /// The lines that show the replica's view, watermarks, timer and network links.
+    /// The lines that show the replica's status, such as its view and timer.
     package let statusLines: [[Span]]
     package let sequenceLines: [[Span]]
     /// The latest events, the oldest first.

@@ -44,7 +44,8 @@ extension History {
 
   /// Moves forward one step, replaying it if it is recorded, and returns its trace events.
   ///
-  /// - Throws: `CommandError` if no event is pending or the history is full.
+  /// - Throws: `CommandError` if a new step is needed but no event is pending or the history is
+  ///   full.
   @discardableResult
   public mutating func advance() throws(CommandError) -> [TraceEvent] {
     var monitor = ConditionMonitor(breakpoints, world)
@@ -74,8 +75,8 @@ extension History {
       (1..<step / Self.snapshotInterval + 1).partitionPoint {
         snapshot(atOrBefore: $0 * Self.snapshotInterval).now > instant
       } - 1
-    // Short branches store no snapshots, so the snapshot found may be earlier than the requested
-    // step.
+    // Short branches store no snapshots, so the nearest snapshot may be before step `snapshotIndex
+    // * snapshotInterval`.
     var latestMatchingStep = snapshot(atOrBefore: snapshotIndex * Self.snapshotInterval).step
     _ = replaySteps(
       from: latestMatchingStep, to: min((snapshotIndex + 1) * Self.snapshotInterval, step)

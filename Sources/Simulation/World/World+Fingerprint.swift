@@ -45,8 +45,8 @@ extension World {
 
 extension Violation: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
-    // For some violations, `view` is only the view in which they were detected. Hash view 0 for
-    // those, to match the hashes stored in version 1 session files.
+    // Some violations are not tied to a view; their `view` just records when they were detected.
+    // Hash view 0 instead, to match the hashes stored in version 1 session files.
     fingerprint.combine(
       invariant.name, sequence, isViewIndependent ? View(0) : view, witnesses)
     fingerprint.combine(request, acceptedResult, window?.low, window?.high)

@@ -5,7 +5,7 @@ import Simulation
 import Testing
 
 @Suite struct `The branch comparison window` {
-  @Test func `differences between branches are marked on small and large screens, also in ASCII`()
+  @Test func `the window marks the differences between two branches at several screen sizes`()
     throws
   {
     var driver = try ScreenDriver.withBranches()

@@ -5,7 +5,7 @@ import Simulation
 import Testing
 
 @Suite struct `The Why window, which explains what a replica is waiting for` {
-  @Test func `the y key explains why sequence number 1 has not reached its next phase`() throws {
+  @Test func `pressing "y" opens a window that explains why a replica has not committed a request`() throws {
     var driver = try ScreenshotState.request.driver()
     driver.press(.character("1"), .character("y"))
     #expect(driver.shows("Why: progress at R1"))
@@ -43,7 +43,7 @@ import Testing
     #expect(driver.model.overlay == nil)
   }
 
-  @Test func `the Why window names the protocol rules that applied to the last event`() throws {
+  @Test func `the Why window names the protocol rule that was checked in the last step`() throws {
     var driver = try ScreenshotState.request.driver()
     driver.press(.character("y"))
     let text = driver.render(120, 36).text
@@ -65,7 +65,7 @@ import Testing
   }
 
   @Test
-  func `the Why window skips a crashed replica when it opens, but the user can still select it`()
+  func `if the selected replica has crashed, the Why window opens on a running replica`()
     throws
   {
     var driver = try ScreenshotState.request.driver()
@@ -116,7 +116,7 @@ import Testing
     }
   }
 
-  @Test func `a request that prepared in two views is explained with the later view`() throws {
+  @Test func `if a request prepared in views 0 and 1, the Why window reports view 1`() throws {
     var driver = try ScreenDriver()
     for line in ["lose COMMIT *>* v0", "request alice put x 1", "run until view = 1", "run 200ms"] {
       driver.command(line)
@@ -127,7 +127,7 @@ import Testing
 }
 
 @Suite struct `The replica state window` {
-  @Test func `the window shows the second copy of a Byzantine replica that runs as two copies`()
+  @Test func `when a Byzantine replica runs as two instances, the state window shows the second too`()
     throws
   {
     var driver = try ScreenshotState.request.driver()

@@ -4,12 +4,14 @@
 /// This works across views and during a view change, but not across a reconfiguration.
 extension Replica {
   /// Sends a lagging replica the stored batches that it has not executed, up to its high watermark.
+  ///
+  /// Sends nothing if the rule `decisionVouched` is disabled.
   mutating func forwardDecisions(to status: Status, _ effects: inout [Effect]) {
     for executedBatch in optimisations.executedBatches {
       let isNewToReceiver: Bool = executedBatch.sequence > status.lastExecuted
-      // This replica may have executed a forwarded batch without sending its own PREPARE and
-      // COMMIT. The lagging replica may need those votes. Setting `isBehind` makes this replica ask
-      // for the messages that it needs in order to vote.
+      // The lagging replica may need this replica's votes. If this replica executed a forwarded
+      // batch, it may never have voted. Set `isBehind` to fetch the messages that it needs in order
+      // to vote.
       if executedBatch.wasForwarded,
         log[executedBatch.sequence]?.handledPhase ?? .committed < .committed,
         isNewToReceiver || status.missing.contains(where: { $0.sequence == executedBatch.sequence })
@@ -40,7 +42,8 @@ extension Replica {
     guard isWithinWatermarks(n) else {
       return .outsideWatermarks(n, low: lowWatermark, high: highWatermark)
     }
-    // The digest does not cover signatures, so a Byzantine sender could replace them.
+    // Verify the clients' signatures. The batch digest does not cover them, so a Byzantine sender
+    // could have replaced a signature.
     if !settings.requestsUseMACs, isOn(.requestsAuthentic),
       let forgedRequest = decision.batch.requests.first(where: { !$0.isAuthentic(for: id) })
     {
@@ -60,10 +63,10 @@ extension Replica {
     }
   }
 
-  /// Executes the next batch if f + 1 replicas report having executed it, and returns whether it
-  /// did.
+  /// Executes the next batch of the current epoch if f + 1 replicas report having executed it.
   ///
-  /// One of those replicas is correct, so the batch has committed.
+  /// At least one of those replicas is correct, so the batch has committed. Returns whether a batch
+  /// was executed.
   mutating func executeForwardedDecision(_ effects: inout [Effect]) -> Bool {
     let n: SequenceNumber = lastExecuted.next
     guard n <= epochEnd,
@@ -90,8 +93,10 @@ extension Replica {
     }
   }
 
-  /// Returns whether the batch at n was executed because other replicas forwarded it as committed,
-  /// so that no votes are needed for it.
+  /// Returns whether this replica executed sequence number `n` from a batch that other replicas
+  /// forwarded.
+  ///
+  /// Such a batch needs no votes.
   package func wasForwarded(_ n: SequenceNumber) -> Bool {
     settings.forwardsDecisions
       && optimisations.executedBatches.contains { $0.sequence == n && $0.wasForwarded }

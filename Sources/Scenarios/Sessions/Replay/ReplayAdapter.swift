@@ -1,21 +1,21 @@
 internal import Language
 internal import Simulation
 
-/// Replays a saved session without losing branches or notes, even if the simulation engine has
-/// changed since the save.
+/// Adapts the replay of a saved session to a simulation engine that has changed since the save.
 ///
-/// Every saved step becomes at least one replayed step. If a saved command is rejected, or a saved
-/// event does not happen, the replay records an empty step. A command such as `run 1s` may also
-/// trigger events that were not in the saved run. Those events add steps and shift later step
-/// numbers.
+/// The aim is to keep the session's branches and notes, which refer to step numbers:
+///
+/// - If a saved command is rejected, or a saved event does not happen, an empty step takes its
+///   place.
+/// - If a command such as `run 1s` triggers new events, later step numbers are shifted to match.
 struct ReplayAdapter: Sendable {
   private(set) var skippedCommands: [ReplayReport.SkippedCommand] = []
   /// For each branch ID, the ranges of steps that exist in the replay but not in the saved run, in
   /// ascending order.
   private var extraSteps: [Int: [Range<Int>]] = [:]
-  /// The branch and step at which the replay of the session file's current line started.
+  /// The branch and step just before the current command was replayed.
   private var positionBeforeLine: Moment = Moment(branch: 0, step: 0)
-  /// The total number of steps in all branches before the session file's current line was replayed.
+  /// The total number of steps in all branches just before the current command was replayed.
   private var stepCountBeforeLine: Int = 0
 
   func stepMap(of branch: Int, in history: History) -> StepMap {
@@ -33,8 +33,8 @@ struct ReplayAdapter: Sendable {
     guard case .run = command, history.endTimeIfNoEvents(command) == nil else {
       return ResumableOperation(again: command)
     }
-    // In the saved session, this `run` forked the history. Here it would only repeat steps that
-    // already exist, so add no step. `finish` then throws, and the command is reported as skipped.
+    // This `run` started a new branch in the saved session, but now it would only repeat existing
+    // steps. Do nothing, so that the command is reported as skipped.
     if history.step < history.end { return ResumableOperation(.forward(0)) }
     return ResumableOperation(command, ignoring: history.breakpoints)
   }
@@ -71,9 +71,10 @@ struct ReplayAdapter: Sendable {
     }
   }
 
-  /// Skips a line of the session file that the simulation rejected.
+  /// Skips a saved command that the simulation rejected, and adds it to `skippedCommands`.
   ///
-  /// Rethrows the rejection unless a change in the simulation engine could have caused it.
+  /// A newer simulation engine may reject a command that an older one accepted. Rejections that
+  /// cannot arise this way, such as that of a `goto`, are rethrown.
   mutating func recover(
     from rejection: CommandError, _ line: Session.Line, in history: inout History
   ) throws(CommandError) {

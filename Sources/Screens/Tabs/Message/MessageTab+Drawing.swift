@@ -30,7 +30,7 @@ struct MessageDrawing: ClickableDrawing {
     drawDetails(&buffer, layout, selectedCopy)
   }
 
-  /// Draws the details of the message as it was sent to the selected recipient.
+  /// Draws the details of the selected recipient's copy of the message.
   ///
   /// A divider above the details shows the message's ID and the recipient.
   private func drawDetails(_ buffer: inout CellBuffer, _ layout: MessageLayout, _ copy: SentCopy) {
@@ -136,8 +136,9 @@ struct MessageDrawing: ClickableDrawing {
       : Span(", posing as \(message.author)", .fault)
   }
 
-  /// Returns a short name for the message, without the contents that the details pane already
-  /// shows.
+  /// Returns a short name for the message.
+  ///
+  /// The contents of a VIEW-CHANGE or NEW-VIEW are left out, because the details pane shows them.
   private func heading(_ message: Message) -> String {
     switch message {
     case .viewChange, .newView: "\(message.kind.rawValue) \(message.view?.description ?? "")"
@@ -242,8 +243,10 @@ extension MessageDrawing {
       statusWidth: statusWidth, macWidth: macWidth)
   }
 
-  /// Returns a label with the key number and the validity of the recipient's MAC, or "none" if
-  /// there is no such MAC.
+  /// Returns a label such as "key 1 valid", which says which session key the recipient's MAC uses
+  /// and whether the MAC is valid.
+  ///
+  /// The label is "none" if the message has no MAC for the recipient.
   private func macLabel(_ copy: SentCopy, _ sentMessage: SentMessage) -> Span {
     let deliveryFormatter: DeliveryFormatter = DeliveryFormatter(
       copy, of: sentMessage, to: recipient(copy), in: world, formatter)

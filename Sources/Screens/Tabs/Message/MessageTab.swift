@@ -14,7 +14,7 @@ struct MessageTab: TabDefinition {
   ///
   /// A multicast has a separate ID for each recipient.
   var messageID: Int?
-  /// Whether the arrow keys scroll the details pane rather than select a recipient.
+  /// Whether the details pane has the keyboard focus, so that the arrow keys scroll it.
   var isDetailsFocused = false
   /// How many lines of the details are scrolled out at the top.
   var scrollOffset = 0

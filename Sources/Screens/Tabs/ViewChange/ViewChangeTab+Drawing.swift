@@ -89,8 +89,8 @@ struct ViewChangeDrawing: Drawing {
     let stageLines: [ViewChangeLine] = reserveRows(
       text: stageLine(table, captions, width: size.columns))
     let footer: [ViewChangeLine] = reserveRows([grid.footer])
-    // The "Selected:" caption adds little if the table already highlights the selected replica. In
-    // that case, reserve its row only after the important notes have theirs.
+    // If the table already highlights the selected replica, the "Selected:" caption adds little.
+    // Important notes then take priority over the caption.
     let isSelectedReplicaInTable: Bool =
       item == nil && table.viewChangeRows.contains { $0.sender == scene.replica }
     var caption: [ViewChangeLine] =
@@ -258,8 +258,10 @@ private struct NoteLayout {
     }
   }
 
-  /// Adds notes in their shortest wording, then uses any remaining rows to expand the important
-  /// ones.
+  /// Adds the notes that are at least as important as `lowestImportance`, as far as `rows` allows.
+  ///
+  /// Each note first gets its shortest wording. If rows are left over, the most important notes get
+  /// their longest wording instead.
   mutating func fill(upTo lowestImportance: ViewChangeNote.Importance, rows: inout Int) {
     let indicesByImportance: [Int] = notes.indices.filter {
       linesByNoteIndex[$0] == nil && notes[$0].importance <= lowestImportance

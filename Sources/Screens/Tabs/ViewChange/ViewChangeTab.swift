@@ -11,7 +11,9 @@ struct ViewChangeTab: TabDefinition {
   var view: View?
   /// The message delivery or sequence number that is selected in the table; nil if there is none.
   var tableSelection: ViewChangeItem?
-  /// The view that the table showed when `tableSelection` was set.
+  /// The view number of the view change that `tableSelection` belongs to.
+  ///
+  /// The selection does not apply to the table of any other view change.
   var viewWhenSelected: View?
   /// The view-change events found so far on the current branch.
   var viewChangeEvents: EventArchive = EventArchive(of: .viewChanges)
@@ -96,9 +98,10 @@ struct ViewChangeTab: TabDefinition {
     ) { tab, context, words in tab.viewChangeLines(for: words, in: context.scene) }
   ]
 
-  /// Resets the tab and returns its contents for one view change as lines of plain text.
+  /// Resets the tab and describes one view change in lines of plain text.
   ///
-  /// `words` may give the view number. Returns nil if they are invalid.
+  /// `arguments` are the words typed after the `view-change` command: nothing, or a view number. A
+  /// nil result means that they are invalid.
   mutating func viewChangeLines(for words: [String], in scene: Scene) -> [String]? {
     let viewNumber: Int? = words.firstWordAsNumber
     guard

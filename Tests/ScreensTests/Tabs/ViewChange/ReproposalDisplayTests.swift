@@ -45,7 +45,7 @@ import Testing
     #expect(checkedStepCount > 40)
   }
 
-  @Test func `disabling a rule does not change how an earlier NEW-VIEW is explained`()
+  @Test func `turning off null requests does not change the explanation of a past NEW-VIEW`()
     throws
   {
     var driver = try ScreenDriver()

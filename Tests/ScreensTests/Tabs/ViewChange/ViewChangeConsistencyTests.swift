@@ -98,7 +98,7 @@ import Testing
   }
 
   @Test(arguments: [4, 7])
-  func `the PRE-PREPAREs that the tab derives for a NEW-VIEW match an independent computation`(
+  func `the re-proposals shown for a NEW-VIEW match those of a reference implementation`(
     _ replicaCount: Int
   ) throws {
     var (correctCount, wrongCount, previewCount) = (0, 0, 0)
@@ -113,8 +113,8 @@ import Testing
           let derivation = NewViewDerivation(
             from: newView.content.viewChanges, newView, rulesOff: world.rulesOff,
             under: world.settings)
-          // Recompute O independently: each sequence number gets the digest prepared in the highest
-          // view in V.
+          // Recompute the NEW-VIEW's PRE-PREPAREs independently. Each sequence number gets the
+          // digest that prepared in the highest view, or the null request if none prepared.
           let expectedO = referenceProposals(newView.content.viewChanges)
           let derivedO = derivation.expectedProposals.rows.map { "\($0.sequence) \($0.digest)" }
           #expect(derivedO == expectedO, context)
@@ -138,11 +138,10 @@ import Testing
       "\(correctCount) right, \(wrongCount) wrong, \(previewCount) previews")
   }
 
-  /// Checks that the tab shows the new primary one VIEW-CHANGE short of a quorum just before it
-  /// sends the NEW-VIEW.
+  /// Checks what the tab shows one step before the NEW-VIEW is sent.
   ///
-  /// The NEW-VIEW must include all the VIEW-CHANGEs shown. Returns 1, or 0 if the check is skipped
-  /// because the primary is faulty or in another view.
+  /// The new primary must need exactly one more VIEW-CHANGE, and those that it has must all be in
+  /// the NEW-VIEW. Returns 1 if the check ran, or 0 if the primary is faulty or in another view.
   private func checkStepBeforeNewView(
     _ fuzzer: ViewChangeFuzzer, _ record: ViewChangeRecord, _ newView: TrackedMessage<NewView>,
     _ comment: Comment
