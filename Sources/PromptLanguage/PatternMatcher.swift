@@ -2,7 +2,8 @@ internal import Language
 
 /// Matches a line that the user typed against the accepted wordings of a command.
 struct PatternMatcher {
-  /// The values that a pattern element matched, and the index in `terms` just after the match.
+  /// The result of matching one part of a pattern: the captured values, and the index of the next
+  /// unread word or symbol.
   typealias Match = (values: [String], end: Int)
 
   /// Caches the matches of each named sub-pattern at each position, so that matching a list does
@@ -23,10 +24,10 @@ struct PatternMatcher {
     (self.line, self.terms, self.context, self.ignoredWords) = (line, terms, context, ignoredWords)
   }
 
-  /// Finds the first pattern of `phrasing` that matches the whole line.
+  /// Matches the whole line against each pattern of a command, and returns the first match.
   ///
-  /// Returns the action that the pattern stands for, and the values of its placeholders. A match
-  /// that expands to no commands is skipped.
+  /// The result holds the action to perform and the values of the pattern's placeholders. A match
+  /// that would produce an empty list of commands is skipped.
   func firstMatch(of phrasing: Phrasing) -> (meaning: Meaning, slots: [[String]])? {
     let argumentMatchers: [PatternMatcher] = makeArgumentMatchers(for: phrasing)
     for pattern in phrasing.patterns where !argumentMatchers.isEmpty {
@@ -45,8 +46,9 @@ struct PatternMatcher {
 
   /// Finds the command's verb in the line, and returns a matcher for the remaining words.
   ///
-  /// If the verb or its synonyms occur several times, there is one matcher per occurrence, up to
-  /// `maxVerbOccurrences`. A command without a verb gets one matcher for the whole line.
+  /// A line with several possible verbs gets one matcher for each, up to `maxVerbOccurrences`. If
+  /// the command requires exact wording, the verb must come first. A command without a verb gets
+  /// one matcher for the whole line.
   private func makeArgumentMatchers(for phrasing: Phrasing) -> [PatternMatcher] {
     func matcher(_ terms: [Term]) -> PatternMatcher {
       PatternMatcher(
@@ -67,7 +69,7 @@ struct PatternMatcher {
     return Array(argumentMatchers.prefix(Self.maxVerbOccurrences))
   }
 
-  /// How many words of one line are tried, at most, as the command's verb.
+  /// The maximum number of occurrences of a command's verb that are tried in one line.
   private static let maxVerbOccurrences: Int = 4
 
   /// Matches `word` at `start`, and returns the index after the match, or nil if there is none.
@@ -108,9 +110,10 @@ struct PatternMatcher {
     return partialMatches
   }
 
-  /// Returns the possible matches of `choice` at index `start`, at most one per end index.
+  /// Returns the ways in which a word or a placeholder, such as `REPLICA`, matches the line at
+  /// index `start`.
   ///
-  /// `choice` is a literal word, or a placeholder such as `REPLICA`.
+  /// No two of the matches end at the same index.
   func matches(of choice: String, at start: Int) -> [Match] {
     guard CommandPattern.isPlaceholder(choice) else {
       return matchSkippingFillers(from: start) { end(of: choice, at: $0).map { ([""], $0) } }

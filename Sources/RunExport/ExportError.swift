@@ -12,14 +12,14 @@ package struct ExportError: Error, CustomStringConvertible {
   ///
   /// - Parameters:
   ///   - reason: The limit, and how far the run exceeds it.
-  ///   - steps: A range of steps that would fit; nil if even the first step is too large.
+  ///   - steps: A shorter range of steps to suggest to the user, if one is known.
   init(tooLarge reason: String, fitting steps: ClosedRange<Int>?) {
     let example: String =
       steps.map { ", such as --from \($0.lowerBound) --to \($0.upperBound)" } ?? ""
     description = "\(reason); narrow it with --seq N, --view V or a range of steps\(example)"
   }
 
-  /// Creates the error for a run with more frames than the format allows.
+  /// Creates the error for an export with too many animation frames.
   init(tooLarge reason: String, _ frames: [Frame], limit: Int) {
     let steps: [Int] = frames.map(\.moment.step).sorted()
     self.init(

@@ -13,14 +13,13 @@ protocol SearchAccumulator: Sendable {
 }
 
 extension SearchAccumulator {
-  /// Runs units of work in parallel, with the same result as running them sequentially.
+  /// Runs units of work in parallel, and records their outcomes in the order of the units.
   ///
   /// - Parameters:
   ///   - units: The numbers of the units, in order.
   ///   - jobs: How many units may be in progress at once.
-  ///   - isOver: Returns true to stop. It is called before and during each unit, by one job at a
-  ///     time.
-  ///   - work: Runs one unit. It should stop when its second argument returns true.
+  ///   - isOver: Returns true to stop the search. It is never called concurrently.
+  ///   - work: Runs one unit. It should stop when its `isCancelled` argument returns true.
   mutating func run(
     _ units: StrideTo<Int>, jobs: Int, until isOver: @escaping (Self) -> Bool,
     work: @Sendable (_ unit: Int, _ isCancelled: () -> Bool) -> Outcome
@@ -44,8 +43,8 @@ private final class OrderedWorkQueue<Totals: SearchAccumulator>: @unchecked Send
   private var remainingWorkUnits: StrideToIterator<Int>
   private var totals: Totals
   private let shouldStop: (Totals) -> Bool
-  /// The number of work units that have been started, and the number whose outcomes have been added
-  /// to `totals`.
+  /// The number of work units that have been started, and the number whose outcomes have been
+  /// recorded.
   private var (startedCount, recordedCount): (Int, Int) = (0, 0)
   /// The outcomes that are waiting for an earlier unit to finish, keyed by their unit's position.
   private var pendingOutcomes: [Int: Totals.Outcome] = [:]

@@ -45,8 +45,9 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
   public internal(set) var viewChangeSenders = ReplicaSet()
   /// The latest DO-VIEW-CHANGE from each sender for this view.
   public internal(set) var doViewChanges: [DoViewChange] = []
-  /// Whether the replica has sent its DO-VIEW-CHANGE for this view or, as the new primary, recorded
-  /// its own.
+  /// Whether the replica has created its DO-VIEW-CHANGE for this view.
+  ///
+  /// A backup sends it to the new primary; the new primary stores its own.
   var hasIssuedDoViewChange = false
   /// The number of view changes since the replica last executed an entry.
   var consecutiveViewChanges = 0
@@ -208,7 +209,7 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
     replicaTimers.resetAfterCrash()
     if recovery != nil { return broadcastRecovery(&effects) }
     // Request any missed entries at once, because the replica might otherwise not notice the gap
-    // for a long time (not in the paper).
+    // for a long time. The VR paper does not include this step.
     if status == .normal { requestState(view, after: logEnd, &effects) }
   }
 

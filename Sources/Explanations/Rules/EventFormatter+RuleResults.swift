@@ -14,7 +14,8 @@ extension EventFormatter {
     var notYetSatisfied: String?
     /// The sentence that explains why the rule ignores a message or a timeout.
     var ignored: String = "the message contains nothing new"
-    /// Alternative short rejection reasons for a table cell, from longest to shortest.
+    /// Short versions of the rejection reason, longest first, so that a table can pick one that
+    /// fits.
     var briefRejections: [String] = []
   }
 

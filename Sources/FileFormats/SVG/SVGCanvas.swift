@@ -8,7 +8,7 @@ struct SVGCanvas {
   private let theme: Theme
   /// The theme's default background colour, which fills the whole image.
   private let pageColour: String
-  /// The SVG rectangles for cells whose background differs from `pageColour`.
+  /// The SVG rectangles for cells whose background differs from `imageBackgroundColour`.
   private(set) var backgrounds: [String] = []
   /// The foreground layers, in order of first use.
   private(set) var layers: [SVGLayer] = []
@@ -76,7 +76,7 @@ struct SVGCanvas {
   }
 
   /// Builds a rectangle for each run of cells that share a background colour other than
-  /// `pageColour`.
+  /// `imageBackgroundColour`.
   ///
   /// Identical runs in adjacent rows are merged, so that no seam shows between them.
   private mutating func paintBackgrounds(_ colour: (Style) -> String) {

@@ -2,8 +2,8 @@
 extension Message {
   /// The membership epoch whose key must sign the message.
   ///
-  /// The value is nil for messages that use the sender's long-term key, such as requests and
-  /// catch-up messages.
+  /// The value is nil for messages that use the sender's long-term key, such as REQUEST, STATUS and
+  /// FETCH.
   package var keyEpoch: Int? {
     switch self {
     case .prePrepare, .prepare, .commit, .reply, .viewChange, .newView, .viewChangeAck: view?.epoch

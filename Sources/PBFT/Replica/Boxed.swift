@@ -3,7 +3,9 @@ protocol EmptyByDefault: Hashable, Sendable {
   init()
 }
 
-/// A box for rarely used state, which takes one machine word and has nothing to copy while empty.
+/// Heap storage for a value that is usually empty.
+///
+/// The box takes one machine word. An empty box has no heap storage, so it is cheap to copy.
 enum Boxed<Value: EmptyByDefault>: Hashable, Sendable {
   case empty
   indirect case filled(Value)

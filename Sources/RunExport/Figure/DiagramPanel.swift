@@ -8,9 +8,8 @@ internal import Screens
 
 /// One space-time diagram in SVG: a line for each node, and a column for each phase.
 ///
-/// A static figure draws each message once, in its final state, such as delivered or lost. A web
-/// page can replay the run, so it gets one arrow per state, tagged with the steps at which to show
-/// it.
+/// A static figure shows only the final status of each message, such as delivered or lost. A web
+/// page replays the run, so it holds a separate arrow for each status that the message has had.
 struct DiagramPanel {
   let recordedDiagram: RecordedDiagram
   let cluster: ClusterRecording
@@ -96,12 +95,12 @@ struct DiagramPanel {
     var arrowCountByPath: [[Int]: Int] = [:]
     var drawnArrows: [(isDrawnOnTop: Bool, markup: String)] = []
     for arrowHistory in recordedDiagram.arrowHistories {
-      // Arrows with the same column, sender and recipient start side by side, so that each can be
-      // seen.
       let finalArrow: MessageDiagram.Arrow = arrowHistory[arrowHistory.count - 1].arrow
       let arrowPathKey: [Int] = [
         column(of: finalArrow), Int(y(finalArrow.from)), Int(y(finalArrow.to)),
       ]
+      // Spread arrows with the same column, sender and recipient over six starting points, so that
+      // they overlap less.
       let offset: Double = Double(arrowCountByPath[arrowPathKey, default: 0] % 6) * 9
       arrowCountByPath[arrowPathKey, default: 0] += 1
       for index in writer.isForWebPage ? arrowHistory.indices : arrowHistory.indices.suffix(1) {

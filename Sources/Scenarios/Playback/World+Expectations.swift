@@ -2,7 +2,8 @@ internal import Explanations
 internal import PBFT
 package import Simulation
 
-/// The rules for which ignoring a duplicate or late message also satisfies `expect refused RULE`.
+/// The rules for which a scenario's `expect refused RULE` line passes even if the message was
+/// merely ignored as a duplicate or as late.
 ///
 /// Scenarios written for release 0.1 rely on this.
 private let rulesWhereIgnoredCountsAsRefused: RuleSet = [
@@ -11,11 +12,10 @@ private let rulesWhereIgnoredCountsAsRefused: RuleSet = [
 ]
 
 extension World {
-  /// Returns whether a scenario's assertion of this condition passes.
+  /// Returns whether a scenario's `expect` line with this condition passes.
   ///
-  /// An assertion passes if its condition holds. For some PBFT rules, `refused RULE` also passes if
-  /// the rule only ignored a message, as scenarios from release 0.1 expect. This exception does not
-  /// apply inside `not`, as scenarios from release 0.2 expect.
+  /// It passes if the condition holds. For compatibility with release 0.1, a message that certain
+  /// PBFT rules ignore also counts as rejected.
   package func meets(expectation condition: Condition) -> Bool {
     if holds(condition) { return true }
     guard settings.protocol == .pbft else { return false }
@@ -27,6 +27,8 @@ extension World {
       return rulesWhereIgnoredCountsAsRefused.contains(rule) && holds(.nothingNew(rule, scope))
     case .and(let left, let right): return meets(expectation: left) && meets(expectation: right)
     case .or(let left, let right): return meets(expectation: left) || meets(expectation: right)
+    // Conditions inside `not` are evaluated strictly, because scenarios written for release 0.2
+    // rely on that.
     default: return false
     }
   }

@@ -5,7 +5,8 @@ internal import Scenarios
 /// The text shown at the current point of a lesson, a quiz or the introductory tour.
 struct Narration {
   let text: String
-  /// The progress counter shown before the text, such as `3/12`.
+  /// The counter shown before the text, such as `3/12`: the progress of a lesson or tour, or the
+  /// score of a quiz.
   let progressLabel: String
   /// The texts of the whole lesson or tour, used to choose a panel height that fits the longest.
   let allTexts: [String]
@@ -97,10 +98,10 @@ struct LessonDrawing: Drawing {
     title.last?.isPunctuation == true ? title : title + "."
   }
 
-  /// Returns the height of the lesson panel.
+  /// Returns the height of the lesson panel, in rows.
   ///
-  /// The height is at most `narrationLimit` rows if there is only the lesson's text, and at most
-  /// `totalLimit` with a question or assignment.
+  /// A panel with only text is limited to `narrationLimit`. A panel that also shows a question or
+  /// assignment is limited to `totalLimit`.
   func lessonPanelHeight(_ width: Int, narrationLimit: Int, totalLimit: Int) -> Int {
     guard let narration else { return 0 }
     // Size the panel for the lesson's longest text, so that the layout does not jump as the lesson

@@ -10,7 +10,9 @@ package struct Model: SharedState, Sendable {
   package internal(set) var playback: Playback
   @CopyOnWrite package var preferences: Preferences
   package var display: Display = Display()
+  /// The current tab, and the selections that all tabs share.
   package internal(set) var cursor: ScreenSelection = ScreenSelection()
+  /// The lesson, quiz or introductory tour that is in progress, if any.
   package internal(set) var teachingAids: TeachingAids
   /// The scenarios that can be opened, and the one that is open.
   package var scenarioLibrary: ScenarioLibrary = ScenarioLibrary()

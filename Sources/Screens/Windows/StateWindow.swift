@@ -9,13 +9,12 @@ internal import Simulation
 struct StateWindow: ScrollingWindow {
   /// The number of lines by which the window is scrolled.
   var scrollOffset: Int = 0
-  /// The keys that select a replica work while this window is open.
   let showsSelectedReplica: Bool = true
-  /// The keys that move through the history work while this window is open.
   let showsCurrentStep: Bool = true
 
   func title(in scene: Scene) -> String { "State of \(scene.replica)" }
-  /// Returns the data that the window needs from the history: the message count of each request.
+  /// Returns what the window must look up in the history: how many messages each client request has
+  /// caused.
   func requiredHistoryData(in scene: Scene) -> [HistoryLookup] { [.costs] }
 
   func lines(for region: Region, _ scene: Scene) -> [[Span]] {

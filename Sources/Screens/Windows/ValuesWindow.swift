@@ -11,10 +11,9 @@ struct ValuesWindow: ListWindow {
   /// The index of the selected row.
   var selectedItemIndex: Int
 
-  /// Returns the values of a replica that the user can watch.
+  /// Returns one watch expression for each replica variable that the window lists.
   ///
-  /// These are its status, view and last executed sequence number, any watermarks, the phases of up
-  /// to 20 sequence numbers, and up to 20 stored keys.
+  /// The list is limited to 20 sequence numbers and 20 keys of the key-value store.
   static func expressions(of replica: ReplicaID, in world: World) -> [WatchExpression] {
     let summary = world.summary(of: replica)
     let phases = world.queryableSequences(at: replica).suffix(20).map {

@@ -1,7 +1,8 @@
 internal import PBFT
 
-/// The tentative executions (§5.1) and rollbacks of one sequence number, recorded so that the
-/// conditions `tentative` and `rolled-back` can be evaluated.
+/// The tentative executions (§5.1) and rollbacks at one sequence number.
+///
+/// A scenario queries them with the conditions `tentative` and `rolled-back`.
 struct TentativeRecord: SequenceRecord {
   /// One tentative execution or rollback of a batch at a replica.
   struct Entry: Equatable, Sendable {
@@ -32,10 +33,10 @@ extension World {
         replica: replica, digest: execution.batch.digest, isRollback: isRollback))
   }
 
-  /// Returns whether a tentative execution of `n` at the replica is on record.
+  /// Returns whether the replica has a recorded tentative execution at sequence number `n`, or a
+  /// rollback if `isRollback` is true.
   ///
-  /// With `isRollback`, it looks for a rollback instead. If `name` is given, the batch must have
-  /// that digest.
+  /// If `digestName` is not nil, only a batch with that digest counts.
   func hasTentativeEntry(
     _ n: SequenceNumber, _ name: DigestName?, isRollback: Bool, at replica: ReplicaID
   ) -> Bool {

@@ -51,9 +51,9 @@ extension TimeCommand {
   /// its target.
   public static let forwardSearchLimit = 3_000
 
-  /// Whether the command needs a history that records earlier steps.
+  /// Whether the command works only if earlier steps are recorded.
   ///
-  /// This includes a forward search, which must go back to its starting step if it finds nothing.
+  /// This is true even for `next`, which rewinds to its starting step if it finds nothing.
   public var needsPast: Bool {
     switch self {
     case .back, .backFor, .backUntil, .next, .previous, .goTo, .goToTime, .forget: true

@@ -35,7 +35,8 @@ extension QuestionGenerator {
         rejection = (result.rule, message)
       }
     }
-    // Skip rejections for an outdated key, because the question does not show which key a MAC uses.
+    // Ask no question if the message was rejected for an outdated MAC key, because the student
+    // cannot see the key.
     guard let (rule, message) = rejection, rule != .keyCurrent else { return nil }
     let acceptedPrePrepare =
       recipient.lastExecuted.next <= recipient.highWatermark
@@ -118,7 +119,8 @@ extension QuestionGenerator {
 
   /// Asks how many more replies a client needs to have f + 1 matching replies (§4.1).
   func missingRepliesQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
-    // Under these settings, f + 1 matching replies are not always enough (section 5.1).
+    // Skip the question under the optimisations of §5.1, where f + 1 matching replies are not
+    // always enough.
     guard !settings.executesTentatively, !settings.needsReplyQuorum, !settings.usesDigestReplies
     else { return nil }
     let clients = world.clients.filter { $0.outstandingRequest != nil }

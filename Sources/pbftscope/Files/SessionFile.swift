@@ -5,7 +5,7 @@ internal import Scenarios
 internal import Screens
 internal import Simulation
 
-/// Loads and saves session files, which hold a scenario, a `session` line and the recorded actions.
+/// Loads and saves session files, which hold a scenario followed by the user's recorded actions.
 enum SessionFile {
   /// A loaded session, or a scenario that has not been played yet.
   struct LoadedRun {
@@ -39,8 +39,8 @@ enum SessionFile {
         session != nil && session?.ignoredLastLine == nil && !loaded.hasComments
         && loaded.report.matchesSavedRun
       report = loaded.report
-      // The file lists, by number, the lesson pauses that the user has reached. Use the list only
-      // up to its first gap: for pauses 1, 2 and 4, the lesson resumes from pause 2.
+      // The file lists the lesson stops (points where the lesson waits) that the user has reached.
+      // Ignore those after a gap: given stops 1, 2 and 4, the lesson resumes from stop 2.
       let consecutiveStops = loaded.reachedStops.enumerated().prefix {
         $0.element.number == $0.offset + 1
       }
@@ -65,9 +65,8 @@ enum SessionFile {
 
   /// Loads a scenario or session from a file.
   ///
-  /// If only the start of the file is valid, the error tells the user what to type to load that
-  /// part. `partialLoadCommand` returns the text to type, given the number of the first invalid
-  /// line.
+  /// If only the start of the file is valid, the error suggests a command that loads that part.
+  /// `partialLoadCommand` builds this command from the number of the first invalid line.
   static func load(
     _ path: String, text: String? = nil, limit: Int, toLine line: Int?,
     by read: SessionReadFunction = readWithoutProgress,
@@ -88,7 +87,7 @@ enum SessionFile {
     FileError("\(path): loading was cancelled, and nothing has changed")
   }
 
-  /// Creates a new cluster with one request from the first client in flight to the primary.
+  /// Creates a run of a new cluster in which the first client has just sent one request.
   static func newCluster(_ configuration: Configuration, _ limit: Int) throws(CommandError)
     -> LoadedRun
   {
@@ -123,7 +122,8 @@ enum SessionFile {
 }
 
 extension Model {
-  /// The points at which the lesson has paused so far, in the form that a session file stores.
+  /// The lesson stops (points where the lesson waits) that the user has reached, in the form that a
+  /// session file stores.
   var reachedStops: [ReachedLessonStop] {
     (lesson?.stopPositionsToSave ?? []).enumerated().map {
       ReachedLessonStop($0.offset + 1, $0.element)
@@ -149,8 +149,8 @@ extension SessionFile {
       guard status.st_mode & S_IFMT == S_IFREG else {
         throw FileError("\(path) is not a regular file; save under another name")
       }
-      // A locked file is an autosave file that is still in use. Let it pass this check, so that
-      // `OutputFile` rejects it below with a more specific error.
+      // Do not report a locked file here. It is an autosave file in use, which `OutputFile` rejects
+      // below with a more specific error.
       guard mayReplace || JournalFile.isLocked(path) else {
         throw FileError(
           "\(path) already exists with other content; save under another name")

@@ -8,9 +8,7 @@ struct RandomUser {
   private var generator: SyntaxGenerator
   let scenario: Scenario
   private(set) var history: History
-  /// The pauses in the scenario that the user has reached so far.
-  ///
-  /// Each entry holds the number of the pause, and the user's branch ID and step at that time.
+  /// The branch ID and step at which the user reached each `stop` line of the scenario.
   private var stopPositions: [(number: Int, branch: Int, step: Int)] = []
   /// A helper that runs each command in increments of random size.
   ///
@@ -37,9 +35,8 @@ struct RandomUser {
     history = History(scenario.configuration, limit: 1_500)
   }
 
-  /// The branch and step at which the user reached each pause in the scenario.
-  ///
-  /// Pauses on deleted branches are omitted.
+  /// The scenario's `stop` lines that the user has reached, except those reached on a branch that
+  /// is now deleted.
   var reachedStops: [ReachedLessonStop] {
     stopPositions.compactMap { stop in
       history.branches.firstIndex { $0.id == stop.branch }.map {
@@ -48,8 +45,7 @@ struct RandomUser {
     }
   }
 
-  /// Performs one random action: runs a command, navigates the history, or records that the
-  /// scenario's next pause was reached.
+  /// Performs one random action, such as running a command or moving through the history.
   mutating func performRandomAction() {
     switch generator.integer(below: 20) {
     case 0...8: perform(ResumableOperation(randomCommand()))
@@ -57,8 +53,7 @@ struct RandomUser {
       perform(ResumableOperation(.run(.milliseconds(generator.integer(below: 300)))))
     case 11...17: perform(ResumableOperation(randomHistoryCommand()))
     case 18:
-      // Jump to a random step and run a command there, so that new branches are created by many
-      // kinds of command.
+      // Jump to a random step first, so that the command may fork the history.
       history.go(
         to: generator.integer(below: history.branches.count), step: generator.integer(below: 60))
       perform(ResumableOperation(generator.coinFlip() ? .run(.milliseconds(1)) : randomCommand()))

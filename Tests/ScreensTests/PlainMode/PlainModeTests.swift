@@ -167,7 +167,7 @@ import Testing
     }
   }
 
-  @Test func `file, screenshot and quit commands return an action for the main program to perform`()
+  @Test func `the save, load, open, picture and quit commands are passed on to the main program`()
     throws
   {
     var session = PlainModeSession(try ScreenDriver())
@@ -191,7 +191,7 @@ import Testing
   }
 
   @Test
-  func `a user who deletes the steps of a running lesson is told how to reopen the lesson`()
+  func `after a lesson's history branch is deleted, a hint says how to reopen the lesson`()
     throws
   {
     var session = PlainModeSession(try ScreenDriver(lesson: Self.lesson("2-primary-crash.pbft")))
@@ -256,7 +256,7 @@ import Testing
   }
 
   @Test(arguments: ["80x3ox24", "80", "50x16", "401x24"])
-  func `the "tab" command rejects a malformed or unsupported screen size`(size: String) throws {
+  func `printing a tab fails if the requested width and height are invalid`(size: String) throws {
     var session = PlainModeSession(try ScreenDriver())
     #expect(session.enter("tab cluster \(size)").output.joined().contains("expected a size from"))
   }

@@ -97,7 +97,8 @@ struct TestCluster {
   }
 }
 
-/// Returns a symbolic reference to the digest of a batch that holds only the given request.
+/// Returns the value by which a command refers to the digest of one client request, alone in its
+/// batch.
 func digestReference(_ client: ClientID, _ timestamp: Int = 1) -> DigestName {
   .requests([RequestName(client, Timestamp(timestamp))])
 }

@@ -51,7 +51,7 @@ extension Exercise {
         ?? (grade.submissionError == nil))
   }
 
-  @Test func `adding a crashed replica to the cluster counts towards an exercise's fault limit`()
+  @Test func `a crashed spare replica counts towards the fault limit once it joins the cluster`()
     throws
   {
     let exercise = try Exercise(
@@ -68,7 +68,7 @@ extension Exercise {
     ("within-watermarks", "forge R0>R1 PRE-PREPARE v0 n250 null", false),
     ("join", "forge R0>R1 PRE-PREPARE v0 n1000000000 null", false),
   ])
-  func `without watermarks, a submission that forges a very high sequence number is rejected`(
+  func `with watermark checks off, the grader rejects a sequence number too high to simulate`(
     rule: String, line: String, isRefused: Bool
   )
     throws
@@ -77,7 +77,7 @@ extension Exercise {
     #expect((grade.submissionError?.text.contains("too high to simulate") == true) == isRefused)
   }
 
-  @Test func `"primary" in a submitted command means the replica that is primary at that point`()
+  @Test func `a student's "crash primary" command crashes the new primary after a view change`()
     throws
   {
     let exercise = try Exercise("task \"t\"\ngoal R1 crashed\nkeep not R0 crashed")
@@ -89,7 +89,7 @@ extension Exercise {
     ("delay R0>R3 1s", 4), ("delay R0>R3 1s\nrun 5s", 4),
     ("delay R0>R3 1s\nrun 5s\nrule quorum off", 4), ("delay *>R1 2s\nrun 5s", 3),
   ])
-  func `a "keep" condition has to hold only until the exercise's goals are reached`(
+  func `an exercise's invariant has to hold only until the student has reached the goals`(
     lines: String, points: Int
   ) throws {
     let exercise = try Exercise(
@@ -107,7 +107,7 @@ extension Exercise {
     ("goal time 30s\nkeep not violated", [3]), ("goal time 20s and not time 21s", [3]),
     ("goal time 30s\nlimit 10s", []), ("keep not violated", [3]),
   ])
-  func `an exercise detects goals that are reached without any action by the student`(
+  func `an exercise lists the goals that a student could reach by doing nothing`(
     goals: String, expectedLineNumbers: [Int]
   )
     throws
@@ -126,7 +126,7 @@ extension Exercise {
   ]
 
   @Test(arguments: submissionFiles)
-  func `a submission is read regardless of encoding, line endings or chat markup`(bytes: [UInt8])
+  func `a student's file may use UTF-16, Latin-1, any line ending or a Markdown code fence`(bytes: [UInt8])
     throws
   {
     let exercise = try Exercise(Exercise.partitionExerciseText)

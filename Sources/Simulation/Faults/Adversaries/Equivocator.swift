@@ -15,14 +15,12 @@ struct Equivocator: Adversary {
   let plan: Equivocation
   /// The conflicting proposals; nil until they have been sent.
   var sentProposals: SentProposals?
-  /// The backups that collude with this primary.
-  ///
-  /// Unless `plan` names the recipients, the accomplices and half of the other backups get the
-  /// first proposal, and the rest get the second. A PBFT primary with accomplices sends COMMITs
-  /// even if `plan.votes` is false.
+  /// The Byzantine backups that collude with this primary.
   var accomplices: [ReplicaID] = []
   /// Whether the primary has sent its COMMITs for the conflicting proposals.
   private var hasVoted: Bool = false
+  /// Whether a PBFT primary sends COMMITs after its conflicting proposals, instead of falling
+  /// silent.
   private var sendsVotes: Bool { plan.votes || !accomplices.isEmpty }
 
   /// The conflicting proposals that the primary has sent at one sequence number.
@@ -43,7 +41,9 @@ struct Equivocator: Adversary {
       }
     }
 
-    /// Returns one PREPARE for each other backup that was sent a proposal, matching that proposal.
+    /// Returns the PREPAREs that a colluding backup sends.
+    ///
+    /// Each PREPARE matches the proposal that its recipient was sent.
     func prepares(from replica: Replica) -> [AddressedMessage] {
       votes(from: replica) {
         .prepare(
@@ -98,6 +98,8 @@ struct Equivocator: Adversary {
     }
   }
 
+  /// Returns the conflicting proposals and any COMMITs for them, if they are ready and have not
+  /// been sent yet.
   mutating func unpromptedMessages(of replica: Replica, at now: Instant) -> [AddressedMessage] {
     let proposals: [AddressedMessage] = propose(as: replica)
     guard let sentProposals, sendsVotes, !hasVoted else { return proposals }
@@ -110,8 +112,8 @@ struct Equivocator: Adversary {
       let assignments = requestAssignments(
         of: replica.waitingRequests.map(\.request), among: replica.otherMembers)
     else { return [] }
-    // Send all the proposals at one sequence number: the lowest unexecuted one that the replica's
-    // log holds for any of these requests.
+    // To conflict, the proposals must share a sequence number. Reuse the first unexecuted one that
+    // is assigned to any of these requests.
     guard
       let slot = replica.log.slots.first(where: { slot in
         slot.sequence > replica.lastExecuted
@@ -143,8 +145,11 @@ struct Equivocator: Adversary {
       sentProposals.view, sentProposals.sequence, sentProposals.digests, sentProposals.requests)
   }
 
-  /// Assigns a request to each group of backups; returns nil until all the required requests have
-  /// arrived.
+  /// Decides which request to propose to which backups; returns nil until the required requests
+  /// have arrived.
+  ///
+  /// By default, the first request goes to the accomplices and half of the other backups. The
+  /// second request goes to the rest.
   private func requestAssignments(of requests: [Request], among otherReplicas: [ReplicaID])
     -> [RequestAssignment]?
   {
@@ -171,8 +176,8 @@ struct Equivocator: Adversary {
 /// Equivocation in VR and Multi-Paxos: the leader proposes different requests at one sequence
 /// number.
 ///
-/// The leader withholds its proposals until it has two requests, or those that `plan` names.
-/// Afterwards it falls silent, or continues and announces that the sequence number is decided.
+/// The leader first waits for two requests, or for those that `plan` names. After proposing them,
+/// it falls silent unless `plan.votes` is true.
 extension Equivocator {
   mutating func intercept(
     _ message: Message, to recipient: Principal, from nodeContext: FaultyNodeContext

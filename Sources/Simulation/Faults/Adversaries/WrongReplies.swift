@@ -1,6 +1,6 @@
 internal import PBFT
 
-/// The fault `lie-to-clients`: replies to every client with a result that no execution produced.
+/// The fault `lie-to-clients`: replaces the result in a reply with the text `LIE`.
 struct WrongReplies: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard case .reply(let reply) = message else { return nil }

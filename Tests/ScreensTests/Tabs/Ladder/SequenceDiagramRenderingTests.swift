@@ -7,8 +7,8 @@ import Testing
 @testable import Screens
 
 @Suite struct SequenceDiagramRenderingTests {
-  /// Returns the interface under test after a run in which messages were lost, held, duplicated,
-  /// delayed, rejected and reordered.
+  /// Returns a UI test driver whose simulation has run with message faults, such as loss, delay and
+  /// duplication.
   static func driverWithFaults() throws -> ScreenDriver {
     var driver = try ScreenDriver()
     driver.press(.step, times: 6)
