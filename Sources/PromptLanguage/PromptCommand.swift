@@ -28,11 +28,11 @@ package enum PromptCommand: Hashable, Sendable {
     }
   }
 
-  /// The canonical text, which parses back to the same command.
+  /// The command as text that parses back to the same command.
   package var text: String {
     switch self {
-    // Use the Compare tab's current name. `statement.text` gives `show beside`, the spelling in
-    // saved sessions.
+    // `statement.text` would give `show beside`, the spelling in saved sessions. Users know that
+    // tab as Compare.
     case .statement(.lesson(.show(.compare))): "show compare"
     case .statement(let statement): statement.text
     case .query(let query): query.text

@@ -36,7 +36,7 @@ import Testing
     #expect(acceptingReplicas(for: honestSigner.advanced(toEpoch: 1), in: 1) == [1, 2, 3])
   }
 
-  @Test func `no replica accepts MACs made with keys from a different seed`() {
+  @Test func `no replica accepts MACs that were computed with the wrong keys`() {
     let owner = Principal.replica(replicas[0])
     let keyRing = KeyRing(
       of: owner, in: 0, privateKeyDirectory: KeyDirectory(seed: 2),

@@ -71,7 +71,7 @@ import Testing
     #expect(search.planCount == 1_000 && search.stepCount > 20_000)
   }
 
-  @Test func `the attack search finds a replayable attack after a membership change`() throws {
+  @Test func `the attack search finds a reproducible attack after a membership change`() throws {
     let world = try playScenario("spare=1", "request admin members 0: +R4", "run 5s").world
     let attack = try #require(world.search("R3 refused one-pre-prepare", byzantine: 1).attack)
     try world.replayAndVerify(attack)
@@ -79,7 +79,7 @@ import Testing
     #expect(try Command(parsing: line, in: Vocabulary(world.configuration)).text == line)
   }
 
-  @Test func `the search finds an attack even if the cluster never becomes idle`() throws {
+  @Test func `the search finds an attack even if the cluster keeps sending messages forever`() throws {
     let world = try playScenario(
       "protocol=vr heartbeat=100ms T=20s", "cut alice>*", "request alice put x 2"
     ).world
@@ -148,10 +148,10 @@ import Testing
   }
 
   @Test func `a search split into shards does the same total work as an undivided search`() throws {
-    // Disable the `committed` rule so that many candidate attacks nearly violate an invariant,
-    // which makes the search try variations of them too. No attack reaches the goal, so each search
-    // runs to its limit.
+    // The search also tries variations of attacks that nearly violate an invariant. Disabling the
+    // `committed` rule produces many such attacks.
     let world = try playScenario("without=committed").world
+    // No attack reaches this goal, so each search runs to its limit.
     let goal = "violated only-requested"
     let unshardedSearch = try world.search(goal, plans: 1_600)
     let shards = try (1...4).map {
@@ -162,7 +162,7 @@ import Testing
   }
 
   @Test
-  func `mutating a candidate attack leaves about three quarters of its random seeds unchanged`() {
+  func `mutating an attack plan keeps about three quarters of its random choices`() {
     var random = RandomSource(1)
     let seeds = AttackPlanSeeds(&random)
     let unchangedCount = (0..<100).map { _ in

@@ -37,7 +37,8 @@ extension ViewstampedReplica {
     // A replica in another view, or in a view change, has no log for the requested view (VR
     // Revisited §5.2).
     guard isInActiveView(message) else {
-      // A sender in an older view has missed the START-VIEW, so resend it (not in the paper).
+      // A sender in an older view has missed the START-VIEW, so the primary resends it (not in the
+      // paper).
       if isLeader, message.view < view { send(.startView(ownLog), to: message.replica, &effects) }
       return .refused(.stateFromNormal, comparedViewNumbers(message))
     }
@@ -87,7 +88,8 @@ extension ViewstampedReplica {
   /// Broadcasts a RECOVERY if the replica has lost its state.
   mutating func broadcastRecovery(_ effects: inout [Effect]) {
     guard let recovery else { return }
-    // The nonce is written to disk so that it is never reused, even after another loss of state.
+    // Store the nonce so that it is never reused. The simulated disk keeps the nonce even when it
+    // loses its other data.
     effects.append(.write(.benign(.recovery(nonce: recovery.nonce))))
     effects.append(
       .broadcast(executor.message(.recovery(nonce: recovery.nonce), in: recovery.minimumView)))
@@ -101,9 +103,9 @@ extension ViewstampedReplica {
   ) -> RuleResult {
     guard status == .normal else { return .refused(.stateFromNormal, comparedViewNumbers(message)) }
     guard message.view <= view else {
-      // The sender was in a later view before it lost its state. Change to that view so that the
-      // sender can rejoin. If the sender is that view's primary, go one view further (not in the
-      // paper).
+      // The recovering replica had reached a higher view before it lost its state. Change to that
+      // view so that it can rejoin. If it is that view's primary, change to the following view
+      // instead (not in the paper).
       let senderIsPrimary = settings.primary(of: message.view) == message.replica
       startViewChange(to: senderIsPrimary ? message.view.next : message.view, &effects)
       return .kept(.viewSurvives, comparedViewNumbers(message))
@@ -114,8 +116,8 @@ extension ViewstampedReplica {
 
   /// Handles a RECOVERY-RESPONSE.
   ///
-  /// Recovery needs responses from a quorum. One of them must come from the primary of the highest
-  /// view reported, and carry its log (VR Revisited §4.3).
+  /// Recovery normally needs responses from a quorum. One of them must come from the primary of the
+  /// highest view reported, and carry its log (VR Revisited §4.3).
   mutating func handleRecoveryResponse(
     _ message: CrashTolerantMessage, _ nonce: Int, _ log: ViewLog?, _ effects: inout [Effect]
   ) -> RuleResult {

@@ -73,12 +73,11 @@ extension StatusGroup.Role {
 }
 
 extension StatusGroup {
-  /// Creates a group from one trace event: a resend timer firing, or the sending or receipt of a
-  /// STATUS or of an answer to one.
+  /// Creates a group from one trace event, or returns nil if the event is not part of a STATUS
+  /// exchange.
   ///
-  /// `answerIDs` identifies the messages that were sent in answer to a STATUS. Returns nil for any
-  /// other event. Also returns nil when a recipient accepts an answer, because that changes the
-  /// recipient's state.
+  /// `answerIDs` identifies the messages that were sent in answer to a STATUS. An event in which a
+  /// replica accepts such an answer also gives nil, because it changes that replica's state.
   package init?(_ traceEvent: TraceEvent, in answerIDs: Set<Int>) {
     let role: Role
     let sender: Principal
@@ -120,7 +119,7 @@ extension [SequenceDiagramRow] {
 }
 
 extension SequenceDiagramRow {
-  /// A `StatusGroup` for this row alone, ready to merge with adjacent rows; nil if the row is not
+  /// The group that this row represents, ready to merge with adjacent rows; nil if the row is not
   /// part of a STATUS exchange.
   fileprivate var statusGroup: StatusGroup? {
     if case .collapsedStatusExchange(let group) = content { return group }

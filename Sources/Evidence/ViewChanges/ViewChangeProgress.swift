@@ -9,8 +9,8 @@ package enum ViewChangeProgress: Hashable, Sendable {
   case active(since: Instant?, leads: Bool)
   /// The replica is still in a lower view.
   ///
-  /// The counts are the VIEW-CHANGEs that it has received and that it needs to join the view
-  /// change.
+  /// `have` counts the VIEW-CHANGEs for higher views that it has received. It joins the view change
+  /// when that count reaches `need`.
   case inLowerView(View, isActive: Bool, have: Int, need: VoteRequirement)
   /// The replica is the new primary, and is collecting the VIEW-CHANGEs for its NEW-VIEW.
   case collectingViewChanges(have: Int, need: VoteRequirement)
@@ -61,8 +61,8 @@ extension ViewChangeRecord {
     // A backup starts its NEW-VIEW timer once it has 2f + 1 VIEW-CHANGEs for this or a higher view
     // (§4.5.2).
     let viewChangeCount = replica.viewChanges.count { $0.view >= view }
-    // Report the last NEW-VIEW sent to this replica. If there is none, report one that a faulty
-    // primary withheld.
+    // Prefer a NEW-VIEW that was really sent to this replica over one that a faulty primary created
+    // but withheld.
     let deliveryRecords = newViews.filter { !$0.isWithheld }.map { $0.deliveryRecord(at: id) }
     let newViewDelivery =
       deliveryRecords.last { $0.status != .unsent }
@@ -134,12 +134,13 @@ extension ViewChangeRecord {
       return Array(fromPrimary)
         + fromBackups.filter { acknowledgers(of: $0, in: world).count >= requiredAckCount }
     }
-    // V consists of the first 2f + 1 VIEW-CHANGEs to arrive, including the primary's own (§4.4).
+    // V consists of the primary's own VIEW-CHANGE and the first ones to arrive from backups,
+    // normally 2f + 1 in total (§4.4).
     return Array(fromPrimary)
       + fromBackups.prefix(max(settings.voteThresholds.newView - fromPrimary.count, 0))
   }
 
-  /// Returns the new primary's VIEW-CHANGEs for this view.
+  /// Returns the VIEW-CHANGEs that the new primary has collected for this view, including its own.
   ///
   /// If the primary has since crashed or moved to a higher view, they are taken from the record of
   /// delivered messages.

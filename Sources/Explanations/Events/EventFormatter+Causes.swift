@@ -4,7 +4,9 @@ package import Simulation
 /// Explains which protocol rule caused an event, citing the paper and listing the values that the
 /// rule checked.
 extension EventFormatter {
-  /// Returns lines that state which rule or invariant caused an event; empty if none is known.
+  /// Returns lines that state the rule that caused an event, or the invariant that it violates.
+  ///
+  /// The result is empty if neither is known.
   package func ruleLines(
     behind traceEvent: TraceEvent, among stepEvents: [TraceEvent] = []
   ) -> [String] {
@@ -30,7 +32,7 @@ extension EventFormatter {
       lines.append(
         "rule \(rule.name) (\(section)): \(cluster.replacingFormulas(in: ruleStatement)) \(rule.protectedProperty.sentence)"
       )
-      // Add the reason for the rule's result, unless the event's description already contains it.
+      // Do not repeat a reason that the event's description already gives.
       if let reason = matchingResult.map(reason), !self.sentence(traceEvent).contains(reason) {
         lines.append("\(node.map { "at \($0)" } ?? "in this case"): \(reason)")
       }
@@ -127,13 +129,12 @@ extension EventFormatter {
     }
   }
 
-  /// Returns the first of `rules` that has a result in `stepEvents`.
-  ///
-  /// For a timer event, `rules` concern only the view-change timer, so any other `timerName` gives
-  /// nil.
+  /// Returns the first of `rules` that was evaluated in `stepEvents`, if any.
   private func firstAppliedRule(
     _ rules: [Rule], among stepEvents: [TraceEvent], for timerName: TimerName = .viewChange
   ) -> Rule? {
+    // Timers other than the view-change timer each have one fixed rule, given by
+    // `defaultRule(for:)`.
     guard timerName == .viewChange else { return nil }
     return rules.first { rule in
       stepEvents.contains { ruleResult(of: $0.kind)?.rule == rule }

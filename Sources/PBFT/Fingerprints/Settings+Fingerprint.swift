@@ -29,8 +29,8 @@ extension Settings: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(cluster, checkpointInterval, logSize, assignAhead, batchSize)
     fingerprint.combine(viewChangeTimeout, clientTimeout, rulesOff, primaries, idleInterval)
-    // Fingerprints in sessions saved by release 0.2 omit `emulatedRelease`, and must still match. So
-    // only compatibility with release 0.1 (`.first`) affects the hash.
+    // Hash `emulatedRelease` only if it is release 0.1 (`.first`). Sessions saved by release 0.2
+    // were hashed without this setting, and their fingerprints must still match.
     if emulatedRelease == .first, !fingerprint.usesLegacyHashing {
       fingerprint.combine(Release.first.commitHash)
     }
@@ -38,8 +38,8 @@ extension Settings: Fingerprintable {
     if maxOutstanding > 1 { fingerprint.combine(maxOutstanding, keepsOrder) }
     if let clockBound { fingerprint.combine(clockBound) }
     if hasOptimisations {
-      // The read-only optimisation implies `.replyQuorum`. Add that option here, so that the hash
-      // is the same whether or not the user also set it.
+      // The read-only optimisation always uses `.replyQuorum`, so the hash must not depend on
+      // whether the user also enabled that option.
       let effectiveOptimisations: Optimisations = optimisations.union(
         hasFastReads ? .replyQuorum : [])
       fingerprint.combine(

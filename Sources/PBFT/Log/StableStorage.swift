@@ -41,10 +41,9 @@ public indirect enum StableRecord: Hashable, Sendable {
     }
   }
 
-  /// The reason for this disk write: `rule`, with the record's sequence number and view where it
-  /// has them.
+  /// The reason for this disk write, or nil if no rule requires it.
   ///
-  /// The value is nil if `rule` is nil.
+  /// It names `rule`, and includes the record's sequence number and view, if any.
   public var ruleResult: RuleResult? {
     guard let rule else { return nil }
     if let sequence, let view {
@@ -174,7 +173,8 @@ public struct StableStorage: Hashable, Sendable {
   ///
   /// Such a replica uses none of the other properties.
   public private(set) var crashTolerant: CrashTolerantDisk?
-  /// The highest view in which a request committed, used to restore `Replica.lastExecutionView`.
+  /// The highest view in which a request other than the null request committed, used to restore
+  /// `Replica.lastExecutionView`.
   private(set) var lastExecutionView: View = View(0)
 
   public init() {}
@@ -236,8 +236,8 @@ public struct StableStorage: Hashable, Sendable {
       // Ignore a duplicate proof. The `twin` fault runs two copies of one replica, and both copies
       // write to this disk.
       if epochProofs.last?.members.epoch ?? 0 < proof.members.epoch { epochProofs.append(proof) }
-      // Do not reset the view if the replica is already in the new membership epoch. With
-      // reconfiguration rules disabled, it can vote in that epoch before it writes the proof.
+      // If reconfiguration rules are disabled, a replica can start voting in the new membership
+      // epoch before it writes this proof. Its view must not be reset in that case.
       guard view.epoch < proof.members.epoch else { return }
       (view, isActive) = (View(0, in: proof.members.epoch), true)
       (viewChange, newView) = (nil, nil)
@@ -291,7 +291,8 @@ public struct StableStorage: Hashable, Sendable {
 
   /// Discards records up to the stable checkpoint (§4.3).
   ///
-  /// Executed batches are kept for replay until the disk holds that checkpoint's state.
+  /// If the disk does not yet hold that checkpoint's state, executed batches are kept, so that a
+  /// restarted replica can re-execute them.
   private mutating func truncate() {
     let replayStartSequence =
       checkpoints.last { $0.sequence <= stableProof.sequence }?.sequence ?? .zero

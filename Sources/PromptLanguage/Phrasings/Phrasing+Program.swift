@@ -22,6 +22,8 @@ extension Phrasing {
 
   private static let exportExamples: String = "export \"run.html\";export \"figure.svg\""
 
+  /// Informal wordings of the commands that export, save, open or restart a scenario, and of those
+  /// for workloads and quizzes.
   private static let filePhrasings: [Phrasing] = [
     Phrasing(
       "export", leading: "export",

@@ -95,7 +95,8 @@ extension Array: Fingerprintable where Element: Fingerprintable {
   /// Combines the count, then each element.
   @inlinable public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(count)
-    // Access the elements in place: copying a replica would retain a dozen arrays.
+    // Access the elements in place, because copying one can be costly: copying a `Replica` would
+    // retain a dozen arrays.
     for index in indices { self[index].combine(into: &fingerprint) }
   }
 }

@@ -15,8 +15,8 @@ public enum Scheme: String, Hashable, Sendable, CaseIterable {
 /// A signature is created with its message and cannot be moved to another message, so it is
 /// verified once, at creation. Omitting the signature's bytes makes messages cheap to copy.
 ///
-/// Two valid signatures are equal if they have the same signer and the same replicas reject them.
-/// All invalid signatures are equal.
+/// With MACs, a signature can be valid for some receivers only. Equality compares the signer and
+/// the set of replicas whose MAC is wrong. Signatures with no verified signer are all equal.
 public struct Signature: Hashable, Sendable {
   /// The signer and the signature's validity, packed into one integer.
   ///
@@ -51,10 +51,9 @@ public struct Signature: Hashable, Sendable {
     storedAuthenticator = .none
   }
 
-  /// Creates a signature that is invalid because its key is too new.
+  /// Creates an invalid signature, made with a key from a later membership epoch than the message.
   ///
-  /// The key is that of `owner` for membership epoch `epoch`, but the message belongs to an earlier
-  /// epoch.
+  /// `owner` and `epoch` identify that key.
   init(signedBy owner: Principal, inWrongEpoch epoch: Int) {
     packedBits = Int32(owner.encodedID) | 0x8000 | Int32(truncatingIfNeeded: epoch) << 16
     storedAuthenticator = .none
@@ -66,7 +65,7 @@ public struct Signature: Hashable, Sendable {
       ? nil : KeyID(Principal(encodedID: Int(packedBits & 0x7FFF)), epoch: Int(packedBits >> 16))
   }
 
-  /// The value of `packedBits` if the signature is valid, otherwise −1.
+  /// The value that `==` compares: `packedBits` if the signature is valid, otherwise −1.
   ///
   /// All invalid signatures compare equal, because a receiver cannot tell why verification failed.
   @inlinable var bitsForComparison: Int32 { packedBits & 0x8000 == 0 ? packedBits : -1 }

@@ -8,8 +8,10 @@ internal import Simulation
 /// How long a recording shows each screen, in milliseconds.
 private enum ScreenDuration {
   static let perEvent: Int = 600
-  /// The maximum total playback time between two pauses in a lesson; events that would take longer
-  /// are sped up.
+  /// The maximum playback time for the events that lead up to a lesson stop; if they would take
+  /// longer, they are sped up.
+  ///
+  /// In a lesson, a step with a note also counts as a stop.
   static let maxTotalBetweenPauses: Int = 20_000
   /// The minimum time per screen; if speeding up would need a shorter time, screens are skipped.
   static let minPerScreen: Int = 200
@@ -117,7 +119,7 @@ extension RunExporter {
     max(text.columns * ScreenDuration.perCharacter, ScreenDuration.minPause)
   }
 
-  /// Returns the chapter title that a recording player lists for a pause in the lesson.
+  /// Returns the chapter title that a recording player lists for a lesson stop.
   ///
   /// The title must not reveal the answer to a question.
   private static func chapterTitle(for stop: LessonStopSummary, number: Int) -> String {

@@ -8,15 +8,16 @@ struct Frame {
   /// The index in `ExportPlan.parts` of the step range that contains this frame.
   let exportPartIndex: Int
   let moment: Moment
-  /// The index of the lesson pause that this frame shows, if any.
+  /// The index of the lesson stop (a point where the lesson waits) that this frame shows, if any.
   ///
-  /// If the lesson pauses several times at one step, each pause has its own frame.
+  /// If the lesson stops several times at one step, each stop has its own frame.
   let lessonStopIndex: Int?
   let note: String?
 }
 
 extension RunExporter {
-  /// One summary for each point at which the lesson pauses; empty if no pause has anything to show.
+  /// One summary for each point at which the lesson stops and waits; empty if no stop has anything
+  /// to show.
   var lessonPauseSummaries: [LessonStopSummary] {
     let summaries: [LessonStopSummary] = model.lesson?.stopSummaries(in: model.history) ?? []
     return summaries.allSatisfy(\.isEmpty) ? [] : summaries
@@ -35,8 +36,8 @@ extension RunExporter {
 
   /// Calls `body` for each frame of an export plan, with the model moved to the frame's step.
   ///
-  /// By default, steps with no effect on the protocol are skipped, as they are by the arrow keys.
-  /// Steps with a note, and the first and last step of each range, always get a frame.
+  /// Not every step gets a frame. By default, steps that do not affect the protocol are skipped, as
+  /// they are when the user steps with the arrow keys.
   func visitFrames(
     of plan: ExportPlan, _ clusters: [[ClusterRecording]], includingStops: Bool,
     _ body: (Frame, Model) -> Void
@@ -55,6 +56,8 @@ extension RunExporter {
         let note: String? = model.history.note(at: step)
         var stopIndices: [Int?] =
           includingStops ? part.lessonStops.filter { $0.step == step }.map(\.index) : []
+        // The first step, the last step and steps with a note get a frame even if the filters would
+        // hide them.
         if stopIndices.isEmpty,
           step == first || step == last || note != nil
             || showsCurrentStep(model.history, selectedSteps)
@@ -77,8 +80,8 @@ extension RunExporter {
 
   /// Returns whether the history's current step passes the export's filters.
   ///
-  /// With `--seq` or `--view`, `selectedSteps` holds the steps that involve a matching message.
-  /// Otherwise it is nil.
+  /// `selectedSteps` lists the steps whose messages match the option `--seq` or `--view`. It is nil
+  /// if neither option is given.
   private func showsCurrentStep(_ history: History, _ selectedSteps: Set<Int>?) -> Bool {
     let isDelivery: Bool = history.recentEvents.last?.first?.kind.messageWithID != nil
     if isDelivery, selectedSteps?.contains(history.step) == false { return false }

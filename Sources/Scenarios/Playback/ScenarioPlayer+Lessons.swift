@@ -5,14 +5,14 @@ internal import Simulation
 
 /// Checks, while a lesson plays, that its statements agree with the state of the simulation.
 extension ScenarioPlayer {
-  /// Checks one lesson line against the simulation.
+  /// Checks the lesson statement at `index` against the simulation.
   ///
-  /// A highlighted item must exist, a revealed answer must be correct, and a task must be solvable.
+  /// For example, the answer to a question must agree with the simulation's state, and a task must
+  /// be solvable.
   mutating func checkLessonLine(_ index: Int) {
     guard case .lesson(let lessonStatement) = scenario.lines[index].statement else { return }
     switch lessonStatement {
-    // A highlighted item only has to exist when the lesson next pauses, so defer the check until
-    // then.
+    // A highlighted item only has to exist at the next lesson stop, so defer the check until then.
     case .highlight(_?), .show(.message(_?)): pendingHighlights.append(index)
     case .highlight(nil): pendingHighlights = []
     case .reveal:
@@ -27,7 +27,7 @@ extension ScenarioPlayer {
     }
   }
 
-  /// Checks that every highlighted item exists when the lesson pauses.
+  /// Checks, at a lesson stop, that the newly highlighted items exist.
   mutating func checkHighlights() {
     for index in pendingHighlights {
       switch scenario.lines[index].statement {

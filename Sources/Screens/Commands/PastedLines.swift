@@ -42,7 +42,7 @@ extension Model {
   /// Runs the remaining pasted lines in order.
   ///
   /// Stops early if a line fails, starts a long operation, or returns an effect such as quitting.
-  /// If `pending.runsWorkInSlices` is set, each call runs at most one line.
+  /// If `workQueue.runsWorkInSlices` is set, each call runs at most one line.
   mutating func runPastedLines() -> UpdateEffect {
     while workQueue.work == nil, workQueue.search == nil, var lines = workQueue.pastedLines {
       if lines.submittedLineCount > 0, let problem = lastLineProblem {

@@ -105,8 +105,9 @@ extension FaultMenu {
   /// Returns a plan in which the primary proposes one request to the last backup, and another to
   /// the other backups.
   ///
-  /// An example is `alice/1>R1,R2 bob/1>R3`. The first two clients each supply their outstanding or
-  /// next request. If there is only one client, it supplies both.
+  /// For example, R3 gets bob's request, while R1 and R2 get alice's. The plan uses the outstanding
+  /// or next request of each of the first two clients, or two consecutive requests if there is only
+  /// one client.
   private static func equivocationAgainstLastBackup(by primary: ReplicaID, in world: World)
     -> Equivocation
   {
@@ -177,8 +178,8 @@ extension FaultMenu {
   ) -> FaultMenuTemplate {
     @Sendable func groups(_ replica: ReplicaID, _ world: World) -> [[Principal]] {
       let ids = world.machines
-      // Start the list after the selected replica, so that selecting another replica changes the
-      // partition.
+      // Rotate the list to start after the selected replica, so that the two sides depend on which
+      // replica is selected.
       let otherReplicas = ids.dropFirst(replica.index + 1) + ids.prefix(replica.index)
       let selectedSide = ([replica] + sameSide(Array(otherReplicas))).sorted()
       let clients = world.clients.map { Principal.client($0.id) }

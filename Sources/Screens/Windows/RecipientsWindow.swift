@@ -60,10 +60,10 @@ struct RecipientsWindow: ListWindow {
       }
   }
 
-  /// Returns the view whose messages this window will block, or nil to block them in every view.
+  /// Returns the view in which to block the messages, or nil to block them in every view.
   ///
-  /// Blocking only one view lets the cluster recover in a later view. The result is nil for REQUEST
-  /// and CHECKPOINT, which carry no view, and for Multi-Paxos.
+  /// Blocking only one view lets the cluster recover in a later view. REQUEST and CHECKPOINT carry
+  /// no view, so they give nil, as does any message of Multi-Paxos.
   private func affectedView(in world: World) -> View? {
     guard kind != .request, kind != .checkpoint, !world.settings.protocol.hasBallots else {
       return nil

@@ -21,15 +21,15 @@ struct ClientRequestLog: Sendable {
   }
 
   private(set) var entries = ChunkedList<Entry>()
-  /// The positions in `entries`, indexed by request timestamp.
+  /// A hash table that maps a request's timestamp to its positions in `entries`.
   private var positionIndex = PositionIndex()
   /// Whether any request was executed at two different log positions, produced two different
   /// results, or was executed although the client never sent it.
   private(set) var hasInconsistentExecution = false
   /// The highest request timestamp among the entries discarded so far.
   private(set) var discardedUpTo = Timestamp(0)
-  /// Whether two requests count as the same if their digests are equal, even if their
-  /// authenticators differ.
+  /// If true, requests are compared by digest alone, so copies of a request match even if their
+  /// MACs differ.
   private let comparesDigests: Bool
 
   init(comparesDigests: Bool = false) { self.comparesDigests = comparesDigests }
@@ -50,10 +50,10 @@ struct ClientRequestLog: Sendable {
     positionIndex.append { Self.key(entries[$0].request.timestamp) }
   }
 
-  /// Returns a timestamp's key in the hash table `positionIndex`.
+  /// Returns a timestamp's key in the hash table `positionsByTimestamp`.
   ///
-  /// Keys are even, so consecutive timestamps use every other bucket. A second entry with the same
-  /// timestamp can then take the free bucket in between.
+  /// Two entries can have the same timestamp. Doubling the timestamp leaves every other bucket free
+  /// for such second entries.
   private static func key(_ timestamp: Timestamp) -> UInt64 {
     UInt64(truncatingIfNeeded: timestamp.number) << 1
   }
@@ -68,10 +68,10 @@ struct ClientRequestLog: Sendable {
     return matchingPositions
   }
 
-  /// Records that a replica executed a request, and returns the execution's position in `entries`.
+  /// Records that a replica executed a request.
   ///
-  /// Returns nil if no entry matches the execution and the request's timestamp is at most
-  /// `discardedUpTo`.
+  /// Returns the position of the execution's entry in `entries`. Returns nil if no entry matches
+  /// and the request is so old that its entry may have been discarded.
   mutating func recordExecution(
     _ request: Request, _ sequence: SequenceNumber, _ index: Int, _ result: String,
     _ replicaBit: UInt16
@@ -104,9 +104,10 @@ struct ClientRequestLog: Sendable {
     return entryPosition
   }
 
-  /// Discards the oldest entries, provided that more than 32 can be discarded at once.
+  /// Discards the entries up to and including the last one that was executed at or below sequence
+  /// number `n`.
   ///
-  /// The discarded range ends with the last executed entry whose sequence number is at most `n`.
+  /// Does nothing if that would discard 32 entries or fewer.
   mutating func discardEntries(upTo n: Int) {
     guard
       let lastDiscardedIndex = entries.lastIndex(where: {
@@ -124,7 +125,8 @@ struct ClientRequestLog: Sendable {
 }
 
 extension ClientRequestLog: Equatable {
-  /// Compares the contents of two logs, ignoring `comparesDigests` and the derived `positionIndex`.
+  /// Compares the contents of two logs, ignoring `comparesDigests` and the derived
+  /// `positionsByTimestamp`.
   static func == (lhs: ClientRequestLog, rhs: ClientRequestLog) -> Bool {
     lhs.entries == rhs.entries && lhs.hasInconsistentExecution == rhs.hasInconsistentExecution
       && lhs.discardedUpTo == rhs.discardedUpTo

@@ -11,11 +11,12 @@ struct InvariantChecker: Equatable, Sendable {
   var serviceChecker: ServiceInvariantChecker
   /// The checker for ``Invariant/linearizable``.
   ///
-  /// It is nil if that invariant is not checked and the simulation is set to discard old records.
+  /// A simulation that discards old records has this checker only if its settings call for that
+  /// invariant.
   var linearizabilityChecker: LinearizabilityChecker?
-  /// The first linearizability violation found while reporting of that invariant is turned off.
+  /// The first linearizability violation in a simulation that does not report such violations.
   ///
-  /// It is kept so that the scenario condition `violated linearizable` still works.
+  /// A scenario can still test for it with the condition `violated linearizable`.
   var unreportedViolation: Violation?
   /// The phases that each replica has reached, by sequence number.
   var phaseRecords: SequenceTable<VoteRecord>
@@ -36,7 +37,8 @@ struct InvariantChecker: Equatable, Sendable {
     let view: View
     /// The paper's min-s: the latest stable checkpoint that the NEW-VIEW's VIEW-CHANGEs prove.
     ///
-    /// With MACs there are no proofs, so it comes from `latestGenuineCheckpoint`.
+    /// With MACs, VIEW-CHANGEs list checkpoints without proof, so the checker uses its own records
+    /// to rule out invented ones.
     let minS: SequenceNumber
     let proposals: [PrePrepare]
 
@@ -136,8 +138,8 @@ struct InvariantChecker: Equatable, Sendable {
   /// Whether the paper's committed(m, v, n) holds: enough correct replicas have prepared the
   /// request (§4.2).
   ///
-  /// With 3f + 1 replicas, f + 1 are enough; a larger cluster may need more. The result is false if
-  /// a reconfiguration separates view v from sequence number n.
+  /// With 3f + 1 replicas, f + 1 are enough; a larger cluster may need more. If the cluster has
+  /// been reconfigured, v and n must also belong to the same membership epoch.
   @inline(__always)
   private func isCommitted(_ agreement: VoteRecord.ProposalProgress, at n: SequenceNumber) -> Bool {
     isPreparedInEveryQuorum(agreement) && memberHistory.members(at: n).epoch == agreement.view.epoch

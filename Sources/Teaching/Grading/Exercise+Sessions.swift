@@ -20,8 +20,8 @@ extension Exercise {
 
   /// Grades a session's commands up to the step that was current when the session was saved.
   ///
-  /// If the student solved the task and then rewound before saving, the whole branch is graded
-  /// instead.
+  /// If the student solved the task and then rewound before saving, the commands after that step
+  /// count too.
   func grade(_ session: SubmittedSession, named name: String) -> Grade {
     guard matchesScenario(of: session) else {
       let kind: String = session.scenario.exercise == nil ? "scenario" : "exercise"
@@ -53,6 +53,8 @@ extension Exercise {
     return grade
   }
 
+  /// Returns a problem that tells the student that a command was not graded, because they rewound
+  /// past it before saving.
   private static func undoneCommandProblem(
     in undone: [SubmittedSession.StudentMove], savedAt step: Int
   ) -> Grade.Problem? {

@@ -9,7 +9,9 @@ final class JournalFile {
   /// The file's length in bytes after the last complete write.
   private(set) var length: Int
   private let descriptor: Int32
-  /// Whether the file's last line lacks its line break, which the next `append` then writes first.
+  /// Whether the file ends in the middle of a line.
+  ///
+  /// If so, the next `append` writes a line break before its text.
   var lacksLineBreak: Bool = false
 
   /// Creates and locks a new file that only its owner can access.
@@ -55,8 +57,9 @@ final class JournalFile {
     return flock(descriptor, LOCK_SH | LOCK_NB) != 0 && errno == EWOULDBLOCK
   }
 
-  /// Reads the file from its start in 64 KiB blocks, stopping at the end or once `limit` bytes are
-  /// reached.
+  /// Reads the file from its start, until the end or until at least `limit` bytes have been read.
+  ///
+  /// The file is read in 64 KiB blocks, so the result can be longer than `limit`.
   func contents(limit: Int) throws(FileError) -> [UInt8] {
     var bytes: [UInt8] = []
     var buffer = [UInt8](repeating: 0, count: 1 << 16)

@@ -3,7 +3,7 @@ import Language
 import Testing
 
 @Suite struct `The titles of diagrams on a web page` {
-  @Test func `a diagram's title names the new view, or the client of a request not yet proposed`()
+  @Test func `a diagram's title states its topic, such as "Change to view 1" or "Request of alice"`()
     throws
   {
     let run: ExportedRun = try ExportedRun(

@@ -6,7 +6,7 @@ import Testing
 
 @Suite struct `Jumping to events, and playback in both directions` {
   @Test(arguments: [("]", "["), ("}", "{"), (")", "(")] as [(Character, Character)])
-  func `each shortcut that jumps backward visits the same steps as its forward counterpart`(
+  func `jumping backward through a run stops at the same steps as jumping forward`(
     _ forwardKey: Character, _ backwardKey: Character
   ) throws {
     var driver = try ScreenshotState.changed.driver()
@@ -64,7 +64,7 @@ import Testing
   }
 
   @Test
-  func `the count shown for each kind of event matches the number of jumps to such events`()
+  func `the count for each kind of event equals the number found by jumping through the run`()
     throws
   {
     let driver = try ScreenshotState.changed.driver()
@@ -163,7 +163,8 @@ import Testing
 }
 
 extension ScreenDriver {
-  /// Applies a history command, as the prompt would, and rebuilds the model from the result.
+  /// Applies a command to the history, such as adding a breakpoint or a note, and rebuilds the
+  /// model from that history.
   mutating func perform(_ command: TimeCommand) throws {
     var history = model.history
     try history.perform(command)

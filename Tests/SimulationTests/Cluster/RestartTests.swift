@@ -124,7 +124,7 @@ import Testing
     }
   }
 
-  @Test func `a restarted replica keeps its state if disk simulation is turned off`() throws {
+  @Test func `if disks are not simulated, a restarted replica resumes with its in-memory state`() throws {
     var world = World(Configuration(scheme: .ideal), observing: .invariants)
     _ = try world.perform(.request(alice, .append(key: "x", value: "a")))
     _ = try world.perform(.run(.seconds(1)))
@@ -134,11 +134,11 @@ import Testing
     #expect(world.replicas[1].lastExecuted == n1)
   }
 
-  @Test func `a replica does not prepare a request that it receives only after leaving the view`()
+  @Test func `a replica does not prepare a request that arrives after it has moved to the next view`()
     throws
   {
-    // R2 votes for a digest in view 1 without having its requests, and receives them only after
-    // leaving for view 2.
+    // In view 1, R2 votes for a batch of which it knows only the digest. The batch itself arrives
+    // after R2 has moved to view 2.
     let scenario = """
       world n=4 K=2 L=2 W=2 T=5s client-timeout=3s seed=520097 clients=3 latency=20ms..100ms
       crash R0

@@ -6,7 +6,7 @@ import Testing
 @testable import Evidence
 
 @Suite struct `The delivery status of a message` {
-  @Test func `the sequence diagram, exports and message lookup report the same delivery status`()
+  @Test func `a message has the same delivery status in the sequence diagram, exports and history`()
     throws
   {
     var seenCategories: Set<DeliveryStatus.Category> = []
@@ -36,8 +36,8 @@ import Testing
           #expect(
             exportLog.states(of: copy.id).last?.arrow.status == outcome.state.latestStatus,
             "seed \(seed), #\(copy.id)")
-          // Looking up a message replays the history, so check only a sample of the ordinary
-          // deliveries.
+          // `sentMessage(of:)` replays the history, which is slow, so check only a sample of the
+          // messages.
           guard
             seenCategories.insert(outcome.category).inserted
               || outcome.state.resultAfterBuffering != nil

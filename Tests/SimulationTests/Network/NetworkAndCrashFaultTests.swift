@@ -167,14 +167,14 @@ import Testing
     let view = testCluster.replica(r1).view
     #expect(view > View(0))
     #expect(!testCluster.replicas(thatTriggered: .backOff).isEmpty)
-    // After doubling once per view, the timeout covers the three message delays of one agreement
-    // round.
+    // Each message is delayed by the initial timeout. PRE-PREPARE, PREPARE and COMMIT travel one
+    // after another, so the timeout must grow to more than three times its initial value.
     #expect(timeout.doubled(view.number).microseconds > 3 * timeout.microseconds)
     try testCluster.run(until: .accepted(alice), within: 600)
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `without back-off, nothing executes when the network delay equals the timeout`() throws
+  @Test func `if timeouts never double, nothing executes when the network delay equals the timeout`() throws
   {
     var testCluster = TestCluster(clientTimeout: .seconds(60), rulesOff: [.backOff])
     let timeout = testCluster.world.settings.viewChangeTimeout
@@ -188,7 +188,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `if one backup has left the view and another crashes, requests wait for a new view`()
+  @Test func `if one backup times out and another crashes, requests stall until the next view`()
     throws
   {
     var testCluster = TestCluster()

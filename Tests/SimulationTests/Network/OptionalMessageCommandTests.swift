@@ -6,7 +6,7 @@ import Testing
 
 @Suite struct `Message commands made optional by the suffix "if any"` {
   @Test(arguments: ["deliver", "drop", "duplicate", "hold", "release", "alter"])
-  func `a command ending in "if any" acts on a matching message, or does nothing without one`(verb: String)
+  func `a command ending in "if any" runs normally, but does nothing if no message matches`(verb: String)
     throws
   {
     let alterationText = verb == "alter" ? " corrupt" : ""
@@ -28,7 +28,7 @@ import Testing
   }
 
   @Test
-  func `repeating "hold ... if any" holds each matching message and then does nothing`()
+  func `"hold ... if any" does not fail once all matching messages are already held back`()
     throws
   {
     var harness = try ScenarioHarness()
@@ -45,13 +45,13 @@ import Testing
   @Test func `an invalid command is rejected even if it ends in "if any"`() throws {
     var harness = try ScenarioHarness()
     try harness.play("request alice append x a\nrun 60ms")
-    // R0 is correct, so the messages that it signs cannot be altered.
+    // R0 is not Byzantine, so nobody can change the view number in a message that it signed.
     #expect(throws: CommandError.self) { try harness.play("alter PRE-PREPARE R0>R1 view 3 if any") }
     #expect(throws: CommandError.self) { try harness.play("drop PREPARE R1>R1 if any") }
   }
 
   @Test
-  func `after a wait times out, later command errors are recorded and the scenario continues`()
+  func `once a "run until" has timed out, failing commands no longer abort the scenario`()
     throws
   {
     let scenario = try Scenario(

@@ -71,7 +71,7 @@ import Testing
     }
   }
 
-  @Test func `a QTI export scores the correct choice and gives feedback on each wrong one`() throws
+  @Test func `a quiz in QTI format gives a point for the right choice and feedback on wrong ones`() throws
   {
     for (file, item) in zip(sheet().files(.qti).dropFirst(2), Self.items) {
       let document = try XMLDocument(data: Data(file.text.utf8))

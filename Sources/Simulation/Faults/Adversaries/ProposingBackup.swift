@@ -9,8 +9,9 @@ struct ProposingBackup: Adversary {
   private var proposedRequests: [Request] = []
   private var view = View(0)
 
-  /// Returns the extra messages that the fault sends: PRE-PREPAREs for the waiting requests that
-  /// are not in `proposedRequests`.
+  /// Returns a backup's PRE-PREPAREs for the waiting requests that it has not yet proposed.
+  ///
+  /// The result is empty during a view change, or if the replica is the primary.
   mutating func unpromptedMessages(of replica: Replica, at now: Instant) -> [AddressedMessage] {
     guard replica.isActive, !replica.isPrimary else { return [] }
     if view != replica.view {

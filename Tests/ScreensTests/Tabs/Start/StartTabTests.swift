@@ -187,7 +187,7 @@ import Testing
   }
 
   @Test
-  func `the "open" command loads a demo or file, and the "world" command starts a new cluster`()
+  func `commands typed at the prompt can open a demo, open a file or start a new cluster`()
     throws
   {
     var driver = try ScreenDriver.onStartTab()
@@ -219,7 +219,7 @@ import Testing
     #expect(driver.press(.enter) == .startCluster(driver.model.world.configuration))
   }
 
-  @Test func `a click selects a Start tab row or a value, and a second click activates it`() throws
+  @Test func `one click selects a demo or a setting's value, and a second click confirms the choice`() throws
   {
     for (columns, rows) in Self.sizes {
       var driver = try ScreenDriver.onStartTab()
