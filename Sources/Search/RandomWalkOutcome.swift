@@ -6,8 +6,7 @@ package import Simulation
 package struct RandomWalkOutcome: Sendable {
   package let seed: UInt64
   package let configuration: Configuration
-  /// Whether the run combined several optional protocol features (`pbftscope soak --mixed`), and so
-  /// had additional checks.
+  /// Whether the run tested several optional protocol features together (`pbftscope soak --mixed`).
   let combinesOptionalFeatures: Bool
   /// All commands that the run performed.
   package let commands: [Command]
@@ -19,10 +18,10 @@ package struct RandomWalkOutcome: Sendable {
   /// A description of how the cluster failed to make progress after the faults stopped; nil if it
   /// did not fail.
   package let livenessFailure: String?
-  /// The condition to check when the commands are replayed.
+  /// The condition that a replay of the commands must satisfy to pass.
   ///
-  /// If only a liveness check failed, this is that check's condition. Otherwise the condition is
-  /// that no invariant is violated.
+  /// Normally it is that no invariant is violated. If the run failed only a liveness check, it is
+  /// the condition of that check.
   package let expectation: Condition
   /// The final state, which is kept only if an invariant was violated.
   package let violatingWorld: World?

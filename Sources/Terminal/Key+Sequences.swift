@@ -41,8 +41,8 @@ extension Key {
     } else if finalByte == UInt8(ascii: "Z") {
       self = .backTab
     } else {
-      // Accept `ESC [ A` (no key code, -1 here) and `ESC [ 1 A`, but no other number before the
-      // letter.
+      // The only number allowed before the letter is 1, as in `ESC [ 1 A`. A `keyCode` of -1 means
+      // that there is no number.
       guard keyCode == -1 || keyCode == 1 else { return nil }
       self.init(letter: finalByte)
     }

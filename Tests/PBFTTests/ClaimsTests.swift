@@ -2,11 +2,10 @@ import Testing
 
 @testable import PBFT
 
-/// Tests what a new view re-proposes when each VIEW-CHANGE only claims what its sender prepared,
-/// without certificates as proof.
+/// Tests how the new primary chooses the requests to re-propose when replicas use MACs.
 ///
-/// In several cases, omitting one of the conditions for choosing a request would let replicas
-/// execute different requests.
+/// A VIEW-CHANGE then only claims what its sender prepared, without proof. A wrong choice could let
+/// replicas execute different requests.
 @Suite struct `Choosing what to re-propose when VIEW-CHANGE messages carry no certificates` {
   private static let (digestA, digestB) = (Digest(of: [1]), Digest(of: [2]))
   private static let (initialStateDigest, laterStateDigest) = (Digest(of: [3]), Digest(of: [4]))
@@ -63,7 +62,7 @@ import Testing
   }
 
   @Test
-  func `a garbage-collected slot is not taken as evidence that no request prepared there`() {
+  func `a replica that has garbage-collected a request does not count as never preparing it`() {
     // Of 7 replicas, R0 and R1 are Byzantine. R2, R3 and R4 executed request A, and the checkpoint
     // after A is stable only at R2.
     let claimsAfterExecuting = Self.claims(checkpoints: [0, 1], prepared: (Self.digestA, 0))
@@ -86,7 +85,7 @@ import Testing
   }
 
   @Test
-  func `when two requests are reported as prepared in one view, choosing one needs a quorum`() {
+  func `the new primary waits for more VIEW-CHANGEs when two report conflicting requests`() {
     let byzantineClaims = Self.claims(prepared: (Self.digestB, 0))
     let claimsAfterPreparing = Self.claims(prepared: (Self.digestA, 0))
     let deceivedBackupClaims = Self.claims(prePrepared: [(Self.digestB, 0)])
@@ -107,7 +106,7 @@ import Testing
         == "from 0: 1:null")
   }
 
-  @Test func `a request pre-prepared in an earlier view can still be chosen for the new view`() {
+  @Test func `a prepared request is re-proposed even if a later view pre-prepared a different one`() {
     // In view 0, only one replica prepared request A. In view 1, the replicas pre-prepared request
     // B, but none prepared it.
     let prePreparedBoth = Self.claims(prePrepared: [(Self.digestA, 0), (Self.digestB, 1)])
@@ -118,7 +117,7 @@ import Testing
     #expect(selectionSummary([prePreparedOnlyB, prePreparedOnlyB, preparedA]) == "2 of 3 for n1")
   }
 
-  @Test func `with signed messages, a VIEW-CHANGE that carries no certificates is rejected`() {
+  @Test func `a replica that uses signatures rejects a VIEW-CHANGE in the format meant for MACs`() {
     let fixture = ReplicaFixture()
     var replica = fixture.replica(1)
     let unprovenViewChange = ViewChange(

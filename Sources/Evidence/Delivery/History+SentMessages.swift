@@ -1,16 +1,14 @@
 internal import PBFT
 public import Simulation
 
-/// Tracks one message through the history.
+/// Queries about when a message was sent and what happened to it afterwards.
 ///
-/// Message IDs increase with time, so a binary search over the history's snapshots finds the step
-/// that sent the message. After that step, an interval between two snapshots is replayed only if it
-/// may affect the message. At most `maxReplayedIntervals` such intervals are replayed.
+/// To stay fast, they replay only the parts of the history that may affect the message.
 extension History {
-  /// A limit on how much history is replayed to find out what happened to a message.
+  /// The maximum number of snapshot intervals to replay when finding out what happened to a
+  /// message.
   ///
-  /// An interval is the steps between two consecutive snapshots of the simulation. The interval in
-  /// which the message was sent does not count. The limit amounts to about 10 ms of work.
+  /// This is about 10 ms of work. The interval in which the message was sent does not count.
   private static let maxReplayedIntervals = 4
 
   /// Returns the step at which the message with this ID was sent, or nil if the current history
@@ -19,11 +17,11 @@ extension History {
   /// The result may be later than the current step.
   public func stepOfSending(_ id: Int) -> Int? { findSendingStep(of: id)?.step }
 
-  /// Returns the message with this ID, with its delivery status at every recipient of the same
-  /// multicast.
+  /// Returns the message with this ID and its delivery status at each recipient, or nil if it has
+  /// not been sent yet.
   ///
-  /// The result is nil if the message has not been sent yet. In a long history, tracking may stop
-  /// before the current step; `lastTrackedStep` says where.
+  /// For a duplicate made by the network, the original message is returned. In a long history the
+  /// statuses may be out of date: they are valid as of the result's `lastTrackedStep`.
   public func sentMessage(of id: Int) -> SentMessage? {
     var id = id
     guard id <= world.copiesSent else { return nil }
@@ -47,9 +45,10 @@ extension History {
     let originalID: Int?
     /// The trace events of the step in which the message was sent.
     let traceEvents: [TraceEvent]
-    /// The trace events of some of the following steps, one array per step.
+    /// The trace events of the steps that directly follow `step`, one array per step.
     ///
-    /// The search for the message has already produced them, so keeping them saves a replay.
+    /// They are a by-product of finding the message, and are kept to avoid replaying those steps
+    /// again.
     var laterEvents: [[TraceEvent]] = []
 
     init?(_ id: Int, in traceEvents: [TraceEvent]) {
@@ -75,7 +74,8 @@ extension History {
       }
     }
     guard id > 0 else { return nil }
-    // Find the last snapshot taken before the message was sent.
+    // Message IDs increase with time, so a binary search finds the last snapshot taken before the
+    // message was sent.
     let snapshotIndex: Int =
       (1..<end / Self.snapshotInterval + 1).partitionPoint {
         world(at: $0 * Self.snapshotInterval).copiesSent >= id
@@ -118,9 +118,10 @@ extension History {
     tracker.sentMessage.lastTrackedStep = max(nextStep - 1, tracker.sentMessage.step)
   }
 
-  /// Returns whether anything in `steps` may affect the message that `tracker` follows.
+  /// Returns whether the tracked message may be delivered, dropped or otherwise affected during
+  /// `steps`.
   ///
-  /// The range must end at a snapshot of the simulation or at the current step.
+  /// The last of these steps must be the current step or one that has a snapshot.
   private func mayAffectTrackedMessage(
     _ steps: ClosedRange<Int>, _ segments: [BranchSegment], _ tracker: DeliveryTracker
   ) -> Bool {
@@ -194,13 +195,10 @@ private struct DeliveryTracker {
     record(traceEvents)
   }
 
-  /// Returns whether two consecutively sent messages belong to the same multicast.
+  /// Returns whether two consecutively sent messages appear to belong to the same multicast.
   ///
-  /// They must be of the same kind, and the second recipient must not sort before the first. If
-  /// their contents differ, the kind decides:
-  /// - REQUESTs and REPLYs must concern the same client request.
-  /// - FETCH and DATA messages never belong together.
-  /// - Other messages must have different recipients or the same sequence number.
+  /// A multicast sends one kind of message to its recipients in ascending order. The contents need
+  /// not be equal, because a faulty sender may equivocate.
   private static func areInSameMulticast(
     _ first: (message: Message, to: Principal), _ second: (message: Message, to: Principal)
   ) -> Bool {
@@ -253,10 +251,10 @@ private struct DeliveryTracker {
     isBufferedForLaterView = !awaitedViews.isEmpty
   }
 
-  /// Removes from `awaitedViews` each view that the recipient has reached.
+  /// Stops treating a message as buffered once its recipient has entered the message's view or a
+  /// later one.
   ///
-  /// Entering a view is a replica's only chance to process the messages that it buffered for that
-  /// view.
+  /// A replica processes such a message on entering the view, or never.
   private mutating func removeEnteredViews(_ traceEvents: [TraceEvent]) {
     for traceEvent in traceEvents {
       guard

@@ -17,10 +17,9 @@ package struct ReplyQuorumProgress: Hashable, Sendable {
     replies.count >= requiredCount && replies.allSatisfy(\.isDigest)
   }
 
-  /// Counts a client's matching replies.
+  /// Counts a client's matching replies, and determines how many it needs.
   ///
-  /// The quorum size depends on the kind of reply, such as tentative or committed. Until a reply
-  /// arrives, the size for a run without faults is used.
+  /// The number needed depends on the kind of reply, such as tentative or committed.
   package init(_ receivedReplies: [Reply], at client: Client, isRead: Bool) {
     cluster = client.settings.members.cluster
     let groups: [Client.ReplyGroup] = receivedReplies.map {
@@ -35,6 +34,8 @@ package struct ReplyQuorumProgress: Hashable, Sendable {
       )
       return
     }
+    // No reply has arrived yet, so assume the kind of reply that the client gets when nothing
+    // fails.
     let settings: Settings = client.settings
     let faultFreeQuorumRule: Rule =
       if isRead { .readQuorum } else if settings.executesTentatively {

@@ -80,11 +80,10 @@ extension ViewChangeFormatter {
 
   // MARK: Choosing the checkpoint and proposals
 
-  /// Explains why each candidate checkpoint is rejected or chosen, ending with the chosen one, if
-  /// any.
+  /// Explains how the new view's starting checkpoint is chosen, or why none can be chosen yet.
   ///
-  /// If there are too few VIEW-CHANGEs to choose, it explains that instead. Each explanation is a
-  /// list of alternative texts, from longest to shortest.
+  /// Each checkpoint considered gets one explanation. An explanation comes in several lengths,
+  /// longest first.
   package func checkpointChoiceReasons(_ decision: ClaimDecision, of viewChangeCount: Int)
     -> [[String]]
   {
@@ -128,8 +127,9 @@ extension ViewChangeFormatter {
     }
   }
 
-  /// Explains how the VIEW-CHANGEs decide the proposal for a sequence number, in alternative texts
-  /// from longest to shortest.
+  /// Explains what the new view proposes for one sequence number, and why.
+  ///
+  /// The explanation comes in one or more lengths, longest first.
   func proposalExplanations(
     _ row: NewViewRow, _ decision: ClaimDecision, _ derivation: NewViewDerivation
   )

@@ -37,8 +37,10 @@ extension Replica.WaitingRequest: Fingerprintable {
 }
 
 extension Replica.OwnCheckpoint: Fingerprintable {
-  /// Hashes the snapshot as well as the message, because memory corruption or a Byzantine fault can
-  /// make the snapshot disagree with the message's digest.
+  /// Hashes both the CHECKPOINT message and the checkpointed state.
+  ///
+  /// The digest in the message is not enough, because after memory corruption or a Byzantine fault
+  /// it may not match the state.
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(message, snapshot)
   }
@@ -84,7 +86,9 @@ extension Slot: Fingerprintable {
 }
 
 extension VoteSet: Fingerprintable {
-  /// Hashes the set as a list of votes, to match the fingerprints in older saved sessions.
+  /// Hashes the number of votes and then each vote.
+  ///
+  /// Saved sessions contain the resulting hashes, so this format must stay the same.
   func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(count)
     for vote in self { vote.combine(into: &fingerprint) }

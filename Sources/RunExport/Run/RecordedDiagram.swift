@@ -9,15 +9,16 @@ struct RecordedDiagram {
   let diagram: MessageDiagram
   /// The history of each arrow, in the order of `diagram.arrows`.
   let arrowHistories: [ArrowHistory]
-  /// The steps from the diagram's first message to the last change of any of its arrows.
+  /// The range of simulation steps in which the diagram's arrows appear or change.
   let steps: ClosedRange<Int>
-  /// The step up to which the diagram shows crashes and restarts.
+  /// The last simulation step that the diagram covers.
   ///
-  /// This is normally the step before the next diagram begins.
+  /// The diagram normally lasts until the next one begins, so that it shows any crashes and
+  /// restarts in between.
   var lastShownStep: Int
-  /// The view that the diagram belongs to.
+  /// The protocol view that the diagram belongs to.
   ///
-  /// If the diagram is not tied to a view, this is the previous diagram's view.
+  /// A diagram with no view of its own inherits the view of the diagram before it.
   let view: View
 
   init(_ diagram: MessageDiagram, in log: MessageDiagramLog, view: View, emptyAt step: Int) {
@@ -35,17 +36,18 @@ struct RecordedDiagram {
 
   /// Returns whether the diagram belongs to `requestedView`.
   ///
-  /// In Multi-Paxos, a bare round number such as 1 matches every ballot of that round, such as 1.2.
+  /// In Multi-Paxos, the user may request a whole round: round 1 matches ballots 1.0, 1.1 and so
+  /// on.
   func belongs(to requestedView: View, of replicationProtocol: ReplicationProtocol) -> Bool {
     view == requestedView
       || replicationProtocol == .paxos && requestedView.epoch == 0
         && view.epoch == requestedView.numberInEpoch
   }
 
-  /// The step of the first ordering message, such as a PRE-PREPARE; the diagram's first step if it
-  /// shows no ordering.
+  /// The step at which the replicas begin to agree on the diagram's sequence number, usually with a
+  /// PRE-PREPARE.
   ///
-  /// Any message counts except a REQUEST, a READ or a reply to a READ.
+  /// If the diagram shows no such agreement, this is its first step.
   var proposalStep: Int {
     guard case .sequence = diagram.subject else { return steps.lowerBound }
     let firstOrderingArrow: ArrowHistory? = arrowHistories.first {

@@ -2,25 +2,25 @@ package import Language
 internal import PBFT
 internal import Simulation
 
-/// A lesson plan for the teacher, which lists each pause in the lesson with any question and
-/// correct answer.
+/// A lesson plan for the teacher, with the lesson's narration, questions and correct answers.
 package struct LessonOutline: Sendable {
   package let scenario: Scenario
   package let stops: [Stop]
 
+  /// A point where the lesson waits for the user, or the lesson's closing text.
   package struct Stop: Sendable {
-    /// The narration and caption shown at this pause in the lesson.
+    /// The narration and caption shown at this lesson stop.
     package let text: String
-    /// The presenter's notes since the lesson's previous pause.
+    /// The presenter's notes since the previous lesson stop.
     package let notes: [String]
     package let question: Question?
-    /// The correct answer, if the lesson reveals one at this pause.
+    /// The correct answer, if the lesson reveals one here.
     package let solution: Solution?
-    /// The hands-on activity, graded or not, that the student starts at this pause, if any.
+    /// The hands-on activity, graded or not, that the student starts here, if any.
     package let assignment: Assignment?
   }
 
-  /// Plays the lesson to compute every answer.
+  /// Creates the outline, running the lesson to compute the answers to its questions.
   ///
   /// - Throws: `LanguageError` if the simulation rejects one of the lesson's commands.
   package init(_ scenario: Scenario) throws(LanguageError) {

@@ -2,12 +2,13 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Playback of saved sessions and timeline commands.
+/// Playback of saved sessions and of commands that navigate or annotate the history, such as
+/// `back`.
 extension ScenarioPlayer {
-  /// Replays a saved session and, unless `isControlRun` is set, checks the replay against the
-  /// hashes in the file.
+  /// Replays a saved session.
   ///
-  /// Each check is recorded as a pass or a failure.
+  /// Normally each hash in the file is compared with the replay, and the result is added to
+  /// `outcomes`.
   mutating func play(
     _ session: Session, _ onEvents: (Scenario.Line, [TraceEvent]) -> Void
   ) throws(LanguageError) {
@@ -59,9 +60,10 @@ extension ScenarioPlayer {
     if case .commandRejected(let rejection) = failure { try handleRejection(rejection, line) }
   }
 
-  /// Runs a timeline command and reports the events of any new steps.
+  /// Runs a command that navigates or annotates the history, such as `back` or `next view`.
   ///
-  /// Replayed steps were already reported when they first ran.
+  /// Only newly simulated steps are passed to `onEvents`, because the others were reported when
+  /// they first ran.
   mutating func play(
     _ command: TimeCommand, _ line: Scenario.Line, _ onEvents: (Scenario.Line, [TraceEvent]) -> Void
   ) throws(LanguageError) {
@@ -89,17 +91,18 @@ extension ScenarioPlayer {
     if history.stepCount > previousStepCount || !history.keepsPast { onEvents(line, traceEvents) }
   }
 
-  /// Throws an error for a command that the simulation rejected, except in two cases.
+  /// Handles a command that the simulation rejected, normally by throwing an error.
   ///
-  /// If the scenario is being rerun with every protocol rule enabled (`isControlRun`), the command
-  /// is recorded as skipped. If an earlier `run until` failed, the rejection is probably a
-  /// consequence, so it is recorded as one more failure.
+  /// If the scenario is being rerun with every protocol rule enabled, the command is recorded as
+  /// skipped instead.
   mutating func handleRejection(_ rejection: CommandError, _ line: Scenario.Line)
     throws(LanguageError)
   {
     let text = line.statement.text
     guard isControlRun else {
       if hasMissedStopCondition {
+        // An earlier `run until` failed, which probably caused this rejection. Record it as one
+        // more failure.
         outcomes.append(Outcome(line: line.number, text: text, failure: rejection.description))
         return
       }
@@ -111,9 +114,9 @@ extension ScenarioPlayer {
 }
 
 extension History {
-  /// Calls `body` with the events of each new step; `count` is the earlier value of `stepCount`.
+  /// Calls `body` with the events of each step that was added since the history had `count` steps.
   ///
-  /// The new steps must be at the end of the current branch.
+  /// The added steps must be at the end of the current branch.
   fileprivate func visitSteps(addedSince count: Int, _ body: ([TraceEvent]) -> Void) {
     let addedStepCount: Int = stepCount - count
     if addedStepCount > 0 { visit((end - addedStepCount + 1)...end, body) }

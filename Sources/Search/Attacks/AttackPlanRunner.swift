@@ -17,18 +17,19 @@ struct AttackPlanRunner: Sendable {
   private(set) var isAbandoned: Bool = false
 
   private let goal: Condition
-  /// The requested limit on simultaneously faulty replicas; the cluster's f is used instead if f is
-  /// larger.
+  /// The number of replicas that the attack may make faulty at the same time.
+  ///
+  /// A value below the cluster's f is treated as f.
   private let maxFaulty: Int
   private let initialFaultCount: Int
   /// The simulation step at which to give up on the attack plan; it is reset at the start of each
   /// stage of the plan.
   private var stepLimit: Int = .max
 
-  /// How long to wait for in-flight messages to be delivered, in units of `tickMicroseconds` (half
-  /// the maximum latency).
+  /// The maximum number of ticks to wait for the network to become idle.
   ///
-  /// This is long enough for a view change and one request.
+  /// A tick is half the maximum message latency. The wait is long enough for a view change and one
+  /// request.
   private static let maxTicksUntilQuiet: Int = 24
 
   init(from world: World, goal: Condition, maxFaulty: Int) {
@@ -38,9 +39,8 @@ struct AttackPlanRunner: Sendable {
 
   /// Whether the attack has reached its goal without making too many replicas faulty.
   ///
-  /// Checking each command is not enough, because a reconfiguration can leave the cluster with too
-  /// many faulty members. A cluster that started above the limit may keep its initial number of
-  /// faults.
+  /// The faulty replicas are counted again here, because a reconfiguration can add some to the
+  /// cluster. Their number may exceed `faultLimit` only as far as it did before the attack.
   var isSuccess: Bool { hasReachedGoal && world.faultCount <= max(faultLimit, initialFaultCount) }
 
   private var faultLimit: Int { max(maxFaulty, world.cluster.faultsTolerated) }
@@ -99,11 +99,9 @@ struct AttackPlanRunner: Sendable {
     }
   }
 
-  /// Advances simulated time, and records this as a `run` command, or as `run until` if an event
-  /// reaches the goal.
+  /// Advances the simulation, and records a command in `steps` that reproduces the advance.
   ///
-  /// If the last recorded command is also a `run`, the two are merged. Nothing is recorded if the
-  /// step limit is reached.
+  /// Nothing is recorded if the step limit is reached.
   private mutating func run(microseconds: Int) {
     guard microseconds > 0, !isOver else { return }
     var totalDuration: Duration = Duration(microseconds: microseconds)
@@ -113,6 +111,7 @@ struct AttackPlanRunner: Sendable {
     isAbandoned = result == .reachedEventLimit
     guard !isAbandoned else { return }
     if result == .noEventDue { world.wait(until: end) }
+    // Merge consecutive `run` commands into one.
     if case .run(let previousDuration)? = steps.last?.command {
       totalDuration = Duration(microseconds: previousDuration.microseconds + microseconds)
       steps.removeLast()
@@ -132,7 +131,7 @@ struct AttackPlanRunner: Sendable {
 extension Command {
   /// The replica that this command makes faulty, if any.
   ///
-  /// The value is also nil for kinds of fault that attack plans never use.
+  /// Only the commands that attack plans use are recognised.
   fileprivate var faultyReplica: ReplicaID? {
     switch self {
     case .crash(let replica), .silence(let replica), .equivocate(let replica, _),

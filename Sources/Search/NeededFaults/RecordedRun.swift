@@ -1,25 +1,27 @@
 internal import PBFT
 internal import Simulation
 
-/// The commands of a history branch, with the simulated times at which they were given.
+/// A record of a run's commands, used to repeat the run with some of its faults removed.
 ///
-/// Times are recorded because step numbers shift when the run is repeated with some faults removed.
-/// The record is built by replaying the branch a few steps at a time.
+/// Each command is stored with its simulated time, because removing a fault shifts the step
+/// numbers.
 struct RecordedRun: Sendable {
   private(set) var entries: [Entry] = []
   private var world: World
   /// The actions that remain to be replayed, in reverse order.
   private var remainingActions: [RecordedAction]
-  /// The number of waits and skipped commands replayed so far.
+  /// The number of replayed history steps that `world.step` does not count.
   ///
-  /// Each is a step in the history, but does not increase `world.step`.
+  /// These are the steps that only advance the clock or skip a command.
   private var waitAndSkipCount: Int = 0
   /// The number of events that have occurred at the current simulated time.
   ///
   /// The count restarts whenever an entry is recorded.
   private var eventCountAtCurrentTime: Int = 0
 
-  /// A point in the run at which a command was given, a wait ended or the run ended.
+  /// A command and the time at which it was given.
+  ///
+  /// An entry without a command marks the end of an idle period or of the run.
   struct Entry: Sendable {
     let time: Instant
     /// The number of events that occurred at `time`, after the previous entry and before this one.

@@ -33,7 +33,9 @@ extension History {
     return segments.reversed()
   }
 
-  /// Returns the kinds of event that occurred in a range of steps along a path.
+  /// Returns the kinds of event that occurred in a range of steps.
+  ///
+  /// `path` selects the history branches to search; see ``path(of:)``.
   public func eventFlags(in steps: ClosedRange<Int>, along path: [BranchSegment]) -> StepMarks {
     path.reduce(into: []) { marks, segment in
       guard let steps = segment.overlap(with: steps) else { return }
@@ -41,7 +43,9 @@ extension History {
     }
   }
 
-  /// Whether a command that satisfies `predicate` was performed in a range of steps along a path.
+  /// Whether a command that satisfies `predicate` was performed in a range of steps.
+  ///
+  /// `path` selects the history branches to search.
   package func hasCommand(
     in steps: ClosedRange<Int>, along path: [BranchSegment], where predicate: (Command) -> Bool
   ) -> Bool {
@@ -95,10 +99,10 @@ extension History {
     return forkSteps.sorted()
   }
 
-  /// Counts the steps at which each kind of event in `targets` occurs.
+  /// Counts how often each kind of event in `targets` occurs before (`behind`) and after (`ahead`)
+  /// the current step.
   ///
-  /// Steps before the current step count as `behind`, and later steps as `ahead`. For `.note`, the
-  /// notes themselves are counted.
+  /// Several events of one kind in the same step count once, except for notes.
   public func eventCounts(for targets: [NavigationTarget]) -> [(behind: Int, ahead: Int)] {
     let path = path(of: branch)
     let eventMasks = targets.map(StepMarks.flags)

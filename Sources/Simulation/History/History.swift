@@ -61,11 +61,13 @@ public struct History: Sendable {
   /// A snapshot takes 200 kB, including the disks and the invariant checker. Replaying one interval
   /// takes 2 ms.
   public static let snapshotInterval = 1_024
-  /// The number of recent steps whose trace events are kept when the cache is rebuilt.
+  /// The number of steps whose trace events `recentEvents` keeps when it is trimmed.
   ///
-  /// The cache can grow to three times this size before it is trimmed.
+  /// Trimming happens once it holds more than three times as many steps.
   static let cachedStepCount = 256
-  /// The default step limit; a full history of four replicas takes about 145 MB.
+  /// The default step limit.
+  ///
+  /// With four replicas, a history of this length takes about 145 MB.
   public static let defaultLimit = 1_000_000
 
   /// Creates a history that records at most `limit` steps.
@@ -153,9 +155,8 @@ public struct History: Sendable {
 
   /// Returns the next action to perform when running until the time `end`, or nil if none is due.
   ///
-  /// After a rewind, the recorded actions come first, including the user's commands. If
-  /// `ignoringRecordedCommands` is true, those commands are left out, so the run forks a new
-  /// branch.
+  /// After a rewind, this repeats the recorded actions. If `ignoringRecordedCommands` is true, only
+  /// pending events are considered.
   mutating func nextAction(until end: Instant, ignoringRecordedCommands: Bool) -> Action? {
     if step < self.end, !ignoringRecordedCommands {
       switch action(after: step) {
@@ -191,8 +192,8 @@ public struct History: Sendable {
       world.useSignatureScheme(world.configuration.scheme)
       wasRebuiltFromSnapshot = false
     }
-    // A rejected command throws before changing any state, so no rollback is needed.
     let previousStep = step
+    // A rejected command throws before changing any state, so no rollback is needed.
     let traceEvents = try Self.apply(action, on: &world)
     // Acting at an earlier step opens a new branch, and keeps the recorded steps intact.
     if previousStep < end { createBranch(after: previousStep, with: action) }

@@ -22,12 +22,14 @@ struct PreCrashMessages: Equatable, Sendable {
   private(set) var preparedRequests: [SentVote] = []
   /// With MACs, the set Q: the requests that the replica had pre-prepared above its low watermark.
   private(set) var prePreparedEntries: [Claims.Entry] = []
-  /// Whether the set Q keeps only the latest digest for each sequence number, as it does when the
-  /// rule `pre-prepared-set` is disabled.
+  /// Whether the replica remembers only the last digest that it pre-prepared for each sequence
+  /// number.
+  ///
+  /// This is the case when the rule `pre-prepared-set` is disabled.
   private var keepsLastDigestOnly: Bool = false
   /// The distance between the low and high watermarks; `Int.max` if the high watermark is ignored.
   ///
-  /// It is set only with MACs, and limits the sequence numbers that a VIEW-CHANGE must report.
+  /// It is used only to check VIEW-CHANGEs that are authenticated with MACs.
   private var watermarkWindowSize: Int = 0
   /// The last NEW-VIEW that the replica sent.
   private(set) var newView: NewView?
@@ -36,10 +38,9 @@ struct PreCrashMessages: Equatable, Sendable {
   /// The last reply to each client.
   private(set) var replies = ReplyTable()
 
-  /// Records the votes, checkpoints and replies that a crashed replica has sent since it last
-  /// started.
+  /// Records the votes, checkpoints and replies that were in a replica's memory when it crashed.
   ///
-  /// Records from earlier crashes are kept as long as a new message could still contradict them.
+  /// Records from earlier crashes are kept until they become obsolete.
   mutating func recordMessages(sentBy replica: Replica) {
     view = max(view, replica.view)
     votes.removeAll { $0.view < view || $0.sequence <= replica.lowWatermark }
@@ -58,8 +59,6 @@ struct PreCrashMessages: Equatable, Sendable {
         replies[client] = lastReply
       }
     }
-    // If one of the rules tested below is disabled, a replica may contradict itself even without a
-    // restart. Do not record the votes that such a rule protects.
     let rulesOff = replica.settings.rulesOff
     if replica.settings.usesMACs {
       prePreparedEntries.removeAll { $0.sequence <= replica.lowWatermark }
@@ -70,7 +69,11 @@ struct PreCrashMessages: Equatable, Sendable {
     }
     for slot in replica.log.slots {
       let ownVotes = Self.votes(of: replica.id, in: slot)
+      // With `.onePrePrepare` disabled, a replica may send conflicting votes even without a
+      // restart.
       if !rulesOff.contains(.onePrePrepare) { votes += ownVotes }
+      // With `.proofsInViewChange` disabled, a VIEW-CHANGE may omit prepared requests even without
+      // a restart.
       if rulesOff.contains(.proofsInViewChange) { continue }
       preparedRequests += ownVotes.filter { $0.kind == .commit }
       if let proof = slot.certificate {
@@ -189,16 +192,19 @@ struct PreCrashMessages: Equatable, Sendable {
     return omissionFromQ(in: viewChange)
   }
 
-  /// Returns a violation if Q omits a digest that the replica had pre-prepared (TOCS 2002, §4.5).
+  /// Returns a violation if a VIEW-CHANGE fails to report a request that its sender pre-prepared
+  /// before the crash.
+  ///
+  /// Only VIEW-CHANGEs that use MACs report such requests, in their set Q (TOCS 2002, §4.5).
   private func omissionFromQ(in viewChange: ViewChange) -> Violation? {
     guard let reportedSets = viewChange.claims else { return nil }
     for earlierEntry in prePreparedEntries
     where earlierEntry.sequence > viewChange.lowWatermark && earlierEntry.view < viewChange.view
       && earlierEntry.view.epoch == viewChange.view.epoch
     {
-      // A VIEW-CHANGE need not report entries above its high watermark H. Such entries can exist
-      // because the disk stores NEW-VIEW proposals even above H. They also arise when a VIEW-CHANGE
-      // is resent with its old watermarks.
+      // A VIEW-CHANGE need not report requests above its high watermark. The replica can still hold
+      // such requests: its disk stores all proposals of a NEW-VIEW, and a resent VIEW-CHANGE keeps
+      // its old watermarks.
       guard earlierEntry.sequence <= viewChange.lowWatermark + watermarkWindowSize else {
         continue
       }

@@ -9,13 +9,13 @@ struct LinearizabilityChecker: Equatable, Sendable {
   /// used.
   private var histories: ChunkedList<KeyLinearizabilityChecker> = ChunkedList()
   private var historyIndexByKey: [String: Int] = [:]
-  /// The index in `histories` for each request whose result a client is awaiting.
+  /// The index in `histories` for each recorded request whose result a client is awaiting.
   private var historyIndexByPendingRequest: [RequestName: Int] = [:]
   /// The digests of the faulty clients' requests recorded so far, so that a resent request is not
   /// recorded twice.
   private var faultyRequestDigests: DigestList = DigestList()
-  /// The key under which the key-value store holds the replicas' agreed time; nil if they keep no
-  /// such clock.
+  /// The key under which the key-value store holds the clock value that the replicas agree on; nil
+  /// if that feature is off.
   ///
   /// Operations on this key are not checked.
   private let agreedTimeKey: String?
@@ -70,8 +70,8 @@ struct LinearizabilityChecker: Equatable, Sendable {
 
   /// Returns the index of the history for the operation's key, creating the history if needed.
   ///
-  /// Returns nil if the operation is not checked: it changes the membership, or uses the key that
-  /// stores the replicas' agreed time.
+  /// Returns nil for the operations that are not checked: membership changes and operations on
+  /// `clockKey`.
   private mutating func indexOfHistory(of operation: Operation) -> Int? {
     if case .members = operation { return nil }
     let key: String = operation.key

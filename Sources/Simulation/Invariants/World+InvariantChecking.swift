@@ -1,10 +1,9 @@
 internal import PBFT
 
-/// Records the observations that replicas and clients report, and checks the invariants against
-/// them.
+/// Invariant checks on the events that replicas and clients report, such as executing a request.
 extension World {
-  /// Records an observation reported by a replica or client, and checks the invariants that the
-  /// observation affects.
+  /// Records an event that a replica or client reported and, if checking is enabled, checks the
+  /// invariants that the event affects.
   mutating func handleObservation(
     _ observation: PBFT.Observation, of owner: Principal, _ traceEvents: inout [TraceEvent]
   ) {
@@ -25,8 +24,8 @@ extension World {
     }
   }
 
-  /// Stores facts from an observation, so that the `run until` and `expect` commands can test them
-  /// later.
+  /// Stores facts about an event, such as the result that a client accepted, so that the `run
+  /// until` and `expect` commands can test them later.
   @inline(__always)
   private mutating func updateRunRecord(_ observation: PBFT.Observation, of owner: Principal) {
     switch observation {
@@ -95,19 +94,19 @@ extension World {
   }
 
   /// Returns the violations of one invariant, or all reported violations if `invariant` is nil.
-  ///
-  /// Linearizability violations are reported only when optimisations are enabled. Otherwise,
-  /// passing `.linearizable` returns the first unreported one.
   package func violations(of invariant: Invariant?) -> [Violation] {
     guard let invariant else { return violations }
+    // With optimisations disabled, linearizability violations are left out of `violations`. The
+    // first one is stored separately.
     if invariant == .linearizable, let violation = invariantChecker.unreportedViolation {
       return [violation]
     }
     return violations.filter { $0.invariant == invariant }
   }
 
-  /// Records the request that a faulty client really sends, which may differ from what a correct
-  /// client would send.
+  /// Passes the request in a faulty client's message to the linearizability checker.
+  ///
+  /// The client may have altered the request since creating it.
   mutating func recordForLinearizability(ofFaultyClient message: Message) {
     guard recordingOptions.contains(.invariants) else { return }
     switch message {

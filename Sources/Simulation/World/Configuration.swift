@@ -7,7 +7,8 @@ public struct Configuration: Hashable, Sendable {
   public var settings: Settings
   /// The seed for all random choices and all keys.
   public var seed: UInt64
-  /// How many clients there are, 1 to 64.
+  /// The number of clients, from 1 to 64, not counting the administrator that requests
+  /// reconfigurations.
   public var clientCount: Int
   /// The minimum message latency.
   ///

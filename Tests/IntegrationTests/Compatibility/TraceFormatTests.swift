@@ -109,7 +109,7 @@ import Testing
   }
 
   @Test(arguments: ["one-vote", "stable-checkpoint", "latest-normal-view", "highest-ballot-value"])
-  func `a traced violation names the view in which it was detected`(rule: String) throws {
+  func `the trace records the view in which an invariant violation was detected`(rule: String) throws {
     var viewByReplica: [String: String] = [:]
     var violationViews: [String] = []
     var currentReplica = ""
@@ -128,7 +128,7 @@ import Testing
     "request alice put x 1\nrun 1s\ncrash R0\nrequest bob get x\nrun 9s\nrestart R0\nrun 3s\n"
 
   @Test(arguments: ["pbft", "vr", "paxos"])
-  func `a protocol produces the same trace alone as when it runs alongside other protocols`(
+  func `running other protocols in the same scenario does not change a protocol's trace`(
     name: String
   ) throws {
     let multiProtocolTrace = try traceText(
@@ -136,7 +136,7 @@ import Testing
     #expect(try multiProtocolTrace == traceText("world protocol=\(name)\n" + failoverCommands))
   }
 
-  @Test func `tracing a scenario with several protocols tells the user how to choose one`()
+  @Test func `tracing a multi-protocol scenario prints a hint about the --trace-protocol option`()
     throws
   {
     let arguments =

@@ -62,7 +62,7 @@ import Testing
     #expect(tests.first?["test-name"] as? String == #"\<b\><br>ok 9"#)
   }
 
-  @Test func `a lesson plan escapes markup in both its title and its narration`() throws {
+  @Test func `the outline command escapes HTML and Markdown in a lesson's title and text`() throws {
     let lesson = try scratch.file("title \"A <b>*x*\"\nrequest alice get x\nstop \"<b>*x*\"\n")
     #expect(
       try Program.run("outline \(lesson)").output == #"""

@@ -141,7 +141,7 @@ import Testing
     }
     for columns in stride(from: 0, through: 130, by: 7) {
       for rows in stride(from: 0, through: 50, by: 3) {
-        // Check only an evenly spread third of all combinations of screen and size.
+        // Each tab or window is rendered at only a third of the sizes.
         for (index, driver) in drivers.enumerated() where (columns + rows / 3 + index) % 3 == 0 {
           let screen = driver.render(columns, rows)
           #expect(screen.size == Size(columns: columns, rows: rows))
@@ -169,7 +169,7 @@ import Testing
     }
   }
 
-  @Test func `the footer shows the help and quit keys at every width`() throws {
+  @Test func `the footer shows the help and quit keys at widths from 60 to 200 columns`() throws {
     let driver = try ScreenshotState.request.driver()
     for columns in 60...200 {
       let footer = driver.render(columns, 24).text.split(separator: "\n").last ?? ""
@@ -177,7 +177,7 @@ import Testing
     }
   }
 
-  @Test func `every screen size shows the last event and what the cluster is waiting for`() throws {
+  @Test func `small and large screens both show the last event and what the cluster is waiting for`() throws {
     let driver = try ScreenshotState.changed.driver()
     for columns in stride(from: 60, through: 160, by: 5) {
       for rows in 18...50 {

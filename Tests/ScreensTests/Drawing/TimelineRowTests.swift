@@ -61,7 +61,7 @@ import Testing
     #expect(asciiRow.firstMatch(of: #/@-*x[-V]*V[-V]*1[-V]*\+/#) != nil, "\(asciiRow)")
   }
 
-  @Test func `a timeline cell that covers several events shows the most important one`() throws {
+  @Test func `the timeline bar shows a note instead of a fork symbol when both fall in one column`() throws {
     var driver = try ScreenDriver()
     driver.press(.step, times: 8)
     driver.press(.stepBack, times: 4)
@@ -104,7 +104,7 @@ import Testing
   }
 
   @Test
-  func `a mouse drag moves through the run only if it starts on the timeline bar`() throws {
+  func `dragging the mouse changes the current step only if the drag starts on the timeline bar`() throws {
     var driver = try ScreenshotState.changed.driver()
     driver.resize(80, 24)
     driver.press(.end)
@@ -134,7 +134,7 @@ import Testing
   }
 
   @Test(arguments: [(60, 18), (160, 45)])
-  func `the < and > keys move along the timeline bar until they reach its ends`(
+  func `the < and > keys move back and forward in time, stopping at the first and last steps`(
     _ columns: Int, _ rows: Int
   ) throws {
     for isLongRun in [false, true] {

@@ -58,7 +58,7 @@ import Testing
       ])
   }
 
-  @Test func `a search in the help window finds keyboard shortcuts and symbols such as h and H`()
+  @Test func `a search in the help window finds keyboard shortcuts and protocol notation`()
     throws
   {
     var driver = try ScreenDriver("")
@@ -106,7 +106,7 @@ import Testing
     #expect(output.dropFirst(2).first?.hasPrefix("join ") == true && output.count < 20, "\(output)")
   }
 
-  @Test func `the fault menu lets the user choose which replicas receive COMMITs`()
+  @Test func `the user can block COMMITs to chosen replicas from the fault menu`()
     throws
   {
     // The choice must also apply to COMMITs that are already in flight.
@@ -129,7 +129,7 @@ import Testing
   }
 
   @Test(arguments: ["", "K=3 L=6", "K=20 L=40 batch=4"], [0, 3, 200])
-  func `the fault menu can send just enough requests to reach the next checkpoint`(
+  func `a request burst chosen from the fault menu ends exactly at the next checkpoint`(
     _ settings: String, _ steps: Int
   )
     throws
@@ -146,7 +146,7 @@ import Testing
   }
 
   @Test(arguments: ["", "T=500ms", "T=10s", "protocol=vr", "protocol=paxos"])
-  func `slowing the primary's links causes a view change, whatever the timeout`(_ settings: String)
+  func `slowing the primary's links from the fault menu causes a view change`(_ settings: String)
     throws
   {
     var driver = try ScreenDriver(settings)
@@ -158,7 +158,7 @@ import Testing
 }
 
 @Suite struct `The Rules tab in a lesson` {
-  @Test func `typing does not start a search until the user has opened the tab with its shortcut`()
+  @Test func `when a lesson opens the tab, letters act as shortcuts until the user presses R`()
     throws
   {
     let scenario = try Scenario(parsing: "world n=4\nshow rules join\nstop \"The rule.\"")

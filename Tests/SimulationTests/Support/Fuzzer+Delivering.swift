@@ -3,10 +3,10 @@ import Search
 @testable import Simulation
 
 extension Fuzzer {
-  /// Delivers one fuzzed message to `victim`, or to a random correct replica or client if `victim`
-  /// is nil.
+  /// Delivers one fuzzed message to `victim`, and returns whether the recipient processed it.
   ///
-  /// Returns whether the recipient processed the message.
+  /// If `victim` is nil, the recipient is chosen at random from the clients and the correct
+  /// replicas.
   @discardableResult
   mutating func deliver(to victim: ReplicaID? = nil, in world: inout World) -> Bool {
     let recipient: Principal

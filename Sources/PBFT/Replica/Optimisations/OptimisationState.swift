@@ -1,9 +1,8 @@
-/// A replica's state for tentative execution, read-only requests and forwarding committed batches
-/// to lagging replicas.
+/// The state that a replica keeps for protocol optimisations, such as tentative execution and
+/// read-only requests.
 struct OptimisationState: EmptyByDefault {
   var tentativeExecution: TentativeExecution?
-  /// The service state after the tentative execution; `Replica.state` reflects only committed
-  /// batches.
+  /// The service state after the tentative execution, which leaves `Replica.state` unchanged.
   var tentativeState: Snapshot?
   var rolledBackExecution: TentativeExecution?
   /// The sequence number that must be executed before the replica answers read-only requests.

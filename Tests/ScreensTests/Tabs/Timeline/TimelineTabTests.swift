@@ -34,7 +34,7 @@ import Testing
   }
 
   @Test
-  func `a history branch's row shows its last step, view, execution progress and safety status`()
+  func `a branch's row shows its last step, view, last executed sequence number and violations`()
     throws
   {
     let driver = try ScreenDriver.withBranches()
@@ -222,7 +222,7 @@ extension ScreenDriver {
     let name: String
     let x: Int
     let y: Int
-    /// The bar's first cell, as an offset from column `x`.
+    /// The number of columns from step 0 of the timeline to the start of the bar.
     let startOffset: Int
     let endOffset: Int
   }
