@@ -40,7 +40,9 @@ package struct CellBuffer: Hashable, Sendable {
     x >= 0 && y >= 0 && x < size.columns && y < size.rows
   }
 
-  /// Writes one character, or blanks if a wide character does not fit in the buffer.
+  /// Writes one character at column `x` of row `y`.
+  ///
+  /// A two-column character that crosses the buffer's edge is replaced by a blank.
   mutating func write(_ grapheme: Grapheme, _ x: Int, _ y: Int) {
     guard let rightHalfCell = grapheme.secondCell else {
       self[x, y] = grapheme.firstCell

@@ -15,10 +15,11 @@ import Testing
     #expect(cluster.quorum == quorum)
     #expect(cluster.prepareQuorum == quorum - 1)
     #expect(cluster.weakQuorum == weakQuorum)
-    // Any two quorums share a correct replica, the correct replicas form a quorum, and a weak
-    // quorum (f + 1) includes a correct replica.
+    // Any two quorums share a correct replica.
     #expect(2 * cluster.quorum - n > f)
+    // The correct replicas can form a quorum on their own.
     #expect(n - f >= cluster.quorum)
+    // A weak quorum (f + 1) includes a correct replica.
     #expect(cluster.weakQuorum > f)
     #expect(cluster.replicas.count == n)
   }

@@ -33,7 +33,7 @@ import Testing
   }
 
   @Test
-  func `fault minimisation preserves the order of a crash and deliveries at the same instant`()
+  func `fault minimisation keeps a crash in its place among simultaneous message deliveries`()
     throws
   {
     let history = try playScenario(
@@ -45,7 +45,7 @@ import Testing
     #expect(throws: CommandError.self) { try neededFaults(condition, in: history) }
   }
 
-  @Test func `fault minimisation still drops the right message when message IDs shift`()
+  @Test func `fault minimisation keeps a needed message drop although replays renumber the messages`()
     throws
   {
     let history = try playScenario(
@@ -68,7 +68,7 @@ import Testing
     #expect(try neededFaults("alice/1 accepted", in: history) == [])
   }
 
-  @Test func `a disabled rule is listed among the causes of the violation that it allowed`() throws
+  @Test func `disabling the PREPARE quorum check is reported as a cause of the resulting violation`() throws
   {
     var history = try playScenario("", "delay R3>bob 1ms", "rule prepared off")
     for command in try #require(history.world.search().attack).commands {

@@ -15,10 +15,10 @@ public struct MessageCostTracker: Sendable {
 
   public init() {}
 
-  /// Brings the counts up to date by scanning the new steps of `history`.
+  /// Updates the counts by scanning `history` up to its current step.
   ///
-  /// An interval is the steps between two snapshots, and scanning one takes as long as seeking to a
-  /// step. Pass `maxIntervals` to stop early and spread the work over several frames.
+  /// To spread the work over several frames, pass `maxIntervals`. The call then scans at most that
+  /// many chunks of `History.snapshotInterval` steps. Each chunk takes about as long as one seek.
   public mutating func follow(_ history: History, atMost maxIntervals: Int? = nil) {
     ledger.discardEntries(after: cursor.lastCommonStep(with: history))
     var cursor = cursor
@@ -26,9 +26,9 @@ public struct MessageCostTracker: Sendable {
     self.cursor = cursor
   }
 
-  /// Returns the step up to which the tracker has scanned the current branch of `history`.
+  /// Returns the last step that the counts cover on the current branch of `history`.
   ///
-  /// After a rewind, that step may be later than the current step.
+  /// If the user has gone back in time, the result may be later than `history.step`.
   public func lastVisitedStep(of history: History) -> Int { cursor.lastCommonStep(with: history) }
 
   /// Returns the number of messages of each kind that were sent for a request up to `step`.
@@ -50,8 +50,9 @@ public struct Cost: Hashable, Sendable {
   public private(set) var prepares = 0
   public private(set) var commits = 0
   public private(set) var replies = 0
-  /// The number of requests in this request's batch, all of which share the same proposals and
-  /// votes.
+  /// The number of requests in the largest batch that contains this request.
+  ///
+  /// The requests in a batch share its proposals and votes.
   public internal(set) var batchSize = 1
 
   public var total: Int { reads + requests + prePrepares + prepares + commits + replies }

@@ -50,8 +50,7 @@ extension World {
       && ReplyQuorumProgress(client.replies, at: client, isRead: client.isReading).hasOnlyDigests
   }
 
-  /// Returns how many matching replies a client holds for its request, and how many it needs (§4.1,
-  /// §5.1).
+  /// Returns a client's progress towards the number of matching replies that it needs (§4.1, §5.1).
   package func replyVotes(at client: Client) -> VoteCount {
     if settings.hasOptimisations {
       let replyCount: ReplyQuorumProgress = ReplyQuorumProgress(

@@ -2,9 +2,10 @@ package import PBFT
 package import Simulation
 
 extension Condition {
-  /// Returns the same condition, but about `replica` instead of the replicas that it names.
+  /// Returns this condition applied to `replica`.
   ///
-  /// A condition that concerns no replica, such as one on the time, is unchanged.
+  /// For example, `R1 prepared 1` scoped to R2 is `R2 prepared 1`. Conditions on accepted results,
+  /// violations, idleness or the time are unchanged.
   package func scoped(to replica: ReplicaID) -> Condition {
     let scope = Scope.replica(replica)
     return switch self {

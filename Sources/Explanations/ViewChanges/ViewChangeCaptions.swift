@@ -33,9 +33,9 @@ package struct ViewChangeCaptions: Sendable {
     world.settings(of: table.view).voteRequirement(for: .newView)
   }
 
-  /// The table's title, as a name such as `Change to view 1` and a choice of suffixes.
+  /// The table's title: a name such as `Change to view 1`, and alternative suffixes.
   ///
-  /// The suffixes (`facts`) describe the new primary and its quorum. They are ordered from longest
+  /// A suffix adds detail, as in `: new primary R1 needs 3`. The suffixes are ordered from longest
   /// to shortest, and the last is empty.
   package var title: (name: String, suffixes: [String]) {
     let voteKindText: String = replicationProtocol.viewChangeVoteKind.pluralName
@@ -102,10 +102,10 @@ package struct ViewChangeCaptions: Sendable {
       ? [] : pbftFormatter == nil ? ["normal", "view"] : ["check-", "point"]
   }
 
-  /// Returns the shared heading of the sequence-number columns, in several lengths.
+  /// Returns alternative headings for the group of sequence-number columns, longest first.
   ///
-  /// If `namesSequences` is true, the heading includes the word "seq". Use this when the columns
-  /// are too narrow to show that word themselves.
+  /// Set `namesSequences` to add the word "seq" when the columns are too narrow to show it
+  /// themselves.
   package func sequenceColumnsHeading(namesSequences: Bool) -> [String] {
     let (verb, viewTerm): (String, String) =
       switch replicationProtocol {
@@ -124,8 +124,7 @@ package struct ViewChangeCaptions: Sendable {
       + (namesSequences ? ["at seq", "seq"] : [verb])
   }
 
-  /// Returns the heading of the columns that show who received a message of this kind, followed by
-  /// any shorter form.
+  /// Returns alternative headings, longest first, for the columns that show who received a message.
   package func deliveryHeading(_ kind: Message.Kind) -> [String] {
     guard pbftFormatter == nil else { return ["delivery"] }
     return [kind.rawValue] + (kind == .doViewChange ? ["log"] : kind == .promise ? ["1b"] : [])
@@ -137,7 +136,7 @@ package struct ViewChangeCaptions: Sendable {
     table.derivations.first?.rows.first(where: isDisputed)?.sequence
   }
 
-  /// Returns the label of a row that shows the new view's proposals, such as `NEW-VIEW (O)`.
+  /// Returns the label, such as `NEW-VIEW (O)`, of the row at `index` in `table.newViewRows`.
   package func name(ofResult index: Int) -> String {
     let name: String =
       replicationProtocol.hasBallots

@@ -4,7 +4,8 @@ internal import Simulation
 
 extension JSON {
   static func name(_ name: some CustomStringConvertible) -> JSON { .string(name.description) }
-  /// Encodes a view as a number in epoch 0, and as a string such as `1.0` in later epochs.
+  /// Encodes a view as its number, or after a reconfiguration as the string `epoch.view`, such as
+  /// `1.0`.
   static func view(_ view: View) -> JSON {
     view.epoch == 0 ? .number(view.number) : .string(view.name)
   }
@@ -18,7 +19,10 @@ extension JSON {
 }
 
 extension Message {
-  /// The message's trace fields, including its actual signer and every entry of its certificates.
+  /// The JSON fields that describe the message in a trace.
+  ///
+  /// `author` is the claimed sender, and `signedBy` is the owner of the key that signed the
+  /// message.
   var fields: [(String, JSON)] {
     let commonFields: [(String, JSON)] = [
       ("type", .string(kind.rawValue)), ("author", .name(author)),
@@ -213,7 +217,8 @@ extension RuleResult {
     let valueFields = values.namedNumbers.map { name, number -> (String, JSON) in
       switch name {
       case .held, .offered: (String(describing: name), .string(Self.hexadecimal(number)))
-      // A stored timestamp or view is written under the same trace key as a stored digest: `held`.
+      // The trace uses one key, `held`, for a value that the replica already had, whether that is a
+      // digest, a timestamp or a view.
       case .heldTimestamp, .heldView: ("held", .number(number))
       case .client: (String(describing: name), .number(ClientID(number).index))
       case .view, .ownView: (String(describing: name), .view(View(number)))
@@ -233,10 +238,10 @@ extension RuleResult {
 }
 
 extension Selection {
-  /// The trace fields of the computed NEW-VIEW contents: min-s, max-s and each entry of O with its
-  /// justification.
+  /// The trace fields for the min-s, max-s and set O that a replica computed for a new view.
   ///
-  /// If the received NEW-VIEW contained a different O, that set is added under the key `believed`.
+  /// If the check of O is disabled, the replica may accept a different O from the primary. That set
+  /// is written under the key `believed`.
   var fields: [(String, JSON)] {
     let receivedProposals = unverifiedPrePrepares.map { proposals in
       JSON.array(

@@ -1,6 +1,6 @@
 /// A command that a teacher or student types during a lesson, such as `answer` or `hint`.
 ///
-/// It controls the lesson, and no scenario contains it.
+/// These commands cannot appear in a scenario file.
 package enum ClassroomCommand: Hashable, Sendable {
   /// `ask`: poses a quiz question about the current step.
   case ask

@@ -26,10 +26,10 @@ package enum ExportFormat: String, Hashable, Sendable, CaseIterable {
     }
   }
 
-  /// Whether this format can replay a whole lesson, even one that switches between branches of the
-  /// history.
+  /// Whether an export in this format plays a lesson from start to finish.
   ///
-  /// The other formats show a single branch.
+  /// A lesson may rewind and try another branch of the history. The other formats can show only one
+  /// branch.
   package var canReplayLesson: Bool { self == .html || self == .cast || self == .animation }
 
   /// The format that a file's extension selects.

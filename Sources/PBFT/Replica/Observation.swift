@@ -8,22 +8,24 @@ public enum Observation: Hashable, Sendable {
   case judged(RuleResult)
   /// The result of handling a message that had been buffered, for example until its view started.
   case judgedLater(Message, RuleResult)
-  /// The result of a protocol check, such as whether a quorum is reached or a timer must start.
+  /// The replica checked a protocol rule, such as whether it has a quorum, with this result.
   ///
-  /// The check need not have passed. Whether a received message was accepted is reported
-  /// separately, as `judged`.
+  /// Despite its name, this case reports both passed and failed checks. The decision to accept or
+  /// reject a received message is reported as `judged` instead.
   case held(RuleResult)
   /// A sequence number reached a phase, such as prepared.
   ///
   /// The `RuleResult` holds the number of votes counted.
   case phase(Phase, View, SequenceNumber, Digest, RuleResult)
-  /// A request of the batch at this sequence number was executed, or was skipped as a duplicate.
+  /// The replica executed one request, or skipped it as a duplicate.
+  ///
+  /// `index` is the request's position in its batch.
   case executed(SequenceNumber, index: Int, Request, result: String, skipped: Bool)
-  /// The whole batch at n, which may be the null request, has been executed.
+  /// The replica finished executing the batch (or null request) at this sequence number.
   case executedBatch(SequenceNumber, Digest)
   /// A checkpoint became stable; the values are its proof and the new watermarks *h* and *H*.
   case stable(StableProof, low: SequenceNumber, high: SequenceNumber)
-  /// The replica installed the checkpoint at n by state transfer.
+  /// The replica installed the checkpoint with this sequence number by state transfer.
   case transferred(SequenceNumber, Digest)
   /// The replica changed its view.
   ///

@@ -15,7 +15,8 @@ public struct Settings: Hashable, Sendable {
   public var batchSize: Int
   /// *T*: how long a backup waits for a request to execute before it asks for a view change (§4.4).
   public var viewChangeTimeout: Duration
-  /// How long a client waits for f + 1 replies before it sends to all replicas (§4.1).
+  /// How long a client waits for enough matching replies before it sends its request to all
+  /// replicas (§4.1).
   public var clientTimeout: Duration
   /// The protocol rules that are disabled.
   public var rulesOff: RuleSet { didSet { updateThresholds() } }
@@ -41,8 +42,10 @@ public struct Settings: Hashable, Sendable {
   /// How long a replica uses its MAC keys before it replaces them, or nil if it replaces them only
   /// after a restart.
   public var keyRefresh: Duration? = Settings.defaultKeyRefresh
-  /// The earlier release of this program whose timer and catch-up behaviour the replicas emulate,
-  /// if any.
+  /// An earlier release of this program that the replicas should behave like; nil for the current
+  /// behaviour.
+  ///
+  /// This lets sessions saved by that release replay correctly.
   package var emulatedRelease: Release?
   /// The number of votes that each protocol step needs.
   public private(set) var voteThresholds: Thresholds
@@ -114,8 +117,8 @@ public struct Settings: Hashable, Sendable {
 
   /// Whether an administrator can change the cluster's membership.
   ///
-  /// This normally requires a spare machine. The exception is a PBFT cluster of the maximum size,
-  /// 16, which has no room for spares but may remove members.
+  /// This normally requires a spare machine. A PBFT cluster of the maximum size, 16, needs none,
+  /// because it can still remove members. Emulating an earlier release can disable that exception.
   public var isReconfigurable: Bool {
     @inline(__always) get {
       spare > 0
@@ -138,16 +141,16 @@ public struct Settings: Hashable, Sendable {
 
   /// Returns the primary of a view (§4).
   ///
-  /// Any view number is allowed, because a message may contain an arbitrary one.
+  /// This never traps, even for a nonsensical view number in a faulty replica's message.
   @inline(__always)
   public func primary(of view: View) -> ReplicaID {
     members.primary(of: view)
   }
 
-  /// The distance between the watermarks: the log size L, which leaves slack while a checkpoint
-  /// becomes stable (§4.3).
+  /// The distance between the low and high watermarks (§4.3).
   ///
-  /// With the rule `log-slack` disabled, the distance is the checkpoint interval K.
+  /// It is normally the log size L, so that requests can proceed while a checkpoint becomes stable.
+  /// With the rule `log-slack` disabled, it is only the checkpoint interval K.
   public var logWindow: Int {
     rulesOff.contains(.logSlack) ? checkpointInterval : logSize
   }
@@ -235,7 +238,8 @@ public struct Settings: Hashable, Sendable {
       return "T = \(viewChangeTimeout.textInLargestUnit): expected a timeout longer than the "
         + "heartbeat interval (\(heartbeat.textInLargestUnit))"
     }
-    // Random leader rotation is not supported, because a ballot's number determines its leader.
+    // Leaders must take turns in a fixed order, because the view or ballot number determines the
+    // leader.
     return primaries == .inTurn
       ? nil
       : "primaries = random: \(`protocol`.name) supports only primaries=in-turn"

@@ -12,9 +12,8 @@ public struct Signer: Hashable, Sendable {
   private var keys: KeyRing?
   /// The earliest epoch whose key the signer still holds.
   package private(set) var epoch: Int = 0
-  /// Describes the MACs that the signer attaches to messages.
-  ///
-  /// It is empty if the signer uses digital signatures instead.
+  /// The receivers and session keys for which the signer creates MACs; `.none` if it uses digital
+  /// signatures.
   package internal(set) var authenticator: Authenticator = .none
   /// The number of times that the owner has announced fresh session keys in a NEW-KEY message.
   ///
@@ -44,16 +43,15 @@ public struct Signer: Hashable, Sendable {
   /// Signs in the owner's name with the long-term key.
   public func sign(_ content: () -> Encoder) -> Signature { sign(as: owner, in: nil, content) }
 
-  /// Signs a message in the name of `sender`, and returns the result of verifying it with that
-  /// sender's public key (§2).
+  /// Signs a message in the name of `sender` (§2).
   ///
-  /// The message is verified once, here, and its receivers reuse the result.
+  /// The signature is verified here, once. The returned value records the outcome, so that
+  /// receivers need not verify it again.
   ///
-  /// Simulated signatures (``Scheme/ideal``) only compare the key's owner and epoch with the
-  /// message's, so `content` is not called.
+  /// With MACs (§5.2), the outcome can differ between receivers, and a message for a `client` gets
+  /// a single MAC.
   ///
-  /// With MACs (§5.2), the result can differ between receivers. A message for a `client` gets a
-  /// single MAC.
+  /// ``Scheme/ideal`` uses no cryptography, so it never calls `content`.
   @inline(__always)
   package func sign(
     as sender: Principal, in messageEpoch: Int?, for client: ClientID? = nil,
@@ -104,8 +102,8 @@ public struct Signer: Hashable, Sendable {
       for check in checks where !check.isValid {
         if case .replica(let replica) = check.receiver { failedReceivers.insert(replica) }
       }
-      // If `rejectingReplicas` includes every receiver, no MAC is valid, but the sender is still
-      // recorded as the message's author.
+      // A faulty sender may deliberately give every replica an invalid MAC. It still counts as the
+      // signer, provided that it used the right key.
       let isCorruptedBySender: Bool =
         client == nil && failedReceivers == rejectingReplicas && signingKey == claimedKey
       if checks.contains(where: \.isValid) || (isCorruptedBySender && !corruptsSignatures) {
@@ -136,7 +134,9 @@ public struct Signer: Hashable, Sendable {
     corruptsSignatures ? .invalid : Signature(signedBy: owner)
   }
 
-  /// Returns a copy that has erased the keys of all epochs before `epoch`.
+  /// Returns a copy for use after the reconfiguration that starts `epoch`.
+  ///
+  /// The copy can no longer sign validly for earlier epochs.
   package func advanced(toEpoch epoch: Int) -> Signer {
     guard epoch > self.epoch else { return self }
     var signer: Signer = self

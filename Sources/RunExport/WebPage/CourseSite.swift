@@ -4,6 +4,7 @@ package import Screens
 
 /// A static website with one page for each lesson, links between the lessons, and an index page.
 package struct CourseSite {
+  /// One lesson of the site.
   package struct Entry {
     /// The lesson's name, which needs no escaping in a URL.
     package let name: String

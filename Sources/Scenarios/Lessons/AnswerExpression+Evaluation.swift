@@ -8,9 +8,8 @@ package import Simulation
 extension AnswerExpression {
   /// Evaluates the expression in the simulation's current state.
   ///
-  /// - Throws: `CommandError` if the expression does not apply to this cluster or protocol. Also
-  ///   throws if the scenario gives a literal answer with a condition to verify it, and that
-  ///   condition is false.
+  /// - Throws: `CommandError` if the expression does not apply to this cluster or protocol, or if
+  ///   it has the form `answer if condition` and the condition is false.
   package func value(in world: World) throws(CommandError) -> AnswerValue {
     switch self {
     case .conditionHolds(let condition):

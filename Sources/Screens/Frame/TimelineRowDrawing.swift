@@ -105,11 +105,10 @@ struct TimelineRowDrawing: ClickableDrawing {
     }
   }
 
-  /// Returns the steps whose events are shown in one cell of the timeline bar; nil if there are
-  /// none.
+  /// Returns the steps that one cell of the timeline bar represents; nil if there are none.
   ///
-  /// The timeline's first cell cannot show events, so its steps are added to the second cell,
-  /// `firstMarkCell`.
+  /// The first cell holds the start symbol, so the second cell (`firstEventCell`) represents the
+  /// steps of both.
   private func stepRange(
     of cell: Int, _ firstMarkCell: Int, _ bar: TimelineBar, _ steps: ClosedRange<Int>,
     isBranch: Bool

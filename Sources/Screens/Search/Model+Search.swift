@@ -5,11 +5,11 @@ internal import Simulation
 /// Runs the commands `search` (find an attack), `needed` (find which faults matter) and `retract`
 /// (remove a past command).
 extension Model {
-  /// Starts a search command.
+  /// Starts a `search`, `needed` or `retract` command.
   ///
-  /// In the interactive and `--plain` modes, the caller continues the search with
-  /// ``proceed(until:clock:)`` or ``finishSearch(clock:showProgress:output:)``. Otherwise the
-  /// search runs to completion here.
+  /// The full-screen interface must then call ``proceed(until:clock:)``, and the `--plain` mode
+  /// ``finishSearch(clock:showProgress:output:)``. For other callers, the command finishes before
+  /// this method returns.
   mutating func beginSearch(_ command: SearchCommand) {
     do throws(CommandError) {
       if case .search = command, isExerciseUnsolved {
@@ -85,16 +85,13 @@ extension Model {
     if !lines.isEmpty { window = TextWindow(title: command.text, lines: lines) }
   }
 
-  /// Shows the result of removing a past command: a new history branch in which that command never
-  /// ran.
-  ///
-  /// A user who was at the end of the old branch moves to the end of the new branch. Otherwise the
-  /// user stays at about the same simulated time, but no earlier than the first step after `fork`.
+  /// Switches to the new history branch that replays the run without a removed command.
   private mutating func show(retraction summary: String, after fork: Int, on newHistory: History) {
     let (now, isAtEnd, isBeforeFork): (Instant, Bool, Bool) = (
       world.now, history.step == history.end, history.step <= fork
     )
     history = newHistory
+    // Keep the user at about the same simulated time, but past the fork, where the branches differ.
     if !isAtEnd {
       history.seek(max(isBeforeFork ? 0 : history.latestStep(notAfter: now), fork + 1))
     }

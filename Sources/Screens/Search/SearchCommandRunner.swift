@@ -26,8 +26,6 @@ struct SearchCommandRunner: Sendable {
     let summary: String
     var lines: [String] = []
     /// Whether `lines` describe an attack that the search found.
-    ///
-    /// The same description is also stored in notes on the attack's branch of the history.
     var isAttack: Bool = false
     /// The step at which the `retract` command starts a new history branch: the last step before
     /// the command that it removes.
@@ -40,10 +38,10 @@ struct SearchCommandRunner: Sendable {
   private var lastClockReading: Duration?
   private var elapsed: Duration = .seconds(0)
 
-  /// How many steps one call of `runNextChunk` may replay, and how many it may record on a new
-  /// history branch.
+  /// The step limits that keep one call of `runNextChunk` to a few milliseconds.
   ///
-  /// These limits keep a call to a few milliseconds.
+  /// The first applies while replaying a run, and the second while recording the result as a
+  /// history branch.
   private static let (replayStepsPerCall, recordedStepsPerCall): (Int, Int) = (1_000, 16)
 
   init(_ command: SearchCommand, in history: History) throws(CommandError) {

@@ -10,8 +10,8 @@ struct AttackPlan: Hashable, Sendable {
 
   /// One part of a plan, usually the actions for one view.
   ///
-  /// A plan may begin with set-up stages, which repair faults or run requests before the attack
-  /// starts.
+  /// The first stages may instead prepare the cluster for the attack, for example by restarting
+  /// crashed replicas.
   struct Stage: Hashable, Sendable {
     /// The stage's actions, sorted by tick.
     var actions: [Action] = []
@@ -20,8 +20,9 @@ struct AttackPlan: Hashable, Sendable {
 
   /// The condition that ends a stage.
   enum EndCondition: Hashable, Sendable {
-    /// The stage ends when no message is due within the normal network latency, or at a time limit
-    /// if the network stays busy.
+    /// The stage ends when no message is about to arrive, or at a time limit.
+    ///
+    /// It does not wait for messages that are delayed beyond the normal network latency.
     case whenNetworkIdle
     /// The stage ends at this tick, even if messages are in flight.
     case atTick(Int)
@@ -33,7 +34,7 @@ struct AttackPlan: Hashable, Sendable {
 
   /// A command, scheduled for one tick of a stage.
   struct Action: Hashable, Sendable {
-    /// The fault, view change or request that this command helps to cause.
+    /// The attacker's move, such as a fault or a view change, that this command is part of.
     let move: Move
     /// The time since the start of the stage, in units of half the maximum network latency.
     let tick: Int
@@ -43,22 +44,21 @@ struct AttackPlan: Hashable, Sendable {
     /// The timeout is skipped if the replica has already reached that view.
     var targetView: View?
 
-    /// The `tick` values for actions that run at the very start of a stage.
+    /// Two negative `tick` values that order the actions at the very start of a stage.
     ///
-    /// Forced timeouts use `timeoutsTick`, and actions that must precede them use
-    /// `beforeTimeoutsTick`. Both are negative so that they sort first. No simulated time passes
-    /// between them.
+    /// Actions at `beforeTimeoutsTick` run first, then the forced timeouts at `timeoutsTick`. No
+    /// simulated time passes between them.
     static let (beforeTimeoutsTick, timeoutsTick): (Int, Int) = (-2, -1)
   }
 
-  /// One move by the attacker: a fault, a view change or a request.
+  /// One move by the attacker, such as a fault, a view change or a request.
   ///
   /// A move may take several commands.
   struct Move: Hashable, Sendable {
     let id: Int
-    /// Whether this counts towards the maximum number of faults and view changes in an attack.
+    /// Whether this move counts towards the limit on an attack's length.
     ///
-    /// Client requests do not count.
+    /// For example, faults and view changes count, but client requests do not.
     let countsTowardsLimit: Bool
   }
 
@@ -72,7 +72,7 @@ struct AttackPlan: Hashable, Sendable {
 }
 
 extension [AttackPlan.Action] {
-  /// The distinct faults, view changes and requests that these actions cause, in order.
+  /// The attacker's moves that these actions belong to, in order and without duplicates.
   var distinctMoves: [AttackPlan.Move] {
     var moves: [AttackPlan.Move] = []
     for action in self where !moves.contains(action.move) { moves.append(action.move) }

@@ -60,8 +60,7 @@ extension Replica: CorruptibleReplica {
 
 /// Lets an adversary control a VR or Multi-Paxos replica.
 ///
-/// Unlike in PBFT, the adversary sends no extra responses to received messages, and the replica's
-/// state never rules out a fault.
+/// `extraResponses` and `validationError` apply only to PBFT, so they do nothing here.
 extension FaultyNodeContext: CorruptibleReplica {
   func outgoingMessages(
     _ message: Message, to recipient: Principal, through adversary: inout any Adversary,
@@ -87,8 +86,8 @@ extension FaultyNodeContext: CorruptibleReplica {
 extension World {
   /// Returns the state of `replica` for an adversary to read.
   ///
-  /// If a Byzantine replica runs as two copies, this is the state of the copy that is handling the
-  /// current event.
+  /// The `twin` command runs a replica as two copies. In that case, the result is the copy that is
+  /// handling the current event.
   func corruptibleReplica(_ replica: ReplicaID) -> any CorruptibleReplica {
     guard usesOtherProtocol else { return currentInstance(of: replica) }
     let secondCopy: AnyNode? = isApplyingTwinEffects ? twins[replica.index]?.nonPBFTNode : nil

@@ -5,8 +5,9 @@ public import PBFT
 protocol ViewChangeElement {
   var entryID: ViewChangeSet.Entry { get }
   var digest: Digest { get }
-  /// Returns a copy with the change applied, if there is one; any signatures are made again with
-  /// `key`.
+  /// Returns a copy with `change` applied, using `key` for any new signatures.
+  ///
+  /// A nil `change` leaves the contents as they are.
   func altered(_ change: Message.Change?, by key: Signer) -> Self
 }
 

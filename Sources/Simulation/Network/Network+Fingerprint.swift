@@ -7,8 +7,7 @@ extension Instant: Fingerprintable {
 extension Envelope: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(id, message, from, to, sent, due, isHeldByLinkFault, toTwin)
-    // Release 0.1 did not hash `fromTwin`, so omit that field when verifying a session saved by
-    // that release.
+    // The hashes in sessions saved by release 0.1 omit `fromTwin`, and must still match.
     if fromTwin, !fingerprint.usesLegacyHashing { fingerprint.combine(1) }
   }
 }

@@ -16,7 +16,7 @@ import Testing
 
   /// All the unsafe characters as one string.
   private static let unsafeText = String(String.UnicodeScalarView(unsafeScalars))
-  /// The unsafe characters, written as the `\u{…}` escapes of the scenario language.
+  /// The unsafe characters as `\u{…}` escapes of the scenario language, separated by the letter x.
   private static let escapedUnsafeText = escape(unsafeScalars[...])
 
   /// Scenario lines that send all the unsafe characters in client requests.
@@ -140,7 +140,7 @@ import Testing
     }
   }
 
-  @Test func `an error prints a path of 400 Japanese characters exactly once`() throws {
+  @Test func `an error message shows a long Japanese path without truncating or repeating any of it`() throws {
     let path = Array(repeating: String(repeating: "語", count: 50), count: 8).joined(separator: "/")
     let output = try Program.run("run '\(path)'").output
     #expect(output.contains(path) && output.count { $0 == "語" } == 400, "\(output)")

@@ -23,7 +23,7 @@ import Testing
     #expect(try scratch.text(of: "bank.gift").matches(of: #/\n::/#).count == 13)
   }
 
-  @Test func `interactive and exported quizzes warn only if there are too few distinct questions`()
+  @Test func `a quiz with 13 possible questions warns when 14 are requested, but not when 13 are`()
     throws
   {
     for outputOptions in [

@@ -156,7 +156,7 @@ import Testing
   }
 
   @Test(arguments: ["world n=7", "title \"x\""])
-  func `a line that belongs in a scenario's header is rejected in its body`(text: String) {
+  func `a scenario's title or settings line is rejected if it appears among the commands`(text: String) {
     let error = #expect(throws: LanguageError.self) {
       try Scenario.Statement(parsing: text, in: Vocabulary())
     }

@@ -20,7 +20,6 @@ import Testing
       let screen = driver.render(columns, rows)
       let asciiScreen = driver.withASCIIGlyphs.render(columns, rows)
       #expect(asciiScreen.isASCII)
-      // The Unicode and ASCII screens have the same size.
       #expect(screen.size == asciiScreen.size)
       let sections = [
         screen.text, "=== what each cell means", screen.styleMap,

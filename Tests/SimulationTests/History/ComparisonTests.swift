@@ -16,7 +16,7 @@ import Testing
     return history
   }
 
-  @Test func `comparing a step with itself, or two branches where they fork, finds no difference`()
+  @Test func `a comparison finds no difference between two branches at their last common step`()
     throws
   {
     let history = try Self.history()
@@ -49,7 +49,7 @@ import Testing
   }
 
   @Test(arguments: [nil, 5, 40, 10_000])
-  func `each side of a comparison matches the simulation at that step`(_ stepsAfterFork: Int?)
+  func `a comparison reports the correct replica and client states for both branches`(_ stepsAfterFork: Int?)
     throws
   {
     let history = try Self.history()
@@ -90,7 +90,7 @@ import Testing
     }
   }
 
-  @Test func `swapping a comparison's inputs swaps its left and right results`() throws {
+  @Test func `comparing B with A gives the mirror image of comparing A with B`() throws {
     let history = try Self.history()
     let moments = Comparison.pointsToCompare(history, branches: 0, 1, after: nil)
     let original = Comparison(history, moments.left, moments.right)
@@ -102,7 +102,7 @@ import Testing
   }
 
   @Test
-  func `querying a range of steps finds the same kinds of event as querying each step in turn`()
+  func `the event kinds listed for a range of steps are the union of those of its steps`()
     throws
   {
     let history = try Self.history()

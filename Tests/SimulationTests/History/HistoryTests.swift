@@ -56,8 +56,8 @@ import Testing
       try history.perform(.crash(r0))
       #expect(history.branch == 1 && history.step == 5 && history.end == end)
     }
-    // The steps before a fork belong to the parent, so a command issued there forks from the
-    // parent.
+    // Branch 2 shares step 2 with the main branch, so a new command at that step forks from the
+    // main branch.
     history.go(to: 2, step: 2)
     try history.perform(.crash(r3))
     #expect(history.branches[3].parent == 0 && history.branches[3].forkStep == 2)
@@ -163,7 +163,7 @@ import Testing
     #expect(history.stepCount == mainBranchLength + 1)
   }
 
-  @Test func `running until an unreachable condition stops at the event limit`() throws {
+  @Test func `waiting for a condition that never becomes true fails after 100,000 events`() throws {
     var history = try makeHistory()
     try history.perform(.load(every: .milliseconds(40)))
     let step = history.step
@@ -301,7 +301,7 @@ import Testing
     #expect(throws: CommandError.self) { try history.perform(.next(.at(ReplicaID(9)))) }
   }
 
-  @Test func `navigating forwards or backwards visits every event at a chosen replica`() throws {
+  @Test func `jumping to a replica's next or previous event stops at each delivery or timeout there`() throws {
     var history = try makeHistory()
     var stepsFound: [Int] = []
     history.seek(0)

@@ -135,8 +135,9 @@ extension ClusterDrawing {
       }
   }
 
-  /// One line per replica, giving its progress on the sequence number that the screen focuses on;
-  /// empty before the first proposal.
+  /// One line per replica with its progress, such as prepared, on `scene.focusedSequence`.
+  ///
+  /// The array is empty before the first proposal.
   private var phaseLines: [String] {
     guard world.lastSequence > .zero else { return [] }
     let n: SequenceNumber = scene.focusedSequence
@@ -154,10 +155,10 @@ extension ClusterDrawing {
 }
 
 extension TraceEvent.Kind {
-  /// The replica or client at which the event happened; for an event in the network, the message's
-  /// sender.
+  /// The replica or client whose log shows this event, if any.
   ///
-  /// It is nil for commands, faults, violations and events wrapped in `ofTwin`.
+  /// A network event, such as a dropped message, belongs to the sender. For an event at a replica's
+  /// second copy, apply `unwrappingTwin` first.
   fileprivate var location: Principal? {
     switch self {
     case .send(_, _, let from, _, _), .hold(_, _, let from, _), .release(_, _, let from, _, _),

@@ -3,7 +3,7 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// One way to alter a message in flight, as listed in the alteration window.
+/// A menu item that offers one way to tamper with a message in flight, such as changing its digest.
 struct AlterationMenuItem {
   let command: Command
   /// A short name for the alteration.
@@ -16,8 +16,8 @@ struct AlterationMenuItem {
 
 /// Builds the menu of ways in which the user can tamper with a message in flight.
 extension World {
-  /// Returns the alterations offered for this type of message, in the order in which the scenario
-  /// language lists them.
+  /// Returns the menu items for tampering with a message, including those that are currently
+  /// unavailable.
   func alterations(of envelope: Envelope) -> [AlterationMenuItem] {
     candidateAlterations(envelope).map { alteration in
       let command = Command.alter(.number(envelope.id), alteration)
@@ -28,8 +28,10 @@ extension World {
     }
   }
 
-  /// Returns sample changes to each alterable field of the message, followed by the alterations
-  /// that are listed for every message.
+  /// Returns the alterations to list in the menu.
+  ///
+  /// Changes to the message's fields come first, each with an example value. General alterations,
+  /// such as withholding the message, follow.
   private func candidateAlterations(_ envelope: Envelope) -> [Alteration] {
     let message = envelope.message
     let fieldAlterations: [Alteration] = message.kind.alterableFields.flatMap {

@@ -10,7 +10,6 @@ internal import Simulation
 /// The rows for the replicas' VIEW-CHANGEs come first, then a separator, then the rows for the
 /// NEW-VIEW.
 struct ViewChangeGrid {
-  /// A segment of text that occupies a range of columns in one line of the table.
   private typealias Piece = ViewChangeLine.TextSegment
   private typealias Row = ViewChangeTable.Row
 
@@ -144,10 +143,8 @@ struct ViewChangeGrid {
     .selectableItem(.onTab(ViewChangeAction.choose(item)))
   }
 
-  /// Returns the line for a replica's VIEW-CHANGE.
-  ///
-  /// If the replica has yet to join the view change, the line shows its timer, unless the view
-  /// change was abandoned.
+  /// Returns the table line for one replica: its name and status, its VIEW-CHANGE's contents, and
+  /// who received that message.
   func viewChangeLine(for row: ViewChangeTable.Row) -> ViewChangeLine {
     let name: String = drawing.rowName(row, in: table)
     let isCrashedOrFaulty: Bool =
@@ -173,6 +170,9 @@ struct ViewChangeGrid {
     return ViewChangeLine(pieces + deliveryCells(of: row))
   }
 
+  /// Returns the view-change timer of a replica that has yet to join the view change.
+  ///
+  /// The result is empty for other replicas, or if the view change was abandoned.
   private func timerSpans(_ row: Row) -> [Span] {
     guard row.status == .notStarted, !table.isAbandoned else { return [] }
     let availableWidth: Int = columns.messageContentsRange.count - 1
@@ -317,8 +317,8 @@ struct ViewChangeGrid {
 
   /// The table's footer line.
   ///
-  /// It shows the timers of the replicas that have moved to this view. In PBFT with signatures, it
-  /// also marks the paper's min-s and max-s once they are known.
+  /// It shows the NEW-VIEW's status and, where they fit, the timers of the replicas in this view.
+  /// In PBFT with signatures, it also marks the paper's min-s and max-s once they are known.
   var footer: ViewChangeLine {
     var pieces: [Piece] = [
       Piece(
@@ -364,8 +364,8 @@ struct ViewChangeGrid {
     return ViewChangeLine(pieces + timerBars)
   }
 
-  /// The legend for the symbols that the table shows without an explanatory word; nil if there are
-  /// none.
+  /// The legend for the table's delivery symbols and its `(Q)` mark; nil if the table needs no
+  /// legend.
   var legend: [Span]? {
     let visibleDeliveries: [ViewChangeTable.Delivery] = table.rows.flatMap { row in
       columns.deliveryColumns.compactMap { row.deliveries[$0.column] }
