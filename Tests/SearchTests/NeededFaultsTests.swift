@@ -68,7 +68,7 @@ import Testing
     #expect(try neededFaults("alice/1 accepted", in: history) == [])
   }
 
-  @Test func `disabling the PREPARE quorum check is reported as a cause of the resulting violation`() throws
+  @Test func `lowering the PREPARE quorum is reported as a cause of the resulting violation`() throws
   {
     var history = try playScenario("", "delay R3>bob 1ms", "rule prepared off")
     for command in try #require(history.world.search().attack).commands {
