@@ -3,7 +3,7 @@ internal import Simulation
 
 /// Random network faults, crashes and restarts.
 extension RandomWalk {
-  /// One randomly chosen action of a randomised run.
+  /// An action that a randomised run can take, such as injecting a fault.
   typealias RandomAction = @Sendable (_ walk: inout RandomWalk) -> Void
 
   /// The faults that can affect a single message, with their weights.
@@ -44,8 +44,10 @@ extension RandomWalk {
     }
   }
 
-  /// Loses, holds or delays one kind of message on a link, adds jitter or duplication to the link,
-  /// or changes one replica's timeout.
+  /// Injects one of the less common faults, chosen at random.
+  ///
+  /// The choices are to lose, hold or delay one kind of message on a link, to add jitter or
+  /// duplication to the link, or to change one replica's timeout.
   private mutating func injectFineGrainedFault(_ pattern: LinkPattern) {
     let filteredPattern = LinkPattern(
       from: pattern.from, to: pattern.to, bothWays: pattern.bothWays,

@@ -33,7 +33,7 @@ import Testing
       theme.attributes(for: styleReversedByTheme.bold, depth: .none).emphasis == [.bold, .reverse])
   }
 
-  @Test func `a cell takes sixteen bytes and needs no reference counting`() {
+  @Test func `a screen cell occupies 16 bytes of memory and needs no reference counting`() {
     #expect(MemoryLayout<Cell>.stride == 16)
     #expect(_isPOD(Cell.self))
   }

@@ -85,8 +85,8 @@ extension ProgramInTerminal {
 }
 
 extension MirroredTerminal {
-  /// Presses Space once for each pause (`stop` line) in the lesson, and returns the number of
-  /// pauses.
+  /// Plays the whole lesson by pressing Space once for each `stop` line, and returns the number of
+  /// those lines.
   fileprivate mutating func playToTheEnd() async throws -> Int {
     let lessonStopCount = model.lesson?.scenario.lessonStopCount ?? 0
     for _ in 0..<lessonStopCount {

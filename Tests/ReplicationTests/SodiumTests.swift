@@ -4,11 +4,11 @@ import Testing
 
 @testable import Replication
 
-/// Each test runs in a new process.
+/// Checks that libsodium is initialised on first use, so each test needs a new process.
 ///
-/// The tests rely on `sodium_init()` returning 1 if libsodium is already initialised.
+/// `sodium_init()` returns 1 if libsodium is already initialised.
 @Suite struct `Initialising libsodium` {
-  @Test func `libsodium is initialised when several threads compute their first digest`() async {
+  @Test func `libsodium initialises correctly when several threads first use it at the same time`() async {
     await #expect(processExitsWith: .success) {
       DispatchQueue.concurrentPerform(iterations: 8) { _ in
         precondition(Digest(of: []).firstWord == 0xe3b0_c442_98fc_1c14)

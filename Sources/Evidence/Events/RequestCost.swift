@@ -3,7 +3,7 @@
 /// Only the messages that ``MessageCostTracker`` counts are included. A message that serves a whole
 /// batch is counted once for every request in the batch.
 public struct RequestCost: Hashable, Sendable {
-  /// How often signatures or MACs were computed and verified.
+  /// Counts of cryptographic operations: computing and verifying signatures or MACs.
   public struct Operations: Hashable, Sendable {
     /// The number of signatures or MACs computed.
     ///
@@ -16,16 +16,19 @@ public struct RequestCost: Hashable, Sendable {
 
   /// The number of messages sent for the request, by kind.
   public internal(set) var messages: Cost = Cost()
+  /// The number of signatures computed and verified for the request.
   public internal(set) var signatures: Operations = Operations()
+  /// The number of MACs computed and verified for the request.
   public internal(set) var macs: Operations = Operations()
   /// Whether the client has accepted a result.
   public internal(set) var isAccepted: Bool = false
-  /// The number of message delays between the client's first message and the replies that it
-  /// accepted (§5.1).
+  /// The request's latency in one-way message delays, from the client's first message to the result
+  /// (§5.1).
   ///
-  /// A reply counts as one delay even if it is lost. Waiting for a timer does not count.
+  /// If a lost reply forces a retry, the failed attempt counts too. Time spent waiting for timers
+  /// does not count.
   ///
-  /// The value is nil until the client accepts a result. It stays nil if a view change interrupted
-  /// the request, except for a read that bypassed the primary.
+  /// The value is nil until the client accepts a result. It stays nil if a view change occurred in
+  /// the meantime, unless the request was a read that bypassed the primary.
   public internal(set) var messageDelays: Int?
 }

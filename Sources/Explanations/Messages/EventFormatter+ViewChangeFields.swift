@@ -102,8 +102,9 @@ extension EventFormatter {
     ]
   }
 
-  /// Describes which messages a replica has for an uncommitted sequence number, as in `seq 3 (has 1
-  /// PREPARE, 0 COMMITs)`.
+  /// Describes the messages that a replica has for an uncommitted sequence number.
+  ///
+  /// An example is `seq 3 (has 1 PREPARE, 0 COMMITs)`.
   private static func describeIncompleteSlot(
     _ n: SequenceNumber, hasPrePrepare: Bool, prepares: Int, commits: Int
   ) -> String {

@@ -10,7 +10,7 @@ package import Simulation
 package struct Narrator {
   let world: World
   let formatter: EventFormatter
-  /// Whether the description of a stall may suggest a command that would end the stall.
+  /// Whether an explanation of why the cluster is waiting may suggest a fix, such as `restart R0`.
   let suggestsCommands: Bool
 
   /// Creates a narrator that can describe the simulation's current step and earlier steps.
@@ -73,8 +73,9 @@ package struct Narrator {
       + (outcomeClauses.isEmpty ? [] : [sentence(outcomeClauses + sendClauses)]) + shortestSentences
   }
 
-  /// Describes what triggered a step at a node, such as "times out"; nil if `cause` is not a
-  /// received message, a timer or a request.
+  /// Returns a phrase for the event that made a node act, such as "times out".
+  ///
+  /// Returns nil unless the event is a message arrival, a timeout or a new client request.
   private func triggerClause(_ cause: TraceEvent.Kind, hasOutcome: Bool) -> String? {
     switch cause {
     case .receive(_, let message, let from, _, let ruleResult):
@@ -263,7 +264,7 @@ package struct Narrator {
     ]
   }
 
-  /// Describes an event that no node caused: a message loss, a fault, or another command.
+  /// Describes an event such as a message loss, an injected fault or another user command.
   private func describeExternalEvent(_ cause: TraceEvent) -> [String] {
     switch cause.kind {
     case .drop(_, let message, let from, let to, let lossReason):

@@ -4,8 +4,9 @@ internal import Simulation
 
 /// The tentative executions that a view change undoes (section 5.1).
 extension ViewChangeFormatter {
-  /// A description of each batch that was rolled back, as alternative texts from longest to
-  /// shortest.
+  /// Descriptions of the batches that were rolled back.
+  ///
+  /// Each batch has several wordings, most detailed first.
   var rollbackTexts: [[String]] {
     let entries: [Claims.Entry] = viewChangeRecord.rollbacks.map {
       Self.batchIdentity($0.execution)

@@ -32,8 +32,8 @@ extension Parser {
     }
   }
 
-  /// Parses the epoch and the joining and leaving replicas of a reconfiguration, as in `0: +R4
-  /// -R2`.
+  /// Parses a reconfiguration such as `0: +R4 -R2`, which adds R4 to the members of epoch 0 and
+  /// removes R2.
   private mutating func membershipChange() throws(LanguageError) -> MembershipChange {
     let expectedSyntax = "the number of the epoch to reconfigure and a colon, such as 0:"
     let epoch = try word(as: "an epoch number with a colon", expectedSyntax) {

@@ -49,8 +49,8 @@ enum Windows1252 {
     var nonASCIIRunLength: Int = 0
     var previousByte: UInt8 = 0
     for byte in bytes {
-      // In UTF-8, most Western accented letters begin with C3, and dashes and curly quotes with E2
-      // 80.
+      // In UTF-8, most Western accented letters begin with the byte C3. The bytes E2 80 begin
+      // dashes and curly quotes.
       let looksLikeUTF8: Bool =
         (previousByte == 0xC3 && (0x80..<0xC0).contains(byte))
         || (previousByte == 0xE2 && byte == 0x80)

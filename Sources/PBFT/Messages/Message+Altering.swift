@@ -1,6 +1,6 @@
 /// Message tampering, by an adversary that holds a key or by a network that corrupts bytes.
 extension Message {
-  /// The fields of a message that can be altered by name.
+  /// A message field that an adversary can alter.
   public enum Field: String, Hashable, Sendable, CaseIterable {
     case view
     case sequence = "n"
@@ -109,8 +109,8 @@ extension Message {
   public var corrupted: Message { altered(nil, by: Signer.broken.withAuthenticator(authenticator)) }
 }
 
-// The next four message types have their own `altered` methods because they are also embedded in
-// other messages.
+// PRE-PREPAREs, PREPAREs, CHECKPOINTs and VIEW-CHANGEs also appear inside other messages, so each
+// has its own `altered` method.
 
 extension PrePrepare {
   public func altered(_ change: Message.Change?, by signer: Signer) -> PrePrepare {

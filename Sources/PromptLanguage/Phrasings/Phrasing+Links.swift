@@ -1,7 +1,6 @@
 internal import Language
 
-/// Informal wordings of the commands that disrupt or restore network links, or act on single
-/// messages.
+/// Other ways to type the network commands; for example, `isolate R1` means `cut R1<>*`.
 extension Phrasing {
   static let networkPhrasings: [Phrasing] =
     delayPhrasings + lossPhrasings + healCommandPhrasings + messagePhrasings

@@ -41,7 +41,7 @@ package struct KeyBinding: Hashable, Sendable {
   package let hint: String
   /// What the action does, such as "crash the replica".
   ///
-  /// The text describes both the key and its equivalent typed command.
+  /// The same text also describes the equivalent typed command.
   package let actionDescription: String
   /// A tip on using the key, such as "press again to stop".
   ///
@@ -54,15 +54,15 @@ package struct KeyBinding: Hashable, Sendable {
   ///
   /// The value is nil if the footer does not normally show the binding.
   package let footerPriority: Int?
-  /// Whether the settings file may leave this action without a key.
+  /// Whether the user may reassign this action's only key without getting an error.
   ///
-  /// Normally that causes a warning. The exception is for newer actions, whose default key an older
-  /// settings file may already use for something else.
+  /// This keeps a settings file valid if it was written before the action existed and uses that key
+  /// for something else.
   private(set) var isKeyOptional: Bool = false
 
-  /// The binding's name in the settings file, or nil to derive the name from `action` or `hint`.
+  /// The binding's name in the settings file, or nil to derive it from `action` or `shortTitle`.
   ///
-  /// An explicit name keeps existing settings files working when the hint is reworded.
+  /// An explicit name keeps existing settings files working when the title is reworded.
   private(set) var explicitSettingsName: String?
 
   func withSettingsName(_ name: String) -> KeyBinding {

@@ -25,12 +25,12 @@ struct PendingWork: Sendable {
   var resumableOperation: ResumableOperation
   /// Whether the command was typed at the `:` prompt, where any error is then shown.
   var wasTypedAtPrompt = false
-  /// The state of the history when the work began.
-  ///
-  /// `startedInPast` is true if the user had rewound to an earlier step.
+  /// The numbers of branches and steps when the work began, and whether the user had rewound to an
+  /// earlier step.
   let (initialBranchCount, initialStepCount, startedInPast): (Int, Int, Bool)
   let startStep: Int
   let initialBranchNames: [String]
+  /// The note that the user had attached to `startStep`, which a `note` command may replace.
   let noteAtStartStep: String?
 
   init(_ origin: Origin, _ resumableOperation: ResumableOperation, in history: History) {
@@ -58,15 +58,16 @@ struct PendingWork: Sendable {
 /// An operation continues until it finishes or the user interrupts it. The result is the same
 /// however the steps are divided up.
 extension Model {
-  /// The number of steps that run as soon as work begins; enough to finish the action of almost any
-  /// key press.
+  /// The number of simulation steps to run immediately when an operation starts.
+  ///
+  /// Almost every operation that a key starts finishes within this limit.
   private static let stepsInFirstSlice = 1_000
   /// The number of simulation steps to run between checks of the clock.
   ///
-  /// This many steps take a few milliseconds when messages are signed.
+  /// With signed messages, these steps take a few milliseconds in total.
   private static let stepsPerSlice = 16
 
-  /// Whether a long operation is in progress; ``proceed(until:clock:)`` continues it.
+  /// Whether a long operation is in progress; ``continueWork(until:clock:)`` continues it.
   package var isWorking: Bool {
     workQueue.work != nil || workQueue.search != nil || workQueue.pastedLines != nil
   }
@@ -80,8 +81,8 @@ extension Model {
 
   /// Starts to run the pending work; returns false on an error.
   ///
-  /// If `pending.runsWorkInSlices` is true, only the first steps run now. Otherwise the work runs
-  /// until it ends or is interrupted.
+  /// If `workQueue.runsWorkInSlices` is true, at most `initialStepBudget` steps run now. Otherwise
+  /// the work runs until it ends or is interrupted.
   @discardableResult
   mutating func startPendingWork() -> Bool {
     isRunning = false
@@ -103,7 +104,9 @@ extension Model {
     begin(work)
   }
 
-  /// Runs short work, such as a jump to a step, to completion; returns false on an error.
+  /// Runs `work` to its end without interruption; returns false on an error.
+  ///
+  /// It is meant for quick operations, such as a jump to a step.
   mutating func runToCompletion(_ work: PendingWork) -> Bool {
     isRunning = false
     workQueue.work = work
@@ -159,9 +162,9 @@ extension Model {
     if work.wasTypedAtPrompt { overlay = nil }
   }
 
-  /// Reports an error from the work, and returns whether the work continues.
+  /// Reports that `work` has failed.
   ///
-  /// A lesson continues despite errors.
+  /// Returns true if the work is part of a lesson, because a lesson carries on after an error.
   private mutating func handleError(_ error: CommandError, of work: PendingWork) -> Bool {
     if case .lesson(var segment) = work.origin {
       recordProblem(error.description + unmetConditionExplanation(segment), on: &segment)
@@ -180,8 +183,10 @@ extension Model {
 
   /// Continues the pending work until it is done or `clock` reaches `limit`.
   ///
-  /// `clock` returns the real time since the work began. The method returns early if a pasted line
-  /// needs a side effect, which the caller must perform before calling again.
+  /// `clock` gives the real time since the work began.
+  ///
+  /// - Returns: An effect that a pasted command has requested, such as quitting, or `.none`. The
+  ///   caller must perform the effect before calling again.
   package mutating func proceed(until limit: Duration, clock: () -> Duration) -> UpdateEffect {
     guard isWorking else { return .none }
     var previousState = stateSnapshot
@@ -197,14 +202,13 @@ extension Model {
       if effect == .none { _ = continueWork(for: Self.stepsPerSlice) }
     } while isWorking && workQueue.search == nil && effect == .none && clock() < limit
     if isWorking, effect == .none {
-      // Take a snapshot and run one more step, so that the screen highlights only that step's
-      // changes.
+      // The screen highlights what changed since `previousState`. Limit that to a single step.
       previousState = self.stateSnapshot
       _ = continueWork(for: 1)
     }
     workQueue.progress = isWorking && effect == .none ? Notice(progressText(after: clock())) : nil
-    // Close the prompt while a command runs. Leave it open between pasted lines, because it may be
-    // showing the previous line's error.
+    // Close the prompt only while a command is running. Between two pasted commands, the prompt may
+    // be showing an error from the first.
     if workQueue.progress != nil, workQueue.work != nil { overlay = nil }
     refreshDerivedState(previousState)
     return effect

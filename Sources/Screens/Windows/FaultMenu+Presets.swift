@@ -4,7 +4,8 @@ internal import Simulation
 
 /// Ready-made items of the fault menu, such as "delays messages beyond the timeout".
 ///
-/// Each item works out the commands and arguments for the user.
+/// They calculate values, such as the length of the delay, that the user would otherwise have to
+/// choose.
 extension FaultMenu {
   private static let maxRequestsPerBurst: Int = 1_000
 
@@ -15,8 +16,8 @@ extension FaultMenu {
       explanation:
         "The replica is correct, but its messages take longer than the others wait. A primary is replaced.",
       commands: { replica, world in
-        // Add the client's timeout, because a backup starts its view-change timer only when the
-        // client retransmits.
+        // Include the client's timeout: if the primary is slow, the backups start their view-change
+        // timers only when the client retransmits.
         let longestTimeout: Duration =
           world.machines.map(world.currentTimeout).max() ?? world.settings.viewChangeTimeout
         let delayMicroseconds: Int =

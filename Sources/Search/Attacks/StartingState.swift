@@ -8,18 +8,19 @@ internal import Simulation
 /// finishing pending requests or executing new ones.
 struct StartingState: Sendable {
   let preparatoryPlan: AttackPlan
-  /// The simulation as it is after the preparatory commands; each attack plan runs in a copy of it.
+  /// The simulation after `setupPlan` has run; each attack starts from a copy of it.
   let preparedRun: AttackPlanRunner
-  /// The number of preparatory actions, such as restarting a replica, that count towards the limit
-  /// on an attack's length.
+  /// How many of the attacker's limited moves were spent on reaching this state.
+  ///
+  /// For example, restarting a replica costs one move.
   let countedActionCount: Int
   let members: [ReplicaID]
   /// The client requests that an attack can use in conflicting proposals for one sequence number.
   let competingRequests: [CompetingRequest]
   /// The two sequence numbers that an attack can target.
   ///
-  /// The first is the lowest that some correct replica has not executed. The second is the lowest
-  /// unused one.
+  /// The first is the next one that the slowest correct replica must execute. The second is just
+  /// above those that correct replicas have logged or executed.
   let targetSequenceNumbers: [SequenceNumber]
   private let view: View
 
@@ -46,12 +47,12 @@ struct StartingState: Sendable {
     ].map { ($0 ?? .zero).next }
   }
 
-  /// Returns the view that is `stage` view changes after this state's view.
+  /// Returns the view that the cluster would reach after `count` more view changes.
   func view(at stage: Int) -> View {
     guard preparedRun.world.settings.protocol.hasBallots else {
       return View(view.numberInEpoch + stage, in: view.epoch)
     }
-    // A Multi-Paxos ballot consists of a round number and a replica. Advance both by `stage`.
+    // A Multi-Paxos ballot is a round number and a replica. Each leader change advances both.
     return View((view.numberInEpoch + stage) % members.count, in: view.epoch + stage)
   }
 
@@ -59,9 +60,10 @@ struct StartingState: Sendable {
     preparedRun.world.settings.primary(of: view(at: stage))
   }
 
-  /// Returns up to three requests that can compete for a sequence number, those already sent first.
+  /// Returns up to three requests that can compete for one sequence number.
   ///
-  /// If there is only one client, two of its consecutive requests compete.
+  /// Pending requests come before unsent ones. If there is only one client, the result is two
+  /// consecutive requests from that client.
   private static func competingRequests(in world: World) -> [CompetingRequest] {
     let clients: [Client] = world.clients.filter { !$0.id.isAdministrator }
     func nextRequest(of client: Client, skipping count: Int = 0) -> CompetingRequest {
@@ -100,7 +102,7 @@ extension StartingState {
     }
     choices.append((2, [repairStage] + makeRequestStages(1, in: world)))
     if world.supports(.checkpoints) {
-      // Execute enough requests beforehand that the attack's first request triggers a checkpoint.
+      // Also try starting just before a checkpoint, so that the attack's first request triggers it.
       let interval: Int = world.settings.checkpointInterval
       let lastUsedSequence: Int =
         StartingState(AttackPlan(stages: [repairStage]), after: initialRun).targetSequenceNumbers[1]

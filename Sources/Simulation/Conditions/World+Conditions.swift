@@ -129,7 +129,7 @@ extension World {
   /// Whether the replica has reached the phase for sequence number `n` in any view; false if the
   /// record for `n` has been discarded.
   ///
-  /// If `name` is given, only the batch with that name counts.
+  /// If `digestName` is given, only the batch with that name counts.
   private func hasReached(
     _ phase: Phase, _ n: SequenceNumber, _ name: DigestName?, _ replica: ReplicaID
   ) -> Bool {
@@ -144,7 +144,7 @@ extension World {
 
   /// Returns whether the replica has executed sequence number `n`.
   ///
-  /// If `name` is given, the replica must have executed the batch with that name at `n`.
+  /// If `digestName` is given, the execution record for `n` must still exist and show that batch.
   private func hasExecuted(
     _ n: SequenceNumber, _ name: DigestName?, _ replica: ReplicaID
   ) -> Bool {
@@ -160,7 +160,8 @@ extension World {
     }
   }
 
-  /// Returns the digest for a name such as `A` or `alice/1`, or nil if no such batch exists yet.
+  /// Returns the digest for a name such as `A` or `alice/1`, or nil if the letter or request is
+  /// unknown.
   package func digest(of name: DigestName) -> Digest? {
     try? resolve(name).digest
   }
@@ -178,11 +179,12 @@ extension World {
 
 /// Evaluates conditions about the contents of view-change messages and of the replicas' disks.
 extension World {
-  /// Returns whether one of the sets in a view-change message contains `entry` (§4.4).
+  /// Returns whether the set C, P, V or O of §4.4 contains `entry`.
   ///
-  /// The sets C and P come from the replica's last VIEW-CHANGE, and V and O from the NEW-VIEW that
-  /// it accepted. If `entry` is nil, the result is whether the set is empty. If there is no such
-  /// message, the result is false.
+  /// Pass a nil `entry` to test whether the set is empty.
+  ///
+  /// C and P come from the replica's last VIEW-CHANGE. V and O come from the NEW-VIEW that it
+  /// accepted. The result is false if that message does not exist.
   func contains(
     _ set: ViewChangeSet, _ entry: ViewChangeSet.Entry?, _ name: DigestName?,
     _ replica: ReplicaID

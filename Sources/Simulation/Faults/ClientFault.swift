@@ -43,8 +43,7 @@ public enum ClientFault: Hashable, Sendable {
     let request: Request
     let to: ReplicaID
     var delay = Duration(microseconds: 0)
-    /// Whether the request is sent as a read-only request (READ) even if the original was an
-    /// ordinary REQUEST.
+    /// Whether to send the request as a read-only request (a READ message), even if it is a write.
     var isRead: Bool = false
   }
 
@@ -173,7 +172,7 @@ enum HugeTimestamp {
 
 /// A client fault that broadcasts each request at once, and retransmits it at short intervals.
 enum Impatient {
-  /// The longest time between retransmissions.
+  /// The upper limit on the client's retransmission timeout.
   static let retryInterval = Duration.milliseconds(100)
 }
 
@@ -199,8 +198,7 @@ struct SingleRecipient {
   func requestsToSend(insteadOf original: ClientFault.OriginalRequest) -> [ClientFault
     .OutgoingRequest]
   {
-    // A request addressed to the primary goes to `recipient` instead. A broadcast reaches only
-    // `recipient`.
+    // Of a broadcast, keep only the copy for `recipient`, so that it gets the request just once.
     guard !original.isBroadcast || original.to == recipient else { return [] }
     return [ClientFault.OutgoingRequest(request: original.request, to: recipient)]
   }

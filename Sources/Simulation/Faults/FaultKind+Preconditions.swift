@@ -3,8 +3,8 @@ public import PBFT
 extension FaultKind {
   /// Returns an error if the replica cannot be given this fault.
   ///
-  /// A backup may be given a primary-only fault, because it will be the primary of a later view.
-  /// `deferralReason(for:in:)` explains that delay to the user.
+  /// A backup may be given a fault that affects only primaries. The fault then starts when that
+  /// backup becomes the primary; see `deferralReason(for:in:)`.
   public func validationError(for replica: ReplicaID, in world: World) -> CommandError? {
     if let error = validationError(under: world.settings) { return error }
     if world.isCrashed(replica) {
@@ -34,8 +34,9 @@ extension FaultKind {
     world.pbft(replica).flatMap(deferralReason(for:))
   }
 
-  /// Explains why the fault starts only later at a PBFT replica; returns nil if it can start
-  /// immediately.
+  /// Explains why the fault cannot start yet, for example because the replica is not the primary.
+  ///
+  /// Returns nil if the fault can start immediately.
   func deferralReason(for replica: Replica) -> String? {
     let id: ReplicaID = replica.id
     guard let nextViewAsPrimary = replica.nextViewAsPrimary else {
@@ -91,10 +92,9 @@ extension FaultSpecification {
       ?? world.corruptibleReplica(replica).validationError(for: self)
   }
 
-  /// Checks the fault's parameter, and the views, sequence numbers and recipients that the fault is
-  /// limited to.
+  /// Returns an error if the fault's options are invalid for this PBFT replica.
   ///
-  /// Returns an error if any of them is impossible for this PBFT replica.
+  /// For example, the fault may be limited to views that the replica has already left.
   func validationError(for replica: Replica) -> CommandError? {
     let id: ReplicaID = replica.id
     if let error = parameterError(for: replica) { return error }

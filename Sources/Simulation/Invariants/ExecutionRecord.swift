@@ -3,16 +3,16 @@ internal import PBFT
 /// The batches that replicas executed at one sequence number, and the checkpoints that they took
 /// there.
 struct ExecutionRecord: SequenceRecord {
-  /// A digest and the replicas that report it.
+  /// A group of replicas that agree on one digest.
   struct DigestReport: Equatable, Sendable {
     let digest: Digest
-    /// A bit mask of the replicas that reported the digest.
+    /// The replicas in the group, one bit for each.
     var replicaMask: UInt16
   }
 
-  /// One report for each batch digest executed at this sequence number.
+  /// The replicas that executed this sequence number, grouped by batch digest.
   var executions: [DigestReport] = []
-  /// One report for each checkpoint digest at this sequence number.
+  /// The replicas that took a checkpoint at this sequence number, grouped by checkpoint digest.
   var checkpoints: [DigestReport] = []
 
   mutating func clear() {
@@ -20,21 +20,25 @@ struct ExecutionRecord: SequenceRecord {
     checkpoints.removeAll(keepingCapacity: true)
   }
 
-  /// Records that replicas executed a batch, and returns the reports of conflicting batches,
-  /// normally none.
+  /// Records that the given replicas executed a batch.
+  ///
+  /// Returns the replicas that executed a different batch at this sequence number, normally none.
   @inline(__always)
   mutating func addExecution(_ digest: Digest, by replicaMask: UInt16) -> [DigestReport] {
     executions.add(digest, by: replicaMask)
   }
 
-  /// Records that replicas took a checkpoint, and returns the reports of conflicting checkpoints.
+  /// Records that the given replicas took a checkpoint.
+  ///
+  /// Returns the replicas whose checkpoint at this sequence number has a different digest.
   mutating func addCheckpoint(_ digest: Digest, by replicaMask: UInt16) -> [DigestReport] {
     checkpoints.add(digest, by: replicaMask)
   }
 }
 
 extension [ExecutionRecord.DigestReport] {
-  /// Adds the replicas to the digest's report, and returns the reports for all other digests.
+  /// Records that the given replicas have `digest`, and returns the replicas that have other
+  /// digests.
   @inline(__always)
   fileprivate mutating func add(_ digest: Digest, by replicaMask: UInt16) -> [Element] {
     let index = firstIndex { $0.digest == digest } ?? count

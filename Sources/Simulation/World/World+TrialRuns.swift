@@ -24,10 +24,9 @@ extension World {
     return copy
   }
 
-  /// Processes up to `maxEvents` of the events due by `end`, stopping after the first event that
-  /// leaves `goal` true.
+  /// Processes events until `goal` is true, no event is due by `end`, or `maxEvents` is reached.
   ///
-  /// The clock stays at the time of the last event.
+  /// The goal is checked after each event. The clock stays at the time of the last event.
   package mutating func processEvents(
     dueBy end: Instant, orUntil goal: Condition?, maxEvents: Int
   ) -> StopReason {
@@ -53,9 +52,10 @@ extension World {
     return event
   }
 
-  /// Whether any in-flight message will arrive within the maximum latency of a fault-free link.
+  /// Whether an in-flight message is due to arrive soon.
   ///
-  /// Messages that are held back or delayed for longer do not count.
+  /// "Soon" means within the maximum normal link latency plus `voteWait`, the longest that a backup
+  /// waits before it sends a PREPARE.
   package var hasImminentMessage: Bool {
     eventQueue.hasMessage(dueBy: now + configuration.mostLatency + configuration.voteWait)
   }
@@ -64,8 +64,8 @@ extension World {
 extension Condition {
   /// Whether evaluating the condition requires trace events.
   ///
-  /// This is true of conditions that count a protocol rule's results, such as the number of
-  /// messages that it rejected.
+  /// An example is the condition that a replica has rejected a message because of a given protocol
+  /// rule.
   fileprivate var needsTraceEvents: Bool {
     switch self {
     case .refused, .notYet, .nothingNew, .acceptedRule: true

@@ -12,7 +12,8 @@ extension Bench {
     ("-paxos", Settings(of: .paxos), true), ("-optimised", optimisedSettings, true),
   ]
 
-  /// Settings with MACs and every optimisation of §5 enabled.
+  /// Settings with the optimisations of §5: MACs, tentative execution, fast reads and digest
+  /// replies.
   private static var optimisedSettings: Settings {
     var settings: Settings = Settings()
     settings.usesMACs = true

@@ -6,7 +6,7 @@ internal import Platform
 struct LineWriter {
   private var writer: BufferedWriter
 
-  /// Creates a writer for stdout, or for stderr when stdout carries other data.
+  /// Creates a writer for a file descriptor, which is stdout by default.
   init(_ stream: Int32 = STDOUT_FILENO) { writer = BufferedWriter(stream) }
 
   mutating func write(_ line: String) { writer.write(line.escapingControlCharacters + "\n") }

@@ -14,14 +14,14 @@ import Testing
     #expect(preferences.theme == Themes.light && preferences.playbackSpeed == .slow)
   }
 
-  @Test func `the manual lists every action that has a key binding`() throws {
+  @Test func `the manual lists every action whose key can be changed in the settings file`() throws {
     let currentText = try RepositoryFiles.text(of: Self.path)
     let headingRange = try #require(currentText.range(of: Self.heading))
     let page = String(currentText[..<headingRange.upperBound]) + Self.actionList
     try expectGolden(page, at: Self.path)
   }
 
-  /// A Markdown list of the named key actions, with their keys and help texts.
+  /// A Markdown list of the actions that the user can rebind, with their keys and help texts.
   private static var actionList: String {
     KeyBinding.Group.allCases.compactMap { group in
       let lines = KeyTable.table.filter { $0.group == group }.compactMap { entry in

@@ -5,7 +5,7 @@ import PBFT
 import Simulation
 import Testing
 
-/// Checks the full explanation of why a request is waiting, in a range of fault situations.
+/// Checks the exact text that explains why a request is waiting, mostly after a fault.
 @Suite struct `Why a request waits` {
   struct Situation: Sendable, CustomTestStringConvertible {
     let name: String
@@ -127,7 +127,7 @@ import Testing
   ]
 
   @Test(arguments: situations)
-  func `the explanation of why a request is waiting is correct and suggests a fix`(
+  func `a request that has no result yet gets an explanation of what it is waiting for`(
     situation: Situation
   ) throws {
     let baseConfiguration = Configuration(

@@ -111,7 +111,7 @@ import Testing
       ),
       ("task \"x\"\ngoal R0 crashed\nsolution restart R0", "the solution fails at"),
     ] as [(String, String?)])
-  func `running a lesson reports its author's mistakes, such as a wrong quiz answer`(
+  func `running a lesson detects mistakes in it, such as a wrong answer marked as correct`(
     text: String, problem: String?
   ) throws {
     let failures = try failures(text)
@@ -150,7 +150,7 @@ import Testing
     return (Attempt(try #require(scenario.exercise).assignment, from: history), history)
   }
 
-  @Test func `rewinding an exercise takes back the later commands and the points they earned`()
+  @Test func `a student who rewinds to before a command loses the points that the command earned`()
     throws
   {
     var (attempt, history) = try beginAttempt("goal R1 crashed\ngoal R2 crashed\nlimit 2 commands")

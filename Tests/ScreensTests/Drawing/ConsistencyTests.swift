@@ -8,7 +8,7 @@ import Testing
 
 @Suite struct `Consistent behaviour across tabs and windows` {
   @Test
-  func `a terminal too small for the normal layout automatically gets the layout for projectors`()
+  func `a small terminal automatically switches to the layout that is used for large fonts`()
     throws
   {
     var driver = try ScreenshotState.changed.driver()
@@ -53,8 +53,8 @@ import Testing
           let reverseVideoColumns = (0..<columns).filter {
             screen[$0, y].style.emphasis.contains(.reverse)
           }
-          // Require five adjacent cells in reverse video. This skips the letters that label
-          // requests, which are in reverse video too but shorter.
+          // A request's short label, such as A, is also in reverse video. To skip such labels, look
+          // for at least five reversed cells in a row.
           guard
             let highlightStartColumn = reverseVideoColumns.first(where: {
               ($0..<$0 + 5).allSatisfy(reverseVideoColumns.contains)
@@ -71,7 +71,7 @@ import Testing
   }
 
   @Test(arguments: windowOpeningKeys.indices)
-  func `key presses do not change the tab or simulation behind an open window`(_ index: Int) throws
+  func `while a window is open, shortcut keys cannot switch tabs or inject faults`(_ index: Int) throws
   {
     var initialDriver = try ScreenDriver()
     for line in ["step 9", "crash R3", "step 3", "back 6", "crash R2", "step 3"] {
@@ -107,7 +107,7 @@ import Testing
   }
 
   @Test
-  func `the guided tour advances on typed commands as well as on the suggested key presses`()
+  func `a step of the guided tour can be completed with either a key press or a typed command`()
     throws
   {
     var driver = try ScreenDriver()

@@ -81,7 +81,7 @@ import Testing
   }
 
   @Test(arguments: 0..<4)
-  func `the list of correct replicas contains exactly the replicas that have no fault`(part: Int)
+  func `crashed and silenced replicas are excluded from the list of correct replicas`(part: Int)
     throws
   {
     for seed in Seeds.group(part, of: 4, seedCount: 8) {

@@ -15,9 +15,10 @@ struct SequenceDiagram {
   var showsArrivalTimes = false
 }
 
-/// Draws the sequence diagram.
+/// Draws the sequence diagram on the Ladder tab.
 ///
-/// Each node has a vertical lane, and each message has one row with arrows to all its recipients.
+/// Each node is a vertical line (a lane). A message is a row of arrows from its sender to its
+/// recipients.
 extension LadderDrawing {
   /// Draws each node's name and vertical line (its lane), and the message rows across them.
   func drawDiagramRows(
@@ -42,7 +43,7 @@ extension LadderDrawing {
         &buffer, diagramRow, outcomes, y, lanes, inFlight,
         showsArrivalTimes: diagram.showsArrivalTimes)
       if diagram.selectedPosition == diagramRow.position {
-        // Start the highlight after the timestamp; a long timestamp takes one more column.
+        // Leave the timestamp at the start of the row unhighlighted.
         let hasLongTimestamp =
           diagram.diagramRows[row].time.roundedSecondsText.columns >= SequenceDiagramLanes.timeWidth
           - 1
@@ -226,8 +227,8 @@ extension LadderDrawing {
       }
       labels.append("\(message.kind.abbreviation) \(viewText)\(scene.compactSummary(message))")
     case .reply where !message.replySuffix.isEmpty:
-      // Shorten the suffixes "tentative" and "digest" before abbreviating "REPLY", so that
-      // neighbouring replies show the same message name.
+      // Prefer a label such as "REPLY tent." to abbreviating "REPLY", so that neighbouring replies
+      // show the same message name.
       labels += ["REPLY \(scene.compactSummary(message))", "REPLY"].map { $0 + message.replySuffix }
       labels += [" digest", " dig."].map {
         "REPLY" + message.replySuffix(tentative: " tent.", digest: $0)
@@ -249,8 +250,9 @@ extension LadderDrawing {
     }
   }
 
-  /// Every message symbol, in its right- and left-pointing forms, with its meaning; the most
-  /// frequent come first.
+  /// The symbols that show what happened to a message, with their meanings; common ones come first.
+  ///
+  /// Each has one form for a rightward arrow and one for a leftward arrow.
   var deliverySymbols: [(right: Unicode.Scalar, left: Unicode.Scalar, meaning: String)] {
     let deliveryGlyphs = glyphs.delivery
     return [

@@ -34,6 +34,7 @@ struct StartTab: TabDefinition {
       "open a demo or a file by name", command: "open 2-primary-crash", rank: 2),
   ]
 
+  /// The commands that show this tab's contents in the line-based `--plain` mode.
   static let plainModeQueries: [TabQuery] = [
     query(
       "find-demo", as: "find-demo checkpoint",

@@ -49,7 +49,7 @@ struct FirstDifference {
   /// The first trace entry of run A that differs from run B; nil if run A has ended.
   private(set) var entryA: DiffSide.Entry?
   private(set) var entryB: DiffSide.Entry?
-  /// The last few entries before the difference, which both runs share.
+  /// The last few matching entries before the runs diverge.
   private(set) var commonEntries: [DiffSide.Entry] = []
   /// The step of the last entry that both runs share.
   var lastCommonStep: Int { commonEntries.last?.step ?? 0 }
@@ -76,6 +76,6 @@ struct FirstDifference {
 }
 
 extension DiffSide.Entry {
-  /// The fields to show in a report, or nil if the line is not JSON.
+  /// The JSON fields of this trace entry, or nil if the entry is not valid JSON.
   var fields: TraceFields? { parsedFields ?? (try? TraceFields(parsing: bytes)) }
 }

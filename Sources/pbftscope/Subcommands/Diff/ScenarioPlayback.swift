@@ -5,9 +5,10 @@ internal import PBFT
 internal import Scenarios
 internal import Simulation
 
-/// Runs a scenario, then returns its events one at a time.
+/// Runs a scenario and provides its trace events one at a time.
 ///
-/// The events cover the whole history branch on which the scenario ended.
+/// If the scenario branches the history, the events come from the branch that is current at the
+/// end.
 struct ScenarioPlayback {
   let configuration: Configuration
   /// All branches of the run, in order of creation.
