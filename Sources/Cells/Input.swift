@@ -9,7 +9,7 @@ package enum Input: Hashable, Sendable {
   case paste(String)
   /// The terminal has reported its background colour: a light one, or a dark one.
   case background(isLight: Bool)
-  /// The timeout for waiting on input has passed.
+  /// A clock tick, sent when the wait for input times out.
   case tick
   /// A signal asks the program to quit; the program may still save first.
   case quit(QuitReason)
@@ -34,9 +34,9 @@ package enum Key: Hashable, Sendable {
 package struct MouseEvent: Hashable, Sendable {
   package enum Button: Hashable, Sendable {
     case left, middle, right
-    /// The wheel scrolled up; its action is always `press`.
+    /// The wheel scrolled up, which is reported as a button press.
     case wheelUp
-    /// The wheel scrolled down; its action is always `press`.
+    /// The wheel scrolled down, which is reported as a button press.
     case wheelDown
   }
 

@@ -19,7 +19,7 @@ extension ProgramInTerminal {
     }
 
     @Test(arguments: [(64, 20), (80, 24), (120, 36)])
-    func `each tab opens with its keyboard shortcut and is drawn correctly after key presses`(
+    func `each tab opens with its shortcut and redraws correctly as the user presses keys`(
       columns: Int, rows: Int
     ) async throws {
       var mirroredTerminal = try await startCrashDemo(columns, rows)
@@ -35,7 +35,7 @@ extension ProgramInTerminal {
           try mirroredTerminal.press(key, name)
           try await mirroredTerminal.waitUntilScreenMatches()
         }
-        // Esc clears a selection within the tab before it leaves the tab.
+        // Leaving the tab can take several presses, because Esc first clears any selection.
         for _ in 0..<3 where mirroredTerminal.model.tab != .cluster {
           try mirroredTerminal.press(.escape, "Escape")
           try await mirroredTerminal.waitUntilScreenMatches()
@@ -92,9 +92,9 @@ extension ProgramInTerminal {
             try await mirroredTerminal.waitUntilScreenMatches()
           }
         }
-        // Return to the Cluster tab without pressing Esc more often than needed. An extra Esc
-        // causes no redraw to wait for, so it could merge with the next mouse event's escape
-        // sequence.
+        // Press Esc only until the Cluster tab is back. An extra Esc would not change the screen,
+        // so the test could not wait for it. The program might then read it as part of the next
+        // click's escape sequence.
         while mirroredTerminal.model.tab != .cluster || mirroredTerminal.model.overlay != nil {
           try mirroredTerminal.press(.escape, "Escape")
           try await mirroredTerminal.waitUntilScreenMatches()

@@ -16,8 +16,7 @@ struct ReferenceProtocolChecker {
 
   private var replicas: Set<ReplicaID> = []
   private var preparedSlots: Set<SlotRecord> = []
-  /// The smallest number of correct replicas that had prepared a request when some replica
-  /// committed it.
+  /// The minimum, over all commits, of how many correct replicas had already prepared the request.
   private var minPreparedCountAtCommit = Int.max
   private var executedSlots: Set<SlotRecord> = []
   private var newViewSelections: [View: [Selection]] = [:]
@@ -25,8 +24,7 @@ struct ReferenceProtocolChecker {
   private(set) var enteredViewCount = 0
   private(set) var executionCount = 0
 
-  /// Records the events of the clients, and of the replicas that were correct throughout the random
-  /// run `walk`.
+  /// Records the events of a random run, ignoring any replica that was ever Byzantine.
   init(_ walk: RandomWalk) {
     serviceChecker = ReferenceServiceChecker(faultyClient: walk.faultyClient)
     record(

@@ -1,7 +1,8 @@
 package import PBFT
 
-/// Builds the equivalent messages of VR and Multi-Paxos, so that the same injected faults work for
-/// both protocols.
+/// Builds the messages that a faulty replica sends in Viewstamped Replication (VR) or Multi-Paxos.
+///
+/// Both replica types conform, so one implementation of a fault works for both protocols.
 package protocol MessageBuilder {
   /// The leader's proposal of a batch at a sequence number.
   static func proposal(

@@ -6,8 +6,9 @@ extension PaxosReplica {
 
   /// The election timeout, with exponential back-off.
   ///
-  /// The timeout starts at the view-change timeout. Unless back-off is disabled, it doubles with
-  /// each election that this replica has started since it last executed an entry.
+  /// The timeout starts at the view-change timeout. Unless back-off is disabled, it doubles (at
+  /// most 20 times) with each election that this replica has started since it last executed an
+  /// entry.
   public var electionTimeout: Duration {
     settings.viewChangeTimeout.doubled(isOff(.backOff) ? 0 : electionCountSinceProgress)
   }
@@ -71,7 +72,9 @@ extension PaxosReplica {
   }
 
   /// Resends the ACCEPTs of unexecuted entries or, if there are none, repeats the COMMIT to lagging
-  /// replicas (up to six times).
+  /// replicas.
+  ///
+  /// The resend timer limits the repeated COMMITs to `maxCommitResendCount`.
   private mutating func resendAsLeader(_ effects: inout [Effect]) {
     let pendingEntries = unexecutedEntries
     guard !pendingEntries.isEmpty else { return resendCommitToLagging(&effects) }

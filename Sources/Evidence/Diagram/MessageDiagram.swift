@@ -13,7 +13,8 @@ package struct MessageDiagram: Hashable, Sendable {
     /// The agreement on a sequence number in one view, with its requests, replies and checkpoint.
     case sequence(SequenceNumber, View)
     case viewChange(View)
-    /// A checkpoint on its own, used when there is no agreement diagram for its sequence number.
+    /// The CHECKPOINT messages for a sequence number that has no `sequence` diagram to show them
+    /// in.
     case checkpoint(SequenceNumber)
     /// A request that is sent again after it was proposed.
     ///
@@ -23,12 +24,13 @@ package struct MessageDiagram: Hashable, Sendable {
     ///
     /// Only exports show this diagram.
     case catchUp(Instant)
-    /// A burst of STATUS, NEW-KEY and needlessly resent messages that starts at the given time.
+    /// A burst of routine messages that starts at the given time: STATUS, NEW-KEY and redundant
+    /// retransmissions.
     ///
     /// Only exports show this diagram.
     case maintenanceTraffic(Instant)
 
-    /// The view that a sequence-number or view-change diagram shows; nil for other diagrams.
+    /// The view of a `sequence` or `viewChange` diagram; nil for the other cases.
     package var view: View? {
       switch self {
       case .sequence(_, let view), .viewChange(let view): view
@@ -65,7 +67,8 @@ package struct MessageDiagram: Hashable, Sendable {
     package let from: Principal
     package let to: Principal
     package let sendTime: Instant
-    /// The actual or scheduled arrival time; nil if the message is held or was lost in transit.
+    /// The actual or scheduled arrival time; nil if the network is holding the message back or has
+    /// lost it.
     package let arrivalTime: Instant?
     package let status: DeliveryStatus
 
@@ -84,19 +87,20 @@ package struct MessageDiagram: Hashable, Sendable {
     }
   }
 
+  /// The part of the run that the diagram shows, such as one view change.
   package let subject: Subject
   /// The nodes from top to bottom: the participating clients, then all replicas.
   package let nodes: [Principal]
   package let columns: [Message.Kind]
   package let arrows: [Arrow]
-  /// The digests proposed or voted for, in order of appearance, with rejected ones last.
+  /// The digests proposed or voted for, in order of appearance.
   ///
-  /// More than one digest indicates a conflict.
+  /// More than one digest indicates a conflict. A digest that all recipients rejected comes last.
+  /// The list is empty in a diagram of background traffic.
   package let digests: [Digest]
   /// The range of the time axis, which always has a positive length.
   package let timeRange: ClosedRange<Instant>
-  /// The assumed latency of a held or lost message, which sets the length of its arrow on the time
-  /// axis.
+  /// The latency used to draw a message that has no arrival time, such as a lost one.
   let assumedLatency: Duration
   /// Whether tentative replies are drawn in the COMMIT column.
   ///
@@ -134,13 +138,14 @@ package struct MessageDiagram: Hashable, Sendable {
     instant.fraction(from: timeRange.lowerBound, to: timeRange.upperBound)
   }
 
-  /// Returns the digest that an arrow carries, if it is one of several in ``digests``; otherwise
-  /// nil.
+  /// Returns the digest that an arrow proposes or votes for, if the diagram shows conflicting
+  /// digests; otherwise nil.
   package func digestInConflict(of arrow: Arrow) -> Digest? {
     digests.count > 1 ? digests.first { $0 == arrow.message.digest } : nil
   }
 
-  /// Whether an arrow proposes or votes for a rival batch: any of ``digests`` except the first.
+  /// Whether an arrow proposes or votes for a digest that conflicts with the diagram's first
+  /// digest.
   package func isConflicting(_ arrow: Arrow) -> Bool {
     digestInConflict(of: arrow).map { $0 != digests[0] } ?? false
   }
@@ -156,8 +161,8 @@ extension MessageDiagram.Subject {
     case (.request(let request), _, _, _): self = .request(request.client, request.timestamp)
     case (.reply(let reply), _, _, _): self = .request(reply.client, reply.timestamp)
     case (.read(let read), _, _, _): self = .request(read.request.client, read.request.timestamp)
-    // A DECIDED message forwards a committed batch and has no view. Treat it as a CHECKPOINT, so
-    // that it appears in the latest diagram for its sequence number.
+    // A DECIDED message, which forwards a committed batch, belongs in the latest diagram for its
+    // sequence number. It names no view, so it is placed in the same way as a CHECKPOINT.
     case (.decided(let decided), _, _, _): self = .checkpoint(decided.sequence)
     case (.checkpoint, _, _, let n?): self = .checkpoint(n)
     case (_, .move, _, _): return nil

@@ -1,8 +1,10 @@
 internal import PBFT
 internal import Simulation
 
-/// Fills in the quorum table's CHECKPOINT votes, using the first checkpoint at or above the table's
-/// sequence number (§4.3).
+/// Fills in the CHECKPOINT votes of the quorum table (§4.3).
+///
+/// The table is about one sequence number. The votes are for the first checkpoint at or above that
+/// number.
 extension QuorumTableBuilder {
   func fillCheckpointStatus(_ voteStatus: inout VoteStatus, at recipient: Replica) {
     if recipient.lowWatermark >= checkpoint {

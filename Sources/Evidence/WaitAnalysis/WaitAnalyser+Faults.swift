@@ -12,9 +12,10 @@ extension WaitAnalyser {
     }
   }
 
-  /// Blames a missing or wrong message of `kind` on one of the replica's Byzantine faults.
+  /// Returns the replica's Byzantine fault as the reason why a message of `kind` is missing or
+  /// wrong.
   ///
-  /// The array holds one reason, or none if no fault of the replica can affect such a message.
+  /// The array is empty if none of the replica's faults can affect such a message.
   func byzantineCauses(_ id: ReplicaID, in kind: Message.Kind, to receiver: Principal? = nil)
     -> [Reason]
   {
@@ -27,8 +28,8 @@ extension WaitAnalyser {
 extension ActiveFault.Behaviour {
   /// Whether this fault may alter or withhold a message of `kind` to `receiver`.
   ///
-  /// Only the faults that require MACs are examined. Every other fault is assumed to affect all
-  /// messages.
+  /// The answer is conservative: a fault that is not listed below is assumed to affect every
+  /// message.
   fileprivate func canAffect(_ kind: Message.Kind, to receiver: Principal?) -> Bool {
     guard case .misconduct(let fault) = self else { return true }
     switch fault.kind {

@@ -166,10 +166,10 @@ extension NetworkSummary {
     return faults.compactMap { fault in
       guard unlistedFaults.contains(fault) else { return nil }
       let (from, to) = (fault.from, fault.to)
-      /// Describes all of `links` in one phrase, such as `R0>* cut`, and marks their faults as
-      /// listed.
+      /// Describes a group of links in one phrase, such as `R0>* cut`, and removes them from
+      /// `undescribedFaults`.
       ///
-      /// Returns nil if any of the links lacks the current fault or is already listed.
+      /// Returns nil unless each link has an undescribed fault with the same effect as `fault`.
       func describeIfAllFaulty(_ name: String, _ links: [(LinkEndpoint, LinkEndpoint)]) -> String? {
         let linkFaults = links.lazy.map { ActiveLinkFault(from: $0, to: $1, effect: fault.effect) }
         guard linkFaults.allSatisfy({ unlistedFaults.contains($0) }) else { return nil }
@@ -189,11 +189,10 @@ extension NetworkSummary {
 
   // MARK: Names
 
-  /// Builds several versions of one line, from longest to shortest.
+  /// Joins the parts of a label, giving several versions from longest to shortest.
   ///
-  /// Each item lists the versions of one part of the line, also from longest to shortest. An item
-  /// with fewer versions repeats its first: `[aaa, aa, a]` and `[bb, b]` give `aaa bb`, `aa bb` and
-  /// `a b`.
+  /// For example, the parts `["partition R0 | R1", "partition"]` and `["T"]` give "partition R0 |
+  /// R1, T" and "partition, T". Parts with more versions are shortened first.
   private static func joinVariants(_ items: [[String]], _ separator: String) -> [String] {
     let items = items.filter { !$0.isEmpty }
     let variantCount = items.map(\.count).max() ?? 0

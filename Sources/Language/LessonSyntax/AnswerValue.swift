@@ -8,8 +8,9 @@ package enum AnswerValue: Hashable, Sendable {
   case replica(ReplicaID)
   /// A sorted list of replicas, written as `R1 R3` or `none`.
   case replicas([ReplicaID])
-  /// A digest's short name such as `A`, `null` for the null request, or `none` if nothing has been
-  /// proposed.
+  /// A request's digest, written as a letter such as `A`.
+  ///
+  /// `null` stands for the null request, and `none` means that nothing has been proposed.
   case digest(String)
   /// A NEW-VIEW's proposals by sequence number, written as `1:A 2:null` or `empty`.
   case proposals([Proposal])
@@ -34,7 +35,7 @@ extension AnswerValue {
   package enum Kind: Hashable, Sendable, CaseIterable {
     case boolean, number, replica, replicas, digest, proposals, rule, word
 
-    /// A description of valid input, for the error about an answer of the wrong kind.
+    /// What a valid answer looks like, for use in error messages.
     package var expectedInputText: String {
       switch self {
       case .boolean: "yes or no"
@@ -66,8 +67,8 @@ extension AnswerValue {
   package var text: String {
     switch self {
     case .boolean(let isTrue): isTrue ? "yes" : "no"
-    // The number may encode a Paxos ballot or a view after a reconfiguration. `View` prints those
-    // in two parts, such as `1.2`, and prints ordinary numbers unchanged.
+    // Format the number as a view, because the answer may be a two-part view or Paxos ballot, such
+    // as `1.2`. Ordinary numbers are printed unchanged.
     case .number(let number): View(number).name
     case .replica(let replica): "\(replica)"
     case .replicas(let replicas):

@@ -3,20 +3,21 @@ package import Simulation
 
 /// The tab that a lesson shows, and what is selected in it.
 package enum TabSelection: Hashable, Sendable {
-  /// The tabs that a lesson shows by name alone, as in `show network`.
+  /// The tabs that take no argument, as in `show network`.
   case cluster, network, diagram, ladder, timeline, compare
-  /// `quorums 2`: the Quorums tab, showing the votes for this sequence number.
+  /// The Quorums tab, optionally for one sequence number, as in `show quorums 2`.
   case quorums(SequenceNumber?)
-  /// `view-change 1`: the tab for view changes, showing the change to the given view.
+  /// The tab for view changes, optionally for one view, as in `show view-change 1`.
   case viewChange(View?)
-  /// `message PREPARE R2>R3`: the Message tab, showing this in-flight message.
+  /// The Message tab, optionally for one in-flight message, as in `show message PREPARE R2>R3`.
   case message(MessageReference?)
-  /// `rules committed`: the Rules tab, showing this rule.
+  /// The Rules tab, optionally with one rule selected, as in `show rules within-watermarks`.
   case rules(Rule?)
 }
 
 extension TabSelection {
-  /// The tab names that a lesson's `show` line accepts.
+  /// The tab names to suggest for a lesson's `show` line, which also accepts `beside` for
+  /// `compare`.
   package static let tabNames = [
     "cluster", "network", "diagram", "ladder", "quorums", "view-change", "message", "rules",
     "timeline", "compare",
@@ -53,7 +54,7 @@ package enum HighlightTarget: Hashable, Sendable {
   case timer(Principal, TimerName)
   /// A message in flight, written as `PREPARE R2>R3 v0 n1` or `#31`.
   case message(MessageReference)
-  /// A protocol rule, written as `rule committed`.
+  /// A protocol rule, written with its name, as in `rule within-watermarks`.
   case rule(Rule)
 }
 
@@ -93,7 +94,7 @@ extension Parser {
     }
   }
 
-  /// Parses the arguments of `point`.
+  /// Parses the item that a lesson's `point` line highlights.
   mutating func highlightTarget() throws(LanguageError) -> HighlightTarget {
     if consume("rule") { return .rule(try rule()) }
     guard let token = next, token.kind == .word else {

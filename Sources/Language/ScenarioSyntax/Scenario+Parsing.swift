@@ -30,8 +30,7 @@ extension Scenario.Statement {
   }
 }
 
-/// The keywords that are valid in a scenario, but not in the part of a file that records a user's
-/// session.
+/// The keywords that a scenario may use but a recorded user session may not.
 let scenarioOnlyKeywords =
   ["title", "world", "compare", "beside", "expect", "control", "say", "stop"] + metadataWords
   + lessonKeywords
@@ -47,9 +46,8 @@ extension Parser {
     if let next, next.kind == .word {
       try rejectSessionKeyword(next)
       let word = next.text.lowercased()
-      // `compare` has two meanings. `compare vr` compares protocols, and is allowed only at the top
-      // of a file. A bare `compare` compares two history branches, and is handled by the command
-      // prompt.
+      // Reject `compare vr` and the like, which belong at the top of a file. Without a protocol
+      // name, `compare` is a different command, which compares two history branches at the prompt.
       if word == "compare", let name = secondToken,
         ReplicationProtocol(rawValue: name.text.lowercased()) != nil
       {
@@ -65,9 +63,9 @@ extension Parser {
     return .command(try command())
   }
 
-  /// Throws unless the token is a command keyword.
+  /// Throws an "unknown command" error unless the token is a command keyword.
   ///
-  /// The error may suggest a command or one of `words`.
+  /// `words` lists extra keywords that the error may suggest as the correct spelling.
   func checkIsCommand(_ token: Token, or words: [String]) throws(LanguageError) {
     if !commandWords.contains(token.text.lowercased()) {
       throw parseError(

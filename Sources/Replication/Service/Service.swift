@@ -127,11 +127,11 @@ public struct KeyValueStore: Hashable, Sendable {
 /// checkpoints must still match.
 public struct ReplyTable: Hashable, Sendable {
   public struct Entry: Hashable, Sendable {
-    /// The timestamp up to which every request of the client has been executed or permanently
-    /// skipped.
+    /// The client's requests up to this timestamp are done: each has executed, or was skipped in
+    /// favour of a later request.
     public let timestamp: Timestamp
     public let result: String
-    /// The replies to the client's other recent requests, in addition to `result`.
+    /// The replies to the client's recent requests other than the one at `timestamp`.
     ///
     /// They are kept because a client with several outstanding requests may retransmit any of them.
     public internal(set) var otherReplies: [StoredReply] = []
@@ -142,8 +142,9 @@ public struct ReplyTable: Hashable, Sendable {
   }
 
   private(set) var entries: [Entry?] = []
-  /// The index of the client that may reconfigure the cluster, or nil until the table has an entry
-  /// for that client.
+  /// The index in `entries` of the administrator, the client that may reconfigure the cluster.
+  ///
+  /// It is nil until the administrator has an entry.
   private var administratorIndex: Int?
 
   public init() {}
@@ -164,7 +165,8 @@ public struct ReplyTable: Hashable, Sendable {
     client.index < entries.count ? entries[client.index]?.timestamp : nil
   }
 
-  /// Returns whether a request has been executed or permanently skipped.
+  /// Returns whether a request has executed, or was skipped in favour of a later request from its
+  /// client.
   ///
   /// This is cheaper than using the subscript, which copies the client's entry.
   package func hasExecuted(_ request: Request) -> Bool {
@@ -195,7 +197,7 @@ public struct Snapshot: Hashable, Sendable {
 
   public init() {}
 
-  /// The digest of the state, which includes the memberships if the cluster has been reconfigured.
+  /// The digest of the whole snapshot: the store, the last-reply table and any membership changes.
   public var digest: Digest { Self.digest(of: serviceDigest, memberships) }
 
   /// Combines the digest of the service's state with the list of memberships, and returns the
@@ -230,7 +232,8 @@ public struct Snapshot: Hashable, Sendable {
       encoder.append(client.index)
       encoder.append(entry.timestamp.number)
       encoder.append(entry.result)
-      // The count is negated so that it cannot be mistaken for the next client's index.
+      // This count is optional, so the next client's index could appear in its place. Negating the
+      // count keeps the encoding unambiguous.
       if !entry.otherReplies.isEmpty { encoder.append(-entry.otherReplies.count) }
       for reply in entry.otherReplies {
         encoder.append(reply.timestamp.number)

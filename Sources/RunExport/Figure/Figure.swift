@@ -7,7 +7,7 @@ internal import Simulation
 
 /// The diagrams of a run as one SVG figure, with a title, a legend and the notes.
 struct Figure {
-  /// The maximum number of diagrams; more would not be readable on one page.
+  /// The maximum number of diagrams in a figure; a larger figure would be unreadable on one page.
   static let diagramLimit: Int = 24
   /// The maximum width of a row of diagrams, which fits about two normal-case diagrams.
   private static let maxRowWidth: Double = 1_260
@@ -107,8 +107,10 @@ struct Figure {
     return sorted
   }
 
-  /// The paragraphs below the figure: a key to the letters (A, B, …) that label requests, each
-  /// cluster's most serious invariant violation, and the user's notes.
+  /// The paragraphs below the figure.
+  ///
+  /// They say which request each letter (A, B, …) stands for. Then they give each cluster's most
+  /// serious invariant violation, and the user's notes.
   private var footnotes: [String] {
     let requestLegend: [String] = clusters.flatMap(\.requestLegend).uniqued()
     let violations: [String] = clusters.compactMap { cluster in

@@ -11,10 +11,12 @@ extension Model {
       + (comparesProtocols ? tabs[CompareTab.self].otherProtocolSimulations.map(\.history) : [])
   }
 
-  /// A formatter for each of ``comparedHistories``; all of them give a request the same label.
+  /// One event formatter for each history in ``comparedHistories``.
+  ///
+  /// A request has the same letter (A, B, …) in all the formatters.
   package var formattersPerProtocol: [EventFormatter] { exportedScenes.map(\.formatter) }
 
-  /// The drawing state for each of ``comparedHistories``, in the same order.
+  /// The data needed to draw each protocol's simulation, in the order of ``comparedHistories``.
   var exportedScenes: [Scene] {
     var model: Model = self
     model.cursor.tab = .cluster
@@ -25,8 +27,8 @@ extension Model {
 
   /// Plays the whole lesson and returns its error messages.
   ///
-  /// Playback continues after an error, as long as each attempt reaches another pause of the
-  /// lesson.
+  /// After an error, it resumes the lesson. It gives up if the lesson fails without reaching a new
+  /// lesson stop (a point where the lesson waits for the user).
   package mutating func playWholeLesson() -> [String] {
     var problems: [String] = []
     while let previousStopCount = lesson?.reachedStops.count, let problem = playLesson() {
@@ -36,7 +38,10 @@ extension Model {
     return problems
   }
 
-  /// Moves to a point in the history without preparing the tabs for drawing.
+  /// Moves to the given branch and step.
+  ///
+  /// To draw the screen at that step, use `screenshot` instead, which also brings the tabs up to
+  /// date.
   package mutating func seek(_ moment: Moment) {
     if moment.branch == history.branch {
       history.seek(moment.step)
@@ -49,7 +54,8 @@ extension Model {
 
   /// Moves to a point in the history and draws the screen.
   ///
-  /// If `pauseIndex` is given, the screen shows the tab that the lesson selects at that pause.
+  /// If `lessonStopIndex` is given, the screen shows the tab that the lesson selects at that lesson
+  /// stop.
   package mutating func screenshot(at moment: Moment, stopIndex lessonStopIndex: Int?, size: Size)
     -> CellBuffer
   {
@@ -69,7 +75,7 @@ extension Model {
     return draw(self, size)
   }
 
-  /// Draws the tab that the lesson shows at the given pause.
+  /// Draws the tab that the lesson shows at a lesson stop (a point where it waits for the user).
   ///
   /// Returns nil for the Cluster, Network, Diagram and Compare tabs, because the exporters have
   /// their own drawing code for that content.

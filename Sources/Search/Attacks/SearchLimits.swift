@@ -4,14 +4,18 @@ package import Simulation
 /// The limits of an ``AttackSearch``, which tries attack plans (sequences of faults and view
 /// changes).
 package struct SearchLimits: Hashable, Sendable {
-  /// The maximum number of Byzantine replicas, including existing ones; nil selects the default.
+  /// The maximum number of Byzantine replicas, counting those that are Byzantine before the search
+  /// starts.
+  ///
+  /// If it is nil, `maxByzantineCount(in:)` chooses the limit.
   package var maxByzantine: Int?
-  /// The maximum number of faults and view changes in one attack plan.
+  /// The maximum number of moves in one attack plan, where a move is a fault or a view change.
   package var maxMovesPerPlan: Int
   /// The maximum number of attack plans to try, or nil if only the time limit ends the search.
   package var maxPlans: Int?
-  /// The time limit, which the caller enforces with its own clock; nil if only the number of plans
-  /// is limited.
+  /// The time limit of the search, or nil if only `maxPlans` limits it.
+  ///
+  /// The caller must enforce this limit with its own clock.
   package var maxSeconds: Int?
   package var seed: UInt64
 
@@ -30,10 +34,10 @@ package struct SearchLimits: Hashable, Sendable {
     (self.maxMovesPerPlan, self.seed) = (maxMovesPerPlan ?? Self.defaultMaxMovesPerPlan, seed ?? 1)
   }
 
-  /// Returns the maximum number of Byzantine replicas.
+  /// Returns `maxByzantine`, or a default if it is nil.
   ///
-  /// The default is the number that the protocol tolerates, or the number of members that are or
-  /// have been Byzantine if that is larger.
+  /// The default is the number of Byzantine replicas that the protocol tolerates. If more members
+  /// are already faulty, their number is used instead; a mere crash does not count.
   package func maxByzantineCount(in world: World) -> Int {
     let toleratedCount: Int =
       world.settings.protocol.toleratesOnlyCrashes ? 0 : world.cluster.faultsTolerated

@@ -87,9 +87,10 @@ extension World {
 
   // MARK: Commands with `if any`
 
-  /// Validates a command such as `drop COMMIT if any`, which does nothing if no message matches.
+  /// Validates a command that ends in `if any`, such as `drop COMMIT if any`.
   ///
-  /// If no message matches, only the command's message pattern is validated.
+  /// Such a command is valid even if its pattern matches no message. The pattern is always checked;
+  /// the rest is checked only if a message matches.
   func validateConditionalCommand(_ command: Command) throws(CommandError) {
     guard let reference = command.reference else {
       throw CommandError(
@@ -115,8 +116,7 @@ extension World {
 }
 
 extension Command {
-  /// The message that this command acts on or, for a command such as `drop each COMMIT`, the
-  /// pattern that selects its messages.
+  /// The ID or pattern of the messages that this command acts on; nil for other kinds of command.
   public var reference: MessageReference? {
     switch self {
     case .deliver(let reference), .drop(let reference), .duplicate(let reference),

@@ -222,7 +222,8 @@ extension FaultKind {
     }
   }
 
-  /// A description of the fault's parameter for menus and completion; empty if it takes none.
+  /// A description of the fault's parameter for error messages and completion; empty if it takes
+  /// none.
   public var parameterHelp: String {
     switch self {
     case .withhold: "the message type to withhold, such as COMMIT"

@@ -1,10 +1,9 @@
 package import PBFT
 
-/// Builds a new branch by performing a list of commands in a copy of the history, a few steps at a
-/// time.
+/// Runs a list of commands on a copy of the history, to record them as a new branch.
 ///
-/// The builder reuses recorded steps while they match the commands, and forks at the first
-/// difference.
+/// The caller drives the work a few steps at a time. The branch starts at the first step that
+/// differs from the recorded history.
 package struct BranchBuilder: Sendable {
   package private(set) var history: History
 
@@ -17,9 +16,8 @@ package struct BranchBuilder: Sendable {
   private var commandIndex: Int = 0
   private var operation: ResumableOperation?
 
-  /// How much simulated time passes in a filler step.
-  ///
-  /// A filler step lengthens a branch when the simulation has no event to run.
+  /// The length of the wait that is recorded when a branch needs one more step but no event is
+  /// pending.
   package static let idleWaitDuration: Duration = .milliseconds(1)
 
   /// A note to attach to a step of the new branch.
@@ -49,9 +47,9 @@ package struct BranchBuilder: Sendable {
 
   private var hasBranched: Bool { history.branches.count > initialBranchCount }
 
-  /// Performs at most `steps` more steps, and returns whether all commands have been performed.
+  /// Performs roughly `steps` more steps, and returns whether all commands have been performed.
   ///
-  /// - Throws: `CommandError` if the history is full.
+  /// - Throws: `CommandError` if a command fails or the history is full.
   package mutating func build(maxSteps steps: Int) throws(CommandError) -> Bool {
     var remainingSteps: Int = steps
     while commandIndex < commands.count {
@@ -92,8 +90,8 @@ package struct BranchBuilder: Sendable {
     case .step, .run, .runUntil: return
     default: guard !hasBranched, history.step == history.end else { return }
     }
-    // At the end of a branch, the command would extend that branch instead of starting a new one.
-    // Add a step and go back, so that the command forks.
+    // A command starts a new branch only if the current branch has later steps. There are none
+    // here, so record one and then step back.
     let (step, now): (Int, Instant) = (history.step, history.world.now)
     _ = try history.performAndRecord(
       history.world.nextDueTime == nil ? .wait(from: now, to: now + Self.idleWaitDuration) : .step)

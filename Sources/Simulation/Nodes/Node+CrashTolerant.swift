@@ -50,8 +50,7 @@ extension ViewstampedReplica: Node, BuiltInNode {
     entries.indices.dropFirst(max(n.number, 0)).map { (SequenceNumber($0 + 1), entries[$0]) }
   }
 
-  /// Returns an empty array: no forgotten promises are reported for a restart in Viewstamped
-  /// Replication.
+  /// Returns an empty array, because this check for unsaved state applies only to Multi-Paxos.
   func promisesAndVotes(missingFrom disk: StableStorage) -> [RuleResult] { [] }
 }
 
@@ -100,8 +99,7 @@ extension PaxosReplica: Node, BuiltInNode {
     entries[firstEntryIndex(from: n.next)...].map { ($0.sequence, $0.batch) }
   }
 
-  /// Returns the promises and accepted entries that the replica would forget by restarting from
-  /// `disk`.
+  /// Returns a rule violation for each promise or accepted entry that is not saved on `disk`.
   func promisesAndVotes(missingFrom disk: StableStorage) -> [RuleResult] {
     disk.forgottenPromises(of: self)
   }

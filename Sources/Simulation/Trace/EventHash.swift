@@ -9,9 +9,9 @@ package let engineRevision: Int = 3
 /// A running hash of the observable events of a run: messages, executions, views and the results
 /// that clients accept.
 ///
-/// Version 2 of the session file format depends on exactly which fields are hashed, so each is
-/// listed explicitly. Internal state, the outcomes of protocol checks, timers and disk writes are
-/// not hashed.
+/// The hashed fields are listed explicitly, because changing them would break saved sessions (file
+/// format version 2). The hash leaves out internal state, timers, disk writes and the outcomes of
+/// protocol checks.
 struct EventHash {
   private var fingerprint: Fingerprint = Fingerprint()
 

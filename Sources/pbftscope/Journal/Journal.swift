@@ -7,8 +7,8 @@ internal import Screens
 ///
 /// A journal has the format of a saved session. New steps are appended in one write before the next
 /// frame is drawn, so everything shown on screen survives even `kill -9`, unless the write fails.
-/// To survive a power cut, the file is synced to disk after each user action, and once a second
-/// during automatic playback.
+/// To survive a power cut, the file is synced to disk: at once if the interface is idle, and
+/// otherwise (during playback, for example) once a second.
 ///
 /// A sync took 0.2 ms on an idle disk and 4 ms on a busy one; `pbftscope bench --only journal`
 /// measures the cost with and without it.
@@ -24,8 +24,9 @@ struct Journal {
   private let folder: StateFolder
   private var writer = SessionWriter()
   private var scenario: Scenario
-  /// The scenario and earlier history with which the file will start; nil once the file has been
-  /// created.
+  /// The text to write first when the file is created: the scenario and any history loaded with it.
+  ///
+  /// It is nil once the file exists.
   private var unwrittenPreamble: String?
   private var file: JournalFile?
   /// Lines that could not be written yet.

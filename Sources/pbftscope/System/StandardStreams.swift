@@ -14,8 +14,7 @@ enum StandardStreams {
     // Exceeding the file size limit should cause a write error that can be reported, not kill the
     // program.
     signal(SIGXFSZ, SIG_IGN)
-    // End the program when the reader of its output pipe exits, even if the parent process ignores
-    // SIGPIPE.
+    // End the program when it writes to a closed pipe, even if the parent process ignores SIGPIPE.
     signal(SIGPIPE, SIG_DFL)
     // Open `/dev/null` in place of any closed standard stream. Otherwise the next opened file would
     // get that descriptor, and messages would be written into it. Stdin is opened write-only and
@@ -51,8 +50,8 @@ enum StandardStreams {
   /// Shortens an overlong line by replacing its middle with an ellipsis.
   static func abbreviated(_ line: String) -> String {
     let (prefixLength, suffixLength) = (700, 300)
-    guard line.unicodeScalars.count > prefixLength + suffixLength else { return line }
     // Count Unicode scalars, because a single character can have any number of combining marks.
+    guard line.unicodeScalars.count > prefixLength + suffixLength else { return line }
     return String(line.unicodeScalars.prefix(prefixLength)) + " … "
       + String(line.unicodeScalars.suffix(suffixLength))
   }

@@ -6,9 +6,10 @@ import PBFT
 import Scenarios
 import Simulation
 
-/// The scenarios that are run to check that every protocol rule is exercised.
+/// The test scenarios and demos that together exercise every protocol rule.
 ///
-/// Each test scenario makes a few rules reject a message, and the demos cover the remaining rules.
+/// Each test scenario targets a few rules, with messages that break them. The demos cover the
+/// remaining rules.
 enum ScenarioCorpus {
   /// The outcomes of protocol rule checks, collected from all the scenarios.
   struct Results: Sendable {
@@ -46,8 +47,8 @@ enum ScenarioCorpus {
       play(file, into: &results)
       play(file, enablingAllRules: true, into: &results)
     }
-    // The check that a cluster has enough replicas happens before a simulation starts, so record a
-    // passing and a failing result here.
+    // The cluster size is checked before a simulation starts, so no trace contains that check.
+    // Record it here, for one valid cluster and one that is too small.
     for settings in [Settings(), Settings(cluster: .three)] {
       results.coverage = .merge(results.coverage, Coverage(of: settings))
       results.exampleSentences.record(

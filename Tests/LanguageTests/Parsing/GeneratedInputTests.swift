@@ -24,7 +24,7 @@ import Testing
 
   /// Returns scenario text that leaves the history with two branches.
   ///
-  /// At its end, one request has executed and another is in progress.
+  /// At its end, Alice's request has executed and Bob's was sent 120 ms earlier.
   private func twoBranchScenario(_ cluster: String) -> String {
     "\(cluster)\nrequest alice append x a\nrun 500ms\ncrash R1\nback 1\nrequest bob append x b\nrun 120ms\n"
   }
@@ -100,12 +100,12 @@ import Testing
   }
 
   @Test(arguments: clusters)
-  func `a lesson with a randomly generated line either plays or fails with a readable error`(
+  func `a lesson with a randomly generated line either runs or gives a readable error`(
     cluster: String
   ) throws {
     var (generator, playedKeywords) = (try makeModelAndGenerator(cluster).1, Set<String>())
-    // The generator identifies each kind of statement by an index. Repeat 0 (`show`), 3 (`point`)
-    // and 7 (`answer`), because those statements have many variants.
+    // Generate every kind of statement, with extra `show` (0), `point` (3) and `answer` (7)
+    // statements because they have many variants.
     let statementKinds = (0..<5).flatMap { _ in
       Array(0..<SyntaxGenerator.lessonStatementKindCount) + [0, 0, 3, 3, 3, 7, 7, 7, 7, 7, 7]
     }
@@ -153,7 +153,7 @@ import Testing
   }
 
   @Test(arguments: clusters)
-  func `no keyboard shortcut other than Escape is silently ignored on any tab`(
+  func `on every tab, each keyboard shortcut except Escape has an effect or shows a message`(
     cluster: String
   )
     throws

@@ -30,7 +30,7 @@ import Testing
   }
 
   @Test(arguments: ["", "n=7", "protocol=vr", "protocol=paxos"], [0, 1, 4, 9, 22, 200])
-  func `the equivocation shortcut works both early and late in a run`(
+  func `the equivocation shortcut makes the primary equivocate after any number of steps`(
     _ cluster: String, _ steps: Int
   )
     throws
@@ -46,7 +46,7 @@ import Testing
   }
 
   @Test
-  func `after a primary crash, stepping stops at each VIEW-CHANGE but skips redundant ones`()
+  func `stepping stops when a VIEW-CHANGE arrives, unless that message is redundant`()
     throws
   {
     var driver = try ScreenDriver("")
@@ -91,7 +91,7 @@ import Testing
   }
 
   @Test(arguments: ["", "N", "D"])
-  func `an equivocating primary is shown as prepared, though too few correct replicas agree`(
+  func `the screen explains why a request prepared at an equivocating primary cannot commit`(
     _ tab: String
   ) throws {
     var driver = try ScreenDriver("")
@@ -101,7 +101,7 @@ import Testing
     #expect(driver.shows(phase) && driver.shows("too few correct replicas agree"))
   }
 
-  @Test func `stepping stops at a COMMIT that makes a Paxos leader step down`()
+  @Test func `the right arrow key stops at the COMMIT that makes a Paxos leader step down`()
     throws
   {
     var driver = try ScreenDriver(
@@ -112,7 +112,7 @@ import Testing
   }
 
   @Test
-  func `the right arrow key never skips past a user's note or a breakpoint, nor runs forever`()
+  func `the right arrow key stops at a user's note or a breakpoint`()
     throws
   {
     var driver = try ScreenDriver("", "crash R0", "step 13", "note \"here\"", "goto 7")
@@ -121,6 +121,7 @@ import Testing
     driver.command("break time 2200ms")
     driver.press(.right)
     #expect(driver.shows("stopped at a breakpoint") && driver.model.history.step < 27)
+    // In an idle cluster, the key must also stop instead of skipping events for ever.
     var idleDriver = try ScreenDriver("protocol=paxos", "crash R0", "run 4s")
     idleDriver.press(.right)
     #expect(

@@ -34,7 +34,7 @@ import Testing
     }
   }
 
-  /// Makes the client accept the server's result, or `falseResult` if given, and returns any
+  /// Makes the client accept the server's result, or `forgedResult` if given, and returns any
   /// violation.
   private mutating func accept(_ callIndex: Int, _ falseResult: String? = nil) -> Violation? {
     execute(callIndex)
@@ -148,7 +148,7 @@ import Testing
   }
 
   @Test(arguments: [false, true])
-  mutating func `the checker keeps up with a long run in which few operations overlap`(
+  mutating func `the checker leaves no result unchecked in a long run with little concurrency`(
     hasUnansweredCalls: Bool
   ) {
     let unansweredCalls =

@@ -3,12 +3,11 @@ import Simulation
 import Testing
 
 @Suite struct `Altering a part of a VIEW-CHANGE or NEW-VIEW` {
-  /// Alters a VIEW-CHANGE or NEW-VIEW from a faulty replica and delivers it.
+  /// Alters a faulty replica's VIEW-CHANGE or NEW-VIEW, delivers it, and returns the result of the
+  /// recipient's checks.
   ///
-  /// Returns the recipient's verdict, with the rule that decided it.
-  ///
-  /// Checkpoint 2 is stable and sequence number 3 is prepared, so a VIEW-CHANGE has both a
-  /// checkpoint proof and a prepared certificate to alter.
+  /// The setup makes checkpoint 2 stable and prepares sequence number 3. A VIEW-CHANGE then has
+  /// both a checkpoint proof and a prepared certificate to alter.
   private func resultOfAltering(_ alteration: String, in kind: String) throws -> RuleResult? {
     var harness = try ScenarioHarness(
       "latency=60ms scheme=ideal K=2 L=4",
@@ -53,11 +52,13 @@ import Testing
     ("NEW-VIEW", "O 3 drop", .newViewComputed), ("NEW-VIEW", "O 3 digest null", .newViewComputed),
     ("NEW-VIEW", "O 3 n 4", .newViewComputed), ("NEW-VIEW", "O 3 view 0", .newViewComputed),
   ])
-  func `a replica rejects an altered VIEW-CHANGE or NEW-VIEW unless it is still valid`(
+  func `a replica rejects a VIEW-CHANGE or NEW-VIEW with a tampered proof or proposal`(
     kind: String, alteration: String, rule: Rule
   ) throws {
     let result = try #require(try resultOfAltering(alteration, in: kind))
     #expect(result.rule == rule)
+    // Two alterations leave the VIEW-CHANGE valid: keeping the same view, and dropping a whole
+    // certificate.
     let isStillValid = rule == .viewChangeCounts
     #expect((result.verdict == .accepted) == isStillValid)
   }

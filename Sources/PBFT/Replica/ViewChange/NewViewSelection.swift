@@ -4,10 +4,11 @@
 public struct Selection: Hashable, Sendable {
   /// The reason why a digest was chosen for a sequence number.
   public enum Reason: Hashable, Sendable {
-    /// The replicas in `from` reported the digest as prepared in the given view.
+    /// The request was prepared in the given view, according to the VIEW-CHANGEs of the replicas in
+    /// `from`.
     ///
-    /// Among signed VIEW-CHANGEs, the certificate with the highest view wins, unless the rule
-    /// `highest-view` is disabled.
+    /// If signed VIEW-CHANGEs hold several certificates for a sequence number, the one from the
+    /// highest view is chosen. The user can disable this rule (`highest-view`).
     case proof(View, from: [ReplicaID])
     /// No prepared request was chosen for the sequence number, so it gets the null request.
     case null
@@ -26,20 +27,24 @@ public struct Selection: Hashable, Sendable {
   /// none.
   public let maxS: SequenceNumber
   /// The proof that the checkpoint at min-s is stable.
-  public let stableProof: StableProof
-  /// The digests chosen for the sequence numbers above min-s, up to max-s.
   ///
-  /// Rows may be missing because of the `maxRows` limit, or because null requests are disabled.
+  /// In a view change with MACs, it names the checkpoint but holds no CHECKPOINT messages.
+  public let stableProof: StableProof
+  /// The digest chosen for each sequence number above min-s, up to max-s.
+  ///
+  /// There are at most `maxRows` rows. If the user has disabled null requests, a sequence number
+  /// with no prepared request has no row.
   public let rows: [Row]
   /// How many sequence numbers up to max-s are left out of `rows` because of the `maxRows` limit.
   public let omittedRowCount: Int
-  /// The set *O* that the accepted NEW-VIEW contained; nil if it equals the set computed from V.
+  /// The PRE-PREPAREs of a NEW-VIEW that was accepted although its set *O* is wrong; otherwise nil.
   ///
-  /// The two sets can differ only if the user has disabled the check of O (the rule
-  /// `new-view-computed`).
+  /// This can happen only if the user has disabled the check of O (the rule `new-view-computed`).
   public internal(set) var unverifiedPrePrepares: [PrePrepare]?
 
-  /// The sequence numbers and digests that the new view actually starts with.
+  /// The sequence numbers and digests that the new view re-proposes.
+  ///
+  /// They come from `rows`, unless a NEW-VIEW with a different set O was accepted.
   public var reproposals: [(sequence: SequenceNumber, digest: Digest)] {
     unverifiedPrePrepares?.map { ($0.sequence, $0.digest) } ?? rows.map { ($0.sequence, $0.digest) }
   }
@@ -69,8 +74,8 @@ public struct Selection: Hashable, Sendable {
     let lastSequence = min(maxS, minS + Self.maxRows)
     for number in minS.number..<lastSequence.number {
       let n = SequenceNumber(number + 1)
-      // Choose the certificate for n with the highest view, or the null request if there is none
-      // (§4.4).
+      // By default, choose the certificate for n with the highest view, or the null request if
+      // there is none (§4.4).
       let candidates: [CertificateSummary] = certificates[n] ?? []
       var chosenCertificate: CertificateSummary? = candidates.filter { $0.view >= View(0) }.max {
         $0.view < $1.view
@@ -134,10 +139,10 @@ extension Selection {
     omittedRowCount = 0
   }
 
-  /// Explains how the digests in O were chosen, as a list of rule results.
+  /// Explains how each digest in O was chosen.
   ///
-  /// Each null request gets one result. If the rule `highest-view` is enabled, so does each chosen
-  /// certificate, and each lower view whose certificate it supersedes.
+  /// The results report the null requests, the chosen certificates and the superseded certificates.
+  /// Certificates are not reported if the rule `highest-view` is disabled.
   static func ruleResults(
     on viewChanges: [ViewChange], _ selection: Selection, _ rulesOff: RuleSet
   ) -> [RuleResult] {
@@ -169,14 +174,16 @@ extension Selection {
     case waits(Shortage)
   }
 
-  /// A count that is still too low for the new primary to choose its re-proposals.
+  /// Why the new primary must wait for more VIEW-CHANGEs.
   ///
-  /// It counts one of the following:
-  /// - The VIEW-CHANGEs received.
-  /// - The replicas that hold a checkpoint from which the view could start.
-  /// - The replicas that prepared nothing at `sequence`.
+  /// Too few replicas have done one of the following:
+  /// - Sent a VIEW-CHANGE.
+  /// - Reported a checkpoint from which the view could start.
+  /// - Reported that they prepared nothing at `sequence`.
   public struct Shortage: Hashable, Sendable {
-    /// The undecided sequence number, or nil if no starting checkpoint has been chosen yet.
+    /// The first sequence number for which the primary cannot choose a request yet.
+    ///
+    /// It is nil if the primary has not yet chosen the checkpoint from which the view starts.
     public let sequence: SequenceNumber?
     public let actualCount: Int
     public let requiredCount: Int

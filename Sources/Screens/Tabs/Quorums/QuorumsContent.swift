@@ -72,7 +72,7 @@ struct QuorumsContent {
     return Array(allLines.prefix(max(maxLineCount, 0)))
   }
 
-  /// Returns the index of the section whose votes are shown first when space is short.
+  /// Returns the index of the section that gets priority when not all votes fit on screen.
   private func preferredSectionIndex(_ selected: VoteRow?) -> Int? {
     sections.firstIndex { section in selected.map(section.rows.contains) ?? false }
       ?? sections.firstIndex { $0.isIncompleteAtSelectedReplica && !$0.rows.isEmpty }

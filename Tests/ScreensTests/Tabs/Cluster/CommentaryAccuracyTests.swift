@@ -33,7 +33,7 @@ import Testing
       stepAndCollectCommentary(&driver, 45).contains { $0.contains("R3 reported another state") })
   }
 
-  @Test func `the "Waiting for" line ignores an in-flight vote for a different request`() throws {
+  @Test func `the "Waiting for" line names only an in-flight vote that matches the request`() throws {
     var driver = try ScreenDriver()
     driver.pressKeys("e right right right right")
     #expect(
@@ -75,7 +75,7 @@ import Testing
   }
 
   @Test(arguments: ["protocol=pbft", "auth=macs", "protocol=vr"])
-  func `stepping through a view change shows no events about ignored messages`(settings: String)
+  func `stepping through a view change skips the messages that replicas ignore`(settings: String)
     throws
   {
     var driver = try ScreenDriver(settings, "request alice append x a", "crash R0")
