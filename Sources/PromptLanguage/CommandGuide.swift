@@ -41,10 +41,9 @@ package struct CommandGuide: Sendable {
     return guides
   }()
 
-  /// Returns a command name that is spelled like `word`, or else such an alias; nil if there is
-  /// neither.
+  /// Suggests the command that a misspelled `word` was meant to be; nil if no command is similar.
   ///
-  /// Very short names and aliases are not considered.
+  /// Command names are preferred to their synonyms. Very short words are never suggested.
   package static func closestCommandName(to word: String) -> String? {
     nearestWord(to: word, among: all.map(\.name).filter { $0.count > 2 })
       ?? nearestWord(to: word, among: Phrasing.all.flatMap(\.verbs).filter { $0.count > 3 })

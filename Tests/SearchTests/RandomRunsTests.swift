@@ -34,13 +34,13 @@ import Testing
       executionCount += referenceChecker.executionCount
       enteredViewCount += referenceChecker.enteredViewCount
     }
-    // Require some activity, because an idle simulator would pass the checks above.
     guard Seeds.fromEnvironment == nil else { return }
+    // Require some activity, because an idle simulator would pass the checks above.
     #expect(executionCount > 0 && enteredViewCount > 0)
   }
 
   @Test(arguments: [Rule.committed, .proofsInViewChange])
-  func `with a safety rule off, InvariantChecker agrees with a naive reference checker`(rule: Rule)
+  func `in runs of a deliberately unsafe PBFT, two independent checkers find the same violations`(rule: Rule)
   {
     var violatingRunCount = 0
     for seed in UInt64(1)...300 {

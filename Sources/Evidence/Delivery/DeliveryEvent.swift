@@ -24,13 +24,13 @@ struct DeliveryEvent: Sendable {
   let message: Message
   let to: Principal
   let change: Change
-  /// Whether the event happened at a twin: a second instance of a Byzantine replica, with the same
-  /// identity.
+  /// Whether the event happened at the second instance (the twin) of a Byzantine replica that runs
+  /// twice under one identity.
   let isAtTwin: Bool
   let step: Int
   let time: Instant
 
-  /// Extracts the delivery change from a trace event; fails if the event is not about a message.
+  /// Converts a trace event; returns nil if the event does not concern the delivery of a message.
   init?(_ event: TraceEvent) {
     switch event.kind.unwrappingTwin {
     case .send(let id, let tracedMessage, let from, let node, let due):
@@ -79,7 +79,8 @@ struct DeliveryEvent: Sendable {
 /// The reason why a replica resends earlier messages.
 enum ResendCause {
   case resendTimer, statusMessage
-  /// An idle leader of VR or Multi-Paxos repeats its last COMMIT.
+  /// In Viewstamped Replication or Multi-Paxos, the leader has been idle, so it repeats its last
+  /// COMMIT.
   case idleTimer
 
   init?(_ event: TraceEvent) {

@@ -26,15 +26,16 @@ struct CostLedger: Sendable {
     let step: Int32
     /// The event's position within its step.
     let indexInStep: Int32
-    /// The ID of the message, which is different for each recipient; zero if the entry is not about
-    /// a message in transit.
+    /// The ID of the message that was sent, duplicated or received; zero for other actions.
+    ///
+    /// Each copy of a broadcast has its own ID.
     let id: Int32
     let kind: Message.Kind
     let node: Principal
     let action: Action
   }
 
-  /// The entries for proposals and votes, in order, keyed by batch digest.
+  /// The entries for PBFT's PRE-PREPAREs, PREPAREs and COMMITs, in order, keyed by batch digest.
   private var entriesByDigest: [Digest: [Entry]] = [:]
   private var entriesByRequest: [RequestName: [Entry]] = [:]
   /// The batches that a request was seen in.
@@ -125,14 +126,13 @@ struct CostLedger: Sendable {
     batchesByRequest = batchesByRequest.filter { entriesByRequest[$0.key] != nil }
   }
 
-  /// Removes all entries outside `steps`.
-  ///
-  /// The result does not depend on the dictionaries' iteration order.
   private mutating func discardEntries(outside steps: ClosedRange<Int>) {
     func entriesInRange(_ entries: [Entry]) -> [Entry]? {
       let keptEntries: [Entry] = entries.filter { steps.contains(Int($0.step)) }
       return keptEntries.isEmpty ? nil : keptEntries
     }
+    // Each value is filtered separately, so the dictionaries' unspecified order cannot make a run
+    // nondeterministic.
     entriesByDigest = entriesByDigest.compactMapValues(entriesInRange)
     entriesByRequest = entriesByRequest.compactMapValues(entriesInRange)
     viewEntrySteps = viewEntrySteps.filter(steps.contains)
@@ -174,8 +174,8 @@ struct CostLedger: Sendable {
         if isSigned { cost.signatures.verified += 1 } else { cost.macs.verified += 1 }
       case .acceptResult:
         cost.isAccepted = true
-        // Message delays are not counted across a view change. Read-only requests that bypass the
-        // primary are an exception; they send no REQUEST message.
+        // If a view change interrupted the request, its latency in message delays is not reported.
+        // This does not apply to a read that was answered without any REQUEST message.
         let hasChangedView: Bool =
           cost.messages.requests > 0
           && viewEntrySteps.contains { entries[0].step <= $0 && $0 <= entry.step }
@@ -188,7 +188,8 @@ struct CostLedger: Sendable {
 }
 
 extension Message {
-  /// A hash that is equal for messages with the same authenticated bytes, signature and MACs.
+  /// A hash of the message's content and authentication, used to count a signature or MAC only once
+  /// when a message is sent several times.
   ///
   /// It uses `Fingerprint` instead of `Hasher`, so that it is the same in every process.
   fileprivate var contentHash: Int32 {

@@ -17,8 +17,8 @@ extension World {
 
   /// The sequence number that the cluster is working on; at least 1.
   ///
-  /// This is the lowest one above the latest stable checkpoint that some correct replica has not
-  /// executed. If all are finished, it is the highest one in use.
+  /// This is the first unfinished number, or `lastSequence` if all are finished. A number is
+  /// finished once every correct replica has executed it or a stable checkpoint covers it.
   package var sequenceInProgress: SequenceNumber {
     let executedByAll: SequenceNumber = correctReplicas.map(lastExecuted).min() ?? .zero
     let lastFinishedSequence: SequenceNumber = max(executedByAll, latestStableCheckpoint)
@@ -27,8 +27,8 @@ extension World {
 
   /// A sequence number that is assigned to conflicting requests; nil if none is found.
   ///
-  /// A violation of agreement takes priority. Otherwise, proposals and logs are searched from
-  /// `sequenceInProgress` onwards.
+  /// If agreement has been violated, this is the sequence number of that violation. Otherwise, the
+  /// search for conflicting proposals starts at `sequenceInProgress`.
   package var sequenceInConflict: SequenceNumber? {
     if let violation = gravestViolation, violation.invariant == .agreement {
       return violation.sequence

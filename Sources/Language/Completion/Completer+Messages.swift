@@ -27,9 +27,11 @@ extension Completer {
     return viewAndSequenceCompletions(&rest) + (rest.isEmpty ? continuations : [])
   }
 
-  /// Consumes the view and sequence filters (such as `v0` and `n1`) at the start of `rest`.
+  /// Offers a view filter (`v0`) and a sequence filter (`n1`), unless the user has already typed
+  /// them.
   ///
-  /// If no words remain, returns completions for the filters that have not been typed.
+  /// The typed filters are removed from the start of `rest`. If other words follow them, nothing is
+  /// offered.
   func viewAndSequenceCompletions(_ rest: inout ArraySlice<String>) -> [Completion] {
     var filters = [
       Completion("v0", "a view, or a range of views: v0..2"),
@@ -106,7 +108,8 @@ extension Completer {
     }
   }
 
-  /// Returns the completions that select an entry of the set C, P, V or O of a view change.
+  /// Returns the completions that select one entry inside a VIEW-CHANGE or NEW-VIEW, by sequence
+  /// number or by sender.
   func entryCompletions(of set: ViewChangeSet) -> [Completion] {
     set.isKeyedBySequence
       ? [Completion("1", "the entry for this sequence number")] : replicaCompletions

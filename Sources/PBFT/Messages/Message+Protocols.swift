@@ -54,7 +54,8 @@ extension Message.Kind {
       + (settings.forwardsDecisions ? [.decided] : [])
   }
 
-  /// The messages that PBFT uses only with MACs or the optimisations of section 5.
+  /// The messages that PBFT uses only under certain settings, such as MACs or the read-only
+  /// optimisation (§5).
   package static let optionalPBFTKinds: [Message.Kind] = [.read, .viewChangeAck, .newKey, .decided]
 
   /// The purpose of a message kind in a protocol.

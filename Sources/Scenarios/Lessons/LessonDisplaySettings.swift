@@ -1,12 +1,12 @@
 package import Language
 package import PBFT
 
-/// The display settings while a lesson is paused: the tab, the selected replica, the text size and
-/// the highlights.
+/// The display settings that a lesson has chosen: the tab, the selected replica, the layout and the
+/// highlights.
 package struct LessonDisplaySettings: Hashable, Sendable {
   package private(set) var tabSelection: TabSelection?
   package private(set) var selectedReplica: ReplicaID?
-  /// Whether to use the enlarged layout for projectors; nil if the lesson does not say.
+  /// Whether to use big mode, the enlarged layout for projectors; nil if the lesson does not say.
   package private(set) var isBigMode: Bool?
   /// The items highlighted on screen, which are cleared when the lesson continues.
   package private(set) var highlights: [HighlightTarget] = []
@@ -24,7 +24,7 @@ package struct LessonDisplaySettings: Hashable, Sendable {
 }
 
 extension Scenario {
-  /// The indices of the lines at which the lesson pauses.
+  /// The indices of the lines at which the lesson stops and waits for the user.
   package var pauseLineIndices: [Int] { lines.indices.filter { lines[$0].statement.pausesLesson } }
 
   /// Returns the display settings in effect at the line with index `lineIndex`.

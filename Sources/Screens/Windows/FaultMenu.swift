@@ -11,9 +11,12 @@ struct FaultMenuItem {
   let summary: String
   /// An explanation of the fault's effect.
   let explanation: String
-  /// The commands performed when the user presses Enter.
+  /// The commands that inject or remove the fault.
   let commands: [Command]
-  /// If set, the menu first asks the user to choose the recipients for messages of this kind.
+  /// For an item such as `COMMIT only to`, the kind of message that will reach only some replicas;
+  /// nil for other items.
+  ///
+  /// The menu asks the user to choose those replicas.
   let messageKindNeedingRecipients: Message.Kind?
   /// The reason why the fault cannot be injected now; nil if it can.
   let unavailableReason: CommandError?
@@ -221,8 +224,7 @@ enum FaultMenu {
 }
 
 extension ActiveFault.Behaviour {
-  /// The kind of Byzantine fault that a `misbehave` command injected; nil for other behaviours,
-  /// such as `.silence`.
+  /// The kind of fault, if this behaviour was injected with the `misbehave` command; otherwise nil.
   fileprivate var faultKind: FaultKind? {
     if case .misconduct(let fault) = self { fault.kind } else { nil }
   }

@@ -1,18 +1,20 @@
 internal import PBFT
 package import Simulation
 
-/// A fault that was injected earlier in a run.
+/// A fault that was injected earlier in a run, with the commands that caused it.
 ///
-/// It holds the commands that caused it, so that they can be undone together. Most faults take one
-/// command. Blocking one kind of message takes several in a row: `cut` blocks future messages, and
-/// `drop each` removes those in flight.
+/// Most faults consist of one command. Some need several, which must be undone together. For
+/// example, to block COMMITs, a `cut` command stops future ones and a `drop each` command removes
+/// those in flight.
 package struct InjectedFault: Hashable, Sendable {
   /// The step at which the fault's first command was performed.
   package let step: Int
   package private(set) var commands: [Command]
 
-  /// Returns the faults that these commands injected; consecutive commands that block the same kind
-  /// of message form one fault.
+  /// Groups the commands into faults.
+  ///
+  /// Each command is a separate fault, except that a `cut` of one message kind is grouped with the
+  /// commands directly after it that block the same kind.
   static func all(in commands: [(step: Int, command: Command)]) -> [InjectedFault] {
     commands.reduce(into: []) { faults, next in
       if faults.last?.isContinued(by: next.command, at: next.step) == true {

@@ -16,9 +16,8 @@ extension World {
     }
     guard case .replica(let replica) = to else { return }
     let client: Client = clients[id.index]
-    // A client normally broadcasts only when it retries. With the optimisations of §5.1, it also
-    // broadcasts on the first attempt if the request is read-only or asks every replica for the
-    // full result.
+    // A retry always counts as a broadcast. A first attempt can be a broadcast only with the
+    // optimisations of §5.1, for example if the request is read-only.
     let originalRequest: ClientFault.OriginalRequest = ClientFault.OriginalRequest(
       request: request, to: replica,
       isBroadcast: client.retryCount > 0 || (isBroadcast && settings.hasOptimisations),
@@ -42,8 +41,10 @@ extension World {
     }
   }
 
-  /// The primary of the latest view in which a correct replica is active, under the current
-  /// membership.
+  /// The primary of the highest view in which a correct replica is active.
+  ///
+  /// Only views since the last reconfiguration count. If none is active, the first of those views
+  /// is used.
   private var latestPrimary: ReplicaID {
     let firstView: View = View(0, in: members.epoch)
     let views: [View] = correctReplicas.compactMap(viewStatus).filter(\.isActive).map(\.view)

@@ -1,30 +1,29 @@
 internal import Platform
 
-/// A file that is written atomically.
+/// An output file that is written atomically where possible.
 ///
 /// The data goes to a temporary file, which replaces the destination when complete, so the old file
-/// survives if the program ends early. Symbolic links are followed. The autosave journal does not
-/// use this class.
+/// survives if the program ends early. Symbolic links are followed. Pipes, devices and files that
+/// the shell has already opened for the program are written directly.
 ///
-/// Pipes, devices and files that the shell has already opened for the program are written directly.
-/// A file that the caller lists as an input, or the journal of a running process, is never
-/// replaced.
+/// This class refuses to replace the caller's input files, or the autosave file of a running
+/// pbftscope. Autosaving itself does not use this class.
 final class OutputFile {
   let path: String
   /// A short description of the file being overwritten, such as `a trace`; nil if no content is
   /// overwritten.
   let replacedFileDescription: String?
   private var writer: BufferedWriter
-  /// The temporary and final paths; nil if the destination is written directly, and after the
-  /// rename.
+  /// The rename that `finish()` still has to perform, from the temporary path to the destination;
+  /// nil if there is none.
   private var pendingRename: (from: String, to: String)?
   /// Whether the destination did not exist when this file was opened.
   private let isNewFile: Bool
 
-  /// Opens `path` for writing; throws if it is one of the `inputs`.
+  /// Opens `path` for writing; throws if that would overwrite one of the `inputs`.
   ///
-  /// Set `isSession` when saving a session. No other output may create a `.pbft` file or replace a
-  /// non-empty one.
+  /// The extension `.pbft` is reserved for scenarios and saved sessions. Unless `isSession` is
+  /// true, creating a `.pbft` file or replacing a non-empty one throws too.
   init(
     _ path: String, isSession: Bool = false, sparing inputs: [String] = []
   ) throws(FileError) {
@@ -127,8 +126,8 @@ final class OutputFile {
     }
   }
 
-  /// Creates a temporary file in the destination's folder, with the owner and mode of the file that
-  /// it will replace.
+  /// Creates a temporary file in the destination's folder, and tries to give it the owner and mode
+  /// of the file that it will replace.
   private static func createTemporary(
     _ path: String, _ existingStatus: stat?
   ) throws(FileError) -> (BufferedWriter, (from: String, to: String)?) {
@@ -186,10 +185,12 @@ final class OutputFile {
 
 /// Creates new files without ever overwriting an existing one.
 extension OutputFile {
-  /// Writes one new file per text, such as `name.svg` and `name.txt`, and returns the file names.
+  /// Writes each text to a new file called `name` plus the text's extension, and returns the file
+  /// names.
   ///
-  /// If any of the names is taken, a number is added to all of them. Either all files are written
-  /// or none. Signals are blocked during the call, so that no empty file is left behind.
+  /// If one of the files already exists, all names get a number, as in `name-2.svg` and
+  /// `name-2.txt`. Either all files are written or none. Signals are blocked during the call, so
+  /// that an interruption leaves no empty file behind.
   static func create(
     _ name: String, in folder: String, _ texts: [(fileExtension: String, text: String)]
   ) throws(FileError) -> [String] {

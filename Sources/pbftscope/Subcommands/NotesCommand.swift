@@ -74,10 +74,12 @@ struct NotesCommand: ParsableCommand {
   }
 }
 
-/// The teacher's notes for the current pause in a lesson and for the next pause.
+/// The teacher's notes for the current lesson stop (a point where the lesson waits) and for the
+/// next one.
 struct SpeakerNotes {
   let outline: LessonOutline
-  /// The zero-based index of the last pause that the lesson passed; nil before the first pause.
+  /// The zero-based index of the latest point at which the lesson stopped to wait; nil if it has
+  /// not stopped yet.
   let lessonStopIndex: Int?
 
   init(_ outline: LessonOutline, at lessonStopIndex: Int?) {
@@ -119,8 +121,7 @@ struct SpeakerNotes {
     return lines
   }
 
-  /// Looks up a question's solution at the pause where the lesson reveals it; nil if there is no
-  /// such pause.
+  /// Returns the solution that the lesson shows for `question`; nil if the lesson never shows one.
   private func revealedSolution(to question: Question) -> Solution? {
     outline.stops.first { $0.question == question && $0.solution != nil }?.solution
   }

@@ -49,7 +49,7 @@ import Testing
     "joiner-doubles-in-the-new-view", "transfer-asks-another-replica",
     "transfer-past-silent-sources", "macs-new-key-voids-new-view",
   ])
-  func `scenarios that rely on newer behaviour fail when release 0.3 is emulated`(
+  func `a scenario that needs a feature added after release 0.3 fails in 0.3 compatibility mode`(
     name: String
   ) throws {
     let text = try RepositoryFiles.text(of: "Tests/IntegrationTests/ScenarioFiles/\(name).pbft")
@@ -93,15 +93,18 @@ import Testing
       result.status == 2 && result.output.contains("expected \(expected)"), "\(result.output)")
   }
 
-  @Test func `an old scenario whose partition omits the clients gets a hint to list them`() throws {
+  @Test func `an old scenario that fails because its partition lists no clients gets a suggested fix`() throws {
     let result = try run(
       "partition R3 | R0 R1 R2\nrequest alice get x\nrun 1s\nexpect not alice/1 accepted\n")
     #expect(result.output.contains("in line 1, write `partition R3 alice bob | R0 R1 R2`"))
   }
 
-  // Each assertion names a verdict and a protocol rule. The verdict `refused` means that the rule
-  // rejected a message, `nothing new` that the message was redundant, and `not yet` that the rule's
-  // condition is still unmet. `expect R1 refused` also matches a redundant message.
+  // In this scenario, R1 receives the same PRE-PREPARE twice. Each `expect` line names an outcome
+  // and a protocol rule, such as `one-pre-prepare`. The outcomes are:
+  // - `nothing new`: the message was redundant.
+  // - `refused`: the message was rejected. The form `expect R1 refused` accepts a redundant message
+  //   too.
+  // - `not yet`: the rule's condition is still unmet.
   @Test(arguments: [
     ("expect R1 nothing new one-pre-prepare", true),
     ("expect R2 nothing new one-pre-prepare", false),
@@ -112,14 +115,14 @@ import Testing
     ("expect R1 not yet join", false), ("expect not not yet join", true),
     ("expect R1 refused committed", false),
   ])
-  func `a scenario can assert the outcome of a replica's check of a protocol rule`(
+  func `a scenario can assert that a replica rejected a message or found it redundant`(
     line: String, shouldPass: Bool
   ) throws {
     let result = try run(duplicatePrePrepareScenario + "run 1s\n\(line)\n")
     #expect(result.status == (shouldPass ? 0 : 1), "\(result.output)")
   }
 
-  @Test func `a scenario that waits for a duplicate to be rejected fails with a suggested fix`()
+  @Test func `a run-until command with the old wording for a duplicate message fails with a hint`()
     throws
   {
     let result = try run(duplicatePrePrepareScenario + "run until R1 refused one-pre-prepare\n")

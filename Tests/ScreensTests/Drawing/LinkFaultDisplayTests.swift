@@ -177,8 +177,8 @@ import Testing
         #expect(driver.model.world.linkFaults.isEmpty)
       }
     }
-    // The menu must be able to produce all three ways of splitting four replicas into two pairs.
     guard replicaCount == 4 else { return }
+    // The menu must be able to produce all three ways of splitting four replicas into two pairs.
     for pair in ["R0 R1", "R0 R2", "R0 R3"] {
       #expect(partitionLabels.contains { $0.contains(pair) }, "\(pair): \(partitionLabels)")
     }

@@ -14,6 +14,7 @@ extension Model {
   /// The rows of the Ladder tab, which shows a message sequence diagram.
   var ladderTabRows: LadderRowLoader { tabs[LadderTab.self].rows }
   var messageTab: MessageTab { tabs[MessageTab.self] }
+  /// The drawing of the message sequence diagram on the Ladder tab.
   var ladderTabDrawing: LadderDrawing {
     LadderDrawing(scene: Scene(self), tab: tabs[LadderTab.self])
   }

@@ -82,7 +82,7 @@ extension ScreenDriver {
       "R0's VIEW-CHANGE-ACK is lost"
     ),
   ])
-  func `the progress report says why a request is stalled, and a remedy is available`(
+  func `the report on pending requests says what a stalled request lacks, and why`(
     _ scenarioName: String, _ expectedStatusText: String, _ expectedCauseText: String
   ) throws {
     let world = try ScreenDriver(waitScenario: scenarioName).model.world
@@ -91,8 +91,8 @@ extension ScreenDriver {
     #expect(world.waitingRequests().allSatisfy { !$0.reason.remedies.isEmpty })
   }
 
-  /// Runs the commands with every optimisation enabled, opens the window that explains why a
-  /// request is waiting, and returns the screen text.
+  /// Runs the commands in a cluster with MACs and the optimisations of §5.1, and returns the
+  /// on-screen explanation of why a request is waiting.
   private func whyWindowText(_ commands: String..., replicas: Int = 4) throws -> String {
     var driver = try ScreenDriver(
       "n=\(replicas) auth=macs tentative=on reads=fast digest-replies=on")
@@ -105,7 +105,7 @@ extension ScreenDriver {
     ("invent-prepared", false), ("invent-pre-prepared", false), ("private-view-change", false),
     ("invent-view-changes", false), ("bad-mac to R1", false), ("bad-mac to R0", true),
   ])
-  func `a missing COMMIT is blamed on a Byzantine fault only if that fault can affect it`(
+  func `the explanation of a missing COMMIT does not blame an unrelated Byzantine fault`(
     _ fault: String, _ isBlamed: Bool
   ) throws {
     let text = try whyWindowText(
@@ -117,7 +117,7 @@ extension ScreenDriver {
   }
 
   @Test
-  func `asking why an up-to-date replica is waiting shows what the client is waiting for`()
+  func `if the selected replica is up to date, the screen explains why the client is waiting`()
     throws
   {
     let textForWrite = try whyWindowText("crash R1", "run 500ms")
@@ -133,7 +133,7 @@ extension ScreenDriver {
     ("backups", "only the primary vouches for it; 2 PREPAREs from other backups are needed"),
     ("R1,R2,R3,R4,R5", "only the primary and 1 backup vouch for it; 1 more PREPARE from another"),
   ])
-  func `a backup that cannot verify a request's MAC reports how many more PREPAREs it needs`(
+  func `the explanation of a request with a bad MAC says how many backups must vouch for it`(
     _ badMACRecipients: String, _ expectedText: String
   ) throws {
     let world = try ScreenDriver(
@@ -148,7 +148,7 @@ extension ScreenDriver {
   }
 
   @Test
-  func `a forwarded message is reported as rejected because a MAC counts only from its author`()
+  func `with MACs, the explanation of a rejected message says that another replica forwarded it`()
     throws
   {
     let world = try ScreenDriver(waitScenario: "old-key").model.world

@@ -183,7 +183,7 @@ private struct ArrivalSentenceChecks {
   }
 }
 
-/// The checks for the numbers in sentences that describe the simulation's current state.
+/// The checks for sentences that explain why a replica or client is waiting.
 private struct StateSentenceChecks {
   let checks: [PhraseCheck]
 
@@ -213,8 +213,10 @@ private struct StateSentenceChecks {
         ).count
       }
     }
-    /// The most COMMITs that any replica could collect for a new request, under any primary, given
-    /// the current link faults.
+    /// The largest number of COMMITs that one replica could receive for a new request, given the
+    /// current crashes and blocked links.
+    ///
+    /// Each running replica is tried as the primary.
     var maxCommits: Int {
       let blockedLinks = world.linkFaults.filter {
         $0.state.isCut || $0.state.isHeld || $0.state.lossPercent == 100

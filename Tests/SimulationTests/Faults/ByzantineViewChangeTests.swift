@@ -61,9 +61,8 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  /// If `usesForgeCommand` is true, the test forges one VIEW-CHANGE with the false checkpoint.
-  ///
-  /// Otherwise R2 gets a fault that adds a false checkpoint to each VIEW-CHANGE it sends.
+  /// The forgery is made in two ways: directly with the `forge` command, or by a fault that makes
+  /// R2 falsify each VIEW-CHANGE that it sends.
   @Test(arguments: [true, false])
   func `a VIEW-CHANGE with a forged checkpoint certificate is rejected`(usesForgeCommand: Bool)
     throws

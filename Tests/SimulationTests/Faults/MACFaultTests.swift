@@ -7,7 +7,9 @@ import Testing
 @Suite struct `Faults with MACs, tentative execution and fast reads` {
   private static let optimisations = "tentative=on reads=fast digest-replies=on"
 
-  /// Plays a scenario, checks its `expect` lines and the invariants, and returns all messages sent.
+  /// Plays a scenario, checks its `expect` lines, and returns all messages sent.
+  ///
+  /// If `isSafe` is true, every invariant must hold. Otherwise, at least one must be violated.
   @discardableResult
   private func play(_ settings: String, _ lines: String, isSafe: Bool = true) throws -> [Message] {
     let text = "world latency=60ms scheme=ideal \(settings)\n\(lines)"
@@ -28,7 +30,7 @@ import Testing
   }
 
   @Test(arguments: ["auth=macs", "auth=macs requests=signed \(optimisations)", optimisations])
-  func `writes, reads and view changes complete despite any fault at a single replica`(
+  func `writes and reads complete with one Byzantine replica, whichever kind of fault it has`(
     settings: String
   ) throws {
     let world = try world(settings)
@@ -91,7 +93,7 @@ import Testing
   }
 
   @Test(arguments: [false, true])
-  func `lying about a prepared request violates safety if f + 1 replicas lie, but not if f do`(
+  func `it takes f + 1 replicas lying in their VIEW-CHANGEs to violate safety`(
     hasAccomplice: Bool
   ) throws {
     try play(
@@ -123,7 +125,7 @@ import Testing
     ("private-view-change", "view = 1 and sent VIEW-CHANGE R1>* = 0"),
     ("forge-sender R2", "refused authentic and view = 1"),
   ])
-  func `with MACs, the backups reject or tolerate each kind of misbehaviour by a new primary`(
+  func `with MACs, correct replicas withstand a new primary that cheats in the view change`(
     fault: String, expectedCondition: String
   ) throws {
     try play(

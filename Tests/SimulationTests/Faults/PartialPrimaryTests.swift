@@ -122,7 +122,6 @@ import Testing
     try testCluster.misbehave(r0, .slow, .time(.milliseconds(1_800)))
     for round in 0..<8 { try testCluster.request(alice, "\(round)") }
     try testCluster.run(until: .accepted(alice, 8))
-    // The delays never trigger a view change.
     #expect(testCluster.world.replicas.allSatisfy { $0.view == v0 && $0.isActive })
     #expect(testCluster.replicas(thatTriggered: .timeout).isEmpty)
     // Each request takes the primary's 1.8 s delay (the timeout is 2 s) plus five message delays of
@@ -143,8 +142,8 @@ import Testing
     // The primary orders it after alice's request.
     try testCluster.perform(.fire(.client(bob), .retry))
     try testCluster.run(until: .and(.accepted(alice), .accepted(bob)))
-    // The timers keep running when alice's request executes. They expire before bob's request,
-    // which the primary would delay by 3.6 s in total.
+    // Executing alice's request does not restart the timers. They expire after 2 s, while the
+    // primary is still delaying bob's request (by 3.6 s in total).
     #expect(testCluster.phase(r1, 1, in: 0) == "committed alice/1")
     #expect(
       Set(testCluster.replicas(thatTriggered: .timeout)).isSubset(of: [r1, r2, r3])

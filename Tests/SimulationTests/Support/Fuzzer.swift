@@ -81,7 +81,7 @@ struct Fuzzer {
 
   private mutating func digest() -> Digest { randomSource.element(of: digests) }
 
-  /// Returns either an observed request or a forged request with extreme values.
+  /// Returns either an observed request or a forged one, which often has extreme values.
   private mutating func request() -> Request {
     let genuineRequests = observedMessages.compactMap { message -> Request? in
       switch message {

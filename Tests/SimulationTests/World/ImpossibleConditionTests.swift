@@ -26,7 +26,7 @@ import Testing
     ("", "R1 view 1.0", "spare=1"), ("", "R1 changing = 1.1", "spare=1"),
     ("", "violated held-once", "protocol=vr"),
   ])
-  func `a condition on a disabled feature gives an error that names the setting to enable`(
+  func `if a condition needs a disabled feature, the error names the setting that enables it`(
     settings: String, condition: String, requiredSetting: String
   ) throws {
     for lines in [
@@ -78,7 +78,7 @@ import Testing
     #expect(rejectedCount > 100 && trueCount > 100)
   }
 
-  @Test func `a linearizability violation is a valid search goal even in unoptimised PBFT`()
+  @Test func `the attack search finds a linearizability violation if clients need no reply quorum`()
     throws
   {
     let world = World(Configuration(settings: Settings(rulesOff: [.replyQuorum]), scheme: .ideal))

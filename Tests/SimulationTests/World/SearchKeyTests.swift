@@ -26,7 +26,7 @@ import Testing
   }
 
   @Test(arguments: 0..<2)
-  func `two states have the same hash exactly when only event order, time or randomness differ`(
+  func `two states have the same hash if and only if they are equivalent`(
     part: Int
   )
     throws
@@ -68,8 +68,8 @@ import Testing
         worldIndex += 1
       }
     }
-    // Many delivery orders must lead to the same key, because the key exists to recognise states
-    // that were already visited.
+    // The hash exists to recognise states that were already visited, so require that over a fifth
+    // of the deliveries lead to such a state.
     if Seeds.fromEnvironment == nil {
       #expect(
         revisitCount * 5 > transitionCount && transitionCount > 1_000,

@@ -59,7 +59,7 @@ import Testing
     }
   }
 
-  @Test func `the JSON parser enforces its limit on the number of values`() throws {
+  @Test func `the JSON parser rejects a document that contains more values than the caller allows`() throws {
     let bytes = Array(#"[1,{"a":2}]"#.utf8)
     #expect(try JSON(parsing: bytes, valueLimit: 4) == JSON(parsing: bytes))
     #expect { try JSON(parsing: bytes, valueLimit: 3) } throws: {

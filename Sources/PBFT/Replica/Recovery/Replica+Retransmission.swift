@@ -14,8 +14,8 @@ extension Replica {
     if let lastCheckpoint = ownCheckpoints.last, lastCheckpoint.sequence > lowWatermark {
       return true
     }
-    // A slot that has not committed in this view still lacks votes, even if this replica executed
-    // it in an earlier view. Other replicas may need this replica's votes for that slot.
+    // A request that this replica executed in an earlier view must still commit in the current
+    // view, because other replicas may need this replica's votes for it.
     if log.slots.contains(where: { [lowWatermark] in
       $0.sequence > lowWatermark && $0.handledPhase < .committed
     }),
@@ -28,8 +28,8 @@ extension Replica {
 
   /// Keeps the resend timer running while messages are missing, and restarts it on progress.
   ///
-  /// The timer therefore expires only after a full period without progress, and it does not run in
-  /// an idle cluster.
+  /// The timer therefore expires only after a full period without progress. An idle replica does
+  /// not restart it.
   @inline(__always)
   mutating func updateResendTimer(_ effects: inout [Effect]) {
     if currentProgress == progressAtResendTimerStart, !resendTimerToken.isNil { return }
@@ -42,8 +42,8 @@ extension Replica {
 
   private mutating func restartResendTimer(_ effects: inout [Effect]) {
     if hasProgressed { resendTimeoutsWithoutProgress = 0 }
-    // A waiting request is the common case. Test for it first, because `isMissingMessages` makes a
-    // copy of the replica.
+    // For speed, test the common case of a waiting request first. Evaluating `isMissingMessages` is
+    // slower, because it copies the `Replica` value.
     if (isMember && !waitingRequests.isEmpty && resendTimeoutsWithoutProgress == 0)
       || isMissingMessages
     {
@@ -85,7 +85,6 @@ extension Replica {
       }
       return
     }
-    // The timer has fired, and messages are still missing.
     effects.report(.accepted(.resend, reportedValues))
     requestMissingMessages(&effects)
   }
@@ -108,8 +107,8 @@ extension Replica {
     }
     if isActive, !isPrimary { for entry in waitingRequests { relay(entry.request, &effects) } }
     effects.append(.broadcast(.status(statusMessage)))
-    // Prefer a later checkpoint, because the other replicas may have discarded the checkpoint being
-    // fetched.
+    // If a later checkpoint is available, fetch its state instead. The other replicas may have
+    // discarded the state of the earlier one.
     if let (n, digest) = stateTransferCandidate, n > transfer?.sequence ?? .zero {
       if !settings.usesLegacy(.fetchingStateFromOneReplica) { transfer?.attempt += 1 }
       startStateTransfer(n, digest, &effects)
@@ -120,7 +119,8 @@ extension Replica {
     }
     fillInMissingBatches(&effects)
     fetchMissingBatches(&effects)
-    // A new primary retries fetching the batches that it needs for its NEW-VIEW.
+    // With MACs, a new primary may still lack batches that its NEW-VIEW needs. `sendNewView`
+    // requests them again.
     if settings.usesMACs { sendNewView(&effects) }
   }
 
@@ -177,8 +177,8 @@ extension Replica {
     if !settings.members.contains(status.replica), view.epoch > 0,
       !settings.usesLegacy(.noRecoveryAcrossEpochs)
     {
-      // The sender is not a member, so it needs no votes. A removed replica sends STATUS only to
-      // learn whether the new members have the service state.
+      // The sender does not belong to the reconfigured cluster, so it needs no votes. A removed
+      // replica sends STATUS only to learn whether the new members have the service state.
       if hasEpochProofsAndState { effects.append(.send(epochMessage, to: recipient)) }
       return .accepted(
         .statusHelps,
@@ -195,9 +195,9 @@ extension Replica {
         effects.append(.send(ownViewChange, to: recipient))
       }
     }
-    // The log below the stable checkpoint is gone, so send the checkpoint's proof (§4.3). Include
-    // other replicas' CHECKPOINTs if they are signed, because those replicas may never respond
-    // again.
+    // The log below the stable checkpoint has been discarded, so send the checkpoint's certificate
+    // instead (§4.3). Signed CHECKPOINTs from other replicas are forwarded too, because their
+    // authors may be down for good.
     if stableProof.sequence > status.lowWatermark {
       for checkpoint in stableProof.checkpoints {
         if checkpoint.hasDigitalSignature {
@@ -238,8 +238,8 @@ extension Replica {
     for slot in log.slots {
       let reportedSlot = missingMessages.first { $0.sequence == slot.sequence }
       guard reportedSlot != nil || slot.sequence > status.lastExecuted else { continue }
-      // Normally the primary resends the PRE-PREPARE. A backup does so only if the STATUS is
-      // repeated and the backup has executed the batch.
+      // Normally the primary resends the PRE-PREPARE. If the recipient has had to ask more than
+      // once, a backup that has executed the batch forwards the PRE-PREPARE too.
       if isPrimary || (isRepeatedStatus && slot.sequence <= lastExecuted),
         reportedSlot?.hasPrePrepare != true,
         let prePrepare = slot.prePrepare, let batch = slot.batch
@@ -267,8 +267,8 @@ extension Replica {
     effects.append(.send(reauthenticated(message, for: receiver), to: .replica(receiver)))
   }
 
-  /// Resends this replica's messages for the view change in progress, or for all unexecuted
-  /// sequence numbers.
+  /// Resends the messages that `receiver` may still need in order to complete a view change or to
+  /// commit pending requests.
   func resendPendingMessages(to receiver: ReplicaID, _ effects: inout [Effect]) {
     guard isActive else {
       if let ownViewChange = viewChangeToResend {
@@ -287,17 +287,16 @@ extension Replica {
     }
   }
 
-  /// Returns whether a backup may have missed the NEW-VIEW.
+  /// Returns whether `backup` may have missed the NEW-VIEW.
   ///
-  /// This replica suspects so if it is missing messages, has executed nothing in this view, and has
-  /// no PREPARE from the backup.
+  /// The signs are that this replica is still waiting for messages, has executed nothing in this
+  /// view, and has received no PREPARE from `backup`.
   private func mayLackNewView(_ backup: ReplicaID) -> Bool {
     isMissingMessages && lastExecutionView < view && !settings.usesLegacy(.recoveringOnlyByTimer)
       && !log.slots.contains { slot in slot.prepares.contains { $0.replica == backup } }
   }
 
-  /// Handles a restart: clears the timers and buffered messages, broadcasts a STATUS and resumes
-  /// pending work.
+  /// Resumes work after a crash, and broadcasts a STATUS to learn what the replica has missed.
   mutating func restart(_ effects: inout [Effect]) {
     recordCatchUpRequest()
     if settings.hasOptimisations {
@@ -311,7 +310,8 @@ extension Replica {
     guard isMember else {
       resendTimerToken = nil
       resumeServingState()
-      // A reconfiguration may have added this replica while it was down.
+      // Ask the other replicas for news, because they may have added this replica to the cluster
+      // while it was down.
       effects.append(.broadcast(.status(statusMessage)))
       return
     }

@@ -1,11 +1,12 @@
 /// The view-change timer, which waits for a request to execute or for a NEW-VIEW, with exponential
 /// back-off (§4.4, §4.5.2).
 extension Replica {
-  /// The current view-change timeout: *T · 2^(k − 1)* in the k-th view change without progress
-  /// (§4.5.2).
+  /// The current view-change timeout (§4.5.2).
   ///
-  /// The timeout is reset to T after a new execution or a state transfer, and when the replica
-  /// enters a view that it was not waiting for. It is always T if the back-off rule is disabled.
+  /// The first view change waits for the configured timeout T, and each further one waits twice as
+  /// long. The timeout returns to T when the replica executes a new request, completes a state
+  /// transfer, or enters a view that it did not request. It stays at T if the back-off rule is
+  /// disabled.
   @inline(__always)
   public var timeout: Duration {
     settings.viewChangeTimeout.doubled(isOff(.backOff) ? 0 : failedViewCount - 1)
@@ -13,8 +14,8 @@ extension Replica {
 
   /// The number of consecutive view-change timeouts, which determines the back-off (§4.5.2).
   ///
-  /// During a view change the count is at least 1, even if the replica joined before its own timer
-  /// expired. Legacy settings count differently.
+  /// Joining a view change that other replicas started counts as the first timeout. The count can
+  /// differ when an earlier release is emulated.
   @inline(__always)
   var failedViewCount: Int {
     if settings.usesLegacy(.doublingTimeoutPerView) {
@@ -28,16 +29,16 @@ extension Replica {
       ? consecutiveTimeouts : max(consecutiveTimeouts, 1)
   }
 
-  /// Saves the timeout count of the view change in progress, so that the back-off continues in the
-  /// next view.
+  /// Brings `consecutiveTimeouts` up to date before a view change ends, so that the exponential
+  /// back-off continues in the next view.
   mutating func saveTimeoutCount() {
     if !isActive { consecutiveTimeouts = timeoutsDuringViewChange }
   }
 
-  /// Starts the view-change timer for the oldest waiting request (§4.4), or else for a pending
-  /// reconfiguration.
+  /// Starts the view-change timer for a waiting request, normally the oldest (§4.4).
   ///
-  /// Does nothing during a view change, if the timer is already running, or if
+  /// If there is no such request, the timer may start for a pending reconfiguration instead.
+  /// Nothing happens during a view change, if the timer is already running, or if
   /// ``reasonNotToStartTimer`` is not nil.
   mutating func startTimerIfNeeded(_ effects: inout [Effect]) {
     guard isActive, viewChangeTimer.isNil, reasonNotToStartTimer == nil else { return }
@@ -49,8 +50,8 @@ extension Replica {
     startTimer(.request(oldestRequest), .timerStarted(on: oldestRequest, for: timeout), &effects)
   }
 
-  /// Starts the timer that waits for the NEW-VIEW, once the replica has 2f + 1 VIEW-CHANGEs for
-  /// this view or higher ones (§4.5.2).
+  /// Starts the timer that waits for the NEW-VIEW, normally once the replica has 2f + 1
+  /// VIEW-CHANGEs for this view or higher ones (§4.5.2).
   mutating func startNewViewTimerIfNeeded(_ effects: inout [Effect]) {
     let viewChangeCount: Int = viewChanges.count { $0.view >= view }
     let result: RuleResult = .newViewTimerStartCheck(
@@ -93,8 +94,8 @@ extension Replica {
 
   /// Starts a view change to v + 1 when the timer expires in view v (§4.4).
   ///
-  /// No view change starts if the token is outdated, the replica is not a member, or the timeout
-  /// rule is disabled.
+  /// `token` identifies the timer, so that a cancelled timer can be ignored. No view change starts
+  /// if the replica does not belong to the cluster or the timeout rule is disabled.
   mutating func viewChangeTimerFired(_ token: Int, _ effects: inout [Effect]) {
     guard isMember, isCurrentTimer(token, running: viewChangeTimer?.token) else {
       return effects.report(.staleTimer)

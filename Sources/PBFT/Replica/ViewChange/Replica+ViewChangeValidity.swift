@@ -47,8 +47,9 @@ extension Replica {
 
   /// Returns whether a prepared certificate is valid in a VIEW-CHANGE for view v.
   ///
-  /// It must come from an earlier view of the same epoch, and hold a PRE-PREPARE signed by that
-  /// view's primary and 2f valid PREPAREs.
+  /// The certificate must come from an earlier view, with no reconfiguration in between. With all
+  /// protocol rules enabled, it needs a PRE-PREPARE signed by that view's primary and 2f valid
+  /// PREPAREs.
   private func isValid(_ proof: PreparedProof, before v: View) -> Bool {
     guard proof.view >= View(0), proof.view < v, proof.view.epoch == v.epoch else { return false }
     let primary: ReplicaID = members(of: proof.view).primary(of: proof.view)

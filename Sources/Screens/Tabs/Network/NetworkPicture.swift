@@ -34,8 +34,9 @@ struct NetworkPicture {
 
   /// Adds a label, and returns whether there was room for it.
   ///
-  /// Each of `texts` is tried at each of `cells` until one fits. `leftFraction` aligns the text on
-  /// the cell: 0 starts it there, and 0.5 centres it.
+  /// `texts` are alternative wordings and `cells` are alternative positions, both in order of
+  /// preference. `leftFraction` is the part of the label that lies to the left of the chosen
+  /// position, so 0.5 centres the label.
   mutating func addLabel(
     _ texts: [[Span]], over cells: [Position], leftFraction: Double, _ pair: NodePair,
     _ messages: [Envelope]
@@ -60,8 +61,8 @@ extension NetworkDrawing {
   /// Lays out the network in `region`, leaving the last row for the caption.
   func networkLayout(_ region: Region) -> NetworkLayout {
     var hub: ReplicaID = scene.replica
-    // When the network is drawn around one central replica (the hub), only that replica's messages
-    // appear. So make the selected message's sender or recipient the hub.
+    // When the network is drawn around one central replica, only that replica's messages appear. So
+    // put the selected message's sender or recipient in the centre.
     if let envelope = selectedMessage, ![envelope.from, envelope.to].contains(.replica(hub)),
       case .replica(let id) = min(envelope.from, envelope.to)
     {
@@ -207,10 +208,10 @@ extension NetworkDrawing {
 }
 
 extension NetworkPicture {
-  /// Returns whether to draw a fault on the link between two nodes.
+  /// Returns whether to label the link between two nodes with its fault.
   ///
-  /// In the ring layout, a client's link does not show a fault that also affects links between
-  /// replicas.
+  /// One fault can affect many links. When the replicas are drawn in a ring, a link to a client is
+  /// labelled only if the fault is limited to client links.
   func showsFault(of pair: NodePair) -> Bool {
     guard let condition = faults[pair]?.condition else { return false }
     guard hasClient(pair), layout.hub == nil else { return true }

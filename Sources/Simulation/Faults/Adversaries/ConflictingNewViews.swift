@@ -8,9 +8,9 @@ internal import PBFT
 /// The altered message goes to the recipients that the user listed, or by default to the replicas
 /// with an ID above n / 2.
 struct ConflictingNewViews: Adversary {
-  /// Whether the fault command lists recipients.
+  /// Whether the user chose which replicas get the altered NEW-VIEW.
   ///
-  /// If so, only messages to those recipients pass through this adversary.
+  /// If so, `intercept` is called only for messages to those replicas.
   let hasNamedRecipients: Bool
 
   mutating func intercept(

@@ -48,7 +48,7 @@ import Testing
   }
 
   @Test
-  func `when a replica runs as two copies, the status line says if only the second has a request`()
+  func `the status line reports a request that only the second copy of the primary holds`()
     throws
   {
     var mentionCount = 0
@@ -91,7 +91,7 @@ import Testing
   }
 
   @Test
-  func `when a replica runs as two copies, the Quorums tab explains why one misses a vote`() throws
+  func `the Quorums tab explains that a missing vote went to the replica's other copy`() throws
   {
     var driver = try ScreenDriver()
     for line in ["twin R3 R1 alice | R0 R2 bob", "run 400ms"] { driver.command(line) }
@@ -142,7 +142,7 @@ import Testing
 
   @Test(arguments: ["omit-in-new-view", "thin-new-view"])
   func
-    `the View change tab keeps showing a NEW-VIEW as rejected when it is resent`(
+    `the View change tab lists every replica that has rejected an invalid NEW-VIEW`(
       _ fault: String
     ) throws
   {
