@@ -38,8 +38,8 @@ struct Term {
       }
     }
     guard terms.count <= maxTerms else { return nil }
-    // The comma in `1,5s` is a decimal comma. If it were skipped as punctuation, the text would be
-    // misread as replica 1 and 5 seconds.
+    // Do not ignore a decimal comma. Otherwise `1,5s` (1.5 seconds) would be read as two values,
+    // `1` and `5s`.
     for index in terms.indices.dropLast() where terms[index].text == "," {
       let next: Term = terms[index + 1]
       let isAdjacent: Bool = next.token.column == terms[index].token.column + 1

@@ -67,8 +67,9 @@ extension RandomSource {
 extension RandomSource {
   /// Returns a random membership change that adds replicas, removes replicas or does both.
   ///
-  /// `target` joins if it is not yet a member. The result is nil if the change is empty or invalid,
-  /// or would leave more than f Byzantine members.
+  /// If the replica `target` is not a member yet, the change adds it. The result is nil if nothing
+  /// would change, or if the new cluster would have an invalid size or more than f Byzantine
+  /// members.
   mutating func reconfiguration(of world: World, around target: ReplicaID) -> MembershipChange? {
     let members: [ReplicaID] = world.members.primaryOrder
     let leavingReplicas: [ReplicaID] =

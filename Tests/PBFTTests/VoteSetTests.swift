@@ -31,8 +31,8 @@ import Testing
           expectedVotes.removeAll { $0.replica == removedVote.replica }
         } else {
           let vote = randomVote(&random)
-          // Allow duplicate votes in only a third of the runs. Duplicates are unusual, because
-          // replicas reject them unless that protocol rule is disabled.
+          // Let a replica vote twice in only a third of the runs, because the protocol normally
+          // rejects a second vote.
           if seed % 3 > 0, voteSet.contains(vote.replica) { continue }
           voteSet.append(vote)
           expectedVotes.append(vote)

@@ -27,13 +27,13 @@ import Testing
     for message in sampleMessages.values { checkVerification(of: message) }
   }
 
-  /// Checks which of four copies of `message` pass verification.
+  /// Signs `message` in four ways, and checks which signatures are valid.
   ///
-  /// The copies are signed:
-  /// - correctly;
-  /// - with another replica's key;
-  /// - with corrupted signature bytes;
-  /// - by the author after a membership change, which erases its old voting key.
+  /// The four signers are:
+  /// - the message's author
+  /// - another replica
+  /// - a signer that produces corrupt signatures
+  /// - the author after a membership change, when it has erased its old key for signing votes
   private func checkVerification(of message: Message) {
     let signedVariantsByScheme = Scheme.allCases.map { scheme in
       let authorSigner = Signer(owner: message.author, seed: 1, scheme: scheme)

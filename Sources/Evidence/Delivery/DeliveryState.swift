@@ -19,7 +19,7 @@ package struct DeliveryState: Hashable, Sendable {
   /// The simulation step at which `status` or `resultAfterBuffering` was last set.
   private(set) var lastUpdateStep: Int = 0
   private(set) var lastUpdateTime: Instant = .start
-  /// Whether the recipient is the second copy (the twin) of a replica that runs twice.
+  /// Whether the recipient is a twin: a second running copy of a Byzantine replica.
   private(set) var recipientIsTwin: Bool = false
   private var recipient: Principal?
 
@@ -51,8 +51,7 @@ package struct DeliveryState: Hashable, Sendable {
   /// Whether the outcome of the delivery can no longer change.
   package var isFinal: Bool { status.isFinal && bufferingReason == nil }
 
-  /// Returns whether the message is still buffered and `event` reports that its recipient has now
-  /// processed it.
+  /// Returns whether this message is waiting in its recipient's buffer and `event` refers to it.
   func leavesBuffer(in event: DeliveryEvent) -> Bool {
     recipient == event.to && bufferingReason != nil && event.step >= lastUpdateStep
       && recipientIsTwin == event.isAtTwin && message == event.message

@@ -66,7 +66,7 @@ extension QuorumTableBuilder {
         isAccepted: isAccepted,
         isReadOnlyRequest: isRead, replies: sentReplies, countedReplies: replyTally)
     }
-    // Only the replies with the most common result count.
+    // Count only the replies that have the most common result.
     func count(_ result: String?) -> Int { countedReplyIndices.count { results[$0] == result } }
     let highestCount = countedReplyIndices.map { count(results[$0]) }.max() ?? 0
     let mostCommonResult = countedReplyIndices.first { count(results[$0]) == highestCount }.flatMap

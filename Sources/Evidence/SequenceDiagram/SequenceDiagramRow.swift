@@ -13,7 +13,7 @@ package struct SequenceDiagramRow: Sendable {
     case collapsedStatusExchange(StatusGroup)
   }
 
-  /// The copy of the row's message for one recipient.
+  /// One recipient of the row's message, with the ID of the copy that was sent to it.
   package struct Copy: Hashable, Sendable {
     package let id: Int
     package let to: Principal
@@ -26,8 +26,8 @@ package struct SequenceDiagramRow: Sendable {
   package let from: Principal?
   package let content: Content
   package var recipientCopies: [Copy] = []
-  /// The row's role in an exchange of STATUS messages and their answers; nil if it is not part of
-  /// one.
+  /// The row's part in a STATUS exchange: the triggering timeout, the STATUS or an answer; nil for
+  /// other rows.
   package var statusExchangeRole: StatusGroup.Role?
 
   package var message: Message? {
@@ -66,7 +66,8 @@ package struct DeliveryOutcome: Hashable, Sendable {
   package init() {}
 
   package var category: DeliveryStatus.Category { state.latestStatus.category }
-  /// The time at which the delivery status became final; nil until then.
+  /// The time of the latest status change; nil if the message is in flight or held, or its status
+  /// is unknown.
   package var time: Instant? { category.isFinal ? state.lastUpdateTime : nil }
   package var step: Int? { category.isFinal ? state.lastUpdateStep : nil }
 }

@@ -38,7 +38,7 @@ struct LinkFaultGroup {
   ///
   /// `ends` lists every endpoint of the network, and `names` formats a list of endpoints.
   func text(among ends: [LinkEndpoint], names: ([LinkEndpoint]) -> String) -> String {
-    // Clients have no links to each other, and neither do two instances of the same replica.
+    // There is no link between two clients, or between two running copies of one replica.
     let allLinks: [DirectedLink] = ends.flatMap { from in
       ends.filter { $0.principal != from.principal && ($0.isReplica || from.isReplica) }
         .map { DirectedLink(from: from, to: $0) }

@@ -24,7 +24,8 @@ package enum SVG {
       body: canvas.backgrounds + withFont(canvas.layers.flatMap(\.lines)))
   }
 
-  /// Returns the SVG elements that draw the cells; the caller wraps them in `withFont`.
+  /// Returns the SVG elements that draw the cells; the caller must set their font with
+  /// `wrapInFontGroup`.
   static func content(of buffer: CellBuffer, theme: Theme) -> [String] {
     let canvas: SVGCanvas = SVGCanvas(painting: buffer, theme)
     return canvas.backgrounds + canvas.layers.flatMap(\.lines)
@@ -62,8 +63,7 @@ package enum SVG {
 
 /// The dimensions of a terminal cell in SVG units, where two units make one pixel.
 ///
-/// The dimensions and the coordinates of a cell's centre are all integers, so nothing needs
-/// rounding.
+/// The width and height are even, so a cell's centre has integer coordinates and needs no rounding.
 enum CellMetrics {
   static let width = 18
   static let height = 36

@@ -27,7 +27,8 @@ extension Message {
 }
 
 extension Reply {
-  /// The extra trace fields that mark a reply as a digest, tentative or read-only.
+  /// The extra trace fields for an optimised reply: a digest reply, a tentative reply or a reply to
+  /// a read-only request.
   var optimisationFields: [(String, JSON)] {
     let digestFields: [(String, JSON)] = isDigest ? [("isDigest", .bool(true))] : []
     return switch kind {

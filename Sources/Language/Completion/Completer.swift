@@ -1,7 +1,7 @@
 internal import PBFT
 internal import Simulation
 
-/// Computes the words that may follow in a partly typed line.
+/// Suggests completions for a partly typed command.
 struct Completer {
   let context: CompletionContext
   /// The words before the one that is being typed.

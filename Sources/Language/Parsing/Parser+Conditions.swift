@@ -10,14 +10,15 @@ private let predicateWords =
     "stable", "holds", "accepted", "refused", "nothing", "sent", "disk", "tentative", "rolled-back",
   ] + ViewChangeSet.allCases.map(\.rawValue)
 
-/// The keywords that may follow a replica's name, for suggestions.
+/// The keywords to suggest if the word after a replica's name is not recognised.
 private let wordsAfterReplica = predicateWords + ["crashed", "faulty", "timer"]
 
-/// The keywords that may begin a condition, for suggestions.
+/// The keywords to suggest if the first word of a condition is not recognised.
 private let conditionWords = predicateWords + ["violated", "idle", "time", "not", "in"]
 
-/// All phases except `accepted`, which is parsed separately because the same word also starts the
-/// condition `accepted RULE`.
+/// The phases whose names have only one meaning in a condition.
+///
+/// `accepted` is left out, because it can also mean that a protocol rule accepted a message.
 private let phases = Phase.allCases.filter { $0 != .accepted }
 
 private let ruleNames = Rule.allCases.map(\.name)
@@ -123,8 +124,7 @@ extension Parser {
     guard let token = next, token.kind != .punctuation,
       token.kind == .quoted || !conditionTerminators.contains(token.text.lowercased())
     else { return .accepted(request, result: nil) }
-    // Reject `alice/1 accepted at R1`, because replicas do not accept results. Allow `alice/1
-    // accepted at`, where "at" is the expected result.
+    // Reject a condition such as `alice/1 accepted at R1`, because only clients accept results.
     if nextIs("at"), let scopeToken = secondToken, scopeToken.kind == .word,
       !conditionTerminators.contains(scopeToken.text.lowercased())
     {
@@ -219,7 +219,7 @@ extension Parser {
     }
   }
 
-  /// Parses an optional digest name.
+  /// Parses a reference to a digest, such as the request label `A` or `null`, if one comes next.
   mutating func digestIfAny() throws(LanguageError) -> DigestName? {
     guard let token = next, token.kind == .word,
       token.text.lowercased() != "at", !conditionTerminators.contains(token.text.lowercased())

@@ -2,7 +2,7 @@ internal import PBFT
 internal import Simulation
 
 extension Session {
-  /// The last line of a session file, when it was not replayed because it may be truncated.
+  /// A session file's last line that was skipped on loading, because it may have been cut off.
   ///
   /// For example, `step 1` may be what remains of `step 12`.
   package struct IgnoredLine: Hashable, Sendable {
@@ -20,8 +20,9 @@ extension Session {
     }
   }
 
-  /// Returns whether the text contains a saved session, which starts with a complete `session`
-  /// line.
+  /// Returns whether the text has the `session` heading that starts a saved session.
+  ///
+  /// The heading counts only if a line break follows it.
   package static func hasSessionHeader(in text: String) -> Bool {
     var lines: TextLines = TextLines(text)
     while let line = lines.next() {
@@ -32,14 +33,13 @@ extension Session {
 }
 
 extension Session.Entry {
-  /// Returns true if this entry's source text, `line`, cannot be a truncated form of a longer line.
+  /// Returns whether `line`, the text of this entry, is certain to be complete.
   ///
-  /// For example, the result is false for `step 1`, which could be the start of `step 12`. It is
-  /// also false when in doubt.
+  /// For example, the result is false for `step 1`, which could be a truncated `step 12`.
   package func isComplete(as line: String, in vocabulary: Vocabulary) -> Bool {
     switch self {
-    // These lines would not parse if they were truncated. For example, a hash has a fixed length,
-    // and a note needs its closing quotation mark.
+    // An entry of these kinds parses only if it is complete. For example, a hash has a fixed
+    // length, and a note needs its closing quotation mark.
     case .stateHash, .checksum, .historyCommand(.note), .command(.rule): return true
     case .command(.request): return line.trimmed.unicodeScalars.last == "\""
     case .command(.crash(let replica)), .command(.silence(let replica)),

@@ -9,15 +9,16 @@ package enum TextLimits {
 
   /// The maximum number of lines in a file.
   ///
-  /// An autosaved session reaches `maxFileSize` first, at fewer than four million lines.
+  /// This is enough for an autosaved session, which has fewer than four million lines even at
+  /// `maxFileSize`.
   package static let maxLineCount: Int = 5_000_000
 
   /// The maximum number of commands in a scenario or session.
   ///
-  /// By default, `History` records at most the same number of steps.
+  /// It equals the default limit on the number of steps that `History` records.
   static let maxCommandCount: Int = 1_000_000
 
-  /// The maximum length in bytes of a command line.
+  /// The default maximum length in bytes of one line of input.
   package static let maxLineLength: Int = 1_000_000
 
   /// The maximum length in bytes of one line of a trace file.
@@ -25,7 +26,9 @@ package enum TextLimits {
   /// The limit is high because the line for a NEW-VIEW may list a replica's whole log.
   package static let maxTraceLineLength: Int = 64_000_000
 
-  /// The maximum number of prefixes, such as `in vr`, that restrict one command to particular
-  /// protocols.
+  /// The maximum nesting depth of the `in` command.
+  ///
+  /// That command limits another command to some protocols. For example, `in vr crash R0` crashes
+  /// R0 only in Viewstamped Replication.
   static let maxProtocolPrefixes: Int = 16
 }

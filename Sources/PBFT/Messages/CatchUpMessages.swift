@@ -1,5 +1,6 @@
-/// A summary of the messages that a replica holds for one sequence number, from which other
-/// replicas can tell what to resend.
+/// The part of a STATUS message that tells other replicas what to resend for one sequence number.
+///
+/// The fields record the messages that the sender has. All others are missing.
 public struct MissingMessages: Hashable, Sendable {
   public let sequence: SequenceNumber
   /// Whether the sender holds the PRE-PREPARE and its requests.
@@ -27,14 +28,13 @@ public struct Status: Signed {
   /// *h*, the last stable checkpoint.
   public let lowWatermark: SequenceNumber
   public let lastExecuted: SequenceNumber
-  /// One entry for each sequence number above the low watermark that the sender has logged but not
-  /// committed in its view.
+  /// The messages that the sender is missing, by sequence number.
   ///
-  /// Each entry lists the messages that the sender already holds, so that receivers can resend the
-  /// rest.
+  /// The list covers the sender's log entries above the low watermark that have not committed in
+  /// its view.
   public let missing: [MissingMessages]
-  /// The number of times that the sender's resend timer has expired since the sender last made
-  /// progress.
+  /// The number of times that the sender has timed out waiting for missing messages since it last
+  /// made progress.
   public let periodsWithoutProgress: Int
   public let replica: ReplicaID
   public let signature: Signature

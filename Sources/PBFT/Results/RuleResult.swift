@@ -51,17 +51,19 @@ public enum Quantity: UInt8, Hashable, Sendable {
   /// The first eight bytes of the digest that the replica already has (`held`) and of the digest
   /// just received (`offered`).
   case held, offered
-  /// Values from a message that the replica already has: the timestamp of a request
-  /// (`heldTimestamp`) or the view of a VIEW-CHANGE (`heldView`).
+  /// The timestamp of a request that the replica has already stored, and the view of a VIEW-CHANGE
+  /// that it has already stored.
   case heldTimestamp, heldView
   /// A time in microseconds.
   case duration
-  /// The bounds min-s and max-s of the sequence numbers that a NEW-VIEW re-proposes.
+  /// The paper's min-s and max-s: a NEW-VIEW re-proposes the sequence numbers from min-s + 1 to
+  /// max-s.
   case minS, maxS
   /// The checkpoint interval *K*, the primary's proposal window *W*, and the last executed sequence
   /// number.
   case interval, window, executed
-  /// The primary's clock reading in a proposal and the replica's own reading, in milliseconds.
+  /// The time that the primary put in its proposal, and the time on the receiver's own clock, both
+  /// in milliseconds.
   case clock, ownClock
 }
 

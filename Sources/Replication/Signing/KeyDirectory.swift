@@ -73,9 +73,10 @@ package struct SignatureCheck: Hashable, Sendable {
   package let publicKey: [UInt8]
   package let isValid: Bool
 
-  /// Signs `content` and verifies the signature under `publicKey`.
+  /// Signs `content` with the key pair, and verifies the signature under `publicKey`.
   ///
-  /// If `pair` is nil, the signature is 64 arbitrary bytes, which models corruption in the network.
+  /// Pass nil for `pair` to simulate a signature that the network has corrupted; 64 arbitrary bytes
+  /// are then used.
   init(signing content: Encoder, with pair: KeyPair?, against publicKey: [UInt8]) {
     signature =
       pair?.signature(over: content.bytes) ?? Digest(of: content.bytes + [0]).bytes

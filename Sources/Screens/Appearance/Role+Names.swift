@@ -1,7 +1,8 @@
 package import Cells
 package import PBFT
 
-/// The semantic categories of text that the tabs draw; a theme maps each one to colours.
+/// The purposes that text can have on screen, such as header or alert; a theme gives each one a
+/// colour.
 extension Role {
   /// Dimmed text of secondary importance.
   package static let muted = Role(1)
@@ -18,19 +19,20 @@ extension Role {
   package static let fault = Role(10)
   /// Client requests and replies.
   package static let client = Role(11)
-  /// The colour of messages for checkpoints, catching up, recovery and key changes.
+  /// The colour of timer bars, and of messages for checkpoints, catching up, recovery and key
+  /// changes.
   package static let maintenanceMessage = Role(12)
   /// Success, such as an executed request, an accepted result or a met condition.
   package static let success = Role(13)
   /// The primary or leader.
   package static let leader = Role(14)
-  /// The caption at the start of a row.
+  /// A caption, such as the one at the start of a row.
   package static let label = Role(15)
   /// A key that can be pressed.
   package static let key = Role(16)
   /// The text of a lesson.
   package static let lesson = Role(17)
-  /// The program's response to a key press or a command.
+  /// Text that needs attention, such as the program's response to a key press or a command.
   package static let notice = Role(18)
   /// The first of four colours that are assigned in turn to the requests labelled A, B, C, ….
   package static let requestA = Role(19)

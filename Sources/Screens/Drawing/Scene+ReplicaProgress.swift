@@ -14,13 +14,13 @@ extension Scene {
 
   var lessonHighlightedSequence: SequenceNumber? { lessonHighlightedSequences.first }
 
-  /// The sequence number that the tabs focus on.
+  /// The sequence number whose progress the tabs show.
   ///
-  /// It is the first of these that exists:
-  ///  - the one that the lesson highlights
-  ///  - the one proposed or voted on in the last step
-  ///  - one with conflicting requests
-  ///  - the one in progress
+  /// In order of preference, it is a sequence number that:
+  /// - the lesson highlights
+  /// - was proposed or voted on in the last step
+  /// - has conflicting requests
+  /// - is in progress
   var focusedSequence: SequenceNumber {
     lessonHighlightedSequence ?? lastEventSequence ?? world.sequenceInConflict
       ?? world.sequenceInProgress
@@ -56,8 +56,10 @@ extension Scene {
     }
   }
 
-  /// Returns the phase label, followed by the view in which the phase was reached if the replica
-  /// has left that view.
+  /// Returns the name of the request's phase as coloured text.
+  ///
+  /// If the phase was reached in an earlier view, the text names that view, as in `prepared in view
+  /// 0`, and is abbreviated if `width` is small.
   func phaseLabel(_ progress: SequenceProgress, width: Int) -> Span {
     let label: Span = phaseLabel(progress)
     guard let view = progress.earlierView else { return label }
@@ -74,8 +76,10 @@ extension Scene {
     colouredLetter(progress.detail == .withheld ? nil : progress.digest, padded: padded)
   }
 
-  /// Returns the request and its phase on one line or, for an equivocating primary, the conflicting
-  /// requests it sent.
+  /// Returns a line with a request's letter and its phase at a replica, such as `A prepared`.
+  ///
+  /// For a primary that sent conflicting requests, the line lists them instead, as in `sent A and
+  /// B`.
   func phaseLine(_ n: SequenceNumber, at id: ReplicaID, width: Int) -> [Span] {
     let proposals: [(digest: Digest, recipients: [ReplicaID])] = equivocatedRequests(at: n, by: id)
     if !proposals.isEmpty {
@@ -133,8 +137,8 @@ extension Scene {
       votes.requiredCount > 5
       ? "\(votes.receivedCount)/\(votes.requiredCount)"
       : bar(votes.receivedCount, of: votes.requiredCount, glyphs.received, glyphs.incomplete)
-    // Below a request, "votes" would read as votes for that request, so VIEW-CHANGEs are labelled
-    // "new view".
+    // Do not shorten VIEW-CHANGEs to "votes": the user could mistake them for votes on the request
+    // shown above this label.
     let shortName: String = votes.kind == .viewChange ? "new view" : "votes"
     return Span(
       firstFitting(width, ["\(name) \(countText)", "\(shortName) \(countText)", countText]))
@@ -142,8 +146,8 @@ extension Scene {
 
   /// Returns a label with the votes collected for the request's next phase.
   ///
-  /// If no votes are being collected, the label is a remark on the request's progress, or nil if
-  /// there is no remark.
+  /// If no votes are being collected, the label gives another detail, such as `fetching`. It is nil
+  /// if there is nothing to show.
   func votesOrRemarkLabel(_ progress: SequenceProgress, width: Int) -> Span? {
     progress.votes.map { voteLabel($0, width: width) }
       ?? formatter.phaseDetailText(progress).map { Span($0, .muted) }
@@ -174,10 +178,8 @@ extension Scene {
       Style(.maintenanceMessage))
   }
 
-  /// Returns a one-line status for a replica, usually the votes that it is collecting.
-  ///
-  /// For a primary that sent conflicting proposals, the status is the phase that `n` has reached in
-  /// its log. For a crashed replica, it is empty.
+  /// Returns a one-line status for a replica, usually the votes that it is collecting; empty if the
+  /// replica has crashed.
   func replicaStatusLabel(_ n: SequenceNumber, at id: ReplicaID, width: Int) -> Span {
     guard !world.isCrashed(id) else { return Span("") }
     if let phase = equivocatorPhaseLabel(n, at: id, width: width) { return phase }

@@ -53,9 +53,9 @@ extension Model {
     self = model
   }
 
-  /// The path of the open file; nil for a new cluster.
+  /// The path of the open file; nil if the simulation was not started from a file.
   ///
-  /// Setting it also selects the file on the Start tab.
+  /// Setting it to a demo's path also selects that demo on the Start tab.
   package var openFilePath: String? {
     get { scenarioLibrary.openFilePath }
     set {
@@ -64,8 +64,8 @@ extension Model {
     }
   }
 
-  /// Translates a file command (save, export, open or new simulation) into the effect that the
-  /// program must carry out.
+  /// Translates a file command, such as `save` or `open`, into the effect that the program must
+  /// carry out.
   mutating func execute(_ command: FileCommand) -> UpdateEffect {
     switch command {
     case .save(let path): return .save(path)
@@ -85,7 +85,7 @@ extension Model {
 
 /// Prepares the model for screenshots that are made without a terminal.
 extension Model {
-  /// Shows a tab at the given size, with no window, notice or animation.
+  /// Shows a tab at the given screen size, without any pop-up window, notice or animation.
   package mutating func show(_ newTab: Tab, at size: Size) {
     (overlay, preferences.showsAnimations) = (nil, false)
     _ = perform(.showTab(newTab))
@@ -98,9 +98,10 @@ extension Model {
     if newTab != self.tab { _ = perform(.showTab(newTab)) }
   }
 
-  /// Plays the lesson up to a given pause, and returns the error message if playing fails.
+  /// Plays the lesson up to a lesson stop, a point where it waits for the user.
   ///
-  /// `pauseNumber` counts from 1; nil plays the lesson to its end.
+  /// - Parameter lessonStopNumber: The stop to reach, counting from 1; nil plays the whole lesson.
+  /// - Returns: An error message if playing fails, and otherwise nil.
   package mutating func playLesson(to stopNumber: Int? = nil) -> String? {
     while let lesson, !lesson.isOver, lesson.reachedStops.count < stopNumber ?? .max {
       _ = update(.key(.character(" ")))

@@ -1,15 +1,15 @@
 internal import Simulation
 
-/// A group of attack plans (scripts of faults) that a search tries in order.
+/// A group of attack plans that a search tries one after another.
 ///
-/// The plans have consecutive numbers. Some are random variations of an earlier plan in the same
-/// batch that nearly succeeded. Batches are independent of each other, so running them in parallel
-/// does not change their plans.
+/// An attack plan is a script of faults. Some plans are random variations of an earlier plan in the
+/// batch that nearly succeeded. Batches are independent, so running them in parallel does not
+/// change their plans.
 struct AttackPlanBatch: Sendable {
   static let size: Int = 250
-  /// No more plans are tried once this many attacks have succeeded.
+  /// The number of successful attacks after which the batch stops.
   ///
-  /// The search reports the shortest successful attack.
+  /// Several are collected so that the search can report the shortest.
   private static let maxSuccessfulPlans: Int = 8
 
   private(set) var triedPlanCount: Int = 0
@@ -19,8 +19,10 @@ struct AttackPlanBatch: Sendable {
 
   private let planNumbers: Range<Int>
   private var random: RandomSource
-  /// The seeds and score of the plan that came closest to violating agreement; the later plan wins
-  /// a tie.
+  /// The most promising plan so far: the random seeds that generate it, and a score for how close
+  /// it came to violating agreement.
+  ///
+  /// A later plan with an equal score replaces it.
   private var bestNearMiss: (seeds: AttackPlanSeeds, score: Int)?
 
   /// Creates batch number `index` of a search that tries `totalPlanCount` plans.
@@ -67,9 +69,10 @@ struct AttackPlanBatch: Sendable {
 }
 
 extension Invariant {
-  /// How close a violation of this invariant is to a violation of agreement.
+  /// A score for an attack plan that violates this invariant; a higher score means a more promising
+  /// plan.
   ///
-  /// The score is 2 if agreement directly depends on the invariant, and otherwise 1.
+  /// The invariants on which agreement directly depends score 2, and the others score 1.
   fileprivate var nearMissScore: Int {
     switch self {
     case .preparedUnique, .committedSurvives, .heldOnce, .decidedSurvives: 2

@@ -1,6 +1,7 @@
 internal import PBFT
 
-/// A list that grows at its end, and whose copies share the storage of older elements.
+/// An array-like list that is cheap to copy, because copies share the storage of unchanged
+/// elements.
 ///
 /// This is a public wrapper around `SharedList`.
 public struct ChunkedList<Element: Sendable>: Sendable {

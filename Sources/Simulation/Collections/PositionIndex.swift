@@ -1,7 +1,7 @@
-/// A hash index that finds the position of a list element by its key.
+/// A hash table that maps a key to the position of an element in a separate list.
 ///
-/// The storage is copy-on-write in chunks, so copying the index is cheap. Elements with the same
-/// key are found in insertion order.
+/// Copies share their storage, so copying is cheap. Elements with the same key are found in
+/// insertion order.
 struct PositionIndex: Sendable {
   /// A hash table with linear probing.
   ///

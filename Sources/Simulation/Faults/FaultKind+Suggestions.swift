@@ -12,7 +12,8 @@ extension FaultKind {
     switch parameterForm {
     case .none: if self == .badMAC { target = FaultTarget(to: [lastPeer]) }
     case .message:
-      // A primary withholds its proposals from one backup; a backup withholds its votes.
+      // Suggest that a primary withholds its proposals from one backup, and that a backup withholds
+      // its votes.
       let currentProtocol = world.settings.protocol
       parameter = .message(
         replicaState.isPrimary ? currentProtocol.proposalKind : currentProtocol.voteKind)
@@ -31,8 +32,7 @@ extension FaultKind {
     return .misbehave(replica, FaultSpecification(self, parameter, target: target))
   }
 
-  /// Returns the fault kinds that belong to `role` and are supported by the protocol, in menu
-  /// order.
+  /// Returns the protocol's fault kinds for one replica role, such as primary, in menu order.
   public static func all(
     _ role: Role, in protocol: ReplicationProtocol = .pbft
   ) -> [FaultKind] {

@@ -12,8 +12,8 @@ extension World {
 
   /// Adds a Byzantine fault to a replica.
   ///
-  /// A replica cannot be silent and have another fault, so adding either one removes the other.
-  /// Most faults, including equivocation, also replace an earlier fault of the same kind.
+  /// Silencing a replica ends its other faults, and any other fault ends its silence. Most faults
+  /// also replace an earlier fault of the same kind.
   mutating func addFault(_ replica: ReplicaID, _ behaviour: ActiveFault.Behaviour) {
     let replicaIndex = replica.index
     byzantineMask |= 1 << UInt16(replicaIndex)
@@ -36,11 +36,10 @@ extension World {
     activeFaults[replica.index] = []
   }
 
-  /// Applies each of a Byzantine replica's faults to an outgoing message, and sends the messages
-  /// that result, if any.
+  /// Applies a Byzantine replica's faults to an outgoing message, and sends any resulting messages.
   ///
-  /// If the message was injected by one of those faults, `author` is that fault's index, and that
-  /// fault is not applied.
+  /// A fault is not applied to a message that it created itself. `author` is the index of that
+  /// fault, or nil for an ordinary message.
   mutating func sendThroughAdversaries(
     _ message: Message, of replica: ReplicaID, to: Principal, author: Int?,
     _ traceEvents: inout [TraceEvent]

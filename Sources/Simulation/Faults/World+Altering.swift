@@ -111,8 +111,8 @@ extension World {
       .withAuthenticator(envelope.message.authenticator)
   }
 
-  /// Returns the field change that an alteration describes; nil for other alterations, including
-  /// those of a set's element.
+  /// Converts an alteration of one top-level field, such as the view, to a `Message.Change`;
+  /// returns nil for any other alteration.
   func fieldChange(_ alteration: Alteration) -> Message.Change? {
     switch alteration {
     case .view(let view): return .view(view)
@@ -156,7 +156,9 @@ extension World {
   }
 }
 
-/// Lets the user alter one element of the set C or P of a VIEW-CHANGE, or V or O of a NEW-VIEW.
+/// Alters one element inside a VIEW-CHANGE or a NEW-VIEW.
+///
+/// As in the paper, a VIEW-CHANGE contains the sets C and P, and a NEW-VIEW contains V and O.
 extension World {
   func check(
     _ set: ViewChangeSet, _ entry: ViewChangeSet.Entry, _ entryAlteration: Alteration,
@@ -194,15 +196,17 @@ extension World {
     }
   }
 
-  /// Returns the message with one element of a set altered or removed, signing the changed parts
-  /// with `key`.
+  /// Returns a copy of a VIEW-CHANGE or NEW-VIEW in which `entry` of `set` is altered or removed.
+  ///
+  /// The changed parts are signed with `key`.
   func message(
     _ message: Message, with set: ViewChangeSet, _ entry: ViewChangeSet.Entry,
     _ entryAlteration: Alteration, by key: Signer
   ) -> Message {
     let change = fieldChange(entryAlteration)
-    /// Returns one of the message's sets (C, P, V or O), with the selected element altered or
-    /// removed if it belongs to that set.
+    /// Returns `elements` with `entry` altered or removed.
+    ///
+    /// The elements are unchanged unless `containingSet` is the set being altered.
     func altered<Element: ViewChangeElement>(
       _ elements: [Element], in containingSet: ViewChangeSet
     ) -> [Element] {

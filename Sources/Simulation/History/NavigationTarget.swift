@@ -10,7 +10,9 @@ public enum NavigationTarget: Hashable, Sendable {
   /// Any notable event: a view change, refused message, invariant violation, stable checkpoint,
   /// completed state transfer, fault or view-change timeout.
   case event
-  /// A replica is the first to enter a view.
+  /// A replica enters a view.
+  ///
+  /// In PBFT, only the first replica to enter the view counts.
   case view
   /// A message is refused because it fails a protocol check.
   case refusal
@@ -60,7 +62,9 @@ public struct StepMarks: OptionSet, Hashable, Sendable {
   public init(rawValue: UInt32) { self.rawValue = rawValue }
 
   public static let phase = StepMarks(rawValue: 1)
-  /// A replica is the first to enter a view.
+  /// A replica enters a view.
+  ///
+  /// In PBFT, only the first replica to enter the view counts.
   public static let view = StepMarks(rawValue: 2)
   /// A replica enters a view, or begins to change to one.
   public static let viewChange = StepMarks(rawValue: 4)
@@ -166,7 +170,10 @@ extension World {
     return !executions.contains { $0.digest == digest && $0.replicaMask & otherReplicasMask != 0 }
   }
 
-  /// Whether no other PBFT replica is active in `view` or has moved beyond it.
+  /// Whether `replica` is the first to enter `view`; always true for protocols other than PBFT.
+  ///
+  /// It is not the first if another replica is already active in `view` or has a higher view
+  /// number.
   fileprivate func isFirst(_ replica: ReplicaID, in view: View) -> Bool {
     !replicas.contains {
       $0.id != replica && ($0.view > view || ($0.view == view && $0.isActive))

@@ -7,13 +7,14 @@ extension World {
     settings.hasFastReads && (try? sentRequest(name))?.operation.isReadOnly == true
   }
 
-  /// Returns the digest that a replica executed at sequence number `n`, if it differs from
-  /// `digest`.
+  /// Returns the digest of the batch that a replica executed at sequence number `n` in place of the
+  /// expected `digest`.
   ///
-  /// The result is nil if `digest` is nil or no execution is on record.
+  /// The result is nil if the replica executed `digest`, if no execution is on record, or if
+  /// `digest` is nil.
   ///
-  /// A mismatch is possible if a rule is disabled or more than f replicas are faulty. A replica may
-  /// then execute one proposal for `n`, and accept another in a later view.
+  /// A replica can execute one proposal and accept another in a later view if a protocol rule is
+  /// disabled or more than f replicas are faulty.
   public func executedDigest(
     insteadOf digest: Digest?, at n: SequenceNumber, by replica: ReplicaID
   ) -> Digest? {
@@ -22,8 +23,8 @@ extension World {
     return digests.contains(digest) ? nil : digests.last
   }
 
-  /// Returns a digest that the replica executed at sequence number `n`, or nil if none is on
-  /// record.
+  /// Returns the digest of a batch that the replica executed at sequence number `n`, or nil if no
+  /// execution is on record.
   public func executedDigest(at n: SequenceNumber, by replica: ReplicaID) -> Digest? {
     executedDigests(at: n, by: replica).last
   }

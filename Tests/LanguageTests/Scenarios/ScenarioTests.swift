@@ -104,7 +104,7 @@ private let sampleScenario = """
     #expect(error?.description == message)
   }
 
-  @Test func `parsing settings leaves every setting that is not mentioned unchanged`() throws {
+  @Test func `parsing a partial list of settings keeps the values of the other settings`() throws {
     let base = Configuration(seed: 9, clientCount: 3)
     let changedConfiguration = try Configuration(parsing: "n=10 client-timeout=500ms", base: base)
     #expect(changedConfiguration.seed == 9)

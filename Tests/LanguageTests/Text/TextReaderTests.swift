@@ -35,7 +35,7 @@ import Testing
   }
 
   @Test(arguments: ["\n", "\r\n", "\r", "\u{2028}", "\u{2029}", "\u{85}", "\u{b}"], [true, false])
-  func `a text is read as the same lines whatever its encoding, line endings or read size`(
+  func `the reader returns the same lines for each supported encoding and line ending`(
     ending: String, endsWithLineBreak: Bool
   ) throws {
     let text = Self.lines.joined(separator: ending) + (endsWithLineBreak ? ending : "")
@@ -53,7 +53,7 @@ import Testing
     #expect(Array(TextLines(text)) == Self.lines)
   }
 
-  @Test func `an emoji and a Unicode line separator inside quotation marks are read unchanged`()
+  @Test func `the reader preserves an emoji and a Unicode line separator in a quoted string`()
     throws
   {
     let line = "note \"🙂 \\\" \u{2028}\""
@@ -73,7 +73,7 @@ import Testing
       [0xcf, 0xf0, 0xe8, 0xe2, 0xe5, 0xf2], [0xc4, 0xe3, 0xba, 0xc3], [0xc3, 0xa9, 0x20, 0xff],
       [0x81],
     ] as [[UInt8]])
-  func `a quoted string in an unknown encoding gives an error that lists the supported encodings`(
+  func `the error for undecodable bytes in a string lists the supported encodings`(
     value: [UInt8]
   ) throws {
     let text = try DecodedText(Array("heal\nrequest alice put x \"".utf8) + value + [0x22]).text

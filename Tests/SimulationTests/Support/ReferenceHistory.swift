@@ -92,8 +92,9 @@ struct ReferenceHistory {
     step += 1
   }
 
-  /// Returns whether `condition` holds at `step` of the current branch but not at the step before,
-  /// if there is one.
+  /// Returns whether `condition` changes from false to true at `step` of the current branch.
+  ///
+  /// At step 0, it is enough that the condition holds.
   func becomesTrue(_ condition: Condition, at step: Int) -> Bool {
     world(at: step).holds(condition) && (step == 0 || !world(at: step - 1).holds(condition))
   }
@@ -118,7 +119,7 @@ struct ReferenceHistory {
 
   /// Returns the next action that is due by the time `limit`, if any.
   ///
-  /// A recorded action takes priority over running the simulation's next event.
+  /// If the branch already has a next step, that step's action is replayed.
   private func nextAction(until limit: Instant) -> StepAction? {
     if step < lastStep, let recordedAction = nodes[currentNodeIndices[step + 1]].action {
       switch recordedAction {
@@ -213,8 +214,8 @@ struct ReferenceHistory {
 
   /// Returns whether an event is of the kind that `target` describes.
   ///
-  /// When several replicas enter the same view or reach the same phase, only the first replica's
-  /// event matches. The targets `.event`, `.at`, `.note` and `.change` never match.
+  /// Entering a view or reaching a phase counts only for the first replica to do so. This
+  /// implementation does not support the targets `.event`, `.at`, `.note` and `.change`.
   private func eventMatches(
     _ kind: TraceEvent.Kind, _ target: NavigationTarget, _ seenEventKeys: inout Set<[String]>
   ) -> Bool {

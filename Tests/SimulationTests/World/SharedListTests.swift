@@ -58,7 +58,7 @@ import Testing
     }
   }
 
-  @Test func `a ClientRequestLog matches a naive linear-search implementation`() {
+  @Test func `a ClientRequestLog gives the same results as a simple array-based implementation`() {
     let signers = [0, 1].map {
       Signer(owner: $0 == 0 ? .client(alice) : .replica(r0), seed: 1, scheme: .ideal)
     }

@@ -25,7 +25,8 @@ struct DiagramLayout {
     nodes = visibleNodes
     rowsAboveLastClient = max(
       visibleNodes.count { if case .client = $0 { true } else { false } } - 1, 0)
-    // Reserve a row below the last replica's name for its phase, unless the name column is narrow.
+    // If the name column is wide enough, leave one extra row at the bottom for the last replica's
+    // phase label.
     rowSpacing = min(
       max(
         (body.rows - rowsAboveLastClient - (nameWidth > 6 ? 2 : 1))
@@ -48,8 +49,8 @@ struct DiagramLayout {
 /// to the right.
 struct DiagramDrawing: Drawing {
   let scene: Scene
-  /// The part of the run that the user selected, such as a request or a view change; nil shows the
-  /// current one.
+  /// What the user has chosen to see, such as one request or one view change; nil follows the
+  /// simulation's current activity.
   var selectedSubject: MessageDiagram.Subject?
 
   func screenPart(_ name: String, _ region: Region) -> ScreenPart {
@@ -80,8 +81,8 @@ struct DiagramDrawing: Drawing {
       let diagram: MessageDiagram = shownDiagram
       let layout: DiagramLayout = makeLayout(diagram)
       drawDiagram(&buffer, diagram, layout)
-      // Draw the request's cost (such as its message count) below the last timeline if a row is
-      // free there, and otherwise in the caption.
+      // The Diagram tab also shows the request's cost, such as its message count. The cost goes in
+      // the bottom row if that row is free, and otherwise in the caption.
       let plot: Region = layout.plotRegion
       let lastTimelineY: Int = layout.nodes.compactMap(layout.y).max() ?? plot.y
       let costTexts: [String] = scene.tab == .diagram ? costSummaries(diagram) : []
@@ -100,11 +101,11 @@ struct DiagramDrawing: Drawing {
     }
   }
 
-  /// Returns texts that say how many message delays and messages the diagram's first request
-  /// needed.
+  /// Returns longer and shorter summaries of a request's cost, such as its latency and message
+  /// count.
   ///
-  /// The texts are alternatives, from longest to shortest. The list is empty until the client has
-  /// accepted a result.
+  /// They describe the first request that has a reply in the diagram. The list is empty until the
+  /// client has accepted that request's result.
   private func costSummaries(_ diagram: MessageDiagram) -> [String] {
     let requests: [RequestName] = diagram.arrows.compactMap {
       if case .reply(let reply) = $0.message {
@@ -144,10 +145,9 @@ struct DiagramDrawing: Drawing {
     drawArrows(&buffer, diagram, layout)
   }
 
-  /// Returns the label beside a replica's timeline.
+  /// Returns the label beside a replica's timeline: its name and, if there is space, its status.
   ///
-  /// The label is the replica's name. If there is space and the replica has not crashed, its phase
-  /// and any vote count follow. If `n` is nil, its view and phase follow instead.
+  /// `n` is the sequence number that the diagram shows, if any. A crashed replica gets no status.
   private func replicaLabel(_ id: ReplicaID, _ n: SequenceNumber?, _ size: Size) -> [[Span]] {
     guard size.columns >= 14, !world.isCrashed(id) else {
       return [
@@ -179,9 +179,9 @@ struct DiagramDrawing: Drawing {
   private func drawHeadings(
     _ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ layout: DiagramLayout
   ) {
-    // If the diagram shows conflicting requests, colour is used to distinguish them, so leave the
-    // headings uncoloured.
     let names: [String] = formatter.headings(of: diagram)
+    // Leave the headings uncoloured when requests conflict, because colours then identify the
+    // requests.
     var headings: [(position: Double, span: Span)] = diagram.columns.enumerated().map {
       index, kind in
       let span: ClosedRange<Double> = diagram.span(ofColumn: index)
@@ -320,9 +320,9 @@ extension DiagramDrawing {
     (.lost, "lost"), (.rejected, "rejected"), (.held, "held"),
   ]
 
-  /// Whether votes are drawn only if the selected replica sends or receives them.
+  /// Whether the diagram is limited to the votes that the selected replica sends or receives.
   ///
-  /// In a large cluster, the arrows between all pairs of replicas would fill a phase's column.
+  /// In a large cluster, drawing every vote would fill the diagram with arrows.
   var showsOnlySelectedReplicaVotes: Bool {
     scene.totalReplicaCount > 5 && world.supports(.certificates)
   }

@@ -2,7 +2,8 @@ internal import PBFT
 
 /// A primary that removes one client's requests from its proposals.
 ///
-/// An emptied batch becomes the null request, so that other clients are still served.
+/// If that leaves a batch empty, the primary proposes the null request, so that later requests from
+/// other clients can still execute.
 struct Censor: Adversary {
   let client: ClientID
 

@@ -8,7 +8,8 @@ struct InsufficientNewView: Adversary {
     case few
     /// The NEW-VIEW holds 2f + 1 VIEW-CHANGEs, but one of them appears twice.
     case twice
-    /// The NEW-VIEW for view v holds 2f + 1 VIEW-CHANGEs, but the primary's is for view v + 1.
+    /// The NEW-VIEW holds 2f + 1 VIEW-CHANGEs, but the primary's own VIEW-CHANGE is for the wrong
+    /// view (one too high).
     case other
   }
 

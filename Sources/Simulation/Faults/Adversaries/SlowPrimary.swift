@@ -1,7 +1,6 @@
 internal import PBFT
 
-/// A primary that delays each new proposal by at least `pause`, and sends its proposals at least
-/// that far apart.
+/// A primary that sends its proposals one at a time, and waits for `pause` before each one.
 struct SlowPrimary: Adversary {
   let pause: Duration
   /// The scheduled send times of the recent proposals, earliest first.
