@@ -5,7 +5,7 @@
 package struct DeliveryGlyphs: Hashable, Sendable {
   /// The symbol for a message that arrived and took effect, such as a vote that counts towards a
   /// quorum.
-  package var counted: Unicode.Scalar
+  package var accepted: Unicode.Scalar
   /// The symbol for a message that arrived and was stored, but does not currently count towards a
   /// quorum.
   package var stored: Unicode.Scalar
@@ -23,7 +23,7 @@ package struct DeliveryGlyphs: Hashable, Sendable {
   package var rightArrowhead: Unicode.Scalar
   package var leftArrowhead: Unicode.Scalar
   /// The marker that moves along an arrow to show how far the message has travelled.
-  package var inFlightPosition: Unicode.Scalar
+  package var inFlightMarker: Unicode.Scalar
   /// The symbol for a message whose delivery status has not been looked up yet.
   package var unknown: Unicode.Scalar
   /// The start of the arrow for a message that the network duplicated.
@@ -33,22 +33,22 @@ package struct DeliveryGlyphs: Hashable, Sendable {
   /// The mark for a message that was overtaken by a later message on the same link.
   ///
   /// It is drawn just before a right-pointing arrowhead.
-  package var overtakenMarkPointingRight: Unicode.Scalar
-  package var overtakenMarkPointingLeft: Unicode.Scalar
+  package var rightReorderingMark: Unicode.Scalar
+  package var leftReorderingMark: Unicode.Scalar
 
   static let unicode = DeliveryGlyphs(
-    counted: "✓", stored: "○", notNeeded: "≡", rejected: "✗", lost: "⊘", withheld: "◇", held: "■",
-    rightArrowhead: "►", leftArrowhead: "◄", inFlightPosition: "•", unknown: "?",
+    accepted: "✓", stored: "○", notNeeded: "≡", rejected: "✗", lost: "⊘", withheld: "◇", held: "■",
+    rightArrowhead: "►", leftArrowhead: "◄", inFlightMarker: "•", unknown: "?",
     duplicateArrowTail: "◎",
     duplicateArrowShaft: "═",
-    overtakenMarkPointingRight: "»", overtakenMarkPointingLeft: "«")
+    rightReorderingMark: "»", leftReorderingMark: "«")
 
   static let ascii = DeliveryGlyphs(
-    counted: "+", stored: "o", notNeeded: "\"", rejected: "x", lost: "/", withheld: "_", held: "%",
-    rightArrowhead: ">", leftArrowhead: "<", inFlightPosition: ":", unknown: "?",
+    accepted: "+", stored: "o", notNeeded: "\"", rejected: "x", lost: "/", withheld: "_", held: "%",
+    rightArrowhead: ">", leftArrowhead: "<", inFlightMarker: ":", unknown: "?",
     duplicateArrowTail: "&",
     duplicateArrowShaft: "=",
-    overtakenMarkPointingRight: "^", overtakenMarkPointingLeft: "^")
+    rightReorderingMark: "^", leftReorderingMark: "^")
 }
 
 extension Glyphs {

@@ -10,7 +10,7 @@ struct Grapheme {
   init(_ scalar: Unicode.Scalar, _ style: Style) {
     switch scalar.width {
     case .one: self.init(whole: Cell(whole: scalar, style))
-    case .none: self.init(whole: Cell(whole: "?", style))
+    case .unprintable: self.init(whole: Cell(whole: "?", style))
     case .ambiguous:
       self.init(whole: Cell(CollectionOfOne(scalar), .whole, hasAmbiguousWidth: true, style))
     case .two:
@@ -61,7 +61,7 @@ struct Graphemes: Sequence, IteratorProtocol {
       return emoji
     }
     let width = first.width
-    guard width != .none else { return Grapheme(first, style) }
+    guard width != .unprintable else { return Grapheme(first, style) }
     let isHangulSyllable = width == .two && second.isHangulVowelOrFinalConsonant
     guard isHangulSyllable || second.isCombiningMark else { return Grapheme(first, style) }
     return combiningSequence(first, width, isHangulSyllable: isHangulSyllable)

@@ -8,7 +8,7 @@ package enum Input: Hashable, Sendable {
   /// Text that was pasted, not typed; lines are separated by `\n`.
   case paste(String)
   /// The terminal has reported its background colour: a light one, or a dark one.
-  case background(isLight: Bool)
+  case backgroundColour(isLight: Bool)
   /// A clock tick, sent when the wait for input times out.
   case tick
   /// A signal asks the program to quit; the program may still save first.

@@ -12,7 +12,7 @@ package struct Segment: Hashable, Sendable {
 
   /// Returns the cell at `fraction` along the segment, where 0 is the start and 1 is the end.
   package func cell(at fraction: Double) -> Position {
-    let (x, y): (Int, Int) = dot(at: fraction)
+    let (x, y): (Int, Int) = brailleDotPosition(at: fraction)
     return Position(x: x >> 1, y: y >> 2)
   }
 
@@ -48,7 +48,7 @@ package struct Segment: Hashable, Sendable {
   /// A cell is two dots wide and four dots high.
   fileprivate var dotCount: Int { max(2 * abs(end.x - start.x), 4 * abs(end.y - start.y), 1) }
 
-  fileprivate func dot(at fraction: Double) -> (x: Int, y: Int) {
+  fileprivate func brailleDotPosition(at fraction: Double) -> (x: Int, y: Int) {
     (
       Int((2 * (Double(start.x) + 0.5 + Double(end.x - start.x) * fraction)).rounded(.down)),
       Int((4 * (Double(start.y) + 0.5 + Double(end.y - start.y) * fraction)).rounded(.down))
@@ -78,12 +78,12 @@ extension CellBuffer {
       let fraction: Double = Double(index) / Double(segment.dotCount)
       let isGap: Bool = pattern == .dashed && index % 5 >= 3 || pattern == .dotted && index % 3 != 0
       guard part.contains(fraction), !isGap else { continue }
-      let (x, y): (Int, Int) = segment.dot(at: fraction)
+      let (x, y): (Int, Int) = segment.brailleDotPosition(at: fraction)
       let existingGlyph: UInt32 = self[x >> 1, y >> 2].glyph.value
-      let dots: UInt32 =
+      let mergedCodePoint: UInt32 =
         (Braille.codePoints.contains(existingGlyph) ? existingGlyph : Braille.codePoints.lowerBound)
         | Braille.bit(column: x & 1, row: y & 3)
-      self[x >> 1, y >> 2] = Cell(whole: Unicode.Scalar(dots) ?? "?", style)
+      self[x >> 1, y >> 2] = Cell(whole: Unicode.Scalar(mergedCodePoint) ?? "?", style)
     }
   }
 
@@ -101,7 +101,7 @@ extension CellBuffer {
     // height at which the line crosses a cell, from top to bottom.
     let glyphsByHeight: [Unicode.Scalar] = ["'", "-", "-", "."]
     for index in 0...stepCount where part.contains(Double(index) / Double(stepCount)) {
-      let (x, y): (Int, Int) = segment.dot(at: Double(index) / Double(stepCount))
+      let (x, y): (Int, Int) = segment.brailleDotPosition(at: Double(index) / Double(stepCount))
       let glyph: Unicode.Scalar =
         switch pattern {
         case .solid: isSteep ? steepGlyph : glyphsByHeight[y & 3]

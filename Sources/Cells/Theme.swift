@@ -83,11 +83,11 @@ package struct Theme: Hashable, Sendable {
     if result.emphasis.union(style.emphasis).contains(.recentlyChanged) {
       result.emphasis.insert(.underline)
     }
-    let combinedReverseVideo = result.emphasis.symmetricDifference(style.emphasis).intersection(
+    let reverseVideoFlag = result.emphasis.symmetricDifference(style.emphasis).intersection(
       .reverse)
     result.emphasis.formUnion(style.emphasis)
     result.emphasis.remove(.reverse)
-    result.emphasis.formUnion(combinedReverseVideo)
+    result.emphasis.formUnion(reverseVideoFlag)
     result.emphasis.remove(.recentlyChanged)
     return result
   }

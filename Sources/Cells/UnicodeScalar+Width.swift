@@ -13,7 +13,7 @@ extension Unicode.Scalar {
     case ambiguous
     /// The scalar is not printable on its own, as with a control character, a combining mark or an
     /// unassigned code point.
-    case none
+    case unprintable
   }
 
   var width: Width {
@@ -23,18 +23,18 @@ extension Unicode.Scalar {
     case 0x2010..<0x2028, 0x2190..<0x231A, 0x2605..<0x2614, 0x270C..<0x2728: return .one
     case 0x3041..<0x3097, 0x30A0..<0x3100, 0x3400..<0x4DC0, 0x4E00..<0xA000, 0xAC00..<0xD7A4:
       return .two
-    case ..<0xA0: return .none
+    case ..<0xA0: return .unprintable
     // Hangul vowels and final consonants merge into the preceding syllable. The Yijing hexagram
     // symbols were one column wide until 2024, so terminals disagree on them.
     case 0x1160..<0x1200, 0xD7B0..<0xD800, 0x3248..<0x3250, 0x4DC0..<0x4E00, 0x303F:
       return .ambiguous
     default: break
     }
-    if properties.isDefaultIgnorableCodePoint { return .none }
+    if properties.isDefaultIgnorableCodePoint { return .unprintable }
     switch properties.generalCategory {
     case .control, .format, .surrogate, .privateUse, .unassigned, .nonspacingMark, .enclosingMark,
       .lineSeparator, .paragraphSeparator:
-      return .none
+      return .unprintable
     case .spacingMark: return .ambiguous
     default: return isWide ? .two : .one
     }

@@ -14,7 +14,7 @@ extension QuorumBlock {
 }
 
 extension QuorumTable {
-  // Returns the section of the table that holds this kind of vote.
+  /// Returns the section of the table that holds this kind of vote.
   @available(*, deprecated, message: "pass a VoteKind")
   @_disfavoredOverload
   public func block(_ kind: Message.Kind) -> QuorumBlock {
@@ -23,7 +23,7 @@ extension QuorumTable {
 }
 
 extension SentCopy {
-  // The delivery status of a message to one recipient.
+  /// The delivery status of a message to one recipient.
   @available(*, deprecated, message: "use DeliveryStatus")
   public enum Fate: Hashable, Sendable {
     case onItsWay(arrives: Instant)
@@ -61,13 +61,13 @@ extension Reason.Fact {
 }
 
 extension Reason.Topic {
-  // A sequence number cannot execute until a lower one has.
+  /// A sequence number cannot execute until a lower one has.
   @available(*, deprecated, renamed: "waitsForLower")
   public static var isNext: Self { .waitsForLower }
 }
 
 extension Reason.DeliveryProblem {
-  // The network link is cut.
+  /// The network link is cut.
   @available(*, deprecated, message: "use .cut(ofSome:)")
   public static var cut: Self { .cut(ofSome: false) }
 
@@ -93,11 +93,11 @@ extension Reason.TimerIdleReason {
   @available(*, deprecated, message: "use .rests(.leads)")
   public static var isPrimary: Self { .rests(.leads) }
 
-  // No request is waiting to execute.
+  /// No request is waiting to execute.
   @available(*, deprecated, message: "use .rests(.nothingWaits)")
   public static var nothingWaits: Self { .rests(.nothingWaits) }
 
-  // The replica is fetching state from other replicas.
+  /// The replica is fetching state from other replicas.
   @available(*, deprecated, message: "use .rests(.transfers)")
   public static var transfers: Self { .rests(.transfers) }
 }

@@ -53,13 +53,14 @@ public struct Guarantee: Hashable, Sendable {
   }
 
   /// The number of faulty members.
-  public var count: Int { faults.count }
+  public var faultyReplicaCount: Int { faults.count }
   /// Whether more replicas are faulty than the cluster tolerates, so that liveness is not
   /// guaranteed.
   ///
   /// Safety may still hold if few enough of them are Byzantine.
   public var exceedsTolerance: Bool {
-    faultsTolerated.map { count > $0 || byzantineCount > byzantineFaultsTolerated } ?? false
+    faultsTolerated.map { faultyReplicaCount > $0 || byzantineCount > byzantineFaultsTolerated }
+      ?? false
   }
   /// The guarantees that remain under the current faults.
   ///

@@ -22,32 +22,33 @@ package struct EventFormatter: Hashable, Sendable {
   package var earlierClusters: [Cluster] = []
   /// Whether times are rounded to a hundredth of a second, as on screen, instead of exact to the
   /// microsecond.
-  package var roundsTimes: Bool
+  package var usesRoundedTimes: Bool
   /// Whether messages are written as in the plain-text trace, with `n1` instead of `seq 1`.
   ///
   /// The trace's notation must stay stable.
   var usesTraceNotation: Bool = false
 
   package init(
-    labelledDigests: DigestList = [], cluster: Cluster = .four, roundsTimes: Bool = false
+    labelledDigests: DigestList = [], cluster: Cluster = .four, usesRoundedTimes: Bool = false
   ) {
     self.labelledDigests = labelledDigests
     self.cluster = cluster
-    self.roundsTimes = roundsTimes
+    self.usesRoundedTimes = usesRoundedTimes
   }
 
   /// Creates a formatter with a simulation's protocol and settings, and the letters (A, B, …) that
   /// label its requests.
-  package init(_ world: World, roundsTimes: Bool = false) {
+  package init(_ world: World, usesRoundedTimes: Bool = false) {
     self.init(
-      labelledDigests: world.requestLabels, cluster: world.cluster, roundsTimes: roundsTimes)
+      labelledDigests: world.requestLabels, cluster: world.cluster,
+      usesRoundedTimes: usesRoundedTimes)
     earlierClusters = world.earlierClusters
     `protocol` = world.settings.protocol
     settings = world.configuration.settings
   }
 
   /// Switches to the cluster size of a new membership, and remembers the previous size.
-  package mutating func adopt(_ members: Membership) {
+  package mutating func updateClusterSize(from members: Membership) {
     guard members.cluster != cluster else { return }
     earlierClusters.append(cluster)
     cluster = members.cluster
@@ -65,14 +66,14 @@ package struct EventFormatter: Hashable, Sendable {
 
   /// The name of a digest as a noun in a sentence: `A`, or `a made-up digest`.
   package func phrase(for digest: Digest) -> String {
-    isMadeUp(digest) ? "a made-up digest" : name(of: digest)
+    isUnproposedBogusDigest(digest) ? "a made-up digest" : name(of: digest)
   }
 
   /// Returns whether `digest` is displayed as "made-up".
   ///
   /// That name is used for the fake digest that faulty nodes send, as long as no primary has
   /// proposed it.
-  package func isMadeUp(_ digest: Digest) -> Bool {
+  package func isUnproposedBogusDigest(_ digest: Digest) -> Bool {
     digest == Self.bogusDigest && labelledDigests.firstIndex(of: digest) == nil
   }
 
@@ -120,13 +121,13 @@ package struct EventFormatter: Hashable, Sendable {
   }
 
   /// Formats a time in seconds, such as `3.42 s`, rounded if `usesRoundedTimes` is set.
-  func seconds(_ instant: Instant) -> String {
-    roundsTimes ? "\(instant.roundedSecondsText) s" : Self.seconds(instant)
+  func secondsText(_ instant: Instant) -> String {
+    usesRoundedTimes ? "\(instant.roundedSecondsText) s" : Self.secondsText(instant)
   }
 
   /// Formats a time in seconds, exact to the microsecond and with at least two decimals, such as
   /// `3.42 s`.
-  package static func seconds(_ instant: Instant) -> String {
+  package static func secondsText(_ instant: Instant) -> String {
     decimalSeconds(instant.microseconds, atLeast: 2) + " s"
   }
 

@@ -11,7 +11,7 @@ extension CommandGuide {
     ("Running", runControlGuides), ("Replicas", replicaGuides),
     ("Byzantine faults", byzantineGuides),
     ("Network", networkGuides), ("Time travel", timeTravelGuides), ("Display", displayGuides),
-    ("Teaching", teachingGuides), ("Program", programGuides),
+    ("Teaching", teachingGuides), ("Program", fileAndSessionGuides),
   ]
 
   /// Maps extra words that may follow `help`, such as `link` or `undo`, to the command whose help
@@ -121,7 +121,9 @@ extension CommandGuide {
     .init("invariants", "invariants", "show whether each invariant holds"),
     .init(
       "theme " + ScreenCommand.themes.joined(separator: "|"), "theme light", "change the colours"),
-    .init("pace " + ScreenCommand.paces.joined(separator: "|"), "pace x2", "set the running speed"),
+    .init(
+      "pace " + ScreenCommand.speedLabels.joined(separator: "|"), "pace x2", "set the running speed"
+    ),
     .init("faster", "faster", "run faster"),
     .init("slower", "slower", "run slower"),
     .init("big on|off", "big on", "use the large display, for projectors"),
@@ -143,7 +145,7 @@ extension CommandGuide {
     .init("reset", "reset", "start again; an exercise is also marked as unsolved"),
   ]
 
-  private static let programGuides: [CommandGuide] = [
+  private static let fileAndSessionGuides: [CommandGuide] = [
     .init("world SETTING=VALUE ...", "world n=7 seed=3"),
     .init("open DEMO;open \"FILE\";open again", "open 2-primary-crash;open again"),
     .init("save \"FILE\"", "save \"lecture.pbft\""),

@@ -11,7 +11,7 @@ extension PatternMatcher {
 
   /// Rewrites the rest of the line as partition groups, such as `R0 R1 | R2 R3`; nil if it is
   /// invalid or ambiguous.
-  func groups(from start: Int) -> String? {
+  func partitionText(from start: Int) -> String? {
     guard let (names, delimiters) = nodeList(from: start) else { return nil }
     let hasSeparatorAfterName: [Bool] = delimiters.map {
       !$0.isDisjoint(with: Self.groupSeparators)

@@ -28,16 +28,18 @@ struct PatternMatcher {
   ///
   /// The result holds the action to perform and the values of the pattern's placeholders. A match
   /// that would produce an empty list of commands is skipped.
-  func firstMatch(of phrasing: Phrasing) -> (meaning: Meaning, slots: [[String]])? {
+  func firstMatch(of phrasing: Phrasing) -> (meaning: MatchAction, slots: [[String]])? {
     let argumentMatchers: [PatternMatcher] = makeArgumentMatchers(for: phrasing)
     for pattern in phrasing.patterns where !argumentMatchers.isEmpty {
       for matcher in argumentMatchers {
-        for (slots, end) in matcher.matches(of: pattern, at: 0) where matcher.isFinished(at: end) {
-          if case .commands(let template) = pattern.meaning, context.expand(template, slots).isEmpty
+        for (slots, end) in matcher.matches(of: pattern, at: 0)
+        where matcher.hasOnlyFillers(from: end) {
+          if case .commands(let template) = pattern.matchAction,
+            context.expand(template, slots).isEmpty
           {
             continue
           }
-          return (pattern.meaning, slots)
+          return (pattern.matchAction, slots)
         }
       }
     }
@@ -91,7 +93,9 @@ struct PatternMatcher {
     term.isPunctuation || ignoredWords.contains(term.text)
   }
 
-  private func isFinished(at position: Int) -> Bool { terms[position...].allSatisfy(isSkippable) }
+  private func hasOnlyFillers(from position: Int) -> Bool {
+    terms[position...].allSatisfy(isSkippable)
+  }
 
   private func matches(of pattern: CommandPattern, at start: Int) -> [(slots: [[String]], end: Int)]
   {
@@ -103,7 +107,7 @@ struct PatternMatcher {
         }
         if element.isOptional { elementMatches.append(([""], partialMatch.end)) }
         return elementMatches.map {
-          (element.isCaptured ? partialMatch.slots + [$0.values] : partialMatch.slots, $0.end)
+          (element.hasPlaceholder ? partialMatch.slots + [$0.values] : partialMatch.slots, $0.end)
         }
       }
     }
@@ -123,26 +127,26 @@ struct PatternMatcher {
       PatternPlaceholder(rawValue: choice).map { slot in
         matchSkippingFillers(from: start) { match(slot, at: $0) }
       }
-      ?? matches(ofPhrase: choice, at: start)
+      ?? matches(ofSubpattern: choice, at: start)
     cache.matches[start, default: [:]][choice] = placeholderMatches
     return placeholderMatches
   }
 
-  private func matches(ofPhrase name: String, at start: Int) -> [Match] {
+  private func matches(ofSubpattern name: String, at start: Int) -> [Match] {
     guard let patterns = PlaceholderPatterns.patternsByPlaceholder[name] else {
       preconditionFailure("there is no slot \(name)")
     }
-    var phraseMatches: [Match] = []
+    var subpatternMatches: [Match] = []
     for pattern in patterns {
-      guard case .commands(let template) = pattern.meaning else { continue }
+      guard case .commands(let template) = pattern.matchAction else { continue }
       for (slots, end) in matches(of: pattern, at: start) {
         let values: [String] = context.expand(template, slots)
-        if !values.isEmpty, !phraseMatches.contains(where: { $0.end == end }) {
-          phraseMatches.append((values, end))
+        if !values.isEmpty, !subpatternMatches.contains(where: { $0.end == end }) {
+          subpatternMatches.append((values, end))
         }
       }
     }
-    return phraseMatches
+    return subpatternMatches
   }
 
   /// Returns the first match at or after `start`, skipping only punctuation and filler words; empty

@@ -38,36 +38,38 @@ enum PatternPlaceholder: String {
   /// `.pbft` is not appended if the typed name is quoted or has an extension.
   case file = "FILE"
   /// The rest of the line, read as the groups of nodes in a network partition.
-  case groups = "GROUPS"
+  case partitionGroups = "GROUPS"
 
   /// The largest count that the `REPEATS` placeholder accepts.
   static let maxRepeats: Int = 50
 }
 
 extension PatternMatcher {
-  func match(_ slot: PatternPlaceholder, at start: Int) -> Match? {
-    let term: Term = terms[start]
-    func oneWordMatch(if isMatch: Bool) -> Match? { isMatch ? ([term.text], start + 1) : nil }
-    let number: Int? = naturalNumber(term.text)
-    switch slot {
+  func match(_ placeholder: PatternPlaceholder, at start: Int) -> Match? {
+    let inputWord: Term = terms[start]
+    func oneWordMatch(if isMatch: Bool) -> Match? { isMatch ? ([inputWord.text], start + 1) : nil }
+    let number: Int? = naturalNumber(inputWord.text)
+    switch placeholder {
     case .number: return oneWordMatch(if: number != nil)
-    case .decimal: return oneWordMatch(if: TimeLiteral.microseconds(term.text + "ms") != nil)
-    case .index: return oneWordMatch(if: number.map { $0 < 20 && String($0) == term.text } == true)
+    case .decimal: return oneWordMatch(if: TimeLiteral.microseconds(inputWord.text + "ms") != nil)
+    case .index:
+      return oneWordMatch(if: number.map { $0 < 20 && String($0) == inputWord.text } == true)
     case .milliseconds: return oneWordMatch(if: number ?? 0 >= 20)
     case .repeatCount:
       guard let number, (1...PatternPlaceholder.maxRepeats).contains(number) else { return nil }
       return (Array(repeating: "", count: number), start + 1)
-    case .clientName: return oneWordMatch(if: context.vocabulary.looksLikeClient(term.text))
+    case .clientName: return oneWordMatch(if: context.vocabulary.looksLikeClient(inputWord.text))
     case .crashedReplica: return replica(among: context.values(of: "crashed"), at: start)
     case .byzantineReplica: return replica(among: context.values(of: "byzantine"), at: start)
     case .text:
-      return token(at: start) { $0.kind == .quoted ? quoted($0.text) : $0.text }
-    case .quotedText: return token(at: start) { $0.kind == .quoted ? quoted($0.text) : nil }
-    case .key: return token(at: start) { Self.isStoreKey($0.text) ? quotedIfNeeded($0.text) : nil }
-    case .file: return token(at: start, Self.fileName)
-    case .restOfLine: return rest(from: start).map { ([$0], terms.count) }
-    case .freeText: return rest(from: start).map { ([quoted($0)], terms.count) }
-    case .groups: return groups(from: start).map { ([$0], terms.count) }
+      return matchToken(at: start) { $0.kind == .quoted ? quoted($0.text) : $0.text }
+    case .quotedText: return matchToken(at: start) { $0.kind == .quoted ? quoted($0.text) : nil }
+    case .key:
+      return matchToken(at: start) { Self.isStoreKey($0.text) ? quotedIfNeeded($0.text) : nil }
+    case .file: return matchToken(at: start, Self.fileName)
+    case .restOfLine: return restOfLine(from: start).map { ([$0], terms.count) }
+    case .freeText: return restOfLine(from: start).map { ([quoted($0)], terms.count) }
+    case .partitionGroups: return partitionText(from: start).map { ([$0], terms.count) }
     }
   }
 
@@ -75,15 +77,17 @@ extension PatternMatcher {
     matches(of: "REPLICA", at: start).first { $0.values.allSatisfy(replicas.contains) }
   }
 
-  private func token(at start: Int, _ convert: (Token) -> String?) -> Match? {
-    let term: Term = terms[start]
-    guard term.startsToken, term.token.kind != .punctuation, let text = convert(term.token) else {
+  private func matchToken(at start: Int, _ convert: (Token) -> String?) -> Match? {
+    let inputWord: Term = terms[start]
+    guard inputWord.startsToken, inputWord.token.kind != .punctuation,
+      let text = convert(inputWord.token)
+    else {
       return nil
     }
     return ([text], terms[(start + 1)...].firstIndex(where: \.startsToken) ?? terms.count)
   }
 
-  private func rest(from start: Int) -> String? {
+  private func restOfLine(from start: Int) -> String? {
     guard terms[start].startsToken else { return nil }
     return String(line.unicodeScalars.dropFirst(terms[start].token.column - 1)).trimmed
   }

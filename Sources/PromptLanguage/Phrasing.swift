@@ -36,8 +36,8 @@ struct Phrasing: Sendable {
 
   /// All phrasings in order of priority; the first one that matches a line interprets it.
   static let all: [Phrasing] =
-    generalCommandPhrasings + settingPhrasings + requestPhrasings + replicaPhrasings
-    + networkPhrasings
+    generalCommandPhrasings + settingPhrasings + requestPhrasings + replicaCommandPhrasings
+    + networkCommandPhrasings
     + timelinePhrasings + displayPhrasings
 
   private static let commonFillerWords: [String] = [
@@ -49,21 +49,22 @@ struct Phrasing: Sendable {
   /// The patterns describe the line without its verb.
   init(
     _ helpTopic: String, verbs: String, ignoring ignoredWords: String = "",
-    _ patterns: KeyValuePairs<String, Meaning>
+    _ patterns: KeyValuePairs<String, MatchAction>
   ) {
     self.init(helpTopic, verbs, Set(Self.commonFillerWords + Self.words(ignoredWords)), patterns)
   }
 
   /// Creates a phrasing that is matched strictly: the verb, if any, must come first, and filler
   /// words are not skipped.
-  init(_ helpTopic: String, leading verbs: String = "", _ patterns: KeyValuePairs<String, Meaning>)
-  {
+  init(
+    _ helpTopic: String, leading verbs: String = "", _ patterns: KeyValuePairs<String, MatchAction>
+  ) {
     self.init(helpTopic, verbs, [], patterns)
   }
 
   private init(
     _ helpTopic: String, _ verbs: String, _ ignoredWords: Set<String>,
-    _ patterns: KeyValuePairs<String, Meaning>
+    _ patterns: KeyValuePairs<String, MatchAction>
   ) {
     self.helpTopic = helpTopic
     self.verbs = Self.words(verbs).map(CommandPattern.removingHyphens)
@@ -79,7 +80,7 @@ struct Phrasing: Sendable {
 }
 
 /// What the prompt does with a line that matches a pattern.
-enum Meaning: Sendable, ExpressibleByStringLiteral {
+enum MatchAction: Sendable, ExpressibleByStringLiteral {
   /// Runs the commands that this template expands to.
   case commands(String)
   /// Starts a new cluster with the current configuration, changed by the settings in this template.
@@ -101,14 +102,14 @@ struct CommandPattern: Sendable {
 
     /// Whether the element contains a placeholder, whose value a template can refer to as `$1`,
     /// `$2` and so on.
-    var isCaptured: Bool { choices.contains(where: CommandPattern.isPlaceholder) }
+    var hasPlaceholder: Bool { choices.contains(where: CommandPattern.isPlaceholder) }
   }
 
   let elements: [Element]
-  let meaning: Meaning
+  let matchAction: MatchAction
 
-  init(_ pattern: String, _ meaning: Meaning) {
-    self.meaning = meaning
+  init(_ pattern: String, _ matchAction: MatchAction) {
+    self.matchAction = matchAction
     elements = pattern.split(separator: " ").map { element in
       let isOptional: Bool = element.hasPrefix("[")
       let choices: Substring = isOptional ? element.dropFirst().dropLast() : element

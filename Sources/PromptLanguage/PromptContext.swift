@@ -74,7 +74,7 @@ package struct PromptContext: Sendable {
     case "down": [mentionedReplica ?? values(of: "crashed").first ?? exampleReplica]
     case "faulty": [mentionedReplica ?? values(of: "byzantine").first ?? exampleReplica]
     case "message": [values(of: "next").first ?? "COMMIT R0>R1 if any"]
-    case "halves": [evenPartitionText]
+    case "halves": [clusterHalvesText]
     default: preconditionFailure("there is no variable $\(variable)")
     }
   }
@@ -112,9 +112,9 @@ package struct PromptContext: Sendable {
   /// The list is shorter if too few correct backups are running.
   private var viewChangeInitiators: [ReplicaID] {
     guard let world else { return [] }
-    let count: Int =
+    let requiredCount: Int =
       Rule.join.applies(to: vocabulary.protocol) ? world.cluster.faultsTolerated + 1 : 1
-    return Array(backups.filter(world.correctReplicas.contains).prefix(count))
+    return Array(backups.filter(world.correctReplicas.contains).prefix(requiredCount))
   }
 
   private func tab(after distance: Int) -> String {
@@ -126,7 +126,7 @@ package struct PromptContext: Sendable {
   private var exampleReplica: String { mentionedReplica ?? names(backups + members).first ?? "R0" }
 
   /// The members split into two halves, such as `R0 R1 | R2 R3`.
-  private var evenPartitionText: String {
+  private var clusterHalvesText: String {
     let memberNames: [String] = names(members)
     let middle: Int = (memberNames.count + 1) / 2
     return (memberNames[..<middle] + ["|"] + memberNames[middle...]).joined(separator: " ")

@@ -18,7 +18,9 @@ extension PromptInterpreter {
     // correct a word that the user may never have typed.
     if problem.problem != strictError.problem { error.closestValidWord = nil }
     error.suggestions = error.suggestions.compactMap(validatedLine)
-    if error.suggestions.isEmpty { error.suggestions = correction(strictError) ?? examples(guide) }
+    if error.suggestions.isEmpty {
+      error.suggestions = correction(strictError) ?? examples(firstHelpEntry)
+    }
     return error
   }
 
@@ -30,18 +32,18 @@ extension PromptInterpreter {
     var error: LanguageError = strictError.addingSettingHint(in: line, context)
     guard error.suggestions.isEmpty else { return error }
     guard error.kind == .unknownCommand else {
-      error.suggestions = correction(error) ?? examples(guide)
+      error.suggestions = correction(error) ?? examples(firstHelpEntry)
       return error
     }
     error.expected = nil
     let firstToken: Token = terms[0].token
     // Prefer a known synonym of a command to a spelling correction.
-    if let guide = guide(at: 0) {
+    if let helpEntry = helpEntry(at: 0) {
       if terms.count > 1 {
         error.problem = "\(firstToken.quotedExcerpt) does not take these arguments"
       }
-      error.closestValidWord = guide.name == firstToken.text.lowercased() ? nil : guide.name
-      error.suggestions = examples(guide)
+      error.closestValidWord = helpEntry.name == firstToken.text.lowercased() ? nil : helpEntry.name
+      error.suggestions = examples(helpEntry)
       return error
     }
     for token in terms.filter(\.startsToken).prefix(3).map(\.token) {
@@ -54,9 +56,9 @@ extension PromptInterpreter {
       error.suggestions = correctedLines
       return error
     }
-    if guide == nil, let conditionFailure = conditionError { return conditionFailure }
+    if firstHelpEntry == nil, let conditionFailure = conditionError { return conditionFailure }
     let likelyCommand: CommandGuide? =
-      guide
+      firstHelpEntry
       ?? nearestWord(
         to: firstToken.text, among: CommandGuide.all.map(\.name).filter { $0.count > 2 }
       )
@@ -110,17 +112,17 @@ extension PromptInterpreter {
   }
 
   /// The help entry for the first word in the line that is a command name or alias.
-  private var guide: CommandGuide? { terms.indices.lazy.compactMap(guide(at:)).first }
+  private var firstHelpEntry: CommandGuide? { terms.indices.lazy.compactMap(helpEntry(at:)).first }
 
   /// Returns the help entry for the longest command name or alias that begins at `terms[start]`.
-  private func guide(at start: Int) -> CommandGuide? {
+  private func helpEntry(at start: Int) -> CommandGuide? {
     guard terms[start].startsToken else { return nil }
     for end in (start..<min(start + 3, terms.count)).reversed() {
       let word: String = terms[start...end].map(\.text).joined()
       // A one-letter command must stand alone at the start of the line. Otherwise the `R` of `R0`
       // would be mistaken for a command.
       guard word.count > 1 || terms[start].token.text.count == 1 && start == 0 else { continue }
-      if let guide = CommandGuide(meaning: word) { return guide }
+      if let helpEntry = CommandGuide(meaning: word) { return helpEntry }
     }
     return nil
   }
@@ -128,12 +130,12 @@ extension PromptInterpreter {
   /// Returns up to two examples of a command, or `help commands` if there are none.
   ///
   /// Where possible, the examples use the replica that the user's line mentions.
-  func examples(_ guide: CommandGuide?) -> [String] {
+  func examples(_ helpEntry: CommandGuide?) -> [String] {
     var context: PromptContext = context
     let replicas: [String] = context.vocabulary.replicas.map(\.description)
     context.mentionedReplica = terms.indices.lazy.flatMap { matcher.matches(of: "NAMED", at: $0) }
       .flatMap(\.values).first(where: replicas.contains)
-    let lines: [String] = guide?.examples(in: context) ?? []
+    let lines: [String] = helpEntry?.examples(in: context) ?? []
     return lines.isEmpty ? ["help commands"] : Array(lines.prefix(2))
   }
 }

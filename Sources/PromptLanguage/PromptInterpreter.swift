@@ -94,9 +94,10 @@ struct PromptInterpreter {
     let scalars: String.UnicodeScalarView = line.unicodeScalars
     for (values, end) in matcher.matches(of: "RESPELT", at: start) {
       guard end == terms.count || terms[end].startsToken else { continue }
-      let restOffset: Int = end < terms.count ? terms[end].token.column - 1 : scalars.count
+      let suffixOffset: Int = end < terms.count ? terms[end].token.column - 1 : scalars.count
       let rewrittenLine: String =
-        String(scalars.prefix(column - 1)) + values[0] + " " + String(scalars.dropFirst(restOffset))
+        String(scalars.prefix(column - 1)) + values[0] + " "
+        + String(scalars.dropFirst(suffixOffset))
       do throws(LanguageError) {
         _ = try PromptCommand(parsing: rewrittenLine, in: context.vocabulary)
         return rewrittenLine
@@ -154,7 +155,7 @@ extension Scenario.Statement {
       // as `crash R0`, and history commands, such as `back 12`.
       error.suggestions.removeAll {
         switch try? Self(parsing: $0, in: context.vocabulary) {
-        case .command, .timeCommand: false
+        case .command, .historyCommand: false
         default: true
         }
       }

@@ -28,13 +28,13 @@ package enum ScreenCommand: Hashable, Sendable {
   /// `theme light`: selects the colour theme.
   case theme(String)
   /// `pace x2`: sets the playback speed.
-  case pace(String)
+  case setSpeed(String)
   /// `ascii on`: turns a display option on or off.
   case setOption(DisplayOption, isOn: Bool)
-  case simple(SimpleCommand)
+  case withoutArguments(SimpleCommand)
 
   package static let themes: [String] = ["dark", "light", "high-contrast", "mono"]
-  package static let paces: [String] = ["x1/5", "x1/2", "x1", "x2", "x6", "x75"]
+  package static let speedLabels: [String] = ["x1/5", "x1/2", "x1", "x2", "x6", "x75"]
 
   /// Parses a line; returns nil if its first word is not the name of a `ScreenCommand`.
   init?(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
@@ -50,13 +50,13 @@ package enum ScreenCommand: Hashable, Sendable {
     } else if parser.consume("theme") {
       self = .theme(try parser.parseName("theme", among: Self.themes))
     } else if parser.consume("pace") {
-      self = .pace(try parser.parseName("pace", among: Self.paces))
+      self = .setSpeed(try parser.parseName("pace", among: Self.speedLabels))
     } else if let option = DisplayOption.allCases.first(where: { parser.consume($0.rawValue) }) {
       self = .setOption(option, isOn: try parser.onOrOff())
     } else if let simpleCommand = SimpleCommand.allCases.first(where: {
       parser.consume($0.rawValue)
     }) {
-      self = .simple(simpleCommand)
+      self = .withoutArguments(simpleCommand)
     } else {
       return nil
     }
@@ -70,9 +70,9 @@ package enum ScreenCommand: Hashable, Sendable {
     case .state(let replica): "state \(replica)"
     case .log(let replica): "log \(replica)"
     case .theme(let name): "theme \(name)"
-    case .pace(let name): "pace \(name)"
+    case .setSpeed(let name): "pace \(name)"
     case .setOption(let option, let isOn): "\(option.rawValue) \(isOn ? "on" : "off")"
-    case .simple(let simpleCommand): simpleCommand.rawValue
+    case .withoutArguments(let simpleCommand): simpleCommand.rawValue
     }
   }
 }

@@ -43,10 +43,10 @@ struct Term {
     for index in terms.indices.dropLast() where terms[index].text == "," {
       let next: Term = terms[index + 1]
       let isAdjacent: Bool = next.token.column == terms[index].token.column + 1
-      let hasUnit: Bool = index + 2 < terms.count && !terms[index + 2].startsToken
-      let precedesShortNumber: Bool = naturalNumber(next.text) != nil && next.text.count < 3
+      let precedesNumberWithUnit: Bool = index + 2 < terms.count && !terms[index + 2].startsToken
+      let precedesOneOrTwoDigits: Bool = naturalNumber(next.text) != nil && next.text.count < 3
       let followsNumber: Bool = index > 0 && naturalNumber(terms[index - 1].token.text) != nil
-      if isAdjacent, followsNumber, hasUnit || precedesShortNumber {
+      if isAdjacent, followsNumber, precedesNumberWithUnit || precedesOneOrTwoDigits {
         terms[index].isPunctuation = false
       }
     }
@@ -65,8 +65,8 @@ struct Term {
       rest = rest[piece.endIndex...]
       // Drop a hyphen or underscore only if it follows a letter. A hyphen after a number denotes a
       // link, as in `R0-R1`, and a leading hyphen is a minus sign.
-      let joinsWords: Bool = "-_".contains(first) && pieces.last?.first?.isLetter == true
-      if !joinsWords { pieces.append(String(piece)) }
+      let isWordSeparator: Bool = "-_".contains(first) && pieces.last?.first?.isLetter == true
+      if !isWordSeparator { pieces.append(String(piece)) }
     }
     return pieces
   }

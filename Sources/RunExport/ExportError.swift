@@ -32,13 +32,13 @@ package struct ExportError: Error, CustomStringConvertible {
       description = "nothing has happened yet at step 0; export a run that has sent a message"
       return
     }
-    let filters: [String] = [
+    let filterDescriptions: [String] = [
       options.sequence.map { " about seq \($0.number)" },
       options.view.map { " in view \($0.name)" },
     ].compactMap { $0 }
     description =
-      "there is no message\(filters.joined()) in steps \(steps.lowerBound) to \(steps.upperBound); "
-      + (filters.isEmpty
+      "there is no message\(filterDescriptions.joined()) in steps \(steps.lowerBound) to \(steps.upperBound); "
+      + (filterDescriptions.isEmpty
         ? "export steps in which a message is sent" : "choose another --seq, --view or --branch")
   }
 }

@@ -73,7 +73,7 @@ package struct RunExporter {
     let title: String =
       title + (history.branches.count > 1 ? " (branch \(history.branches[part.branch].name))" : "")
     return format == .svg
-      ? try Figure(title: title, clusters: clusters, notes: notes).output()
+      ? try Figure(title: title, recordings: clusters, notes: notes).output()
       : try TextSequenceDiagram(title: title, clusters: clusters, notes: notes).output(as: format)
   }
 
@@ -84,13 +84,13 @@ package struct RunExporter {
   func collectMessages(_ plan: ExportPlan, keepingContext: Bool) throws(ExportError)
     -> [[ClusterRecording]]
   {
-    let parts: [[ClusterRecording]] = plan.parts.map {
+    let recordingsByStepRange: [[ClusterRecording]] = plan.parts.map {
       ClusterRecording.recordClusters(in: $0, of: model, options, keepingContext: keepingContext)
     }
-    if options.filtersMessages, parts.joined().allSatisfy(\.diagrams.isEmpty) {
+    if options.filtersMessages, recordingsByStepRange.joined().allSatisfy(\.diagrams.isEmpty) {
       throw ExportError(noMessagesIn: plan.steps, options)
     }
-    return parts
+    return recordingsByStepRange
   }
 }
 

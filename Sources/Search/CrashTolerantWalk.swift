@@ -13,14 +13,14 @@ package struct CrashTolerantWalk: Sendable {
     seed: UInt64, of protocol: ReplicationProtocol, rulesOff: RuleSet = []
   ) {
     var randomSource = RandomSource(seed)
-    let replicaCount = randomSource.element(of: [3, 3, 3, 4, 5, 5])
+    let replicaCount = randomSource.randomElement(of: [3, 3, 3, 4, 5, 5])
     var settings = Settings(
       of: `protocol`, cluster: Cluster(replicaCount: replicaCount, of: `protocol`))
     settings.rulesOff.formUnion(rulesOff)
     let configuration = Configuration(
-      settings: settings, seed: seed, clientCount: randomSource.number(2...8),
-      leastLatency: .milliseconds(randomSource.element(of: [1, 20, 50])),
-      mostLatency: .milliseconds(randomSource.element(of: [60, 100, 250])), scheme: .ideal)
+      settings: settings, seed: seed, clientCount: randomSource.integer(in: 2...8),
+      leastLatency: .milliseconds(randomSource.randomElement(of: [1, 20, 50])),
+      mostLatency: .milliseconds(randomSource.randomElement(of: [60, 100, 250])), scheme: .ideal)
     simulation = Trial(configuration)
     self.randomSource = randomSource
   }
@@ -32,10 +32,10 @@ package struct CrashTolerantWalk: Sendable {
     of seed: UInt64, in protocol: ReplicationProtocol, rulesOff: RuleSet = [],
     until isOver: () -> Bool = { false }
   ) -> RandomWalkOutcome {
-    var walk = CrashTolerantWalk(seed: seed, of: `protocol`, rulesOff: rulesOff)
-    walk.injectFaults()
-    if walk.world.violations.isEmpty { walk.simulation.checkRecovery(until: isOver) }
-    return RandomWalkOutcome(walk.simulation, seed: seed)
+    var randomRun = CrashTolerantWalk(seed: seed, of: `protocol`, rulesOff: rulesOff)
+    randomRun.injectFaults()
+    if randomRun.world.violations.isEmpty { randomRun.simulation.checkRecovery(until: isOver) }
+    return RandomWalkOutcome(randomRun.simulation, seed: seed)
   }
 
   package var world: World { simulation.world }
@@ -48,11 +48,11 @@ package struct CrashTolerantWalk: Sendable {
   ///
   /// A random subset of the clients stays connected to the leader, so that it can keep proposing
   /// requests.
-  private var leaderPartition: Command {
+  private var commandToIsolateLeader: Command {
     mutating get {
       let leader = world.machines.last { world.summary(of: $0).isLeader } ?? ReplicaID(0)
       let clients = world.clients.map { Principal.client($0.id) }.filter { _ in
-        randomSource.chance(50)
+        randomSource.chance(percent: 50)
       }
       let otherParticipants = allPrincipals.filter {
         $0 != .replica(leader) && !clients.contains($0)
@@ -80,31 +80,34 @@ package struct CrashTolerantWalk: Sendable {
 
   private mutating func performRandomAction() {
     let messages = world.inFlight
-    let message = messages.isEmpty ? nil : randomSource.element(of: messages)
+    let message = messages.isEmpty ? nil : randomSource.randomElement(of: messages)
     let messageReference = message.map { MessageReference.number($0.id) }
-    let replica = randomSource.element(of: world.machines)
+    let replica = randomSource.randomElement(of: world.machines)
     switch randomSource.weightedElement(from: Self.weightedActions) {
     case .request:
       let client = ClientID(randomSource.integerBelow(world.configuration.clientCount))
       simulation.attempt(.request(client, .append(key: "x", value: "\(client.index)")))
     case .deliver: if let messageReference { simulation.attempt(.deliver(messageReference)) }
-    case .advanceTime: simulation.attempt(.run(.milliseconds(randomSource.number(1...200))))
+    case .advanceTime: simulation.attempt(.run(.milliseconds(randomSource.integer(in: 1...200))))
     case .drop: if let messageReference { simulation.attempt(.drop(messageReference)) }
     case .duplicate: if let messageReference { simulation.attempt(.duplicate(messageReference)) }
     case .fireTimer:
       let timerNames: [TimerName] = [.viewChange, .viewChange, .resend, .idle]
-      simulation.attempt(.fire(.replica(replica), randomSource.element(of: timerNames)))
+      simulation.attempt(.fire(.replica(replica), randomSource.randomElement(of: timerNames)))
     case .partition:
       simulation.attempt(
-        randomSource.chance(60) ? leaderPartition : randomSource.partition(of: allPrincipals))
+        randomSource.chance(percent: 60)
+          ? commandToIsolateLeader : randomSource.partition(of: allPrincipals))
     case .heal: simulation.attempt(.heal(nil))
     case .crash:
       // A recovering replica counts as crashed, and at most f replicas may be down at once.
-      let downCount = world.cluster.replicaCount - world.correctReplicas.count
-      if downCount < world.cluster.faultsTolerated { simulation.attempt(.crash(replica)) }
+      let unavailableReplicaCount = world.cluster.replicaCount - world.correctReplicas.count
+      if unavailableReplicaCount < world.cluster.faultsTolerated {
+        simulation.attempt(.crash(replica))
+      }
     case .restart:
       guard let crashedReplica = world.machines.first(where: world.isCrashed) else { return }
-      let losesDisk = world.settings.protocol.hasRecovery && randomSource.chance(50)
+      let losesDisk = world.settings.protocol.hasRecovery && randomSource.chance(percent: 50)
       simulation.attempt(losesDisk ? .restartEmpty(crashedReplica) : .restart(crashedReplica))
     }
   }
@@ -116,7 +119,7 @@ extension Trial {
   ///
   /// Records a liveness failure if that takes too much simulated time. Gives up without a failure
   /// at the step limit, or when `isOver` returns true.
-  mutating func checkCrashTolerantLiveness(until isOver: () -> Bool) {
+  mutating func checkVROrPaxosLiveness(until isOver: () -> Bool) {
     // A recovering replica cannot lead, so several views in a row may fail, and each failure
     // doubles the timeout.
     let longestTimeout = world.machines.map { world.currentTimeout(of: $0).microseconds }.max() ?? 0

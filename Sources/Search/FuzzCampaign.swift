@@ -5,11 +5,11 @@ package import PBFT
 package struct FuzzCampaign: SearchAccumulator {
   package let rulesOff: RuleSet
   /// Whether the random runs repeatedly reconfigure the cluster (PBFT only).
-  package let changesMembers: Bool
+  package let reconfiguresCluster: Bool
   /// Whether each run enables a random combination of optional PBFT features, such as MACs.
   ///
   /// The option `--mixed` of `pbftscope soak` turns this on.
-  package let mixesFeatures: Bool
+  package let combinesOptionalFeatures: Bool
   /// The protocol that the replicas run.
   package let `protocol`: ReplicationProtocol
   package private(set) var statistics = RandomWalkStatistics()
@@ -23,8 +23,8 @@ package struct FuzzCampaign: SearchAccumulator {
   ) {
     self.protocol = `protocol`
     self.rulesOff = rulesOff
-    changesMembers = changingMembers
-    mixesFeatures = mixed
+    reconfiguresCluster = changingMembers
+    combinesOptionalFeatures = mixed
   }
 
   /// Performs one random run with the given seed and the options of `campaign`.
@@ -36,8 +36,8 @@ package struct FuzzCampaign: SearchAccumulator {
       ? CrashTolerantWalk.outcome(
         of: seed, in: replicationProtocol, rulesOff: rulesOff, until: isOver)
       : RandomWalk.outcome(
-        of: seed, rulesOff: rulesOff, changingMembers: campaign.changesMembers,
-        mixed: campaign.mixesFeatures,
+        of: seed, rulesOff: rulesOff, changingMembers: campaign.reconfiguresCluster,
+        mixed: campaign.combinesOptionalFeatures,
         until: isOver)
   }
 

@@ -32,8 +32,8 @@ package struct Minimiser: Sendable {
     let faultCommands = Array(
       originalRun.commands.prefix(originalRun.commandCountWhenFaultsStopped))
     // Message IDs change when commands are removed, so refer to messages by their content.
-    let rewrittenCommands = Self.withMessageDescriptions(
-      faultCommands, in: originalRun.configuration)
+    let rewrittenCommands = Self.replacingMessageIDs(
+      in: faultCommands, configuration: originalRun.configuration)
     guard
       var shortestTrial = replay(rewrittenCommands, until: isOver)
         ?? replay(faultCommands, until: isOver)
@@ -80,8 +80,8 @@ package struct Minimiser: Sendable {
 
   /// Replaces message IDs such as `#31` by descriptions such as `PREPARE R2>R3 v0 n1`, wherever
   /// both select the same message.
-  private static func withMessageDescriptions(
-    _ commands: [Command], in configuration: Configuration
+  private static func replacingMessageIDs(
+    in commands: [Command], configuration: Configuration
   ) -> [Command] {
     var trial = Trial(configuration)
     return commands.map { command in

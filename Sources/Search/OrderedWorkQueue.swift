@@ -38,34 +38,36 @@ extension SearchAccumulator {
 /// the units.
 ///
 /// All state is accessed on one serial queue, so several jobs can share it.
-private final class OrderedWorkQueue<Totals: SearchAccumulator>: @unchecked Sendable {
-  private let lock: DispatchQueue = DispatchQueue(label: "ordered jobs")
+private final class OrderedWorkQueue<Accumulator: SearchAccumulator>: @unchecked Sendable {
+  private let serialQueue: DispatchQueue = DispatchQueue(label: "ordered jobs")
   private var remainingWorkUnits: StrideToIterator<Int>
-  private var totals: Totals
-  private let shouldStop: (Totals) -> Bool
+  private var accumulator: Accumulator
+  private let shouldStop: (Accumulator) -> Bool
   /// The number of work units that have been started, and the number whose outcomes have been
   /// recorded.
   private var (startedCount, recordedCount): (Int, Int) = (0, 0)
   /// The outcomes that are waiting for an earlier unit to finish, keyed by their unit's position.
-  private var pendingOutcomes: [Int: Totals.Outcome] = [:]
+  private var pendingOutcomes: [Int: Accumulator.Outcome] = [:]
   /// The queue position of the earliest work unit whose outcome ends the search; `Int.max` until
   /// such a unit is found.
   private var lastNeededPosition: Int = .max
 
   init(
-    _ remainingWorkUnits: StrideTo<Int>, _ totals: Totals, _ shouldStop: @escaping (Totals) -> Bool
+    _ remainingWorkUnits: StrideTo<Int>, _ accumulator: Accumulator,
+    _ shouldStop: @escaping (Accumulator) -> Bool
   ) {
     self.remainingWorkUnits = remainingWorkUnits.makeIterator()
-    self.totals = totals
+    self.accumulator = accumulator
     self.shouldStop = shouldStop
   }
 
-  var result: Totals { lock.sync { totals } }
+  var result: Accumulator { serialQueue.sync { accumulator } }
 
   /// Returns the next unit of work and its position, or nil if no more units are needed.
   func beginNextUnit() -> (position: Int, unit: Int)? {
-    lock.sync {
-      guard lastNeededPosition == .max, !shouldStop(totals), let unit = remainingWorkUnits.next()
+    serialQueue.sync {
+      guard lastNeededPosition == .max, !shouldStop(accumulator),
+        let unit = remainingWorkUnits.next()
       else { return nil }
       startedCount += 1
       return (startedCount - 1, unit)
@@ -75,17 +77,17 @@ private final class OrderedWorkQueue<Totals: SearchAccumulator>: @unchecked Send
   /// Returns whether the work unit at `position` should stop, because an earlier unit has ended the
   /// search or `shouldStop` returns true.
   func isCancelled(_ position: Int) -> Bool {
-    lock.sync { position > lastNeededPosition || shouldStop(totals) }
+    serialQueue.sync { position > lastNeededPosition || shouldStop(accumulator) }
   }
 
-  func finishUnit(_ position: Int, _ outcome: Totals.Outcome) {
-    lock.sync {
-      if Totals.endsSearch(outcome) { lastNeededPosition = min(position, lastNeededPosition) }
+  func finishUnit(_ position: Int, _ outcome: Accumulator.Outcome) {
+    serialQueue.sync {
+      if Accumulator.endsSearch(outcome) { lastNeededPosition = min(position, lastNeededPosition) }
       pendingOutcomes[position] = outcome
       while recordedCount <= lastNeededPosition,
         let outcome = pendingOutcomes.removeValue(forKey: recordedCount)
       {
-        totals.record(outcome)
+        accumulator.record(outcome)
         recordedCount += 1
       }
     }

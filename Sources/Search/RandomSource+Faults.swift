@@ -10,7 +10,7 @@ extension RandomSource {
 
   /// Returns a Byzantine fault of a random kind, with random details.
   package mutating func faultSpecification(in world: World) -> FaultSpecification {
-    faultSpecification(element(of: FaultKind.all(under: world.settings)), in: world)
+    faultSpecification(randomElement(of: FaultKind.all(under: world.settings)), in: world)
   }
 
   /// Returns a Byzantine fault of the given kind, with a random parameter if it takes one.
@@ -23,38 +23,38 @@ extension RandomSource {
     let parameter: FaultSpecification.Parameter? =
       switch kind.parameterForm {
       case .none: nil
-      case .message: .message(element(of: Self.droppableKinds + optimisationMessageKinds))
-      case .client: .client(element(of: world.clients).id)
-      case .time: .time(.milliseconds(number(0...4_000)))
-      case .count: .count(number(2...4))
-      case .view: .view(View(number(1...9)))
-      case .replica: .replica(element(of: replicas))
-      case .words(let words): .word(element(of: words))
+      case .message: .message(randomElement(of: Self.droppableKinds + optimisationMessageKinds))
+      case .client: .client(randomElement(of: world.clients).id)
+      case .time: .time(.milliseconds(integer(in: 0...4_000)))
+      case .count: .count(integer(in: 2...4))
+      case .view: .view(View(integer(in: 1...9)))
+      case .replica: .replica(randomElement(of: replicas))
+      case .words(let words): .word(randomElement(of: words))
       }
-    let recipients = replicas.filter { _ in chance(50) }.map { Principal.replica($0) }
-    let firstSequence = number(1...12)
-    let firstView = number(0...5)
+    let recipients = replicas.filter { _ in chance(percent: 50) }.map { Principal.replica($0) }
+    let firstSequence = integer(in: 1...12)
+    let firstView = integer(in: 0...5)
     return FaultSpecification(
       kind, parameter,
       target: FaultTarget(
-        to: chance(40) && !recipients.isEmpty ? recipients : nil,
-        numbers: chance(15)
+        to: chance(percent: 40) && !recipients.isEmpty ? recipients : nil,
+        numbers: chance(percent: 15)
           ? SequenceNumber(firstSequence)...SequenceNumber(firstSequence + 4) : nil,
-        views: chance(15) ? View(firstView)...View(firstView + 3) : nil))
+        views: chance(percent: 15) ? View(firstView)...View(firstView + 3) : nil))
   }
 
   /// Returns a random client fault that the settings allow.
   mutating func clientFault(in world: World) -> ClientFault {
     let replicas: [ReplicaID] = world.machines
-    if world.settings.requestsUseMACs, chance(40) {
-      let receivers: [ReplicaID] = replicas.filter { _ in chance(50) }
-      return receivers.isEmpty || chance(30) ? .badMACToBackups : .badMAC(receivers)
+    if world.settings.requestsUseMACs, chance(percent: 40) {
+      let receivers: [ReplicaID] = replicas.filter { _ in chance(percent: 50) }
+      return receivers.isEmpty || chance(percent: 30) ? .badMACToBackups : .badMAC(receivers)
     }
-    if world.settings.hasFastReads, chance(15) { return .writeAsRead }
+    if world.settings.hasFastReads, chance(percent: 15) { return .writeAsRead }
     return switch integerBelow(8) {
-    case 0: .onlyTo(element(of: replicas))
+    case 0: .onlyTo(randomElement(of: replicas))
     case 1: .mute
-    case 2: .slow(.milliseconds(number(1...4_000)))
+    case 2: .slow(.milliseconds(integer(in: 1...4_000)))
     case 3: .oldTimestamps
     case 4: .twoOperations
     case 5: .hugeTimestamp
@@ -77,12 +77,14 @@ extension RandomSource {
       case 0..<4: Array(members.prefix { $0 != target })
       case 4..<6: members.filter { world.isFaulty($0) }
       case 6: members
-      default: members.filter { _ in chance(30) }
+      default: members.filter { _ in chance(percent: 30) }
       }
     var nextMembers: [ReplicaID] = members.filter { !leavingReplicas.contains($0) }
     var joiningReplicas: [ReplicaID] = []
     for machine in world.machines
-    where !members.contains(machine) && (nextMembers.count < 4 || machine == target || chance(30)) {
+    where !members.contains(machine)
+      && (nextMembers.count < 4 || machine == target || chance(percent: 30))
+    {
       nextMembers.append(machine)
       joiningReplicas.append(machine)
     }

@@ -20,23 +20,23 @@ package struct RandomSource: Hashable, Sendable {
     return chosen
   }
 
-  package mutating func element<Element>(of choices: some RandomAccessCollection<Element>)
+  package mutating func randomElement<Element>(of choices: some RandomAccessCollection<Element>)
     -> Element
   {
     choices[choices.index(choices.startIndex, offsetBy: integerBelow(choices.count))]
   }
 
   /// Returns true with a probability of `percent` in 100.
-  package mutating func chance(_ percent: Int) -> Bool { integerBelow(100) < percent }
+  package mutating func chance(percent: Int) -> Bool { integerBelow(100) < percent }
 
-  package mutating func number(_ range: ClosedRange<Int>) -> Int {
+  package mutating func integer(in range: ClosedRange<Int>) -> Int {
     range.lowerBound + integerBelow(range.upperBound - range.lowerBound + 1)
   }
 
   /// Returns a partition command that randomly assigns each principal to one of two groups.
   mutating func partition(of principals: [Principal]) -> Command {
     var sides: [[Principal]] = [[], []]
-    for principal in principals { sides[chance(50) ? 0 : 1].append(principal) }
+    for principal in principals { sides[chance(percent: 50) ? 0 : 1].append(principal) }
     return .partition(sides)
   }
 

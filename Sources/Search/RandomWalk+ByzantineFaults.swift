@@ -11,15 +11,15 @@ extension RandomWalk {
   /// The actions that a Byzantine replica can take in one round of fault injection, with their
   /// weights.
   private static let byzantineActions: [RandomSource.WeightedChoice<ByzantineAction>] = [
-    .init(5) { $0.chooseBehaviour(for: $1) },
+    .init(5) { $0.startRandomMisbehaviour(for: $1) },
     .init(16) { $0.attempt(.misbehave($1, $0.randomSource.faultSpecification(in: $0.world))) },
     .init(6) {
       let kinds: [FaultKind] = FaultKind.all(under: $0.world.settings)
-      $0.attempt($0.randomSource.element(of: kinds).suggestion(for: $1, in: $0.world))
+      $0.attempt($0.randomSource.randomElement(of: kinds).suggestion(for: $1, in: $0.world))
     },
     .init(5) { $0.attempt(.honest($1)) },
     .init(16) { $0.alterRandomMessage(from: .replica($1)) },
-    .init(4) { $0.attempt(.twin($1, $0.randomTwinGroups(without: .replica($1)))) },
+    .init(4) { $0.attempt(.twin($1, $0.randomPeerGroups(without: .replica($1)))) },
     .init(2) { $0.attempt(.corruptState($1)) },
     .init(3) {
       $0.attempt(.crash($1))
@@ -40,17 +40,17 @@ extension RandomWalk {
       $0.attempt(.silence($1))
       $0.attempt(.honest($1))
     },
-    .init(3) { $0.attempt(.twin($1, $0.randomTwinGroups(without: .replica($1)))) },
+    .init(3) { $0.attempt(.twin($1, $0.randomPeerGroups(without: .replica($1)))) },
     .init(5) { $0.attempt(.misbehave($1, $0.randomSource.faultSpecification(in: $0.world))) },
   ]
 
-  mutating func chooseBehaviour(for replica: ReplicaID) {
+  mutating func startRandomMisbehaviour(for replica: ReplicaID) {
     randomSource.weightedElement(from: Self.byzantineBehaviours)(&self, replica)
   }
 
   mutating func performByzantineAction(by replica: ReplicaID) {
     // Give REPLY messages an extra chance of being falsified, because they are seldom in flight.
-    if usesFineGrainedFaults, randomSource.chance(40),
+    if usesFineGrainedFaults, randomSource.chance(percent: 40),
       let reply = world.inFlight.first(where: {
         $0.from == .replica(replica) && $0.message.kind == .reply
       })
@@ -64,20 +64,21 @@ extension RandomWalk {
   mutating func alterRandomMessage(from sender: Principal) {
     let messages = world.inFlight.filter { $0.from == sender }
     guard !messages.isEmpty else { return }
-    if usesFineGrainedFaults, alterEntry(inOneOf: messages) { return }
-    attempt(.alter(.number(randomSource.element(of: messages).id), randomAlteration()))
+    if usesFineGrainedFaults, alterViewChangeEntry(inOneOf: messages) { return }
+    attempt(.alter(.number(randomSource.randomElement(of: messages).id), randomAlteration()))
   }
 
   /// Alters one entry of a VIEW-CHANGE or NEW-VIEW among `messages`; returns false if there is no
   /// such entry.
-  private mutating func alterEntry(inOneOf messages: [Envelope]) -> Bool {
-    let choices = messages.flatMap { envelope in
+  private mutating func alterViewChangeEntry(inOneOf messages: [Envelope]) -> Bool {
+    let alterableEntries = messages.flatMap { envelope in
       ViewChangeSet.allCases.map { (envelope.id, $0, envelope.message.entries(of: $0)) }
     }.filter { !$0.2.isEmpty }
-    guard !choices.isEmpty else { return false }
-    let (id, set, entries) = randomSource.element(of: choices)
+    guard !alterableEntries.isEmpty else { return false }
+    let (id, set, entries) = randomSource.randomElement(of: alterableEntries)
     attempt(
-      .alter(.number(id), .entry(set, randomSource.element(of: entries), randomEntryAlteration())))
+      .alter(
+        .number(id), .entry(set, randomSource.randomElement(of: entries), randomEntryAlteration())))
     return true
   }
 
@@ -95,11 +96,11 @@ extension RandomWalk {
     case 0..<2: .view(View(randomSource.integerBelow(5)))
     case 2..<4: .sequence(SequenceNumber(randomSource.integerBelow(12)))
     case 4..<7: .digest(randomDigest())
-    case 7: .sender(randomSource.element(of: replicas))
+    case 7: .sender(randomSource.randomElement(of: replicas))
     case 8: .result("LIE")
     case 9: .withheld
     case 10: .repeated(after: .milliseconds(randomSource.integerBelow(2_000)))
-    default: randomSource.chance(70) ? .stale : .corrupt
+    default: randomSource.chance(percent: 70) ? .stale : .corrupt
     }
   }
 
@@ -107,8 +108,8 @@ extension RandomWalk {
   ///
   /// Each group talks to one copy, and the remaining peers talk to both. An empty result means that
   /// all peers talk to both.
-  private mutating func randomTwinGroups(without replica: Principal) -> [[Principal]] {
-    guard randomSource.chance(85) else { return [] }
+  private mutating func randomPeerGroups(without replica: Principal) -> [[Principal]] {
+    guard randomSource.chance(percent: 85) else { return [] }
     var groups: [[Principal]] = [[], []]
     for other in allPrincipals where other != replica {
       let randomDraw = randomSource.integerBelow(5)

@@ -5,8 +5,8 @@ internal import Simulation
 extension RandomWalk {
   /// Performs one random Byzantine action, then runs the simulation for `duration`.
   mutating func attack(for duration: Duration) {
-    let attacker: ReplicaID = randomSource.element(of: byzantineReplicas)
-    if randomSource.chance(25) {
+    let attacker: ReplicaID = randomSource.randomElement(of: byzantineReplicas)
+    if randomSource.chance(percent: 25) {
       sendForgedMessage(attacker)
     } else {
       performByzantineAction(by: attacker)
@@ -19,10 +19,10 @@ extension RandomWalk {
   /// Randomly chosen Byzantine replicas send VIEW-CHANGEs for future views. In 80% of calls, the
   /// correct replicas are then made to time out, unless they are already changing views.
   mutating func attackViewChange() {
-    for attacker in byzantineReplicas where randomSource.chance(70) {
+    for attacker in byzantineReplicas where randomSource.chance(percent: 70) {
       sendFutureViewChanges(attacker)
     }
-    guard randomSource.chance(80) else { return }
+    guard randomSource.chance(percent: 80) else { return }
     for replica in trial.correctReplicas where replica.isActive {
       attempt(.fire(.replica(replica.id), .viewChange))
     }
@@ -31,7 +31,7 @@ extension RandomWalk {
   private mutating func sendForgedMessage(_ attacker: ReplicaID) {
     let currentView: View = trial.highestView
     let view: View = View(
-      currentView.numberInEpoch + randomSource.number(0...3), in: currentView.epoch)
+      currentView.numberInEpoch + randomSource.integer(in: 0...3), in: currentView.epoch)
     let n: SequenceNumber = world.summary(of: attacker).lastExecuted.next
     let content: Forgery.Content =
       switch randomSource.integerBelow(5) {
@@ -40,7 +40,7 @@ extension RandomWalk {
       case 2: .status(view)
       default: .viewChange(view, stable: nil, prepared: [])
       }
-    for other in replicas where other != attacker && randomSource.chance(60) {
+    for other in replicas where other != attacker && randomSource.chance(percent: 60) {
       attempt(.forge(Forgery(from: attacker, to: .replica(other), content: content)))
     }
   }
@@ -57,7 +57,7 @@ extension RandomWalk {
     }
     let primaries: [ReplicaID] = views.map(members.primary)
     let chosenBackups: [ReplicaID] = members.replicas.filter {
-      $0 != attacker && !primaries.contains($0) && randomSource.chance(90)
+      $0 != attacker && !primaries.contains($0) && randomSource.chance(percent: 90)
     }
     // If the attacker is already past `currentView`, reset its view by restarting it with an empty
     // disk. A replica cannot otherwise return to an earlier view.

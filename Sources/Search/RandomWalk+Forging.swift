@@ -4,20 +4,22 @@ internal import Simulation
 /// Forges individual messages from Byzantine replicas.
 extension RandomWalk {
   mutating func forgeMessage(from replica: ReplicaID) {
-    if randomSource.chance(4) { return forgeReply(from: replica) }
-    if let fetcher = replicaFetchingState(otherThan: replica), randomSource.chance(40) {
-      let sequence = fetcher.transfer.sequence
+    if randomSource.chance(percent: 4) { return forgeReply(from: replica) }
+    if let laggingReplica = replicaFetchingState(otherThan: replica),
+      randomSource.chance(percent: 40)
+    {
+      let sequence = laggingReplica.transfer.sequence
       return attempt(
         .forge(
-          Forgery(from: replica, to: .replica(fetcher.id), content: .dataState(sequence))))
+          Forgery(from: replica, to: .replica(laggingReplica.id), content: .dataState(sequence))))
     }
     let forgery = Forgery(
-      from: replica, to: .replica(randomSource.element(of: replicas)),
-      claim: randomSource.chance(5) ? randomSource.element(of: replicas) : nil,
+      from: replica, to: .replica(randomSource.randomElement(of: replicas)),
+      claim: randomSource.chance(percent: 5) ? randomSource.randomElement(of: replicas) : nil,
       content: randomForgeryContent(of: replica))
     guard forgery.to != .replica(replica) else { return }
     attempt(.forge(forgery))
-    guard randomSource.chance(40) else { return }
+    guard randomSource.chance(percent: 40) else { return }
     for other in replicas where other != replica {
       attempt(
         .forge(
@@ -54,19 +56,20 @@ extension RandomWalk {
   /// If the membership has changed, the view may belong to an earlier membership (epoch).
   private mutating func randomView(near current: View) -> View {
     let viewsPerEpoch: Int = current.numberInEpoch + 4
-    let index: Int = randomSource.number(0...(current.epoch + 1) * viewsPerEpoch - 1)
+    let index: Int = randomSource.integer(in: 0...(current.epoch + 1) * viewsPerEpoch - 1)
     return View(index % viewsPerEpoch, in: index / viewsPerEpoch)
   }
 
   private mutating func randomForgeryContent(of replica: ReplicaID) -> Forgery.Content {
     let summary = world.summary(of: replica)
     let highWatermark: Int = summary.watermarks?.upperBound.number ?? 0
-    let view: View = randomSource.chance(80) ? summary.view : randomView(near: summary.view)
+    let view: View =
+      randomSource.chance(percent: 80) ? summary.view : randomView(near: summary.view)
     let n = SequenceNumber(
-      randomSource.chance(85)
-        ? summary.lastExecuted.number + randomSource.number(0...2)
-        : randomSource.number(-1...highWatermark + 9))
-    if world.settings.forwardsDecisions, randomSource.chance(10) {
+      randomSource.chance(percent: 85)
+        ? summary.lastExecuted.number + randomSource.integer(in: 0...2)
+        : randomSource.integer(in: -1...highWatermark + 9))
+    if world.settings.forwardsDecisions, randomSource.chance(percent: 10) {
       return .decided(n, randomDigest())
     }
     switch randomSource.integerBelow(16) {
@@ -75,28 +78,30 @@ extension RandomWalk {
     case 7..<10: return .commit(view, n, randomDigest())
     case 10:
       return .checkpoint(
-        SequenceNumber(randomSource.number(0...8) * world.settings.checkpointInterval),
+        SequenceNumber(randomSource.integer(in: 0...8) * world.settings.checkpointInterval),
         randomDigest())
     case 11:
-      let client = randomSource.element(of: clients)
-      return .request(RequestName(client, Timestamp(randomSource.number(1...4))))
+      let client = randomSource.randomElement(of: clients)
+      return .request(RequestName(client, Timestamp(randomSource.integer(in: 1...4))))
     case 12: return .status(view)
     case 13:
       let claimedProofs =
-        randomSource.chance(50)
-        ? [] : [Forgery.ClaimedProof(n, View(randomSource.number(0...2)), randomDigest())]
+        randomSource.chance(percent: 50)
+        ? [] : [Forgery.ClaimedProof(n, View(randomSource.integer(in: 0...2)), randomDigest())]
       let interval = world.settings.checkpointInterval
       let claimedCheckpoint =
-        randomSource.chance(75)
+        randomSource.chance(percent: 75)
         ? nil
-        : Forgery.ClaimedCheckpoint(SequenceNumber(randomSource.number(0...8) * interval), .bogus)
+        : Forgery.ClaimedCheckpoint(
+          SequenceNumber(randomSource.integer(in: 0...8) * interval), .bogus)
       return .viewChange(
-        View(randomSource.number(0...summary.view.number + 4)), stable: claimedCheckpoint,
+        View(randomSource.integer(in: 0...summary.view.number + 4)), stable: claimedCheckpoint,
         prepared: claimedProofs)
     case 14:
-      let viewChangeSenders = replicas.filter { _ in randomSource.chance(70) }
-      return .newView(view, from: viewChangeSenders, emptyO: randomSource.chance(50))
-    default: return randomSource.chance(50) ? .fetch(n, randomDigest()) : .data(n, randomDigest())
+      let viewChangeSenders = replicas.filter { _ in randomSource.chance(percent: 70) }
+      return .newView(view, from: viewChangeSenders, emptyO: randomSource.chance(percent: 50))
+    default:
+      return randomSource.chance(percent: 50) ? .fetch(n, randomDigest()) : .data(n, randomDigest())
     }
   }
 

@@ -20,8 +20,8 @@ extension RandomWalk {
   mutating func injectMessageFault() {
     let messages = world.inFlight
     guard !messages.isEmpty else { return }
-    let id = randomSource.element(of: messages).id
-    if randomSource.chance(10) {
+    let id = randomSource.randomElement(of: messages).id
+    if randomSource.chance(percent: 10) {
       // The network can also duplicate an earlier message, which may already have been delivered.
       attempt(.duplicate(.number(max(1, id - randomSource.integerBelow(80)))))
     } else {
@@ -30,16 +30,18 @@ extension RandomWalk {
   }
 
   mutating func injectLinkFault() {
-    let from = randomSource.element(of: allPrincipals)
+    let from = randomSource.randomElement(of: allPrincipals)
     let to: Principal? =
-      randomSource.chance(50) ? nil : .replica(randomSource.element(of: replicas))
-    let pattern = LinkPattern(from: from, to: to, bothWays: randomSource.chance(40))
-    if usesFineGrainedFaults, randomSource.chance(50) { return injectFineGrainedFault(pattern) }
+      randomSource.chance(percent: 50) ? nil : .replica(randomSource.randomElement(of: replicas))
+    let pattern = LinkPattern(from: from, to: to, bothWays: randomSource.chance(percent: 40))
+    if usesFineGrainedFaults, randomSource.chance(percent: 50) {
+      return injectFineGrainedFault(pattern)
+    }
     switch randomSource.integerBelow(10) {
     case 0..<2: attempt(.cut(pattern))
     case 2..<4: attempt(.holdLink(pattern))
-    case 4..<6: attempt(.delay(pattern, by: .milliseconds(randomSource.number(50...3_000))))
-    case 6..<9: attempt(.lose(pattern, percent: randomSource.number(5...60)))
+    case 4..<6: attempt(.delay(pattern, by: .milliseconds(randomSource.integer(in: 50...3_000))))
+    case 6..<9: attempt(.lose(pattern, percent: randomSource.integer(in: 5...60)))
     default: attempt(randomSource.partition(of: allPrincipals))
     }
   }
@@ -51,29 +53,31 @@ extension RandomWalk {
   private mutating func injectFineGrainedFault(_ pattern: LinkPattern) {
     let filteredPattern = LinkPattern(
       from: pattern.from, to: pattern.to, bothWays: pattern.bothWays,
-      only: MessageFilter(randomSource.element(of: RandomSource.droppableKinds)))
+      only: MessageFilter(randomSource.randomElement(of: RandomSource.droppableKinds)))
     switch randomSource.integerBelow(8) {
-    case 0..<2: attempt(.lose(filteredPattern, percent: randomSource.number(20...100)))
+    case 0..<2: attempt(.lose(filteredPattern, percent: randomSource.integer(in: 20...100)))
     case 2: attempt(.holdLink(filteredPattern))
-    case 3: attempt(.delay(filteredPattern, by: .milliseconds(randomSource.number(50...3_000))))
-    case 4..<6: attempt(.jitter(pattern, upTo: .milliseconds(randomSource.number(50...1_000))))
-    case 6: attempt(.duplicateLink(pattern, percent: randomSource.number(5...60)))
+    case 3:
+      attempt(.delay(filteredPattern, by: .milliseconds(randomSource.integer(in: 50...3_000))))
+    case 4..<6: attempt(.jitter(pattern, upTo: .milliseconds(randomSource.integer(in: 50...1_000))))
+    case 6: attempt(.duplicateLink(pattern, percent: randomSource.integer(in: 5...60)))
     default:
       attempt(
         .timeout(
-          randomSource.element(of: replicas), .milliseconds(randomSource.number(500...5_000))))
+          randomSource.randomElement(of: replicas),
+          .milliseconds(randomSource.integer(in: 500...5_000))))
     }
   }
 
   /// Crashes a random replica, or restarts it if it is down; occasionally crashes and restarts all
   /// replicas at once.
   mutating func crashOrRestart() {
-    if randomSource.chance(4) {
+    if randomSource.chance(percent: 4) {
       for replica in replicas { attempt(.crash(replica)) }
       for replica in replicas { attempt(.restart(replica)) }
       return
     }
-    let replica = randomSource.element(of: replicas)
+    let replica = randomSource.randomElement(of: replicas)
     attempt(world.isCrashed(replica) ? .restart(replica) : .crash(replica))
   }
 }

@@ -11,17 +11,19 @@ extension RandomWalk {
   /// from the same seed.
   static func enableRandomOptimisations(into configuration: inout Configuration) {
     var randomSource: RandomSource = RandomSource(~configuration.seed)
-    guard randomSource.chance(70) else { return }
+    guard randomSource.chance(percent: 70) else { return }
     var settings: Settings = configuration.settings
-    settings.usesMACs = randomSource.chance(60)
+    settings.usesMACs = randomSource.chance(percent: 60)
     if settings.usesMACs {
-      settings.signsRequests = randomSource.chance(30)
-      settings.keyRefresh = randomSource.element(of: [nil, .seconds(2), .seconds(4), .seconds(10)])
+      settings.signsRequests = randomSource.chance(percent: 30)
+      settings.keyRefresh = randomSource.randomElement(of: [
+        nil, .seconds(2), .seconds(4), .seconds(10),
+      ])
     }
-    settings.executesTentatively = randomSource.chance(55)
-    settings.hasFastReads = settings.maxOutstanding == 1 && randomSource.chance(65)
-    settings.waitsForReplyQuorum = settings.hasFastReads || randomSource.chance(30)
-    settings.usesDigestReplies = randomSource.chance(35)
+    settings.executesTentatively = randomSource.chance(percent: 55)
+    settings.hasFastReads = settings.maxOutstanding == 1 && randomSource.chance(percent: 65)
+    settings.waitsForReplyQuorum = settings.hasFastReads || randomSource.chance(percent: 30)
+    settings.usesDigestReplies = randomSource.chance(percent: 35)
     configuration.settings = settings
   }
 
@@ -34,7 +36,7 @@ extension RandomWalk {
     guard world.settings.hasOptimisations else { return appendOperation }
     return switch randomSource.integerBelow(10) {
     case 0..<4: .get(key: "x")
-    case 4..<6: .put(key: "x", value: randomSource.element(of: ["a", "b"]))
+    case 4..<6: .put(key: "x", value: randomSource.randomElement(of: ["a", "b"]))
     default: appendOperation
     }
   }
@@ -43,16 +45,16 @@ extension RandomWalk {
   /// read request.
   mutating func stressOptimisations(at target: ReplicaID) {
     switch randomSource.integerBelow(6) {
-    case 0: attempt(.fire(.replica(randomSource.element(of: replicas)), .keyRefresh))
+    case 0: attempt(.fire(.replica(randomSource.randomElement(of: replicas)), .keyRefresh))
     case 1: loseCommits()
     case 2:
-      let kind: Message.Kind = randomSource.element(
+      let kind: Message.Kind = randomSource.randomElement(
         of: Message.Kind.optionalPBFTKinds + [.viewChange])
       attempt(
         .lose(LinkPattern(from: nil, to: .replica(target), only: MessageFilter(kind)), percent: 100)
       )
     default:
-      let client: ClientID = randomSource.element(of: clients)
+      let client: ClientID = randomSource.randomElement(of: clients)
       if world.clients[client.index].queue.isEmpty { attempt(.request(client, .get(key: "x"))) }
     }
   }
@@ -63,7 +65,7 @@ extension RandomWalk {
     submitRandomRequest()
     attempt(.lose(LinkPattern(from: nil, to: nil, only: MessageFilter(.commit)), percent: 100))
     attempt(.run(Duration(microseconds: 4 * world.configuration.mostLatency.microseconds)))
-    for replica in world.members.replicas where randomSource.chance(85) {
+    for replica in world.members.replicas where randomSource.chance(percent: 85) {
       attempt(.fire(.replica(replica), .viewChange))
     }
     attempt(.heal(nil))

@@ -13,16 +13,19 @@ extension RandomWalk {
   private static let targetedActions: [RandomSource.WeightedChoice<TargetedAction>] = [
     .init(24) { walk, _ in walk.submitRequestWithEarlyRetry() },
     .init(14) { $0.dropOneMessageKind(at: $1) },
-    .init(4) { walk, _ in walk.dropOneMessageKind(at: walk.randomSource.element(of: walk.replicas))
+    .init(4) { walk, _ in
+      walk.dropOneMessageKind(at: walk.randomSource.randomElement(of: walk.replicas))
     },
     .init(12) { $0.requestReconfiguration(targeting: $1) },
-    .init(4) { $0.abandonProposal(seenBy: $1) },
-    .init(3) { walk, _ in walk.voteForFarCheckpoint() },
+    .init(4) { $0.interruptProposal(seenBy: $1) },
+    .init(3) { walk, _ in walk.forgeFutureCheckpoint() },
     .init(4) { $0.attempt($0.world.isCrashed($1) ? .restart($1) : .crash($1)) },
     .init(3) { walk, _ in walk.attempt(.heal(nil)) },
-    .init(10) { walk, _ in walk.attempt(.run(.milliseconds(walk.randomSource.number(500...2_500))))
+    .init(10) { walk, _ in
+      walk.attempt(.run(.milliseconds(walk.randomSource.integer(in: 500...2_500))))
     },
-    .init(22) { walk, _ in walk.randomSource.weightedElement(from: RandomWalk.roundActions)(&walk)
+    .init(22) { walk, _ in
+      walk.randomSource.weightedElement(from: RandomWalk.weightedActions)(&walk)
     },
   ]
 
@@ -32,35 +35,37 @@ extension RandomWalk {
     of configuration: inout Configuration, _ randomSource: inout RandomSource
   ) {
     let replicaCount: Int =
-      randomSource.chance(1)
-      ? randomSource.element(of: [10, 16]) : randomSource.element(of: [4, 4, 4, 5, 6, 7, 7, 7])
+      randomSource.chance(percent: 1)
+      ? randomSource.randomElement(of: [10, 16])
+      : randomSource.randomElement(of: [4, 4, 4, 5, 6, 7, 7, 7])
     configuration.settings.cluster = Cluster(replicaCount: replicaCount) ?? .four
-    configuration.settings.spare = min(16 - replicaCount, randomSource.element(of: [1, 1, 2, 4]))
-    configuration.settings.maxOutstanding = randomSource.element(of: [1, 1, 2, 3])
-    configuration.settings.keepsOrder =
-      configuration.settings.maxOutstanding == 1 || randomSource.chance(70)
+    configuration.settings.spare = min(
+      16 - replicaCount, randomSource.randomElement(of: [1, 1, 2, 4]))
+    configuration.settings.maxOutstanding = randomSource.randomElement(of: [1, 1, 2, 3])
+    configuration.settings.executesInTimestampOrder =
+      configuration.settings.maxOutstanding == 1 || randomSource.chance(percent: 70)
     // Add a client that rarely sends requests, so that its list of replicas is out of date after a
     // reconfiguration.
     configuration.clientCount += 1
-    guard randomSource.chance(30) else { return }
+    guard randomSource.chance(percent: 30) else { return }
     configuration.skew = .milliseconds(randomSource.integerBelow(50))
-    // Backups reject a proposal whose clock value is off by more than `clockBound`, so the bound
+    // Backups reject a proposal whose clock value is off by more than `maxClockDifference`, so the bound
     // must exceed latency plus skew.
-    configuration.settings.clockBound = .milliseconds(
-      configuration.mostLatency.microseconds / 1_000 + randomSource.number(60...400))
+    configuration.settings.maxClockDifference = .milliseconds(
+      configuration.mostLatency.microseconds / 1_000 + randomSource.integer(in: 60...400))
   }
 
   /// Performs 10 to 50 rounds of random requests and faults, focused on one random replica.
   ///
   /// Stops early if an invariant is violated.
   package mutating func injectTargetedFaults() {
-    let target: ReplicaID = randomSource.element(of: replicas)
-    for _ in 0..<randomSource.number(10...50) where world.violations.isEmpty {
+    let target: ReplicaID = randomSource.randomElement(of: replicas)
+    for _ in 0..<randomSource.integer(in: 10...50) where world.violations.isEmpty {
       randomSource.weightedElement(from: Self.targetedActions)(&self, target)
-      if world.settings.hasOptimisations, randomSource.chance(30) {
+      if world.settings.hasOptimisations, randomSource.chance(percent: 30) {
         stressOptimisations(at: target)
       }
-      attempt(.run(.milliseconds(randomSource.number(0...200))))
+      attempt(.run(.milliseconds(randomSource.integer(in: 0...200))))
     }
   }
 
@@ -71,17 +76,17 @@ extension RandomWalk {
     let client: ClientID = ClientID(randomSource.integerBelow(world.configuration.clientCount - 1))
     guard world.clients[client.index].queue.isEmpty else { return }
     attempt(.request(client, randomOperation(of: client)))
-    if randomSource.chance(50), world.clients[client.index].retryCount == 0 {
+    if randomSource.chance(percent: 50), world.clients[client.index].retryCount == 0 {
       attempt(.fire(.client(client), .retry))
     }
   }
 
   private mutating func dropOneMessageKind(at replica: ReplicaID) {
-    let kind: Message.Kind = randomSource.element(
-      of: randomSource.chance(60)
+    let kind: Message.Kind = randomSource.randomElement(
+      of: randomSource.chance(percent: 60)
         ? [.prePrepare, .checkpoint, .newView, .epoch]
         : Message.Kind.all(in: world.settings.protocol))
-    let isIncoming: Bool = randomSource.chance(80)
+    let isIncoming: Bool = randomSource.chance(percent: 80)
     let link: LinkPattern = LinkPattern(
       from: isIncoming ? nil : .replica(replica), to: isIncoming ? .replica(replica) : nil,
       only: MessageFilter(kind))
@@ -95,32 +100,36 @@ extension RandomWalk {
       let change = randomSource.reconfiguration(of: world, around: target)
     else { return }
     attempt(.request(administrator, .members(change)))
-    if randomSource.chance(50) { attempt(.fire(.client(administrator), .retry)) }
+    if randomSource.chance(percent: 50) { attempt(.fire(.client(administrator), .retry)) }
   }
 
   /// Submits a request, and tries to start a view change before the request commits.
   ///
   /// The aim is to leave `target` with votes for a proposal that the other replicas have abandoned.
-  private mutating func abandonProposal(seenBy target: ReplicaID) {
+  private mutating func interruptProposal(seenBy target: ReplicaID) {
     submitRequestWithEarlyRetry()
     attempt(
       .run(
         Duration(
-          microseconds: world.configuration.mostLatency.microseconds * randomSource.number(15...30)
+          microseconds: world.configuration.mostLatency.microseconds
+            * randomSource.integer(in: 15...30)
             / 10)))
-    for replica in world.members.replicas where replica != target && randomSource.chance(80) {
+    for replica in world.members.replicas
+    where replica != target && randomSource.chance(percent: 80) {
       attempt(.fire(.replica(replica), .viewChange))
     }
   }
 
   /// Makes all Byzantine replicas vote for the same nonexistent checkpoint, far ahead of the log.
-  private mutating func voteForFarCheckpoint() {
-    let farSequence: SequenceNumber = SequenceNumber(10_000 * world.settings.checkpointInterval)
+  private mutating func forgeFutureCheckpoint() {
+    let farFutureSequence: SequenceNumber = SequenceNumber(
+      10_000 * world.settings.checkpointInterval)
     for sender in byzantineReplicas {
       for receiver in replicas where receiver != sender {
         attempt(
           .forge(
-            Forgery(from: sender, to: .replica(receiver), content: .checkpoint(farSequence, .bogus))
+            Forgery(
+              from: sender, to: .replica(receiver), content: .checkpoint(farFutureSequence, .bogus))
           ))
       }
     }

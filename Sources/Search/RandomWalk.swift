@@ -37,7 +37,7 @@ package struct RandomWalk: Sendable {
     self.changesMembers = changesMembers
     var randomSource = RandomSource(seed)
     var configuration = Self.configuration(seed, rulesOff, &randomSource)
-    if changesMembers { configuration.settings.spare = randomSource.number(1...4) }
+    if changesMembers { configuration.settings.spare = randomSource.integer(in: 1...4) }
     if isMixed {
       Self.randomiseFeatures(of: &configuration, &randomSource)
       if mayOptimise { Self.enableRandomOptimisations(into: &configuration) }
@@ -46,14 +46,15 @@ package struct RandomWalk: Sendable {
     trial = Trial(configuration, mixed: isMixed, keepingTraceEvents: keepsTraceEvents)
     let cluster = configuration.settings.cluster
     let byzantineCount =
-      randomSource.element(of: [0, 1, 1, 1]) * randomSource.number(1...cluster.faultsTolerated)
+      randomSource.randomElement(of: [0, 1, 1, 1])
+      * randomSource.integer(in: 1...cluster.faultsTolerated)
     var candidates = cluster.replicas
     var faultyReplicas: [ReplicaID] = []
     for _ in 0..<byzantineCount {
       // Favour the first primary, because it is the most interesting replica to make Byzantine.
       let firstPrimary = configuration.settings.primary(of: View(0))
       let primaryIndex = candidates.firstIndex(of: firstPrimary).flatMap {
-        randomSource.chance(40) ? $0 : nil
+        randomSource.chance(percent: 40) ? $0 : nil
       }
       faultyReplicas.append(
         candidates.remove(at: primaryIndex ?? randomSource.integerBelow(candidates.count)))
@@ -61,14 +62,14 @@ package struct RandomWalk: Sendable {
     self.byzantineReplicas = faultyReplicas
     let clientCount = configuration.clientCount
     faultyClient =
-      clientCount > 1 && randomSource.chance(30)
+      clientCount > 1 && randomSource.chance(percent: 30)
       ? ClientID(randomSource.integerBelow(clientCount)) : nil
     self.randomSource = randomSource
     for replica in faultyReplicas {
       // Mark the replica as faulty at once, so that its early messages do not count as those of a
       // correct replica.
       attempt(.misbehave(replica, FaultSpecification(.byHand)))
-      chooseBehaviour(for: replica)
+      startRandomMisbehaviour(for: replica)
     }
     if let faultyClient {
       attempt(.misbehaveClient(faultyClient, self.randomSource.clientFault(in: world)))
@@ -92,21 +93,24 @@ package struct RandomWalk: Sendable {
   private static func configuration(
     _ seed: UInt64, _ rulesOff: RuleSet, _ randomSource: inout RandomSource
   ) -> Configuration {
-    let cluster = randomSource.chance(12) ? Cluster(replicaCount: 7) ?? .four : .four
-    let checkpointInterval = randomSource.element(of: [2, 2, 3, 5])
-    let logSize = checkpointInterval * randomSource.element(of: [1, 2, 2, 2, 3])
+    let cluster = randomSource.chance(percent: 12) ? Cluster(replicaCount: 7) ?? .four : .four
+    let checkpointInterval = randomSource.randomElement(of: [2, 2, 3, 5])
+    let logSize = checkpointInterval * randomSource.randomElement(of: [1, 2, 2, 2, 3])
     let settings = Settings(
       cluster: cluster, checkpointInterval: checkpointInterval, logSize: logSize,
-      assignAhead: min(logSize, randomSource.number(1...5)),
-      batchSize: randomSource.element(of: [1, 1, 3]),
-      viewChangeTimeout: .milliseconds(randomSource.element(of: [500, 2_000, 2_000, 5_000])),
-      clientTimeout: .milliseconds(randomSource.element(of: [300, 1_000, 1_000, 3_000])),
-      rulesOff: rulesOff, primaries: randomSource.chance(20) ? .permuted(seed: seed) : .inTurn,
-      idleInterval: randomSource.chance(12) ? .milliseconds(randomSource.number(300...3_000)) : nil)
+      assignAhead: min(logSize, randomSource.integer(in: 1...5)),
+      batchSize: randomSource.randomElement(of: [1, 1, 3]),
+      viewChangeTimeout: .milliseconds(randomSource.randomElement(of: [500, 2_000, 2_000, 5_000])),
+      clientTimeout: .milliseconds(randomSource.randomElement(of: [300, 1_000, 1_000, 3_000])),
+      rulesOff: rulesOff,
+      primaries: randomSource.chance(percent: 20) ? .permuted(seed: seed) : .inTurn,
+      idleInterval: randomSource.chance(percent: 12)
+        ? .milliseconds(randomSource.integer(in: 300...3_000)) : nil)
     return Configuration(
-      settings: settings, seed: seed, clientCount: randomSource.number(1...3),
-      leastLatency: .milliseconds(randomSource.element(of: [1, 20, 50])),
-      mostLatency: .milliseconds(randomSource.element(of: [60, 100, 100, 250])), scheme: .ideal)
+      settings: settings, seed: seed, clientCount: randomSource.integer(in: 1...3),
+      leastLatency: .milliseconds(randomSource.randomElement(of: [1, 20, 50])),
+      mostLatency: .milliseconds(randomSource.randomElement(of: [60, 100, 100, 250])),
+      scheme: .ideal)
   }
 
   /// The default number of rounds of fault injection.
@@ -157,21 +161,25 @@ package struct RandomWalk: Sendable {
 /// Random fault injection, which is the first part of a run.
 extension RandomWalk {
   /// The actions that one round of fault injection can take, with their weights.
-  static let roundActions: [RandomSource.WeightedChoice<RandomAction>] = [
+  static let weightedActions: [RandomSource.WeightedChoice<RandomAction>] = [
     .init(22) { $0.submitRandomRequest() },
     .init(28) { $0.injectMessageFault() },
     .init(12) { $0.injectLinkFault() },
     .init(6) { $0.attempt(.heal(nil)) },
     .init(6) { $0.crashOrRestart() },
-    .init(3) { $0.attempt(.fire(.replica($0.randomSource.element(of: $0.replicas)), .viewChange)) },
-    .init(2) { $0.attempt(.fire(.replica($0.randomSource.element(of: $0.replicas)), .resend)) },
-    .init(1) { $0.attempt(.fire(.replica($0.randomSource.element(of: $0.replicas)), .idle)) },
-    .init(2) { $0.attempt(.fire(.client($0.randomSource.element(of: $0.clients)), .retry)) },
-    .init(3) { $0.attempt(.run(.milliseconds($0.randomSource.number(100...1_500)))) },
+    .init(3) {
+      $0.attempt(.fire(.replica($0.randomSource.randomElement(of: $0.replicas)), .viewChange))
+    },
+    .init(2) {
+      $0.attempt(.fire(.replica($0.randomSource.randomElement(of: $0.replicas)), .resend))
+    },
+    .init(1) { $0.attempt(.fire(.replica($0.randomSource.randomElement(of: $0.replicas)), .idle)) },
+    .init(2) { $0.attempt(.fire(.client($0.randomSource.randomElement(of: $0.clients)), .retry)) },
+    .init(3) { $0.attempt(.run(.milliseconds($0.randomSource.integer(in: 100...1_500)))) },
     .init(2) { if let client = $0.faultyClient { $0.changeClientBehaviour(client) } },
     .init(18) {
       if !$0.byzantineReplicas.isEmpty {
-        $0.performByzantineAction(by: $0.randomSource.element(of: $0.byzantineReplicas))
+        $0.performByzantineAction(by: $0.randomSource.randomElement(of: $0.byzantineReplicas))
       }
     },
   ]
@@ -180,9 +188,9 @@ extension RandomWalk {
   /// done or an invariant is violated.
   package mutating func injectFaults(rounds: Int = RandomWalk.defaultRoundCount) {
     for _ in 0..<rounds {
-      attempt(.run(.milliseconds(randomSource.number(0...40))))
-      randomSource.weightedElement(from: Self.roundActions)(&self)
-      if changesMembers, randomSource.chance(8) { changeMembers() }
+      attempt(.run(.milliseconds(randomSource.integer(in: 0...40))))
+      randomSource.weightedElement(from: Self.weightedActions)(&self)
+      if changesMembers, randomSource.chance(percent: 8) { changeMembers() }
       if !world.violations.isEmpty { return }
     }
   }
@@ -191,7 +199,7 @@ extension RandomWalk {
 /// Random client requests and client faults; at most one client is faulty.
 extension RandomWalk {
   mutating func submitRandomRequest() {
-    let client = randomSource.element(of: clients)
+    let client = randomSource.randomElement(of: clients)
     guard world.clients[client.index].queue.count < 2 else { return }
     attempt(.request(client, randomOperation(of: client)))
   }
@@ -220,7 +228,7 @@ extension RandomWalk {
       nextMembers.count(where: byzantineReplicas.contains) <= cluster.faultsTolerated
     else { return }
     // Occasionally request the change for the wrong epoch.
-    let epoch = randomSource.chance(90) ? members.epoch : members.epoch + 1
+    let epoch = randomSource.chance(percent: 90) ? members.epoch : members.epoch + 1
     attempt(
       .request(
         administrator.id,

@@ -22,7 +22,7 @@ package struct RandomWalkOutcome: Sendable {
   ///
   /// Normally it is that no invariant is violated. If the run failed only a liveness check, it is
   /// the condition of that check.
-  package let expectation: Condition
+  package let successCondition: Condition
   /// The final state, which is kept only if an invariant was violated.
   package let violatingWorld: World?
 
@@ -36,7 +36,7 @@ package struct RandomWalkOutcome: Sendable {
     statistics = trial.statistics
     violations = world.violations
     livenessFailure = trial.livenessFailure?.message
-    expectation =
+    successCondition =
       violations.isEmpty
       ? trial.livenessFailure?.condition ?? .not(.violated(nil)) : .not(.violated(nil))
     violatingWorld = violations.isEmpty ? nil : world

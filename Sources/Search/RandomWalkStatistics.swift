@@ -10,7 +10,7 @@ package struct RandomWalkStatistics: Hashable, Sendable {
   /// The number of sequence numbers executed, summed over all replicas.
   package private(set) var executionCount = 0
   /// How often a replica entered a new view.
-  package private(set) var viewEntryCount = 0
+  package private(set) var enteredViewCount = 0
   /// The highest view that any replica was active in.
   package private(set) var highestView = View(0)
   package internal(set) var violationCount = 0
@@ -20,10 +20,10 @@ package struct RandomWalkStatistics: Hashable, Sendable {
   package internal(set) var abandonedRunCount = 0
   /// The number of runs in which a dropped message left a correct replica lagging even after the
   /// network had healed.
-  package internal(set) var lagAfterMessageLossCount = 0
+  package internal(set) var runsWithLagAfterMessageLoss = 0
   /// The number of runs in which a replica fell behind because it started a view change that no
   /// other replica had a reason to join.
-  package internal(set) var loneViewChangeCount = 0
+  package internal(set) var runsWithUnilateralViewChange = 0
   /// The number of messages that each rule rejected, indexed by the rule's raw value.
   private var rejectionCounts = Array(repeating: 0, count: Rule.allCases.count)
 
@@ -43,7 +43,7 @@ package struct RandomWalkStatistics: Hashable, Sendable {
       if result.verdict == .refused { rejectionCounts[Int(result.rule.rawValue)] += 1 }
     case .observed(_, .executedBatch): executionCount += 1
     case .observed(_, .view(let view, active: true, _)):
-      viewEntryCount += 1
+      enteredViewCount += 1
       highestView = max(highestView, view)
     default: break
     }
@@ -55,13 +55,13 @@ package struct RandomWalkStatistics: Hashable, Sendable {
     stepCount += other.stepCount
     deliveryCount += other.deliveryCount
     executionCount += other.executionCount
-    viewEntryCount += other.viewEntryCount
+    enteredViewCount += other.enteredViewCount
     highestView = max(highestView, other.highestView)
     violationCount += other.violationCount
     livenessFailureCount += other.livenessFailureCount
     abandonedRunCount += other.abandonedRunCount
-    lagAfterMessageLossCount += other.lagAfterMessageLossCount
-    loneViewChangeCount += other.loneViewChangeCount
+    runsWithLagAfterMessageLoss += other.runsWithLagAfterMessageLoss
+    runsWithUnilateralViewChange += other.runsWithUnilateralViewChange
     for index in rejectionCounts.indices { rejectionCounts[index] += other.rejectionCounts[index] }
   }
 }

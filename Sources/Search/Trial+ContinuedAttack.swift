@@ -31,26 +31,29 @@ extension Trial {
     let firstView: View = attackRun.trial.highestView
     attackRun.attackViewChange()
     attackRun.attempt(.request(client, .append(key: "x", value: "1")))
-    let executedAtStart: SequenceNumber = attackRun.trial.highestExecuted
+    let initialHighestExecuted: SequenceNumber = attackRun.trial.highestExecuted
     while attackRun.world.violations.isEmpty, attackRun.world.step < stepLimit, !isOver(),
       let pendingRequest = attackRun.world.clients[client.index].outstandingRequest
     {
       let view: View = attackRun.trial.highestView
-      guard view.epoch == firstView.epoch, attackRun.trial.highestExecuted == executedAtStart else {
+      guard view.epoch == firstView.epoch, attackRun.trial.highestExecuted == initialHighestExecuted
+      else {
         break
       }
       guard view <= attackRun.trial.lastViewAllowed(after: firstView),
         attackRun.world.now < deadline
       else {
         attackRun.trial.livenessFailure = LivenessFailure(
-          condition: .executed(executedAtStart.next, nil, .anyCorrect),
+          condition: .executed(initialHighestExecuted.next, nil, .anyCorrect),
           message:
             "\(RequestName(pendingRequest)) has not executed from view \(firstView.name) to view \(view.name), "
             + "while only Byzantine replicas interfere (\(attackRun.world))")
         break
       }
       // Occasionally force a retry, because after many retries the client's backoff lasts for days.
-      if attackRun.randomSource.chance(20) { attackRun.attempt(.fire(.client(client), .retry)) }
+      if attackRun.randomSource.chance(percent: 20) {
+        attackRun.attempt(.fire(.client(client), .retry))
+      }
       let elapsedMicroseconds: Int = attackRun.world.now.microseconds - startTime.microseconds
       attackRun.attack(for: Duration(microseconds: 200_000 + elapsedMicroseconds / 20))
     }

@@ -74,10 +74,11 @@ extension Trial {
     }
     attempt(
       .cut(
-        LinkPattern(from: .replica(randomSource.element(of: correctIDs)), to: nil, bothWays: true)))
-    for _ in 0..<randomSource.number(1...4) {
+        LinkPattern(
+          from: .replica(randomSource.randomElement(of: correctIDs)), to: nil, bothWays: true)))
+    for _ in 0..<randomSource.integer(in: 1...4) {
       attempt(.request(client, .append(key: "x", value: "1")))
-      attempt(.run(.seconds(randomSource.number(1...6))))
+      attempt(.run(.seconds(randomSource.integer(in: 1...6))))
     }
     messageLossMask = 0
     attempt(.heal(nil))
@@ -104,28 +105,28 @@ extension Trial {
       $0.outstandingRequest != nil && !world.isFaulty($0.id)
     }
     guard !hasPendingRequest, world.violations.isEmpty else { return }
-    guard let highestSequence = correctReplicas.map(\.lastExecuted).max(),
+    guard let highestExecuted = correctReplicas.map(\.lastExecuted).max(),
       let highestActiveView = correctReplicas.filter(\.isActive).map(\.view).max()
     else { return }
     // A primary that keeps proposing null requests never lets the cluster become idle. A replica
     // may then lag only because messages are still in flight, so give it time to catch up.
     if !world.holds(.idle) { attempt(.run(.seconds(10))) }
     for replica in correctReplicas
-    where replica.lastExecuted < highestSequence || replica.view < highestActiveView
+    where replica.lastExecuted < highestExecuted || replica.view < highestActiveView
       || !replica.isActive
     {
       if !replica.isActive, replica.view > highestActiveView {
         divergenceCauses.insert(.loneViewChange)
       } else if hasLostMessage(replica.id) {
         divergenceCauses.insert(.messageLoss)
-      } else if replica.lastExecuted >= highestSequence, cannotObtainNewView(highestActiveView) {
+      } else if replica.lastExecuted >= highestExecuted, cannotObtainNewView(highestActiveView) {
         continue
       } else if !combinesOptionalFeatures
         || !(hasConflictingByzantineMessage(replica) || cannotVerifyNextBatch(replica))
       {
         livenessFailure = LivenessFailure(
           condition: .and(
-            .executed(highestSequence, nil, .allCorrect), .view(highestActiveView, .allCorrect)),
+            .executed(highestExecuted, nil, .allCorrect), .view(highestActiveView, .allCorrect)),
           message: "\(replica.id) is still behind although every link has recovered (\(world))")
         return
       }

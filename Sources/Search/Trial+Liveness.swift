@@ -14,7 +14,7 @@ extension Trial {
   /// Stops the faults, and checks that lagging replicas catch up and pending requests complete.
   mutating func checkRecovery(until isOver: () -> Bool = { false }) {
     stopFaults()
-    if !world.supports(.certificates) { return checkCrashTolerantLiveness(until: isOver) }
+    if !world.supports(.certificates) { return checkVROrPaxosLiveness(until: isOver) }
     if combinesOptionalFeatures { return checkRecoveryFromMixedFaults(until: isOver) }
     checkConvergence(until: isOver)
     checkLiveness(until: isOver)
@@ -59,18 +59,18 @@ extension Trial {
   /// failure, if the step limit is reached or `isOver` returns true.
   package mutating func checkLiveness(until isOver: () -> Bool = { false }) {
     guard livenessFailure == nil, world.violations.isEmpty else { return }
-    if !world.supports(.certificates) { return checkCrashTolerantLiveness(until: isOver) }
+    if !world.supports(.certificates) { return checkVROrPaxosLiveness(until: isOver) }
     let requests = correctClients.map { RequestName($0.id, $0.lastTimestamp) }.filter {
       $0.timestamp.number > 0
     }
-    let highestSequence: SequenceNumber =
+    let sequenceToReach: SequenceNumber =
       combinesOptionalFeatures ? correctReplicas.map(\.lastExecuted).max() ?? .zero : .zero
     let startTime = world.now
     let deadline = startTime + recoveryTimeLimit
     attempt(.load(every: .milliseconds(900)))
     while world.now < deadline, world.violations.isEmpty,
       incompleteRequestFailure(requests)
-        ?? laggingReplicaFailure(behind: highestSequence, since: startTime) != nil
+        ?? laggingReplicaFailure(behind: sequenceToReach, since: startTime) != nil
     {
       wasStoppedEarly = world.step >= stepLimit || isOver()
       if wasStoppedEarly { return }
@@ -80,7 +80,7 @@ extension Trial {
     guard world.violations.isEmpty else { return }
     livenessFailure =
       incompleteRequestFailure(requests, since: startTime)
-      ?? laggingReplicaFailure(behind: highestSequence, since: startTime)
+      ?? laggingReplicaFailure(behind: sequenceToReach, since: startTime)
     guard livenessFailure == nil else { return }
     attempt(.load(every: nil))
     while world.now < deadline, world.violations.isEmpty, unansweredRequest != nil {

@@ -56,7 +56,7 @@ extension Trial {
   /// Does nothing if the membership is fixed.
   private mutating func checkCatchUpAfterMissedReconfiguration(until isOver: () -> Bool) {
     var randomSource: RandomSource = RandomSource(world.configuration.seed)
-    let crashedReplica: ReplicaID = randomSource.element(
+    let crashedReplica: ReplicaID = randomSource.randomElement(
       of: world.machines.filter { !world.isFaulty($0) })
     guard let administrator = world.administrator else { return }
     attempt(.crash(crashedReplica))
@@ -68,7 +68,7 @@ extension Trial {
     let removedReplicas: [ReplicaID] = (change?.leaving ?? []).filter {
       !world.takesPart($0) && world.summary(of: $0).view.epoch == world.members.epoch
     }
-    if removedReplicas.isEmpty || randomSource.chance(50) {
+    if removedReplicas.isEmpty || randomSource.chance(percent: 50) {
       attempt(.restart(crashedReplica))
       checkConvergence(until: isOver)
     } else {

@@ -52,8 +52,8 @@ package struct Trial: Sendable {
     statistics.violationCount = world.violations.count
     statistics.livenessFailureCount = livenessFailure == nil ? 0 : 1
     statistics.abandonedRunCount = wasStoppedEarly ? 1 : 0
-    statistics.lagAfterMessageLossCount = divergenceCauses.contains(.messageLoss) ? 1 : 0
-    statistics.loneViewChangeCount = divergenceCauses.contains(.loneViewChange) ? 1 : 0
+    statistics.runsWithLagAfterMessageLoss = divergenceCauses.contains(.messageLoss) ? 1 : 0
+    statistics.runsWithUnilateralViewChange = divergenceCauses.contains(.loneViewChange) ? 1 : 0
     return statistics
   }
 

@@ -53,7 +53,7 @@ package struct Console: ~Copyable {
 
   /// Asks the terminal for its background colour, without waiting for the reply.
   ///
-  /// The reply, if any, arrives as an ``Input/background(isLight:)``. Terminals with fewer than 256
+  /// The reply, if any, arrives as an ``Input/backgroundColour(isLight:)``. Terminals with fewer than 256
   /// colours are not asked.
   package func requestBackgroundColour() { if depth == .indexed256 { ct_query_background() } }
 

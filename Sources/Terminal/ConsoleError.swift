@@ -17,7 +17,7 @@ package enum ConsoleError: Error, Hashable, Sendable {
   /// The system has no terminfo entry for this value of TERM.
   case unknownTerminalType(String)
   /// The terminal cannot place its cursor or clear its screen.
-  case dumb(String)
+  case dumbTerminal(String)
   /// A system call failed, with this error message.
   case systemError(String)
 
@@ -30,7 +30,7 @@ package enum ConsoleError: Error, Hashable, Sendable {
     case .noTerminal: self = .noTerminal
     case .noName: self = .termNotSet
     case .unknownName: self = .unknownTerminalType(terminalType)
-    case .dumb: self = .dumb(terminalType)
+    case .dumb: self = .dumbTerminal(terminalType)
     case .failed: self = .systemError(String(cString: strerror(errorCode)))
     }
   }
@@ -39,13 +39,13 @@ package enum ConsoleError: Error, Hashable, Sendable {
 extension ConsoleError: CustomStringConvertible {
   /// The error message, followed in most cases by a suggestion on a second line.
   package var description: String {
-    let termAdvice = "try: TERM=xterm-256color pbftscope"
+    let terminalTypeHint = "try: TERM=xterm-256color pbftscope"
     return switch self {
     case .noTerminal: "there is no terminal to draw on\ntry: run it from a terminal window"
-    case .termNotSet: "TERM is not set, so the terminal is unknown\n\(termAdvice)"
+    case .termNotSet: "TERM is not set, so the terminal is unknown\n\(terminalTypeHint)"
     case .unknownTerminalType(let name):
-      "this system has no description of TERM=\(name)\n\(termAdvice)"
-    case .dumb(let name): "TERM=\(name) cannot show a full screen\n\(termAdvice)"
+      "this system has no description of TERM=\(name)\n\(terminalTypeHint)"
+    case .dumbTerminal(let name): "TERM=\(name) cannot show a full screen\n\(terminalTypeHint)"
     case .systemError(let reason): "the terminal cannot be used: \(reason)"
     }
   }

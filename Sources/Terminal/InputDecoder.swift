@@ -31,7 +31,7 @@ struct InputDecoder {
     /// Inside a control sequence (`ESC [`), with the parameter bytes received so far.
     case controlSequence([UInt8])
     /// After `ESC O`, which is followed by one byte that names a key.
-    case singleShift
+    case awaitingKeyCode
     /// After `ESC [ [`, which starts a function key on the Linux console.
     case linuxFunctionKey
     /// Inside a legacy mouse report (`ESC [ M`), with the button, column and row bytes received so
@@ -56,7 +56,7 @@ struct InputDecoder {
 
   /// Removes and returns the latest background colour report, leaving other inputs queued.
   mutating func takeBackgroundColourReply() -> Input? {
-    let index = inputs.lastIndex { if case .background = $0 { true } else { false } }
+    let index = inputs.lastIndex { if case .backgroundColour = $0 { true } else { false } }
     return index.map { inputs.remove(at: $0) }
   }
 
@@ -98,9 +98,9 @@ struct InputDecoder {
     }
     switch state {
     case .text: handleTextByte(byte)
-    case .escape: beginSequence(byte)
+    case .escape: beginEscapeSequence(byte)
     case .controlSequence(let parameters): handleControlSequenceByte(byte, parameters)
-    case .singleShift:
+    case .awaitingKeyCode:
       state = .text
       queueKey(Key(afterSingleShift: byte))
     case .linuxFunctionKey:
@@ -146,14 +146,14 @@ struct InputDecoder {
   // MARK: Sequences
 
   /// Handles the byte after ESC, which determines the kind of sequence.
-  private mutating func beginSequence(_ byte: UInt8) {
+  private mutating func beginEscapeSequence(_ byte: UInt8) {
     if byte != UInt8(ascii: "\\") { replyBytes = [] }
     switch byte {
     case UInt8(ascii: "["): state = .controlSequence([])
-    case UInt8(ascii: "O"): state = .singleShift
+    case UInt8(ascii: "O"): state = .awaitingKeyCode
     case UInt8(ascii: "\\"):
       state = .text
-      endReply()
+      finishTerminalReply()
     // These bytes start the control strings OSC, DCS, APC, PM and SOS, which include terminal
     // replies.
     case UInt8(ascii: "]"), UInt8(ascii: "P"), UInt8(ascii: "_"), UInt8(ascii: "^"),
@@ -172,7 +172,7 @@ struct InputDecoder {
   private mutating func handleControlStringByte(_ byte: UInt8, _ length: Int) {
     if byte == 7 {
       state = .text
-      endReply()
+      finishTerminalReply()
     } else if length == Self.maxSequenceLength {
       state = .text
       replyBytes = []
@@ -182,9 +182,9 @@ struct InputDecoder {
     }
   }
 
-  private mutating func endReply() {
+  private mutating func finishTerminalReply() {
     if pastedText == nil, let isLight = Self.isLightBackground(replyBytes) {
-      inputs.append(.background(isLight: isLight))
+      inputs.append(.backgroundColour(isLight: isLight))
     }
     replyBytes = []
   }

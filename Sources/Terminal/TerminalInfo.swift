@@ -12,9 +12,9 @@ package struct TerminalInfo: Sendable {
   package let name: String
   /// The terminal type used as a substitute when terminfo does not know TERM; nil if no substitute
   /// is used.
-  package let fallbackName: String?
+  package let fallbackTerminalType: String?
   /// Whether the program uses a built-in terminal description because the system has none.
-  package let usesBuiltInDescription: Bool
+  package let usesBuiltInTerminfo: Bool
   /// The reason why the terminal cannot show the full-screen interface; nil if it can.
   package let error: ConsoleError?
   /// The terminal's size; zero if the terminal does not report it.
@@ -24,7 +24,7 @@ package struct TerminalInfo: Sendable {
   /// The output encoding, taken from the locale.
   package let encoding: Encoding
   /// Whether the terminal supports mouse reporting.
-  package let hasMouse: Bool
+  package let supportsMouse: Bool
 
   /// Inspects the process's controlling terminal.
   package init() {
@@ -32,12 +32,12 @@ package struct TerminalInfo: Sendable {
     let capabilities = ct_capabilities()
     self.name = name
     let effectiveName = String(cString: ct_term())
-    fallbackName = effectiveName == name ? nil : effectiveName
-    usesBuiltInDescription = capabilities.builtin
+    fallbackTerminalType = effectiveName == name ? nil : effectiveName
+    usesBuiltInTerminfo = capabilities.builtin
     error = ConsoleError(capabilities.start)
     size = Size(columns: Int(capabilities.columns), rows: Int(capabilities.rows))
     colourCount = Int(capabilities.colours)
     encoding = capabilities.utf8 ? .utf8 : capabilities.latin1 ? .latin1 : .ascii
-    hasMouse = capabilities.mouse
+    supportsMouse = capabilities.mouse
   }
 }

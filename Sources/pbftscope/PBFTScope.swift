@@ -54,7 +54,7 @@ struct PBFTScope: ParsableCommand {
   ///
   /// On an error, the program exits with the right code even if it cannot print the error message.
   static func main() {
-    StandardStreams.prepare()
+    StandardStreams.setUp()
     do {
       var command = try parseAsRoot()
       try command.run()

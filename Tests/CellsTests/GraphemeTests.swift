@@ -9,18 +9,18 @@ struct GraphemeSample: CustomTestStringConvertible {
   let columns: Int
   /// A form of the character that has the same width in all terminals, such as `DE` for the German
   /// flag.
-  let portableText: String
+  let fixedWidthFallback: String
   /// The text that the buffer stores, which differs from `text` if the character is shortened or
   /// replaced.
   let drawnText: String
 
   init(
-    _ name: String, _ text: String, _ columns: Int, portableText: String? = nil,
+    _ name: String, _ text: String, _ columns: Int, fixedWidthFallback: String? = nil,
     drawnText: String? = nil
   ) {
     (self.name, self.text, self.columns) = (name, text, columns)
     self.drawnText = drawnText ?? text
-    self.portableText = portableText ?? self.drawnText
+    self.fixedWidthFallback = fixedWidthFallback ?? self.drawnText
   }
 
   var testDescription: String { name }
@@ -37,26 +37,27 @@ struct GraphemeSample: CustomTestStringConvertible {
     GraphemeSample("Japanese", "の", 2),
     GraphemeSample("a Japanese letter and its mark", "ラ\u{309A}", 2),
     GraphemeSample("Korean", "한", 2),
-    GraphemeSample("Korean in pieces that are not composed", "ᄀ\u{119E}", 2, portableText: "??"),
+    GraphemeSample(
+      "Korean in pieces that are not composed", "ᄀ\u{119E}", 2, fixedWidthFallback: "??"),
     GraphemeSample("a full-width letter", "Ａ", 2), GraphemeSample("a half-width one", "ｱ", 1),
-    GraphemeSample("a Chinese variant", "葛\u{E0100}", 2, portableText: "葛"),
+    GraphemeSample("a Chinese variant", "葛\u{E0100}", 2, fixedWidthFallback: "葛"),
     GraphemeSample("punctuation", "。", 2),
     GraphemeSample("an emoji", "😀", 2), GraphemeSample("an emoji of the first plane", "⚡", 2),
-    GraphemeSample("an emoji of two", "👩‍💻", 2, portableText: "👩"),
-    GraphemeSample("an emoji of four", "👨‍👩‍👧‍👦", 2, portableText: "👨"),
-    GraphemeSample("the longest emoji", "👩🏻‍❤️‍💋‍👩🏿", 2, portableText: "👩"),
-    GraphemeSample("a colour of skin", "👍🏽", 2, portableText: "👍"),
-    GraphemeSample("a flag", "🇩🇪", 2, portableText: "DE"),
-    GraphemeSample("a flag of tags", "🏴󠁧󠁢󠁳󠁣󠁴󠁿", 2, portableText: "🏴"),
-    GraphemeSample("half a flag", "🇩", 2, portableText: "D "),
-    GraphemeSample("a text made an emoji", "❤️", 2, portableText: "❤ "),
+    GraphemeSample("an emoji of two", "👩‍💻", 2, fixedWidthFallback: "👩"),
+    GraphemeSample("an emoji of four", "👨‍👩‍👧‍👦", 2, fixedWidthFallback: "👨"),
+    GraphemeSample("the longest emoji", "👩🏻‍❤️‍💋‍👩🏿", 2, fixedWidthFallback: "👩"),
+    GraphemeSample("a colour of skin", "👍🏽", 2, fixedWidthFallback: "👍"),
+    GraphemeSample("a flag", "🇩🇪", 2, fixedWidthFallback: "DE"),
+    GraphemeSample("a flag of tags", "🏴󠁧󠁢󠁳󠁣󠁴󠁿", 2, fixedWidthFallback: "🏴"),
+    GraphemeSample("half a flag", "🇩", 2, fixedWidthFallback: "D "),
+    GraphemeSample("a text made an emoji", "❤️", 2, fixedWidthFallback: "❤ "),
     GraphemeSample("the same as text", "❤", 1),
-    GraphemeSample("a keycap", "1️⃣", 2, portableText: "1 "),
+    GraphemeSample("a keycap", "1️⃣", 2, fixedWidthFallback: "1 "),
     GraphemeSample("Hebrew", "ש", 1), GraphemeSample("Hebrew with points", "ש\u{5B8}\u{5C1}", 1),
     GraphemeSample("Arabic", "م", 1),
     GraphemeSample("Thai", "กิ", 1),
-    GraphemeSample("a vowel beside its letter", "कि", 2, portableText: "क?"),
-    GraphemeSample("a letter that does not join", "ی\u{200C}", 1, portableText: "ی"),
+    GraphemeSample("a vowel beside its letter", "कि", 2, fixedWidthFallback: "क?"),
+    GraphemeSample("a letter that does not join", "ی\u{200C}", 1, fixedWidthFallback: "ی"),
     GraphemeSample("a dot", "●", 1),
     GraphemeSample("a mark without a letter", "\n\u{301}", 2, drawnText: "??"),
     GraphemeSample("an escape", "\u{1B}", 1, drawnText: "?"),
@@ -107,7 +108,7 @@ extension CellBuffer {
 
       #expect(usedColumns == prefix.columns + sample.columns + suffix.columns + 1)
       #expect(buffer.text == prefix + sample.drawnText + suffix + "|")
-      #expect(buffer.withPortableWidths.text == prefix + sample.portableText + suffix + "|")
+      #expect(buffer.withPortableWidths.text == prefix + sample.fixedWidthFallback + suffix + "|")
       #expect(buffer.inconsistency == nil)
     }
   }
@@ -171,7 +172,7 @@ extension CellBuffer {
   }
 
   @Test func `random drawing operations never split a character`() {
-    for seed in Seeds.group(0, of: 1, seedCount: 200) {
+    for seed in Seeds.shard(0, of: 1, seedCount: 200) {
       var random = SeededRandom(seed)
       var buffer = CellBuffer(
         size: Size(columns: random.next(below: 14) + 1, rows: random.next(below: 3) + 1))

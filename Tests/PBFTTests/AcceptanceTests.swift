@@ -22,7 +22,7 @@ import Testing
 
   @Test func `a replica ignores the expiry of an outdated timer`() {
     var replica = RejectedMessageCase.fixture.replica(1)
-    replica.deliver(RejectedMessageCase.prePrepareOfA)
+    replica.deliver(RejectedMessageCase.prePrepareForBatchA)
     let replicaBefore = replica
     #expect(
       replica.step(.timer(.viewChange, token: 99)) == [.observed(.held(.nothingNew(.timerCurrent)))]

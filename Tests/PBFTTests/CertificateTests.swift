@@ -12,7 +12,7 @@ struct InvalidCertificateCase: Sendable, CustomTestStringConvertible {
   static let digest = fixture.batchA.digest
   static let otherDigest = fixture.batchB.digest
 
-  private static func preparedProofCase(
+  private static func invalidPreparedCertificate(
     _ defect: String, _ prePrepare: PrePrepare, _ prepares: [Prepare]
   ) -> InvalidCertificateCase {
     InvalidCertificateCase(
@@ -21,7 +21,7 @@ struct InvalidCertificateCase: Sendable, CustomTestStringConvertible {
         2, from: 2, [PreparedProof(prePrepare: prePrepare, prepares: prepares)]))
   }
 
-  private static func stableProofCase(_ defect: String, _ proof: StableProof)
+  private static func invalidCheckpointCertificate(_ defect: String, _ proof: StableProof)
     -> InvalidCertificateCase
   {
     InvalidCertificateCase(
@@ -38,43 +38,44 @@ struct InvalidCertificateCase: Sendable, CustomTestStringConvertible {
       StableProof(sequence: SequenceNumber(2), digest: digest, checkpoints: checkpoints)
     }
     return [
-      preparedProofCase("one PREPARE too few", validPrePrepare, [prepareFromR1]),
-      preparedProofCase("one PREPARE twice", validPrePrepare, [prepareFromR1, prepareFromR1]),
-      preparedProofCase(
+      invalidPreparedCertificate("one PREPARE too few", validPrePrepare, [prepareFromR1]),
+      invalidPreparedCertificate(
+        "one PREPARE twice", validPrePrepare, [prepareFromR1, prepareFromR1]),
+      invalidPreparedCertificate(
         "a PREPARE of the primary", validPrePrepare,
         [prepareFromR1, fixture.prepare(0, 1, digest, from: 0)]),
-      preparedProofCase(
+      invalidPreparedCertificate(
         "a PREPARE for another digest", validPrePrepare,
         [prepareFromR1, fixture.prepare(0, 1, otherDigest, from: 2)]),
-      preparedProofCase(
+      invalidPreparedCertificate(
         "a PREPARE for another number", validPrePrepare,
         [prepareFromR1, fixture.prepare(0, 2, digest, from: 2)]),
-      preparedProofCase(
+      invalidPreparedCertificate(
         "a PREPARE of another view", validPrePrepare,
         [prepareFromR1, fixture.prepare(1, 1, digest, from: 2)]),
-      preparedProofCase(
+      invalidPreparedCertificate(
         "a PREPARE signed by another", validPrePrepare,
         [prepareFromR1, fixture.prepare(0, 1, digest, from: 3, by: fixture.signingKey(2))]),
-      preparedProofCase(
+      invalidPreparedCertificate(
         "a PREPARE of nobody here", validPrePrepare,
         [prepareFromR1, fixture.prepare(0, 1, digest, from: 9)]),
-      preparedProofCase(
+      invalidPreparedCertificate(
         "a PRE-PREPARE of a backup", fixture.prePrepare(0, 1, digest, from: 3),
         [prepareFromR1, prepareFromR2]),
-      preparedProofCase(
+      invalidPreparedCertificate(
         "a PRE-PREPARE signed by another",
         fixture.prePrepare(0, 1, digest, by: fixture.signingKey(2)),
         [prepareFromR1, prepareFromR2]),
-      preparedProofCase(
+      invalidPreparedCertificate(
         "a proof of the view asked for", fixture.prePrepare(2, 1, digest),
         [fixture.prepare(2, 1, digest, from: 1), fixture.prepare(2, 1, digest, from: 3)]),
-      preparedProofCase(
+      invalidPreparedCertificate(
         "a proof of view -1", fixture.prePrepare(-1, 1, digest, from: 3),
         [prepareFromR1, prepareFromR2]),
-      preparedProofCase(
+      invalidPreparedCertificate(
         "a proof above the window", fixture.prePrepare(0, 5, digest),
         [1, 2].map { fixture.prepare(0, 5, digest, from: $0) }),
-      preparedProofCase(
+      invalidPreparedCertificate(
         "a proof for number 0", fixture.prePrepare(0, 0, digest),
         [1, 2].map { fixture.prepare(0, 0, digest, from: $0) }),
       InvalidCertificateCase(
@@ -91,27 +92,28 @@ struct InvalidCertificateCase: Sendable, CustomTestStringConvertible {
           2, from: 2,
           [PreparedProof(prePrepare: validPrePrepare, prepares: [prepareFromR1, prepareFromR2])],
           stable: fixture.stableProof(2))),
-      stableProofCase("one CHECKPOINT too few", stableProof(twoCheckpoints)),
-      stableProofCase("one CHECKPOINT twice", stableProof(twoCheckpoints + [twoCheckpoints[0]])),
-      stableProofCase(
+      invalidCheckpointCertificate("one CHECKPOINT too few", stableProof(twoCheckpoints)),
+      invalidCheckpointCertificate(
+        "one CHECKPOINT twice", stableProof(twoCheckpoints + [twoCheckpoints[0]])),
+      invalidCheckpointCertificate(
         "a CHECKPOINT of another state",
         stableProof(twoCheckpoints + [fixture.checkpoint(2, otherDigest, from: 2)])),
-      stableProofCase(
+      invalidCheckpointCertificate(
         "a CHECKPOINT of another number",
         stableProof(twoCheckpoints + [fixture.checkpoint(4, stateDigest, from: 2)])),
-      stableProofCase(
+      invalidCheckpointCertificate(
         "a CHECKPOINT signed by another",
         stableProof(
           twoCheckpoints + [fixture.checkpoint(2, stateDigest, from: 3, by: fixture.signingKey(2))])
       ),
-      stableProofCase(
+      invalidCheckpointCertificate(
         "a CHECKPOINT of nobody here",
         stableProof(
           twoCheckpoints + [fixture.checkpoint(2, stateDigest, from: 9, by: fixture.signingKey(9))])
       ),
-      stableProofCase(
+      invalidCheckpointCertificate(
         "a stable checkpoint without a digest", stableProof(twoCheckpoints, digest: nil)),
-      stableProofCase(
+      invalidCheckpointCertificate(
         "a stable checkpoint below 0",
         StableProof(sequence: SequenceNumber(-2), digest: nil, checkpoints: [])),
     ]

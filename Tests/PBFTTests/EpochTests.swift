@@ -7,7 +7,7 @@ import Testing
 @Suite struct `Membership as part of the replicated state` {
   private static let fixture = ReplicaFixture()
   /// The first view of epoch 1, the period after the first membership change.
-  private static let view = View(0, in: 1).number
+  private static let firstViewOfEpoch1 = View(0, in: 1).number
 
   /// A replicated state in which R4 joins the cluster after sequence number 4, and R3 becomes the
   /// primary.
@@ -30,7 +30,7 @@ import Testing
       in: epoch ?? (n > 4 ? 1 : 0), by: fixture.signingKey(replica))
   }
 
-  private static func stableProof(_ n: Int, from replicas: [Int]) -> StableProof {
+  private static func checkpointCertificate(_ n: Int, from replicas: [Int]) -> StableProof {
     StableProof(
       sequence: SequenceNumber(n), digest: state.digest,
       checkpoints: replicas.map { checkpoint(n, state.digest, from: $0) })
@@ -40,7 +40,7 @@ import Testing
   private static func restoredReplica() -> Replica {
     var disk = StableStorage()
     disk.write(.checkpoint(fixture.checkpoint(4, state.digest, from: 1), state))
-    disk.write(.stable(stableProof(4, from: [0, 1, 2])))
+    disk.write(.stable(checkpointCertificate(4, from: [0, 1, 2])))
     return Replica(
       restoring: disk, as: ReplicaID(1), settings: fixture.settings, signer: fixture.signingKey(1))
   }
@@ -65,13 +65,14 @@ import Testing
       initialEpochReplica.members(at: SequenceNumber(9)) == Self.fixture.settings.initialMembers)
   }
 
-  @Test func `a replica restarted after a membership change uses the new primary and quorum size`() {
+  @Test func `a replica restarted after a membership change uses the new primary and quorum size`()
+  {
     var replica = Self.restoredReplica()
     #expect(replica.primary == ReplicaID(3))
     #expect(replica.voteThresholds.quorum == 4 && replica.voteThresholds.prepares == 3)
     // R4 is a new member, so only a replica that knows of the membership change accepts its vote.
     let vote = Message.prepare(
-      Self.fixture.prepare(Self.view, 5, Self.fixture.batchA.digest, from: 4))
+      Self.fixture.prepare(Self.firstViewOfEpoch1, 5, Self.fixture.batchA.digest, from: 4))
     #expect(replica.deliver(vote)?.verdict != .refused)
     var initialEpochReplica = Self.fixture.replica(1)
     #expect(initialEpochReplica.deliver(vote)?.rule == .knownSender)
@@ -85,11 +86,11 @@ import Testing
   @Test
   func `a CHECKPOINT counts only if its sender was a member at the checkpoint's sequence number`() {
     var replica = Self.restoredReplica()
-    func decidingRule(_ message: Message) -> Rule? { replica.deliver(message)?.rule }
+    func ruleAppliedTo(_ message: Message) -> Rule? { replica.deliver(message)?.rule }
     let digest = Self.fixture.batchA.digest
-    #expect(decidingRule(.checkpoint(Self.checkpoint(6, digest, from: 5))) == .knownSender)
-    #expect(decidingRule(.checkpoint(Self.checkpoint(4, digest, from: 4))) == .knownSender)
-    #expect(decidingRule(.checkpoint(Self.checkpoint(6, digest, from: 4))) == .checkpointCounts)
+    #expect(ruleAppliedTo(.checkpoint(Self.checkpoint(6, digest, from: 5))) == .knownSender)
+    #expect(ruleAppliedTo(.checkpoint(Self.checkpoint(4, digest, from: 4))) == .knownSender)
+    #expect(ruleAppliedTo(.checkpoint(Self.checkpoint(6, digest, from: 4))) == .checkpointCounts)
   }
 
   @Test func `a CHECKPOINT signed for an earlier or later membership does not count`() {
@@ -116,9 +117,9 @@ import Testing
     func rejectingRule(_ stable: StableProof) -> Rule? {
       replica.rejection(of: Self.fixture.viewChange(1, from: 2, stable: stable))?.rule
     }
-    #expect(rejectingRule(Self.stableProof(4, from: [0, 1, 2])) == nil)
-    #expect(rejectingRule(Self.stableProof(4, from: [0, 1, 4])) == .stableProof)
-    #expect(rejectingRule(Self.stableProof(6, from: [0, 1, 2])) == .stableProof)
-    #expect(rejectingRule(Self.stableProof(6, from: [0, 1, 2, 4])) == nil)
+    #expect(rejectingRule(Self.checkpointCertificate(4, from: [0, 1, 2])) == nil)
+    #expect(rejectingRule(Self.checkpointCertificate(4, from: [0, 1, 4])) == .stableProof)
+    #expect(rejectingRule(Self.checkpointCertificate(6, from: [0, 1, 2])) == .stableProof)
+    #expect(rejectingRule(Self.checkpointCertificate(6, from: [0, 1, 2, 4])) == nil)
   }
 }

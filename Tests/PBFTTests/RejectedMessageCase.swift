@@ -15,7 +15,8 @@ struct RejectedMessageCase: Sendable, CustomTestStringConvertible {
   static let batchA = fixture.batchA
   static let batchB = fixture.batchB
 
-  static let prePrepareOfA = Message.prePrepare(fixture.prePrepare(0, 1, batchA.digest), batchA)
+  static let prePrepareForBatchA = Message.prePrepare(
+    fixture.prePrepare(0, 1, batchA.digest), batchA)
   /// Two VIEW-CHANGE messages for view 2, which make the replica join the view change and leave
   /// view 0.
   static let viewChangesToView2 = [2, 3].map { Message.viewChange(fixture.viewChange(2, from: $0)) }
@@ -50,7 +51,7 @@ struct RejectedMessageCase: Sendable, CustomTestStringConvertible {
         return .prePrepare(fixture.prePrepare(0, 1, forgedBatch.digest), forgedBatch)
       }(), expectedResult: .refused(.requestsAuthentic, Values(.client, 1))),
     RejectedMessageCase(
-      name: "a second one for the number", priorMessages: [prePrepareOfA],
+      name: "a second one for the number", priorMessages: [prePrepareForBatchA],
       message: .prePrepare(fixture.prePrepare(0, 1, batchB.digest), batchB),
       expectedResult: .refused(
         .onePrePrepare, Values(.n, 1, .held, digestPrefix(batchA), .offered, digestPrefix(batchB)))),
@@ -61,16 +62,17 @@ struct RejectedMessageCase: Sendable, CustomTestStringConvertible {
       name: "above H", message: .prePrepare(fixture.prePrepare(0, 5, batchA.digest), batchA),
       expectedResult: .refused(.withinWatermarks, Values(.n, 5, .low, 0, .high, 4))),
     RejectedMessageCase(
-      name: "while the view changes", priorMessages: viewChangesToView2, message: prePrepareOfA,
+      name: "while the view changes", priorMessages: viewChangesToView2,
+      message: prePrepareForBatchA,
       expectedResult: .refused(.active, Values(.view, 0, .ownView, 2))),
     RejectedMessageCase(
-      name: "of a view left behind", priorMessages: [newViewForView2], message: prePrepareOfA,
+      name: "of a view left behind", priorMessages: [newViewForView2], message: prePrepareForBatchA,
       expectedResult: .refused(.sameView, Values(.view, 0, .ownView, 2))),
   ]
 
   static let voteCases: [RejectedMessageCase] = [
     RejectedMessageCase(
-      name: "a PREPARE of the primary", priorMessages: [prePrepareOfA],
+      name: "a PREPARE of the primary", priorMessages: [prePrepareForBatchA],
       message: .prepare(fixture.prepare(0, 1, batchA.digest, from: 0)),
       expectedResult: .refused(.notFromPrimary, Values(.replica, 0, .view, 0))),
     RejectedMessageCase(

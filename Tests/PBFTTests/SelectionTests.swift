@@ -13,8 +13,8 @@ import Testing
       let reason =
         switch row.reason {
         case .null: "no proof"
-        case .proof(let view, let holders):
-          "\(view) \(holders.map(\.description).joined(separator: " "))"
+        case .proof(let view, let certificateSenders):
+          "\(view) \(certificateSenders.map(\.description).joined(separator: " "))"
         }
       return "\(row.sequence.number):\(names[row.digest] ?? "?") \(reason)"
     }

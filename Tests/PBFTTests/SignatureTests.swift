@@ -15,18 +15,18 @@ import Testing
   @Test func `a signature verifies with the key and content that produced it`() throws {
     let bytes = try #require(fixture.signingKey(1).signatureBytes(for: encodedVote("PREPARE")))
     #expect(bytes.count == 64)
-    #expect(fixture.signingKey(1).verifies(bytes, over: encodedVote("PREPARE")))
+    #expect(fixture.signingKey(1).isValidSignature(bytes, over: encodedVote("PREPARE")))
     #expect(fixture.prepare(0, 1, digest, from: 1).isFromClaimedSender)
   }
 
   @Test func `a signature does not verify with a different key`() throws {
     let bytes = try #require(fixture.signingKey(1).signatureBytes(for: encodedVote("PREPARE")))
     for other in [0, 2, 3] {
-      #expect(!fixture.signingKey(other).verifies(bytes, over: encodedVote("PREPARE")))
+      #expect(!fixture.signingKey(other).isValidSignature(bytes, over: encodedVote("PREPARE")))
     }
     #expect(
       !Signer(owner: .replica(ReplicaID(1)), seed: 2, scheme: .ed25519)
-        .verifies(bytes, over: encodedVote("PREPARE")))
+        .isValidSignature(bytes, over: encodedVote("PREPARE")))
   }
 
   @Test func `a signature does not verify over different content`() throws {
@@ -35,19 +35,19 @@ import Testing
       encodedVote("PREPARE", 1), encodedVote("PREPARE", 0, 2), encodedVote("PREPARE", 0, 1, 2),
       .vote("PREPARE", View(0), SequenceNumber(1), Digest(of: []), ReplicaID(1)),
     ] {
-      #expect(!fixture.signingKey(1).verifies(bytes, over: otherContent))
+      #expect(!fixture.signingKey(1).isValidSignature(bytes, over: otherContent))
     }
   }
 
   @Test func `a signature for one message type does not verify for another type`() throws {
     let bytes = try #require(fixture.signingKey(1).signatureBytes(for: encodedVote("PREPARE")))
     for tag in ["COMMIT", "PRE-PREPARE", "CHECKPOINT"] {
-      #expect(!fixture.signingKey(1).verifies(bytes, over: encodedVote(tag)))
+      #expect(!fixture.signingKey(1).isValidSignature(bytes, over: encodedVote(tag)))
     }
     let commitSignature = try #require(
       fixture.signingKey(1).signatureBytes(for: encodedVote("COMMIT")))
-    #expect(fixture.signingKey(1).verifies(commitSignature, over: encodedVote("COMMIT")))
-    #expect(!fixture.signingKey(1).verifies(commitSignature, over: encodedVote("PREPARE")))
+    #expect(fixture.signingKey(1).isValidSignature(commitSignature, over: encodedVote("COMMIT")))
+    #expect(!fixture.signingKey(1).isValidSignature(commitSignature, over: encodedVote("PREPARE")))
   }
 
   @Test(arguments: Scheme.allCases)
@@ -72,10 +72,10 @@ import Testing
 
   @Test func `an authenticator can be valid for some recipients and invalid for others`() {
     let fixture = ReplicaFixture()
-    let partlyInvalidSigner = fixture.signingKey(0).withInvalidSignatures(
+    let faultySigner = fixture.signingKey(0).withInvalidSignatures(
       for: ReplicaSet([ReplicaID(2), ReplicaID(15)]))
     let proposal = Message.prePrepare(
-      fixture.prePrepare(0, 1, fixture.batchA.digest, by: partlyInvalidSigner), fixture.batchA)
+      fixture.prePrepare(0, 1, fixture.batchA.digest, by: faultySigner), fixture.batchA)
     #expect(proposal.signedBy == .replica(ReplicaID(0)))
     let appliedRules = (1...3).map { replicaIndex in
       var replica = fixture.replica(replicaIndex)

@@ -20,7 +20,7 @@ import Testing
   @Test func `a VoteSet holds the same votes as a plain array after random additions and removals`()
   {
     var (uniformCount, mixedCount) = (0, 0)
-    for seed in Seeds.group(0, of: 1, seedCount: 300) {
+    for seed in Seeds.shard(0, of: 1, seedCount: 300) {
       var random = SplitMix64(seed)
       var (voteSet, expectedVotes) = (VoteSet(), [Vote]())
       for _ in 0..<30 {

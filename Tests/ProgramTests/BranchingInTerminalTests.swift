@@ -13,20 +13,20 @@ extension ProgramInTerminal {
     func `a session with two history branches is restored after the program is killed`()
       async throws
     {
-      var mirroredTerminal = try await MirroredTerminal.launch(
+      var runningProgram = try await MirroredTerminal.launch(
         demo: "2-primary-crash.pbft", columns: 100, rows: 30)
-      let lessonStopCount = try await mirroredTerminal.playToTheEnd()
-      let mainHistory = mirroredTerminal.model.history
+      let lessonStopCount = try await runningProgram.playToTheEnd()
+      let mainHistory = runningProgram.model.history
       #expect(mainHistory.world.replicas[2].view == View(1))
 
       // Go back to before the primary's crash, and crash a backup instead.
-      try await mirroredTerminal.runCommand("back until R3 prepared 3")
-      let forkStep = mirroredTerminal.model.history.step
-      #expect(forkStep < mainHistory.end && !mirroredTerminal.model.world.isCrashed(ReplicaID(0)))
-      try mirroredTerminal.type("1c")
-      try await mirroredTerminal.waitUntilScreenMatches()
-      try await mirroredTerminal.runCommand("run until alice/2 accepted")
-      let branchedHistory = mirroredTerminal.model.history
+      try await runningProgram.runCommand("back until R3 prepared 3")
+      let forkStep = runningProgram.model.history.step
+      #expect(forkStep < mainHistory.end && !runningProgram.model.world.isCrashed(ReplicaID(0)))
+      try runningProgram.type("1c")
+      try await runningProgram.waitUntilScreenMatches()
+      try await runningProgram.runCommand("run until alice/2 accepted")
+      let branchedHistory = runningProgram.model.history
       #expect(branchedHistory.branches.map(\.name) == ["main", "crash-R1"])
       #expect(
         branchedHistory.branches[1].forkStep == forkStep
@@ -34,24 +34,24 @@ extension ProgramInTerminal {
       #expect(branchedHistory.world.replicas[2].view == View(0))
       #expect(branchedHistory.world.replicas[2].lastExecuted == SequenceNumber(3))
 
-      try mirroredTerminal.type("T")
-      let timelineScreen = try await mirroredTerminal.waitUntilScreenMatches()
+      try runningProgram.type("T")
+      let timelineScreen = try await runningProgram.waitUntilScreenMatches()
       #expect(timelineScreen.contains("main") && timelineScreen.contains("crash-R1"))
-      try mirroredTerminal.type("v")
-      let comparisonScreen = try await mirroredTerminal.waitUntilScreenMatches()
+      try runningProgram.type("v")
+      let comparisonScreen = try await runningProgram.waitUntilScreenMatches()
       #expect(comparisonScreen.contains("crash-R1 and main, which split after step \(forkStep)"))
       #expect(comparisonScreen.contains("≠"))
-      try mirroredTerminal.type("vC")
-      for _ in 0..<3 { try mirroredTerminal.type("h") }
-      try await mirroredTerminal.waitUntilScreenMatches()
-      let path = "\(mirroredTerminal.terminal.stateHome)/story.pbft"
-      try mirroredTerminal.type(":save \"\(path)\"")
-      try mirroredTerminal.terminal.press("Enter")
-      try await mirroredTerminal.terminal.waitForText("saved: ")
-      try mirroredTerminal.press(.escape, "Escape")
-      let screenBeforeKill = try await mirroredTerminal.waitUntilScreenMatches()
+      try runningProgram.type("vC")
+      for _ in 0..<3 { try runningProgram.type("h") }
+      try await runningProgram.waitUntilScreenMatches()
+      let path = "\(runningProgram.terminal.stateHome)/story.pbft"
+      try runningProgram.type(":save \"\(path)\"")
+      try runningProgram.terminal.press("Enter")
+      try await runningProgram.terminal.waitForText("saved: ")
+      try runningProgram.press(.escape, "Escape")
+      let screenBeforeKill = try await runningProgram.waitUntilScreenMatches()
 
-      var resumedProgram = try await mirroredTerminal.killedAndResumed()
+      var resumedProgram = try await runningProgram.killAndResume()
       let screen = try await resumedProgram.waitUntilScreenMatches()
       let history = resumedProgram.model.history
       for frame in [screenBeforeKill, screen] {
@@ -70,16 +70,18 @@ extension ProgramInTerminal {
         #expect(loaded.history.branches.map(\.end) == history.branches.map(\.end))
         #expect(loaded.history.world == history.world)
         #expect(loaded.history.world.stateHash == history.world.stateHash)
-        #expect(loaded.reachedStops.count == lessonStopCount)
+        #expect(loaded.reachedLessonStops.count == lessonStopCount)
       }
 
       // The resumed program appends to the same journal and survives a second kill.
       try resumedProgram.type("r")
       for _ in 0..<3 { try resumedProgram.press(.right, "Right") }
       try await resumedProgram.waitUntilScreenMatches()
-      let resumedAgain = try await resumedProgram.killedAndResumed()
-      #expect(try resumedAgain.loadedJournal().history.world == resumedAgain.model.history.world)
-      #expect(try resumedAgain.journalPaths().count == 1)
+      let twiceResumedProgram = try await resumedProgram.killAndResume()
+      #expect(
+        try twiceResumedProgram.loadedJournal().history.world
+          == twiceResumedProgram.model.history.world)
+      #expect(try twiceResumedProgram.journalPaths().count == 1)
     }
   }
 }

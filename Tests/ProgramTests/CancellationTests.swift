@@ -10,14 +10,14 @@ extension ProgramInTerminal {
   @Suite struct `Cancelling long operations` {
     /// Starts a run that would take hours, and waits for its progress message.
     private func startLongRun() async throws -> MirroredTerminal {
-      let mirroredTerminal = try await MirroredTerminal.launch(columns: 100, rows: 28)
-      try mirroredTerminal.terminal.type(":load 300ms")
-      try mirroredTerminal.terminal.press("Enter")
-      try await mirroredTerminal.terminal.waitForText("load 300ms")
-      try mirroredTerminal.terminal.type(":run 99999s")
-      try mirroredTerminal.terminal.press("Enter")
-      try await mirroredTerminal.terminal.waitForText("Esc stops")
-      return mirroredTerminal
+      let runningProgram = try await MirroredTerminal.launch(columns: 100, rows: 28)
+      try runningProgram.terminal.type(":load 300ms")
+      try runningProgram.terminal.press("Enter")
+      try await runningProgram.terminal.waitForText("load 300ms")
+      try runningProgram.terminal.type(":run 99999s")
+      try runningProgram.terminal.press("Enter")
+      try await runningProgram.terminal.waitForText("Esc stops")
+      return runningProgram
     }
 
     /// Returns the step number shown in the timeline row of `screen`.
@@ -28,11 +28,11 @@ extension ProgramInTerminal {
     @Test func `pressing Esc stops a long run and discards the keys typed during the run`()
       async throws
     {
-      let mirroredTerminal = try await startLongRun()
-      try mirroredTerminal.terminal.type("cnq:quit")
-      try mirroredTerminal.terminal.press("Enter", "Escape")
-      let screen = try await mirroredTerminal.terminal.waitForText("stopped at step")
-      let loadedSession = try mirroredTerminal.loadedJournal()
+      let runningProgram = try await startLongRun()
+      try runningProgram.terminal.type("cnq:quit")
+      try runningProgram.terminal.press("Enter", "Escape")
+      let screen = try await runningProgram.terminal.waitForText("stopped at step")
+      let loadedSession = try runningProgram.loadedJournal()
       #expect(
         loadedSession.history.step == (try stepNumber(on: screen))
           && loadedSession.history.branches.count == 1)
@@ -40,94 +40,94 @@ extension ProgramInTerminal {
         loadedSession.scenario.session?.nonSteppingCommands == [
           "request alice append x a", "load 300ms",
         ])
-      try mirroredTerminal.terminal.press("l")
-      try await mirroredTerminal.terminal.waitForText("step \(loadedSession.history.step + 1)/")
+      try runningProgram.terminal.press("l")
+      try await runningProgram.terminal.waitForText("step \(loadedSession.history.step + 1)/")
     }
 
     @Test func `pressing Esc cancels a search and leaves the history unchanged`() async throws {
-      let mirroredTerminal = try await MirroredTerminal.launch(columns: 100, rows: 28)
-      try mirroredTerminal.terminal.type(":search --seconds 9999")
-      try mirroredTerminal.terminal.press("Enter")
-      try await mirroredTerminal.terminal.waitForText("of 9999 s; Esc stops")
-      try mirroredTerminal.terminal.press("Escape")
+      let runningProgram = try await MirroredTerminal.launch(columns: 100, rows: 28)
+      try runningProgram.terminal.type(":search --seconds 9999")
+      try runningProgram.terminal.press("Enter")
+      try await runningProgram.terminal.waitForText("of 9999 s; Esc stops")
+      try runningProgram.terminal.press("Escape")
       #expect(
-        try stepNumber(on: await mirroredTerminal.terminal.waitForText("nothing has changed")) == 1)
-      try mirroredTerminal.terminal.type(":rule committed off")
-      try mirroredTerminal.terminal.press("Enter", "F")
-      try await mirroredTerminal.terminal.waitForText("Agreement is violated")
+        try stepNumber(on: await runningProgram.terminal.waitForText("nothing has changed")) == 1)
+      try runningProgram.terminal.type(":rule committed off")
+      try runningProgram.terminal.press("Enter", "F")
+      try await runningProgram.terminal.waitForText("Agreement is violated")
     }
 
     @Test func `the first Ctrl-C stops a long run, and the second quits`() async throws {
-      let mirroredTerminal = try await startLongRun()
-      try mirroredTerminal.terminal.press("C-c")
-      try await mirroredTerminal.terminal.waitForText("stopped at step")
-      try mirroredTerminal.terminal.press("C-c")
-      try await mirroredTerminal.terminal.expectExit(status: 130)
+      let runningProgram = try await startLongRun()
+      try runningProgram.terminal.press("C-c")
+      try await runningProgram.terminal.waitForText("stopped at step")
+      try runningProgram.terminal.press("C-c")
+      try await runningProgram.terminal.expectExit(status: 130)
     }
 
     @Test(arguments: [("TERM", 143), ("HUP", 129)])
     func `SIGTERM or SIGHUP during a long run quits the program with its progress autosaved`(
       signal: String, status: Int
     ) async throws {
-      let mirroredTerminal = try await startLongRun()
-      let displayedStep = try stepNumber(on: try mirroredTerminal.terminal.screen())
-      let processID = try #require(try mirroredTerminal.terminal.processID(of: "pbftscope"))
+      let runningProgram = try await startLongRun()
+      let displayedStep = try stepNumber(on: try runningProgram.terminal.screen())
+      let processID = try #require(try runningProgram.terminal.processID(of: "pbftscope"))
       try Tmux.shell("kill -\(signal) \(processID)")
-      try await mirroredTerminal.terminal.expectExit(status: status)
-      #expect(try mirroredTerminal.loadedJournal().history.step >= displayedStep)
+      try await runningProgram.terminal.expectExit(status: status)
+      #expect(try runningProgram.loadedJournal().history.step >= displayedStep)
     }
 
     @Test func `a SIGTERM ends the program even if a SIGINT follows at once`() async throws {
-      let mirroredTerminal = try await startLongRun()
-      let processID = try #require(try mirroredTerminal.terminal.processID(of: "pbftscope"))
+      let runningProgram = try await startLongRun()
+      let processID = try #require(try runningProgram.terminal.processID(of: "pbftscope"))
       try Tmux.shell("kill -TERM \(processID); kill -INT \(processID)")
-      try await mirroredTerminal.terminal.expectExit(status: 143)
+      try await runningProgram.terminal.expectExit(status: 143)
     }
 
     @Test(arguments: ["TSTP", "STOP"])
     func `a SIGINT sent while the program is suspended stops the run once the program resumes`(
       signal: String
     ) async throws {
-      let mirroredTerminal = try await startLongRun()
-      let processID = try #require(try mirroredTerminal.terminal.processID(of: "pbftscope"))
+      let runningProgram = try await startLongRun()
+      let processID = try #require(try runningProgram.terminal.processID(of: "pbftscope"))
       try Tmux.shell("kill -\(signal) \(processID)")
-      try await mirroredTerminal.terminal.eventually(
-        "the shell is back", mirroredTerminal.terminal.modes
+      try await runningProgram.terminal.eventually(
+        "the shell is back", runningProgram.terminal.terminalModes
       ) {
         !$0.hasSuffix("pbftscope")
       }
       try Tmux.shell("kill -INT \(processID); kill -CONT \(processID)")
       // Submit `fg` with Ctrl-J. Enter would not work, because SIGSTOP leaves the terminal in raw
       // mode.
-      try mirroredTerminal.terminal.type("fg")
-      try mirroredTerminal.terminal.press("C-j")
-      try await mirroredTerminal.terminal.waitForText("stopped at step")
-      try mirroredTerminal.terminal.press("q")
-      try await mirroredTerminal.terminal.expectExit(status: 0)
+      try runningProgram.terminal.type("fg")
+      try runningProgram.terminal.press("C-j")
+      try await runningProgram.terminal.waitForText("stopped at step")
+      try runningProgram.terminal.press("q")
+      try await runningProgram.terminal.expectExit(status: 0)
     }
 
     @Test
     func `closing the terminal during a long run ends the program and keeps the autosave file`()
       async throws
     {
-      let mirroredTerminal = try await startLongRun()
-      let displayedStep = try stepNumber(on: try mirroredTerminal.terminal.screen())
-      let processID = try #require(try mirroredTerminal.terminal.processID(of: "pbftscope"))
-      let journal = try #require(try mirroredTerminal.journalPaths().first)
-      try mirroredTerminal.terminal.close()
-      try await mirroredTerminal.terminal.eventually(
+      let runningProgram = try await startLongRun()
+      let displayedStep = try stepNumber(on: try runningProgram.terminal.screen())
+      let processID = try #require(try runningProgram.terminal.processID(of: "pbftscope"))
+      let autosavePath = try #require(try runningProgram.journalPaths().first)
+      try runningProgram.terminal.close()
+      try await runningProgram.terminal.eventually(
         "the program has ended", { kill(processID, 0) }
       ) {
         $0 != 0
       }
-      #expect(try MirroredTerminal.loadSession(at: journal).history.step >= displayedStep)
+      #expect(try MirroredTerminal.loadSession(at: autosavePath).history.step >= displayedStep)
     }
 
     @Test func `pasted commands run in order even if one of them is a long run`() async throws {
-      let mirroredTerminal = try await MirroredTerminal.launch(columns: 100, rows: 28)
-      try mirroredTerminal.terminal.type(":")
-      try mirroredTerminal.terminal.paste("load 300ms\nrun 60s\ncrash R0\n")
-      try await mirroredTerminal.terminal.waitForText("ran 3 pasted lines (last result: crash R0")
+      let runningProgram = try await MirroredTerminal.launch(columns: 100, rows: 28)
+      try runningProgram.terminal.type(":")
+      try runningProgram.terminal.paste("load 300ms\nrun 60s\ncrash R0\n")
+      try await runningProgram.terminal.waitForText("ran 3 pasted lines (last result: crash R0")
     }
 
     /// Writes a session file that is slow to load, and returns its path.
@@ -143,18 +143,18 @@ extension ProgramInTerminal {
     @Test func `cancelling the loading of a large session file keeps the current session open`()
       async throws
     {
-      var mirroredTerminal = try await MirroredTerminal.launch(columns: 100, rows: 28)
-      try mirroredTerminal.press(.right, "Right")
-      try await mirroredTerminal.waitUntilScreenMatches()
-      let path = try writeLongSession(mirroredTerminal.terminal)
-      try mirroredTerminal.terminal.type(":load \"\(path)\"")
-      try mirroredTerminal.terminal.press("Enter")
-      try await mirroredTerminal.terminal.waitForText("reading long.pbft: line 4 of ")
-      try mirroredTerminal.terminal.type("q")
-      try mirroredTerminal.terminal.press("Escape")
-      try await mirroredTerminal.terminal.waitForText("loading was cancelled")
-      try mirroredTerminal.press(.escape, "Escape")
-      try await mirroredTerminal.waitUntilScreenMatches()
+      var runningProgram = try await MirroredTerminal.launch(columns: 100, rows: 28)
+      try runningProgram.press(.right, "Right")
+      try await runningProgram.waitUntilScreenMatches()
+      let path = try writeLongSession(runningProgram.terminal)
+      try runningProgram.terminal.type(":load \"\(path)\"")
+      try runningProgram.terminal.press("Enter")
+      try await runningProgram.terminal.waitForText("reading long.pbft: line 4 of ")
+      try runningProgram.terminal.type("q")
+      try runningProgram.terminal.press("Escape")
+      try await runningProgram.terminal.waitForText("loading was cancelled")
+      try runningProgram.press(.escape, "Escape")
+      try await runningProgram.waitUntilScreenMatches()
     }
 
     @Test(arguments: ["", "resume "])

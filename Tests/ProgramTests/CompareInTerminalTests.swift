@@ -10,30 +10,30 @@ extension ProgramInTerminal {
     func `a lesson that compares the protocols is drawn correctly when stepping forwards and back`(
       columns: Int, rows: Int
     ) async throws {
-      var mirroredTerminal = try await MirroredTerminal.launch(
+      var runningProgram = try await MirroredTerminal.launch(
         demo: "demos/32-byzantine-fault-compared.pbft", columns: columns, rows: rows)
       var violationScreenCount = 0
       for stop in 1...7 {
-        try mirroredTerminal.press(.character(" "), "Space")
-        let screen = try await mirroredTerminal.waitUntilScreenMatches()
+        try runningProgram.press(.character(" "), "Space")
+        let screen = try await runningProgram.waitUntilScreenMatches()
         #expect(screen.contains(" \(stop)/7 "))
         #expect(screen.contains("─ VR") && screen.contains("─ Multi-Paxos"))
         if screen.contains("VIOLATED agreement") { violationScreenCount += 1 }
       }
       #expect(violationScreenCount >= 4)
       for _ in 0..<15 {
-        try mirroredTerminal.press(.left, "Left")
-        try await mirroredTerminal.waitUntilScreenMatches()
+        try runningProgram.press(.left, "Left")
+        try await runningProgram.waitUntilScreenMatches()
       }
       for _ in 0..<15 {
-        try mirroredTerminal.press(.right, "Right")
-        try await mirroredTerminal.waitUntilScreenMatches()
+        try runningProgram.press(.right, "Right")
+        try await runningProgram.waitUntilScreenMatches()
       }
-      try mirroredTerminal.press(.down, "Down")
-      try mirroredTerminal.press(.enter, "Enter")
-      #expect(try await mirroredTerminal.waitUntilScreenMatches().contains("R2 "))
-      try mirroredTerminal.press(.escape, "Escape")
-      #expect(try await mirroredTerminal.waitUntilScreenMatches().contains("─ Multi-Paxos"))
+      try runningProgram.press(.down, "Down")
+      try runningProgram.press(.enter, "Enter")
+      #expect(try await runningProgram.waitUntilScreenMatches().contains("R2 "))
+      try runningProgram.press(.escape, "Escape")
+      #expect(try await runningProgram.waitUntilScreenMatches().contains("─ Multi-Paxos"))
     }
   }
 }

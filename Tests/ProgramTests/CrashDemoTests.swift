@@ -11,30 +11,30 @@ extension ProgramInTerminal {
     func `the replica panes match the simulation at every step of the primary-crash demo`(
       columns: Int, rows: Int
     ) async throws {
-      var mirroredTerminal = try await MirroredTerminal.launch(
+      var runningProgram = try await MirroredTerminal.launch(
         demo: "2-primary-crash.pbft", columns: columns, rows: rows)
 
       // Each press of Space runs the simulation to the next lesson stop, where it waits for the
       // user.
-      while !mirroredTerminal.hasExecuted(3, at: 2, in: 1) {
-        try mirroredTerminal.press(.character(" "), "Space")
-        if mirroredTerminal.model.tab != .cluster { try mirroredTerminal.type("C") }
-        mirroredTerminal.expectPanes(try await mirroredTerminal.waitUntilScreenMatches())
+      while !runningProgram.hasExecuted(3, at: 2, in: 1) {
+        try runningProgram.press(.character(" "), "Space")
+        if runningProgram.model.tab != .cluster { try runningProgram.type("C") }
+        runningProgram.expectPanesMatchReplicas(try await runningProgram.waitUntilScreenMatches())
       }
-      let lastStep = mirroredTerminal.model.history.step
+      let lastStep = runningProgram.model.history.step
       #expect(lastStep > 100)
-      try mirroredTerminal.press(.home, "Home")
-      try await mirroredTerminal.waitUntilScreenMatches()
-      #expect(mirroredTerminal.model.history.step == 0)
+      try runningProgram.press(.home, "Home")
+      try await runningProgram.waitUntilScreenMatches()
+      #expect(runningProgram.model.history.step == 0)
 
-      while mirroredTerminal.model.history.step < lastStep {
-        try mirroredTerminal.press(.right, "Right")
-        mirroredTerminal.expectPanes(try await mirroredTerminal.waitUntilScreenMatches())
+      while runningProgram.model.history.step < lastStep {
+        try runningProgram.press(.right, "Right")
+        runningProgram.expectPanesMatchReplicas(try await runningProgram.waitUntilScreenMatches())
       }
-      #expect(mirroredTerminal.hasExecuted(3, at: 2, in: 1))
-      while mirroredTerminal.model.history.step > 0 {
-        try mirroredTerminal.press(.left, "Left")
-        mirroredTerminal.expectPanes(try await mirroredTerminal.waitUntilScreenMatches())
+      #expect(runningProgram.hasExecuted(3, at: 2, in: 1))
+      while runningProgram.model.history.step > 0 {
+        try runningProgram.press(.left, "Left")
+        runningProgram.expectPanesMatchReplicas(try await runningProgram.waitUntilScreenMatches())
       }
     }
   }
@@ -47,7 +47,7 @@ extension MirroredTerminal {
   }
 
   /// Checks that each pane on the screen shows its replica's view, watermarks and phases.
-  fileprivate func expectPanes(_ screen: String) {
+  fileprivate func expectPanesMatchReplicas(_ screen: String) {
     let rows = screen.split(separator: "\n", omittingEmptySubsequences: false).dropFirst()
     let paneWidth = size.columns / 4
     for (index, replica) in model.world.replicas.enumerated() {

@@ -8,37 +8,37 @@ extension ProgramInTerminal {
     @Test func `the screen stays correct when rapid resizes interleave with key presses`()
       async throws
     {
-      var mirroredTerminal = try await MirroredTerminal.launch()
+      var runningProgram = try await MirroredTerminal.launch()
       var random = SeededRandom(seed: 3)
       for _ in 0..<40 {
-        try mirroredTerminal.resize(
+        try runningProgram.resize(
           columns: 1 + random.integer(below: 180), rows: 1 + random.integer(below: 60))
-        try mirroredTerminal.press(.right, "Right")
+        try runningProgram.press(.right, "Right")
       }
-      try mirroredTerminal.resize(columns: 90, rows: 26)
-      try await mirroredTerminal.waitUntilScreenMatches()
+      try runningProgram.resize(columns: 90, rows: 26)
+      try await runningProgram.waitUntilScreenMatches()
     }
 
     @Test func `the screen stays correct when a key is held down`() async throws {
-      var mirroredTerminal = try await MirroredTerminal.launch()
+      var runningProgram = try await MirroredTerminal.launch()
       for key in ["l", "n", "h", "]", "c", "t"] {
-        try mirroredTerminal.type(String(repeating: key, count: 60))
-        try await mirroredTerminal.waitUntilScreenMatches()
+        try runningProgram.type(String(repeating: key, count: 60))
+        try await runningProgram.waitUntilScreenMatches()
       }
     }
 
     @Test func `the screen stays correct after random clicks and scrolling`() async throws {
-      var mirroredTerminal = try await MirroredTerminal.launch()
-      try mirroredTerminal.type("llllll")
+      var runningProgram = try await MirroredTerminal.launch()
+      try runningProgram.type("llllll")
       var random = SeededRandom(seed: 5)
       // Avoid the last row, where a click could quit the program or start a run.
       for _ in 0..<60 {
         let button = [0, 0, 0, 1, 2, 64, 65][random.integer(below: 7)]
-        try mirroredTerminal.click(
+        try runningProgram.click(
           random.integer(below: 80), random.integer(below: 23), button: button)
       }
-      try mirroredTerminal.click(500, 200)
-      try await mirroredTerminal.waitUntilScreenMatches()
+      try runningProgram.click(500, 200)
+      try await runningProgram.waitUntilScreenMatches()
     }
 
     @Test
@@ -46,17 +46,17 @@ extension ProgramInTerminal {
       `pressing the letter keys one after another does not corrupt the screen`()
       async throws
     {
-      var mirroredTerminal = try await MirroredTerminal.launch()
+      var runningProgram = try await MirroredTerminal.launch()
       // The test skips q (quit), s (write files) and S (list demos). It predicts the screen with an
       // in-process model, which cannot write files or list demos.
       let letters = "abcdefghijklmnoprtuvwxyzABCDEFGHIJKLMNOPQRTUVWXYZ"
       for letter in letters {
-        try mirroredTerminal.type(String(letter))
-        try await mirroredTerminal.waitUntilScreenMatches()
+        try runningProgram.type(String(letter))
+        try await runningProgram.waitUntilScreenMatches()
       }
-      try mirroredTerminal.type("?" + letters)
-      try mirroredTerminal.press(.escape, "Escape")
-      try await mirroredTerminal.waitUntilScreenMatches()
+      try runningProgram.type("?" + letters)
+      try runningProgram.press(.escape, "Escape")
+      try await runningProgram.waitUntilScreenMatches()
     }
 
     @Test(arguments: [
@@ -66,21 +66,21 @@ extension ProgramInTerminal {
     func `invalid input keeps the command palette open until Esc is pressed`(text: String)
       async throws
     {
-      var mirroredTerminal = try await MirroredTerminal.launch()
-      let initialScreen = try mirroredTerminal.terminal.screen()
+      var runningProgram = try await MirroredTerminal.launch()
+      let initialScreen = try runningProgram.terminal.screen()
 
-      try mirroredTerminal.type(":" + text)
-      try await mirroredTerminal.waitUntilScreenMatches()
-      try mirroredTerminal.press(.enter, "Enter")
-      let screenAfterEnter = try await mirroredTerminal.waitUntilScreenMatches()
+      try runningProgram.type(":" + text)
+      try await runningProgram.waitUntilScreenMatches()
+      try runningProgram.press(.enter, "Enter")
+      let screenAfterEnter = try await runningProgram.waitUntilScreenMatches()
       #expect(screenAfterEnter.contains("Command"))
-      try mirroredTerminal.press(.escape, "Escape")
-      try await mirroredTerminal.waitUntilScreenMatches()
-      #expect(mirroredTerminal.model.overlay == nil)
+      try runningProgram.press(.escape, "Escape")
+      try await runningProgram.waitUntilScreenMatches()
+      #expect(runningProgram.model.overlay == nil)
 
-      try mirroredTerminal.type("hl")
-      try await mirroredTerminal.waitUntilScreenMatches()
-      #expect(try mirroredTerminal.terminal.screen().count == initialScreen.count)
+      try runningProgram.type("hl")
+      try await runningProgram.waitUntilScreenMatches()
+      #expect(try runningProgram.terminal.screen().count == initialScreen.count)
     }
   }
 }

@@ -17,16 +17,16 @@ extension ProgramInTerminal {
       async throws
     {
       let line = damagedLine.replacing("␀", with: "\u{0}")
-      var mirroredTerminal = try await MirroredTerminal.launch()
-      for _ in 0..<4 { try mirroredTerminal.press(.right, "Right") }
-      try await mirroredTerminal.waitUntilScreenMatches()
-      try mirroredTerminal.kill()
-      let journal = try #require(try mirroredTerminal.journalPaths().first)
+      var runningProgram = try await MirroredTerminal.launch()
+      for _ in 0..<4 { try runningProgram.press(.right, "Right") }
+      try await runningProgram.waitUntilScreenMatches()
+      try runningProgram.kill()
+      let journal = try #require(try runningProgram.journalPaths().first)
       let intactText = try String(contentsOfFile: journal, encoding: .utf8)
       #expect(intactText.hasSuffix("\n"))
       try (intactText + line).write(toFile: journal, atomically: false, encoding: .utf8)
 
-      var resumedTerminal = try await mirroredTerminal.resumed(
+      var resumedTerminal = try await runningProgram.restartProgram(
         expecting: "ignored the last line")
 
       #expect(resumedTerminal.model.history.step == 5)
@@ -40,18 +40,18 @@ extension ProgramInTerminal {
     @Test func `no journal is written before the simulation changes, or with --no-journal`()
       async throws
     {
-      var mirroredTerminal = try await MirroredTerminal.launch()
-      try mirroredTerminal.type("?")
-      try await mirroredTerminal.waitUntilScreenMatches()
-      #expect(try mirroredTerminal.journalPaths() == [])
-      try mirroredTerminal.kill()
-      let terminal = mirroredTerminal.terminal
+      var runningProgram = try await MirroredTerminal.launch()
+      try runningProgram.type("?")
+      try await runningProgram.waitUntilScreenMatches()
+      #expect(try runningProgram.journalPaths() == [])
+      try runningProgram.kill()
+      let terminal = runningProgram.terminal
       try terminal.restart()
       try terminal.runProgram("--no-journal")
       try await terminal.waitForText("q quit")
       try terminal.press("Right", "Right")
       try await terminal.waitForText("step 3")
-      #expect(try mirroredTerminal.journalPaths() == [])
+      #expect(try runningProgram.journalPaths() == [])
       try terminal.press("q")
       try await terminal.expectExit(status: 0)
       try terminal.runProgram("resume")
@@ -61,11 +61,11 @@ extension ProgramInTerminal {
 
     @Test func `a session in use by another process is listed but cannot be resumed`() async throws
     {
-      var mirroredTerminal = try await MirroredTerminal.launch()
-      try mirroredTerminal.press(.right, "Right")
-      try await mirroredTerminal.waitUntilScreenMatches()
+      var runningProgram = try await MirroredTerminal.launch()
+      try runningProgram.press(.right, "Right")
+      try await runningProgram.waitUntilScreenMatches()
       let program = builtProgramPath("pbftscope")
-      let environment = "XDG_STATE_HOME='\(mirroredTerminal.terminal.stateHome)'"
+      let environment = "XDG_STATE_HOME='\(runningProgram.terminal.stateHome)'"
       let sessionListing = try Tmux.shell("\(environment) '\(program)' resume --list")
       #expect(
         sessionListing.contains(
@@ -75,7 +75,7 @@ extension ProgramInTerminal {
       #expect(resumeOutput.contains("is open in a running program"))
       #expect(resumeOutput.hasSuffix("\n2"), "\(resumeOutput)")
 
-      try mirroredTerminal.kill()
+      try runningProgram.kill()
       let listAfterKill = try Tmux.shell("\(environment) '\(program)' resume --list")
       #expect(
         !listAfterKill.contains("open now") && listAfterKill.contains("step 2"), "\(listAfterKill)")
@@ -134,40 +134,40 @@ extension ProgramInTerminal {
     @Test func `autosave writes the unsaved steps once the journal folder is writable again`()
       async throws
     {
-      var mirroredTerminal = try await MirroredTerminal.launch(columns: 200)
-      let folder = mirroredTerminal.terminal.stateHome + "/pbftscope"
+      var runningProgram = try await MirroredTerminal.launch(columns: 200)
+      let folder = runningProgram.terminal.stateHome + "/pbftscope"
       let movedFolderPath = folder + "-hidden"
       // Temporarily replace the journal folder with a regular file.
       try FileManager.default.moveItem(atPath: folder, toPath: movedFolderPath)
       try "no folder".write(toFile: folder, atomically: false, encoding: .utf8)
-      try mirroredTerminal.press(.right, "Right")
-      try await mirroredTerminal.terminal.waitForText("autosave is paused: ")
+      try runningProgram.press(.right, "Right")
+      try await runningProgram.terminal.waitForText("autosave is paused: ")
       try FileManager.default.removeItem(atPath: folder)
       try FileManager.default.moveItem(atPath: movedFolderPath, toPath: folder)
-      try await mirroredTerminal.terminal.eventually(
+      try await runningProgram.terminal.eventually(
         "it is journalled again",
         {
-          try mirroredTerminal.press(.right, "Right")
-          return try mirroredTerminal.journalPaths().count
+          try runningProgram.press(.right, "Right")
+          return try runningProgram.journalPaths().count
         }
       ) { $0 == 1 }
       // The next key press clears the autosave message.
-      try mirroredTerminal.press(.left, "Left")
-      try await mirroredTerminal.waitUntilScreenMatches()
+      try runningProgram.press(.left, "Left")
+      try await runningProgram.waitUntilScreenMatches()
       #expect(
-        try mirroredTerminal.loadedJournal().history.world == mirroredTerminal.model.history.world)
+        try runningProgram.loadedJournal().history.world == runningProgram.model.history.world)
     }
 
     @Test func `a deleted journal is rewritten in full`() async throws {
-      var mirroredTerminal = try await MirroredTerminal.launch()
-      for _ in 0..<3 { try mirroredTerminal.press(.right, "Right") }
-      try await mirroredTerminal.waitUntilScreenMatches()
-      try FileManager.default.removeItem(atPath: mirroredTerminal.terminal.stateHome + "/pbftscope")
-      #expect(try mirroredTerminal.journalPaths() == [])
-      try mirroredTerminal.press(.right, "Right")
-      try await mirroredTerminal.waitUntilScreenMatches()
+      var runningProgram = try await MirroredTerminal.launch()
+      for _ in 0..<3 { try runningProgram.press(.right, "Right") }
+      try await runningProgram.waitUntilScreenMatches()
+      try FileManager.default.removeItem(atPath: runningProgram.terminal.stateHome + "/pbftscope")
+      #expect(try runningProgram.journalPaths() == [])
+      try runningProgram.press(.right, "Right")
+      try await runningProgram.waitUntilScreenMatches()
       #expect(
-        try mirroredTerminal.loadedJournal().history.world == mirroredTerminal.model.history.world)
+        try runningProgram.loadedJournal().history.world == runningProgram.model.history.world)
     }
 
     @Test func `the journal ends with a complete line when the disk fills up`() async throws {
@@ -222,27 +222,27 @@ extension MirroredTerminal {
 
   /// Kills the program, resumes its session in a new process, and checks that the screen is
   /// restored.
-  func killedAndResumed() async throws -> MirroredTerminal {
+  func killAndResume() async throws -> MirroredTerminal {
     try kill()
-    return try await resumed(expecting: "resumed the last session")
+    return try await restartProgram(expecting: "resumed the last session")
   }
 
   /// Restarts the killed program, waits for `message` to appear, and checks that the screen is
   /// restored.
   ///
   /// Use the returned terminal for the rest of the test.
-  func resumed(
+  func restartProgram(
     _ arguments: String = "resume", expecting message: String
   ) async throws -> MirroredTerminal {
     try terminal.restart()
     try terminal.runProgram(arguments)
     try await terminal.waitForText(message)
     let model = Model(history: model.history, lesson: model.lesson)
-    var mirroredTerminal = MirroredTerminal(terminal: terminal, model: model, size: size)
-    try mirroredTerminal.resize(columns: size.columns, rows: size.rows)
+    var runningProgram = MirroredTerminal(terminal: terminal, model: model, size: size)
+    try runningProgram.resize(columns: size.columns, rows: size.rows)
     // The next key press clears the status message.
-    try mirroredTerminal.press(.escape, "Escape")
-    try await mirroredTerminal.waitUntilScreenMatches()
-    return mirroredTerminal
+    try runningProgram.press(.escape, "Escape")
+    try await runningProgram.waitUntilScreenMatches()
+    return runningProgram
   }
 }

@@ -38,7 +38,7 @@ import TmuxSupport
 private struct JournalledModel {
   private(set) var model: Model
   private(set) var journal: String
-  private var random: SplitMix64
+  private var randomGenerator: SplitMix64
   private var scenario: Scenario
   private var writer = SessionWriter()
   private var savedSessions: [String] = []
@@ -47,7 +47,7 @@ private struct JournalledModel {
   private(set) var maxBranchCount = 1
 
   init(seed: UInt64) throws {
-    random = SplitMix64(seed)
+    randomGenerator = SplitMix64(seed)
     stepLimit = seed % 4 == 0 ? 60 : 5_000
     let demos = ["2-primary-crash.pbft", "5-what-if.pbft", nil]
     if let demo = demos[Int(seed % 3)] {
@@ -69,7 +69,7 @@ private struct JournalledModel {
   // MARK: Random input
 
   private mutating func randomInteger(below bound: Int) -> Int {
-    Int.random(in: 0..<bound, using: &random)
+    Int.random(in: 0..<bound, using: &randomGenerator)
   }
   private mutating func pick<Value>(_ values: [Value]) -> Value {
     values[randomInteger(below: values.count)]
@@ -152,11 +152,13 @@ private struct JournalledModel {
 
   /// Saves the current session, or replaces it with a session that was saved earlier.
   private mutating func saveOrLoad() {
-    guard randomInteger(below: 3) == 0, let text = savedSessions.randomElement(using: &random),
+    guard randomInteger(below: 3) == 0,
+      let text = savedSessions.randomElement(using: &randomGenerator),
       let loadedSession = try? SessionReader.read(text, limit: stepLimit)
     else {
       savedSessions.append(
-        SessionWriter.fileContents(scenario, model.history, reached: reachedStops, program: "0.1"))
+        SessionWriter.fileContents(
+          scenario, model.history, reached: reachedLessonStops, program: "0.1"))
       return
     }
     updateJournal()
@@ -166,40 +168,41 @@ private struct JournalledModel {
   private mutating func open(_ loaded: SessionReader.LoadedSession, journal text: String) {
     let lesson =
       loaded.scenario.lines.isEmpty
-      ? nil : Lesson(loaded.scenario, reachedStops: loaded.reachedStops.map(\.moment))
+      ? nil
+      : Lesson(loaded.scenario, reachedStops: loaded.reachedLessonStops.map(\.historyPosition))
     model.open(loaded.history, lesson)
     guard let session = loaded.scenario.session else { preconditionFailure("no session was saved") }
     writer = SessionWriter(
-      continuing: session, model.history, reached: reachedStops, program: "0.1")
+      continuing: session, model.history, reached: reachedLessonStops, program: "0.1")
     journal = text
   }
 
   // MARK: Journalling
 
   /// The lesson stops (points where the lesson waits for the user) that have been reached so far.
-  private var reachedStops: [ReachedLessonStop] {
+  private var reachedLessonStops: [ReachedLessonStop] {
     (model.lesson?.stopPositionsToSave ?? []).enumerated().map {
       ReachedLessonStop($0.offset + 1, $0.element)
     }
   }
 
   mutating func updateJournal() {
-    journal += writer.lines(model.history, reached: reachedStops).map { $0 + "\n" }.joined()
+    journal += writer.lines(model.history, reached: reachedLessonStops).map { $0 + "\n" }.joined()
   }
 
   mutating func checkResumable() throws {
     let savedFile = SessionWriter.fileContents(
-      scenario, model.history, reached: reachedStops, program: "0.1")
+      scenario, model.history, reached: reachedLessonStops, program: "0.1")
     for text in [journal, savedFile] {
       let loadedSession = try SessionReader.read(text, limit: stepLimit)
       let difference = Self.difference(model.history, loadedSession.history)
       if let difference { throw ReplayMismatch(description: difference) }
-      if loadedSession.reachedStops != reachedStops {
+      if loadedSession.reachedLessonStops != reachedLessonStops {
         throw ReplayMismatch(description: "other stops")
       }
       #expect(
         SessionWriter.fileContents(
-          scenario, loadedSession.history, reached: reachedStops, program: "0.1")
+          scenario, loadedSession.history, reached: reachedLessonStops, program: "0.1")
           == savedFile)
     }
     if randomInteger(below: 2) == 0 {
@@ -215,10 +218,11 @@ private struct JournalledModel {
       return "branches \(actual.branches.map(\.name)), not \(expected.branches.map(\.name))"
     }
     for (index, (branch, actualBranch)) in zip(expected.branches, actual.branches).enumerated() {
-      let end = Moment(branch: index, step: branch.end)
+      let branchEnd = Moment(branch: index, step: branch.end)
       guard branch.parent == actualBranch.parent, branch.forkStep == actualBranch.forkStep,
         branch.end == actualBranch.end,
-        branch.marks == actualBranch.marks, expected.world(at: end) == actual.world(at: end)
+        branch.eventFlagsByStep == actualBranch.eventFlagsByStep,
+        expected.world(at: branchEnd) == actual.world(at: branchEnd)
       else { return "\(branch.name) is another" }
       let noteLengths = (
         branch.notes.map(\.text.utf8.count), actualBranch.notes.map(\.text.utf8.count)

@@ -9,9 +9,9 @@ extension ProgramInTerminal {
     @Test func `launching without arguments shows a primary and three backups`()
       async throws
     {
-      let mirroredTerminal = try await MirroredTerminal.launch()
+      let runningProgram = try await MirroredTerminal.launch()
 
-      let screen = try mirroredTerminal.terminal.screen()
+      let screen = try runningProgram.terminal.screen()
 
       for expectedText in [
         "R0 ★ primary", "R1 backup", "R2 backup", "R3 backup", "y why", "Waiting for", "q quit",
@@ -27,11 +27,11 @@ extension ProgramInTerminal {
     func `the program adapts its colours to the terminal type without changing the text`(
       environment: String, escapeSequence: String
     ) async throws {
-      var mirroredTerminal = try await MirroredTerminal.launch(environment: environment)
-      try mirroredTerminal.type("llll")
-      try await mirroredTerminal.waitUntilScreenMatches()
+      var runningProgram = try await MirroredTerminal.launch(environment: environment)
+      try runningProgram.type("llll")
+      try await runningProgram.waitUntilScreenMatches()
 
-      let screen = try mirroredTerminal.terminal.colouredScreen()
+      let screen = try runningProgram.terminal.colouredScreen()
 
       #expect(screen.contains(escapeSequence))
       if escapeSequence == "[1m" { #expect(!screen.contains("[38;5;") && !screen.contains("[33m")) }
@@ -41,17 +41,18 @@ extension ProgramInTerminal {
     func `a terminal without line-drawing characters gets plain ASCII`(environment: String)
       async throws
     {
-      var mirroredTerminal = try await MirroredTerminal.launch(
+      var runningProgram = try await MirroredTerminal.launch(
         environment: environment, glyphs: .ascii)
-      try mirroredTerminal.type("llll")
+      try runningProgram.type("llll")
 
-      let screen = try await mirroredTerminal.waitUntilScreenMatches()
+      let screen = try await runningProgram.waitUntilScreenMatches()
 
       #expect(screen.unicodeScalars.allSatisfy { $0.isASCII })
     }
 
     @Test(arguments: [
-      ("-u TERM", ConsoleError.termNotSet), ("TERM=", .termNotSet), ("TERM=dumb", .dumb("dumb")),
+      ("-u TERM", ConsoleError.termNotSet), ("TERM=", .termNotSet),
+      ("TERM=dumb", .dumbTerminal("dumb")),
       ("TERM=nonsense", .unknownTerminalType("nonsense")),
     ])
     func `an unusable TERM gives a one-line error with a suggestion`(
@@ -59,7 +60,7 @@ extension ProgramInTerminal {
     ) async throws {
       let terminal = try Tmux(columns: 140)
       try await terminal.waitForText("$")
-      let modes = try terminal.modes()
+      let modes = try terminal.terminalModes()
 
       try terminal.runProgram(prefix: "env \(environment)")
 
@@ -68,7 +69,7 @@ extension ProgramInTerminal {
       #expect(errorLine.contains("try: TERM="))
       try await terminal.waitForText(errorLine + "; or `pbftscope --plain`\n$")
       try await terminal.expectExit(status: 2)
-      #expect(try terminal.modes() == modes)
+      #expect(try terminal.terminalModes() == modes)
     }
 
     @Test func `"pbftscope demos" lists the demos under topic headings when run in a terminal`()
@@ -86,7 +87,9 @@ extension ProgramInTerminal {
       #expect(!screen.contains("  [View changes]"))
     }
 
-    @Test func `an exercise that was solved in an earlier session is still shown as solved`() async throws {
+    @Test func `an exercise that was solved in an earlier session is still shown as solved`()
+      async throws
+    {
       let terminal = try Tmux()
       let folder = terminal.stateHome + "/pbftscope"
       try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
@@ -117,10 +120,10 @@ extension ProgramInTerminal {
     func `every way of exiting restores the terminal's modes`(method: ExitMethod) async throws {
       let terminal = try Tmux()
       try await terminal.waitForText("$")
-      let (modes, initialSttySettings) = (try terminal.modes(), try terminal.sttySettings())
+      let (modes, initialSttySettings) = (try terminal.terminalModes(), try terminal.sttySettings())
       try terminal.runProgram()
       try await terminal.waitForText("q quit")
-      #expect(try terminal.modes().hasPrefix("alternate 1 cursor 0 mouse 1"))
+      #expect(try terminal.terminalModes().hasPrefix("alternate 1 cursor 0 mouse 1"))
       let processID = try #require(try terminal.processID(of: "pbftscope"))
 
       let expectedStatus: Int
@@ -140,7 +143,9 @@ extension ProgramInTerminal {
       }
 
       try await terminal.expectExit(status: expectedStatus)
-      try await terminal.eventually("its modes are as before", terminal.modes) { $0 == modes }
+      try await terminal.eventually("its modes are as before", terminal.terminalModes) {
+        $0 == modes
+      }
       try await terminal.eventually("its line is as before", terminal.sttySettings) {
         $0 == initialSttySettings
       }

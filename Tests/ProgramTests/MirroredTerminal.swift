@@ -27,12 +27,12 @@ struct MirroredTerminal {
     let path = demo.map { repositoryPath($0.contains("/") ? $0 : "demos/\($0)") }
     try terminal.runProgram("--no-motion " + (path.map { "'\($0)'" } ?? ""))
     let size = Size(columns: columns, rows: rows)
-    var mirroredTerminal = MirroredTerminal(
+    var runningProgram = MirroredTerminal(
       terminal: terminal, model: try initialModel(path, glyphs), size: size)
-    mirroredTerminal.model.preferences.showsAnimations = false
-    _ = mirroredTerminal.model.update(.resize(size))
-    try await mirroredTerminal.waitUntilScreenMatches()
-    return mirroredTerminal
+    runningProgram.model.preferences.showsAnimations = false
+    _ = runningProgram.model.update(.resize(size))
+    try await runningProgram.waitUntilScreenMatches()
+    return runningProgram
   }
 
   private static func initialModel(_ path: String?, _ glyphs: Glyphs) throws -> Model {
@@ -40,11 +40,11 @@ struct MirroredTerminal {
       let scenario = try Scenario(parsing: String(contentsOfFile: path, encoding: .utf8))
       var model = Model(
         history: History(scenario.configuration), lesson: Lesson(scenario), glyphs: glyphs)
-      let folder = repositoryPath("demos")
+      let demosFolder = repositoryPath("demos")
       let scenarioFolder = URL(fileURLWithPath: path).deletingLastPathComponent().path
       model.scenarioLibrary.demos =
-        try (scenarioFolder == folder ? [] : demos(in: scenarioFolder, .lesson))
-        + DemoFile.Kind.allCases.flatMap { try demos(in: "\(folder)/\($0.folder)", $0) }
+        try (scenarioFolder == demosFolder ? [] : demos(in: scenarioFolder, .lesson))
+        + DemoFile.Kind.allCases.flatMap { try demos(in: "\(demosFolder)/\($0.folder)", $0) }
       model.openFilePath = path
       model.scenarioLibrary.isAutosaved = true
       return model

@@ -15,24 +15,24 @@ extension ProgramInTerminal {
       // The header abbreviates the epoch and the cluster size when space is short.
       let epochOneHeaderPattern = try Regex(
         "^ (e1|epoch 1,) (n=\(replicaCountAfter)|\(replicaCountAfter) replicas) ")
-      var mirroredTerminal = try await MirroredTerminal.launch(
+      var runningProgram = try await MirroredTerminal.launch(
         demo: "Tests/IntegrationTests/ScenarioFiles/members-\(scenario).pbft", columns: 80, rows: 24
       )
-      try mirroredTerminal.press(.character(" "), "Space")
-      try await mirroredTerminal.waitUntilScreenMatches()
-      try mirroredTerminal.type(":back view")
-      try mirroredTerminal.press(.enter, "Enter")
-      #expect(try await mirroredTerminal.waitUntilScreenMatches().contains(epochOneHeaderPattern))
+      try runningProgram.press(.character(" "), "Space")
+      try await runningProgram.waitUntilScreenMatches()
+      try runningProgram.type(":back view")
+      try runningProgram.press(.enter, "Enter")
+      #expect(try await runningProgram.waitUntilScreenMatches().contains(epochOneHeaderPattern))
       for _ in 0..<12 {
-        try mirroredTerminal.press(.left, "Left")
-        try await mirroredTerminal.waitUntilScreenMatches()
+        try runningProgram.press(.left, "Left")
+        try await runningProgram.waitUntilScreenMatches()
       }
-      #expect(try await mirroredTerminal.waitUntilScreenMatches().contains(headerBefore))
+      #expect(try await runningProgram.waitUntilScreenMatches().contains(headerBefore))
       for _ in 0..<24 {
-        try mirroredTerminal.press(.right, "Right")
-        try await mirroredTerminal.waitUntilScreenMatches()
+        try runningProgram.press(.right, "Right")
+        try await runningProgram.waitUntilScreenMatches()
       }
-      #expect(try await mirroredTerminal.waitUntilScreenMatches().contains(epochOneHeaderPattern))
+      #expect(try await runningProgram.waitUntilScreenMatches().contains(epochOneHeaderPattern))
     }
   }
 }

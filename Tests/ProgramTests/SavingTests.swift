@@ -11,66 +11,66 @@ extension ProgramInTerminal {
     @Test func `the export command in the command palette writes the run as an SVG figure`()
       async throws
     {
-      var mirroredTerminal = try await MirroredTerminal.launch(
+      var runningProgram = try await MirroredTerminal.launch(
         demo: "2-primary-crash.pbft", columns: 100, rows: 30)
-      try mirroredTerminal.press(.character(" "), "Space")
-      let path = try mirroredTerminal.scratchFile("figure.svg")
-      try await mirroredTerminal.runCommand("export \"\(path)\" --seq 1", expecting: "exported: ")
+      try runningProgram.press(.character(" "), "Space")
+      let path = try runningProgram.scratchFile("figure.svg")
+      try await runningProgram.runCommand("export \"\(path)\" --seq 1", expecting: "exported: ")
       #expect(try String(contentsOfFile: path, encoding: .utf8).contains("Seq 1 in view 0"))
     }
 
     @Test func `a saved session reopens at the step where it was saved`() async throws {
-      var mirroredTerminal = try await MirroredTerminal.launch(
+      var runningProgram = try await MirroredTerminal.launch(
         demo: "2-primary-crash.pbft", columns: 100, rows: 30)
-      try mirroredTerminal.press(.character(" "), "Space")
-      try mirroredTerminal.press(.character(" "), "Space")
-      for _ in 0..<5 { try mirroredTerminal.press(.left, "Left") }
-      try mirroredTerminal.type("C2c")
-      try mirroredTerminal.press(.right, "Right")
-      try await mirroredTerminal.waitUntilScreenMatches()
-      let path = try mirroredTerminal.scratchFile("session.pbft")
+      try runningProgram.press(.character(" "), "Space")
+      try runningProgram.press(.character(" "), "Space")
+      for _ in 0..<5 { try runningProgram.press(.left, "Left") }
+      try runningProgram.type("C2c")
+      try runningProgram.press(.right, "Right")
+      try await runningProgram.waitUntilScreenMatches()
+      let path = try runningProgram.scratchFile("session.pbft")
 
-      try await mirroredTerminal.runCommand("save \"\(path)\"", expecting: "saved: ")
-      let savedModel = mirroredTerminal.model
-      try mirroredTerminal.press(.right, "Right")
-      try await mirroredTerminal.waitUntilScreenMatches()
-      try mirroredTerminal.terminal.press("q")
-      try await mirroredTerminal.terminal.expectExit(status: 0)
+      try await runningProgram.runCommand("save \"\(path)\"", expecting: "saved: ")
+      let savedModel = runningProgram.model
+      try runningProgram.press(.right, "Right")
+      try await runningProgram.waitUntilScreenMatches()
+      try runningProgram.terminal.press("q")
+      try await runningProgram.terminal.expectExit(status: 0)
 
       let reopenedProgram = try await savedModel.expectOpened(
-        in: mirroredTerminal, "'\(path)'", message: "q quit")
+        in: runningProgram, "'\(path)'", message: "q quit")
       #expect(reopenedProgram.model.history.step == savedModel.history.step)
       #expect(reopenedProgram.model.history.branches.count == 2)
       let loaded = try SessionReader.read(String(contentsOfFile: path, encoding: .utf8))
       #expect(loaded.history.world == savedModel.history.world)
-      #expect(loaded.reachedStops.count == 2)
+      #expect(loaded.reachedLessonStops.count == 2)
       // Space must resume the lesson, not start it again.
-      var continuedProgram = reopenedProgram
-      try continuedProgram.press(.character(" "), "Space")
-      try await continuedProgram.waitUntilScreenMatches()
+      var resumedProgram = reopenedProgram
+      try resumedProgram.press(.character(" "), "Space")
+      try await resumedProgram.waitUntilScreenMatches()
     }
 
     @Test func `loading a session from the command palette replaces the current session`()
       async throws
     {
-      var mirroredTerminal = try await MirroredTerminal.launch()
-      for _ in 0..<5 { try mirroredTerminal.press(.right, "Right") }
-      let path = try mirroredTerminal.scratchFile("session.pbft")
-      try await mirroredTerminal.runCommand("save \"\(path)\"", expecting: "saved: ")
-      let savedModel = mirroredTerminal.model
-      for _ in 0..<5 { try mirroredTerminal.press(.right, "Right") }
-      try await mirroredTerminal.waitUntilScreenMatches()
+      var runningProgram = try await MirroredTerminal.launch()
+      for _ in 0..<5 { try runningProgram.press(.right, "Right") }
+      let path = try runningProgram.scratchFile("session.pbft")
+      try await runningProgram.runCommand("save \"\(path)\"", expecting: "saved: ")
+      let savedModel = runningProgram.model
+      for _ in 0..<5 { try runningProgram.press(.right, "Right") }
+      try await runningProgram.waitUntilScreenMatches()
 
-      try mirroredTerminal.type(":load \"\(path)\"")
-      try mirroredTerminal.terminal.press("Enter")
-      try await mirroredTerminal.terminal.waitForText("loaded: ")
-      let reloadedProgram = try await savedModel.expectOpened(in: mirroredTerminal)
+      try runningProgram.type(":load \"\(path)\"")
+      try runningProgram.terminal.press("Enter")
+      try await runningProgram.terminal.waitForText("loaded: ")
+      let reloadedProgram = try await savedModel.expectOpened(in: runningProgram)
 
-      var continuedProgram = reloadedProgram
-      try continuedProgram.press(.right, "Right")
-      try await continuedProgram.waitUntilScreenMatches()
+      var resumedProgram = reloadedProgram
+      try resumedProgram.press(.right, "Right")
+      try await resumedProgram.waitUntilScreenMatches()
       // The session that `load` replaced is still complete in its own autosave journal.
-      let finalSteps = try continuedProgram.journalPaths().map { path in
+      let finalSteps = try resumedProgram.journalPaths().map { path in
         try SessionReader.read(String(contentsOfFile: path, encoding: .utf8)).history.step
       }
       #expect(finalSteps.sorted() == [7, 11])
@@ -79,28 +79,28 @@ extension ProgramInTerminal {
       let textWithTitle =
         "title \"By hand\"\n" + (try String(contentsOfFile: path, encoding: .utf8))
       try textWithTitle.write(toFile: path, atomically: false, encoding: .utf8)
-      try mirroredTerminal.type(":load \"\(path)\"")
-      try mirroredTerminal.terminal.press("Enter")
-      try await mirroredTerminal.terminal.waitForText(
+      try runningProgram.type(":load \"\(path)\"")
+      try runningProgram.terminal.press("Enter")
+      try await runningProgram.terminal.waitForText(
         "the file was edited or damaged in lines 1 to 4")
-      try mirroredTerminal.type(":save \"\(path)\"")
-      try mirroredTerminal.terminal.press("Enter")
-      try await mirroredTerminal.terminal.waitForText("saved: ")
+      try runningProgram.type(":save \"\(path)\"")
+      try runningProgram.terminal.press("Enter")
+      try await runningProgram.terminal.waitForText("saved: ")
       let checksumPattern = #/checksum ~\w+/#
       #expect(
         try String(contentsOfFile: path, encoding: .utf8).replacing(checksumPattern, with: "")
           == textWithTitle.replacing(checksumPattern, with: ""))
       #expect(try MirroredTerminal.loadSession(at: path).report.lines == [])
 
-      try mirroredTerminal.type(":load \"\(path)\" to line 5")
-      try mirroredTerminal.terminal.press("Enter")
-      try await mirroredTerminal.terminal.waitForText("loaded: ")
+      try runningProgram.type(":load \"\(path)\" to line 5")
+      try runningProgram.terminal.press("Enter")
+      try await runningProgram.terminal.waitForText("loaded: ")
     }
 
     @Test func `loading an invalid file gives an error and changes nothing`() async throws {
-      var mirroredTerminal = try await MirroredTerminal.launch(columns: 160, rows: 30)
-      try mirroredTerminal.press(.right, "Right")
-      let invalidFilePath = try mirroredTerminal.scratchFile("bad.pbft")
+      var runningProgram = try await MirroredTerminal.launch(columns: 160, rows: 30)
+      try runningProgram.press(.right, "Right")
+      let invalidFilePath = try runningProgram.scratchFile("bad.pbft")
       let text = "world seed=1\nsession 1 \"0.1\"\nrequest alice get x\nrestart R0\n"
       try text.write(toFile: invalidFilePath, atomically: false, encoding: .utf8)
       for (path, message) in [
@@ -108,8 +108,8 @@ extension ProgramInTerminal {
         ("/nowhere", "there is no such file"),
         ("/tmp", "this is a folder"), ("/dev/zero", "this is not a regular file"),
       ] {
-        try await mirroredTerminal.runCommand("load \"\(path)\"", expecting: message)
-        #expect(mirroredTerminal.model.history.step == 2)
+        try await runningProgram.runCommand("load \"\(path)\"", expecting: message)
+        #expect(runningProgram.model.history.step == 2)
       }
       #expect(try String(contentsOfFile: invalidFilePath, encoding: .utf8) == text)
     }
@@ -118,108 +118,109 @@ extension ProgramInTerminal {
     func `the error for a damaged file shows the whole recovery command on a small screen`()
       async throws
     {
-      var mirroredTerminal = try await MirroredTerminal.launch()
-      let invalidFilePath = try mirroredTerminal.scratchFile("bad.pbft")
+      var runningProgram = try await MirroredTerminal.launch()
+      let invalidFilePath = try runningProgram.scratchFile("bad.pbft")
       let text = "world seed=1\nsession 1 \"0.1\"\nrequest alice get x\nrestart R0\n"
       try text.write(toFile: invalidFilePath, atomically: false, encoding: .utf8)
       let suggestedCommand = "load \"\(invalidFilePath)\" to line 4"
-      try mirroredTerminal.type(":load \"\(invalidFilePath)\"")
-      try mirroredTerminal.terminal.press("Enter")
+      try runningProgram.type(":load \"\(invalidFilePath)\"")
+      try runningProgram.terminal.press("Enter")
       // The suggested command wraps over several rows of the command palette, so compare without
       // spaces.
       let message = "can be loaded (3 lines, up to step 1): \(suggestedCommand)".filter {
         $0 != " "
       }
-      try await mirroredTerminal.terminal.eventually(
-        "\(message) is offered", { try mirroredTerminal.terminal.screen() }
+      try await runningProgram.terminal.eventually(
+        "\(message) is offered", { try runningProgram.terminal.screen() }
       ) {
         $0.filter { !$0.isWhitespace && $0 != "┃" }.contains(message)
       }
-      try mirroredTerminal.terminal.press("C-u")
-      try mirroredTerminal.terminal.type(suggestedCommand)
-      try mirroredTerminal.terminal.press("Enter")
-      try await mirroredTerminal.terminal.waitForText("loaded: ")
-      try await mirroredTerminal.terminal.waitForText("step 1/1")
+      try runningProgram.terminal.press("C-u")
+      try runningProgram.terminal.type(suggestedCommand)
+      try runningProgram.terminal.press("Enter")
+      try await runningProgram.terminal.waitForText("loaded: ")
+      try await runningProgram.terminal.waitForText("step 1/1")
     }
 
     @Test func `saved lesson progress is discarded if it includes part 2 but not part 1`()
       async throws
     {
-      let mirroredTerminal = try await MirroredTerminal.launch()
-      let scenarioPath = try mirroredTerminal.scratchFile("page.pbft")
+      let runningProgram = try await MirroredTerminal.launch()
+      let scenarioPath = try runningProgram.scratchFile("page.pbft")
       let text = "stop\nrequest alice get x\nstop\nsession 1 \"0.1\"\nrequest alice get x\n"
       for (reachedLines, expectedCount) in [("reached 2\n", 0), ("reached 1\nreached 2\n", 2)] {
         try (text + reachedLines).write(toFile: scenarioPath, atomically: false, encoding: .utf8)
-        try mirroredTerminal.terminal.restart()
-        try mirroredTerminal.terminal.runProgram("'\(scenarioPath)'")
-        try await mirroredTerminal.terminal.waitForText("q quit")
-        try mirroredTerminal.terminal.type(":save \"\(scenarioPath)\"")
-        try mirroredTerminal.terminal.press("Enter")
-        try await mirroredTerminal.terminal.waitForText("saved: ")
+        try runningProgram.terminal.restart()
+        try runningProgram.terminal.runProgram("'\(scenarioPath)'")
+        try await runningProgram.terminal.waitForText("q quit")
+        try runningProgram.terminal.type(":save \"\(scenarioPath)\"")
+        try runningProgram.terminal.press("Enter")
+        try await runningProgram.terminal.waitForText("saved: ")
         #expect(
-          try MirroredTerminal.loadSession(at: scenarioPath).reachedStops.count == expectedCount)
+          try MirroredTerminal.loadSession(at: scenarioPath).reachedLessonStops.count
+            == expectedCount)
       }
     }
 
     @Test func `saving to a full disk leaves the previous file intact`() async throws {
-      let mirroredTerminal = try await MirroredTerminal.launch(columns: 200)
-      let scenarioPath = try mirroredTerminal.scratchFile("page.pbft")
+      let runningProgram = try await MirroredTerminal.launch(columns: 200)
+      let scenarioPath = try runningProgram.scratchFile("page.pbft")
       let demo = try String(
         contentsOfFile: repositoryPath("demos/2-primary-crash.pbft"), encoding: .utf8)
       let sessionText = demo + "session 1 \"0.1\"\nrequest alice append x a\nstep 3\n"
       try sessionText.write(toFile: scenarioPath, atomically: false, encoding: .utf8)
-      try mirroredTerminal.terminal.restart()
-      try await mirroredTerminal.terminal.waitForText("$")
-      try mirroredTerminal.terminal.run("ulimit -f 1")
-      try mirroredTerminal.terminal.runProgram("--no-journal '\(scenarioPath)'")
-      try await mirroredTerminal.terminal.waitForText("q quit")
-      try mirroredTerminal.terminal.type(":save \"\(scenarioPath)\"")
-      try mirroredTerminal.terminal.press("Enter")
-      try await mirroredTerminal.terminal.waitForText("the output is incomplete: ")
+      try runningProgram.terminal.restart()
+      try await runningProgram.terminal.waitForText("$")
+      try runningProgram.terminal.run("ulimit -f 1")
+      try runningProgram.terminal.runProgram("--no-journal '\(scenarioPath)'")
+      try await runningProgram.terminal.waitForText("q quit")
+      try runningProgram.terminal.type(":save \"\(scenarioPath)\"")
+      try runningProgram.terminal.press("Enter")
+      try await runningProgram.terminal.waitForText("the output is incomplete: ")
       #expect(try String(contentsOfFile: scenarioPath, encoding: .utf8) == sessionText)
       let remainingFiles = try FileManager.default.contentsOfDirectory(
-        atPath: mirroredTerminal.terminal.stateHome)
+        atPath: runningProgram.terminal.stateHome)
       // Only the autosave folder and the scenario remain: there is no partly written file.
       #expect(remainingFiles.filter { $0 != "pbftscope" } == ["page.pbft"])
     }
 
     @Test func `saving does not overwrite unrelated or externally modified files`() async throws {
-      var mirroredTerminal = try await MirroredTerminal.launch(columns: 160, rows: 30)
-      try mirroredTerminal.press(.right, "Right")
-      let notesPath = try mirroredTerminal.scratchFile("mine.txt")
+      var runningProgram = try await MirroredTerminal.launch(columns: 160, rows: 30)
+      try runningProgram.press(.right, "Right")
+      let notesPath = try runningProgram.scratchFile("mine.txt")
       try "my notes\n".write(toFile: notesPath, atomically: false, encoding: .utf8)
-      let otherScenarioPath = try mirroredTerminal.scratchFile("other.pbft")
+      let otherScenarioPath = try runningProgram.scratchFile("other.pbft")
       try "step\n".write(toFile: otherScenarioPath, atomically: false, encoding: .utf8)
-      let scenarioPath = try mirroredTerminal.scratchFile("page.pbft")
+      let scenarioPath = try runningProgram.scratchFile("page.pbft")
 
-      try await mirroredTerminal.runCommand(
+      try await runningProgram.runCommand(
         "save \"\(notesPath)\"", expecting: "already exists with other content")
       #expect(try String(contentsOfFile: notesPath, encoding: .utf8) == "my notes\n")
-      try await mirroredTerminal.runCommand(
+      try await runningProgram.runCommand(
         "save \"\(otherScenarioPath)\"", expecting: "already exists with other content")
       #expect(try String(contentsOfFile: otherScenarioPath, encoding: .utf8) == "step\n")
-      try await mirroredTerminal.runCommand(
-        "save \"\(mirroredTerminal.terminal.stateHome)\"", expecting: "is not a regular file")
-      try await mirroredTerminal.runCommand(
+      try await runningProgram.runCommand(
+        "save \"\(runningProgram.terminal.stateHome)\"", expecting: "is not a regular file")
+      try await runningProgram.runCommand(
         "save \"/nowhere/at/all\"", expecting: "cannot be written")
-      let journal = try #require(try mirroredTerminal.journalPaths().first)
-      try await mirroredTerminal.runCommand(
+      let journal = try #require(try runningProgram.journalPaths().first)
+      try await runningProgram.runCommand(
         "save \"\(journal)\"", expecting: "is the journal of a running pbftscope")
 
-      try await mirroredTerminal.runCommand("save \"\(scenarioPath)\"", expecting: "saved: ")
+      try await runningProgram.runCommand("save \"\(scenarioPath)\"", expecting: "saved: ")
       #expect(
         try SessionReader.read(String(contentsOfFile: scenarioPath, encoding: .utf8))
           .replayedLineCount
           > 0)
-      try mirroredTerminal.press(.right, "Right")
-      try await mirroredTerminal.runCommand("save \"\(scenarioPath)\"", expecting: "saved: ")
+      try runningProgram.press(.right, "Right")
+      try await runningProgram.runCommand("save \"\(scenarioPath)\"", expecting: "saved: ")
       // A file that the user has changed since the last save is not overwritten either.
       try "my notes\n".write(toFile: scenarioPath, atomically: false, encoding: .utf8)
-      try await mirroredTerminal.runCommand(
+      try await runningProgram.runCommand(
         "save \"\(scenarioPath)\"", expecting: "already exists with other content")
       #expect(try String(contentsOfFile: scenarioPath, encoding: .utf8) == "my notes\n")
       let remainingFiles = try FileManager.default.contentsOfDirectory(
-        atPath: mirroredTerminal.terminal.stateHome)
+        atPath: runningProgram.terminal.stateHome)
       #expect(remainingFiles.sorted() == ["mine.txt", "other.pbft", "page.pbft", "pbftscope"])
     }
   }
@@ -249,18 +250,18 @@ extension Model {
   /// If `arguments` is not nil, the program is first restarted with those arguments. Use the
   /// returned terminal for further key presses and screen checks.
   fileprivate func expectOpened(
-    in mirroredTerminal: MirroredTerminal, _ arguments: String? = nil, message: String = "loaded: "
+    in runningProgram: MirroredTerminal, _ arguments: String? = nil, message: String = "loaded: "
   ) async throws -> MirroredTerminal {
     if let arguments {
-      try mirroredTerminal.terminal.restart()
-      try mirroredTerminal.terminal.runProgram(arguments)
+      try runningProgram.terminal.restart()
+      try runningProgram.terminal.runProgram(arguments)
     }
-    try await mirroredTerminal.terminal.waitForText(message)
+    try await runningProgram.terminal.waitForText(message)
     let model = Model(history: history, lesson: lesson)
     var reopenedProgram = MirroredTerminal(
-      terminal: mirroredTerminal.terminal, model: model, size: mirroredTerminal.size)
+      terminal: runningProgram.terminal, model: model, size: runningProgram.size)
     try reopenedProgram.resize(
-      columns: mirroredTerminal.size.columns, rows: mirroredTerminal.size.rows)
+      columns: runningProgram.size.columns, rows: runningProgram.size.rows)
     // Press a key to clear the "loaded" message before comparing the screens.
     if arguments == nil { try reopenedProgram.press(.escape, "Escape") }
     try await reopenedProgram.waitUntilScreenMatches()

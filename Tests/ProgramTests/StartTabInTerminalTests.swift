@@ -14,9 +14,9 @@ extension ProgramInTerminal {
       `each demo or cluster opened from the Start tab is autosaved to a separate file`()
       async throws
     {
-      let mirroredTerminal = try await MirroredTerminal.launch(
+      let runningProgram = try await MirroredTerminal.launch(
         demo: "2-primary-crash.pbft", columns: 100, rows: 30)
-      let terminal = mirroredTerminal.terminal
+      let terminal = runningProgram.terminal
       try terminal.type("2c")
       try await terminal.waitForText("R2 ✗ CRASHED")
 
@@ -66,13 +66,13 @@ extension ProgramInTerminal {
       try terminal.type("q")
       try await terminal.expectExit(status: 0)
 
-      let journals = try mirroredTerminal.journalPaths()
-      let summaries = try journals.map { path -> String in
+      let autosavePaths = try runningProgram.journalPaths()
+      let summaries = try autosavePaths.map { path -> String in
         let session = try MirroredTerminal.loadSession(at: path)
-        let n = session.history.world.replicas.count
+        let replicaCount = session.history.world.replicas.count
         let crashedSuffix = session.history.world.isCrashed(ReplicaID(2)) ? " crashed" : ""
         return
-          "\(session.scenario.title ?? "-") n=\(n) stops \(session.reachedStops.count)\(crashedSuffix)"
+          "\(session.scenario.title ?? "-") n=\(replicaCount) stops \(session.reachedLessonStops.count)\(crashedSuffix)"
       }
       #expect(
         summaries.sorted() == [

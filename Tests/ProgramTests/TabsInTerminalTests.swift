@@ -9,109 +9,110 @@ extension ProgramInTerminal {
     /// Starts the demo in which the primary crashes, and advances it far enough for every tab to
     /// have content.
     private func startCrashDemo(_ columns: Int, _ rows: Int) async throws -> MirroredTerminal {
-      var mirroredTerminal = try await MirroredTerminal.launch(
+      var runningProgram = try await MirroredTerminal.launch(
         demo: "2-primary-crash.pbft", columns: columns, rows: rows)
       for _ in 0..<6 {
-        try mirroredTerminal.press(.character(" "), "Space")
-        try await mirroredTerminal.waitUntilScreenMatches()
+        try runningProgram.press(.character(" "), "Space")
+        try await runningProgram.waitUntilScreenMatches()
       }
-      return mirroredTerminal
+      return runningProgram
     }
 
     @Test(arguments: [(64, 20), (80, 24), (120, 36)])
     func `each tab opens with its shortcut and redraws correctly as the user presses keys`(
       columns: Int, rows: Int
     ) async throws {
-      var mirroredTerminal = try await startCrashDemo(columns, rows)
+      var runningProgram = try await startCrashDemo(columns, rows)
       for tab in Tab.allCases {
-        try mirroredTerminal.type(String(tab.shortcutKey))
-        try await mirroredTerminal.waitUntilScreenMatches()
-        #expect(mirroredTerminal.model.tab == tab)
+        try runningProgram.type(String(tab.shortcutKey))
+        try await runningProgram.waitUntilScreenMatches()
+        #expect(runningProgram.model.tab == tab)
         for (key, name) in [
           (Key.down, "Down"), (.up, "Up"), (.character("z"), "z"), (.escape, "Escape"),
           (.character("+"), "+"), (.character("-"), "-"), (.character("i"), "i"),
           (.character("i"), "i"),
         ] {
-          try mirroredTerminal.press(key, name)
-          try await mirroredTerminal.waitUntilScreenMatches()
+          try runningProgram.press(key, name)
+          try await runningProgram.waitUntilScreenMatches()
         }
         // Leaving the tab can take several presses, because Esc first clears any selection.
-        for _ in 0..<3 where mirroredTerminal.model.tab != .cluster {
-          try mirroredTerminal.press(.escape, "Escape")
-          try await mirroredTerminal.waitUntilScreenMatches()
+        for _ in 0..<3 where runningProgram.model.tab != .cluster {
+          try runningProgram.press(.escape, "Escape")
+          try await runningProgram.waitUntilScreenMatches()
         }
-        #expect(mirroredTerminal.model.tab == .cluster)
+        #expect(runningProgram.model.tab == .cluster)
       }
-      try mirroredTerminal.terminal.press("q")
-      try await mirroredTerminal.terminal.expectExit(status: 0)
+      try runningProgram.terminal.press("q")
+      try await runningProgram.terminal.expectExit(status: 0)
     }
 
     @Test func `text in many writing systems stays aligned on every tab`() async throws {
-      var mirroredTerminal = try await MirroredTerminal.launch(
+      var runningProgram = try await MirroredTerminal.launch(
         demo: "Tests/ScreensTests/Golden/texts.pbft", columns: 90)
-      try mirroredTerminal.press(.character(" "), "Space")
-      try await mirroredTerminal.waitUntilScreenMatches()
+      try runningProgram.press(.character(" "), "Space")
+      try await runningProgram.waitUntilScreenMatches()
       for tab in Tab.allCases {
-        try mirroredTerminal.type(String(tab.shortcutKey))
-        try await mirroredTerminal.waitUntilScreenMatches()
+        try runningProgram.type(String(tab.shortcutKey))
+        try await runningProgram.waitUntilScreenMatches()
       }
-      try mirroredTerminal.type(":request bob put 账 \"é主👩‍💻\"")
-      try await mirroredTerminal.waitUntilScreenMatches()
-      try mirroredTerminal.press(.backspace, "BSpace")
-      try mirroredTerminal.press(.backspace, "BSpace")
-      try mirroredTerminal.press(.enter, "Enter")
-      #expect(try await mirroredTerminal.waitUntilScreenMatches().contains("put \"账\" \"é主\""))
+      try runningProgram.type(":request bob put 账 \"é主👩‍💻\"")
+      try await runningProgram.waitUntilScreenMatches()
+      try runningProgram.press(.backspace, "BSpace")
+      try runningProgram.press(.backspace, "BSpace")
+      try runningProgram.press(.enter, "Enter")
+      #expect(try await runningProgram.waitUntilScreenMatches().contains("put \"账\" \"é主\""))
       // Switch to the Cluster tab before quitting with q, because on the Start tab that key would
       // start a search.
-      try mirroredTerminal.terminal.press("C", "q")
-      try await mirroredTerminal.terminal.expectExit(status: 0)
+      try runningProgram.terminal.press("C", "q")
+      try await runningProgram.terminal.expectExit(status: 0)
     }
 
     @Test
     func `each tab opens with a click on its name and is drawn correctly after mouse input`()
       async throws
     {
-      var mirroredTerminal = try await startCrashDemo(80, 24)
+      var runningProgram = try await startCrashDemo(80, 24)
       // The tab bar lists Compare only for scenarios with several simulations.
       for tab in Tab.allCases where tab != .compare {
         // At 80 columns, two tabs are hidden behind a "more" button, so reaching a tab can take two
         // clicks.
-        for _ in 0..<2 where mirroredTerminal.model.tab != tab {
-          let row = mirroredTerminal.expectedScreen.split(
+        for _ in 0..<2 where runningProgram.model.tab != tab {
+          let tabBarText = runningProgram.expectedScreen.split(
             separator: "\n", omittingEmptySubsequences: false)[
               1]
-          let nameRange = try #require(row.firstRange(of: tab.title) ?? row.firstRange(of: "more"))
-          try mirroredTerminal.click(
-            row.distance(from: row.startIndex, to: nameRange.lowerBound), 1)
-          try await mirroredTerminal.waitUntilScreenMatches()
+          let nameRange = try #require(
+            tabBarText.firstRange(of: tab.title) ?? tabBarText.firstRange(of: "more"))
+          try runningProgram.click(
+            tabBarText.distance(from: tabBarText.startIndex, to: nameRange.lowerBound), 1)
+          try await runningProgram.waitUntilScreenMatches()
         }
-        #expect(mirroredTerminal.model.tab == tab)
+        #expect(runningProgram.model.tab == tab)
         for y in [3, 6, 10, 14, 18] {
           for button in [0, 64, 65] {
-            try mirroredTerminal.click(7 * y % 80, y, button: button)
-            try await mirroredTerminal.waitUntilScreenMatches()
+            try runningProgram.click(7 * y % 80, y, button: button)
+            try await runningProgram.waitUntilScreenMatches()
           }
         }
         // Press Esc only until the Cluster tab is back. An extra Esc would not change the screen,
         // so the test could not wait for it. The program might then read it as part of the next
         // click's escape sequence.
-        while mirroredTerminal.model.tab != .cluster || mirroredTerminal.model.overlay != nil {
-          try mirroredTerminal.press(.escape, "Escape")
-          try await mirroredTerminal.waitUntilScreenMatches()
+        while runningProgram.model.tab != .cluster || runningProgram.model.overlay != nil {
+          try runningProgram.press(.escape, "Escape")
+          try await runningProgram.waitUntilScreenMatches()
         }
       }
     }
 
     @Test func `pressing "m" turns mouse support off and on`() async throws {
-      var mirroredTerminal = try await startCrashDemo(80, 24)
+      var runningProgram = try await startCrashDemo(80, 24)
       func mouseReportingState() throws -> String {
-        try mirroredTerminal.terminal.expandFormat("#{mouse_any_flag}")
+        try runningProgram.terminal.expandFormat("#{mouse_any_flag}")
       }
       let initialMouseState = try mouseReportingState()
       #expect(initialMouseState == "1")
       for expected in ["0", "1"] {
-        try mirroredTerminal.type("m")
-        try await mirroredTerminal.waitUntilScreenMatches()
+        try runningProgram.type("m")
+        try await runningProgram.waitUntilScreenMatches()
         let actualMouseState = try mouseReportingState()
         #expect(actualMouseState == expected)
       }

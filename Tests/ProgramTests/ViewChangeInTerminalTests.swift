@@ -10,31 +10,31 @@ extension ProgramInTerminal {
     @Test func `key presses can force a view change, drop its NEW-VIEW and undo the drop`()
       async throws
     {
-      var mirroredTerminal = try await MirroredTerminal.launch(columns: 80, rows: 24)
-      try mirroredTerminal.type("]]]]V2f3f")
-      try mirroredTerminal.press(.down, "Down")
+      var runningProgram = try await MirroredTerminal.launch(columns: 80, rows: 24)
+      try runningProgram.type("]]]]V2f3f")
+      try runningProgram.press(.down, "Down")
       #expect(
-        try await mirroredTerminal.waitUntilScreenMatches().contains(
+        try await runningProgram.waitUntilScreenMatches().contains(
           "the VIEW-CHANGE from R3 to R1"))
-      try mirroredTerminal.type("g2")
-      try mirroredTerminal.press(.down, "Down")
-      try mirroredTerminal.type("g")
-      #expect(try await mirroredTerminal.waitUntilScreenMatches().contains("seq 1 gets A"))
+      try runningProgram.type("g2")
+      try runningProgram.press(.down, "Down")
+      try runningProgram.type("g")
+      #expect(try await runningProgram.waitUntilScreenMatches().contains("seq 1 gets A"))
 
-      try mirroredTerminal.type("1")
-      try mirroredTerminal.press(.down, "Down")
-      try mirroredTerminal.press(.control("x"), "C-x")
-      #expect(try await mirroredTerminal.waitUntilScreenMatches().contains("NEW-VIEWs cut"))
-      #expect(!mirroredTerminal.model.world.inFlight.contains { $0.message.kind == .newView })
+      try runningProgram.type("1")
+      try runningProgram.press(.down, "Down")
+      try runningProgram.press(.control("x"), "C-x")
+      #expect(try await runningProgram.waitUntilScreenMatches().contains("NEW-VIEWs cut"))
+      #expect(!runningProgram.model.world.inFlight.contains { $0.message.kind == .newView })
 
-      try mirroredTerminal.press(.delete, "DC")
-      #expect(try await mirroredTerminal.waitUntilScreenMatches().contains("Take back a fault"))
-      try mirroredTerminal.press(.enter, "Enter")
+      try runningProgram.press(.delete, "DC")
+      #expect(try await runningProgram.waitUntilScreenMatches().contains("Take back a fault"))
+      try runningProgram.press(.enter, "Enter")
       #expect(
-        try await mirroredTerminal.waitUntilScreenMatches().contains("took back `cut NEW-VIEW"))
-      #expect(mirroredTerminal.model.world.linkFaults.isEmpty)
-      #expect(mirroredTerminal.model.world.inFlight.count { $0.message.kind == .newView } == 3)
-      #expect(mirroredTerminal.model.history.branches.count == 2)
+        try await runningProgram.waitUntilScreenMatches().contains("took back `cut NEW-VIEW"))
+      #expect(runningProgram.model.world.linkFaults.isEmpty)
+      #expect(runningProgram.model.world.inFlight.count { $0.message.kind == .newView } == 3)
+      #expect(runningProgram.model.history.branches.count == 2)
     }
   }
 }

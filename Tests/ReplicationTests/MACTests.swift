@@ -51,24 +51,24 @@ import Testing
       for keyNumber in 0..<Authenticator.keyCount {
         var signer = signer(sender, .ideal)
         for other in replicas where other.index != sender { signer.useKey(keyNumber, for: other) }
-        let checks = KeyDirectory(seed: 1).reverifyMACs(
+        let verificationResults = KeyDirectory(seed: 1).reverifyMACs(
           of: signer.sign { content }, over: content, claiming: KeyID(signer.owner, epoch: nil),
           client: nil)
-        #expect(checks.allSatisfy { $0.isValid && $0.keyNumber == keyNumber })
-        macValues += checks.map(\.tag)
+        #expect(verificationResults.allSatisfy { $0.isValid && $0.keyNumber == keyNumber })
+        macValues += verificationResults.map(\.tag)
       }
     }
     #expect(Set(macValues).count == 4 * 3 * Authenticator.keyCount)
   }
 
   @Test func `a MAC fails verification if the message is altered`() {
-    let sessionKeyName = SessionKeyName(
+    let sessionKeyName = SessionKeyID(
       sender: KeyID(.replica(replicas[0]), epoch: nil), receiver: .replica(replicas[1]),
       keyNumber: 0
     )
     let key = SessionKey(sessionKeyName, from: KeyDirectory(seed: 1).masterKey)
-    #expect(key.verifies(key.mac(over: [1, 2]), over: [1, 2]))
-    #expect(!key.verifies(key.mac(over: [1, 2]), over: [1, 3]))
+    #expect(key.isValidMAC(key.mac(over: [1, 2]), over: [1, 2]))
+    #expect(!key.isValidMAC(key.mac(over: [1, 2]), over: [1, 3]))
   }
 
   @Test func `with 16 replicas, a multicast carries 15 MACs and a message to a client carries one`()

@@ -79,7 +79,9 @@ import Testing
     #expect(try Command(parsing: line, in: Vocabulary(world.configuration)).text == line)
   }
 
-  @Test func `the search finds an attack even if the cluster keeps sending messages forever`() throws {
+  @Test func `the search finds an attack even if the cluster keeps sending messages forever`()
+    throws
+  {
     let world = try playScenario(
       "protocol=vr heartbeat=100ms T=20s", "cut alice>*", "request alice put x 2"
     ).world
@@ -154,11 +156,11 @@ import Testing
     // No attack reaches this goal, so each search runs to its limit.
     let goal = "violated only-requested"
     let unshardedSearch = try world.search(goal, plans: 1_600)
-    let shards = try (1...4).map {
+    let shardSearches = try (1...4).map {
       try world.search(goal, plans: 1_600, shard: #require(Shard("\($0)/4")))
     }
-    #expect(shards.map(\.planCount) == [500, 500, 350, 250])
-    #expect(shards.map(\.stepCount).reduce(0, +) == unshardedSearch.stepCount)
+    #expect(shardSearches.map(\.planCount) == [500, 500, 350, 250])
+    #expect(shardSearches.map(\.stepCount).reduce(0, +) == unshardedSearch.stepCount)
   }
 
   @Test

@@ -34,7 +34,7 @@ import Testing
   ) throws {
     var campaign = FuzzCampaign(of: replicationProtocol, rulesOff: [rule])
     campaign.run(seeds: 1...4_000) { $0.statistics.violationCount > 0 }
-    let failure = try #require(campaign.failure, "\(rule.name) is missed by nobody")
+    let failure = try #require(campaign.failure, "\(rule.name) can be disabled without a failure")
     #expect(!failure.violations.isEmpty, "\(rule.name): \(failure.problemDescriptions)")
   }
 }

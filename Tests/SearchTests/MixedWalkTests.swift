@@ -18,13 +18,15 @@ import Testing
     var reconfiguredClusters: [(settings: Settings, size: Int)] = []
     // Regression seeds in which a replica falls behind while it holds a conflicting proposal
     // (22_038) or a conflicting vote (5_021_215).
-    let conflictSeed: UInt64 = part == 0 ? 22_038 : 5_021_215
+    let laggingReplicaSeed: UInt64 = part == 0 ? 22_038 : 5_021_215
     // Two more regression seeds:
     // - 44_464: a proposal arrives so late that the receiver considers its timestamp too old.
     // - 41_439: a batch is executed by only one correct replica.
-    let rareCaseSeed: UInt64 = part == 0 ? 44_464 : 41_439
-    for seed in Seeds.group(part, of: 2, seedCount: 300) + [conflictSeed, rareCaseSeed] {
-      var walk = RandomWalk(seed: seed, mixed: true, optimised: seed != conflictSeed)
+    let otherRegressionSeed: UInt64 = part == 0 ? 44_464 : 41_439
+    for seed in Seeds.shard(part, of: 2, seedCount: 300) + [
+      laggingReplicaSeed, otherRegressionSeed,
+    ] {
+      var walk = RandomWalk(seed: seed, mixed: true, optimised: seed != laggingReplicaSeed)
       walk.runToCompletion()
       for problem in walk.outcome.problemDescriptions { fail(problem, seed) }
       if walk.outcome.statistics.abandonedRunCount > 0 { fail("given up", seed) }
@@ -37,7 +39,7 @@ import Testing
     #expect(reconfiguredClusters.count { $1 > $0.cluster.replicaCount } > 10)
     #expect(
       reconfiguredClusters.map(\.settings).contains {
-        $0.clockBound != nil && $0.maxOutstanding > 1 && $0.batchSize > 1
+        $0.maxClockDifference != nil && $0.maxOutstanding > 1 && $0.batchSize > 1
       })
     #expect(
       reconfiguredClusters.map(\.settings).contains {

@@ -12,7 +12,7 @@ import Testing
   {
     let condition = try history.world.condition(text)
     var analysis = try NeededFaultsSearch(for: condition, in: history)
-    while !analysis.isOver { try analysis.proceed(for: workPerCall) }
+    while !analysis.isFinished { try analysis.advance(bySteps: workPerCall) }
     var minimisedHistory = History(history.world.configuration)
     for command in analysis.bestReplayCommands { try minimisedHistory.perform(command) }
     #expect(minimisedHistory.world.holds(condition))
@@ -45,7 +45,8 @@ import Testing
     #expect(throws: CommandError.self) { try neededFaults(condition, in: history) }
   }
 
-  @Test func `fault minimisation keeps a needed message drop although replays renumber the messages`()
+  @Test
+  func `fault minimisation keeps a needed message drop although replays renumber the messages`()
     throws
   {
     let history = try playScenario(
@@ -68,7 +69,8 @@ import Testing
     #expect(try neededFaults("alice/1 accepted", in: history) == [])
   }
 
-  @Test func `lowering the PREPARE quorum is reported as a cause of the resulting violation`() throws
+  @Test func `lowering the PREPARE quorum is reported as a cause of the resulting violation`()
+    throws
   {
     var history = try playScenario("", "delay R3>bob 1ms", "rule prepared off")
     for command in try #require(history.world.search().attack).commands {

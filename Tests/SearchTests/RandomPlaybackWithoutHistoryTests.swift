@@ -19,9 +19,9 @@ import Testing
     var error: LanguageError?
 
     init(_ scenario: Scenario, keepingPast: Bool) {
-      // `isControlRun` makes the player leave the protocol's rules enabled, and skip any command
+      // `keepsRulesEnabled` makes the player leave the protocol's rules enabled, and skip any command
       // that the simulation rejects.
-      var player = ScenarioPlayer(scenario, isControlRun: true, keepingPast: keepingPast)
+      var player = ScenarioPlayer(scenario, keepsRulesEnabled: true, keepingPast: keepingPast)
       do throws(LanguageError) { try player.play { traceEvents += $1 } } catch {
         self.error = error
       }
@@ -34,16 +34,16 @@ import Testing
   @Test(arguments: 0..<4)
   func `random scenarios give the same result with and without a stored history`(part: Int) {
     var runsWithoutHistory = 0
-    for seed in Seeds.group(part, of: 4, seedCount: 120) {
-      var walk = RandomWalk(seed: seed)
-      walk.runToCompletion()
-      let scenario = walk.outcome.scenario
-      var historyFreeScenario = scenario
-      historyFreeScenario.lines.removeAll {
-        Scenario(configuration: Configuration(), lines: [$0]).needsPastRecords
+    for seed in Seeds.shard(part, of: 4, seedCount: 120) {
+      var randomRun = RandomWalk(seed: seed)
+      randomRun.runToCompletion()
+      let scenario = randomRun.outcome.scenario
+      var scenarioNeedingNoHistory = scenario
+      scenarioNeedingNoHistory.lines.removeAll {
+        Scenario(configuration: Configuration(), lines: [$0]).needsPastMessagesAndResults
       }
-      for scenario in [scenario, historyFreeScenario] {
-        if !scenario.needsPastRecords { runsWithoutHistory += 1 }
+      for scenario in [scenario, scenarioNeedingNoHistory] {
+        if !scenario.needsPastMessagesAndResults { runsWithoutHistory += 1 }
         if PlaybackResult(scenario, keepingPast: true)
           != PlaybackResult(scenario, keepingPast: false)
         {

@@ -14,7 +14,7 @@ import Testing
   func `random runs stay safe during faults and complete all requests afterwards`(part: Int) {
     var executionCount = 0
     var enteredViewCount = 0
-    for seed in Seeds.group(part, of: Self.seedGroupCount, seedCount: Self.seedCount) {
+    for seed in Seeds.shard(part, of: Self.seedGroupCount, seedCount: Self.seedCount) {
       var randomRun = RandomWalk(seed: seed, keepingTraceEvents: true)
       randomRun.runToCompletion()
       let outcome = randomRun.outcome
@@ -40,8 +40,9 @@ import Testing
   }
 
   @Test(arguments: [Rule.committed, .proofsInViewChange])
-  func `in runs of a deliberately unsafe PBFT, two independent checkers find the same violations`(rule: Rule)
-  {
+  func `in runs of a deliberately unsafe PBFT, two independent checkers find the same violations`(
+    rule: Rule
+  ) {
     var violatingRunCount = 0
     for seed in UInt64(1)...300 {
       var disabledRules = RuleSet()

@@ -4,7 +4,8 @@ import Simulation
 import Testing
 
 @Suite struct `Fault injection in random runs` {
-  @Test func `random runs cover every kind of Byzantine replica and every way to alter a message`() {
+  @Test func `random runs cover every kind of Byzantine replica and every way to alter a message`()
+  {
     var replicaFaults: Set<FaultKind> = []
     var clientFaults: Set<String> = []
     var alterations: Set<String> = []
@@ -59,7 +60,7 @@ import Testing
     case .repeated: "repeat"
     case .stale: "stale"
     case .corrupt: "corrupt"
-    case .entry(let set, _, _): set.rawValue
+    case .entry(let messageSet, _, _): messageSet.rawValue
     case .view, .sequence, .digest, .sender, .result: alteration.field?.rawValue ?? ""
     }
   }

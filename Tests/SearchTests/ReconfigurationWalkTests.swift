@@ -14,7 +14,7 @@ import Testing
   @Test(arguments: 0..<seedGroupCount)
   func `random runs with reconfiguration stay safe and complete all requests`(part: Int) {
     var reconfigurationCount = 0
-    for seed in Seeds.group(part, of: Self.seedGroupCount, seedCount: Self.seedCount) {
+    for seed in Seeds.shard(part, of: Self.seedGroupCount, seedCount: Self.seedCount) {
       var randomWalk = RandomWalk(seed: seed, changingMembers: true)
       randomWalk.runToCompletion()
       for problem in randomWalk.outcome.problemDescriptions { fail(problem, seed) }

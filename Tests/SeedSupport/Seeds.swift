@@ -14,7 +14,7 @@ public enum Seeds {
   /// `part`.
   ///
   /// If `PBFT_SEED` is set, shard 0 holds only that seed and the other shards are empty.
-  public static func group(_ part: Int, of parts: Int, seedCount count: Int) -> [UInt64] {
+  public static func shard(_ part: Int, of parts: Int, seedCount count: Int) -> [UInt64] {
     if let fromEnvironment { return part == 0 ? [fromEnvironment] : [] }
     return stride(from: part, to: count, by: parts).map { UInt64($0) + 1 }
   }

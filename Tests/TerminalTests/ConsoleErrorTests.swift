@@ -6,20 +6,20 @@ extension RealTerminalTests {
   @Suite struct `Errors when opening the console` {
     @Test(arguments: [
       ("-u TERM", ConsoleError.termNotSet), ("TERM=", .termNotSet),
-      ("TERM=nonsense", .unknownTerminalType("nonsense")), ("TERM=dumb", .dumb("dumb")),
+      ("TERM=nonsense", .unknownTerminalType("nonsense")), ("TERM=dumb", .dumbTerminal("dumb")),
     ])
     func `an unusable TERM gives an error and leaves the terminal modes unchanged`(
       environment: String, error: ConsoleError
     ) async throws {
       let terminal = try Tmux()
       try await terminal.waitForText("$")
-      let modes = try terminal.modes()
+      let modes = try terminal.terminalModes()
 
       try terminal.runProbe(prefix: "env \(environment)")
 
       try await terminal.waitForText("probe: \(error)\n$")
       try await terminal.expectExit(status: 1)
-      #expect(try terminal.modes() == modes)
+      #expect(try terminal.terminalModes() == modes)
     }
 
     @Test(.enabled(if: (try? Tmux.shell("command -v setsid")) != nil))

@@ -100,7 +100,7 @@ import Testing
         decoder.feed(bytes[splitIndex...])
         #expect(
           decoder.takeInputs() == [
-            .key(.character("a")), .background(isLight: isLight), .key(.character("q")),
+            .key(.character("a")), .backgroundColour(isLight: isLight), .key(.character("q")),
           ], "cut after \(splitIndex)")
       }
     }
@@ -128,7 +128,7 @@ import Testing
   @Test func `keys typed around the terminal's background-colour report are not lost`() {
     var decoder = InputDecoder()
     decoder.feed("ab\u{1B}]11;rgb:f/f/f\u{7}c".utf8)
-    #expect(decoder.takeBackgroundColourReply() == .background(isLight: true))
+    #expect(decoder.takeBackgroundColourReply() == .backgroundColour(isLight: true))
     #expect(decoder.takeBackgroundColourReply() == nil)
     #expect(decoder.takeInputs() == ["a", "b", "c"].map { .key(.character($0)) })
   }

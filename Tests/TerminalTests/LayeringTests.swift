@@ -30,7 +30,7 @@ import TmuxSupport
     let files = try FileManager.default.contentsOfDirectory(atPath: folder)
     #expect(layers.sorted() == files.filter { $0.hasSuffix(".c") }.sorted())
 
-    var firstFileByIdentifier: [Substring: String] = [:]
+    var firstFileUsingName: [Substring: String] = [:]
     for file in layers {
       let codeLines = try lines(of: file).map {
         $0[..<($0.firstRange(of: "//")?.lowerBound ?? $0.endIndex)]
@@ -38,11 +38,11 @@ import TmuxSupport
       let definedNames = codeLines.compactMap(definedName)
       #expect(!definedNames.isEmpty, "found no definitions in \(file)")
       for name in definedNames {
-        if let lowerLayerFile = firstFileByIdentifier[name] {
+        if let lowerLayerFile = firstFileUsingName[name] {
           Issue.record("\(lowerLayerFile) uses \(name) of \(file)")
         }
       }
-      firstFileByIdentifier.merge(codeLines.flatMap(identifiers).map { ($0, file) }) { first, _ in
+      firstFileUsingName.merge(codeLines.flatMap(identifiers).map { ($0, file) }) { first, _ in
         first
       }
     }

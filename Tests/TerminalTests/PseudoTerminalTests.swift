@@ -11,14 +11,14 @@
     @Suite struct `A raw pseudo-terminal` {
       /// The bytes that the `TerminalProbe` helper program or the terminal driver treats as
       /// commands, such as quit or suspend.
-      private static let commandBytes = Set([3, 26, 28] + Array("qmMtAEFHOSTWX".utf8))
+      private static let reservedKeyBytes = Set([3, 26, 28] + Array("qmMtAEFHOSTWX".utf8))
 
       @Test(arguments: ["C.UTF-8", "C"])
       func `a key press is still decoded after a stray byte or a partial UTF-8 character`(
         locale: String
       ) throws {
         let inputLogger = try InputLoggerProcess(locale: locale)
-        for byte in UInt8.min...UInt8.max where !Self.commandBytes.contains(byte) {
+        for byte in UInt8.min...UInt8.max where !Self.reservedKeyBytes.contains(byte) {
           for prefix: [UInt8] in [[], [0xC3], [0xE4, 0xB8]] {
             inputLogger.terminal.send(prefix)
             inputLogger.terminal.read(for: .milliseconds(1))

@@ -17,13 +17,15 @@ extension RealTerminalTests {
       ExitCase(keys: "E", status: 3),
       ExitCase(keys: "C-c", status: 130, message: "saved on interrupt"),
       ExitCase(keys: "C-\\", status: 131, message: "saved on quit"),
-      ExitCase(keys: "F", status: trapStatus, message: "Fatal error: the probe fell over"),
-      ExitCase(keys: "T", status: trapStatus),
+      ExitCase(keys: "F", status: trapExitStatus, message: "Fatal error: the probe fell over"),
+      ExitCase(keys: "T", status: trapExitStatus),
       ExitCase(keys: "S", status: 139),
       ExitCase(keys: "O", status: 139),
       ExitCase(keys: "A", status: 134),
     ])
-    func `the terminal is restored whether the program exits normally or crashes`(exitCase: ExitCase)
+    func `the terminal is restored whether the program exits normally or crashes`(
+      exitCase: ExitCase
+    )
       async throws
     {
       try await expectRestored(status: exitCase.status, message: exitCase.message) { terminal in
@@ -63,9 +65,9 @@ extension RealTerminalTests {
 
     /// The exit status after a Swift trap, which raises SIGILL on Intel and SIGTRAP on ARM.
     #if arch(x86_64)
-      static let trapStatus = 132
+      static let trapExitStatus = 132
     #else
-      static let trapStatus = 133
+      static let trapExitStatus = 133
     #endif
 
     private func expectRestored(
@@ -73,18 +75,18 @@ extension RealTerminalTests {
     ) async throws {
       let terminal = try Tmux()
       try await terminal.waitForText("$")
-      let initialModes = try terminal.modes()
+      let initialModes = try terminal.terminalModes()
       let initialSttySettings = try terminal.sttySettings()
       // Disable core dumps, which some systems would write for each crash.
       try terminal.runProbe(prefix: "ulimit -c 0; \(prefix)")
       try await terminal.waitForText("probe 80x24")
-      #expect(try terminal.modes().hasPrefix("alternate 1 cursor 0 mouse 1"))
+      #expect(try terminal.terminalModes().hasPrefix("alternate 1 cursor 0 mouse 1"))
 
       try endProgram(terminal)
 
       try await terminal.expectExit(status: status)
       #expect(try message.isEmpty || terminal.screen().contains(message))
-      try await terminal.eventually("its modes are as before", terminal.modes) {
+      try await terminal.eventually("its modes are as before", terminal.terminalModes) {
         $0 == initialModes
       }
       try await terminal.eventually("its line is as before", terminal.sttySettings) {
@@ -95,23 +97,27 @@ extension RealTerminalTests {
     @Test func `pressing Ctrl-Z restores the terminal, and fg resumes the program`() async throws {
       let terminal = try Tmux()
       try await terminal.waitForText("$")
-      let initialModes = try terminal.modes()
+      let initialModes = try terminal.terminalModes()
       try terminal.runProbe()
       try await terminal.waitForText("probe 80x24")
 
       try terminal.press("C-z")
-      try await terminal.eventually("the shell has it", terminal.modes) { $0 == initialModes }
+      try await terminal.eventually("the shell has it", terminal.terminalModes) {
+        $0 == initialModes
+      }
       try terminal.resize(columns: 70, rows: 20)
       try terminal.run("fg")
 
       try await terminal.waitForText("probe 70x20")
-      try await terminal.eventually("the program has it", terminal.modes) {
+      try await terminal.eventually("the program has it", terminal.terminalModes) {
         $0.hasPrefix("alternate 1 cursor 0 mouse 1")
       }
       try terminal.press("a")
       try await terminal.waitForText("key a")
       try terminal.press("q")
-      try await terminal.eventually("the shell has it", terminal.modes) { $0 == initialModes }
+      try await terminal.eventually("the shell has it", terminal.terminalModes) {
+        $0 == initialModes
+      }
     }
 
     /// Signals that a process can catch and that terminate it by default.
@@ -130,7 +136,9 @@ extension RealTerminalTests {
     ) async throws {
       let terminal = try Tmux()
       try await terminal.waitForText("$")
-      let (initialModes, initialSttySettings) = (try terminal.modes(), try terminal.sttySettings())
+      let (initialModes, initialSttySettings) = (
+        try terminal.terminalModes(), try terminal.sttySettings()
+      )
       try terminal.runProbe(prefix: "ulimit -c 0;")
       try await terminal.waitForText("probe 80x24")
       let processID = try #require(try terminal.probeProcessID())
@@ -140,7 +148,7 @@ extension RealTerminalTests {
       } else {
         try terminal.press(suspendMethod)
       }
-      try await terminal.eventually("the shell is back", terminal.modes) {
+      try await terminal.eventually("the shell is back", terminal.terminalModes) {
         !$0.hasSuffix("TerminalProbe")
       }
       try terminal.run("bg")
@@ -154,7 +162,7 @@ extension RealTerminalTests {
           return try terminal.probeProcessID()
         }
       ) { $0 == nil }
-      try await terminal.eventually("its modes are as before", terminal.modes) {
+      try await terminal.eventually("its modes are as before", terminal.terminalModes) {
         $0 == initialModes
       }
       try await terminal.eventually("its line is as before", terminal.sttySettings) {
@@ -167,15 +175,17 @@ extension RealTerminalTests {
     {
       let terminal = try Tmux()
       try await terminal.waitForText("$")
-      let initialModes = try terminal.modes()
+      let initialModes = try terminal.terminalModes()
       try terminal.runProbe()
       try await terminal.waitForText("probe 80x24")
 
       try terminal.press("C-z")
-      try await terminal.eventually("the shell has it", terminal.modes) { $0 == initialModes }
+      try await terminal.eventually("the shell has it", terminal.terminalModes) {
+        $0 == initialModes
+      }
       try terminal.run("clear; bg; echo typed; fg")
 
-      try await terminal.eventually("the program has it", terminal.modes) {
+      try await terminal.eventually("the program has it", terminal.terminalModes) {
         $0.hasPrefix("alternate 1 cursor 0 mouse 1")
       }
       try terminal.press("a")
@@ -237,7 +247,7 @@ extension RealTerminalTests {
           return try terminal.screen()
         }
       ) { $0.contains("left with 130\n") }
-      #expect(try terminal.modes().hasPrefix("alternate 0 cursor 1 mouse 0"))
+      #expect(try terminal.terminalModes().hasPrefix("alternate 0 cursor 1 mouse 0"))
     }
 
     /// Closing the terminal sends SIGHUP.

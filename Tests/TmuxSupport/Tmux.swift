@@ -96,7 +96,7 @@ public final class Tmux: Sendable {
 
   /// Returns the name of the running command, and the terminal modes that a program must restore on
   /// exit: alternate screen, cursor, mouse and keypad.
-  public func modes() throws -> String {
+  public func terminalModes() throws -> String {
     try expandFormat(
       """
       alternate #{alternate_on} cursor #{cursor_flag} mouse #{mouse_any_flag} \

@@ -120,7 +120,7 @@ extension CrashTolerantReplica {
       return executor.forward(request, sender, to: leader, in: view, &effects)
     }
     guard !isAlreadyProposed(request) else {
-      return .nothingNew(.requestNewest, RequestExecutor.timestampsToReport(forDuplicate: request))
+      return .nothingNew(.requestNewest, RequestExecutor.diagnosticValues(forDuplicate: request))
     }
     return .accepted(.requestAtPrimary, Values(.n, propose(request, &effects).number))
   }
@@ -136,8 +136,8 @@ extension CrashTolerantReplica {
 
 extension RuleResult {
   /// Returns `accepted` if a view or ballot has the votes that a rule requires, otherwise `notYet`.
-  static func checkingQuorum(_ rule: Rule, have: Int, need: Int, in view: View) -> RuleResult {
-    let values: Values = Values(.have, have, .need, need, .view, view.number)
-    return RuleResult(rule, have >= need ? .accepted : .notYet, values)
+  static func quorumResult(_ rule: Rule, have: Int, need: Int, in view: View) -> RuleResult {
+    let reportedValues: Values = Values(.have, have, .need, need, .view, view.number)
+    return RuleResult(rule, have >= need ? .accepted : .notYet, reportedValues)
   }
 }

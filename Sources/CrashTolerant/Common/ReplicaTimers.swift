@@ -9,7 +9,7 @@ struct ReplicaTimer: Hashable, Sendable {
   ///
   /// Each expiry carries this number as its token, so that an expiry from an earlier start can be
   /// ignored.
-  private var token = 0
+  private var generation = 0
   /// The `progress` value that was passed to `update` when the timer was last started.
   private var progressAtLastStart = 0
 
@@ -22,9 +22,9 @@ struct ReplicaTimer: Hashable, Sendable {
   mutating func update(_ duration: Duration?, progress: Int = 0, _ effects: inout [Effect]) {
     guard let duration else { return stop(&effects) }
     guard !isSet || progress > progressAtLastStart else { return }
-    token += 1
+    generation += 1
     (isSet, progressAtLastStart) = (true, progress)
-    effects.append(.setTimer(name, token: token, after: duration))
+    effects.append(.setTimer(name, token: generation, after: duration))
   }
 
   mutating func stop(_ effects: inout [Effect]) {
@@ -38,7 +38,7 @@ struct ReplicaTimer: Hashable, Sendable {
   /// An expiry is ignored if the timer has since been stopped or restarted. If the user fires the
   /// timer manually, the expiry always counts.
   mutating func fire(_ token: Int) -> Bool {
-    guard token == Replica.forcedToken || (isSet && token == self.token) else { return false }
+    guard token == Replica.forcedToken || (isSet && token == self.generation) else { return false }
     isSet = false
     return true
   }
@@ -69,7 +69,7 @@ struct ReplicaTimers: Hashable, Sendable {
 
 extension ReplicaTimer: Fingerprintable {
   func combine(into fingerprint: inout Fingerprint) {
-    fingerprint.combine(name, isSet, token, progressAtLastStart)
+    fingerprint.combine(name, isSet, generation, progressAtLastStart)
   }
 }
 

@@ -6,7 +6,7 @@ struct RequestExecutor: Hashable, Sendable {
   let id: ReplicaID
   var settings: Settings
   var signer: Signer
-  let reporting: ReportingOptions
+  let reportingOptions: ReportingOptions
   /// The last executed sequence number.
   private(set) var lastExecuted = SequenceNumber.zero
   private(set) var state = Snapshot()
@@ -73,13 +73,13 @@ struct RequestExecutor: Hashable, Sendable {
       return .accepted(.relayRequest, Values(.replica, leader.index))
     }
     guard isNew else {
-      return .nothingNew(.requestNewest, Self.timestampsToReport(forDuplicate: request))
+      return .nothingNew(.requestNewest, Self.diagnosticValues(forDuplicate: request))
     }
     return leader.map { .kept(.relayRequest, Values(.replica, $0.index)) }
       ?? .kept(.requestDuringViewChange, Values(.ownView, view.number))
   }
 
-  static func timestampsToReport(forDuplicate request: Request) -> Values {
+  static func diagnosticValues(forDuplicate request: Request) -> Values {
     Values(.timestamp, request.timestamp.number, .heldTimestamp, request.timestamp.number)
   }
 
@@ -113,7 +113,7 @@ struct RequestExecutor: Hashable, Sendable {
         state.replies[request.client] = ReplyTable.Entry(
           timestamp: request.timestamp, result: result)
       }
-      if reporting.contains(.executions) {
+      if reportingOptions.contains(.executions) {
         effects.append(
           .observed(
             .executed(lastExecuted, index: index, request, result: result, skipped: wasExecuted)))
@@ -123,7 +123,7 @@ struct RequestExecutor: Hashable, Sendable {
       }
       waitingRequests.removeAll { $0.client == request.client && $0.timestamp <= request.timestamp }
     }
-    if reporting.contains(.executions) {
+    if reportingOptions.contains(.executions) {
       effects.append(.observed(.executedBatch(lastExecuted, batch.digest)))
     }
   }
@@ -139,7 +139,7 @@ struct RequestExecutor: Hashable, Sendable {
 
   /// Reports the result of checking a protocol rule, if detailed reporting is enabled.
   func report(_ result: @autoclosure () -> RuleResult, _ effects: inout [Effect]) {
-    if reporting.contains(.details) { effects.append(.observed(.held(result()))) }
+    if reportingOptions.contains(.details) { effects.append(.observed(.held(result()))) }
   }
 
   /// Reports that a sequence number has reached a phase, if the reporting options include phases.
@@ -147,7 +147,7 @@ struct RequestExecutor: Hashable, Sendable {
     _ phase: Phase, _ view: View, _ n: SequenceNumber, _ batch: Batch, _ result: RuleResult,
     _ effects: inout [Effect]
   ) {
-    if reporting.contains(.phases) {
+    if reportingOptions.contains(.phases) {
       effects.append(.observed(.phase(phase, view, n, batch.digest, result)))
     }
   }

@@ -60,7 +60,7 @@ extension PaxosReplica {
   }
 
   /// Handles an ACCEPT (phase 2a); sequence numbers may arrive in any order.
-  mutating func accept(
+  mutating func handleAccept(
     _ batch: Batch, at n: SequenceNumber, _ committed: SequenceNumber,
     _ message: CrashTolerantMessage,
     _ effects: inout [Effect]
@@ -72,21 +72,21 @@ extension PaxosReplica {
     guard message.view >= promisedBallot || isOff(.promiseKept) else {
       return reject(.promiseKept, message, &effects)
     }
-    guard isWithinGapLimit(n) else {
+    guard isAcceptableSequenceNumber(n) else {
       return .refused(.noOpFills, Values(.n, n.number, .executed, executed.number))
     }
     if message.view > promisedBallot { recordPromise(message.view, &effects) }
-    let values = Values(.n, n.number, .view, message.view.number)
+    let proposalDetails = Values(.n, n.number, .view, message.view.number)
     let isRedundant = self[n].map { $0.isChosen || $0.ballot == message.view && $0.batch == batch }
     if isRedundant != true { storeEntry(batch, at: n, in: message.view, &effects) }
     effects.append(
       .send(
         executor.message(.accepted(n), in: message.view), to: .replica(message.replica)))
-    _ = learn(upTo: committed, message, &effects)
+    _ = learnChosenEntries(upTo: committed, message, &effects)
     // Acceptors trust a ballot's owner to propose only one value per sequence number, and do not
     // check this.
     return isRedundant == true
-      ? .nothingNew(.oneValuePerBallot, values)
+      ? .nothingNew(.oneValuePerBallot, proposalDetails)
       : .accepted(.promiseKept, self.comparedViewNumbers(message))
   }
 
@@ -96,7 +96,7 @@ extension PaxosReplica {
     _ effects: inout [Effect]
   ) {
     let entry = AcceptedEntry(n, ballot, batch, isChosen: isChosen)
-    entries.put(entry)
+    entries.insertOrReplace(entry)
     write(.entry(entry), &effects)
     guard !isChosen else { return }
     executor.report(

@@ -42,15 +42,15 @@ extension PaxosReplica {
     promises.append(
       Promise(
         replica: message.replica,
-        acceptedEntries: acceptedEntries.filter { isWithinGapLimit($0.sequence) }
+        acceptedEntries: acceptedEntries.filter { isAcceptableSequenceNumber($0.sequence) }
       ))
-    let tally = promiseTally
+    let quorumResult = promiseQuorumResult
     becomeLeaderIfElected(&effects)
-    return tally
+    return quorumResult
   }
 
-  private var promiseTally: RuleResult {
-    .checkingQuorum(
+  private var promiseQuorumResult: RuleResult {
+    .quorumResult(
       .majorityPromises, have: promises.count, need: settings.voteThresholds.newView,
       in: promisedBallot)
   }
@@ -60,17 +60,18 @@ extension PaxosReplica {
   /// The new leader re-proposes the unexecuted values that may have been chosen, then proposes the
   /// waiting requests.
   private mutating func becomeLeaderIfElected(_ effects: inout [Effect]) {
-    guard promiseTally.verdict == .accepted else { return }
+    guard promiseQuorumResult.verdict == .accepted else { return }
     role = .leader
-    reportRuleResult(promiseTally, &effects)
+    reportRuleResult(promiseQuorumResult, &effects)
     effects.append(.observed(.view(promisedBallot, active: true, nil)))
     // Store the entries that a PROMISE reports as already chosen, without waiting for new votes.
     for entry in promises.flatMap(\.acceptedEntries)
     where entry.isChosen && entry.sequence > executed {
       storeChosenEntry(entry, &effects)
     }
-    let highestAccepted = promises.flatMap(\.acceptedEntries).map(\.sequence).max() ?? executed
-    nextSequence = max(highestAccepted, logEnd, executed).next
+    let highestAcceptedSequence =
+      promises.flatMap(\.acceptedEntries).map(\.sequence).max() ?? executed
+    nextSequence = max(highestAcceptedSequence, logEnd, executed).next
     execute(&effects)
     // Force a new announcement of which entries are chosen. The leader does not re-propose entries
     // that it has executed, and other replicas may still lack them.
@@ -142,10 +143,10 @@ extension PaxosReplica {
       return reportRuleResult(.nothingNew(.stepDown, ballotNumbers), &effects)
     }
     reportRuleResult(.accepted(.stepDown, ballotNumbers), &effects)
-    resign()
+    becomeFollower()
   }
 
-  mutating func resign() {
+  mutating func becomeFollower() {
     role = .follower
     (promises, votes) = ([], [])
   }

@@ -42,7 +42,7 @@ extension PaxosReplica {
   }
 
   /// Counts an ACCEPTED (phase 2b), which names a ballot and a sequence number but no value.
-  mutating func countAccepted(
+  mutating func handleAccepted(
     _ n: SequenceNumber, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
     guard isLeader, message.view == promisedBallot || isOff(.acceptedByMajority) else {
@@ -50,25 +50,25 @@ extension PaxosReplica {
       return .refused(.acceptedByMajority, comparedViewNumbers(message))
     }
     guard let index = votes.firstIndex(where: { $0.sequence == n }) else {
-      let reportedValues = Values(.n, n.number, .executed, executed.number)
-      guard n <= executed else { return .refused(.acceptedByMajority, reportedValues) }
+      let resultDetails = Values(.n, n.number, .executed, executed.number)
+      guard n <= executed else { return .refused(.acceptedByMajority, resultDetails) }
       // The sender may not have learnt that the value is chosen, so send it a COMMIT.
       send(.commit(executed), to: message.replica, &effects)
-      return .nothingNew(.acceptedByMajority, reportedValues)
+      return .nothingNew(.acceptedByMajority, resultDetails)
     }
     let isRepeated = votes[index].senders.contains(message.replica)
     votes[index].senders.insert(message.replica)
     let voteCount = votes[index].senders.count
-    let reportedValues = Values(
+    let resultDetails = Values(
       .have, voteCount, .need, settings.voteThresholds.quorum, .n, n.number)
     guard n > executed else {
       if isRepeated { send(.commit(executed), to: message.replica, &effects) }
-      return .nothingNew(.acceptedByMajority, reportedValues)
+      return .nothingNew(.acceptedByMajority, resultDetails)
     }
-    chooseAcceptedValues(&effects)
+    markChosenAndExecute(&effects)
     return RuleResult(
       .acceptedByMajority, voteCount >= settings.voteThresholds.quorum ? .accepted : .notYet,
-      reportedValues
+      resultDetails
     )
   }
 
@@ -80,7 +80,7 @@ extension PaxosReplica {
 
   /// Marks as chosen each value that a majority has accepted in one ballot, then executes in order
   /// (Paxos Made Simple §2.2).
-  mutating func chooseAcceptedValues(_ effects: inout [Effect]) {
+  mutating func markChosenAndExecute(_ effects: inout [Effect]) {
     let quorumSize = settings.voteThresholds.quorum
     for vote in votes where vote.sequence > executed && vote.senders.count >= quorumSize {
       guard let index = entryIndex(of: vote.sequence), !entries[index].isChosen else { continue }

@@ -10,7 +10,7 @@ extension PaxosReplica {
   /// another ballot may differ from the chosen value.
   ///
   /// The COMMIT message that carries this announcement is not part of Paxos Made Simple.
-  mutating func learn(
+  mutating func learnChosenEntries(
     upTo committed: SequenceNumber, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
     let ruleValues = Values(
@@ -55,11 +55,12 @@ extension PaxosReplica {
 
   /// Handles a LEARN, whose chosen entries replace any values that this replica has merely
   /// accepted.
-  mutating func learn(
+  mutating func handleLearn(
     _ entries: [AcceptedEntry], _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
     let previousLastExecuted = executed
-    for entry in entries where entry.sequence > executed && isWithinGapLimit(entry.sequence) {
+    for entry in entries
+    where entry.sequence > executed && isAcceptableSequenceNumber(entry.sequence) {
       storeChosenEntry(entry, &effects)
     }
     execute(&effects)

@@ -76,7 +76,8 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
     restoring disk: CrashTolerantDisk, as id: ReplicaID, settings: Settings, signer: Signer,
     telling reporting: ReportingOptions
   ) {
-    executor = RequestExecutor(id: id, settings: settings, signer: signer, reporting: reporting)
+    executor = RequestExecutor(
+      id: id, settings: settings, signer: signer, reportingOptions: reporting)
     promisedBallot = disk.view
     highestRound = disk.view.epoch
     entries = disk.log
@@ -128,7 +129,9 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
   ///
   /// The limit bounds the gap that a leader must fill with no-ops if a Byzantine sender uses a huge
   /// sequence number.
-  func isWithinGapLimit(_ n: SequenceNumber) -> Bool { n > .zero && n <= executed + 4_000 }
+  func isAcceptableSequenceNumber(_ n: SequenceNumber) -> Bool {
+    n > .zero && n <= executed + 4_000
+  }
 
   /// Replaces the signer with another one that signs for the same replica.
   public mutating func use(_ signer: Signer) { executor.signer = signer }
@@ -138,7 +141,7 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
   /// A leader also checks whether any of its proposals now has a quorum.
   public mutating func use(_ settings: Settings, into effects: inout [Effect]) {
     executor.settings = settings
-    if isLeader { chooseAcceptedValues(&effects) }
+    if isLeader { markChosenAndExecute(&effects) }
     updateTimers(&effects)
   }
 
@@ -159,12 +162,12 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
     case .ask(let firstSequence): return handlePrepare(from: firstSequence, message, &effects)
     case .promise(let reportedEntries): return handlePromise(reportedEntries, message, &effects)
     case .accept(let batch, let n, let commitNumber):
-      return accept(batch, at: n, commitNumber, message, &effects)
-    case .accepted(let n): return countAccepted(n, message, &effects)
-    case .commit(let commitNumber): return learn(upTo: commitNumber, message, &effects)
+      return handleAccept(batch, at: n, commitNumber, message, &effects)
+    case .accepted(let n): return handleAccepted(n, message, &effects)
+    case .commit(let commitNumber): return learnChosenEntries(upTo: commitNumber, message, &effects)
     case .nack: return handleNack(message, &effects)
     case .catchUp(let firstSequence): return answerCatchUp(from: firstSequence, message, &effects)
-    case .learn(let entries): return learn(entries, message, &effects)
+    case .learn(let entries): return handleLearn(entries, message, &effects)
     case .prepare, .prepareOk, .startViewChange, .doViewChange, .startView, .getState, .newState,
       .recovery, .recoveryResponse:
       return .refused(.ballotOwner, comparedViewNumbers(message))
@@ -178,7 +181,7 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
     case .timer(let name, let token): timerFired(name, token, &effects)
     case .restart:
       replicaTimers.resetAfterCrash()
-      if role != .follower { resign() }
+      if role != .follower { becomeFollower() }
       // Ask for missed entries, since otherwise the replica might not learn of them for a long time
       // (not in the paper).
       effects.append(.broadcast(makeMessage(.catchUp(from: executed.next))))
@@ -198,8 +201,8 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
   func write(_ record: CrashTolerantRecord, _ effects: inout [Effect]) {
     guard !isOff(.promiseDurable) else { return }
     if case .entry(let entry) = record {
-      let reportedValues = Values(.n, entry.sequence.number, .view, entry.ballot.number)
-      reportRuleResult(.accepted(.promiseDurable, reportedValues), &effects)
+      let resultDetails = Values(.n, entry.sequence.number, .view, entry.ballot.number)
+      reportRuleResult(.accepted(.promiseDurable, resultDetails), &effects)
     } else {
       reportRuleResult(.accepted(.promiseDurable, Values(.view, promisedBallot.number)), &effects)
     }

@@ -68,7 +68,7 @@ extension ViewstampedReplica {
     guard !isLeader || acceptsLatePrepare else {
       return .refused(.notFromPrimary, comparedViewNumbers(message))
     }
-    let ruleValues = Values(.n, n.number, .executed, executed.number, .have, logEnd.number)
+    let traceDetails = Values(.n, n.number, .executed, executed.number, .have, logEnd.number)
     if n > logEnd.next {
       // Acknowledgements are cumulative, so entry n is appended only after entry n - 1 (VR
       // Revisited §4.1).
@@ -82,7 +82,7 @@ extension ViewstampedReplica {
           .send(makeResponse(.prepareOk(n), to: message), to: .replica(message.replica)))
       }
       requestState(view, after: logEnd, &effects)
-      return .kept(.logInOrder, ruleValues)
+      return .kept(.logInOrder, traceDetails)
     }
     let isNew = n == logEnd.next
     if isNew {
@@ -95,7 +95,7 @@ extension ViewstampedReplica {
     effects.append(
       .send(makeResponse(.prepareOk(logEnd), to: message), to: .replica(message.replica)))
     executeCommitted(committed, &effects)
-    return isNew ? .accepted(.logInOrder, ruleValues) : .nothingNew(.logInOrder, ruleValues)
+    return isNew ? .accepted(.logInOrder, traceDetails) : .nothingNew(.logInOrder, traceDetails)
   }
 
   /// Discards the buffered PREPAREs whose sequence numbers are already in the log.
@@ -125,11 +125,11 @@ extension ViewstampedReplica {
     guard isInActiveView(message), !isLeader else {
       return handleViewMismatch(message, committed, &effects)
     }
-    let ruleValues = Values(.n, committed.number, .executed, executed.number)
+    let traceDetails = Values(.n, committed.number, .executed, executed.number)
     if committed > logEnd { requestState(view, after: logEnd, &effects) }
-    guard committed > executed else { return .nothingNew(.commitTold, ruleValues) }
+    guard committed > executed else { return .nothingNew(.commitTold, traceDetails) }
     executeCommitted(committed, &effects)
-    return .accepted(.commitTold, ruleValues)
+    return .accepted(.commitTold, traceDetails)
   }
 
   func isInActiveView(_ message: CrashTolerantMessage) -> Bool {
@@ -186,15 +186,15 @@ extension ViewstampedReplica {
     let previouslyAcknowledged = highestAcknowledged[message.replica.index]
     highestAcknowledged[message.replica.index] = max(previouslyAcknowledged, n)
     let acknowledgingBackupCount = acknowledgementCount(for: n)
-    let ruleValues = Values(
+    let traceDetails = Values(
       .have, acknowledgingBackupCount, .need, requiredAcknowledgements, .n, n.number)
     guard n > executed else {
       // A backup that repeats an acknowledgement may have missed the commit, so send it a COMMIT.
       if n <= previouslyAcknowledged { send(.commit(executed), to: message.replica, &effects) }
-      return .nothingNew(.prepareOkCounts, ruleValues)
+      return .nothingNew(.prepareOkCounts, traceDetails)
     }
     commit(&effects)
-    return .accepted(.prepareOkCounts, ruleValues)
+    return .accepted(.prepareOkCounts, traceDetails)
   }
 
   /// Returns the number of backups that have acknowledged all entries up to n.

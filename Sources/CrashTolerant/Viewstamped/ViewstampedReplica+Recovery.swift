@@ -59,11 +59,11 @@ extension ViewstampedReplica {
   mutating func handleNewState(
     _ log: ViewLog, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
-    let reportedValues = Values(.n, log.end.number, .executed, executed.number)
+    let resultDetails = Values(.n, log.end.number, .executed, executed.number)
     guard let stateRequest, stateRequest.view == message.view,
       stateRequest.afterSequence == log.start
     else {
-      return .nothingNew(.transferKeepsLog, reportedValues)
+      return .nothingNew(.transferKeepsLog, resultDetails)
     }
     self.stateRequest = nil
     if message.view == view, status == .normal {
@@ -73,14 +73,14 @@ extension ViewstampedReplica {
       }
       discardObsoletePrepares()
     } else {
-      guard log.start <= logEnd else { return .refused(.transferKeepsLog, reportedValues) }
+      guard log.start <= logEnd else { return .refused(.transferKeepsLog, resultDetails) }
       view = message.view
       adoptLog(Array(self.entries.prefix(log.start.number)) + log.batches, &effects)
       becomeNormal(&effects)
     }
     if !isPrimary { send(.prepareOk(logEnd), to: primary, &effects) }
     executeCommitted(log.committed, &effects)
-    return .accepted(.transferKeepsLog, reportedValues)
+    return .accepted(.transferKeepsLog, resultDetails)
   }
 
   // MARK: Recovery
@@ -135,23 +135,23 @@ extension ViewstampedReplica {
     let primaryResponse = recovery.responses.first {
       $0.view == highestView && $0.replica == settings.primary(of: highestView)
     }
-    let reportedValues = Values(
+    let resultDetails = Values(
       .have, responseCount, .need, requiredCount, .view, highestView.number)
     guard responseCount >= requiredCount, let log = primaryResponse?.log else {
-      return .notYet(.recoveryQuorum, reportedValues)
+      return .notYet(.recoveryQuorum, resultDetails)
     }
-    let reportedViewNumbers = Values(
+    let highestAndMinimumViews = Values(
       .view, highestView.number, .ownView, recovery.minimumView.number)
     guard highestView >= recovery.minimumView else {
-      return .notYet(.viewSurvives, reportedViewNumbers)
+      return .notYet(.viewSurvives, highestAndMinimumViews)
     }
-    reportRuleResult(.accepted(.viewSurvives, reportedViewNumbers), &effects)
+    reportRuleResult(.accepted(.viewSurvives, highestAndMinimumViews), &effects)
     self.recovery = nil
     view = highestView
     adoptLog(log.batches, &effects)
     becomeNormal(&effects)
     if logEnd > log.committed { send(.prepareOk(logEnd), to: primary, &effects) }
     executeCommitted(log.committed, &effects)
-    return .accepted(.recoveryQuorum, reportedValues)
+    return .accepted(.recoveryQuorum, resultDetails)
   }
 }

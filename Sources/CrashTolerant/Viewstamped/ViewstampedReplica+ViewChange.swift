@@ -29,9 +29,9 @@ extension ViewstampedReplica {
   /// Revisited §4.2, §8.2). If the rule `two-exchanges` is disabled, the replica submits at once.
   mutating func submitDoViewChangeIfReady(_ effects: inout [Effect]) {
     guard status == .viewChange, !hasIssuedDoViewChange else { return }
-    let tally = joinedReplicasTally
-    guard tally.verdict == .accepted || isOff(.twoExchanges) else {
-      return reportRuleResult(tally, &effects)
+    let quorumCheck = participantQuorumCheck
+    guard quorumCheck.verdict == .accepted || isOff(.twoExchanges) else {
+      return reportRuleResult(quorumCheck, &effects)
     }
     hasIssuedDoViewChange = true
     if isPrimary {
@@ -45,8 +45,8 @@ extension ViewstampedReplica {
   /// The result of checking that a quorum has joined the view change.
   ///
   /// This replica counts too, so it needs one message fewer than the quorum size.
-  private var joinedReplicasTally: RuleResult {
-    .checkingQuorum(
+  private var participantQuorumCheck: RuleResult {
+    .quorumResult(
       .twoExchanges, have: viewChangeSenders.count, need: settings.voteThresholds.quorum - 1,
       in: view)
   }
@@ -89,9 +89,9 @@ extension ViewstampedReplica {
     -> RuleResult
   {
     if let result = joinViewChange(message, &effects) { return result }
-    let tally = joinedReplicasTally
+    let quorumCheck = participantQuorumCheck
     submitDoViewChangeIfReady(&effects)
-    return tally
+    return quorumCheck
   }
 
   /// Handles a DO-VIEW-CHANGE, and counts its sender as having joined the view change.
@@ -101,15 +101,15 @@ extension ViewstampedReplica {
     if let result = joinViewChange(message, &effects) { return result }
     guard isPrimary else { return .refused(.fromPrimary, comparedViewNumbers(message)) }
     store(doViewChange)
-    let tally = doViewChangeTally
+    let quorumCheck = doViewChangeQuorumCheck
     submitDoViewChangeIfReady(&effects)
     startViewIfReady(&effects)
-    return tally
+    return quorumCheck
   }
 
   /// The result of checking that the new primary has a quorum of DO-VIEW-CHANGEs.
-  private var doViewChangeTally: RuleResult {
-    .checkingQuorum(
+  private var doViewChangeQuorumCheck: RuleResult {
+    .quorumResult(
       .doViewChangeQuorum, have: doViewChanges.count, need: settings.voteThresholds.newView,
       in: view)
   }
@@ -117,14 +117,15 @@ extension ViewstampedReplica {
   /// Starts the view once the new primary has the logs of a quorum, including its own (VR Revisited
   /// §4.2).
   private mutating func startViewIfReady(_ effects: inout [Effect]) {
-    guard status == .viewChange, hasIssuedDoViewChange, doViewChangeTally.verdict == .accepted,
+    guard status == .viewChange, hasIssuedDoViewChange,
+      doViewChangeQuorumCheck.verdict == .accepted,
       let chosenDoViewChange = bestDoViewChange
     else {
       return
     }
     let highestCommitted =
       isOff(.highestCommit) ? executed : doViewChanges.map(\.log.committed).max() ?? executed
-    reportRuleResult(doViewChangeTally, &effects)
+    reportRuleResult(doViewChangeQuorumCheck, &effects)
     for doViewChange in doViewChanges {
       let isChosen = doViewChange.replica == chosenDoViewChange.replica
       reportRuleResult(

@@ -103,10 +103,11 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
     restoring disk: CrashTolerantDisk, as id: ReplicaID, settings: Settings, signer: Signer,
     telling reporting: ReportingOptions
   ) {
-    executor = RequestExecutor(id: id, settings: settings, signer: signer, reporting: reporting)
+    executor = RequestExecutor(
+      id: id, settings: settings, signer: signer, reportingOptions: reporting)
     highestAcknowledged = Array(repeating: .zero, count: settings.cluster.replicaCount)
     view = disk.view
-    guard !disk.isEmpty else {
+    guard !disk.hasLostData else {
       // A replica that has lost its log must not vote, because it could contradict its earlier
       // messages (VR Revisited §4.3).
       guard !isOff(.recoveringSilent) else { return }
@@ -172,14 +173,15 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
       return handleRecoveryResponse(message, nonce, log, &effects)
     }
     switch message.content {
-    case .prepare(let batch, let n, let committed):
-      return handlePrepare(batch, at: n, committed, message, &effects)
-    case .commit(let committed): return handleCommit(committed, message, &effects)
+    case .prepare(let batch, let n, let commitNumber):
+      return handlePrepare(batch, at: n, commitNumber, message, &effects)
+    case .commit(let commitNumber): return handleCommit(commitNumber, message, &effects)
     case .prepareOk(let n): return handlePrepareOk(n, message, &effects)
     case .startViewChange: return handleStartViewChange(message, &effects)
-    case .doViewChange(let log, let lastNormal):
+    case .doViewChange(let log, let senderLastNormalView):
       return handleDoViewChange(
-        DoViewChange(replica: message.replica, log: log, lastNormalView: lastNormal), message,
+        DoViewChange(replica: message.replica, log: log, lastNormalView: senderLastNormalView),
+        message,
         &effects)
     case .startView(let log): return handleStartView(log, message, &effects)
     case .getState(let start): return handleGetState(start, message, &effects)

@@ -33,33 +33,37 @@ struct DeliveryEvent: Sendable {
   /// Converts a trace event; returns nil if the event does not concern the delivery of a message.
   init?(_ event: TraceEvent) {
     switch event.kind.unwrappingTwin {
-    case .send(let id, let tracedMessage, let from, let node, let due):
+    case .send(let id, let tracedMessage, let from, let recipient, let arrivalTime):
       (idAndSender, message, to, change) = (
-        (id, from), tracedMessage, node, .sent(DeliveryStatus(due: due), original: nil)
+        (id, from), tracedMessage, recipient, .sent(DeliveryStatus(due: arrivalTime), original: nil)
       )
-    case .duplicate(let id, let original, let tracedMessage, let from, let node, let due):
+    case .duplicate(
+      let id, let original, let tracedMessage, let from, let recipient, let arrivalTime):
       (idAndSender, message, to, change) = (
-        (id, from), tracedMessage, node, .sent(DeliveryStatus(due: due), original: original)
+        (id, from), tracedMessage, recipient,
+        .sent(DeliveryStatus(due: arrivalTime), original: original)
       )
-    case .hold(let id, let tracedMessage, let from, let node):
-      (idAndSender, message, to, change) = ((id, from), tracedMessage, node, .statusChanged(.held))
-    case .release(let id, let tracedMessage, let from, let node, let due):
+    case .hold(let id, let tracedMessage, let from, let recipient):
       (idAndSender, message, to, change) = (
-        (id, from), tracedMessage, node, .statusChanged(DeliveryStatus(due: due))
+        (id, from), tracedMessage, recipient, .statusChanged(.held)
       )
-    case .drop(let id, let tracedMessage, let from, let node, let loss):
+    case .release(let id, let tracedMessage, let from, let recipient, let arrivalTime):
       (idAndSender, message, to, change) = (
-        (id, from), tracedMessage, node, .statusChanged(.lost(loss))
+        (id, from), tracedMessage, recipient, .statusChanged(DeliveryStatus(due: arrivalTime))
       )
-    case .receive(let id, let tracedMessage, let from, let node, let result):
+    case .drop(let id, let tracedMessage, let from, let recipient, let lossReason):
       (idAndSender, message, to, change) = (
-        (id, from), tracedMessage, node, .statusChanged(.judged(result))
+        (id, from), tracedMessage, recipient, .statusChanged(.lost(lossReason))
       )
-    case .alter(let id, let tracedMessage, let from, let node, _):
-      (idAndSender, message, to, change) = ((id, from), tracedMessage, node, .altered)
-    case .observed(let node, .judgedLater(let tracedMessage, let result)):
+    case .receive(let id, let tracedMessage, let from, let recipient, let result):
       (idAndSender, message, to, change) = (
-        nil, tracedMessage, node, .processedAfterBuffering(result)
+        (id, from), tracedMessage, recipient, .statusChanged(.judged(result))
+      )
+    case .alter(let id, let tracedMessage, let from, let recipient, _):
+      (idAndSender, message, to, change) = ((id, from), tracedMessage, recipient, .altered)
+    case .observed(let recipient, .judgedLater(let tracedMessage, let result)):
+      (idAndSender, message, to, change) = (
+        nil, tracedMessage, recipient, .processedAfterBuffering(result)
       )
     default: return nil
     }

@@ -52,7 +52,7 @@ package struct DeliveryState: Hashable, Sendable {
   package var isFinal: Bool { status.isFinal && bufferingReason == nil }
 
   /// Returns whether this message is waiting in its recipient's buffer and `event` refers to it.
-  func leavesBuffer(in event: DeliveryEvent) -> Bool {
+  func isBufferedMessage(of event: DeliveryEvent) -> Bool {
     recipient == event.to && bufferingReason != nil && event.step >= lastUpdateStep
       && recipientIsTwin == event.isAtTwin && message == event.message
   }

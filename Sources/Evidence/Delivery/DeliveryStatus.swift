@@ -37,7 +37,7 @@ public enum DeliveryStatus: Hashable, Sendable {
     /// A faulty sender withheld the message.
     case withheld
     /// The message has not been sent, or no longer exists.
-    case absent
+    case unsentOrGone
     case unknown
 
     /// Whether the message is in flight or held back by the network.
@@ -50,7 +50,7 @@ public enum DeliveryStatus: Hashable, Sendable {
 
   package var category: Category {
     switch self {
-    case .unsent, .gone: .absent
+    case .unsent, .gone: .unsentOrGone
     case .own: .counted
     case .onItsWay: .inFlight
     case .held: .held

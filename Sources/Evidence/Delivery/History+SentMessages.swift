@@ -9,7 +9,7 @@ extension History {
   /// message.
   ///
   /// This is about 10 ms of work. The interval in which the message was sent does not count.
-  private static let maxReplayedIntervals = 4
+  private static let maxSnapshotIntervalsToReplay = 4
 
   /// Returns the step at which the message with this ID was sent, or nil if the current history
   /// branch has no such message.
@@ -26,8 +26,8 @@ extension History {
     var id = id
     guard id <= world.copiesSent else { return nil }
     while let sendStep = findSendingStep(of: id), sendStep.step <= step {
-      if let original = sendStep.originalID {
-        id = original
+      if let originalID = sendStep.originalID {
+        id = originalID
         continue
       }
       guard var tracker = DeliveryTracker(id, sendStep.traceEvents) else { return nil }
@@ -101,7 +101,7 @@ extension History {
       nextStep += 1
     }
     while nextStep <= step {
-      let isCached = nextStep >= firstRecentStep
+      let isCached = nextStep >= firstCachedStep
       let lastStep =
         isCached
         ? step
@@ -109,7 +109,7 @@ extension History {
           (nextStep - 1) / Self.snapshotInterval * Self.snapshotInterval + Self.snapshotInterval,
           step)
       if isCached || mayAffectTrackedMessage(nextStep...lastStep, segments, tracker) {
-        guard isCached || replayedIntervalCount < Self.maxReplayedIntervals else { break }
+        guard isCached || replayedIntervalCount < Self.maxSnapshotIntervalsToReplay else { break }
         replayedIntervalCount += 1
         visit(nextStep...lastStep) { tracker.record($0) }
       }
@@ -162,13 +162,13 @@ private struct DeliveryTracker {
   /// content if that node is faulty.
   init?(_ id: Int, _ traceEvents: [TraceEvent]) {
     let outgoingMessages = traceEvents.compactMap(\.kind.outgoingMessage)
-    guard let requestedCopy = outgoingMessages.first(where: { $0.id == id }),
+    guard let trackedMessage = outgoingMessages.first(where: { $0.id == id }),
       let firstEvent = traceEvents.first
     else {
       return nil
     }
     let messagesFromSender = outgoingMessages.filter {
-      $0.from == requestedCopy.from && $0.of == nil
+      $0.from == trackedMessage.from && $0.of == nil
     }
     guard let index = messagesFromSender.firstIndex(where: { $0.id == id }) else { return nil }
     var multicastRange = index...index
@@ -189,7 +189,7 @@ private struct DeliveryTracker {
       SentCopy(id: $0.id, to: $0.to, originalID: nil, originalMessage: $0.message)
     }
     sentMessage = SentMessage(
-      from: requestedCopy.from, step: firstEvent.step, time: firstEvent.time, copies: copies,
+      from: trackedMessage.from, step: firstEvent.step, time: firstEvent.time, copies: copies,
       lastTrackedStep: firstEvent.step)
     for (index, copy) in copies.enumerated() { indexByID[copy.id] = index }
     record(traceEvents)
@@ -232,7 +232,7 @@ private struct DeliveryTracker {
           sentMessage.copies[$0].isBufferedForRecheck
         }
         for index in awaitedViews.map(\.index) + bufferedIndices
-        where sentMessage.copies[index].state.leavesBuffer(in: event) {
+        where sentMessage.copies[index].state.isBufferedMessage(of: event) {
           sentMessage.copies[index].add(traceEvent, event)
         }
         continue
@@ -275,9 +275,10 @@ private struct DeliveryTracker {
   /// message.
   func mayBeReferenced(by command: Command) -> Bool {
     switch command {
-    case .deliver(let name), .drop(let name), .duplicate(let name), .hold(let name),
-      .release(let name), .alter(let name, _):
-      switch name {
+    case .deliver(let messageReference), .drop(let messageReference),
+      .duplicate(let messageReference), .hold(let messageReference),
+      .release(let messageReference), .alter(let messageReference, _):
+      switch messageReference {
       case .number(let id): indexByID[id] != nil
       case .described(let pattern):
         pattern.from == sentMessage.from || pattern.from == nil

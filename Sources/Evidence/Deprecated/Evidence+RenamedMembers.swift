@@ -17,6 +17,9 @@ extension EventArchive {
 }
 
 extension Guarantee {
+  @available(*, deprecated, renamed: "faultyReplicaCount")
+  public var count: Int { faultyReplicaCount }
+
   @available(*, deprecated, renamed: "exceedsTolerance")
   public var isVoid: Bool { exceedsTolerance }
 }

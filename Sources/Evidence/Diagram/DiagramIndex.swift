@@ -8,7 +8,7 @@ package struct DiagramIndex: Sendable {
 
   /// The subject of each diagram, such as a sequence number or a view change, in order of first
   /// appearance.
-  package private(set) var subjects: [Subject] = []
+  package private(set) var diagramSubjects: [Subject] = []
   /// The subject of the diagram to show; nil if there is no diagram.
   ///
   /// The first of these that exists is chosen:
@@ -28,13 +28,13 @@ package struct DiagramIndex: Sendable {
     (records, step) = (log.pastRecords, log.step)
     // A sequence number's diagram also shows its requests, their replies and its checkpoint. This
     // maps each request or checkpoint to the diagram that contains it.
-    var containingDiagrams: [Subject: Subject] = [:]
+    var parentDiagramBySubject: [Subject: Subject] = [:]
     var batches: [Digest: Batch] = [:]
     var (activeSubjects, subjectsWithActiveReplies): (Set<Subject>, Set<Subject>) = ([], [])
     var routineMessageGrouper: MessageGrouper = MessageGrouper(
-      maxGap: .seconds(5), makeSubject: Subject.maintenanceTraffic)
+      maxGap: .seconds(5), makeDiagramSubject: Subject.maintenanceTraffic)
     var catchUpMessageGrouper: MessageGrouper = MessageGrouper(
-      maxGap: .seconds(1), makeSubject: Subject.catchUp)
+      maxGap: .seconds(1), makeDiagramSubject: Subject.catchUp)
     for index in records.indices {
       let record: MessageDiagramLog.Record = records[index]
       let state: MessageDiagramLog.Record.State = record.state(at: step)
@@ -50,7 +50,7 @@ package struct DiagramIndex: Sendable {
         : kind == .status || kind == .newKey
           || record.isResend && (state.status.category != .counted || kind == .request)
       guard !isRoutineMessage, var subject = record.diagramSubject,
-        kind != .decided || containingDiagrams[subject] != nil
+        kind != .decided || parentDiagramBySubject[subject] != nil
       else {
         if log.keepsAllMessages {
           add(
@@ -64,20 +64,20 @@ package struct DiagramIndex: Sendable {
         var batch: Batch? = state.message.proposedBatch
         if let batch { batches[batch.digest] = batch }
         if recordIndices[subject] == nil {
-          containingDiagrams[.checkpoint(n)] = subject
+          parentDiagramBySubject[.checkpoint(n)] = subject
           recordIndices[subject] = []
-          subjects.append(subject)
+          diagramSubjects.append(subject)
           // A NEW-VIEW re-proposes only the digest, so look up the batch from an earlier proposal.
           batch = batch ?? state.message.digest.flatMap { batches[$0] }
         }
         for request in batch?.requests ?? [] {
           let requestSubject: Subject = .request(request.client, request.timestamp)
-          containingDiagrams[requestSubject] = subject
+          parentDiagramBySubject[requestSubject] = subject
           if let requestRecordIndices = recordIndices.removeValue(forKey: requestSubject) {
             recordIndices[subject]? += requestRecordIndices
           }
         }
-      } else if let containingDiagram = containingDiagrams[subject] {
+      } else if let parentDiagram = parentDiagramBySubject[subject] {
         // A REQUEST sent after the primary has proposed it is a retransmission, which does not
         // belong in the sequence number's diagram.
         if case .request(let request) = state.message {
@@ -86,9 +86,9 @@ package struct DiagramIndex: Sendable {
           }
           continue
         }
-        subject = containingDiagram
+        subject = parentDiagram
       } else if recordIndices[subject] == nil {
-        subjects.append(subject)
+        diagramSubjects.append(subject)
       }
       recordIndices[subject, default: []].append(index)
       if state.step == step || state.status.category == .inFlight {
@@ -100,14 +100,15 @@ package struct DiagramIndex: Sendable {
         }
       }
     }
-    subjects = subjects.filter { recordIndices[$0] != nil }
+    diagramSubjects = diagramSubjects.filter { recordIndices[$0] != nil }
     let diagramWithViolation: Subject? = log.sequenceNumberOfViolation(at: step).flatMap { n in
-      subjects.last { $0.sequence == n }
+      diagramSubjects.last { $0.sequence == n }
     }
     currentSubject =
-      diagramWithViolation ?? Self.subjectToShow(among: subjects.filter(activeSubjects.contains))
-      ?? subjects.first(
-        where: subjectsWithActiveReplies.contains) ?? subjects.last
+      diagramWithViolation ?? Self.subjectToShow(
+        among: diagramSubjects.filter(activeSubjects.contains))
+      ?? diagramSubjects.first(
+        where: subjectsWithActiveReplies.contains) ?? diagramSubjects.last
   }
 
   /// Groups consecutive messages into one diagram, until the time between two messages exceeds
@@ -116,7 +117,7 @@ package struct DiagramIndex: Sendable {
     static let maxMessages: Int = 200
 
     let maxGap: Duration
-    let makeSubject: (Instant) -> Subject
+    let makeDiagramSubject: (Instant) -> Subject
     var sendTimeRange: ClosedRange<Instant>?
     var messageCount: Int = 0
 
@@ -131,12 +132,12 @@ package struct DiagramIndex: Sendable {
         messageCount = 0
       }
       (sendTimeRange, messageCount) = (start...record.sendTime, messageCount + 1)
-      return makeSubject(start)
+      return makeDiagramSubject(start)
     }
   }
 
   private mutating func add(_ index: Int, to subject: Subject) {
-    if recordIndices[subject] == nil { subjects.append(subject) }
+    if recordIndices[subject] == nil { diagramSubjects.append(subject) }
     recordIndices[subject, default: []].append(index)
   }
 
@@ -195,7 +196,8 @@ package struct DiagramIndex: Sendable {
       max($0, $1.arrivalTime ?? $1.sendTime + latency)
     }
     return MessageDiagram(
-      subject: subject, nodes: clients + world.machines.map(Principal.replica), columns: columns,
+      depictedPart: subject, nodes: clients + world.machines.map(Principal.replica),
+      columns: columns,
       arrows: arrows, digests: digests, timeRange: start...end, assumedLatency: latency,
       hasRepliesInCommitColumn: world.settings.executesTentatively && !subject.isBackgroundTraffic
         && (!columns.suffix(from: columns.firstIndex(of: .commit) ?? 0).contains(.reply)

@@ -21,11 +21,11 @@ package struct DiagramSource: Sendable {
     }
   }
 
-  package private(set) var log: MessageDiagramLog = .keepingAllMessages
+  package private(set) var log: MessageDiagramLog = .emptyUnboundedLog
   package private(set) var sequenceDiagramRows: SequenceDiagramChunk
   /// The highest view in which a replica was active when recording began.
   package let initialView: View
-  private let principals: [Principal]
+  private let nodes: [Principal]
   /// The changes to each node's fault status, indexed like `nodes`.
   private var healthChanges: [[Health]]
   /// The last recorded step of the source history.
@@ -37,8 +37,8 @@ package struct DiagramSource: Sendable {
     sequenceDiagramRows = SequenceDiagramChunk(from: step + 1)
     initialView =
       world.machines.compactMap(world.viewStatus).filter(\.isActive).map(\.view).max() ?? View(0)
-    principals = world.machines.map(Principal.replica) + world.clients.map { .client($0.id) }
-    healthChanges = principals.map { [Health(of: $0, in: world, at: step)] }
+    nodes = world.machines.map(Principal.replica) + world.clients.map { .client($0.id) }
+    healthChanges = nodes.map { [Health(of: $0, in: world, at: step)] }
     lastRecordedStep = history.step
   }
 
@@ -57,7 +57,7 @@ package struct DiagramSource: Sendable {
       sequenceDiagramRows.append(events)
     }
     lastRecordedStep = history.step
-    for (index, node) in principals.enumerated() {
+    for (index, node) in nodes.enumerated() {
       let previousHealth: Health = healthChanges[index][healthChanges[index].count - 1]
       if Health(of: node, in: world, at: previousHealth.step) != previousHealth {
         healthChanges[index].append(Health(of: node, in: world, at: step))
@@ -66,13 +66,13 @@ package struct DiagramSource: Sendable {
   }
 
   /// Returns a node's initial fault status, followed by every change to it.
-  package func health(of node: Principal) -> [Health] {
-    principals.firstIndex(of: node).map { healthChanges[$0] } ?? []
+  package func healthHistory(of node: Principal) -> [Health] {
+    nodes.firstIndex(of: node).map { healthChanges[$0] } ?? []
   }
 
   /// Returns a node's fault status at `step`, or nil if the node is unknown.
   package func health(of node: Principal, at step: Int) -> Health? {
-    let entries: [Health] = health(of: node)
+    let entries: [Health] = healthHistory(of: node)
     return entries.last { $0.step <= step } ?? entries.first
   }
 }

@@ -88,7 +88,7 @@ package struct MessageDiagram: Hashable, Sendable {
   }
 
   /// The part of the run that the diagram shows, such as one view change.
-  package let subject: Subject
+  package let depictedPart: Subject
   /// The nodes from top to bottom: the participating clients, then all replicas.
   package let nodes: [Principal]
   package let columns: [Message.Kind]
@@ -113,7 +113,7 @@ package struct MessageDiagram: Hashable, Sendable {
 
   /// The index of a message's column.
   package func column(of message: Message) -> Int? {
-    switch subject.isBackgroundTraffic ? nil : message.replyKind {
+    switch depictedPart.isBackgroundTraffic ? nil : message.replyKind {
     case .read: columns.firstIndex(of: .reply)
     case .tentative: columns.firstIndex(of: .commit)
     case .committed: columns.lastIndex(of: .reply)
@@ -140,14 +140,14 @@ package struct MessageDiagram: Hashable, Sendable {
 
   /// Returns the digest that an arrow proposes or votes for, if the diagram shows conflicting
   /// digests; otherwise nil.
-  package func digestInConflict(of arrow: Arrow) -> Digest? {
+  package func digestIfDisputed(of arrow: Arrow) -> Digest? {
     digests.count > 1 ? digests.first { $0 == arrow.message.digest } : nil
   }
 
   /// Whether an arrow proposes or votes for a digest that conflicts with the diagram's first
   /// digest.
   package func isConflicting(_ arrow: Arrow) -> Bool {
-    digestInConflict(of: arrow).map { $0 != digests[0] } ?? false
+    digestIfDisputed(of: arrow).map { $0 != digests[0] } ?? false
   }
 }
 

@@ -69,7 +69,7 @@ package struct MessageDiagramLog: Sendable {
   package init() {}
 
   /// An empty log that keeps every message added with ``append(_:at:in:)``.
-  static var keepingAllMessages: MessageDiagramLog {
+  static var emptyUnboundedLog: MessageDiagramLog {
     var log: MessageDiagramLog = MessageDiagramLog()
     log.keepsAllMessages = true
     return log
@@ -100,10 +100,10 @@ package struct MessageDiagramLog: Sendable {
     // and previous blocks are kept. Larger clusters need larger blocks, because with n replicas a
     // request takes about 2n² steps in PBFT and 3n in the other protocols.
     let replicaCount: Int = history.world.settings.machineCount
-    let windowStepCount: Int =
+    let stepsPerBlock: Int =
       history.world.supports(.certificates)
       ? max(16 * replicaCount * replicaCount, 512) : 64 * replicaCount
-    let firstStep: Int = max(step / windowStepCount - 1, 0) * windowStepCount + 1
+    let firstStep: Int = max(step / stepsPerBlock - 1, 0) * stepsPerBlock + 1
     if cursor.markAllStepsProcessed(in: history) < coveredSteps.upperBound - 1
       || !coveredSteps.contains(firstStep)
     {
@@ -170,7 +170,7 @@ package struct MessageDiagramLog: Sendable {
     }
     let index: Int? =
       if let id = event.idAndSender?.id { recordIndex(of: id) } else {
-        records.lastIndex { $0.state(at: .max).delivery.leavesBuffer(in: event) }
+        records.lastIndex { $0.state(at: .max).delivery.isBufferedMessage(of: event) }
       }
     guard let index else { return }
     records[index].states.append(

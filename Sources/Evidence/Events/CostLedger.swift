@@ -41,7 +41,7 @@ struct CostLedger: Sendable {
   /// The batches that a request was seen in.
   private var batchesByRequest: [RequestName: [Batch]] = [:]
   /// The steps at which a replica entered a view through a NEW-VIEW.
-  private var viewEntrySteps: [Int] = []
+  private var newViewSteps: [Int] = []
   /// The last step that was added.
   private var lastStep: Int = 0
 
@@ -86,7 +86,7 @@ struct CostLedger: Sendable {
     case .observed(.client(let client), .accepted(let timestamp, _, _)):
       entriesByRequest[RequestName(client, timestamp), default: []].append(
         entry(.acceptResult, .client(client), .reply))
-    case .observed(_, .view(_, _, .some)): viewEntrySteps.append(event.step)
+    case .observed(_, .view(_, _, .some)): newViewSteps.append(event.step)
     default: break
     }
   }
@@ -135,7 +135,7 @@ struct CostLedger: Sendable {
     // nondeterministic.
     entriesByDigest = entriesByDigest.compactMapValues(entriesInRange)
     entriesByRequest = entriesByRequest.compactMapValues(entriesInRange)
-    viewEntrySteps = viewEntrySteps.filter(steps.contains)
+    newViewSteps = newViewSteps.filter(steps.contains)
   }
 
   /// The step at which the client started a request; nil if the ledger does not hold that step.
@@ -156,9 +156,9 @@ struct CostLedger: Sendable {
     }
     entries.sort { ($0.step, $0.indexInStep) < ($1.step, $1.indexInStep) }
     var authenticatedMessageHashes: Set<Int32> = []
-    var messageChain: MessageDelayCounter = MessageDelayCounter()
+    var delayCounter: MessageDelayCounter = MessageDelayCounter()
     for entry in entries {
-      messageChain.add(entry)
+      delayCounter.add(entry)
       switch entry.action {
       case .send(let contentHash, let macCount, _):
         cost.messages.add(entry.kind)
@@ -178,8 +178,8 @@ struct CostLedger: Sendable {
         // This does not apply to a read that was answered without any REQUEST message.
         let hasChangedView: Bool =
           cost.messages.requests > 0
-          && viewEntrySteps.contains { entries[0].step <= $0 && $0 <= entry.step }
-        cost.messageDelays = hasChangedView ? nil : messageChain.messageDelayCount(at: entry.node)
+          && newViewSteps.contains { entries[0].step <= $0 && $0 <= entry.step }
+        cost.messageDelays = hasChangedView ? nil : delayCounter.messageDelayCount(at: entry.node)
       case .request, .duplicate: break
       }
     }

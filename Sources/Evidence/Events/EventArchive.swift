@@ -42,7 +42,7 @@ public struct EventArchive: Sendable {
 
   enum IndexKey: Hashable, Sendable {
     case sequence(SequenceNumber)
-    case replies(RequestName)
+    case request(RequestName)
   }
 
   public init(of subject: Subject) { self.subject = subject }
@@ -99,7 +99,7 @@ public struct EventArchive: Sendable {
         traceEvent.kind.messageWithID?.message
       }
     if case .reply(let reply) = message {
-      return .replies(RequestName(reply.client, reply.timestamp))
+      return .request(RequestName(reply.client, reply.timestamp))
     }
     return message?.sequence.map(IndexKey.sequence)
   }

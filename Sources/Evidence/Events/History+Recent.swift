@@ -7,8 +7,8 @@ extension History {
   ///
   /// The result is an index into ``recentEvents`` that is less than `end`.
   package func lastRecentEventIndex(at node: Principal, before end: Int) -> Int? {
-    recentEvents[..<end].lastIndex { event in
-      guard let triggeringEvent = event.first?.kind else { return false }
+    recentEvents[..<end].lastIndex { stepEvents in
+      guard let triggeringEvent = stepEvents.first?.kind else { return false }
       return if case .command = triggeringEvent { true } else {
         triggeringEvent.participant == node
       }
@@ -19,15 +19,15 @@ extension History {
   /// STATUS message).
   ///
   /// A response that is itself a STATUS is left out.
-  package var idsOfAnswersToStatus: Set<Int> {
-    var answerIDs: Set<Int> = []
-    for event in recentEvents where event.count > 1 {
-      guard case .receive(_, .status, _, _, _) = event[0].kind.unwrappingTwin else { continue }
-      for case .send(let id, let message, _, _, _) in event.map(\.kind)
+  package var statusResponseIDs: Set<Int> {
+    var responseIDs: Set<Int> = []
+    for stepEvents in recentEvents where stepEvents.count > 1 {
+      guard case .receive(_, .status, _, _, _) = stepEvents[0].kind.unwrappingTwin else { continue }
+      for case .send(let id, let message, _, _, _) in stepEvents.map(\.kind)
       where message.kind != .status {
-        answerIDs.insert(id)
+        responseIDs.insert(id)
       }
     }
-    return answerIDs
+    return responseIDs
   }
 }

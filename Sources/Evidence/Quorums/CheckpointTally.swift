@@ -23,11 +23,11 @@ extension World {
   /// watermark.
   package func checkpointTally(of n: SequenceNumber, at replica: Replica) -> CheckpointTally {
     let votes = replica.checkpoints.filter { $0.sequence == n }
-    func count(_ digest: Digest) -> Int { votes.count { $0.digest == digest } }
+    func voteCount(for digest: Digest) -> Int { votes.count { $0.digest == digest } }
     let ownDigest = replica.ownCheckpoints.first { $0.sequence == n }?.digest
-    let highestCount = votes.map { count($0.digest) }.max() ?? 0
-    let digest = ownDigest ?? votes.first { count($0.digest) == highestCount }?.digest
-    let matchingCount = digest.map(count) ?? 0
+    let highestCount = votes.map { voteCount(for: $0.digest) }.max() ?? 0
+    let digest = ownDigest ?? votes.first { voteCount(for: $0.digest) == highestCount }?.digest
+    let matchingCount = digest.map(voteCount) ?? 0
     return CheckpointTally(
       sequence: n,
       tally: QuorumTally(

@@ -12,16 +12,16 @@ package enum MissingRequirement: Hashable, Sendable {
   /// Nothing is missing, because a stable checkpoint covers the sequence number (§4.3).
   ///
   /// The value is the proof of that checkpoint.
-  case discarded(StableProof)
+  case coveredByCheckpoint(StableProof)
   /// Nothing is missing, but the batch that the replica executed differs from the one in its
   /// current PRE-PREPARE.
   ///
   /// The value is the digest of the executed batch.
-  case executedOtherDigest(Digest)
+  case executedDifferentBatch(Digest)
   case nothing
   /// The replica has executed the sequence number, but needs more CHECKPOINT messages to make the
   /// next checkpoint stable.
-  case checkpoints
+  case checkpointVotes
   /// The replica lacks the PRE-PREPARE.
   case proposal
   /// The replica has accepted a digest, but lacks the corresponding requests.
@@ -31,7 +31,7 @@ package enum MissingRequirement: Hashable, Sendable {
   /// The replica is changing to this view and lacks its NEW-VIEW.
   case newView(View)
   /// The replica must first execute this lower sequence number (§4.2).
-  case lowerSequence(SequenceNumber)
+  case earlierExecution(SequenceNumber)
 }
 
 extension World {
@@ -61,20 +61,20 @@ extension World {
       return .checkpointState(transfer.sequence)
     }
     if !column.isMember, !column.isExecuted { return .notMember(settings(at: n).members) }
-    if n <= replica.lowWatermark { return .discarded(replica.stableProof) }
+    if n <= replica.lowWatermark { return .coveredByCheckpoint(replica.stableProof) }
     if column.isExecuted {
       if !column.isTwin,
         let executedDigest = executedDigest(
           insteadOf: column.acceptedDigest, at: n, by: column.replica)
       {
-        return .executedOtherDigest(executedDigest)
+        return .executedDifferentBatch(executedDigest)
       }
-      return column.isStable || column.checkpoints.have == 0 ? .nothing : .checkpoints
+      return column.isStable || column.checkpoints.have == 0 ? .nothing : .checkpointVotes
     }
     if column.acceptedDigest == nil { return .proposal }
     if !column.hasRequests { return .requests }
     if !column.prepares.isReached { return .votes(.prepare) }
     if !column.commits.isReached { return .votes(.commit) }
-    return column.isActive ? .lowerSequence(replica.lastExecuted.next) : .newView(replica.view)
+    return column.isActive ? .earlierExecution(replica.lastExecuted.next) : .newView(replica.view)
   }
 }

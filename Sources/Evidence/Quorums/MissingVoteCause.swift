@@ -6,7 +6,7 @@ package enum MissingVoteCause: Hashable, Sendable {
   case crashed, misbehaves
   /// The recipient is a Byzantine replica that runs as two copies, and the sender is connected only
   /// to the other copy.
-  case connectedToOtherCopy
+  case connectedToOtherReplicaCopy
   /// The sender accepted this digest, which differs from the recipient's.
   case acceptedOtherDigest(Digest)
   /// The vote was sent, but is neither in flight nor in the recipient's log.
@@ -27,19 +27,19 @@ extension QuorumTable {
     of voteStatus: VoteStatus, isSent: Bool, in column: QuorumColumn, _ world: World
   ) -> MissingVoteCause {
     // If the sender runs as two copies (twins), use the copy that is connected to this recipient.
-    let isFromSecondCopy =
+    let isFromSecondReplicaCopy =
       voteStatus.isOwn
       ? column.isTwin
       : !world.isConnected(.replica(column.replica), to: voteStatus.sender, isTwin: false)
     let senderColumn =
-      columns.first { $0.replica == voteStatus.sender && $0.isTwin == isFromSecondCopy }
+      columns.first { $0.replica == voteStatus.sender && $0.isTwin == isFromSecondReplicaCopy }
       ?? columns[voteStatus.sender.index]
     guard let sender = world.replicaState(of: senderColumn), !world.isCrashed(sender.id) else {
       return .crashed
     }
     if world.firstActiveFault(of: sender.id) != nil { return .misbehaves }
     if !world.isConnected(.replica(sender.id), to: column.replica, isTwin: column.isTwin) {
-      return .connectedToOtherCopy
+      return .connectedToOtherReplicaCopy
     }
     let isPrepareOrCommit = voteStatus.kind == .prepare || voteStatus.kind == .commit
     if isPrepareOrCommit, sender.enteredView == column.view,

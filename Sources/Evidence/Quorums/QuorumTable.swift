@@ -60,31 +60,31 @@ public struct QuorumTable: Hashable, Sendable {
     checkpoint = builder.checkpoint
     // A Byzantine replica can run a second copy of itself, called its twin. The twin has its own
     // log and messages, so it gets its own column.
-    let receivingReplicas: [Replica] = Array(world.pbftReplicas)
-    let secondCopies = receivingReplicas.compactMap { world.twin(of: $0.id) }
-    let secondCopyBuilders = secondCopies.map {
+    let recipients: [Replica] = Array(world.pbftReplicas)
+    let twinReplicas = recipients.compactMap { world.twin(of: $0.id) }
+    let twinTableBuilders = twinReplicas.map {
       QuorumTableBuilder(sequence, world, strays, toTwin: $0.id)
     }
     let columns =
-      receivingReplicas.map { builder.column($0) }
-      + zip(secondCopyBuilders, secondCopies).map { $0.column($1) }
+      recipients.map { builder.column($0) }
+      + zip(twinTableBuilders, twinReplicas).map { $0.column($1) }
     self.columns = columns
     let replicas = world.machines
-    func makeVoteBlock(_ kind: VoteKind) -> QuorumBlock {
+    func makeTableSection(_ kind: VoteKind) -> QuorumBlock {
       QuorumBlock(
         voteKind: kind,
         rows: replicas.map { sender in
           QuorumBlock.Row(
             sender: sender,
-            statuses: receivingReplicas.map { builder.voteStatus(kind, from: sender, at: $0) }
-              + zip(secondCopyBuilders, secondCopies).map {
+            statuses: recipients.map { builder.voteStatus(kind, from: sender, at: $0) }
+              + zip(twinTableBuilders, twinReplicas).map {
                 $0.voteStatus(kind, from: sender, at: $1)
               })
         }.filter { row in row.statuses.contains { $0.state != .unexpected } })
     }
-    (proposals, prepares) = (makeVoteBlock(.prePrepare), makeVoteBlock(.prepare))
-    (commits, checkpoints) = (makeVoteBlock(.commit), makeVoteBlock(.checkpoint))
-    batches = (builder.batches + secondCopyBuilders.flatMap(\.batches)).uniqued()
+    (proposals, prepares) = (makeTableSection(.prePrepare), makeTableSection(.prepare))
+    (commits, checkpoints) = (makeTableSection(.commit), makeTableSection(.checkpoint))
+    batches = (builder.batches + twinTableBuilders.flatMap(\.batches)).uniqued()
     let seenDigests =
       [proposals, prepares, commits].flatMap { block in
         block.rows.flatMap { row in
@@ -106,7 +106,7 @@ public struct QuorumTable: Hashable, Sendable {
     let requests = acceptedDigests.flatMap { digest in
       knownBatches.first { $0.digest == digest }?.requests ?? []
     }
-    let reads: [RequestName] = world.clients.compactMap(\.latestRead)
+    let reads: [RequestName] = world.clients.compactMap(\.latestReadOnlyRequest)
     replies = (requests.map { RequestName($0) } + reads).uniqued().map(builder.replyRow)
   }
 
@@ -117,15 +117,15 @@ public struct QuorumTable: Hashable, Sendable {
       about: [.sequence(sequence), .sequence(checkpoint)], upTo: world.step)
     // A Byzantine replica can run a second copy of itself, called its twin. Collect requests from
     // the original replicas (`toTwin: nil`), and then from each twin.
-    let secondCopyIDs: [ReplicaID?] = [nil] + world.machines.filter(world.hasTwin)
-    let requests: [Request] = secondCopyIDs.flatMap {
+    let twinReplicaIDs: [ReplicaID?] = [nil] + world.machines.filter(world.hasTwin)
+    let requests: [Request] = twinReplicaIDs.flatMap {
       QuorumTableBuilder(sequence, world, votes, toTwin: $0).batches
     }.flatMap(\.requests)
     let requestNames: [RequestName] =
-      requests.map { RequestName($0) } + world.clients.compactMap(\.latestRead)
+      requests.map { RequestName($0) } + world.clients.compactMap(\.latestReadOnlyRequest)
     self.init(
       sequence, in: world,
-      strays: votes + archive.voteEvents(about: requestNames.map { .replies($0) }, upTo: world.step)
+      strays: votes + archive.voteEvents(about: requestNames.map { .request($0) }, upTo: world.step)
     )
   }
 

@@ -11,11 +11,11 @@ extension QuorumTableBuilder {
         isAccepted: false)
     }
     let client = world.clients[name.client.index]
-    let isRead: Bool = client.latestRead == name
+    let isReadOnlyRequest: Bool = client.latestReadOnlyRequest == name
     func isMatchingReply(_ message: Message, _ replica: ReplicaID) -> Bool {
       guard case .reply(let reply) = message else { return false }
       return reply.client == name.client && reply.timestamp == name.timestamp
-        && reply.replica == replica && (reply.kind == .read) == isRead
+        && reply.replica == replica && (reply.kind == .read) == isReadOnlyRequest
     }
     var sentReplies: [Reply?] = []
     var statuses: [VoteStatus] = []
@@ -35,7 +35,7 @@ extension QuorumTableBuilder {
         voteStatus.view = shownReply.message.view
       } else if let inFlightReply {
         voteStatus.markInFlight(inFlightReply)
-      } else if !isRead, let cachedReply = replica.state.replies[client.id],
+      } else if !isReadOnlyRequest, let cachedReply = replica.state.replies[client.id],
         cachedReply.timestamp >= name.timestamp
       {
         voteStatus.state = .absent(isSent: true)
@@ -55,7 +55,7 @@ extension QuorumTableBuilder {
     }
     if world.settings.hasOptimisations {
       let replyTally: ReplyQuorumProgress = ReplyQuorumProgress(
-        countedReplyIndices.compactMap { sentReplies[$0] }, at: client, isRead: isRead)
+        countedReplyIndices.compactMap { sentReplies[$0] }, at: client, isRead: isReadOnlyRequest)
       for index in countedReplyIndices
       where !replyTally.replies.contains(where: { $0 == sentReplies[index] }) {
         statuses[index].state = .otherDigest
@@ -64,13 +64,16 @@ extension QuorumTableBuilder {
         request: name, statuses: statuses, results: results,
         tally: QuorumTally(have: replyTally.replies.count, need: replyTally.requiredCount),
         isAccepted: isAccepted,
-        isReadOnlyRequest: isRead, replies: sentReplies, countedReplies: replyTally)
+        isReadOnlyRequest: isReadOnlyRequest, replies: sentReplies, countedReplies: replyTally)
     }
     // Count only the replies that have the most common result.
-    func count(_ result: String?) -> Int { countedReplyIndices.count { results[$0] == result } }
-    let highestCount = countedReplyIndices.map { count(results[$0]) }.max() ?? 0
-    let mostCommonResult = countedReplyIndices.first { count(results[$0]) == highestCount }.flatMap
-    {
+    func replyCount(withResult result: String?) -> Int {
+      countedReplyIndices.count { results[$0] == result }
+    }
+    let highestCount = countedReplyIndices.map { replyCount(withResult: results[$0]) }.max() ?? 0
+    let mostCommonResult = countedReplyIndices.first {
+      replyCount(withResult: results[$0]) == highestCount
+    }.flatMap {
       results[$0]
     }
     for index in countedReplyIndices where results[index] != mostCommonResult {
@@ -86,7 +89,7 @@ extension QuorumTableBuilder {
 extension Client {
   /// The client's latest request, if it was sent as a READ and has not been resent as an ordered
   /// request (§5.1).
-  var latestRead: RequestName? {
+  var latestReadOnlyRequest: RequestName? {
     isReading || replies.contains { $0.kind == .read } ? RequestName(id, lastTimestamp) : nil
   }
 }

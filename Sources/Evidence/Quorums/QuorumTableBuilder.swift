@@ -11,7 +11,7 @@ struct QuorumTableBuilder {
   /// The replica whose twin the table shows, or nil for an ordinary table.
   ///
   /// A twin is a second running copy of a replica, with the same ID and key.
-  private let twinID: ReplicaID?
+  private let clonedReplicaID: ReplicaID?
   /// The in-flight messages that the table needs: votes for `sequence` or `checkpoint`, and replies
   /// to clients.
   let inFlight: [Envelope]
@@ -51,9 +51,9 @@ struct QuorumTableBuilder {
 
   init(
     _ sequence: SequenceNumber, _ world: World, _ pastEvents: some Sequence<TraceEvent>,
-    toTwin twinID: ReplicaID? = nil
+    toTwin clonedReplicaID: ReplicaID? = nil
   ) {
-    self.twinID = twinID
+    self.clonedReplicaID = clonedReplicaID
     self.sequence = sequence
     self.world = world
     let checkpoint = Self.checkpoint(of: sequence, in: world)
@@ -70,12 +70,12 @@ struct QuorumTableBuilder {
       }
     }
     inFlight = world.inFlight.filter { envelope in
-      envelope.toTwin == (twinID != nil) && isRelevant(envelope.message)
-        && (twinID.map { envelope.to == .replica($0) } ?? true)
+      envelope.toTwin == (clonedReplicaID != nil) && isRelevant(envelope.message)
+        && (clonedReplicaID.map { envelope.to == .replica($0) } ?? true)
     }
     var (votes, replies): ([MessageOutcome], [MessageOutcome]) = ([], [])
     for traceEvent in pastEvents {
-      guard let outcome = Self.messageOutcome(traceEvent, of: twinID),
+      guard let outcome = Self.messageOutcome(traceEvent, of: clonedReplicaID),
         isRelevant(outcome.message)
       else { continue }
       if outcome.message.kind == .reply {
@@ -128,20 +128,20 @@ struct QuorumTableBuilder {
     let slot = recipient.log[sequence]
     let quorumSizes =
       recipient.log[sequence] == nil ? settings.voteThresholds : recipient.settings.voteThresholds
-    let isStable = recipient.lowWatermark >= checkpoint
+    let isCheckpointStable = recipient.lowWatermark >= checkpoint
     return QuorumColumn(
       replica: recipient.id, isMember: settings.members.contains(recipient.id),
-      isTwin: twinID != nil,
+      isTwin: clonedReplicaID != nil,
       view: recipient.enteredView, isActive: recipient.isActive,
       isDiscarded: sequence <= recipient.lowWatermark,
       isExecuted: sequence <= recipient.lastExecuted,
       acceptedDigest: slot?.prePrepare?.digest, hasRequests: slot?.batch != nil,
       prepares: QuorumTally(
-        have: slot?.matchingPrepares(in: recipient.settings) ?? 0, need: quorumSizes.prepares),
-      commits: QuorumTally(have: slot?.matchingCommits() ?? 0, need: quorumSizes.quorum),
+        have: slot?.matchingPrepareCount(in: recipient.settings) ?? 0, need: quorumSizes.prepares),
+      commits: QuorumTally(have: slot?.matchingCommitCount() ?? 0, need: quorumSizes.quorum),
       checkpoints: QuorumTally(
         have: checkpointVoteCount(at: recipient), need: quorumSizes.stableCheckpoint),
-      isStable: isStable, certificate: slot?.certificate)
+      isStable: isCheckpointStable, certificate: slot?.certificate)
   }
 
   private func checkpointVoteCount(at recipient: Replica) -> Int {
@@ -216,18 +216,18 @@ struct QuorumTableBuilder {
     }
     let prePrepare = recipient.log[sequence]?.prePrepare
     let votedDigests = loggedVoteDigests(kind, of: sender, in: recipient)
-    let countedVotes = votedDigests.filter { countsTowardsQuorum(kind, $0, sender, prePrepare) }
-    if let votedDigest = countedVotes.first ?? votedDigests.last {
+    let countedDigests = votedDigests.filter { countsTowardsQuorum(kind, $0, sender, prePrepare) }
+    if let votedDigest = countedDigests.first ?? votedDigests.last {
       voteStatus.digest = votedDigest
       voteStatus.view = recipient.enteredView
       voteStatus.state =
-        !countedVotes.isEmpty
-        ? .counts(countedVotes.count) : prePrepare == nil ? .early : .otherDigest
+        !countedDigests.isEmpty
+        ? .counts(countedDigests.count) : prePrepare == nil ? .early : .otherDigest
       if kind == .prePrepare, recipient.log[sequence]?.batch == nil {
         voteStatus.state = .withoutRequests
       }
       voteStatus.arrivedAfterQuorum =
-        !countedVotes.isEmpty && arrivedAfterQuorum(kind, of: sender, in: recipient, prePrepare)
+        !countedDigests.isEmpty && arrivedAfterQuorum(kind, of: sender, in: recipient, prePrepare)
       return voteStatus
     }
     if kind == .prePrepare,
@@ -328,7 +328,8 @@ struct QuorumTableBuilder {
   /// lost.
   var batches: [Batch] {
     var result: [Batch] = []
-    for replica in twinID.flatMap({ world.twin(of: $0) }).map({ [$0] }) ?? Array(world.pbftReplicas)
+    for replica in clonedReplicaID.flatMap({ world.twin(of: $0) }).map({ [$0] })
+      ?? Array(world.pbftReplicas)
     {
       if let slot = replica.log[sequence] { result += slot.batches }
       if let bufferedProposal = replica.unverifiedProposal(at: sequence) {

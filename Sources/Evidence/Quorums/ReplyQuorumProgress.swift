@@ -37,14 +37,14 @@ package struct ReplyQuorumProgress: Hashable, Sendable {
     // No reply has arrived yet, so assume the kind of reply that the client gets when nothing
     // fails.
     let settings: Settings = client.settings
-    let faultFreeQuorumRule: Rule =
+    let defaultQuorumRule: Rule =
       if isRead { .readQuorum } else if settings.executesTentatively {
         .tentativeQuorum
       } else if settings.needsReplyQuorum { .writeQuorum } else { .replyQuorum }
     let usesWeakQuorum: Bool =
-      faultFreeQuorumRule == .replyQuorum || settings.rulesOff.contains(faultFreeQuorumRule)
+      defaultQuorumRule == .replyQuorum || settings.rulesOff.contains(defaultQuorumRule)
     (quorumRule, replies, requiredCount) = (
-      faultFreeQuorumRule, [],
+      defaultQuorumRule, [],
       usesWeakQuorum ? settings.voteThresholds.replies : settings.voteThresholds.quorum
     )
   }

@@ -22,7 +22,7 @@ package struct SequenceDiagramChunk: Sendable {
   /// The events in which a recipient processed a message that it had buffered earlier.
   ///
   /// They have no message ID, so they cannot be stored in `deliveryEvents`.
-  private var bufferedMessageVerdicts: [DeliveryEvent] = []
+  private var deferredProcessingEvents: [DeliveryEvent] = []
   /// The IDs of the messages that were overtaken by a later message on the same link.
   private var overtakenIDs: Set<Int> = []
   /// The highest message ID that has arrived over each link.
@@ -49,21 +49,22 @@ package struct SequenceDiagramChunk: Sendable {
         continue
       }
       guard let (id, from) = event.idAndSender else {
-        bufferedMessageVerdicts.append(event)
+        deferredProcessingEvents.append(event)
         continue
       }
-      let copy: SequenceDiagramRow.Copy = SequenceDiagramRow.Copy(id: id, to: event.to)
+      let recipientCopy: SequenceDiagramRow.RecipientCopy = SequenceDiagramRow.RecipientCopy(
+        id: id, to: event.to)
       switch event.change {
-      case .sent(_, let original?):
-        add(.duplicate(event.message, of: original), from, traceEvent, after: firstRowIndex)
-        diagramRows[diagramRows.count - 1].recipientCopies.append(copy)
+      case .sent(_, let originalID?):
+        add(.duplicate(event.message, of: originalID), from, traceEvent, after: firstRowIndex)
+        diagramRows[diagramRows.count - 1].recipientCopies.append(recipientCopy)
         continue
       case .sent:
-        add(copy, of: event.message, from: from, traceEvent, after: firstRowIndex)
+        add(recipientCopy, of: event.message, from: from, traceEvent, after: firstRowIndex)
         continue
       case .statusChanged(.lost(.withheld)) where !isAlteredByUser:
         // A message that its faulty sender withheld has no send event, so its row is added here.
-        add(copy, of: event.message, from: from, traceEvent, after: firstRowIndex)
+        add(recipientCopy, of: event.message, from: from, traceEvent, after: firstRowIndex)
       case .statusChanged(.judged):
         let link: Link = Link(from: from, to: event.to)
         if highestArrivedID[link] ?? 0 > id {
@@ -82,22 +83,25 @@ package struct SequenceDiagramChunk: Sendable {
   }
 
   private mutating func add(
-    _ copy: SequenceDiagramRow.Copy, of message: Message, from: Principal, _ traceEvent: TraceEvent,
+    _ recipientCopy: SequenceDiagramRow.RecipientCopy, of message: Message, from: Principal,
+    _ traceEvent: TraceEvent,
     after firstRowIndex: Int
   ) {
     // All recipients of one multicast share a row; sending the message to a recipient a second time
     // starts a new row.
     let index = diagramRows.indices[firstRowIndex...].last {
-      guard case .message(let other) = diagramRows[$0].content, diagramRows[$0].from == from else {
+      guard case .message(let rowMessage) = diagramRows[$0].content, diagramRows[$0].from == from
+      else {
         return false
       }
-      return !diagramRows[$0].recipientCopies.contains { $0.to == copy.to } && other == message
+      return !diagramRows[$0].recipientCopies.contains { $0.to == recipientCopy.to }
+        && rowMessage == message
     }
     if let index {
-      diagramRows[index].recipientCopies.append(copy)
+      diagramRows[index].recipientCopies.append(recipientCopy)
     } else {
       add(.message(message), from, traceEvent, after: firstRowIndex)
-      diagramRows[diagramRows.count - 1].recipientCopies.append(copy)
+      diagramRows[diagramRows.count - 1].recipientCopies.append(recipientCopy)
     }
   }
 
@@ -128,7 +132,7 @@ package struct SequenceDiagramChunk: Sendable {
       .observed(.replica(let replica), .view(_, _, _)),
       .observed(.replica(let replica), .rolledBack(_)):
       .at(.replica(replica))
-    case .timerFired(let owner, _): .at(owner)
+    case .timerFired(let timerOwner, _): .at(timerOwner)
     case .observed(.client(let client), .accepted(_, _, _)): .at(.client(client))
     case .fault, .violation: .everywhere
     case .ofTwin(let kind): eventLocation(of: kind)
@@ -151,15 +155,15 @@ package struct SequenceDiagramChunk: Sendable {
   /// Updates `outcome` with this chunk's delivery events for one message and recipient, up to
   /// `step`.
   package func applyEvents(
-    for copy: SequenceDiagramRow.Copy, of diagramRow: SequenceDiagramRow, upTo step: Int,
+    for copy: SequenceDiagramRow.RecipientCopy, of diagramRow: SequenceDiagramRow, upTo step: Int,
     to outcome: inout DeliveryOutcome
   ) {
     for event in deliveryEvents[copy.id] ?? [] where event.step <= step {
       outcome.state.apply(event)
     }
     if outcome.state.bufferingReason != nil {
-      for verdict in bufferedMessageVerdicts
-      where verdict.step <= step && outcome.state.leavesBuffer(in: verdict) {
+      for verdict in deferredProcessingEvents
+      where verdict.step <= step && outcome.state.isBufferedMessage(of: verdict) {
         outcome.state.apply(verdict)
       }
     }

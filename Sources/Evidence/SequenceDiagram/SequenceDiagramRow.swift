@@ -14,7 +14,7 @@ package struct SequenceDiagramRow: Sendable {
   }
 
   /// One recipient of the row's message, with the ID of the copy that was sent to it.
-  package struct Copy: Hashable, Sendable {
+  package struct RecipientCopy: Hashable, Sendable {
     package let id: Int
     package let to: Principal
   }
@@ -25,7 +25,7 @@ package struct SequenceDiagramRow: Sendable {
   /// the whole cluster.
   package let from: Principal?
   package let content: Content
-  package var recipientCopies: [Copy] = []
+  package var recipientCopies: [RecipientCopy] = []
   /// The row's part in a STATUS exchange: the triggering timeout, the STATUS or an answer; nil for
   /// other rows.
   package var statusExchangeRole: StatusGroup.Role?

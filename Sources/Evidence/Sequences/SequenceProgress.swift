@@ -78,9 +78,9 @@ extension World {
       progress.phase = .committed
       if replica.lastExecuted.next < n { progress.detail = .waitsFor(replica.lastExecuted.next) }
     } else if slot.phase == .prepared {
-      (progress.phase, progress.votes) = (.prepared, VoteCount(.commit, slot.commits))
+      (progress.phase, progress.votes) = (.prepared, VoteCount(.commit, slot.commitTally))
     } else if slot.phase == .prePrepared {
-      (progress.phase, progress.votes) = (.prePrepared, VoteCount(.prepare, slot.prepares))
+      (progress.phase, progress.votes) = (.prePrepared, VoteCount(.prepare, slot.prepareTally))
     } else if slot.prePrepare != nil {
       progress.detail = .fetching
     } else if let proof = slot.certificate {
@@ -140,7 +140,7 @@ extension World {
       progress.phase = zip(phases, row.cells).filter { $0.1 == .reached }.last?.0
       for case .tally(let receivedCount, let neededCount) in row.cells {
         progress.votes = VoteCount(
-          `protocol`?.voteKind ?? .accepted, receivedCount: receivedCount,
+          `protocol`?.commitVoteKind ?? .accepted, receivedCount: receivedCount,
           requiredCount: neededCount)
       }
       if progress.phase == phases.first { progress.earlierView = earlierView(of: n, at: id) }

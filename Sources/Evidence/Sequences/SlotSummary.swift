@@ -12,7 +12,7 @@ package struct SlotSummary: Hashable, Sendable {
   package let certificate: PreparedProof?
   package let phase: Phase
   /// The numbers of matching PREPAREs and COMMITs, each with the number needed.
-  package let prepares, commits: QuorumTally
+  package let prepareTally, commitTally: QuorumTally
   /// All logged PREPAREs and COMMITs in order of arrival, including those that do not match.
   package let prepareVotes, commitVotes: [Vote]
 
@@ -39,9 +39,10 @@ package struct SlotSummary: Hashable, Sendable {
     sequence = n
     (prePrepare, batch, certificate) = (slot?.prePrepare, slot?.batch, slot?.certificate)
     phase = slot?.phase(in: settings) ?? .empty
-    prepares = QuorumTally(
-      have: slot?.matchingPrepares(in: settings) ?? 0, need: settings.voteThresholds.prepares)
-    commits = QuorumTally(have: slot?.matchingCommits() ?? 0, need: settings.voteThresholds.quorum)
+    prepareTally = QuorumTally(
+      have: slot?.matchingPrepareCount(in: settings) ?? 0, need: settings.voteThresholds.prepares)
+    commitTally = QuorumTally(
+      have: slot?.matchingCommitCount() ?? 0, need: settings.voteThresholds.quorum)
     prepareVotes =
       slot?.prepares.map { Vote(replica: $0.replica, view: $0.view, digest: $0.digest) } ?? []
     commitVotes =

@@ -53,10 +53,11 @@ extension World {
   /// Returns a client's progress towards the number of matching replies that it needs (§4.1, §5.1).
   package func replyVotes(at client: Client) -> VoteCount {
     if settings.hasOptimisations {
-      let replyCount: ReplyQuorumProgress = ReplyQuorumProgress(
+      let quorumProgress: ReplyQuorumProgress = ReplyQuorumProgress(
         client.replies, at: client, isRead: client.isReading)
       return VoteCount(
-        .reply, receivedCount: replyCount.replies.count, requiredCount: replyCount.requiredCount)
+        .reply, receivedCount: quorumProgress.replies.count,
+        requiredCount: quorumProgress.requiredCount)
     }
     let matchCounts: [Int] = client.replies.map { reply in
       client.replies.count { $0.result == reply.result }

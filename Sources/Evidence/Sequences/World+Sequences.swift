@@ -20,8 +20,8 @@ extension World {
   /// This is the first unfinished number, or `lastSequence` if all are finished. A number is
   /// finished once every correct replica has executed it or a stable checkpoint covers it.
   package var sequenceInProgress: SequenceNumber {
-    let executedByAll: SequenceNumber = correctReplicas.map(lastExecuted).min() ?? .zero
-    let lastFinishedSequence: SequenceNumber = max(executedByAll, latestStableCheckpoint)
+    let lastExecutedByAll: SequenceNumber = correctReplicas.map(lastExecuted).min() ?? .zero
+    let lastFinishedSequence: SequenceNumber = max(lastExecutedByAll, latestStableCheckpoint)
     return max(min(lastFinishedSequence.next, lastSequence), SequenceNumber(1))
   }
 
@@ -33,20 +33,22 @@ extension World {
     if let violation = gravestViolation, violation.invariant == .agreement {
       return violation.sequence
     }
-    let firstSequence: SequenceNumber = sequenceInProgress
+    let firstSequenceToCheck: SequenceNumber = sequenceInProgress
     let equivocatedSequences: [SequenceNumber] = machines.compactMap {
       conflictingProposals(of: $0)?.sequence
     }
-    if let n = equivocatedSequences.first(where: { $0 >= firstSequence }) { return n }
+    if let n = equivocatedSequences.first(where: { $0 >= firstSequenceToCheck }) { return n }
     let runningReplicas: [ReplicaID] = machines.filter { !isCrashed($0) }
-    let lastCandidate: SequenceNumber = min(lastSequence, firstSequence + settings.assignAhead)
-    return stride(from: firstSequence.number, through: lastCandidate.number, by: 1).lazy.map(
-      SequenceNumber.init
-    )
-    .first { n in
-      let digests: [Digest] = runningReplicas.compactMap { digest(at: n, of: $0) }
-      return digests.contains { $0 != digests[0] }
-    }
+    let lastSequenceToCheck: SequenceNumber = min(
+      lastSequence, firstSequenceToCheck + settings.assignAhead)
+    return stride(from: firstSequenceToCheck.number, through: lastSequenceToCheck.number, by: 1)
+      .lazy.map(
+        SequenceNumber.init
+      )
+      .first { n in
+        let digests: [Digest] = runningReplicas.compactMap { digest(at: n, of: $0) }
+        return digests.contains { $0 != digests[0] }
+      }
   }
 
   /// Each client's outstanding request or, for an idle client, its last completed request.

@@ -7,7 +7,7 @@ package struct NewViewRow: Hashable, Sendable {
   package let sequence: SequenceNumber
   /// The prepared certificates in V for this sequence number, highest view first, with the replicas
   /// that reported them.
-  package let proofs: [Proof]
+  package let certificates: [Certificate]
   /// The proposal computed from the VIEW-CHANGEs in V; nil if they yield none, for example because
   /// a protocol rule is disabled.
   package let expectedProposal: Selection.Row?
@@ -22,9 +22,9 @@ package struct NewViewRow: Hashable, Sendable {
   ///
   /// With MACs, such unproven claims replace prepared certificates. With signatures, this property
   /// is nil.
-  package let preparedClaims: ClaimDecision.Row?
+  package let claimsInViewChanges: ClaimDecision.Row?
 
-  package struct Proof: Hashable, Sendable {
+  package struct Certificate: Hashable, Sendable {
     package let view: View
     package let digest: Digest
     package internal(set) var reportingReplicas: [ReplicaID]
@@ -42,7 +42,7 @@ package struct NewViewDerivation: Sendable {
   /// The outcome of the procedure that chooses the proposals when the cluster uses MACs.
   ///
   /// It is nil if the cluster uses signatures.
-  package let macDecision: ClaimDecision?
+  package let decisionWithMACs: ClaimDecision?
   /// Whether the VIEW-CHANGEs suffice to determine the proposals; with MACs, more may be needed.
   package let areProposalsDetermined: Bool
   package let newView: TrackedMessage<NewView>?
@@ -69,57 +69,60 @@ package struct NewViewDerivation: Sendable {
     let determinedProposals: Selection? =
       switch decision?.choice {
       case nil: Selection(from: viewChanges, rulesOff: rulesOff)
-      case .decided(let selection): selection
+      case .decided(let proposals): proposals
       case .waits: nil
       }
-    let selection: Selection = determinedProposals ?? Selection(from: [], rulesOff: rulesOff)
-    (self.expectedProposals, self.macDecision, areProposalsDetermined) = (
-      selection, decision, determinedProposals != nil
+    let proposals: Selection = determinedProposals ?? Selection(from: [], rulesOff: rulesOff)
+    (self.expectedProposals, self.decisionWithMACs, areProposalsDetermined) = (
+      proposals, decision, determinedProposals != nil
     )
     let sentProposals = newView?.content.prePrepares
-    var sequences = Set(selection.rows.prefix(Self.maxRows).map(\.sequence))
+    var sequences = Set(proposals.rows.prefix(Self.maxRows).map(\.sequence))
     for proposal in sentProposals?.prefix(Self.maxRows) ?? [] {
       sequences.insert(proposal.sequence)
     }
     for row in decision?.rows.prefix(Self.maxRows) ?? [] { sequences.insert(row.sequence) }
     // Also show the sequence numbers between min-s and max-s that have no proposal. The primary
     // should have filled these gaps with null requests.
-    let lastSequence = min(selection.maxS, selection.minS + Self.maxRows).number
-    for n in selection.minS.number..<max(lastSequence, selection.minS.number) {
+    let lastSequence = min(proposals.maxS, proposals.minS + Self.maxRows).number
+    for n in proposals.minS.number..<max(lastSequence, proposals.minS.number) {
       sequences.insert(SequenceNumber(n + 1))
     }
     rows = sequences.sorted().prefix(Self.maxRows).map { n in
-      let expectedProposal = selection.rows.first { $0.sequence == n }
+      let expectedProposal = proposals.rows.first { $0.sequence == n }
       let proposedDigest = sentProposals?.first { $0.sequence == n }?.digest
       return NewViewRow(
-        sequence: n, proofs: Self.proofs(of: n, in: viewChanges),
+        sequence: n, certificates: Self.certificates(of: n, in: viewChanges),
         expectedProposal: expectedProposal,
         proposedDigest: proposedDigest,
         hasWrongProposal: sentProposals != nil && determinedProposals != nil
           && proposedDigest != expectedProposal?.digest,
-        preparedClaims: decision?.rows.first { $0.sequence == n })
+        claimsInViewChanges: decision?.rows.first { $0.sequence == n })
     }
   }
 
-  private static func proofs(
+  private static func certificates(
     of n: SequenceNumber, in viewChanges: [ViewChange]
-  ) -> [NewViewRow.Proof] {
-    var proofs: [NewViewRow.Proof] = []
+  ) -> [NewViewRow.Certificate] {
+    var certificates: [NewViewRow.Certificate] = []
     for viewChange in viewChanges {
-      for proof in viewChange.prepared where proof.sequence == n {
-        if let index = proofs.firstIndex(where: {
-          $0.view == proof.view && $0.digest == proof.digest
+      for certificate in viewChange.prepared where certificate.sequence == n {
+        if let index = certificates.firstIndex(where: {
+          $0.view == certificate.view && $0.digest == certificate.digest
         }) {
-          proofs[index].reportingReplicas.append(viewChange.replica)
+          certificates[index].reportingReplicas.append(viewChange.replica)
         } else {
-          proofs.append(
-            NewViewRow.Proof(
-              view: proof.view, digest: proof.digest, reportingReplicas: [viewChange.replica]))
+          certificates.append(
+            NewViewRow.Certificate(
+              view: certificate.view, digest: certificate.digest,
+              reportingReplicas: [viewChange.replica]))
         }
       }
     }
-    for index in proofs.indices { proofs[index].reportingReplicas.sort() }
-    return proofs.sorted { ($1.view, $0.reportingReplicas[0]) < ($0.view, $1.reportingReplicas[0]) }
+    for index in certificates.indices { certificates[index].reportingReplicas.sort() }
+    return certificates.sorted {
+      ($1.view, $0.reportingReplicas[0]) < ($0.view, $1.reportingReplicas[0])
+    }
   }
 
   /// Whether the NEW-VIEW proposes exactly the set O that follows from V; true if there is no

@@ -56,7 +56,7 @@ extension Replica {
   ///
   /// This is normally the low watermark. With MACs, the NEW-VIEW may have chosen a later
   /// checkpoint.
-  package var viewStartSequence: SequenceNumber {
+  package var effectiveLowWatermark: SequenceNumber {
     guard settings.usesMACs, let newView else { return lowWatermark }
     let decision: ClaimDecision = ClaimDecision(
       newView.viewChanges, members: settings.members, logSize: settings.logSize,

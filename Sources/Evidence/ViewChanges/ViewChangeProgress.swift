@@ -37,8 +37,11 @@ extension ViewChangeRecord {
     let settings = world.settings(of: view)
     if world.isCrashed(id) { return .crashed(since: crashTimes[id.index]) }
     if replica.view > view { return .inHigherView(replica.view, isActive: replica.isActive) }
-    let unverifiedSenders: [ReplicaID] = replica.unconfirmedViewChanges(for: view).map(\.replica)
-    if !unverifiedSenders.isEmpty { return .verifyingViewChanges(unverifiedSenders.sorted()) }
+    let sendersOfUnverifiedViewChanges: [ReplicaID] = replica.unconfirmedViewChanges(for: view).map(
+      \.replica)
+    if !sendersOfUnverifiedViewChanges.isEmpty {
+      return .verifyingViewChanges(sendersOfUnverifiedViewChanges.sorted())
+    }
     if replica.view < view {
       // With f + 1 VIEW-CHANGEs from others for higher views, a replica joins the smallest of those
       // views (§4.5.2).
@@ -117,8 +120,8 @@ extension ViewChangeRecord {
   ///
   /// This is normally 2f - 1, or 0 if the rule that requires them is disabled.
   package func acknowledgementsNeeded(in world: World) -> Int {
-    let step: Int = newViews.first?.step ?? world.step
-    return rulesOff(at: step, in: world).contains(.viewChangeAck)
+    let newViewStep: Int = newViews.first?.step ?? world.step
+    return rulesOff(at: newViewStep, in: world).contains(.viewChangeAck)
       ? 0 : max(0, world.settings(of: view).voteThresholds.quorum - 2)
   }
 

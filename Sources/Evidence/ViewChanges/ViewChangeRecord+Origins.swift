@@ -20,7 +20,7 @@ extension ViewChangeRecord {
   package func origin(of message: TrackedMessage<ViewChange>, in world: World) -> Origin {
     guard message.content.isFromClaimedSender else { return .forged }
     let hasTwin: Bool =
-      participatingSecondCopies.contains(message.sender) || world.twin(of: message.sender) != nil
+      replicasWithSecondCopyInView.contains(message.sender) || world.twin(of: message.sender) != nil
     guard let viewChangeStart = viewChangeStarts[message.sender.index],
       viewChangeStart.step <= message.step
     else {
@@ -33,18 +33,18 @@ extension ViewChangeRecord {
       !genuineVersions.contains(where: { $0.digest == message.content.digest })
     else { return .replica(viewChangeStart) }
     if hasTwin { return .twin }
-    return genuineVersions.contains(where: message.content.reportsSubset) ? .altered : .forged
+    return genuineVersions.contains(where: message.content.isSubset) ? .altered : .forged
   }
 }
 
 extension ViewChange {
   /// Returns whether this VIEW-CHANGE has the same stable checkpoint as `other` and reports nothing
   /// that `other` does not.
-  fileprivate func reportsSubset(of other: ViewChange) -> Bool {
+  fileprivate func isSubset(of other: ViewChange) -> Bool {
     // When MACs replace signatures, a VIEW-CHANGE carries no proofs. Instead, its `claims` list the
     // sender's checkpoints and its prepared and pre-prepared requests.
     guard let claims, let otherClaims = other.claims else {
-      return stable == other.stable && prepared.allSatisfy { other.prepared.contains($0) }
+      return stableProof == other.stableProof && prepared.allSatisfy { other.prepared.contains($0) }
     }
     return claims.low == otherClaims.low
       && claims.checkpoints.allSatisfy { otherClaims.checkpoints.contains($0) }

@@ -32,7 +32,7 @@ package struct ViewChangeRecord: Sendable {
       case timeout
       /// The replica followed other replicas into the view change; in PBFT, f + 1 of them must have
       /// requested a later view.
-      case joining
+      case joinedOtherReplicas
       /// The replica rejected the NEW-VIEW of the given view.
       case rejection(View)
     }
@@ -67,7 +67,7 @@ package struct ViewChangeRecord: Sendable {
   private(set) var untamperedViewChanges: [ViewChange] = []
   /// The Byzantine replicas that run as two copies, and whose second copy has requested or entered
   /// this view.
-  private(set) var participatingSecondCopies: Set<ReplicaID> = []
+  private(set) var replicasWithSecondCopyInView: Set<ReplicaID> = []
   private let usesMACs: Bool
   private let primary: ReplicaID
   /// The steps at which rules were enabled or disabled.
@@ -117,7 +117,7 @@ package struct ViewChangeRecord: Sendable {
     case .write(_, .viewChange(let content)) where content.view == view:
       untamperedViewChanges.append(content)
     case .ofTwin(.observed(.replica(let replica), .view(view, _, _))):
-      participatingSecondCopies.insert(replica)
+      replicasWithSecondCopyInView.insert(replica)
     case .crash(let replica): crashTimes[replica.index] = traceEvent.time
     case .restart(let replica):
       crashTimes[replica.index] = nil
@@ -132,11 +132,15 @@ package struct ViewChangeRecord: Sendable {
 
   /// Returns the protocol rules that were disabled at `step`.
   package func rulesOff(at step: Int, in world: World) -> RuleSet {
-    var rules = world.rulesOff
+    var disabledRules = world.rulesOff
     for change in ruleChanges.reversed() where change.step > step {
-      if change.isOn { rules.insert(change.rule) } else { rules.remove(change.rule) }
+      if change.isOn {
+        disabledRules.insert(change.rule)
+      } else {
+        disabledRules.remove(change.rule)
+      }
     }
-    return rules
+    return disabledRules
   }
 
   /// Whether the NEW-VIEW check was enabled at `step`.
@@ -167,7 +171,7 @@ package struct ViewChangeRecord: Sendable {
         $0.step == step ? $0.cause : nil
       }
       viewChangeStarts[replica.index] = ViewChangeStart(
-        time: time, step: step, cause: cause ?? .joining)
+        time: time, step: step, cause: cause ?? .joinedOtherReplicas)
     }
   }
 
@@ -247,19 +251,20 @@ package struct ViewChangeRecord: Sendable {
       untamperedViewChanges += replica.viewChanges.filter {
         $0.replica == replica.id && $0.view == view
       }
-      var indices: [Int] = []
+      var ownViewChangeIndices: [Int] = []
       for viewChange in untamperedViewChanges where viewChange.replica == replica.id {
-        indices.append(findOrAdd(viewChange, viewChangeStart.time, viewChangeStart.step))
+        ownViewChangeIndices.append(
+          findOrAdd(viewChange, viewChangeStart.time, viewChangeStart.step))
       }
-      if indices.isEmpty,
+      if ownViewChangeIndices.isEmpty,
         let sentViewChangeIndex = viewChanges.firstIndex(where: {
           $0.sender == replica.id && $0.content.isFromClaimedSender
             && $0.step >= viewChangeStart.step
         })
       {
-        indices = [sentViewChangeIndex]
+        ownViewChangeIndices = [sentViewChangeIndex]
       }
-      for index in indices {
+      for index in ownViewChangeIndices {
         viewChanges[index].markLoggedBySender(viewChangeStart.time, viewChangeStart.step)
       }
     }
@@ -282,12 +287,12 @@ package struct ViewChangeRecord: Sendable {
       && !digestsInNewViews.contains(unsentViewChange.content.digest)
     {
       let sender: ReplicaID = unsentViewChange.sender
-      let hasSentAnother: Bool = viewChanges.contains {
+      let hasSentReplacement: Bool = viewChanges.contains {
         $0.sender == sender && $0.variantIndex != unsentViewChange.variantIndex
           && $0.content.isFromClaimedSender
           && !$0.isWithheld
       }
-      guard hasSentAnother else { continue }
+      guard hasSentReplacement else { continue }
       viewChanges.removeAll {
         $0.sender == sender && $0.variantIndex == unsentViewChange.variantIndex
       }

@@ -8,21 +8,21 @@ internal import Simulation
 /// The new primary sends no DO-VIEW-CHANGE or PROMISE to itself, so its row is filled from its
 /// current state. That row's entries are unavailable once the primary has moved to a later view.
 extension ViewChangeTable {
-  mutating func fillForCrashTolerant(in world: World) {
+  mutating func fillRowsForVROrPaxos(in world: World) {
     let replicationProtocol: ReplicationProtocol = world.settings.protocol
-    let (firstPhaseKind, voteKind): (Message.Kind, Message.Kind) = (
+    let (announcementKind, voteKind): (Message.Kind, Message.Kind) = (
       replicationProtocol.viewChangeKinds[0], replicationProtocol.viewChangeVoteKind
     )
-    let firstPhaseRecipients: [ReplicaID] = recipients(in: world).filter {
+    let announcementRecipients: [ReplicaID] = recipients(in: world).filter {
       !replicationProtocol.hasBallots || $0 != primary
     }
     deliveryColumns =
       (primary.map { [Column(kind: voteKind, recipient: $0)] } ?? [])
-      + firstPhaseRecipients.map { Column(kind: firstPhaseKind, recipient: $0) }
+      + announcementRecipients.map { Column(kind: announcementKind, recipient: $0) }
     viewChangeRows = members.map { id in
       var row: Row = Row(
         id: .viewChange(id, version: 0), sender: id, status: status(of: id, in: world))
-      for kind in [firstPhaseKind, voteKind] {
+      for kind in [announcementKind, voteKind] {
         guard let message = record.crashTolerantViewChange.message(kind, from: id) else { continue }
         row.deliveries.merge(deliveries(of: message, kind, under: kind)) { $1 }
         row.step = message.step
@@ -30,21 +30,21 @@ extension ViewChangeTable {
       }
       return row
     }
-    var resultRow: Row = Row(id: .newView(0), sender: primary ?? members[0], status: .provisional)
+    var newViewRow: Row = Row(id: .newView(0), sender: primary ?? members[0], status: .provisional)
     if let primary {
       if replicationProtocol.hasBallots {
-        fillElection(&resultRow, by: primary, in: world)
+        fillElection(&newViewRow, by: primary, in: world)
       } else {
-        fillViewChange(&resultRow, by: primary, in: world)
+        fillViewChange(&newViewRow, by: primary, in: world)
       }
     }
-    newViewRows = [resultRow]
+    newViewRows = [newViewRow]
     let hasVoteFromBackup: Bool = viewChangeRows.contains { $0.hasEntries && $0.sender != primary }
-    completedStageCount = resultRow.status == .sent ? 3 : hasVoteFromBackup ? 2 : hasBegun ? 1 : 0
+    completedStageCount = newViewRow.status == .sent ? 3 : hasVoteFromBackup ? 2 : hasBegun ? 1 : 0
   }
 
   private mutating func fillViewChange(
-    _ resultRow: inout Row, by primary: ReplicaID, in world: World
+    _ newViewRow: inout Row, by primary: ReplicaID, in world: World
   ) {
     if let replica = world.viewstampedReplica(primary), replica.view == view {
       for doViewChange in replica.doViewChanges {
@@ -53,20 +53,20 @@ extension ViewChangeTable {
         }
       }
       if let chosenDoViewChange = replica.bestDoViewChange {
-        resultRow.fill(from: .startView(chosenDoViewChange.log))
+        newViewRow.fill(from: .startView(chosenDoViewChange.log))
       }
     }
     guard let message = record.crashTolerantViewChange.message(.startView, from: primary) else {
       return
     }
-    resultRow.fill(from: message.content.content)
-    (resultRow.status, resultRow.step) = (.sent, message.step)
-    resultRow.deliveries = deliveries(of: message, .startView, under: .startViewChange)
+    newViewRow.fill(from: message.content.content)
+    (newViewRow.status, newViewRow.step) = (.sent, message.step)
+    newViewRow.deliveries = deliveries(of: message, .startView, under: .startViewChange)
     markUnusedVotes(before: message.step)
   }
 
   private mutating func fillElection(
-    _ resultRow: inout Row, by candidate: ReplicaID, in world: World
+    _ newViewRow: inout Row, by candidate: ReplicaID, in world: World
   ) {
     if let replica = world.paxosReplica(candidate), replica.promisedBallot == view,
       !replica.promises.isEmpty
@@ -74,14 +74,14 @@ extension ViewChangeTable {
       for promise in replica.promises where promise.replica == candidate {
         updateRow(of: candidate) { $0.fill(from: .promise(promise.acceptedEntries)) }
       }
-      resultRow.hasEntries = true
+      newViewRow.hasEntries = true
       for n in replica.promises.flatMap(\.acceptedEntries).map(\.sequence) {
-        resultRow.entries[n] = replica.entryFromPromises(at: n).map { .proposed($0.batch.digest) }
+        newViewRow.entries[n] = replica.entryFromPromises(at: n).map { .proposed($0.batch.digest) }
       }
     }
     guard let election = record.viewChangeCompletions[candidate.index] else { return }
-    (resultRow.status, resultRow.step, resultRow.hasEntries) = (.sent, election.step, true)
-    resultRow.entries.merge(record.crashTolerantViewChange.reproposals.mapValues(Entry.proposed)) {
+    (newViewRow.status, newViewRow.step, newViewRow.hasEntries) = (.sent, election.step, true)
+    newViewRow.entries.merge(record.crashTolerantViewChange.reproposals.mapValues(Entry.proposed)) {
       $1
     }
     markUnusedVotes(before: election.step)
@@ -116,11 +116,11 @@ extension ViewChangeTable.Row {
     switch content {
     case .doViewChange(let log, let view):
       lastNormalView = view
-      setEntries(from: log) { .reported($0, nil) }
+      setEntries(from: log) { .preparedOrAccepted($0, nil) }
     case .startView(let log): setEntries(from: log) { .proposed($0) }
     case .promise(let acceptedEntries):
       for entry in acceptedEntries {
-        entries[entry.sequence] = .reported(entry.batch.digest, entry.ballot)
+        entries[entry.sequence] = .preparedOrAccepted(entry.batch.digest, entry.ballot)
       }
     default: return
     }

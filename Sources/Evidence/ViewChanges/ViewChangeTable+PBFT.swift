@@ -7,12 +7,12 @@ extension ViewChangeTable {
     deliveryColumns = recipients(in: world).map { Column(kind: .viewChange, recipient: $0) }
     derivations = record.derivations(in: world)
     viewChangeRows = (members + record.viewChanges.map(\.sender)).uniqued().flatMap { id -> [Row] in
-      let sentRows: [Row] = record.viewChanges.filter { $0.sender == id }.map {
+      let messageRows: [Row] = record.viewChanges.filter { $0.sender == id }.map {
         row(for: $0, in: world)
       }
-      return sentRows.isEmpty
+      return messageRows.isEmpty
         ? [Row(id: .viewChange(id, version: 0), sender: id, status: status(of: id, in: world))]
-        : sentRows
+        : messageRows
     }
     newViewRows = derivations.indices.map { newViewRow($0, in: world) }
     let hasQuorum: Bool =
@@ -45,10 +45,10 @@ extension ViewChangeTable {
       row.entries[claim.sequence] = .prePrepared(claim.digest)
     }
     for claim in content.claims?.prepared ?? [] {
-      row.entries[claim.sequence] = .reported(claim.digest, claim.view)
+      row.entries[claim.sequence] = .preparedOrAccepted(claim.digest, claim.view)
     }
     for proof in content.prepared {
-      row.entries[proof.sequence] = .reported(proof.digest, proof.view)
+      row.entries[proof.sequence] = .preparedOrAccepted(proof.digest, proof.view)
     }
     let isUsedForNewView: Bool = derivations.contains {
       $0.viewChanges.contains { $0.digest == content.digest }
@@ -76,7 +76,7 @@ extension ViewChangeTable {
     row.hasEntries = !newViewDerivation.viewChanges.isEmpty
     guard row.hasEntries else { return row }
     row.checkpoint =
-      newViewDerivation.macDecision.map { $0.chosenCheckpoint?.entry.sequence }
+      newViewDerivation.decisionWithMACs.map { $0.chosenCheckpoint?.entry.sequence }
       ?? newViewDerivation.expectedProposals.minS
     for derivedRow in newViewDerivation.rows {
       row.entries[derivedRow.sequence] = newViewDerivation.entry(for: derivedRow)
@@ -94,7 +94,7 @@ extension NewViewDerivation {
     if row.hasWrongProposal { return .wrongProposal(row.proposedDigest) }
     if newView != nil { return row.proposedDigest.map { .proposed($0) } }
     if areProposalsDetermined { return row.expectedProposal.map { .proposed($0.digest) } }
-    return switch row.preparedClaims?.outcome {
+    return switch row.claimsInViewChanges?.outcome {
     case .chosen(let entry): .proposed(entry.digest)
     case .null: .proposed(Batch.null.digest)
     case .waits, nil: .undecided

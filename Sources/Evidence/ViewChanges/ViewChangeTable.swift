@@ -24,7 +24,7 @@ package struct ViewChangeTable: Sendable {
     case timedOut, joined, forged
     /// The replica asked for a view change because it rejected the NEW-VIEW of the given earlier
     /// view.
-    case rejected(View)
+    case rejectedNewView(View)
     /// A Byzantine replica omitted part of its genuine VIEW-CHANGE.
     case altered
     /// The message came from the replica's twin, a second instance with the same identity.
@@ -44,7 +44,7 @@ package struct ViewChangeTable: Sendable {
     /// The sender prepared or accepted this digest in the given view.
     ///
     /// The view is nil in VR, which does not record a view for each log entry.
-    case reported(Digest, View?)
+    case preparedOrAccepted(Digest, View?)
     /// With MACs: the VIEW-CHANGE lists the digest as pre-prepared (set Q) but not as prepared (set
     /// P).
     case prePrepared(Digest)
@@ -141,26 +141,26 @@ package struct ViewChangeTable: Sendable {
     if world.supports(.certificates) {
       fillForPBFT(in: world)
     } else {
-      fillForCrashTolerant(in: world)
+      fillRowsForVROrPaxos(in: world)
     }
     sequences = Array(Set(rows.flatMap(\.entries.keys)).sorted().suffix(NewViewDerivation.maxRows))
     for id in members where hasBegun && !world.isCrashed(id) {
       voteCounts[id] = voteCount(at: id, in: world)
     }
-    let enteredMembers: [ReplicaID] = members.filter {
+    let membersThatEnteredView: [ReplicaID] = members.filter {
       record.viewChangeCompletions[$0.index] != nil
     }
-    let hasLaterView: Bool = hasBegun && world.highestViews.requested > view
-    let awaitsCorrectMember: Bool = members.contains {
-      !enteredMembers.contains($0) && !world.isCrashed($0) && !world.isFaulty($0)
+    let isLaterViewRequested: Bool = hasBegun && world.highestViews.requested > view
+    let isAnyCorrectMemberBehind: Bool = members.contains {
+      !membersThatEnteredView.contains($0) && !world.isCrashed($0) && !world.isFaulty($0)
     }
-    if completedStageCount == 3, enteredMembers.count >= settings.voteThresholds.quorum,
-      hasLaterView || !awaitsCorrectMember
+    if completedStageCount == 3, membersThatEnteredView.count >= settings.voteThresholds.quorum,
+      isLaterViewRequested || !isAnyCorrectMemberBehind
     {
       completedStageCount = 4
     }
     let membersThatSkippedView: [ReplicaID] = members.filter {
-      record.movesToLaterViews[$0.index] != nil && !enteredMembers.contains($0)
+      record.movesToLaterViews[$0.index] != nil && !membersThatEnteredView.contains($0)
     }
     isAbandoned =
       hasBegun && completedStageCount < 4
@@ -219,8 +219,8 @@ extension ViewChangeTable.Status {
   init(_ cause: ViewChangeRecord.ViewChangeStart.Cause) {
     switch cause {
     case .timeout: self = .timedOut
-    case .joining: self = .joined
-    case .rejection(let view): self = .rejected(view)
+    case .joinedOtherReplicas: self = .joined
+    case .rejection(let view): self = .rejectedNewView(view)
     }
   }
 }

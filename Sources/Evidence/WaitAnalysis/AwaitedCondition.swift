@@ -90,7 +90,7 @@ package enum AwaitedCondition: Hashable, Sendable {
     case .timeout: return world.hasTimedOut(by: event) ? .done : .pending(0)
     case .timeoutUnderFaultyPrimary(let primary, let view):
       return world.hasTimedOut(by: event)
-        ? .done : .pending(world.backupProgress(under: primary, in: view))
+        ? .done : .pending(world.backupActivityCount(under: primary, in: view))
     case .viewChanges(let view, let id, let requiredCount):
       let viewChangeCount: Int = world.viewChangeCount(for: view, at: id)
       return viewChangeCount >= requiredCount
@@ -141,7 +141,8 @@ extension World {
     guard replica.phase(of: n) < (kind == .prepare ? .prepared : .committed) else { return .done }
     let slot: Slot? = replica.log[n]
     return .pending(
-      (kind == .prepare ? slot?.matchingPrepares(in: replica.settings) : slot?.matchingCommits())
+      (kind == .prepare
+        ? slot?.matchingPrepareCount(in: replica.settings) : slot?.matchingCommitCount())
         ?? 0)
   }
 
@@ -187,7 +188,7 @@ extension World {
 
   /// Returns a number that grows whenever a backup enters the primary's view or accepts one of its
   /// proposals.
-  fileprivate func backupProgress(under primary: ReplicaID, in view: View) -> Int {
+  fileprivate func backupActivityCount(under primary: ReplicaID, in view: View) -> Int {
     members.replicas.filter { $0 != primary && isActive($0, in: view) }.compactMap(pbft).reduce(0) {
       sum, replica in
       sum + 1 + replica.lowWatermark.number + replica.log.slots.count { $0.prePrepare != nil }

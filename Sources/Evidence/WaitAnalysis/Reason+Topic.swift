@@ -162,7 +162,7 @@ extension Reason.Fact {
     case .recovering: .recovering
     case .misbehaves: .misbehaves
     case .timer: .timer
-    case .noTimer(_, _, let idleReason): idleReason.topic
+    case .noTimer(_, _, let timerIdleReason): timerIdleReason.topic
     case .nothingRequested: .nothingRequested
     case .ruleOff: .ruleOff
     case .apart: .apart

@@ -261,7 +261,7 @@ extension World {
     if !supports(.certificates) { return analyser.whyPhaseNotReached(milestone, n, replica) }
     guard let reason = analyser.whyNotReached(milestone, n, replica) else { return nil }
     let partitionReason = milestone == .prePrepared ? nil : analyser.addingPartitionCause(reason)
-    return analyser.withFallbackRemedy(partitionReason ?? reason)
+    return analyser.withDefaultSuggestion(partitionReason ?? reason)
   }
 }
 

@@ -25,11 +25,11 @@ extension World {
   /// A twin is a second instance of a Byzantine replica, with the same identity.
   package func twinProgress(with request: Request) -> [TwinProgress] {
     pbftReplicas.compactMap { original in
-      guard let twinReplica = twin(of: original.id) else { return nil }
-      let progress = progress(of: request, at: twinReplica)
+      guard let secondInstance = twin(of: original.id) else { return nil }
+      let progress = progress(of: request, at: secondInstance)
       guard progress > self.progress(of: request, at: original) else { return nil }
       return TwinProgress(
-        replica: original.id, progress: progress, isPrimary: twinReplica.isPrimary)
+        replica: original.id, progress: progress, isPrimary: secondInstance.isPrimary)
     }
   }
 

@@ -8,31 +8,31 @@ extension WaitAnalyser {
   /// Explains why a client has received no reply to `request`.
   mutating func whyUnanswered(_ request: Request) -> Reason {
     let client = Principal.client(request.client)
-    let missingReplyFact: Reason.Fact = .replies(request.client, have: 0, need: 1)
+    let noReplyReceived: Reason.Fact = .replies(request.client, have: 0, need: 1)
     // The client needs only one reply, so a reply in flight suffices even if its sender has since
     // failed.
     if let reply = replyInFlight(to: request) {
-      return Reason(missingReplyFact, [inFlightReason(reply)])
+      return Reason(noReplyReceived, [waitingForDelivery(reply)])
     }
     guard let leader else { return whyNoLeader(for: [request]) }
     let leaderSummary: ReplicaSummary = world.summary(of: leader)
     if leaderSummary.state.replies[request.client]?.hasExecuted(request.timestamp) == true {
       return Reason(
-        missingReplyFact,
+        noReplyReceived,
         [
           whyMissing(
             .reply, from: .replica(leader), to: client, isSent: true, where: { _ in false }
           ) {
-            $0.crashReason(leader)
+            $0.blockedByCrash(leader)
           }
         ])
     }
     let digest: Digest = Batch([request]).digest
-    let unexecutedLog: NodeSummary? = world.crashTolerantSummary(
+    let unexecutedLog: NodeSummary? = world.nonPBFTSummary(
       of: leader,
       last: max(0, leaderSummary.lastLoggedSequence.number - leaderSummary.lastExecuted.number))
     guard let n = unexecutedLog?.logRows.last(where: { $0.digest == digest })?.sequence else {
-      return withFallbackRemedy(
+      return withDefaultSuggestion(
         Reason(
           .requestMissing(RequestName(request), leader, view(of: leader)),
           whyNotReceived(request, at: leader)))
@@ -42,17 +42,17 @@ extension WaitAnalyser {
 
   /// Explains why sequence number `n` has not reached the given phase at a VR or Multi-Paxos
   /// replica; nil if it has.
-  mutating func whyPhaseNotReached(_ milestone: Milestone, _ n: SequenceNumber, _ id: ReplicaID)
+  mutating func whyPhaseNotReached(_ phase: Milestone, _ n: SequenceNumber, _ id: ReplicaID)
     -> Reason?
   {
-    guard !world.hasReached(milestone, n, at: id) else { return nil }
-    if world.isCrashed(id) { return crashReason(id) }
+    guard !world.hasReached(phase, n, at: id) else { return nil }
+    if world.isCrashed(id) { return blockedByCrash(id) }
     guard let leader else {
       return whyNoLeader(for: world.clients.compactMap(\.outstandingRequest))
     }
     if let reason = whyRecovering(id) { return reason }
     if n > world.lastExecuted(of: leader) { return whyUndecided(n, leader) }
-    return Reason(.notYet(id, milestone, n), [whyDecisionNotLearned(id, of: n, by: leader)])
+    return Reason(.notYet(id, phase, n), [whyDecisionNotLearned(id, of: n, by: leader)])
   }
 
   /// Explains why a follower has not learned the leader's decision for sequence number `n`.
@@ -68,7 +68,7 @@ extension WaitAnalyser {
           || ($0.from == from && $0.message.sequence ?? .zero >= n)))
         || ($0.from == to && $0.to == from && $0.message.kind == fetchKind)
     }
-    if let envelope { return inFlightReason(envelope) }
+    if let envelope { return waitingForDelivery(envelope) }
     if let faultBehaviour = world.firstActiveFault(of: leader)?.behaviour {
       return Reason(.misbehaves(leader, faultBehaviour), remedy: .honest(leader))
     }
@@ -76,21 +76,23 @@ extension WaitAnalyser {
     // can also block that fetch.
     let faultBlockingFetch: Reason? =
       world.logRow(at: n, of: id) == nil
-      ? linkFaultReason(fetchKind, to, from) ?? linkFaultReason(responseKind, from, to) : nil
-    return linkFaultReason(.commit, from, to) ?? faultBlockingFetch ?? timerReason(from, .idle)
-      ?? timerReason(
+      ? blockedByLinkFault(fetchKind, to, from) ?? blockedByLinkFault(responseKind, from, to) : nil
+    return blockedByLinkFault(.commit, from, to) ?? faultBlockingFetch ?? waitingForTimer(
+      from, .idle)
+      ?? waitingForTimer(
         to, .resend)
-      ?? timerReason(from, .resend)
+      ?? waitingForTimer(from, .resend)
       ?? Reason(.noTimer(from, .idle, .unaware), remedy: .fire(from, .idle))
   }
 
   /// Explains why the leader has not executed sequence number `n`.
   private mutating func whyUndecided(_ n: SequenceNumber, _ leader: ReplicaID) -> Reason {
     guard let logRow = world.logRow(at: n, of: leader),
-      let proposalKind = messageKind(for: .propose), let voteKind = messageKind(for: .vote)
+      let proposalMessageKind = messageKind(for: .propose),
+      let voteMessageKind = messageKind(for: .vote)
     else {
       let requests = world.clients.compactMap(\.outstandingRequest)
-      return withFallbackRemedy(
+      return withDefaultSuggestion(
         Reason(
           .notProposed(leader, view(of: leader), n),
           requests.isEmpty
@@ -105,44 +107,46 @@ extension WaitAnalyser {
       return nextToExecute < n
         ? Reason(
           .waitsForLower(leader, n, lower: nextToExecute), [whyUndecided(nextToExecute, leader)])
-        : withFallbackRemedy(Reason(.notYet(leader, .executed, n)))
+        : withDefaultSuggestion(Reason(.notYet(leader, .executed, n)))
     }
     let causes = world.cluster.replicas.filter { $0 != leader }.compactMap { follower -> Reason? in
       let (from, to) = (Principal.replica(leader), Principal.replica(follower))
-      if world.isCrashed(follower) { return crashReason(follower) }
+      if world.isCrashed(follower) { return blockedByCrash(follower) }
       if let reason = whyRecovering(follower) { return reason }
       if let viewStatus = world.viewStatus(of: follower),
         viewStatus != ViewStatus(view(of: leader), isActive: true),
-        let electionKind = messageKind(for: .elect)
+        let electionMessageKind = messageKind(for: .elect)
       {
         // The follower is not active in the leader's view, so it accepts no proposal; a link fault
         // may be the cause.
-        let faults = [
-          linkFaultReason(electionKind, to, from), linkFaultReason(proposalKind, from, to),
+        let linkFaultReasons = [
+          blockedByLinkFault(electionMessageKind, to, from),
+          blockedByLinkFault(proposalMessageKind, from, to),
         ]
         .compactMap(
           \.self)
         return Reason(
           .elsewhere(follower, viewStatus.view, isActive: viewStatus.isActive),
-          faults + (timerReason(to, .resend).map { [$0] } ?? []))
+          linkFaultReasons + (waitingForTimer(to, .resend).map { [$0] } ?? []))
       }
       if world.logRow(at: n, of: follower)?.digest == logRow.digest {
         // This follower has the proposal, so report it only if its vote is still in flight or is
         // blocked by a link fault.
         return inFlight.first {
-          $0.from == to && $0.to == from && $0.message.kind == voteKind
+          $0.from == to && $0.to == from && $0.message.kind == voteMessageKind
             && $0.message.sequence ?? .zero >= n
         }
-        .map(inFlightReason) ?? linkFaultReason(voteKind, to, from)
+        .map(waitingForDelivery) ?? blockedByLinkFault(voteMessageKind, to, from)
       }
       return whyMissing(
-        proposalKind, from: from, to: to, isSent: false, where: { $0.sequence == n }
+        proposalMessageKind, from: from, to: to, isSent: false, where: { $0.sequence == n }
       ) {
-        $0.linkFaultReason(proposalKind, from, to) ?? $0.whyNotResent(from, to)
+        $0.blockedByLinkFault(proposalMessageKind, from, to) ?? $0.whyNotResent(from, to)
       }
     }
-    return withFallbackRemedy(
-      Reason(.votes(voteKind, n, at: leader, have: voteCount, need: requiredVoteCount), causes))
+    return withDefaultSuggestion(
+      Reason(
+        .votes(voteMessageKind, n, at: leader, have: voteCount, need: requiredVoteCount), causes))
   }
 
   /// Returns the kind of message that the cluster's protocol uses for a purpose such as proposing

@@ -14,15 +14,15 @@ extension WaitAnalyser {
     let view: View = (liveReplicas.isEmpty ? summaries : liveReplicas).map(\.view).max() ?? View(0)
     let primary: ReplicaSummary = world.summary(of: world.settings.primary(of: view))
     let pendingTimerReasons: [Reason] =
-      liveReplicas.compactMap { timerReason(.replica($0.id), .viewChange) }
-      + requests.compactMap { timerReason(.client($0.client), .retry) }
+      liveReplicas.compactMap { waitingForTimer(.replica($0.id), .viewChange) }
+      + requests.compactMap { waitingForTimer(.client($0.client), .retry) }
     if world.isCrashed(primary.id) {
       return Reason(
         .primary(primary.id, view, .crashed), remedy: .restart(primary.id), pendingTimerReasons)
     }
     let obstacles: [Reason] =
-      electionFaults(among: liveReplicas.map(\.id))
-      + world.machines.filter(world.isCrashed).map(crashReason)
+      electionLinkFaultReasons(among: liveReplicas.map(\.id))
+      + world.machines.filter(world.isCrashed).map(blockedByCrash)
     let problem: Reason.PrimaryProblem? =
       isRecovering(primary.id)
       ? .recovering
@@ -34,9 +34,9 @@ extension WaitAnalyser {
       let backup: ReplicaID? = liveReplicas.first { !isRecovering($0.id) }?.id
       let requestLinkFaults: [Reason] =
         backup.map { id in
-          requests.compactMap { linkFaultReason(.request, .client($0.client), .replica(id)) }
+          requests.compactMap { blockedByLinkFault(.request, .client($0.client), .replica(id)) }
         } ?? []
-      return withFallbackRemedy(
+      return withDefaultSuggestion(
         Reason(
           .primary(primary.id, view, problem),
           remedy: pendingTimerReasons.isEmpty
@@ -51,10 +51,10 @@ extension WaitAnalyser {
     }
     let nextMessage: Envelope? =
       messagesToLiveReplicas.first { $0.to == .replica(primary.id) } ?? messagesToLiveReplicas.first
-    return withFallbackRemedy(
+    return withDefaultSuggestion(
       Reason(
         problem.map { .primary(primary.id, view, $0) } ?? electionProgress(of: primary),
-        (nextMessage.map { [inFlightReason($0)] } ?? []) + obstacles + pendingTimerReasons))
+        (nextMessage.map { [waitingForDelivery($0)] } ?? []) + obstacles + pendingTimerReasons))
   }
 
   /// Explains what a VR replica that lost its disk is waiting for (VR Revisited §4.3); nil if the
@@ -63,18 +63,20 @@ extension WaitAnalyser {
     guard isRecovering(id) else { return nil }
     let recoveringReplica: Principal = .replica(id)
     let causes: [Reason] = world.machines.filter { $0 != id }.compactMap { other in
-      if world.isCrashed(other) { return crashReason(other) }
+      if world.isCrashed(other) { return blockedByCrash(other) }
       if isRecovering(other) { return Reason(.recovering(other)) }
       let peer: Principal = .replica(other)
       let envelope: Envelope? = inFlight.first {
         ($0.from, $0.to, $0.message.kind) == (peer, recoveringReplica, .recoveryResponse)
           || ($0.from, $0.to, $0.message.kind) == (recoveringReplica, peer, .recovery)
       }
-      return envelope.map(inFlightReason) ?? linkFaultReason(.recovery, recoveringReplica, peer)
-        ?? linkFaultReason(.recoveryResponse, peer, recoveringReplica)
+      return envelope.map(waitingForDelivery) ?? blockedByLinkFault(
+        .recovery, recoveringReplica, peer)
+        ?? blockedByLinkFault(.recoveryResponse, peer, recoveringReplica)
     }
-    return withFallbackRemedy(
-      Reason(.recovering(id), causes + (timerReason(recoveringReplica, .resend).map { [$0] } ?? []))
+    return withDefaultSuggestion(
+      Reason(
+        .recovering(id), causes + (waitingForTimer(recoveringReplica, .resend).map { [$0] } ?? []))
     )
   }
 
@@ -95,11 +97,11 @@ extension WaitAnalyser {
       need: world.settings.voteThresholds.newView)
   }
 
-  private func electionFaults(among replicas: [ReplicaID]) -> [Reason] {
+  private func electionLinkFaultReasons(among replicas: [ReplicaID]) -> [Reason] {
     replicas.flatMap { from in
       replicas.filter { $0 != from }.compactMap { to in
-        messageKind(for: .elect).flatMap { linkFaultReason($0, .replica(from), .replica(to)) }
-          ?? linkFaultReason(electionVoteKind, .replica(from), .replica(to))
+        messageKind(for: .elect).flatMap { blockedByLinkFault($0, .replica(from), .replica(to)) }
+          ?? blockedByLinkFault(electionVoteKind, .replica(from), .replica(to))
       }
     }
   }

@@ -8,7 +8,7 @@ extension WaitAnalyser {
   /// Explains why a replica has not entered the current membership epoch; nil if it has.
   func whyInEarlierEpoch(_ replica: Replica) -> Reason? {
     guard replica.view.epoch < world.members.epoch else { return nil }
-    if world.isCrashed(replica.id) { return crashReason(replica.id) }
+    if world.isCrashed(replica.id) { return blockedByCrash(replica.id) }
     if let nextMembers = replica.provenNextMembers {
       return Reason(
         .epochEnds(replica.id, epoch: replica.view.epoch, at: nextMembers.since),
@@ -32,7 +32,7 @@ extension WaitAnalyser {
       return whyNoActiveView()
     }
     if let reason = whyInEarlierEpoch(replica) { return reason }
-    if replica.transfer != nil { return whyTransferWaits(replica) }
+    if replica.transfer != nil { return whyStateTransferIncomplete(replica) }
     let causes: [Reason] =
       replica.lastExecuted < lastSequence
       ? whyNotReached(.executed, replica.lastExecuted.next, replica.id).map { [$0] } ?? []
@@ -45,40 +45,41 @@ extension WaitAnalyser {
   /// The proof arrives in an EPOCH message. `knownMembers` is the old membership that the node
   /// still uses.
   func whyNoEpochProof(at laggingNode: Principal, in knownMembers: Membership) -> Reason {
-    let missingProofFact: Reason.Fact = .epochUnknown(laggingNode, epoch: knownMembers.epoch + 1)
+    let unknownEpochFact: Reason.Fact = .epochUnknown(laggingNode, epoch: knownMembers.epoch + 1)
     let replicasWithProof: [ReplicaID] = world.summaries.filter {
       $0.view.epoch > knownMembers.epoch && world.firstActiveFault(of: $0.id) == nil
     }.map(\.id)
     let runningReplicasWithProof: [Principal] = replicasWithProof.filter { !world.isCrashed($0) }
       .map { .replica($0) }
-    let proof: Envelope? = inFlight.first {
+    let inFlightProof: Envelope? = inFlight.first {
       if case .epoch(let epoch) = $0.message {
         $0.to == laggingNode && epoch.number > knownMembers.epoch
       } else {
         false
       }
     }
-    if let proof { return Reason(missingProofFact, [inFlightReason(proof)]) }
+    if let inFlightProof { return Reason(unknownEpochFact, [waitingForDelivery(inFlightProof)]) }
     guard !runningReplicasWithProof.isEmpty else {
-      return Reason(missingProofFact, replicasWithProof.map(crashReason))
+      return Reason(unknownEpochFact, replicasWithProof.map(blockedByCrash))
     }
     let linkFaultReasons: [Reason?] = runningReplicasWithProof.map {
-      linkFaultReason(.epoch, $0, laggingNode) ?? linkFaultReason(.epoch, laggingNode, $0)
+      blockedByLinkFault(.epoch, $0, laggingNode) ?? blockedByLinkFault(.epoch, laggingNode, $0)
     }
     let reachableReplicasWithProof: [Principal] = zip(runningReplicasWithProof, linkFaultReasons)
       .filter { $1 == nil }.map(\.0)
     guard !reachableReplicasWithProof.isEmpty else {
-      return Reason(missingProofFact, linkFaultReasons.prefix(1).compactMap(\.self))
+      return Reason(unknownEpochFact, linkFaultReasons.prefix(1).compactMap(\.self))
     }
-    let proofRequest: Envelope? = inFlight.first {
+    let inFlightProofRequest: Envelope? = inFlight.first {
       $0.from == laggingNode && reachableReplicasWithProof.contains($0.to)
         && $0.message.kind == .epoch
     }
     return Reason(
-      missingProofFact,
+      unknownEpochFact,
       [
-        proofRequest.map(inFlightReason)
-          ?? whyNoContact(between: laggingNode, in: knownMembers, and: reachableReplicasWithProof)
+        inFlightProofRequest.map(waitingForDelivery)
+          ?? whyNoMessageExchange(
+            between: laggingNode, in: knownMembers, and: reachableReplicasWithProof)
       ])
   }
 
@@ -87,13 +88,13 @@ extension WaitAnalyser {
   ///
   /// A client gets an answer by retrying its request. A replica gets one by reporting its progress
   /// in a STATUS message, which goes only to the members that it knows.
-  private func whyNoContact(
+  private func whyNoMessageExchange(
     between laggingNode: Principal, in knownMembers: Membership, and replicasWithProof: [Principal]
   )
     -> Reason
   {
     guard case .replica(let id) = laggingNode else {
-      return linkFaultReason(.reply, replicasWithProof[0], laggingNode)
+      return blockedByLinkFault(.reply, replicasWithProof[0], laggingNode)
         ?? whyNotResent(laggingNode, replicasWithProof[0])
     }
     if firstFault(of: id, affecting: .status) != nil {
@@ -105,7 +106,7 @@ extension WaitAnalyser {
       return whyNotResent(laggingNode, knownMemberWithProof)
     }
     if world.members.contains(id) { return whyNotResent(replicasWithProof[0], laggingNode) }
-    return knownMembers.replicas.first(where: world.isCrashed).map(crashReason)
+    return knownMembers.replicas.first(where: world.isCrashed).map(blockedByCrash)
       ?? whyNotRetried(by: pbftReplica(id))
   }
 }

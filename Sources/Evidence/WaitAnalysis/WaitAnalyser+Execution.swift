@@ -10,16 +10,17 @@ extension WaitAnalyser {
   mutating func whyNotReached(_ milestone: Milestone, _ n: SequenceNumber, _ id: ReplicaID)
     -> Reason?
   {
-    guard let baseReason = blockingPhaseReason(milestone, n, id) else { return nil }
+    guard let basicProtocolReason = whyPBFTPhaseNotReached(milestone, n, id) else { return nil }
     guard world.settings.hasOptimisations, milestone == .executed, !world.isCrashed(id) else {
-      return baseReason
+      return basicProtocolReason
     }
     // A reason without causes refers to an explanation given earlier, so add nothing to it.
-    if case .notYet(id, .executed, n) = baseReason.fact, baseReason.causes.isEmpty {
-      return baseReason
+    if case .notYet(id, .executed, n) = basicProtocolReason.fact, basicProtocolReason.causes.isEmpty
+    {
+      return basicProtocolReason
     }
     let replica: Replica = pbftReplica(id)
-    let reason: Reason = addingMissingDecidedMessages(to: baseReason, n, replica)
+    let reason: Reason = addingMissingDecidedMessages(to: basicProtocolReason, n, replica)
     if replica.tentativeExecution?.sequence == n { return Reason(.tentative(id, n), [reason]) }
     guard let rollback = replica.rolledBack, rollback.sequence == n else { return reason }
     return Reason(.rolledBack(id, n, rollback.view), [reason])
@@ -31,44 +32,47 @@ extension WaitAnalyser {
   /// A DECIDED message tells a lagging replica which batch was committed. The replica can execute
   /// the batch once f + 1 senders agree. Nothing is added if such messages cannot help.
   private mutating func addingMissingDecidedMessages(
-    to baseReason: Reason, _ n: SequenceNumber, _ replica: Replica
+    to basicProtocolReason: Reason, _ n: SequenceNumber, _ replica: Replica
   )
     -> Reason
   {
     guard world.settings.forwardsDecisions, n == replica.lastExecuted.next,
       n <= replica.highWatermark,
       replica.transfer == nil, replica.isMember, replica.view.epoch == world.members.epoch
-    else { return baseReason }
+    else { return basicProtocolReason }
     let replicasAhead: [Replica] = runningMembers.filter {
       !world.isFaulty($0.id) && $0.lastExecuted >= n && $0.lowWatermark < n
     }
     let requiredCount: Int = replica.settings.voteThresholds.weakQuorum
-    guard replicasAhead.count >= requiredCount else { return baseReason }
+    guard replicasAhead.count >= requiredCount else { return basicProtocolReason }
     let canReceiveVotes: Bool =
       replica.isActive && replicasAhead.contains { $0.view == replica.view }
     let decisions: [Decided] = replica.forwardedDecisions.filter { $0.sequence == n }
-    if canReceiveVotes, decisions.isEmpty, hasMessageInFlight(baseReason) { return baseReason }
+    if canReceiveVotes, decisions.isEmpty, hasMessageInFlight(basicProtocolReason) {
+      return basicProtocolReason
+    }
     let matchingCount: Int =
       decisions.map { decision in decisions.count { $0.digest == decision.digest } }.max() ?? 0
     let causes: [Reason] =
       world.rulesOff.contains(.decisionVouched)
-      ? [ruleOffReason(.decisionVouched)]
+      ? [blockedByDisabledRule(.decisionVouched)]
       : replicasAhead.filter { holder in !decisions.contains { $0.replica == holder.id } }
-        .map { whyDecisionIsNotForwarded(n, from: $0.id, at: replica) }.uniqued()
+        .map { whyDecidedMessageIsMissing(n, from: $0.id, at: replica) }.uniqued()
     let fact: Reason.Fact = .decisions(replica.id, n, have: matchingCount, need: requiredCount)
     // If the replica cannot receive the usual votes, the missing DECIDED messages are the main
     // reason for the wait.
     return canReceiveVotes
       ? Reason(
-        baseReason.fact, remedy: baseReason.remedy, baseReason.causes + [Reason(fact, causes)])
-      : Reason(fact, causes + [baseReason])
+        basicProtocolReason.fact, remedy: basicProtocolReason.remedy,
+        basicProtocolReason.causes + [Reason(fact, causes)])
+      : Reason(fact, causes + [basicProtocolReason])
   }
 
   /// Explains why `replica` has no DECIDED message for `n` from `holder`, which has executed `n`.
   ///
   /// A DECIDED message carries a committed batch. A correct replica sends it only in answer to a
   /// retransmission request (a STATUS message).
-  private func whyDecisionIsNotForwarded(
+  private func whyDecidedMessageIsMissing(
     _ n: SequenceNumber, from holder: ReplicaID, at replica: Replica
   )
     -> Reason
@@ -77,7 +81,7 @@ extension WaitAnalyser {
     let envelope: Envelope? = inFlight.first {
       $0.from == from && $0.to == to && $0.message.kind == .decided && $0.message.sequence == n
     }
-    return envelope.map(inFlightReason) ?? linkFaultReason(.decided, from, to)
+    return envelope.map(waitingForDelivery) ?? blockedByLinkFault(.decided, from, to)
       ?? whyNotResent(to, from)
   }
 }

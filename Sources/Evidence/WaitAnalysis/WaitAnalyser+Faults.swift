@@ -16,7 +16,7 @@ extension WaitAnalyser {
   /// wrong.
   ///
   /// The array is empty if none of the replica's faults can affect such a message.
-  func byzantineCauses(_ id: ReplicaID, in kind: Message.Kind, to receiver: Principal? = nil)
+  func byzantineFaultReasons(_ id: ReplicaID, in kind: Message.Kind, to receiver: Principal? = nil)
     -> [Reason]
   {
     firstFault(of: id, affecting: kind, to: receiver).map {

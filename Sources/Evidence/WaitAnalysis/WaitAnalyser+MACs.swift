@@ -19,11 +19,11 @@ extension WaitAnalyser {
     let resendReason: Reason = whyNotResent(receiver, .replica(author))
     if !message.isAuthentic(for: id) {
       return reason(
-        .invalid, byzantineCauses(author, in: message.kind, to: receiver) + [resendReason])
+        .invalid, byzantineFaultReasons(author, in: message.kind, to: receiver) + [resendReason])
     }
     if sender != message.author, !world.rulesOff.contains(.ownWords) {
       return reason(
-        .forwarded(by: sender), [world.isCrashed(author) ? crashReason(author) : resendReason])
+        .forwarded(by: sender), [world.isCrashed(author) ? blockedByCrash(author) : resendReason])
     }
     guard let keyNumber = message.authenticator.keyNumber(for: id),
       keyNumber != pbftReplica(id).signer.currentKeyNumber, !world.rulesOff.contains(.keyCurrent)
@@ -34,7 +34,7 @@ extension WaitAnalyser {
     return reason(
       .oldKey,
       [
-        newKeyMessage.map(inFlightReason) ?? linkFaultReason(.newKey, receiver, sender)
+        newKeyMessage.map(waitingForDelivery) ?? blockedByLinkFault(.newKey, receiver, sender)
           ?? resendReason
       ])
   }
@@ -84,8 +84,8 @@ extension WaitAnalyser {
     }
     if !causes.contains(where: hasMessageInFlight) {
       causes +=
-        byzantineCauses(replica.primary, in: .prePrepare) + [
-          earliestViewChangeTimerReason ?? viewChangeTimerReason(of: replica.id)
+        byzantineFaultReasons(replica.primary, in: .prePrepare) + [
+          earliestViewChangeTimerReason ?? whyNoViewChangeTimeout(of: replica.id)
         ]
     }
     return Reason(

@@ -41,21 +41,21 @@ extension WaitAnalyser {
     guard isOrdered || pendingReply != nil || !viewMismatchCauses.isEmpty else {
       return whyNotOrdered(request)
     }
-    let group: Client.ReplyGroup? =
-      leadingReplyGroup ?? pendingReply.flatMap { singleReplyGroup(of: $0, at: client) }
-    let rule: Rule =
-      group?.rule
+    let replyGroup: Client.ReplyGroup? =
+      leadingReplyGroup ?? pendingReply.flatMap { makeReplyGroup(containing: $0, at: client) }
+    let quorumRule: Rule =
+      replyGroup?.rule
       ?? (finalExecutors.isEmpty
         ? .tentativeQuorum : client.settings.needsReplyQuorum ? .writeQuorum : .replyQuorum)
     let quorumSizes: Thresholds = client.settings.voteThresholds
     let requiredCount: Int =
-      rule == .replyQuorum || world.rulesOff.contains(rule)
+      quorumRule == .replyQuorum || world.rulesOff.contains(quorumRule)
       ? quorumSizes.replies : quorumSizes.quorum
     let fact: Reason.Fact = .replies(
       client.id, have: leadingReplyGroup?.replies.count ?? 0, need: requiredCount)
     if let reason = whyOutdatedClientWaits(client, request) { return Reason(fact, [reason]) }
     var causes: [Reason] =
-      reasonsForLargerQuorum(rule, need: requiredCount, of: client) + viewMismatchCauses
+      reasonsForLargerQuorum(quorumRule, need: requiredCount, of: client) + viewMismatchCauses
     // Lagging replicas matter if too few replicas have executed the request. They also matter if
     // the client needs more than f + 1 replies and none is in flight from a correct replica.
     let dependsOnLaggingReplicas: Bool =
@@ -64,11 +64,11 @@ extension WaitAnalyser {
     // If tentative replies come from several views, only those from the latest view can still form
     // a quorum.
     let latestView: View? = client.replies.filter { $0.kind == .tentative }.map(\.view).max()
-    let countedReplicas: [ReplicaID] = client.replies.filter { reply in
+    let replicasWithMatchingReply: [ReplicaID] = client.replies.filter { reply in
       leadingReplyGroup?.replies.first?.hasSameResult(as: reply) == true
         && (reply.kind != .tentative || reply.view == latestView || viewMismatchCauses.isEmpty)
     }.map(\.replica)
-    for replica in members where !countedReplicas.contains(replica.id) {
+    for replica in members where !replicasWithMatchingReply.contains(replica.id) {
       if let mismatch = mismatchedReplyReason(of: replica.id, than: leadingReplyGroup, at: client) {
         causes.append(mismatch)
       } else if let reason = whyInEarlierEpoch(replica) {
@@ -84,7 +84,7 @@ extension WaitAnalyser {
     }
     if !isOrdered { causes.append(whyNotOrdered(request)) }
     // A replica sends no second reply when its tentative execution commits.
-    if rule == .tentativeQuorum, !client.settings.needsReplyQuorum,
+    if quorumRule == .tentativeQuorum, !client.settings.needsReplyQuorum,
       finalExecutors.count >= quorumSizes.replies,
       pendingReply == nil
     {
@@ -126,7 +126,7 @@ extension WaitAnalyser {
     }
     // Only replies that were sent in the client's own epoch can still count.
     let reply: Envelope? = replyInFlight(to: request) { $0.view.epoch == client.view.epoch }
-    return reply.map(inFlightReason)
+    return reply.map(waitingForDelivery)
       ?? whyNoEpochProof(at: .client(client.id), in: client.settings.members)
   }
 
@@ -144,7 +144,9 @@ extension WaitAnalyser {
   /// Returns a `ReplyGroup` that contains only this reply, or nil if the message is not a reply.
   ///
   /// The caller uses the group to find out which quorum size applies to the reply.
-  private func singleReplyGroup(of envelope: Envelope, at client: Client) -> Client.ReplyGroup? {
+  private func makeReplyGroup(containing envelope: Envelope, at client: Client) -> Client
+    .ReplyGroup?
+  {
     guard case .reply(let reply) = envelope.message else { return nil }
     return client.replyGroup(of: reply, among: [reply])
   }
@@ -186,7 +188,8 @@ extension WaitAnalyser {
     if reply.kind == .tentative, hasSameResult || firstFault(of: id, affecting: .reply) == nil {
       return nil
     }
-    return Reason(.otherResult(id, isOtherVersion: hasSameResult), byzantineCauses(id, in: .reply))
+    return Reason(
+      .otherResult(id, isOtherVersion: hasSameResult), byzantineFaultReasons(id, in: .reply))
   }
 
   private mutating func whyReplyMissing(to request: Request, from id: ReplicaID, isRead: Bool)
@@ -197,13 +200,13 @@ extension WaitAnalyser {
       where: {
         guard case .reply(let reply) = $0 else { return false }
         return reply.timestamp == request.timestamp && (reply.kind == .read) == isRead
-      }, unsent: { $0.crashReason(id) })
+      }, unsent: { $0.blockedByCrash(id) })
   }
 
   private func retryReason(of client: Client, _ purpose: Reason.RetryPurpose) -> Reason {
     let clientNode: Principal = .client(client.id)
     let retryTimerReason: Reason =
-      timerReason(clientNode, .retry)
+      waitingForTimer(clientNode, .retry)
       ?? Reason(.noTimer(clientNode, .retry, .unaware), remedy: .fire(clientNode, .retry))
     return Reason(.retries(client.id, purpose), [retryTimerReason])
   }
@@ -216,26 +219,27 @@ extension WaitAnalyser {
     let replier: ReplicaID = client.settings.replier(for: request.timestamp, of: client.id)
     let replierSentWrongResult: Bool = client.replies.contains { $0.replica == replier }
     let fact: Reason.Fact = .fullResult(client.id, from: replier, isWrong: replierSentWrongResult)
-    let faultCauses: [Reason] = replierSentWrongResult ? byzantineCauses(replier, in: .reply) : []
+    let faultCauses: [Reason] =
+      replierSentWrongResult ? byzantineFaultReasons(replier, in: .reply) : []
     let fullReply: Envelope? = replyInFlight(to: request) {
       !$0.isDigest && ($0.kind == .read) == client.isReading
     }
-    if let fullReply { return Reason(fact, faultCauses + [inFlightReason(fullReply)]) }
+    if let fullReply { return Reason(fact, faultCauses + [waitingForDelivery(fullReply)]) }
     if let reason = whyOutdatedClientWaits(client, request) {
       return Reason(fact, faultCauses + [reason])
     }
     guard !replierSentWrongResult, client.retryCount == 0 else {
       let resentRequest: Envelope? = inFlight.first { $0.from == clientNode && $0.due != nil }
-      let faults: [Reason] = runningMembers.compactMap {
-        linkFaultReason(.request, clientNode, .replica($0.id))
-          ?? linkFaultReason(.reply, .replica($0.id), clientNode)
+      let linkFaultCauses: [Reason] = runningMembers.compactMap {
+        blockedByLinkFault(.request, clientNode, .replica($0.id))
+          ?? blockedByLinkFault(.reply, .replica($0.id), clientNode)
       }
       let retryPurpose: Reason.RetryPurpose =
         client.isReading && client.retryCount > 0 ? .orderedRead : .fullResult
       return Reason(
         fact,
-        faultCauses + faults + [
-          resentRequest.map(inFlightReason) ?? retryReason(of: client, retryPurpose)
+        faultCauses + linkFaultCauses + [
+          resentRequest.map(waitingForDelivery) ?? retryReason(of: client, retryPurpose)
         ])
     }
     let replica: Replica = pbftReplica(replier)
@@ -277,9 +281,9 @@ extension WaitAnalyser {
   private mutating func whyNoAnswer(to request: Request, from replica: Replica) -> Reason {
     let (client, to): (Principal, Principal) = (.client(request.client), .replica(replica.id))
     if let answer = replyInFlight(to: request, where: { $0.replica == replica.id }) {
-      return inFlightReason(answer)
+      return waitingForDelivery(answer)
     }
-    if world.isCrashed(replica.id) { return crashReason(replica.id) }
+    if world.isCrashed(replica.id) { return blockedByCrash(replica.id) }
     if replica.pendingReads.contains(where: { $0.request.digest == request.digest }),
       let result = replica.reasonToDeferReads
     {
@@ -292,10 +296,11 @@ extension WaitAnalyser {
     }
     // A replica keeps no record of the READs that it has answered, so either the READ or its reply
     // may have been lost.
-    return readInFlight.map(inFlightReason) ?? invalidMACCauses(of: request, at: [replica.id]).first
-      ?? byzantineCauses(replica.id, in: .reply, to: client).first ?? linkFaultReason(
+    return readInFlight.map(waitingForDelivery) ?? invalidMACCauses(of: request, at: [replica.id])
+      .first
+      ?? byzantineFaultReasons(replica.id, in: .reply, to: client).first ?? blockedByLinkFault(
         .read, client, to)
-      ?? linkFaultReason(
+      ?? blockedByLinkFault(
         .reply, to, client)
       ?? whyInEarlierEpoch(replica) ?? Reason(.readLost(replica.id))
   }
@@ -304,10 +309,10 @@ extension WaitAnalyser {
     switch obstacle {
     case .uncommitted(let n): return whyNotReached(.committed, n, replica.id).map { [$0] } ?? []
     case .rolledBack:
-      return blockingPhaseReason(.executed, replica.lastExecuted.next, replica.id).map { [$0] }
+      return whyPBFTPhaseNotReached(.executed, replica.lastExecuted.next, replica.id).map { [$0] }
         ?? []
     case .changingView: return [whyInOtherView(replica, from: highestViewWithQuorum)]
-    case .missingState: return [whyTransferWaits(replica)]
+    case .missingState: return [whyStateTransferIncomplete(replica)]
     case .endOfEpoch(let n): return [whyEpochHasNotEnded(at: n, seenFrom: replica.id)]
     }
   }

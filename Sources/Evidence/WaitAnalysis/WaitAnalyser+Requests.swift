@@ -17,13 +17,15 @@ extension WaitAnalyser {
       : replicasThatExecuted.isEmpty
         ? whyNotExecuted(request) : whyNotAnswered(request, client, replicasThatExecuted.map(\.id))
     let quorumSizes: Thresholds = world.settings.voteThresholds
-    let canAnswer: Bool =
+    let haveEnoughExecuted: Bool =
       replicasThatExecuted.count
       >= (world.settings.needsReplyQuorum ? quorumSizes.quorum : quorumSizes.weakQuorum)
       || replicasThatExecuted.count + tentativeExecutors(of: request).count >= quorumSizes.quorum
     // Once enough replicas have executed the request, a partition between them no longer matters:
     // each replies directly to the client.
-    if !canAnswer, let partitionReason = addingPartitionCause(reason) { return partitionReason }
+    if !haveEnoughExecuted, let partitionReason = addingPartitionCause(reason) {
+      return partitionReason
+    }
     // If link faults are blocking a reconfiguration, a view change would not help, so leave the
     // view-change timer out of the explanation.
     if reason.hasLinkFault, case .epochEnds = reason.fact { return reason }
@@ -33,21 +35,21 @@ extension WaitAnalyser {
     if runningMembers.count(where: { world.firstActiveFault(of: $0.id) == nil })
       < world.settings.voteThresholds.quorum
     {
-      extraCauses = members.map(\.id).filter(world.isCrashed).map(crashReason)
+      extraCauses = members.map(\.id).filter(world.isCrashed).map(blockedByCrash)
     }
     // If none of the missing messages is in flight, mention the view-change timer, whose expiry may
     // restore progress.
-    if !hasPendingEvent(reason), let viewChangeTimerCause = earliestViewChangeTimerReason {
+    if !awaitsMessageOrTimer(reason), let viewChangeTimerCause = earliestViewChangeTimerReason {
       extraCauses.append(viewChangeTimerCause)
     }
     extraCauses = extraCauses.filter { !contains($0, in: reason) }
-    return withFallbackRemedy(
+    return withDefaultSuggestion(
       Reason(reason.fact, remedy: reason.remedy, reason.causes + extraCauses))
   }
 
-  private func hasPendingEvent(_ reason: Reason) -> Bool {
+  private func awaitsMessageOrTimer(_ reason: Reason) -> Bool {
     if case .timer(.replica, .viewChange, _) = reason.fact { return true }
-    return hasMessageInFlight(reason) || reason.causes.contains(where: hasPendingEvent)
+    return hasMessageInFlight(reason) || reason.causes.contains(where: awaitsMessageOrTimer)
   }
 
   /// Whether `reason` or any of its causes refers to a message in flight.
@@ -64,9 +66,9 @@ extension WaitAnalyser {
   /// nil if neither applies.
   var earliestViewChangeTimerReason: Reason? {
     // With the timeout rule disabled, an expiring timer starts no view change (§4.4).
-    if world.rulesOff.contains(.timeout) { return ruleOffReason(.timeout) }
+    if world.rulesOff.contains(.timeout) { return blockedByDisabledRule(.timeout) }
     return pendingTimers.first { $0.name == .viewChange && !$0.isTwin }.flatMap {
-      timerReason($0.owner, .viewChange)
+      waitingForTimer($0.owner, .viewChange)
     }
   }
 
@@ -76,11 +78,11 @@ extension WaitAnalyser {
   private mutating func whyNotAnswered(
     _ request: Request, _ client: Client, _ executors: [ReplicaID]
   ) -> Reason {
-    let matchingCount = client.replies.map { reply in
+    let maxMatchingReplyCount = client.replies.map { reply in
       client.replies.count { $0.result == reply.result }
     }.max()
     let fact: Reason.Fact = .replies(
-      client.id, have: matchingCount ?? 0, need: client.settings.voteThresholds.replies)
+      client.id, have: maxMatchingReplyCount ?? 0, need: client.settings.voteThresholds.replies)
     if let reason = whyOutdatedClientWaits(client, request) { return Reason(fact, [reason]) }
     var causes: [Reason] = []
     for id in world.members.replicas where !client.replies.contains(where: { $0.replica == id }) {
@@ -94,7 +96,7 @@ extension WaitAnalyser {
             .reply, from: .replica(id), to: .client(client.id), isSent: true,
             where: {
               if case .reply(let reply) = $0 { reply.timestamp == request.timestamp } else { false }
-            }, unsent: { $0.crashReason(id) }))
+            }, unsent: { $0.blockedByCrash(id) }))
       } else if executors.count < world.settings.voteThresholds.weakQuorum,
         let reason = whyNotReached(.executed, pbftReplica(id).lastExecuted.next, id)
       {
@@ -163,7 +165,7 @@ extension WaitAnalyser {
     }
     guard primary.waitingRequests.contains(where: { isSameRequest($0.request, request) }) else {
       let missingRequestCauses = whyPrimaryLacksRequest(request, at: primary.id)
-      let isProgressing = missingRequestCauses.contains(where: hasPendingEvent)
+      let isProgressing = missingRequestCauses.contains(where: awaitsMessageOrTimer)
       return Reason(
         .requestMissing(RequestName(request), primary.id, view),
         isProgressing
@@ -213,20 +215,24 @@ extension WaitAnalyser {
   func whyPrimaryLacksRequest(_ request: Request, at primary: ReplicaID) -> [Reason] {
     let to = Principal.replica(primary)
     if let envelope = inFlightMessage(of: request, to: primary) {
-      return [inFlightReason(envelope)]
+      return [waitingForDelivery(envelope)]
     }
     var causes: [Reason] = invalidMACCauses(of: request, at: [primary])
-    if let fault = linkFaultReason(.request, .client(request.client), to) { causes.append(fault) }
+    if let linkFaultCause = blockedByLinkFault(.request, .client(request.client), to) {
+      causes.append(linkFaultCause)
+    }
     for replica in runningMembers where replica.id != primary {
       guard replica.waitingRequests.contains(where: { isSameRequest($0.request, request) }) else {
         continue
       }
-      if let fault = linkFaultReason(.request, .replica(replica.id), to) { causes.append(fault) }
+      if let linkFaultCause = blockedByLinkFault(.request, .replica(replica.id), to) {
+        causes.append(linkFaultCause)
+      }
     }
     let client = Principal.client(request.client)
     if canReachAnyMember(client) || causes.isEmpty {
       causes.append(
-        timerReason(client, .retry)
+        waitingForTimer(client, .retry)
           ?? Reason(.noTimer(client, .retry, .unaware), remedy: .fire(client, .retry)))
     }
     return causes
@@ -244,8 +250,8 @@ extension WaitAnalyser {
       !$0.waitingRequests.contains(where: { isSameRequest($0.request, request) })
     }
     guard !backupsWithoutRequest.isEmpty else {
-      guard let first = backups.first else { return [] }
-      return [viewChangeTimerReason(of: first.id)]
+      guard let firstBackup = backups.first else { return [] }
+      return [whyNoViewChangeTimeout(of: firstBackup.id)]
     }
     var causes: [Reason] = backupsWithoutRequest.flatMap { whyNotReceived(request, at: $0.id) }
       .uniqued()
@@ -259,7 +265,7 @@ extension WaitAnalyser {
   ///
   /// For example, the primary may have reached the high watermark or may be fetching state.
   private mutating func whyNotProposed(_ primary: Replica) -> Reason {
-    if primary.transfer != nil { return whyTransferWaits(primary) }
+    if primary.transfer != nil { return whyStateTransferIncomplete(primary) }
     if let slot = primary.log.slots.first(where: { $0.prePrepare != nil && $0.batch == nil }) {
       return whyOnlyDigestKnown(slot, at: primary)
     }

@@ -6,7 +6,7 @@ extension WaitAnalyser {
   /// Explains why sequence number `n` has not reached `milestone` at a replica.
   ///
   /// Returns nil if it has, or if the replica's stable checkpoint covers `n`.
-  mutating func blockingPhaseReason(
+  mutating func whyPBFTPhaseNotReached(
     _ milestone: Milestone, _ n: SequenceNumber, _ id: ReplicaID
   ) -> Reason? {
     let replica = pbftReplica(id)
@@ -19,7 +19,7 @@ extension WaitAnalyser {
     guard answeredQuestions.insert(.whyPhaseNotReached(milestone, n, id)).inserted else {
       return Reason(.notYet(id, milestone, n))
     }
-    if world.isCrashed(id) { return crashReason(id) }
+    if world.isCrashed(id) { return blockedByCrash(id) }
     // With reconfiguration (not in the paper), `n` may belong to an epoch before this replica
     // joined or after it left.
     let members = world.settings(at: n).members
@@ -53,7 +53,7 @@ extension WaitAnalyser {
       return Reason(.misbehaves(id, faultBehaviour), remedy: .honest(id))
     }
     if let transfer = replica.transfer, milestone == .executed || n <= transfer.sequence {
-      return whyTransferWaits(replica)
+      return whyStateTransferIncomplete(replica)
     }
     if phase == .committed {
       // A committed sequence number waits until every lower one has been executed (§4.2).
@@ -150,7 +150,7 @@ extension WaitAnalyser {
     } else if n > primary.highWatermark {
       causes = whyNotStable(primary)
     }
-    if causes.isEmpty, primary.transfer != nil { causes = [whyTransferWaits(primary)] }
+    if causes.isEmpty, primary.transfer != nil { causes = [whyStateTransferIncomplete(primary)] }
     if causes.isEmpty, let missedRequest = request(missedBy: primary) {
       causes = whyPrimaryLacksRequest(missedRequest, at: primary.id)
     }
@@ -194,7 +194,7 @@ extension WaitAnalyser {
     if let faultBehaviour = firstFault(of: replica.id, affecting: .status, .fetch) {
       return Reason(.misbehaves(replica.id, faultBehaviour), remedy: .honest(replica.id))
     }
-    return timerReason(.replica(replica.id), .resend)
+    return waitingForTimer(.replica(replica.id), .resend)
       ?? Reason(
         .noTimer(.replica(replica.id), .resend, .unaware),
         remedy: .fire(.replica(replica.id), .resend))
@@ -211,16 +211,17 @@ extension WaitAnalyser {
   /// yet to ask again.
   func whyBatchMissing(_ n: SequenceNumber, for replica: Replica) -> Reason {
     let requester = Principal.replica(replica.id)
-    let dataMessage = inFlight.first {
+    let inFlightData = inFlight.first {
       $0.to == requester && $0.message.kind == .data && $0.message.sequence == n
     }
-    let fetchMessages: [Envelope] = inFlight.filter {
+    let inFlightFetches: [Envelope] = inFlight.filter {
       $0.from == requester && $0.message.kind == .fetch
     }
-    let fetchMessage: Envelope? =
-      fetchMessages.first { envelope in runningMembers.contains { envelope.to == .replica($0.id) } }
-      ?? fetchMessages.first
-    return (dataMessage ?? fetchMessage).map(inFlightReason) ?? whyNotRetried(by: replica)
+    let inFlightFetch: Envelope? =
+      inFlightFetches.first { envelope in runningMembers.contains { envelope.to == .replica($0.id) }
+      }
+      ?? inFlightFetches.first
+    return (inFlightData ?? inFlightFetch).map(waitingForDelivery) ?? whyNotRetried(by: replica)
   }
 
   // MARK: Votes
@@ -234,7 +235,7 @@ extension WaitAnalyser {
     }
     let isPrepare = kind == .prepare
     let settings = replica.settings
-    let voteCount = isPrepare ? slot.matchingPrepares(in: settings) : slot.matchingCommits()
+    let voteCount = isPrepare ? slot.matchingPrepareCount(in: settings) : slot.matchingCommitCount()
     let requiredCount =
       isPrepare ? settings.voteThresholds.prepares : settings.voteThresholds.quorum
     var causes: [Reason] = []
@@ -332,37 +333,37 @@ extension WaitAnalyser {
 
   /// Explains what a replica's state transfer is waiting for, such as its FETCH or the DATA in
   /// response.
-  mutating func whyTransferWaits(_ replica: Replica) -> Reason {
+  mutating func whyStateTransferIncomplete(_ replica: Replica) -> Reason {
     guard let transfer = replica.transfer else {
       return Reason(.notYet(replica.id, .executed, replica.lowWatermark))
     }
     let (source, requester) = (Principal.replica(transfer.source), Principal.replica(replica.id))
-    let dataMessage = inFlight.first {
+    let inFlightData = inFlight.first {
       $0.to == requester && $0.message.kind == .data && $0.message.sequence == transfer.sequence
     }
-    let fetchRecipients: [Principal] = transfer.sourcesToAsk(under: replica.settings).map(
+    let transferSources: [Principal] = transfer.sourcesToAsk(under: replica.settings).map(
       Principal.replica)
-    let fetchMessage = inFlight.first {
-      $0.from == requester && fetchRecipients.contains($0.to) && $0.message.kind == .fetch
+    let inFlightFetch = inFlight.first {
+      $0.from == requester && transferSources.contains($0.to) && $0.message.kind == .fetch
     }
-    let pendingRetry = whyNotRetried(by: replica)
+    let notRetriedReason = whyNotRetried(by: replica)
     let causes: [Reason]
-    if let envelope = dataMessage ?? fetchMessage {
-      causes = [inFlightReason(envelope)]
+    if let envelope = inFlightData ?? inFlightFetch {
+      causes = [waitingForDelivery(envelope)]
     } else if world.isCrashed(transfer.source) {
-      causes = [crashReason(transfer.source), pendingRetry]
+      causes = [blockedByCrash(transfer.source), notRetriedReason]
     } else if let faultBehaviour = firstFault(of: transfer.source, affecting: .data, to: requester)
     {
       causes = [
         Reason(.misbehaves(transfer.source, faultBehaviour), remedy: .honest(transfer.source)),
-        pendingRetry,
+        notRetriedReason,
       ]
-    } else if let fault = linkFaultReason(.fetch, requester, source)
-      ?? linkFaultReason(.data, source, requester)
+    } else if let brokenLinkReason = blockedByLinkFault(.fetch, requester, source)
+      ?? blockedByLinkFault(.data, source, requester)
     {
-      causes = [fault, pendingRetry]
+      causes = [brokenLinkReason, notRetriedReason]
     } else {
-      causes = [pendingRetry]
+      causes = [notRetriedReason]
     }
     return Reason(
       .transfer(
@@ -394,14 +395,14 @@ extension WaitAnalyser {
     else { return nil }
     if world.rulesOff.contains(.stateTransfer) {
       // The replica can do without a state transfer while a quorum can still vote on `n`.
-      let untruncatedLogCount = runningMembers.count { $0.lowWatermark < n }
-      return untruncatedLogCount >= world.settings.voteThresholds.quorum
+      let possibleVoterCount = runningMembers.count { $0.lowWatermark < n }
+      return possibleVoterCount >= world.settings.voteThresholds.quorum
         ? nil
         : Reason(
           .outdated(
             replica.id, n, checkpoint: mostAdvancedReplica.lowWatermark, at: mostAdvancedReplica.id,
             isKnown: true),
-          [ruleOffReason(.stateTransfer)])
+          [blockedByDisabledRule(.stateTransfer)])
     }
     let knowsCheckpoint = replica.fetchableCheckpoint.map { $0 >= n } ?? false
     return Reason(
@@ -425,11 +426,11 @@ extension WaitAnalyser {
           && $0.message.sequence ?? .zero >= n
           || $0.from == principal && $0.message.kind == .status)
     }
-    if let envelope { return [inFlightReason(envelope)] }
-    let faults = checkpointHolders.compactMap { holder in
-      linkFaultReason(.status, principal, .replica(holder.id))
-        ?? linkFaultReason(.checkpoint, .replica(holder.id), principal)
+    if let envelope { return [waitingForDelivery(envelope)] }
+    let brokenLinkReasons = checkpointHolders.compactMap { holder in
+      blockedByLinkFault(.status, principal, .replica(holder.id))
+        ?? blockedByLinkFault(.checkpoint, .replica(holder.id), principal)
     }
-    return faults + [whyNotRetried(by: replica)]
+    return brokenLinkReasons + [whyNotRetried(by: replica)]
   }
 }

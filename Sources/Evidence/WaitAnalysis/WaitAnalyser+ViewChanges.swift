@@ -9,35 +9,35 @@ extension WaitAnalyser {
     let firstViewOfEpoch: View = View(0, in: world.members.epoch)
     let replicasInEpoch: [Replica] = runningMembers.filter { $0.view >= firstViewOfEpoch }
     // Find the most common view among the correct replicas.
-    var bestCandidate: (view: View, count: Int) = (firstViewOfEpoch, 0)
+    var mostCommon: (view: View, score: Int) = (firstViewOfEpoch, 0)
     for replica in replicasInEpoch where !world.isFaulty(replica.id) {
       let count = replicasInEpoch.count { $0.view == replica.view && !world.isFaulty($0.id) }
       // On a tie, prefer a view that some replica is still changing to.
-      let viewScore = 2 * count + (replica.isActive ? 0 : 1)
-      if viewScore > bestCandidate.count
-        || (viewScore == bestCandidate.count && replica.view > bestCandidate.view)
+      let popularityScore = 2 * count + (replica.isActive ? 0 : 1)
+      if popularityScore > mostCommon.score
+        || (popularityScore == mostCommon.score && replica.view > mostCommon.view)
       {
-        bestCandidate = (replica.view, viewScore)
+        mostCommon = (replica.view, popularityScore)
       }
     }
     let targetViews = replicasInEpoch.filter { !$0.isActive && !world.isFaulty($0.id) }.map(\.view)
     // A view change in progress takes priority: the one to the most common view, or else the one to
     // the highest view.
     let view =
-      targetViews.contains(bestCandidate.view)
-      ? bestCandidate.view : targetViews.max() ?? bestCandidate.view
+      targetViews.contains(mostCommon.view)
+      ? mostCommon.view : targetViews.max() ?? mostCommon.view
     // The first view after a membership change starts without a view change.
     return view == firstViewOfEpoch && firstViewOfEpoch.epoch > 0
-      ? whyTooFewActiveReplicas(in: view) : whyViewChangeWaits(to: view)
+      ? whyTooFewActiveReplicas(in: view) : whyViewChangeIsIncomplete(to: view)
   }
 
   /// Explains why the change to `view` has not completed.
-  mutating func whyViewChangeWaits(to view: View) -> Reason {
+  mutating func whyViewChangeIsIncomplete(to view: View) -> Reason {
     let primary = pbftReplica(world.settings(of: view).primary(of: view))
     let obstacle: NewViewObstacle? = primary.view == view ? primary.newViewObstacle : nil
     guard answeredQuestions.insert(.whyViewNotStarted(view)).inserted else {
       return obstacle.map { Reason(.newViewWaits(primary.id, view, $0)) }
-        ?? viewChangeCountReason(at: primary, view, [])
+        ?? tooFewViewChangesReason(at: primary, view, [])
     }
     if primary.view == view, primary.isActive { return whyTooFewActiveReplicas(in: view) }
     if let problem = primaryProblem(of: primary, in: view) {
@@ -47,18 +47,18 @@ extension WaitAnalyser {
           problem == .crashed ? .restart(primary.id) : .honest(primary.id)
         return Reason(
           .primary(primary.id, view, problem), remedy: suggestedCommand,
-          [whyNoNewViewTimeout(for: view)])
+          [whyBackupsHaveNotTimedOut(for: view)])
       case .elsewhere, .recovering, .steppedDown:
         if let reason = whyInEarlierEpoch(primary) {
-          return Reason(reason.fact, reason.causes + [whyNoNewViewTimeout(for: view)])
+          return Reason(reason.fact, reason.causes + [whyBackupsHaveNotTimedOut(for: view)])
         }
       }
     }
     if let obstacle { return whyNoNewView(obstacle, at: primary) }
-    return viewChangeCountReason(at: primary, view, whyNoViewChanges(view, at: primary))
+    return tooFewViewChangesReason(at: primary, view, whyNoViewChanges(view, at: primary))
   }
 
-  private func viewChangeCountReason(at replica: Replica, _ view: View, _ causes: [Reason])
+  private func tooFewViewChangesReason(at replica: Replica, _ view: View, _ causes: [Reason])
     -> Reason
   {
     // The primary needs VIEW-CHANGEs for exactly this view; backups also count those for higher
@@ -80,7 +80,8 @@ extension WaitAnalyser {
   mutating func whyTooFewViewChanges(_ replica: Replica) -> [Reason] {
     guard answeredQuestions.insert(.whyTooFewViewChanges(replica.id)).inserted else { return [] }
     return [
-      viewChangeCountReason(at: replica, replica.view, whyNoViewChanges(replica.view, at: replica))
+      tooFewViewChangesReason(
+        at: replica, replica.view, whyNoViewChanges(replica.view, at: replica))
     ]
   }
 
@@ -89,9 +90,10 @@ extension WaitAnalyser {
     let isPrimary = replica.id == world.settings(of: view).primary(of: view)
     var causes: [Reason] = []
     for sender in members {
-      let loggedView = replica.viewChanges.first { $0.replica == sender.id }?.view ?? View(-1)
-      if isPrimary ? loggedView == view : loggedView >= view { continue }
-      if sender.id == replica.id || loggedView > view {
+      let viewRequestedBySender =
+        replica.viewChanges.first { $0.replica == sender.id }?.view ?? View(-1)
+      if isPrimary ? viewRequestedBySender == view : viewRequestedBySender >= view { continue }
+      if sender.id == replica.id || viewRequestedBySender > view {
         causes.append(whyViewChangeNotSent(sender, view, at: replica))
         continue
       }
@@ -114,9 +116,9 @@ extension WaitAnalyser {
     if sender.view > view || (sender.view == view && sender.isActive) {
       return Reason(
         .elsewhere(sender.id, sender.view, isActive: sender.isActive),
-        [viewChangeTimerReason(of: replica.id)])
+        [whyNoViewChangeTimeout(of: replica.id)])
     }
-    return Reason(.notAsked(sender.id, view), [viewChangeTimerReason(of: sender.id)])
+    return Reason(.notAsked(sender.id, view), [whyNoViewChangeTimeout(of: sender.id)])
   }
 
   /// Explains why too few replicas are active in `view`, with a cause for each inactive member.
@@ -126,7 +128,8 @@ extension WaitAnalyser {
     for replica in members
     where !(replica.view == view && replica.isActive) || world.isCrashed(replica.id) {
       causes.append(
-        world.isCrashed(replica.id) ? crashReason(replica.id) : whyInOtherView(replica, from: view))
+        world.isCrashed(replica.id)
+          ? blockedByCrash(replica.id) : whyInOtherView(replica, from: view))
     }
     return Reason(
       .fewActive(view, have: activeCount, need: world.settings.voteThresholds.quorum), causes)
@@ -135,22 +138,22 @@ extension WaitAnalyser {
   /// Explains why the backups have not yet timed out waiting for the NEW-VIEW.
   ///
   /// The result names the timer that is still running, or says why there is none.
-  private mutating func whyNoNewViewTimeout(for view: View) -> Reason {
+  private mutating func whyBackupsHaveNotTimedOut(for view: View) -> Reason {
     if let timerReason = earliestViewChangeTimerReason { return timerReason }
     guard let replica = runningMembers.first(where: { $0.view == view && !$0.isActive }) else {
       guard let first = runningMembers.first else {
-        return crashReason(world.settings(of: view).primary(of: view))
+        return blockedByCrash(world.settings(of: view).primary(of: view))
       }
-      return viewChangeTimerReason(of: first.id)
+      return whyNoViewChangeTimeout(of: first.id)
     }
-    return viewChangeCountReason(at: replica, view, whyNoViewChanges(view, at: replica))
+    return tooFewViewChangesReason(at: replica, view, whyNoViewChanges(view, at: replica))
   }
 
   /// Explains why a replica is not active in the same view as the other replicas.
   ///
   /// The replica has either left that view or not entered it yet.
   mutating func whyInOtherView(_ replica: Replica, from expectedView: View? = nil) -> Reason {
-    if world.isCrashed(replica.id) { return crashReason(replica.id) }
+    if world.isCrashed(replica.id) { return blockedByCrash(replica.id) }
     if let reason = whyInEarlierEpoch(replica) { return reason }
     let targetView = max(replica.view, expectedView ?? replica.view)
     if let reason = whyNewViewUnverified(targetView, at: replica) { return reason }
@@ -161,7 +164,7 @@ extension WaitAnalyser {
       let reason = whyMissing(
         .newView, from: .replica(primary.id), to: .replica(replica.id), isSent: true,
         primary.newView.map { .newView($0) }, where: { $0.view == targetView },
-        unsent: { $0.crashReason(primary.id) })
+        unsent: { $0.blockedByCrash(primary.id) })
       return Reason(.awaitsNewView(replica.id, targetView, of: primary.id), [reason])
     }
     guard answeredQuestions.insert(.whyInDifferentView(replica.id)).inserted else {
@@ -169,7 +172,7 @@ extension WaitAnalyser {
     }
     let cause =
       replica.isActive
-      ? viewChangeTimerReason(of: replica.id) : whyViewChangeWaits(to: replica.view)
+      ? whyNoViewChangeTimeout(of: replica.id) : whyViewChangeIsIncomplete(to: replica.view)
     return Reason(.elsewhere(replica.id, replica.view, isActive: replica.isActive), [cause])
   }
 }

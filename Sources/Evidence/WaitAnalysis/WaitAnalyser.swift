@@ -58,23 +58,25 @@ struct WaitAnalyser {
     _ kind: Message.Kind, from: Principal, to: Principal, isSent: Bool, _ message: Message? = nil,
     where matches: (Message) -> Bool, unsent: (inout Self) -> Reason
   ) -> Reason {
-    var macRejection: Reason?
+    var firstMACFailure: Reason?
     for envelope in inFlight
     where envelope.to == to && envelope.message.kind == kind && envelope.message.author == from
       && matches(envelope.message)
     {
       guard let reason = whyMACRejected(envelope.message, from: envelope.from, to: to) else {
-        return inFlightReason(envelope)
+        return waitingForDelivery(envelope)
       }
-      macRejection = macRejection ?? reason
+      firstMACFailure = firstMACFailure ?? reason
     }
-    if let macRejection { return macRejection }
+    if let firstMACFailure { return firstMACFailure }
     if case .replica(let sender) = from {
-      if world.isCrashed(sender) { return crashReason(sender) }
-      if let faultCause = byzantineCauses(sender, in: kind, to: to).first { return faultCause }
+      if world.isCrashed(sender) { return blockedByCrash(sender) }
+      if let byzantineCause = byzantineFaultReasons(sender, in: kind, to: to).first {
+        return byzantineCause
+      }
     }
     guard isSent else { return unsent(&self) }
-    if let fault = linkFaultReason(kind, from, to, message) { return fault }
+    if let reason = blockedByLinkFault(kind, from, to, message) { return reason }
     if let message, let reason = whyMACRejected(message, from: from, to: to) { return reason }
     if let message, let result = rejection(of: message, from, to) {
       return Reason(
@@ -85,11 +87,11 @@ struct WaitAnalyser {
       .message(kind, from: from, to: to, .copy(.gone, id: nil)), [whyNotResent(to, from)])
   }
 
-  func ruleOffReason(_ rule: Rule) -> Reason {
+  func blockedByDisabledRule(_ rule: Rule) -> Reason {
     Reason(.ruleOff(rule), remedy: .rule(rule, isOn: true))
   }
 
-  func crashReason(_ replica: ReplicaID) -> Reason {
+  func blockedByCrash(_ replica: ReplicaID) -> Reason {
     Reason(.down(replica), remedy: .restart(replica))
   }
 
@@ -105,7 +107,7 @@ struct WaitAnalyser {
 
   /// Returns a `Reason` that says a message is in flight or held back, with the command that gets
   /// it delivered.
-  func inFlightReason(_ envelope: Envelope) -> Reason {
+  func waitingForDelivery(_ envelope: Envelope) -> Reason {
     let link = LinkPattern(from: envelope.from, to: envelope.to)
     func makeReason(_ status: DeliveryStatus, _ remedy: Command) -> Reason {
       Reason(
@@ -127,7 +129,7 @@ struct WaitAnalyser {
 
   /// Returns a `Reason` if the two nodes are not connected, or if their link is cut or lossy for
   /// this message or kind.
-  func linkFaultReason(
+  func blockedByLinkFault(
     _ kind: Message.Kind, _ from: Principal, _ to: Principal, _ message: Message? = nil
   ) -> Reason? {
     let faultEffects =
@@ -186,28 +188,28 @@ struct WaitAnalyser {
     let timerName: TimerName = if case .client = requester { .retry } else { .resend }
     let kind: Message.Kind = if case .client = requester { .request } else { .status }
     if case .replica(let replica) = requester, world.isCrashed(replica) {
-      return crashReason(replica)
+      return blockedByCrash(replica)
     }
     // A link fault may block the client's retry or the replica's STATUS. Only PBFT has STATUS
     // messages.
     if kind == .request || world.supports(.certificates),
-      let fault = linkFaultReason(kind, requester, responder)
+      let reason = blockedByLinkFault(kind, requester, responder)
     {
-      return fault
+      return reason
     }
     if let envelope = inFlight.first(where: {
       $0.from == requester && $0.to == responder && $0.message.kind == kind
     }) {
-      return inFlightReason(envelope)
+      return waitingForDelivery(envelope)
     }
-    return timerReason(requester, timerName)
+    return waitingForTimer(requester, timerName)
       ?? Reason(.noTimer(requester, timerName, .unaware), remedy: .fire(requester, timerName))
   }
 
   // MARK: Timers
 
   /// Returns a `Reason` that says when a timer will fire; nil if the timer is not running.
-  func timerReason(_ owner: Principal, _ name: TimerName) -> Reason? {
+  func waitingForTimer(_ owner: Principal, _ name: TimerName) -> Reason? {
     guard
       let pendingTimer = pendingTimers.first(where: {
         $0.owner == owner && $0.name == name && !$0.isTwin
@@ -224,24 +226,25 @@ struct WaitAnalyser {
   }
 
   /// Explains why a replica's view-change timer has not fired yet.
-  mutating func viewChangeTimerReason(of id: ReplicaID) -> Reason {
+  mutating func whyNoViewChangeTimeout(of id: ReplicaID) -> Reason {
     let owner = Principal.replica(id)
     let replica = pbftReplica(id)
-    if world.isCrashed(id) { return crashReason(id) }
+    if world.isCrashed(id) { return blockedByCrash(id) }
     if let reason = whyInEarlierEpoch(replica) { return reason }
-    if world.rulesOff.contains(.timeout) { return ruleOffReason(.timeout) }
-    if let pendingTimerReason = timerReason(owner, .viewChange) { return pendingTimerReason }
+    if world.rulesOff.contains(.timeout) { return blockedByDisabledRule(.timeout) }
+    if let reason = waitingForTimer(owner, .viewChange) { return reason }
     var inactiveReason = TimerState.InactiveReason.unset
     if case .rests(let reportedReason) = replica.timerState { inactiveReason = reportedReason }
     let idleReason = Reason.TimerIdleReason.rests(inactiveReason)
     if case .fewViewChanges = inactiveReason {
       // Suggest resending the VIEW-CHANGE. Firing the view-change timer would only move this
       // replica to an even higher view, without the others.
-      let resendReason =
-        timerReason(owner, .resend)
+      let waitingForResend =
+        waitingForTimer(owner, .resend)
         ?? Reason(.noTimer(owner, .resend, .unaware), remedy: .fire(owner, .resend))
       return Reason(
-        .noTimer(owner, .viewChange, idleReason), whyTooFewViewChanges(replica) + [resendReason])
+        .noTimer(owner, .viewChange, idleReason), whyTooFewViewChanges(replica) + [waitingForResend]
+      )
     }
     let causes =
       inactiveReason == .nothingWaits ? request.map { whyNotReceived($0, at: id) } ?? [] : []
@@ -255,33 +258,33 @@ struct WaitAnalyser {
   /// broadcast by the client (§4.1).
   func whyNotReceived(_ request: Request, at id: ReplicaID) -> [Reason] {
     let (client, to) = (Principal.client(request.client), Principal.replica(id))
-    if let envelope = inFlightMessage(of: request, to: id) { return [inFlightReason(envelope)] }
-    let retryTimerReasons =
-      canReachAnyMember(client) ? timerReason(client, .retry).map { [$0] } ?? [] : []
-    return (linkFaultReason(.request, client, to).map { [$0] } ?? [])
+    if let envelope = inFlightMessage(of: request, to: id) { return [waitingForDelivery(envelope)] }
+    let waitingForRetry =
+      canReachAnyMember(client) ? waitingForTimer(client, .retry).map { [$0] } ?? [] : []
+    return (blockedByLinkFault(.request, client, to).map { [$0] } ?? [])
       + invalidMACCauses(of: request, at: [id])
-      + retryTimerReasons
+      + waitingForRetry
   }
 
   /// Returns `reason`, adding a suggested command if it has none.
   ///
   /// Suggests running until the next event. If no event is scheduled, suggests firing a resend
   /// timer or restarting a crashed replica.
-  func withFallbackRemedy(_ reason: Reason) -> Reason {
+  func withDefaultSuggestion(_ reason: Reason) -> Reason {
     guard reason.remedies.isEmpty else { return reason }
     if let due = world.nextEvent?.due {
-      let nextEventReason = Reason(.next(due), remedy: commandToRun(until: due))
-      return Reason(reason.fact, remedy: reason.remedy, reason.causes + [nextEventReason])
+      let waitingForNextEvent = Reason(.next(due), remedy: commandToRun(until: due))
+      return Reason(reason.fact, remedy: reason.remedy, reason.causes + [waitingForNextEvent])
     }
-    let requester = runningMembers.first?.id ?? ReplicaID(0)
+    let suggestedReplica = runningMembers.first?.id ?? ReplicaID(0)
     return Reason(
       reason.fact, remedy: reason.remedy,
       reason.causes + [
-        world.isCrashed(requester)
-          ? crashReason(requester)
+        world.isCrashed(suggestedReplica)
+          ? blockedByCrash(suggestedReplica)
           : Reason(
-            .noTimer(.replica(requester), .resend, .unaware),
-            remedy: .fire(.replica(requester), .resend))
+            .noTimer(.replica(suggestedReplica), .resend, .unaware),
+            remedy: .fire(.replica(suggestedReplica), .resend))
       ])
   }
 }

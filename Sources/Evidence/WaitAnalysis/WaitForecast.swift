@@ -25,7 +25,7 @@ package struct WaitForecast: Sendable {
     guard case .pending(var previousProgress) = awaited.status(in: world, after: nil) else {
       return
     }
-    var futureWorld: World = world.fastCopy(for: .idle)
+    var futureWorld: World = world.copyForTrialRun(for: .idle)
     let node: Principal? = awaited.node
     for _ in 0..<Self.eventLimit(in: world) {
       guard let event = futureWorld.processOneEvent() else { return }

@@ -36,7 +36,7 @@ extension World {
     var scratchWorld = self
     // Use simulated signatures, which are much faster than real ones and give the same outcome.
     scratchWorld.useSignatureScheme(.ideal)
-    for goal in goals where scratchWorld.reaches(goal) {
+    for goal in goals where scratchWorld.reachesByWaiting(goal) {
       return Remedies(commands: [.runUntil(goal, within: nil)], firstCommandEndsStall: true)
     }
     let commands = reason.remedies.filter { if case .run = $0 { false } else { true } }
@@ -47,18 +47,18 @@ extension World {
       commands.prefix(6) + (healsOneLink && !commands.contains(.heal(nil)) ? [.heal(nil)] : [])
       // The stall may be caused by a disabled rule that `reason` does not mention.
       + Rule.allCases.filter(rulesOff.contains).prefix(4).map { .rule($0, isOn: true) }
-    let sufficientCommand = candidates.first { command in
+    let unblockingCommand = candidates.first { command in
       var trialWorld = scratchWorld
       guard (try? trialWorld.perform(command)) != nil else { return false }
-      return goals.contains(where: trialWorld.reaches)
+      return goals.contains(where: trialWorld.reachesByWaiting)
     }
     return Remedies(
-      commands: (sufficientCommand.map { [$0] } ?? [])
-        + reason.remedies.filter { $0 != sufficientCommand },
-      firstCommandEndsStall: sufficientCommand != nil)
+      commands: (unblockingCommand.map { [$0] } ?? [])
+        + reason.remedies.filter { $0 != unblockingCommand },
+      firstCommandEndsStall: unblockingCommand != nil)
   }
 
-  private func reaches(_ goal: Condition) -> Bool {
+  private func reachesByWaiting(_ goal: Condition) -> Bool {
     var copy = self
     return (try? copy.perform(.runUntil(goal, within: Self.trialDuration))) != nil
   }

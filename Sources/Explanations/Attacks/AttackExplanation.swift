@@ -21,7 +21,7 @@ package struct AttackExplanation: Sendable {
     let events: [TraceEvent]
     /// Whether a message was in flight when the command ran, not counting messages that were held
     /// back or delayed for long.
-    let hadImminentMessage: Bool
+    let hadMessageInFlight: Bool
   }
 
   /// Explains an attack by replaying it from the state `start`.
@@ -29,11 +29,11 @@ package struct AttackExplanation: Sendable {
     var world: World = start
     world.useSignatureScheme(.ideal)
     let steps: [ReplayedStep] = attack.commands.map { command in
-      let (startStep, hadImminentMessage): (Int, Bool) = (world.step, world.hasImminentMessage)
+      let (startStep, hadMessageInFlight): (Int, Bool) = (world.step, world.hasImminentMessage)
       let events: [TraceEvent] = (try? world.perform(command)) ?? []
       return ReplayedStep(
         command: command, startStep: startStep, events: events,
-        hadImminentMessage: hadImminentMessage)
+        hadMessageInFlight: hadMessageInFlight)
     }
     let unreportedViolations: [Violation] = world.violations(of: .linearizable).filter {
       !world.violations.contains($0) && !start.violations(of: .linearizable).contains($0)
@@ -41,7 +41,7 @@ package struct AttackExplanation: Sendable {
     let violation: Violation? =
       (unreportedViolations + world.violations.dropFirst(start.violations.count))
       .last(where: attack.goal.matches)
-    let writer: AttackSentences = AttackSentences(
+    let sentenceBuilder: AttackSentences = AttackSentences(
       world: world, attackedSequence: violation?.sequence ?? attack.goal.sequence,
       allEvents: steps.flatMap(\.events))
     var clauses: [(text: String, command: Int, offset: Int)] = []
@@ -49,17 +49,17 @@ package struct AttackExplanation: Sendable {
       steps.count - 1, max(world.step - steps[steps.count - 1].startStep, 1)
     )
     for range in Self.groupedStepRanges(of: attack.steps) {
-      let rangeEndIndex: Int = range.upperBound - 1
+      let lastIndexInRange: Int = range.upperBound - 1
       let attackerSteps: [ReplayedStep] = range.filter { attack.steps[$0].attackerMoveID != nil }
         .map {
           steps[$0]
         }
       if attackerSteps.isEmpty {
-        clauses += writer.effectClauses(of: steps[rangeEndIndex].events).map {
-          ($0.text, rangeEndIndex, $0.step - steps[rangeEndIndex].startStep)
+        clauses += sentenceBuilder.effectDescriptions(of: steps[lastIndexInRange].events).map {
+          ($0.text, lastIndexInRange, $0.step - steps[lastIndexInRange].startStep)
         }
       } else {
-        clauses.append((writer.describeAttackerAction(attackerSteps), rangeEndIndex, 1))
+        clauses.append((sentenceBuilder.describeAttackerAction(attackerSteps), lastIndexInRange, 1))
       }
     }
     let finalClause: String =

@@ -5,15 +5,16 @@ internal import Simulation
 /// Describes the effects of an attack's commands.
 extension AttackSentences {
   /// A clause that describes one effect of the attack, with the step at which the effect occurred.
-  typealias EffectClause = (text: String, step: Int)
+  typealias EffectDescription = (text: String, step: Int)
 
   /// Describes the attack's effects in chronological order.
   ///
   /// The effects are timeouts, new views, the first equivocation, and the progress of the sequence
   /// number under attack.
-  func effectClauses(of events: [TraceEvent]) -> [EffectClause] {
-    (timeoutClauses(in: events) + newViewClauses(in: events) + equivocationClauses(in: events)
-      + progressClauses(in: events))
+  func effectDescriptions(of events: [TraceEvent]) -> [EffectDescription] {
+    (timeoutDescriptions(in: events) + newViewDescriptions(in: events)
+      + equivocationDescriptions(in: events)
+      + progressDescriptions(in: events))
       .sorted {
         $0.step < $1.step
       }
@@ -21,7 +22,7 @@ extension AttackSentences {
 
   /// Describes the view-change timeouts, grouped by the requested view, as in `R1 and R2 time out
   /// and ask for view 1`.
-  func timeoutClauses(in events: [TraceEvent]) -> [EffectClause] {
+  func timeoutDescriptions(in events: [TraceEvent]) -> [EffectDescription] {
     var expiredTimers: [(replica: ReplicaID, view: View?, step: Int)] = []
     for event in events {
       switch event.kind {
@@ -35,15 +36,15 @@ extension AttackSentences {
     }
     return grouped(expiredTimers, by: \.view).map { view, timers in
       let replicas: [ReplicaID] = timers.map(\.replica)
-      let viewRequestText: String =
+      let viewChangePhrase: String =
         view.map { " and \(verb("ask", for: replicas)) for \(formatter.label($0))" } ?? ""
-      return ("\(clause(replicas, "time")) out\(viewRequestText)", timers[timers.count - 1].step)
+      return ("\(clause(replicas, "time")) out\(viewChangePhrase)", timers[timers.count - 1].step)
     }
   }
 
   /// Returns a clause such as `R1 becomes the primary in view 1 and proposes B at seq 1` for each
   /// new view.
-  private func newViewClauses(in events: [TraceEvent]) -> [EffectClause] {
+  private func newViewDescriptions(in events: [TraceEvent]) -> [EffectDescription] {
     events.compactMap { event in
       guard case .observed(.replica(let replica), .view(let view, active: true, _)) = event.kind,
         world.settings.primary(of: view) == replica
@@ -68,20 +69,20 @@ extension AttackSentences {
 
   /// Describes the first step that sends conflicting proposals, as in `R0 equivocates: seq 1 is A
   /// for R1, B for R2`.
-  private func equivocationClauses(in events: [TraceEvent]) -> [EffectClause] {
+  private func equivocationDescriptions(in events: [TraceEvent]) -> [EffectDescription] {
     let narrator: Narrator = Narrator(world)
-    let candidates: [EffectClause] = Dictionary(grouping: events, by: \.step).compactMap {
+    let equivocations: [EffectDescription] = Dictionary(grouping: events, by: \.step).compactMap {
       step, events in
       narrator.equivocationDescriptions(in: events).map { ($0[0], step) }
     }
-    return candidates.min { $0.step < $1.step }.map { [$0] } ?? []
+    return equivocations.min { $0.step < $1.step }.map { [$0] } ?? []
   }
 
   /// Describes which correct replicas prepare or execute a request at the sequence number under
   /// attack.
   ///
   /// An example is `in view 0, R1, R2 and R3 prepare A at seq 1, and R3 executes it`.
-  private func progressClauses(in events: [TraceEvent]) -> [EffectClause] {
+  private func progressDescriptions(in events: [TraceEvent]) -> [EffectDescription] {
     var progressEvents: [(digest: Digest, replica: ReplicaID, isExecuted: Bool, step: Int)] = []
     for event in events {
       guard case .observed(.replica(let replica), let observation) = event.kind,

@@ -26,8 +26,8 @@ struct AttackSentences {
     let links: [LinkPattern] = commands.compactMap(\.affectedLinks)
     return switch commands[0] {
     case .fire(.replica, _):
-      timeoutClauses(in: steps.flatMap(\.events)).map(\.text).joined(separator: ", and ")
-        + (steps[0].hadImminentMessage ? " while messages are still in flight" : "")
+      timeoutDescriptions(in: steps.flatMap(\.events)).map(\.text).joined(separator: ", and ")
+        + (steps[0].hadMessageInFlight ? " while messages are still in flight" : "")
     case .cut(let cutLinks) where cutLinks.bothWays:
       "\(endpointName(cutLinks.from)) is cut off from all messages\(viewAndSequenceSuffix(cutLinks.filter))"
     case .cut: "every \(messagesPhrase(links)) is lost"
@@ -104,8 +104,10 @@ struct AttackSentences {
     var forgedMessages: [(kind: Message.Kind, request: String, to: Principal)] = []
     var (sender, viewAndSequence): (ReplicaID?, String) = (nil, "")
     for case .forge(let forgery) in commands {
-      guard let (kind, view, sequence, digest) = forgery.content.voteFields else { return nil }
-      forgedMessages.append((kind, name(digest), forgery.to))
+      guard let (kind, view, sequence, digest) = forgery.content.proposalOrVoteFields else {
+        return nil
+      }
+      forgedMessages.append((kind, displayName(digest), forgery.to))
       (sender, viewAndSequence) = (forgery.from, "\(formatter.label(view)), \(sequence.label)")
     }
     guard let sender else { return nil }
@@ -121,7 +123,7 @@ struct AttackSentences {
       "Byzantine \(sender) \(verbPhrase) \(parts.joined(separator: ", then ")) (\(viewAndSequence))"
   }
 
-  private func name(_ digest: DigestName) -> String {
+  private func displayName(_ digest: DigestName) -> String {
     world.digest(of: digest).flatMap {
       world.requestLabels.contains($0) ? formatter.name(of: $0) : nil
     }
@@ -175,7 +177,7 @@ extension Command {
 
 extension Forgery.Content {
   /// The fields of a PRE-PREPARE, PREPARE or COMMIT.
-  fileprivate var voteFields: (Message.Kind, View, SequenceNumber, DigestName)? {
+  fileprivate var proposalOrVoteFields: (Message.Kind, View, SequenceNumber, DigestName)? {
     switch self {
     case .prePrepare(let view, let sequence, let digest): (.prePrepare, view, sequence, digest)
     case .prepare(let view, let sequence, let digest): (.prepare, view, sequence, digest)

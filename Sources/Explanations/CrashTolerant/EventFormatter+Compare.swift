@@ -61,7 +61,7 @@ extension EventFormatter {
     let countText =
       guarantee.countsByzantineSeparately && guarantee.byzantineCount > 0
       ? "\(guarantee.byzantineCount) Byzantine, 0 tolerated"
-      : "\(guarantee.count) faulty, \(toleratedCount) tolerated"
+      : "\(guarantee.faultyReplicaCount) faulty, \(toleratedCount) tolerated"
     return countText + (guarantee.exceedsTolerance ? ": " + phrase(guarantee.status) : "")
   }
 
@@ -71,7 +71,7 @@ extension EventFormatter {
     let progress: SequenceProgress = world.progress(of: n, at: replica)
     guard progress.phase != nil else { return "" }
     let words: [String?] = [
-      progress.digest.map { name(of: $0) }, phaseWord(progress),
+      progress.digest.map { name(of: $0) }, shortPhaseName(progress),
       progress.earlierView.map { inViewPhrase($0) },
     ]
     return words.compactMap { $0 }.joined(separator: " ")

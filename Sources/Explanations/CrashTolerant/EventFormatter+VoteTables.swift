@@ -21,7 +21,7 @@ extension EventFormatter {
     }
     let phases: [String] = Milestone.all(in: `protocol`).map(\.name)
     let headings: [String] =
-      ["replica", "role", phases[0], `protocol`.voteKind.rawValue] + phases.dropFirst()
+      ["replica", "role", phases[0], `protocol`.commitVoteKind.rawValue] + phases.dropFirst()
     let requirement = VoteRequirement(.prepares, in: cluster, now: nil)
     let ruleSentence =
       `protocol` == .paxos

@@ -7,7 +7,7 @@ extension EventFormatter {
   /// Returns lines that state the rule that caused an event, or the invariant that it violates.
   ///
   /// The result is empty if neither is known.
-  package func ruleLines(
+  package func ruleExplanationLines(
     behind traceEvent: TraceEvent, among stepEvents: [TraceEvent] = []
   ) -> [String] {
     var lines: [String] = []

@@ -12,7 +12,7 @@ extension EventFormatter {
       return "\(from) sends \(messageLabel(message, sentBy: from)) to \(to)"
     case .receive(_, let message, let from, let to, let result):
       return
-        "\(to) \(Self.receiveVerb(result)) \(messageLabel(message, sentBy: from)) from \(from): "
+        "\(to) \(Self.verbForReceipt(result)) \(messageLabel(message, sentBy: from)) from \(from): "
         + "\(sentence(result))"
     case .drop(_, let message, let from, let to, let loss):
       return
@@ -43,7 +43,7 @@ extension EventFormatter {
   private func timerOrFaultSentence(_ kind: TraceEvent.Kind) -> String {
     switch kind {
     case .timerSet(let principal, let timer, let due):
-      return "\(principal) sets its \(timer.keyword) timer to expire at \(seconds(due))"
+      return "\(principal) sets its \(timer.keyword) timer to expire at \(secondsText(due))"
     case .timerFired(let principal, let timer):
       return "\(principal)'s \(timer.keyword) timer expires"
     case .timerStopped(let principal, let timer):
@@ -64,7 +64,8 @@ extension EventFormatter {
       return "a value in \(replica)'s memory is corrupted, so \(replica) counts as faulty"
     case .fault(.misbehave(let replica, let fault)):
       return faultAnnouncement(replica, fault)
-    case .fault(.twin(let replica, let groups)): return duplicatedReplicaSentence(replica, groups)
+    case .fault(.twin(let replica, let peerGroups)):
+      return duplicatedReplicaSentence(replica, peerGroups)
     case .fault(.partition(let groups)):
       let firstGroupText = Self.list(groups.first?.map(\.description) ?? [])
       return
@@ -102,7 +103,7 @@ extension EventFormatter {
   }
 
   /// The verb for what a node does with a message that arrives.
-  private static func receiveVerb(_ result: RuleResult) -> String {
+  private static func verbForReceipt(_ result: RuleResult) -> String {
     switch result.verdict {
     case .refused: "rejects"
     case .nothingNew: "ignores"

@@ -12,19 +12,19 @@ extension EventFormatter {
   /// Describes a fault and the messages that it affects, without naming the faulty replica, as in
   /// `withholds every COMMIT (withhold)`.
   func behaviourPhrase(_ fault: FaultSpecification) -> String {
-    var behaviourText: String = "\(faultDescription(fault)) (\(fault.kind.keyword))"
+    var phrase: String = "\(faultDescription(fault)) (\(fault.kind.keyword))"
     let target = fault.target
     if let recipients = target.recipients {
-      behaviourText += ", towards \(Self.list(recipients.map(\.description)))"
+      phrase += ", towards \(Self.list(recipients.map(\.description)))"
     }
     if let sequences = target.sequences {
-      behaviourText +=
+      phrase +=
         ", at " + Self.rangeText(sequences.lowerBound.label, sequences.upperBound.label)
     }
     if let views = target.views {
-      behaviourText += ", in " + Self.rangeText(label(views.lowerBound), label(views.upperBound))
+      phrase += ", in " + Self.rangeText(label(views.lowerBound), label(views.upperBound))
     }
-    return behaviourText
+    return phrase
   }
 
   /// Describes what the faulty replica does, including any parameter of the fault, such as a delay.

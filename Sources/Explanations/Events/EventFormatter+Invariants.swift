@@ -20,14 +20,14 @@ extension EventFormatter {
     switch violation.invariant {
     case .preparedUnique, .committedMeansPrepared, .committedSurvives, .heldOnce,
       .decidedMeansHeld, .decidedSurvives:
-      let qualifier = violation.invariant == .decidedMeansHeld ? "only " : ""
+      let onlyPrefix = violation.invariant == .decidedMeansHeld ? "only " : ""
       return
-        "\(headline) at \(n.label) in \(label(violation.view)): \(problem) (\(qualifier)\(replicaDigestsText))"
+        "\(headline) at \(n.label) in \(label(violation.view)): \(problem) (\(onlyPrefix)\(replicaDigestsText))"
     case .restartConsistent:
       let sequenceSuffix: String = n > .zero ? " at \(n.label)" : ""
       return
         "\(headline)\(sequenceSuffix) in \(label(violation.view)): after a restart, "
-        + "\(contradiction(violation))"
+        + "\(contradictionDescription(violation))"
     case .checkpointsEqual, .agreement:
       return "\(headline) at \(n.label): \(problem) (\(replicaDigestsText))"
     case .stableHeld:
@@ -66,7 +66,7 @@ extension EventFormatter {
       let client = violation.request?.client.description ?? "a client"
       let acceptedResultText = violation.acceptedResult.map(quotedIfNeeded) ?? "a result"
       return
-        "\(headline): \(client) accepted \(acceptedResultText) for \(request), but \(executionsClause(against: violation))"
+        "\(headline): \(client) accepted \(acceptedResultText) for \(request), but \(wrongResultEvidence(for: violation))"
     case .linearizable:
       let client: String = violation.request?.client.description ?? "a client"
       let acceptedResultText: String = violation.acceptedResult.map(quotedIfNeeded) ?? "a result"
@@ -91,7 +91,7 @@ extension EventFormatter {
 
   /// Describes the evidence that a client accepted a wrong result, as in `R1 executed it at seq 2
   /// with result ab`.
-  private func executionsClause(against violation: Violation) -> String {
+  private func wrongResultEvidence(for violation: Violation) -> String {
     guard let first = violation.witnesses.first else { return "no correct replica has executed it" }
     guard first.isTentative, first.result == violation.acceptedResult else {
       return Self.list(violation.witnesses.map(executionClause))
@@ -106,7 +106,7 @@ extension EventFormatter {
   /// are none.
   ///
   /// An example is `2 results are not checked yet`.
-  package func uncheckedSummary(of backlog: LinearizabilityBacklog) -> String? {
+  package func backlogSummary(of backlog: LinearizabilityBacklog) -> String? {
     var parts: [String] = []
     if let key = backlog.abandonedKeys.first {
       let count: Int = backlog.abandonedKeys.count
@@ -132,15 +132,15 @@ extension EventFormatter {
   ///
   /// An example is `2 faulty, 1 tolerated: no guarantee (R0 equivocates, R3 is silent)`.
   package func sentence(_ guarantee: Guarantee) -> String {
-    let faultList = guarantee.faults.map(clause).joined(separator: ", ")
+    let faultList = guarantee.faults.map(faultyReplicaClause).joined(separator: ", ")
     guard let toleratedCount = guarantee.faultsTolerated else {
-      return "\(guarantee.count) faulty" + (faultList.isEmpty ? "" : " (\(faultList))")
+      return "\(guarantee.faultyReplicaCount) faulty" + (faultList.isEmpty ? "" : " (\(faultList))")
     }
     let countText =
       guarantee.countsByzantineSeparately
       ? "\(guarantee.crashCount) crashed (\(toleratedCount) tolerated), \(guarantee.byzantineCount) "
         + "Byzantine (0 tolerated)"
-      : "\(guarantee.count) faulty, \(toleratedCount) tolerated"
+      : "\(guarantee.faultyReplicaCount) faulty, \(toleratedCount) tolerated"
     return guarantee.faults.isEmpty
       ? countText : "\(countText): \(phrase(guarantee.status)) (\(faultList))"
   }
@@ -154,7 +154,7 @@ extension EventFormatter {
     }
   }
 
-  private func clause(_ fault: Guarantee.Fault) -> String {
+  private func faultyReplicaClause(_ fault: Guarantee.Fault) -> String {
     let crashPhrase = fault.isCrashed ? "has crashed" : fault.isRecovering ? "is recovering" : nil
     let behaviourPhrases =
       fault.behaviours.map(misbehaviourPhrase) + (fault.hasTwin ? ["runs as two copies"] : [])
@@ -171,14 +171,14 @@ extension EventFormatter {
     case .silence: "is silent"
     case .equivocation(let plan):
       plan.colludingPrimary.map { "colludes with \($0)" } ?? "equivocates"
-    case .misconduct(let specification): specification.kind.title(under: settings)
+    case .misconduct(let misconduct): misconduct.kind.title(under: settings)
     }
   }
 
   /// The number of correct replicas that must prepare a request before it commits, as text.
   ///
   /// If the number equals f + 1, the text says so, as in `f + 1 = 2`.
-  private var requiredReplicaCountText: String {
+  private var minimumPreparedCountText: String {
     cluster.blockingSetSize == cluster.weakQuorum
       ? "f + 1 = \(cluster.weakQuorum)" : "\(cluster.blockingSetSize)"
   }
@@ -188,7 +188,7 @@ extension EventFormatter {
     switch invariant {
     case .preparedUnique: "correct replicas prepared different requests in the same view"
     case .committedMeansPrepared:
-      "a request was committed before \(requiredReplicaCountText) correct replicas prepared it"
+      "a request was committed before \(minimumPreparedCountText) correct replicas prepared it"
     case .committedSurvives: "a new view lost a committed request"
     case .agreement: "correct replicas executed different requests"
     case .oneResult: "correct replicas got different results for the same request"

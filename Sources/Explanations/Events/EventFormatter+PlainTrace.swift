@@ -65,7 +65,7 @@ extension EventFormatter {
       ("\(from) -> \(to)", [traceLabelWithID(id, message, from), Self.dueTimeText(arrivalTime)])
     case .alter(let id, let message, let from, let to, let alteration):
       ("\(from) -> \(to)", [traceLabelWithID(id, message, from), alteration.text])
-    case .ofTwin(let kind): appendingSecondCopyLabel(traceFields(kind))
+    case .ofTwin(let kind): appendingTwinReplicaLabel(traceFields(kind))
     case .observed(let principal, let observation):
       ("\(principal)", traceFields(observation, of: principal))
     case .timerSet(let principal, let timer, let due):
@@ -88,7 +88,7 @@ extension EventFormatter {
   }
 
   /// Marks an event as belonging to a twin: the second running copy of a Byzantine replica.
-  private func appendingSecondCopyLabel(_ fields: (nodes: String, details: [String])) -> (
+  private func appendingTwinReplicaLabel(_ fields: (nodes: String, details: [String])) -> (
     nodes: String, details: [String]
   ) {
     (fields.nodes, fields.details + ["second copy"])

@@ -19,19 +19,19 @@ extension World {
     guard nextMembers.count >= 4 || rulesOff.contains(.leastMembers) else {
       return "will be rejected: the minimum is 4 members, and \(nextMembers.count) would remain"
     }
-    let cluster = Cluster(memberCount: nextMembers.count)
+    let nextCluster = Cluster(memberCount: nextMembers.count)
     let currentCluster = members.cluster
     let (byzantineCount, faultyCount) = (
       nextMembers.count(where: isFaulty), nextMembers.count { isFaulty($0) || isCrashed($0) }
     )
     let sizeChanges =
-      "replicas \(currentCluster.replicaCount) -> \(cluster.replicaCount), f \(currentCluster.faultsTolerated) -> "
-      + "\(cluster.faultsTolerated), quorum \(currentCluster.quorum) -> \(cluster.quorum)"
-    guard faultyCount > cluster.toleratedFaults(byzantineCount: byzantineCount) else {
+      "replicas \(currentCluster.replicaCount) -> \(nextCluster.replicaCount), f \(currentCluster.faultsTolerated) -> "
+      + "\(nextCluster.faultsTolerated), quorum \(currentCluster.quorum) -> \(nextCluster.quorum)"
+    guard faultyCount > nextCluster.toleratedFaults(byzantineCount: byzantineCount) else {
       return sizeChanges
     }
     let riskText: String =
-      byzantineCount > cluster.byzantineFaultsTolerated ? "no guarantee" : "may stall"
+      byzantineCount > nextCluster.byzantineFaultsTolerated ? "no guarantee" : "may stall"
     return "\(sizeChanges); \(riskText) with \(faultyCount) faulty"
   }
 
@@ -39,16 +39,16 @@ extension World {
   ///
   /// A member is swapped with a running non-member; the result is nil if there is none. A
   /// non-member is swapped with the first member in `primaryOrder`.
-  package func replacement(of replica: ReplicaID) -> MembershipChange? {
+  package func membershipSwap(involving replica: ReplicaID) -> MembershipChange? {
     let isMember = members.contains(replica)
     guard
-      let counterpart = isMember
+      let otherReplica = isMember
         ? machines.first(where: { !members.contains($0) && !isCrashed($0) })
         : members.primaryOrder.first
     else { return nil }
     return MembershipChange(
-      for: members.epoch, joining: [isMember ? counterpart : replica],
-      leaving: [isMember ? replica : counterpart])
+      for: members.epoch, joining: [isMember ? otherReplica : replica],
+      leaving: [isMember ? replica : otherReplica])
   }
 
   /// Returns the membership change to suggest for a replica: add a non-member, or remove a member.
@@ -58,6 +58,6 @@ extension World {
   package func suggestedChange(of replica: ReplicaID) -> MembershipChange {
     let change = membershipChange(toggling: replica)
     let wouldLeaveTooFewMembers = !change.leaving.isEmpty && members.cluster.replicaCount <= 4
-    return wouldLeaveTooFewMembers ? replacement(of: replica) ?? change : change
+    return wouldLeaveTooFewMembers ? membershipSwap(involving: replica) ?? change : change
   }
 }

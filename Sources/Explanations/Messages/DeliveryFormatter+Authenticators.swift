@@ -17,7 +17,7 @@ extension DeliveryFormatter {
     package let keyNumber: Int
     package let status: Status
     /// The MAC's 32 bytes in hexadecimal; empty if cryptography is only simulated.
-    package let tag: String
+    package let hexadecimalMAC: String
   }
 
   /// The entries of an authenticator for display, with an introductory sentence.
@@ -27,13 +27,13 @@ extension DeliveryFormatter {
   }
 
   /// Whether the message has MACs instead of a signature.
-  package var hasMACs: Bool { !recipientCopy.message.authenticator.isEmpty }
+  package var hasMACs: Bool { !messageCopy.message.authenticator.isEmpty }
 
   /// The status of the recipient's MAC, and the number of the session key used for it; nil if the
   /// message has no MAC for the recipient.
   package var recipientMAC: (keyNumber: Int, status: MACEntry.Status)? {
-    entries(of: recipientCopy.message, computesTags: false).first {
-      $0.receiver == recipientCopy.to
+    entries(of: messageCopy.message, computesTags: false).first {
+      $0.receiver == messageCopy.to
     }
     .map { ($0.keyNumber, $0.status) }
   }
@@ -41,9 +41,9 @@ extension DeliveryFormatter {
   /// A description of the message's authenticator, including whether this recipient can verify its
   /// MAC.
   package var authenticatorText: AuthenticatorText {
-    let message: Message = recipientCopy.message
+    let message: Message = messageCopy.message
     let entries: [MACEntry] = entries(of: message, computesTags: true)
-    let status: MACEntry.Status? = entries.first { $0.receiver == recipientCopy.to }?.status
+    let status: MACEntry.Status? = entries.first { $0.receiver == messageCopy.to }?.status
     let rule: Rule = status == .oldKey ? .keyCurrent : .authentic
     let rejectionSentence: String =
       world.rulesOff.contains(rule)
@@ -52,14 +52,14 @@ extension DeliveryFormatter {
     let headline: String =
       switch status {
       case .valid:
-        "The MAC for \(recipientCopy.to) shows that the message is from \(message.author). "
+        "The MAC for \(messageCopy.to) shows that the message is from \(message.author). "
       case .oldKey:
-        "The MAC for \(recipientCopy.to) uses a key that \(recipientCopy.to) has replaced. "
-      case nil: "The authenticator has no MAC for \(recipientCopy.to). "
+        "The MAC for \(messageCopy.to) uses a key that \(messageCopy.to) has replaced. "
+      case nil: "The authenticator has no MAC for \(messageCopy.to). "
       case .invalid:
         message.signedBy.flatMap { $0 == message.author ? nil : $0 }.map {
           "The message claims to come from \(message.author), but its MACs use \($0)'s keys. "
-        } ?? "The MAC for \(recipientCopy.to) is invalid. "
+        } ?? "The MAC for \(messageCopy.to) is invalid. "
       }
     let detail: String =
       status == .valid ? "It proves nothing to anybody else (section 5.2). " : rejectionSentence
@@ -70,14 +70,14 @@ extension DeliveryFormatter {
 
   /// Descriptions of the authenticators that clients attached to the requests in a PRE-PREPARE.
   package var embeddedAuthenticators: [AuthenticatorText] {
-    guard case .prePrepare(_, let batch?) = recipientCopy.message else { return [] }
+    guard case .prePrepare(_, let batch?) = messageCopy.message else { return [] }
     return batch.requests.filter { !$0.signature.authenticator.isEmpty }.map { request in
       let entries: [MACEntry] = entries(of: .request(request), computesTags: true)
       let isValid: Bool = entries.contains {
-        $0.receiver == recipientCopy.to && $0.status == .valid
+        $0.receiver == messageCopy.to && $0.status == .valid
       }
       let headline: String =
-        "The embedded REQUEST \(request) has \(isValid ? "a valid" : "no valid") MAC for \(recipientCopy.to). "
+        "The embedded REQUEST \(request) has \(isValid ? "a valid" : "no valid") MAC for \(messageCopy.to). "
       return AuthenticatorText(
         heading: SignatureText(
           isValid: isValid, headline: headline, detail: "The authenticator of \(request.client):"),
@@ -88,8 +88,8 @@ extension DeliveryFormatter {
   /// A description of whether the recipient can verify the MACs of the VIEW-CHANGEs inside a
   /// NEW-VIEW; nil for other messages.
   var embeddedViewChangesText: SignatureText? {
-    guard case .newView(let newView) = recipientCopy.message,
-      case .replica(let id) = recipientCopy.to
+    guard case .newView(let newView) = messageCopy.message,
+      case .replica(let id) = messageCopy.to
     else {
       return nil
     }
@@ -98,14 +98,15 @@ extension DeliveryFormatter {
     let otherViewChanges: [ViewChange] = newView.viewChanges.filter {
       $0.replica != id && $0.replica != newView.replica
     }
-    let unverifiedSenders: [ReplicaID] = otherViewChanges.filter { !$0.isAuthentic(for: id) }.map(
-      \.replica)
+    let sendersWithoutValidMAC: [ReplicaID] = otherViewChanges.filter { !$0.isAuthentic(for: id) }
+      .map(
+        \.replica)
     let headline: String =
-      unverifiedSenders.isEmpty
+      sendersWithoutValidMAC.isEmpty
       ? "Each embedded VIEW-CHANGE of another backup has a valid MAC for \(id)."
-      : "The embedded VIEW-CHANGE of \(EventFormatter.list(unverifiedSenders)) has no valid MAC for \(id), "
+      : "The embedded VIEW-CHANGE of \(EventFormatter.list(sendersWithoutValidMAC)) has no valid MAC for \(id), "
         + "which must hold that message itself or get VIEW-CHANGE-ACKs for it."
-    return SignatureText(isValid: unverifiedSenders.isEmpty, headline: headline, detail: "")
+    return SignatureText(isValid: sendersWithoutValidMAC.isEmpty, headline: headline, detail: "")
   }
 
   private func entries(of message: Message, computesTags: Bool) -> [MACEntry] {
@@ -129,18 +130,18 @@ extension DeliveryFormatter {
     MACEntry(
       receiver: receiver, keyNumber: key,
       status: !isValid ? .invalid : isOldKey(key, of: message, at: receiver) ? .oldKey : .valid,
-      tag: Self.hexadecimal(tag))
+      hexadecimalMAC: Self.hexadecimal(tag))
   }
 
   /// Returns whether the message uses a session key that the receiver has replaced.
   private func isOldKey(_ key: Int, of message: Message, at receiver: Principal) -> Bool {
     // The keys of clients never change.
     guard case .replica = message.author, case .replica(let id) = receiver else { return false }
-    let receiverCopy: SentCopy? =
-      receiver == recipientCopy.to ? recipientCopy : sentMessage.copies.first { $0.to == receiver }
+    let messageToReceiver: SentCopy? =
+      receiver == messageCopy.to ? messageCopy : sentMessage.copies.first { $0.to == receiver }
     // If the message has arrived, use the receiver's verdict from that time instead of its current
     // key.
-    if case .judged(let result)? = receiverCopy?.status {
+    if case .judged(let result)? = messageToReceiver?.status {
       return result.rule == .keyCurrent && result.verdict == .refused
     }
     return world.pbft(id).map { $0.currentKeyNumber != key } ?? false

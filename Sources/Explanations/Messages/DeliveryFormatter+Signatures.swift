@@ -15,7 +15,7 @@ extension DeliveryFormatter {
   /// A description of who the message claims to be from, who actually signed it, and whether it is
   /// therefore rejected.
   package var signatureText: SignatureText {
-    let message = recipientCopy.message
+    let message = messageCopy.message
     let author = message.author
     if isUnsigned {
       return SignatureText(
@@ -55,11 +55,11 @@ extension DeliveryFormatter {
   /// A sentence saying that the sender relays another node's message; nil if the message is the
   /// sender's own or is not authentic.
   package var relayNote: String? {
-    let author = recipientCopy.message.author
-    guard author != sentMessage.from, recipientCopy.message.isFromClaimedSender else { return nil }
+    let author = messageCopy.message.author
+    guard author != sentMessage.from, messageCopy.message.isFromClaimedSender else { return nil }
     if isUnsigned { return "\(sentMessage.from) relays the message." }
     guard !hasMACs else {
-      return recipientCopy.message.kind == .request
+      return messageCopy.message.kind == .request
         ? "\(sentMessage.from) relays the request with \(author)'s original authenticator."
         : "\(sentMessage.from) relays the message, but under rule own-words a MAC counts only when "
           + "\(author) itself delivers it."
@@ -68,7 +68,7 @@ extension DeliveryFormatter {
   }
 
   /// A note on the message's signature or MAC scheme; empty if the message is unsigned.
-  package var schemeNote: String {
+  package var authenticationSchemeNote: String {
     if isUnsigned { return "" }
     if hasMACs {
       return world.configuration.scheme == .ed25519
@@ -86,14 +86,14 @@ extension DeliveryFormatter {
   package var verificationRows: [(label: String, value: String)] {
     guard let signatureCheck else { return [] }
     let keyLabel: String =
-      recipientCopy.message.keyEpoch.map {
+      messageCopy.message.keyEpoch.map {
         world.settings.isReconfigurable ? "key for epoch \($0)" : "key"
       }
       ?? "long-term key"
     return [
       (
         "result",
-        "\(signatureCheck.isValid ? "valid" : "invalid") under \(recipientCopy.message.author)'s \(keyLabel)"
+        "\(signatureCheck.isValid ? "valid" : "invalid") under \(messageCopy.message.author)'s \(keyLabel)"
       ),
       ("public key", Self.hexadecimal(signatureCheck.publicKey)),
       ("signature", Self.hexadecimal(signatureCheck.signature)),
@@ -102,7 +102,7 @@ extension DeliveryFormatter {
 
   private var signatureCheck: SignatureCheck? {
     guard !isUnsigned, world.configuration.scheme == .ed25519 else { return nil }
-    return recipientCopy.message.signatureCheck(in: KeyDirectory(seed: world.configuration.seed))
+    return messageCopy.message.signatureCheck(in: KeyDirectory(seed: world.configuration.seed))
   }
 
   /// Formats bytes as hexadecimal in groups of eight bytes, so that a line can break between
@@ -116,14 +116,14 @@ extension DeliveryFormatter {
   /// A description of the signatures on the messages inside a PRE-PREPARE, DECIDED, VIEW-CHANGE or
   /// NEW-VIEW; nil if there is nothing to describe.
   package var embeddedSignaturesText: SignatureText? {
-    if world.settings.usesMACs, recipientCopy.message.kind == .newView {
+    if world.settings.usesMACs, messageCopy.message.kind == .newView {
       return embeddedViewChangesText
     }
-    let innerMessages = Self.embeddedMessages(in: recipientCopy.message)
+    let innerMessages = Self.embeddedMessages(in: messageCopy.message)
     guard !innerMessages.isEmpty else { return nil }
-    let invalidNames = innerMessages.filter { !$0.isAuthentic }.map(\.name)
-    guard invalidNames.isEmpty else {
-      let list = invalidNames.joined(separator: ", ")
+    let invalidMessageNames = innerMessages.filter { !$0.isAuthentic }.map(\.name)
+    guard invalidMessageNames.isEmpty else {
+      let list = invalidMessageNames.joined(separator: ", ")
       return SignatureText(
         isValid: false,
         headline: "These embedded messages have invalid signatures: \(list).", detail: "")
@@ -165,7 +165,7 @@ extension DeliveryFormatter {
   }
 
   private static func embeddedMessages(_ change: ViewChange) -> [EmbeddedMessage] {
-    change.stable.checkpoints.map { ("CHECKPOINT from \($0.replica)", $0.isFromClaimedSender) }
+    change.stableProof.checkpoints.map { ("CHECKPOINT from \($0.replica)", $0.isFromClaimedSender) }
       + change.prepared.flatMap { proof in
         [("PRE-PREPARE for \(proof.sequence.label)", proof.prePrepare.isFromClaimedSender)]
           + proof.prepares.map {

@@ -7,18 +7,18 @@ package struct DeliveryFormatter: Sendable {
   let formatter: EventFormatter
   let world: World
   let sentMessage: SentMessage
-  let recipientCopy: SentCopy
+  let messageCopy: SentCopy
   /// The recipient of the message.
   ///
   /// If a Byzantine replica runs as two instances, this value also identifies the instance.
   let recipient: LinkEndpoint
 
   package init(
-    _ recipientCopy: SentCopy, of sentMessage: SentMessage, to recipient: LinkEndpoint,
+    _ messageCopy: SentCopy, of sentMessage: SentMessage, to recipient: LinkEndpoint,
     in world: World,
     _ formatter: EventFormatter
   ) {
-    (self.recipientCopy, self.sentMessage, self.recipient) = (recipientCopy, sentMessage, recipient)
+    (self.messageCopy, self.sentMessage, self.recipient) = (messageCopy, sentMessage, recipient)
     (self.world, self.formatter) = (world, formatter)
   }
 
@@ -38,16 +38,16 @@ package struct DeliveryFormatter: Sendable {
   /// The message may be in flight, held back in the network, lost, or buffered for a later view. In
   /// other cases the value is nil.
   package var statusSentence: String? {
-    switch recipientCopy.status {
+    switch messageCopy.status {
     case .onItsWay(let due):
       "The message is in flight from \(sentMessage.from) and arrives at \(due.roundedSecondsText) s."
     case .held: "The message from \(sentMessage.from) is held back. Press w to release it."
     case .lost(let lossReason):
-      "\(recipient) never receives the message, which was lost at \(recipientCopy.finalStatusTime?.roundedSecondsText ?? "") s "
-        + "(\(formatter.lossExplanation(lossReason, sentMessage.from, recipientCopy.to)))."
+      "\(recipient) never receives the message, which was lost at \(messageCopy.finalStatusTime?.roundedSecondsText ?? "") s "
+        + "(\(formatter.lossExplanation(lossReason, sentMessage.from, messageCopy.to)))."
     case .judged(let result):
-      result.rule == .higherViewKept && recipientCopy.deferredResult == nil
-        ? recipientCopy.message.view.map {
+      result.rule == .higherViewKept && messageCopy.deferredResult == nil
+        ? messageCopy.message.view.map {
           "\(recipient) will process the message when it enters view \($0.name)."
         } : nil
     case .unsent, .own, .gone, .unknown: nil
@@ -57,10 +57,10 @@ package struct DeliveryFormatter: Sendable {
   /// Descriptions of how the recipient handled the message: on arrival and, if it buffered the
   /// message, again later.
   package var verdicts: [VerdictText] {
-    guard case .judged(let result) = recipientCopy.status else { return [] }
+    guard case .judged(let result) = messageCopy.status else { return [] }
     let arrivalText = verdictText(
-      result, Self.presentTenseVerbPhrase(result.verdict), at: recipientCopy.finalStatusTime)
-    guard let laterVerdict = recipientCopy.deferredResult else { return [arrivalText] }
+      result, Self.presentTenseVerbPhrase(result.verdict), at: messageCopy.finalStatusTime)
+    guard let laterVerdict = messageCopy.deferredResult else { return [arrivalText] }
     let verb = "later \(Self.presentTenseVerbPhrase(laterVerdict.finding.verdict))"
     return [arrivalText, verdictText(laterVerdict.finding, verb, at: laterVerdict.time)]
   }
@@ -73,17 +73,17 @@ package struct DeliveryFormatter: Sendable {
   }
 
   package var prediction: Prediction? {
-    guard recipientCopy.status.isPending else { return nil }
+    guard messageCopy.status.isPending else { return nil }
     var futureWorld = world
-    guard let events = try? futureWorld.perform(.deliver(.number(recipientCopy.id))) else {
+    guard let events = try? futureWorld.perform(.deliver(.number(messageCopy.id))) else {
       return nil
     }
     for traceEvent in events {
       switch traceEvent.kind.unwrappingTwin {
-      case .receive(recipientCopy.id, _, _, _, let result):
+      case .receive(messageCopy.id, _, _, _, let result):
         let verb = "would \(Self.infinitiveVerbPhrase(result.verdict)) if it arrived now,"
         return .received(verdictText(result, verb, at: nil))
-      case .drop(recipientCopy.id, _, let from, let to, let lossReason):
+      case .drop(messageCopy.id, _, let from, let to, let lossReason):
         return .lost(
           "If it arrived now, it would be lost (\(formatter.lossExplanation(lossReason, from, to)))."
         )

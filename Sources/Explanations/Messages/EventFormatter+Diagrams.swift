@@ -6,10 +6,10 @@ package import Simulation
 /// The titles and labels of diagrams, on the screen and in exported files.
 extension EventFormatter {
   package func title(of diagram: MessageDiagram) -> String {
-    if diagram.isReadOnlyRequest, case .request(let client, let timestamp) = diagram.subject {
+    if diagram.isReadOnlyRequest, case .request(let client, let timestamp) = diagram.depictedPart {
       return "Read-only request \(timestamp.number) of \(client)"
     }
-    return title(of: diagram.subject)
+    return title(of: diagram.depictedPart)
       + (diagram.columns.first == .read ? ", after a failed read" : "")
   }
 

@@ -97,7 +97,7 @@ extension EventFormatter {
     return switch kind {
     case .viewChange, .viewChangeAck: "the requested view; its primary would be \(primary)"
     case .newView: "the new view; its primary is \(primary)"
-    default: "the \(terms.termForViewLeader) of this \(terms.view) is \(primary)"
+    default: "the \(terms.viewOwnerNoun) of this \(terms.view) is \(primary)"
     }
   }
 

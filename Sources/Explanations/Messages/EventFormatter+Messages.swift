@@ -20,14 +20,14 @@ extension EventFormatter {
     case .checkpoint(let checkpoint):
       return "\(kind) \(label(checkpoint.sequence)) \(name(of: checkpoint.digest))"
     case .viewChange(let viewChange):
-      if let claims = viewChange.claims {
-        return "\(kind) \(viewChange.view) \(shortLabel(claims))"
+      if let claimedLogState = viewChange.claims {
+        return "\(kind) \(viewChange.view) \(shortLabel(claimedLogState))"
       }
       let proofLabels = viewChange.prepared.map {
         "\(label($0.sequence)) \($0.view) \(name(of: $0.digest))"
       }
       return
-        "\(kind) \(viewChange.view) C \(label(viewChange.stable.sequence)) P {\(proofLabels.joined(separator: ", "))}"
+        "\(kind) \(viewChange.view) C \(label(viewChange.stableProof.sequence)) P {\(proofLabels.joined(separator: ", "))}"
     case .newView(let newView):
       let sendersText = newView.viewChanges.map(\.replica.description).joined(separator: " ")
       return "\(kind) \(newView.view) V {\(sendersText)} O {\(shortLabel(newView.prePrepares))}"
@@ -36,10 +36,10 @@ extension EventFormatter {
         "\(kind) \(status.view) h \(status.lowWatermark.number) executed \(status.lastExecuted.number)"
     case .fetch(let fetch): return "\(kind) \(shortLabel(fetch.item))"
     case .data(let data): return "\(kind) \(shortLabel(data.item))"
-    case .epoch(let epoch):
+    case .epoch(let epochMessage):
       let membersText =
-        epoch.proofs.last.map { " {\(replicaListText($0.members.primaryOrder))}" } ?? ""
-      return "\(kind) \(epoch.number)\(membersText)"
+        epochMessage.proofs.last.map { " {\(replicaListText($0.members.primaryOrder))}" } ?? ""
+      return "\(kind) \(epochMessage.number)\(membersText)"
     case .benign(let crashTolerantMessage): return shortLabel(crashTolerantMessage)
     case .read(let read):
       return "\(kind) \(read.request) \(read.request.operation.text)"
@@ -118,9 +118,9 @@ extension EventFormatter {
         MessageField(.other(nil, "answers"), shortLabel(data.item)),
         field(.other("d", "requested"), data.item.digest),
       ] + dataFields(data)
-    case .epoch(let epoch):
-      [MessageField(.other("e", "epoch"), "\(epoch.number)")]
-        + epoch.proofs.flatMap(reconfigurationFields)
+    case .epoch(let epochMessage):
+      [MessageField(.other("e", "epoch"), "\(epochMessage.number)")]
+        + epochMessage.proofs.flatMap(reconfigurationFields)
     case .benign(let crashTolerantMessage): fields(crashTolerantMessage)
     case .read(let read):
       contentFields(.request(read.request))

@@ -70,25 +70,25 @@ extension EventFormatter {
   /// Explains why a MAC-authenticated NEW-VIEW contains `proposal`, based on what its VIEW-CHANGEs
   /// report as prepared and pre-prepared.
   func macProposalExplanation(of proposal: PrePrepare, in message: NewView) -> String {
-    func claimants(_ set: KeyPath<Claims, [Claims.Entry]>) -> [ReplicaID] {
+    func replicasReportingProposal(in set: KeyPath<Claims, [Claims.Entry]>) -> [ReplicaID] {
       message.viewChanges.filter { viewChange in
         (viewChange.claims?[keyPath: set] ?? []).contains {
           $0.sequence == proposal.sequence && $0.digest == proposal.digest
         }
       }.map(\.replica).sorted()
     }
-    let (preparedClaimants, prePreparedClaimants): ([ReplicaID], [ReplicaID]) = (
-      claimants(\.prepared), claimants(\.prePrepared)
+    let (preparedReplicas, prePreparedReplicas): ([ReplicaID], [ReplicaID]) = (
+      replicasReportingProposal(in: \.prepared), replicasReportingProposal(in: \.prePrepared)
     )
-    guard !preparedClaimants.isEmpty else {
+    guard !preparedReplicas.isEmpty else {
       return proposal.digest == Batch.null.digest
         ? "the null request fills \(proposal.sequence.label)"
         : "no replica in V claims to have prepared this request"
     }
     let prePreparedBy: String =
-      prePreparedClaimants.isEmpty ? "nobody" : Self.list(prePreparedClaimants)
+      prePreparedReplicas.isEmpty ? "nobody" : Self.list(prePreparedReplicas)
     return
-      "claimed as prepared by \(Self.list(preparedClaimants)), and as pre-prepared by \(prePreparedBy)"
+      "claimed as prepared by \(Self.list(preparedReplicas)), and as pre-prepared by \(prePreparedBy)"
   }
 
   /// Returns a field that says which node computed a message's MACs, and points out a false sender

@@ -3,14 +3,14 @@ internal import PBFT
 
 extension EventFormatter {
   func viewChangeFields(_ message: ViewChange) -> [MessageField] {
-    if let claims = message.claims {
-      return [MessageField(.view, message.view.name)] + self.fields(of: claims)
+    if let claimedState = message.claims {
+      return [MessageField(.view, message.view.name)] + self.fields(of: claimedState)
     }
-    let stableProof: StableProof = message.stable
-    let signersText = stableProof.checkpoints.map(\.replica.description).joined(separator: " ")
+    let checkpointProof: StableProof = message.stableProof
+    let signersText = checkpointProof.checkpoints.map(\.replica.description).joined(separator: " ")
     var fields = [
       MessageField(.view, "\(message.view.name)"),
-      MessageField(.checkpoint, "\(stableProof.sequence.number)"),
+      MessageField(.checkpoint, "\(checkpointProof.sequence.number)"),
       MessageField(
         .checkpoints, signersText.isEmpty ? "none (the initial state needs no proof)" : signersText),
     ]

@@ -6,7 +6,7 @@ internal import Simulation
 /// Describes how far a sequence number has progressed through the protocol's phases.
 extension EventFormatter {
   /// Names the phase of a sequence number in at most twelve characters.
-  package func phaseWord(_ progress: SequenceProgress) -> String {
+  package func shortPhaseName(_ progress: SequenceProgress) -> String {
     switch progress.detail {
     case .withheld: "not sent"
     case .fetching: "digest only"
@@ -39,7 +39,7 @@ extension EventFormatter {
       progress.votes.map { "\($0.receivedCount) of \($0.requiredCount) \($0.kind.pluralName)" }
       ?? phaseDetailText(progress)
     return [
-      "seq \(progress.sequence.number)", progress.digest.map(name), phaseWord(progress),
+      "seq \(progress.sequence.number)", progress.digest.map(name), shortPhaseName(progress),
       detail.map { "(\($0))" }, progress.earlierView.map(inViewPhrase),
     ]
     .compactMap { $0 }.joined(separator: " ")

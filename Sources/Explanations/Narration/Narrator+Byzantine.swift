@@ -70,7 +70,7 @@ extension Narrator {
 
   /// Describes what a faulty node sends or withholds in a step, in phrases such as `withholds
   /// COMMIT from R2`.
-  func faultySendClauses(in stepEvents: [TraceEvent]) -> [String] {
+  func sentAndWithheldPhrases(in stepEvents: [TraceEvent]) -> [String] {
     var withheldMessages: [(kind: Message.Kind, recipients: [Principal])] = []
     for case .drop(_, let message, _, let to, .withheld) in stepEvents.map(\.kind) {
       let index: Int =
@@ -88,7 +88,7 @@ extension Narrator {
         + " to \(recipientsText(multicast.recipients))"
         + (repeatCount > 1 ? " \(repeatCount) times" : "")
         + invalidMACPhrase(in: multicast)
-        + (multicast.delayedArrivalTime.map { ", delayed until \(formatter.seconds($0))" } ?? "")
+        + (multicast.delayedArrivalTime.map { ", delayed until \(formatter.secondsText($0))" } ?? "")
     }
       + withheldMessages.map {
         "withholds \($0.kind.rawValue) from \(recipientsText($0.recipients))"
@@ -141,7 +141,7 @@ extension Narrator {
       guard let n = message.sequence, let digest = message.digest else {
         return formatter.shortLabel(message)
       }
-      fields += ["seq \(n.number)", formatter.name(of: digest)] + attachmentDefects(in: message)
+      fields += ["seq \(n.number)", formatter.name(of: digest)] + invalidPayloadLabels(in: message)
     }
     return "\(message.kind.rawValue) (\(fields.joined(separator: ", ")))"
   }
@@ -150,7 +150,7 @@ extension Narrator {
   /// transferred state.
   ///
   /// The user could not see these defects from the message's digest.
-  private func attachmentDefects(in message: Message) -> [String] {
+  private func invalidPayloadLabels(in message: Message) -> [String] {
     switch message {
     case .prePrepare(let proposal, let batch?):
       if batch.digest != proposal.digest { return ["wrong digest"] }

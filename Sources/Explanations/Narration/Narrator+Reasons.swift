@@ -14,7 +14,7 @@ extension Narrator {
     let resentMessages: [Message] = stepEvents.filter { $0.kind.isResend(after: triggeringEvent) }
       .compactMap(
         \.kind.messageWithID?.message)
-    guard let first = resentMessages.first else { return nil }
+    guard let firstResentMessage = resentMessages.first else { return nil }
     guard case .status = message else { return "\(from) now rejects MACs under its old key" }
     let viewChangeKinds: [Message.Kind] = [.viewChange, .viewChangeAck, .newView]
     if let view = resentMessages.first(where: { viewChangeKinds.contains($0.kind) })?.view {
@@ -23,7 +23,9 @@ extension Narrator {
     if let n = resentMessages.first(where: { $0.kind != .checkpoint })?.sequence {
       return "\(from) reports that it has not committed seq \(n.number)"
     }
-    return first.sequence.map { "\(from) reports that checkpoint \($0.number) is not stable there" }
+    return firstResentMessage.sequence.map {
+      "\(from) reports that checkpoint \($0.number) is not stable there"
+    }
   }
 
   /// Describes how a newly received REPLY or CHECKPOINT conflicts with one that the recipient
@@ -31,7 +33,7 @@ extension Narrator {
   ///
   /// Only conflicts in the current step are described. Returns nil if the message was rejected or
   /// ignored, or if enough messages already match.
-  func mismatchClause(in cause: TraceEvent) -> String? {
+  func conflictDescription(in cause: TraceEvent) -> String? {
     // The recipient's state is available only for the simulation's current step.
     guard cause.step == world.step,
       case .receive(_, let message, _, let to, let result) = cause.kind,
@@ -39,7 +41,7 @@ extension Narrator {
       let matchingCount = result.values[.have], let requiredCount = result.values[.need],
       matchingCount < requiredCount
     else { return nil }
-    let tallyClause: String =
+    let matchCountText: String =
       matchingCount == 1
       ? "so no two match yet" : "so \(matchingCount) of the \(requiredCount) needed match"
     switch (message, to) {
@@ -51,19 +53,20 @@ extension Narrator {
       else {
         return nil
       }
-      let isOutlier: Bool =
+      let differsFromMatchingReplies: Bool =
         matchingCount == 1
         && receivedReplies.contains { candidate in
           receivedReplies.count(where: candidate.hasSameResult) > 1
         }
-      let closingClause: String = isOutlier ? "so this reply matches no other" : tallyClause
+      let consequenceText: String =
+        differsFromMatchingReplies ? "so this reply matches no other" : matchCountText
       if reply.isDigest || conflictingReply.isDigest || reply.result == conflictingReply.result {
         return
-          "the replies of \(conflictingReply.replica) and \(reply.replica) differ, \(closingClause)"
+          "the replies of \(conflictingReply.replica) and \(reply.replica) differ, \(consequenceText)"
       }
       return
         "\(conflictingReply.replica) said \(quoted(conflictingReply.result)) and \(reply.replica) says "
-        + "\(quoted(reply.result)), \(closingClause)"
+        + "\(quoted(reply.result)), \(consequenceText)"
     case (.checkpoint(let checkpoint), .replica(let id)):
       let conflictingCheckpoint: Checkpoint? = world.pbft(id)?.checkpoints.first {
         $0.sequence == checkpoint.sequence && $0.digest != checkpoint.digest

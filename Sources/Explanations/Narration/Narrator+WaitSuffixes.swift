@@ -11,10 +11,10 @@ internal import Simulation
 extension Narrator {
   /// Returns alternative clauses to append to the "Waiting for" line, most informative first, so
   /// that the caller can pick one that fits.
-  func waitingLineSuffixes(for wait: WaitExplanation) -> [String] {
+  func waitExplanationSuffixes(for wait: WaitExplanation) -> [String] {
     let forecast: WaitForecast = WaitForecast(of: wait.condition, in: world)
     if forecast.willConditionBeMet, let event = forecast.firstProgressEvent {
-      return waitingLineSuffixes(naming: event)
+      return waitExplanationSuffixes(naming: event)
     }
     let suggestedCommand: Command? = wait.reason?.remedies.first {
       if case .run = $0 { false } else { true }
@@ -30,17 +30,17 @@ extension Narrator {
     if case .votes(_, world.sequenceInConflict, _, _) = wait.condition {
       return [", but too few correct replicas agree", ", but too few agree"]
     }
-    if let event = forecast.firstProgressEvent { return waitingLineSuffixes(naming: event) }
-    guard let due = forecast.viewExitEvent?.due, let node = wait.condition.node else {
+    if let event = forecast.firstProgressEvent { return waitExplanationSuffixes(naming: event) }
+    guard let viewChangeTime = forecast.viewExitEvent?.due, let node = wait.condition.node else {
       return commandHints
     }
-    let viewExitText: String =
-      "\(node) leaves the \(formatter.terms.view) at \(formatter.seconds(due))"
-    return [", but \(viewExitText)", "; \(viewExitText)"]
+    let leavesViewText: String =
+      "\(node) leaves the \(formatter.terms.view) at \(formatter.secondsText(viewChangeTime))"
+    return [", but \(leavesViewText)", "; \(leavesViewText)"]
   }
 
-  private func waitingLineSuffixes(naming event: PendingEvent) -> [String] {
-    guard let time = event.due.map(formatter.seconds) else { return [] }
+  private func waitExplanationSuffixes(naming event: PendingEvent) -> [String] {
+    guard let time = event.due.map(formatter.secondsText) else { return [] }
     switch event {
     case .delivery(let envelope):
       let kind: String = envelope.message.kind.rawValue

@@ -16,7 +16,7 @@ extension Narrator {
 
   /// Alternative texts for the screen's "Waiting for" line, from longest to shortest; empty if
   /// nothing is awaited.
-  package var waitingForTexts: [String] {
+  package var waitingLineTexts: [String] {
     guard world.supports(.inspection) else {
       return world.clients.compactMap(\.outstandingRequest).prefix(1).map {
         "a reply to \($0.client)"
@@ -47,9 +47,9 @@ extension Narrator {
   private func descriptionVariants(_ waiting: WaitingRequest) -> [String] {
     // A Byzantine replica may run a second copy of itself, its twin. Mention the twin if it has got
     // further with the request than the original.
-    if let secondCopyProgress = world.twinProgress(with: waiting.request).first {
+    if let twinReplicaProgress = world.twinProgress(with: waiting.request).first {
       return [
-        "a reply to \(waiting.request.client); \(formatter.sentence(secondCopyProgress))",
+        "a reply to \(waiting.request.client); \(formatter.sentence(twinReplicaProgress))",
         "a reply to \(waiting.request.client)",
       ]
     }
@@ -57,7 +57,7 @@ extension Narrator {
   }
 
   private func descriptionVariants(_ wait: WaitExplanation) -> [String] {
-    let phraseSuffixes: [String] = waitingLineSuffixes(for: wait)
+    let phraseSuffixes: [String] = waitExplanationSuffixes(for: wait)
     return wait.alternativeTexts.flatMap { phrase in phraseSuffixes.map { phrase + $0 } }
       + wait.alternativeTexts
   }
@@ -69,14 +69,14 @@ extension Narrator {
   /// client.
   package var reasonsForWaiting: String {
     guard world.supports(.inspection) else {
-      return waitingForTexts.first ?? "no client is waiting for a result"
+      return waitingLineTexts.first ?? "no client is waiting for a result"
     }
     let requestExplanations: [String] = world.waitingRequests().map { waiting in
-      let secondCopySentences: [String] = world.twinProgress(with: waiting.request).map(
+      let twinReplicaSentences: [String] = world.twinProgress(with: waiting.request).map(
         formatter.sentence)
       return "\(waiting.request): "
         + EventFormatter.joinedAsSentences(
-          secondCopySentences + [formatter.sentence(waiting.reason)])
+          twinReplicaSentences + [formatter.sentence(waiting.reason)])
     }
     let explanations: [String] =
       requestExplanations.isEmpty ? ["no client is waiting for a result"] : requestExplanations
@@ -138,7 +138,7 @@ extension Narrator {
     }
     let name: RequestName = RequestName(waiting.request)
     let replyPhrase: String = "a reply to \(name.client)"
-    let (condition, phrases): DescribedCondition =
+    let (condition, phrases): ConditionWithPhrases =
       awaitedCondition(reason, for: name)
       ?? (
         .replies(name), ["\(replyPhrase): \(formatter.briefDescription(reason.fact))", replyPhrase]
@@ -146,12 +146,12 @@ extension Narrator {
     return WaitExplanation(condition: condition, alternativeTexts: phrases, reason: reason)
   }
 
-  private typealias DescribedCondition = (subject: AwaitedCondition, phrases: [String])
+  private typealias ConditionWithPhrases = (subject: AwaitedCondition, phrases: [String])
 
   /// Returns what a stalled request is waiting for, such as "1 more COMMIT at R2".
   ///
   /// Returns nil if `reason` points to nothing specific.
-  private func awaitedCondition(_ reason: Reason, for name: RequestName) -> DescribedCondition? {
+  private func awaitedCondition(_ reason: Reason, for name: RequestName) -> ConditionWithPhrases? {
     let wordForPrimary: String = formatter.terms.primary
     switch reason.fact {
     case .votes(let kind, let n, let id, let voteCount, let requiredCount):
@@ -204,14 +204,14 @@ extension Narrator {
     case .tentative, .rolledBack:
       return reason.causes.first { $0.fact != .split }.flatMap { awaitedCondition($0, for: name) }
     case .fullResult(let client, _, _): return (.result(name), ["the full result at \(client)"])
-    case .decisions(let id, let n, let decisionCount, let requiredCount):
+    case .decisions(let id, let n, let decidedMessageCount, let requiredCount):
       return (
         .decidedMessages(n, at: id),
         [
-          "\(missingCountPhrase(.decided, decisionCount, requiredCount)) for seq \(n.number) at \(id)"
+          "\(missingCountPhrase(.decided, decidedMessageCount, requiredCount)) for seq \(n.number) at \(id)"
         ]
       )
-    default: return awaitedStateTransfer(reason.fact) ?? awaitedConditionWithMACs(reason.fact)
+    default: return awaitedStateTransfer(reason.fact) ?? macSpecificCondition(reason.fact)
     }
   }
 
@@ -219,7 +219,7 @@ extension Narrator {
   ///
   /// Returns nil if `fact` is about something else, state transfer is disabled, or the replica has
   /// caught up.
-  private func awaitedStateTransfer(_ fact: Reason.Fact) -> DescribedCondition? {
+  private func awaitedStateTransfer(_ fact: Reason.Fact) -> ConditionWithPhrases? {
     switch fact {
     case .outdated(let id, _, let n, _, _), .transfer(let id, let n, _, _):
       guard !world.rulesOff.contains(.stateTransfer), world.lastExecuted(of: id) < n else {
@@ -234,7 +234,7 @@ extension Narrator {
   }
 
   /// Describes what a replica is waiting for in the cases that arise only with MAC authentication.
-  private func awaitedConditionWithMACs(_ fact: Reason.Fact) -> DescribedCondition? {
+  private func macSpecificCondition(_ fact: Reason.Fact) -> ConditionWithPhrases? {
     switch fact {
     case .unverifiedRequest(let id, let n, _, _):
       return (
@@ -249,18 +249,25 @@ extension Narrator {
         ]
       )
     case .newViewWaits(let id, let view, let obstacle):
-      let newView: AwaitedCondition = .newView(view, at: id)
+      let newViewCondition: AwaitedCondition = .newView(view, at: id)
       return switch obstacle {
       case .acknowledgements:
         (.acknowledgements(view, of: nil, at: id), ["VIEW-CHANGE-ACKs at \(id)"])
       case .checkpoint:
-        (newView, ["a VIEW-CHANGE that lets \(id) choose a checkpoint", "a VIEW-CHANGE at \(id)"])
-      case .undecided(let row, _, _):
         (
-          newView,
-          ["a VIEW-CHANGE that lets \(id) decide \(row.sequence.label)", "a VIEW-CHANGE at \(id)"]
+          newViewCondition,
+          ["a VIEW-CHANGE that lets \(id) choose a checkpoint", "a VIEW-CHANGE at \(id)"]
         )
-      case .missingBody(_, let digest): (newView, ["\(id) to fetch \(formatter.name(of: digest))"])
+      case .undecided(let undecidedSlot, _, _):
+        (
+          newViewCondition,
+          [
+            "a VIEW-CHANGE that lets \(id) decide \(undecidedSlot.sequence.label)",
+            "a VIEW-CHANGE at \(id)",
+          ]
+        )
+      case .missingBody(_, let digest):
+        (newViewCondition, ["\(id) to fetch \(formatter.name(of: digest))"])
       }
     default: return nil
     }

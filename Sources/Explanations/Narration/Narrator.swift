@@ -15,7 +15,7 @@ package struct Narrator {
 
   /// Creates a narrator that can describe the simulation's current step and earlier steps.
   package init(_ world: World, suggestsCommands: Bool = true) {
-    (self.world, formatter) = (world, EventFormatter(world, roundsTimes: true))
+    (self.world, formatter) = (world, EventFormatter(world, usesRoundedTimes: true))
     self.suggestsCommands = suggestsCommands
   }
 
@@ -42,12 +42,13 @@ package struct Narrator {
     else {
       return describeExternalEvent(cause)
     }
-    let name: String = if case .ofTwin = cause.kind { "\(actor)'s second copy" } else { "\(actor)" }
-    func sentence(_ parts: [String]) -> String { "\(name) \(EventFormatter.list(parts))" }
+    let actorName: String =
+      if case .ofTwin = cause.kind { "\(actor)'s second copy" } else { "\(actor)" }
+    func sentence(_ parts: [String]) -> String { "\(actorName) \(EventFormatter.list(parts))" }
     let sendClauses: [String] = describeSentMessages(
       in: stepEvents, after: cause.kind.unwrappingTwin)
     let reason: String =
-      (mismatchClause(in: cause) ?? reasonForResending(in: stepEvents)
+      (conflictDescription(in: cause) ?? reasonForResending(in: stepEvents)
       ?? reason(for: cause.kind.unwrappingTwin, hasOutcome: !outcomeClauses.isEmpty)).map {
         ": \($0)"
       }
@@ -55,7 +56,7 @@ package struct Narrator {
     let shortestSentences: [String] = [
       sentence(outcomeClauses.isEmpty ? [triggerText] : Array(outcomeClauses.suffix(1)))
     ]
-    let misbehaviourClauses: [String] = isFaulty ? faultySendClauses(in: stepEvents) : []
+    let misbehaviourClauses: [String] = isFaulty ? sentAndWithheldPhrases(in: stepEvents) : []
     guard misbehaviourClauses.isEmpty else {
       return [
         sentence([triggerText] + outcomeClauses + misbehaviourClauses),

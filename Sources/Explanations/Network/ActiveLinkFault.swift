@@ -65,7 +65,7 @@ extension World {
 extension Command {
   /// The effect of this fault command on a link, including its message filter if it has one.
   var effectOnLinks: LinkEffect {
-    func effectLabel(_ effect: String, _ links: LinkPattern, hasNoEffect: Bool = false)
+    func labelledEffect(_ effect: String, _ links: LinkPattern, hasNoEffect: Bool = false)
       -> LinkEffect
     {
       let filterWords = LinkPattern(from: nil, to: nil, only: links.filter).text.split(
@@ -78,16 +78,16 @@ extension Command {
     }
     return switch self {
     case .cut(let links) where links.filter == .everything: .cut
-    case .cut(let links): effectLabel("cut", links)
-    case .holdLink(let links): effectLabel("held", links)
+    case .cut(let links): labelledEffect("cut", links)
+    case .holdLink(let links): labelledEffect("held", links)
     case .delay(let links, let duration):
-      effectLabel("+\(duration.text)", links, hasNoEffect: duration == .seconds(0))
+      labelledEffect("+\(duration.text)", links, hasNoEffect: duration == .seconds(0))
     case .jitter(let links, let duration):
-      effectLabel("+0s..\(duration.text)", links, hasNoEffect: duration == .seconds(0))
+      labelledEffect("+0s..\(duration.text)", links, hasNoEffect: duration == .seconds(0))
     case .lose(let links, let percent):
-      effectLabel("loses \(percent)%", links, hasNoEffect: percent == 0)
+      labelledEffect("loses \(percent)%", links, hasNoEffect: percent == 0)
     case .duplicateLink(let links, let percent):
-      effectLabel("duplicates \(percent)%", links, hasNoEffect: percent == 0)
+      labelledEffect("duplicates \(percent)%", links, hasNoEffect: percent == 0)
     // The only other kind of link fault is a partition, which cuts every link that it affects.
     default: .cut
     }

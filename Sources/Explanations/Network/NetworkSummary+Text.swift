@@ -8,7 +8,7 @@ extension NetworkSummary {
   /// faults.
   ///
   /// They run from longest to shortest, so that the caller can pick one that fits.
-  package var labels: [String] { Self.joinVariants([linkLabels, timeoutLabels], "  ") }
+  package var faultLabels: [String] { Self.joinLabelParts([linkLabels, timeoutLabels], "  ") }
 
   private var linkLabels: [String] {
     guard !faults.isEmpty else { return [] }
@@ -29,7 +29,7 @@ extension NetworkSummary {
         "links",
       ]
     }
-    let otherFaultSuffixes: [String] =
+    let longAndShortSuffixes: [String] =
       otherFaults.isEmpty
       ? ["", ""] : [", " + detailedText, " +\(max(faultGroups.count, 1)) more"]
     let replicaGroups = partitionSides.map { $0.filter(\.isReplica) }
@@ -37,10 +37,10 @@ extension NetworkSummary {
       "partition " + groups.map(names).joined(separator: " | ")
     }
     return [
-      partitionLabel(partitionSides, Self.joinedNames) + otherFaultSuffixes[0],
-      partitionLabel(replicaGroups, Self.joinedNames) + otherFaultSuffixes[1],
-      partitionLabel(replicaGroups, Self.joinedNamesWithRanges) + otherFaultSuffixes[1],
-      "partition" + otherFaultSuffixes[1],
+      partitionLabel(partitionSides, Self.joinedNames) + longAndShortSuffixes[0],
+      partitionLabel(replicaGroups, Self.joinedNames) + longAndShortSuffixes[1],
+      partitionLabel(replicaGroups, Self.joinedNamesWithRanges) + longAndShortSuffixes[1],
+      "partition" + longAndShortSuffixes[1],
       "partition", "links",
     ]
   }
@@ -50,12 +50,12 @@ extension NetworkSummary {
     let nonPartitionFaults: Set<ActiveLinkFault> = Set(otherFaults)
     return LinkFaultGroup.groups(
       of: faultsByCommand.map { condition in
-        var trimmedCondition: LinkCondition = condition
-        trimmedCondition.links.removeAll {
+        var remainingFault: LinkCondition = condition
+        remainingFault.links.removeAll {
           !nonPartitionFaults.contains(
             ActiveLinkFault(from: $0.ends.from, to: $0.ends.to, effect: condition.effect))
         }
-        return trimmedCondition
+        return remainingFault
       })
   }
 
@@ -86,7 +86,7 @@ extension NetworkSummary {
 
   /// Returns alternative descriptions of a replica's link faults and timeout override, the longest
   /// first; empty if it has neither.
-  package func labels(of id: ReplicaID) -> [String] {
+  package func faultLabels(of id: ReplicaID) -> [String] {
     let principal = Principal.replica(id)
     let timeoutTexts = timeoutOverrides.first { $0.replica == id }.map { [$0.text, "T"] } ?? []
     let faultyLinkCount = Set(
@@ -103,7 +103,7 @@ extension NetworkSummary {
       pluralised(faultyLinkCount, "link"),
       "links",
     ].filter { !$0.isEmpty }
-    return Self.joinVariants([linkFaultTexts, timeoutTexts], ", ")
+    return Self.joinLabelParts([linkFaultTexts, timeoutTexts], ", ")
   }
 
   /// Describes the link faults between a replica and `others`.
@@ -162,28 +162,29 @@ extension NetworkSummary {
       outgoingLinks(endpoint).map { ($1, $0) }
     }
     let allLinks: [(LinkEndpoint, LinkEndpoint)] = endpoints.flatMap(outgoingLinks)
-    var unlistedFaults = Set(faults)
+    var undescribedFaults = Set(faults)
     return faults.compactMap { fault in
-      guard unlistedFaults.contains(fault) else { return nil }
+      guard undescribedFaults.contains(fault) else { return nil }
       let (from, to) = (fault.from, fault.to)
       /// Describes a group of links in one phrase, such as `R0>* cut`, and removes them from
       /// `undescribedFaults`.
       ///
       /// Returns nil unless each link has an undescribed fault with the same effect as `fault`.
-      func describeIfAllFaulty(_ name: String, _ links: [(LinkEndpoint, LinkEndpoint)]) -> String? {
+      func describeLinkGroup(_ pattern: String, _ links: [(LinkEndpoint, LinkEndpoint)]) -> String?
+      {
         let linkFaults = links.lazy.map { ActiveLinkFault(from: $0, to: $1, effect: fault.effect) }
-        guard linkFaults.allSatisfy({ unlistedFaults.contains($0) }) else { return nil }
-        unlistedFaults.subtract(linkFaults)
-        return "\(name) \(fault.effect)"
+        guard linkFaults.allSatisfy({ undescribedFaults.contains($0) }) else { return nil }
+        undescribedFaults.subtract(linkFaults)
+        return "\(pattern) \(fault.effect)"
       }
-      return describeIfAllFaulty("*>*", allLinks)
-        ?? describeIfAllFaulty("\(from)<>*", outgoingLinks(from) + incomingLinks(from))
-        ?? describeIfAllFaulty("\(to)<>*", outgoingLinks(to) + incomingLinks(to))
-        ?? describeIfAllFaulty(
+      return describeLinkGroup("*>*", allLinks)
+        ?? describeLinkGroup("\(from)<>*", outgoingLinks(from) + incomingLinks(from))
+        ?? describeLinkGroup("\(to)<>*", outgoingLinks(to) + incomingLinks(to))
+        ?? describeLinkGroup(
           "\(from)>*", outgoingLinks(from))
-        ?? describeIfAllFaulty("*>\(to)", incomingLinks(to)) ?? describeIfAllFaulty(
+        ?? describeLinkGroup("*>\(to)", incomingLinks(to)) ?? describeLinkGroup(
           "\(from)<>\(to)", [(from, to), (to, from)])
-        ?? describeIfAllFaulty("\(from)>\(to)", [(from, to)])
+        ?? describeLinkGroup("\(from)>\(to)", [(from, to)])
     }
   }
 
@@ -193,11 +194,11 @@ extension NetworkSummary {
   ///
   /// For example, the parts `["partition R0 | R1", "partition"]` and `["T"]` give "partition R0 |
   /// R1, T" and "partition, T". Parts with more versions are shortened first.
-  private static func joinVariants(_ items: [[String]], _ separator: String) -> [String] {
-    let items = items.filter { !$0.isEmpty }
-    let variantCount = items.map(\.count).max() ?? 0
+  private static func joinLabelParts(_ parts: [[String]], _ separator: String) -> [String] {
+    let parts = parts.filter { !$0.isEmpty }
+    let variantCount = parts.map(\.count).max() ?? 0
     return (0..<variantCount).map { level in
-      items.map { $0[max(level - (variantCount - $0.count), 0)] }.joined(separator: separator)
+      parts.map { $0[max(level - (variantCount - $0.count), 0)] }.joined(separator: separator)
     }
   }
 
@@ -207,18 +208,18 @@ extension NetworkSummary {
 
   /// Lists endpoints, abbreviating three or more consecutive replicas as a range such as `R0-R6`.
   private static func joinedNamesWithRanges(_ endpoints: [LinkEndpoint]) -> String {
-    var runs: [[LinkEndpoint]] = []
+    var consecutiveGroups: [[LinkEndpoint]] = []
     for endpoint in endpoints {
-      if !endpoint.isTwin, let previous = runs.last?.last, !previous.isTwin,
+      if !endpoint.isTwin, let previous = consecutiveGroups.last?.last, !previous.isTwin,
         case (.replica(let last), .replica(let next)) = (previous.principal, endpoint.principal),
         next.index == last.index + 1
       {
-        runs[runs.count - 1].append(endpoint)
+        consecutiveGroups[consecutiveGroups.count - 1].append(endpoint)
       } else {
-        runs.append([endpoint])
+        consecutiveGroups.append([endpoint])
       }
     }
-    return runs.map { $0.count < 3 ? joinedNames($0) : "\($0[0])-\($0[$0.count - 1])" }
+    return consecutiveGroups.map { $0.count < 3 ? joinedNames($0) : "\($0[0])-\($0[$0.count - 1])" }
       .joined(separator: " ")
   }
 }

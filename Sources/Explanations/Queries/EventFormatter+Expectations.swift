@@ -17,19 +17,21 @@ extension EventFormatter {
     case .among(_, let inner): return whyNot(inner, in: world)
     case .not(let inner): return whyTrue(inner, in: world)
     case .phase(let phase, let n, let expectedDigest, let scope):
-      let milestone = Milestone.allCases.first { $0.name == phase.name }
-      return whyNotReached(milestone, n, scope, condition, expectedDigest, in: world)
+      let targetPhase = Milestone.allCases.first { $0.name == phase.name }
+      return whyNotReached(targetPhase, n, scope, condition, expectedDigest, in: world)
     case .executed(let n, let expectedDigest, let scope):
       return whyNotReached(.executed, n, scope, condition, expectedDigest, in: world)
     case .tentative(let n, _, let scope), .rolledBack(let n, _, let scope):
       guard world.settings.executesTentatively else {
         return ["replicas execute tentatively only in a cluster with `tentative=on`"]
       }
-      guard n > .zero, let replica = failingReplica(condition, scope, in: world) else { return [] }
+      guard n > .zero, let replica = replicaToExplain(condition, scope, in: world) else {
+        return []
+      }
       return ["at \(replica): " + sentence(world.progress(of: n, at: replica))]
     case .accepted(let requestName, _): return answer(.client(requestName.client), in: world)
     case .view(let view, let scope), .changing(let view, let scope):
-      guard let replica = failingReplica(condition, scope, in: world),
+      guard let replica = replicaToExplain(condition, scope, in: world),
         let status = world.viewStatus(of: replica)
       else { return [] }
       let viewStatusText =
@@ -39,7 +41,7 @@ extension EventFormatter {
       let colon: String = reasonLines.isEmpty ? "" : ":"
       return ["\(replica) \(viewStatusText)\(colon)"] + reasonLines.map { "  " + $0 }
     case .stable(_, let scope):
-      guard let replica = failingReplica(condition, scope, in: world),
+      guard let replica = replicaToExplain(condition, scope, in: world),
         let replicaState = world.pbft(replica)
       else {
         return []
@@ -53,14 +55,14 @@ extension EventFormatter {
         "\(replica)'s last stable checkpoint is at \(replicaState.lowWatermark.label)\(checkpointNote ?? "")"
       ]
     case .value(let key, _, let scope):
-      guard let replica = failingReplica(condition, scope, in: world) else { return [] }
+      guard let replica = replicaToExplain(condition, scope, in: world) else { return [] }
       let value = world.state(of: replica).store[key]
       return [
         "\(replica) has \(value.map { "\(key) = \(quotedIfNeeded($0))" } ?? "no value for \(key)")"
       ]
     case .refused(let rule, let scope):
-      let otherVerdictConditions: [Condition] = [.nothingNew(rule, scope), .notYet(rule, scope)]
-      return otherVerdictConditions.filter(world.holds).map {
+      let alternativeConditions: [Condition] = [.nothingNew(rule, scope), .notYet(rule, scope)]
+      return alternativeConditions.filter(world.holds).map {
         "the rule gave a verdict other than `refused`; write `\($0.text)` instead"
       }
     case .measure, .notYet, .nothingNew, .acceptedRule, .sent, .contains, .disk, .crashed, .faulty,
@@ -78,7 +80,8 @@ extension EventFormatter {
     _ milestone: Milestone?, _ n: SequenceNumber, _ scope: Scope, _ condition: Condition,
     _ expectedDigest: DigestName?, in world: World
   ) -> [String] {
-    guard let milestone, n > .zero, let replica = failingReplica(condition, scope, in: world) else {
+    guard let milestone, n > .zero, let replica = replicaToExplain(condition, scope, in: world)
+    else {
       return []
     }
     if expectedDigest != nil, world.hasReached(milestone, n, at: replica) {
@@ -91,7 +94,8 @@ extension EventFormatter {
 
   /// Returns the replica that `scope` names, or else the first correct replica at which the
   /// condition is false; nil if there is no such replica.
-  private func failingReplica(_ condition: Condition, _ scope: Scope, in world: World) -> ReplicaID?
+  private func replicaToExplain(_ condition: Condition, _ scope: Scope, in world: World)
+    -> ReplicaID?
   {
     if case .replica(let replica) = scope {
       return replica.index < world.machines.count ? replica : nil
@@ -105,10 +109,10 @@ extension EventFormatter {
     case .violated(let invariant):
       return world.violations(of: invariant).first.map { [sentence($0)] } ?? []
     case .phase(let phase, let n, _, .replica(let replica)) where n > .zero:
-      guard let milestone = Milestone.allCases.first(where: { $0.name == phase.name }),
-        world.hasReached(milestone, n, at: replica)
+      guard let targetPhase = Milestone.allCases.first(where: { $0.name == phase.name }),
+        world.hasReached(targetPhase, n, at: replica)
       else { return [] }
-      return answer(.replicaPhase(replica, milestone, n), in: world)
+      return answer(.replicaPhase(replica, targetPhase, n), in: world)
     case .executed(let n, _, .replica(let replica)) where n > .zero:
       return answer(.replicaPhase(replica, .executed, n), in: world)
     case .and(let left, _): return whyTrue(left, in: world)
@@ -124,18 +128,18 @@ extension EventFormatter {
   ///
   /// A replica's view, last executed sequence number and low watermark never decrease (§4.2, §4.3,
   /// §4.4), except after a restart with an empty disk.
-  package func whyUnreachable(_ condition: Condition, in world: World) -> String? {
+  package func whyNoLongerPossible(_ condition: Condition, in world: World) -> String? {
     if !world.supports(.inspection) || world.holds(condition) { return nil }
     switch condition {
     case .and(let left, let right):
-      return whyUnreachable(left, in: world) ?? whyUnreachable(right, in: world)
+      return whyNoLongerPossible(left, in: world) ?? whyNoLongerPossible(right, in: world)
     case .or(let left, let right):
-      guard whyUnreachable(right, in: world) != nil else { return nil }
-      return whyUnreachable(left, in: world)
-    case .measure(let measure, let relation, let targetValue, let scope) where relation != .atLeast:
+      guard whyNoLongerPossible(right, in: world) != nil else { return nil }
+      return whyNoLongerPossible(left, in: world)
+    case .measure(let quantity, let relation, let targetValue, let scope) where relation != .atLeast:
       return blockingReason(scope, in: world) { summary in
         let (currentValue, targetText) =
-          switch measure {
+          switch quantity {
           case .executed: (summary.lastExecuted.number, "seq \(targetValue)")
           case .view, .changing: (summary.view.number, "view \(View(targetValue).name)")
           case .stable:

@@ -7,11 +7,11 @@ internal import Simulation
 extension EventFormatter {
   /// Describes a reason for waiting that arises from MACs or an optimisation; nil for any other
   /// reason.
-  func optimisationClause(_ fact: Reason.Fact) -> String? {
-    replyClause(fact) ?? executionClause(fact) ?? macClause(fact)
+  func describeOptimisationDelay(_ fact: Reason.Fact) -> String? {
+    describeReplyDelay(fact) ?? describeExecutionDelay(fact) ?? describeMACDelay(fact)
   }
 
-  private func replyClause(_ fact: Reason.Fact) -> String? {
+  private func describeReplyDelay(_ fact: Reason.Fact) -> String? {
     switch fact {
     case .replyQuorum(let cause):
       let causeText: String =
@@ -25,8 +25,8 @@ extension EventFormatter {
     case .mixedViews(let client, let views):
       return "\(client) has tentative replies from views \(Self.list(views.map(\.name))), and only "
         + "those of one view count together"
-    case .otherResult(let replica, let readOtherKeyVersion):
-      return readOtherKeyVersion
+    case .otherResult(let replica, let isVersionMismatch):
+      return isVersionMismatch
         ? "\(replica) has read the same value from another version of the key, which does not match"
         : "\(replica) has replied with a different result"
     case .fullResult(let client, let replier, let isFullResultWrong):
@@ -58,7 +58,7 @@ extension EventFormatter {
     }
   }
 
-  private func executionClause(_ fact: Reason.Fact) -> String? {
+  private func describeExecutionDelay(_ fact: Reason.Fact) -> String? {
     switch fact {
     case .tentative(let replica, let n):
       "\(replica) has executed \(n.label) only tentatively, and must still commit it"
@@ -71,7 +71,7 @@ extension EventFormatter {
     }
   }
 
-  private func macClause(_ fact: Reason.Fact) -> String? {
+  private func describeMACDelay(_ fact: Reason.Fact) -> String? {
     switch fact {
     case .unusableMAC(let kind, let author, let receiver, let problem):
       let causeText: String =
@@ -85,10 +85,10 @@ extension EventFormatter {
       return "\(request) has an invalid MAC for \(Self.list(replicas))"
     case .unverifiedRequest(let replica, let n, let currentCount, let requiredCount):
       return "\(replica) cannot verify the request in the PRE-PREPARE for \(n.label), and "
-        + vouchingClause(
+        + describeMissingPrepares(
           backupCount: currentCount - 1, missingCount: max(requiredCount - currentCount, 1))
     case .newViewWaits(let primary, let view, let obstacle):
-      return "\(primary), the primary of view \(view.name), \(verbPhrase(obstacle))"
+      return "\(primary), the primary of view \(view.name), \(describeObstacle(obstacle))"
         + voteCountDetails(obstacle)
     case .acknowledgements(let author, let primary, let currentCount, let requiredCount):
       return
@@ -106,7 +106,7 @@ extension EventFormatter {
   /// many more PREPAREs are needed.
   ///
   /// The counts match those on the Quorums tab.
-  private func vouchingClause(backupCount: Int, missingCount: Int) -> String {
+  private func describeMissingPrepares(backupCount: Int, missingCount: Int) -> String {
     let vouchingReplicasText: String =
       backupCount == 0
       ? "the primary vouches"
@@ -119,12 +119,12 @@ extension EventFormatter {
 
   /// Describes why a new primary cannot send NEW-VIEW yet, as a verb phrase to follow the primary's
   /// name.
-  func verbPhrase(_ obstacle: NewViewObstacle) -> String {
+  func describeObstacle(_ obstacle: NewViewObstacle) -> String {
     switch obstacle {
     case .acknowledgements(let currentCount, let requiredCount):
       "has \(currentCount) of \(requiredCount) required acknowledged VIEW-CHANGEs"
     case .checkpoint: "cannot choose a checkpoint yet"
-    case .undecided(let sequenceTally, _, _): "cannot decide \(sequenceTally.sequence.label) yet"
+    case .undecided(let sequenceVotes, _, _): "cannot decide \(sequenceVotes.sequence.label) yet"
     case .missingBody(let n, let digest):
       "must fetch \(name(of: digest)) before it can re-propose it at \(n.label)"
     }
@@ -136,17 +136,17 @@ extension EventFormatter {
   /// cannot choose which request to re-propose.
   func voteCountDetails(_ obstacle: NewViewObstacle) -> String {
     switch obstacle {
-    case .checkpoint(let requiredHolderCount, let quorum):
+    case .checkpoint(let requiredReplicaCount, let quorum):
       return
-        ": none is both held by \(requiredHolderCount) replicas and not yet passed by \(quorum)"
-    case .undecided(let sequenceTally, let requiredSupporterCount, let quorum):
+        ": none is both held by \(requiredReplicaCount) replicas and not yet passed by \(quorum)"
+    case .undecided(let sequenceVotes, let requiredSupporterCount, let quorum):
       var unmetThresholdTexts: [String] = []
-      for candidate in sequenceTally.candidates {
+      for candidate in sequenceVotes.candidates {
         let candidateText: String =
           "\(name(of: candidate.entry.digest)) (view \(candidate.entry.view.name))"
-        if candidate.vouchingReplicas.count < requiredSupporterCount {
+        if candidate.prePreparedReplicas.count < requiredSupporterCount {
           unmetThresholdTexts.append(
-            "\(candidate.vouchingReplicas.count) of \(requiredSupporterCount) required replicas vouch for \(candidateText)"
+            "\(candidate.prePreparedReplicas.count) of \(requiredSupporterCount) required replicas vouch for \(candidateText)"
           )
         }
         if candidate.nonConflictingReplicas.count < quorum {
@@ -156,7 +156,7 @@ extension EventFormatter {
         }
       }
       unmetThresholdTexts.append(
-        "\(sequenceTally.unpreparedReplicas.count) of \(quorum) required replicas allow null")
+        "\(sequenceVotes.unpreparedReplicas.count) of \(quorum) required replicas allow null")
       return ": " + unmetThresholdTexts.joined(separator: "; ")
     case .acknowledgements, .missingBody: return ""
     }

@@ -38,7 +38,7 @@ extension EventFormatter {
       "\(replica) has \(Self.tallyText(receivedCount, of: requiredCount, .viewChange))"
     case .election(let kind, _, let replica, let receivedCount, let requiredCount):
       "\(replica) has \(Self.tallyText(receivedCount, of: requiredCount, kind))"
-    case .newViewWaits(let primary, _, let obstacle): "\(primary) \(verbPhrase(obstacle))"
+    case .newViewWaits(let primary, _, let obstacle): "\(primary) \(describeObstacle(obstacle))"
     default: clause(fact, under: nil)
     }
   }
@@ -82,7 +82,7 @@ extension EventFormatter {
     {
       return appendClauses(of: reason.causes[0], under: parent, depth: depth, to: &clauses)
     }
-    var text = clause(reason.fact, under: parent) + sufficientVotersSuffix(reason)
+    var text = clause(reason.fact, under: parent) + possibleVotersHint(reason)
     if let suggestedCommand = reason.remedy, Self.isWorthSuggesting(suggestedCommand) {
       text += " (try `\(suggestedCommand.text)`)"
     }
@@ -105,7 +105,7 @@ extension EventFormatter {
 
   /// Returns a suffix such as `; any 2 of R0, R1 and R3 would be enough` if only some of the
   /// missing votes are needed.
-  private func sufficientVotersSuffix(_ reason: Reason) -> String {
+  private func possibleVotersHint(_ reason: Reason) -> String {
     let missingCount: Int
     var recipient: ReplicaID?
     var causes = reason.causes
@@ -167,7 +167,7 @@ extension EventFormatter {
     case .recovering(let replica): "\(replica) is recovering its state"
     case .misbehaves(let replica, let fault): "\(replica) \(misbehaviourPhrase(fault))"
     case .timer(let owner, let name, let expiryTime):
-      "\(owner)'s \(name.keyword) timer expires at \(seconds(expiryTime))"
+      "\(owner)'s \(name.keyword) timer expires at \(secondsText(expiryTime))"
     case .noTimer(let owner, let name, let idleReason): inactiveTimerClause(owner, name, idleReason)
     case .nothingRequested: "no client has sent another request"
     case .ruleOff(let rule): "the rule \(rule.name) is disabled"
@@ -183,9 +183,9 @@ extension EventFormatter {
     case .election(let kind, let view, let replica, let receivedCount, let requiredCount):
       "\(primaryPhrase(replica, view)) has \(Self.tallyText(receivedCount, of: requiredCount, kind))"
     case .split: "the link faults prevent any new request from committing"
-    case .next(let eventTime): "the next event is at \(seconds(eventTime))"
+    case .next(let eventTime): "the next event is at \(secondsText(eventTime))"
     case .viewChanges, .notAsked, .elsewhere, .awaitsNewView, .fewActive: viewChangeClause(fact)
-    default: optimisationClause(fact) ?? sequenceNumberClause(fact)
+    default: describeOptimisationDelay(fact) ?? sequenceNumberClause(fact)
     }
   }
 
@@ -213,7 +213,7 @@ extension EventFormatter {
         + "seq \(lastExecutedSequence.number + windowSize)"
     case .transfer(let replica, let n, let source, let attempt):
       "\(replica) is fetching the state at \(n.label) from \(source)"
-        + (attempt == 1 || settings.usesLegacy(.fetchingStateFromOneReplica)
+        + (attempt == 1 || settings.emulates(.fetchingStateFromOneReplica)
           ? "" : " or any other holder")
         + " (attempt \(attempt))"
     case .outdated(let replica, let n, let checkpoint, let checkpointHolder, let isCheckpointKnown):
@@ -243,7 +243,7 @@ extension EventFormatter {
   }
 
   private func primaryPhrase(_ primary: ReplicaID, _ view: View) -> String {
-    "\(primary), the \(terms.termForViewLeader) of \(label(view)),"
+    "\(primary), the \(terms.viewOwnerNoun) of \(label(view)),"
   }
 
   private func viewStatusClause(_ replica: ReplicaID, _ view: View, _ isActive: Bool) -> String {
@@ -304,7 +304,7 @@ extension EventFormatter {
       ? "\(from)'s \(kind.rawValue)" : "\(kind.rawValue) from \(from) to \(to)"
     return switch problem {
     case .copy(.onItsWay(let arrivalTime), let id):
-      "\(message) (#\(id ?? 0)) arrives at \(seconds(arrivalTime))"
+      "\(message) (#\(id ?? 0)) arrives at \(secondsText(arrivalTime))"
     case .copy(.held, let id): "\(message) (#\(id ?? 0)) is held back"
     case .copy(.judged(let result), _): "\(message) was rejected: \(sentence(result))"
     case .copy: "\(message) is lost"

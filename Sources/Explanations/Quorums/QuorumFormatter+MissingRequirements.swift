@@ -39,16 +39,16 @@ extension QuorumFormatter {
     case .checkpointState(let checkpoint):
       return
         "is fetching the state at checkpoint \(checkpoint.number), because the other replicas have discarded the messages up to it"
-    case .discarded(let proof):
+    case .coveredByCheckpoint(let proof):
       let signers = proof.checkpoints.map(\.replica).sorted().map(\.description)
       return
         "has discarded its messages for \(n.label), because checkpoint \(proof.sequence.number) is stable, "
         + "with CHECKPOINTs from \(signers.joined(separator: ", ")) (section 4.3)"
-    case .executedOtherDigest(let executedDigest):
+    case .executedDifferentBatch(let executedDigest):
       return
         "executed \(requestLabel(executedDigest)) at \(n.label), although it has now accepted \(acceptedRequestLabel)"
     case .nothing: return executedText
-    case .checkpoints:
+    case .checkpointVotes:
       return
         "\(executedText) and has \(column.checkpoints.have) of \(requirement(.stable).effectiveCount) "
         + "CHECKPOINTs for \(table.checkpoint.label)"
@@ -84,7 +84,7 @@ extension QuorumFormatter {
     case .newView(let view):
       return
         "has committed \(acceptedRequestLabel) and is waiting for the NEW-VIEW for view \(view.name)"
-    case .lowerSequence(let lowerSequence):
+    case .earlierExecution(let lowerSequence):
       return "has committed \(n.label) but must execute \(lowerSequence.label) first (section 4.2)"
     }
   }
@@ -166,7 +166,7 @@ extension QuorumFormatter {
         ? formatter.rejectionLabel(by: result.rule) : "arrived too late"
     // A withheld message was never sent, so it is not described as lost.
     case .lost(.withheld): "withheld"
-    case .lost(let loss): "lost, \(formatter.briefLossReason(loss))"
+    case .lost(let lossReason): "lost, \(formatter.briefLossReason(lossReason))"
     case .unsent, .gone, .unknown: "not sent"
     }
   }
@@ -177,7 +177,8 @@ extension QuorumFormatter {
     switch cause {
     case .crashed: "crashed"
     case .misbehaves: "faulty"
-    case .connectedToOtherCopy: "connected to \(column.replica)\(column.isTwin ? "" : "'") only"
+    case .connectedToOtherReplicaCopy:
+      "connected to \(column.replica)\(column.isTwin ? "" : "'") only"
     case .acceptedOtherDigest(let digest): "accepted \(requestLabel(digest))"
     case .lost:
       voteStatus.kind == .checkpoint

@@ -12,29 +12,29 @@ extension QuorumFormatter {
   /// Returns nil for basic PBFT, because this text is only for clusters that use an optimisation
   /// from §5.
   package func summary(of row: ReplyRow) -> String? {
-    guard let countedReplies = row.countedReplies else { return nil }
+    guard let quorumProgress = row.countedReplies else { return nil }
     let tallyText: String =
-      "\(row.request) has \(min(row.tally.have, countedReplies.requiredCount)) of \(requirementText(countedReplies))"
-    guard !row.isAccepted, countedReplies.hasOnlyDigests else { return tallyText }
+      "\(row.request) has \(min(row.tally.have, quorumProgress.requiredCount)) of \(requirementText(quorumProgress))"
+    guard !row.isAccepted, quorumProgress.hasOnlyDigests else { return tallyText }
     return tallyText + ", but only digests, so it still needs the result itself"
   }
 
   /// Explains why a client does or does not count a reply under the optimisations of §5.1.
   ///
   /// Returns nil if the explanation is the same as in basic PBFT.
-  func sentence(_ status: VoteStatus, in row: ReplyRow, named reply: String) -> String? {
-    guard let countedReplies = row.countedReplies else { return nil }
+  func replyExplanation(_ status: VoteStatus, in row: ReplyRow, named reply: String) -> String? {
+    guard let quorumProgress = row.countedReplies else { return nil }
     let client: ClientID = row.request.client
     switch status.state {
-    case .counts: return "\(client) counts the \(reply) towards \(requirementText(countedReplies))"
+    case .counts: return "\(client) counts the \(reply) towards \(requirementText(quorumProgress))"
     case .otherDigest:
       guard let senderReply = row.replies[status.sender.index],
-        countedReplies.replies.contains(where: senderReply.hasSameResult)
+        quorumProgress.replies.contains(where: senderReply.hasSameResult)
       else { return nil }
       let reason: String =
         row.isReadOnlyRequest
         ? "it reports another write of the key than the other answers"
-        : countedReplies.quorumRule == .tentativeQuorum
+        : quorumProgress.quorumRule == .tentativeQuorum
           ? "the other tentative replies are not from view \(senderReply.view.name)"
           : "the committed replies are enough"
       return "\(client) has the \(reply) but does not count it, because \(reason)"
@@ -49,15 +49,15 @@ extension QuorumFormatter {
   }
 
   /// Describes the reply quorum, as in `3 replies needed (2f + 1 in one view)`.
-  private func requirementText(_ countedReplies: ReplyQuorumProgress) -> String {
+  private func requirementText(_ quorumProgress: ReplyQuorumProgress) -> String {
     let formula: String =
-      world.rulesOff.contains(countedReplies.quorumRule)
-      ? "rule \(countedReplies.quorumRule.name) is disabled"
-      : countedReplies.cluster.replacingFormulas(
-        in: countedReplies.quorumRule == .replyQuorum ? "f + 1" : "2f + 1")
+      world.rulesOff.contains(quorumProgress.quorumRule)
+      ? "rule \(quorumProgress.quorumRule.name) is disabled"
+      : quorumProgress.cluster.replacingFormulas(
+        in: quorumProgress.quorumRule == .replyQuorum ? "f + 1" : "2f + 1")
     let requiresSameView: Bool =
-      countedReplies.quorumRule == .tentativeQuorum && !world.rulesOff.contains(.tentativeSameView)
+      quorumProgress.quorumRule == .tentativeQuorum && !world.rulesOff.contains(.tentativeSameView)
     return
-      "\(countedReplies.requiredCount) replies needed (\(formula)\(requiresSameView ? " in one view" : ""))"
+      "\(quorumProgress.requiredCount) replies needed (\(formula)\(requiresSameView ? " in one view" : ""))"
   }
 }

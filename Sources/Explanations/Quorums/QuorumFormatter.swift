@@ -26,7 +26,8 @@ package struct QuorumFormatter: Sendable {
       voteStatus.kind == .checkpoint ? "" : " \(voteStatus.view ?? column.view)"
     let digestText =
       voteStatus.digest.map {
-        formatter.isMadeUp($0) ? " for \(formatter.phrase(for: $0))" : " \(requestLabel($0))"
+        formatter.isUnproposedBogusDigest($0)
+          ? " for \(formatter.phrase(for: $0))" : " \(requestLabel($0))"
       } ?? ""
     let ownerPhrase = voteStatus.isOwn ? "its own" : "\(voteStatus.sender)'s"
     let voteText = "\(ownerPhrase) \(voteStatus.kind.rawValue)\(viewText) \(n.label)\(digestText)"
@@ -120,7 +121,9 @@ package struct QuorumFormatter: Sendable {
       (senderReply?.kind == .tentative ? "tentative " : "")
       + (senderReply?.isDigest == true ? "digest " : "")
     let replyText = "\(kindPrefix)REPLY\(resultText) from \(voteStatus.sender) for \(request)"
-    if let row, let sentence = sentence(voteStatus, in: row, named: replyText) { return sentence }
+    if let row, let sentence = replyExplanation(voteStatus, in: row, named: replyText) {
+      return sentence
+    }
     switch voteStatus.state {
     case .counts:
       let requiredCount = world.settings.voteThresholds.replies

@@ -16,7 +16,7 @@ extension EventFormatter {
     var ignored: String = "the message contains nothing new"
     /// Short versions of the rejection reason, longest first, so that a table can pick one that
     /// fits.
-    var briefRejections: [String] = []
+    var shortRejectionReasons: [String] = []
   }
 
   /// Describes a protocol rule's verdict in one sentence.
@@ -54,6 +54,6 @@ extension EventFormatter {
   ///
   /// The descriptions are alternatives, ordered from longest to shortest.
   package func briefReasons(rejectedBy rule: Rule) -> [String] {
-    sentences(of: rule, RuleValueFormatter(values: .none, formatter: self)).briefRejections
+    sentences(of: rule, RuleValueFormatter(values: .none, formatter: self)).shortRejectionReasons
   }
 }

@@ -31,10 +31,10 @@ extension EventFormatter {
       "\(name(of: entry.batch.digest)) at \(entry.sequence.label) in \(label(entry.ballot))"
         + (entry.isChosen ? " (chosen)" : "")
     case .end(let n): "the end of its log (\(n.label))"
-    case .view(let view, let isNormal, _):
+    case .view(let view, let hasEnteredView, _):
       `protocol`.hasBallots
         ? "its promise for ballot \(view.name)"
-        : "its \(isNormal ? "entry into" : "change to") \(label(view))"
+        : "its \(hasEnteredView ? "entry into" : "change to") \(label(view))"
     case .executed(let n): "its execution of \(n.label)"
     case .recovery(let nonce): "its recovery nonce \(nonce)"
     }
@@ -68,36 +68,36 @@ extension EventFormatter {
       "\(name(of: entry.batch.digest)) at \(entry.sequence) \(entry.ballot)"
         + (entry.isChosen ? ", chosen" : "")
     case .end(let n): "that its log ends at \(n)"
-    case .view(let view, let isNormal, _):
+    case .view(let view, let hasEnteredView, _):
       `protocol`.hasBallots
-        ? "its promise of ballot \(view.name)" : "\(isNormal ? "" : "its change to ")\(view)"
+        ? "its promise of ballot \(view.name)" : "\(hasEnteredView ? "" : "its change to ")\(view)"
     case .executed(let n): "its execution of \(n)"
     case .recovery(let nonce): "its recovery \(nonce)"
     }
   }
 
   /// Describes how a restarted replica contradicts a message that it sent before the restart.
-  func contradiction(_ violation: Violation) -> String {
-    guard let earlierWitness = violation.witnesses.first,
-      let laterWitness = violation.witnesses.last
+  func contradictionDescription(_ violation: Violation) -> String {
+    guard let earlierEvidence = violation.witnesses.first,
+      let laterEvidence = violation.witnesses.last
     else {
       return ""
     }
-    let replica = earlierWitness.replica
-    if violation.contradictingMessageKind == .viewChange, let digest = earlierWitness.digest {
+    let replica = earlierEvidence.replica
+    if violation.contradictingMessageKind == .viewChange, let digest = earlierEvidence.digest {
       return "\(replica) omits \(name(of: digest)) from Q, although it pre-prepared it before"
     }
     if let kind = violation.contradictingMessageKind {
       let earlierContent =
-        earlierWitness.digest.map(name(of:)) ?? earlierWitness.result.map(quotedIfNeeded)
+        earlierEvidence.digest.map(name(of:)) ?? earlierEvidence.result.map(quotedIfNeeded)
         ?? "nothing"
       let laterContent =
-        laterWitness.digest.map(name(of:)) ?? laterWitness.result.map(quotedIfNeeded) ?? "nothing"
-      let answeredRequestText = kind == .reply ? violation.request.map { " to \($0)" } ?? "" : ""
+        laterEvidence.digest.map(name(of:)) ?? laterEvidence.result.map(quotedIfNeeded) ?? "nothing"
+      let requestSuffix = kind == .reply ? violation.request.map { " to \($0)" } ?? "" : ""
       return
-        "\(replica) sent a different \(kind.rawValue)\(answeredRequestText) (\(earlierContent) before, \(laterContent) now)"
+        "\(replica) sent a different \(kind.rawValue)\(requestSuffix) (\(earlierContent) before, \(laterContent) now)"
     }
-    switch (earlierWitness.digest, laterWitness.digest) {
+    switch (earlierEvidence.digest, laterEvidence.digest) {
     case (let earlierDigest?, let laterDigest?):
       return
         "\(replica) supports \(name(of: laterDigest)), although it supported \(name(of: earlierDigest)) before"

@@ -11,17 +11,17 @@ extension EventFormatter {
       return VerdictSentences(
         accepted: "the named sender authenticated the message",
         refused: "the receiver finds no valid MAC or signature from the named sender",
-        briefRejections: ["bad MAC"])
+        shortRejectionReasons: ["bad MAC"])
     case .authentic:
       return VerdictSentences(
         accepted: "the named sender signed the message",
         refused: "the message is not signed with the named sender's key",
-        briefRejections: ["bad signature", "not signed"])
+        shortRejectionReasons: ["bad signature", "not signed"])
     case .knownSender:
       return VerdictSentences(
         accepted: "\(facts.replicaText) belongs to this cluster",
         refused: "\(facts.replicaText) is not a replica or client of this cluster",
-        briefRejections: ["unknown sender", "not a member"])
+        shortRejectionReasons: ["unknown sender", "not a member"])
     case .clusterSize:
       return VerdictSentences(
         accepted:
@@ -39,27 +39,27 @@ extension EventFormatter {
     case .requestFresh:
       let lastTimestampText = facts.lastTimestampText
       let timestampText = facts.timestampText
-      let staleText =
+      let oldTimestampReason =
         facts[.lastTimestamp] == nil
         ? "\(timestampText) is not new" : "\(timestampText) is not above \(lastTimestampText)"
       return VerdictSentences(
         accepted:
           "the request with \(timestampText) was already executed, so the replica resends its reply",
-        refused: staleText,
+        refused: oldTimestampReason,
         ignored: "\(facts.timestampText) is not above \(facts.lastTimestampText)",
-        briefRejections: ["old request"])
+        shortRejectionReasons: ["old request"])
     case .requestNewest:
       let timestampText = facts.timestampText
-      let waitingRequest =
+      let pendingRequestText =
         facts[.heldTimestamp].map { "a request with timestamp \($0)" } ?? "a request"
       return VerdictSentences(
         accepted: "\(timestampText) is the client's newest",
         refused:
-          "the client already has \(waitingRequest) waiting, and \(timestampText) is not newer",
+          "the client already has \(pendingRequestText) waiting, and \(timestampText) is not newer",
         ignored: facts[.heldTimestamp] == facts[.timestamp]
           ? "this request is already waiting"
           : "the client already has a newer request waiting, with timestamp "
-            + "\(facts[.heldTimestamp] ?? 0)", briefRejections: ["old request"])
+            + "\(facts[.heldTimestamp] ?? 0)", shortRejectionReasons: ["old request"])
     case .requestAtPrimary:
       return VerdictSentences(
         accepted: "the \(terms.primary) proposes the request as \(facts.sequenceText)",
@@ -69,24 +69,24 @@ extension EventFormatter {
         }
           ?? "only the \(terms.primary) assigns sequence numbers")
     case .relayRequest:
-      let primaryText =
+      let primaryName =
         RuleValueFormatter.replicaName(facts[.replica]).map { "the primary \($0)" } ?? "the primary"
       return VerdictSentences(
-        accepted: "the backup forwards the request to \(primaryText)",
-        buffered: "the backup keeps the request and does not forward it to \(primaryText)",
+        accepted: "the backup forwards the request to \(primaryName)",
+        buffered: "the backup keeps the request and does not forward it to \(primaryName)",
         refused: "the receiver is the primary, so it does not forward the request")
     case .requestDuringViewChange:
       return VerdictSentences(
         buffered: "a view change is in progress, so the request waits for the new view",
         refused: "a view change is in progress, so the request is dropped",
-        briefRejections: ["changing \(terms.view)"])
+        shortRejectionReasons: ["changing \(terms.view)"])
     case .flowControl:
-      let waitingText =
+      let waitReason =
         "the request waits, as no sequence number is free within \(facts.flowControlWindowText) and \(facts.highWatermarkText)"
       return VerdictSentences(
         accepted:
           "\(facts.sequenceText) is within the window of requests in progress and not above \(facts.highWatermarkText)",
-        buffered: waitingText, refused: waitingText)
+        buffered: waitReason, refused: waitReason)
     case .assignNumber:
       return VerdictSentences(
         accepted: "the primary assigns \(facts.sequenceText) and multicasts a PRE-PREPARE",
@@ -107,58 +107,59 @@ extension EventFormatter {
       return VerdictSentences(
         refused:
           "the receiver is changing views and accepts no PRE-PREPARE, PREPARE or COMMIT until the "
-          + "NEW-VIEW", briefRejections: ["changing \(terms.view)"])
+          + "NEW-VIEW", shortRejectionReasons: ["changing \(terms.view)"])
     case .sameView:
       return VerdictSentences(
         buffered: "the receiver missed the start of \(facts.viewText), so it asks for the log",
-        refused: facts.viewMismatchReason, briefRejections: ["wrong \(terms.view)"])
+        refused: facts.viewMismatchReason, shortRejectionReasons: ["wrong \(terms.view)"])
     case .higherViewKept:
       return VerdictSentences(
         buffered: "\(facts.viewMismatchReason), so it buffers the message",
         refused: "\(facts.viewMismatchReason), so it drops the message",
-        briefRejections: ["later view"])
+        shortRejectionReasons: ["later view"])
     case .bufferBound:
       let limitText = facts[.need].map { "the limit is \($0)" } ?? "the buffer is full"
       return VerdictSentences(
         accepted: "the buffer has room for another message from a later view",
         refused:
           "the receiver has buffered \(facts.countText) of \(facts.replicaText)'s messages for later "
-          + "views, and \(limitText)", briefRejections: ["buffer full"])
+          + "views, and \(limitText)", shortRejectionReasons: ["buffer full"])
     case .withinWatermarks:
       return VerdictSentences(
         accepted: "\(facts.sequenceText) is within the watermarks",
         refused: facts.outsideWatermarksReason,
         ignored:
           "\(facts.sequenceText) is not above \(facts.lowWatermarkText), so a stable checkpoint covers it",
-        briefRejections: ["outside the watermarks", "out of range"])
+        shortRejectionReasons: ["outside the watermarks", "out of range"])
     case .oneVote:
-      let sequenceSuffix = facts[.n].map { " for seq \($0)" } ?? ""
+      let sequenceNumberClause = facts[.n].map { " for seq \($0)" } ?? ""
       return VerdictSentences(
         refused:
-          "\(facts.replicaText) has already voted\(sequenceSuffix), and only its first vote counts",
+          "\(facts.replicaText) has already voted\(sequenceNumberClause), and only its first vote counts",
         ignored: "\(facts.replicaText) has already sent the same vote",
-        briefRejections: ["second vote"]
+        shortRejectionReasons: ["second vote"]
       )
     case .fromPrimary:
-      let sentenceStart =
+      let actualPrimaryClause =
         RuleValueFormatter.replicaName(facts[.need]).map { "\($0) is" } ?? "another replica is"
       return VerdictSentences(
-        refused: "\(sentenceStart) the primary of \(facts.viewText), not \(facts.replicaText)",
-        briefRejections: ["not from the primary", "wrong sender"])
+        refused:
+          "\(actualPrimaryClause) the primary of \(facts.viewText), not \(facts.replicaText)",
+        shortRejectionReasons: ["not from the primary", "wrong sender"])
     case .digestMatches:
       return VerdictSentences(
         refused:
           "the PRE-PREPARE gives digest \(facts.digestText(.offered)), but its requests have digest "
-          + "\(facts.digestText(.held))", briefRejections: ["wrong digest"])
+          + "\(facts.digestText(.held))", shortRejectionReasons: ["wrong digest"])
     case .requestsAuthentic where settings.requestsUseMACs:
       return VerdictSentences(
         refused:
           "a request in the message has no valid MAC from \(facts.clientText) for the receiver",
-        briefRejections: ["request not authentic", "bad request"])
+        shortRejectionReasons: ["request not authentic", "bad request"])
     case .requestsAuthentic:
       return VerdictSentences(
         refused: "a request in the message is not signed by \(facts.clientText)",
-        briefRejections: ["request not authentic", "bad request"])
+        shortRejectionReasons: ["request not authentic", "bad request"])
     case .onePrePrepare:
       let acceptedRequestText: String =
         facts[.held] == nil ? "a different request" : facts.digestText(.held)
@@ -168,12 +169,12 @@ extension EventFormatter {
         refused:
           "the receiver has already accepted \(acceptedRequestText) for \(facts.sequenceText) in this view",
         ignored: "the receiver has already accepted this PRE-PREPARE for \(facts.sequenceText)",
-        briefRejections: ["second proposal", "conflicting"])
+        shortRejectionReasons: ["second proposal", "conflicting"])
     case .notFromPrimary:
       return VerdictSentences(
         refused:
           "\(facts.replicaText) is the primary of \(facts.viewText), and only backups send PREPAREs",
-        briefRejections: ["from the primary", "wrong sender"])
+        shortRejectionReasons: ["from the primary", "wrong sender"])
     case .prepareCounts:
       return VerdictSentences(
         accepted: facts.voteCountText(.prepares, "matching PREPAREs"),
@@ -188,7 +189,7 @@ extension EventFormatter {
           "the PRE-PREPARE for \(facts.sequenceText) has not arrived, so the vote is buffered",
         refused:
           "the PRE-PREPARE for \(facts.sequenceText) has not arrived, so the vote is dropped",
-        briefRejections: ["before the PRE-PREPARE", "too early"])
+        shortRejectionReasons: ["before the PRE-PREPARE", "too early"])
     case .voteForOtherDigest:
       return VerdictSentences(
         buffered:
@@ -224,13 +225,13 @@ extension EventFormatter {
     case .executeInOrder:
       let nextSequenceNote: String =
         facts[.executed].map { ", starting with \(SequenceNumber($0).next.label)" } ?? ""
-      let waitingText =
+      let waitReason =
         "\(facts.sequenceText) must wait for all lower sequence numbers to execute\(nextSequenceNote)"
       return VerdictSentences(
         accepted:
           "\(facts.sequenceText) is committed and all lower sequence numbers have been executed",
-        buffered: waitingText,
-        refused: waitingText)
+        buffered: waitReason,
+        refused: waitReason)
     case .exactlyOnce:
       return VerdictSentences(
         accepted: "\(facts.requestText) is executed for the first time",
@@ -241,12 +242,12 @@ extension EventFormatter {
       let request = facts[.timestamp].map { "the request with timestamp \($0)" } ?? "this request"
       return VerdictSentences(
         refused: "the client is not waiting for \(request)",
-        ignored: "the client already has its result", briefRejections: ["not awaited"])
+        ignored: "the client already has its result", shortRejectionReasons: ["not awaited"])
     case .oneReply:
       return VerdictSentences(
         refused: "\(facts.replicaText) has already replied, and only its first reply counts",
         ignored: "\(facts.replicaText) has already sent the same reply",
-        briefRejections: ["second reply"])
+        shortRejectionReasons: ["second reply"])
     case .replyQuorum:
       let quorumNote =
         facts.hasEnoughVotes ? ", \(facts.faultyVotersClause); the client accepts the result" : ""
@@ -263,12 +264,12 @@ extension EventFormatter {
       return VerdictSentences(
         accepted: "\(facts.sequenceText) is a multiple of \(intervalText)",
         refused: "\(facts.sequenceText) is not a multiple of \(intervalText)",
-        briefRejections: ["not at a checkpoint", "wrong seq"])
+        shortRejectionReasons: ["not at a checkpoint", "wrong seq"])
     case .checkpointNew:
       return VerdictSentences(
         ignored:
           "\(facts.sequenceText) is not above \(facts.lowWatermarkText), so a stable checkpoint covers it",
-        briefRejections: ["old checkpoint", "too old"])
+        shortRejectionReasons: ["old checkpoint", "too old"])
     case .checkpointCounts:
       return VerdictSentences(
         accepted: facts.voteCountText(.stable, "matching CHECKPOINTs for \(facts.sequenceText)"),
@@ -285,18 +286,18 @@ extension EventFormatter {
           + "not stable yet"
       )
     case .ownCheckpoint:
-      let waitingText =
+      let waitReason =
         "the replica has a checkpoint proof for \(facts.sequenceText) but has not executed that far"
       return VerdictSentences(
         accepted: "the replica has executed up to \(facts.sequenceText) itself",
-        buffered: waitingText,
-        refused: waitingText)
+        buffered: waitReason,
+        refused: waitReason)
     case .garbageCollection:
-      let lastDiscardedLabel: String = facts[.low].map { "seq \($0)" } ?? facts.sequenceText
+      let lowWatermarkLabel: String = facts[.low].map { "seq \($0)" } ?? facts.sequenceText
       let highWatermarkNote: String = facts[.high].map { " (H = \($0))" } ?? ""
       return VerdictSentences(
         accepted:
-          "the replica discards its log up to \(lastDiscardedLabel) and advances its watermarks\(highWatermarkNote)",
+          "the replica discards its log up to \(lowWatermarkLabel) and advances its watermarks\(highWatermarkNote)",
         refused:
           "\(facts.voteCountText(.stable, "matching CHECKPOINTs")), so the replica keeps its log")
     case .stateTransfer:
@@ -322,18 +323,18 @@ extension EventFormatter {
     case .dataWanted:
       return VerdictSentences(
         refused: "the receiver did not ask for this data",
-        ignored: "the receiver already has the data", briefRejections: ["not awaited"])
+        ignored: "the receiver already has the data", shortRejectionReasons: ["not awaited"])
     case .dataDigest:
       return VerdictSentences(
         accepted: "the data has the requested digest, \(facts.digestText(.held))",
         refused:
           "the data has digest \(facts.digestText(.offered)), not the requested \(facts.digestText(.held))",
-        briefRejections: ["wrong digest"])
+        shortRejectionReasons: ["wrong digest"])
     case .dataHeld:
       return VerdictSentences(
         accepted: "the receiver has the requested data for \(facts.sequenceText) and sends it",
         refused: "the receiver does not have the requested data for \(facts.sequenceText)",
-        briefRejections: ["not stored here", "not stored"])
+        shortRejectionReasons: ["not stored here", "not stored"])
     case .statusHelps:
       let ruleDisabledText =
         "the receiver resends nothing, because the rule \(rule.name) is disabled"
@@ -390,7 +391,7 @@ extension EventFormatter {
       return VerdictSentences(
         refused:
           "the message is for \(facts.viewText), but the receiver is already in \(facts.ownViewText)",
-        ignored: "\(facts.viewText) has already started", briefRejections: ["old view"])
+        ignored: "\(facts.viewText) has already started", shortRejectionReasons: ["old view"])
     case .viewChangeOnce:
       return VerdictSentences(
         refused:
@@ -400,7 +401,7 @@ extension EventFormatter {
           ? "\(facts.replicaText) has already sent the same VIEW-CHANGE"
           : "\(facts.replicaText) has since sent VIEW-CHANGE for "
             + "\(facts.viewLabel(.heldView) ?? "a later view")",
-        briefRejections: ["second VIEW-CHANGE", "conflicting"])
+        shortRejectionReasons: ["second VIEW-CHANGE", "conflicting"])
     case .stableProof:
       let requiredProofText = "\(facts.voteRequirement(.stable)) matching signed CHECKPOINTs"
       return VerdictSentences(
@@ -409,7 +410,7 @@ extension EventFormatter {
           "the checkpoint proof for \(facts.sequenceText) needs \(requiredProofText) but has \($0)"
         }
           ?? "the checkpoint proof for \(facts.sequenceText) lacks the required \(requiredProofText)",
-        briefRejections: ["invalid proof", "bad proof"])
+        shortRejectionReasons: ["invalid proof", "bad proof"])
     case .preparedProofs:
       let requiredProofText =
         "a signed PRE-PREPARE and \(facts.voteRequirement(.prepares)) matching signed PREPAREs"
@@ -422,7 +423,7 @@ extension EventFormatter {
             + "one per sequence number, within the watermarks, from an earlier view and proposed "
             + "by that view's primary"
           : "the prepared certificate for \(facts.sequenceText) is invalid, because it needs \(requiredProofText)",
-        briefRejections: ["invalid certificate", "bad proof"])
+        shortRejectionReasons: ["invalid certificate", "bad proof"])
     case .viewChangeCounts:
       let quorumNote = facts.hasEnoughVotes ? ", which is a quorum" : ""
       return VerdictSentences(
@@ -449,12 +450,13 @@ extension EventFormatter {
     case .newViewFromPrimary:
       return VerdictSentences(
         refused: "\(facts.replicaText) is not the primary of \(facts.viewText)",
-        briefRejections: ["not from the primary", "wrong sender"])
+        shortRejectionReasons: ["not from the primary", "wrong sender"])
     case .newViewCurrent:
       return VerdictSentences(
         refused:
           "the message is for \(facts.viewText), but the receiver is already in \(facts.ownViewText)",
-        ignored: "the receiver has already entered \(facts.viewText)", briefRejections: ["old view"]
+        ignored: "the receiver has already entered \(facts.viewText)",
+        shortRejectionReasons: ["old view"]
       )
     case .newViewQuorum:
       return VerdictSentences(
@@ -465,14 +467,14 @@ extension EventFormatter {
           ? "the NEW-VIEW includes an invalid or duplicate VIEW-CHANGE besides the \(facts.countText) "
             + "valid ones"
           : "\(facts.voteCountText(.newView, "valid VIEW-CHANGEs from different replicas")), too few for "
-            + "a NEW-VIEW", briefRejections: ["no valid quorum in V", "invalid V"])
+            + "a NEW-VIEW", shortRejectionReasons: ["no valid quorum in V", "invalid V"])
     case .newViewComputed:
       return VerdictSentences(
         accepted:
           "the NEW-VIEW's PRE-PREPAREs (O) follow from its VIEW-CHANGEs (V)\(sequenceRangeSuffix(facts))",
         refused:
           "the NEW-VIEW's PRE-PREPAREs (O) do not follow from its VIEW-CHANGEs (V)\(sequenceRangeSuffix(facts))",
-        briefRejections: ["O does not follow from V", "wrong O"])
+        shortRejectionReasons: ["O does not follow from V", "wrong O"])
     case .proofsInViewChange where settings.usesMACs:
       let countText: String = pluralised(facts[.have] ?? 1, "prepared digest")
       return VerdictSentences(
@@ -524,12 +526,12 @@ extension EventFormatter {
           + "\(facts.ownViewText)"
       )
     case .durableNewView:
-      let stateAfterRestart: String =
+      let restartOutcomeText: String =
         facts[.view] == facts[.ownView] ? "waiting for it again" : "back in \(facts.ownViewText)"
       return VerdictSentences(
         accepted: "the NEW-VIEW for \(facts.viewText) is on disk",
         refused:
-          "the NEW-VIEW for \(facts.viewText) was not on disk, so the replica is \(stateAfterRestart)"
+          "the NEW-VIEW for \(facts.viewText) was not on disk, so the replica is \(restartOutcomeText)"
       )
     case .durableCheckpoint:
       return VerdictSentences(
@@ -583,7 +585,8 @@ extension EventFormatter {
             + "above \(facts.sequenceText)",
         refused:
           "\(facts.sequenceText) is past the end of the current "
-          + "epoch\(facts[.high].map { " at seq \($0)" } ?? "")", briefRejections: ["wrong epoch"])
+          + "epoch\(facts[.high].map { " at seq \($0)" } ?? "")",
+        shortRejectionReasons: ["wrong epoch"])
     case .fillToCheckpoint:
       return VerdictSentences(
         accepted:
@@ -603,18 +606,18 @@ extension EventFormatter {
           + "this replica"
       )
     case .sameEpoch:
-      let epochMismatch =
+      let epochMismatchReason =
         RuleValueFormatter.replicaName(facts[.replica]).map {
           "\($0) is not a member in this epoch"
         }
         ?? "the receiver is in \(facts.ownViewText), and \(facts.viewText) belongs to a different epoch"
       return VerdictSentences(
         accepted: "from \(facts.viewText) onwards, only votes from members of the new epoch count",
-        buffered: "\(epochMismatch), so the receiver asks for proof of the new membership",
-        refused: epochMismatch,
+        buffered: "\(epochMismatchReason), so the receiver asks for proof of the new membership",
+        refused: epochMismatchReason,
         ignored:
           "the epoch of \(facts.viewText) has ended, and the sequence number is already decided",
-        briefRejections: ["wrong epoch"])
+        shortRejectionReasons: ["wrong epoch"])
     case .epochProof:
       let tallyText = facts.voteCountText(.stable, "CHECKPOINTs from the previous members")
       return VerdictSentences(
@@ -622,7 +625,7 @@ extension EventFormatter {
         buffered: "\(tallyText), but the receiver can still execute \(facts.sequenceText) itself",
         refused: "\(tallyText), so the membership of \(facts.viewText) is not proven",
         ignored: "the receiver has already reached \(facts.viewText)",
-        briefRejections: ["invalid proof", "bad proof"])
+        shortRejectionReasons: ["invalid proof", "bad proof"])
     case .stayUntilTakenOver:
       let tallyText = facts.voteCountText(.quorum, "new members")
       return VerdictSentences(
@@ -632,13 +635,13 @@ extension EventFormatter {
       return VerdictSentences(
         accepted: "the replica erases its key for the epoch before \(facts.viewText)",
         refused: "the replica needs its key until the next epoch starts",
-        briefRejections: ["old key"])
+        shortRejectionReasons: ["old key"])
     case .repliesOfEpoch:
       return VerdictSentences(
         accepted: "from \(facts.viewText) onwards, the client counts only replies from that epoch",
         refused:
           "the reply is not from a member of the client's epoch (the reply is for \(facts.viewText), "
-          + "and the client is in \(facts.ownViewText))", briefRejections: ["wrong epoch"])
+          + "and the client is in \(facts.ownViewText))", shortRejectionReasons: ["wrong epoch"])
     case .clientOrder:
       return VerdictSentences(
         accepted: "\(facts.requestText) is the client's next request",
@@ -651,14 +654,14 @@ extension EventFormatter {
         accepted: "the client is within its limit of outstanding requests",
         refused:
           "\(facts.timestampText) is more than \(facts[.need] ?? 1) above \(facts.lastTimestampText)",
-        briefRejections: ["too far ahead"])
+        shortRejectionReasons: ["too far ahead"])
     case .clockNear:
       let (clock, receiverClock) = (facts[.clock] ?? 0, facts[.ownClock] ?? 0)
       return VerdictSentences(
         accepted: "the primary's clock is close to the receiver's clock",
         refused:
           "the primary's clock shows \(clock) ms, but the receiver's clock shows \(receiverClock) ms",
-        briefRejections: ["clock too far off", "wrong clock"])
+        shortRejectionReasons: ["clock too far off", "wrong clock"])
     case .clockOnce:
       return VerdictSentences(
         accepted:
@@ -677,7 +680,7 @@ extension EventFormatter {
           + "for other replicas to acknowledge it",
         refused:
           "\(forwarderName) forwarded the message, but a message with MACs counts only if it comes "
-          + "from its author", briefRejections: ["forwarded"])
+          + "from its author", shortRejectionReasons: ["forwarded"])
     case .keyCurrent:
       let (usedKeyLabel, currentKeyLabel): (String, String) = (
         facts.macKeyText(.have), facts.macKeyText(.need)
@@ -690,7 +693,7 @@ extension EventFormatter {
           "\(facts.replicaText) used \(usedKeyLabel), but the receiver has changed to \(currentKeyLabel), so it "
           + "resends its NEW-KEY",
         ignored: "the receiver already has this key or a later one from \(facts.replicaText)",
-        briefRejections: ["old key"])
+        shortRejectionReasons: ["old key"])
     case .requestVouched:
       let tallyText: String = facts.voteCountText(.vouching, "replicas")
       let problem: String = "\(facts.clientText)'s MAC is invalid here"
@@ -708,7 +711,7 @@ extension EventFormatter {
       return VerdictSentences(
         accepted: "the claims in the VIEW-CHANGE are well formed",
         refused: malformedClaimSentence(facts),
-        briefRejections: ["outside the watermarks", "out of range"])
+        shortRejectionReasons: ["outside the watermarks", "out of range"])
     case .viewChangeAck:
       let tallyText: String = facts.countWithThreshold(
         "acknowledgement", of: "of \(facts.replicaText)'s VIEW-CHANGE")
@@ -779,11 +782,12 @@ extension EventFormatter {
       )
     case .tentativeQuorum:
       let tallyText: String = facts.voteCountText(.quorum, "matching replies")
-      let tooFewText: String = "\(tallyText), so the tentative result could still be rolled back"
+      let tooFewRepliesText: String =
+        "\(tallyText), so the tentative result could still be rolled back"
       return VerdictSentences(
         accepted: facts.hasEnoughVotes
-          ? "\(tallyText), which is enough for a tentative result" : tooFewText,
-        notYetSatisfied: tooFewText)
+          ? "\(tallyText), which is enough for a tentative result" : tooFewRepliesText,
+        notYetSatisfied: tooFewRepliesText)
     case .tentativeSameView:
       return VerdictSentences(
         accepted: "the tentative replies that count are all from one view",
@@ -805,13 +809,13 @@ extension EventFormatter {
           + "replicas for it",
         notYetSatisfied:
           "enough digests match, but the full result from \(replierName) has not arrived",
-        briefRejections: ["wrong digest"])
+        shortRejectionReasons: ["wrong digest"])
     case .onlyReads:
       return VerdictSentences(
         accepted: "\(facts.requestText) does not change the state",
         refused:
           "\(facts.requestText) must be ordered, so the replica does not answer it as a READ",
-        briefRejections: ["not read-only", "not a read"])
+        shortRejectionReasons: ["not read-only", "not a read"])
     case .readCommitted:
       return VerdictSentences(
         accepted: "the replica answers the READ without ordering it",
@@ -879,7 +883,7 @@ extension EventFormatter {
         accepted: "the replica is active in its view",
         refused:
           "the replica has left \(facts.viewText) and no longer accepts messages from that view",
-        briefRejections: ["changing \(terms.view)"])
+        shortRejectionReasons: ["changing \(terms.view)"])
     case .oneVoiceCalls:
       return VerdictSentences(
         accepted: "another replica is changing to \(facts.viewText), so this replica joins",
@@ -919,14 +923,14 @@ extension EventFormatter {
         accepted: "the replica has recovered, so it votes and replies again",
         refused:
           "the replica lost its state and does not vote or reply until it has recovered",
-        briefRejections: ["recovering"])
+        shortRejectionReasons: ["recovering"])
     case .recoveryNonce:
       return VerdictSentences(
         accepted: "the response belongs to the current recovery",
         refused: "the response is for recovery \(facts[.have] ?? 0), but the current recovery is "
           + "\(facts[.need] ?? 0)",
         ignored: "the replica is no longer waiting for this response",
-        briefRejections: ["not awaited"])
+        shortRejectionReasons: ["not awaited"])
     case .recoveryQuorum:
       let tallyText = facts.voteCountText(.quorum, "responses")
       return VerdictSentences(
@@ -958,27 +962,27 @@ extension EventFormatter {
       return VerdictSentences(
         accepted: "\(facts.ballotText) is new and belongs to the candidate",
         refused: "\(facts.ballotText) belongs to \(owner), not to \(facts.replicaText)",
-        briefRejections: ["not the ballot's owner", "wrong sender"])
+        shortRejectionReasons: ["not the ballot's owner", "wrong sender"])
     case .promiseHigher:
       return VerdictSentences(
         accepted: "\(facts.ballotText) is the highest so far, so the acceptor promises it",
         refused:
           "the acceptor has promised \(facts.ownBallotText), which is higher than \(facts.ballotText)",
         ignored: "the acceptor has already promised \(facts.ballotText)",
-        briefRejections: ["higher ballot promised", "old ballot"])
+        shortRejectionReasons: ["higher ballot promised", "old ballot"])
     case .promiseKept:
       return VerdictSentences(
         accepted: "the acceptor has promised no ballot higher than \(facts.ballotText)",
         refused:
           "the acceptor has promised \(facts.ownBallotText), so it rejects proposals in \(facts.ballotText)",
-        briefRejections: ["higher ballot promised", "old ballot"])
+        shortRejectionReasons: ["higher ballot promised", "old ballot"])
     case .promiseDurable:
-      let valueOrPromiseText =
+      let diskRecordText =
         facts[.n].map { "the value accepted for seq \($0) in \(facts.ballotText)" }
         ?? "the promise for \(facts.ballotText)"
       return VerdictSentences(
-        accepted: "\(valueOrPromiseText) is saved to disk",
-        refused: "\(valueOrPromiseText) is not saved to disk, so a restart loses it")
+        accepted: "\(diskRecordText) is saved to disk",
+        refused: "\(diskRecordText) is not saved to disk, so a restart loses it")
     case .promiseTells:
       return VerdictSentences(
         accepted:
@@ -1008,7 +1012,7 @@ extension EventFormatter {
       return VerdictSentences(
         accepted: "the acceptor accepts the value for \(facts.sequenceText) in \(facts.ballotText)",
         ignored: "the acceptor has already accepted this value for \(facts.sequenceText)",
-        briefRejections: ["second proposal", "conflicting"])
+        shortRejectionReasons: ["second proposal", "conflicting"])
     case .acceptedByMajority:
       let tallyText = facts.voteCountText(.quorum, "ACCEPTEDs")
       return VerdictSentences(
@@ -1052,10 +1056,10 @@ extension EventFormatter {
     let checkpointPhrase: String = "the checkpoint at \(facts.sequenceText)"
     let checkpointTallyText: String =
       "\(facts.voteCountText(.vouching, "replicas")) hold \(checkpointPhrase)"
-    let isWeakQuorumCheck: Bool = (facts[.need] ?? 0) <= cluster.weakQuorum
+    let countsCheckpointHolders: Bool = (facts[.need] ?? 0) <= cluster.weakQuorum
     return VerdictSentences(
       accepted: "\(checkpointTallyText), so the new view starts from it",
-      notYetSatisfied: isWeakQuorumCheck
+      notYetSatisfied: countsCheckpointHolders
         ? "only \(checkpointTallyText), so it could be invented"
         : "only \(facts.voteCountText(.newView, "replicas")) still have their log above \(checkpointPhrase), so "
           + "the new view cannot start from it")

@@ -23,8 +23,12 @@ package enum RuleCatalogue {
       rule.sentence(in: effectiveProtocol), "", rule.protectedProperty.sentence,
     ]
     if let reason = rule.redundancyReason { lines.append("The reason is that \(reason).") }
-    if let settings = rule.enablingSettings { lines.append("It is used only with \(settings).") }
-    if let kinds = messageKindsText(checkedBy: rule) { lines.append("It applies to \(kinds).") }
+    if let settings = rule.requiredSettingsText {
+      lines.append("It is used only with \(settings).")
+    }
+    if let kindsText = messageKindsText(checkedBy: rule) {
+      lines.append("It applies to \(kindsText).")
+    }
     lines.append(
       rule.reasonCannotBeDisabled(in: effectiveProtocol).map {
         "It cannot be disabled because \($0)."
@@ -37,7 +41,7 @@ package enum RuleCatalogue {
   /// it checks none.
   package static func messageKindsText(checkedBy rule: Rule) -> String? {
     let allKinds = Message.Kind.all(in: .pbft) + Message.Kind.optionalPBFTKinds
-    let kinds = allKinds.filter { Rule.path(for: $0).contains(rule) }
+    let kinds = allKinds.filter { Rule.orderedChecks(for: $0).contains(rule) }
     if kinds.isEmpty { return nil }
     // Some rules apply to all messages except REQUESTs and READs, because those two come from
     // clients and name no replica.

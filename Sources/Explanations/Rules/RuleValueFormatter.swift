@@ -146,10 +146,10 @@ struct RuleValueFormatter {
   /// A clause that explains why the sequence number is outside the watermarks.
   var outsideWatermarksReason: String {
     guard let sequence = values[.n] else { return "\(sequenceText) is outside the watermarks" }
-    if let bound = values[.low], sequence <= bound {
+    if let lowWatermark = values[.low], sequence <= lowWatermark {
       return "\(sequenceText) is not above \(lowWatermarkText)"
     }
-    if let bound = values[.high], sequence > bound {
+    if let highWatermark = values[.high], sequence > highWatermark {
       return "\(sequenceText) is above \(highWatermarkText)"
     }
     return "\(sequenceText) is outside the watermarks"

@@ -8,7 +8,7 @@ extension EventFormatter {
   ///
   /// Returns alternative texts, from longest to shortest, so that the caller can pick one that
   /// fits.
-  package func reasons(_ row: NewViewRow, _ rulesOff: RuleSet) -> [String] {
+  package func reasonsForProposal(_ row: NewViewRow, _ rulesOff: RuleSet) -> [String] {
     if row.hasWrongProposal { return mismatchReasons(row) }
     guard let expectedProposal = row.expectedProposal else {
       return [
@@ -23,18 +23,18 @@ extension EventFormatter {
       ]
     }
     let requestText = phrase(for: expectedProposal.digest)
-    let conflictingProofs = row.proofs.filter { $0.digest != expectedProposal.digest }
-    if rulesOff.contains(.highestView), row.proofs.count > 1 {
+    let conflictingCertificates = row.certificates.filter { $0.digest != expectedProposal.digest }
+    if rulesOff.contains(.highestView), row.certificates.count > 1 {
       return [
         "highest-view is disabled, so the lowest view (view \(view.name)) wins",
         "highest-view is disabled",
       ]
     }
     let senderNames = certificateSenders.sorted().map(\.description).joined(separator: " ")
-    if let conflictingProof = conflictingProofs.first {
+    if let conflictingCertificate = conflictingCertificates.first {
       let overriddenRequestText =
-        "\(phrase(for: conflictingProof.digest)) from view \(conflictingProof.view.name)"
-      return conflictingProof.view == view
+        "\(phrase(for: conflictingCertificate.digest)) from view \(conflictingCertificate.view.name)"
+      return conflictingCertificate.view == view
         ? [
           "two requests prepared in view \(view.name), so the first in V wins",
           "conflict in view \(view.name), first in V wins",
@@ -45,9 +45,9 @@ extension EventFormatter {
           "view \(view.name) overrides \(overriddenRequestText)", "the highest view (\(view)) wins",
         ]
     }
-    if row.proofs.count > 1 {
+    if row.certificates.count > 1 {
       return [
-        "\(requestText) prepared in \(row.proofs.count) views, and the highest (view \(view.name)) counts",
+        "\(requestText) prepared in \(row.certificates.count) views, and the highest (view \(view.name)) counts",
         "\(requestText) in every view, the highest being view \(view.name)",
         "\(requestText) in every view",
       ]

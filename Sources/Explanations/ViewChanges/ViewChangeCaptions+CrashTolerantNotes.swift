@@ -13,7 +13,7 @@ extension ViewChangeCaptions {
     where n == selected || n == lastSequence || replicationProtocol.hasBallots {
       notes.append(
         ViewChangeNote(
-          n == selected ? .selected : n == lastSequence ? .choice : .background,
+          n == selected ? .selectedSequence : n == lastSequence ? .proposalChoice : .background,
           ["\(notePrefix(n)): \(reasonForChosenValue(n))."]))
     }
     return notes

@@ -9,7 +9,7 @@ extension ViewChangeCaptions {
   package var lines: [String] {
     if let pbftFormatter { return pbftFormatter.lines(table.derivations) }
     return formatter.leaderChangeTables(in: world).flatMap(\.plainLines)
-      + notes(selecting: nil).filter { $0.importance < .detail }.map { $0.texts[0] }
+      + notes(selecting: nil).filter { $0.importance < .detail }.map { $0.wordings[0] }
       + table.rows.flatMap(deliveryLines)
   }
 
@@ -26,10 +26,12 @@ extension ViewChangeCaptions {
   package func details(of id: ViewChangeTable.RowID) -> [String] {
     guard let pbftFormatter else { return table.rows.filter { $0.id == id }.flatMap(deliveryLines) }
     return switch id {
-    case .viewChange(let sender, let variantIndex):
-      table.record.viewChanges.filter { $0.sender == sender && $0.variantIndex == variantIndex }
-        .flatMap(
-          pbftFormatter.lines)
+    case .viewChange(let sender, let indexAmongConflicting):
+      table.record.viewChanges.filter {
+        $0.sender == sender && $0.variantIndex == indexAmongConflicting
+      }
+      .flatMap(
+        pbftFormatter.lines)
     case .newView(let index):
       table.derivations.dropFirst(index).prefix(1).flatMap(pbftFormatter.lines)
     }

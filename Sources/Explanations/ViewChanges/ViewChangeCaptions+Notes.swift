@@ -9,16 +9,16 @@ package struct ViewChangeNote: Hashable, Sendable {
   ///
   /// When space is short, the more important notes are shown.
   package enum Importance: Hashable, Comparable, Sendable {
-    case selected, progress, problem, waiting, choice, rejection, background, detail
+    case selectedSequence, progress, problem, waiting, proposalChoice, rejection, background, detail
   }
 
   package let importance: Importance
   /// Alternative wordings of the note, from longest to shortest, so that the caller can pick one
   /// that fits.
-  package let texts: [String]
+  package let wordings: [String]
 
-  init(_ importance: Importance, _ texts: [String]) {
-    (self.importance, self.texts) = (importance, texts)
+  init(_ importance: Importance, _ wordings: [String]) {
+    (self.importance, self.wordings) = (importance, wordings)
   }
 }
 
@@ -31,20 +31,20 @@ extension ViewChangeCaptions {
   /// The note about the selected sequence number has the highest priority.
   package func notes(selecting selected: SequenceNumber?) -> [ViewChangeNote] {
     guard let pbftFormatter else { return vrOrPaxosNotes(selecting: selected) + timeoutNotes }
-    let notesOnWaiting: [ViewChangeNote] =
+    let waitingReplicaNotes: [ViewChangeNote] =
       table.hasBegun ? notesOnWaitingReplicas(pbftFormatter) : []
     var notes: [ViewChangeNote] = [
       ViewChangeNote(
         .progress,
         [true, false].map {
-          pbftFormatter.progressSummary(byName: $0, withPrimary: notesOnWaiting.isEmpty)
+          pbftFormatter.progressSummary(byName: $0, withPrimary: waitingReplicaNotes.isEmpty)
         })
     ]
     notes += table.derivations.flatMap(pbftFormatter.newViewRejections).map {
       ViewChangeNote(.rejection, ["NEW-VIEW: \($0)."])
     }
     notes += pbftFormatter.viewChangeRejections.map { ViewChangeNote(.rejection, [$0 + "."]) }
-    notes += notesOnWaiting + timeoutNotes
+    notes += waitingReplicaNotes + timeoutNotes
     if let newViewDerivation = table.derivations.first {
       notes += proposalNotes(newViewDerivation, pbftFormatter, selected)
     }
@@ -84,15 +84,15 @@ extension ViewChangeCaptions {
         let hasTimer: Bool = pbftFormatter.pendingTimers.contains {
           $0.owner == .replica(id) && $0.name == .viewChange
         }
-        let awaitedText: String =
+        let joinCondition: String =
           pluralised(requirement.effectiveCount - voteCount, "more VIEW-CHANGE")
           + (hasTimer ? " or its timeout" : "")
         notes.append(
           ViewChangeNote(
             .waiting,
             [
-              "The new primary \(id) joins after \(awaitedText).",
-              "\(id) joins after \(awaitedText).",
+              "The new primary \(id) joins after \(joinCondition).",
+              "\(id) joins after \(joinCondition).",
             ]))
       case .waitsForViewChanges(let voteCount, let requirement) where !isPrimaryCollecting:
         waitingBackups.append(
@@ -105,14 +105,14 @@ extension ViewChangeCaptions {
       default: break
       }
     }
-    for awaitedText in waitingBackups.map(\.awaited).uniqued() {
-      let waitingReplicas: [ReplicaID] = waitingBackups.filter { $0.awaited == awaitedText }.map(
+    for awaitedEvent in waitingBackups.map(\.awaited).uniqued() {
+      let waitingReplicas: [ReplicaID] = waitingBackups.filter { $0.awaited == awaitedEvent }.map(
         \.replica)
       let openingPhrases: [String] =
         waitingReplicas.count == 1
         ? ["\(waitingReplicas[0]) waits"]
         : ["\(EventFormatter.list(waitingReplicas)) wait", "\(waitingReplicas.count) backups wait"]
-      notes.append(ViewChangeNote(.waiting, openingPhrases.map { "\($0) for \(awaitedText)." }))
+      notes.append(ViewChangeNote(.waiting, openingPhrases.map { "\($0) for \(awaitedEvent)." }))
     }
     let silentReplicas: [ReplicaID] = table.viewChangeRows.filter { !$0.hasEntries }.map(\.sender)
     // In a larger cluster some rows may be off screen. Name the replicas that sent no VIEW-CHANGE,
@@ -186,10 +186,10 @@ extension ViewChangeCaptions {
       let text: String =
         "Nothing to re-propose yet: \(pbftFormatter.primary) holds no \(missingMessageText)."
       return table.hasBegun && !table.isAbandoned && !world.isCrashed(pbftFormatter.primary)
-        ? [ViewChangeNote(.choice, [text])] : []
+        ? [ViewChangeNote(.proposalChoice, [text])] : []
     }
     var notes: [ViewChangeNote] = []
-    if let primaryDecision = newViewDerivation.macDecision,
+    if let primaryDecision = newViewDerivation.decisionWithMACs,
       newViewDerivation.viewChanges.count >= primaryDecision.quorum
     {
       notes += pbftFormatter.checkpointChoiceReasons(
@@ -202,24 +202,25 @@ extension ViewChangeCaptions {
     if newViewDerivation.rows.isEmpty, newViewDerivation.areProposalsDetermined,
       newViewDerivation.newView != nil
     {
-      notes.append(ViewChangeNote(.choice, [pbftFormatter.nothingToProposeText + "."]))
+      notes.append(ViewChangeNote(.proposalChoice, [pbftFormatter.nothingToProposeText + "."]))
     }
     if let selected, !newViewDerivation.rows.contains(where: { $0.sequence == selected }) {
       let reason: String =
         selected <= newViewDerivation.expectedProposals.minS
         ? "the stable checkpoint covers it" : "V does not report it"
       notes.append(
-        ViewChangeNote(.selected, ["\(selected.label) is not re-proposed, because \(reason)."]))
+        ViewChangeNote(
+          .selectedSequence, ["\(selected.label) is not re-proposed, because \(reason)."]))
     }
-    let hasDispute: Bool = newViewDerivation.rows.contains(where: isDisputed)
+    let hasDisputedProposal: Bool = newViewDerivation.rows.contains(where: isDisputed)
     for row in newViewDerivation.rows {
       let importance: ViewChangeNote.Importance =
         row.sequence == selected
-        ? .selected
+        ? .selectedSequence
         : row.hasWrongProposal
           ? .problem
-          : isDisputed(row) || row == newViewDerivation.rows.last && !hasDispute
-            ? .choice : .background
+          : isDisputed(row) || row == newViewDerivation.rows.last && !hasDisputedProposal
+            ? .proposalChoice : .background
       let prefix: String = notePrefix(row.sequence)
       notes.append(
         ViewChangeNote(
@@ -238,8 +239,8 @@ extension ViewChangeCaptions {
   /// A proposal is disputed if the VIEW-CHANGEs conflict or offer no usable request, or if the
   /// NEW-VIEW proposes the wrong request.
   func isDisputed(_ row: NewViewRow) -> Bool {
-    guard let viewChangeClaims = row.preparedClaims else {
-      return row.hasWrongProposal || Set(row.proofs.map(\.digest)).count != 1
+    guard let viewChangeClaims = row.claimsInViewChanges else {
+      return row.hasWrongProposal || Set(row.certificates.map(\.digest)).count != 1
     }
     return row.hasWrongProposal || viewChangeClaims.candidates.count != 1
       || viewChangeClaims.outcome != .chosen(viewChangeClaims.candidates[0].entry)

@@ -48,21 +48,21 @@ package struct ViewChangeCaptions: Sendable {
     let name: String =
       replicationProtocol.hasBallots
       ? "Election of \(viewName)" : "\(table.hasBegun ? "Change" : "Next change") to \(viewName)"
-    let primaryText: String =
+    let newPrimarySuffix: String =
       (world.settings.usesMACs ? " with MACs" : "")
       + ": \(replicationProtocol.hasBallots ? "candidate" : "new primary") \(primary)"
     let suffixesWithFormulas: [String] =
       pbftFormatter.map {
         [
-          "\(primaryText) (\($0.primaryFormula)) needs \(newViewQuorum) \(voteKindText)",
-          "\(primaryText) needs \(newViewQuorum) \(voteKindText)",
+          "\(newPrimarySuffix) (\($0.primaryFormula)) needs \(newViewQuorum) \(voteKindText)",
+          "\(newPrimarySuffix) needs \(newViewQuorum) \(voteKindText)",
         ]
       } ?? []
     return (
       name,
       suffixesWithFormulas + [
-        "\(primaryText) needs \(newViewQuorum.effectiveCount) \(voteKindText)",
-        "\(primaryText) needs \(newViewQuorum.effectiveCount)", primaryText, "",
+        "\(newPrimarySuffix) needs \(newViewQuorum.effectiveCount) \(voteKindText)",
+        "\(newPrimarySuffix) needs \(newViewQuorum.effectiveCount)", newPrimarySuffix, "",
       ]
     )
   }
@@ -154,7 +154,7 @@ package struct ViewChangeCaptions: Sendable {
     return switch row.status {
     case .timedOut: "timed out"
     case .joined: "joined"
-    case .rejected(let view): "rejected v\(view.name)"
+    case .rejectedNewView(let view): "rejected v\(view.name)"
     case .forged: "forged"
     case .altered: "altered"
     case .sentByTwin: "2nd copy"
@@ -184,7 +184,7 @@ package struct ViewChangeCaptions: Sendable {
     case (_, .lost): "lost"
     case (_, .notNeeded): "too late"
     case (_, .withheld): "withheld"
-    case (_, .absent), (_, .unknown): ""
+    case (_, .unsentOrGone), (_, .unknown): ""
     }
   }
 }

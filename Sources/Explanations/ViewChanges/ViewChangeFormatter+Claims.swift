@@ -34,8 +34,8 @@ extension ViewChangeFormatter {
     case .acknowledgements(let actualCount, let requiredCount):
       "needs \(requiredCount) VIEW-CHANGEs that others have acknowledged (ACKs), and has \(actualCount)"
     case .checkpoint, .undecided:
-      "\(formatter.verbPhrase(obstacle)), so it needs another VIEW-CHANGE"
-    case .missingBody: formatter.verbPhrase(obstacle)
+      "\(formatter.describeObstacle(obstacle)), so it needs another VIEW-CHANGE"
+    case .missingBody: formatter.describeObstacle(obstacle)
     }
   }
 
@@ -97,18 +97,18 @@ extension ViewChangeFormatter {
     }
     return decision.checkpointCandidates.prefix((chosenIndex ?? .max - 1) + 1).map { candidate in
       // Replicas may claim different states for one sequence number.
-      let isDisputed: Bool =
+      let hasConflictingDigests: Bool =
         decision.checkpointCandidates.count { $0.entry.sequence == candidate.entry.sequence } > 1
       let checkpointLabel: String =
         "\(candidate.entry.sequence.number)"
-        + (isDisputed ? " (\(candidate.entry.digest.description.prefix(4)))" : "")
+        + (hasConflictingDigests ? " (\(candidate.entry.digest.description.prefix(4)))" : "")
       let isChosen: Bool = candidate == decision.chosenCheckpoint
       let prefix: String =
         isChosen
         ? "starts from checkpoint \(checkpointLabel)" : "cannot use checkpoint \(checkpointLabel)"
       if isChosen,
         candidate.holders.count < decision.weakQuorum
-          || candidate.replicasAtOrBelow.count < decision.quorum
+          || candidate.replicasNotPastCheckpoint.count < decision.quorum
       {
         let reason: String = "\(prefix), as \(disabledRuleText(.checkpointChoice))"
         return [
@@ -117,10 +117,10 @@ extension ViewChangeFormatter {
       }
       let replicaCountsText: String =
         "held by \(Self.countWithThreshold(candidate.holders.count, decision.weakQuorum)), "
-        + "not yet passed by \(Self.countWithThreshold(candidate.replicasAtOrBelow.count, decision.quorum))"
+        + "not yet passed by \(Self.countWithThreshold(candidate.replicasNotPastCheckpoint.count, decision.quorum))"
       return [
         "\(prefix): held by \(listWithThreshold(candidate.holders, decision.weakQuorum)), "
-          + "not yet passed by \(listWithThreshold(candidate.replicasAtOrBelow, decision.quorum))",
+          + "not yet passed by \(listWithThreshold(candidate.replicasNotPastCheckpoint, decision.quorum))",
         "\(prefix): \(replicaCountsText)",
         "\(isChosen ? symbols.done : symbols.refused) checkpoint \(checkpointLabel): \(replicaCountsText)",
       ]
@@ -135,7 +135,7 @@ extension ViewChangeFormatter {
   )
     -> [String]
   {
-    guard let claims = row.preparedClaims else {
+    guard let claims = row.claimsInViewChanges else {
       return ["V does not justify this entry", "not in V"]
     }
     switch claims.outcome {
@@ -157,7 +157,7 @@ extension ViewChangeFormatter {
         return [disabledRuleText(.preparedNullKept)]
       }
       if let chosen = claims.candidates.first(where: { $0.entry == entry }) {
-        if chosen.vouchingReplicas.count < decision.weakQuorum {
+        if chosen.prePreparedReplicas.count < decision.weakQuorum {
           return [disabledRuleText(.vouchedPrepared)]
         }
         if chosen.nonConflictingReplicas.count < decision.quorum {
@@ -183,15 +183,16 @@ extension ViewChangeFormatter {
   )
     -> [String]
   {
-    guard let decision = derivation.macDecision else { return [""] }
+    guard let decision = derivation.decisionWithMACs else { return [""] }
     let digest: Digest = candidate.entry.digest
-    let request: String = formatter.isMadeUp(digest) ? "it" : formatter.name(of: digest)
-    if candidate.vouchingReplicas.count < decision.weakQuorum,
+    let request: String =
+      formatter.isUnproposedBogusDigest(digest) ? "it" : formatter.name(of: digest)
+    if candidate.prePreparedReplicas.count < decision.weakQuorum,
       !derivation.rulesOff.contains(.vouchedPrepared)
     {
       let replicaList: String =
-        candidate.vouchingReplicas.isEmpty
-        ? "no replica" : "only \(list(candidate.vouchingReplicas))"
+        candidate.prePreparedReplicas.isEmpty
+        ? "no replica" : "only \(list(candidate.prePreparedReplicas))"
       return [
         "\(replicaList) pre-prepared \(request) in view \(candidate.entry.view.name) or later, so the claim may be invented",
         "\(replicaList) pre-prepared \(request), so it may be invented",
@@ -237,7 +238,7 @@ extension ViewChangeFormatter {
       "\(formatter.phrase(for: candidate.entry.digest)) from view \(candidate.entry.view.name), "
         + "claimed by \(list(candidate.claimants)): no conflict at "
         + "\(listWithThreshold(candidate.nonConflictingReplicas, decision.quorum)); vouched for by "
-        + listWithThreshold(candidate.vouchingReplicas, decision.weakQuorum)
+        + listWithThreshold(candidate.prePreparedReplicas, decision.weakQuorum)
     }
     if case .chosen = row.outcome { return candidateLines }
     return candidateLines + [

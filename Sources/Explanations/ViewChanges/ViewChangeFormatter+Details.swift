@@ -22,7 +22,7 @@ extension ViewChangeFormatter {
   /// If a Byzantine replica runs as two copies (twins), a second line describes the second copy.
   package func statusLines(of id: ReplicaID) -> [String] {
     ["\(id) " + [progressPhrase(id), timerText(id)].filter { !$0.isEmpty }.joined(separator: "; ")]
-      + (twinStatus(id).map { ["\(id)' \($0)"] } ?? [])
+      + (secondCopyViewDescription(id).map { ["\(id)' \($0)"] } ?? [])
   }
 
   /// Describes a VIEW-CHANGE: its origin, the checkpoint and prepared requests that it reports, and
@@ -45,7 +45,7 @@ extension ViewChangeFormatter {
   }
 
   private func certificateLines(in message: TrackedMessage<ViewChange>) -> [String] {
-    let stableCheckpoint = message.content.stable
+    let stableCheckpoint = message.content.stableProof
     let signers: [ReplicaID] = stableCheckpoint.checkpoints.map(\.replica).sorted()
     let checkpointProofText: String =
       signers.isEmpty
@@ -100,7 +100,7 @@ extension ViewChangeFormatter {
     }
     lines += derivation.rows.flatMap { self.lines($0, derivation) }
     let lastSequence: SequenceNumber =
-      derivation.macDecision?.rows.last?.sequence ?? derivation.expectedProposals.maxS
+      derivation.decisionWithMACs?.rows.last?.sequence ?? derivation.expectedProposals.maxS
     if let lastShownRow = derivation.rows.last, lastSequence > lastShownRow.sequence {
       lines.append("and so on up to \(lastSequence.label)")
     }
@@ -143,13 +143,14 @@ extension ViewChangeFormatter {
         primaryCanNoLongerSend
         ? "If \(primary) had sent NEW-VIEW" : "If \(primary) sent NEW-VIEW now"
     }
-    let showsAcknowledgedLabel: Bool = derivation.macDecision != nil && derivation.newView == nil
+    let showsAcknowledgedLabel: Bool =
+      derivation.decisionWithMACs != nil && derivation.newView == nil
     return "\(prefix): V = \(showsAcknowledgedLabel ? "acknowledged " : "")VIEW-CHANGEs of "
       + "\(spaceSeparatedNames(derivation.viewChanges.map(\.replica).sorted())), O = PRE-PREPAREs"
   }
 
   private func sequenceRangeLines(_ derivation: NewViewDerivation) -> [String] {
-    if let decision = derivation.macDecision {
+    if let decision = derivation.decisionWithMACs {
       return checkpointChoiceReasons(decision, of: derivation.viewChanges.count).map { $0[0] }
     }
     let (low, high): (Int, Int) = (
@@ -175,8 +176,8 @@ extension ViewChangeFormatter {
       default: "O has nothing at \(label)"
       }
     let reason: String = newViewEntryExplanations(row, derivation)[0]
-    guard let decision = derivation.macDecision else {
-      let certificateTexts: [String] = row.proofs.map {
+    guard let decision = derivation.decisionWithMACs else {
+      let certificateTexts: [String] = row.certificates.map {
         "\(formatter.name(of: $0.digest)) \($0.view) \(spaceSeparatedNames($0.reportingReplicas))"
       }
       let certificateSummary: String =
@@ -185,7 +186,7 @@ extension ViewChangeFormatter {
       return ["\(prefix) (\(certificateSummary)): \(reason)"]
     }
     let candidateSupportLines: [String] =
-      row.preparedClaims.map { self.supportingReplicaLines($0, decision) } ?? []
+      row.claimsInViewChanges.map { self.supportingReplicaLines($0, decision) } ?? []
     return ["\(prefix): \(reason)"]
       + (candidateSupportLines + candidateRejectionTexts(row, derivation).map { $0[0] }).map {
         "\(label): \($0)"
@@ -213,7 +214,7 @@ extension ViewChangeFormatter {
   /// The result has one array for each such request. That array holds versions of the same
   /// explanation, longest first.
   func candidateRejectionTexts(_ row: NewViewRow, _ derivation: NewViewDerivation) -> [[String]] {
-    guard let claims = row.preparedClaims else { return [] }
+    guard let claims = row.claimsInViewChanges else { return [] }
     return claims.candidates.filter { claims.outcome != .chosen($0.entry) }.map { candidate in
       let claim: String =
         "\(list(candidate.claimants))'s claim of \(formatter.phrase(for: candidate.entry.digest))"
@@ -226,7 +227,7 @@ extension ViewChangeRecord.ViewChangeStart.Cause {
   fileprivate var phrase: String {
     switch self {
     case .timeout: "after its timer expired"
-    case .joining: "to join a view change in progress"
+    case .joinedOtherReplicas: "to join a view change in progress"
     case .rejection(let view): "after it rejected the NEW-VIEW for view \(view.name)"
     }
   }

@@ -6,24 +6,27 @@ extension ViewChangeFormatter {
   package var explanation: [String] {
     [
       "1. A backup's timer expires. "
-        + stepText(.timeout, "The backup does nothing.", firstStepText),
+        + ruleDependentText(
+          .timeout, ifDisabled: "The backup does nothing.", ifEnabled: backupTimeoutExplanation),
       "2. "
-        + stepText(
-          .join, "No replica joins, however many VIEW-CHANGEs it receives.",
-          "A replica that receives \(voteRequirement(.join)) VIEW-CHANGEs sends its own, even if its timer has not expired."
+        + ruleDependentText(
+          .join, ifDisabled: "No replica joins, however many VIEW-CHANGEs it receives.",
+          ifEnabled:
+            "A replica that receives \(voteRequirement(.join)) VIEW-CHANGEs sends its own, even if its timer has not expired."
         ),
-      "3. " + thirdStepText,
+      "3. " + newPrimaryExplanation,
       "4. "
-        + stepText(
+        + ruleDependentText(
           .newViewComputed,
-          "Each backup enters \(viewName) without checking O.",
-          "Each backup recomputes O from V and enters \(viewName) if the result matches. Otherwise it waits for "
+          ifDisabled: "Each backup enters \(viewName) without checking O.",
+          ifEnabled:
+            "Each backup recomputes O from V and enters \(viewName) if the result matches. Otherwise it waits for "
             + "the next view."),
     ]
   }
 
   /// Describes how the new primary collects VIEW-CHANGEs and sends the NEW-VIEW.
-  private var thirdStepText: String {
+  private var newPrimaryExplanation: String {
     let sentenceEnding: String =
       "O, the PRE-PREPAREs for \(viewName), and sends both in a NEW-VIEW."
     guard settings.usesMACs else {
@@ -39,7 +42,7 @@ extension ViewChangeFormatter {
   }
 
   /// Describes what a backup does when its view-change timer expires.
-  private var firstStepText: String {
+  private var backupTimeoutExplanation: String {
     let acceptanceClause: String =
       isOff(.active)
       ? "keeps accepting PRE-PREPAREs, PREPAREs and COMMITs (rule active is disabled)"
@@ -61,7 +64,9 @@ extension ViewChangeFormatter {
   /// Returns `text` if the rule is enabled.
   ///
   /// Otherwise, returns `disabledText` followed by a note that names the disabled rule.
-  private func stepText(_ rule: Rule, _ disabledText: String, _ text: String) -> String {
+  private func ruleDependentText(
+    _ rule: Rule, ifDisabled disabledText: String, ifEnabled text: String
+  ) -> String {
     isOff(rule) ? "\(disabledText) (Rule \(rule.name) is disabled.)" : text
   }
 }

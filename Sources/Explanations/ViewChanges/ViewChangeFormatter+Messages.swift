@@ -19,7 +19,7 @@ extension ViewChangeFormatter {
 
   /// For a Byzantine replica that runs as two copies, says which view the second copy is in or is
   /// changing to; nil for other replicas.
-  func twinStatus(_ id: ReplicaID) -> String? {
+  func secondCopyViewDescription(_ id: ReplicaID) -> String? {
     world.twin(of: id).map { replica in
       if replica.isActive {
         return
@@ -68,10 +68,10 @@ extension ViewChangeFormatter {
     -> [String]
   {
     let reasons: [String] =
-      derivation.macDecision.flatMap {
+      derivation.decisionWithMACs.flatMap {
         row.hasWrongProposal ? nil : proposalExplanations(row, $0, derivation)
       }
-      ?? formatter.reasons(row, derivation.rulesOff)
+      ?? formatter.reasonsForProposal(row, derivation.rulesOff)
     guard !row.hasWrongProposal, let digest = row.expectedProposal?.digest else { return reasons }
     let requestLabel = formatter.name(of: digest)
     let newViewStep: Int = derivation.newView?.step ?? -1

@@ -63,7 +63,7 @@ extension ViewChangeFormatter {
         case .checkpoint, .undecided: !viewChangeRecord.missingViewChanges(id, in: world).isEmpty
         case .acknowledgements, .missingBody: false
         }
-      return formatter.verbPhrase(obstacle)
+      return formatter.describeObstacle(obstacle)
         + (needsMoreViewChanges
           ? " and waits for the VIEW-CHANGE of \(missingSendersText(id, 1))" : "")
     case .verifyingViewChanges(let authors):

@@ -8,10 +8,10 @@ extension ViewChangeFormatter {
   ///
   /// Each batch has several wordings, most detailed first.
   var rollbackTexts: [[String]] {
-    let entries: [Claims.Entry] = viewChangeRecord.rollbacks.map {
+    let rolledBackBatches: [Claims.Entry] = viewChangeRecord.rollbacks.map {
       Self.batchIdentity($0.execution)
     }
-    return entries.uniqued().map { entry in
+    return rolledBackBatches.uniqued().map { entry in
       let matchingRollbacks = viewChangeRecord.rollbacks.filter {
         Self.batchIdentity($0.execution) == entry
       }

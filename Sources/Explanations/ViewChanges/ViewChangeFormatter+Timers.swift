@@ -76,19 +76,19 @@ extension ViewChangeFormatter {
     let backOffText: String =
       isOff(.backOff)
       ? "the timeout never grows, because rule back-off is disabled"
-      : replica.settings.usesLegacy(.doublingTimeoutPerView)
+      : replica.settings.emulates(.doublingTimeoutPerView)
         ? "each further view doubles the timeout: \(backOffTimeoutsText(replica))"
         : "the timeout doubles each time a view change fails: \(backOffTimeoutsText(replica))"
-    var texts: [String] = [
+    var detailLines: [String] = [
       "\(baseTimeoutText(replica)); its current timeout: \(secondsText(replica.timeout))",
       backOffText,
     ]
     if !replica.waitingRequests.isEmpty {
-      texts.append(
+      detailLines.append(
         "pending requests: "
           + replica.waitingRequests.map { "\($0.request)" }.joined(separator: ", "))
     }
-    return texts
+    return detailLines
   }
 
   /// Lists the first four timeouts of a replica's exponential back-off.

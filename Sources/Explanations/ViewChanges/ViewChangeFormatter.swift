@@ -75,7 +75,9 @@ package struct ViewChangeFormatter: Sendable {
       return "No view change yet. \(timeoutExplanation)"
     }
     let memberIDs = members
-    let requesters = memberIDs.filter { viewChangeRecord.viewChangeStarts[$0.index] != nil }
+    let replicasRequestingView = memberIDs.filter {
+      viewChangeRecord.viewChangeStarts[$0.index] != nil
+    }
     let replicasInView = memberIDs.filter {
       viewChangeRecord.viewChangeCompletions[$0.index] != nil
     }
@@ -94,7 +96,7 @@ package struct ViewChangeFormatter: Sendable {
         "View \(view.name) never started, because \(primary) sent no NEW-VIEW. \(replicaNames(replicasInLaterViews, byName, list)) "
         + "\(replicasInLaterViews.count == 1 ? "has" : "have") moved on, first to view \(nextView.name)."
     }
-    guard !requesters.isEmpty else {
+    guard !replicasRequestingView.isEmpty else {
       return "A message names this view, but no replica following the protocol has requested it."
     }
     let joinThreshold = voteRequirement(.join)
@@ -102,28 +104,28 @@ package struct ViewChangeFormatter: Sendable {
       settings.usesMACs
       ? viewChangeRecord.viewChangesHeldByPrimary(in: world).count
       : viewChangeRecord.viewChangesForNewView(in: world).count
-    let requestersClause =
-      "\(replicaNames(requesters, byName, list)) \(requesters.count == 1 ? "has" : "have") requested \(viewName)"
-    if requesters.count < joinThreshold.effectiveCount {
+    let viewRequestClause =
+      "\(replicaNames(replicasRequestingView, byName, list)) \(replicasRequestingView.count == 1 ? "has" : "have") requested \(viewName)"
+    if replicasRequestingView.count < joinThreshold.effectiveCount {
       return isOff(.join)
-        ? "\(requestersClause). No other replica will join, because rule join is disabled."
-        : "\(requestersClause). Others join only when they have \(joinThreshold) VIEW-CHANGEs."
+        ? "\(viewRequestClause). No other replica will join, because rule join is disabled."
+        : "\(viewRequestClause). Others join only when they have \(joinThreshold) VIEW-CHANGEs."
     }
-    if !withPrimary { return "\(requestersClause)." }
+    if !withPrimary { return "\(viewRequestClause)." }
     if case .cannotBuildNewView(let obstacle) = viewChangeRecord.progress(of: primary, in: world) {
-      return "\(requestersClause). \(primary) \(describe(obstacle))."
+      return "\(viewRequestClause). \(primary) \(describe(obstacle))."
     }
     let newViewQuorum = voteRequirement(.newView)
     if viewChangeCountAtPrimary >= newViewQuorum.effectiveCount {
       return
-        "\(requestersClause). \(primary) has \(viewChangeCountAtPrimary) of \(newViewQuorum.effectiveCount) VIEW-CHANGEs but has sent no NEW-VIEW."
+        "\(viewRequestClause). \(primary) has \(viewChangeCountAtPrimary) of \(newViewQuorum.effectiveCount) VIEW-CHANGEs but has sent no NEW-VIEW."
     }
     // Running replicas in an earlier view may still join.
     let canOthersJoin = world.pbftReplicas.contains { !world.isCrashed($0.id) && $0.view < view }
     let joinClause =
       canOthersJoin && !isOff(.join) ? ", enough for others to join (\(joinThreshold))" : ""
     return
-      "\(requestersClause)\(joinClause). \(primary) has \(viewChangeCountAtPrimary) of the \(newViewQuorum.effectiveCount) VIEW-CHANGEs it needs."
+      "\(viewRequestClause)\(joinClause). \(primary) has \(viewChangeCountAtPrimary) of the \(newViewQuorum.effectiveCount) VIEW-CHANGEs it needs."
   }
 
   /// Lists the replicas by name.
@@ -157,7 +159,7 @@ package struct ViewChangeFormatter: Sendable {
     }
     let awaitingDelivery = replicas { $0 == .inFlight }
     let rejectingReplicas = replicas { $0 == .rejected }
-    let lateRecipients = replicas { $0 == .notNeeded }.filter {
+    let replicasReachedTooLate = replicas { $0 == .notNeeded }.filter {
       !rejectingReplicas.contains($0) && !awaitingDelivery.contains($0)
     }
     let verifyingReplicas: [ReplicaID] = replicasNotInView.filter {
@@ -168,7 +170,8 @@ package struct ViewChangeFormatter: Sendable {
       }
     }
     let replicasWithoutNewView = replicasNotInView.filter {
-      !(awaitingDelivery + rejectingReplicas + lateRecipients + verifyingReplicas).contains($0)
+      !(awaitingDelivery + rejectingReplicas + replicasReachedTooLate + verifyingReplicas).contains(
+        $0)
         && !world.isCrashed($0)
     }
     if !verifyingReplicas.isEmpty {
@@ -181,8 +184,9 @@ package struct ViewChangeFormatter: Sendable {
     if !rejectingReplicas.isEmpty {
       parts.append("rejected by \(replicaNames(rejectingReplicas, byName, spaceSeparatedNames))")
     }
-    if !lateRecipients.isEmpty {
-      parts.append("too late for \(replicaNames(lateRecipients, byName, spaceSeparatedNames))")
+    if !replicasReachedTooLate.isEmpty {
+      parts.append(
+        "too late for \(replicaNames(replicasReachedTooLate, byName, spaceSeparatedNames))")
     }
     if !replicasWithoutNewView.isEmpty {
       parts.append(

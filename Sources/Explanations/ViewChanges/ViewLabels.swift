@@ -27,36 +27,38 @@ extension World {
     let primary = settings.primary(of: requestedView)
     // Multi-Paxos has no shared views, so its labels show the highest ballot that a correct replica
     // has promised.
-    let viewTerm = builtInProtocol.terms.view
+    let wordForView = builtInProtocol.terms.view
     let protocolPrefix: String =
       namesProtocol ? builtInProtocol.terms.protocolLabel.map { "\($0) " } ?? "" : ""
     if enteredView == requestedView {
       let leaderText = primaryStatusText(primary, of: requestedView)
       return ViewLabels(
-        viewLabel: "\(protocolPrefix)\(viewTerm) \(requestedView.name)", primaryLabel: leaderText,
+        viewLabel: "\(protocolPrefix)\(wordForView) \(requestedView.name)",
+        primaryLabel: leaderText,
         shortLabel: "v\(requestedView.name) \(primary)",
-        spokenLabel: "\(protocolPrefix)\(viewTerm) \(requestedView.name), \(leaderText)")
+        spokenLabel: "\(protocolPrefix)\(wordForView) \(requestedView.name), \(leaderText)")
     }
     guard let enteredView else {
       return ViewLabels(
-        viewLabel: "\(protocolPrefix)to \(viewTerm) \(requestedView.name)",
+        viewLabel: "\(protocolPrefix)to \(wordForView) \(requestedView.name)",
         primaryLabel: "next \(primaryTitle(primary))",
         shortLabel: "\(arrow)v\(requestedView.name) \(primary)",
         spokenLabel:
-          "\(protocolPrefix)changing to \(viewTerm) \(requestedView.name), next \(primaryTitle(primary))"
+          "\(protocolPrefix)changing to \(wordForView) \(requestedView.name), next \(primaryTitle(primary))"
       )
     }
     let currentPrimary = settings.primary(of: enteredView)
-    let hasActivePrimary = leads(currentPrimary, enteredView)
+    let hasActivePrimary = isRunningLeader(currentPrimary, of: enteredView)
     return ViewLabels(
-      viewLabel: "\(protocolPrefix)\(viewTerm) \(enteredView.name) \(arrow) \(requestedView.name)",
+      viewLabel:
+        "\(protocolPrefix)\(wordForView) \(enteredView.name) \(arrow) \(requestedView.name)",
       primaryLabel: hasActivePrimary
         ? primaryTitle(currentPrimary) : "next \(primaryTitle(primary))",
       shortLabel:
         "v\(enteredView.name)\(arrow)\(requestedView.name) \(hasActivePrimary ? currentPrimary : primary)",
       spokenLabel:
-        "\(protocolPrefix)\(viewTerm) \(enteredView.name), \(primaryStatusText(currentPrimary, of: enteredView)); "
-        + "a change to \(viewTerm) \(requestedView.name) has started, next \(primaryTitle(primary))"
+        "\(protocolPrefix)\(wordForView) \(enteredView.name), \(primaryStatusText(currentPrimary, of: enteredView)); "
+        + "a change to \(wordForView) \(requestedView.name) has started, next \(primaryTitle(primary))"
     )
   }
 
@@ -81,6 +83,7 @@ extension World {
     if let currentViewOfPrimary = viewStatus(of: primary)?.view, currentViewOfPrimary > view {
       return "former \(primaryTitle(primary))"
     }
-    return leads(primary, view) ? primaryTitle(primary) : "next \(primaryTitle(primary))"
+    return isRunningLeader(primary, of: view)
+      ? primaryTitle(primary) : "next \(primaryTitle(primary))"
   }
 }

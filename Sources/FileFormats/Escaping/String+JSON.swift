@@ -10,7 +10,8 @@ extension String {
     defer { output += "\"" }
     // Most strings need no escapes, and can be appended whole.
     guard
-      unicodeScalars.contains(where: { $0 < " " || $0 == "\"" || $0 == "\\" || $0.isLayoutControl })
+      unicodeScalars.contains(where: { $0 < " " || $0 == "\"" || $0 == "\\" || $0.canDisruptLayout }
+      )
     else { return output += self }
     for scalar in unicodeScalars {
       switch scalar {
@@ -19,7 +20,7 @@ extension String {
       case "\n": output += "\\n"
       case "\t": output += "\\t"
       case "\r": output += "\\r"
-      case _ where scalar.isLayoutControl:
+      case _ where scalar.canDisruptLayout:
         output += "\\u" + String(scalar.value, radix: 16).leftPadded(4, with: "0")
       default: output.unicodeScalars.append(scalar)
       }

@@ -14,7 +14,8 @@ extension String {
       // Indentation would start a code block.
       case " " where index == startIndex, "\t" where index == startIndex:
         output += "&#\(scalar.value);"
-      case _ where scalar.isLayoutControl: output += "\\" + String(scalar).escapingControlCharacters
+      case _ where scalar.canDisruptLayout:
+        output += "\\" + String(scalar).escapingControlCharacters
       default:
         if index == blockMarkerIndex || "\\`*_[]<>#|&~$".unicodeScalars.contains(scalar) {
           output += "\\"

@@ -31,9 +31,9 @@ extension String {
     var output: String = ""
     var previousScalar: Unicode.Scalar?
     for scalar in escapingControlCharacters.unicodeScalars {
-      let isWordPart: Bool = scalar.properties.isAlphabetic || ("0"..."9").contains(scalar)
+      let isAlphanumeric: Bool = scalar.properties.isAlphabetic || ("0"..."9").contains(scalar)
       let isSafeUnescaped: Bool =
-        isWordPart
+        isAlphanumeric
         ? scalar.isASCII || keepsNonASCII
         : punctuation.unicodeScalars.contains(scalar) && previousScalar != nil
           && previousScalar != scalar

@@ -18,7 +18,7 @@ extension String {
       case "\t": output += "&#9;"
       case "\n": output += "&#10;"
       case "\u{fffe}", "\u{ffff}": output += "\u{fffd}"
-      case _ where scalar.isLayoutControl: output += String(scalar).escapingControlCharacters
+      case _ where scalar.canDisruptLayout: output += String(scalar).escapingControlCharacters
       default: output.unicodeScalars.append(scalar)
       }
     }

@@ -9,27 +9,30 @@ extension Recording {
   package func animatedSVG(description: String) -> String {
     var body: [String] = []
     for y in 0..<size.rows {
-      let changes: [(start: Int, cells: CellBuffer)] = frames.compactMap { frame in
+      let rowVersions: [(start: Int, cells: CellBuffer)] = frames.compactMap { frame in
         frame.changedRows.first { $0.y == y }.map { (frame.startTime, $0.cells) }
       }
       var drawnRows: Set<CellBuffer> = []
-      for (_, cells) in changes where drawnRows.insert(cells).inserted {
+      for (_, cells) in rowVersions where drawnRows.insert(cells).inserted {
         let content: [String] = SVG.content(of: cells, theme: theme)
         guard !content.isEmpty else { continue }
-        let schedule: [(start: Int, isShown: Bool)] = changes.map { ($0.start, $0.cells == cells) }
+        let schedule: [(start: Int, isShown: Bool)] = rowVersions.map {
+          ($0.start, $0.cells == cells)
+        }
         let displayAttribute: String = schedule.last?.isShown == true ? "" : " display=\"none\""
         body.append("<g transform=\"translate(0 \(y * CellMetrics.height))\"\(displayAttribute)>")
-        body += (changes.count > 1 ? [animateElement(schedule)] : []) + content + ["</g>"]
+        body +=
+          (rowVersions.count > 1 ? [visibilityAnimation(for: schedule)] : []) + content + ["</g>"]
       }
     }
     return "<!-- \(exportMarker) -->\n"
       + SVG.document(
-        size, theme: theme, title: title, description: description, body: SVG.withFont(body))
+        size, theme: theme, title: title, description: description, body: SVG.wrapInFontGroup(body))
   }
 
   /// Returns an SVG `animate` element that shows and hides its parent element at the scheduled
   /// times.
-  private func animateElement(_ schedule: [(start: Int, isShown: Bool)]) -> String {
+  private func visibilityAnimation(for schedule: [(start: Int, isShown: Bool)]) -> String {
     let visibilityChanges: [(start: Int, isShown: Bool)] = schedule.indices
       .filter { $0 == 0 || schedule[$0].isShown != schedule[$0 - 1].isShown }.map { schedule[$0] }
     let displayValues: [String] = visibilityChanges.map { $0.isShown ? "inline" : "none" }

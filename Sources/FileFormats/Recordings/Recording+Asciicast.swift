@@ -44,8 +44,9 @@ extension Recording {
   }
 
   private static func escapeSequence(for attributes: TextAttributes) -> String {
-    let emphases: [(Emphasis, String)] = [(.bold, "1"), (.underline, "4"), (.reverse, "7")]
-    var codes: [String] = ["0"] + emphases.filter { attributes.emphasis.contains($0.0) }.map(\.1)
+    let emphasisCodes: [(Emphasis, String)] = [(.bold, "1"), (.underline, "4"), (.reverse, "7")]
+    var codes: [String] =
+      ["0"] + emphasisCodes.filter { attributes.emphasis.contains($0.0) }.map(\.1)
     if case .index(let index) = attributes.foreground { codes.append("38;5;\(index)") }
     if case .index(let index) = attributes.background { codes.append("48;5;\(index)") }
     return "\u{1b}[\(codes.joined(separator: ";"))m"

@@ -21,7 +21,7 @@ package enum SVG {
     let canvas: SVGCanvas = SVGCanvas(painting: buffer, theme)
     return document(
       buffer.size, theme: theme, title: title, description: description,
-      body: canvas.backgrounds + withFont(canvas.layers.flatMap(\.lines)))
+      body: canvas.backgrounds + wrapInFontGroup(canvas.layers.flatMap(\.lines)))
   }
 
   /// Returns the SVG elements that draw the cells; the caller must set their font with
@@ -31,7 +31,7 @@ package enum SVG {
     return canvas.backgrounds + canvas.layers.flatMap(\.lines)
   }
 
-  static func withFont(_ elements: [String]) -> [String] {
+  static func wrapInFontGroup(_ elements: [String]) -> [String] {
     ["<g font-family=\"\(fonts)\" font-size=\"\(CellMetrics.fontSize)\">"] + elements + ["</g>"]
   }
 
@@ -49,7 +49,7 @@ package enum SVG {
         + "viewBox=\"\(origin) \(width) \(height)\" role=\"img\" aria-labelledby=\"title desc\">",
       "<title id=\"title\">\(title.escapedForXML)</title>",
       "<desc id=\"desc\">\(description.escapedForXML)</desc>",
-      "<rect x=\"-\(margin)\" y=\"-\(margin)\" width=\"\(width)\" height=\"\(height)\" fill=\"\(SVGCanvas.pageColour(of: theme))\"/>",
+      "<rect x=\"-\(margin)\" y=\"-\(margin)\" width=\"\(width)\" height=\"\(height)\" fill=\"\(SVGCanvas.imageBackgroundColour(of: theme))\"/>",
     ]
     return (lines + body + ["</svg>"]).joined(separator: "\n") + "\n"
   }

@@ -7,7 +7,7 @@ struct SVGCanvas {
   private let buffer: CellBuffer
   private let theme: Theme
   /// The theme's default background colour, which fills the whole image.
-  private let pageColour: String
+  private let imageBackgroundColour: String
   /// The SVG rectangles for cells whose background differs from `imageBackgroundColour`.
   private(set) var backgrounds: [String] = []
   /// The foreground layers, in order of first use.
@@ -16,11 +16,11 @@ struct SVGCanvas {
   init(painting buffer: CellBuffer, _ theme: Theme) {
     self.buffer = buffer
     self.theme = theme
-    pageColour = Self.pageColour(of: theme)
+    imageBackgroundColour = Self.imageBackgroundColour(of: theme)
     paint()
   }
 
-  static func pageColour(of theme: Theme) -> String {
+  static func imageBackgroundColour(of theme: Theme) -> String {
     colours(theme.attributes(for: .plain, depth: .indexed256)).background
   }
 
@@ -30,14 +30,14 @@ struct SVGCanvas {
   private static func colours(_ attributes: TextAttributes) -> (
     foreground: String, background: String
   ) {
-    func hexadecimal(_ colour: Colour, _ defaultColour: RGB) -> String {
+    func hexColourCode(_ colour: Colour, _ defaultColour: RGB) -> String {
       switch colour {
       case .terminalDefault: defaultColour.hexadecimal
       case .index(let index): RGB(paletteIndex: index).hexadecimal
       }
     }
-    let foreground = hexadecimal(attributes.foreground, RGB(0, 0, 0))
-    let background = hexadecimal(attributes.background, RGB(255, 255, 255))
+    let foreground = hexColourCode(attributes.foreground, RGB(0, 0, 0))
+    let background = hexColourCode(attributes.background, RGB(255, 255, 255))
     return attributes.emphasis.contains(.reverse)
       ? (background, foreground) : (foreground, background)
   }
@@ -50,7 +50,7 @@ struct SVGCanvas {
       let colours = Self.colours(attributes)
       appearances[cell.style] = (attributes, colours.foreground, colours.background)
     }
-    let defaultBackground = pageColour
+    let defaultBackground = imageBackgroundColour
     paintBackgrounds { appearances[$0]?.background ?? defaultBackground }
     for y in 0..<buffer.size.rows {
       for x in 0..<buffer.size.columns {
@@ -86,7 +86,7 @@ struct SVGCanvas {
       var runs: [BackgroundRun] = []
       for (x, cell) in buffer.row(y).enumerated() {
         let colour = colour(cell.style)
-        guard colour != pageColour else { continue }
+        guard colour != imageBackgroundColour else { continue }
         if let last = runs.last, last.colour == colour, last.endColumn == x {
           runs[runs.count - 1].endColumn += 1
         } else {

@@ -118,13 +118,13 @@ struct SVGLayer {
   var lines: [String] {
     guard !(words.isEmpty && strokes.isEmpty && shapePathData.isEmpty) else { return [] }
     var lines = ["<g fill=\"\(colour)\"" + (isBold ? " font-weight=\"bold\">" : ">")]
-    let mergedStrokes = joinedStrokes
+    let strokesToDraw = mergedStrokes
     var weights: [Int] = []
-    for stroke in mergedStrokes where !weights.contains(stroke.weight) {
+    for stroke in strokesToDraw where !weights.contains(stroke.weight) {
       weights.append(stroke.weight)
     }
     for weight in weights {
-      let path = mergedStrokes.filter { $0.weight == weight }.map(\.path).joined()
+      let path = strokesToDraw.filter { $0.weight == weight }.map(\.path).joined()
       lines.append(
         "<path d=\"\(path)\" fill=\"none\" stroke=\"\(colour)\" stroke-width=\"\(weight)\"/>")
     }
@@ -147,15 +147,15 @@ struct SVGLayer {
 
   /// The strokes with touching segments merged, because a joint would show as a seam in an enlarged
   /// image.
-  private var joinedStrokes: [Stroke] {
+  private var mergedStrokes: [Stroke] {
     let sorted = strokes.sorted { lhs, rhs in
       lhs.mergeKey == rhs.mergeKey ? lhs.start < rhs.start : lhs.mergeKey < rhs.mergeKey
     }
-    return sorted.reduce(into: []) { mergedStrokes, stroke in
-      if let last = mergedStrokes.last, last.mergeKey == stroke.mergeKey, stroke.start <= last.end {
-        mergedStrokes[mergedStrokes.count - 1].end = max(last.end, stroke.end)
+    return sorted.reduce(into: []) { result, stroke in
+      if let last = result.last, last.mergeKey == stroke.mergeKey, stroke.start <= last.end {
+        result[result.count - 1].end = max(last.end, stroke.end)
       } else {
-        mergedStrokes.append(stroke)
+        result.append(stroke)
       }
     }
   }

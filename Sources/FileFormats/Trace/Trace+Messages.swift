@@ -78,11 +78,12 @@ extension Message {
         ("view", .view(ack.view)), ("subject", .name(ack.subject)), ("digest", .digest(ack.digest)),
       ]
     case .newKey(let newKey): return [("counter", .number(newKey.counter))]
-    case .decided(let decided):
+    case .decided(let decidedMessage):
       return [
-        ("epoch", .number(decided.epoch)), ("sequence", .number(decided.sequence.number)),
-        ("digest", .digest(decided.digest)),
-      ] + decided.batch.fields
+        ("epoch", .number(decidedMessage.epoch)),
+        ("sequence", .number(decidedMessage.sequence.number)),
+        ("digest", .digest(decidedMessage.digest)),
+      ] + decidedMessage.batch.fields
     }
   }
 }
@@ -137,9 +138,9 @@ extension ViewChange {
       return [("view", .view(view)), ("digest", .digest(digest)), ("claims", claims.json)]
     }
     return [
-      ("view", .view(view)), ("stable", .number(stable.sequence.number)),
-      ("stableDigest", .digest(stable.digest)),
-      ("C", .array(stable.checkpoints.map { Message.checkpoint($0).embeddedJSON })),
+      ("view", .view(view)), ("stable", .number(stableProof.sequence.number)),
+      ("stableDigest", .digest(stableProof.digest)),
+      ("C", .array(stableProof.checkpoints.map { Message.checkpoint($0).embeddedJSON })),
       ("P", .array(prepared.map { .object($0.fields) })),
     ]
   }
@@ -169,7 +170,7 @@ extension Status {
     return [
       ("view", .view(view)), ("active", .bool(isActive)),
       ("h", .number(lowWatermark.number)), ("lastExecuted", .number(lastExecuted.number)),
-      ("periods", .number(periodsWithoutProgress)),
+      ("periods", .number(timeoutsWithoutProgress)),
       (
         "lacks",
         .array(

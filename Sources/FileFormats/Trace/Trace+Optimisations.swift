@@ -41,7 +41,7 @@ extension Reply {
 
 extension Claims {
   var json: JSON {
-    func list(_ entries: [Entry], hasViews: Bool = true) -> JSON {
+    func jsonArray(_ entries: [Entry], hasViews: Bool = true) -> JSON {
       .array(
         entries.map { entry in
           .object(
@@ -50,8 +50,9 @@ extension Claims {
         })
     }
     return .object([
-      ("h", .number(low.number)), ("C", list(checkpoints, hasViews: false)), ("P", list(prepared)),
-      ("Q", list(prePrepared)),
+      ("h", .number(low.number)), ("C", jsonArray(checkpoints, hasViews: false)),
+      ("P", jsonArray(prepared)),
+      ("Q", jsonArray(prePrepared)),
     ])
   }
 }

@@ -20,7 +20,9 @@ package enum Trace {
       ("version", .number(version)),
       ("program", .string(program)),
     ]
-    if let tag = settings.protocol.nameUnlessDefault { fields.append(("protocol", .string(tag))) }
+    if let protocolName = settings.protocol.nameUnlessDefault {
+      fields.append(("protocol", .string(protocolName)))
+    }
     fields += [
       ("seed", .string(String(configuration.seed))),
       ("n", .number(settings.cluster.replicaCount)),
@@ -54,22 +56,22 @@ package enum Trace {
     }
     if settings.maxOutstanding > 1 {
       fields.append(("outstanding", .number(settings.maxOutstanding)))
-      fields.append(("order", .string(settings.keepsOrder ? "kept" : "any")))
+      fields.append(("order", .string(settings.executesInTimestampOrder ? "kept" : "any")))
     }
-    if configuration.voteWait > .seconds(0) {
-      fields.append(("voteWait", .number(configuration.voteWait.microseconds)))
+    if configuration.maxPrepareDelay > .seconds(0) {
+      fields.append(("voteWait", .number(configuration.maxPrepareDelay.microseconds)))
     }
-    if let clockBound = settings.clockBound {
-      fields.append(("clock", .number(clockBound.microseconds)))
+    if let maxClockDifference = settings.maxClockDifference {
+      fields.append(("clock", .number(maxClockDifference.microseconds)))
     }
     if configuration.skew > .seconds(0) {
       fields.append(("skew", .number(configuration.skew.microseconds)))
     }
-    if configuration.timerSpread != 5 {
-      fields.append(("timerSpread", .number(configuration.timerSpread)))
+    if configuration.timerJitterPercent != 5 {
+      fields.append(("timerSpread", .number(configuration.timerJitterPercent)))
     }
-    if let compatibleRelease = settings.emulatedRelease {
-      fields.append(("compat", .string(compatibleRelease.commitHash)))
+    if let emulatedRelease = settings.emulatedRelease {
+      fields.append(("compat", .string(emulatedRelease.commitHash)))
     }
     if settings.spare > 0 { fields.append(("spare", .number(settings.spare))) }
     if let idleInterval = settings.idleInterval {
@@ -99,7 +101,7 @@ package enum Trace {
 
   /// The trace line for one event.
   package static func line(_ traceEvent: TraceEvent) -> String {
-    let (kind, fields) = content(of: traceEvent.kind)
+    let (kind, fields) = kindNameAndFields(of: traceEvent.kind)
     let commonFields: [(String, JSON)] = [
       ("step", .number(traceEvent.step)),
       ("t", .number(traceEvent.time.microseconds)),
@@ -108,7 +110,7 @@ package enum Trace {
     return JSON.object(commonFields + fields).text
   }
 
-  private static func content(of kind: TraceEvent.Kind) -> (String, [(String, JSON)]) {
+  private static func kindNameAndFields(of kind: TraceEvent.Kind) -> (String, [(String, JSON)]) {
     switch kind {
     case .command(let command): return ("command", [("line", .string(command.text))])
     case .send(let id, let message, let from, let to, let arrivalTime):
@@ -119,11 +121,11 @@ package enum Trace {
       return (
         "drop", envelopeFields(id, message, from, to) + [("why", .string(dropReason.rawValue))]
       )
-    case .duplicate(let id, let original, let message, let from, let to, let arrivalTime):
+    case .duplicate(let id, let originalID, let message, let from, let to, let arrivalTime):
       return (
         "duplicate",
         envelopeFields(id, message, from, to) + [
-          ("of", .number(original)), ("arrives", .time(arrivalTime)),
+          ("of", .number(originalID)), ("arrives", .time(arrivalTime)),
         ]
       )
     case .hold(let id, let message, let from, let to):
@@ -133,7 +135,7 @@ package enum Trace {
     case .alter(let id, let message, let from, let to, let alteration):
       return ("alter", envelopeFields(id, message, from, to) + [("what", .string(alteration.text))])
     case .ofTwin(let kind):
-      let (name, fields) = content(of: kind)
+      let (name, fields) = kindNameAndFields(of: kind)
       return (name, fields + [("copy", .number(2))])
     case .observed(let owner, let observation): return kindAndFields(of: observation, at: owner)
     case .timerSet(let owner, let name, let due):

@@ -50,16 +50,16 @@ package enum ClassroomCommand: Hashable, Sendable {
     } else if parser.consume("hands") {
       var handCounts: [Int] = []
       repeat {
-        let expectedInputText = "a number for each choice, such as hands 12 3 5"
+        let usageHint = "a number for each choice, such as hands 12 3 5"
         handCounts.append(
-          try parser.number(
-            as: "a valid number of hands", expectedInputText, in: 0...Self.maxRaisedHands)
+          try parser.expectNumber(
+            as: "a valid number of hands", usageHint, in: 0...Self.maxRaisedHands)
         )
       } while !parser.isAtEnd
       self = .showOfHands(handCounts)
     } else {
       parser.skip()
-      guard !parser.isAtEnd else { throw parser.unexpected("an answer, such as R2 or 3") }
+      guard !parser.isAtEnd else { throw parser.unexpectedTokenError("an answer, such as R2 or 3") }
       let words = text.split(separator: " ", maxSplits: 1)
       self = .answer(words.count == 2 ? String(words[1]) : "")
       return

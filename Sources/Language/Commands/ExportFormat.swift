@@ -34,10 +34,10 @@ package enum ExportFormat: String, Hashable, Sendable, CaseIterable {
 
   /// The format that a file's extension selects.
   package init?(path: String) {
-    let name: String = path.lowercased()
+    let lowercasedPath: String = path.lowercased()
     guard
       let format = Self.allCases.first(where: {
-        $0.extensions.contains { name.hasSuffix(".\($0)") }
+        $0.extensions.contains { lowercasedPath.hasSuffix(".\($0)") }
       })
     else { return nil }
     self = format

@@ -56,26 +56,29 @@ extension Parser {
     var options: ExportOptions = ExportOptions()
     while !isAtEnd {
       if consume(option: "format") {
-        options.format = try word(as: "a format", formats.joined(separator: ", "), among: formats) {
+        options.format = try expectWord(
+          as: "a format", formats.joined(separator: ", "), among: formats
+        ) {
           ExportFormat(rawValue: $0.lowercased())
         }
       } else if consume(option: "from") {
-        options.firstStep = try number(as: "a step", "a step number, such as 10")
+        options.firstStep = try expectNumber(as: "a step", "a step number, such as 10")
       } else if consume(option: "to") {
-        options.lastStep = try number(as: "a step", "a step number, such as 90")
+        options.lastStep = try expectNumber(as: "a step", "a step number, such as 90")
       } else if consume(option: "seq") {
         options.sequence = SequenceNumber(
-          try number(as: "a sequence number", "a number from 1", in: 1...maxNumber))
+          try expectNumber(as: "a sequence number", "a number from 1", in: 1...maxNumber))
       } else if consume(option: "view") {
-        options.view = try word(as: "a view", "a view, such as 1", convert: ExportOptions.view)
+        options.view = try expectWord(
+          as: "a view", "a view, such as 1", convert: ExportOptions.view)
       } else if consume(option: "branch") {
-        options.branch = try word("the name of a branch, such as main").text
+        options.branch = try expectWord("the name of a branch, such as main").text
       } else if consume(option: "size") {
-        options.screenSize = try word("columns and rows, such as 80x24").text
+        options.screenSize = try expectWord("columns and rows, such as 80x24").text
       } else if consume(option: "housekeeping") {
         options.includesBackgroundTraffic = true
       } else {
-        throw unexpected("an option: \(names.joined(separator: ", "))", among: names)
+        throw unexpectedTokenError("an option: \(names.joined(separator: ", "))", among: names)
       }
     }
     return options

@@ -67,17 +67,17 @@ extension Parser {
     if consume("export") { return .export(try parseExportPath(), try exportOptions()) }
     if consume("open") { return try parseOpenArgument() }
     if let keywordToken = next, consume("world") {
-      guard !isAtEnd else { throw unexpected("a setting such as n=7") }
+      guard !isAtEnd else { throw unexpectedTokenError("a setting such as n=7") }
       return .world(try settings(base: Configuration(), at: keywordToken))
     }
     guard consume("load") else {
-      throw unexpected(
+      throw unexpectedTokenError(
         "save, load or open, followed by a file name", among: ["save", "load", "open"])
     }
     let path = try parseQuotedPath()
     guard consume("to") else { return .load(path, toLine: nil) }
     guard consume("line") else {
-      throw unexpected("the word line and a line number", among: ["line"])
+      throw unexpectedTokenError("the word line and a line number", among: ["line"])
     }
     return .load(path, toLine: try parseLineNumber())
   }
@@ -103,7 +103,7 @@ extension Parser {
 
   private mutating func parseQuotedPath() throws(LanguageError) -> String {
     let expectedInput = "a file name in quotation marks"
-    guard let token = next, token.kind == .quoted else { throw unexpected(expectedInput) }
+    guard let token = next, token.kind == .quoted else { throw unexpectedTokenError(expectedInput) }
     // The path is not Unicode-normalised, because a file system may distinguish characters that
     // look the same.
     let path = token.text
@@ -118,14 +118,14 @@ extension Parser {
   }
 
   private mutating func parseLineNumber() throws(LanguageError) -> Int {
-    try number(as: "a line number", "a line number, such as 56", in: 1...maxNumber)
+    try expectNumber(as: "a line number", "a line number, such as 56", in: 1...maxNumber)
   }
 }
 
 extension Completer {
   /// Returns the completions for the arguments of `open`, `save`, `export` or `load "FILE"`; nil
   /// for any other command.
-  func fileCommand(_ keyword: String, _ arguments: [String]) -> [Completion]? {
+  func fileCommandCompletions(_ keyword: String, _ arguments: [String]) -> [Completion]? {
     let fileNameCompletion = Completion("\"", "a file name in quotation marks")
     switch (keyword, arguments.last?.lowercased()) {
     case ("open", nil):
@@ -135,12 +135,14 @@ extension Completer {
     case ("save", nil), ("export", nil): return [fileNameCompletion]
     case ("export", "--format"):
       return ExportFormat.allCases.map { Completion($0.rawValue, "the format of the file") }
-    case ("export", let last?):
-      return last.hasPrefix("--") && last != "--housekeeping" ? [] : ExportOptions.completions
+    case ("export", let lastArgument?):
+      return lastArgument.hasPrefix("--") && lastArgument != "--housekeeping"
+        ? [] : ExportOptions.completions
     case ("save", _): return []
-    case ("load", let last?) where arguments.first?.hasPrefix("\"") == true:
-      if last == "to" { return [Completion("line", "load only the lines before this one")] }
-      return last.hasSuffix("\"") ? [Completion("to", "load part of the file: to line 56")] : []
+    case ("load", let lastArgument?) where arguments.first?.hasPrefix("\"") == true:
+      if lastArgument == "to" { return [Completion("line", "load only the lines before this one")] }
+      return lastArgument.hasSuffix("\"")
+        ? [Completion("to", "load part of the file: to line 56")] : []
     default: return nil
     }
   }

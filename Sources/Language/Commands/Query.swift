@@ -31,8 +31,8 @@ package enum Query: Hashable, Sendable {
     switch self {
     case .pendingRequests: "why"
     case .client(let client): "why \(client)"
-    case .replicaPhase(let replica, let milestone, let n):
-      "why \(replica) \(milestone.name) \(n.number)"
+    case .replicaPhase(let replica, let phase, let n):
+      "why \(replica) \(phase.name) \(n.number)"
     }
   }
 }
@@ -40,7 +40,7 @@ package enum Query: Hashable, Sendable {
 extension Parser {
   mutating func query() throws(LanguageError) -> Query {
     let expected = "a question: why, why alice, why R3 prepared 2"
-    guard consume("why") else { throw unexpected(expected, among: ["why"]) }
+    guard consume("why") else { throw unexpectedTokenError(expected, among: ["why"]) }
     guard !isAtEnd else { return .pendingRequests }
     switch try principal() {
     case .client(let client): return .client(client)
@@ -52,7 +52,8 @@ extension Parser {
   mutating func milestone() throws(LanguageError) -> Milestone {
     let phases: [Milestone] = Milestone.all(in: vocabulary.protocol)
     let phaseNames = phases.map(\.name)
-    return try word(as: "a phase", phaseNames.joined(separator: ", "), among: phaseNames) { text in
+    return try expectWord(as: "a phase", phaseNames.joined(separator: ", "), among: phaseNames) {
+      text in
       phases.first { $0.name == text.lowercased() }
     }
   }
@@ -70,7 +71,7 @@ extension Completer {
   /// Returns the completions for the arguments of `why`.
   func whyCompletions(_ arguments: [String]) -> [Completion] {
     switch arguments.count {
-    case 0: principalCompletions
+    case 0: replicaAndClientCompletions
     case 1 where context.vocabulary.replica(named: arguments[0]) != nil:
       Milestone.all(in: context.vocabulary.protocol).map {
         Completion($0.name, "explain why this phase has or has not been reached")

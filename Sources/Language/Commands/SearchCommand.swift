@@ -58,7 +58,7 @@ extension Parser {
   fileprivate mutating func searchCommand() throws(LanguageError) -> SearchCommand {
     if consume("retract") {
       return .replayWithoutCommand(
-        step: isAtEnd ? nil : try number(as: "a step", "the step of a command, such as 12"))
+        step: isAtEnd ? nil : try expectNumber(as: "a step", "the step of a command, such as 12"))
     }
     if consume("needed") {
       return .findNecessaryFaults(isAtEnd ? SearchCommand.defaultGoal : try condition())
@@ -77,8 +77,10 @@ extension Parser {
     while !isAtEnd {
       guard
         let option = SearchCommand.Option.allCases.first(where: { consume(option: $0.rawValue) })
-      else { throw unexpected("an option: \(names.joined(separator: ", "))", among: names) }
-      options[option] = try number(
+      else {
+        throw unexpectedTokenError("an option: \(names.joined(separator: ", "))", among: names)
+      }
+      options[option] = try expectNumber(
         as: "a valid number", "a number after --\(option), from 0 to \(maxNumber)")
     }
     return .search(goal, options)

@@ -42,7 +42,7 @@ extension Completer {
     guard replicaNames.contains(first) else {
       return predicateCompletions(clause, ofReplica: false, completionsAfterClause)
     }
-    if clause.count == 1 { return replicaStateKeywords + predicates }
+    if clause.count == 1 { return replicaStateCompletions + predicateKeywordCompletions }
     return predicateCompletions(Array(clause.dropFirst()), ofReplica: true, completionsAfterClause)
   }
 
@@ -52,16 +52,16 @@ extension Completer {
   }
 
   private var firstWordCompletions: [Completion] {
-    predicates
+    predicateKeywordCompletions
       + [
         Completion("violated", "an invariant has been violated"),
         Completion("idle", "no message is in flight and no timer is running"),
         Completion("time", "simulated time has reached this value: time 3s"),
         Completion("not", "negate the condition"),
-      ] + principalCompletions + context.requests.map { Completion("\($0)", "a request") }
+      ] + replicaAndClientCompletions + context.requests.map { Completion("\($0)", "a request") }
   }
 
-  private var replicaStateKeywords: [Completion] {
+  private var replicaStateCompletions: [Completion] {
     [
       Completion("crashed", "the replica has crashed"),
       Completion("faulty", "the replica counts against f"),
@@ -69,7 +69,7 @@ extension Completer {
     ]
   }
 
-  private var predicates: [Completion] {
+  private var predicateKeywordCompletions: [Completion] {
     [
       Completion("pre-prepared", "has ever pre-prepared this seq: pre-prepared 1"),
       Completion("prepared", "has ever prepared this seq: prepared 1"),
@@ -112,49 +112,52 @@ extension Completer {
       return [Completion("correct", "replicas that are running and have never misbehaved")]
     }
     guard let word = clause.first else { return [] }
-    let count = clause.count
+    let wordCount = clause.count
     switch word {
-    case "refused" where count == 1, "accepted" where count == 1:
+    case "refused" where wordCount == 1, "accepted" where wordCount == 1:
       return Rule.allCases.map { Completion($0.name, $0.title) }
-    case "violated" where count == 1:
+    case "violated" where wordCount == 1:
       return Invariant.allCases.map { Completion($0.name, "an invariant") } + completionsAfterClause
     case "violated", "idle", "crashed", "faulty": return completionsAfterClause
-    case "time": return count == 1 ? durationCompletions : completionsAfterClause
-    case "holds": return count < 3 ? [] : scopeCompletions + completionsAfterClause
+    case "time": return wordCount == 1 ? durationCompletions : completionsAfterClause
+    case "holds": return wordCount < 3 ? [] : scopeCompletions + completionsAfterClause
     case "executed", "prepared", "pre-prepared", "committed", "tentative", "rolled-back":
-      if count == 1 { return [Completion("1", "a sequence number")] }
-      return (count == 2 ? digestCompletions : []) + scopeCompletions + completionsAfterClause
+      if wordCount == 1 { return [Completion("1", "a sequence number")] }
+      return (wordCount == 2 ? digestCompletions : []) + scopeCompletions + completionsAfterClause
     case "view", "changing", "stable":
-      if count == 1 {
+      if wordCount == 1 {
         return [Completion("1", "at least this number"), Completion("=", "exactly: = 1")]
       }
       return clause.last == "="
         ? [Completion("1", "a number")] : scopeCompletions + completionsAfterClause
     case "refused", "accepted": return scopeCompletions + completionsAfterClause
-    case "timer": return count == 1 ? timerNameCompletions : completionsAfterClause
+    case "timer": return wordCount == 1 ? timerNameCompletions : completionsAfterClause
     case "disk":
-      guard count == 1 else {
+      guard wordCount == 1 else {
         return predicateCompletions(
           Array(clause.dropFirst()), ofReplica: ofReplica, completionsAfterClause)
       }
-      let storedStateKeywords = [
+      let keywordsAllowedAfterDisk = [
         "pre-prepared", "prepared", "committed", "view", "changing", "stable",
       ]
-      return predicates.filter { storedStateKeywords.contains($0.text) }
+      return predicateKeywordCompletions.filter { keywordsAllowedAfterDisk.contains($0.text) }
     case "sent":
-      return sentArgumentCompletions(
+      return completionsAfterSentKeyword(
         Array(clause.dropFirst()), hasSender: ofReplica, completionsAfterClause)
     case "c", "p", "v", "o":
       guard let set = ViewChangeSet(rawValue: word.uppercased()) else { return [] }
-      if count == 1 { return entryCompletions(of: set) + [Completion("empty", "the set is empty")] }
-      return (count == 2 && set.isKeyedBySequence && clause[1] != "empty" ? digestCompletions : [])
+      if wordCount == 1 {
+        return entryCompletions(of: set) + [Completion("empty", "the set is empty")]
+      }
+      return
+        (wordCount == 2 && set.isKeyedBySequence && clause[1] != "empty" ? digestCompletions : [])
         + scopeCompletions
         + completionsAfterClause
     default: return []
     }
   }
   /// Returns the completions for the arguments of a `sent` condition.
-  private func sentArgumentCompletions(
+  private func completionsAfterSentKeyword(
     _ rest: [String], hasSender: Bool, _ completionsAfterClause: [Completion]
   )
     -> [Completion]
@@ -162,7 +165,7 @@ extension Completer {
     var rest = rest[...]
     guard rest.popFirst() != nil else { return messageKindCompletions }
     let isLink = rest.first.map { $0.contains(">") && !$0.contains("=") } ?? false
-    let endsWithMessageKind = rest.isEmpty
+    let hasNoMoreArguments = rest.isEmpty
     if isLink { rest.removeFirst() }
     let messageFilterCompletions = viewAndSequenceCompletions(&rest)
     let comparisonCompletions = [
@@ -172,7 +175,7 @@ extension Completer {
       return last.hasSuffix("=")
         ? [Completion("9", "a number of messages")] : completionsAfterClause
     }
-    return (endsWithMessageKind && !hasSender ? linkCompletions : []) + messageFilterCompletions
+    return (hasNoMoreArguments && !hasSender ? linkCompletions : []) + messageFilterCompletions
       + comparisonCompletions
       + completionsAfterClause
   }

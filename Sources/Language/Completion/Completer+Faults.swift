@@ -5,7 +5,7 @@ extension Completer {
   /// Returns the completions for a command such as `misbehave R0 withhold COMMIT to R1,R2 n 1..3 v
   /// 0`.
   func faultCompletions(_ rest: [String]) -> [Completion] {
-    guard let nodeName = rest.first else { return principalCompletions }
+    guard let nodeName = rest.first else { return replicaAndClientCompletions }
     if clientCompletions.contains(where: { $0.text == nodeName.lowercased() }) {
       return clientFaultCompletions(rest)
     }
@@ -47,7 +47,7 @@ extension Completer {
   }
 
   /// Completes a partly typed list, such as `R1,`, with each name that it does not contain yet.
-  func listCompletions(from names: [Completion]) -> [Completion] {
+  func commaSeparatedCompletions(from names: [Completion]) -> [Completion] {
     guard let lastCommaIndex = partialWord.lastIndex(of: ",") else { return names }
     let typedPrefix = String(partialWord[...lastCommaIndex])
     let listedNames = typedPrefix.lowercased().split(separator: ",").map(String.init)
@@ -58,7 +58,7 @@ extension Completer {
   /// Returns the completions for the clauses that limit a fault, as in `to R1,R2 n 1..3 v 0`.
   private func faultScopeCompletions(after words: [String]) -> [Completion] {
     switch words.last {
-    case "to": return listCompletions(from: principalCompletions)
+    case "to": return commaSeparatedCompletions(from: replicaAndClientCompletions)
     case "n": return ["1", "1..3"].map { Completion($0, "these sequence numbers") }
     case "v": return ["0", "0..2"].map { Completion($0, "these views") }
     default:

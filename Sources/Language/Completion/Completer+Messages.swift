@@ -53,7 +53,7 @@ extension Completer {
   func messageCompletions(_ rest: [String], or otherCompletions: () -> [Completion] = { [] })
     -> [Completion]
   {
-    let ifAnyCompletion = Completion("if", "if any: do nothing if no message matches")
+    let ifKeywordCompletion = Completion("if", "if any: do nothing if no message matches")
     if rest.last?.lowercased() == "if" {
       return [Completion("any", "do nothing if no message matches")]
     }
@@ -62,10 +62,10 @@ extension Completer {
       return context.messages.map { Completion("#\($0.messageID)", $0.description) }
         + messageKindCompletions
     }
-    if first.hasPrefix("#") { return rest.count == 1 ? [ifAnyCompletion] : [] }
+    if first.hasPrefix("#") { return rest.count == 1 ? [ifKeywordCompletion] : [] }
     guard Self.isMessageKind(first) else { return otherCompletions() }
     let alternatives = otherCompletions()
-    let patternCompletions = messagePatternCompletions(rest, [ifAnyCompletion])
+    let patternCompletions = messagePatternCompletions(rest, [ifKeywordCompletion])
     return patternCompletions + alternatives.filter { !patternCompletions.contains($0) }
   }
 

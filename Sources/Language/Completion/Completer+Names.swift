@@ -15,7 +15,7 @@ extension Completer {
     context.vocabulary.clients.map { Completion($0.description, "a client") }
   }
 
-  var principalCompletions: [Completion] { replicaCompletions + clientCompletions }
+  var replicaAndClientCompletions: [Completion] { replicaCompletions + clientCompletions }
 
   var durationCompletions: [Completion] {
     ["100ms", "500ms", "1s", "2s"].map { Completion($0, "a time") }
@@ -43,7 +43,7 @@ extension Completer {
 
   /// The completions for a link such as `R1>R2`: first the sender, then the recipient.
   var linkCompletions: [Completion] {
-    let endpoints = principalCompletions + [Completion("*", "any replica or client")]
+    let endpoints = replicaAndClientCompletions + [Completion("*", "any replica or client")]
     if let arrowIndex = partialWord.lastIndex(of: ">") {
       let typedPrefix = String(partialWord[...arrowIndex])
       return endpoints.filter {
@@ -52,7 +52,7 @@ extension Completer {
       .map { Completion(typedPrefix + $0.text, "to \($0.explanation)") }
     }
     return endpoints.map { Completion("\($0.text)>", "from \($0.explanation)") }
-      + principalCompletions.map {
+      + replicaAndClientCompletions.map {
         Completion("\($0.text)<>", "\($0.explanation), in both directions")
       }
   }
@@ -132,7 +132,7 @@ extension Completer {
     case 3 where typedArguments[1].lowercased() == "bad-mac":
       let backupsCompletion: Completion = Completion(
         "backups", "all replicas except the current primary")
-      return listCompletions(from: replicaCompletions)
+      return commaSeparatedCompletions(from: replicaCompletions)
         + (partialWord.contains(",") ? [] : [backupsCompletion])
     case 2 where typedArguments[1].lowercased() == "only-to": return replicaCompletions
     case 2 where typedArguments[1].lowercased() == "slow": return durationCompletions
@@ -145,14 +145,14 @@ extension Completer {
       return linkCompletions.filter { !$0.text.contains("*") && !$0.text.contains("<") }
     }
     var typedArguments = Array(typedArguments.dropFirst())
-    let mayImpersonate = typedArguments.isEmpty
+    let offersImpersonation = typedArguments.isEmpty
     if typedArguments.first?.lowercased() == "as" {
       if typedArguments.count == 1 { return replicaCompletions }
       typedArguments.removeFirst(2)
     }
     guard let kindName = typedArguments.first else {
       return messageKindCompletions
-        + (mayImpersonate ? [Completion("as", "impersonate another replica")] : [])
+        + (offersImpersonation ? [Completion("as", "impersonate another replica")] : [])
     }
     guard let kind = Message.Kind(rawValue: kindName.uppercased()) else { return [] }
     if kind == .viewChange, typedArguments.count > 1 {

@@ -13,7 +13,7 @@ struct Completer {
     guard let keyword = words.first?.lowercased() else { return commandCompletions }
     let argumentWords = Array(words.dropFirst())
     if let completions = timeCommandCompletions(keyword, argumentWords)
-      ?? fileCommand(keyword, argumentWords)
+      ?? fileCommandCompletions(keyword, argumentWords)
     {
       return completions
     }
@@ -48,12 +48,12 @@ struct Completer {
     case "alter": return alterationCompletions(argumentWords)
     case "request": return requestCompletions(argumentWords)
     case "load":
-      let stopLoadCompletion = Completion("off", "stop the automatic requests")
+      let stopRequestsCompletion = Completion("off", "stop the automatic requests")
       let fileNameCompletion = Completion("\"", "load a session from a file")
       return argumentWords.isEmpty
-        ? durationCompletions + [stopLoadCompletion, fileNameCompletion] : []
+        ? durationCompletions + [stopRequestsCompletion, fileNameCompletion] : []
     case "crash", "silence", "corrupt": return argumentWords.isEmpty ? replicaCompletions : []
-    case "honest": return argumentWords.isEmpty ? principalCompletions : []
+    case "honest": return argumentWords.isEmpty ? replicaAndClientCompletions : []
     case "twin":
       return argumentWords.isEmpty ? replicaCompletions : partitionCompletions(argumentWords)
     case "restart":
@@ -63,7 +63,7 @@ struct Completer {
         ? replicaCompletions : argumentWords.count == 1 ? [amnesiaCompletion] : []
     case "fire":
       return argumentWords.isEmpty
-        ? principalCompletions : argumentWords.count == 1 ? timerNameCompletions : []
+        ? replicaAndClientCompletions : argumentWords.count == 1 ? timerNameCompletions : []
     case "timers":
       if argumentWords.isEmpty { return timersCommandCompletions }
       return argumentWords.count == 1 && argumentWords[0].lowercased() == "spread"
@@ -155,7 +155,9 @@ struct Completer {
 
   private func partitionCompletions(_ argumentWords: [String]) -> [Completion] {
     let listedNames = Set(argumentWords.map { $0.lowercased() })
-    let unlistedNodes = principalCompletions.filter { !listedNames.contains($0.text.lowercased()) }
+    let unlistedNodes = replicaAndClientCompletions.filter {
+      !listedNames.contains($0.text.lowercased())
+    }
     return argumentWords.isEmpty || argumentWords.last == "|"
       ? unlistedNodes : unlistedNodes + [Completion("|", "start the next group")]
   }

@@ -101,7 +101,7 @@ extension Parser {
   /// Parses an answer value of the given kind.
   mutating func answerValue(_ kind: AnswerValue.Kind) throws(LanguageError) -> AnswerValue {
     guard let token = next, token.kind != .punctuation else {
-      throw unexpected(kind.expectedInputText)
+      throw unexpectedTokenError(kind.expectedInputText)
     }
     let word = token.text.lowercased()
     switch kind {
@@ -124,7 +124,9 @@ extension Parser {
       return .replica(try replica())
     case .replicas: return .replicas(try replicas(kind))
     case .digest:
-      guard let name = Self.nameOfDigest(word) else { throw invalidAnswerError(token, kind) }
+      guard let name = Self.normalisedDigestName(word) else {
+        throw invalidAnswerError(token, kind)
+      }
       skip()
       return .digest(name)
     case .proposals: return .proposals(try proposals(kind))
@@ -147,7 +149,7 @@ extension Parser {
 
   /// Normalises a lower-case digest name to its display form, such as `A`, `null` or `none`; nil if
   /// it is invalid.
-  private static func nameOfDigest(_ word: String) -> String? {
+  private static func normalisedDigestName(_ word: String) -> String? {
     word == "null" || word == "none"
       ? word : DigestShortNames.index(of: word).map(DigestShortNames.name)
   }
@@ -178,7 +180,7 @@ extension Parser {
       let parts = token.text.split(separator: ":", omittingEmptySubsequences: false)
       guard token.kind == .word, parts.count == 2,
         let number = naturalNumber(parts[0].drop { $0.lowercased() == "n" }),
-        let name = Self.nameOfDigest(parts[1].lowercased()), name != "none"
+        let name = Self.normalisedDigestName(parts[1].lowercased()), name != "none"
       else { throw invalidAnswerError(token, kind) }
       skip()
       proposals.append(AnswerValue.Proposal(SequenceNumber(number), name))

@@ -10,7 +10,7 @@ package enum CourseTopic: String, Hashable, Sendable, CaseIterable {
   case prepareQuorum = "prepare-quorum"
   case voteCounts = "vote-counts"
   case prePrepareChecks = "pre-prepare-checks"
-  case twoPhases = "two-phases"
+  case withoutPreparePhases = "two-phases"
   case withoutCommitPhase = "no-commit"
   case equivocation, signatures, replies, retransmission, checkpoints, watermarks, leader
   case viewChange = "view-change"
@@ -59,7 +59,7 @@ package enum CourseTopic: String, Hashable, Sendable, CaseIterable {
     case .prepareQuorum: "Why 2f PREPAREs and not 2f + 1? May the primary send one?"
     case .voteCounts: "When is a request prepared, committed and executed?"
     case .prePrepareChecks: "Which conditions must a PRE-PREPARE meet?"
-    case .twoPhases: "What breaks without the PRE-PREPARE and PREPARE phases?"
+    case .withoutPreparePhases: "What breaks without the PRE-PREPARE and PREPARE phases?"
     case .withoutCommitPhase: "What breaks without the COMMIT phase?"
     case .equivocation: "What happens when the primary equivocates?"
     case .signatures: "What stops a Byzantine replica from impersonating another?"
@@ -94,7 +94,7 @@ package enum CourseTopic: String, Hashable, Sendable, CaseIterable {
     case .tolerance, .asynchrony: "3"
     case .leader: "4"
     case .quorumIntersection: "4.5.1"
-    case .messageCost, .prepareQuorum, .voteCounts, .prePrepareChecks, .twoPhases,
+    case .messageCost, .prepareQuorum, .voteCounts, .prePrepareChecks, .withoutPreparePhases,
       .withoutCommitPhase,
       .equivocation:
       "4.2"

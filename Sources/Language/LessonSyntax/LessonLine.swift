@@ -107,7 +107,7 @@ package enum LessonLine: Hashable, Sendable {
 
 extension LessonLine {
   /// Whether the lesson waits for the learner at this line.
-  package var pausesLesson: Bool {
+  package var isLessonStop: Bool {
     switch self {
     case .ask, .reveal, .freePlay, .task: true
     default: false
@@ -127,7 +127,7 @@ extension LessonLine {
   /// Whether this line adds detail to the preceding lesson stop (a line at which the lesson waits).
   ///
   /// For example, a `hint` belongs to the `task` above it.
-  package var belongsToPreviousStop: Bool {
+  package var belongsToPreviousLessonStop: Bool {
     switch self {
     case .choice, .answer, .answerExplanation, .conditionalText, .targetCondition, .goal,
       .allowedCommands, .limit, .hint, .solution,

@@ -2,7 +2,7 @@ internal import PBFT
 internal import Simulation
 
 /// The keywords to suggest when a lesson's `answer` line cannot be parsed.
-private let expressionWords = ["whether", "who", "primary", "copies", "rule", "n", "f", "quorum"]
+private let answerKeywords = ["whether", "who", "primary", "copies", "rule", "n", "f", "quorum"]
 
 extension Parser {
   /// Parses the expression that follows the keyword `answer` in a lesson.
@@ -10,9 +10,9 @@ extension Parser {
     let expectedText =
       "a query such as `R1 lacks COMMIT 1` or `who prepared 1`, or the answer itself"
     guard let token = next, token.kind != .punctuation else {
-      throw unexpected(expectedText, among: expressionWords)
+      throw unexpectedTokenError(expectedText, among: answerKeywords)
     }
-    if token.kind == .quoted { return try literalAnswer(.word(try quotedProse())) }
+    if token.kind == .quoted { return try literalAnswer(.word(try parseQuotedText())) }
     let word = token.text.lowercased()
     switch word {
     case "whether":
@@ -44,7 +44,7 @@ extension Parser {
     guard vocabulary.looksLikeReplica(token.text) else {
       throw parseError(
         "\(token.quotedExcerpt) is not a query or an answer", at: token, expectedText,
-        among: expressionWords)
+        among: answerKeywords)
     }
     return try expression(of: try replica())
   }
@@ -81,7 +81,7 @@ extension Parser {
   /// Examples are `PREPARE`, `PREPARE v0 n1` and `PREPARE R1>R2`.
   private mutating func sentMessagePattern() throws(LanguageError) -> LinkPattern {
     guard case .sent(let pattern, .atLeast, 1) = try sentCondition(nil) else {
-      throw unexpected("the end of the line")
+      throw unexpectedTokenError("the end of the line")
     }
     return pattern
   }
@@ -92,7 +92,7 @@ extension Parser {
     ]
     let kindNames = kinds.map(\.rawValue)
     let expectedText = "a vote type: \(kindNames.joined(separator: ", "))"
-    return try word(as: "a vote type", expectedText, among: kindNames) { text in
+    return try expectWord(as: "a vote type", expectedText, among: kindNames) { text in
       kinds.first { $0.rawValue == text.uppercased() }
     }
   }

@@ -19,35 +19,35 @@ extension Parser {
     case "focus": return .focus(try replica())
     case "big": return .bigMode(try onOrOff())
     case "point": return .highlight(consume("off") ? nil : try highlightTarget())
-    case "speaker": return .presenterNote(try quotedProse())
-    case "ask": return .ask(try quotedProse())
+    case "speaker": return .presenterNote(try parseQuotedText())
+    case "ask": return .ask(try parseQuotedText())
     case "choice": return .choice(try choice())
     case "answer": return .answer(try expression())
     case "because":
-      return .answerExplanation(nextIs("why") ? .query(try query()) : .text(try quotedProse()))
-    case "reveal": return .reveal(isAtEnd ? nil : try quotedProse())
-    case "free": return .freePlay(try quotedProse())
-    case "task": return .task(try quotedProse())
+      return .answerExplanation(nextIs("why") ? .query(try query()) : .text(try parseQuotedText()))
+    case "reveal": return .reveal(isAtEnd ? nil : try parseQuotedText())
+    case "free": return .freePlay(try parseQuotedText())
+    case "task": return .task(try parseQuotedText())
     case "when":
       let condition = try condition()
       guard consume("say") else {
-        throw unexpected("`say` with a quoted text, `and` or `or`", among: ["say"])
+        throw unexpectedTokenError("`say` with a quoted text, `and` or `or`", among: ["say"])
       }
-      return .conditionalText(condition, try quotedProse())
+      return .conditionalText(condition, try parseQuotedText())
     case "until":
-      let text: String? = next?.kind == .quoted ? try quotedProse() : nil
+      let text: String? = next?.kind == .quoted ? try parseQuotedText() : nil
       return .targetCondition(try condition(), text: text)
     case "goal", "keep": return .goal(try goal(mustHoldThroughout: word == "keep"))
     case "allow": return .allowedCommands(try allowedCommands())
     case "limit": return .limit(try limit())
-    case "hint": return .hint(try quotedProse())
+    case "hint": return .hint(try parseQuotedText())
     default: return .solution(try command())
     }
   }
 
   /// Parses the arguments of `choice`, such as `"R1 leads" if R1 view 1 because "…"`.
   private mutating func choice() throws(LanguageError) -> LessonLine.Choice {
-    let text = try quotedProse()
+    let text = try parseQuotedText()
     var correctness: LessonLine.Choice.Correctness?
     if consume("right") {
       correctness = .alwaysCorrect
@@ -55,7 +55,7 @@ extension Parser {
       correctness = .correctIf(try condition())
     }
     return LessonLine.Choice(
-      text, correctness, because: consume("because") ? try quotedProse() : nil)
+      text, correctness, because: consume("because") ? try parseQuotedText() : nil)
   }
 
   /// Parses an exercise goal, such as `2 "Alice has her answer" alice/1 accepted`.
@@ -71,7 +71,7 @@ extension Parser {
       points = number
       skip()
     }
-    let text = next?.kind == .quoted ? try quotedProse() : nil
+    let text = next?.kind == .quoted ? try parseQuotedText() : nil
     return LessonLine.Goal(
       try condition(), points: points, text: text, mustHoldThroughout: mustHoldThroughout)
   }
@@ -82,7 +82,7 @@ extension Parser {
   private mutating func allowedCommands() throws(LanguageError) -> [String] {
     var words: [String] = []
     repeat {
-      let token = try word("a command name", among: commandWords)
+      let token = try expectWord("a command name", among: commandWords)
       let word = token.text.lowercased()
       guard commandWords.contains(word) else {
         throw parseError(
@@ -98,11 +98,11 @@ extension Parser {
   /// Parses the argument of `limit`, such as `12 commands`, `1 fault` or `30s`.
   private mutating func limit() throws(LanguageError) -> LessonLine.Limit {
     let expected = "a number of commands or faults, or a time such as 30s"
-    guard let token = next, token.kind == .word else { throw unexpected(expected) }
+    guard let token = next, token.kind == .word else { throw unexpectedTokenError(expected) }
     guard let number = naturalNumber(token.text) else { return .time(try duration()) }
     skip()
     if consume("commands") || consume("command") { return .commands(number) }
     if consume("faults") || consume("fault") { return .faults(number) }
-    throw unexpected("commands or faults", among: ["commands", "faults"])
+    throw unexpectedTokenError("commands or faults", among: ["commands", "faults"])
   }
 }

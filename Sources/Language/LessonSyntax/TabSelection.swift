@@ -25,7 +25,7 @@ extension TabSelection {
 
   /// The selection in scenario syntax, without the keyword `show`.
   package var text: String {
-    func joinedText(_ tab: String, _ argument: String?) -> String {
+    func tabWithArgument(_ tab: String, _ argument: String?) -> String {
       argument.map { "\(tab) \($0)" } ?? tab
     }
     return switch self {
@@ -35,10 +35,10 @@ extension TabSelection {
     case .ladder: "ladder"
     case .timeline: "timeline"
     case .compare: "beside"
-    case .quorums(let n): joinedText("quorums", n.map { "\($0.number)" })
-    case .viewChange(let view): joinedText("view-change", view.map(\.name))
-    case .message(let message): joinedText("message", message?.text)
-    case .rules(let rule): joinedText("rules", rule?.name)
+    case .quorums(let n): tabWithArgument("quorums", n.map { "\($0.number)" })
+    case .viewChange(let view): tabWithArgument("view-change", view.map(\.name))
+    case .message(let message): tabWithArgument("message", message?.text)
+    case .rules(let rule): tabWithArgument("rules", rule?.name)
     }
   }
 }
@@ -75,7 +75,7 @@ extension Parser {
   /// Parses the arguments of `show`.
   mutating func tabSelection() throws(LanguageError) -> TabSelection {
     let expectedSyntax = "a tab: \(TabSelection.tabNames.joined(separator: ", "))"
-    let token = try word(expectedSyntax, among: TabSelection.tabNames)
+    let token = try expectWord(expectedSyntax, among: TabSelection.tabNames)
     switch token.text.lowercased() {
     case "cluster": return .cluster
     case "network": return .network
@@ -98,13 +98,13 @@ extension Parser {
   mutating func highlightTarget() throws(LanguageError) -> HighlightTarget {
     if consume("rule") { return .rule(try rule()) }
     guard let token = next, token.kind == .word else {
-      throw unexpected("a replica, a message, a timer or a rule to point at")
+      throw unexpectedTokenError("a replica, a message, a timer or a rule to point at")
     }
     if token.text.hasPrefix("#") || nextIsMessageKind { return .message(try messageReference()) }
     let owner = try principal()
     if consume("timer") { return .timer(owner, try timer()) }
     guard case .replica(let replica) = owner else {
-      throw unexpected("timer retry", among: ["timer"])
+      throw unexpectedTokenError("timer retry", among: ["timer"])
     }
     return isAtEnd
       ? .replica(replica) : .milestone(replica, try milestone(), try positiveSequenceNumber())

@@ -53,7 +53,7 @@ struct Lexer {
     var tokens: [Token] = []
     while index < scalars.count {
       let scalar = scalars[index]
-      if isSeparatingSpace(scalar)
+      if isWhitespace(scalar)
         || (!usesOnlyASCIIDelimiters && TextNormalizer.isInvisible(scalar))
       {
         index += 1
@@ -78,7 +78,7 @@ struct Lexer {
 
   private func startsComment(isFirstToken: Bool) -> Bool {
     if isFirstToken, scalars[index] == "＃" { return true }
-    guard scalars[index] == "#", index == 0 || isSeparatingSpace(scalars[index - 1]) else {
+    guard scalars[index] == "#", index == 0 || isWhitespace(scalars[index - 1]) else {
       return false
     }
     return index + 1 >= scalars.count || !("0"..."9").contains(scalars[index + 1])
@@ -89,11 +89,13 @@ struct Lexer {
   /// A dash before `>` has no other meaning in the language, so it is safe to read it as an arrow.
   private var arrowLength: Int? {
     var end: Int = scalars[index] == "<" ? index + 1 : index
-    let firstDash: Int = end
-    while end < min(scalars.count, firstDash + 3), "-–—".unicodeScalars.contains(scalars[end]) {
+    let firstDashIndex: Int = end
+    while end < min(scalars.count, firstDashIndex + 3), "-–—".unicodeScalars.contains(scalars[end])
+    {
       end += 1
     }
-    return end > firstDash && end < scalars.count && scalars[end] == ">" ? end + 1 - index : nil
+    return end > firstDashIndex && end < scalars.count && scalars[end] == ">"
+      ? end + 1 - index : nil
   }
 
   private mutating func punctuationToken(_ scalar: Unicode.Scalar) -> Token {
@@ -111,7 +113,7 @@ struct Lexer {
     var bytes: [UInt8] = []
     while index < scalars.count {
       let scalar = scalars[index]
-      if isSeparatingSpace(scalar) || Self.isControl(scalar) || isQuote(scalar)
+      if isWhitespace(scalar) || Self.isControl(scalar) || isQuote(scalar)
         || isPunctuation(scalar)
       {
         break
@@ -136,7 +138,7 @@ struct Lexer {
     while index < scalars.count {
       var scalar = scalars[index]
       if Self.isControl(scalar) { throw unprintableCharacterError(scalar) }
-      if !opensWithStraightQuote, scalar != "\t", isSeparatingSpace(scalar) { scalar = " " }
+      if !opensWithStraightQuote, scalar != "\t", isWhitespace(scalar) { scalar = " " }
       let scalarColumn = column
       index += 1
       if index - 1 == closingIndex {
@@ -155,7 +157,7 @@ struct Lexer {
   private var closingQuoteIndex: Int? {
     let openingQuote: Unicode.Scalar = scalars[index]
     var mismatchedQuoteIndex: Int?
-    var depth: Int = 0
+    var nestingDepth: Int = 0
     var position: Int = index + 1
     while position < scalars.count {
       let scalar: Unicode.Scalar = scalars[position]
@@ -165,10 +167,10 @@ struct Lexer {
         if (scalar == "\"") != (openingQuote == "\"") {
           mismatchedQuoteIndex = mismatchedQuoteIndex ?? position
         } else if openingQuote == "“", scalar == "“", !endsWord(position) {
-          depth += 1
+          nestingDepth += 1
         } else {
-          if depth == 0 { return position }
-          depth -= 1
+          if nestingDepth == 0 { return position }
+          nestingDepth -= 1
         }
       }
       position += 1
@@ -186,7 +188,7 @@ struct Lexer {
   }
 
   private func endsWord(_ position: Int) -> Bool {
-    position + 1 == scalars.count || isSeparatingSpace(scalars[position + 1])
+    position + 1 == scalars.count || isWhitespace(scalars[position + 1])
       || scalars[position + 1] == ")"
   }
 
@@ -249,7 +251,7 @@ struct Lexer {
     LanguageError(line: lineNumber, column: column, problem: problem, expected: expected)
   }
 
-  private func isSeparatingSpace(_ scalar: Unicode.Scalar) -> Bool {
+  private func isWhitespace(_ scalar: Unicode.Scalar) -> Bool {
     TextNormalizer.isSpace(scalar) && (!usesOnlyASCIIDelimiters || scalar.isASCII)
   }
 

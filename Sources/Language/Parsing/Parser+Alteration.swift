@@ -5,14 +5,14 @@ extension Parser {
   /// Parses the arguments of `alter`, such as `#31 view 3`, `COMMIT R0>R1 v0 n1 drop` or `NEW-VIEW
   /// R1>R2 O 1 digest B`.
   mutating func alterCommand() throws(LanguageError) -> Command {
-    let reference = try messageReference(compactFiltersOnly: true)
-    return .alter(reference, try messageAlteration())
+    let targetMessage = try messageReference(compactFiltersOnly: true)
+    return .alter(targetMessage, try messageAlteration())
   }
 
   private mutating func messageAlteration() throws(LanguageError) -> Alteration {
     let keywords = Alteration.keywords
     let expected = "an alteration: \(keywords.joined(separator: ", "))"
-    let token = try word(expected, among: keywords)
+    let token = try expectWord(expected, among: keywords)
     if let set = ViewChangeSet(rawValue: token.text.uppercased()) {
       return .entry(set, try entry(of: set), try alterationOfEntry())
     }
@@ -33,7 +33,7 @@ extension Parser {
   private mutating func alterationOfEntry() throws(LanguageError) -> Alteration {
     let keywords = Alteration.entryKeywords
     let expected = "an alteration of the entry: \(keywords.joined(separator: ", "))"
-    let token = try word(expected, among: keywords)
+    let token = try expectWord(expected, among: keywords)
     if let alteration = try messageOrEntryAlteration(token) { return alteration }
     throw parseError(
       "\(token.quotedExcerpt) is not an alteration of a set entry", at: token, expected,

@@ -13,15 +13,15 @@ package let commandWords = [
 extension Parser {
   mutating func command() throws(LanguageError) -> Command {
     let expectedText = "a command: step, run, deliver, …"
-    let token = try word(expectedText, among: commandWords)
+    let token = try expectWord(expectedText, among: commandWords)
     switch token.text.lowercased() {
     case "step": return .step
     case "run": return try run()
-    case "deliver": return try messageCommand(.deliver)
-    case "drop": return try messageCommand(.drop)
-    case "duplicate": return try duplicateCommand()
+    case "deliver": return try parseMessageCommand(.deliver)
+    case "drop": return try parseMessageCommand(.drop)
+    case "duplicate": return try parseDuplicateCommand()
     case "hold": return try hold()
-    case "release": return try messageCommand(.release)
+    case "release": return try parseMessageCommand(.release)
     case "alter": return try parseIfAnyClause(after: try alterCommand())
     case "request": return .request(try client(), try operation())
     case "load": return .load(every: consume("off") ? nil : try positiveDuration())
@@ -32,11 +32,11 @@ extension Parser {
     case "corrupt": return .corruptState(try replica())
     case "fire": return .fire(try principal(), try timer())
     case "timers": return .spreadTimers(by: try gapBetweenTimers())
-    case "delay": return .delay(try trafficPattern(), by: try duration())
-    case "jitter": return .jitter(try trafficPattern(), upTo: try duration())
-    case "cut": return .cut(try trafficPattern())
-    case "lose": return try loseCommand()
-    case "heal": return .heal(isAtEnd ? nil : try trafficPattern())
+    case "delay": return .delay(try parseLinkPattern(), by: try duration())
+    case "jitter": return .jitter(try parseLinkPattern(), upTo: try duration())
+    case "cut": return .cut(try parseLinkPattern())
+    case "lose": return try parseLoseCommand()
+    case "heal": return .heal(isAtEnd ? nil : try parseLinkPattern())
     case "timeout": return .timeout(try replica(), try duration())
     case "partition": return try partition()
     case "rule":
@@ -56,11 +56,11 @@ extension Parser {
     case "twin": return .twin(try replica(), isAtEnd ? [] : try groups("the groups"))
     case "forge": return .forge(try forgery())
     case "in":
-      protocolPrefixCount += 1
-      if protocolPrefixCount > TextLimits.maxProtocolPrefixes {
+      commandNestingDepth += 1
+      if commandNestingDepth > TextLimits.maxCommandNestingDepth {
         throw parseError(
           "`in` is nested too deeply", at: token,
-          "at most \(TextLimits.maxProtocolPrefixes) in one command")
+          "at most \(TextLimits.maxCommandNestingDepth) in one command")
       }
       let protocols = try protocols()
       return .among(
@@ -77,7 +77,8 @@ extension Parser {
   private mutating func run() throws(LanguageError) -> Command {
     guard consume("until") else {
       if let next, next.kind == .word, next.text.first?.isNumber != true {
-        throw unexpected("a time such as 500ms, or until and a condition", among: ["until"])
+        throw unexpectedTokenError(
+          "a time such as 500ms, or until and a condition", among: ["until"])
       }
       return .run(try duration())
     }
@@ -90,15 +91,15 @@ extension Parser {
   /// `hold #31` and `hold COMMIT R1>R2` hold back one message. `hold R1>R2` and `hold every COMMIT
   /// R1>R2` hold back all future messages that match.
   private mutating func hold() throws(LanguageError) -> Command {
-    if consume("every") { return .holdLink(try trafficPattern()) }
+    if consume("every") { return .holdLink(try parseLinkPattern()) }
     if let next, next.kind == .word, secondToken?.kind != .punctuation || nextIsMessageKind {
-      return try messageCommand(.hold)
+      return try parseMessageCommand(.hold)
     }
-    return .holdLink(try trafficPattern())
+    return .holdLink(try parseLinkPattern())
   }
 
   private mutating func positiveDuration() throws(LanguageError) -> Duration {
-    guard let token = next else { throw unexpected("a time such as 300ms, or off") }
+    guard let token = next else { throw unexpectedTokenError("a time such as 300ms, or off") }
     let interval = try duration()
     if interval.microseconds == 0 {
       throw parseError(
@@ -110,7 +111,7 @@ extension Parser {
   mutating func timer() throws(LanguageError) -> TimerName {
     let timerNames = TimerName.allCases.map(\.keyword)
     let expectedText = "a timer: \(timerNames.joined(separator: ", "))"
-    return try word(as: "a timer", expectedText, among: timerNames) { text in
+    return try expectWord(as: "a timer", expectedText, among: timerNames) { text in
       TimerName.allCases.first { $0.keyword == text.lowercased() }
     }
   }
@@ -122,14 +123,16 @@ extension Parser {
   /// gives zero.
   private mutating func gapBetweenTimers() throws(LanguageError) -> Duration {
     if consume("tie") { return .seconds(0) }
-    guard consume("spread") else { throw unexpected("tie or spread", among: ["tie", "spread"]) }
+    guard consume("spread") else {
+      throw unexpectedTokenError("tie or spread", among: ["tie", "spread"])
+    }
     return isAtEnd ? World.defaultTimerGap : try duration()
   }
 
   package mutating func onOrOff() throws(LanguageError) -> Bool {
     if consume("on") { return true }
     if consume("off") { return false }
-    throw unexpected("off or on", among: ["off", "on"])
+    throw unexpectedTokenError("off or on", among: ["off", "on"])
   }
 
   private mutating func partition() throws(LanguageError) -> Command {
@@ -158,7 +161,7 @@ extension Parser {
       } while !isAtEnd && !nextIs(sign: "|")
       groups.append(group)
     } while consume(sign: "|")
-    if groups.count < 2 { throw unexpected("| and another group") }
+    if groups.count < 2 { throw unexpectedTokenError("| and another group") }
     return groups
   }
 
@@ -173,7 +176,7 @@ extension Parser {
     var groupProposals: [Equivocation.GroupProposal] = []
     while let token = next, !nextIs("votes") {
       guard token.kind == .word, token.text.contains("/") else {
-        throw unexpected(
+        throw unexpectedTokenError(
           "a request and its recipients, such as alice/1>R1,R2, or votes", among: ["votes"])
       }
       let request = try requestName()

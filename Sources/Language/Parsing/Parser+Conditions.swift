@@ -4,26 +4,27 @@ internal import Simulation
 /// The keywords of conditions about replicas.
 ///
 /// Each keyword is valid with or without a replica name before it.
-private let predicateWords =
+private let replicaConditionKeywords =
   [
     "pre-prepared", "prepared", "committed", "logged", "chosen", "executed", "view", "changing",
     "stable", "holds", "accepted", "refused", "nothing", "sent", "disk", "tentative", "rolled-back",
   ] + ViewChangeSet.allCases.map(\.rawValue)
 
 /// The keywords to suggest if the word after a replica's name is not recognised.
-private let wordsAfterReplica = predicateWords + ["crashed", "faulty", "timer"]
+private let keywordsAfterReplica = replicaConditionKeywords + ["crashed", "faulty", "timer"]
 
 /// The keywords to suggest if the first word of a condition is not recognised.
-private let conditionWords = predicateWords + ["violated", "idle", "time", "not", "in"]
+private let conditionStartKeywords =
+  replicaConditionKeywords + ["violated", "idle", "time", "not", "in"]
 
 /// The phases whose names have only one meaning in a condition.
 ///
 /// `accepted` is left out, because it can also mean that a protocol rule accepted a message.
-private let phases = Phase.allCases.filter { $0 != .accepted }
+private let unambiguousPhases = Phase.allCases.filter { $0 != .accepted }
 
 private let ruleNames = Rule.allCases.map(\.name)
 
-private let expectedConditionText = "a condition such as R2 prepared 1, view 1 or alice/1 accepted"
+private let expectedConditionHint = "a condition such as R2 prepared 1, view 1 or alice/1 accepted"
 
 extension Parser {
   /// The maximum number of operators in one condition; a pair of parentheses counts as one
@@ -62,7 +63,7 @@ extension Parser {
 
   /// Parses `not A`, `(A)` or a condition without operators.
   private mutating func unaryCondition() throws(LanguageError) -> Condition {
-    if nextIs("not"), !nextWordsAreNotYet {
+    if nextIs("not"), !startsNotYetCondition {
       try consumeOperator()
       return .not(try unaryCondition())
     }
@@ -87,7 +88,7 @@ extension Parser {
 
   private mutating func simpleCondition() throws(LanguageError) -> Condition {
     guard let token = next, token.kind == .word else {
-      throw unexpected(expectedConditionText, among: conditionWords)
+      throw unexpectedTokenError(expectedConditionHint, among: conditionStartKeywords)
     }
     if token.text.contains("/") { return try resultAcceptedCondition() }
     if let client = vocabulary.client(named: token.text) { return try simpleCondition(of: client) }
@@ -100,7 +101,7 @@ extension Parser {
     if consume("crashed") { return .crashed(replica) }
     if consume("faulty") { return .faulty(replica) }
     if consume("timer") { return .timer(.replica(replica), try timer()) }
-    if let word = next, !nextWordsAreNotYet, consume("not") {
+    if let word = next, !startsNotYetCondition, consume("not") {
       throw parseError(
         "`not` must come before the replica", at: word,
         "a condition such as not \(replica) prepared 1")
@@ -113,14 +114,14 @@ extension Parser {
     skip()
     if consume("sent") { return try sentCondition(.client(client)) }
     if consume("timer") { return .timer(.client(client), try timer()) }
-    throw unexpected(
+    throw unexpectedTokenError(
       "sent REQUEST or timer retry; to name a request, write \(client)/1",
       among: ["sent", "timer"])
   }
 
   private mutating func resultAcceptedCondition() throws(LanguageError) -> Condition {
     let request = try requestName()
-    if !consume("accepted") { throw unexpected("accepted", among: ["accepted"]) }
+    if !consume("accepted") { throw unexpectedTokenError("accepted", among: ["accepted"]) }
     guard let token = next, token.kind != .punctuation,
       token.kind == .quoted || !conditionTerminators.contains(token.text.lowercased())
     else { return .accepted(request, result: nil) }
@@ -138,10 +139,10 @@ extension Parser {
   }
 
   mutating func predicate(of replica: ReplicaID?) throws(LanguageError) -> Condition {
-    let validKeywords = replica == nil ? conditionWords : wordsAfterReplica
-    let token = try word(expectedConditionText, among: validKeywords)
+    let validKeywords = replica == nil ? conditionStartKeywords : keywordsAfterReplica
+    let token = try expectWord(expectedConditionHint, among: validKeywords)
     let word = token.text.lowercased()
-    if let phase = phases.first(where: { $0.name == word }) {
+    if let phase = unambiguousPhases.first(where: { $0.name == word }) {
       return .phase(phase, try sequence(), try digestIfAny(), try scope(replica))
     }
     if let numericProperty = Measure(rawValue: word) {
@@ -157,7 +158,9 @@ extension Parser {
     case "refused": return .refused(try rule(), try scope(replica))
     case "not" where consume("yet"): return .notYet(try rule(), try scope(replica))
     case "nothing":
-      if !consume("new") { throw unexpected("new, as in nothing new one-vote", among: ["new"]) }
+      if !consume("new") {
+        throw unexpectedTokenError("new, as in nothing new one-vote", among: ["new"])
+      }
       return .nothingNew(try rule(), try scope(replica))
     case "accepted" where nextIsSequenceNumber:
       return .phase(.accepted, try sequence(), try digestIfAny(), try scope(replica))
@@ -181,7 +184,7 @@ extension Parser {
         "\(word) applies to the whole cluster", at: token, "\(word) without a replica before it")
     default:
       throw parseError(
-        "unknown condition \(token.quotedExcerpt)", at: token, expectedConditionText,
+        "unknown condition \(token.quotedExcerpt)", at: token, expectedConditionHint,
         among: validKeywords)
     }
   }
@@ -189,7 +192,9 @@ extension Parser {
   /// Whether the next words are `not yet`.
   ///
   /// They start the condition `not yet RULE`, so this `not` is not the negation operator.
-  private var nextWordsAreNotYet: Bool { nextIs("not") && secondToken?.text.lowercased() == "yet" }
+  private var startsNotYetCondition: Bool {
+    nextIs("not") && secondToken?.text.lowercased() == "yet"
+  }
 
   /// Whether the next token is a sequence number.
   ///
@@ -233,26 +238,26 @@ extension Parser {
   mutating func scope(_ replica: ReplicaID?) throws(LanguageError) -> Scope {
     if let replica { return .replica(replica) }
     guard consume("at") else { return .allCorrect }
-    let expectedText = "all correct, any correct or a replica"
+    let expectedInputHint = "all correct, any correct or a replica"
     if let token = next, token.kind == .word, vocabulary.looksLikeReplica(token.text) {
       return .replica(try self.replica())
     }
-    let token = try word(expectedText, among: ["all", "any"])
+    let token = try expectWord(expectedInputHint, among: ["all", "any"])
     let word = token.text.lowercased()
     guard word == "all" || word == "any" else {
       throw parseError(
-        "unexpected \(token.quotedExcerpt)", at: token, expectedText, among: ["all", "any"])
+        "unexpected \(token.quotedExcerpt)", at: token, expectedInputHint, among: ["all", "any"])
     }
-    if !consume("correct") { throw unexpected("correct", among: ["correct"]) }
+    if !consume("correct") { throw unexpectedTokenError("correct", among: ["correct"]) }
     return word == "all" ? .allCorrect : .anyCorrect
   }
 
   mutating func rule() throws(LanguageError) -> Rule {
-    let expectedText = "a rule such as within-watermarks"
-    let token = try word(expectedText, among: ruleNames)
+    let expectedInputHint = "a rule such as within-watermarks"
+    let token = try expectWord(expectedInputHint, among: ruleNames)
     guard let rule = Rule(name: token.text.lowercased()) else {
       throw parseError(
-        "unknown rule \(token.quotedExcerpt)", at: token, expectedText, among: ruleNames)
+        "unknown rule \(token.quotedExcerpt)", at: token, expectedInputHint, among: ruleNames)
     }
     return rule
   }

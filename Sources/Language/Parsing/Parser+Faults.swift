@@ -6,9 +6,10 @@ extension Parser {
   /// to, as in `withhold COMMIT to R1,R2 n 1..3 v 0..2`.
   mutating func faultSpecification() throws(LanguageError) -> FaultSpecification {
     let keywords = FaultKind.allCases.map(\.keyword)
-    let expectedDescription =
+    let expectedInputText =
       "a Byzantine behaviour: \(keywords.prefix(3).joined(separator: ", ")), …"
-    let kind = try word(as: "a Byzantine behaviour", expectedDescription, among: keywords) { text in
+    let kind = try expectWord(as: "a Byzantine behaviour", expectedInputText, among: keywords) {
+      text in
       FaultKind.allCases.first { $0.keyword == text.lowercased() }
     }
     let parameter = try parameter(of: kind)
@@ -21,22 +22,22 @@ extension Parser {
     switch kind.parameterForm {
     case .none: return nil
     case .message:
-      let expectedDescription = "a message type, such as COMMIT"
-      let token = try word(expectedDescription, among: Message.Kind.allCases.map(\.rawValue))
-      return .message(try messageKind(token, expectedDescription))
+      let expectedInputText = "a message type, such as COMMIT"
+      let token = try expectWord(expectedInputText, among: Message.Kind.allCases.map(\.rawValue))
+      return .message(try messageKind(token, expectedInputText))
     case .client: return .client(try client())
     case .time: return .time(try duration())
     case .view: return .view(try view())
     case .replica: return .replica(try replica())
     case .count:
       let allowedCounts = FaultKind.repeatCountRange
-      let expectedDescription =
+      let expectedInputText =
         "a number from \(allowedCounts.lowerBound) to \(allowedCounts.upperBound)"
-      return .count(try number(as: "a valid count", expectedDescription, in: allowedCounts))
+      return .count(try expectNumber(as: "a valid count", expectedInputText, in: allowedCounts))
     case .words(let words):
       guard let token = next, !nextIs("to"), !nextIs("n"), !nextIs("v") else { return nil }
       guard token.kind == .word, words.contains(token.text.lowercased()) else {
-        throw unexpected(words.joined(separator: ", "), among: words)
+        throw unexpectedTokenError(words.joined(separator: ", "), among: words)
       }
       skip()
       return .word(token.text.lowercased())
@@ -60,7 +61,7 @@ extension Parser {
     }
     let sequences = consume("n") ? try range("sequence numbers") : nil
     let views = consume("v") ? try viewRange() : nil
-    if !isAtEnd { throw unexpected("`to`, `n` or `v`, in this order") }
+    if !isAtEnd { throw unexpectedTokenError("`to`, `n` or `v`, in this order") }
     return FaultTarget(
       to: recipients,
       numbers: sequences.map { SequenceNumber($0.lowerBound)...SequenceNumber($0.upperBound) },
@@ -90,8 +91,8 @@ extension Parser {
   mutating func clientFault() throws(LanguageError) -> Command {
     let client = try client()
     let keywords = ClientFault.keywords
-    let expectedDescription = "a client fault: \(keywords.joined(separator: ", "))"
-    let token = try word(expectedDescription, among: keywords)
+    let expectedInputText = "a client fault: \(keywords.joined(separator: ", "))"
+    let token = try expectWord(expectedInputText, among: keywords)
     let fault: ClientFault
     switch token.text.lowercased() {
     case "only-to": fault = .onlyTo(try replica())
@@ -106,7 +107,7 @@ extension Parser {
     case "write-as-read": fault = .writeAsRead
     default:
       throw parseError(
-        "\(token.quotedExcerpt) is not a client fault", at: token, expectedDescription,
+        "\(token.quotedExcerpt) is not a client fault", at: token, expectedInputText,
         among: keywords)
     }
     return .misbehaveClient(client, fault)
@@ -114,7 +115,9 @@ extension Parser {
 
   /// Parses the recipients after `bad-mac`: `to R1,R2` or `to backups`.
   private mutating func badMAC() throws(LanguageError) -> ClientFault {
-    guard consume("to") else { throw unexpected("`to R1,R2` or `to backups`", among: ["to"]) }
+    guard consume("to") else {
+      throw unexpectedTokenError("`to R1,R2` or `to backups`", among: ["to"])
+    }
     if consume("backups") { return .badMACToBackups }
     var receivers: [ReplicaID] = []
     repeat {

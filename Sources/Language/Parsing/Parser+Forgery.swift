@@ -19,7 +19,7 @@ extension Parser {
     let recipient = try principal()
     let impersonatedReplica = consume("as") ? try claimedSender() : nil
     let expectedSyntaxText = "a message such as COMMIT v0 n1 A"
-    let token = try word(expectedSyntaxText, among: Message.Kind.allCases.map(\.rawValue))
+    let token = try expectWord(expectedSyntaxText, among: Message.Kind.allCases.map(\.rawValue))
     let kind = try messageKind(token, expectedSyntaxText)
     return Forgery(
       from: sender, to: recipient, claim: impersonatedReplica, content: try content(of: kind))
@@ -38,7 +38,7 @@ extension Parser {
 
   private mutating func content(of kind: Message.Kind) throws(LanguageError) -> Forgery.Content {
     if vocabulary.protocol.usesCrashTolerantSyntax(for: kind) {
-      return try crashTolerantContent(kind)
+      return try vrOrPaxosContent(kind)
     }
     return switch kind {
     case .request: .request(try requestName())
@@ -59,7 +59,7 @@ extension Parser {
       consume("state") ? .dataState(try sequence()) : .data(try sequence(), try digestName())
     case .epoch: try epoch()
     case .decided: .decided(try sequence(), try digestName())
-    default: try crashTolerantContent(kind)
+    default: try vrOrPaxosContent(kind)
     }
   }
 
@@ -70,7 +70,7 @@ extension Parser {
   /// - `n2` is its sequence number;
   /// - `of v9` is the view of the log entries that it carries;
   /// - `alice/1` is a request in those entries, and more may follow.
-  private mutating func crashTolerantContent(_ kind: Message.Kind) throws(LanguageError)
+  private mutating func vrOrPaxosContent(_ kind: Message.Kind) throws(LanguageError)
     -> Forgery.Content
   {
     let view = try view()
@@ -91,7 +91,7 @@ extension Parser {
   /// Its fields are the epoch number, the members and the signers, as in `1 R0 R1 R2 R4 from R0 R1
   /// R2`.
   private mutating func epoch() throws(LanguageError) -> Forgery.Content {
-    let number = try number(as: "an epoch number", "an epoch number, such as 1")
+    let number = try expectNumber(as: "an epoch number", "an epoch number, such as 1")
     var (members, signers) = ([ReplicaID](), [ReplicaID]())
     repeat { members.append(try replica()) } while !isAtEnd && !nextIs("from")
     if consume("from") { repeat { signers.append(try replica()) } while !isAtEnd }

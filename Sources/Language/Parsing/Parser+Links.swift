@@ -6,7 +6,7 @@ internal import Simulation
 extension Parser {
   /// Parses a link pattern with optional message filters, such as `R1>R2` or `COMMIT *>R2 v0
   /// n1..3`.
-  mutating func trafficPattern() throws(LanguageError) -> LinkPattern {
+  mutating func parseLinkPattern() throws(LanguageError) -> LinkPattern {
     let kind = try optionalMessageKind()
     return try link(kind, compactFiltersOnly: false)
   }
@@ -74,7 +74,8 @@ extension Parser {
       let digits = token.text.dropFirst()
       guard digits.isEmpty ? !compactFiltersOnly : digits.first?.isNumber == true else { break }
       guard filterPrefix == "v" ? views == nil : sequences == nil else {
-        throw unexpected("at most one view, such as v0, and one sequence number, such as n1")
+        throw unexpectedTokenError(
+          "at most one view, such as v0, and one sequence number, such as n1")
       }
       skip()
       if filterPrefix == "v", let view = Self.epochQualifiedView(token.text) {
@@ -98,9 +99,9 @@ extension Parser {
 
   /// Parses a range such as `1..3`, or a single number.
   mutating func range(_ noun: String) throws(LanguageError) -> ClosedRange<Int> {
-    let expectedText = "\(noun) such as 1..3"
-    let token = try word(expectedText)
-    return try range(token.text[...], expectedText, token)
+    let expectedInput = "\(noun) such as 1..3"
+    let token = try expectWord(expectedInput)
+    return try range(token.text[...], expectedInput, token)
   }
 
   private func range(
@@ -126,15 +127,15 @@ extension Parser {
   mutating func messageReference(compactFiltersOnly: Bool = false) throws(LanguageError)
     -> MessageReference
   {
-    let expectedText = "a message: #31, or a description such as PREPARE R2>R3 v0 n1"
-    let token = try word(expectedText, among: Message.Kind.allCases.map(\.rawValue))
+    let expectedInput = "a message: #31, or a description such as PREPARE R2>R3 v0 n1"
+    let token = try expectWord(expectedInput, among: Message.Kind.allCases.map(\.rawValue))
     if token.text.hasPrefix("#") {
       guard let number = naturalNumber(token.text.dropFirst()) else {
-        throw parseError("\(token.quotedExcerpt) is not a message number", at: token, expectedText)
+        throw parseError("\(token.quotedExcerpt) is not a message number", at: token, expectedInput)
       }
       return .number(number)
     }
-    let kind = try messageKind(token, expectedText)
+    let kind = try messageKind(token, expectedInput)
     return .described(try link(kind, compactFiltersOnly: compactFiltersOnly))
   }
 
@@ -142,13 +143,13 @@ extension Parser {
   ///
   /// The argument selects one message in flight, or every match of a pattern such as `each COMMIT
   /// *>R2 v0`.
-  mutating func messageCommand(_ action: CopyAction) throws(LanguageError) -> Command {
+  mutating func parseMessageCommand(_ action: CopyAction) throws(LanguageError) -> Command {
     guard consume("each") else {
       return try parseIfAnyClause(after: action.command(on: try messageReference()))
     }
-    let expectedText: String = "a message type such as NEW-VIEW, optionally followed by a link"
-    let token: Token = try word(expectedText, among: Message.Kind.allCases.map(\.rawValue))
-    let kind: Message.Kind = try messageKind(token, expectedText)
+    let expectedInput: String = "a message type such as NEW-VIEW, optionally followed by a link"
+    let token: Token = try expectWord(expectedInput, among: Message.Kind.allCases.map(\.rawValue))
+    let kind: Message.Kind = try messageKind(token, expectedInput)
     let hasLink: Bool = nextIs(sign: "*") || secondToken?.kind == .punctuation
     let pattern: LinkPattern =
       hasLink
@@ -169,7 +170,7 @@ extension Parser {
   /// Parses an optional `if any`, which lets the command do nothing if no message matches.
   mutating func parseIfAnyClause(after command: Command) throws(LanguageError) -> Command {
     guard consume("if") else { return command }
-    guard consume("any") else { throw unexpected("`any` after `if`", among: ["any"]) }
+    guard consume("any") else { throw unexpectedTokenError("`any` after `if`", among: ["any"]) }
     return .ifAny(command)
   }
 
@@ -183,9 +184,9 @@ extension Parser {
   /// Parses the arguments of `lose`: `R1>R2 10%` or `10% R1>R2`.
   ///
   /// The default is 100%.
-  mutating func loseCommand() throws(LanguageError) -> Command {
+  mutating func parseLoseCommand() throws(LanguageError) -> Command {
     let leadingPercent = nextIsPercentage ? try percent() : nil
-    let linkPattern = try trafficPattern()
+    let linkPattern = try parseLinkPattern()
     if let leadingPercent { return .lose(linkPattern, percent: leadingPercent) }
     return .lose(linkPattern, percent: isAtEnd ? 100 : try percent())
   }
@@ -194,16 +195,16 @@ extension Parser {
   ///
   /// `#31` or `COMMIT R1>R2` duplicates one message. `R1>R2 20%` duplicates that share of all
   /// future messages on the link.
-  mutating func duplicateCommand() throws(LanguageError) -> Command {
+  mutating func parseDuplicateCommand() throws(LanguageError) -> Command {
     if nextIsPercentage {
       let percent = try percent()
-      return .duplicateLink(try trafficPattern(), percent: percent)
+      return .duplicateLink(try parseLinkPattern(), percent: percent)
     }
     if let token = next, token.kind == .word, token.text.hasPrefix("#") {
       return try parseIfAnyClause(after: .duplicate(try messageReference()))
     }
     let firstToken = next
-    let linkPattern = try trafficPattern()
+    let linkPattern = try parseLinkPattern()
     if nextIsPercentage { return .duplicateLink(linkPattern, percent: try percent()) }
     guard linkPattern.filter.kind != nil else {
       if let firstToken, isAtEnd {
@@ -211,13 +212,13 @@ extension Parser {
           "`duplicate` needs a message type or a percentage", at: firstToken,
           "a type before the link to copy one message, or a percentage such as 20% after it")
       }
-      throw unexpected("a percentage such as 20%")
+      throw unexpectedTokenError("a percentage such as 20%")
     }
     return try parseIfAnyClause(after: .duplicate(.described(linkPattern)))
   }
 
   private mutating func percent() throws(LanguageError) -> Int {
-    let percentage = try number(
+    let percentage = try expectNumber(
       as: "a valid percentage", "a percentage from 0% to 100%", in: 0...100)
     try expect(sign: "%", "% after the number, as in 10%")
     return percentage

@@ -27,16 +27,18 @@ extension Parser {
     var pattern = LinkPattern(from: sender, to: nil, only: MessageFilter(kind))
     if nextIsLink {
       if sender != nil {
-        throw unexpected(
+        throw unexpectedTokenError(
           "a view, a sequence number or the end of the line; the sender is already given")
       }
       pattern = try link(kind, compactFiltersOnly: false)
     } else {
       pattern = LinkPattern(from: sender, to: nil, only: try filter(of: kind))
     }
-    if kind == nil, pattern == LinkPattern(from: nil, to: nil) { throw unexpected(expectedSyntax) }
+    if kind == nil, pattern == LinkPattern(from: nil, to: nil) {
+      throw unexpectedTokenError(expectedSyntax)
+    }
     guard let relation = try relation() else { return .sent(pattern, .atLeast, 1) }
-    let token = try word("a number of messages")
+    let token = try expectWord("a number of messages")
     guard let number = naturalNumber(token.text) else {
       throw parseError(
         "\(token.quotedExcerpt) is not a number of messages", at: token, "a number such as 9")
@@ -70,7 +72,7 @@ extension Parser {
   mutating func diskCondition(_ replica: ReplicaID?) throws(LanguageError) -> Condition {
     let diskKeywords = ["pre-prepared", "prepared", "committed", "view", "changing", "stable"]
     let expectedSyntax = "a state that is stored on disk: \(diskKeywords.joined(separator: ", "))"
-    guard let token = next else { throw unexpected(expectedSyntax) }
+    guard let token = next else { throw unexpectedTokenError(expectedSyntax) }
     guard diskKeywords.contains(token.text.lowercased()) else {
       throw parseError(
         "\(token.quotedExcerpt) is not stored on disk", at: token, expectedSyntax,

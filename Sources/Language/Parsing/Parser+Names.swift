@@ -4,7 +4,7 @@ internal import Simulation
 extension Parser {
   /// Parses a replica's name, such as `R2`.
   package mutating func replica() throws(LanguageError) -> ReplicaID {
-    let token = try word("a replica: \(vocabulary.replicaList)")
+    let token = try expectWord("a replica: \(vocabulary.replicaList)")
     guard let replica = vocabulary.replica(named: token.text) else {
       throw unknownReplicaError(
         token, "a replica: \(vocabulary.replicaList)", among: vocabulary.replicas.map(\.description)
@@ -16,7 +16,7 @@ extension Parser {
   /// Parses a client's name, such as `alice`.
   mutating func client() throws(LanguageError) -> ClientID {
     let expected = "a client: \(vocabulary.clientList)"
-    let token = try word(expected)
+    let token = try expectWord(expected)
     guard let client = vocabulary.client(named: token.text) else {
       throw unknownClientError(token, expected)
     }
@@ -29,7 +29,7 @@ extension Parser {
   mutating func principal(after listedNodes: Set<Principal> = []) throws(LanguageError) -> Principal
   {
     let expected = "a replica or client: \(vocabulary.replicaList), \(vocabulary.clientList)"
-    let token = try word(expected)
+    let token = try expectWord(expected)
     guard let principal = vocabulary.principal(named: token.text) else {
       throw vocabulary.looksLikeClient(token.text)
         ? unknownClientError(token, expected)
@@ -71,7 +71,7 @@ extension Parser {
 
   /// Parses a request's client and timestamp, as in `alice/3`.
   mutating func requestName() throws(LanguageError) -> RequestName {
-    try requestName(try word("a request such as alice/1"))
+    try requestName(try expectWord("a request such as alice/1"))
   }
 
   func requestName(_ token: Token) throws(LanguageError) -> RequestName {
@@ -100,7 +100,7 @@ extension Parser {
   /// - `bogus`: a digest that matches no request.
   mutating func digestName() throws(LanguageError) -> DigestName {
     let expected = "a digest: A, B, …, alice/1, null or bogus"
-    let token = try word(expected)
+    let token = try expectWord(expected)
     if token.text.contains("/") {
       var names = [try requestName(token)]
       while consume(sign: "+") { names.append(try requestName()) }
@@ -120,7 +120,7 @@ extension Parser {
 
   /// Parses a sequence number, written as `1` or `n1`.
   mutating func sequence() throws(LanguageError) -> SequenceNumber {
-    SequenceNumber(try number("n", "a sequence number such as n1"))
+    SequenceNumber(try number(optionalPrefix: "n", expected: "a sequence number such as n1"))
   }
 
   /// Parses a view, written as `1` or `v1`.
@@ -134,8 +134,8 @@ extension Parser {
     let viewPrefixLetter: Character = vocabulary.protocol.terms.viewLetter
     return View(
       try number(
-        next?.text.lowercased().first == viewPrefixLetter ? viewPrefixLetter : "v",
-        "a view such as v1"))
+        optionalPrefix: next?.text.lowercased().first == viewPrefixLetter ? viewPrefixLetter : "v",
+        expected: "a view such as v1"))
   }
 
   /// Parses text such as `1.2` or `v1.2`, which means view 2 of membership epoch 1.
@@ -152,9 +152,9 @@ extension Parser {
   }
 
   private mutating func number(
-    _ letter: Character, _ expected: String
+    optionalPrefix letter: Character, expected: String
   ) throws(LanguageError) -> Int {
-    let token = try word(expected)
+    let token = try expectWord(expected)
     let digits =
       token.text.first?.lowercased() == String(letter) ? token.text.dropFirst() : token.text[...]
     if let number = naturalNumber(digits) { return number }
@@ -167,7 +167,7 @@ extension Parser {
   /// Parses a time such as `500ms`.
   mutating func duration() throws(LanguageError) -> Duration {
     let expected = "a time such as 500ms, 1.5s or 800us"
-    let token = try word(expected)
+    let token = try expectWord(expected)
     guard let microseconds = TimeLiteral.microseconds(token.text) else {
       throw LanguageError(
         line: line, column: token.column, problem: "\(token.quotedExcerpt) is not a time",
@@ -180,7 +180,7 @@ extension Parser {
   ///
   /// The result is in Unicode's composed form unless `skipsNormalisation` is set.
   mutating func text(_ expected: String, maxBytes: Int) throws(LanguageError) -> String {
-    guard let token = next, token.kind != .punctuation else { throw unexpected(expected) }
+    guard let token = next, token.kind != .punctuation else { throw unexpectedTokenError(expected) }
     // Reject a string over three times the limit without normalising it. NFC normalisation almost
     // never shrinks a string to less than a third of its bytes.
     let usesRawText = skipsNormalisation || token.text.utf8.count > 3 * maxBytes

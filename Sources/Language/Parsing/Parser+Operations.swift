@@ -12,12 +12,14 @@ extension Parser {
       var innerParser = try Parser(
         token.text, in: vocabulary, line: line, firstColumn: token.column + 1, isLiteral: true)
       innerParser.skipsNormalisation = skipsNormalisation
-      if innerParser.next?.kind == .quoted { throw innerParser.unexpected(expectedSyntax) }
+      if innerParser.next?.kind == .quoted {
+        throw innerParser.unexpectedTokenError(expectedSyntax)
+      }
       let operation = try innerParser.operation()
       try innerParser.expectEnd()
       return operation
     }
-    let token = try word(expectedSyntax, among: operationKeywords)
+    let token = try expectWord(expectedSyntax, among: operationKeywords)
     switch token.text.lowercased() {
     case "put": return .put(key: try key(), value: try value())
     case "add": return .add(key: try key(), amount: try amount())
@@ -36,7 +38,7 @@ extension Parser {
   /// removes R2.
   private mutating func membershipChange() throws(LanguageError) -> MembershipChange {
     let expectedSyntax = "the number of the epoch to reconfigure and a colon, such as 0:"
-    let epoch = try word(as: "an epoch number with a colon", expectedSyntax) {
+    let epoch = try expectWord(as: "an epoch number with a colon", expectedSyntax) {
       $0.hasSuffix(":") ? naturalNumber($0.dropLast()) : nil
     }
     var (joining, leaving) = ([ReplicaID](), [ReplicaID]())
@@ -60,7 +62,7 @@ extension Parser {
   /// Parses a replica to remove, written as `-R2`.
   private mutating func leavingReplica() throws(LanguageError) -> ReplicaID {
     let expectedSyntax = "+R4 to add a replica, or -R2 to remove one"
-    let token = try word(expectedSyntax)
+    let token = try expectWord(expectedSyntax)
     guard token.text.hasPrefix("-"),
       let replica = vocabulary.replica(named: String(token.text.dropFirst()))
     else {
@@ -80,6 +82,6 @@ extension Parser {
 
   private mutating func amount() throws(LanguageError) -> Int {
     _ = consume(sign: "+")
-    return try word(as: "a whole number", "a whole number such as 5 or -3") { Int($0) }
+    return try expectWord(as: "a whole number", "a whole number such as 5 or -3") { Int($0) }
   }
 }

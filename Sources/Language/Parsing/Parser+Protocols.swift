@@ -17,7 +17,7 @@ extension Parser {
 
   mutating func protocolName() throws(LanguageError) -> ReplicationProtocol {
     let names = ReplicationProtocol.allCases.map(\.rawValue)
-    return try word(as: "a protocol", "pbft, vr or paxos", among: names) {
+    return try expectWord(as: "a protocol", "pbft, vr or paxos", among: names) {
       ReplicationProtocol(rawValue: $0.lowercased())
     }
   }
@@ -31,7 +31,7 @@ extension Parser {
   ) throws(LanguageError) -> Value {
     let originalVocabulary = vocabulary
     defer { vocabulary = originalVocabulary }
-    if let first = protocols.first { vocabulary = originalVocabulary.equivalent(in: first) }
+    if let first = protocols.first { vocabulary = originalVocabulary.adapted(to: first) }
     return try read(&self)
   }
 }
@@ -42,7 +42,7 @@ extension Vocabulary {
   ///
   /// If the protocol differs, the cluster is resized to tolerate the same number of faults (at
   /// least one).
-  package func equivalent(in other: ReplicationProtocol) -> Vocabulary {
+  package func adapted(to other: ReplicationProtocol) -> Vocabulary {
     guard other != `protocol` else { return self }
     let toleratedFaultCount = max(1, (replicaCount - 1) / (`protocol`.replicas(tolerating: 1) - 1))
     return Vocabulary(

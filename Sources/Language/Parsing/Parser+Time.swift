@@ -24,14 +24,14 @@ extension Parser {
 
   mutating func timelineCommand() throws(LanguageError) -> TimeCommand {
     let keywords = ["step"] + timelineKeywords
-    let token = try word(keywords.joined(separator: ", "), among: keywords)
+    let token = try expectWord(keywords.joined(separator: ", "), among: keywords)
     switch token.text.lowercased() {
     case "step": return .forward(try stepCount())
     case "back": return try backCommand()
     case "next": return .next(try navigationTarget("the kind of event to jump to"))
     case "goto": return try gotoCommand()
     case "name": return .name(try branchName())
-    case "note": return .note(try quotedProse())
+    case "note": return .note(try parseQuotedText())
     case "break":
       if consume("off") { return .breakOff(isAtEnd ? nil : try condition()) }
       return .breakAt(try condition())
@@ -64,9 +64,9 @@ extension Parser {
     _ expected: String, _ otherKeywords: [String] = []
   ) throws(LanguageError) -> NavigationTarget {
     let keywords = NavigationTarget.withoutArguments.map(\.keyword) + ["at", "change"]
-    let expected =
+    let expectedSyntax =
       "\(expected): \(keywords.dropLast(2).joined(separator: ", ")), at R2, change R1 view"
-    let token = try word(expected, among: keywords + otherKeywords)
+    let token = try expectWord(expectedSyntax, among: keywords + otherKeywords)
     if token.text.lowercased() == "at" { return .at(try replica()) }
     if token.text.lowercased() == "change" { return .change(try watchExpression()) }
     guard
@@ -75,7 +75,7 @@ extension Parser {
       })
     else {
       throw parseError(
-        "\(token.quotedExcerpt) is not a kind of event", at: token, expected,
+        "\(token.quotedExcerpt) is not a kind of event", at: token, expectedSyntax,
         among: keywords + otherKeywords)
     }
     return target
@@ -85,7 +85,8 @@ extension Parser {
   /// `3.2s`.
   private mutating func gotoCommand() throws(LanguageError) -> TimeCommand {
     guard let token = next, token.kind == .word else {
-      throw unexpected("a step such as 41, a time such as 3.2s, a branch name, start or end")
+      throw unexpectedTokenError(
+        "a step such as 41, a time such as 3.2s, a branch name, start or end")
     }
     let step: Int?
     if consume("end") {
@@ -107,7 +108,7 @@ extension Parser {
   private mutating func branchName() throws(LanguageError) -> String {
     let expectedSyntax =
       "1 to \(Branch.maxNameLength) letters, digits, - or _, but not digits alone, as in crash-R2"
-    return try word(as: "a valid branch name", expectedSyntax) { text in
+    return try expectWord(as: "a valid branch name", expectedSyntax) { text in
       let name: String = normalisedToNFC(text)
       return Branch.isValidName(name) ? name : nil
     }
@@ -127,7 +128,7 @@ extension Parser {
   mutating func stepNumber(
     _ expected: String = "a step number, such as 41"
   ) throws(LanguageError) -> Int {
-    let token = try word(expected)
+    let token = try expectWord(expected)
     if let number = naturalNumber(token.text) { return number }
     throw isDigits(token.text)
       ? parseError("\(token.quotedExcerpt) is too large", at: token, "at most \(maxNumber)")

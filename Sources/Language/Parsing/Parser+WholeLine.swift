@@ -4,7 +4,7 @@ extension Parser {
   typealias ParseFunction<Value> = (inout Parser) throws(LanguageError) -> Value
 
   /// The maximum number of successful conversions to ASCII in one line.
-  private static let maxConversions: Int = 200
+  private static let maxASCIIConversions: Int = 200
 
   private static let firstNonLatinLetter: Unicode.Scalar = "\u{370}"
 
@@ -16,8 +16,8 @@ extension Parser {
   func parseLine<Value>(_ read: ParseFunction<Value>) throws(LanguageError) -> Value {
     var parser: Parser = self
     var result: Result<Value, LanguageError> = attempt(read)
-    for _ in 0..<Self.maxConversions {
-      guard case .failure(let error) = result, tokens.count <= 5 * Self.maxConversions,
+    for _ in 0..<Self.maxASCIIConversions {
+      guard case .failure(let error) = result, tokens.count <= 5 * Self.maxASCIIConversions,
         let betterAttempt = parser.retryWithASCII(after: error, read)
       else { break }
       (parser, result) = betterAttempt

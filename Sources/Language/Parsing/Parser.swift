@@ -18,7 +18,7 @@ package struct Parser {
   var operatorCount = 0
   /// How many `in <protocol>` clauses the parser has read, so that it can reject a command that
   /// nests too many.
-  var protocolPrefixCount: Int = 0
+  var commandNestingDepth: Int = 0
 
   package init(
     _ text: String, in vocabulary: Vocabulary, line: Int = 1, firstColumn: Int = 1,
@@ -79,9 +79,10 @@ package struct Parser {
 
   /// Consumes and returns the next token if it is a word; otherwise throws an error that says what
   /// was expected.
-  mutating func word(_ expected: String, among words: [String] = []) throws(LanguageError) -> Token
+  mutating func expectWord(_ expected: String, among words: [String] = []) throws(LanguageError)
+    -> Token
   {
-    guard let next, next.kind == .word else { throw unexpected(expected, among: words) }
+    guard let next, next.kind == .word else { throw unexpectedTokenError(expected, among: words) }
     skip()
     return next
   }
@@ -89,10 +90,10 @@ package struct Parser {
   /// Consumes a word and converts it with `convert`, or throws if the conversion fails.
   ///
   /// `noun` completes the error message: "a view" gives `"x" is not a view`.
-  mutating func word<Value>(
+  mutating func expectWord<Value>(
     as noun: String, _ expected: String, among words: [String] = [], convert: (String) -> Value?
   ) throws(LanguageError) -> Value {
-    let token: Token = try word(expected, among: words)
+    let token: Token = try expectWord(expected, among: words)
     guard let value = convert(token.text) else {
       throw parseError("\(token.quotedExcerpt) is not \(noun)", at: token, expected, among: words)
     }
@@ -102,24 +103,26 @@ package struct Parser {
   /// Consumes a natural number within `range`, or throws for any other word.
   ///
   /// `noun` completes the error message: "a step" gives `"x" is not a step`.
-  mutating func number(
+  mutating func expectNumber(
     as noun: String, _ expected: String, in range: ClosedRange<Int> = 0...maxNumber
   ) throws(LanguageError) -> Int {
-    try word(as: noun, expected) { naturalNumber($0).flatMap { range.contains($0) ? $0 : nil } }
+    try expectWord(as: noun, expected) {
+      naturalNumber($0).flatMap { range.contains($0) ? $0 : nil }
+    }
   }
 
   /// Consumes the punctuation token, or throws if it is not next.
   mutating func expect(sign: String, _ expected: String) throws(LanguageError) {
-    if !consume(sign: sign) { throw unexpected(expected) }
+    if !consume(sign: sign) { throw unexpectedTokenError(expected) }
   }
 
   /// Throws if any token is left on the line.
   package func expectEnd() throws(LanguageError) {
-    if !isAtEnd { throw unexpected("the end of the line") }
+    if !isAtEnd { throw unexpectedTokenError("the end of the line") }
   }
 
   /// Returns an error for an unexpected next token, or for a line that ends too early.
-  func unexpected(_ expected: String, among words: [String] = []) -> LanguageError {
+  func unexpectedTokenError(_ expected: String, among words: [String] = []) -> LanguageError {
     guard let next else {
       return LanguageError(
         line: line, column: endColumn, problem: "the line ends too early", expected: expected)

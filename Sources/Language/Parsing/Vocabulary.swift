@@ -77,11 +77,11 @@ package struct Vocabulary: Hashable, Sendable {
   }
 
   /// The replicas' names for error messages, as in `R0, R1, R2, R3`.
-  var replicaList: String { Self.list(replicas.map(\.description)) }
-  var clientList: String { Self.list(clients.map(\.description)) }
+  var replicaList: String { Self.abbreviatedList(replicas.map(\.description)) }
+  var clientList: String { Self.abbreviatedList(clients.map(\.description)) }
 
   /// Joins the words with commas, omitting the middle of a long list.
-  private static func list(_ words: [String]) -> String {
+  private static func abbreviatedList(_ words: [String]) -> String {
     guard words.count > 13, let last = words.last else { return words.joined(separator: ", ") }
     return words.prefix(3).joined(separator: ", ") + ", …, " + last
   }

@@ -32,7 +32,7 @@ extension WatchExpression.Value {
     // `View.name` formats those, and prints other numbers as usual.
     case .number(let number): View(number).name
     case .status(let status): status.rawValue
-    case .milestone(let milestone): milestone?.name ?? "not proposed"
+    case .milestone(let phase): phase?.name ?? "not proposed"
     case .text(let text): text.map(quotedIfNeeded) ?? "nothing"
     }
   }
@@ -59,7 +59,7 @@ extension Parser {
   mutating func watchExpression(of replica: ReplicaID) throws(LanguageError) -> WatchExpression {
     let expectedText =
       watchExpressionWords.dropLast(2).joined(separator: ", ") + ", phase 3 or holds x"
-    let token = try word(expectedText, among: watchExpressionWords)
+    let token = try expectWord(expectedText, among: watchExpressionWords)
     let quantity: WatchExpression.Quantity
     switch token.text {
     case "h": quantity = .low

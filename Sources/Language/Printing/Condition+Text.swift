@@ -43,37 +43,40 @@ extension Condition {
   private func atomicConditionText(with prefix: String) -> String {
     switch self {
     case .phase(let phase, let n, let digest, let scope):
-      scope.scopedText(prefix + "\(phase.name) \(n.number)\(Self.withLeadingSpace(digest?.text))")
+      scope.textWithReplicas(
+        prefix + "\(phase.name) \(n.number)\(Self.withLeadingSpace(digest?.text))")
     case .tentative(let n, let digest, let scope):
-      scope.scopedText("tentative \(n.number)\(Self.withLeadingSpace(digest?.text))")
+      scope.textWithReplicas("tentative \(n.number)\(Self.withLeadingSpace(digest?.text))")
     case .rolledBack(let n, let digest, let scope):
-      scope.scopedText("rolled-back \(n.number)\(Self.withLeadingSpace(digest?.text))")
+      scope.textWithReplicas("rolled-back \(n.number)\(Self.withLeadingSpace(digest?.text))")
     case .executed(let n, let digest, let scope):
-      scope.scopedText("executed \(n.number)\(Self.withLeadingSpace(digest?.text))")
-    case .view(let view, let scope): scope.scopedText(prefix + "view \(view.name)")
-    case .changing(let view, let scope): scope.scopedText(prefix + "changing \(view.name)")
-    case .stable(let n, let scope): scope.scopedText(prefix + "stable \(n.number)")
+      scope.textWithReplicas("executed \(n.number)\(Self.withLeadingSpace(digest?.text))")
+    case .view(let view, let scope): scope.textWithReplicas(prefix + "view \(view.name)")
+    case .changing(let view, let scope): scope.textWithReplicas(prefix + "changing \(view.name)")
+    case .stable(let n, let scope): scope.textWithReplicas(prefix + "stable \(n.number)")
     case .value(let key, let value, let scope):
-      scope.scopedText("holds \(quotedIfNeeded(key)) \(quotedIfNeeded(value))")
+      scope.textWithReplicas("holds \(quotedIfNeeded(key)) \(quotedIfNeeded(value))")
     case .accepted(let requestName, let result):
       "\(requestName) accepted\(Self.withLeadingSpace(result.map(quotedIfNeeded)))"
     case .crashed(let replica): "\(replica) crashed"
     case .faulty(let replica): "\(replica) faulty"
     case .measure(let metric, let relation, let number, let scope):
-      scope.scopedText(
+      scope.textWithReplicas(
         "\(metric.rawValue) \(relation.rawValue) "
           + (metric == .view || metric == .changing ? View(number).name : "\(number)"))
-    case .refused(let rule, let scope): scope.scopedText("refused \(rule.name)")
-    case .notYet(let rule, let scope): scope.scopedText("not yet \(rule.name)")
-    case .nothingNew(let rule, let scope): scope.scopedText("nothing new \(rule.name)")
-    case .acceptedRule(let rule, let scope): scope.scopedText("accepted \(rule.name)")
+    case .refused(let rule, let scope): scope.textWithReplicas("refused \(rule.name)")
+    case .notYet(let rule, let scope): scope.textWithReplicas("not yet \(rule.name)")
+    case .nothingNew(let rule, let scope): scope.textWithReplicas("nothing new \(rule.name)")
+    case .acceptedRule(let rule, let scope): scope.textWithReplicas("accepted \(rule.name)")
     case .sent(let pattern, let relation, let number):
-      Self.sentConditionText(pattern)
+      Self.sentMessagesText(pattern)
         + (relation == .atLeast && number == 1 ? "" : " \(relation.rawValue) \(number)")
-    case .contains(let set, nil, _, let scope): scope.scopedText("\(set.rawValue) empty")
-    case .contains(let set, let entry?, let digest, let scope):
-      scope.scopedText("\(set.rawValue) \(entry.text)\(Self.withLeadingSpace(digest?.text))")
-    case .disk(let inner): inner.atomicConditionText(with: "disk ")
+    case .contains(let viewChangeSet, nil, _, let scope):
+      scope.textWithReplicas("\(viewChangeSet.rawValue) empty")
+    case .contains(let viewChangeSet, let entry?, let digest, let scope):
+      scope.textWithReplicas(
+        "\(viewChangeSet.rawValue) \(entry.text)\(Self.withLeadingSpace(digest?.text))")
+    case .disk(let diskCondition): diskCondition.atomicConditionText(with: "disk ")
     case .timer(let owner, let timerName): "\(owner) timer \(timerName.keyword)"
     case .violated(let invariant): "violated\(Self.withLeadingSpace(invariant?.name))"
     case .idle: "idle"
@@ -85,7 +88,7 @@ extension Condition {
   /// Returns the text of a condition about sent messages, such as `R1 sent VIEW-CHANGE v2`.
   ///
   /// The caller appends the required number of messages, if any.
-  private static func sentConditionText(_ pattern: LinkPattern) -> String {
+  private static func sentMessagesText(_ pattern: LinkPattern) -> String {
     let kindText = pattern.filter.kind.map { " \($0.rawValue)" } ?? ""
     let isToAnyRecipient = pattern == LinkPattern(from: pattern.from, to: nil, only: pattern.filter)
     if isToAnyRecipient, pattern.from != nil || !kindText.isEmpty {
@@ -102,7 +105,7 @@ extension Scope {
   /// Extends a condition's text to say which replicas it applies to.
   ///
   /// For example, `executed 1` becomes `R2 executed 1` or `executed 1 at all correct`.
-  fileprivate func scopedText(_ conditionText: String) -> String {
+  fileprivate func textWithReplicas(_ conditionText: String) -> String {
     switch self {
     case .replica(let replica): "\(replica) \(conditionText)"
     case .allCorrect: "\(conditionText) at all correct"

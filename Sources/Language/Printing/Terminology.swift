@@ -15,7 +15,7 @@ package struct Terminology: Sendable {
   package let backup: String
   /// The term for the replica that may lead a given view: `primary`, or `owner` for a Multi-Paxos
   /// ballot.
-  package let termForViewLeader: String
+  package let viewOwnerNoun: String
   /// The verb in `R1 enters view 1` or `R1 adopts ballot 1.1`.
   package let enterViewVerb: String
   /// The verb for starting a view change in short texts: `requests` (a view) or `starts` (a
@@ -40,7 +40,7 @@ extension ReplicationProtocol {
     case .pbft:
       Terminology(
         protocolLabel: nil, view: "view", viewLetter: "v", primary: "primary", backup: "backup",
-        termForViewLeader: "primary", enterViewVerb: "enters", startViewChangeVerb: "requests",
+        viewOwnerNoun: "primary", enterViewVerb: "enters", startViewChangeVerb: "requests",
         startViewChangePhrase: "starts a view change to",
         resentMessagesPhrase: "its STATUS and its unanswered messages",
         prepareSummary: "a backup has accepted the PRE-PREPARE",
@@ -49,7 +49,7 @@ extension ReplicationProtocol {
     case .vr:
       Terminology(
         protocolLabel: name, view: "view", viewLetter: "v", primary: "primary", backup: "backup",
-        termForViewLeader: "primary", enterViewVerb: "enters", startViewChangeVerb: "requests",
+        viewOwnerNoun: "primary", enterViewVerb: "enters", startViewChangeVerb: "requests",
         startViewChangePhrase: "starts a view change to",
         resentMessagesPhrase: "its unanswered messages",
         prepareSummary: "the primary proposes a request for a sequence number",
@@ -58,7 +58,7 @@ extension ReplicationProtocol {
     case .paxos:
       Terminology(
         protocolLabel: name, view: "ballot", viewLetter: "b", primary: "leader", backup: "follower",
-        termForViewLeader: "owner", enterViewVerb: "adopts", startViewChangeVerb: "starts",
+        viewOwnerNoun: "owner", enterViewVerb: "adopts", startViewChangeVerb: "starts",
         startViewChangePhrase: "starts",
         resentMessagesPhrase: "its unanswered messages",
         prepareSummary: "a candidate asks for promises",

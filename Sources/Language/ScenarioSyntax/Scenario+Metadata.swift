@@ -38,7 +38,7 @@ extension Scenario {
 }
 
 /// The keywords that start a scenario's metadata lines.
-let metadataWords = ["audience", "needs", "section", "topic", "minutes"]
+let metadataKeywords = ["audience", "needs", "section", "topic", "minutes"]
 
 /// The sections of the paper that describe the protocol.
 private let sectionsOfPaper = [
@@ -52,7 +52,7 @@ extension Parser {
   {
     guard let keywordToken = next, keywordToken.kind == .word else { return false }
     let word = keywordToken.text.lowercased()
-    guard metadataWords.contains(word) else { return false }
+    guard metadataKeywords.contains(word) else { return false }
     skip()
     let isAlreadySet =
       switch word {
@@ -66,7 +66,7 @@ extension Parser {
       throw parseError("the scenario has more than one `\(word)` line", at: keywordToken)
     }
     switch word {
-    case "audience": metadata.audience = try quotedProse()
+    case "audience": metadata.audience = try parseQuotedText()
     case "needs":
       repeat {
         metadata.prerequisites.append(
@@ -77,7 +77,7 @@ extension Parser {
     case "topic":
       repeat { metadata.topics.append(try parseTopic()) } while !isAtEnd
     default:
-      let token = try self.word("a number of minutes")
+      let token = try self.expectWord("a number of minutes")
       guard let minutes = naturalNumber(token.text), (1...600).contains(minutes) else {
         throw parseError(
           "\(token.quotedExcerpt) is not a valid number of minutes", at: token, "1 to 600")
@@ -89,19 +89,19 @@ extension Parser {
 
   private mutating func parseTopic() throws(LanguageError) -> CourseTopic {
     let keywords = CourseTopic.allCases.map(\.keyword)
-    let expectedText = "a course topic, such as vote-counts or new-view"
-    return try word(as: "a topic", expectedText, among: keywords) {
+    let expectedSyntax = "a course topic, such as vote-counts or new-view"
+    return try expectWord(as: "a topic", expectedSyntax, among: keywords) {
       CourseTopic(keyword: $0.lowercased())
     }
   }
 
   private mutating func parsePaperSection() throws(LanguageError) -> String {
-    let expectedText = "a section of the paper, such as 4.2"
-    let token = try word(expectedText, among: sectionsOfPaper)
+    let expectedSyntax = "a section of the paper, such as 4.2"
+    let token = try expectWord(expectedSyntax, among: sectionsOfPaper)
     guard sectionsOfPaper.contains(token.text) else {
       throw parseError(
         "\(token.quotedExcerpt) is not one of the paper's sections on the protocol", at: token,
-        expectedText,
+        expectedSyntax,
         among: sectionsOfPaper
       )
     }

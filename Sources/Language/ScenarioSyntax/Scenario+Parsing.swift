@@ -32,17 +32,17 @@ extension Scenario.Statement {
 
 /// The keywords that a scenario may use but a recorded user session may not.
 let scenarioOnlyKeywords =
-  ["title", "world", "compare", "beside", "expect", "control", "say", "stop"] + metadataWords
+  ["title", "world", "compare", "beside", "expect", "control", "say", "stop"] + metadataKeywords
   + lessonKeywords
 
 extension Parser {
   mutating func statement() throws(LanguageError) -> Scenario.Statement {
     if consume("expect") { return .expect(try condition()) }
-    if consume("control") { return .controlExpectation(try condition()) }
-    if consume("say") { return .say(try quotedProse()) }
-    if consume("stop") { return .stop(isAtEnd ? nil : try quotedProse()) }
+    if consume("control") { return .expectWithAllRules(try condition()) }
+    if consume("say") { return .say(try parseQuotedText()) }
+    if consume("stop") { return .lessonStop(isAtEnd ? nil : try parseQuotedText()) }
     if let line = try lessonLine() { return .lesson(line) }
-    if nextIsTimelineCommand { return .timeCommand(try timelineCommand()) }
+    if nextIsTimelineCommand { return .historyCommand(try timelineCommand()) }
     if let next, next.kind == .word {
       try rejectSessionKeyword(next)
       let word = next.text.lowercased()
@@ -55,7 +55,7 @@ extension Parser {
           "`compare` with protocol names belongs at the top of a scenario file; "
             + "the `compare` action for two branches takes no names", at: next)
       }
-      if ["title", "world", "beside"].contains(word) || metadataWords.contains(word) {
+      if ["title", "world", "beside"].contains(word) || metadataKeywords.contains(word) {
         throw parseError("`\(word)` belongs at the top of a scenario file", at: next)
       }
       try checkIsCommand(next, or: scenarioOnlyKeywords)
@@ -76,8 +76,8 @@ extension Parser {
   }
 
   /// Parses a quoted string of prose, such as a title or caption.
-  mutating func quotedProse() throws(LanguageError) -> String {
-    if let next, next.kind == .word { throw unexpected("text in quotation marks") }
+  mutating func parseQuotedText() throws(LanguageError) -> String {
+    if let next, next.kind == .word { throw unexpectedTokenError("text in quotation marks") }
     return try text("text in quotation marks", maxBytes: Scenario.maxTextLength)
   }
 }

@@ -7,16 +7,16 @@ package struct Scenario: Hashable, Sendable {
   package enum Statement: Hashable, Sendable {
     case command(Command)
     /// A command that navigates or annotates the history, such as `back 12` or `note "here"`.
-    case timeCommand(TimeCommand)
+    case historyCommand(TimeCommand)
     /// `expect CONDITION`: asserts that the condition holds at this point of the scenario.
     case expect(Condition)
     /// `control CONDITION`: an assertion that is checked when the scenario is rerun with every
     /// protocol rule enabled.
-    case controlExpectation(Condition)
+    case expectWithAllRules(Condition)
     /// `say "…"`: narration; several in a row make a paragraph.
     case say(String)
     /// `stop` or `stop "caption"`: pauses the lesson until the presenter continues.
-    case stop(String?)
+    case lessonStop(String?)
     /// A line that asks a question, highlights an item or otherwise serves a lesson, without
     /// affecting the cluster.
     case lesson(LessonLine)
@@ -81,8 +81,9 @@ package struct Scenario: Hashable, Sendable {
   ///
   /// The end of the scenario counts as one, unless the scenario already ends with a lesson stop.
   package var lessonStopCount: Int {
-    let endsWithPause = statements.last { !$0.belongsToPreviousStop }?.pausesLesson == true
-    return statements.count(where: \.pausesLesson) + (endsWithPause ? 0 : 1)
+    let endsWithLessonStop =
+      statements.last { !$0.belongsToPreviousLessonStop }?.isLessonStop == true
+    return statements.count(where: \.isLessonStop) + (endsWithLessonStop ? 0 : 1)
   }
 
   /// The scenario as the text of a file, which parses back to an equivalent scenario.
@@ -106,22 +107,22 @@ extension Scenario.Statement {
   package var text: String {
     switch self {
     case .command(let command): command.text
-    case .timeCommand(let command): command.text
+    case .historyCommand(let command): command.text
     case .expect(let condition): "expect \(condition.text)"
-    case .controlExpectation(let condition): "control \(condition.text)"
+    case .expectWithAllRules(let condition): "control \(condition.text)"
     case .say(let text): "say \(quoted(text))"
-    case .stop(nil): "stop"
-    case .stop(let caption?): "stop \(quoted(caption))"
+    case .lessonStop(nil): "stop"
+    case .lessonStop(let caption?): "stop \(quoted(caption))"
     case .lesson(let line): line.text
     }
   }
 
   /// Whether the lesson waits for the user at this statement.
-  package var pausesLesson: Bool {
+  package var isLessonStop: Bool {
     switch self {
-    case .stop: true
-    case .lesson(let line): line.pausesLesson
-    case .command, .timeCommand, .expect, .controlExpectation, .say: false
+    case .lessonStop: true
+    case .lesson(let line): line.isLessonStop
+    case .command, .historyCommand, .expect, .expectWithAllRules, .say: false
     }
   }
 
@@ -129,7 +130,7 @@ extension Scenario.Statement {
   /// the user).
   ///
   /// For example, a `hint` line belongs to the `task` above it.
-  package var belongsToPreviousStop: Bool {
-    if case .lesson(let line) = self { line.belongsToPreviousStop } else { false }
+  package var belongsToPreviousLessonStop: Bool {
+    if case .lesson(let line) = self { line.belongsToPreviousLessonStop } else { false }
   }
 }

@@ -52,7 +52,7 @@ package struct ScenarioParser: Sendable {
       scenario.session?.ignoredLastLine = Session.IgnoredLine(number, line)
       return
     }
-    if case .command = entry { try countCommand(line: number) }
+    if case .command = entry { try incrementCommandCount(line: number) }
     scenario.session?.lines.append(Session.Line(number, entry))
     if case .checksum(let savedChecksum) = entry {
       checksum.verify(savedChecksum, line: number)
@@ -64,7 +64,7 @@ package struct ScenarioParser: Sendable {
 
   private var vocabulary: Vocabulary { Vocabulary(scenario.configuration) }
 
-  private mutating func countCommand(line: Int) throws(LanguageError) {
+  private mutating func incrementCommandCount(line: Int) throws(LanguageError) {
     commandCount += 1
     guard commandCount > TextLimits.maxCommandCount else { return }
     throw LanguageError(
@@ -90,7 +90,7 @@ package struct ScenarioParser: Sendable {
     case .world(let configuration):
       (scenario.configuration, hasClusterSettingsLine) = (configuration, true)
     case .statement(let statement):
-      try countCommand(line: number)
+      try incrementCommandCount(line: number)
       scenario.lines.append(Scenario.Line(number, statement))
     case .heading(let heading):
       scenario.session = Session(header: heading, headerLineNumber: number)
@@ -113,12 +113,12 @@ package struct ScenarioParser: Sendable {
   private func scenarioLine(_ parser: inout Parser, _ firstToken: Token) throws(LanguageError)
     -> ParsedLine
   {
-    if parser.consume("session") { return .heading(try parser.sessionHeading()) }
+    if parser.consume("session") { return .heading(try parser.sessionHeader()) }
     if parser.consume("title") {
       if scenario.title != nil {
         throw parser.parseError("the scenario already has a title", at: firstToken)
       }
-      return .title(try parser.quotedProse())
+      return .title(try parser.parseQuotedText())
     }
     var metadata: Scenario.Metadata = scenario.metadata
     if try parser.parseMetadataLine(into: &metadata) { return .metadata(metadata) }
@@ -160,7 +160,7 @@ package struct ScenarioParser: Sendable {
       protocols.append(name)
     } while !parser.isAtEnd
     guard protocols.count > 1 else {
-      throw parser.unexpected("another protocol: pbft, vr or paxos")
+      throw parser.unexpectedTokenError("another protocol: pbft, vr or paxos")
     }
     return protocols
   }

@@ -11,7 +11,7 @@ package struct ReplayChecksum: Hashable, Sendable {
   /// A one-character hash for each step since the previous `check` line.
   ///
   /// These characters locate the step at which a replay diverges.
-  let stepHashCharacters: String
+  let shortStepHashes: String
 }
 
 extension ReplayChecksum {
@@ -26,7 +26,7 @@ extension ReplayChecksum {
     let hashes: [UInt64] = steps.map { history.eventHash(at: Moment(branch: branch, step: $0)) }
     self.init(
       step: steps.upperBound, hash: StateHash(bits: hashes[hashes.count - 1]),
-      stepHashCharacters: String(decoding: hashes.map(Self.hashCharacter), as: UTF8.self))
+      shortStepHashes: String(decoding: hashes.map(Self.hashCharacter), as: UTF8.self))
   }
 
   /// Returns the first step at which a replay is seen to differ from the saved run, or nil if they
@@ -36,7 +36,7 @@ extension ReplayChecksum {
   /// character long and can collide.
   package func firstDifference(from replayedHash: (Int) -> UInt64) -> Int? {
     if replayedHash(step) == hash.bits { return nil }
-    return zip((step - stepHashCharacters.utf8.count + 1)..., stepHashCharacters.utf8)
+    return zip((step - shortStepHashes.utf8.count + 1)..., shortStepHashes.utf8)
       .first { Self.hashCharacter(replayedHash($0)) != $1 }?.0 ?? step
   }
 }

@@ -11,7 +11,7 @@ extension Session {
 
     init(_ lineNumber: Int, _ line: String) {
       self.lineNumber = lineNumber
-      excerpt = String(line.unicodeScalars.prefix { !$0.isLayoutControl }.prefix(60))
+      excerpt = String(line.unicodeScalars.prefix { !$0.canDisruptLayout }.prefix(60))
     }
 
     package var warning: String {

@@ -39,9 +39,9 @@ extension Parser {
   ///
   /// They are the versions of the file format, the program and (from format 2) the simulation
   /// engine, followed by an optional protocol name.
-  mutating func sessionHeading() throws(LanguageError) -> Session.Header {
+  mutating func sessionHeader() throws(LanguageError) -> Session.Header {
     let expectedSyntax = "the format version, such as \(Session.currentFormatVersion)"
-    let token = try word(expectedSyntax)
+    let token = try expectWord(expectedSyntax)
     guard let version = naturalNumber(token.text) else {
       throw parseError("\(token.quotedExcerpt) is not a version number", at: token, expectedSyntax)
     }
@@ -55,7 +55,9 @@ extension Parser {
       "the program version in quotation marks, such as \"0.4\"", maxBytes: maxVersionLength)
     var recordedEngineRevision: Int?
     if version > 1 {
-      if !consume("engine") { throw unexpected("engine \(engineRevision)", among: ["engine"]) }
+      if !consume("engine") {
+        throw unexpectedTokenError("engine \(engineRevision)", among: ["engine"])
+      }
       recordedEngineRevision = try stepNumber("the engine revision, such as \(engineRevision)")
     }
     let scenarioProtocol = vocabulary.protocol
@@ -74,15 +76,15 @@ extension Parser {
   /// Parses one line of a saved session.
   mutating func entry() throws(LanguageError) -> Session.Entry {
     if consume("state") { return .stateHash(step: try stepNumber(), try stateHash()) }
-    if consume("check") { return .eventHash(try parseCheckLine()) }
+    if consume("check") { return .eventHash(try replayChecksum()) }
     if consume("checksum") { return .checksum(try stateHash()) }
     if consume("skipped") { return .skipped(try command()) }
     if let keywordToken = next, consume("session") {
-      let heading: Session.Header = try sessionHeading()
-      if heading.formatVersion == 1 {
+      let header: Session.Header = try sessionHeader()
+      if header.formatVersion == 1 {
         throw parseError("the file already has a `session` line", at: keywordToken)
       }
-      return .header(heading)
+      return .header(header)
     }
     if consume("reached") { return .reachedLessonStop(try stepNumber("a stop number, such as 3")) }
     if nextIsTimelineCommand { return .historyCommand(try timelineCommand()) }
@@ -99,19 +101,19 @@ extension Parser {
   }
 
   /// Parses the arguments of a line such as `check 5 ~a41f09c21b7733d0 k3Jd9`.
-  private mutating func parseCheckLine() throws(LanguageError) -> ReplayChecksum {
+  private mutating func replayChecksum() throws(LanguageError) -> ReplayChecksum {
     let step: Int = try stepNumber()
     let hash: StateHash = try stateHash()
     let expectedSyntax: String = "one letter or digit for each step"
-    let stepHashesToken: Token = try word(expectedSyntax)
-    guard stepHashesToken.text.utf8.count <= step else {
-      throw parseError("there are more step codes than steps", at: stepHashesToken, expectedSyntax)
+    let perStepHashes: Token = try expectWord(expectedSyntax)
+    guard perStepHashes.text.utf8.count <= step else {
+      throw parseError("there are more step codes than steps", at: perStepHashes, expectedSyntax)
     }
-    return ReplayChecksum(step: step, hash: hash, stepHashCharacters: stepHashesToken.text)
+    return ReplayChecksum(step: step, hash: hash, shortStepHashes: perStepHashes.text)
   }
 
   private mutating func stateHash() throws(LanguageError) -> StateHash {
-    try word(as: "a hash", "a hash: ~ and 16 hexadecimal digits (0-9, a-f)") { StateHash($0) }
+    try expectWord(as: "a hash", "a hash: ~ and 16 hexadecimal digits (0-9, a-f)") { StateHash($0) }
   }
 
   /// Throws if the token is a keyword that is valid only in a saved session.

@@ -98,7 +98,7 @@ package struct Session: Hashable, Sendable {
   /// newest entries.
   package var lastHeader: Header {
     for line in lines.reversed() {
-      if case .header(let laterHeader) = line.entry { return laterHeader }
+      if case .header(let newestHeader) = line.entry { return newestHeader }
     }
     return header
   }
@@ -114,9 +114,10 @@ extension Session.Entry {
     case .command(let command): command.text
     case .historyCommand(let command): command.text
     case .skipped(let command): "skipped \(command.text)"
-    case .reachedLessonStop(let stopNumber): "reached \(stopNumber)"
+    case .reachedLessonStop(let lessonStopNumber): "reached \(lessonStopNumber)"
     case .stateHash(let step, let hash): "state \(step) \(hash)"
-    case .eventHash(let check): "check \(check.step) \(check.hash) \(check.stepHashCharacters)"
+    case .eventHash(let replayChecksum):
+      "check \(replayChecksum.step) \(replayChecksum.hash) \(replayChecksum.shortStepHashes)"
     case .checksum(let hash): "checksum \(hash)"
     case .header(let header): header.text
     }
@@ -127,7 +128,7 @@ extension Session.Entry {
   package var stepToVerify: Int? {
     switch self {
     case .stateHash(let step, _): step
-    case .eventHash(let check): check.step
+    case .eventHash(let replayChecksum): replayChecksum.step
     default: nil
     }
   }

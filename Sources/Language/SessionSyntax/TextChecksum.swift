@@ -30,7 +30,7 @@ package struct TextChecksum: Hashable, Sendable {
   }
 
   /// Returns the checksum of the lines added so far, and starts a new block of lines.
-  package mutating func finish() -> StateHash {
+  package mutating func finishBlock() -> StateHash {
     let value: StateHash = StateHash(bits: fingerprint.bits)
     restart(from: value)
     return value

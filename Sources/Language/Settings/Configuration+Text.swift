@@ -6,7 +6,7 @@ extension Configuration {
   package init(parsing text: String, base: Configuration) throws(LanguageError) {
     let parser = try Parser(text, in: Vocabulary(base))
     guard let firstToken = parser.next else {
-      throw parser.unexpected("a setting such as n=7")
+      throw parser.unexpectedTokenError("a setting such as n=7")
     }
     self = try parser.parseLine { parser throws(LanguageError) in
       try parser.settings(base: base, at: firstToken)
@@ -19,8 +19,8 @@ extension Configuration {
       setting.serialisedValue(in: self).map { "\(setting.keyword)=\($0)" }
     }
     let assignments: [String?] = Setting.allCases.filter { $0 != .without }.map(assignmentText)
-    let compatAssignment: String? = settings.emulatedRelease.map { "compat=\($0.rawValue)" }
-    return (assignments + [compatAssignment, assignmentText(.without)]).compactMap { $0 }.joined(
+    let compatSettingText: String? = settings.emulatedRelease.map { "compat=\($0.rawValue)" }
+    return (assignments + [compatSettingText, assignmentText(.without)]).compactMap { $0 }.joined(
       separator: " ")
   }
 }
@@ -53,7 +53,7 @@ extension Parser {
           ? parseError(
             "unknown setting \(token.quotedExcerpt)", at: token, expectedInputText,
             among: settingWords)
-          : unexpected(expectedInputText)
+          : unexpectedTokenError(expectedInputText)
       }
       skip()
       if settingTokens.contains(where: { Setting(named: $0.text) == setting }) {
@@ -147,12 +147,12 @@ extension Parser {
     case .spare: configuration.settings.spare = try parseCount("spare")
     case .outstanding: configuration.settings.maxOutstanding = try parseCount("outstanding")
     case .order:
-      configuration.settings.keepsOrder = try consumeEither("kept", or: "any")
-    case .maxPrepareDelay: configuration.voteWait = try duration()
-    case .clock: configuration.settings.clockBound = consume("off") ? nil : try duration()
+      configuration.settings.executesInTimestampOrder = try consumeEither("kept", or: "any")
+    case .maxPrepareDelay: configuration.maxPrepareDelay = try duration()
+    case .clock: configuration.settings.maxClockDifference = consume("off") ? nil : try duration()
     case .skew: configuration.skew = try duration()
     case .timerJitter:
-      configuration.timerSpread = try parseCount("timer-spread")
+      configuration.timerJitterPercent = try parseCount("timer-spread")
       _ = consume(sign: "%")
     case .auth: configuration.settings.usesMACs = try !consumeEither("signatures", or: "macs")
     case .requests: configuration.settings.signsRequests = try !consumeEither("macs", or: "signed")
@@ -175,7 +175,7 @@ extension Parser {
   {
     if consume(first) { return true }
     if consume(other) { return false }
-    throw unexpected("\(first) or \(other)", among: [first, other])
+    throw unexpectedTokenError("\(first) or \(other)", among: [first, other])
   }
 
   /// Parses the value of `compat=`, which names an earlier release to emulate.
@@ -190,14 +190,14 @@ extension Parser {
     }
     if consume("off") { return nil }
     let names: [String] = releases.map(\.rawValue)
-    throw unexpected(names.joined(separator: ", ") + " or off", among: names + ["off"])
+    throw unexpectedTokenError(names.joined(separator: ", ") + " or off", among: names + ["off"])
   }
 
   private mutating func parsePrimaryRotation(seed: UInt64) throws(LanguageError) -> PrimaryRotation
   {
     if consume("in-turn") { return .inTurn }
     if consume("random") { return .permuted(seed: seed) }
-    throw unexpected("in-turn or random", among: ["in-turn", "random"])
+    throw unexpectedTokenError("in-turn or random", among: ["in-turn", "random"])
   }
 
   /// Looks ahead for a `protocol=` setting without consuming any tokens.
@@ -217,14 +217,14 @@ extension Parser {
   private mutating func parseDisabledRules(
     in protocol: ReplicationProtocol
   ) throws(LanguageError) -> RuleSet {
-    var rules = Settings(of: `protocol`).rulesOff
+    var disabledRules = Settings(of: `protocol`).rulesOff
     repeat {
       let ruleToken = next
       let rule = try rule()
       if let ruleToken { try checkCanBeDisabled(rule, in: `protocol`, at: ruleToken) }
-      rules.insert(rule)
+      disabledRules.insert(rule)
     } while consume(sign: ",")
-    return rules
+    return disabledRules
   }
 
   /// Throws an error with the reason if the rule cannot be disabled in this protocol.
@@ -242,7 +242,7 @@ extension Parser {
   ) throws(LanguageError) -> Cluster {
     let validRangeText =
       "\(`protocol`.supportedSizes.lowerBound) to \(`protocol`.supportedSizes.upperBound)"
-    let token = try word("\(validRangeText) replicas")
+    let token = try expectWord("\(validRangeText) replicas")
     // Accept `n=3` for now, because a later setting on the line may disable the rule that requires
     // 3f + 1 replicas.
     if naturalNumber(token.text) == 3, Rule.clusterSize.applies(to: `protocol`) { return .three }
@@ -264,7 +264,7 @@ extension Parser {
     let maxFaults =
       (`protocol`.supportedSizes.upperBound - 1) / (`protocol`.replicas(tolerating: 1) - 1)
     let validRangeText = "1 to \(maxFaults)"
-    let token = try word("\(validRangeText) faults")
+    let token = try expectWord("\(validRangeText) faults")
     guard let faultCount = naturalNumber(token.text), faultCount > 0,
       let cluster = Cluster(
         replicaCount: `protocol`.replicas(tolerating: faultCount), of: `protocol`)
@@ -278,7 +278,7 @@ extension Parser {
   }
 
   private mutating func parseCount(_ name: String) throws(LanguageError) -> Int {
-    let token = try word("a number")
+    let token = try expectWord("a number")
     guard let number = naturalNumber(token.text) else {
       throw parseError(
         "\(name) = \(token.excerpt) is not a valid number", at: token, "a number such as 5")
@@ -287,13 +287,13 @@ extension Parser {
   }
 
   private mutating func parseSeed() throws(LanguageError) -> UInt64 {
-    try word(as: "a valid seed", "a number from 0 to \(UInt64.max)") { UInt64($0) }
+    try expectWord(as: "a valid seed", "a number from 0 to \(UInt64.max)") { UInt64($0) }
   }
 
   private mutating func parseSignatureScheme() throws(LanguageError) -> Scheme {
     let names = Scheme.allCases.map(\.rawValue)
     let validNamesText = names.joined(separator: " or ")
-    return try word(as: "a signature scheme", validNamesText, among: names) {
+    return try expectWord(as: "a signature scheme", validNamesText, among: names) {
       Scheme(rawValue: $0.lowercased())
     }
   }
@@ -301,7 +301,7 @@ extension Parser {
   /// Parses a latency range such as `50ms..100ms`, or a fixed latency such as `50ms`.
   private mutating func parseLatencyRange() throws(LanguageError) -> (Duration, Duration) {
     let expectedInputText = "times such as 50ms..100ms"
-    let token = try word(expectedInputText)
+    let token = try expectWord(expectedInputText)
     guard let (minimum, maximum) = Self.splitRange(token.text),
       let minimum = TimeLiteral.microseconds(minimum),
       let maximum = TimeLiteral.microseconds(maximum)

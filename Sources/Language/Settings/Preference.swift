@@ -81,7 +81,7 @@ extension Parser {
     -> Preference
   {
     let expectedInput = Preference.keywords.joinedAsList(with: "or")
-    let token = try word(expectedInput, among: Preference.keywords)
+    let token = try expectWord(expectedInput, among: Preference.keywords)
     switch token.text.lowercased() {
     case "theme": return .theme(try parseName("theme", among: names.themes))
     case "ascii": return .ascii(try onOrOff())
@@ -90,7 +90,9 @@ extension Parser {
     case "pace": return .playbackSpeed(try parseName("pace", among: names.playbackSpeeds))
     case "key":
       // Accept any kind of token, because keyboard keys such as `*` and `"` can be bound too.
-      guard let key = next else { throw unexpected("a key and an action, such as x drop") }
+      guard let key = next else {
+        throw unexpectedTokenError("a key and an action, such as x drop")
+      }
       skip()
       return .key(key.text, column: key.column, action: try keyActionName(among: names.actions))
     default:
@@ -107,7 +109,7 @@ extension Parser {
     _ kind: String, among names: [String]
   ) throws(LanguageError) -> String {
     let expectedInput = names.joinedAsList(with: "or")
-    let token = try word(expectedInput, among: names)
+    let token = try expectWord(expectedInput, among: names)
     let name = token.text.lowercased()
     guard names.contains(name) else {
       throw parseError(
@@ -123,7 +125,7 @@ extension Parser {
   /// examples if none does.
   private mutating func keyActionName(among names: [String]) throws(LanguageError) -> String {
     let expectedInput = "a key action, such as step, drop or page-ladder"
-    let token = try word(expectedInput, among: names)
+    let token = try expectWord(expectedInput, among: names)
     var name = token.text
     while let next, next.kind == .word {
       name += "-" + next.text

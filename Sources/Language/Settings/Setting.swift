@@ -286,11 +286,13 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
     case .idle, .heartbeat: settings.idleInterval?.text
     case .spare: settings.spare > 0 ? "\(settings.spare)" : nil
     case .outstanding: settings.maxOutstanding > 1 ? "\(settings.maxOutstanding)" : nil
-    case .order: settings.keepsOrder ? nil : "any"
-    case .maxPrepareDelay: configuration.voteWait > .seconds(0) ? configuration.voteWait.text : nil
-    case .clock: settings.clockBound?.text
+    case .order: settings.executesInTimestampOrder ? nil : "any"
+    case .maxPrepareDelay:
+      configuration.maxPrepareDelay > .seconds(0) ? configuration.maxPrepareDelay.text : nil
+    case .clock: settings.maxClockDifference?.text
     case .skew: configuration.skew > .seconds(0) ? configuration.skew.text : nil
-    case .timerJitter: configuration.timerSpread == 5 ? nil : "\(configuration.timerSpread)%"
+    case .timerJitter:
+      configuration.timerJitterPercent == 5 ? nil : "\(configuration.timerJitterPercent)%"
     case .auth: settings.usesMACs ? "macs" : nil
     case .requests: settings.usesMACs && settings.signsRequests ? "signed" : nil
     case .keyRefresh:

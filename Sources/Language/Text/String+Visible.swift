@@ -3,7 +3,7 @@ extension Unicode.Scalar {
   ///
   /// Such scalars are control characters (except the tab), line and paragraph separators, and
   /// bidirectional embeddings, overrides and isolates.
-  package var isLayoutControl: Bool {
+  package var canDisruptLayout: Bool {
     if value >= 0x20, value < 0x7f { return false }
     return switch value {
     case 0x09: false
@@ -23,7 +23,7 @@ extension String {
     for scalar in unicodeScalars {
       if scalar == "\n" {
         escaped.append(contentsOf: #"\n"#.unicodeScalars)
-      } else if scalar.isLayoutControl {
+      } else if scalar.canDisruptLayout {
         escaped.append(contentsOf: "\\u{\(Lexer.hexadecimal(scalar))}".unicodeScalars)
       } else {
         escaped.append(scalar)

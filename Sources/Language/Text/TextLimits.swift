@@ -30,5 +30,5 @@ package enum TextLimits {
   ///
   /// That command limits another command to some protocols. For example, `in vr crash R0` crashes
   /// R0 only in Viewstamped Replication.
-  static let maxProtocolPrefixes: Int = 16
+  static let maxCommandNestingDepth: Int = 16
 }

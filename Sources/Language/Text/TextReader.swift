@@ -61,21 +61,21 @@ package struct TextReader: Sendable {
       lineStart += Self.byteOrderMark.count
       scanner = LineScanner()
     }
-    let endingLength: Int? = scanToLineEnding()
+    let lineEndingLength: Int? = scanToLineEnding()
     var line: ArraySlice<UInt8> = buffer[
-      lineStart..<lineStart + scanner.scannedByteCount - (endingLength ?? 0)]
+      lineStart..<lineStart + scanner.scannedByteCount - (lineEndingLength ?? 0)]
     // Zero bytes indicate a binary file. Check only the first line, because a power cut can leave
     // zeros at the end of an autosaved session.
     if lineNumber == 0, maxLineLength != .max, line.prefix(1_000).contains(0) { throw .binary }
     if line.count > maxLineLength { throw .lineTooLong(line: lineNumber + 1, limit: maxLineLength) }
-    guard endingLength != nil || (isFinished && !line.isEmpty) else { return nil }
+    guard lineEndingLength != nil || (isFinished && !line.isEmpty) else { return nil }
     if !scanner.isASCII, !Windows1252.isUTF8(line) {
       line = Windows1252.convertToUTF8(line, commandLength: scanner.commentStart ?? line.count)[...]
       isUTF8 = false
     }
     lineStart += scanner.scannedByteCount
-    followsCarriageReturn = endingLength != nil && buffer[lineStart - 1] == 0x0D
-    hadLineEnding = endingLength != nil
+    followsCarriageReturn = lineEndingLength != nil && buffer[lineStart - 1] == 0x0D
+    hadLineEnding = lineEndingLength != nil
     lineNumber += 1
     scanner = LineScanner()
     return line
@@ -83,11 +83,11 @@ package struct TextReader: Sendable {
 
   private mutating func scanToLineEnding() -> Int? {
     var scanner: LineScanner = scanner
-    let endingLength: Int? = buffer.withUnsafeBufferPointer { bytes in
+    let lineEndingLength: Int? = buffer.withUnsafeBufferPointer { bytes in
       bytes.baseAddress.flatMap { scanner.scan($0 + lineStart, count: bytes.count - lineStart) }
     }
     self.scanner = scanner
-    return endingLength
+    return lineEndingLength
   }
 
   private mutating func chooseEncoding() throws(TextProblem) {

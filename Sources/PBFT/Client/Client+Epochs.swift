@@ -20,7 +20,7 @@ extension Client {
   private mutating func requestEpochProofs(of reply: Reply, _ effects: inout [Effect]) {
     // The first replica to reply may be Byzantine and withhold the proof, so after repeated retries
     // the client asks every replier.
-    let asksEveryReplier: Bool = retryCount > 1 && !settings.usesLegacy(.noRecoveryAcrossEpochs)
+    let asksEveryReplier: Bool = retryCount > 1 && !settings.emulates(.noRecoveryAcrossEpochs)
     guard reply.view.epoch > max(view.epoch, asksEveryReplier ? 0 : requestedEpoch) else { return }
     requestedEpoch = reply.view.epoch
     let proofRequest = Epoch(view.epoch, proofs: [], sender: .client(id), by: signer)
@@ -43,16 +43,16 @@ extension Client {
       }
       adopt(proof.members)
     }
-    let reportedValues = Values(.n, settings.members.since.number, .view, view.number)
-    guard view.epoch > previousEpoch else { return .nothingNew(.epochProof, reportedValues) }
+    let resultDetails = Values(.n, settings.members.since.number, .view, view.number)
+    guard view.epoch > previousEpoch else { return .nothingNew(.epochProof, resultDetails) }
     effects.report(.accepted(.repliesOfEpoch, Values(.view, view.number)))
-    effects.observe(.epoch(settings.members))
+    effects.appendObservation(.epoch(settings.members))
     // Resend the outstanding requests and count replies afresh. No request can execute twice,
     // because the new members inherit the table of each client's last reply.
     for request in [outstandingRequest].compactMap(\.self) + pipelinedRequests.map(\.request) {
       effects.append(.broadcast(retransmission(of: request)))
     }
-    return .accepted(.epochProof, reportedValues)
+    return .accepted(.epochProof, resultDetails)
   }
 
   /// Switches to a new membership.

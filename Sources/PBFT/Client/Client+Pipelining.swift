@@ -18,7 +18,7 @@ extension Client {
     {
       let request = nextRequest()
       pipelinedRequests.append(PipelinedRequest(request: request))
-      effects.observe(.requested(request))
+      effects.appendObservation(.requested(request))
       effects.append(.send(.request(request), to: .replica(settings.primary(of: view))))
     }
   }
@@ -47,7 +47,7 @@ extension Client {
   /// Call this once the previous `outstandingRequest` has been answered.
   mutating func promoteNextPipelinedRequest(_ effects: inout [Effect]) {
     let oldest = pipelinedRequests.removeFirst()
-    makeOutstanding(oldest)
+    setOutstandingRequest(oldest)
     startRetryTimer(&effects)
   }
 }

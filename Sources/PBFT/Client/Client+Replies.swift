@@ -18,14 +18,16 @@ extension Client {
     guard reply.isFromClaimedSender || isOff(.authentic) else { return .refused(.authentic) }
     if let result = checkEpoch(of: reply, &effects) { return result }
     guard let request = request(answeredBy: reply) else { return resultOfUnexpectedReply(reply) }
-    if settings.hasOptimisations { return receiveWithOptimisations(reply, to: request, &effects) }
+    if settings.hasOptimisations {
+      return handleReplyWithOptimisations(reply, to: request, &effects)
+    }
     // In PBFT, the client waits for f + 1 replies from different replicas, with the same timestamp
     // and result.
     if let result = store(reply, to: request) { return result }
     let matchingGroup: ReplyGroup = replyGroup(of: reply, among: self[repliesTo: request])
     if matchingGroup.isEnough { accept(matchingGroup.replies, to: request, &effects) }
     return settings.protocol == .pbft
-      ? .repliesCounted(matchingGroup) : .replyFromLeader(reply.timestamp, isFirst: true)
+      ? .matchingRepliesCounted(matchingGroup) : .replyFromLeader(reply.timestamp, isFirst: true)
   }
 
   @inline(__always)
@@ -91,7 +93,7 @@ extension Client {
       view = max(view, matchingReplies.indices.lazy.map { matchingReplies[$0].view }.min() ?? view)
       effects.append(.stopTimer(.retry))
     }
-    effects.observe(.accepted(t, result: r, from: matchingReplies.map(\.replica)))
+    effects.appendObservation(.accepted(t, result: r, from: matchingReplies.map(\.replica)))
     if outstandingRequest.isNil, !pipelinedRequests.isEmpty {
       promoteNextPipelinedRequest(&effects)
     }

@@ -42,7 +42,7 @@ extension Client {
     )
   }
 
-  mutating func receiveWithOptimisations(
+  mutating func handleReplyWithOptimisations(
     _ reply: Reply, to request: Request, _ effects: inout [Effect]
   ) -> RuleResult {
     // A read-only request keeps its timestamp when it is retried as an ordinary request. Accept
@@ -66,39 +66,39 @@ extension Client {
     }
     guard let quorumGroup = replyGroup.isEnough ? replyGroup : digestQuorum(among: receivedReplies)
     else {
-      return .repliesCounted(replyGroup)
+      return .matchingRepliesCounted(replyGroup)
     }
-    if let acceptedReplies = repliesWithFullResult(quorumGroup, to: request, &effects) {
+    if let acceptedReplies = repliesToAccept(quorumGroup, to: request, &effects) {
       accept(acceptedReplies, to: request, &effects)
     } else if !hasRequestedFullReplies, needsFullReplies(for: request, receivedReplies) {
       effects.append(.broadcast(retransmission(of: request)))
     }
-    return .repliesCounted(replyGroup)
+    return .matchingRepliesCounted(replyGroup)
   }
 
   /// Returns the replies to accept, or nil if the full result has not arrived yet.
   ///
   /// The first reply carries the full result. The others may carry only its digest.
-  private func repliesWithFullResult(
+  private func repliesToAccept(
     _ quorumGroup: ReplyGroup, to request: Request, _ effects: inout [Effect]
   )
     -> [Reply]?
   {
     let receivedReplies: [Reply] = self[repliesTo: request]
-    let replier: ReplicaID = settings.replier(for: request.timestamp, of: id)
-    let reportedValues: Values = Values(
-      .timestamp, request.timestamp.number, .replica, replier.index)
+    let designatedReplier: ReplicaID = settings.replier(for: request.timestamp, of: id)
+    let resultDetails: Values = Values(
+      .timestamp, request.timestamp.number, .replica, designatedReplier.index)
     // The client checks the single full result against the other replicas' digests (§5.1).
     if let fullReply = receivedReplies.first(where: {
       !$0.isDigest && ($0.hasSameResult(as: quorumGroup.replies[0]) || isOff(.digestReply))
     }) {
       guard quorumGroup.replies.contains(where: \.isDigest) else { return quorumGroup.replies }
-      if !isOff(.digestReply) { effects.report(.accepted(.digestReply, reportedValues)) }
+      if !isOff(.digestReply) { effects.report(.accepted(.digestReply, resultDetails)) }
       return [fullReply] + quorumGroup.replies.filter { $0 != fullReply }
     }
-    let replierSentWrongResult: Bool = receivedReplies.contains { $0.replica == replier }
+    let replierSentWrongResult: Bool = receivedReplies.contains { $0.replica == designatedReplier }
     effects.report(
-      RuleResult(.digestReply, replierSentWrongResult ? .refused : .notYet, reportedValues))
+      RuleResult(.digestReply, replierSentWrongResult ? .refused : .notYet, resultDetails))
     return nil
   }
 
@@ -114,8 +114,8 @@ extension Client {
     guard settings.usesDigestReplies, digestQuorum(among: receivedReplies) != nil else {
       return false
     }
-    let replier: ReplicaID = settings.replier(for: request.timestamp, of: id)
-    return retryCount > 0 || receivedReplies.contains { $0.replica == replier }
+    let designatedReplier: ReplicaID = settings.replier(for: request.timestamp, of: id)
+    return retryCount > 0 || receivedReplies.contains { $0.replica == designatedReplier }
   }
 
   /// Returns the message that retransmits a request and asks all replicas for full replies (§5.1).
@@ -135,10 +135,10 @@ extension Client {
     }
     let largestGroupSize: Int =
       replies.map { replyGroup(of: $0, among: replies).replies.count }.max() ?? 0
-    let reportedValues: Values = Values(
+    let resultDetails: Values = Values(
       .timestamp, request.timestamp.number, .have, largestGroupSize, .need,
       settings.voteThresholds.quorum)
-    effects.report(.refused(.readQuorum, reportedValues))
+    effects.report(.refused(.readQuorum, resultDetails))
     isReading = false
     replies.removeAll()
     return true

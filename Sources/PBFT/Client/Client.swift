@@ -66,7 +66,7 @@ public struct Client: Hashable, Sendable {
     outstandingRequest = request
     replies.removeAll(keepingCapacity: true)
     retryCount = 0
-    effects.observe(.requested(request))
+    effects.appendObservation(.requested(request))
     isReading = settings.hasFastReads && request.operation.isReadOnly
     if isReading {
       // The client multicasts a read-only request to all replicas (§5.1).
@@ -116,7 +116,7 @@ public struct Client: Hashable, Sendable {
     }
   }
 
-  mutating func makeOutstanding(_ pipelinedRequest: PipelinedRequest) {
+  mutating func setOutstandingRequest(_ pipelinedRequest: PipelinedRequest) {
     (outstandingRequest, replies, retryCount) = (
       pipelinedRequest.request, pipelinedRequest.replies, 0
     )

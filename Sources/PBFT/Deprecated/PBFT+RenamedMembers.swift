@@ -12,16 +12,16 @@ extension ClaimDecision {
 }
 
 extension ClaimDecision.Candidate {
-  @available(*, deprecated, renamed: "vouchingReplicas")
-  public var vouchers: [ReplicaID] { vouchingReplicas }
+  @available(*, deprecated, renamed: "prePreparedReplicas")
+  public var vouchers: [ReplicaID] { prePreparedReplicas }
 
   @available(*, deprecated, renamed: "nonConflictingReplicas")
   public var unopposed: [ReplicaID] { nonConflictingReplicas }
 }
 
 extension ClaimDecision.CheckpointCandidate {
-  @available(*, deprecated, renamed: "replicasAtOrBelow")
-  public var notAhead: [ReplicaID] { replicasAtOrBelow }
+  @available(*, deprecated, renamed: "replicasNotPastCheckpoint")
+  public var notAhead: [ReplicaID] { replicasNotPastCheckpoint }
 }
 
 extension Client {
@@ -135,6 +135,9 @@ extension Replica {
 }
 
 extension Rule {
+  @available(*, deprecated, renamed: "orderedChecks(for:)")
+  public static func path(for kind: Message.Kind) -> [Rule] { orderedChecks(for: kind) }
+
   @available(*, deprecated, renamed: "protectedProperty")
   public var protects: ProtectedProperty { protectedProperty }
 
@@ -174,6 +177,18 @@ extension Selection {
 }
 
 extension Settings {
+  @available(*, deprecated, renamed: "executesInTimestampOrder")
+  public var keepsOrder: Bool {
+    get { executesInTimestampOrder }
+    set { executesInTimestampOrder = newValue }
+  }
+
+  @available(*, deprecated, renamed: "maxClockDifference")
+  public var clockBound: Duration? {
+    get { maxClockDifference }
+    set { maxClockDifference = newValue }
+  }
+
   @available(*, deprecated, renamed: "maxOutstanding")
   public var outstanding: Int {
     get { maxOutstanding }
@@ -256,8 +271,8 @@ extension Status {
   @available(*, deprecated, renamed: "missing")
   public var lacks: [MissingMessages] { missing }
 
-  @available(*, deprecated, renamed: "periodsWithoutProgress")
-  public var periods: Int { periodsWithoutProgress }
+  @available(*, deprecated, renamed: "timeoutsWithoutProgress")
+  public var periods: Int { timeoutsWithoutProgress }
 }
 
 extension Thresholds {
@@ -345,6 +360,17 @@ extension Verdict {
 }
 
 extension ViewChange {
+  @available(*, deprecated, renamed: "stableProof")
+  public var stable: StableProof { stableProof }
+
   @available(*, deprecated, renamed: "lowWatermark")
   public var low: SequenceNumber { lowWatermark }
+}
+
+extension Slot {
+  @available(*, deprecated, renamed: "matchingPrepareCount(in:)")
+  public func matchingPrepares(in settings: Settings) -> Int { matchingPrepareCount(in: settings) }
+
+  @available(*, deprecated, renamed: "matchingCommitCount()")
+  public func matchingCommits() -> Int { matchingCommitCount() }
 }

@@ -67,7 +67,7 @@ extension MissingMessages: Fingerprintable {
 extension Status: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(
-      view, isActive, lowWatermark, lastExecuted, missing, periodsWithoutProgress, replica,
+      view, isActive, lowWatermark, lastExecuted, missing, timeoutsWithoutProgress, replica,
       signature)
   }
 }

@@ -9,7 +9,7 @@ extension MACState: Fingerprintable {
 extension OptimisationState: Fingerprintable {
   func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(
-      tentativeExecution, tentativeState, rolledBackExecution, readBarrierSequence, pendingReads,
+      tentativeExecution, tentativeState, rolledBackExecution, minSequenceForReads, pendingReads,
       forwardedDecisions)
     fingerprint.combine(executedBatches.count)
     for entry in executedBatches {

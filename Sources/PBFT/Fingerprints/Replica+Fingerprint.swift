@@ -8,7 +8,7 @@ extension Replica: Fingerprintable {
     fingerprint.combine(
       fingerprint.usesLegacyHashing ? lastExecutionView.number : consecutiveTimeouts)
     fingerprint.combine(log, lastExecuted, lastAssigned, state, waitingRequests)
-    fingerprint.combine(stableProof, deferredStableProof, ownCheckpoints, checkpoints)
+    fingerprint.combine(stableProof, proofAwaitingGarbageCollection, ownCheckpoints, checkpoints)
     fingerprint.combine(viewChanges, newView, bufferedMessages, transfer)
     fingerprint.combine(viewChangeTimer, resendTimerToken, idleTimerToken, lastTimerToken)
     fingerprint.combine(progressAtResendTimerStart, isBehind, resendTimeoutsWithoutProgress)
@@ -16,15 +16,17 @@ extension Replica: Fingerprintable {
       fingerprint.combine(Int(epochState.votersAboveHighWatermark))
     }
     if hasRequestedCatchUp { fingerprint.combine("asked", epochState.replicasAskedForProofs) }
-    if !epochState.deferredProofs.isEmpty { fingerprint.combine(epochState.deferredProofs) }
+    if !epochState.pendingMembershipProofs.isEmpty {
+      fingerprint.combine(epochState.pendingMembershipProofs)
+    }
     if clock != 0 { fingerprint.combine(clock) }
     if !epochProofs.isEmpty { fingerprint.combine(epochProofs, newMembersWithState) }
     if settings.usesMACs {
       fingerprint.combine(macState, signer.authenticator, keyCounter)
       fingerprint.combine(
         keyRefreshState.value.timerToken, keyRefreshState.value.newKeyCounters,
-        keyRefreshState.value.lastExecutedWhenStalled,
-        keyRefreshState.value.statusRetryRecipients)
+        keyRefreshState.value.lastExecutedAtKeyRefresh,
+        keyRefreshState.value.pendingStatusRecipients)
     }
     if settings.hasOptimisations { fingerprint.combine(optimisationState.value) }
   }

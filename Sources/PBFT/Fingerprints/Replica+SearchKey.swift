@@ -21,40 +21,45 @@ extension Replica {
     case .request(let request): fingerprint.combine(2, request)
     }
     fingerprint.combine(stableProof.sequence, stableProof.digest)
-    if let deferredStableProof {
-      fingerprint.combine(deferredStableProof.sequence, deferredStableProof.digest)
+    if let proofAwaitingGarbageCollection {
+      fingerprint.combine(
+        proofAwaitingGarbageCollection.sequence, proofAwaitingGarbageCollection.digest)
     }
     if let transfer { fingerprint.combine(transfer) }
     if let newView { fingerprint.combine(newView.searchStateHash) }
     if !epochProofs.isEmpty { fingerprint.combine(epochProofs.count, newMembersWithState) }
     if hasRequestedCatchUp { fingerprint.combine(true, epochState.replicasAskedForProofs) }
-    if !epochState.deferredProofs.isEmpty { fingerprint.combine(epochState.deferredProofs) }
+    if !epochState.pendingMembershipProofs.isEmpty {
+      fingerprint.combine(epochState.pendingMembershipProofs)
+    }
     if settings.usesMACs {
       fingerprint.combine(macState, signer.authenticator, keyCounter)
       fingerprint.combine(
         keyRefreshState.value.timerToken != nil, keyRefreshState.value.newKeyCounters,
-        keyRefreshState.value.lastExecutedWhenStalled,
-        keyRefreshState.value.statusRetryRecipients)
+        keyRefreshState.value.lastExecutedAtKeyRefresh,
+        keyRefreshState.value.pendingStatusRecipients)
     }
     if settings.hasOptimisations { fingerprint.combine(optimisationState.value) }
     // The search hashes the state after every step, so speed matters. Summing independent hashes
     // lets the processor compute them in parallel.
-    var sum = fingerprint.bits
+    var combinedHash = fingerprint.bits
     for index in log.slots.indices {
-      sum &+= Slot.searchStateHash(at: index, in: log.slots)
+      combinedHash &+= Slot.searchStateHash(at: index, in: log.slots)
     }
     for checkpoint in ownCheckpoints {
       // If state transfers are not verified, a snapshot may not match its digest. In that case,
       // hash the snapshot as well.
-      sum &+= Fingerprint.bits {
+      combinedHash &+= Fingerprint.bits {
         $0.combine(
           checkpoint.sequence, checkpoint.digest, isOff(.dataDigest) ? checkpoint.snapshot : nil)
       }
     }
-    for checkpoint in checkpoints { sum &+= Fingerprint.bits { $0.combine(1, checkpoint) } }
-    for viewChange in viewChanges { sum &+= viewChange.searchStateHash }
-    for message in bufferedMessages { sum &+= message.searchKey }
-    return sum
+    for checkpoint in checkpoints {
+      combinedHash &+= Fingerprint.bits { $0.combine(1, checkpoint) }
+    }
+    for viewChange in viewChanges { combinedHash &+= viewChange.searchStateHash }
+    for message in bufferedMessages { combinedHash &+= message.searchKey }
+    return combinedHash
   }
 }
 
@@ -105,12 +110,13 @@ extension PreparedProof {
 extension ViewChange {
   /// A hash of the VIEW-CHANGE's view, sender, stable checkpoint and prepared certificates.
   fileprivate var searchStateHash: UInt64 {
-    let validCheckpointCount = stable.checkpoints.count {
-      $0.isFromClaimedSender && $0.sequence == stable.sequence && $0.digest == stable.digest
+    let validCheckpointCount = stableProof.checkpoints.count {
+      $0.isFromClaimedSender && $0.sequence == stableProof.sequence
+        && $0.digest == stableProof.digest
     }
     var fingerprint = Fingerprint()
-    fingerprint.combine(view, replica, signature, stable.sequence, stable.digest)
-    fingerprint.combine(validCheckpointCount, stable.checkpoints.count, prepared.count)
+    fingerprint.combine(view, replica, signature, stableProof.sequence, stableProof.digest)
+    fingerprint.combine(validCheckpointCount, stableProof.checkpoints.count, prepared.count)
     for proof in prepared { fingerprint.combine(proof.searchStateHash) }
     if case .claims = evidence { fingerprint.combine(digest) }
     return fingerprint.bits

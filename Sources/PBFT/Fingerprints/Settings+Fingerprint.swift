@@ -35,8 +35,8 @@ extension Settings: Fingerprintable {
       fingerprint.combine(Release.first.commitHash)
     }
     if spare > 0 { fingerprint.combine(spare) }
-    if maxOutstanding > 1 { fingerprint.combine(maxOutstanding, keepsOrder) }
-    if let clockBound { fingerprint.combine(clockBound) }
+    if maxOutstanding > 1 { fingerprint.combine(maxOutstanding, executesInTimestampOrder) }
+    if let maxClockDifference { fingerprint.combine(maxClockDifference) }
     if hasOptimisations {
       // The read-only optimisation always uses `.replyQuorum`, so the hash must not depend on
       // whether the user also enabled that option.

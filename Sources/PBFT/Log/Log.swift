@@ -84,7 +84,7 @@ public struct Log: Hashable, Sendable {
 
   /// Saves the certificate of each prepared slot, for later VIEW-CHANGEs (§4.4).
   mutating func savePreparedCertificates(in settings: Settings) {
-    for index in slots.indices { slots[index].keepCertificate(in: settings) }
+    for index in slots.indices { slots[index].savePreparedCertificate(in: settings) }
   }
 
   /// Discards the PRE-PREPAREs and votes of the view that has ended; requests and certificates stay.

@@ -51,14 +51,14 @@ public struct Slot: Hashable, Sendable {
 
   /// Returns the number of PREPAREs from backups that match the accepted digest.
   @inline(__always)
-  public func matchingPrepares(in settings: Settings) -> Int {
+  public func matchingPrepareCount(in settings: Settings) -> Int {
     assert(prepareTally == prepareVotes.count { matches(prepare: $0, in: settings) })
     return prepareTally
   }
 
   /// Returns the number of COMMITs that match the accepted digest.
   @inline(__always)
-  public func matchingCommits() -> Int { commitTally }
+  public func matchingCommitCount() -> Int { commitTally }
 
   /// Whether a PREPARE counts for the accepted PRE-PREPARE.
   @inline(__always)
@@ -94,17 +94,17 @@ public struct Slot: Hashable, Sendable {
     guard hasBatch else { return .empty }
     // prepared: pre-prepared, and 2f PREPAREs from different backups match the PRE-PREPARE (§4.2).
     let requiredPrepareCount = settings.voteThresholds.prepares
-    guard matchingPrepares(in: settings) >= requiredPrepareCount else { return .prePrepared }
+    guard matchingPrepareCount(in: settings) >= requiredPrepareCount else { return .prePrepared }
     // committed-local: prepared, and 2f + 1 COMMITs from different replicas match the PRE-PREPARE
     // (§4.2).
     if settings.rulesOff.contains(.committed) { return .committed }
     assert(commitTally == commitVotes.count { hasAcceptedDigest($0, in: settings) })
-    return matchingCommits() >= settings.voteThresholds.quorum ? .committed : .prepared
+    return matchingCommitCount() >= settings.voteThresholds.quorum ? .committed : .prepared
   }
 
   /// Returns the phase after `handledPhase`, or nil if the slot has not reached it yet.
   @inline(__always)
-  func unhandledPhase(in settings: Settings) -> Phase? {
+  func nextPhaseToHandle(in settings: Settings) -> Phase? {
     handledPhase < phase(in: settings) ? Phase(rawValue: handledPhase.rawValue + 1) : nil
   }
 
@@ -160,10 +160,10 @@ public struct Slot: Hashable, Sendable {
 
   /// The votes of the given round: the slot's PREPAREs or its COMMITs.
   @inline(__always)
-  subscript(round: Round) -> VoteSet { round == .prepare ? prepareVotes : commitVotes }
+  subscript(round: VotingPhase) -> VoteSet { round == .prepare ? prepareVotes : commitVotes }
 
   @inline(__always)
-  mutating func add(_ vote: Vote, in round: Round, _ settings: Settings) {
+  mutating func add(_ vote: Vote, in round: VotingPhase, _ settings: Settings) {
     assert(vote.sequence == sequence)
     append(vote, in: round)
     guard hasAcceptedDigest(vote, in: settings) else { return }
@@ -179,17 +179,19 @@ public struct Slot: Hashable, Sendable {
   /// This function is never inlined, so that `add` stays small. The compiler can then inline `add`
   /// and avoid copying its `settings` argument.
   @inline(never)
-  private mutating func append(_ vote: Vote, in round: Round) {
+  private mutating func append(_ vote: Vote, in round: VotingPhase) {
     if round == .prepare { prepareVotes.append(vote) } else { commitVotes.append(vote) }
   }
 
   @inline(__always)
-  func hasVote(from replica: ReplicaID, in round: Round) -> Bool {
+  func hasVote(from replica: ReplicaID, in round: VotingPhase) -> Bool {
     round == .prepare ? prepareVotes.contains(replica) : commitVotes.contains(replica)
   }
 
   @inline(__always)
-  func matchingVoteCount(in round: Round) -> Int { round == .prepare ? prepareTally : commitTally }
+  func matchingVoteCount(in round: VotingPhase) -> Int {
+    round == .prepare ? prepareTally : commitTally
+  }
 
   /// Removes the PREPARE and COMMIT sent by `replica`, and resets `handledPhase`.
   ///
@@ -214,7 +216,7 @@ public struct Slot: Hashable, Sendable {
 
   /// Saves the current prepared certificate, unless a certificate from the same or a higher view is
   /// already saved.
-  mutating func keepCertificate(in settings: Settings) {
+  mutating func savePreparedCertificate(in settings: Settings) {
     guard let proof = preparedProof(in: settings) else { return }
     if let certificate, certificate.view >= proof.view { return }
     certificate = proof

@@ -201,7 +201,7 @@ public struct StableStorage: Hashable, Sendable {
     case .benign(let record):
       if crashTolerant == nil { crashTolerant = CrashTolerantDisk() }
       crashTolerant?.write(record)
-    case .prePrepared(let prePrepare, let batch): accept(prePrepare, batch)
+    case .prePrepared(let prePrepare, let batch): storePrePrepare(prePrepare, batch)
     case .prepared(let proof, let batch): storeCertificate(proof, batch)
     case .committed(let prePrepare, let commits, let batch):
       let index = findOrInsertEntry(for: prePrepare.sequence)
@@ -223,7 +223,7 @@ public struct StableStorage: Hashable, Sendable {
       isActive = true
       viewChange = nil
       self.newView = newView
-      for proposal in newView.prePrepares { accept(proposal, nil) }
+      for proposal in newView.prePrepares { storePrePrepare(proposal, nil) }
       truncate()
     case .checkpoint(let checkpoint, let snapshot):
       checkpoints.removeAll { $0.sequence >= checkpoint.sequence }
@@ -248,7 +248,7 @@ public struct StableStorage: Hashable, Sendable {
     }
   }
 
-  private mutating func accept(_ prePrepare: PrePrepare, _ batch: Batch?) {
+  private mutating func storePrePrepare(_ prePrepare: PrePrepare, _ batch: Batch?) {
     let index = findOrInsertEntry(for: prePrepare.sequence)
     if let batch { add(batch, at: index) }
     if let storedPrePrepare = entries[index].acceptedPrePrepare,

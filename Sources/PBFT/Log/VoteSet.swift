@@ -26,7 +26,7 @@ struct VoteSet: Hashable, Sendable {
   /// Adds a vote at the end.
   @inline(__always)
   mutating func append(_ vote: Vote) {
-    if keepsUnanimity(vote) {
+    if staysUnanimous(afterAdding: vote) {
       if count == 0 { content = .unanimous(vote) }
       packedArrivalOrder |= UInt64(vote.replica.number) &<< UInt64(4 &* count)
     } else {
@@ -45,7 +45,7 @@ struct VoteSet: Hashable, Sendable {
   ///
   /// All votes must match, be validly signed and come from different senders.
   @inline(__always)
-  private func keepsUnanimity(_ vote: Vote) -> Bool {
+  private func staysUnanimous(afterAdding vote: Vote) -> Bool {
     switch content {
     case .none: vote.isValidForAllReceivers
     case .unanimous(let first):
@@ -127,4 +127,4 @@ struct Vote: Hashable, Sendable {
 }
 
 /// The two phases in which replicas vote on a PRE-PREPARE (§4.2).
-enum Round { case prepare, commit }
+enum VotingPhase { case prepare, commit }

@@ -35,7 +35,7 @@ public struct Status: Signed {
   public let missing: [MissingMessages]
   /// The number of times that the sender has timed out waiting for missing messages since it last
   /// made progress.
-  public let periodsWithoutProgress: Int
+  public let timeoutsWithoutProgress: Int
   public let replica: ReplicaID
   public let signature: Signature
 
@@ -43,7 +43,7 @@ public struct Status: Signed {
     view: View, isActive: Bool, lowWatermark: SequenceNumber, lastExecuted: SequenceNumber,
     lacks: [MissingMessages], periods: Int, replica: ReplicaID, by signer: Signer
   ) {
-    self.periodsWithoutProgress = periods
+    self.timeoutsWithoutProgress = periods
     self.view = view
     self.isActive = isActive
     self.lowWatermark = lowWatermark

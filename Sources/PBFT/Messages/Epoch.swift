@@ -33,11 +33,11 @@ public struct EpochProof: Hashable, Sendable {
   )
     -> Int
   {
-    let startProof = startingCheckpoint(after: earlierMemberships)
+    let expectedCheckpoint = startingCheckpoint(after: earlierMemberships)
     let validCheckpoints = checkpoints.filter {
       $0.isFromClaimedSender && $0.hasDigitalSignature && $0.isFromMember(of: previousMembers)
-        && $0.sequence == startProof.sequence
-        && $0.digest == startProof.digest
+        && $0.sequence == expectedCheckpoint.sequence
+        && $0.digest == expectedCheckpoint.digest
     }
     return previousMembers.count(of: ReplicaSet(validCheckpoints.map(\.replica)))
   }

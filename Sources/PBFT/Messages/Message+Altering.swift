@@ -62,7 +62,7 @@ extension Message {
           view: change?.view ?? original.view, isActive: original.isActive,
           lowWatermark: original.lowWatermark,
           lastExecuted: original.lastExecuted, lacks: original.missing,
-          periods: original.periodsWithoutProgress,
+          periods: original.timeoutsWithoutProgress,
           replica: change?.sender ?? original.replica, by: signer))
     case .fetch(let original):
       .fetch(
@@ -138,19 +138,19 @@ extension Checkpoint {
 
 extension ViewChange {
   public func altered(_ change: Message.Change?, by signer: Signer) -> ViewChange {
-    if case .claims(let claims) = evidence {
+    if case .claims(let claimedState) = evidence {
       return ViewChange(
         view: change?.view ?? view,
         claims: Claims(
-          low: change?.sequence ?? claims.low, checkpoints: claims.checkpoints,
-          prepared: claims.prepared, prePrepared: claims.prePrepared),
+          low: change?.sequence ?? claimedState.low, checkpoints: claimedState.checkpoints,
+          prepared: claimedState.prepared, prePrepared: claimedState.prePrepared),
         replica: change?.sender ?? replica, by: signer)
     }
     return ViewChange(
       view: change?.view ?? view,
       stable: StableProof(
-        sequence: change?.sequence ?? stable.sequence, digest: stable.digest,
-        checkpoints: stable.checkpoints),
+        sequence: change?.sequence ?? stableProof.sequence, digest: stableProof.digest,
+        checkpoints: stableProof.checkpoints),
       prepared: prepared, replica: change?.sender ?? replica, by: signer)
   }
 }
@@ -166,10 +166,10 @@ extension CrashTolerantMessage {
 extension CrashTolerantMessage.Content {
   fileprivate func altered(_ newSequence: SequenceNumber?, _ newBatch: Batch?) -> Self {
     switch self {
-    case .prepare(let batch, let n, let committed):
-      .prepare(newBatch ?? batch, newSequence ?? n, committed: committed)
-    case .accept(let batch, let n, let committed):
-      .accept(newBatch ?? batch, newSequence ?? n, committed: committed)
+    case .prepare(let batch, let n, let commitNumber):
+      .prepare(newBatch ?? batch, newSequence ?? n, committed: commitNumber)
+    case .accept(let batch, let n, let commitNumber):
+      .accept(newBatch ?? batch, newSequence ?? n, committed: commitNumber)
     case .prepareOk(let n): .prepareOk(newSequence ?? n)
     case .accepted(let n): .accepted(newSequence ?? n)
     case .commit(let n): .commit(newSequence ?? n)

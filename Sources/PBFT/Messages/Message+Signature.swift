@@ -65,7 +65,7 @@ extension Message {
     case .status(let message):
       .status(
         message.view, message.isActive, message.lowWatermark, message.lastExecuted, message.missing,
-        message.periodsWithoutProgress,
+        message.timeoutsWithoutProgress,
         message.replica)
     case .fetch(let message): .fetchOrDataMessage("FETCH", message.item, message.replica)
     case .data(let message): .fetchOrDataMessage("DATA", message.item, message.replica)

@@ -24,7 +24,7 @@ public struct ViewChange: Signed {
   /// *C*, the proof of the sender's last stable checkpoint.
   ///
   /// A message that uses MACs carries no proofs, so the value is then `.initial`.
-  public var stable: StableProof {
+  public var stableProof: StableProof {
     if case .proofs(let stable, _) = evidence { stable } else { .initial }
   }
 
@@ -40,7 +40,7 @@ public struct ViewChange: Signed {
   }
 
   /// *h*, the sender's last stable checkpoint, whether proved or claimed.
-  public var lowWatermark: SequenceNumber { claims?.low ?? stable.sequence }
+  public var lowWatermark: SequenceNumber { claims?.low ?? stableProof.sequence }
 
   /// Creates a VIEW-CHANGE for use with MACs, which describes the sender's log without proofs.
   public init(view: View, claims: Claims, replica: ReplicaID, by signer: Signer) {
@@ -98,10 +98,10 @@ extension StableProof {
 
 extension PreparedProof {
   fileprivate func append(to encoder: inout Encoder) {
-    let proposal = Vote(
+    let prePrepareAsVote = Vote(
       view: view, sequence: sequence, digest: digest, replica: prePrepare.replica,
       signature: prePrepare.signature)
-    proposal.append(to: &encoder)
+    prePrepareAsVote.append(to: &encoder)
     encoder.append(prepares.count)
     for prepare in prepares { prepare.vote.append(to: &encoder) }
   }

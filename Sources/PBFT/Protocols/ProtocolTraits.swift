@@ -13,7 +13,7 @@ extension ReplicationProtocol {
   }
 
   /// The kind of message with which replicas vote to commit a proposal.
-  package var voteKind: Message.Kind {
+  package var commitVoteKind: Message.Kind {
     switch self {
     case .pbft: .commit
     case .vr: .prepareOk
@@ -95,7 +95,7 @@ extension ReplicationProtocol {
 
   /// Whether a value is decided as soon as a majority accepts it in one view, even if no replica
   /// knows that yet (Paxos Made Simple §2.2).
-  package var decidesOnAcceptance: Bool {
+  package var decidesOnceMajorityAccepts: Bool {
     switch self {
     case .paxos: true
     case .pbft, .vr: false

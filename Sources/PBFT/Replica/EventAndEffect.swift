@@ -124,12 +124,12 @@ public enum Effect: Hashable, Sendable {
 
 extension [Effect] {
   @inline(__always)
-  mutating func observe(_ observation: @autoclosure () -> Observation) {
+  mutating func appendObservation(_ observation: @autoclosure () -> Observation) {
     append(.observed(observation()))
   }
 
   /// Tells observers the result of a protocol check, such as whether a timer is outdated.
   ///
   /// The decision to accept or reject a received message is reported separately.
-  mutating func report(_ result: RuleResult) { observe(.held(result)) }
+  mutating func report(_ result: RuleResult) { appendObservation(.held(result)) }
 }

@@ -31,7 +31,7 @@ package enum OptionalFeature: Sendable {
     case .fastReads: settings.hasFastReads
     case .replyQuorum: settings.needsReplyQuorum
     case .reconfiguration: settings.isReconfigurable
-    case .clockAgreement: settings.clockBound != nil
+    case .clockAgreement: settings.maxClockDifference != nil
     case .clientPipelining: settings.maxOutstanding > 1
     case .idleProposals: settings.idleInterval != nil
     }

@@ -29,7 +29,7 @@ package enum EarlierBehaviour: Sendable {
   case ignoringVotesAboveWindow
   /// Firing the resend timer manually sends a STATUS (a request for missed messages) only if the
   /// replica knows that it is missing messages.
-  case noStatusOnForcedResend
+  case statusOnlyIfMessagesMissing
 
   /// Replicas and clients retry less after a reconfiguration.
   ///
@@ -43,7 +43,7 @@ package enum EarlierBehaviour: Sendable {
   /// A new view or a restart cancels the repair of a corrupt state.
   case cancellingStateRepair
   /// A replica validates the clock value in a proposal even if the proposal has already committed.
-  case recheckingCommittedClocks
+  case recheckingClockAfterCommit
   /// A request starts the view-change timer even if it cannot execute until a missing request from
   /// the same client arrives.
   ///
@@ -52,7 +52,7 @@ package enum EarlierBehaviour: Sendable {
   case waitingOnUnexecutableRequests
   /// When a Byzantine replica runs as two instances, the second instance is not told about repaired
   /// links, changed settings or the current time.
-  case byzantineTwinMissingUpdates
+  case notUpdatingSecondInstance
   /// A cluster that starts with 16 replicas, the maximum, cannot be reconfigured.
   case noReconfigurationAtMaxSize
 
@@ -81,11 +81,11 @@ package enum EarlierBehaviour: Sendable {
   case acceptingImpossibleConditions
 
   /// The last release that had this behaviour.
-  fileprivate var lastRelease: Release {
+  fileprivate var lastAffectedRelease: Release {
     switch self {
-    case .doublingTimeoutPerView, .ignoringVotesAboveWindow, .noStatusOnForcedResend: .first
+    case .doublingTimeoutPerView, .ignoringVotesAboveWindow, .statusOnlyIfMessagesMissing: .first
     case .noRecoveryAcrossEpochs, .keepingSlotsAcrossEpochs, .cancellingStateRepair,
-      .recheckingCommittedClocks, .waitingOnUnexecutableRequests, .byzantineTwinMissingUpdates,
+      .recheckingClockAfterCommit, .waitingOnUnexecutableRequests, .notUpdatingSecondInstance,
       .noReconfigurationAtMaxSize:
       .second
     case .noBackOffInJoinedViewChange, .refetchingStoredRequests, .waitingAfterWrongNewView,
@@ -99,18 +99,18 @@ package enum EarlierBehaviour: Sendable {
 extension Settings {
   /// Returns whether the settings emulate an earlier release that had this behaviour.
   @inline(__always)
-  package func usesLegacy(_ behaviour: EarlierBehaviour) -> Bool {
+  package func emulates(_ behaviour: EarlierBehaviour) -> Bool {
     switch emulatedRelease {
     case nil: false
     case .first: true
-    case .second: behaviour.lastRelease != .first
-    case .third: behaviour.lastRelease == .third
+    case .second: behaviour.lastAffectedRelease != .first
+    case .third: behaviour.lastAffectedRelease == .third
     }
   }
 
   /// Whether release 0.1 had all the features that these settings use.
   package var isSupportedByFirstRelease: Bool {
-    `protocol` == .pbft && spare == 0 && maxOutstanding == 1 && clockBound == nil
+    `protocol` == .pbft && spare == 0 && maxOutstanding == 1 && maxClockDifference == nil
       && !hasOptimisations
   }
 }

@@ -4,8 +4,8 @@ extension Replica {
   /// slot prepared.
   public mutating func use(_ settings: Settings, into effects: inout [Effect]) {
     use(settings)
-    if isOn(.garbageCollection), let proof = deferredStableProof {
-      deferredStableProof = nil
+    if isOn(.garbageCollection), let proof = proofAwaitingGarbageCollection {
+      proofAwaitingGarbageCollection = nil
       moveWatermarks(proof, &effects)
     }
     if satisfies(.active, isActive) { advanceAllPhases(&effects) }

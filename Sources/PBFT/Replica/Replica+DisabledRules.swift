@@ -37,8 +37,8 @@ extension Replica {
   /// Records a stable checkpoint but keeps the log and watermarks, while the rule
   /// `garbage-collection` is disabled.
   mutating func deferGarbageCollection(for proof: StableProof, _ effects: inout [Effect]) {
-    deferredStableProof = proof
-    effects.observe(.stable(proof, low: lowWatermark, high: highWatermark))
+    proofAwaitingGarbageCollection = proof
+    effects.appendObservation(.stable(proof, low: lowWatermark, high: highWatermark))
   }
 
   /// The oldest waiting request that the primary has proposed.

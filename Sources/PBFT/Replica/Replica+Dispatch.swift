@@ -74,7 +74,7 @@ extension Replica {
     case .status(let status): return receive(status, &effects)
     case .fetch(let fetch): return receive(fetch, &effects)
     case .data(let data): return receive(data, &effects)
-    case .epoch(let epoch): return receive(epoch, &effects)
+    case .epoch(let epochMessage): return receive(epochMessage, &effects)
     case .read(let read): return receive(read, &effects)
     case .viewChangeAck(let ack): return receive(ack, &effects)
     case .newKey(let newKey): return receive(newKey, &effects)

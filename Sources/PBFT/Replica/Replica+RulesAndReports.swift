@@ -19,7 +19,7 @@ extension Replica {
     _ kind: ReportingOptions, _ observation: @autoclosure () -> Observation,
     _ effects: inout [Effect]
   ) {
-    if reporting.contains(kind) { effects.observe(observation()) }
+    if reporting.contains(kind) { effects.appendObservation(observation()) }
   }
 
   /// Reports the outcome of applying a protocol rule, if detailed reporting is enabled.
@@ -43,7 +43,7 @@ extension Replica {
         .committed(n, have: log[at: n].matchingVoteCount(in: .commit), need: voteThresholds.quorum)
       default: .prePrepared(n, in: prePrepare.view)
       }
-    effects.observe(.phase(phase, prePrepare.view, n, prePrepare.digest, result))
+    effects.appendObservation(.phase(phase, prePrepare.view, n, prePrepare.digest, result))
   }
 
   /// Reports that the replica has entered a view.
@@ -58,7 +58,7 @@ extension Replica {
         : Selection.ruleResults(on: newView.viewChanges, selection, settings.rulesOff)
       for result in results { effects.report(result) }
     }
-    effects.observe(
+    effects.appendObservation(
       .view(view, active: true, Observation.ViewEntry(newView: newView, selection: selection)))
   }
 
@@ -66,12 +66,12 @@ extension Replica {
   /// it waiting.
   @inline(__always)
   func resultOfProposing(_ request: Request) -> RuleResult {
-    guard isOn(.requestAtPrimary) else { return .notProposed(lastAssigned: lastAssigned) }
+    guard isOn(.requestAtPrimary) else { return .requestNotProposed(lastAssigned: lastAssigned) }
     if waitingRequests.contains(where: { $0.request == request && $0.isAssigned }) {
-      return .proposed(upTo: lastAssigned)
+      return .requestProposed(upTo: lastAssigned)
     }
-    if nextSequence > epochEnd { return .waitsForNextEpoch(after: epochEnd) }
-    if mayAssign(nextSequence) { return .notProposed(lastAssigned: lastAssigned) }
+    if nextSequence > epochEnd { return .requestAwaitsReconfiguration(after: epochEnd) }
+    if mayAssign(nextSequence) { return .requestNotProposed(lastAssigned: lastAssigned) }
     return .noFreeSequenceNumber(
       lastAssigned.next, executed: lastExecuted, window: settings.assignAhead, high: highWatermark)
   }

@@ -30,7 +30,7 @@ public struct Replica: Hashable, Sendable {
   /// The proof of a checkpoint that became stable while garbage collection was disabled.
   ///
   /// The watermarks move to this checkpoint when garbage collection is enabled again.
-  var deferredStableProof: StableProof?
+  var proofAwaitingGarbageCollection: StableProof?
   /// The replica's own checkpoints, oldest first.
   ///
   /// Those below the low watermark are garbage-collected.
@@ -108,7 +108,7 @@ public struct Replica: Hashable, Sendable {
     /// trying silent ones in turn could outlast the view-change timeout. With the legacy setting
     /// `fetchingStateFromOneReplica`, every attempt asks one source.
     package func sourcesToAsk(under settings: Settings) -> [ReplicaID] {
-      attempt == 0 || settings.usesLegacy(.fetchingStateFromOneReplica)
+      attempt == 0 || settings.emulates(.fetchingStateFromOneReplica)
         ? [source] : [source] + sources.filter { $0 != source }
     }
 

@@ -32,11 +32,11 @@ public struct Settings: Hashable, Sendable {
   /// How many requests a client may have outstanding: 1 in the paper (§4.1).
   public var maxOutstanding = 1
   /// Whether a client's outstanding requests execute in timestamp order rather than in any order.
-  public var keepsOrder = true
+  public var executesInTimestampOrder = true
   /// How far the time in a primary's proposal may differ from a backup's own clock.
   ///
   /// If nil, proposals do not include a time.
-  public var clockBound: Duration?
+  public var maxClockDifference: Duration?
   /// The enabled optimisations of §5, including MACs.
   var optimisations: Optimisations = []
   /// How long a replica uses its MAC keys before it replaces them, or nil if it replaces them only
@@ -123,7 +123,7 @@ public struct Settings: Hashable, Sendable {
     @inline(__always) get {
       spare > 0
         || (cluster.replicaCount == 16 && `protocol` == .pbft
-          && !usesLegacy(.noReconfigurationAtMaxSize))
+          && !emulates(.noReconfigurationAtMaxSize))
     }
   }
 
@@ -167,9 +167,9 @@ public struct Settings: Hashable, Sendable {
 
   /// The result of checking that there are at least 3f + 1 replicas (§3).
   public var clusterSizeResult: RuleResult {
-    let values = Values(.have, cluster.replicaCount, .need, cluster.minimumReplicaCount)
+    let replicaCounts = Values(.have, cluster.replicaCount, .need, cluster.minimumReplicaCount)
     return cluster.hasEnoughReplicas
-      ? .accepted(.clusterSize, values) : .refused(.clusterSize, values)
+      ? .accepted(.clusterSize, replicaCounts) : .refused(.clusterSize, replicaCounts)
   }
 
   /// An error message for the first invalid setting, or nil if all settings are valid.
@@ -207,8 +207,8 @@ public struct Settings: Hashable, Sendable {
     if !(1...8).contains(maxOutstanding) {
       return "outstanding = \(maxOutstanding): expected a number from 1 to 8"
     }
-    if let clockBound, clockBound > .seconds(3_600) {
-      return "clock = \(clockBound.textInLargestUnit): expected at most 3600 s"
+    if let maxClockDifference, maxClockDifference > .seconds(3_600) {
+      return "clock = \(maxClockDifference.textInLargestUnit): expected at most 3600 s"
     }
     if let idleInterval, idleInterval < .milliseconds(1) || idleInterval > .seconds(3_600) {
       return "idle = \(idleInterval.textInLargestUnit): expected 1 ms to 3600 s"

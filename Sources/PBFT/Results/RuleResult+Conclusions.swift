@@ -27,8 +27,9 @@ extension RuleResult {
     case .relayRequest: reportImpliedResult(.requestAtPrimary, false)
     case .assignNumber:
       reportImpliedResult(.flowControl, true)
-      if let n = values[.n], let low = values[.low], let interval = values[.interval],
-        n - interval > low
+      if let n = values[.n], let lowWatermark = values[.low],
+        let checkpointInterval = values[.interval],
+        n - checkpointInterval > lowWatermark
       {
         reportImpliedResult(.logSlack, true)
       }
@@ -36,7 +37,7 @@ extension RuleResult {
       reportImpliedResult(.assignNumber, false)
       // The log has run out of room only if n is above the high watermark. Otherwise the primary is
       // just waiting for its earlier proposals to execute.
-      if let n = values[.n], let high = values[.high], n > high {
+      if let n = values[.n], let highWatermark = values[.high], n > highWatermark {
         reportImpliedResult(.logSlack, false)
       }
     case .higherViewKept: reportImpliedResult(.bufferBound, true)
@@ -59,7 +60,7 @@ extension RuleResult {
     case .ownCheckpoint where !isAccepted:
       // If the checkpoint is not above the high watermark, the replica can still reach it by
       // executing requests, so no state transfer is needed yet.
-      if let n = values[.n], let high = values[.high], n <= high {
+      if let n = values[.n], let highWatermark = values[.high], n <= highWatermark {
         reportImpliedResult(.stateTransfer, false)
       }
     case .stateTransfer: reportImpliedResult(.checkpointVouched, true)

@@ -5,7 +5,7 @@ extension RuleResult {
     .refused(.sameView, Values(.view, v.number, .ownView, ownView.number))
   }
 
-  static func changingView(_ v: View, ownView: View) -> Self {
+  static func viewChangeInProgress(_ v: View, ownView: View) -> Self {
     .refused(.active, Values(.view, v.number, .ownView, ownView.number))
   }
 
@@ -15,11 +15,11 @@ extension RuleResult {
       Values(.view, v.number, .ownView, ownView.number))
   }
 
-  static func laterViewBuffered(_ v: View, ownView: View) -> Self {
+  static func laterViewMessageBuffered(_ v: View, ownView: View) -> Self {
     .kept(.higherViewKept, Values(.view, v.number, .ownView, ownView.number))
   }
 
-  static func laterViewDropped(_ v: View, ownView: View) -> Self {
+  static func laterViewMessageDropped(_ v: View, ownView: View) -> Self {
     .refused(.higherViewKept, Values(.view, v.number, .ownView, ownView.number))
   }
 
@@ -88,11 +88,11 @@ extension RuleResult {
         received.integerPrefix))
   }
 
-  static func earlyVoteDropped(_ n: SequenceNumber) -> Self {
+  static func droppedVoteBeforePrePrepare(_ n: SequenceNumber) -> Self {
     .refused(.voteBeforeProposal, Values(.n, n.number))
   }
 
-  static func earlyVoteKept(_ n: SequenceNumber, have: Int) -> Self {
+  static func keptVoteBeforePrePrepare(_ n: SequenceNumber, have: Int) -> Self {
     .kept(.voteBeforeProposal, Values(.n, n.number, .have, have))
   }
 
@@ -102,7 +102,7 @@ extension RuleResult {
       Values(.n, n.number, .held, logged.integerPrefix, .offered, received.integerPrefix))
   }
 
-  static func voteCounted(_ round: Round, _ n: SequenceNumber, have: Int, need: Int) -> Self {
+  static func voteCounted(_ round: VotingPhase, _ n: SequenceNumber, have: Int, need: Int) -> Self {
     .accepted(
       round == .prepare ? .prepareCounts : .commitCounts,
       Values(.have, have, .need, need, .n, n.number))

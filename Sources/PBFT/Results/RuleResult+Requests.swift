@@ -8,7 +8,7 @@ extension RuleResult {
     .accepted(.requestFresh, Values(.timestamp, t.number, .lastTimestamp, last.number))
   }
 
-  static func alreadyWaiting(_ t: Timestamp, queued: Timestamp) -> Self {
+  static func requestAlreadyQueued(_ t: Timestamp, queued: Timestamp) -> Self {
     .nothingNew(.requestNewest, Values(.timestamp, t.number, .heldTimestamp, queued.number))
   }
 
@@ -20,23 +20,23 @@ extension RuleResult {
     .kept(.requestDuringViewChange, Values(.ownView, view.number))
   }
 
-  static func relayed(to i: ReplicaID) -> Self {
+  static func requestRelayed(to i: ReplicaID) -> Self {
     .accepted(.relayRequest, Values(.replica, i.index))
   }
 
-  static func notRelayed(to i: ReplicaID) -> Self {
+  static func requestNotRelayed(to i: ReplicaID) -> Self {
     .kept(.relayRequest, Values(.replica, i.index))
   }
 
-  static func proposed(upTo n: SequenceNumber) -> Self {
+  static func requestProposed(upTo n: SequenceNumber) -> Self {
     .accepted(.requestAtPrimary, Values(.n, n.number))
   }
 
-  static func notProposed(lastAssigned n: SequenceNumber) -> Self {
+  static func requestNotProposed(lastAssigned n: SequenceNumber) -> Self {
     .kept(.requestAtPrimary, Values(.n, n.number))
   }
 
-  static func waitsForNextEpoch(after n: SequenceNumber) -> Self {
+  static func requestAwaitsReconfiguration(after n: SequenceNumber) -> Self {
     .kept(.changeAtCheckpoint, Values(.n, n.number))
   }
 
@@ -48,7 +48,7 @@ extension RuleResult {
       Values(.n, n.number, .executed, executed.number, .window, window, .high, high.number))
   }
 
-  static func assigned(
+  static func sequenceNumberAssigned(
     _ n: SequenceNumber, low: SequenceNumber, high: SequenceNumber, interval: Int
   ) -> Self {
     .accepted(
@@ -84,7 +84,7 @@ extension RuleResult {
     .accepted(.rebroadcast, Values(.timestamp, t.number, .have, retryCount))
   }
 
-  static func repliesCounted(_ group: Client.ReplyGroup) -> Self {
+  static func matchingRepliesCounted(_ group: Client.ReplyGroup) -> Self {
     .accepted(
       group.rule, Values(.have, group.replies.count, .need, group.requirement.effectiveCount))
   }

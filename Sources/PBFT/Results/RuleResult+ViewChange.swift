@@ -7,13 +7,15 @@ extension RuleResult {
       Values(.have, count, .n, n.number, .view, v.number))
   }
 
-  static func oldViewChange(_ v: View, ownView: View, isRedundant: Bool) -> Self {
+  static func staleViewChange(_ v: View, ownView: View, isRedundant: Bool) -> Self {
     RuleResult(
       .viewChangeCurrent, isRedundant ? .nothingNew : .refused,
       Values(.view, v.number, .ownView, ownView.number))
   }
 
-  static func secondViewChange(from i: ReplicaID, _ v: View, loggedView: View, isRedundant: Bool)
+  static func viewChangeAlreadyLogged(
+    from i: ReplicaID, _ v: View, loggedView: View, isRedundant: Bool
+  )
     -> Self
   {
     RuleResult(
@@ -25,7 +27,7 @@ extension RuleResult {
     .refused(.stableProof, Values(.have, have, .need, need, .n, n.number))
   }
 
-  static func negativeCheckpoint(_ n: SequenceNumber) -> Self {
+  static func negativeCheckpointSequence(_ n: SequenceNumber) -> Self {
     .refused(.stableProof, Values(.n, n.number))
   }
 
@@ -53,7 +55,7 @@ extension RuleResult {
     .refused(.newViewFromPrimary, Values(.replica, i.index, .view, v.number))
   }
 
-  static func oldNewView(_ v: View, ownView: View, isRedundant: Bool) -> Self {
+  static func staleNewView(_ v: View, ownView: View, isRedundant: Bool) -> Self {
     RuleResult(
       .newViewCurrent, isRedundant ? .nothingNew : .refused,
       Values(.view, v.number, .ownView, ownView.number))
@@ -107,13 +109,13 @@ extension RuleResult {
       Values(.client, Int(request.client.number), .timestamp, request.timestamp.number))
   }
 
-  static func timerStopCheck(for request: Request, isDone: Bool) -> Self {
+  static func stoppingRequestTimer(for request: Request, isDone: Bool) -> Self {
     RuleResult(
       .timerStops, isDone ? .accepted : .notYet,
       Values(.client, Int(request.client.number), .timestamp, request.timestamp.number))
   }
 
-  static func newViewTimerStartCheck(
+  static func startingNewViewTimer(
     _ v: View, have: Int, need: Int, for timeout: Duration, isStarted: Bool
   )
     -> Self

@@ -4,10 +4,10 @@ public struct Coverage: Hashable, Sendable {
   /// Two counters per rule, ordered by the rule's raw value: accepted, then not accepted.
   private var counts = Array(repeating: Int32(0), count: 2 * Rule.allCases.count)
   /// The rules that have ever reported that their condition is not met yet (the verdict `not yet`).
-  package private(set) var rulesThatWaited: RuleSet = []
+  package private(set) var rulesWithUnmetCondition: RuleSet = []
   /// The rules that have ever ignored a message as a duplicate or obsolete (the verdict `nothing
   /// new`).
-  package private(set) var rulesThatIgnoredInput: RuleSet = []
+  package private(set) var rulesWithRedundantMessages: RuleSet = []
 
   /// Creates the coverage counts for a new run.
   ///
@@ -33,21 +33,22 @@ public struct Coverage: Hashable, Sendable {
     _ result: RuleResult, of kind: Message.Kind? = nil, without rulesOff: RuleSet = []
   ) {
     if let kind {
-      for rule in result.passedRules(in: Rule.path(for: kind), for: kind) {
-        add(rule, true, rulesOff)
+      for rule in result.passedRules(in: Rule.orderedChecks(for: kind), for: kind) {
+        incrementCount(for: rule, isAccepted: true, rulesOff: rulesOff)
       }
     }
     // Also count what the result implies for other rules. For example, accepting the second of
     // three required COMMITs implies that the rule `committed` is not satisfied yet. A buffered
     // message counts as not accepted.
     result.forEachConclusion(of: kind) { conclusion in
-      add(conclusion.rule, conclusion.verdict == .accepted, rulesOff)
-      if conclusion.verdict == .notYet { rulesThatWaited.insert(conclusion.rule) }
-      if conclusion.verdict == .nothingNew { rulesThatIgnoredInput.insert(conclusion.rule) }
+      incrementCount(
+        for: conclusion.rule, isAccepted: conclusion.verdict == .accepted, rulesOff: rulesOff)
+      if conclusion.verdict == .notYet { rulesWithUnmetCondition.insert(conclusion.rule) }
+      if conclusion.verdict == .nothingNew { rulesWithRedundantMessages.insert(conclusion.rule) }
     }
   }
 
-  private mutating func add(_ rule: Rule, _ isAccepted: Bool, _ rulesOff: RuleSet) {
+  private mutating func incrementCount(for rule: Rule, isAccepted: Bool, rulesOff: RuleSet) {
     guard !rulesOff.contains(rule) else { return }
     // The counters have only 32 bits, because a copy is saved with each simulation step. No run is
     // long enough to overflow them.
@@ -58,8 +59,8 @@ public struct Coverage: Hashable, Sendable {
   public static func merge(_ lhs: Coverage, _ rhs: Coverage) -> Coverage {
     var sum = lhs
     for index in sum.counts.indices { sum.counts[index] += rhs.counts[index] }
-    sum.rulesThatWaited.formUnion(rhs.rulesThatWaited)
-    sum.rulesThatIgnoredInput.formUnion(rhs.rulesThatIgnoredInput)
+    sum.rulesWithUnmetCondition.formUnion(rhs.rulesWithUnmetCondition)
+    sum.rulesWithRedundantMessages.formUnion(rhs.rulesWithRedundantMessages)
     return sum
   }
 }
@@ -68,41 +69,46 @@ extension RuleResult {
   /// Returns the rules that a message passed before it received this result.
   ///
   /// `orderedChecks` lists the rules applied to that kind of message.
-  func passedRules(in path: [Rule], for kind: Message.Kind) -> ArraySlice<Rule> {
+  func passedRules(in orderedChecks: [Rule], for kind: Message.Kind) -> ArraySlice<Rule> {
     let passedRuleCount: Int?
     switch rule {
     // A client's first check is that the message is a reply, so any other message has passed no
     // rules.
-    case .replyCurrent where kind != .reply: passedRuleCount = path.startIndex
-    case .recoveringSilent: passedRuleCount = path.startIndex
+    case .replyCurrent where kind != .reply: passedRuleCount = orderedChecks.startIndex
+    case .recoveringSilent: passedRuleCount = orderedChecks.startIndex
     // In a reconfigurable cluster, the epoch is checked first.
-    case .sameEpoch, .oldVotesVoid: passedRuleCount = path.startIndex
+    case .sameEpoch, .oldVotesVoid: passedRuleCount = orderedChecks.startIndex
     // The checks for a forwarded message (`ownWords`) and for an outdated key (`keyCurrent`) come
     // directly after the MAC check (`authentic`).
     case .ownWords where verdict == .refused, .keyCurrent where kind != .newKey:
-      passedRuleCount = path.firstIndex(of: .authentic).map { $0 + 1 }
-    case .requestVouched: passedRuleCount = path.firstIndex(of: .requestsAuthentic)
-    case .claimsInWindow: passedRuleCount = path.firstIndex(of: .stableProof)
-    case .tentativeQuorum, .writeQuorum: passedRuleCount = path.firstIndex(of: .replyQuorum)
+      passedRuleCount = orderedChecks.firstIndex(of: .authentic).map { $0 + 1 }
+    case .requestVouched: passedRuleCount = orderedChecks.firstIndex(of: .requestsAuthentic)
+    case .claimsInWindow: passedRuleCount = orderedChecks.firstIndex(of: .stableProof)
+    case .tentativeQuorum, .writeQuorum:
+      passedRuleCount = orderedChecks.firstIndex(of: .replyQuorum)
     case .readQuorum:
-      passedRuleCount = path.firstIndex(of: verdict == .accepted ? .replyQuorum : .oneReply)
-    case .requestNewest where kind == .read: passedRuleCount = path.firstIndex(of: .noReadsAtChange)
+      passedRuleCount = orderedChecks.firstIndex(
+        of: verdict == .accepted ? .replyQuorum : .oneReply)
+    case .requestNewest where kind == .read:
+      passedRuleCount = orderedChecks.firstIndex(of: .noReadsAtChange)
     case .stateTransfer where kind == .read:
-      passedRuleCount = path.firstIndex(of: .readAfterRollBack)
-    case .readCommitted where verdict == .accepted: return ArraySlice(path.filter { $0 != rule })
+      passedRuleCount = orderedChecks.firstIndex(of: .readAfterRollBack)
+    case .readCommitted where verdict == .accepted:
+      return ArraySlice(orderedChecks.filter { $0 != rule })
     case .withinWatermarks where kind == .decided, .requestsAuthentic where kind == .decided:
-      passedRuleCount = path.firstIndex(of: .decisionVouched)
-    case .repliesOfEpoch: passedRuleCount = path.firstIndex(of: .replyCurrent)
+      passedRuleCount = orderedChecks.firstIndex(of: .decisionVouched)
+    case .repliesOfEpoch: passedRuleCount = orderedChecks.firstIndex(of: .replyCurrent)
     // The next two cases arise while buffering a message for a later view: the buffer is full, or
     // the message is a duplicate. The message has passed the checks that precede buffering
     // (`higherViewKept`).
-    case .bufferBound: passedRuleCount = path.firstIndex(of: .higherViewKept)
-    case .oneVote where values[.n] == nil: passedRuleCount = path.firstIndex(of: .higherViewKept)
-    default: passedRuleCount = path.firstIndex(of: rule)
+    case .bufferBound: passedRuleCount = orderedChecks.firstIndex(of: .higherViewKept)
+    case .oneVote where values[.n] == nil:
+      passedRuleCount = orderedChecks.firstIndex(of: .higherViewKept)
+    default: passedRuleCount = orderedChecks.firstIndex(of: rule)
     }
     // The count is nil for a rule that runs after all the listed checks, such as a rule for
     // proposing a request. The message has then passed the whole list.
-    return path[..<(passedRuleCount ?? path.endIndex)]
+    return orderedChecks[..<(passedRuleCount ?? orderedChecks.endIndex)]
   }
 }
 
@@ -112,7 +118,7 @@ extension Rule {
   ///
   /// A test checks this order against the message handlers. The list is empty for the message kinds
   /// that only VR and Multi-Paxos use.
-  public static func path(for kind: Message.Kind) -> [Rule] {
+  public static func orderedChecks(for kind: Message.Kind) -> [Rule] {
     switch kind {
     case .request: CheckOrder.requestChecks
     case .prePrepare: CheckOrder.prePrepareChecks

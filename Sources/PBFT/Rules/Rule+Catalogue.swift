@@ -19,18 +19,18 @@ extension Rule {
   public var title: String { definition.title }
 
   package func title(under settings: Settings) -> String {
-    definition.overridingValue(\.title, in: settings.protocol, under: settings) ?? title
+    definition.valueFromVariants(\.title, in: settings.protocol, under: settings) ?? title
   }
 
   /// The full statement of the rule in English.
   public var sentence: String { definition.statement }
 
   public func sentence(in protocol: ReplicationProtocol) -> String {
-    definition.overridingValue(\.statement, in: `protocol`) ?? sentence
+    definition.valueFromVariants(\.statement, in: `protocol`) ?? sentence
   }
 
   package func sentence(under settings: Settings) -> String {
-    definition.overridingValue(\.statement, in: settings.protocol, under: settings) ?? sentence
+    definition.valueFromVariants(\.statement, in: settings.protocol, under: settings) ?? sentence
   }
 
   /// Where the rule is specified, such as `4.2` for that section of the PBFT paper (OSDI '99).
@@ -48,7 +48,7 @@ extension Rule {
   /// A PBFT rule that is reused for VR or Multi-Paxos counts as this project's addition, unless its
   /// definition cites a source for that protocol.
   package func source(in protocol: ReplicationProtocol) -> Citation {
-    definition.overridingValue(\.source, in: `protocol`)
+    definition.valueFromVariants(\.source, in: `protocol`)
       ?? (`protocol` != .pbft && applies(to: .pbft) ? .addition : definition.source)
   }
 
@@ -61,13 +61,13 @@ extension Rule {
   package var feature: OptionalFeature? { definition.feature }
   /// Example settings that enable the optional feature to which the rule belongs, such as
   /// `auth=macs`.
-  package var enablingSettings: String? { feature?.settingsText }
+  package var requiredSettingsText: String? { feature?.settingsText }
 
   /// The kinds of value that a check of this rule may report, such as a view or a vote count.
   ///
   /// The list is empty if the rule's outcome is only inferred from the checks of other rules (see
   /// ``RuleResult/forEachConclusion(of:_:)``).
-  public var quantities: [Quantity] { definition.reportedQuantities }
+  public var quantities: [Quantity] { definition.reportedValueKinds }
 
   /// The guarantee that is lost if the rule is disabled.
   public var protectedProperty: ProtectedProperty {

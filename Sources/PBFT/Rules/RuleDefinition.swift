@@ -12,7 +12,7 @@ package struct RuleDefinition: Sendable {
   let purpose: Purpose
   /// The kinds of value, such as a view or a vote count, that a replica can report when it checks
   /// this rule.
-  let reportedQuantities: [Quantity]
+  let reportedValueKinds: [Quantity]
   /// The optional feature that must be enabled for the rule to apply, or nil if the rule needs
   /// none.
   let feature: OptionalFeature?
@@ -23,13 +23,13 @@ package struct RuleDefinition: Sendable {
   init(
     name: String, title: String, source: Citation, _ statement: String,
     protocols: [ReplicationProtocol], topic: Topic, purpose: Purpose,
-    reportedQuantities: [Quantity],
+    reportedValueKinds: [Quantity],
     feature: OptionalFeature? = nil, disablingPolicy: DisablingPolicy = .allowed,
     variants: [Variant] = []
   ) {
     (self.name, self.title, self.source, self.statement) = (name, title, source, statement)
     (self.protocols, self.topic, self.purpose) = (protocols, topic, purpose)
-    (self.reportedQuantities, self.feature) = (reportedQuantities, feature)
+    (self.reportedValueKinds, self.feature) = (reportedValueKinds, feature)
     (self.disablingPolicy, self.variants) = (disablingPolicy, variants)
   }
 
@@ -72,7 +72,7 @@ package struct RuleDefinition: Sendable {
   /// settings.
   ///
   /// Returns the first value found, or nil if there is none.
-  func overridingValue<Field>(
+  func valueFromVariants<Field>(
     _ field: (Variant) -> Field?, in protocol: ReplicationProtocol, under settings: Settings? = nil
   ) -> Field? {
     variants.filter {

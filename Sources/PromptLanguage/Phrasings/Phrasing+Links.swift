@@ -2,8 +2,8 @@ internal import Language
 
 /// Other ways to type the network commands; for example, `isolate R1` means `cut R1<>*`.
 extension Phrasing {
-  static let networkPhrasings: [Phrasing] =
-    delayPhrasings + lossPhrasings + healCommandPhrasings + messagePhrasings
+  static let networkCommandPhrasings: [Phrasing] =
+    delayPhrasings + lossPhrasings + linkRepairPhrasings + messagePhrasings
 
   private static let networkFillerWords: String =
     "link links connection connections channel network net traffic message messages msg msgs "
@@ -81,7 +81,7 @@ extension Phrasing {
       ]),
   ]
 
-  private static let healCommandPhrasings: [Phrasing] = [
+  private static let linkRepairPhrasings: [Phrasing] = [
     Phrasing(
       "heal",
       verbs: """

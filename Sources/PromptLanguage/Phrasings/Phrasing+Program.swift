@@ -3,7 +3,7 @@ internal import Language
 /// Informal wordings of general commands, such as those that show help, save or open files, restart
 /// the scenario and quit.
 extension Phrasing {
-  static let generalCommandPhrasings: [Phrasing] = helpPhrasings + filePhrasings
+  static let generalCommandPhrasings: [Phrasing] = helpPhrasings + fileAndLessonPhrasings
 
   private static let helpPhrasings: [Phrasing] = [
     Phrasing(
@@ -24,7 +24,7 @@ extension Phrasing {
 
   /// Informal wordings of the commands that export, save, open or restart a scenario, and of those
   /// for workloads and quizzes.
-  private static let filePhrasings: [Phrasing] = [
+  private static let fileAndLessonPhrasings: [Phrasing] = [
     Phrasing(
       "export", leading: "export",
       [

@@ -2,8 +2,8 @@ internal import Language
 
 /// Other ways to type the commands that act on replicas, such as `kill R1` for `crash R1`.
 extension Phrasing {
-  static let replicaPhrasings: [Phrasing] =
-    crashPhrasings + byzantinePhrasings + viewChangePhrasings
+  static let replicaCommandPhrasings: [Phrasing] =
+    crashPhrasings + byzantineFaultPhrasings + viewChangePhrasings
 
   private static let crashPhrasings: [Phrasing] = [
     Phrasing(
@@ -64,7 +64,7 @@ extension Phrasing {
     Phrasing("twin", verbs: "twin clone", ["REPLICA": "twin $1"]),
   ]
 
-  private static let byzantinePhrasings: [Phrasing] = [
+  private static let byzantineFaultPhrasings: [Phrasing] = [
     Phrasing(
       "equivocate", verbs: "equivocate equivocates equivocating equivocation equiv double-propose",
       ignoring: "byzantine byz misbehave malicious faulty set start", ["REPLICAS": "equivocate $1"]),

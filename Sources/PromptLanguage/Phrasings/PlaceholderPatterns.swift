@@ -9,16 +9,16 @@ internal import Simulation
 enum PlaceholderPatterns {
   static let patternsByPlaceholder: [String: [CommandPattern]] = {
     var patternsByName: [String: [CommandPattern]] = generatedPhrases
-    for table in [nodeAndTabPhrases, amountPhrases, linkPhrases, requestPhrases, settingPhrases] {
+    for table in [namePhrases, timeAndNumberPhrases, linkPhrases, requestPhrases, settingPhrases] {
       for (name, forms) in table { patternsByName[name] = forms.map(CommandPattern.init) }
     }
     return patternsByName
   }()
 
-  private typealias Table = KeyValuePairs<String, KeyValuePairs<String, Meaning>>
+  private typealias Table = KeyValuePairs<String, KeyValuePairs<String, MatchAction>>
 
   /// The ways to name replicas, clients and tabs.
-  private static let nodeAndTabPhrases: Table = [
+  private static let namePhrases: Table = [
     // Unambiguous ways to name a replica, such as `R2` or `primary`. A bare `2` is excluded,
     // because it could be a count.
     "NAMED": [
@@ -60,7 +60,7 @@ enum PlaceholderPatterns {
     "PHASE": ["pre-prepared": "pre-prepared"],
   ]
 
-  private static let amountPhrases: Table = [
+  private static let timeAndNumberPhrases: Table = [
     "TIME": [
       "DECIMAL ms|msec|msecs|millis|millisecond|milliseconds": "$1ms",
       "DECIMAL s|sec|secs|second|seconds": "$1s",

@@ -95,7 +95,7 @@ extension SharedList<AcceptedEntry> {
   }
 
   /// Adds an entry, or replaces the one with the same sequence number.
-  package mutating func put(_ entry: AcceptedEntry) {
+  package mutating func insertOrReplace(_ entry: AcceptedEntry) {
     let index: Int = firstIndex(from: entry.sequence)
     if index < count, self[index].sequence == entry.sequence {
       self[index] = entry

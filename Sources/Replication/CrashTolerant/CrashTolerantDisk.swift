@@ -61,18 +61,18 @@ public struct CrashTolerantDisk: Hashable, Sendable {
   /// The number of recoveries that the replica has started, which survives a disk loss.
   public private(set) var nonce = 0
   /// Whether the disk's contents were lost and the replica has not yet returned to normal status.
-  public private(set) var isEmpty = false
+  public private(set) var hasLostData = false
 
   public init() {}
 
   public mutating func write(_ record: CrashTolerantRecord) {
     switch record {
     case .entry(let entry):
-      log.put(entry)
+      log.insertOrReplace(entry)
     case .end(let n): log.truncate(to: log.firstIndex(from: n.next))
     case .view(let view, let isNormal, let lastNormal):
       (self.view, self.isNormal, self.lastNormalView) = (view, isNormal, lastNormal)
-      if isNormal { isEmpty = false }
+      if isNormal { hasLostData = false }
     case .executed(let n): lastExecuted = n
     case .recovery(let nonce): self.nonce = nonce
     }
@@ -85,7 +85,7 @@ public struct CrashTolerantDisk: Hashable, Sendable {
   /// separately, in eight bytes each.
   public func afterDataLoss(keepingView: Bool) -> CrashTolerantDisk {
     var wipedDisk = CrashTolerantDisk()
-    wipedDisk.isEmpty = true
+    wipedDisk.hasLostData = true
     wipedDisk.nonce = nonce
     if keepingView { wipedDisk.view = view }
     return wipedDisk

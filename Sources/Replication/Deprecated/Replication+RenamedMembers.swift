@@ -30,6 +30,9 @@ extension Cluster {
 }
 
 extension CrashTolerantDisk {
+  @available(*, deprecated, renamed: "hasLostData")
+  public var isEmpty: Bool { hasLostData }
+
   @available(*, deprecated, renamed: "lastNormalView")
   public var lastNormal: View { lastNormalView }
 
@@ -87,6 +90,11 @@ extension Request {
 }
 
 extension Signer {
+  @available(*, deprecated, renamed: "isValidSignature(_:over:)")
+  public func verifies(_ bytes: [UInt8], over content: Encoder) -> Bool {
+    isValidSignature(bytes, over: content)
+  }
+
   @available(*, deprecated, renamed: "placeholderSignature")
   public var mark: Signature { placeholderSignature }
 }

@@ -44,6 +44,6 @@ extension AcceptedEntry: Fingerprintable {
 
 extension CrashTolerantDisk: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
-    fingerprint.combine(view, isNormal, lastNormalView, lastExecuted, log, nonce, isEmpty)
+    fingerprint.combine(view, isNormal, lastNormalView, lastExecuted, log, nonce, hasLostData)
   }
 }

@@ -21,6 +21,6 @@ struct KeyPair: Sendable {
   static func verifies(_ signature: [UInt8], over content: [UInt8], under publicKey: [UInt8])
     -> Bool
   {
-    Sodium.shared.verifies(signature: signature, over: content, publicKey: publicKey)
+    Sodium.shared.isValid(signature: signature, over: content, publicKey: publicKey)
   }
 }

@@ -14,7 +14,7 @@ final class KeyRing: Sendable {
   /// long-term pair.
   ///
   /// `publicKey` is the key that receivers verify against.
-  private let cache: [(name: KeyID, pair: KeyPair, publicKey: [UInt8])]
+  private let cachedKeys: [(name: KeyID, pair: KeyPair, publicKey: [UInt8])]
 
   init(
     of owner: Principal, in epoch: Int, privateKeyDirectory: KeyDirectory,
@@ -23,16 +23,16 @@ final class KeyRing: Sendable {
     self.privateKeyDirectory = privateKeyDirectory
     self.publicKeyDirectory = publicKeyDirectory
     masterKeys = (privateKeyDirectory.masterKey, publicKeyDirectory.masterKey)
-    cache = [KeyID(owner, epoch: epoch), KeyID(owner, epoch: nil)].map {
+    cachedKeys = [KeyID(owner, epoch: epoch), KeyID(owner, epoch: nil)].map {
       ($0, privateKeyDirectory.keyPair($0), publicKeyDirectory.keyPair($0).publicKey)
     }
   }
 
   func keyPair(_ name: KeyID) -> KeyPair {
-    cache.first { $0.name == name }?.pair ?? privateKeyDirectory.keyPair(name)
+    cachedKeys.first { $0.name == name }?.pair ?? privateKeyDirectory.keyPair(name)
   }
 
   func publicKey(_ name: KeyID) -> [UInt8] {
-    cache.first { $0.name == name }?.publicKey ?? publicKeyDirectory.keyPair(name).publicKey
+    cachedKeys.first { $0.name == name }?.publicKey ?? publicKeyDirectory.keyPair(name).publicKey
   }
 }

@@ -1,5 +1,5 @@
 /// Identifies the secret key that one sender shares with one receiver.
-struct SessionKeyName: Hashable, Sendable {
+struct SessionKeyID: Hashable, Sendable {
   /// The sender, and the epoch in which it uses the key, if any.
   ///
   /// An epoch is the period between two changes of membership.
@@ -8,7 +8,7 @@ struct SessionKeyName: Hashable, Sendable {
   let keyNumber: Int
 
   /// The sender, receiver, key number and epoch packed into one unique integer.
-  fileprivate var identifier: UInt64 {
+  fileprivate var packedValue: UInt64 {
     UInt64(sender.owner.encodedID) | UInt64(receiver.encodedID) << 12 | UInt64(keyNumber) << 24
       | UInt64(truncatingIfNeeded: sender.epoch.map { $0 + 1 } ?? 0) << 28
   }
@@ -19,16 +19,16 @@ struct SessionKey: Sendable {
   private let bytes: [UInt8]
 
   /// Derives the key from a simulation's master key of 32 bytes.
-  init(_ name: SessionKeyName, from masterKey: [UInt8]) {
-    bytes = Sodium.shared.macKey(name.identifier, from: masterKey)
+  init(_ id: SessionKeyID, from masterKey: [UInt8]) {
+    bytes = Sodium.shared.macKey(id.packedValue, from: masterKey)
   }
 
   func mac(over content: [UInt8]) -> [UInt8] {
     Sodium.shared.mac(over: content, key: bytes)
   }
 
-  func verifies(_ tag: [UInt8], over content: [UInt8]) -> Bool {
-    Sodium.shared.verifies(mac: tag, over: content, key: bytes)
+  func isValidMAC(_ tag: [UInt8], over content: [UInt8]) -> Bool {
+    Sodium.shared.isValid(mac: tag, over: content, key: bytes)
   }
 }
 
@@ -44,14 +44,15 @@ package struct MACCheck: Hashable, Sendable {
   ///
   /// If `isCorrupted` is set, the MAC's bits are inverted before verification.
   init(
-    over content: Encoder, with key: SessionKey, isCorrupted: Bool, expecting name: SessionKeyName,
+    over content: Encoder, with key: SessionKey, isCorrupted: Bool,
+    expecting expectedKeyID: SessionKeyID,
     _ expectedKey: SessionKey
   ) {
     let validTag: [UInt8] = key.mac(over: content.bytes)
-    receiver = name.receiver
-    keyNumber = name.keyNumber
+    receiver = expectedKeyID.receiver
+    keyNumber = expectedKeyID.keyNumber
     tag = isCorrupted ? validTag.map { ~$0 } : validTag
-    isValid = expectedKey.verifies(tag, over: content.bytes)
+    isValid = expectedKey.isValidMAC(tag, over: content.bytes)
   }
 }
 
@@ -72,15 +73,15 @@ extension Authenticator {
     masters: (sender: [UInt8], receiver: [UInt8]), isCorrupted: (Principal) -> Bool
   ) -> [MACCheck] {
     func check(_ receiver: Principal, _ keyNumber: Int) -> MACCheck {
-      let actualKeyName: SessionKeyName = SessionKeyName(
+      let actualKeyID: SessionKeyID = SessionKeyID(
         sender: actualSender, receiver: receiver, keyNumber: keyNumber)
-      let expectedKeyName: SessionKeyName = SessionKeyName(
+      let expectedKeyID: SessionKeyID = SessionKeyID(
         sender: claimedSender, receiver: receiver, keyNumber: keyNumber)
-      let key: SessionKey = SessionKey(actualKeyName, from: masters.sender)
-      let keysMatch: Bool = actualKeyName == expectedKeyName && masters.sender == masters.receiver
+      let key: SessionKey = SessionKey(actualKeyID, from: masters.sender)
+      let keysMatch: Bool = actualKeyID == expectedKeyID && masters.sender == masters.receiver
       return MACCheck(
-        over: content, with: key, isCorrupted: isCorrupted(receiver), expecting: expectedKeyName,
-        keysMatch ? key : SessionKey(expectedKeyName, from: masters.receiver))
+        over: content, with: key, isCorrupted: isCorrupted(receiver), expecting: expectedKeyID,
+        keysMatch ? key : SessionKey(expectedKeyID, from: masters.receiver))
     }
     if self == .addressedToClient { return client.map { [check(.client($0), 0)] } ?? [] }
     return receivers.map { check(.replica($0), keyNumber(for: $0) ?? 0) }

@@ -104,9 +104,9 @@ public struct Signer: Hashable, Sendable {
       }
       // A faulty sender may deliberately give every replica an invalid MAC. It still counts as the
       // signer, provided that it used the right key.
-      let isCorruptedBySender: Bool =
+      let areMACFailuresDeliberate: Bool =
         client == nil && failedReceivers == rejectingReplicas && signingKey == claimedKey
-      if checks.contains(where: \.isValid) || (isCorruptedBySender && !corruptsSignatures) {
+      if checks.contains(where: \.isValid) || (areMACFailuresDeliberate && !corruptsSignatures) {
         return Signature(signedBy: claimedKey.owner, exceptFor: failedReceivers)
       }
     } else if let keys {
@@ -173,7 +173,7 @@ public struct Signer: Hashable, Sendable {
   /// key.
   ///
   /// The result is always false under ``Scheme/ideal``, which has no keys.
-  public func verifies(_ bytes: [UInt8], over content: Encoder) -> Bool {
+  public func isValidSignature(_ bytes: [UInt8], over content: Encoder) -> Bool {
     guard let keys else { return false }
     return KeyPair.verifies(
       bytes, over: content.bytes, under: keys.publicKey(KeyID(owner, epoch: nil)))

@@ -43,7 +43,7 @@ struct Sodium: Sendable {
     return signature
   }
 
-  func verifies(signature: [UInt8], over content: [UInt8], publicKey: [UInt8]) -> Bool {
+  func isValid(signature: [UInt8], over content: [UInt8], publicKey: [UInt8]) -> Bool {
     signature.count == Int(crypto_sign_ed25519_BYTES)
       && crypto_sign_ed25519_verify_detached(
         signature, content, UInt64(content.count), publicKey) == 0
@@ -64,7 +64,7 @@ struct Sodium: Sendable {
     return tag
   }
 
-  func verifies(mac tag: [UInt8], over content: [UInt8], key: [UInt8]) -> Bool {
+  func isValid(mac tag: [UInt8], over content: [UInt8], key: [UInt8]) -> Bool {
     tag.count == Int(crypto_auth_hmacsha512256_BYTES)
       && crypto_auth_verify(tag, content, UInt64(content.count), key) == 0
   }

@@ -63,15 +63,15 @@ struct ArrowShape {
   /// for the others.
   private func arrowMarkup(_ dashes: String?, _ writer: SVGWriter) -> String {
     let tip: Point = start.moved(towards: end, by: 1 - 2 / length)
-    let base: Point = start.moved(towards: end, by: 1 - 10 / length)
+    let arrowheadBase: Point = start.moved(towards: end, by: 1 - 10 / length)
     let (offsetX, offsetY): (Double, Double) = (
       2.6 * (end.y - start.y) / length, -2.6 * (end.x - start.x) / length
     )
     let corners: [Point] = [
-      tip, Point(x: base.x + offsetX, y: base.y + offsetY),
-      Point(x: base.x - offsetX, y: base.y - offsetY),
+      tip, Point(x: arrowheadBase.x + offsetX, y: arrowheadBase.y + offsetY),
+      Point(x: arrowheadBase.x - offsetX, y: arrowheadBase.y - offsetY),
     ]
-    return writer.line(from: start, to: base, dashes: dashes)
+    return writer.line(from: start, to: arrowheadBase, dashes: dashes)
       + "<path d=\"M\(corners.map(\.text).joined(separator: " "))z\"\(requestIndex > 0 ? " " + writer.backgroundFillAttribute : "")/>"
   }
 }

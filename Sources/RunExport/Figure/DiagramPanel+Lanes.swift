@@ -11,44 +11,51 @@ extension DiagramPanel {
     lanes.flatMap { node -> [String] in
       let nameMarkup: String = writer.text(
         "\(node)", at: Point(x: 0, y: y(node) + 4), size: 14, isBold: true)
-      return [nameMarkup] + markupOverTime(of: node) { lane(of: node, at: $0).line }
+      return [nameMarkup]
+        + markupForShownSteps(of: node) { lifelineAndCrashMarks(of: node, at: $0).line }
     }
   }
 
   /// The SVG for the crash and restart marks, which is drawn on top of the arrows.
   var crashMarkup: [String] {
-    lanes.flatMap { node in markupOverTime(of: node) { lane(of: node, at: $0).marks } }
+    lanes.flatMap { node in
+      markupForShownSteps(of: node) { lifelineAndCrashMarks(of: node, at: $0).marks }
+    }
   }
 
   /// Returns the SVG for a node, whose appearance may change from step to step.
   ///
   /// `draw` returns the SVG at one step. A static figure shows only the last step. A web page gets
   /// one drawing for each change, and shows the one for its current step.
-  private func markupOverTime(of node: Principal, draw: (Int) -> String) -> [String] {
+  private func markupForShownSteps(of node: Principal, draw: (Int) -> String) -> [String] {
     let redrawSteps: [Int] =
-      cluster.source.health(of: node).map(\.step) + [0, recordedDiagram.proposalStep]
+      clusterRecording.source.healthHistory(of: node).map(\.step) + [
+        0, recordedDiagram.proposalStep,
+      ]
     let steps: [Int] =
       writer.isForWebPage
       ? redrawSteps.filter { $0 <= recordedDiagram.lastShownStep }.sorted()
       : [recordedDiagram.lastShownStep]
-    var versions: [(step: Int, markup: String)] = []
+    var distinctDrawings: [(step: Int, markup: String)] = []
     for step in steps {
       let markup: String = draw(step)
-      if markup != versions.last?.markup { versions.append((step, markup)) }
+      if markup != distinctDrawings.last?.markup { distinctDrawings.append((step, markup)) }
     }
-    return versions.indices.filter { !versions[$0].markup.isEmpty }.map { index in
-      guard versions.count > 1 else { return versions[index].markup }
-      let endStep: Int? = index + 1 < versions.count ? versions[index + 1].step : nil
+    return distinctDrawings.indices.filter { !distinctDrawings[$0].markup.isEmpty }.map { index in
+      guard distinctDrawings.count > 1 else { return distinctDrawings[index].markup }
+      let endStep: Int? =
+        index + 1 < distinctDrawings.count ? distinctDrawings[index + 1].step : nil
       return
-        "<g\(SVGWriter.visibilityAttribute(from: versions[index].step, until: endStep))>\(versions[index].markup)</g>"
+        "<g\(SVGWriter.visibilityAttribute(from: distinctDrawings[index].step, until: endStep))>\(distinctDrawings[index].markup)</g>"
     }
   }
 
   /// Whether the diagram shows a crashed replica, whose lifeline is dashed.
   var showsCrash: Bool {
     lanes.contains { node in
-      cluster.source.health(of: node, at: recordedDiagram.steps.lowerBound - 1)?.isCrashed == true
-        || cluster.source.health(of: node).contains {
+      clusterRecording.source.health(of: node, at: recordedDiagram.steps.lowerBound - 1)?.isCrashed
+        == true
+        || clusterRecording.source.healthHistory(of: node).contains {
           $0.isCrashed
             && (recordedDiagram.steps.lowerBound...recordedDiagram.lastShownStep).contains($0.step)
         }
@@ -57,28 +64,34 @@ extension DiagramPanel {
 
   /// Returns the SVG for a node's lifeline and for its crash and restart marks, as they appear at
   /// `step`.
-  private func lane(of node: Principal, at step: Int) -> (line: String, marks: String) {
+  private func lifelineAndCrashMarks(of node: Principal, at step: Int) -> (
+    line: String, marks: String
+  ) {
     let startStep: Int = min(recordedDiagram.steps.lowerBound - 1, step)
-    var isCrashed: Bool = cluster.source.health(of: node, at: startStep)?.isCrashed == true
+    var isCrashed: Bool = clusterRecording.source.health(of: node, at: startStep)?.isCrashed == true
     let role: String = isCrashed ? "crashed" : role(of: node, at: step)
-    let isFaulty: Bool = isCrashed || cluster.source.health(of: node, at: step)?.isFaulty == true
+    let isFaulty: Bool =
+      isCrashed || clusterRecording.source.health(of: node, at: step)?.isFaulty == true
     var markup: String =
       role.isEmpty
       ? ""
       : writer.text(role, at: Point(x: 0, y: y(node) + 17), isFaulty ? .fault : .muted, size: 11)
     var (segmentStartX, crashMarks): (Double, String) = (Self.lifelineStartX, "")
-    for change in cluster.source.health(of: node)
+    for change in clusterRecording.source.healthHistory(of: node)
     where change.step > startStep && change.step <= step && change.isCrashed != isCrashed {
       let segmentEndX: Double = min(
         max(
-          x(of: change, at: node), segmentStartX + (segmentStartX == Self.lifelineStartX ? 0 : 16)),
+          crashOrRestartX(of: change, at: node),
+          segmentStartX + (segmentStartX == Self.lifelineStartX ? 0 : 16)),
         lifelineEndX)
-      markup += segment(of: node, from: segmentStartX, to: segmentEndX, isCrashed: isCrashed)
+      markup += lifelineSegment(
+        of: node, from: segmentStartX, to: segmentEndX, isCrashed: isCrashed)
       (segmentStartX, isCrashed) = (segmentEndX, change.isCrashed)
       crashMarks += crashOrRestartMark(isCrash: isCrashed, at: Point(x: segmentStartX, y: y(node)))
     }
     return (
-      markup + segment(of: node, from: segmentStartX, to: lifelineEndX, isCrashed: isCrashed),
+      markup
+        + lifelineSegment(of: node, from: segmentStartX, to: lifelineEndX, isCrashed: isCrashed),
       crashMarks
     )
   }
@@ -100,7 +113,9 @@ extension DiagramPanel {
       )
   }
 
-  private func segment(of node: Principal, from start: Double, to end: Double, isCrashed: Bool)
+  private func lifelineSegment(
+    of node: Principal, from start: Double, to end: Double, isCrashed: Bool
+  )
     -> String
   {
     writer.group(
@@ -113,7 +128,7 @@ extension DiagramPanel {
   /// Returns the x position of a crash or restart mark.
   ///
   /// A crash is drawn after the replica's last arrow, and a restart before its next arrow.
-  private func x(of change: DiagramSource.Health, at node: Principal) -> Double {
+  private func crashOrRestartX(of change: DiagramSource.Health, at node: Principal) -> Double {
     guard change.step <= recordedDiagram.steps.upperBound else { return lifelineEndX }
     var arrowEnds: [(step: Int, x: Double)] = []
     for arrowHistory in recordedDiagram.arrowHistories {
@@ -133,17 +148,17 @@ extension DiagramPanel {
   }
 
   private func role(of node: Principal, at step: Int) -> String {
-    let health: DiagramSource.Health? = cluster.source.health(of: node, at: step)
+    let health: DiagramSource.Health? = clusterRecording.source.health(of: node, at: step)
     if health?.hasTwin == true { return "two copies" }
     var roleWords: [String] = health?.isFaulty == true ? ["faulty"] : []
     guard case .replica(let id) = node, step >= recordedDiagram.proposalStep,
-      diagram.subject.view != nil
+      diagram.depictedPart.view != nil
     else { return roleWords.joined() }
-    let settings: Settings = cluster.world.settings(of: recordedDiagram.view)
+    let settings: Settings = clusterRecording.world.settings(of: recordedDiagram.view)
     if !settings.members.contains(id) { return "not a member" }
     if settings.primary(of: recordedDiagram.view) == id {
-      if case .viewChange = diagram.subject, roleWords.isEmpty { roleWords.append("new") }
-      roleWords.append(cluster.formatter.terms.primary)
+      if case .viewChange = diagram.depictedPart, roleWords.isEmpty { roleWords.append("new") }
+      roleWords.append(clusterRecording.formatter.terms.primary)
     }
     return roleWords.joined(separator: " ")
   }

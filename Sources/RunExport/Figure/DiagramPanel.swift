@@ -12,7 +12,7 @@ internal import Screens
 /// page replays the run, so it holds a separate arrow for each status that the message has had.
 struct DiagramPanel {
   let recordedDiagram: RecordedDiagram
-  let cluster: ClusterRecording
+  let clusterRecording: ClusterRecording
   /// The nodes that get a lifeline, from top to bottom.
   let lanes: [Principal]
   let writer: SVGWriter
@@ -23,13 +23,13 @@ struct DiagramPanel {
   static let lifelineStartX: Double = 84
 
   init(
-    _ recordedDiagram: RecordedDiagram, of cluster: ClusterRecording, lanes: [Principal],
+    _ recordedDiagram: RecordedDiagram, of clusterRecording: ClusterRecording, lanes: [Principal],
     writer: SVGWriter
   ) {
-    (self.recordedDiagram, self.cluster, self.lanes, self.writer) = (
-      recordedDiagram, cluster, lanes, writer
+    (self.recordedDiagram, self.clusterRecording, self.lanes, self.writer) = (
+      recordedDiagram, clusterRecording, lanes, writer
     )
-    headings = cluster.formatter.headings(of: recordedDiagram.diagram)
+    headings = clusterRecording.formatter.headings(of: recordedDiagram.diagram)
     let widestHeadingWidth: Double = headings.map { SVGWriter.width(of: $0, size: 13) }.max() ?? 0
     // Widen the columns in a large cluster, to make room for the all-to-all arrows.
     let minimumWidth: Double = (headings.count > 2 ? 92 : 124) + 9 * Double(max(lanes.count - 7, 0))
@@ -37,7 +37,7 @@ struct DiagramPanel {
   }
 
   var diagram: MessageDiagram { recordedDiagram.diagram }
-  var title: String { cluster.formatter.title(of: diagram) }
+  var title: String { clusterRecording.formatter.title(of: diagram) }
 
   /// The distance from the top of the panel to the first lifeline.
   private var firstLifelineY: Double { writer.isForWebPage ? 42 : 76 }
@@ -64,7 +64,7 @@ struct DiagramPanel {
     }
     let timeRangeText: String =
       "\(times.min()?.roundedSecondsText ?? "") to \(times.max()?.roundedSecondsText ?? "") s"
-    let requestLabels: [String] = diagram.digests.map(cluster.formatter.name)
+    let requestLabels: [String] = diagram.digests.map(clusterRecording.formatter.name)
     let requestsText: String =
       requestLabels.count > 1
       ? "\(requestLabels.joined(separator: " conflicts with ")), "
@@ -110,7 +110,7 @@ struct DiagramPanel {
         let visibilityAttribute: String = SVGWriter.visibilityAttribute(
           from: arrowHistory[index].step,
           until: index + 1 < arrowHistory.count ? arrowHistory[index + 1].step : nil)
-        let labelMarkup: String = requestLabel(on: arrow, shape)
+        let labelMarkup: String = requestLabelMarkup(on: arrow, shape)
         let isDrawnOnTop: Bool =
           shape.deliveryOutcome != .delivered || shape.isAltered || !labelMarkup.isEmpty
         let attributes: String =
@@ -142,9 +142,9 @@ struct DiagramPanel {
     return ArrowShape(
       start: Point(x: x(column: column) + offset, y: y(arrow.from)),
       end: Point(x: x(column: column + 1), y: y(arrow.to)), deliveryOutcome: ArrowOutcome(arrow),
-      requestIndex: diagram.digestInConflict(of: arrow).flatMap(diagram.digests.firstIndex) ?? 0,
+      requestIndex: diagram.digestIfDisputed(of: arrow).flatMap(diagram.digests.firstIndex) ?? 0,
       progress: writer.isForWebPage
-        ? 1 : min(max(arrow.drawnFraction(at: cluster.world.now), 0.2), 0.85))
+        ? 1 : min(max(arrow.drawnFraction(at: clusterRecording.world.now), 0.2), 0.85))
   }
 
   /// Returns an arrow's colour.
@@ -153,23 +153,23 @@ struct DiagramPanel {
   /// shows which request the message refers to. A rejected message always has the fault colour.
   private func colour(of arrow: MessageDiagram.Arrow) -> FigureColour {
     if arrow.status.category == .rejected { return .fault }
-    guard let conflictingDigest = diagram.digestInConflict(of: arrow) else {
+    guard let conflictingDigest = diagram.digestIfDisputed(of: arrow) else {
       return FigureColour(Role(arrow.message.kind))
     }
     return FigureColour(
-      Role(request: cluster.formatter.labelledDigests.firstIndex(of: conflictingDigest)))
+      Role(request: clusterRecording.formatter.labelledDigests.firstIndex(of: conflictingDigest)))
   }
 
   /// Returns the SVG for the circled letter (A, B, …) that identifies the request of a conflicting
   /// proposal.
   ///
   /// The result is empty while the proposal is in flight, and for any other arrow.
-  private func requestLabel(on arrow: MessageDiagram.Arrow, _ shape: ArrowShape) -> String {
-    guard let conflictingDigest = diagram.digestInConflict(of: arrow),
+  private func requestLabelMarkup(on arrow: MessageDiagram.Arrow, _ shape: ArrowShape) -> String {
+    guard let conflictingDigest = diagram.digestIfDisputed(of: arrow),
       shape.deliveryOutcome != .inFlight,
-      arrow.message.kind.role(in: cluster.formatter.protocol) == .propose
+      arrow.message.kind.role(in: clusterRecording.formatter.protocol) == .propose
     else { return "" }
-    let name: String = cluster.formatter.name(of: conflictingDigest)
+    let name: String = clusterRecording.formatter.name(of: conflictingDigest)
     let centre: Point = shape.start.moved(towards: shape.end, by: 0.55)
     return writer.ring(at: centre, radius: max(7.5, SVGWriter.width(of: name, size: 11) / 2))
       + writer.text(

@@ -14,7 +14,7 @@ struct Figure {
   private static let margin: Double = 16
 
   let title: String
-  let clusters: [ClusterRecording]
+  let recordings: [ClusterRecording]
   let notes: [Note]
   private let writer: SVGWriter = SVGWriter(isForWebPage: false)
 
@@ -42,18 +42,18 @@ struct Figure {
   }
 
   func output() throws(ExportError) -> RunExporter.Output {
-    let startSteps: [Int] = clusters.flatMap(\.diagrams).map(\.steps.lowerBound).sorted()
+    let startSteps: [Int] = recordings.flatMap(\.diagrams).map(\.steps.lowerBound).sorted()
     guard startSteps.count <= Self.diagramLimit else {
       throw ExportError(
         tooLarge:
           "the figure would have \(startSteps.count) diagrams, and at most \(Self.diagramLimit) are readable",
-        fitting: clusters[0].steps.subrange(before: startSteps[Self.diagramLimit * 3 / 4]))
+        fitting: recordings[0].steps.subrange(before: startSteps[Self.diagramLimit * 3 / 4]))
     }
     return RunExporter.Output(text: document, summary: pluralised(startSteps.count, "diagram"))
   }
 
   private var document: String {
-    let panels: [[DiagramPanel]] = clusters.map { cluster in
+    let panels: [[DiagramPanel]] = recordings.map { cluster in
       let diagramParticipants: [Principal] = [cluster].participants
       return Self.inSequenceOrder(cluster.diagrams).map {
         DiagramPanel($0, of: cluster, lanes: diagramParticipants, writer: writer)
@@ -63,9 +63,9 @@ struct Figure {
     let width: Double = min(max(unwrappedWidth, 420), Self.maxRowWidth)
     var layout: Layout = Layout()
     write(title, on: &layout, width: width, size: 18, isBold: true)
-    for (cluster, row) in zip(clusters, panels) where !row.isEmpty {
+    for (cluster, row) in zip(recordings, panels) where !row.isEmpty {
       layout.y += 10
-      if clusters.count > 1 {
+      if recordings.count > 1 {
         write(cluster.world.protocolName, on: &layout, width: width, size: 17, isBold: true)
         layout.y += 4
       }
@@ -79,7 +79,7 @@ struct Figure {
     .entries.map {
       (
         FigureLegend.sampleWidth + SVGWriter.width(of: $0.caption, size: 12),
-        $0.sample
+        $0.sampleSVG
           + writer.text($0.caption, at: Point(x: FigureLegend.sampleWidth + 2, y: 12), size: 12)
       )
     }
@@ -97,10 +97,10 @@ struct Figure {
   private static func inSequenceOrder(_ diagrams: [RecordedDiagram]) -> [RecordedDiagram] {
     var sorted: [RecordedDiagram] = diagrams
     for view in diagrams.map(\.view).uniqued() {
-      let numberedDiagrams: [(index: Int, n: SequenceNumber)] = diagrams.indices.compactMap {
-        if case .sequence(let n, view) = diagrams[$0].diagram.subject { ($0, n) } else { nil }
+      let diagramsInView: [(index: Int, n: SequenceNumber)] = diagrams.indices.compactMap {
+        if case .sequence(let n, view) = diagrams[$0].diagram.depictedPart { ($0, n) } else { nil }
       }
-      for (destination, source) in zip(numberedDiagrams, numberedDiagrams.sorted { $0.n < $1.n }) {
+      for (destination, source) in zip(diagramsInView, diagramsInView.sorted { $0.n < $1.n }) {
         sorted[destination.index] = diagrams[source.index]
       }
     }
@@ -112,10 +112,10 @@ struct Figure {
   /// They say which request each letter (A, B, …) stands for. Then they give each cluster's most
   /// serious invariant violation, and the user's notes.
   private var footnotes: [String] {
-    let requestLegend: [String] = clusters.flatMap(\.requestLegend).uniqued()
-    let violations: [String] = clusters.compactMap { cluster in
+    let requestLegend: [String] = recordings.flatMap(\.requestLegend).uniqued()
+    let violations: [String] = recordings.compactMap { cluster in
       cluster.world.gravestViolation.map {
-        (clusters.count > 1 ? "\(cluster.world.protocolName): " : "")
+        (recordings.count > 1 ? "\(cluster.world.protocolName): " : "")
           + cluster.formatter.sentence($0)
       }
     }

@@ -4,7 +4,7 @@ internal import Screens
 /// A diagram colour: a CSS class name for the web page, and an RGB value for a figure on a white
 /// background.
 struct FigureColour: Hashable {
-  let name: String
+  let cssClass: String
   /// The colour as `#rrggbb`, dark enough to print in greyscale.
   let hex: String
 
@@ -12,7 +12,7 @@ struct FigureColour: Hashable {
   static let muted: FigureColour = FigureColour("quiet", "#5f5f5f")
   static let fault: FigureColour = FigureColour("fault", "#b71c1c")
 
-  private static let byRole: [Role: FigureColour] = [
+  private static let coloursByRole: [Role: FigureColour] = [
     .muted: muted, .label: muted, .frame: muted, .fault: fault,
     .alert: FigureColour("alarm", fault.hex),
     .prePrepare: FigureColour("pre-prepare", "#0b57b0"),
@@ -27,7 +27,7 @@ struct FigureColour: Hashable {
     .requestD: FigureColour("request-d", "#006b54"),
   ]
 
-  private init(_ name: String, _ hex: String) { (self.name, self.hex) = (name, hex) }
+  private init(_ cssClass: String, _ hex: String) { (self.cssClass, self.hex) = (cssClass, hex) }
 
-  init(_ role: Role) { self = Self.byRole[role] ?? .plain }
+  init(_ role: Role) { self = Self.coloursByRole[role] ?? .plain }
 }

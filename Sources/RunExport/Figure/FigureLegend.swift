@@ -6,7 +6,7 @@ internal import PBFT
 struct FigureLegend {
   struct Entry {
     /// The SVG markup of the sample, drawn in a box of ``sampleWidth`` by 16.
-    let sample: String
+    let sampleSVG: String
     let caption: String
   }
 
@@ -26,15 +26,15 @@ struct FigureLegend {
         isAltered: isAltered,
         progress: 0.7)
       return Entry(
-        sample: writer.group(ending == .rejected ? .fault : .plain, shape.markup(writer)),
+        sampleSVG: writer.group(ending == .rejected ? .fault : .plain, shape.markup(writer)),
         caption: caption)
     }
     let arrows: [MessageDiagram.Arrow] = panels.flatMap {
       writer.isForWebPage
         ? $0.recordedDiagram.arrowHistories.joined().map(\.arrow) : $0.diagram.arrows
     }
-    let usedArrowEndings: Set<ArrowOutcome> = Set(arrows.map(ArrowOutcome.init))
-    var entries: [Entry] = ArrowOutcome.allCases.filter(usedArrowEndings.contains).map {
+    let shownOutcomes: Set<ArrowOutcome> = Set(arrows.map(ArrowOutcome.init))
+    var entries: [Entry] = ArrowOutcome.allCases.filter(shownOutcomes.contains).map {
       entry($0, $0.legendCaption)
     }
     if panels.contains(where: { $0.diagram.digests.count > 1 }) {
@@ -48,10 +48,10 @@ struct FigureLegend {
     if panels.contains(where: \.showsCrash) {
       entries.append(
         Entry(
-          sample: writer.group(.fault, writer.line(from: start, to: end, dashes: "5 5")),
+          sampleSVG: writer.group(.fault, writer.line(from: start, to: end, dashes: "5 5")),
           caption: "crashed replica"))
     }
     // Omit the legend if its only entry would be the arrow for a delivered message.
-    self.entries = entries.count == 1 && usedArrowEndings == [.delivered] ? [] : entries
+    self.entries = entries.count == 1 && shownOutcomes == [.delivered] ? [] : entries
   }
 }

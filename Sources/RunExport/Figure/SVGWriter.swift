@@ -39,7 +39,8 @@ struct SVGWriter {
   /// Returns an SVG `<g>` element that draws `content` in one colour.
   func group(_ colour: FigureColour, attributes: String = "", _ content: String) -> String {
     let colourAttributes: String =
-      isForWebPage ? "class=\"\(colour.name)\"" : "stroke=\"\(colour.hex)\" fill=\"\(colour.hex)\""
+      isForWebPage
+      ? "class=\"\(colour.cssClass)\"" : "stroke=\"\(colour.hex)\" fill=\"\(colour.hex)\""
     return "<g \(colourAttributes)\(attributes)>\(content)</g>"
   }
 
@@ -49,7 +50,7 @@ struct SVGWriter {
     isCentred: Bool = false
   ) -> String {
     "<text x=\"\(point.x.svgText)\" y=\"\(point.y.svgText)\" "
-      + (isForWebPage ? "class=\"\(colour.name)\"" : "fill=\"\(colour.hex)\" stroke=\"none\"")
+      + (isForWebPage ? "class=\"\(colour.cssClass)\"" : "fill=\"\(colour.hex)\" stroke=\"none\"")
       + (size == 13 ? "" : " font-size=\"\(size)\"") + (isBold ? " font-weight=\"bold\"" : "")
       + (isCentred ? " text-anchor=\"middle\"" : "") + ">\(text.escapedForXML)</text>"
   }

@@ -12,10 +12,10 @@ private enum ScreenDuration {
   /// longer, they are sped up.
   ///
   /// In a lesson, a step with a note also counts as a stop.
-  static let maxTotalBetweenPauses: Int = 20_000
+  static let maxTotalBetweenStops: Int = 20_000
   /// The minimum time per screen; if speeding up would need a shorter time, screens are skipped.
   static let minPerScreen: Int = 200
-  static let minPause: Int = 2_500
+  static let minReadingTime: Int = 2_500
   /// The reading time per character: 150 words a minute, at six characters a word.
   static let perCharacter: Int = 66
   static let extraTimePerQuestion: Int = 5_000
@@ -24,16 +24,16 @@ private enum ScreenDuration {
 /// Exports a run as a screen recording, paced for a lecture.
 extension RunExporter {
   private static let maxAsciicastFrames: Int = 5_000
-  private static let animationFrameLimit: Int = 200
+  private static let maxAnimationFrames: Int = 200
 
   func recording(_ plan: ExportPlan, isAnimation: Bool) throws(ExportError) -> Output {
     guard let size = Size(ofScreen: options.screenSize ?? "100x30") else {
       throw ExportError("--size \(options.screenSize ?? ""): \(Size.invalidScreenSizeMessage)")
     }
-    let lessonStops: [LessonStopSummary] = lessonPauseSummaries
+    let lessonStops: [LessonStopSummary] = lessonStopSummaries
     let frames: [Frame] = try frames(of: plan, includingStops: !lessonStops.isEmpty)
     let schedule: [(frame: Frame, milliseconds: Int)] = Self.schedule(frames, lessonStops)
-    let limit: Int = isAnimation ? Self.animationFrameLimit : Self.maxAsciicastFrames
+    let limit: Int = isAnimation ? Self.maxAnimationFrames : Self.maxAsciicastFrames
     guard schedule.count <= limit else {
       throw ExportError(
         tooLarge:
@@ -45,14 +45,15 @@ extension RunExporter {
     var recording: Recording = Recording(
       title: title, size: size, theme: screenModel.preferences.theme)
     for (frame, milliseconds) in schedule {
-      let labels: [String] = [
+      let chapterTitleParts: [String] = [
         frame.lessonStopIndex.map { Self.chapterTitle(for: lessonStops[$0], number: $0 + 1) },
         frame.note,
       ].compactMap { $0 }
       recording.append(
         screenModel.screenshot(at: frame.moment, stopIndex: frame.lessonStopIndex, size: size),
         milliseconds: milliseconds,
-        chapterTitle: labels.isEmpty ? nil : labels.joined(separator: " Note: "))
+        chapterTitle: chapterTitleParts.isEmpty
+          ? nil : chapterTitleParts.joined(separator: " Note: "))
     }
     let seconds: Int = (recording.durationInMilliseconds + 500) / 1_000
     let narration: String = frames.compactMap(\.lessonStopIndex).map { lessonStops[$0].text }
@@ -67,56 +68,57 @@ extension RunExporter {
     -> [(frame: Frame, milliseconds: Int)]
   {
     var schedule: [(frame: Frame, milliseconds: Int)] = []
-    var framesSincePause: [Frame] = []
+    var framesSinceStop: [Frame] = []
     for frame in frames {
       guard frame.lessonStopIndex != nil || frame.note != nil else {
-        framesSincePause.append(frame)
+        framesSinceStop.append(frame)
         continue
       }
       let isSpedUp: Bool =
         !stops.isEmpty
-        && framesSincePause.count * ScreenDuration.perEvent > ScreenDuration.maxTotalBetweenPauses
+        && framesSinceStop.count * ScreenDuration.perEvent > ScreenDuration.maxTotalBetweenStops
       let shownFrameCount: Int =
         isSpedUp
         ? min(
-          framesSincePause.count, ScreenDuration.maxTotalBetweenPauses / ScreenDuration.minPerScreen
+          framesSinceStop.count, ScreenDuration.maxTotalBetweenStops / ScreenDuration.minPerScreen
         )
-        : framesSincePause.count
+        : framesSinceStop.count
       schedule += (0..<shownFrameCount).map {
         (
-          framesSincePause[$0 * framesSincePause.count / shownFrameCount],
+          framesSinceStop[$0 * framesSinceStop.count / shownFrameCount],
           isSpedUp
-            ? ScreenDuration.maxTotalBetweenPauses / shownFrameCount : ScreenDuration.perEvent
+            ? ScreenDuration.maxTotalBetweenStops / shownFrameCount : ScreenDuration.perEvent
         )
       }
       schedule.append(
         (
           frame,
-          (frame.lessonStopIndex.map { pauseDuration(at: stops[$0]) } ?? 0)
+          (frame.lessonStopIndex.map { displayTime(at: stops[$0]) } ?? 0)
             + (frame.note.map(readingTime) ?? 0)
         )
       )
-      framesSincePause = []
+      framesSinceStop = []
     }
-    schedule += framesSincePause.map { ($0, ScreenDuration.perEvent) }
+    schedule += framesSinceStop.map { ($0, ScreenDuration.perEvent) }
     // Show the first and last screens long enough to be read.
     for index in schedule.isEmpty ? [] : [0, schedule.count - 1] {
-      schedule[index].milliseconds = max(schedule[index].milliseconds, ScreenDuration.minPause)
+      schedule[index].milliseconds = max(
+        schedule[index].milliseconds, ScreenDuration.minReadingTime)
     }
     return schedule
   }
 
-  private static func pauseDuration(at stop: LessonStopSummary) -> Int {
+  private static func displayTime(at stop: LessonStopSummary) -> Int {
     guard let question = stop.question?.question else { return readingTime(of: stop.text) }
     return stop.revealsAnswer
-      ? readingTime(of: ([stop.text] + (stop.solution?.reasons ?? [])).joined())
-        + ScreenDuration.minPause
+      ? readingTime(of: ([stop.text] + (stop.solution?.explanationTexts ?? [])).joined())
+        + ScreenDuration.minReadingTime
       : readingTime(of: ([stop.text] + question.choices).joined())
         + ScreenDuration.extraTimePerQuestion
   }
 
   private static func readingTime(of text: String) -> Int {
-    max(text.columns * ScreenDuration.perCharacter, ScreenDuration.minPause)
+    max(text.columns * ScreenDuration.perCharacter, ScreenDuration.minReadingTime)
   }
 
   /// Returns the chapter title that a recording player lists for a lesson stop.

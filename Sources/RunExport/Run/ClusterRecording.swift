@@ -54,13 +54,13 @@ struct ClusterRecording {
   ) {
     (self.source, self.steps, self.world) = (source, steps, world)
     (self.formatter, self.options) = (formatter, options)
-    let diagramIndex: DiagramIndex = DiagramIndex(source.log, in: world)
+    let diagramCatalogue: DiagramIndex = DiagramIndex(source.log, in: world)
     var view: View = source.initialView
     var allDiagrams: [RecordedDiagram] = []
-    for subject in diagramIndex.subjects {
+    for subject in diagramCatalogue.diagramSubjects {
       view = subject.view ?? view
       if case .maintenanceTraffic = subject, !options.includesBackgroundTraffic { continue }
-      let diagram: MessageDiagram = diagramIndex.diagram(
+      let diagram: MessageDiagram = diagramCatalogue.diagram(
         of: subject, in: world, since: keepsContext ? 0 : steps.lowerBound)
       guard !diagram.arrows.isEmpty else { continue }
       allDiagrams.append(
@@ -70,16 +70,18 @@ struct ClusterRecording {
     for position in allDiagrams.indices.reversed() {
       allDiagrams[position].lastShownStep = max(
         allDiagrams[position].lastShownStep, nextDiagramStart - 1)
-      if !allDiagrams[position].diagram.subject.isBackgroundTraffic {
+      if !allDiagrams[position].diagram.depictedPart.isBackgroundTraffic {
         nextDiagramStart = min(nextDiagramStart, allDiagrams[position].proposalStep)
       }
     }
     diagrams = allDiagrams.filter { recorded in
-      recorded.lastShownStep >= steps.lowerBound && options.sequence.map(recorded.concerns) != false
+      recorded.lastShownStep >= steps.lowerBound
+        && options.sequence.map(recorded.involvesSequence) != false
         && options.view.map { recorded.belongs(to: $0, of: world.settings.protocol) } != false
     }
     var placeholderDiagram: RecordedDiagram = RecordedDiagram(
-      diagramIndex.diagram(of: .sequence(world.sequenceInProgress, view), in: world, since: .max),
+      diagramCatalogue.diagram(
+        of: .sequence(world.sequenceInProgress, view), in: world, since: .max),
       in: source.log, view: view, emptyAt: steps.lowerBound)
     placeholderDiagram.lastShownStep = steps.upperBound
     emptyDiagram = placeholderDiagram
@@ -119,7 +121,7 @@ struct ClusterRecording {
     }
     if let n = source.log.sequenceNumberOfViolation(at: step),
       let index = diagrams.lastIndex(where: {
-        $0.diagram.subject.sequence == n && $0.proposalStep <= step
+        $0.diagram.depictedPart.sequence == n && $0.proposalStep <= step
       })
     {
       return index
@@ -131,12 +133,15 @@ struct ClusterRecording {
       }
     let activeDiagramSubjects: [MessageDiagram.Subject] = activeDiagrams.filter { index, kinds in
       diagrams[index].proposalStep <= step && kinds.contains { $0 != .reply }
-    }.map { diagrams[$0.index].diagram.subject }.filter { !$0.isBackgroundTraffic }
+    }.map { diagrams[$0.index].diagram.depictedPart }.filter { !$0.isBackgroundTraffic }
     if let chosenSubject = DiagramIndex.subjectToShow(among: activeDiagramSubjects) {
-      return activeDiagrams.first { diagrams[$0.index].diagram.subject == chosenSubject }?.index
+      return activeDiagrams.first { diagrams[$0.index].diagram.depictedPart == chosenSubject }?
+        .index
     }
     return activeDiagrams.first?.index
-      ?? diagrams.lastIndex { !$0.diagram.subject.isBackgroundTraffic && $0.proposalStep <= step }
+      ?? diagrams.lastIndex {
+        !$0.diagram.depictedPart.isBackgroundTraffic && $0.proposalStep <= step
+      }
       ?? diagrams.indices.first
   }
 }

@@ -128,7 +128,8 @@ struct ExportPlan {
 extension History {
   fileprivate func branch(_ branch: Int, passesThrough moment: Moment) -> Bool {
     moment.step <= branches[branch].end
-      && owner(of: Moment(branch: branch, step: moment.step)) == owner(of: moment)
+      && indexOfBranch(storing: Moment(branch: branch, step: moment.step))
+        == indexOfBranch(storing: moment)
   }
 }
 
@@ -137,7 +138,7 @@ extension Model {
   ///
   /// Stops on deleted history branches are omitted.
   fileprivate var lessonStopPositions: [(index: Int, moment: Moment)] {
-    (lesson?.stopPositions ?? []).enumerated().compactMap { index, moment in
+    (lesson?.lessonStopPositions ?? []).enumerated().compactMap { index, moment in
       moment.map { (index, $0) }
     }
   }

@@ -6,7 +6,7 @@ internal import Simulation
 /// One simulation step as shown in an exported web page or screen recording.
 struct Frame {
   /// The index in `ExportPlan.parts` of the step range that contains this frame.
-  let exportPartIndex: Int
+  let stepRangeIndex: Int
   let moment: Moment
   /// The index of the lesson stop (a point where the lesson waits) that this frame shows, if any.
   ///
@@ -18,17 +18,17 @@ struct Frame {
 extension RunExporter {
   /// One summary for each point at which the lesson stops and waits; empty if no stop has anything
   /// to show.
-  var lessonPauseSummaries: [LessonStopSummary] {
-    let summaries: [LessonStopSummary] = model.lesson?.stopSummaries(in: model.history) ?? []
+  var lessonStopSummaries: [LessonStopSummary] {
+    let summaries: [LessonStopSummary] = model.lesson?.lessonStopSummaries(in: model.history) ?? []
     return summaries.allSatisfy(\.isEmpty) ? [] : summaries
   }
 
   /// Returns the frames for the steps that `plan` exports, without rendering them.
   func frames(of plan: ExportPlan, includingStops: Bool) throws(ExportError) -> [Frame] {
     var frames: [Frame] = []
-    let clusters: [[ClusterRecording]] =
+    let clusterRecordings: [[ClusterRecording]] =
       options.filtersMessages ? try collectMessages(plan, keepingContext: true) : []
-    visitFrames(of: plan, clusters, includingStops: includingStops) { frame, _ in
+    visitFrames(of: plan, clusterRecordings, includingStops: includingStops) { frame, _ in
       frames.append(frame)
     }
     return frames
@@ -39,43 +39,44 @@ extension RunExporter {
   /// Not every step gets a frame. By default, steps that do not affect the protocol are skipped, as
   /// they are when the user steps with the arrow keys.
   func visitFrames(
-    of plan: ExportPlan, _ clusters: [[ClusterRecording]], includingStops: Bool,
+    of plan: ExportPlan, _ clusterRecordings: [[ClusterRecording]], includingStops: Bool,
     _ body: (Frame, Model) -> Void
   ) {
     var model: Model = model
     for (partIndex, part) in plan.parts.enumerated() {
       let ranges: [ClosedRange<Int>] =
-        options.filtersMessages ? clusters[partIndex].compactMap(\.selectedSteps) : [part.steps]
+        options.filtersMessages
+        ? clusterRecordings[partIndex].compactMap(\.selectedSteps) : [part.steps]
       guard let first = ranges.map(\.lowerBound).min(), let last = ranges.map(\.upperBound).max()
       else { continue }
       let selectedSteps: Set<Int>? =
-        options.filtersMessages ? messageSteps(in: clusters[partIndex]) : nil
+        options.filtersMessages ? messageSteps(in: clusterRecordings[partIndex]) : nil
       for step in first...last {
         let moment: Moment = Moment(branch: part.branch, step: step)
         model.seek(moment)
         let note: String? = model.history.note(at: step)
-        var stopIndices: [Int?] =
+        var lessonStopIndices: [Int?] =
           includingStops ? part.lessonStops.filter { $0.step == step }.map(\.index) : []
         // The first step, the last step and steps with a note get a frame even if the filters would
         // hide them.
-        if stopIndices.isEmpty,
+        if lessonStopIndices.isEmpty,
           step == first || step == last || note != nil
             || showsCurrentStep(model.history, selectedSteps)
         {
-          stopIndices = [nil]
+          lessonStopIndices = [nil]
         }
-        for lessonStopIndex in stopIndices {
+        for lessonStopIndex in lessonStopIndices {
           body(
             Frame(
-              exportPartIndex: partIndex, moment: moment, lessonStopIndex: lessonStopIndex,
+              stepRangeIndex: partIndex, moment: moment, lessonStopIndex: lessonStopIndex,
               note: note), model)
         }
       }
     }
   }
 
-  private func messageSteps(in clusters: [ClusterRecording]) -> Set<Int> {
-    Set(clusters.flatMap(\.diagrams).flatMap { $0.arrowHistories.joined().map(\.step) })
+  private func messageSteps(in clusterRecordings: [ClusterRecording]) -> Set<Int> {
+    Set(clusterRecordings.flatMap(\.diagrams).flatMap { $0.arrowHistories.joined().map(\.step) })
   }
 
   /// Returns whether the history's current step passes the export's filters.

@@ -24,13 +24,13 @@ struct RecordedDiagram {
   init(_ diagram: MessageDiagram, in log: MessageDiagramLog, view: View, emptyAt step: Int) {
     (self.diagram, self.view) = (diagram, view)
     arrowHistories = diagram.arrows.map { log.states(of: $0.id) }
-    let changeSteps: [Int] = arrowHistories.joined().map(\.step)
-    steps = (changeSteps.min() ?? step)...(changeSteps.max() ?? step)
+    let arrowUpdateSteps: [Int] = arrowHistories.joined().map(\.step)
+    steps = (arrowUpdateSteps.min() ?? step)...(arrowUpdateSteps.max() ?? step)
     lastShownStep = steps.upperBound
   }
 
-  func concerns(_ n: SequenceNumber) -> Bool {
-    if case .sequence(n, _) = diagram.subject { return true }
+  func involvesSequence(_ n: SequenceNumber) -> Bool {
+    if case .sequence(n, _) = diagram.depictedPart { return true }
     return diagram.arrows.contains { $0.message.refers(to: n) }
   }
 
@@ -49,12 +49,12 @@ struct RecordedDiagram {
   ///
   /// If the diagram shows no such agreement, this is its first step.
   var proposalStep: Int {
-    guard case .sequence = diagram.subject else { return steps.lowerBound }
-    let firstOrderingArrow: ArrowHistory? = arrowHistories.first {
+    guard case .sequence = diagram.depictedPart else { return steps.lowerBound }
+    let firstAgreementArrow: ArrowHistory? = arrowHistories.first {
       ![.request, .read].contains($0[0].arrow.message.kind)
         && $0[0].arrow.message.replyKind != .read
     }
-    return firstOrderingArrow?[0].step ?? steps.lowerBound
+    return firstAgreementArrow?[0].step ?? steps.lowerBound
   }
 
   /// Returns the kinds of the messages that are in flight at a step, or whose status changes at

@@ -47,7 +47,7 @@ extension TextSequenceDiagram {
           case .held, .inFlight: ")"
           }
         return
-          "\(sender)\(isDashed ? "--" : "-")\(arrowhead)\(delivery.to): \(label(text + delivery.suffix))"
+          "\(sender)\(isDashed ? "--" : "-")\(arrowhead)\(delivery.to): \(label(text + delivery.labelSuffix))"
       }
     }
   }

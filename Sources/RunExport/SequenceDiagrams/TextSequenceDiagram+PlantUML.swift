@@ -60,10 +60,10 @@ extension TextSequenceDiagram {
         }
       ]
     case .message(let sender, let deliveries, let text, let isDashed):
-      func suffix(_ delivery: Delivery) -> String {
-        delivery.outcome == .lost ? "" : delivery.suffix
+      func labelSuffix(_ delivery: Delivery) -> String {
+        delivery.outcome == .lost ? "" : delivery.labelSuffix
       }
-      func distance(_ delivery: Delivery) -> Int {
+      func arrowLength(_ delivery: Delivery) -> Int {
         abs(
           (participants.firstIndex(of: delivery.to) ?? 0)
             - (participants.firstIndex(of: sender) ?? 0))
@@ -72,21 +72,22 @@ extension TextSequenceDiagram {
       let rows: [[Delivery]] =
         isDashed
         ? deliveries.map { [$0] }
-        : deliveries.map(suffix).uniqued().map { outcomeSuffix in
-          deliveries.filter { suffix($0) == outcomeSuffix }
+        : deliveries.map(labelSuffix).uniqued().map { outcomeSuffix in
+          deliveries.filter { labelSuffix($0) == outcomeSuffix }
         }
       return rows.map { row in
         // The label is drawn on the first arrow, so put the shortest arrow first to keep the label
         // beside the sender.
         let arrows: [String] =
           row
-          .sorted { distance($0) < distance($1) }.map { delivery in
+          .sorted { arrowLength($0) < arrowLength($1) }.map { delivery in
             let arrowhead: String =
               delivery.outcome == .lost
               ? ">x" : [.held, .inFlight].contains(delivery.outcome) ? ">>" : ">"
             return "\(sender) o\(isDashed ? "--" : "-")\(arrowhead) \(delivery.to)"
           }
-        return fragment(text + suffix(row[0]), columns: maxLabelColumns, padding: 14) { label in
+        return fragment(text + labelSuffix(row[0]), columns: maxLabelColumns, padding: 14) {
+          label in
           (["\(arrows[0]) : \(label)"] + arrows.dropFirst()).joined(separator: "\n& ")
         }
       }

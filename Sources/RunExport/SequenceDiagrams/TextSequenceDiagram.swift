@@ -26,7 +26,7 @@ struct TextSequenceDiagram {
     let wasHeld: Bool
 
     /// The text appended to the message's label to show the outcome, such as ` (lost)`.
-    var suffix: String {
+    var labelSuffix: String {
       (wasHeld ? " (held, then released)" : "")
         + ([.delivered, .voteForOtherRequest].contains(outcome)
           ? "" : " (\(outcome.legendCaption))")
@@ -54,13 +54,13 @@ struct TextSequenceDiagram {
       if clusters.count > 1 {
         items.append((range.lowerBound, .heading(cluster.world.protocolName)))
       }
-      let clusterItems: [(step: Int, item: Item)] =
+      let messagesAndNotes: [(step: Int, item: Item)] =
         Self.items(of: cluster, in: range)
         + (index > 0 ? [] : notes).filter { range.contains($0.step) }.map {
           ($0.step, .note($0.text, at: nil))
         }
       // The sort is stable, so a note stays after the other items of the same step.
-      items += clusterItems.sorted { $0.step < $1.step }
+      items += messagesAndNotes.sorted { $0.step < $1.step }
     }
     items.removeAll {
       if case .note(_, let node?) = $0.item { !participants.contains(node) } else { false }

@@ -16,7 +16,7 @@ package struct CourseSite {
     }
 
     package var fileName: String { "\(name).html" }
-    var title: String { (scenario.title ?? name).escapedForXML }
+    var escapedTitle: String { (scenario.title ?? name).escapedForXML }
   }
 
   package static let indexFile: String = "index.html"
@@ -36,7 +36,7 @@ package struct CourseSite {
     let links: [String] =
       ["<a href=\"\(Self.indexFile)\">All lessons</a>"]
       + neighbours.filter { entries.indices.contains($0.index) }.map {
-        "<a href=\"\(entries[$0.index].fileName)\" title=\"\(entries[$0.index].title)\">\($0.label)</a>"
+        "<a href=\"\(entries[$0.index].fileName)\" title=\"\(entries[$0.index].escapedTitle)\">\($0.label)</a>"
       }
     return try exporter.webPage(
       ExportPlan(followingLessonOf: exporter.model, exporter.options), links: links.joined()
@@ -48,7 +48,7 @@ package struct CourseSite {
     entries.compactMap { entry in
       guard let formerFileName = RenamedDemos.formerName(for: entry.fileName) else { return nil }
       let templateValues: [String: String] = [
-        "signature": exportMarker, "file": entry.fileName, "title": entry.title,
+        "signature": exportMarker, "file": entry.fileName, "title": entry.escapedTitle,
       ]
       return (formerFileName, Template("redirect.html").filled(with: templateValues))
     }
@@ -74,7 +74,7 @@ package struct CourseSite {
         ? nil
         : "\(sections.count == 1 ? "section" : "sections") \(sections.joined(separator: ", "))",
     ]
-    return "<li><a href=\"\(entry.fileName)\">\(entry.title)</a> "
+    return "<li><a href=\"\(entry.fileName)\">\(entry.escapedTitle)</a> "
       + "<span class=\"quiet\">\(detailTexts.compactMap { $0 }.joined(separator: "; ").escapedForXML)</span></li>"
   }
 }

@@ -15,7 +15,7 @@ internal import Simulation
 struct PageData {
   private var texts: InterningTable<String> = InterningTable()
   private var lines: InterningTable<[Span]> = InterningTable()
-  private var replicaSummaries: InterningTable<ClusterSummary.Card> = InterningTable()
+  private var replicaSummaries: InterningTable<ClusterSummary.ReplicaSummary> = InterningTable()
   private var namedMessages: InterningTable<NamedMessage> = InterningTable()
   private var frames: [JSON] = []
   private var stepRanges: [JSON] = []
@@ -42,7 +42,7 @@ struct PageData {
   /// Adds the messages that the diagrams show for one exported range of steps.
   ///
   /// `branch` is the name of the history branch that contains those steps.
-  mutating func addStepRange(branch: String, _ clusters: [ClusterRecording]) {
+  mutating func addDiagramMessages(branch: String, _ clusters: [ClusterRecording]) {
     let encodedClusters: [JSON] = clusters.map { cluster in
       let messages: [(String, JSON)] = cluster.diagrams.flatMap(\.arrowHistories).map {
         ("\($0[0].arrow.id)", encodeMessage($0, in: cluster))
@@ -59,17 +59,17 @@ struct PageData {
     let clusterStates: [JSON] = zip(stepSummary.clusters, clusters).map { summary, cluster in
       .array([
         .number(cluster.shownDiagramIndex(at: step) ?? 0), internLine(summary.heading),
-        .array(summary.cards.map { internReplicaSummary($0) }),
+        .array(summary.replicaSummaries.map { internReplicaSummary($0) }),
         .array(summary.clientLines.map { internLine($0) }),
         internText(summary.violationText),
       ])
     }
     frames.append(
       .array([
-        .number(frame.exportPartIndex), .number(step),
+        .number(frame.stepRangeIndex), .number(step),
         .number(model.world.now.microseconds / 1_000),
         frame.lessonStopIndex.map(JSON.number) ?? .null, internText(stepSummary.lastEventText),
-        internText(stepSummary.waitingText),
+        internText(stepSummary.waitingForText),
         internText(frame.note), .array(clusterStates),
       ]))
   }
@@ -106,13 +106,14 @@ struct PageData {
     return namedMessages.add(namedMessage, as: .array([name, .array(fields)]))
   }
 
-  private mutating func internReplicaSummary(_ card: ClusterSummary.Card) -> JSON {
+  private mutating func internReplicaSummary(_ card: ClusterSummary.ReplicaSummary) -> JSON {
     if let existing = replicaSummaries[card] { return existing }
-    let cardSections: [JSON] = [card.statusLines, card.sequenceLines, card.logLines].map {
+    let encodedSections: [JSON] = [card.statusLines, card.sequenceProgressLines, card.logLines].map
+    {
       .array($0.map { internLine($0) })
     }
     let title: JSON = internLine([card.title])
-    return replicaSummaries.add(card, as: .array([title, .bool(card.isCrashed)] + cardSections))
+    return replicaSummaries.add(card, as: .array([title, .bool(card.isCrashed)] + encodedSections))
   }
 
   private mutating func internLine(_ spans: [Span]) -> JSON {
@@ -128,7 +129,7 @@ struct PageData {
   }
 
   private static func cssClasses(of style: Style) -> String {
-    FigureColour(style.role).name + (style.emphasis.contains(.bold) ? " bold" : "")
+    FigureColour(style.role).cssClass + (style.emphasis.contains(.bold) ? " bold" : "")
       + (style.emphasis.contains(.reverse) ? " badge" : "")
   }
 }

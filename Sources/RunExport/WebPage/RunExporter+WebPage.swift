@@ -17,9 +17,9 @@ extension RunExporter {
 
   /// Builds the web page; `links` is the markup that links to the other pages of a course.
   func webPage(_ plan: ExportPlan, links: String = "") throws(ExportError) -> Output {
-    let stopSummaries: [LessonStopSummary] = lessonPauseSummaries
+    let lessonStops: [LessonStopSummary] = lessonStopSummaries
     if plan.parts.reduce(0, { $0 + $1.steps.count }) > Self.maxWebPageFrames {
-      let frames: [Frame] = try frames(of: plan, includingStops: !stopSummaries.isEmpty)
+      let frames: [Frame] = try frames(of: plan, includingStops: !lessonStops.isEmpty)
       guard frames.count <= Self.maxWebPageFrames else {
         throw ExportError(
           tooLarge:
@@ -27,17 +27,18 @@ extension RunExporter {
           frames, limit: Self.maxWebPageFrames)
       }
     }
-    let clusters: [[ClusterRecording]] = try collectMessages(plan, keepingContext: true)
+    let recordingsByPart: [[ClusterRecording]] = try collectMessages(plan, keepingContext: true)
     var data: PageData = PageData()
     var templates: [String] = []
     for (partIndex, part) in plan.parts.enumerated() {
-      data.addStepRange(branch: model.history.branches[part.branch].name, clusters[partIndex])
+      data.addDiagramMessages(
+        branch: model.history.branches[part.branch].name, recordingsByPart[partIndex])
     }
-    for index in clusters[0].indices {
-      templates += Self.diagramTemplates(ofCluster: index, clusters.map { $0[index] })
+    for index in recordingsByPart[0].indices {
+      templates += Self.diagramTemplates(ofCluster: index, recordingsByPart.map { $0[index] })
     }
-    visitFrames(of: plan, clusters, includingStops: !stopSummaries.isEmpty) { frame, model in
-      data.add(frame, of: model, clusters[frame.exportPartIndex])
+    visitFrames(of: plan, recordingsByPart, includingStops: !lessonStops.isEmpty) { frame, model in
+      data.add(frame, of: model, recordingsByPart[frame.stepRangeIndex])
       if let lessonStopIndex = frame.lessonStopIndex,
         let screenshot = model.tabScreenshot(atStop: lessonStopIndex, size: Self.tabScreenshotSize)
       {
@@ -51,10 +52,10 @@ extension RunExporter {
       }
     }
     // Omit the lesson stops that fall outside the exported range of steps.
-    let exportedStopIndices: Set<Int> = Set(plan.parts.flatMap(\.lessonStops).map(\.index))
+    let exportedLessonStopIndices: Set<Int> = Set(plan.parts.flatMap(\.lessonStops).map(\.index))
     let json: JSON = data.json(
-      stops: stopSummaries.indices.map {
-        exportedStopIndices.contains($0) ? stopSummaries[$0].json : .null
+      stops: lessonStops.indices.map {
+        exportedLessonStopIndices.contains($0) ? lessonStops[$0].json : .null
       })
     let text: String = Template("page.html").filled(with: [
       "signature": exportMarker, "title": title.escapedForXML, "links": links,
@@ -64,8 +65,8 @@ extension RunExporter {
     return Output(
       text: text,
       summary: pluralised(data.frameCount, "step")
-        + (stopSummaries.isEmpty
-          ? "" : ", \(exportedStopIndices.count) of \(pluralised(lessonStopCount, "stop"))"))
+        + (lessonStops.isEmpty
+          ? "" : ", \(exportedLessonStopIndices.count) of \(pluralised(lessonStopCount, "stop"))"))
   }
 
   /// Returns HTML templates for one cluster's legend and space-time diagrams.
@@ -85,7 +86,7 @@ extension RunExporter {
       }
     }
     let legend: [String] = FigureLegend(of: panels.flatMap { $0 }, writer: writer).entries.map {
-      "<li><svg viewBox=\"0 0 \(FigureLegend.sampleWidth.svgText) 16\">\($0.sample)</svg>\($0.caption)</li>"
+      "<li><svg viewBox=\"0 0 \(FigureLegend.sampleWidth.svgText) 16\">\($0.sampleSVG)</svg>\($0.caption)</li>"
     }
     return ["<template id=\"legend-\(index)\">\(legend.joined())</template>"]
       + panels.enumerated().flatMap { part, panels in
@@ -98,7 +99,7 @@ extension RunExporter {
     let title: String = firstMessage == nil ? "No messages" : panel.title
     // Until a request is proposed, its sequence number and view are not known.
     var titleBeforeProposal: String = title
-    if case .sequence = panel.diagram.subject, let firstMessage,
+    if case .sequence = panel.diagram.depictedPart, let firstMessage,
       [.request, .read].contains(firstMessage.kind)
     {
       titleBeforeProposal = "Request of \(firstMessage.author)"

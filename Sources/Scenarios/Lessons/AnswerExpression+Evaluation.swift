@@ -19,7 +19,7 @@ extension AnswerExpression {
       try world.validate(condition)
       return .replicas(world.members.replicas.filter { world.holds(condition.scoped(to: $0)) })
     case .watchExpression(let watchExpression):
-      try world.check(watchExpression)
+      try world.validate(watchExpression)
       return AnswerValue(world.value(of: watchExpression))
     case .primary(let view): return .replica(world.settings(of: view).primary(of: view))
     case .sentMessageCount(let pattern): return .number(world.copiesSent(like: pattern))
@@ -65,8 +65,8 @@ extension World {
     let slot = slotSummary(of: n, at: replicaState)
     switch kind {
     case .prePrepare: return (slot.prePrepare == nil ? 0 : 1, 1)
-    case .prepare: return (slot.prepares.have, slot.prepares.need)
-    case .commit: return (slot.commits.have, slot.commits.need)
+    case .prepare: return (slot.prepareTally.have, slot.prepareTally.need)
+    case .commit: return (slot.commitTally.have, slot.commitTally.need)
     case .checkpoint:
       let tally = checkpointTally(of: n, at: replicaState).tally
       return (tally.have, tally.need)
@@ -80,7 +80,7 @@ extension World {
     throws(CommandError) -> (have: Int, need: Int)
   {
     try require(.inspection)
-    let voteKind: Message.Kind = settings.protocol.voteKind
+    let voteKind: Message.Kind = settings.protocol.commitVoteKind
     guard kind == voteKind, summary(of: replica).isLeader else {
       throw CommandError(
         "in \(protocolName) only the leader counts votes, and the votes are \(voteKind.rawValue) messages",
@@ -104,7 +104,7 @@ extension AnswerValue {
     switch value {
     case .number(let number): self = .number(number)
     case .status(let status): self = .word(status.rawValue)
-    case .milestone(let milestone): self = .word(milestone?.name ?? "not proposed")
+    case .milestone(let latestPhase): self = .word(latestPhase?.name ?? "not proposed")
     case .text(let text): self = .word(text ?? "nothing")
     }
   }

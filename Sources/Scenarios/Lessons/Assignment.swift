@@ -32,7 +32,7 @@ package struct Assignment: Hashable, Sendable {
   /// condition is found.
   package func impossibleConditionReason(in world: World) -> String? {
     // Skip the check when emulating an earlier version of this program that lacked it.
-    guard !world.settings.usesLegacy(.acceptingImpossibleConditions) else { return nil }
+    guard !world.settings.emulates(.acceptingImpossibleConditions) else { return nil }
     for condition in goals.map(\.condition) + remarks.map(\.condition) {
       do throws(CommandError) {
         try world.validate(condition)
@@ -45,7 +45,7 @@ package struct Assignment: Hashable, Sendable {
 
   /// Returns the reason why the assignment forbids a command; nil if the command is allowed.
   package func rejectionReason(for command: Command) -> String? {
-    guard command.countsTowardsLimit else { return nil }
+    guard command.countsTowardsCommandLimit else { return nil }
     if maxCommands != nil, case .each = command.baseCommand {
       return "`each` is not allowed here, because commands are counted; name one message"
     }
@@ -64,7 +64,7 @@ extension Command {
   package var keyword: String { String(baseCommand.text.prefix { $0 != " " }) }
 
   /// Whether the command counts towards a task's command limit; `step` and `run` do not.
-  package var countsTowardsLimit: Bool {
+  package var countsTowardsCommandLimit: Bool {
     switch baseCommand {
     case .step, .run, .runUntil: false
     default: true
@@ -90,7 +90,8 @@ extension Scenario {
     default: return nil
     }
     for line in lines[(index + 1)...] {
-      guard case .lesson(let lessonLine) = line.statement, lessonLine.belongsToPreviousStop else {
+      guard case .lesson(let lessonLine) = line.statement, lessonLine.belongsToPreviousLessonStop
+      else {
         break
       }
       switch lessonLine {

@@ -15,15 +15,15 @@ package struct Attempt: Sendable {
   ///
   /// For a goal that must hold throughout the run, the entry is instead the step at which the goal
   /// was first violated.
-  package private(set) var goalDecisionSteps: [Int?]
+  package private(set) var goalOutcomeSteps: [Int?]
   /// For each of the assignment's feedback messages (`remarks`), the step at which its condition
   /// first held; nil if it has not held yet.
-  package private(set) var remarkTriggerSteps: [Int?]
+  package private(set) var feedbackTriggerSteps: [Int?]
   /// The student's commands that count towards the command limit.
   package private(set) var commands: [Command] = []
   /// The first violation of the assignment's restrictions, after which no further goal can be
   /// reached.
-  package private(set) var taskViolation: TaskViolation?
+  package private(set) var restrictionViolation: RestrictionViolation?
   /// Whether the student has reached all the goals, which makes the score final.
   ///
   /// Only goals that need to become true once are counted, and there must be at least one.
@@ -35,7 +35,7 @@ package struct Attempt: Sendable {
 
   /// A breach of the assignment's restrictions: a forbidden command, too many commands or too many
   /// faulty replicas.
-  package struct TaskViolation: Hashable, Sendable {
+  package struct RestrictionViolation: Hashable, Sendable {
     package let step: Int
     package let text: String
   }
@@ -45,8 +45,8 @@ package struct Attempt: Sendable {
     self.assignment = assignment
     (startStep, lastEvaluatedStep) = (history.step, history.step)
     lastCommandTime = history.world.now
-    goalDecisionSteps = Array(repeating: nil, count: assignment.goals.count)
-    remarkTriggerSteps = Array(repeating: nil, count: assignment.remarks.count)
+    goalOutcomeSteps = Array(repeating: nil, count: assignment.goals.count)
+    feedbackTriggerSteps = Array(repeating: nil, count: assignment.remarks.count)
     _ = cursor.markAllStepsProcessed(in: history)
     evaluateConditions(in: history.world)
   }
@@ -56,10 +56,10 @@ package struct Attempt: Sendable {
   /// After a rewind or a change of branch, evaluates the attempt again from its start. Evaluates
   /// nothing if the history was rewound or branched before `startStep`.
   package mutating func updateProgress(from history: History) {
-    let lastCommonStep = cursor.markAllStepsProcessed(in: history)
-    guard history.step != lastEvaluatedStep || lastCommonStep < lastEvaluatedStep else { return }
-    guard lastCommonStep >= startStep, history.step >= startStep else { return }
-    if lastCommonStep < lastEvaluatedStep || history.step < lastEvaluatedStep {
+    let lastUnchangedStep = cursor.markAllStepsProcessed(in: history)
+    guard history.step != lastEvaluatedStep || lastUnchangedStep < lastEvaluatedStep else { return }
+    guard lastUnchangedStep >= startStep, history.step >= startStep else { return }
+    if lastUnchangedStep < lastEvaluatedStep || history.step < lastEvaluatedStep {
       // The history has switched to another branch or gone back on this one, so start again.
       var historyAtStart = history
       historyAtStart.seek(startStep)
@@ -97,10 +97,12 @@ package struct Attempt: Sendable {
   }
 
   private mutating func evaluateStep(in world: World, after action: RecordedAction?) {
-    if case .command(let command)? = action, command.countsTowardsLimit { record(command, world) }
+    if case .command(let command)? = action, command.countsTowardsCommandLimit {
+      record(command, world)
+    }
     // Reconfiguration can add an already faulty replica to the cluster. The fault limit can
     // therefore be exceeded at a step without a command.
-    if world.settings.isReconfigurable, !commands.isEmpty { checkFaults(in: world) }
+    if world.settings.isReconfigurable, !commands.isEmpty { checkFaultLimit(in: world) }
     evaluateConditions(in: world)
   }
 
@@ -108,65 +110,67 @@ package struct Attempt: Sendable {
     commands.append(command)
     lastCommandTime = world.now
     if let reason = assignment.rejectionReason(for: command) {
-      recordTaskViolation(reason, world.step)
+      recordViolation(reason, world.step)
     }
     if let limit = assignment.maxCommands, commands.count > limit {
-      recordTaskViolation(
+      recordViolation(
         "this is command \(commands.count), but the limit is \(limit)", world.step)
     }
-    checkFaults(in: world)
+    checkFaultLimit(in: world)
   }
 
-  private mutating func checkFaults(in world: World) {
+  private mutating func checkFaultLimit(in world: World) {
     guard let limit = assignment.maxFaults, case let faultCount = world.faultCount,
       faultCount > limit
     else {
       return
     }
     let replicaCountText: String = faultCount == 1 ? "1 replica is" : "\(faultCount) replicas are"
-    recordTaskViolation("\(replicaCountText) faulty, but the limit is \(limit)", world.step)
+    recordViolation("\(replicaCountText) faulty, but the limit is \(limit)", world.step)
   }
 
-  private mutating func recordTaskViolation(_ text: String, _ step: Int) {
-    if taskViolation == nil { taskViolation = TaskViolation(step: step, text: text) }
+  private mutating func recordViolation(_ text: String, _ step: Int) {
+    if restrictionViolation == nil {
+      restrictionViolation = RestrictionViolation(step: step, text: text)
+    }
   }
 
   private mutating func evaluateConditions(in world: World) {
     for (index, remark) in assignment.remarks.enumerated()
-    where remarkTriggerSteps[index] == nil && world.holds(remark.condition) {
-      remarkTriggerSteps[index] = world.step
+    where feedbackTriggerSteps[index] == nil && world.holds(remark.condition) {
+      feedbackTriggerSteps[index] = world.step
     }
     if hasReachedGoals { return }
     let isPastTimeLimit =
       world.now.microseconds - lastCommandTime.microseconds > assignment.timeLimit.microseconds
-    for (index, goal) in assignment.goals.enumerated() where goalDecisionSteps[index] == nil {
+    for (index, goal) in assignment.goals.enumerated() where goalOutcomeSteps[index] == nil {
       if goal.mustHoldThroughout {
-        if !world.holds(goal.condition) { goalDecisionSteps[index] = world.step }
-      } else if taskViolation == nil, !isPastTimeLimit, world.holds(goal.condition) {
-        goalDecisionSteps[index] = world.step
+        if !world.holds(goal.condition) { goalOutcomeSteps[index] = world.step }
+      } else if restrictionViolation == nil, !isPastTimeLimit, world.holds(goal.condition) {
+        goalOutcomeSteps[index] = world.step
       }
     }
     let goals: [LessonLine.Goal] = assignment.goals
     hasReachedGoals =
       goals.contains { !$0.mustHoldThroughout }
-      && goals.indices.allSatisfy { goals[$0].mustHoldThroughout || goalDecisionSteps[$0] != nil }
+      && goals.indices.allSatisfy { goals[$0].mustHoldThroughout || goalOutcomeSteps[$0] != nil }
   }
 }
 
 extension Attempt {
   /// Returns whether the goal at `index` is met.
-  package func isReached(_ index: Int) -> Bool {
-    guard assignment.goals[index].mustHoldThroughout else { return goalDecisionSteps[index] != nil }
+  package func isGoalMet(at index: Int) -> Bool {
+    guard assignment.goals[index].mustHoldThroughout else { return goalOutcomeSteps[index] != nil }
     // Doing nothing could keep this goal true. So if the assignment also has goals to reach, the
     // student must reach at least one.
     let goalsToReach = assignment.goals.indices.filter { !assignment.goals[$0].mustHoldThroughout }
-    return goalDecisionSteps[index] == nil && (taskViolation == nil || hasReachedGoals)
-      && (goalsToReach.isEmpty || goalsToReach.contains { goalDecisionSteps[$0] != nil })
+    return goalOutcomeSteps[index] == nil && (restrictionViolation == nil || hasReachedGoals)
+      && (goalsToReach.isEmpty || goalsToReach.contains { goalOutcomeSteps[$0] != nil })
   }
 
   /// Whether the assignment has goals and all of them are met.
   package var isSolved: Bool {
-    !assignment.goals.isEmpty && assignment.goals.indices.allSatisfy(isReached)
+    !assignment.goals.isEmpty && assignment.goals.indices.allSatisfy(isGoalMet)
   }
 
   /// Runs the simulation until the score is final or no events remain.
@@ -186,5 +190,5 @@ extension Attempt {
   }
 
   /// Whether running the simulation further can no longer change the score.
-  private var isScoreFinal: Bool { taskViolation != nil || hasReachedGoals }
+  private var isScoreFinal: Bool { restrictionViolation != nil || hasReachedGoals }
 }

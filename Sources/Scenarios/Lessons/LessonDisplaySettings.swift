@@ -25,7 +25,9 @@ package struct LessonDisplaySettings: Hashable, Sendable {
 
 extension Scenario {
   /// The indices of the lines at which the lesson stops and waits for the user.
-  package var pauseLineIndices: [Int] { lines.indices.filter { lines[$0].statement.pausesLesson } }
+  package var lessonStopLineIndices: [Int] {
+    lines.indices.filter { lines[$0].statement.isLessonStop }
+  }
 
   /// Returns the display settings in effect at the line with index `lineIndex`.
   ///
@@ -33,7 +35,7 @@ extension Scenario {
   package func displaySettings(at lineIndex: Int) -> LessonDisplaySettings {
     var display = LessonDisplaySettings()
     for (index, line) in lines.enumerated().prefix(lineIndex + 1) {
-      if index > 0, lines[index - 1].statement.pausesLesson {
+      if index > 0, lines[index - 1].statement.isLessonStop {
         display.apply(.lesson(.highlight(nil)))
       }
       display.apply(line.statement)

@@ -5,10 +5,10 @@ internal import Simulation
 /// A lesson plan for the teacher, with the lesson's narration, questions and correct answers.
 package struct LessonOutline: Sendable {
   package let scenario: Scenario
-  package let stops: [Stop]
+  package let lessonStops: [LessonStop]
 
   /// A point where the lesson waits for the user, or the lesson's closing text.
-  package struct Stop: Sendable {
+  package struct LessonStop: Sendable {
     /// The narration and caption shown at this lesson stop.
     package let text: String
     /// The presenter's notes since the previous lesson stop.
@@ -27,31 +27,31 @@ package struct LessonOutline: Sendable {
     self.scenario = scenario
     var player = ScenarioPlayer(scenario)
     try player.play()
-    var stops: [Stop] = []
+    var lessonStops: [LessonStop] = []
     var (narration, notes) = ([String](), [String]())
     for (index, line) in scenario.lines.enumerated() {
       switch line.statement {
       case .say(let text): narration.append(text)
       case .lesson(.presenterNote(let text)): notes.append(text)
-      case .stop(let text): narration.append(text ?? "")
-      case .lesson(let line) where line.pausesLesson: narration.append(line.caption ?? "")
+      case .lessonStop(let text): narration.append(text ?? "")
+      case .lesson(let line) where line.isLessonStop: narration.append(line.caption ?? "")
       default: break
       }
-      guard line.statement.pausesLesson else { continue }
+      guard line.statement.isLessonStop else { continue }
       let questionBlock = scenario.question(askedAt: index) ?? scenario.question(revealedAt: index)
-      stops.append(
-        Stop(
+      lessonStops.append(
+        LessonStop(
           text: narration.filter { !$0.isEmpty }.joined(separator: " "), notes: notes,
-          question: questionBlock?.question, solution: player.solutions[index],
+          question: questionBlock?.question, solution: player.questionSolutions[index],
           assignment: scenario.assignment(at: index)))
       (narration, notes) = ([], [])
     }
     if !narration.isEmpty || !notes.isEmpty {
-      stops.append(
-        Stop(
+      lessonStops.append(
+        LessonStop(
           text: narration.joined(separator: " "), notes: notes, question: nil, solution: nil,
           assignment: nil))
     }
-    self.stops = stops
+    self.lessonStops = lessonStops
   }
 }

@@ -7,8 +7,9 @@ extension Question {
   /// Choices such as `R1` and `R2` need no such list, because the student can type the replica's
   /// number.
   package var hasNumberedChoices: Bool {
-    let values: [String] = numbersInChoices.compactMap { $0 }
-    return !choices.isEmpty && (values.isEmpty || Set(values).count < values.count)
+    let containedNumbers: [String] = numbersInChoices.compactMap { $0 }
+    return !choices.isEmpty
+      && (containedNumbers.isEmpty || Set(containedNumbers).count < containedNumbers.count)
   }
 
   /// The choices as displayed: after a list number, as in `2) Yes`, or else in brackets, as in
@@ -124,9 +125,9 @@ extension Question {
       }
       if entries.isEmpty, text.contains("{") { return "empty" }
       return entries.map { entry in
-        let rest: Substring = entry.dropFirst(entry.hasPrefix("n") ? 1 : 0)
-        let digits: Substring = rest.prefix(while: \.isNumber)
-        return digits.isEmpty ? entry : " \(digits):\(rest[digits.endIndex...])"
+        let unprefixedEntry: Substring = entry.dropFirst(entry.hasPrefix("n") ? 1 : 0)
+        let digits: Substring = unprefixedEntry.prefix(while: \.isNumber)
+        return digits.isEmpty ? entry : " \(digits):\(unprefixedEntry[digits.endIndex...])"
       }.joined().trimmed
     case .boolean, .digest, .rule, .word: return text
     }

@@ -22,14 +22,14 @@ package struct Solution: Hashable, Sendable {
   package let value: AnswerValue?
   /// The feedback for each choice, if any.
   package let choiceFeedback: [String?]
-  package let reasons: [String]
+  package let explanationTexts: [String]
 
   package init(
     correctChoices: [Int] = [], value: AnswerValue? = nil, choiceFeedback: [String?] = [],
-    because reasons: [String] = []
+    because explanationTexts: [String] = []
   ) {
-    (self.correctChoices, self.value, self.choiceFeedback, self.reasons) = (
-      correctChoices, value, choiceFeedback, reasons
+    (self.correctChoices, self.value, self.choiceFeedback, self.explanationTexts) = (
+      correctChoices, value, choiceFeedback, explanationTexts
     )
   }
 }

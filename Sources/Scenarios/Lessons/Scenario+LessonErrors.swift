@@ -14,7 +14,7 @@ extension Scenario {
     ///
     /// Each is nil while no such block is open.
     var (questionLineIndex, assignmentLineIndex): (Int?, Int?)
-    var lastPauseIndex: Int?
+    var lastLessonStopIndex: Int?
     for (index, line) in lines.enumerated() {
       if case .lesson(let lessonStatement) = line.statement {
         switch lessonStatement {
@@ -50,28 +50,32 @@ extension Scenario {
         case .show, .focus, .bigMode, .highlight, .presenterNote: break
         }
       }
-      if !line.statement.belongsToPreviousStop, assignmentLineIndex != index {
+      if !line.statement.belongsToPreviousLessonStop, assignmentLineIndex != index {
         assignmentLineIndex = nil
       }
-      if let taskIndex = exercise?.line, index > taskIndex, !line.statement.belongsToPreviousStop {
+      if let taskLineIndex = exercise?.line, index > taskLineIndex,
+        !line.statement.belongsToPreviousLessonStop
+      {
         addError(
           index,
-          "this line never runs, because it follows the task on line \(lines[taskIndex].number)",
+          "this line never runs, because it follows the task on line \(lines[taskLineIndex].number)",
           "the task at the end of the file")
       }
-      if case .stop(nil) = line.statement, let lastPauseIndex, lastPauseIndex == index - 1 {
+      if case .lessonStop(nil) = line.statement, let lastLessonStopIndex,
+        lastLessonStopIndex == index - 1
+      {
         addError(index, "there is no command or narration between this stop and the previous one")
       }
-      if line.statement.pausesLesson { lastPauseIndex = index }
+      if line.statement.isLessonStop { lastLessonStopIndex = index }
     }
     if let questionLineIndex {
       addError(questionLineIndex, "this question is never answered", "a `reveal` line after it")
     }
-    if let lastPauseIndex,
+    if let lastLessonStopIndex,
       let nextCommandIndex = lines.indices.first(where: {
-        $0 > lastPauseIndex && isCommand(at: $0)
+        $0 > lastLessonStopIndex && isCommand(at: $0)
       }),
-      !lines[lastPauseIndex...].contains(where: {
+      !lines[lastLessonStopIndex...].contains(where: {
         if case .say = $0.statement { true } else { false }
       })
     {
@@ -84,7 +88,7 @@ extension Scenario {
 
   private func isCommand(at index: Int) -> Bool {
     switch lines[index].statement {
-    case .command, .timeCommand: true
+    case .command, .historyCommand: true
     default: false
     }
   }

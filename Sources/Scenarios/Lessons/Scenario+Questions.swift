@@ -40,9 +40,9 @@ extension Scenario {
       default: break
       }
     }
-    let kind = choices.isEmpty ? answer?.kind : nil
+    let answerKind = choices.isEmpty ? answer?.kind : nil
     return QuestionBlock(
-      question: Question(text, choices: choices.map(\.text), answerKind: kind),
+      question: Question(text, choices: choices.map(\.text), answerKind: answerKind),
       questionLineIndex: questionLineIndex,
       revealLineIndex: revealLineIndex,
       choices: choices, answer: answer, explanations: explanations)

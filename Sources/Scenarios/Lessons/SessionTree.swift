@@ -22,7 +22,7 @@ struct SessionTree {
   private(set) var position: Moment = Moment(branch: 0, step: 0)
   /// The branch and step of each lesson stop (a point where the lesson waits for the student),
   /// keyed by stop number.
-  private(set) var pausePositions: [Int: Moment] = [:]
+  private(set) var lessonStopPositions: [Int: Moment] = [:]
   private var branches: [Branch] = [Branch(parent: nil, forkStep: 0, name: "main")]
   private var indicesByName: [String: Int] = ["main": 0]
   private let clientCount: Int
@@ -35,8 +35,8 @@ struct SessionTree {
     case .command(let command):
       append(.command(command.decodedFromSession(clients: clientCount)), line: line)
     case .skipped(let command): append(.skipped(command), line: line)
-    case .reachedLessonStop(0): pausePositions = [:]
-    case .reachedLessonStop(let pauseNumber): pausePositions[pauseNumber] = position
+    case .reachedLessonStop(0): lessonStopPositions = [:]
+    case .reachedLessonStop(let stopNumber): lessonStopPositions[stopNumber] = position
     case .stateHash, .eventHash, .checksum, .header: break
     case .historyCommand(let command):
       guard apply(command, line: line) else {
@@ -99,15 +99,15 @@ struct SessionTree {
       originatingBranch(of: start)
         == originatingBranch(of: Moment(branch: position.branch, step: start.step))
     else { return nil }
-    var segments: [[SubmittedSession.StudentMove]] = []
+    var actionsPerBranch: [[SubmittedSession.StudentMove]] = []
     var (nextBranch, lastStep): (Int?, Int) = (position.branch, .max)
     while let index = nextBranch {
-      segments.append(
+      actionsPerBranch.append(
         branches[index].recordedActions.compactMap { $0.trimmed(after: start.step, upTo: lastStep) }
       )
       (nextBranch, lastStep) = (branches[index].parent, min(lastStep, branches[index].forkStep))
     }
-    return Array(segments.reversed().joined())
+    return Array(actionsPerBranch.reversed().joined())
   }
 
   /// Returns the index of the branch that stores the step at `moment`.

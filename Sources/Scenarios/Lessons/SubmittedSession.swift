@@ -50,14 +50,14 @@ package struct SubmittedSession: Sendable {
   ///
   /// - Throws: `LanguageError` if the scenario or the `session` line cannot be read.
   package init?(_ text: String, in configuration: Configuration) throws(LanguageError) {
-    guard let headingLineNumber = Self.sessionLineNumber(of: text) else { return nil }
+    guard let headerLineNumber = Self.sessionLineNumber(of: text) else { return nil }
     var lines: TextLines = TextLines(text)
     var scenarioText: String = ""
-    while lines.lineNumber < headingLineNumber, let line = lines.next() {
+    while lines.lineNumber < headerLineNumber, let line = lines.next() {
       scenarioText += line + "\n"
     }
     scenario = try Scenario(parsing: scenarioText, advice: LanguageError.suggestionProvider)
-    guard let sessionHeading = scenario.session?.header else { return nil }
+    guard let sessionHeader = scenario.session?.header else { return nil }
     var tree: SessionTree = SessionTree(clientCount: configuration.clientCount)
     let vocabulary: Vocabulary = Vocabulary(configuration)
     do throws(LanguageError) {
@@ -66,7 +66,7 @@ package struct SubmittedSession: Sendable {
         // reveal tampering because a student could recompute them.
         if line.utf8.starts(with: "check".utf8) || TextLines.isBlankOrComment(line) { continue }
         guard
-          let entry = try sessionHeading.entry(in: line, number: lines.lineNumber, vocabulary).entry
+          let entry = try sessionHeader.entry(in: line, number: lines.lineNumber, vocabulary).entry
         else {
           continue
         }
@@ -81,7 +81,7 @@ package struct SubmittedSession: Sendable {
       self.studentMoves = moves
     } else if problem == nil {
       problem = LanguageError(
-        line: headingLineNumber, column: 1,
+        line: headerLineNumber, column: 1,
         problem: "the session was saved on a branch where the task has not started; "
           + "start the exercise with Space (Enter in plain mode), solve it, and save again")
     }
@@ -89,9 +89,9 @@ package struct SubmittedSession: Sendable {
 
   private static func sessionLineNumber(of text: String) -> Int? {
     var lines: TextLines = TextLines(text)
-    var length: Int = 0
-    while length <= maxScenarioSize, let line = lines.next() {
-      length += line.utf8.count + 1
+    var bytesRead: Int = 0
+    while bytesRead <= maxScenarioSize, let line = lines.next() {
+      bytesRead += line.utf8.count + 1
       let lineBytes: String.UTF8View = TextNormalizer.normalized(line).utf8
       if lineBytes.starts(with: "session ".utf8), lineBytes.dropFirst(8).first.map(isDigit) == true
       {
@@ -105,14 +105,14 @@ package struct SubmittedSession: Sendable {
 
   /// Returns the branch and step at which the student's task began; nil if it never did.
   private func taskStart(in tree: SessionTree) -> Moment? {
-    guard let taskIndex = scenario.exercise?.line,
-      let pauseIndex = scenario.pauseLineIndices.firstIndex(of: taskIndex)
+    guard let taskLineIndex = scenario.exercise?.line,
+      let lessonStopIndex = scenario.lessonStopLineIndices.firstIndex(of: taskLineIndex)
     else {
       return nil
     }
     // If the student skipped the introduction, the session records no start for the task. Use step
     // 0, provided that the exercise has no setup commands.
-    return tree.pausePositions[pauseIndex + 1]
+    return tree.lessonStopPositions[lessonStopIndex + 1]
       ?? (scenario.commands.isEmpty ? Moment(branch: 0, step: 0) : nil)
   }
 }

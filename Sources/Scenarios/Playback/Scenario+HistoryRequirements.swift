@@ -12,7 +12,7 @@ extension Scenario {
     session != nil || !otherProtocols.isEmpty
       || statements.contains { statement in
         switch statement {
-        case .timeCommand(let command): command.needsPast
+        case .historyCommand(let command): command.needsPast
         case .lesson(.freePlay), .lesson(.task): true
         default: false
         }
@@ -24,17 +24,17 @@ extension Scenario {
   /// They are needed if the scenario asks about them, or if it could violate safety, for example
   /// with a Byzantine fault. In other runs they can be discarded, because no replica acts on a
   /// sequence number below its low watermark.
-  var needsPastRecords: Bool {
+  var needsPastMessagesAndResults: Bool {
     let settings = configuration.settings
     return !settings.rulesOff.isEmpty || !settings.cluster.hasEnoughReplicas
       || statements.contains { statement in
         switch statement {
-        case .command(let command): command.needsPastRecords
-        case .expect(let condition), .controlExpectation(let condition),
-          .timeCommand(.breakAt(let condition)):
-          condition.needsPastRecords
-        case .lesson(let line): line.needsPastRecords
-        case .timeCommand, .say, .stop: false
+        case .command(let command): command.needsPastMessagesAndResults
+        case .expect(let condition), .expectWithAllRules(let condition),
+          .historyCommand(.breakAt(let condition)):
+          condition.needsPastMessagesAndResults
+        case .lesson(let line): line.needsPastMessagesAndResults
+        case .historyCommand, .say, .lessonStop: false
         }
       }
   }
@@ -42,7 +42,7 @@ extension Scenario {
 
 extension LessonLine {
   /// Whether this line of a lesson may ask about past messages, requests or results.
-  fileprivate var needsPastRecords: Bool {
+  fileprivate var needsPastMessagesAndResults: Bool {
     switch self {
     case .answer, .choice, .answerExplanation, .highlight, .conditionalText, .targetCondition,
       .goal, .solution, .freePlay, .task:
@@ -54,10 +54,10 @@ extension LessonLine {
 }
 
 extension Command {
-  fileprivate var needsPastRecords: Bool {
+  fileprivate var needsPastMessagesAndResults: Bool {
     switch self {
-    case .runUntil(let condition, _): condition.needsPastRecords
-    case .ifAny(let command), .among(_, let command): command.needsPastRecords
+    case .runUntil(let condition, _): condition.needsPastMessagesAndResults
+    case .ifAny(let command), .among(_, let command): command.needsPastMessagesAndResults
     case .step, .run, .deliver, .drop, .duplicate, .hold, .release, .each, .request, .load, .crash,
       .restart, .fire, .spreadTimers, .delay, .jitter, .holdLink, .cut, .lose, .duplicateLink,
       .heal, .partition, .timeout:
@@ -71,7 +71,7 @@ extension Command {
 
 extension Condition {
   /// Whether the condition may ask about past messages, requests or results.
-  fileprivate var needsPastRecords: Bool {
+  fileprivate var needsPastMessagesAndResults: Bool {
     switch self {
     case .phase, .accepted, .sent, .contains(_, _, .some, _), .executed(_, .some, _): true
     case .tentative, .rolledBack: true
@@ -79,10 +79,10 @@ extension Condition {
       .notYet, .nothingNew, .acceptedRule, .measure, .contains(_, _, nil, _), .timer, .violated,
       .idle, .time:
       false
-    case .disk(let inner): inner.needsPastRecords
-    case .not(let inner), .among(_, let inner): inner.needsPastRecords
+    case .disk(let inner): inner.needsPastMessagesAndResults
+    case .not(let inner), .among(_, let inner): inner.needsPastMessagesAndResults
     case .and(let left, let right), .or(let left, let right):
-      left.needsPastRecords || right.needsPastRecords
+      left.needsPastMessagesAndResults || right.needsPastMessagesAndResults
     }
   }
 }

@@ -13,13 +13,13 @@ extension ScenarioPlayer {
     guard case .lesson(let lessonStatement) = scenario.lines[index].statement else { return }
     switch lessonStatement {
     // A highlighted item only has to exist at the next lesson stop, so defer the check until then.
-    case .highlight(_?), .show(.message(_?)): pendingHighlights.append(index)
-    case .highlight(nil): pendingHighlights = []
+    case .highlight(_?), .show(.message(_?)): uncheckedHighlightLines.append(index)
+    case .highlight(nil): uncheckedHighlightLines = []
     case .reveal:
       // Skip a `reveal` line that has no question, because `lessonErrors` reports that mistake.
       guard let question = scenario.question(revealedAt: index) else { return }
       do throws(CommandError) {
-        solutions[index] = try question.solution(in: history.world)
+        questionSolutions[index] = try question.solution(in: history.world)
         recordOutcome(index, nil)
       } catch { recordOutcome(index, error.description) }
     case .freePlay, .task: checkSolution(index)
@@ -29,7 +29,7 @@ extension ScenarioPlayer {
 
   /// Checks, at a lesson stop, that the newly highlighted items exist.
   mutating func checkHighlights() {
-    for index in pendingHighlights {
+    for index in uncheckedHighlightLines {
       switch scenario.lines[index].statement {
       case .lesson(.highlight(let target?)):
         recordOutcome(index, target.whyMissing(in: history.world))
@@ -38,7 +38,7 @@ extension ScenarioPlayer {
       default: break
       }
     }
-    pendingHighlights = []
+    uncheckedHighlightLines = []
   }
 
   private mutating func recordOutcome(
@@ -62,7 +62,7 @@ extension ScenarioPlayer {
     var historyCopy = history
     var attempt = Attempt(assignment, from: historyCopy)
     if let metGoalIndex = assignment.goals.indices.first(where: {
-      !assignment.goals[$0].mustHoldThroughout && attempt.goalDecisionSteps[$0] != nil
+      !assignment.goals[$0].mustHoldThroughout && attempt.goalOutcomeSteps[$0] != nil
     }) {
       let goalText = assignment.goals[metGoalIndex].condition.text
       return recordOutcome(index, "`\(goalText)` is already true at the start")
@@ -76,11 +76,12 @@ extension ScenarioPlayer {
     }
     attempt.updateProgress(from: historyCopy)
     attempt.runUntilScoreIsFinal(in: &historyCopy)
-    if let taskViolation = attempt.taskViolation {
+    if let brokenTaskRule = attempt.restrictionViolation {
       return recordOutcome(
-        index, "the solution breaks the rules of the task: \(taskViolation.text)")
+        index, "the solution breaks the rules of the task: \(brokenTaskRule.text)")
     }
-    guard let missedGoalIndex = assignment.goals.indices.first(where: { !attempt.isReached($0) })
+    guard
+      let missedGoalIndex = assignment.goals.indices.first(where: { !attempt.isGoalMet(at: $0) })
     else {
       return recordOutcome(index, nil)
     }

@@ -14,7 +14,7 @@ extension ScenarioPlayer {
   ) throws(LanguageError) {
     var scenarioToReplay: Scenario = scenario
     scenarioToReplay.configuration = history.world.configuration
-    if isControlRun {
+    if keepsRulesEnabled {
       // A control run repeats the session with every protocol rule enabled. Remove the `rule`
       // commands, and also the saved hashes, which may no longer match.
       scenarioToReplay.session?.lines.removeAll {
@@ -25,7 +25,7 @@ extension ScenarioPlayer {
       scenarioToReplay, plan: replayPlan, limit: history.limit)
     defer {
       history = replay.history
-      if !isControlRun { report = ReplayReport(replay, of: session, isPartial: false) }
+      if !keepsRulesEnabled { report = ReplayReport(replay, of: session, isPartial: false) }
     }
     while !replay.isFinished { try playNextLine(of: &replay, onEvents) }
   }
@@ -44,7 +44,8 @@ extension ScenarioPlayer {
     switch savedLine.entry {
     case .command(let command), .skipped(let command):
       line = Scenario.Line(savedLine.number, .command(command))
-    case .historyCommand(let command): line = Scenario.Line(savedLine.number, .timeCommand(command))
+    case .historyCommand(let command):
+      line = Scenario.Line(savedLine.number, .historyCommand(command))
     case .stateHash, .eventHash:
       let problem: String = failure?.text(in: replay) ?? "the replay differs from the saved run"
       outcomes.append(
@@ -99,8 +100,8 @@ extension ScenarioPlayer {
     throws(LanguageError)
   {
     let text = line.statement.text
-    guard isControlRun else {
-      if hasMissedStopCondition {
+    guard keepsRulesEnabled else {
+      if hasFailedRunUntilCommand {
         // An earlier `run until` failed, which probably caused this rejection. Record it as one
         // more failure.
         outcomes.append(Outcome(line: line.number, text: text, failure: rejection.description))

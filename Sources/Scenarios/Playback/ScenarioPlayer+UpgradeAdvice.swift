@@ -29,7 +29,8 @@ extension ScenarioPlayer {
       + (scenario.configuration.settings.isSupportedByFirstRelease ? editsForOldestRelease : [])
     for case let edit? in edits {
       var player: ScenarioPlayer = ScenarioPlayer(
-        edit.scenario, isControlRun: isControlRun, limit: history.limit, keepingPast: false)
+        edit.scenario, keepsRulesEnabled: keepsRulesEnabled, limit: history.limit,
+        keepingPast: false)
       if (try? player.play()) != nil, player.passed {
         return [
           "the scenario may have been written for an earlier release; it passes with this change:"

@@ -17,21 +17,21 @@ package struct ScenarioPlayer: Sendable {
   /// The correct answers to the lesson's questions played so far.
   ///
   /// Each key is the index of the question's `reveal` statement in `scenario.lines`.
-  package internal(set) var solutions: [Int: Solution] = [:]
+  package internal(set) var questionSolutions: [Int: Solution] = [:]
   /// The indices of the `highlight` and `show message` lines that still need checking.
   ///
   /// The item that such a line refers to must exist by the time the lesson next waits for the user.
-  var pendingHighlights: [Int] = []
+  var uncheckedHighlightLines: [Int] = []
   /// Whether the player ignores the scenario's instructions to disable protocol rules.
   ///
   /// Such a run is the control in an experiment: it shows how the unmodified protocol behaves.
-  package let isControlRun: Bool
+  package let keepsRulesEnabled: Bool
   /// The commands that the player skipped because the simulation rejected them.
   ///
   /// The player skips commands only if `keepsRulesEnabled` is true.
   package internal(set) var skippedCommands: [Outcome] = []
   /// Whether an earlier `run until` command failed to reach its condition.
-  var hasMissedStopCondition = false
+  var hasFailedRunUntilCommand = false
   /// The replay options, used if the scenario file contains a recorded session.
   let replayPlan: SessionReplay.Plan
   package internal(set) var report: ReplayReport = ReplayReport()
@@ -65,20 +65,20 @@ package struct ScenarioPlayer: Sendable {
   /// Set `keepsPast` to false to save memory. Unless the scenario needs its past steps, the player
   /// then discards them and ignores the step limit.
   package init(
-    _ scenario: Scenario, isControlRun: Bool = false, limit: Int = History.defaultLimit,
+    _ scenario: Scenario, keepsRulesEnabled: Bool = false, limit: Int = History.defaultLimit,
     keepingPast keepsPast: Bool = true
   ) {
     self.scenario = scenario
-    self.isControlRun = isControlRun
+    self.keepsRulesEnabled = keepsRulesEnabled
     var configuration = scenario.configuration
-    if isControlRun {
+    if keepsRulesEnabled {
       configuration.settings.rulesOff = Settings(of: configuration.settings.protocol).rulesOff
       if !configuration.settings.cluster.hasEnoughReplicas {
         configuration.settings.cluster = .four
       }
     }
     replayPlan =
-      isControlRun ? SessionReplay.Plan() : SessionLoader.plan(for: scenario, limit: limit)
+      keepsRulesEnabled ? SessionReplay.Plan() : SessionLoader.plan(for: scenario, limit: limit)
     replayPlan.apply(to: &configuration.settings)
     comparedSimulations = scenario.otherProtocols.map {
       MirroredSimulation(of: $0, beside: configuration)
@@ -88,7 +88,8 @@ package struct ScenarioPlayer: Sendable {
     } else {
       history = History(
         withoutPast: configuration,
-        observing: scenario.needsPastRecords ? .everything : .everything.subtracting(.fullHistory))
+        observing: scenario.needsPastMessagesAndResults
+          ? .everything : .everything.subtracting(.fullHistory))
     }
   }
 
@@ -106,21 +107,21 @@ package struct ScenarioPlayer: Sendable {
   ) throws(LanguageError) {
     if let session = scenario.session { return try play(session, onEvents) }
     for (index, line) in scenario.lines.enumerated() {
-      if line.statement.pausesLesson, !isControlRun { checkHighlights() }
+      if line.statement.isLessonStop, !keepsRulesEnabled { checkHighlights() }
       switch line.statement {
-      case .say, .stop: onEvents(line, [])
+      case .say, .lessonStop: onEvents(line, [])
       case .lesson:
-        if !isControlRun { checkLessonLine(index) }
+        if !keepsRulesEnabled { checkLessonLine(index) }
         onEvents(line, [])
       case .expect(let condition):
-        check(condition, line, unless: isControlRun)
+        check(condition, line, unless: keepsRulesEnabled)
         onEvents(line, [])
-      case .controlExpectation(let condition):
-        check(condition, line, unless: !isControlRun)
+      case .expectWithAllRules(let condition):
+        check(condition, line, unless: !keepsRulesEnabled)
         onEvents(line, [])
-      case .timeCommand(let command): try play(command, line, onEvents)
-      case .command(.rule) where isControlRun: onEvents(line, [])
-      case .command(let command) where isControlRun: playInControlRun(command, line, onEvents)
+      case .historyCommand(let command): try play(command, line, onEvents)
+      case .command(.rule) where keepsRulesEnabled: onEvents(line, [])
+      case .command(let command) where keepsRulesEnabled: performOrSkip(command, line, onEvents)
       case .command(.runUntil(let condition, let limit)):
         do throws(CommandError) {
           try history.perform(.runUntil(condition, within: limit)) { onEvents(line, $0) }
@@ -130,7 +131,7 @@ package struct ScenarioPlayer: Sendable {
             Outcome(
               line: line.number, text: line.statement.text, failure: error.description,
               because: failureReasons(condition)))
-          hasMissedStopCondition = true
+          hasFailedRunUntilCommand = true
         }
       case .command(let command):
         do throws(CommandError) {
@@ -150,7 +151,7 @@ package struct ScenarioPlayer: Sendable {
   ///
   /// A scenario written for a weakened protocol may refer to messages that the unmodified protocol
   /// never sends.
-  private mutating func playInControlRun(
+  private mutating func performOrSkip(
     _ command: Command, _ line: Scenario.Line, _ onEvents: (Scenario.Line, [TraceEvent]) -> Void
   ) {
     do throws(CommandError) {
@@ -165,7 +166,7 @@ package struct ScenarioPlayer: Sendable {
   private mutating func check(
     _ condition: Condition, _ line: Scenario.Line, unless isSkipped: Bool
   ) {
-    if isSkipped, isControlRun { return }
+    if isSkipped, keepsRulesEnabled { return }
     do throws(CommandError) {
       // A normal run validates even the conditions that it skips, so that mistakes in them are
       // reported.
@@ -176,7 +177,7 @@ package struct ScenarioPlayer: Sendable {
           line: line.number, text: line.statement.text,
           failure: history.world.meets(expectation: condition)
             ? nil
-            : "not true at step \(history.step), \(EventFormatter.seconds(history.world.now))",
+            : "not true at step \(history.step), \(EventFormatter.secondsText(history.world.now))",
           because: failureReasons(condition)))
       for index in comparedSimulations.indices { check(condition, line, in: index) }
     } catch {
@@ -199,6 +200,6 @@ package struct ScenarioPlayer: Sendable {
       Outcome(
         line: line.number, text: line.statement.text,
         failure: "not true in the \(comparedSimulations[index].protocol.name) cluster at "
-          + "\(EventFormatter.seconds(world.now))"))
+          + "\(EventFormatter.secondsText(world.now))"))
   }
 }

@@ -71,7 +71,7 @@ extension SessionReplay.Failure {
       "the replay is at step \(replay.history.step), but the saved run was at step \(savedStep)"
     case .hashMismatch(let difference): difference.text
     case .unknownLessonStop(let lessonStopNumber):
-      "the scenario has no stop \(lessonStopNumber); its last is stop \(replay.lessonPauseCount)"
+      "the scenario has no stop \(lessonStopNumber); its last is stop \(replay.lessonStopCount)"
     }
   }
 }

@@ -21,7 +21,7 @@ package struct SessionReader: Sendable {
     package internal(set) var history: History
     /// The lesson stops (points where a lesson waits for the student) that the saved session
     /// reached.
-    package internal(set) var reachedStops: [ReachedLessonStop] = []
+    package internal(set) var reachedLessonStops: [ReachedLessonStop] = []
     /// The number of session lines that were replayed.
     package internal(set) var replayedLineCount = 0
     /// Whether the text had comments, which are lost if the session is saved again.
@@ -94,7 +94,7 @@ package struct SessionReader: Sendable {
     guard let loader else { return result }
     result.scenario = loader.scenario
     result.scenario.configuration = result.history.world.configuration
-    result.reachedStops = loader.replay.reachedLessonStops
+    result.reachedLessonStops = loader.replay.reachedLessonStops
     result.replayedLineCount = loader.replay.startedLineCount
     result.report = loader.report
     if let ignoredLine = loader.scenario.session?.ignoredLastLine {
@@ -117,7 +117,7 @@ package struct SessionReader: Sendable {
         parser.scenario, limit: stepLimit, isPartialFile: isPartial, playedBy: nodeType)
     }
     do throws(SessionProblem) {
-      if try loader?.proceed(for: &steps) == false { return false }
+      if try loader?.continueLoading(for: &steps) == false { return false }
     } catch {
       // The failed line may have partly run, so start again and replay only the lines that are
       // known to load.

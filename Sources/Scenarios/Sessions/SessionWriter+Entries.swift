@@ -44,12 +44,12 @@ extension SessionWriter {
 
   /// Writes a `name` command for each branch that has been renamed since it was last written.
   mutating func writeBranchNames(_ history: History) {
-    var indicesToRename = branches.indices.filter { branches[$0].name != history.branches[$0].name }
-    while let firstPendingIndex = indicesToRename.first {
-      if let nextRenamePosition = indicesToRename.firstIndex(where: {
+    var renameQueue = branches.indices.filter { branches[$0].name != history.branches[$0].name }
+    while let firstPendingIndex = renameQueue.first {
+      if let positionInQueue = renameQueue.firstIndex(where: {
         isNameAvailable(history.branches[$0].name, for: $0)
       }) {
-        let index = indicesToRename.remove(at: nextRenamePosition)
+        let index = renameQueue.remove(at: positionInQueue)
         rename(index, to: history.branches[index].name)
       } else {
         // The renames form a cycle, so give one branch a temporary name to break the cycle.
@@ -142,7 +142,7 @@ extension SessionWriter {
     branches[index].notes = newNotes
   }
 
-  mutating func writeLessonPauses(_ newStops: [LessonStop]) {
+  mutating func writeLessonStops(_ newStops: [LessonStop]) {
     var writtenCount = writtenLessonStops.count
     if !newStops.starts(with: writtenLessonStops) {
       lines.append(Session.Entry.reachedLessonStop(0).text)

@@ -6,11 +6,11 @@ package import Simulation
 package struct ReachedLessonStop: Hashable, Sendable {
   /// The number of this stop within the lesson, counted from 1.
   package let number: Int
-  package let moment: Moment
+  package let historyPosition: Moment
 
-  package init(_ number: Int, _ moment: Moment) {
+  package init(_ number: Int, _ historyPosition: Moment) {
     self.number = number
-    self.moment = moment
+    self.historyPosition = historyPosition
   }
 }
 
@@ -58,7 +58,7 @@ package struct SessionWriter: Sendable {
   /// A header with the current program version, to be written before the next lines.
   ///
   /// It is set only when appending to a file from a different version of the simulator.
-  private var pendingHeading: Session.Header?
+  private var pendingHeader: Session.Header?
 
   /// Creates a writer for a new session, with nothing written yet.
   package init() {}
@@ -71,7 +71,7 @@ package struct SessionWriter: Sendable {
   ) {
     checksum = session.checksum
     if session.lastHeader.recordedEngineRevision != engineRevision {
-      pendingHeading = Session.Header(programVersion: program, protocol: session.header.protocol)
+      pendingHeader = Session.Header(programVersion: program, protocol: session.header.protocol)
     }
     branches = history.branches.map { branch in
       WrittenBranch(
@@ -91,21 +91,21 @@ package struct SessionWriter: Sendable {
     writeBranchNames(history)
     for index in history.branches.indices { writeActions(of: index, history) }
     for index in history.branches.indices { writeNotes(of: index, history) }
-    writeLessonPauses(Self.lessonStops(reached, history))
+    writeLessonStops(Self.lessonStops(reached, history))
     writeListChanges(
       \.breakpoints, now: history.breakpoints, TimeCommand.breakAt, TimeCommand.breakOff)
     writeListChanges(
       \.watchExpressions, now: history.watchExpressions, TimeCommand.watch, TimeCommand.watchOff)
     moveCursor(to: Self.currentCursor(history))
     if lines.isEmpty { return [] }
-    if let pendingHeading { lines.insert(pendingHeading.text, at: 0) }
-    pendingHeading = nil
+    if let pendingHeader { lines.insert(pendingHeader.text, at: 0) }
+    pendingHeader = nil
     return withChecksum(lines)
   }
 
   private mutating func withChecksum(_ lines: [String]) -> [String] {
     for line in lines { checksum.add(line) }
-    return lines + [Session.Entry.checksum(checksum.finish()).text]
+    return lines + [Session.Entry.checksum(checksum.finishBlock()).text]
   }
 
   /// Returns the text of a complete session file: the scenario, followed by the recorded history.
@@ -121,9 +121,9 @@ package struct SessionWriter: Sendable {
   /// and a checksum of both.
   package mutating func fileHeader(_ scenario: Scenario, program: String) -> String {
     var scenario = scenario
-    let heading: Session.Header = Session.Header(
+    let header: Session.Header = Session.Header(
       programVersion: program, protocol: scenario.configuration.settings.protocol)
-    scenario.session = Session(header: heading, headerLineNumber: 0)
+    scenario.session = Session(header: header, headerLineNumber: 0)
     return withChecksum(Array(TextLines(scenario.text))).map { $0 + "\n" }.joined()
   }
 
@@ -139,7 +139,7 @@ package struct SessionWriter: Sendable {
     -> [LessonStop]
   {
     reachedStops.compactMap { lessonStop in
-      let moment = lessonStop.moment
+      let moment = lessonStop.historyPosition
       guard history.branches.indices.contains(moment.branch),
         (0...history.branches[moment.branch].end).contains(moment.step)
       else { return nil }

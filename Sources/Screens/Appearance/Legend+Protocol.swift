@@ -78,7 +78,7 @@ extension LegendDrawing {
 
   private var voteEntries: [(mark: Span, meaning: String)] {
     guard settings.protocol.hasCertificates else {
-      let voteMessagesText: String = "\(settings.protocol.voteKind.rawValue) messages"
+      let voteMessagesText: String = "\(settings.protocol.commitVoteKind.rawValue) messages"
       return [
         (
           Span.symbol(word: "1/2"),

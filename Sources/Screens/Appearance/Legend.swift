@@ -12,15 +12,15 @@ struct LegendDrawing: Drawing {
 
   var legend: [LegendSection] {
     Tab.allCases.flatMap { $0.definition.legend(scene) } + [
-      LegendSection(title: "Symbols in lists and bars", lines: listSymbolEntries),
-      LegendSection(title: "Symbols on the timeline bar", lines: timelineSymbolEntries),
+      LegendSection(title: "Symbols in lists and bars", lines: listAndBarEntries),
+      LegendSection(title: "Symbols on the timeline bar", lines: timelineEntries),
       LegendSection(title: "Letters for message types", lines: messageKindEntries),
       LegendSection(title: "Letters and numbers", lines: notationEntries),
       LegendSection(title: "Symbols in the branch comparison", lines: comparisonEntries),
     ]
   }
 
-  private var listSymbolEntries: [(mark: Span, meaning: String)] {
+  private var listAndBarEntries: [(mark: Span, meaning: String)] {
     [
       (Span.symbol(glyphs.arrowRight, Style(.focus)), "the selected row"),
       (
@@ -37,16 +37,16 @@ struct LegendDrawing: Drawing {
     ]
   }
 
-  private var timelineSymbolEntries: [(mark: Span, meaning: String)] {
-    let marks: [(TimelineMark, String)] = [
-      (.currentStep, "the current step"), (.view(1), "view 1 starts"),
+  private var timelineEntries: [(mark: Span, meaning: String)] {
+    let symbolMeanings: [(TimelineMark, String)] = [
+      (.currentStep, "the current step"), (.viewEntered(1), "view 1 starts"),
       (.viewChange, "a view change is in progress"),
       (.fault, "a fault is injected or repaired"),
       (.checkpoint, "a stable checkpoint"), (.note, "a note"),
       (.violation, "an invariant is violated"),
       (.fork, "another branch starts"),
     ]
-    return marks.map { (TimelineRowDrawing(scene: scene).span($0.0), $0.1) }
+    return symbolMeanings.map { (TimelineRowDrawing(scene: scene).styledSymbol($0.0), $0.1) }
   }
 }
 

@@ -62,10 +62,11 @@ extension Scene {
       case .newView(let newView): (newView.prePrepares.map(\.digest), "{")
       default: (message.requestDigest.map { [$0] } ?? [], " ")
       }
-    let start: String.Index? =
+    let colouringStartIndex: String.Index? =
       separator == " " ? span.text.firstIndex(of: " ") : span.text.lastIndex(of: separator)
-    guard let start, !digests.isEmpty else { return [span] }
-    return [Span(String(span.text[..<start]), span.style)]
-      + colouringRequestLabels(digests, in: Span(String(span.text[start...]), span.style))
+    guard let colouringStartIndex, !digests.isEmpty else { return [span] }
+    return [Span(String(span.text[..<colouringStartIndex]), span.style)]
+      + colouringRequestLabels(
+        digests, in: Span(String(span.text[colouringStartIndex...]), span.style))
   }
 }

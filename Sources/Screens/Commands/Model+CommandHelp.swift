@@ -37,7 +37,7 @@ extension Model {
     }
     guard let guide else { return nil }
     let bindings: [KeyBinding] = keys.table.filter {
-      $0.group.tab == nil && ($0.command ?? $0.hint).split(separator: " ")[0] == guide.name
+      $0.group.tab == nil && ($0.command ?? $0.shortTitle).split(separator: " ")[0] == guide.name
     }
     return (guide.name == firstWord ? [] : ["`\(topic)` is done with `\(guide.name)`"])
       + guide.lines(in: promptContext) + keyBindingHelpLines(bindings.prefix(1))
@@ -56,7 +56,7 @@ extension Model {
       separator: "-")
     return keys.table.first { binding in
       binding.action != .openCommandPrompt && (binding.group.tab ?? tab) == tab
-        && (binding.name == name || Tab.lowercasedAndHyphenated(binding.hint) == name)
+        && (binding.name == name || Tab.lowercasedAndHyphenated(binding.shortTitle) == name)
     }
   }
 

@@ -16,7 +16,7 @@ extension Model {
       if let binding = bindingWithoutCommand(line), binding.action != .continueOrPause {
         return perform(binding, typed: line)
       }
-      return executeInformalLine(line, rejectedWith: error)
+      return executeWithLenientParsing(line, rejectedWith: error)
     }
   }
 
@@ -26,8 +26,8 @@ extension Model {
   /// another command.
   private mutating func perform(_ binding: KeyBinding, typed line: String) -> UpdateEffect {
     let effect: UpdateEffect = closePromptAndPerform(binding.action)
-    if let alternativeHint = Self.hintsForAmbiguousNames[line.lowercased().filter(\.isLetter)] {
-      notice = Notice(alternativeHint + (notice.map { "; " + $0.text } ?? ""))
+    if let commandSuggestion = Self.hintsForAmbiguousNames[line.lowercased().filter(\.isLetter)] {
+      notice = Notice(commandSuggestion + (notice.map { "; " + $0.text } ?? ""))
     }
     return effect
   }
@@ -38,7 +38,9 @@ extension Model {
   ]
 
   /// Tries to interpret and execute a line that the strict command parser rejected.
-  private mutating func executeInformalLine(_ line: String, rejectedWith rejection: LanguageError)
+  private mutating func executeWithLenientParsing(
+    _ line: String, rejectedWith rejection: LanguageError
+  )
     -> UpdateEffect
   {
     if isAnswerWithoutKeyword(line) { return execute(line: "answer \(line)") }
@@ -121,7 +123,7 @@ extension Model {
     switch statement {
     case .command(let command):
       begin(typed: PendingWork(command, in: history))
-    case .expect(let condition), .controlExpectation(let condition):
+    case .expect(let condition), .expectWithAllRules(let condition):
       overlay = nil
       do throws(CommandError) {
         try world.validate(condition)
@@ -132,10 +134,10 @@ extension Model {
       } catch {
         showError(error.description)
       }
-    case .timeCommand(let command):
+    case .historyCommand(let command):
       begin(typed: PendingWork(command, in: history))
-    case .stop(nil): return execute(ScreenCommand.simple(.pause))
-    case .say, .stop:
+    case .lessonStop(nil): return execute(ScreenCommand.withoutArguments(.pause))
+    case .say, .lessonStop:
       prompt.rejectionReason =
         "say and stop can only be used in a lesson file; try `note \"Look here.\"`"
     case .lesson(.show(let tabSelection)): switchTab(to: tabSelection)
@@ -198,7 +200,7 @@ extension Model {
   mutating func execute(_ command: ScreenCommand) -> UpdateEffect {
     switch command {
     case .help(let topic): return showHelp(on: topic)
-    case .simple(let simpleCommand): return execute(simpleCommand)
+    case .withoutArguments(let simpleCommand): return execute(simpleCommand)
     case .state(let replica):
       select(replica)
       return perform(.showReplicaState)
@@ -210,7 +212,7 @@ extension Model {
       (preferences.theme, preferences.themeFollowsTerminal) = (
         Themes.named(name) ?? preferences.theme, false
       )
-    case .pace(let speedLabel):
+    case .setSpeed(let speedLabel):
       preferences.speed = Speed.allCases.first { $0.label == speedLabel } ?? preferences.speed
     case .setOption(.ascii, let isOn): preferences.glyphs = isOn ? .ascii : .unicode
     case .setOption(.motion, let isOn): preferences.showsAnimations = isOn

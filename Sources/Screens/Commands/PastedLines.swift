@@ -3,7 +3,7 @@ internal import Language
 
 /// Lines pasted at the `:` prompt; each runs as if it had been typed.
 struct PastedLines: Hashable, Sendable {
-  let count: Int
+  let totalLineCount: Int
   /// The number of lines that have been submitted to the prompt so far.
   fileprivate(set) var submittedLineCount = 0
   fileprivate var remainingLines: ArraySlice<String>
@@ -14,7 +14,7 @@ struct PastedLines: Hashable, Sendable {
       TextLines(text).filter { !TextLines.isBlankOrComment($0) }.map {
         TextNormalizer.normalized($0).trimmed
       }[...]
-    count = remainingLines.count
+    totalLineCount = remainingLines.count
   }
 }
 
@@ -34,7 +34,7 @@ extension Model {
       return .none
     }
     let lines = PastedLines(prompt.text + text)
-    guard lines.count > 0 else { return .none }
+    guard lines.totalLineCount > 0 else { return .none }
     (workQueue.pastedLines, workQueue.completedStepCount, notice) = (lines, 0, nil)
     return workQueue.runsWorkInSlices ? .none : runPastedLines()
   }
@@ -44,7 +44,7 @@ extension Model {
   /// Stops early if a line fails, starts a long operation, or returns an effect such as quitting.
   /// If `workQueue.runsWorkInSlices` is set, each call runs at most one line.
   mutating func runPastedLines() -> UpdateEffect {
-    while workQueue.work == nil, workQueue.search == nil, var lines = workQueue.pastedLines {
+    while workQueue.currentWork == nil, workQueue.search == nil, var lines = workQueue.pastedLines {
       if lines.submittedLineCount > 0, let problem = lastLineProblem {
         reportPasteFailure(problem, at: lines)
         return .none
@@ -53,7 +53,7 @@ extension Model {
         workQueue.pastedLines = nil
         let lastResult = notice.map { " (last result: \($0.text))" } ?? ""
         if overlay == nil || isPromptOpen { overlay = nil }
-        notice = Notice("ran \(pluralised(lines.count, "pasted line"))\(lastResult)")
+        notice = Notice("ran \(pluralised(lines.totalLineCount, "pasted line"))\(lastResult)")
         return .none
       }
       lines.submittedLineCount += 1
@@ -91,9 +91,9 @@ extension Model {
     overlay = .prompt
     if prompt.error == nil { prompt.rejectionReason = message }
     let skippedCount = lines.remainingLines.count
-    guard lines.count > 1 else { return }
+    guard lines.totalLineCount > 1 else { return }
     prompt.pasteFailureNote =
-      "ran \(lines.submittedLineCount - 1) of \(lines.count) pasted lines before this one failed"
+      "ran \(lines.submittedLineCount - 1) of \(lines.totalLineCount) pasted lines before this one failed"
       + (skippedCount == 0 ? "" : "; skipped the remaining \(skippedCount)")
   }
 
@@ -103,7 +103,7 @@ extension Model {
     workQueue.pastedLines = nil
     if !lines.remainingLines.isEmpty {
       notice = Notice(
-        "\(notice?.text ?? "stopped") (skipped \(lines.remainingLines.count) of \(lines.count) pasted lines)"
+        "\(notice?.text ?? "stopped") (skipped \(lines.remainingLines.count) of \(lines.totalLineCount) pasted lines)"
       )
     }
   }

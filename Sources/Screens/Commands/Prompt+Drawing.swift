@@ -31,8 +31,8 @@ struct PromptDrawing: Drawing {
     let hasTwoColumns = !keyBindingItems.isEmpty && !completionItems.isEmpty
     let (left, right) = listRegion.split(
       left: hasTwoColumns ? listRegion.columns / 2 : listRegion.columns)
-    drawChoices(&buffer, left, keyBindingItems, isFullWidth: !hasTwoColumns)
-    drawChoices(
+    drawSuggestions(&buffer, left, keyBindingItems, isFullWidth: !hasTwoColumns)
+    drawSuggestions(
       &buffer, hasTwoColumns ? right : listRegion, completionItems, isFullWidth: !hasTwoColumns)
     for (row, line) in messageLines.enumerated() {
       buffer.put(line, at: Position(x: innerRegion.x + 1, y: innerRegion.y + listRowCount + row))
@@ -49,44 +49,48 @@ struct PromptDrawing: Drawing {
   }
 
   /// Draws one column of the prompt's suggestions, scrolled so that the selected one is visible.
-  private func drawChoices(
-    _ buffer: inout CellBuffer, _ region: Region, _ choices: ArraySlice<PaletteItem>,
+  private func drawSuggestions(
+    _ buffer: inout CellBuffer, _ region: Region, _ suggestions: ArraySlice<PaletteItem>,
     isFullWidth: Bool
   ) {
-    let selectedIndex = prompt.selectedIndex.flatMap { choices.indices.contains($0) ? $0 : nil }
-    let minScrollOffset = selectedIndex.map { $0 - region.rows + 1 } ?? choices.startIndex
+    let selectedIndex = prompt.selectedIndex.flatMap { suggestions.indices.contains($0) ? $0 : nil }
+    let minScrollOffset = selectedIndex.map { $0 - region.rows + 1 } ?? suggestions.startIndex
     let firstVisibleIndex = min(
-      max(choices.startIndex, minScrollOffset), max(choices.endIndex - region.rows, 0))
-    let visibleChoices = choices.dropFirst(max(firstVisibleIndex - choices.startIndex, 0)).prefix(
+      max(suggestions.startIndex, minScrollOffset), max(suggestions.endIndex - region.rows, 0))
+    let visibleSuggestions = suggestions.dropFirst(
+      max(firstVisibleIndex - suggestions.startIndex, 0)
+    ).prefix(
       region.rows)
-    let wordWidth = min(visibleChoices.map { suggestionName($0).columns }.max() ?? 0, 30)
-    for (row, index) in visibleChoices.indices.enumerated() {
+    let nameWidth = min(visibleSuggestions.map { suggestionName($0).columns }.max() ?? 0, 30)
+    for (row, index) in visibleSuggestions.indices.enumerated() {
       buffer.put(
-        suggestionLine(visibleChoices[index], wordWidth, isFullWidth: isFullWidth),
+        suggestionLine(visibleSuggestions[index], nameWidth, isFullWidth: isFullWidth),
         at: Position(x: region.x, y: region.y + row), maxWidth: region.columns - 1,
         ellipsis: glyphs.ellipsis)
       if index == selectedIndex {
         scene.highlightSelectedRow(&buffer, region.row(row).inset(right: 1))
       }
     }
-    if visibleChoices.endIndex < choices.endIndex, let last = visibleChoices.indices.last,
+    if visibleSuggestions.endIndex < suggestions.endIndex,
+      let lastVisibleIndex = visibleSuggestions.indices.last,
       region.columns > 2
     {
-      let y = region.y + last - visibleChoices.startIndex
+      let y = region.y + lastVisibleIndex - visibleSuggestions.startIndex
       buffer.put([Span(text(glyphs.arrowDown), .muted)], endingAt: region.endX, y: y)
     }
   }
 
-  private func suggestionName(_ choice: PaletteItem) -> String {
-    switch choice {
-    case .key(let binding): binding.hint
+  private func suggestionName(_ suggestion: PaletteItem) -> String {
+    switch suggestion {
+    case .key(let binding): binding.shortTitle
     case .completion(let completion): completion.text
     }
   }
 
-  private func suggestionLine(_ choice: PaletteItem, _ width: Int, isFullWidth: Bool) -> [Span] {
-    let name = Span(suggestionName(choice).leftAligned(width), Style(.key))
-    switch choice {
+  private func suggestionLine(_ suggestion: PaletteItem, _ width: Int, isFullWidth: Bool) -> [Span]
+  {
+    let name = Span(suggestionName(suggestion).leftAligned(width), Style(.key))
+    switch suggestion {
     case .completion(let completion):
       return [name, Span("  " + scene.asciiIfNeeded(completion.explanation))]
     case .key(let binding):

@@ -102,15 +102,15 @@ extension Model {
       $0.action != .openCommandPrompt && $0.action != .close && ($0.group.tab ?? tab) == tab
     }
     if typedText.isEmpty { return bindings }
-    let hintMatches = bindings.filter { $0.hint.lowercased().hasPrefix(typedText) }
+    let labelMatches = bindings.filter { $0.shortTitle.lowercased().hasPrefix(typedText) }
     let otherMatches = bindings.filter { binding in
-      !hintMatches.contains(binding)
+      !labelMatches.contains(binding)
         && (binding.command?.hasPrefix(typedText) == true
           || binding.helpText.split(separator: " ").contains {
             $0.lowercased().hasPrefix(typedText)
           })
     }
-    return hintMatches + otherMatches
+    return labelMatches + otherMatches
   }
 
   /// Returns the command equivalent to a key binding, or nil if there is none.
@@ -179,7 +179,8 @@ extension Model {
     case .completion(let completion): complete(with: completion)
     case .key(let binding):
       guard let command = command(of: binding) else {
-        prompt.rejectionReason = "\(binding.hint) has no command form; press Enter or use its key"
+        prompt.rejectionReason =
+          "\(binding.shortTitle) has no command form; press Enter or use its key"
         return
       }
       prompt.replace(with: command)
@@ -240,6 +241,8 @@ extension Model {
   /// Looks up a key binding by its label, among the bindings that have no equivalent command.
   func bindingWithoutCommand(_ typedText: String) -> KeyBinding? {
     let word = typedText.trimmed.lowercased()
-    return matchingKeyBindings.first { $0.hint.lowercased() == word && command(of: $0) == nil }
+    return matchingKeyBindings.first {
+      $0.shortTitle.lowercased() == word && command(of: $0) == nil
+    }
   }
 }

@@ -50,6 +50,6 @@ struct UndoLog: Sendable {
   }
 
   private static func branchID(at step: Int, in history: History) -> Int {
-    history.branches[history.owner(of: step)].id
+    history.branches[history.indexOfBranch(storing: step)].id
   }
 }

@@ -26,7 +26,7 @@ package func parts(of model: Model, _ size: Size) -> [ScreenPart] {
   let model: Model = model.resized(to: size)
   guard model.display.meetsMinimumSize else { return [] }
   let selection: SelectedItem = model.selection
-  let scene: Scene = Scene(model, highlightsReplica: selection == .replica(model.replica))
+  let scene: Scene = Scene(model, highlightsSelectedReplica: selection == .replica(model.replica))
   // On the Compare tab, `displayedScene` may be the simulation of another protocol. The lesson text
   // and the timeline always use `scene`, the main simulation.
   let compareTab: CompareTab? = model.tabs[model.tab] as? CompareTab
@@ -42,13 +42,13 @@ package func parts(of model: Model, _ size: Size) -> [ScreenPart] {
     )
     .screenPart(
       screen.header),
-    TabBarDrawing(scene: scene).part(screen.tabBar, named: "pages"),
-    TimelineRowDrawing(scene: scene).part(screen.timeline, named: "timeline"),
-    footer.part(screen.footer, named: "footer"),
+    TabBarDrawing(scene: scene).screenPart(screen.tabBar, named: "pages"),
+    TimelineRowDrawing(scene: scene).screenPart(screen.timeline, named: "timeline"),
+    footer.screenPart(screen.footer, named: "footer"),
   ]
   let commentary = CommentaryDrawing(
     scene: displayedScene, notice: model.notice, progressNotice: model.workQueue.progress)
-  let lessonAndWatchParts: [ScreenPart] = [
+  let auxiliaryPanes: [ScreenPart] = [
     ScreenPart("lesson", body.lesson) { LessonDrawing(scene: scene).drawLesson(&$0, body.lesson) },
     ScreenPart("watched", body.watchExpressions) {
       WatchDrawing(scene: scene).drawWatchExpressions(&$0, body.watchExpressions)
@@ -61,7 +61,7 @@ package func parts(of model: Model, _ size: Size) -> [ScreenPart] {
     PromptDrawing(model, scene).drawPrompt(&$0, body.tabArea)
   }
   return headerAndFooterParts + model.tabs[model.tab].parts(displayedScene, body)
-    + lessonAndWatchParts
+    + auxiliaryPanes
     + commentary.parts(body)
     + (model.overlay == nil ? [] : [overlay])
 }

@@ -26,7 +26,7 @@ protocol ClickableDrawing: Drawing {
 }
 
 extension ClickableDrawing {
-  func part(_ region: Region, named name: String = "page") -> ScreenPart {
+  func screenPart(_ region: Region, named name: String = "page") -> ScreenPart {
     ScreenPart(name, region, hitTest: { target(at: $0, region) }) { draw(&$0, region) }
   }
 }

@@ -16,7 +16,9 @@ extension Scene {
   }
 
   /// Draws a label on the left, and text that wraps in the space to its right.
-  func drawLabelled(_ buffer: inout CellBuffer, _ region: Region, _ name: String, _ spans: [Span]) {
+  func drawLabelledText(
+    _ buffer: inout CellBuffer, _ region: Region, _ name: String, _ spans: [Span]
+  ) {
     guard region.rows > 0 else { return }
     buffer.put(name, at: region.origin.moved(right: 1), style: Style(.label, .bold))
     let area: Region = region.inset(left: Self.labelColumnWidth + 1, right: 1)

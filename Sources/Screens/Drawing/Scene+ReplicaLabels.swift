@@ -8,7 +8,7 @@ internal import Simulation
 /// Builds the labels that the tabs use for a replica's name, role and faults.
 extension Scene {
   func isSelected(_ id: ReplicaID) -> Bool {
-    replica == id && highlightsReplica
+    replica == id && highlightsSelectedReplica
   }
 
   /// Returns a replica's title, such as `R0 ★ primary` or `R0 ✗ CRASHED`; a status that does not

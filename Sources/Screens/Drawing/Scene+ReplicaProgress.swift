@@ -22,11 +22,11 @@ extension Scene {
   /// - has conflicting requests
   /// - is in progress
   var focusedSequence: SequenceNumber {
-    lessonHighlightedSequence ?? lastEventSequence ?? world.sequenceInConflict
+    lessonHighlightedSequence ?? sequenceNumberInLastStep ?? world.sequenceInConflict
       ?? world.sequenceInProgress
   }
 
-  private var lastEventSequence: SequenceNumber? {
+  private var sequenceNumberInLastStep: SequenceNumber? {
     for traceEvent in history.recentEvents.last ?? [] {
       if case .drop = traceEvent.kind { continue }
       guard let message = traceEvent.kind.messageWithID?.message, let n = message.sequence,
@@ -42,7 +42,7 @@ extension Scene {
   /// A tentative execution does not get the colour for success, because the request has not
   /// committed yet.
   func phaseLabel(_ progress: SequenceProgress) -> Span {
-    let phaseName: String = formatter.phaseWord(progress)
+    let phaseName: String = formatter.shortPhaseName(progress)
     guard progress.earlierView == nil else { return Span(phaseName, .muted) }
     return switch (progress.phase, progress.detail) {
     case (_, .withheld), (_, .replacedBy): Span(phaseName, .fault)
@@ -123,7 +123,7 @@ extension Scene {
   /// for `n` in its current view.
   func equivocatorPhaseLabel(_ n: SequenceNumber, at id: ReplicaID, width: Int) -> Span? {
     guard !equivocatedRequests(at: n, by: id).isEmpty else { return nil }
-    let phaseName: String = formatter.phaseWord(world.progress(of: n, at: id))
+    let phaseName: String = formatter.shortPhaseName(world.progress(of: n, at: id))
     return Span(
       firstFitting(width, ["own log: \(phaseName)", "log: \(phaseName)", phaseName, ""]), .muted)
   }
@@ -148,7 +148,7 @@ extension Scene {
   ///
   /// If no votes are being collected, the label gives another detail, such as `fetching`. It is nil
   /// if there is nothing to show.
-  func votesOrRemarkLabel(_ progress: SequenceProgress, width: Int) -> Span? {
+  func progressDetailLabel(_ progress: SequenceProgress, width: Int) -> Span? {
     progress.votes.map { voteLabel($0, width: width) }
       ?? formatter.phaseDetailText(progress).map { Span($0, .muted) }
   }
@@ -157,22 +157,23 @@ extension Scene {
   /// become stable (§4.3); nil if neither applies.
   func checkpointLabel(_ id: ReplicaID, width: Int) -> Span? {
     guard let state = world.pbft(id) else { return nil }
-    guard let nextCheckpoint = world.nextCheckpointTally(at: state) else {
+    guard let checkpointVotes = world.nextCheckpointTally(at: state) else {
       // Keep showing a stable checkpoint until the replica executes another request.
       guard state.lowWatermark > .zero, state.lowWatermark == state.lastExecuted else { return nil }
-      let stableLabels: [String] = [
+      let stableCheckpointLabels: [String] = [
         "checkpoint \(state.lowWatermark.number) stable", "checkpoint \(state.lowWatermark.number)",
         "checkpoint",
       ]
       return Span(
-        firstFitting(width, stableLabels.map { "\($0) \(text(glyphs.done))" } + [""]), .success)
+        firstFitting(width, stableCheckpointLabels.map { "\($0) \(text(glyphs.done))" } + [""]),
+        .success)
     }
-    let labels: [String] = ["checkpoint \(nextCheckpoint.sequence.number)", "checkpoint"].map {
-      voteLabel(VoteCount(.checkpoint, nextCheckpoint.tally), width: .max, name: $0).text
+    let labels: [String] = ["checkpoint \(checkpointVotes.sequence.number)", "checkpoint"].map {
+      voteLabel(VoteCount(.checkpoint, checkpointVotes.tally), width: .max, name: $0).text
     }
     let labelsWithMismatches: [String] =
-      nextCheckpoint.conflictingCount > 0
-      ? labels.map { "\($0) \(text(glyphs.notEqualSign))\(nextCheckpoint.conflictingCount)" } : []
+      checkpointVotes.conflictingCount > 0
+      ? labels.map { "\($0) \(text(glyphs.notEqualSign))\(checkpointVotes.conflictingCount)" } : []
     return Span(
       firstFitting(width, labelsWithMismatches + labels + ["checkpoint", ""]),
       Style(.maintenanceMessage))
@@ -182,9 +183,11 @@ extension Scene {
   /// replica has crashed.
   func replicaStatusLabel(_ n: SequenceNumber, at id: ReplicaID, width: Int) -> Span {
     guard !world.isCrashed(id) else { return Span("") }
-    if let phase = equivocatorPhaseLabel(n, at: id, width: width) { return phase }
+    if let equivocatorLabel = equivocatorPhaseLabel(n, at: id, width: width) {
+      return equivocatorLabel
+    }
     return world.viewChangeVotes(at: id).map { voteLabel($0, width: width) }
-      ?? votesOrRemarkLabel(world.progress(of: n, at: id), width: width) ?? pendingReadsLabel(
+      ?? progressDetailLabel(world.progress(of: n, at: id), width: width) ?? pendingReadsLabel(
         id, width: width)
       ?? checkpointLabel(id, width: width) ?? Span("")
   }
@@ -218,9 +221,10 @@ extension Scene {
 
   /// Formats the time until `due`, such as `1.8s`.
   func countdown(to due: Instant) -> String {
-    let tenths: Int =
+    let tenthsOfSecond: Int =
       (max(due.microseconds - max(now, world.now).microseconds, 0) + 99_999) / 100_000
-    return tenths < 100 ? "\(tenths / 10).\(tenths % 10)s" : "\(tenths / 10)s"
+    return tenthsOfSecond < 100
+      ? "\(tenthsOfSecond / 10).\(tenthsOfSecond % 10)s" : "\(tenthsOfSecond / 10)s"
   }
 
   /// Returns a label with a replica's low and high watermarks (§4.3); empty if the protocol has

@@ -26,13 +26,13 @@ final class Scene: SharedState {
   /// Whether to highlight the selected replica.
   ///
   /// The main screen turns this off while another item, such as a message, is selected.
-  let highlightsReplica: Bool
+  let highlightsSelectedReplica: Bool
 
   /// The simulation one step earlier, used to highlight what the last step changed.
   ///
   /// At the first step it equals `world`, so nothing is highlighted.
   private(set) lazy var previousWorld: World = historyCache.previousWorld ?? world
-  private(set) lazy var formatter: EventFormatter = EventFormatter(world, roundsTimes: true)
+  private(set) lazy var formatter: EventFormatter = EventFormatter(world, usesRoundedTimes: true)
   private(set) lazy var inFlight: [Envelope] = world.inFlight
   private(set) lazy var pendingTimers: [PendingTimer] = world.pendingTimers
   private(set) lazy var previousPendingTimers: [PendingTimer] = previousWorld.pendingTimers
@@ -54,7 +54,7 @@ final class Scene: SharedState {
   /// Requests are shown as letters: the first digest in `requestLabels` is A, the second is B, and
   /// so on. If `requestLabels` is nil, the simulation's own letters are used.
   init(
-    _ state: some SharedState, highlightsReplica: Bool = true,
+    _ state: some SharedState, highlightsSelectedReplica: Bool = true,
     showing comparedSimulation: ComparedSimulation? = nil,
     requestLabels: DigestList? = nil
   ) {
@@ -64,7 +64,7 @@ final class Scene: SharedState {
     (cursor, teachingAids, scenarioLibrary, historyCache) = (
       state.cursor, state.teachingAids, state.scenarioLibrary, state.historyCache
     )
-    (glyphs, self.highlightsReplica) = (preferences.glyphs, highlightsReplica)
+    (glyphs, self.highlightsSelectedReplica) = (preferences.glyphs, highlightsSelectedReplica)
     if let requestLabels { formatter.labelledDigests = requestLabels }
     guard let comparedSimulation else { return }
     (historyCache.messages, historyCache.previousWorld) = (
@@ -145,14 +145,14 @@ final class Scene: SharedState {
     return switch status {
     case .inFlight: isRight ? symbols.rightArrowhead : symbols.leftArrowhead
     case .held: symbols.held
-    case .counted: symbols.counted
+    case .counted: symbols.accepted
     case .kept: symbols.stored
     case .notNeeded: symbols.notNeeded
     case .rejected: symbols.rejected
     case .lost: symbols.lost
     case .withheld: symbols.withheld
     case .unknown: symbols.unknown
-    case .absent: glyphs.empty
+    case .unsentOrGone: glyphs.empty
     }
   }
 
@@ -170,7 +170,7 @@ final class Scene: SharedState {
     switch status {
     case .rejected, .lost, .withheld: .fault
     case .held: Style(.notice)
-    case .notNeeded, .unknown, .absent: .muted
+    case .notNeeded, .unknown, .unsentOrGone: .muted
     case .inFlight, .counted, .kept: style.bold
     }
   }

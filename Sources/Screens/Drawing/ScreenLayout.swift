@@ -37,7 +37,7 @@ enum ClickTarget: Hashable, Sendable {
   /// The cell that shows one phase of a sequence number at a replica.
   ///
   /// Clicking it explains why the replica has or has not reached that phase.
-  case phaseExplanation(ReplicaID, PhaseGridCell)
+  case phaseCell(ReplicaID, PhaseGridCell)
 }
 
 /// The layout of the screen between the tab bar and the timeline.
@@ -93,17 +93,17 @@ struct BodyLayout {
       min(
         scene.history.watchExpressions.count, isShort || isBigModeOrZoomed ? 1 : isTall ? .max : 2))
     tabArea = remainingRegion
-    let wantsMessageList: Bool =
+    let normallyShowsMessageList: Bool =
       scene.display.showsDetails || scene.tab == .ladder
       || scene.tab != .network
         && (scene.cursor.focus == .messages || !scene.highlightedMessageIDs.isEmpty)
     // The Network tab and the zoomed Cluster tab draw the selected message themselves. Other tabs
     // need the list of messages in flight to show it.
-    let needsListForSelection: Bool =
+    let selectedMessageNeedsList: Bool =
       scene.cursor.focus == .messages && scene.tab != .network
       && !(scene.tab == .cluster && scene.display.isZoomed)
     inFlightList = takeBottomRows(
-      !wantsMessageList || isBigModeOrZoomed && !needsListForSelection
+      !normallyShowsMessageList || isBigModeOrZoomed && !selectedMessageNeedsList
         ? 0 : region.rows >= 39 ? 3 : isTall ? 2 : 1
     )
     self.tabContent = remainingRegion

@@ -21,8 +21,8 @@ struct Table {
     var columns = columns.filter { column in column.cells.contains { !$0.text.isEmpty } }
     var gap = 2
     func isTooWide() -> Bool { columns.reduce(-gap) { $0 + $1.width + gap } > width }
-    while isTooWide(), let highestPriority = columns.map(\.dropPriority).max(), highestPriority > 0,
-      let columnIndex = columns.lastIndex(where: { $0.dropPriority == highestPriority })
+    while isTooWide(), let maxDropPriority = columns.map(\.dropPriority).max(), maxDropPriority > 0,
+      let columnIndex = columns.lastIndex(where: { $0.dropPriority == maxDropPriority })
     {
       columns.remove(at: columnIndex)
     }

@@ -52,7 +52,7 @@ enum TimelineMark: Hashable {
   /// A view with this number began.
   ///
   /// If several views began within one cell of the bar, this is the last of them.
-  case view(Int)
+  case viewEntered(Int)
   case note, fault, violation, currentStep
 }
 
@@ -79,7 +79,7 @@ struct TimelineMarkSelector {
     if eventCategories.contains(.fault) { return .fault }
     if Self.hasOverlap(noteSteps, with: steps) { return .note }
     if eventCategories.contains(.view), let view = history.viewEntered(in: steps, along: segments) {
-      return .view(view.numberInEpoch)
+      return .viewEntered(view.numberInEpoch)
     }
     if Self.hasOverlap(forkSteps, with: steps) { return .fork }
     if eventCategories.contains(.viewChange) { return .viewChange }

@@ -50,9 +50,9 @@ extension CommentaryDrawing {
     }
   }
 
-  var waitingTexts: [String] {
+  var waitReasonTexts: [String] {
     let waitDescriptions: [String] = Narrator(world, suggestsCommands: !scene.hasUnsolvedExercise)
-      .waitingForTexts
+      .waitingLineTexts
     guard waitDescriptions.isEmpty else { return waitDescriptions.map { "Waiting for \($0)" } }
     let idleText: String = "No client is waiting"
     return scene.lesson == nil && !isHintAlreadyShown
@@ -92,7 +92,7 @@ extension CommentaryDrawing {
     let history = history
     let name = history.branches[history.branch].name
     var lines = [
-      "step \(history.step) of \(history.end) on branch \(name), \(EventFormatter.seconds(world.now))"
+      "step \(history.step) of \(history.end) on branch \(name), \(EventFormatter.secondsText(world.now))"
     ]
     lines.append("\(scene.cluster.replicaCount) replicas, \(scene.currentViewLabels.spokenLabel)")
     lines.append(formatter.sentence(world.guarantee))
@@ -124,7 +124,7 @@ extension CommentaryDrawing {
       return ["next: \(command.text), as you did before; type `retract` to go on without it"]
     }
     let (repeatKey, skipKey): (String, String) = (
-      scene.keyLabel(.stepToSignificantEvent(1)), scene.keyLabel(.undoCommand)
+      scene.keyLabel(.stepToSignificantEvent(1)), scene.keyLabel(.replayWithoutCommand)
     )
     return [
       "Next: \(command.text), as you did before. \(repeatKey) repeats it, \(skipKey) goes on without it.",

@@ -19,7 +19,7 @@ struct CommentaryDrawing: Drawing {
         let nextEventText: String = firstFitting(
           layout.nextEvent.columns - Scene.labelColumnWidth - 2,
           nextEventTexts(hasHint: allowsHintInNextEventRow))
-        scene.drawLabelled(&$0, layout.nextEvent, "next", [Span(nextEventText, .muted)])
+        scene.drawLabelledText(&$0, layout.nextEvent, "next", [Span(nextEventText, .muted)])
       },
       ScreenPart("commentary", layout.commentary) {
         let region: Region = layout.commentary.inset(horizontally: 1)
@@ -52,14 +52,14 @@ struct CommentaryDrawing: Drawing {
       scene.tab == .viewChange && world.highestViews.requested != world.highestViews.entered
     let showsWaitReason: Bool = scene.activeQuestion?.isRevealed != false && !tabShowsWaitReason
     let maxEventRows: Int = max(freeRows - (showsWaitReason ? 1 : 0), 1)
-    let alternativeSentences: [[Span]] = lastEventTexts.map { [Span($0, .plain.bold)] }
+    let lastEventWordings: [[Span]] = lastEventTexts.map { [Span($0, .plain.bold)] }
     let skippedEventsSuffix: [Span] =
       scene.playback.skippedEventCount == 0
       ? [] : [Span(" (\(scene.playback.skippedEventCount) skipped)", .muted)]
     let lastEventSentence: [Span] =
-      alternativeSentences.first {
+      lastEventWordings.first {
         ($0 + skippedEventsSuffix).wrapped(width: size.columns).count <= maxEventRows
-      } ?? alternativeSentences.last
+      } ?? lastEventWordings.last
       ?? []
     let hasSpareRow: Bool =
       scene.playback.skippedEventCount > 0
@@ -71,7 +71,7 @@ struct CommentaryDrawing: Drawing {
       : allocateRows(lastEventSentence + skippedEventsSuffix)
     return noticeLines + violationAndNoteLines + eventLines
       + (showsWaitReason && freeRows > 0
-        ? allocateRows([Span(firstFitting(size.columns, waitingTexts))]) : [])
+        ? allocateRows([Span(firstFitting(size.columns, waitReasonTexts))]) : [])
   }
 
   /// Returns the status message, which is the first of the following that applies.
@@ -82,7 +82,7 @@ struct CommentaryDrawing: Drawing {
   /// - While paused, the recorded command that the next step will replay.
   private func noticeSpans(_ columns: Int) -> [Span] {
     guard let notice = progressNotice ?? notice else {
-      return scene.historyCache.slowestScanStep.map {
+      return scene.historyCache.scannedUpToStep.map {
         [Span("searching the history: step \($0) of \(history.step)", Style(.notice))]
       }
         ?? (scene.isRunning || scene.upcomingCommand == nil

@@ -80,7 +80,7 @@ struct FooterDrawing: ClickableDrawing {
     for binding in scene.keys.table where (binding.group.tab ?? scene.tab) == scene.tab {
       let offeredAction: OfferedAction? = offeredActions.first { $0.action == binding.action }
       // Skip a binding whose key has a different action on the current tab.
-      guard let rank = binding.footerPriority ?? offeredAction?.hint.map({ _ in 15 }),
+      guard let basePriority = binding.footerPriority ?? offeredAction?.hint.map({ _ in 15 }),
         let key = binding.keys.first,
         world.isAvailable(binding.action),
         scene.keys.action(for: key, on: scene.tab) == binding.action
@@ -91,7 +91,7 @@ struct FooterDrawing: ClickableDrawing {
         continue
       }
       var (priority, order, hintText): (Int, Int, String) = (
-        rank, 10 * rank, offeredAction?.hint ?? binding.hint
+        basePriority, 10 * basePriority, offeredAction?.hint ?? binding.shortTitle
       )
       switch binding.action {
       case _ where binding.action.needsSelection && offeredAction?.hint == nil: continue
@@ -108,7 +108,7 @@ struct FooterDrawing: ClickableDrawing {
       default:
         // Place the current tab's own keys after the keys that act on the selected item.
         if binding.group.tab != nil || scene.cursor.focus == .messages && binding.action == .down {
-          (priority, order) = (rank - 20, 21)
+          (priority, order) = (basePriority - 20, 21)
         }
       }
       candidates.append(

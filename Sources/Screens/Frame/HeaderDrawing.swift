@@ -45,18 +45,18 @@ struct HeaderDrawing: Drawing {
     let essentialItems = [
       viewLabels.viewLabel, viewLabels.primaryLabel, "\(scene.now.roundedSecondsText) s",
     ]
-    let clusterSizeLabels = sizeLabels
+    let sizeLabelCandidates = clusterSizeLabels
     // If the cluster can be reconfigured, keep its membership visible even in a narrow header.
     let candidatesWithClusterSize =
       !world.settings.isReconfigurable
       ? []
-      : clusterSizeLabels.map { [$0] + essentialItems + [playbackLabel] }
-        + clusterSizeLabels.map { [$0] + essentialItems }
-        + [[clusterSizeLabels[clusterSizeLabels.count - 1], viewLabels.shortLabel]]
+      : sizeLabelCandidates.map { [$0] + essentialItems + [playbackLabel] }
+        + sizeLabelCandidates.map { [$0] + essentialItems }
+        + [[sizeLabelCandidates[sizeLabelCandidates.count - 1], viewLabels.shortLabel]]
     let candidates: [[String]] =
       [
-        ["PBFTScope", clusterSizeLabels[0]] + essentialItems + [playbackLabel],
-        [clusterSizeLabels[0]] + essentialItems + [playbackLabel],
+        ["PBFTScope", sizeLabelCandidates[0]] + essentialItems + [playbackLabel],
+        [sizeLabelCandidates[0]] + essentialItems + [playbackLabel],
       ]
       + candidatesWithClusterSize + [
         essentialItems + [playbackLabel], essentialItems,
@@ -72,7 +72,7 @@ struct HeaderDrawing: Drawing {
   ///
   /// If the cluster can be reconfigured, the labels also show the epoch number and any pending
   /// membership change.
-  var sizeLabels: [String] {
+  var clusterSizeLabels: [String] {
     let count: Int = scene.cluster.replicaCount
     let sizeText: String = "\(count) replicas"
     guard world.settings.isReconfigurable else { return [sizeText] }
@@ -111,7 +111,7 @@ struct HeaderDrawing: Drawing {
   func faultStatusSpans(_ columns: Int) -> [Span] {
     let leftSideWidth = 19
     let statusTexts = [0, 1, 2, 3].map(faultStatusSpans(abbreviationLevel:))
-    let networkLabels = scene.network.labels
+    let networkLabels = scene.network.faultLabels
     guard let shortestLabel = networkLabels.last else {
       return statusTexts.first { $0.columns + leftSideWidth <= columns } ?? statusTexts[3]
     }
@@ -120,19 +120,20 @@ struct HeaderDrawing: Drawing {
     let detailedLabel = networkLabels.dropLast(2).first {
       statusTexts[0].columns + $0.columns + 2 + 2 * leftSideWidth <= columns
     }
-    if let detailedLabel { return networkSpans(detailedLabel) + statusTexts[0] }
+    if let detailedLabel { return styledNetworkLabel(detailedLabel) + statusTexts[0] }
     // The warning about disabled rules is long. If it is shown, use the shortest status text to
     // leave room for the view and the leader.
     let candidateStatusTexts: [[Span]] =
       scene.disabledRulesWarnings.isEmpty ? statusTexts : [statusTexts[3]]
     let networkAndStatusTexts = networkLabels.suffix(3).flatMap { networkLabel in
-      candidateStatusTexts.map { networkSpans(networkLabel) + $0 }
+      candidateStatusTexts.map { styledNetworkLabel(networkLabel) + $0 }
     }
-    return networkAndStatusTexts.first { $0.columns + leftSideWidth <= columns } ?? networkSpans(
-      shortestLabel) + statusTexts[3]
+    return networkAndStatusTexts.first { $0.columns + leftSideWidth <= columns }
+      ?? styledNetworkLabel(
+        shortestLabel) + statusTexts[3]
   }
 
-  private func networkSpans(_ text: String) -> [Span] {
+  private func styledNetworkLabel(_ text: String) -> [Span] {
     [Span(text, Style(.header).underline), Span("  ", Style(.header))]
   }
 
@@ -145,7 +146,8 @@ struct HeaderDrawing: Drawing {
     let headerStyle = Style(.header)
     let faultTolerance = world.guarantee
     let faultCountText =
-      "\(faultTolerance.count)" + (faultTolerance.faultsTolerated.map { "/\($0)" } ?? "")
+      "\(faultTolerance.faultyReplicaCount)"
+      + (faultTolerance.faultsTolerated.map { "/\($0)" } ?? "")
     var spans: [Span] = []
     if faultTolerance.countsByzantineSeparately, faultTolerance.status == .noGuarantee {
       // This protocol tolerates no Byzantine replicas, so show their count separately from the
@@ -165,12 +167,12 @@ struct HeaderDrawing: Drawing {
       let allFaultsText: String =
         hasByzantine && faultTolerance.crashCount > 0
         ? "crashed \(crashCountText)/\(toleratedCount), \(shortExcessFaultsText)" : excessFaultsText
-      let warningsByLevel: [String] = [
+      let warningsByAbbreviationLevel: [String] = [
         " \(allFaultsText): no guarantee ", " \(allFaultsText): no guarantee ",
         " \(shortExcessFaultsText): no guarantee ",
         " no guarantee ",
       ]
-      spans.append(Span(warningsByLevel[abbreviationLevel], Style(.alert)))
+      spans.append(Span(warningsByAbbreviationLevel[abbreviationLevel], Style(.alert)))
     } else if faultTolerance.exceedsTolerance {
       let riskText: String =
         switch faultTolerance.status {

@@ -53,7 +53,7 @@ struct TimelineRowDrawing: ClickableDrawing {
     buffer.put(layout.left, at: region.origin)
     buffer.put(layout.right, endingAt: region.endX, y: region.y)
     let history = history
-    drawLine(
+    drawTimeline(
       &buffer, layout.bar, timelineBar(layout.bar),
       markSelector: TimelineMarkSelector(history, branch: history.branch), steps: 0...history.end,
       reachedStep: history.step, currentStep: history.step)
@@ -62,7 +62,7 @@ struct TimelineRowDrawing: ClickableDrawing {
   /// Draws the timeline of a history branch over `steps`, with a heavy line up to `reachedStep`.
   ///
   /// `forkGlyph` marks the point at which the branch forks from its parent.
-  func drawLine(
+  func drawTimeline(
     _ buffer: inout CellBuffer, _ region: Region, _ bar: TimelineBar,
     markSelector: TimelineMarkSelector,
     steps: ClosedRange<Int>, forkGlyph: Unicode.Scalar? = nil, reachedStep: Int?, currentStep: Int?
@@ -71,8 +71,8 @@ struct TimelineRowDrawing: ClickableDrawing {
     let firstCell = bar.cell(of: steps.lowerBound)
     // The first cell is reserved for the symbol that starts the timeline, so event symbols begin in
     // the second cell.
-    let firstMarkCell = min(firstCell + 1, region.columns - 1)
-    let lastCell = max(bar.cell(of: steps.upperBound), firstMarkCell)
+    let firstEventCell = min(firstCell + 1, region.columns - 1)
+    let lastCell = max(bar.cell(of: steps.upperBound), firstEventCell)
     let heavyLineEndCell = reachedStep.map { max(bar.cell(of: $0), firstCell) } ?? firstCell
     for cell in firstCell...lastCell {
       let lineGlyphs = cell < heavyLineEndCell ? glyphs.heavyLines : glyphs.lightLines
@@ -86,21 +86,22 @@ struct TimelineRowDrawing: ClickableDrawing {
     }
     // Draw from right to left, so that a two-digit view number cannot overwrite the event symbol to
     // its right.
-    var nextMarkCell = lastCell + 1
-    for cell in (firstMarkCell...lastCell).reversed() {
+    var nextEventCell = lastCell + 1
+    for cell in (firstEventCell...lastCell).reversed() {
       guard
-        let cellSteps = stepRange(of: cell, firstMarkCell, bar, steps, isBranch: forkGlyph != nil),
+        let cellSteps = stepRange(of: cell, firstEventCell, bar, steps, isBranch: forkGlyph != nil),
         let mark = markSelector.mark(in: cellSteps)
       else { continue }
       buffer.put(
-        [span(mark, availableWidth: nextMarkCell - cell)],
+        [styledSymbol(mark, availableWidth: nextEventCell - cell)],
         at: Position(x: region.x + cell, y: region.y),
-        maxWidth: nextMarkCell - cell)
-      nextMarkCell = cell
+        maxWidth: nextEventCell - cell)
+      nextEventCell = cell
     }
     if let currentStep {
       let cell =
-        forkGlyph == nil ? bar.cell(of: currentStep) : max(bar.cell(of: currentStep), firstMarkCell)
+        forkGlyph == nil
+        ? bar.cell(of: currentStep) : max(bar.cell(of: currentStep), firstEventCell)
       buffer[region.x + cell, region.y] = Cell(glyphs.currentPosition, Style(.focus))
     }
   }
@@ -110,11 +111,11 @@ struct TimelineRowDrawing: ClickableDrawing {
   /// The first cell holds the start symbol, so the second cell (`firstEventCell`) represents the
   /// steps of both.
   private func stepRange(
-    of cell: Int, _ firstMarkCell: Int, _ bar: TimelineBar, _ steps: ClosedRange<Int>,
+    of cell: Int, _ firstEventCell: Int, _ bar: TimelineBar, _ steps: ClosedRange<Int>,
     isBranch: Bool
   ) -> ClosedRange<Int>? {
     let cellSteps = bar.steps(of: cell)
-    guard cell == firstMarkCell else { return cellSteps }
+    guard cell == firstEventCell else { return cellSteps }
     // The step at which a branch forks belongs to the parent branch, so skip it.
     let firstStep = steps.lowerBound + (isBranch ? 1 : 0)
     let lastStep = min(
@@ -123,13 +124,13 @@ struct TimelineRowDrawing: ClickableDrawing {
   }
 
   /// Returns the styled symbol that marks an event or the current step on the timeline.
-  func span(_ mark: TimelineMark, availableWidth: Int = .max) -> Span {
+  func styledSymbol(_ mark: TimelineMark, availableWidth: Int = .max) -> Span {
     switch mark {
     case .currentStep: Span(text(glyphs.currentPosition), Style(.focus))
     case .violation: Span("!", Style(.alert))
     case .note: Span("\"", Style(.lesson))
     case .fault: Span(text(glyphs.rejected), .fault)
-    case .view(let number):
+    case .viewEntered(let number):
       Span("\(number)".columns <= availableWidth ? "\(number)" : "v", Style(.viewChange, .bold))
     case .fork: Span(text(glyphs.lightLines.teeDown), Style(.label, .bold))
     case .viewChange: Span("V", Style(.viewChange))

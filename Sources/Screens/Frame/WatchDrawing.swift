@@ -16,10 +16,10 @@ struct WatchDrawing: Drawing {
         row == region.rows - 1 ? watchHistory.watchExpressions.count - region.rows : 0
       let changes = watchHistory.pastValues(of: row, in: history)
       let rowRegions = region.row(row).split(right: hiddenCount > 0 ? 9 : 0)
-      scene.drawLabelled(
+      scene.drawLabelledText(
         &buffer, rowRegions.rest, row == 0 ? "watch" : "",
         [Span(watchHistory.watchExpressions[row].text.leftAligned(width) + "  ", .label)]
-          + changeSpans(changes))
+          + formattedChanges(changes))
       if hiddenCount > 0 {
         buffer.put(
           [Span("+\(hiddenCount) more", .muted)], endingAt: region.endX, y: rowRegions.rest.y)
@@ -28,7 +28,7 @@ struct WatchDrawing: Drawing {
   }
 
   /// Formats up to 12 changes of a value, newest first, as in `1 since 13.67, 0 since 0.00`.
-  func changeSpans(_ changes: [WatchHistory.Change]) -> [Span] {
+  func formattedChanges(_ changes: [WatchHistory.Change]) -> [Span] {
     changes.prefix(12).enumerated().flatMap { index, change in
       let hasJustChanged = index == 0 && change.step == world.step && world.step > 0
       return [
@@ -45,7 +45,7 @@ struct WatchDrawing: Drawing {
   var watchExpressionLines: [String] {
     scene.historyCache.watchedExpressionHistory.watchExpressions.enumerated().map {
       index, watchExpression in
-      "\(watchExpression.text): \(changeSpans(scene.historyCache.watchedExpressionHistory.pastValues(of: index, in: history)).text)"
+      "\(watchExpression.text): \(formattedChanges(scene.historyCache.watchedExpressionHistory.pastValues(of: index, in: history)).text)"
     }
   }
 }

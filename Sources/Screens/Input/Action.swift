@@ -32,11 +32,11 @@ package enum Action: Hashable, Sendable {
   ///
   /// If the user has rewound to just before a command, that command is left out. Otherwise the user
   /// picks an earlier fault to leave out.
-  case undoCommand
+  case replayWithoutCommand
   /// Opens or closes the window that compares two branches side by side.
   case compareBranches
   /// Opens or closes the menu of events to jump to.
-  case jumpMenu
+  case toggleJumpMenu
   /// Opens the list of invariants.
   case invariants
   /// Searches for faults that would make correct replicas disagree.
@@ -92,7 +92,7 @@ package enum Action: Hashable, Sendable {
   /// A STATUS message reports a replica's progress.
   case toggleStatusCollapsing
   /// Toggles the display of the messages in flight, the next event, the state hash and the seed.
-  case toggleDetails
+  case toggleSimulationDetails
   case nextTheme, toggleASCII
   // General actions
   /// Saves a screenshot as SVG and as text.

@@ -50,10 +50,10 @@ enum DeferredAction {
   case command(Command)
   /// Performs all of the commands or none, and closes the window if they succeed.
   case applyAndClose([Command], explanation: String? = nil)
-  case timeCommand(TimeCommand)
-  case beginLongCommand(PendingWork)
+  case historyCommand(TimeCommand)
+  case beginLongRunningCommand(PendingWork)
   case search(SearchCommand)
-  case goToBranch(Int), goToStop(Int), previousStop
+  case goToBranch(Int), goToLessonStop(Int), goToPreviousLessonStop
   case pause, setSpeed(Speed)
   case open(any Window), closeWindow
   /// Opens the command prompt with this text already typed.
@@ -100,12 +100,12 @@ extension Model {
     case .command(let command): performCommand(command)
     case .applyAndClose(let commands, let explanation):
       if performCommands(commands, explaining: explanation) { overlay = nil }
-    case .timeCommand(let command): performHistoryCommand(command)
-    case .beginLongCommand(let work): begin(work)
+    case .historyCommand(let command): performHistoryCommand(command)
+    case .beginLongRunningCommand(let pendingWork): begin(pendingWork)
     case .search(let command): beginSearch(command)
     case .goToBranch(let branch): goToBranch(at: branch)
-    case .goToStop(let lessonStop): goTo(stop: lessonStop)
-    case .previousStop: goToPreviousStop()
+    case .goToLessonStop(let stopIndex): goTo(stop: stopIndex)
+    case .goToPreviousLessonStop: goToPreviousStop()
     case .pause: isRunning = false
     case .setSpeed(let speed): preferences.speed = speed
     case .open(let newWindow): window = newWindow

@@ -87,7 +87,7 @@ extension KeyMap {
   /// Bindings for which a key is optional are left out.
   func bindingsLeftWithoutKey(of key: Key) -> [KeyBinding] {
     zip(KeyTable.table, table).filter {
-      !$0.isKeyOptional && $0.keys.contains(key) && $1.keys.isEmpty
+      !$0.mayBeUnbound && $0.keys.contains(key) && $1.keys.isEmpty
     }
     .map(\.0)
   }
@@ -110,8 +110,8 @@ extension KeyBinding {
   ///
   /// It is nil for keys that cannot be rebound separately, such as the digits.
   package var name: String? {
-    if let explicitSettingsName { return explicitSettingsName }
-    let hyphenatedHint = hint.lowercased().replacing("/", with: " ").split(separator: " ")
+    if let explicitNameInSettingsFile { return explicitNameInSettingsFile }
+    let hyphenatedHint = shortTitle.lowercased().replacing("/", with: " ").split(separator: " ")
       .joined(separator: "-")
     if let tab = group.tab {
       guard case .character = keys.first else { return nil }
@@ -154,7 +154,7 @@ extension KeyMap {
   /// Replaces default key names with the user's keys in a text such as `press n to send a new
   /// request`.
   func replacingKeyNames(_ text: String) -> String {
-    let replacements = self.replacementLabels
+    let replacements = self.keyNameReplacements
     guard !replacements.isEmpty else { return text }
     var words = text.split(separator: " ", omittingEmptySubsequences: false).map(String.init)
     for index in words.indices {
@@ -176,8 +176,9 @@ extension KeyMap {
       let key =
         words[index].count > 1 && ",:)".contains(words[index].last ?? " ")
         ? String(words[index].dropLast()) : words[index]
-      let nextWordInitial = index + 1 < words.count ? words[index + 1].first : nil
-      guard let name = replacements[key], nextWordInitial?.isLetter != false || key != words[index]
+      let firstCharacterOfNextWord = index + 1 < words.count ? words[index + 1].first : nil
+      guard let name = replacements[key],
+        firstCharacterOfNextWord?.isLetter != false || key != words[index]
       else {
         continue
       }
@@ -193,7 +194,7 @@ extension KeyMap {
   ///
   /// For example, `n` maps to `x` if the user has moved an action from `n` to `x`. Actions that
   /// belong to a single tab are left out.
-  private var replacementLabels: [String: String] {
+  private var keyNameReplacements: [String: String] {
     guard !isStandard else { return [:] }
     var replacements: [String: String] = [:]
     for (defaultBinding, userBinding) in zip(KeyTable.table, table)

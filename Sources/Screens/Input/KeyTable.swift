@@ -38,7 +38,7 @@ package struct KeyBinding: Hashable, Sendable {
   /// The names of the keys for display, separated by spaces.
   package internal(set) var label: String
   /// A one- or two-word name for the action, shown beside the key in the footer.
-  package let hint: String
+  package let shortTitle: String
   /// What the action does, such as "crash the replica".
   ///
   /// The same text also describes the equivalent typed command.
@@ -58,33 +58,34 @@ package struct KeyBinding: Hashable, Sendable {
   ///
   /// This keeps a settings file valid if it was written before the action existed and uses that key
   /// for something else.
-  private(set) var isKeyOptional: Bool = false
+  private(set) var mayBeUnbound: Bool = false
 
   /// The binding's name in the settings file, or nil to derive it from `action` or `shortTitle`.
   ///
   /// An explicit name keeps existing settings files working when the title is reworded.
-  private(set) var explicitSettingsName: String?
+  private(set) var explicitNameInSettingsFile: String?
 
-  func withSettingsName(_ name: String) -> KeyBinding {
+  func withNameInSettingsFile(_ name: String) -> KeyBinding {
     var binding: KeyBinding = self
-    binding.explicitSettingsName = name
+    binding.explicitNameInSettingsFile = name
     return binding
   }
 
-  var withKeyOptional: KeyBinding {
+  var allowedToBeUnbound: KeyBinding {
     var binding: KeyBinding = self
-    binding.isKeyOptional = true
+    binding.mayBeUnbound = true
     return binding
   }
 
   init(
-    _ keys: [Key], _ label: String, _ action: Action, _ hint: String, _ actionDescription: String,
+    _ keys: [Key], _ label: String, _ action: Action, _ shortTitle: String,
+    _ actionDescription: String,
     _ usageTip: String? = nil, in group: Group, command: String? = nil, footerPriority: Int? = nil
   ) {
     self.keys = keys
     self.action = action
     self.label = label
-    self.hint = hint
+    self.shortTitle = shortTitle
     self.actionDescription = actionDescription
     self.usageTip = usageTip
     self.group = group
@@ -94,12 +95,12 @@ package struct KeyBinding: Hashable, Sendable {
 
   /// Creates a binding for a single character key, and uses that character as the label.
   init(
-    _ key: Character, _ action: Action, _ hint: String, _ actionDescription: String,
+    _ key: Character, _ action: Action, _ shortTitle: String, _ actionDescription: String,
     _ usageTip: String? = nil,
     in group: Group, command: String? = nil, footerPriority: Int? = nil
   ) {
     self.init(
-      [.character(key)], String(key), action, hint, actionDescription, usageTip, in: group,
+      [.character(key)], String(key), action, shortTitle, actionDescription, usageTip, in: group,
       command: command,
       footerPriority: footerPriority)
   }
@@ -180,21 +181,21 @@ package enum KeyTable {
     KeyBinding(
       "G", .deliverAllCopies, "deliver all", "deliver all copies of the message that are in flight",
       in: .message, command: "deliver each NEW-VIEW"
-    ).withKeyOptional,
+    ).allowedToBeUnbound,
     KeyBinding(
       "X", .dropAllCopies, "drop all", "drop all copies of the message that are in flight",
       in: .message,
       command: "drop each NEW-VIEW", footerPriority: 15
-    ).withKeyOptional,
+    ).allowedToBeUnbound,
     KeyBinding(
       [.control("x")], "Ctrl-X", .dropIncludingResends, "drop resent",
       "drop all copies of the message, and any that are sent again",
       in: .message
-    ).withKeyOptional,
+    ).allowedToBeUnbound,
     KeyBinding(
       "W", .holdAllCopies, "hold all", "hold back all copies of the message",
       "press again to release them", in: .message, command: "hold each NEW-VIEW"
-    ).withKeyOptional,
+    ).allowedToBeUnbound,
   ]
 
   private static let displayBindings =
@@ -203,7 +204,7 @@ package enum KeyTable {
         [.character(tab.shortcutKey)], String(tab.shortcutKey), .showTab(tab),
         tab.title, "open the \(tab.title) tab: \(tab.definition.shortDescription)", in: .display,
         footerPriority: tab == .ladder ? 17 : nil)
-      return tab == .network || tab == .diagram ? binding.withKeyOptional : binding
+      return tab == .network || tab == .diagram ? binding.allowedToBeUnbound : binding
     } + [
       KeyBinding(
         [.tab], "Tab", .nextPane, "pane",
@@ -228,10 +229,10 @@ package enum KeyTable {
         "collapse or expand STATUS messages and their answers in logs and on the Ladder tab, and repeats in logs",
         in: .display),
       KeyBinding(
-        "#", .toggleDetails, "details",
+        "#", .toggleSimulationDetails, "details",
         "toggle details: the messages in flight, the next event, a checksum of the simulation and its random seed",
         in: .display, footerPriority: 10
-      ).withKeyOptional,
+      ).allowedToBeUnbound,
       KeyBinding(
         "t", .nextTheme, "theme", "switch theme: dark, light, high contrast or no colour",
         in: .display,
@@ -262,7 +263,7 @@ package enum KeyTable {
       "F", .searchForAttack, "find attack",
       "search for faults that violate agreement, starting from this step", "Esc stops the search",
       in: .general, command: "search violated agreement", footerPriority: 17
-    ).withKeyOptional,
+    ).allowedToBeUnbound,
     KeyBinding(
       "A", .quiz, "ask",
       "get a quiz question about the current step, or answer the open question",
@@ -316,9 +317,9 @@ extension KeyTable {
       footerPriority: 5),
     KeyBinding(
       "l", .forward, "step", "step forward exactly one event", in: .playback, command: "step 1"
-    ).withKeyOptional,
+    ).allowedToBeUnbound,
     KeyBinding("h", .back, "back", "step back exactly one event", in: .playback, command: "back")
-      .withKeyOptional,
+      .allowedToBeUnbound,
     KeyBinding(
       [.pageDown], "PgDn", .pageUpOrDown(1), "next page",
       "step forward one event", "in a lesson, go to the next stop",
@@ -354,7 +355,7 @@ extension KeyTable {
       in: .playback
     ),
     KeyBinding(
-      "p", .jumpMenu, "places", "open the jump menu, which counts the events of each kind",
+      "p", .toggleJumpMenu, "places", "open the jump menu, which counts the events of each kind",
       in: .playback,
       footerPriority: 12),
     KeyBinding(
@@ -382,10 +383,10 @@ extension KeyTable {
     KeyBinding("_", .slower, "slower", "run slower", in: .playback),
     KeyBinding("\"", .addNote, "note", "add a note to the current step", in: .playback),
     KeyBinding(
-      [.character("U"), .delete], "Del U", .undoCommand, "take back",
+      [.character("U"), .delete], "Del U", .replayWithoutCommand, "take back",
       "go on without the command that comes next, or choose an earlier fault to take back",
       "the other commands are replayed on a new branch", in: .playback, command: "retract"
-    ).withKeyOptional,
+    ).allowedToBeUnbound,
     KeyBinding(
       "v", .compareBranches, "compare", "compare two branches of the history side by side",
       in: .playback,

@@ -19,7 +19,7 @@ extension Model {
     case .resize(let size):
       display.size = size
       return .redraw
-    case .background(let isLight):
+    case .backgroundColour(let isLight):
       if preferences.themeFollowsTerminal {
         preferences.theme = isLight ? Themes.light : Themes.dark
       }
@@ -46,7 +46,7 @@ extension Model {
   /// Also continues to scan the history for the data that they display.
   mutating func refreshDerivedState(_ beforeInput: (moment: Moment, world: World)) {
     updatePreviousWorld(beforeInput)
-    historyCache.slowestScanStep = nil
+    historyCache.scannedUpToStep = nil
     if selectedInFlightMessage == nil { cursor.focus = .replicas }
     refreshPlaybackAnimation()
     withContext { model, context in
@@ -55,10 +55,10 @@ extension Model {
     advanceTourIfStepDone()
     refreshLesson()
     if var openWindow = window { window = openWindow.refresh(from: self) ? openWindow : nil }
-    let neededHistoryScans: [HistoryLookup] =
+    let requiredHistoryData: [HistoryLookup] =
       [.watchedValues] + tabs[tab].requiredHistoryData(on: display)
       + (window?.requiredHistoryData(in: Scene(self)) ?? [])
-    for lookup in neededHistoryScans { historyCache.continueScan(lookup, in: history) }
+    for lookup in requiredHistoryData { historyCache.continueScan(lookup, in: history) }
   }
 
   private mutating func handle(_ key: Key) -> UpdateEffect {
@@ -111,7 +111,7 @@ extension Model {
     case .next(let target): begin(PendingWork(.next(target), in: history))
     case .previous(let target): performHistoryCommand(.previous(target))
     case .moveOnTimeline(let distance): moveOnTimelineBar(by: distance)
-    case .goToStart: goToFirstShownStep()
+    case .goToStart: goToInitialPosition()
     case .goToEnd: goToEnd()
     case .continueOrPause where hasSolvedTask:
       if let exercise = nextExercise { return .open(exercise.path) }
@@ -123,7 +123,7 @@ extension Model {
     case .continueOrPause: if isRunning { isRunning = false } else { runOrPause() }
     case .goBackInLesson: goToPreviousStop()
     case .compareBranches: toggleBranchComparison()
-    case .jumpMenu: toggle(JumpWindow())
+    case .toggleJumpMenu: toggle(JumpWindow())
     case .invariants: window = InvariantsWindow()
     case .searchForAttack: beginSearch(.search(SearchCommand.defaultGoal, [:]))
     case .chooseVariableToWatch: openValuesWindow()
@@ -165,7 +165,7 @@ extension Model {
     case .tabSpecific(let tabAction): return tabAction.action.perform(on: &self)
     case .actionsMenu: openActionsMenu()
     case .inspectMessage(let id): showMessage(id)
-    case .undoCommand: retractCommandOrListFaults()
+    case .replayWithoutCommand: undoCommandOrListFaults()
     case .togglePaneZoom: toggleZoom()
     case .enterBigMode: setBigMode(true)
     case .leaveBigMode: setBigMode(false)
@@ -192,7 +192,7 @@ extension Model {
       actOnSelection(action)
     case .sendRequest: sendNewRequest()
     case .toggleLoad: toggleAutomaticRequests()
-    case .toggleDetails: display.wantsDetails = !display.showsDetails
+    case .toggleSimulationDetails: display.wantsDetails = !display.showsDetails
     case .nextTheme: switchToNextTheme()
     case .toggleASCII: preferences.glyphs = preferences.glyphs.isASCII ? .unicode : .ascii
     case .openCommandPrompt: openPrompt("")

@@ -23,8 +23,8 @@ extension Model {
   /// Handles a left click at a screen position.
   mutating func click(_ position: Position) -> UpdateEffect {
     notice = nil
-    let part = parts(of: self, display.size).last { $0.region.contains(position) }
-    switch part?.target(at: position) {
+    let clickedPart = parts(of: self, display.size).last { $0.region.contains(position) }
+    switch clickedPart?.target(at: position) {
     case .replica(let id): selectOrOpenMenu { $0.selectReplica(id) }
     case .message(let id): selectOrOpenMenu { $0.cursor.select(messageID: id) }
     case .selectableItem(let action): selectOrOpenMenu { _ = $0.perform(action) }
@@ -37,7 +37,7 @@ extension Model {
       cursor.sequence = n
       tabs[.quorums].clearSelection()
       notice = Notice("\(n.label) selected; Q shows its votes, y explains its phase")
-    case .phaseExplanation(let id, let cell):
+    case .phaseCell(let id, let cell):
       cursor.select(id)
       (cursor.sequence, window) = (cell.sequence, WhyWindow(cell: cell))
     case .action(.quit) where overlay != nil: overlay = nil

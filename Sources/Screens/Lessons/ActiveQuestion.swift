@@ -24,23 +24,23 @@ extension Lesson {
   /// Returns the index of the scenario line for a lesson stop (a point where the lesson waits).
   ///
   /// The result is nil for the implicit stop at the end of the scenario, which has no line.
-  func lineIndex(ofStop stopIndex: Int) -> Int? {
-    stopLineIndices.indices.contains(stopIndex) ? stopLineIndices[stopIndex] : nil
+  func lineIndex(ofStop lessonStopIndex: Int) -> Int? {
+    stopLineIndices.indices.contains(lessonStopIndex) ? stopLineIndices[lessonStopIndex] : nil
   }
 
   /// Returns the question that is asked or answered at the given lesson stop, if any.
-  func questionBlock(at stopIndex: Int) -> Scenario.QuestionBlock? {
-    lineIndex(ofStop: stopIndex).flatMap {
+  func questionBlock(at lessonStopIndex: Int) -> Scenario.QuestionBlock? {
+    lineIndex(ofStop: lessonStopIndex).flatMap {
       scenario.question(askedAt: $0) ?? scenario.question(revealedAt: $0)
     }
   }
 
-  func activeQuestion(at stopIndex: Int) -> ActiveQuestion? {
-    guard let questionDefinition = questionBlock(at: stopIndex) else { return nil }
+  func activeQuestion(at lessonStopIndex: Int) -> ActiveQuestion? {
+    guard let questionDefinition = questionBlock(at: lessonStopIndex) else { return nil }
     var response = answers[questionDefinition.questionLineIndex] ?? QuestionResponse()
     // Keep the solution hidden while the question is being asked, even if the user has seen it and
     // then gone back.
-    if lineIndex(ofStop: stopIndex) == questionDefinition.questionLineIndex {
+    if lineIndex(ofStop: lessonStopIndex) == questionDefinition.questionLineIndex {
       response.solution = nil
     }
     return ActiveQuestion(question: questionDefinition.question, response: response)
@@ -56,8 +56,8 @@ extension Model {
       teachingAids.quizSession?.recordAnswer(guess)
       return
     }
-    guard let activeQuestion, let lesson, let stopIndex = lesson.latestStopIndex(in: history),
-      let questionDefinition = lesson.questionBlock(at: stopIndex)
+    guard let activeQuestion, let lesson, let lessonStopIndex = lesson.latestStopIndex(in: history),
+      let questionDefinition = lesson.questionBlock(at: lessonStopIndex)
     else {
       return showError("there is no question to answer here")
     }
@@ -108,8 +108,8 @@ extension Model {
 
   private mutating func recordShowOfHands(_ votesPerChoice: [Int]) {
     guard let activeQuestion, !activeQuestion.question.choices.isEmpty, let lesson,
-      let stopIndex = lesson.latestStopIndex(in: history),
-      let questionDefinition = lesson.questionBlock(at: stopIndex)
+      let lessonStopIndex = lesson.latestStopIndex(in: history),
+      let questionDefinition = lesson.questionBlock(at: lessonStopIndex)
     else {
       return showError("there is no multiple-choice question here")
     }
@@ -147,7 +147,7 @@ extension LessonDrawing {
           .fault))
     }
     lines += answerSpans.wrapped(width: width)
-    lines += [Span(solution.reasons.joined(separator: "; "))].wrapped(width: width)
+    lines += [Span(solution.explanationTexts.joined(separator: "; "))].wrapped(width: width)
     return lines
   }
 

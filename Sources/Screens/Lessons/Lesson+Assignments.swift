@@ -12,27 +12,27 @@ extension Model {
   /// This method checks the user's progress on the current assignment. If the lesson is due to show
   /// the answer to a question, it also computes that answer.
   mutating func refreshLesson() {
-    guard let lesson, let stopIndex = lesson.latestStopIndex(in: history) else {
+    guard let lesson, let lessonStopIndex = lesson.latestStopIndex(in: history) else {
       self.lesson?.assignmentProgress = nil
       return
     }
-    updateSolution(lesson, stopIndex)
-    updateAttempt(lesson, stopIndex)
+    updateSolution(lesson, lessonStopIndex)
+    updateAttempt(lesson, lessonStopIndex)
   }
 
   /// Computes a question's solution from the simulation's state at the step where the lesson
   /// reveals the answer.
   ///
   /// That state is used even if the user has since moved to another step.
-  private mutating func updateSolution(_ lesson: Lesson, _ stopIndex: Int) {
-    guard let lineIndex = lesson.lineIndex(ofStop: stopIndex),
+  private mutating func updateSolution(_ lesson: Lesson, _ lessonStopIndex: Int) {
+    guard let lineIndex = lesson.lineIndex(ofStop: lessonStopIndex),
       let question = lesson.scenario.question(revealedAt: lineIndex),
       lesson.answers[question.questionLineIndex]?.solution == nil
     else { return }
-    var historyAtStop = history
-    historyAtStop.seek(lesson.reachedStops[stopIndex].step)
+    var historyAtLessonStop = history
+    historyAtLessonStop.seek(lesson.reachedStops[lessonStopIndex].step)
     do throws(CommandError) {
-      let solution = try question.solution(in: historyAtStop.world)
+      let solution = try question.solution(in: historyAtLessonStop.world)
       self.lesson?.answers[question.questionLineIndex, default: QuestionResponse()].solution =
         solution
     } catch {
@@ -40,27 +40,27 @@ extension Model {
     }
   }
 
-  private mutating func updateAttempt(_ lesson: Lesson, _ stopIndex: Int) {
-    guard let lineIndex = lesson.lineIndex(ofStop: stopIndex),
+  private mutating func updateAttempt(_ lesson: Lesson, _ lessonStopIndex: Int) {
+    guard let lineIndex = lesson.lineIndex(ofStop: lessonStopIndex),
       let assignment = lesson.scenario.assignment(at: lineIndex)
     else {
       self.lesson?.assignmentProgress = nil
       return
     }
     var attempt: Attempt
-    if let storedAttempt = lesson.assignmentProgress, storedAttempt.stop == stopIndex {
-      attempt = storedAttempt.attempt
+    if let storedProgress = lesson.assignmentProgress, storedProgress.stop == lessonStopIndex {
+      attempt = storedProgress.attempt
     } else {
-      var historyAtStop = history
-      historyAtStop.seek(lesson.reachedStops[stopIndex].step)
-      attempt = Attempt(assignment, from: historyAtStop)
+      var historyAtLessonStop = history
+      historyAtLessonStop.seek(lesson.reachedStops[lessonStopIndex].step)
+      attempt = Attempt(assignment, from: historyAtLessonStop)
       self.lesson?.shownHintCount = 0
     }
     // Drop the stored attempt first, so that updating the local one does not trigger copy-on-write.
     self.lesson?.assignmentProgress = nil
     let wasSolved = attempt.isSolved
     attempt.updateProgress(from: history)
-    self.lesson?.assignmentProgress = (stopIndex, attempt)
+    self.lesson?.assignmentProgress = (lessonStopIndex, attempt)
     if attempt.isSolved, !wasSolved {
       isRunning = false
       recordSolvedTask(attempt)
@@ -86,12 +86,12 @@ extension LessonDrawing {
   func assignmentLines(_ attempt: Attempt, width: Int) -> [[Span]] {
     let assignment = attempt.assignment
     var spans: [Span] = []
-    let latestFeedback = zip(attempt.remarkTriggerSteps, assignment.remarks)
+    let latestFeedback = zip(attempt.feedbackTriggerSteps, assignment.remarks)
       .compactMap { step, remark in step.map { ($0, remark.text) } }.max { $0.0 < $1.0 }
     if let latestFeedback { spans.append(Span(latestFeedback.1 + "  ", Style(.lesson))) }
     for (index, goal) in assignment.goals.enumerated() {
-      let isReached = attempt.isReached(index)
-      let isGoalViolated = goal.mustHoldThroughout && attempt.goalDecisionSteps[index] != nil
+      let isReached = attempt.isGoalMet(at: index)
+      let isGoalViolated = goal.mustHoldThroughout && attempt.goalOutcomeSteps[index] != nil
       let statusGlyph = isReached ? glyphs.done : isGoalViolated ? glyphs.rejected : glyphs.empty
       let pointsSuffix = assignment.isGraded ? " (\(goal.points))" : ""
       let prefix: String = assignment.isGraded ? "" : "Goal: "
@@ -104,7 +104,7 @@ extension LessonDrawing {
       spans.append(Span("\(attempt.commands.count) of \(commandLimit) commands  ", .label))
     }
     spans += statusSpans(attempt)
-    if !attempt.isSolved, attempt.taskViolation == nil, !assignment.hints.isEmpty {
+    if !attempt.isSolved, attempt.restrictionViolation == nil, !assignment.hints.isEmpty {
       spans.append(Span(applyingKeyBindings(scene.hint(.hints)), .label))
     }
     return spans.wrapped(width: width)
@@ -122,16 +122,17 @@ extension LessonDrawing {
   /// simulation is stuck. In other cases the text is empty.
   private func statusSpans(_ attempt: Attempt) -> [Span] {
     if attempt.isSolved {
-      let nextStopHint = scene.lesson?.isOver == false ? "; \(scene.hint(.nextLessonStop))" : ""
-      return [Span(applyingKeyBindings("solved\(nextStopHint)"), Style(.success, .bold))]
+      let continueLessonHint =
+        scene.lesson?.isOver == false ? "; \(scene.hint(.nextLessonStop))" : ""
+      return [Span(applyingKeyBindings("solved\(continueLessonHint)"), Style(.success, .bold))]
     }
-    if let assignmentViolation = attempt.taskViolation {
+    if let assignmentViolation = attempt.restrictionViolation {
       return [
         Span(applyingKeyBindings("\(assignmentViolation.text); \(scene.hint(.goBack))"), .fault)
       ]
     }
     guard history.step == history.end, !attempt.commands.isEmpty else { return [] }
-    let unreachedGoals = attempt.assignment.goals.indices.filter { !attempt.isReached($0) }
+    let unreachedGoals = attempt.assignment.goals.indices.filter { !attempt.isGoalMet(at: $0) }
       .map { attempt.assignment.goals[$0] }.filter { !$0.mustHoldThroughout }
     return obstacle(to: unreachedGoals.map(\.condition)).map {
       [Span(applyingKeyBindings($0), .fault)]
@@ -143,7 +144,7 @@ extension LessonDrawing {
   /// obstacle is found.
   private func obstacle(to conditions: [Condition]) -> String? {
     for condition in conditions {
-      if let reason = formatter.whyUnreachable(condition, in: world) {
+      if let reason = formatter.whyNoLongerPossible(condition, in: world) {
         return "`\(condition.text)` was missed (\(reason)); \(scene.hint(.goBack))"
       }
     }

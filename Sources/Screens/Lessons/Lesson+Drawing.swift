@@ -27,15 +27,16 @@ struct LessonDrawing: Drawing {
         detailLines: questionOrAssignmentLines)
     }
     if let lesson = scene.lesson {
-      let currentStopIndex = lesson.latestStopIndex(in: history)
+      let lessonStopIndex = lesson.latestStopIndex(in: history)
       let text =
-        currentStopIndex.map { narrationText(at: $0, of: lesson) }
+        lessonStopIndex.map { narrationText(at: $0, of: lesson) }
         ?? Self.endingWithFullStop(lesson.scenario.title?.onOneLine ?? "A lesson")
         + (display.isForRecording
           ? "" : " " + scene.keys.replacingKeyNames("Press space to begin."))
-      let stopNumber = currentStopIndex.map { min($0 + 1, lesson.stopCount) } ?? 0
+      let lessonStopNumber = lessonStopIndex.map { min($0 + 1, lesson.stopCount) } ?? 0
       return Narration(
-        text: text, progressLabel: "\(stopNumber)/\(lesson.stopCount)", allTexts: lesson.narrations,
+        text: text, progressLabel: "\(lessonStopNumber)/\(lesson.stopCount)",
+        allTexts: lesson.narrations,
         detailLines: questionOrAssignmentLines)
     }
     return scene.teachingAids.tour.map { tour in

@@ -10,8 +10,8 @@ extension Model {
   /// second problem ends the dry run.
   package mutating func dryRunLesson() -> [(line: Int, text: String)] {
     var problems: [(line: Int, text: String)] = []
-    let stopCount = lesson?.stopCount ?? 0
-    for stopIndex in 0..<stopCount {
+    let lessonStopCount = lesson?.stopCount ?? 0
+    for stopIndex in 0..<lessonStopCount {
       _ = update(.key(.character(" ")))
       guard let lesson, lesson.reachedStops.count == stopIndex + 1 else {
         let line =

@@ -16,7 +16,7 @@ package struct Lesson: Sendable {
     /// deleted.
     var branch: Int?
     /// The length of the branch, in steps, when this lesson stop was reached; nil if unknown.
-    var branchEnd: Int?
+    var originalBranchLength: Int?
     let narration: String
   }
 
@@ -34,7 +34,7 @@ package struct Lesson: Sendable {
   package init(_ scenario: Scenario, reachedStops: [Moment] = []) {
     self.scenario = scenario
     narrations = Self.narrations(scenario)
-    stopLineIndices = scenario.pauseLineIndices
+    stopLineIndices = scenario.lessonStopLineIndices
     let restoredStopPositions = reachedStops.prefix(narrations.count)
     self.reachedStops = zip(restoredStopPositions, narrations).map { moment, narration in
       Stop(step: moment.step, branch: moment.branch, narration: narration)
@@ -52,7 +52,7 @@ package struct Lesson: Sendable {
   /// Otherwise a lesson that ends with such lines would appear unfinished.
   private mutating func skipLinesOfCurrentStop() {
     while nextLineIndex > 0, nextLineIndex < scenario.lines.count,
-      scenario.lines[nextLineIndex].statement.belongsToPreviousStop
+      scenario.lines[nextLineIndex].statement.belongsToPreviousLessonStop
     {
       nextLineIndex += 1
     }
@@ -62,7 +62,7 @@ package struct Lesson: Sendable {
   ///
   /// The list ends before the first stop whose branch was deleted.
   package var stopPositionsToSave: [Moment] {
-    stopPositions.prefix { $0 != nil }.compactMap { $0 }
+    lessonStopPositions.prefix { $0 != nil }.compactMap { $0 }
   }
 
   /// Records a newly reached lesson stop; the scenario will resume from `lineIndex`.
@@ -110,13 +110,13 @@ package struct Lesson: Sendable {
     for line in scenario.lines {
       switch line.statement {
       case .say(let text): narrations[narrations.count - 1] += text + " "
-      case .stop(let caption):
+      case .lessonStop(let caption):
         narrations[narrations.count - 1] += caption ?? ""
         narrations.append("")
-      case .lesson(let line) where line.pausesLesson:
+      case .lesson(let line) where line.isLessonStop:
         narrations[narrations.count - 1] += line.caption ?? ""
         narrations.append("")
-      case .command, .timeCommand, .expect, .controlExpectation, .lesson: break
+      case .command, .historyCommand, .expect, .expectWithAllRules, .lesson: break
       }
     }
     return narrations.map { $0.hasSuffix(" ") ? String($0.dropLast()) : $0 }
@@ -126,8 +126,8 @@ package struct Lesson: Sendable {
   func breakpoints(upTo position: Int) -> [Condition] {
     scenario.lines.prefix(position).reduce(into: []) { breakpoints, line in
       switch line.statement {
-      case .timeCommand(.breakAt(let condition)): breakpoints.append(condition)
-      case .timeCommand(.breakOff(let condition)):
+      case .historyCommand(.breakAt(let condition)): breakpoints.append(condition)
+      case .historyCommand(.breakOff(let condition)):
         breakpoints.removeAll { condition == nil || $0 == condition }
       default: break
       }
@@ -165,7 +165,8 @@ extension Lesson.Stop {
     guard let branch, history.branches.indices.contains(branch), step <= history.end else {
       return false
     }
-    return history.owner(of: Moment(branch: branch, step: step)) == history.owner(of: step)
+    return history.indexOfBranch(storing: Moment(branch: branch, step: step))
+      == history.indexOfBranch(storing: step)
   }
 }
 
@@ -187,7 +188,7 @@ extension Model {
       showError("the lesson is over; \(hint(.afterLesson))")
     } else {
       returnToLesson()
-      playToNextPause()
+      playToNextLessonStop()
     }
   }
 
@@ -207,7 +208,7 @@ extension Model {
     guard stop >= lesson.reachedStops.count else { return revisitStop(stop) }
     returnToLesson()
     self.lesson?.targetStopIndex = stop
-    playToNextPause()
+    playToNextLessonStop()
   }
 
   /// Moves back to the previous lesson stop, or to the start if there is none.
@@ -235,19 +236,19 @@ extension Model {
   mutating func showNoticeIfLessonBranched() {
     guard notice == nil, let previousStop = lesson?.reachedStops.dropLast().last,
       let branch = previousStop.branch,
-      let end = previousStop.branchEnd, history.branch != branch,
+      let originalLength = previousStop.originalBranchLength, history.branch != branch,
       history.branches.indices.contains(branch),
-      history.branches[branch].end > end
+      history.branches[branch].end > originalLength
     else { return }
     let addedActions: [RecordedAction] = history.recordedActions(
-      of: branch, after: end, upTo: history.branches[branch].end)
+      of: branch, after: originalLength, upTo: history.branches[branch].end)
     // A single added step does not count as a change by the user, because the `search` command adds
     // one automatically to make the history fork.
-    let hasChanges: Bool =
-      addedActions != [.steps(1)] && addedActions != [.wait(BranchBuilder.idleWaitDuration)]
+    let hasUserChanges: Bool =
+      addedActions != [.steps(1)] && addedActions != [.wait(BranchBuilder.placeholderWaitDuration)]
     notice = Notice(
       "the lesson continues on branch \(history.branches[history.branch].name)"
-        + (hasChanges ? "; your changes are on \(history.branches[branch].name)" : "")
+        + (hasUserChanges ? "; your changes are on \(history.branches[branch].name)" : "")
         + " (\(otherBranchesHint))")
   }
 
@@ -262,7 +263,7 @@ extension Model {
     } else {
       history.go(to: branch, step: stop.step)
     }
-    showLessonTab()
+    applyLessonDisplaySettings()
   }
 }
 
@@ -298,7 +299,7 @@ extension Model {
     guard !lesson.isOver else { return false }
     let stepOfLastStop = lesson.reachedStops.last?.step ?? 0
     guard history.step == stepOfLastStop else { return false }
-    playToNextPause(running: true)
+    playToNextLessonStop(animated: true)
     return true
   }
 
@@ -329,7 +330,7 @@ extension Model {
 extension Model {
   /// Applies the tab, selection and display size that the current lesson stop specifies; the user
   /// may change them afterwards.
-  mutating func showLessonTab() {
+  mutating func applyLessonDisplaySettings() {
     guard let lesson, let stopIndex = lesson.latestStopIndex(in: history) else { return }
     let requestedDisplay = lesson.scenario.displaySettings(
       at: lesson.lineIndex(ofStop: stopIndex) ?? lesson.scenario.lines.count - 1)
@@ -362,6 +363,6 @@ extension Model {
   }
 
   private mutating func show(_ rule: Rule?) {
-    update(RulesTab.self) { $0.show(rule, in: $1.scene) }
+    update(RulesTab.self) { $0.clearSearchAndSelect(rule, in: $1.scene) }
   }
 }

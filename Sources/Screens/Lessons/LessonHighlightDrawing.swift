@@ -12,12 +12,12 @@ struct LessonHighlightDrawing: Drawing {
     let tabRegion: Region? = parts.first { $0.name == "page" }?.region
     for highlight in scene.highlightTargets {
       switch highlight {
-      case .milestone(let replica, let milestone, let n):
+      case .milestone(let replica, let phase, let n):
         for part in parts where part.name == replica.description {
           highlightSequence(&buffer, part, n)
         }
         if let tabRegion,
-          let cell = tab.region(of: PhaseGridCell(n, milestone), at: replica, in: tabRegion, scene)
+          let cell = tab.region(of: PhaseGridCell(n, phase), at: replica, in: tabRegion, scene)
         {
           buffer.restyle(cell) { $0.reverse.underline }
         }
@@ -45,7 +45,7 @@ struct LessonHighlightDrawing: Drawing {
   ) {
     let row = (part.region.y..<part.region.endY).first { y in
       let target = part.target(at: Position(x: part.region.endX - 3, y: y))
-      return if case .phaseExplanation(_, let cell) = target { cell.sequence == n } else { false }
+      return if case .phaseCell(_, let cell) = target { cell.sequence == n } else { false }
     }
     // If the replica's pane is only one row high, highlight that row.
     guard let row = part.region.rows == 1 ? part.region.y : row else { return }

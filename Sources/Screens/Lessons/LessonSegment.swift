@@ -34,16 +34,18 @@ struct LessonSegment: Sendable {
 
 extension Model {
   /// Starts playing the scenario up to the next lesson stop.
-  mutating func playToNextPause(running isAnimated: Bool = false) {
+  mutating func playToNextLessonStop(animated isAnimated: Bool = false) {
     guard let lesson else { return }
     let scenarioBreakpoints = lesson.breakpoints(upTo: lesson.nextLineIndex)
-    continueSegment(
+    continuePlayingLesson(
       LessonSegment(
         start: positionInHistory(ofStep: history.step),
         startBranchID: history.branches[history.branch].id,
         userBreakpoints: history.breakpoints.filter { !scenarioBreakpoints.contains($0) },
         initialBreakpoints: history.breakpoints,
-        hasUserSteps: history.end > lesson.reachedStops.last.map { $0.branchEnd ?? $0.step } ?? 0,
+        hasUserSteps: history.end > lesson.reachedStops.last.map {
+          $0.originalBranchLength ?? $0.step
+        } ?? 0,
         isAnimated: isAnimated, nextLineIndex: lesson.nextLineIndex))
     startPendingWork()
   }
@@ -51,7 +53,7 @@ extension Model {
   /// Runs scenario lines until it reaches a lesson stop, a command or the end of the scenario.
   ///
   /// A command may take a long time, so it is queued to run later.
-  mutating func continueSegment(_ segment: LessonSegment) {
+  mutating func continuePlayingLesson(_ segment: LessonSegment) {
     guard let lesson else { return }
     var segment = segment
     while segment.nextLineIndex < lesson.scenario.lines.count {
@@ -62,16 +64,16 @@ extension Model {
       case .say(let text):
         segment.narrationParts.append(text)
         continue
-      case .stop(let caption):
+      case .lessonStop(let caption):
         if let caption { segment.narrationParts.append(caption) }
-        return finishSegment(segment)
+        return arriveAtLessonStop(segment)
       case .lesson(let line):
-        guard line.pausesLesson else { continue }
+        guard line.isLessonStop else { continue }
         if let caption = line.caption { segment.narrationParts.append(caption) }
-        return finishSegment(segment)
+        return arriveAtLessonStop(segment)
       // A `control` line states what to expect when the scenario is rerun with all protocol rules
       // enabled, so lesson playback skips it.
-      case .controlExpectation: continue
+      case .expectWithAllRules: continue
       case .expect(let condition):
         if !world.meets(expectation: condition) {
           recordProblem("expected \(condition.text)", on: &segment)
@@ -80,13 +82,13 @@ extension Model {
       case .command(let command):
         resumableOperation = ResumableOperation(
           command, ignoring: userOnlyBreakpoints(on: segment), onOwnWay: segment.hasUserSteps)
-      case .timeCommand(let command):
+      case .historyCommand(let command):
         resumableOperation = ResumableOperation(command, ignoring: userOnlyBreakpoints(on: segment))
       }
-      workQueue.work = PendingWork(.lesson(segment), resumableOperation, in: history)
+      workQueue.currentWork = PendingWork(.lesson(segment), resumableOperation, in: history)
       return
     }
-    finishSegment(segment)
+    arriveAtLessonStop(segment)
   }
 
   /// Records a problem to show at the next lesson stop, unless an earlier problem was recorded.
@@ -101,11 +103,11 @@ extension Model {
   /// This is usually the end of the branch. If the lesson has run no steps since the previous
   /// lesson stop, later steps were added by the user and do not count.
   private var lastLessonStep: Int {
-    guard let lastStop = lesson?.reachedStops.last else {
+    guard let previousLessonStop = lesson?.reachedStops.last else {
       return history.step == 0 ? 0 : history.end
     }
-    return lastStop.branch == history.branch && lastStop.step == history.step
-      ? lastStop.branchEnd ?? lastStop.step : history.end
+    return previousLessonStop.branch == history.branch && previousLessonStop.step == history.step
+      ? previousLessonStop.originalBranchLength ?? previousLessonStop.step : history.end
   }
 
   /// Returns the text to append to the error of a failed `run until` line; empty for other lines.
@@ -119,7 +121,7 @@ extension Model {
     else { return "" }
     let formatter = Scene(self).formatter
     let reason =
-      formatter.whyUnreachable(condition, in: world)
+      formatter.whyNoLongerPossible(condition, in: world)
       ?? formatter.briefReason(whyNot: condition, in: world)
     return (reason.isEmpty ? "" : " (\(reason))") + "; \(hint(.goBack)) to the previous stop"
   }
@@ -134,25 +136,25 @@ extension Model {
   ///
   /// If the user is jumping to a later lesson stop, playback continues. Otherwise the new steps may
   /// be replayed, to animate them or to check the user's breakpoints.
-  private mutating func finishSegment(_ segment: LessonSegment) {
+  private mutating func arriveAtLessonStop(_ segment: LessonSegment) {
     if let firstProblem = segment.firstProblem { showError(firstProblem) }
     let end = lastLessonStep
     teachingAids.lesson?.recordReachedStop(
       Lesson.Stop(
-        step: history.step, branch: history.branch, branchEnd: end,
+        step: history.step, branch: history.branch, originalBranchLength: end,
         narration: segment.narrationParts.joined(separator: " ")), before: segment.nextLineIndex)
-    showLessonTab()
+    applyLessonDisplaySettings()
     // Restore the user's breakpoints, in case a scenario line cleared all breakpoints.
     for condition in segment.userBreakpoints { _ = try? history.perform(.breakAt(condition)) }
     if let targetStopIndex = lesson?.targetStopIndex {
       if let lesson, lesson.reachedStops.count <= targetStopIndex, !lesson.isOver, notice == nil {
-        return playToNextPause()
+        return playToNextLessonStop()
       }
       lesson?.targetStopIndex = nil
     }
-    let stopStep = history.step
+    let reachedStep = history.step
     if segment.isAnimated, notice == nil {
-      if stopStep > segment.start.step,
+      if reachedStep > segment.start.step,
         positionInHistory(ofStep: segment.start.step) == segment.start
       {
         history.seek(segment.start.step)
@@ -162,20 +164,20 @@ extension Model {
     }
     // Replay the new steps to check the user's breakpoints. Do not rewind while a notice, such as
     // an error, is on screen, because the notice describes the current step.
-    guard !segment.userBreakpoints.isEmpty, notice == nil, stopStep > segment.start.step,
+    guard !segment.userBreakpoints.isEmpty, notice == nil, reachedStep > segment.start.step,
       positionInHistory(ofStep: segment.start.step) == segment.start
     else { return showNoticeIfLessonBranched() }
     history.seek(segment.start.step)
     let breakpointSearch = ResumableOperation(
-      from: history, forward: stopStep - segment.start.step, untilOneOf: segment.userBreakpoints)
-    workQueue.work = PendingWork(.lessonBreakpointCheck, breakpointSearch, in: history)
+      from: history, forward: reachedStep - segment.start.step, untilOneOf: segment.userBreakpoints)
+    workQueue.currentWork = PendingWork(.lessonBreakpointCheck, breakpointSearch, in: history)
   }
 
   /// Cancels playback to the next lesson stop, and restores the step and breakpoints from before
   /// playback.
   ///
   /// Steps that were already simulated stay in the history.
-  mutating func cancelSegment(_ segment: LessonSegment) {
+  mutating func cancelPlayingLesson(_ segment: LessonSegment) {
     lesson?.targetStopIndex = nil
     _ = try? history.perform(.breakOff(nil))
     for condition in segment.initialBreakpoints { _ = try? history.perform(.breakAt(condition)) }

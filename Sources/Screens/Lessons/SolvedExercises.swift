@@ -50,7 +50,7 @@ extension Model {
   }
 
   /// The exercise selected on the Start tab.
-  private var chosenExercise: DemoFile? {
+  private var selectedExercise: DemoFile? {
     guard case .demo(let index) = tabs[StartTab.self].selectedRow(in: Scene(self)),
       scenarioLibrary.demos[index].kind == .exercise
     else { return nil }
@@ -96,7 +96,7 @@ extension Model {
   }
 
   private func shortestSolutionText(_ assignment: Assignment) -> String {
-    let commands = assignment.solution.filter(\.countsTowardsLimit).map(\.text)
+    let commands = assignment.solution.filter(\.countsTowardsCommandLimit).map(\.text)
     return commands.isEmpty
       ? "no command is needed"
       : "shortest known solution: \(commands.joined(separator: ", "))"
@@ -118,7 +118,7 @@ extension Model {
   ///
   /// On the Start tab, marks the selected exercise as unsolved without opening it.
   mutating func resetExercise() -> UpdateEffect {
-    guard let exercise = tab == .start ? chosenExercise : openExercise else {
+    guard let exercise = tab == .start ? selectedExercise : openExercise else {
       showError("no exercise is open; \(hint(.openDemo))")
       return .none
     }

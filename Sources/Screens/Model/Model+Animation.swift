@@ -32,8 +32,8 @@ struct PlaybackAnimation: Hashable, Sendable {
   /// is higher for a message delivery, so that a slow message still looks slow.
   func lengthInMicroseconds(at speed: Speed) -> Double {
     // One playback interval (`speed.interval`) shows 20 ms of simulated time.
-    let intervalCount: Double = Double(end.microseconds - start.microseconds) / 20_000
-    return min(max(intervalCount, 1), endsWithDelivery ? 10 : 4)
+    let playbackIntervalCount: Double = Double(end.microseconds - start.microseconds) / 20_000
+    return min(max(playbackIntervalCount, 1), endsWithDelivery ? 10 : 4)
       * Double(speed.interval.microseconds)
   }
 }

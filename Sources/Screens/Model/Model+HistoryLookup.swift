@@ -8,7 +8,7 @@ extension Model {
   ///
   /// If several branches share the step, the position names the branch in which the step first ran.
   func positionInHistory(ofStep step: Int) -> Moment {
-    Moment(branch: history.owner(of: step), step: step)
+    Moment(branch: history.indexOfBranch(storing: step), step: step)
   }
 
   /// The current history position and simulation state.

@@ -57,7 +57,7 @@ extension Model {
         reportBreakpoint()
       }
       // Pause at an invariant violation, so that the user sees it before any further event.
-      if history.marks(of: history.step).contains(.violation) {
+      if history.eventFlags(of: history.step).contains(.violation) {
         playback.direction = nil
         reportViolation()
       }
@@ -88,7 +88,7 @@ extension Model {
     let step = history.step
     let earliestStep = max(0, step - preferences.speed.stepsPerTick)
     let violationStep = (max(earliestStep, 1)..<max(step, 1)).last {
-      history.marks(of: $0).contains(.violation)
+      history.eventFlags(of: $0).contains(.violation)
     }
     let breakpointHit = history.latestMoment(
       becoming: history.breakpoints, before: step, from: violationStep ?? earliestStep)

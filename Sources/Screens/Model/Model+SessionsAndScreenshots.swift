@@ -102,16 +102,17 @@ extension Model {
   ///
   /// - Parameter lessonStopNumber: The stop to reach, counting from 1; nil plays the whole lesson.
   /// - Returns: An error message if playing fails, and otherwise nil.
-  package mutating func playLesson(to stopNumber: Int? = nil) -> String? {
-    while let lesson, !lesson.isOver, lesson.reachedStops.count < stopNumber ?? .max {
+  package mutating func playLesson(to lessonStopNumber: Int? = nil) -> String? {
+    while let lesson, !lesson.isOver, lesson.reachedStops.count < lessonStopNumber ?? .max {
       _ = update(.key(.character(" ")))
       if let notice, notice.isError { return notice.text }
     }
-    guard let stopNumber, let lesson, lesson.reachedStops.indices.contains(stopNumber - 1),
-      lesson.latestStopIndex(in: history) != stopNumber - 1
+    guard let lessonStopNumber, let lesson,
+      lesson.reachedStops.indices.contains(lessonStopNumber - 1),
+      lesson.latestStopIndex(in: history) != lessonStopNumber - 1
     else { return nil }
     goTo(step: 0)
-    for _ in 0..<stopNumber { _ = update(.key(.character(" "))) }
+    for _ in 0..<lessonStopNumber { _ = update(.key(.character(" "))) }
     return notice.flatMap { $0.isError ? $0.text : nil }
   }
 

@@ -21,10 +21,10 @@ extension Model {
       notice = updatedModel.notice
       return false
     }
-    let pendingWork: PendingWork = PendingWork(commands[0], in: history)
+    let firstCommandWork: PendingWork = PendingWork(commands[0], in: history)
     self = updatedModel
-    playback.undoLog.record(from: pendingWork.startStep, in: history)
-    showCommandNotice(commands.summary, explanation, pendingWork)
+    playback.undoLog.record(from: firstCommandWork.startStep, in: history)
+    showCommandNotice(commands.summary, explanation, firstCommandWork)
     return true
   }
 

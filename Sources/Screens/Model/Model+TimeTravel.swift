@@ -21,7 +21,7 @@ extension Model {
       teachingAids.lesson?.updateBranchIndices(work.initialBranchNames, toMatch: history)
       tabs[TimelineTab.self].updateBranchIndices(work.initialBranchNames, toMatch: history)
     }
-    if case .note(let text) = command, let note = work.noteAtStartStep, !text.isEmpty {
+    if case .note(let text) = command, let note = work.originalUserNote, !text.isEmpty {
       notice = Notice("replaced the note \"\(note)\"")
     } else if let text = confirmation(command) {
       notice = Notice(text)
@@ -85,9 +85,11 @@ extension Model {
   ///
   /// Goes to step 0 instead if the user is already at or before that step, or on a branch that does
   /// not contain it.
-  mutating func goToFirstShownStep() {
+  mutating func goToInitialPosition() {
     let (branch, step) = playback.initialPosition
-    if history.step > step, history.branches[history.owner(of: step)].id == branch, step > 0 {
+    if history.step > step, history.branches[history.indexOfBranch(storing: step)].id == branch,
+      step > 0
+    {
       performHistoryCommand(.goTo(step: step, branch: nil))
       notice = Notice("the simulation opened at this step; press Home again for step 0")
     } else {
@@ -132,19 +134,19 @@ extension Model {
   mutating func moveOnTimelineBar(by distance: Int) {
     isRunning = false
     let bar = bar
-    let cell = bar.cell(of: history.step)
+    let currentColumn = bar.cell(of: history.step)
     if distance > 0 {
       guard history.step < history.end else {
         return showError("this is the last step simulated so far; \(hint(.continueStepping))")
       }
-      var nextCell = cell + 1
-      while bar.steps(of: nextCell) == nil, nextCell < bar.columns - 1 { nextCell += 1 }
-      history.seek(max(history.step + 1, bar.steps(of: nextCell)?.lowerBound ?? history.end))
+      var nextColumn = currentColumn + 1
+      while bar.steps(of: nextColumn) == nil, nextColumn < bar.columns - 1 { nextColumn += 1 }
+      history.seek(max(history.step + 1, bar.steps(of: nextColumn)?.lowerBound ?? history.end))
     } else {
       guard history.step > 0 else { return showError("already at the first step") }
-      var previousCell = cell - 1
-      while bar.steps(of: previousCell) == nil, previousCell > 0 { previousCell -= 1 }
-      history.seek(min(history.step - 1, bar.steps(of: previousCell)?.lowerBound ?? 0))
+      var previousColumn = currentColumn - 1
+      while bar.steps(of: previousColumn) == nil, previousColumn > 0 { previousColumn -= 1 }
+      history.seek(min(history.step - 1, bar.steps(of: previousColumn)?.lowerBound ?? 0))
     }
   }
 
@@ -208,16 +210,16 @@ extension Model {
   /// It stops early at a breakpoint, at `eventSkippingLimit`, or where `mustStopSkipping` is true.
   mutating func advancePastRoutineEvents() -> [Instant] {
     let deadline: Instant = world.now + Self.eventSkippingLimit.time
-    var times: [Instant] = []
+    var eventTimes: [Instant] = []
     while advance() {
-      times.append(world.now)
+      eventTimes.append(world.now)
       guard history.isCurrentStepHousekeeping, history.stoppedAt == nil,
         !mustStopSkipping(history.step),
-        times.count <= Self.eventSkippingLimit.events, world.now < deadline,
+        eventTimes.count <= Self.eventSkippingLimit.events, world.now < deadline,
         history.step < history.end || world.nextEvent != nil
       else { break }
     }
-    return times
+    return eventTimes
   }
 
   /// Returns whether `step` must be shown rather than skipped, because it has a note, a lesson

@@ -57,7 +57,7 @@ extension Model {
   ///
   /// If `upcomingCommand` is set, that command is left out. Otherwise a window lists the faults
   /// injected so far, if any, and the user picks the one to leave out.
-  mutating func retractCommandOrListFaults() {
+  mutating func undoCommandOrListFaults() {
     guard upcomingCommand == nil else { return beginSearch(.replayWithoutCommand(step: nil)) }
     let faults: [InjectedFault] = history.faults.reversed()
     guard !faults.isEmpty else {
@@ -78,14 +78,14 @@ extension Model {
       notice = Notice("\(replica) has crashed, so the window shows \(runningReplica)")
       cursor.replica = runningReplica
     }
-    window = WhyWindow(cell: initialPhaseToExplain)
+    window = WhyWindow(cell: initialGridCell)
   }
 
   /// The sequence number and phase that a newly opened `WhyWindow` explains.
   ///
   /// The window starts at the selected sequence number, if that number is in range for the selected
   /// replica.
-  private var initialPhaseToExplain: PhaseGridCell {
+  private var initialGridCell: PhaseGridCell {
     if let n = cursor.sequence, world.queryableSequences(at: replica).contains(n.number) {
       return PhaseGridCell(n, at: replica, in: world)
     }
@@ -114,11 +114,11 @@ extension Model {
         "there is only one branch; go back, do something different, then press v to compare")
     }
     let selectedBranch: Int = (tabs[tab] as? TimelineTab)?.selectedBranch ?? history.branch
-    let parentBranchIndex: Int =
+    let fallbackBranch: Int =
       history.branches[history.branch].parent ?? history.branches.count - 1
     (window, isRunning) = (
       BranchComparisonWindow(
-        otherBranch: selectedBranch == history.branch ? parentBranchIndex : selectedBranch), false
+        otherBranch: selectedBranch == history.branch ? fallbackBranch : selectedBranch), false
     )
   }
 }

@@ -30,7 +30,9 @@ package struct Model: SharedState, Sendable {
   ) {
     self.history = history
     playback = Playback(
-      initialPosition: (history.branches[history.owner(of: history.step)].id, history.step))
+      initialPosition: (
+        history.branches[history.indexOfBranch(storing: history.step)].id, history.step
+      ))
     preferences = Preferences(theme: theme, glyphs: glyphs)
     teachingAids = TeachingAids(lesson: lesson)
     historyCache.previousWorld = history.previousWorld
@@ -54,6 +56,6 @@ package struct Model: SharedState, Sendable {
 
   /// Whether data for the screen is still being collected from the simulation history.
   package var isScanningHistory: Bool {
-    historyCache.slowestScanStep != nil || tabs[tab].isScanningHistory
+    historyCache.scannedUpToStep != nil || tabs[tab].isScanningHistory
   }
 }

@@ -11,7 +11,7 @@ struct PendingWork: Sendable {
   /// The command, breakpoint search or lesson line that started the work.
   enum Origin: Sendable {
     case command(Command, explanation: String?)
-    case time(TimeCommand)
+    case historyNavigation(TimeCommand)
     /// The simulation runs forwards until a breakpoint's condition becomes true.
     case runToBreakpoint
     /// One line of a lesson's script is running.
@@ -31,7 +31,7 @@ struct PendingWork: Sendable {
   let startStep: Int
   let initialBranchNames: [String]
   /// The note that the user had attached to `startStep`, which a `note` command may replace.
-  let noteAtStartStep: String?
+  let originalUserNote: String?
 
   init(_ origin: Origin, _ resumableOperation: ResumableOperation, in history: History) {
     self.origin = origin
@@ -40,7 +40,7 @@ struct PendingWork: Sendable {
     startStep = history.step
     startedInPast = history.step < history.end
     initialBranchNames = history.branches.map(\.name)
-    noteAtStartStep = history.note(at: history.step)
+    originalUserNote = history.note(at: history.step)
   }
 
   init(_ command: Command, explaining explanation: String? = nil, in history: History) {
@@ -49,7 +49,7 @@ struct PendingWork: Sendable {
   }
 
   init(_ command: TimeCommand, in history: History) {
-    self.init(.time(command), ResumableOperation(command), in: history)
+    self.init(.historyNavigation(command), ResumableOperation(command), in: history)
   }
 }
 
@@ -61,21 +61,21 @@ extension Model {
   /// The number of simulation steps to run immediately when an operation starts.
   ///
   /// Almost every operation that a key starts finishes within this limit.
-  private static let stepsInFirstSlice = 1_000
+  private static let initialStepBudget = 1_000
   /// The number of simulation steps to run between checks of the clock.
   ///
   /// With signed messages, these steps take a few milliseconds in total.
-  private static let stepsPerSlice = 16
+  private static let stepsPerClockCheck = 16
 
   /// Whether a long operation is in progress; ``continueWork(until:clock:)`` continues it.
   package var isWorking: Bool {
-    workQueue.work != nil || workQueue.search != nil || workQueue.pastedLines != nil
+    workQueue.currentWork != nil || workQueue.search != nil || workQueue.pastedLines != nil
   }
 
   /// Makes `work` the pending work and starts to run it; returns false on an error.
   @discardableResult
   mutating func begin(_ work: PendingWork) -> Bool {
-    workQueue.work = work
+    workQueue.currentWork = work
     return startPendingWork()
   }
 
@@ -88,10 +88,10 @@ extension Model {
     isRunning = false
     if workQueue.pastedLines == nil { workQueue.completedStepCount = 0 }
     repeat {
-      if !continueWork(for: Self.stepsInFirstSlice) { return false }
+      if !continueWork(for: Self.initialStepBudget) { return false }
       if workQueue.runsWorkInSlices { return true }
-      if workQueue.work != nil, workQueue.isInterruptRequested() { stopWorking() }
-    } while workQueue.work != nil
+      if workQueue.currentWork != nil, workQueue.isInterruptRequested() { stopWorking() }
+    } while workQueue.currentWork != nil
     return true
   }
 
@@ -109,23 +109,23 @@ extension Model {
   /// It is meant for quick operations, such as a jump to a step.
   mutating func runToCompletion(_ work: PendingWork) -> Bool {
     isRunning = false
-    workQueue.work = work
+    workQueue.currentWork = work
     return continueWork(for: .max)
   }
 
   /// Continues the pending work for at most `steps` steps; returns false if it ends with an error.
   private mutating func continueWork(for steps: Int) -> Bool {
     var remainingSteps = steps
-    while var work = workQueue.work, remainingSteps > 0 {
+    while var work = workQueue.currentWork, remainingSteps > 0 {
       // Drop the stored work first, so that updating the local value does not trigger
       // copy-on-write.
-      workQueue.work = nil
+      workQueue.currentWork = nil
       let remainingBefore = remainingSteps
       do throws(CommandError) {
         let isDone = try work.resumableOperation.proceed(in: &history, for: &remainingSteps)
         workQueue.completedStepCount += remainingBefore - remainingSteps
         guard isDone else {
-          workQueue.work = work
+          workQueue.currentWork = work
           return true
         }
       } catch {
@@ -142,19 +142,19 @@ extension Model {
   /// A command that changes or advances the simulation is also recorded in the undo log.
   private mutating func handleCompletion(_ work: PendingWork) {
     switch work.origin {
-    case .command, .time(.forward), .time(.next):
+    case .command, .historyNavigation(.forward), .historyNavigation(.next):
       playback.undoLog.record(from: work.startStep, in: history)
     default: break
     }
     switch work.origin {
     case .command(let command, let explanation): showCommandNotice(command.text, explanation, work)
-    case .time(let command): reportHistoryCommand(command, work)
+    case .historyNavigation(let command): reportHistoryCommand(command, work)
     case .runToBreakpoint: reportBreakpoint()
-    case .lesson(let segment):
+    case .lesson(let lessonSegment):
       if history.branches.count < work.initialBranchCount {
         teachingAids.lesson?.updateBranchIndices(work.initialBranchNames, toMatch: history)
       }
-      continueSegment(segment)
+      continuePlayingLesson(lessonSegment)
     case .lessonBreakpointCheck:
       reportBreakpoint()
       showNoticeIfLessonBranched()
@@ -166,9 +166,10 @@ extension Model {
   ///
   /// Returns true if the work is part of a lesson, because a lesson carries on after an error.
   private mutating func handleError(_ error: CommandError, of work: PendingWork) -> Bool {
-    if case .lesson(var segment) = work.origin {
-      recordProblem(error.description + unmetConditionExplanation(segment), on: &segment)
-      continueSegment(segment)
+    if case .lesson(var lessonSegment) = work.origin {
+      recordProblem(
+        error.description + unmetConditionExplanation(lessonSegment), on: &lessonSegment)
+      continuePlayingLesson(lessonSegment)
       return true
     }
     showError(error.description)
@@ -187,7 +188,7 @@ extension Model {
   ///
   /// - Returns: An effect that a pasted command has requested, such as quitting, or `.none`. The
   ///   caller must perform the effect before calling again.
-  package mutating func proceed(until limit: Duration, clock: () -> Duration) -> UpdateEffect {
+  package mutating func continueWork(until limit: Duration, clock: () -> Duration) -> UpdateEffect {
     guard isWorking else { return .none }
     var previousState = stateSnapshot
     if workQueue.search != nil {
@@ -198,8 +199,8 @@ extension Model {
     }
     var effect = UpdateEffect.none
     repeat {
-      effect = workQueue.work == nil ? runPastedLines() : .none
-      if effect == .none { _ = continueWork(for: Self.stepsPerSlice) }
+      effect = workQueue.currentWork == nil ? runPastedLines() : .none
+      if effect == .none { _ = continueWork(for: Self.stepsPerClockCheck) }
     } while isWorking && workQueue.search == nil && effect == .none && clock() < limit
     if isWorking, effect == .none {
       // The screen highlights what changed since `previousState`. Limit that to a single step.
@@ -209,7 +210,7 @@ extension Model {
     workQueue.progress = isWorking && effect == .none ? Notice(progressText(after: clock())) : nil
     // Close the prompt only while a command is running. Between two pasted commands, the prompt may
     // be showing an error from the first.
-    if workQueue.progress != nil, workQueue.work != nil { overlay = nil }
+    if workQueue.progress != nil, workQueue.currentWork != nil { overlay = nil }
     refreshDerivedState(previousState)
     return effect
   }
@@ -222,7 +223,7 @@ extension Model {
     switch input {
     // A terminal delivers Ctrl-C as an interrupt signal.
     case .key(.escape), .key(.control("c")), .quit(.interrupt): stopWorking()
-    case .resize, .background, .quit, .key(.control("l")): return nil
+    case .resize, .backgroundColour, .quit, .key(.control("l")): return nil
     case .key, .mouse, .paste, .tick: break
     }
     return UpdateEffect.none
@@ -231,8 +232,8 @@ extension Model {
   private mutating func stopWorking() {
     workQueue.progress = nil
     stopSearch()
-    if let work = workQueue.work {
-      workQueue.work = nil
+    if let work = workQueue.currentWork {
+      workQueue.currentWork = nil
       notice = Notice(stop(work))
     }
     cancelPastedLines()
@@ -241,11 +242,11 @@ extension Model {
   /// Interrupts the work, and returns a message that says where it stopped.
   private mutating func stop(_ work: PendingWork) -> String {
     switch work.origin {
-    case .lesson(let segment):
-      cancelSegment(segment)
+    case .lesson(let lessonSegment):
+      cancelPlayingLesson(lessonSegment)
       return "interrupted before the lesson's next stop; \(hint(.retry))"
     case .lessonBreakpointCheck: return "stopped at \(stepAndTimeText); \(hint(.continueToStop))"
-    case .runToBreakpoint, .command, .time:
+    case .runToBreakpoint, .command, .historyNavigation:
       switch work.resumableOperation.goal {
       case .past: return "stopped searching backwards; now at \(stepAndTimeText)"
       case .future: return "stopped searching forwards; now at \(stepAndTimeText)"
@@ -261,10 +262,10 @@ extension Model {
     switch (work.origin, work.resumableOperation.goal) {
     case (.command(.run, _), .time(let end)):
       return Command.run(Duration(microseconds: end.microseconds - world.now.microseconds)).text
-    case (.time(.forward), .step(let lastStep)):
+    case (.historyNavigation(.forward), .step(let lastStep)):
       return TimeCommand.forward(lastStep - history.step).text
     case (.command(let command, _), _): return command.text
-    case (.time(let command), _): return command.text
+    case (.historyNavigation(let command), _): return command.text
     default: return "step"
     }
   }
@@ -280,8 +281,9 @@ extension Model {
   ///
   /// An example is `running: step 120,344, 31.20 of 99,999 s, 21,000 steps/s; Esc stops`.
   private func progressText(after time: Duration) -> String {
-    var text = workQueue.pastedLines.map { "line \($0.submittedLineCount) of \($0.count): " } ?? ""
-    switch workQueue.work?.resumableOperation.goal {
+    var text =
+      workQueue.pastedLines.map { "line \($0.submittedLineCount) of \($0.totalLineCount): " } ?? ""
+    switch workQueue.currentWork?.resumableOperation.goal {
     case .past(let step): text += "searching backwards: step \(step.withThousandsSeparators)"
     case .future(let step): text += "searching forwards: step \(step.withThousandsSeparators)"
     case .time(let end):

@@ -49,7 +49,7 @@ extension SharedState {
   ///
   /// An exercise counts the user's commands, so some shortcuts behave differently. For example, the
   /// shortcut for equivocation then issues only one command.
-  var isCountingCommands: Bool { lesson?.assignmentProgress?.attempt.assignment.isGraded == true }
+  var isInGradedExercise: Bool { lesson?.assignmentProgress?.attempt.assignment.isGraded == true }
 
   /// Whether the user is working on an unsolved exercise in the full-screen interface.
   ///
@@ -65,14 +65,14 @@ extension SharedState {
   /// The quiz or lesson question on the screen, if there is one.
   package var activeQuestion: ActiveQuestion? {
     if let quizSession = teachingAids.quizSession { return quizSession.activeQuestion }
-    guard let lesson, let lastStop = lesson.latestStopIndex(in: history) else { return nil }
-    return lesson.activeQuestion(at: lastStop)
+    guard let lesson, let lessonStopIndex = lesson.latestStopIndex(in: history) else { return nil }
+    return lesson.activeQuestion(at: lessonStopIndex)
   }
 
   /// The items that the lesson highlights at the point that the user has reached.
   var highlightTargets: [HighlightTarget] {
-    guard let lesson, let lastStop = lesson.latestStopIndex(in: history),
-      let line = lesson.lineIndex(ofStop: lastStop)
+    guard let lesson, let lessonStopIndex = lesson.latestStopIndex(in: history),
+      let line = lesson.lineIndex(ofStop: lessonStopIndex)
     else { return [] }
     return lesson.scenario.displaySettings(at: line).highlights
   }

@@ -28,11 +28,11 @@ extension Model {
     var line = TextNormalizer.normalized(line).replacing("\t", with: " ").escapingControlCharacters
       .trimmed
     if isAnswerWithoutKeyword(line) { line = "answer \(line)" }
-    let startMoment: Moment = positionInHistory(ofStep: history.step)
+    let startPosition: Moment = positionInHistory(ofStep: history.step)
     let effect: UpdateEffect = respond(to: line, printLine)
     overlay = nil
     printNotice(output)
-    if positionInHistory(ofStep: history.step) != startMoment, upcomingCommand != nil {
+    if positionInHistory(ofStep: history.step) != startPosition, upcomingCommand != nil {
       plainModeModel.commentary.upcomingCommandTexts.forEach(printLine)
     }
     return effect
@@ -46,7 +46,7 @@ extension Model {
     // The `tab` command expects a tab's name. Translate other arguments first: for example, `tab 2`
     // becomes `show network`.
     if PlainModeCommand(words) == .tab, let name = arguments.first, Tab(stableName: name) == nil,
-      let commands = informalCommands(in: line)
+      let commands = commands(fromInformalLine: line)
     {
       return executeAndPrint(interpreted: commands, printLine)
     }
@@ -58,7 +58,7 @@ extension Model {
       printLine(world.pbftOnlyMessage)
     } else if let lines = query.outputLines(&self, arguments) {
       lines.forEach(printLine)
-    } else if !arguments.isEmpty, let commands = informalCommands(in: line) {
+    } else if !arguments.isEmpty, let commands = commands(fromInformalLine: line) {
       return executeAndPrint(interpreted: commands, printLine)
     } else {
       printLine(
@@ -144,7 +144,8 @@ extension Model {
     else { return lines }
     var model = plainModeModel
     model.cursor.replica = replica
-    let reasons = WhyWindowDrawing(scene: Scene(model)).computeAnswer(PhaseGridCell(n, phase)).lines
+    let reasons = WhyWindowDrawing(scene: Scene(model)).explainProgress(PhaseGridCell(n, phase))
+      .lines
     return reasons == lines ? lines : lines + reasons.map { "  " + $0 }
   }
 
@@ -156,7 +157,7 @@ extension Model {
   mutating func runAndPrintSteps(
     _ printLine: (String) -> Void, _ body: (inout Model) -> UpdateEffect
   ) -> UpdateEffect {
-    let (startMoment, branchCount) = (
+    let (startPosition, branchCount) = (
       positionInHistory(ofStep: history.step), history.branches.count
     )
     let effect = body(&self)
@@ -164,13 +165,13 @@ extension Model {
       printLine(positionText)
       return effect
     }
-    let commonStep = lastCommonStep(with: startMoment)
-    if commonStep < startMoment.step, commonStep < history.step {
+    let commonStep = lastCommonStep(with: startPosition)
+    if commonStep < startPosition.step, commonStep < history.step {
       printLine("going back to step \(commonStep) and continuing from there:")
     }
     if history.step > commonStep {
       printSteps((commonStep + 1)...history.step, printLine)
-    } else if commonStep < startMoment.step {
+    } else if commonStep < startPosition.step {
       printLine(positionText)
     }
     return effect
@@ -217,11 +218,12 @@ extension Model {
   private func lastCommonStep(with earlier: Moment) -> Int {
     var step = min(earlier.step, history.step)
     while step > 0 {
-      let earlierBranch = history.owner(of: Moment(branch: earlier.branch, step: step))
-      if earlierBranch == history.owner(of: step) { break }
+      let earlierBranch = history.indexOfBranch(storing: Moment(branch: earlier.branch, step: step))
+      if earlierBranch == history.indexOfBranch(storing: step) { break }
       // The branches differ at this step, so skip back to the later of their two fork points.
       step = max(
-        history.branches[earlierBranch].forkStep, history.branches[history.owner(of: step)].forkStep
+        history.branches[earlierBranch].forkStep,
+        history.branches[history.indexOfBranch(storing: step)].forkStep
       )
     }
     return step

@@ -15,7 +15,7 @@ extension Model {
       return executeAndPrint(try PromptCommand(parsing: line, in: vocabulary), printLine)
     } catch { parseError = error }
     if let condition = try? Condition(parsing: line, in: vocabulary) {
-      answer(condition, printLine)
+      printTruthValue(of: condition, printLine)
       return .none
     }
     do throws(LanguageError) {
@@ -31,7 +31,7 @@ extension Model {
 
   /// Translates informal input into commands, such as `select R1` into `focus R1`; returns nil if
   /// the line cannot be understood.
-  func informalCommands(in line: String) -> [PromptCommand]? {
+  func commands(fromInformalLine line: String) -> [PromptCommand]? {
     try? PromptCommand.interpretInformalLine(
       line, rejectedWith: LanguageError(line: 1, column: 1, problem: ""), in: promptContext)
   }
@@ -67,17 +67,17 @@ extension Model {
     case .file, .search: return submitToPrompt(line, printLine)
     case .screen(let command): return executeAndPrint(command, printLine)
     case .classroom(.continueLesson, _) where lesson == nil:
-      return executeAndPrint(ScreenCommand.simple(.play), printLine)
+      return executeAndPrint(ScreenCommand.withoutArguments(.play), printLine)
     case .classroom:
-      let previousLessonStop: Int? = lesson?.latestStopIndex(in: history)
+      let previousLessonStopIndex: Int? = lesson?.latestStopIndex(in: history)
       let effect: UpdateEffect = runAndPrintSteps(printLine) { $0.submitToPrompt(line, printLine) }
       if effect == .none,
-        notice == nil || lesson?.latestStopIndex(in: history) != previousLessonStop
+        notice == nil || lesson?.latestStopIndex(in: history) != previousLessonStopIndex
       {
         printQuestion(printLine)
       }
       return effect
-    case .statement(.timeCommand(.goTo)): return navigateAndPrintPosition(line, printLine)
+    case .statement(.historyCommand(.goTo)): return navigateAndPrintPosition(line, printLine)
     case .statement(.lesson(.show(let tabSelection))):
       let effect: UpdateEffect = submitToPrompt(line, printLine)
       guard notice?.isError != true, let shownTab = Tab(tabSelection) else { return effect }
@@ -99,24 +99,27 @@ extension Model {
   {
     switch command {
     // These commands only show information, so print that information as text.
-    case .help, .state, .log, .simple(.whereAmI), .simple(.faults), .simple(.invariants):
+    case .help, .state, .log, .withoutArguments(.whereAmI), .withoutArguments(.faults),
+      .withoutArguments(.invariants):
       return respond(to: command.text, printLine)
-    case .simple(.play):
+    case .withoutArguments(.play):
       printLine("plain mode does not run by itself; running `run 1s`")
       return executeAndPrint("run 1s", printLine)
-    case .simple(.demos), .simple(.exercises):
-      let kind: DemoFile.Kind = command == .simple(.demos) ? .lesson : .exercise
+    case .withoutArguments(.demos), .withoutArguments(.exercises):
+      let kind: DemoFile.Kind = command == .withoutArguments(.demos) ? .lesson : .exercise
       for demo in scenarioLibrary.demos where demo.kind == kind {
         printLine("open \(demo.name)  # \(demo.title)")
       }
       return .none
-    case .simple(.replay): return navigateAndPrintPosition("goto 0", printLine)
-    case .simple(.faster), .simple(.slower), .simple(.zoom), .simple(.redraw), .simple(.legend),
-      .simple(.tour):
+    case .withoutArguments(.replay): return navigateAndPrintPosition("goto 0", printLine)
+    case .withoutArguments(.faster), .withoutArguments(.slower), .withoutArguments(.zoom),
+      .withoutArguments(.redraw), .withoutArguments(.legend),
+      .withoutArguments(.tour):
       printLine("`\(command.text)` works only in the full-screen display; try `help`")
       return .none
-    case .theme, .pace, .setOption, .simple(.pause), .simple(.picture), .simple(.quit),
-      .simple(.saveAndQuit):
+    case .theme, .setSpeed, .setOption, .withoutArguments(.pause), .withoutArguments(.picture),
+      .withoutArguments(.quit),
+      .withoutArguments(.saveAndQuit):
       return submitToPrompt(command.text, printLine)
     }
   }
@@ -132,7 +135,7 @@ extension Model {
     return effect
   }
 
-  private func answer(_ condition: Condition, _ printLine: (String) -> Void) {
+  private func printTruthValue(of condition: Condition, _ printLine: (String) -> Void) {
     do throws(CommandError) {
       try world.validate(condition)
       printLine("\(world.holds(condition) ? "yes" : "no"): \(condition.text)")

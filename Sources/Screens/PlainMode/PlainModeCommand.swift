@@ -150,9 +150,9 @@ extension Model {
     guard lesson != nil else {
       return runAndPrintSteps(printLine) { $0.performAndRefresh(.forward) }
     }
-    let previousStopCount = lesson?.reachedStops.count
+    let lessonStopCountBefore = lesson?.reachedStops.count
     let effect = runAndPrintSteps(printLine) { $0.update(.key(.character(" "))) }
-    if lesson?.reachedStops.count != previousStopCount || notice == nil {
+    if lesson?.reachedStops.count != lessonStopCountBefore || notice == nil {
       printNarration(printLine)
     }
     return effect
@@ -239,17 +239,17 @@ extension Model {
     let line = words.joined(separator: " ")
     let firstWord: String = words[0].lowercased()
     let name: String = PlainModeCommand([firstWord])?.rawValue ?? firstWord
-    let plainModeLines = plainModeHelpEntries.filter { $0.name == name }
+    let summaryLines = plainModeHelpEntries.filter { $0.name == name }
       .map { "\($0.pattern): \($0.explanation)" }
     // `next`, `rule` and the others below are also full-screen commands, so their full-screen help
     // is shown too.
     let isPlainModeOnly: Bool =
-      !plainModeLines.isEmpty && !["next", "rule", "open", "help", "state", "log"].contains(name)
+      !summaryLines.isEmpty && !["next", "rule", "open", "help", "state", "log"].contains(name)
     let usageLines: [String] =
       isPlainModeOnly ? ["example: \(example(of: name))"] : help(on: line) ?? []
     let argumentLines = isPlainModeOnly ? [] : completionHelpLines(line + " ")
     let lines =
-      plainModeLines + usageLines + (argumentLines.isEmpty ? [] : ["arguments:"] + argumentLines)
+      summaryLines + usageLines + (argumentLines.isEmpty ? [] : ["arguments:"] + argumentLines)
     if !lines.isEmpty { return lines }
     let completions = completionHelpLines(line)
     return completions.isEmpty ? [noHelpMessage(on: line)] : completions

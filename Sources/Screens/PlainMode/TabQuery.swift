@@ -16,7 +16,7 @@ struct TabQuery: Sendable {
 
 extension TabQuery {
   /// The queries of all tabs.
-  static let all = Tab.allCases.flatMap { $0.definition.plainModeQueries }
+  static let all = Tab.allCases.flatMap { $0.definition.plainModeCommands }
 
   /// Finds the query that the first word names; fails if there is none or the number of arguments
   /// does not match.

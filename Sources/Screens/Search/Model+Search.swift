@@ -7,7 +7,7 @@ internal import Simulation
 extension Model {
   /// Starts a `search`, `needed` or `retract` command.
   ///
-  /// The full-screen interface must then call ``proceed(until:clock:)``, and the `--plain` mode
+  /// The full-screen interface must then call ``continueWork(until:clock:)``, and the `--plain` mode
   /// ``finishSearch(clock:showProgress:output:)``. For other callers, the command finishes before
   /// this method returns.
   mutating func beginSearch(_ command: SearchCommand) {
@@ -34,13 +34,13 @@ extension Model {
 
   /// Advances the search a little, and shows the result if it has finished.
   mutating func continueSearch(at time: Duration) {
-    guard var work = workQueue.search.take() else { return }
+    guard var runner = workQueue.search.take() else { return }
     do throws(CommandError) {
-      guard let (report, newHistory) = try work.runNextChunk(in: history, at: time) else {
-        workQueue.search = work
+      guard let (report, newHistory) = try runner.runNextChunk(in: history, at: time) else {
+        workQueue.search = runner
         return
       }
-      show(report, of: work.command, on: newHistory)
+      show(report, of: runner.command, on: newHistory)
     } catch {
       showError(error.description)
     }
@@ -69,7 +69,7 @@ extension Model {
       history = newHistory
       let locationText: String =
         "step \(history.step) of the branch \(history.branches[history.branch].name)"
-      if report.isAttack {
+      if report.describesAttack {
         playback.undoLog.record(from: startStep, in: history)
         cursor.tab = .diagram
         lines += [
@@ -108,8 +108,8 @@ extension Model {
   ) {
     guard workQueue.search != nil else { return }
     let (previousState, originalTab): ((moment: Moment, world: World), Tab) = (stateSnapshot, tab)
-    while let work = workQueue.search {
-      showProgress(work.progressText)
+    while let runner = workQueue.search {
+      showProgress(runner.progressText)
       if workQueue.isInterruptRequested() { stopSearch() } else { continueSearch(at: clock()) }
     }
     printNotice(output)

@@ -26,7 +26,7 @@ struct SearchCommandRunner: Sendable {
     let summary: String
     var lines: [String] = []
     /// Whether `lines` describe an attack that the search found.
-    var isAttack: Bool = false
+    var describesAttack: Bool = false
     /// The step at which the `retract` command starts a new history branch: the last step before
     /// the command that it removes.
     var forkStep: Int?
@@ -80,31 +80,31 @@ struct SearchCommandRunner: Sendable {
       stage = .buildingBranch(
         BranchBuilder(
           attack.commands, notes: explanation.sentences, named: "attack", from: history.step,
-          of: history), Report(summary: summary, lines: explanation.lines, isAttack: true))
-    case .minimisingFaults(var neededFaults):
-      try neededFaults.proceed(for: Self.replayStepsPerCall)
-      stage = .minimisingFaults(neededFaults)
-      guard neededFaults.isOver else { return nil }
-      let report: Report = Report(summary: neededFaults.summary, lines: neededFaults.faultListLines)
-      guard neededFaults.faults.contains(where: { !$0.isNeeded }) else { return (report, nil) }
+          of: history), Report(summary: summary, lines: explanation.lines, describesAttack: true))
+    case .minimisingFaults(var faultSearch):
+      try faultSearch.advance(bySteps: Self.replayStepsPerCall)
+      stage = .minimisingFaults(faultSearch)
+      guard faultSearch.isFinished else { return nil }
+      let report: Report = Report(summary: faultSearch.summary, lines: faultSearch.faultListLines)
+      guard faultSearch.faults.contains(where: { !$0.isNeeded }) else { return (report, nil) }
       stage = .buildingBranch(
-        BranchBuilder(neededFaults.bestReplayCommands, named: "needed", from: 0, of: history),
+        BranchBuilder(faultSearch.bestReplayCommands, named: "needed", from: 0, of: history),
         report)
-    case .replayingWithoutCommand(var retraction):
-      let isOver: Bool = retraction.continueReplay(for: Self.replayStepsPerCall)
-      stage = .replayingWithoutCommand(retraction)
+    case .replayingWithoutCommand(var replay):
+      let isOver: Bool = replay.continueReplay(for: Self.replayStepsPerCall)
+      stage = .replayingWithoutCommand(replay)
       guard isOver else { return nil }
       let skippedCommandsText: String =
-        retraction.skippedCommands.isEmpty
-        ? "" : "; no longer applicable: \(retraction.skippedCommands.summary)"
+        replay.skippedCommands.isEmpty
+        ? "" : "; no longer applicable: \(replay.skippedCommands.summary)"
       stage = .buildingBranch(
         BranchBuilder(
-          retraction.commands, named: "no-\(retraction.omittedCommands[0].branchName)",
-          from: retraction.forkStep,
+          replay.commands, named: "no-\(replay.omittedCommands[0].branchName)",
+          from: replay.forkStep,
           of: history),
         Report(
-          summary: "took back `\(retraction.omittedCommands.summary)`" + skippedCommandsText,
-          forkStep: retraction.forkStep))
+          summary: "took back `\(replay.omittedCommands.summary)`" + skippedCommandsText,
+          forkStep: replay.forkStep))
     case .buildingBranch(var builder, let report):
       do throws(CommandError) {
         if try builder.build(maxSteps: Self.recordedStepsPerCall) {
@@ -127,10 +127,10 @@ struct SearchCommandRunner: Sendable {
     case .searching(let search, let limits):
       "searching: \(search.planCount.withThousandsSeparators)\(limits.maxPlans.map { " of \($0.withThousandsSeparators)" } ?? "") "
         + "plans tried, \(elapsed.microseconds / 1_000_000)\(limits.maxSeconds.map { " of \($0)" } ?? "") s"
-    case .minimisingFaults(let neededFaults):
-      "replaying the branch with fewer faults: \(pluralised(neededFaults.replayCount, "replay")) so far"
-    case .replayingWithoutCommand(let retraction):
-      "replaying the branch without `\(retraction.omittedCommands.summary)`"
+    case .minimisingFaults(let faultSearch):
+      "replaying the branch with fewer faults: \(pluralised(faultSearch.replayCount, "replay")) so far"
+    case .replayingWithoutCommand(let replay):
+      "replaying the branch without `\(replay.omittedCommands.summary)`"
     case .buildingBranch(let builder, _):
       "recording the branch: step \(builder.history.step.withThousandsSeparators)"
     }

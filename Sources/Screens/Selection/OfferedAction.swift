@@ -28,7 +28,7 @@ extension Model {
     let tabIndependentActions: [OfferedAction] =
       switch selection {
       case .replica(let id): actions(on: id)
-      case .link(let pair): actions(on: pair)
+      case .link(let endpoints): actions(on: endpoints)
       case .messageCopy, .message:
         inspectionActions(for: selection) + actions(on: envelopes(of: selection))
       case .other: []
@@ -57,7 +57,7 @@ extension Model {
     ]
     if world.firstActiveFault(of: id) == nil {
       let plan: EquivocationPlan = EquivocationPlan(
-        for: id, in: world, countsCommands: isCountingCommands, hint(.request))
+        for: id, in: world, countsCommands: isInGradedExercise, hint(.request))
       actions += [
         OfferedAction(
           action: .equivocate, title: "Equivocate", hint: "equivocate", commands: plan.commands,
@@ -101,8 +101,9 @@ extension Model {
 
   // MARK: Link actions
 
-  private func actions(on pair: NodePair) -> [OfferedAction] {
-    let links: LinkPattern = LinkPattern(from: pair.first, to: pair.second, bothWays: true)
+  private func actions(on endpoints: NodePair) -> [OfferedAction] {
+    let links: LinkPattern = LinkPattern(
+      from: endpoints.first, to: endpoints.second, bothWays: true)
     let linkFaultKinds: [LinkCondition.Kind] = world.linkConditions.filter {
       $0.links.contains(where: links.matches)
     }.map(\.kind)
@@ -136,16 +137,16 @@ extension Model {
   }
 
   private func actions(on selectedEnvelopes: [Envelope]) -> [OfferedAction] {
-    guard let first = selectedEnvelopes.first else { return [] }
+    guard let firstEnvelope = selectedEnvelopes.first else { return [] }
     let allCopiesPattern: LinkPattern = LinkPattern(
-      from: first.from, to: nil, only: MessageFilter(like: first.message))
+      from: firstEnvelope.from, to: nil, only: MessageFilter(like: firstEnvelope.message))
     let allCopies: [Envelope] = world.inFlightMessages(matching: allCopiesPattern, for: .drop)
     func makeOfferedAction(
       _ action: Action, _ verb: CopyAction, _ title: String, on envelopes: [Envelope], hint: String?
     ) -> OfferedAction {
       let affectedEnvelopes: [Envelope] = envelopes.filter { verb != .hold || !$0.isHeld }
       let affectsAllCopies: Bool =
-        affectedEnvelopes.count > 1 && envelopes.count == allCopies.count && !isCountingCommands
+        affectedEnvelopes.count > 1 && envelopes.count == allCopies.count && !isInGradedExercise
       return OfferedAction(
         action: action, title: title, hint: hint,
         commands: affectsAllCopies
@@ -162,7 +163,7 @@ extension Model {
       hint: allCopies.count > 1 ? "drop all" : nil)
     // Other replicas can forward a primary's PRE-PREPARE or NEW-VIEW, so block such a message from
     // every sender.
-    let canBeForwarded: Bool = [.prePrepare, .newView].contains(first.message.kind)
+    let canBeForwarded: Bool = [.prePrepare, .newView].contains(firstEnvelope.message.kind)
     let linksToBlock: LinkPattern =
       canBeForwarded
       ? LinkPattern(from: nil, to: nil, only: allCopiesPattern.filter) : allCopiesPattern
@@ -179,7 +180,7 @@ extension Model {
       OfferedAction(
         action: .dropIncludingResends, title: "Drop \(copiesPhrase) and any resent",
         commands: [.cut(linksToBlock)]
-          + (isCountingCommands ? dropAll.commands : [.each(.drop, allCopiesPattern)])),
+          + (isInGradedExercise ? dropAll.commands : [.each(.drop, allCopiesPattern)])),
       makeOfferedAction(
         .holdAllCopies, areAllCopiesHeld ? .release : .hold,
         "\(areAllCopiesHeld ? "Release" : "Hold back") \(copiesPhrase)",

@@ -91,16 +91,16 @@ extension SharedState {
 
   func notInFlightReason(_ copy: MessageCopy) -> String {
     guard let id = copy.id else { return "\(SelectedItem.messageCopy(copy).name) is not in flight" }
-    guard let sentCopy = history.sentMessage(of: id)?.copy(id) else {
+    guard let deliveryRecord = history.sentMessage(of: id)?.copy(id) else {
       return "#\(id) has not been sent yet"
     }
-    guard let time = sentCopy.finalStatusTime?.roundedSecondsText else {
+    guard let time = deliveryRecord.finalStatusTime?.roundedSecondsText else {
       return "#\(id) is no longer in flight"
     }
-    guard case .lost(let loss) = sentCopy.status else {
+    guard case .lost(let lossReason) = deliveryRecord.status else {
       return "#\(id) already arrived at \(time) s; ← steps back"
     }
     return
-      "#\(id) was lost at \(time) s (\(EventFormatter(world, roundsTimes: true).lossExplanation(loss, copy.from, copy.to)))"
+      "#\(id) was lost at \(time) s (\(EventFormatter(world, usesRoundedTimes: true).lossExplanation(lossReason, copy.from, copy.to)))"
   }
 }

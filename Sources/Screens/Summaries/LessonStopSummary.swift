@@ -25,20 +25,20 @@ extension Lesson {
   /// The position in the simulation's history of each lesson stop reached so far.
   ///
   /// An element is nil if that branch of the history has been deleted.
-  package var stopPositions: [Moment?] {
+  package var lessonStopPositions: [Moment?] {
     reachedStops.map { lessonStop in
       lessonStop.branch.map { Moment(branch: $0, step: lessonStop.step) }
     }
   }
 
   /// Returns a summary of each lesson stop reached so far.
-  package func stopSummaries(in history: History) -> [LessonStopSummary] {
-    let positions: [Moment?] = stopPositions
+  package func lessonStopSummaries(in history: History) -> [LessonStopSummary] {
+    let positions: [Moment?] = lessonStopPositions
     func solution(of block: Scenario.QuestionBlock) -> Solution? {
       if let cached = answers[block.questionLineIndex]?.solution { return cached }
-      guard let revealStopIndex = block.revealLineIndex.flatMap(stopLineIndices.firstIndex),
-        revealStopIndex < positions.count,
-        let revealPosition = positions[revealStopIndex]
+      guard let revealIndex = block.revealLineIndex.flatMap(stopLineIndices.firstIndex),
+        revealIndex < positions.count,
+        let revealPosition = positions[revealIndex]
       else { return nil }
       return try? block.solution(in: history.world(at: revealPosition))
     }

@@ -14,10 +14,10 @@ extension Model {
   /// One event formatter for each history in ``comparedHistories``.
   ///
   /// A request has the same letter (A, B, …) in all the formatters.
-  package var formattersPerProtocol: [EventFormatter] { exportedScenes.map(\.formatter) }
+  package var formattersPerProtocol: [EventFormatter] { scenesPerProtocol.map(\.formatter) }
 
   /// The data needed to draw each protocol's simulation, in the order of ``comparedHistories``.
-  var exportedScenes: [Scene] {
+  var scenesPerProtocol: [Scene] {
     var model: Model = self
     model.cursor.tab = .cluster
     return comparesProtocols
@@ -31,9 +31,9 @@ extension Model {
   /// lesson stop (a point where the lesson waits for the user).
   package mutating func playWholeLesson() -> [String] {
     var problems: [String] = []
-    while let previousStopCount = lesson?.reachedStops.count, let problem = playLesson() {
+    while let previousLessonStopCount = lesson?.reachedStops.count, let problem = playLesson() {
       problems.append(problem)
-      if lesson?.reachedStops.count == previousStopCount { break }
+      if lesson?.reachedStops.count == previousLessonStopCount { break }
     }
     return problems
   }
@@ -67,7 +67,7 @@ extension Model {
     )
     if let lessonStopIndex {
       lesson?.lastVisitedStopIndex = lessonStopIndex
-      showLessonTab()
+      applyLessonDisplaySettings()
     }
     _ = update(.resize(size))
     finishHistoryScans()
@@ -84,7 +84,7 @@ extension Model {
   )? {
     var model: Model = self
     model.lesson?.lastVisitedStopIndex = lessonStopIndex
-    model.showLessonTab()
+    model.applyLessonDisplaySettings()
     guard ![.cluster, .network, .diagram, .compare].contains(model.tab) else { return nil }
     _ = model.update(.resize(size))
     model.finishHistoryScans()

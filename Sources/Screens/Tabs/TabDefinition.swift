@@ -49,7 +49,7 @@ protocol TabDefinition: Sendable {
   mutating func setSearchFilter(_ filter: SearchFilter, in scene: Scene)
 
   /// The commands of the line-based `--plain` mode that print what the tab shows.
-  static var plainModeQueries: [TabQuery] { get }
+  static var plainModeCommands: [TabQuery] { get }
 
   /// The legend for the symbols that this tab introduces.
   static func legend(_ scene: Scene) -> [LegendSection]

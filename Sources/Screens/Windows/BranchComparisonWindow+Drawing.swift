@@ -51,9 +51,9 @@ struct BranchComparisonDrawing: Drawing {
   /// column.
   private func comparisonLayout(_ region: Region) -> (heading: Region, body: Region, sideWidth: Int)
   {
-    let inside = region.inset(by: 1).inset(horizontally: 1)
-    let (above, below) = inside.split(top: 3)
-    return (above, below, max((inside.columns - 8 - 3) / 2, 1))
+    let contentRegion = region.inset(by: 1).inset(horizontally: 1)
+    let (above, below) = contentRegion.split(top: 3)
+    return (above, below, max((contentRegion.columns - 8 - 3) / 2, 1))
   }
 
   /// Returns the maximum scroll offset of the comparison.
@@ -222,9 +222,9 @@ struct BranchComparisonDrawing: Drawing {
     _ n: SequenceNumber, _ slot: ReplicaFacts.LogSlot?, _ requestLabels: DigestList
   ) -> String {
     guard let slot else { return "\(n.number) -" }
-    var branchFormatter = formatter
-    branchFormatter.labelledDigests = requestLabels
-    let name = slot.digest == Batch.null.digest ? "-" : branchFormatter.name(of: slot.digest)
+    var labelFormatter = formatter
+    labelFormatter.labelledDigests = requestLabels
+    let name = slot.digest == Batch.null.digest ? "-" : labelFormatter.name(of: slot.digest)
     guard world.supports(.certificates) else {
       return "\(n.number)\(name) \(slot.isExecuted ? "executed" : slot.phase.name)"
     }

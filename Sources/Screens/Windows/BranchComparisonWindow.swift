@@ -43,7 +43,7 @@ struct BranchComparisonWindow: Window {
       let destination = currentComparison.right
       context.request(
         .closeWindow,
-        .timeCommand(
+        .historyCommand(
           .goTo(step: destination.step, branch: history.branches[destination.branch].name)))
     default: return false
     }

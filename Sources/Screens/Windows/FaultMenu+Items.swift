@@ -55,7 +55,7 @@ extension FaultMenu {
         group: group, name: fault.0.keyword, summary: fault.title,
         explanation: fault.sentence,
         commands: { _, _ in [.misbehaveClient(client, fault.0)] },
-        isOn: { $1.fault(of: client)?.keyword == fault.0.keyword })
+        isActive: { $1.fault(of: client)?.keyword == fault.0.keyword })
     } + [
       FaultMenuTemplate(
         group: group, name: "honest", summary: "stops misbehaving",
@@ -67,7 +67,7 @@ extension FaultMenu {
 
 /// The menu items for equivocation: sending conflicting messages to different replicas.
 extension FaultMenu {
-  static func equivocation(_ isCountingCommands: Bool) -> FaultMenuTemplate {
+  static func equivocationTemplate(_ isCountingCommands: Bool) -> FaultMenuTemplate {
     FaultMenuTemplate(
       group: "Outgoing messages", name: "equivocate", summary: "sends conflicting messages",
       explanation:
@@ -76,18 +76,18 @@ extension FaultMenu {
       commands: {
         EquivocationPlan(for: $0, in: $1, countsCommands: isCountingCommands, "").commands
       },
-      isOn: { $1.equivocation(of: $0)?.shares.isEmpty == true })
+      isActive: { $1.equivocation(of: $0)?.shares.isEmpty == true })
   }
 
-  static let deceiveOneBackup: FaultMenuTemplate =
+  static let deceiveOneBackupTemplate: FaultMenuTemplate =
     FaultMenuTemplate(
       group: "Outgoing messages", name: "equivocate to one", summary: "deceives one backup",
       explanation:
         "The last backup gets a different request for the same sequence number, and the primary then "
         + "goes silent. Press Tab to edit the recipients.",
       commands: { [.equivocate($0, equivocationAgainstLastBackup(by: $0, in: $1))] },
-      isOn: { $1.equivocation(of: $0)?.shares.isEmpty == false },
-      delayReason: { replica, world in
+      isActive: { $1.equivocation(of: $0)?.shares.isEmpty == false },
+      lateStartReason: { replica, world in
         // This fault needs two real client requests, so it cannot start until the clients have sent
         // both.
         let outstandingRequests = world.clients.compactMap {
@@ -137,18 +137,19 @@ extension FaultMenu {
         explanation:
           "The administrator requests the change. It takes effect at all replicas after the next checkpoint.",
         commands: { [.request(administrator, .members($1.membershipChange(toggling: $0)))] },
-        delayReason: { $1.describeEffect(of: $1.membershipChange(toggling: $0)) }),
+        lateStartReason: { $1.describeEffect(of: $1.membershipChange(toggling: $0)) }),
       FaultMenuTemplate(
         group: "Reconfiguration", name: "replace", summary: "swaps a member for a spare",
         explanation: "One replica leaves and another joins, so the cluster keeps its size.",
         commands: {
           [
             .request(
-              administrator, .members($1.replacement(of: $0) ?? $1.membershipChange(toggling: $0)))
+              administrator,
+              .members($1.membershipSwap(involving: $0) ?? $1.membershipChange(toggling: $0)))
           ]
         },
-        delayReason: { replica, world in
-          world.replacement(of: replica).map { world.describeEffect(of: $0) }
+        lateStartReason: { replica, world in
+          world.membershipSwap(involving: replica).map { world.describeEffect(of: $0) }
         }),
     ]
   }
@@ -177,16 +178,17 @@ extension FaultMenu {
     _ name: String, _ title: String, _ sameSide: @escaping @Sendable ([ReplicaID]) -> [ReplicaID]
   ) -> FaultMenuTemplate {
     @Sendable func groups(_ replica: ReplicaID, _ world: World) -> [[Principal]] {
-      let ids = world.machines
+      let allReplicas = world.machines
       // Rotate the list to start after the selected replica, so that the two sides depend on which
       // replica is selected.
-      let otherReplicas = ids.dropFirst(replica.index + 1) + ids.prefix(replica.index)
-      let selectedSide = ([replica] + sameSide(Array(otherReplicas))).sorted()
+      let otherReplicas =
+        allReplicas.dropFirst(replica.index + 1) + allReplicas.prefix(replica.index)
+      let firstSideReplicas = ([replica] + sameSide(Array(otherReplicas))).sorted()
       let clients = world.clients.map { Principal.client($0.id) }
       let firstHalfCount = (clients.count + 1) / 2
       return [
-        selectedSide.map(Principal.replica) + clients.prefix(firstHalfCount),
-        ids.filter { !selectedSide.contains($0) }.map(Principal.replica)
+        firstSideReplicas.map(Principal.replica) + clients.prefix(firstHalfCount),
+        allReplicas.filter { !firstSideReplicas.contains($0) }.map(Principal.replica)
           + clients.dropFirst(firstHalfCount),
       ]
     }
@@ -195,7 +197,7 @@ extension FaultMenu {
       explanation:
         "No messages pass between the two sides until the links are healed. Each side still works internally.",
       commands: { [.partition(groups($0, $1))] },
-      isOn: { replica, world in
+      isActive: { replica, world in
         Set(NetworkSummary(world).partitionSides.map { Set($0.map(\.principal)) })
           == Set(groups(replica, world).map { Set($0) })
       })
@@ -210,7 +212,7 @@ extension FaultMenu {
       explanation:
         "All running timers expire when the last one is due, so their replicas send VIEW-CHANGE at the same time.",
       commands: { _, _ in [.spreadTimers(by: .seconds(0))] },
-      isOn: { $1.areTimersSpread(by: .seconds(0)) }),
+      isActive: { $1.areTimersSpread(by: .seconds(0)) }),
     FaultMenuTemplate(
       group: "Running view-change timers", name: "spread",
       summary: "expire one after another",
@@ -218,6 +220,6 @@ extension FaultMenu {
         "The timers are delayed to expire in replica order, 300 ms apart. "
         + "After f + 1 VIEW-CHANGEs, the other replicas join (section 4.5.2).",
       commands: { _, _ in [.spreadTimers(by: World.defaultTimerGap)] },
-      isOn: { $1.areTimersSpread(by: World.defaultTimerGap) }),
+      isActive: { $1.areTimersSpread(by: World.defaultTimerGap) }),
   ]
 }

@@ -61,7 +61,7 @@ extension FaultMenu {
         explanation:
           "The other replicas get no \(kind.rawValue), even if it is resent. Enter asks which replicas it reaches.",
         commands: { RecipientsWindow(kind, reaching: $0, in: $1).commands(in: $1) },
-        messageKindNeedingRecipients: kind)
+        restrictedMessageKind: kind)
     }
   }
 }

@@ -17,13 +17,13 @@ struct FaultMenuItem {
   /// nil for other items.
   ///
   /// The menu asks the user to choose those replicas.
-  let messageKindNeedingRecipients: Message.Kind?
+  let restrictedMessageKind: Message.Kind?
   /// The reason why the fault cannot be injected now; nil if it can.
   let unavailableReason: CommandError?
   /// The reason why the fault will take effect only later; nil if it starts at once.
-  let delayReason: String?
+  let lateStartReason: String?
   /// Whether the fault is already active.
-  let isOn: Bool
+  let isActive: Bool
 }
 
 /// Builds one item of the fault menu for a given replica and state of the simulation.
@@ -33,10 +33,10 @@ struct FaultMenuTemplate: Sendable {
   let summary: String
   let explanation: String
   let commands: @Sendable (ReplicaID, World) -> [Command]
-  var messageKindNeedingRecipients: Message.Kind?
-  var isOn: @Sendable (ReplicaID, World) -> Bool = { _, _ in false }
+  var restrictedMessageKind: Message.Kind?
+  var isActive: @Sendable (ReplicaID, World) -> Bool = { _, _ in false }
   /// Returns the reason why the fault will take effect only later; nil if it starts at once.
-  var delayReason: @Sendable (ReplicaID, World) -> String? = { _, _ in nil }
+  var lateStartReason: @Sendable (ReplicaID, World) -> String? = { _, _ in nil }
   /// Returns whether the fault is available in the given replication protocol.
   var appliesTo: @Sendable (ReplicationProtocol) -> Bool = { _ in true }
 }
@@ -55,7 +55,7 @@ enum FaultMenu {
   /// Client faults are offered only for the first three clients.
   static func templates(in world: World, countsCommands: Bool) -> [FaultMenuTemplate] {
     let replicaAndNetworkTemplates: [FaultMenuTemplate] =
-      localFaults + linkFaults + presets + networkTemplates + [equivocation(countsCommands)]
+      localFaults + linkFaults + presets + networkTemplates + [equivocationTemplate(countsCommands)]
       + outgoingMessageFaults
     let allTemplates: [FaultMenuTemplate] =
       (replicaAndNetworkTemplates + selectiveDeliveryItems(in: world) + timerTemplates).filter {
@@ -81,9 +81,10 @@ enum FaultMenu {
       return FaultMenuItem(
         group: template.group, name: template.name, summary: template.summary,
         explanation: template.explanation,
-        commands: commands, messageKindNeedingRecipients: template.messageKindNeedingRecipients,
+        commands: commands, restrictedMessageKind: template.restrictedMessageKind,
         unavailableReason: commands.first.flatMap(world.validationError),
-        delayReason: template.delayReason(replica, world), isOn: template.isOn(replica, world))
+        lateStartReason: template.lateStartReason(replica, world),
+        isActive: template.isActive(replica, world))
     }
   }
 
@@ -91,7 +92,7 @@ enum FaultMenu {
     FaultMenuTemplate(
       group: "Crashes and local faults", name: "crash", summary: "stops running",
       explanation: "The replica sends and receives nothing until it is restarted.",
-      commands: { replica, _ in [.crash(replica)] }, isOn: { $1.isCrashed($0) }),
+      commands: { replica, _ in [.crash(replica)] }, isActive: { $1.isCrashed($0) }),
     FaultMenuTemplate(
       group: "Crashes and local faults", name: "restart", summary: "restarts from its disk",
       explanation:
@@ -125,8 +126,8 @@ enum FaultMenu {
         group: "Outgoing messages", name: "silence", summary: "sends nothing",
         explanation: "The replica still receives messages but sends none.",
         commands: { replica, _ in [.silence(replica)] },
-        isOn: { hasActiveFault($0, $1) { $0 == .silence } }),
-      deceiveOneBackup,
+        isActive: { hasActiveFault($0, $1) { $0 == .silence } }),
+      deceiveOneBackupTemplate,
       FaultMenuTemplate(
         group: "Outgoing messages", name: "twin", summary: "runs as two copies",
         explanation:
@@ -138,7 +139,7 @@ enum FaultMenu {
           return [
             .twin(replica, [firstHalf.map(Principal.replica), secondHalf.map(Principal.replica)])
           ]
-        }, isOn: { $1.hasTwin($0) }),
+        }, isActive: { $1.hasTwin($0) }),
       FaultMenuTemplate(
         group: "Outgoing messages", name: "forge", summary: "forges one message",
         explanation:
@@ -165,24 +166,24 @@ enum FaultMenu {
       explanation: "Every message from the replica arrives 500 ms later than usual.",
       commands: { replica, _ in
         [.delay(LinkPattern(from: .replica(replica), to: nil), by: .milliseconds(500))]
-      }, isOn: { hasOutgoingLinkFault($0, $1) { $0.delay > .seconds(0) } }),
+      }, isActive: { hasOutgoingLinkFault($0, $1) { $0.delay > .seconds(0) } }),
     FaultMenuTemplate(
       group: "Links of this replica", name: "lose", summary: "loses a third of the messages",
       explanation:
         "The links lose 33% of the replica's outgoing messages. The replica later resends those that are still needed.",
       commands: { replica, _ in [.lose(LinkPattern(from: .replica(replica), to: nil), percent: 33)]
-      }, isOn: { hasOutgoingLinkFault($0, $1) { $0.lossPercent > 0 } }),
+      }, isActive: { hasOutgoingLinkFault($0, $1) { $0.lossPercent > 0 } }),
     FaultMenuTemplate(
       group: "Links of this replica", name: "hold", summary: "holds back messages",
       explanation: "The replica's outgoing messages are held back until the links are healed.",
       commands: { replica, _ in [.holdLink(LinkPattern(from: .replica(replica), to: nil))] },
-      isOn: { hasOutgoingLinkFault($0, $1) { $0.isHeld } }),
+      isActive: { hasOutgoingLinkFault($0, $1) { $0.isHeld } }),
     FaultMenuTemplate(
       group: "Links of this replica", name: "cut", summary: "disconnects the replica",
       explanation: "The links lose every message to and from the replica.",
       commands: { replica, _ in
         [.cut(LinkPattern(from: .replica(replica), to: nil, bothWays: true))]
-      }, isOn: { hasOutgoingLinkFault($0, $1) { $0.isCut } }),
+      }, isActive: { hasOutgoingLinkFault($0, $1) { $0.isCut } }),
     FaultMenuTemplate(
       group: "Links of this replica", name: "reconnect", summary: "restores the links",
       explanation:
@@ -202,8 +203,8 @@ enum FaultMenu {
           summary: kind.title(under: settings),
           explanation: "The replica \(kind.explanation(under: settings)).",
           commands: { [kind.suggestion(for: $0, in: $1)] },
-          isOn: { hasActiveFault($0, $1) { $0.faultKind == kind } },
-          delayReason: { kind.deferralReason(for: $0, in: $1) })
+          isActive: { hasActiveFault($0, $1) { $0.faultKind == kind } },
+          lateStartReason: { kind.deferralReason(for: $0, in: $1) })
       }
     }
   }

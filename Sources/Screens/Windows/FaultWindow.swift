@@ -13,7 +13,7 @@ struct FaultWindow: ListWindow {
 
   func items(in state: some SharedState) -> [FaultMenuItem] {
     FaultMenu.items(
-      for: state.replica, in: state.world, countsCommands: state.isCountingCommands, filter)
+      for: state.replica, in: state.world, countsCommands: state.isInGradedExercise, filter)
   }
 
   mutating func setSearchFilter(_ filter: SearchFilter, after key: Key) -> Bool {
@@ -35,13 +35,13 @@ struct FaultWindow: ListWindow {
       context.showError("no fault matches")
     } else if key != .enter {
       context.request(.openPrompt(items[selectedItemIndex].commands[0].text))
-    } else if let messageKind = items[selectedItemIndex].messageKindNeedingRecipients {
+    } else if let messageKind = items[selectedItemIndex].restrictedMessageKind {
       context.request(
         .open(RecipientsWindow(messageKind, reaching: context.cursor.replica, in: context.world)))
     } else {
       context.request(
         .applyAndClose(
-          items[selectedItemIndex].commands, explanation: items[selectedItemIndex].delayReason))
+          items[selectedItemIndex].commands, explanation: items[selectedItemIndex].lateStartReason))
     }
     return true
   }
@@ -70,11 +70,11 @@ struct FaultWindow: ListWindow {
 
   private func line(_ item: FaultMenuItem, _ nameWidth: Int, in scene: Scene) -> [Span] {
     let paddedName = item.name.leftAligned(nameWidth)
-    if item.isOn {
+    if item.isActive {
       let mark = Span("\(text(scene.glyphs.received)) ", .fault)
       return [mark, Span(paddedName, .fault), Span(item.summary + " (active)", .fault)]
     }
-    if item.unavailableReason == nil, item.delayReason != nil {
+    if item.unavailableReason == nil, item.lateStartReason != nil {
       return [
         Span("\(text(scene.glyphs.incomplete)) ", .muted), Span(paddedName, Style(.key)),
         Span(item.summary + " (starts later)", .muted),
@@ -91,13 +91,13 @@ struct FaultWindow: ListWindow {
 
   private func detail(_ item: FaultMenuItem, in scene: Scene) -> [[Span]] {
     var lines = [commandPreview(item.commands)]
-    if let error = item.unavailableReason, !item.isOn {
+    if let error = item.unavailableReason, !item.isActive {
       lines.append([Span(scene.keys.replacingKeyNames("unavailable: \(error.description)"), .fault)]
       )
     }
-    if item.unavailableReason == nil, let reasonForLateStart = item.delayReason {
+    if item.unavailableReason == nil, let delayReason = item.lateStartReason {
       lines.append([
-        Span(scene.keys.replacingKeyNames("starts later: \(reasonForLateStart)"), .fault)
+        Span(scene.keys.replacingKeyNames("starts later: \(delayReason)"), .fault)
       ])
     }
     lines.append([Span(item.explanation)])

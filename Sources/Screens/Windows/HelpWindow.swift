@@ -102,7 +102,7 @@ struct HelpTextBuilder: Drawing {
   ) -> [[Span]]? {
     let entries = scene.keys.table.filter {
       $0.group == group
-        && filter.matches("\($0.label) \($0.hint) \($0.helpText) \($0.command ?? "")")
+        && filter.matches("\($0.label) \($0.shortTitle) \($0.helpText) \($0.command ?? "")")
     }
     guard !entries.isEmpty else { return nil }
     return [Self.heading(group.title)]

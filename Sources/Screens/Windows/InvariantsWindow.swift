@@ -18,7 +18,7 @@ struct InvariantsWindow: ListWindow {
     guard key == .left || key == .enter else { return moveSelection(key, among: invariants.count) }
     let invariant: Invariant = invariants[min(selectedItemIndex, invariants.count - 1)]
     if let earliestViolation = firstViolation(invariant, in: context.scene) {
-      context.request(.timeCommand(.goTo(step: earliestViolation.step, branch: nil)))
+      context.request(.historyCommand(.goTo(step: earliestViolation.step, branch: nil)))
     } else {
       context.notice = Notice("\(invariant.name) has not been violated up to this step")
     }
@@ -68,7 +68,7 @@ struct InvariantsWindow: ListWindow {
     let isViolated = scene.world.violations.contains { $0.invariant == invariant }
     if !isViolated, invariant == .linearizable,
       let caveatText = scene.world.linearizabilityBacklog.flatMap({
-        scene.formatter.uncheckedSummary(of: $0)
+        scene.formatter.backlogSummary(of: $0)
       })
     {
       return ("holds, but \(caveatText)", false)

@@ -5,7 +5,7 @@ internal import Simulation
 /// One entry of the "Jump to" window, which names a kind of step that the user can jump to.
 enum JumpWindowItem: Hashable {
   /// A lesson stop (a point where the lesson waits for the user), by zero-based index.
-  case lessonPause(Int)
+  case lessonStop(Int)
   /// A kind of event, such as a timeout or a new view.
   case eventKind(NavigationTarget)
   /// A step at which a breakpoint's condition becomes true.
@@ -22,8 +22,8 @@ struct JumpWindow: ListWindow {
   /// and breakpoints.
   private func items(in scene: Scene) -> [JumpWindowItem] {
     let targets = NavigationTarget.withoutArguments + [.at(scene.replica)]
-    let lessonPauseItems = (0..<(scene.lesson?.stopCount ?? 0)).map(JumpWindowItem.lessonPause)
-    return lessonPauseItems + targets.map(JumpWindowItem.eventKind)
+    let lessonStopItems = (0..<(scene.lesson?.stopCount ?? 0)).map(JumpWindowItem.lessonStop)
+    return lessonStopItems + targets.map(JumpWindowItem.eventKind)
       + scene.history.breakpoints.map(JumpWindowItem.breakpoint)
   }
 
@@ -38,17 +38,18 @@ struct JumpWindow: ListWindow {
       return moveSelection(key, among: items.count)
     }
     switch items[selectedItemIndex] {
-    case .lessonPause where key == .left: context.request(.previousStop)
-    case .lessonPause(let lessonStopIndex):
-      context.request(.closeWindow, .goToStop(lessonStopIndex))
+    case .lessonStop where key == .left: context.request(.goToPreviousLessonStop)
+    case .lessonStop(let lessonStopIndex):
+      context.request(.closeWindow, .goToLessonStop(lessonStopIndex))
     case .eventKind(let target):
       context.request(.action(key == .left ? .previous(target) : .next(target)))
     case .breakpoint(let condition) where key == .left:
-      context.request(.beginLongCommand(PendingWork(.backUntil(condition), in: history)))
+      context.request(.beginLongRunningCommand(PendingWork(.backUntil(condition), in: history)))
     case .breakpoint:
       let operation: ResumableOperation = ResumableOperation(
         from: history, toOneOf: history.breakpoints)
-      context.request(.beginLongCommand(PendingWork(.runToBreakpoint, operation, in: history)))
+      context.request(
+        .beginLongRunningCommand(PendingWork(.runToBreakpoint, operation, in: history)))
     }
     return true
   }
@@ -63,14 +64,14 @@ struct JumpWindow: ListWindow {
     let width = (items.dropFirst(lessonStopCount).map { title($0).columns }.max() ?? 0) + 2
     var lines: [ListContent.Line] = []
     if let lesson = scene.lesson {
-      let currentStopIndex = lesson.latestStopIndex(in: scene.history)
+      let currentLessonStopIndex = lesson.latestStopIndex(in: scene.history)
       for lessonStopIndex in 0..<lessonStopCount {
-        let currentPauseMarker =
-          lessonStopIndex == currentStopIndex ? text(scene.glyphs.currentPosition) : " "
+        let currentPositionMarker =
+          lessonStopIndex == currentLessonStopIndex ? text(scene.glyphs.currentPosition) : " "
         lines.append(
           .init(
             spans: [
-              Span("\(currentPauseMarker) \(lessonStopIndex + 1) ".leftAligned(5), Style(.key)),
+              Span("\(currentPositionMarker) \(lessonStopIndex + 1) ".leftAligned(5), Style(.key)),
               Span(lesson.narrations[lessonStopIndex].prefix(columns: 58)),
             ], itemIndex: lessonStopIndex))
       }
@@ -104,7 +105,7 @@ struct JumpWindow: ListWindow {
 
   private func title(_ item: JumpWindowItem) -> String {
     switch item {
-    case .lessonPause(let lessonStopIndex): "stop \(lessonStopIndex + 1)"
+    case .lessonStop(let lessonStopIndex): "stop \(lessonStopIndex + 1)"
     case .eventKind(let target): target.text
     case .breakpoint(let condition): condition.text
     }
@@ -113,7 +114,7 @@ struct JumpWindow: ListWindow {
   private func detail(_ item: JumpWindowItem, in scene: Scene) -> [[Span]] {
     let command: String
     switch item {
-    case .lessonPause(let lessonStopIndex):
+    case .lessonStop(let lessonStopIndex):
       return [
         [Span("Press Enter to go to this stop of the lesson.", .label)],
         [Span(scene.lesson?.narrations[lessonStopIndex] ?? "")],

@@ -20,14 +20,16 @@ extension WhyWindowDrawing {
   /// Explains why a sequence number has or has not reached a phase at the selected replica.
   ///
   /// This can be slow, because it tests suggested commands on copies of the simulation.
-  func computeAnswer(_ cell: PhaseGridCell) -> ProgressExplanation {
+  func explainProgress(_ cell: PhaseGridCell) -> ProgressExplanation {
     if world.hasReached(cell.milestone, cell.sequence, at: scene.replica) {
-      return explainReachedMilestone(cell)
+      return explainReachedPhase(cell)
     }
     guard let reason = world.whyNot(cell.milestone, cell.sequence, at: scene.replica) else {
       return ProgressExplanation(lines: ["no explanation is available"])
     }
-    if let answer = explainWaitingClients(insteadOf: reason, cell) { return answer }
+    if let clientExplanation = explainWaitingClients(insteadOf: reason, cell) {
+      return clientExplanation
+    }
     let remedies = world.remedies(for: reason, cell.milestone, cell.sequence, at: scene.replica)
     return ProgressExplanation(
       lines: formatter.lines(reason, remedies),
@@ -72,9 +74,9 @@ extension WhyWindowDrawing {
 
   /// Describes the event at which the selected sequence number reached the selected phase, with the
   /// protocol rules that applied.
-  private func explainReachedMilestone(_ cell: PhaseGridCell) -> ProgressExplanation {
+  private func explainReachedPhase(_ cell: PhaseGridCell) -> ProgressExplanation {
     let events = history.recentEvents.joined().filter {
-      reachesMilestone($0.kind, scene.replica, cell)
+      reachesPhase($0.kind, scene.replica, cell)
     }
     // After a view change, a replica can reach the same phase again, so use the latest such event.
     // If there is none, fall back to a state transfer.
@@ -83,7 +85,7 @@ extension WhyWindowDrawing {
     }
     if let traceEvent = latestPhaseEvent ?? events.first {
       let lines = ["\(traceEvent.time.roundedSecondsText) s  \(formatter.sentence(traceEvent))"]
-      return ProgressExplanation(lines: lines + formatter.ruleLines(behind: traceEvent))
+      return ProgressExplanation(lines: lines + formatter.ruleExplanationLines(behind: traceEvent))
     }
     // The event is no longer among the recent events, so explain from the current state.
     return ProgressExplanation(
@@ -91,7 +93,7 @@ extension WhyWindowDrawing {
         .replicaPhase(scene.replica, cell.milestone, cell.sequence), in: world))
   }
 
-  private func reachesMilestone(_ kind: TraceEvent.Kind, _ id: ReplicaID, _ cell: PhaseGridCell)
+  private func reachesPhase(_ kind: TraceEvent.Kind, _ id: ReplicaID, _ cell: PhaseGridCell)
     -> Bool
   {
     switch (kind, cell.milestone) {
@@ -121,6 +123,7 @@ extension WhyWindowDrawing {
   /// Descriptions of the rules that applied in the last step, without duplicates.
   var lastStepRuleDescriptions: [String] {
     let lastEvents = history.recentEvents.last ?? []
-    return lastEvents.flatMap { formatter.ruleLines(behind: $0, among: lastEvents) }.uniqued()
+    return lastEvents.flatMap { formatter.ruleExplanationLines(behind: $0, among: lastEvents) }
+      .uniqued()
   }
 }

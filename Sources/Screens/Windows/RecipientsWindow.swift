@@ -7,24 +7,24 @@ internal import Simulation
 /// still receive it.
 struct RecipientsWindow: ListWindow {
   let kind: Message.Kind
-  let candidates: [ReplicaID]
+  let listedReplicas: [ReplicaID]
   private(set) var selectedRecipients: Set<ReplicaID>
   /// The index of the selected line: a replica, or the final Apply line.
   var selectedItemIndex: Int
 
   init(_ kind: Message.Kind, reaching replica: ReplicaID, in world: World) {
-    (self.kind, candidates, selectedRecipients, selectedItemIndex) = (
+    (self.kind, listedReplicas, selectedRecipients, selectedItemIndex) = (
       kind, world.machines, [replica], world.machines.count
     )
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
-    if moveSelection(key, among: candidates.count + 1) { return true }
+    if moveSelection(key, among: listedReplicas.count + 1) { return true }
     if case .selectReplica(let index)? = context.scene.keys.action(for: key),
-      index < candidates.count
+      index < listedReplicas.count
     {
       click(line: index, &context)
-    } else if key == .enter || key == .character(" ") && selectedItemIndex < candidates.count {
+    } else if key == .enter || key == .character(" ") && selectedItemIndex < listedReplicas.count {
       click(line: selectedItemIndex, &context)
     } else {
       return false
@@ -35,8 +35,8 @@ struct RecipientsWindow: ListWindow {
   /// Handles a click: a replica's line toggles that replica, and the Apply line blocks the messages
   /// to the unselected replicas.
   mutating func click(line: Int, _ context: inout ActionContext) {
-    if line < candidates.count {
-      return selectedRecipients.formSymmetricDifference([candidates[line]])
+    if line < listedReplicas.count {
+      return selectedRecipients.formSymmetricDifference([listedReplicas[line]])
     }
     let commands: [Command] = commands(in: context.world)
     guard !commands.isEmpty else {
@@ -51,7 +51,7 @@ struct RecipientsWindow: ListWindow {
   /// If `affectedView(in:)` returns a view, only that view's messages are blocked.
   func commands(in world: World) -> [Command] {
     let filter: MessageFilter = MessageFilter(kind, views: affectedView(in: world).map { $0...$0 })
-    let patterns: [LinkPattern] = candidates.filter { !selectedRecipients.contains($0) }.map {
+    let patterns: [LinkPattern] = listedReplicas.filter { !selectedRecipients.contains($0) }.map {
       LinkPattern(from: nil, to: .replica($0), only: filter)
     }
     return patterns.map(Command.cut)
@@ -70,17 +70,18 @@ struct RecipientsWindow: ListWindow {
     }
     let (highestRequested, highestEntered): (View, View?) = world.highestViews
     return kind.role(in: world.settings.protocol) == .elect && highestEntered == highestRequested
-      && !isInFlight(for: highestRequested, in: world) ? highestRequested.next : highestRequested
+      && !hasMessageInFlight(for: highestRequested, in: world)
+      ? highestRequested.next : highestRequested
   }
 
-  private func isInFlight(for view: View, in world: World) -> Bool {
+  private func hasMessageInFlight(for view: View, in world: World) -> Bool {
     world.inFlight.contains { $0.message.kind == kind && $0.message.view == view }
   }
 
   /// Returns the window's contents: one line per replica, followed by the Apply line.
   func listContent(in scene: Scene) -> ListContent {
     let lines: [[Span]] =
-      candidates.map { id in
+      listedReplicas.map { id in
         let isRecipient: Bool = selectedRecipients.contains(id)
         return [
           Span("\(id)".leftAligned(5), Style(.key)),
@@ -94,7 +95,7 @@ struct RecipientsWindow: ListWindow {
       lines: lines.indices.map { ListContent.Line(spans: lines[$0], itemIndex: $0) },
       selectedIndex: selectedItemIndex, detail: [commandPreview(commands(in: scene.world))],
       keyHints:
-        "0-9: switch a replica  Enter: \(selectedItemIndex < candidates.count ? "switch" : "apply")  Esc: close",
+        "0-9: switch a replica  Enter: \(selectedItemIndex < listedReplicas.count ? "switch" : "apply")  Esc: close",
       maxDetailRows: 2)
   }
 }

@@ -124,7 +124,7 @@ struct StateDrawing: Drawing {
       line("state digest", String(replica.state.digest.description.prefix(16))),
     ]
     return [
-      StateSection(nil, summary + optimisationStateLines(replica) + secondInstanceLines(world))
+      StateSection(nil, summary + optimisationStateLines(replica) + twinReplicaLines(world))
     ]
       + serviceSections(replica.state) + [
         StateSection(
@@ -154,18 +154,18 @@ struct StateDrawing: Drawing {
 
   /// Returns a one-line summary of the replica's twin (a second instance with the same identity),
   /// if it has one.
-  private func secondInstanceLines(_ world: World) -> [[Span]] {
-    guard let twin = world.twin(of: id) else { return [] }
-    let slotTexts = world.slotsInUse(at: twin).compactMap { slot in
+  private func twinReplicaLines(_ world: World) -> [[Span]] {
+    guard let twinReplica = world.twin(of: id) else { return [] }
+    let slotTexts = world.slotsInUse(at: twinReplica).compactMap { slot in
       slot.digest.map { "\(slot.sequence.label) \(scene.requestLabel($0)) \(slot.phase.name)" }
     }
     let logText = slotTexts.isEmpty ? "empty log" : slotTexts.joined(separator: ", ")
-    let viewPrefix = twin.isActive ? "view" : "changing to view"
+    let viewPrefix = twinReplica.isActive ? "view" : "changing to view"
     return [
       line(
         "second copy",
-        "executed up to \(twin.lastExecuted.label), \(viewPrefix) \(twin.view.name), "
-          + "low watermark \(twin.lowWatermark.number); \(logText)"
+        "executed up to \(twinReplica.lastExecuted.label), \(viewPrefix) \(twinReplica.view.name), "
+          + "low watermark \(twinReplica.lowWatermark.number); \(logText)"
       )
     ]
   }
@@ -177,18 +177,18 @@ struct StateDrawing: Drawing {
       "\(disk.stableProof.sequence.label) stable"
       + disk.checkpoints.map { ", own at \($0.sequence.label)" }.joined()
     let entryLines = disk.entries.map { entry in
-      var words: [String] = []
+      var statusPhrases: [String] = []
       if let acceptedProposal = entry.acceptedPrePrepare {
-        words.append(
+        statusPhrases.append(
           "accepted \(scene.requestLabel(acceptedProposal.digest)) in view \(acceptedProposal.view.name)"
         )
       }
       if let preparedProof = entry.preparedProof {
-        words.append(
+        statusPhrases.append(
           "prepared \(scene.requestLabel(preparedProof.digest)) in view \(preparedProof.view.name)")
       }
-      if entry.committedBatch != nil { words.append("committed") }
-      return line(entry.sequence.label, words.joined(separator: ", "))
+      if entry.committedBatch != nil { statusPhrases.append("committed") }
+      return line(entry.sequence.label, statusPhrases.joined(separator: ", "))
     }
     let viewText = "\(disk.view.name), \(disk.isActive ? "active" : "view change in progress")"
     return [line("view", viewText), line("checkpoints", checkpointsText)] + entryLines

@@ -26,7 +26,9 @@ struct UndoFaultWindow: ListWindow {
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
     if moveSelection(key, among: matchingFaults.count) { return true }
-    guard key == .enter || context.scene.keys.action(for: key) == .undoCommand else { return false }
+    guard key == .enter || context.scene.keys.action(for: key) == .replayWithoutCommand else {
+      return false
+    }
     if matchingFaults.indices.contains(selectedItemIndex) {
       context.request(.search(.replayWithoutCommand(step: matchingFaults[selectedItemIndex].step)))
     }

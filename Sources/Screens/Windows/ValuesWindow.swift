@@ -38,7 +38,7 @@ struct ValuesWindow: ListWindow {
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
     let (expressions, history) = (
-      context.scene.historyCache.listedExpressionHistory.watchExpressions, context.history
+      context.scene.historyCache.valuesWindowHistory.watchExpressions, context.history
     )
     guard !expressions.isEmpty else { return false }
     let selectedExpression: WatchExpression = expressions[
@@ -46,13 +46,13 @@ struct ValuesWindow: ListWindow {
     switch key {
     case .left:
       context.request(
-        .beginLongCommand(PendingWork(.previous(.change(selectedExpression)), in: history)))
+        .beginLongRunningCommand(PendingWork(.previous(.change(selectedExpression)), in: history)))
     case .right:
       context.request(
-        .beginLongCommand(PendingWork(.next(.change(selectedExpression)), in: history)))
+        .beginLongRunningCommand(PendingWork(.next(.change(selectedExpression)), in: history)))
     case .enter:
       context.request(
-        .timeCommand(
+        .historyCommand(
           history.watchExpressions.contains(selectedExpression)
             ? .watchOff(selectedExpression) : .watch(selectedExpression)))
     default:
@@ -65,7 +65,7 @@ struct ValuesWindow: ListWindow {
   /// Returns the window's contents: one row per variable, and the past changes of the selected
   /// variable.
   func listContent(in scene: Scene) -> ListContent {
-    let watchHistory = scene.historyCache.listedExpressionHistory
+    let watchHistory = scene.historyCache.valuesWindowHistory
     let selectedIndex = min(selectedItemIndex, max(watchHistory.watchExpressions.count - 1, 0))
     let width = (watchHistory.watchExpressions.map(\.quantity.text.columns).max() ?? 0) + 2
     let valueHistories = watchHistory.watchExpressions.indices.map {
@@ -86,7 +86,7 @@ struct ValuesWindow: ListWindow {
     return ListContent(
       title: "Values of \(scene.replica)", lines: lines, selectedIndex: selectedIndex,
       detail: watchHistory.watchExpressions.isEmpty
-        ? [] : [WatchDrawing(scene: scene).changeSpans(valueHistories[selectedIndex])],
+        ? [] : [WatchDrawing(scene: scene).formattedChanges(valueHistories[selectedIndex])],
       keyHints: "← →: previous/next change  Enter: watch  Esc: close")
   }
 

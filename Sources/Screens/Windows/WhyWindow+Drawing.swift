@@ -10,7 +10,7 @@ internal import Simulation
 /// explanation of the selected cell.
 struct WhyWindowDrawing: Drawing {
   let scene: Scene
-  var cachedAnswer: ProgressExplanation?
+  var cachedExplanation: ProgressExplanation?
 
   func drawWindow(_ buffer: inout CellBuffer, _ region: Region, _ cell: PhaseGridCell) {
     let replica = scene.replica
@@ -26,7 +26,7 @@ struct WhyWindowDrawing: Drawing {
       at: Position(x: reasonsArea.x - 1, y: reasonsArea.y), length: reasonsArea.columns + 2,
       glyph: glyphs.lightLines.horizontal, style: Style(.frame))
     let list: ListViewport = ListViewport(
-      reasonsArea.inset(top: 1), count: reasons.count, offset: cell.scroll)
+      reasonsArea.inset(top: 1), count: reasons.count, offset: cell.scrollOffset)
     scene.drawList(&buffer, list, usesEllipsis: false) { reasons[$0] }
   }
 
@@ -51,7 +51,7 @@ struct WhyWindowDrawing: Drawing {
     let (top, below) = area.inset(by: 1).inset(horizontally: 1).split(top: eventRows)
     let (grid, rest) = below.split(top: gridRows + 1)
     return WhyWindowLayout(
-      milestones: Milestone.all(in: settings.protocol), area: area, eventRegion: top,
+      phases: Milestone.all(in: settings.protocol), area: area, eventRegion: top,
       gridRegion: grid,
       reasonsArea: rest, eventLines: eventLines, reasonLines: reasons,
       sequenceNumbers: sequenceNumbers, selectedSequence: cell.sequence,
@@ -63,19 +63,19 @@ struct WhyWindowDrawing: Drawing {
     _ buffer: inout CellBuffer, _ layout: WhyWindowLayout, _ replica: ReplicaID,
     _ cell: PhaseGridCell
   ) {
-    let (region, milestones): (Region, [Milestone]) = (layout.gridRegion, layout.milestones)
-    let width = WhyWindowLayout.cellWidth(region, milestones.count)
+    let (region, phases): (Region, [Milestone]) = (layout.gridRegion, layout.phases)
+    let width = WhyWindowLayout.cellWidth(region, phases.count)
     func columnStartX(_ column: Int) -> Int {
       region.x + WhyWindowLayout.labelWidth + column * width
     }
     buffer.put(" seq req", at: region.origin, style: .label, maxWidth: region.columns)
-    for (column, milestone) in milestones.enumerated() {
+    for (column, milestone) in phases.enumerated() {
       buffer.put(
         milestone.name, at: Position(x: columnStartX(column) + min(column, 1), y: region.y),
         style: .label,
         maxWidth: width)
     }
-    let list: ListViewport = layout.sequenceList
+    let list: ListViewport = layout.gridViewport
     for (row, number) in layout.sequenceNumbers[list.visibleIndices].enumerated() {
       let n = SequenceNumber(number)
       let y = region.y + 1 + row
@@ -90,7 +90,7 @@ struct WhyWindowDrawing: Drawing {
             Style(scene.requestColour(of: world.digest(at: n, of: replica))).markedAsChanged(
               if: digestChanged)),
         ], at: Position(x: region.x, y: y), maxWidth: region.columns)
-      for (column, milestone) in milestones.enumerated() {
+      for (column, milestone) in phases.enumerated() {
         let isSelected = n == cell.sequence && milestone == cell.milestone
         let cellSpan = phaseSpan(n, milestone, replica)
         let style = isSelected ? cellSpan.style.reverse : cellSpan.style
@@ -111,9 +111,12 @@ struct WhyWindowDrawing: Drawing {
   /// if there is one.
   private func phaseSpan(_ n: SequenceNumber, _ milestone: Milestone, _ id: ReplicaID) -> Span {
     let isReached = world.hasReached(milestone, n, at: id)
-    let votes = Self.tally(n, milestone, id, in: world)
+    let votes = Self.voteCounts(n, milestone, id, in: world)
     let hasCellChanged = scene.hasChanged {
-      [$0.hasReached(milestone, n, at: id) ? 1 : 0, Self.tally(n, milestone, id, in: $0)?.have]
+      [
+        $0.hasReached(milestone, n, at: id) ? 1 : 0,
+        Self.voteCounts(n, milestone, id, in: $0)?.have,
+      ]
     }
     return Span(
       text(isReached ? glyphs.done : glyphs.empty)
@@ -123,7 +126,7 @@ struct WhyWindowDrawing: Drawing {
 
   /// Returns the votes received and needed for a phase; nil if the replica counts no votes for that
   /// phase or has no proposal at n.
-  private static func tally(
+  private static func voteCounts(
     _ n: SequenceNumber, _ milestone: Milestone, _ id: ReplicaID, in world: World
   ) -> (have: Int, need: Int)? {
     guard let replica = world.pbft(id) else {
@@ -136,7 +139,7 @@ struct WhyWindowDrawing: Drawing {
     let slot = world.slotSummary(of: n, at: replica)
     guard slot.prePrepare != nil else { return nil }
     let tally: QuorumTally? =
-      milestone == .prepared ? slot.prepares : milestone == .committed ? slot.commits : nil
+      milestone == .prepared ? slot.prepareTally : milestone == .committed ? slot.commitTally : nil
     return tally.map { ($0.have, $0.need) }
   }
 
@@ -146,26 +149,26 @@ struct WhyWindowDrawing: Drawing {
     let question =
       "Why \(scene.replica) \(isReached ? "has" : "has not") "
       + "\(cell.milestone.name) \(cell.sequence.label)"
-    let answer = cachedAnswer ?? computeAnswer(cell)
-    var lines: [[Span]] = [[Span(answer.heading ?? question, Style(.label, .bold))]]
+    let explanation = cachedExplanation ?? explainProgress(cell)
+    var lines: [[Span]] = [[Span(explanation.heading ?? question, Style(.label, .bold))]]
     func remedySpans(_ remedy: Command, _ key: String) -> [Span] {
       [Span(key.leftAligned(6), Style(.key)), Span(": ", .label), Span(remedy.text, Style(.key))]
     }
     // Put the suggested command first, so that it is visible however long the explanation is.
-    if let first = answer.suggestedCommands.first {
+    if let first = explanation.suggestedCommands.first {
       let caveat =
-        answer.isFirstSuggestionSufficient
+        explanation.isFirstSuggestionSufficient
         ? [] : [Span("  (a first step, not enough by itself)", .muted)]
       lines.append(remedySpans(first, "Enter") + caveat)
     }
-    for line in answer.lines {
+    for line in explanation.lines {
       // Wrapped lines keep the original line's indentation.
       let indent = String(line.prefix { $0 == " " })
       let wrappedLines = [Span(String(line.dropFirst(indent.count)))]
         .wrapped(width: max(width - indent.columns, 1))
       lines += wrappedLines.map { [Span(indent)] + $0 }
     }
-    lines += answer.suggestedCommands.dropFirst().map { remedySpans($0, "") }
+    lines += explanation.suggestedCommands.dropFirst().map { remedySpans($0, "") }
     return lines
   }
 }
@@ -173,7 +176,7 @@ struct WhyWindowDrawing: Drawing {
 /// The contents and regions of the Why window.
 struct WhyWindowLayout {
   /// The protocol phases, one for each column of the grid.
-  let milestones: [Milestone]
+  let phases: [Milestone]
   let area, eventRegion, gridRegion: Region
   /// The region for the explanation, including the divider above it.
   let reasonsArea: Region
@@ -192,7 +195,7 @@ struct WhyWindowLayout {
   }
 
   /// The rows of the grid below its heading, one for each sequence number.
-  var sequenceList: ListViewport {
+  var gridViewport: ListViewport {
     ListViewport(
       gridRegion.inset(top: 1), count: sequenceNumbers.count,
       centring: sequenceNumbers.firstIndex(of: selectedSequence.number) ?? 0
@@ -204,11 +207,11 @@ struct WhyWindowLayout {
   /// A click to the left or right of the phase columns selects the row and keeps the column of
   /// `cell`.
   func cell(at position: Position, chosen cell: PhaseGridCell) -> PhaseGridCell? {
-    guard let row = sequenceList.index(at: position) else { return nil }
+    guard let row = gridViewport.index(at: position) else { return nil }
     let column =
-      (position.x - gridRegion.x - Self.labelWidth) / Self.cellWidth(gridRegion, milestones.count)
-    let isInPhaseColumn = position.x >= gridRegion.x + Self.labelWidth && column < milestones.count
+      (position.x - gridRegion.x - Self.labelWidth) / Self.cellWidth(gridRegion, phases.count)
+    let isInPhaseColumn = position.x >= gridRegion.x + Self.labelWidth && column < phases.count
     return PhaseGridCell(
-      SequenceNumber(sequenceNumbers[row]), isInPhaseColumn ? milestones[column] : cell.milestone)
+      SequenceNumber(sequenceNumbers[row]), isInPhaseColumn ? phases[column] : cell.milestone)
   }
 }

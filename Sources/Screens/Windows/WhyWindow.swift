@@ -27,18 +27,19 @@ struct WhyWindow: Window {
       branch: history.branches[history.branch].id, step: history.step, replica: model.replica,
       cell: PhaseGridCell(cell.sequence, cell.milestone))
     if cache?.key != cacheKey {
-      cache = (cacheKey, WhyWindowDrawing(scene: Scene(model)).computeAnswer(cell))
+      cache = (cacheKey, WhyWindowDrawing(scene: Scene(model)).explainProgress(cell))
     }
     return true
   }
 
   func draw(_ buffer: inout CellBuffer, _ region: Region, _ scene: Scene) {
-    WhyWindowDrawing(scene: scene, cachedAnswer: cache?.answer).drawWindow(&buffer, region, cell)
+    WhyWindowDrawing(scene: scene, cachedExplanation: cache?.answer).drawWindow(
+      &buffer, region, cell)
   }
 
   mutating func click(at position: Position, _ context: inout ActionContext) {
     let drawing: WhyWindowDrawing = WhyWindowDrawing(
-      scene: context.scene, cachedAnswer: cache?.answer)
+      scene: context.scene, cachedExplanation: cache?.answer)
     guard
       let clickedCell = drawing.windowLayout(context.layout.tabArea, cell).cell(
         at: position, chosen: cell)
@@ -54,7 +55,8 @@ struct WhyWindow: Window {
     case .down, .character("j"): move(down: 1, in: context.scene)
     case .left: move(right: -1, in: context.scene)
     case .right: move(right: 1, in: context.scene)
-    case .pageUp, .pageDown: cell.scroll = min(max(cell.scroll + (key == .pageUp ? -3 : 3), 0), 200)
+    case .pageUp, .pageDown:
+      cell.scrollOffset = min(max(cell.scrollOffset + (key == .pageUp ? -3 : 3), 0), 200)
     case .enter:
       if let suggestedCommand = cache?.answer.suggestedCommands.first {
         context.request(.command(suggestedCommand))
@@ -69,9 +71,9 @@ struct WhyWindow: Window {
   private mutating func move(down: Int = 0, right: Int = 0, in scene: Scene) {
     let sequences: ClosedRange<Int> = scene.world.queryableSequences(at: scene.replica)
     let n: Int = min(max(cell.sequence.number + down, sequences.lowerBound), sequences.upperBound)
-    let milestones: [Milestone] = Milestone.all(in: scene.settings.protocol)
-    let column: Int = (milestones.firstIndex(of: cell.milestone) ?? 0) + right
-    cell = PhaseGridCell(SequenceNumber(n), milestones[min(max(column, 0), milestones.count - 1)])
+    let phases: [Milestone] = Milestone.all(in: scene.settings.protocol)
+    let column: Int = (phases.firstIndex(of: cell.milestone) ?? 0) + right
+    cell = PhaseGridCell(SequenceNumber(n), phases[min(max(column, 0), phases.count - 1)])
   }
 }
 
@@ -82,7 +84,7 @@ struct PhaseGridCell: Hashable, Sendable {
   /// The phase, such as prepared, committed or executed.
   var milestone: Milestone
   /// The scroll offset of the explanation, in rows.
-  var scroll = 0
+  var scrollOffset = 0
 
   init(_ sequence: SequenceNumber, _ milestone: Milestone) {
     self.sequence = sequence
@@ -105,8 +107,8 @@ struct PhaseGridCell: Hashable, Sendable {
   ///
   /// If it has reached every phase, the cell is the one for `executed`.
   init(_ sequence: SequenceNumber, at replica: ReplicaID, in world: World) {
-    let milestones = Milestone.all(in: world.settings.protocol)
-    let firstUnreachedMilestone = milestones.first { !world.hasReached($0, sequence, at: replica) }
-    self.init(sequence, firstUnreachedMilestone ?? .executed)
+    let phases = Milestone.all(in: world.settings.protocol)
+    let firstUnreachedPhase = phases.first { !world.hasReached($0, sequence, at: replica) }
+    self.init(sequence, firstUnreachedPhase ?? .executed)
   }
 }

@@ -64,7 +64,8 @@ extension Window {
       .toggleMouse,
       .screenshot:
       true
-    case .faultMenu, .explainProgress, .showReplicaState, .jumpMenu, .compareBranches, .addNote,
+    case .faultMenu, .explainProgress, .showReplicaState, .toggleJumpMenu, .compareBranches,
+      .addNote,
       .chooseVariableToWatch, .invariants:
       !(self is HelpWindow)
     case .selectReplica, .nextPane, .previousPane: showsSelectedReplica

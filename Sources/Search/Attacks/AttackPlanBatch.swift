@@ -42,7 +42,7 @@ struct AttackPlanBatch: Sendable {
     let planIndex: Int = planNumbers.lowerBound + triedPlanCount
     let (plan, run): (AttackPlan, AttackPlanRunner) = simulatePlan(planIndex, in: space)
     triedPlanCount += 1
-    stepCount += run.world.step - space.initialRun.world.step
+    stepCount += run.world.step - space.initialRunner.world.step
     if run.isSuccess { successfulPlans.append((planIndex + 1, plan)) }
   }
 
@@ -51,14 +51,14 @@ struct AttackPlanBatch: Sendable {
   ) {
     if planIndex < SearchSpace.faultFreePlanCount {
       let plan: AttackPlan = space.plansWithoutFaults[planIndex]
-      return (plan, space.play(plan))
+      return (plan, space.runPlan(plan))
     }
     let seeds: AttackPlanSeeds =
-      random.chance(50)
+      random.chance(percent: 50)
       ? bestNearMiss?.seeds.mutated(&random) ?? AttackPlanSeeds(&random) : AttackPlanSeeds(&random)
-    let (plan, run): (AttackPlan, AttackPlanRunner) = space.play(seeds)
+    let (plan, run): (AttackPlan, AttackPlanRunner) = space.runRandomPlan(seeds)
     let violations: ArraySlice<Violation> = run.world.violations.dropFirst(
-      space.initialRun.world.violations.count)
+      space.initialRunner.world.violations.count)
     if let score = violations.map(\.invariant.nearMissScore).max(),
       score >= bestNearMiss?.score ?? 0
     {

@@ -14,7 +14,7 @@ struct AttackPlanRunner: Sendable {
   /// Whether the run was stopped because a stage of the attack plan processed too many events.
   ///
   /// This can happen under heavy load or with rules disabled.
-  private(set) var isAbandoned: Bool = false
+  private(set) var hasReachedStepLimit: Bool = false
 
   private let goal: Condition
   /// The number of replicas that the attack may make faulty at the same time.
@@ -30,10 +30,10 @@ struct AttackPlanRunner: Sendable {
   ///
   /// A tick is half the maximum message latency. The wait is long enough for a view change and one
   /// request.
-  private static let maxTicksUntilQuiet: Int = 24
+  private static let maxTicksUntilNetworkIdle: Int = 24
 
   init(from world: World, goal: Condition, maxFaulty: Int) {
-    self.world = world.fastCopy(for: goal)
+    self.world = world.copyForTrialRun(for: goal)
     (self.goal, self.maxFaulty, initialFaultCount) = (goal, maxFaulty, world.faultCount)
   }
 
@@ -44,7 +44,7 @@ struct AttackPlanRunner: Sendable {
   var isSuccess: Bool { hasReachedGoal && world.faultCount <= max(faultLimit, initialFaultCount) }
 
   private var faultLimit: Int { max(maxFaulty, world.cluster.faultsTolerated) }
-  private var isOver: Bool { hasReachedGoal || isAbandoned }
+  private var isOver: Bool { hasReachedGoal || hasReachedStepLimit }
   private var tickMicroseconds: Int { (world.configuration.mostLatency.microseconds + 1) / 2 }
 
   /// Runs the stages of `plan`, starting from the current state.
@@ -63,14 +63,14 @@ struct AttackPlanRunner: Sendable {
     }
     let timeoutMicroseconds: Int = world.settings.viewChangeTimeout.microseconds
     switch stage.endCondition {
-    case .whenNetworkIdle: runUntilQuiet()
+    case .whenNetworkIdle: runUntilNetworkIdle()
     case .atTick(let lastTick): run(microseconds: (lastTick - tick) * tickMicroseconds)
     case .afterTimeouts(let count): run(microseconds: count * timeoutMicroseconds)
     case .whenRequestsComplete:
-      runUntilQuiet()
+      runUntilNetworkIdle()
       for _ in 0..<16 where world.clients.contains(where: { $0.outstandingRequest != nil }) {
         run(microseconds: timeoutMicroseconds / 2)
-        runUntilQuiet()
+        runUntilNetworkIdle()
       }
     }
   }
@@ -92,8 +92,8 @@ struct AttackPlanRunner: Sendable {
       || world.cluster.replicaCount - correctReplicas.count < faultLimit
   }
 
-  private mutating func runUntilQuiet() {
-    for _ in 0..<Self.maxTicksUntilQuiet {
+  private mutating func runUntilNetworkIdle() {
+    for _ in 0..<Self.maxTicksUntilNetworkIdle {
       guard !isOver, world.hasImminentMessage else { return }
       run(microseconds: tickMicroseconds)
     }
@@ -108,8 +108,8 @@ struct AttackPlanRunner: Sendable {
     let end: Instant = world.now + totalDuration
     let result: World.StopReason = world.processEvents(
       dueBy: end, orUntil: goal, maxEvents: stepLimit - world.step)
-    isAbandoned = result == .reachedEventLimit
-    guard !isAbandoned else { return }
+    hasReachedStepLimit = result == .reachedEventLimit
+    guard !hasReachedStepLimit else { return }
     if result == .noEventDue { world.wait(until: end) }
     // Merge consecutive `run` commands into one.
     if case .run(let previousDuration)? = steps.last?.command {

@@ -36,7 +36,9 @@ struct AttackPlanSeeds: Hashable, Sendable {
   /// Returns a copy in which about a quarter of the seeds are replaced.
   func mutated(_ random: inout RandomSource) -> AttackPlanSeeds {
     var copy: AttackPlanSeeds = self
-    for index in seeds.indices where random.chance(25) { copy.seeds[index] = random.nextSeed() }
+    for index in seeds.indices where random.chance(percent: 25) {
+      copy.seeds[index] = random.nextSeed()
+    }
     return copy
   }
 }

@@ -12,15 +12,16 @@ extension PlanGenerator {
   func chooseByzantineReplicas(atMost limit: Int) -> [ReplicaID] {
     var random: RandomSource = seeds[.byzantineReplicas]
     var chosenReplicas: [ReplicaID] = Array(
-      startingState.members.filter(startingState.preparedRun.world.isFaulty).prefix(limit))
-    guard random.chance(55) else { return chosenReplicas }
+      startingState.members.filter(startingState.runAfterSetup.world.isFaulty).prefix(limit))
+    guard random.chance(percent: 55) else { return chosenReplicas }
     let count: Int = min(
-      random.chance(75) ? limit : random.number(0...limit), startingState.members.count)
+      random.chance(percent: 75) ? limit : random.integer(in: 0...limit),
+      startingState.members.count)
     while chosenReplicas.count < count {
       let replica: ReplicaID =
-        random.chance(50)
-        ? startingState.primary(at: random.number(0...viewChangeCount))
-        : random.element(of: startingState.members)
+        random.chance(percent: 50)
+        ? startingState.primary(afterViewChanges: random.integer(in: 0...viewChangeCount))
+        : random.randomElement(of: startingState.members)
       if !chosenReplicas.contains(replica) { chosenReplicas.append(replica) }
     }
     return chosenReplicas
@@ -30,25 +31,26 @@ extension PlanGenerator {
   /// in this attack plan.
   mutating func addByzantineFaults() {
     var random: RandomSource = seeds[.byzantineFaults]
-    for replica in byzantineReplicas + byzantineReplicas.filter({ _ in random.chance(15) })
-    where random.chance(75) {
-      let startViewOffset: Int = random.chance(70) ? 0 : random.number(0...viewChangeCount)
-      let viewOffsetsAsPrimary: [Int] = (startViewOffset...viewChangeCount).filter {
-        startingState.primary(at: $0) == replica
+    for replica in byzantineReplicas + byzantineReplicas.filter({ _ in random.chance(percent: 15) })
+    where random.chance(percent: 75) {
+      let faultStartStage: Int =
+        random.chance(percent: 70) ? 0 : random.integer(in: 0...viewChangeCount)
+      let stagesAsPrimary: [Int] = (faultStartStage...viewChangeCount).filter {
+        startingState.primary(afterViewChanges: $0) == replica
       }
-      let attacksViewChange: Bool = viewChangeCount > 0 && random.chance(60)
+      let attacksViewChange: Bool = viewChangeCount > 0 && random.chance(percent: 60)
       let kinds: [FaultKind] = FaultKind.all(under: settings).filter { kind in
         guard kind != .byHand, kind.affectsViewChange == attacksViewChange else {
           return false
         }
         return switch kind.role {
-        case .primary: !viewOffsetsAsPrimary.isEmpty
-        case .newPrimary: viewOffsetsAsPrimary.contains { $0 > 0 }
+        case .primary: !stagesAsPrimary.isEmpty
+        case .newPrimary: stagesAsPrimary.contains { $0 > 0 }
         case .replica: true
         }
       }
       let randomFault: FaultSpecification = random.faultSpecification(
-        random.element(of: kinds), in: startingState.preparedRun.world)
+        random.randomElement(of: kinds), in: startingState.runAfterSetup.world)
       // The random recipients never include a client, so limiting the `lie-to-clients` fault to
       // them would disable it.
       let recipients: [Principal]? =
@@ -58,7 +60,7 @@ extension PlanGenerator {
         randomFault.kind, randomFault.parameter,
         target: FaultTarget(to: recipients?.isEmpty == true ? nil : recipients))
       addFault(
-        [.misbehave(replica, fault)], in: startViewOffset, at: AttackPlan.Action.beforeTimeoutsTick)
+        [.misbehave(replica, fault)], in: faultStartStage, at: AttackPlan.Action.beforeTimeoutsTick)
     }
   }
 
@@ -67,16 +69,18 @@ extension PlanGenerator {
   mutating func addConflictingMessages(in stage: Int) {
     guard !byzantineReplicas.isEmpty else { return }
     var random: RandomSource = seeds[.requestAssignments, stage]
-    let sequence: SequenceNumber = random.element(of: startingState.targetSequenceNumbers)
+    let sequence: SequenceNumber = random.randomElement(of: startingState.targetSequenceNumbers)
     let primaryEquivocates: Bool =
-      byzantineReplicas.contains(startingState.primary(at: stage)) && random.chance(65)
+      byzantineReplicas.contains(startingState.primary(afterViewChanges: stage))
+      && random.chance(percent: 65)
     let assignments: RequestAssignments = assignRequestsToReplicas(
-      isSplit: primaryEquivocates || random.chance(10), &random)
+      isSplit: primaryEquivocates || random.chance(percent: 10), &random)
     random = seeds[.forgery, stage]
     for replica in byzantineReplicas {
       let sendsProposals: Bool =
-        replica == startingState.primary(at: stage) ? primaryEquivocates : random.chance(5)
-      if stage == 0, random.chance(sendsProposals ? 15 : 3) {
+        replica == startingState.primary(afterViewChanges: stage)
+        ? primaryEquivocates : random.chance(percent: 5)
+      if stage == 0, random.chance(percent: sendsProposals ? 15 : 3) {
         addFault(
           [duplicateReplicaCommand(replica, assignments)], in: 0,
           at: AttackPlan.Action.beforeTimeoutsTick)
@@ -96,10 +100,10 @@ extension PlanGenerator {
           at: 0)
       } else if sendsProposals {
         addForgedProposals(by: replica, to: assignments, at: sequence, in: stage, &random)
-      } else if random.chance(primaryEquivocates ? 70 : 25) {
-        let kinds: [Message.Kind] = random.chance(50) ? [.prepare, .commit] : [.commit]
+      } else if random.chance(percent: primaryEquivocates ? 70 : 25) {
+        let kinds: [Message.Kind] = random.chance(percent: 50) ? [.prepare, .commit] : [.commit]
         let voteRecipients: RequestAssignments =
-          primaryEquivocates ? assignments : assignments.filter { _ in random.chance(60) }
+          primaryEquivocates ? assignments : assignments.filter { _ in random.chance(percent: 60) }
         addFault(
           messageForgingCommands(kinds, by: replica, to: voteRecipients, at: sequence, in: stage),
           in: stage, at: 0)
@@ -114,12 +118,12 @@ extension PlanGenerator {
   private func assignRequestsToReplicas(isSplit: Bool, _ random: inout RandomSource)
     -> RequestAssignments
   {
-    let commonRequestIndex: Int = random.chance(70) ? 0 : 1
+    let requestIndexForAllReplicas: Int = random.chance(percent: 70) ? 0 : 1
     let assignments: RequestAssignments = startingState.members.filter {
       !byzantineReplicas.contains($0)
     }
     .map {
-      ($0, isSplit ? random.integerBelow(2) : commonRequestIndex)
+      ($0, isSplit ? random.integerBelow(2) : requestIndexForAllReplicas)
     }
     // Send request 0 first, so that it appears on screen as request A. Requests get their letters
     // in the order in which they are proposed.
@@ -136,24 +140,25 @@ extension PlanGenerator {
     _ random: inout RandomSource
   ) {
     let kinds: [Message.Kind] =
-      random.chance(50) ? [.prePrepare, .prepare, .commit] : [.prePrepare, .commit]
-    let view: View = startingState.view(at: stage)
+      random.chance(percent: 50) ? [.prePrepare, .prepare, .commit] : [.prePrepare, .commit]
+    let view: View = startingState.view(afterViewChanges: stage)
     let withholdPrePrepares: Command = .misbehave(
       replica,
       FaultSpecification(.withhold, .message(.prePrepare), target: FaultTarget(views: view...view)))
     let forgeries: [Command] = messageForgingCommands(
       kinds, by: replica, to: assignments, at: sequence, in: stage)
     addFault(
-      (replica == startingState.primary(at: stage) ? [withholdPrePrepares] : []) + forgeries,
+      (replica == startingState.primary(afterViewChanges: stage) ? [withholdPrePrepares] : [])
+        + forgeries,
       in: stage,
       at: 0)
-    guard random.chance(25) else { return }
+    guard random.chance(percent: 25) else { return }
     let secondRoundRecipients: RequestAssignments = assignRequestsToReplicas(isSplit: true, &random)
-    let tick: Int = randomTick(in: stage, &random)
+    let secondRoundTime: Int = randomTick(in: stage, &random)
     addFault(
       messageForgingCommands(
         kinds, by: replica, to: secondRoundRecipients, at: sequence, in: stage), in: stage,
-      at: tick
+      at: secondRoundTime
     )
   }
 
@@ -162,15 +167,15 @@ extension PlanGenerator {
     at sequence: SequenceNumber,
     in stage: Int
   ) -> [Command] {
-    let view: View = startingState.view(at: stage)
+    let view: View = startingState.view(afterViewChanges: stage)
     return kinds.flatMap { kind in
       assignments.map { replica, requestIndex in
         let name: RequestName = startingState.competingRequests[requestIndex].name
         // If both conflicting requests come from the same client, that client has not sent the
         // second one yet. Use the null request in its place.
-        let isQueued: Bool =
+        let isQueuedAtClient: Bool =
           requestIndex > 0 && name.client == startingState.competingRequests[0].name.client
-        let digest: DigestName = isQueued ? .null : .requests([name])
+        let digest: DigestName = isQueuedAtClient ? .null : .requests([name])
         let content: Forgery.Content =
           switch kind {
           case .prePrepare: .prePrepare(view, sequence, digest)

@@ -15,28 +15,28 @@ extension PlanGenerator {
     let isLastView: Bool = stage == viewChangeCount && stage > 0
     var random: RandomSource = seeds[.proposalLoss, stage]
     let backups: [ReplicaID] = startingState.members.filter {
-      $0 != startingState.primary(at: stage)
+      $0 != startingState.primary(afterViewChanges: stage)
     }
-    if random.chance(isLastView ? 5 : 35), !backups.isEmpty {
-      let blockedCount: Int = random.number(
-        1...max(1, settings.members.cluster.faultsTolerated + 1))
+    if random.chance(percent: isLastView ? 5 : 35), !backups.isEmpty {
+      let blockedCount: Int = random.integer(
+        in: 1...max(1, settings.members.cluster.faultsTolerated + 1))
       let blockedBackups: [ReplicaID] = random.sample(
-        random.chance(70) ? 1 : blockedCount, of: backups)
+        random.chance(percent: 70) ? 1 : blockedCount, of: backups)
       blockMessages(settings.protocol.proposalKind, to: blockedBackups, in: stage, &random)
     }
     addSingleReplicaLinkFault(in: stage)
     random = seeds[.voteLoss, stage]
-    guard random.chance(isLastView ? 5 : 70) else { return [] }
+    guard random.chance(percent: isLastView ? 5 : 70) else { return [] }
     let kinds: [Message.Kind] =
       settings.protocol.hasCertificates
-      ? [.prepare, .commit] : [settings.protocol.voteKind, .commit]
+      ? [.prepare, .commit] : [settings.protocol.commitVoteKind, .commit]
     let unblockedCount: Int =
-      random.chance(50) ? 1 : random.number(0...startingState.members.count / 2)
+      random.chance(percent: 50) ? 1 : random.integer(in: 0...startingState.members.count / 2)
     let unblockedReplicas: [ReplicaID] = random.sample(unblockedCount, of: startingState.members)
     let blockedReplicas: [ReplicaID] = startingState.members.filter {
       !unblockedReplicas.contains($0)
     }
-    blockMessages(random.element(of: kinds), to: blockedReplicas, in: stage, &random)
+    blockMessages(random.randomElement(of: kinds), to: blockedReplicas, in: stage, &random)
     return unblockedReplicas
   }
 
@@ -48,15 +48,17 @@ extension PlanGenerator {
     _ kind: Message.Kind, to receivers: [ReplicaID], in stage: Int, _ random: inout RandomSource
   ) {
     let filter: MessageFilter = MessageFilter(
-      kind, views: startingState.view(at: stage)...startingState.view(at: stage))
+      kind,
+      views: startingState.view(
+        afterViewChanges: stage)...startingState.view(afterViewChanges: stage))
     let destinations: [Principal?] =
       receivers.count == startingState.members.count ? [nil] : receivers.map { .replica($0) }
     let links: [LinkPattern] = destinations.map { LinkPattern(from: nil, to: $0, only: filter) }
-    guard stage < viewChangeCount, random.chance(20) else {
+    guard stage < viewChangeCount, random.chance(percent: 20) else {
       return addFault(links.map { .cut($0) }, in: stage, at: 0)
     }
     let healCommand: TimedCommand = (
-      stage + 1, random.chance(60) ? 0 : randomTick(in: stage + 1, &random),
+      stage + 1, random.chance(percent: 60) ? 0 : randomTick(in: stage + 1, &random),
       .heal(LinkPattern(from: nil, to: nil, only: filter))
     )
     addFault(links.map { (stage, 0, .holdLink($0)) } + [healCommand])
@@ -65,26 +67,28 @@ extension PlanGenerator {
   /// Sometimes drops, delays or duplicates a random kind of message from or to one replica.
   private mutating func addSingleReplicaLinkFault(in stage: Int) {
     var random: RandomSource = seeds[.otherLinkFault, stage]
-    guard random.chance(viewChangeCount == 0 ? 50 : 15) else { return }
-    let kind: Message.Kind = random.element(
-      of: random.chance(70)
+    guard random.chance(percent: viewChangeCount == 0 ? 50 : 15) else { return }
+    let kind: Message.Kind = random.randomElement(
+      of: random.chance(percent: 70)
         ? settings.protocol.normalCaseKinds + settings.protocol.viewChangeKinds
         : Message.Kind.all(under: settings))
-    let sequence: SequenceNumber = random.element(of: startingState.targetSequenceNumbers)
-    let isVote: Bool = settings.protocol.normalCaseKinds.dropFirst().dropLast().contains(kind)
+    let sequence: SequenceNumber = random.randomElement(of: startingState.targetSequenceNumbers)
+    let isProposalOrVote: Bool = settings.protocol.normalCaseKinds.dropFirst().dropLast().contains(
+      kind)
     let filter: MessageFilter = MessageFilter(
-      kind, numbers: isVote && random.chance(50) ? sequence...sequence : nil)
-    let replica: Principal = .replica(random.element(of: startingState.members))
-    let isOutgoing: Bool = kind == .reply || random.chance(40)
+      kind, numbers: isProposalOrVote && random.chance(percent: 50) ? sequence...sequence : nil)
+    let replica: Principal = .replica(random.randomElement(of: startingState.members))
+    let isOutgoing: Bool = kind == .reply || random.chance(percent: 40)
     let links: LinkPattern = LinkPattern(
       from: isOutgoing ? replica : nil, to: isOutgoing ? nil : replica, only: filter)
-    let maxLatencyMicroseconds: Int = startingState.preparedRun.world.configuration.mostLatency
+    let maxLatencyMicroseconds: Int = startingState.runAfterSetup.world.configuration.mostLatency
       .microseconds
     let command: Command =
       switch random.integerBelow(3) {
       case 0: .cut(links)
       case 1:
-        .delay(links, by: Duration(microseconds: maxLatencyMicroseconds * random.number(1...6)))
+        .delay(
+          links, by: Duration(microseconds: maxLatencyMicroseconds * random.integer(in: 1...6)))
       default: .duplicateLink(links, percent: 100)
       }
     addFault([command], in: stage, at: AttackPlan.Action.beforeTimeoutsTick)

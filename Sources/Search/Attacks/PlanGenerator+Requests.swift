@@ -8,30 +8,31 @@ extension PlanGenerator {
   mutating func addRequests() {
     var random: RandomSource = seeds[.requests]
     let firstRequest: StartingState.CompetingRequest = startingState.competingRequests[0]
-    let clientView: View = startingState.preparedRun.world.clients[firstRequest.name.client.index]
+    let clientView: View = startingState.runAfterSetup.world.clients[firstRequest.name.client.index]
       .view
     let clientAssumesWrongPrimary: Bool =
-      settings.primary(of: clientView) != startingState.primary(at: 0)
+      settings.primary(of: clientView) != startingState.primary(afterViewChanges: 0)
     let commands: [Command] = commandsSendingRequest(
-      0, toAll: clientAssumesWrongPrimary || (firstRequest.isSent && random.chance(20)))
-    addMove(commands.map { (0, AttackPlan.Action.timeoutsTick, $0) }, countsTowardsLimit: false)
+      0, toAll: clientAssumesWrongPrimary || (firstRequest.isSent && random.chance(percent: 20)))
+    addAttackerMove(
+      commands.map { (0, AttackPlan.Action.timeoutsTick, $0) }, countsTowardsLimit: false)
     for index in startingState.competingRequests.indices.dropFirst()
     where index == 1 || viewChangeCount > 1 {
-      addMove(competingRequestCommands(index, &random), countsTowardsLimit: false)
+      addAttackerMove(competingRequestCommands(index, &random), countsTowardsLimit: false)
     }
-    for _ in 0..<2 where random.chance(settings.hasFastReads ? 60 : 5) {
-      let client: ClientID = random.element(of: startingState.competingRequests).name.client
-      let precedingViewChangeCount: Int = random.number(0...viewChangeCount)
+    for _ in 0..<2 where random.chance(percent: settings.hasFastReads ? 60 : 5) {
+      let client: ClientID = random.randomElement(of: startingState.competingRequests).name.client
+      let precedingViewChangeCount: Int = random.integer(in: 0...viewChangeCount)
       let request: Command = .request(
         client, settings.hasFastReads ? .get(key: "x") : .append(key: "x", value: "z"))
-      addMove(
+      addAttackerMove(
         [(precedingViewChangeCount, randomTick(in: precedingViewChangeCount, &random), request)],
         countsTowardsLimit: false)
     }
-    if random.chance(3) {
-      let client: ClientID = random.element(of: startingState.competingRequests).name.client
+    if random.chance(percent: 3) {
+      let client: ClientID = random.randomElement(of: startingState.competingRequests).name.client
       let fault: Command = .misbehaveClient(
-        client, random.clientFault(in: startingState.preparedRun.world))
+        client, random.clientFault(in: startingState.runAfterSetup.world))
       addFault([fault], in: 0, at: AttackPlan.Action.beforeTimeoutsTick)
     }
   }
@@ -47,21 +48,22 @@ extension PlanGenerator {
     var commands: [Command] = commandsSendingRequest(index, toAll: true)
     let randomPercent: Int = random.integerBelow(100)
     if precedingViewChangeCount > 0, randomPercent < 25 || index > 1 {
-      let sendTick: Int =
-        random.chance(50)
+      let sendTimeInTicks: Int =
+        random.chance(percent: 50)
         ? AttackPlan.Action.beforeTimeoutsTick : randomTick(in: precedingViewChangeCount, &random)
-      return commands.map { (precedingViewChangeCount, sendTick, $0) }
+      return commands.map { (precedingViewChangeCount, sendTimeInTicks, $0) }
     }
     if precedingViewChangeCount > 0 {
       let client: Principal = .client(startingState.competingRequests[index].name.client)
-      let laterPrimary: Principal = .replica(startingState.primary(at: precedingViewChangeCount))
+      let newPrimary: Principal = .replica(
+        startingState.primary(afterViewChanges: precedingViewChangeCount))
       commands.append(
-        .deliver(.described(.request, from: client, to: laterPrimary, view: nil, sequence: nil)))
+        .deliver(.described(.request, from: client, to: newPrimary, view: nil, sequence: nil)))
     }
     if precedingViewChangeCount > 0, randomPercent < 80 {
-      let currentPrimary: Principal = .replica(startingState.primary(at: 0))
+      let initialPrimary: Principal = .replica(startingState.primary(afterViewChanges: 0))
       commands.insert(
-        .cut(LinkPattern(from: nil, to: currentPrimary, only: MessageFilter(.request))), at: 0)
+        .cut(LinkPattern(from: nil, to: initialPrimary, only: MessageFilter(.request))), at: 0)
     }
     return commands.map { (0, AttackPlan.Action.timeoutsTick, $0) }
   }

@@ -16,7 +16,7 @@ struct PlanGenerator {
   private(set) var byzantineReplicas: [ReplicaID] = []
   /// The parts of the plan, one for each view.
   private var stages: [AttackPlan.Stage]
-  private var lastMoveID: Int = 0
+  private var lastAttackerMoveID: Int = 0
   /// The faults generated so far.
   ///
   /// If there are more than the plan's limit allows, some are removed at random at the end.
@@ -35,7 +35,7 @@ struct PlanGenerator {
     from seeds: AttackPlanSeeds, after startingState: StartingState, maxMoves: Int,
     maxByzantine: Int
   ) -> AttackPlan {
-    let maxFaultsAndViewChanges: Int = maxMoves - startingState.countedActionCount
+    let maxFaultsAndViewChanges: Int = maxMoves - startingState.spentMoveCount
     var generator: PlanGenerator = PlanGenerator(
       seeds, startingState, maxViewChanges: maxFaultsAndViewChanges)
     generator.byzantineReplicas = generator.chooseByzantineReplicas(atMost: maxByzantine)
@@ -55,7 +55,7 @@ struct PlanGenerator {
 
   private init(_ seeds: AttackPlanSeeds, _ startingState: StartingState, maxViewChanges: Int) {
     (self.seeds, self.startingState, settings) = (
-      seeds, startingState, startingState.preparedRun.world.settings
+      seeds, startingState, startingState.runAfterSetup.world.settings
     )
     var random: RandomSource = seeds[.viewChangeCount]
     let count: Int =
@@ -64,11 +64,11 @@ struct PlanGenerator {
       case ..<65: 1
       case ..<92: 2
       case ..<98: 3
-      default: random.number(0...maxViewChanges)
+      default: random.integer(in: 0...maxViewChanges)
       }
     viewChangeCount = min(count, maxViewChanges)
     stages = Array(repeating: AttackPlan.Stage(), count: viewChangeCount + 1)
-    if random.chance(5) { stages[viewChangeCount].endCondition = .afterTimeouts(2) }
+    if random.chance(percent: 5) { stages[viewChangeCount].endCondition = .afterTimeouts(2) }
   }
 
   private func plan(maxFaults: Int) -> AttackPlan {
@@ -83,7 +83,7 @@ struct PlanGenerator {
 
   /// Adds one fault that consists of the given commands.
   mutating func addFault(_ commands: [TimedCommand]) {
-    if !commands.isEmpty { faults.append(addMove(commands, countsTowardsLimit: true)) }
+    if !commands.isEmpty { faults.append(addAttackerMove(commands, countsTowardsLimit: true)) }
   }
 
   /// Adds one fault whose commands all run at the same simulated time.
@@ -93,26 +93,26 @@ struct PlanGenerator {
 
   // Adds a group of commands that together form one fault, view change or client request.
   @discardableResult
-  mutating func addMove(
+  mutating func addAttackerMove(
     _ commands: [TimedCommand], countsTowardsLimit: Bool, targetView: View? = nil
   )
     -> AttackPlan.Move
   {
-    lastMoveID += 1
-    let move: AttackPlan.Move = AttackPlan.Move(
-      id: lastMoveID, countsTowardsLimit: countsTowardsLimit)
+    lastAttackerMoveID += 1
+    let attackerMove: AttackPlan.Move = AttackPlan.Move(
+      id: lastAttackerMoveID, countsTowardsLimit: countsTowardsLimit)
     for (stage, tick, command) in commands {
       stages[stage].actions.append(
-        AttackPlan.Action(move: move, tick: tick, command: command, targetView: targetView))
+        AttackPlan.Action(move: attackerMove, tick: tick, command: command, targetView: targetView))
     }
-    return move
+    return attackerMove
   }
 
   /// Returns a random time shortly after a view begins, when messages may still be in flight.
   ///
   /// The unit of time is a tick, which is half the maximum network latency.
   func randomTick(in stage: Int, _ random: inout RandomSource) -> Int {
-    random.number(0...(stage == 0 ? 7 : 11))
+    random.integer(in: 0...(stage == 0 ? 7 : 11))
   }
 
   // MARK: View changes and restarts
@@ -123,17 +123,18 @@ struct PlanGenerator {
   /// the index of the new view within the plan.
   private mutating func addViewChange(to stage: Int, replicasReceivingAllVotes: [ReplicaID]) {
     let (view, primary): (View, ReplicaID) = (
-      startingState.view(at: stage), startingState.primary(at: stage)
+      startingState.view(afterViewChanges: stage), startingState.primary(afterViewChanges: stage)
     )
     var candidates: [ReplicaID] = startingState.members.filter { $0 != primary }
     var random: RandomSource = seeds[.excludedReplica, stage]
-    if random.chance(75), !candidates.isEmpty {
+    if random.chance(percent: 75), !candidates.isEmpty {
       // Prefer to exclude a replica whose incoming votes were not blocked in the old view, because
       // the view change is most likely to go wrong without it.
       let preferredCandidates: [ReplicaID] = replicasReceivingAllVotes.filter(candidates.contains)
-      let excludedReplica: ReplicaID = random.element(
-        of: preferredCandidates.isEmpty || random.chance(40) ? candidates : preferredCandidates)
-      let isIsolated: Bool = random.chance(70)
+      let excludedReplica: ReplicaID = random.randomElement(
+        of: preferredCandidates.isEmpty || random.chance(percent: 40)
+          ? candidates : preferredCandidates)
+      let isIsolated: Bool = random.chance(percent: 70)
       let filter: MessageFilter = MessageFilter(
         isIsolated ? nil : settings.protocol.viewChangeVoteKind, views: view...view)
       let links: LinkPattern = LinkPattern(
@@ -142,7 +143,7 @@ struct PlanGenerator {
       if isIsolated { candidates.removeAll { $0 == excludedReplica } }
     }
     random = seeds[.timeouts, stage]
-    if random.chance(25) {
+    if random.chance(percent: 25) {
       stages[stage - 1].endCondition = .atTick(randomTick(in: stage - 1, &random))
     }
     // In Multi-Paxos only the next leader times out, because each replica that timed out would
@@ -151,9 +152,9 @@ struct PlanGenerator {
       settings.protocol.hasBallots
       ? [primary]
       : random.sample(
-        random.chance(50) ? settings.members.cluster.weakQuorum : .max,
+        random.chance(percent: 50) ? settings.members.cluster.weakQuorum : .max,
         of: (candidates + [primary]).sorted())
-    addMove(
+    addAttackerMove(
       timedOutReplicas.map {
         (stage, AttackPlan.Action.timeoutsTick, .fire(.replica($0), .viewChange))
       },
@@ -164,19 +165,21 @@ struct PlanGenerator {
   private mutating func addRestarts(in stage: Int) {
     guard byzantineReplicas.count < settings.members.cluster.faultsTolerated else { return }
     var random: RandomSource = seeds[.restarts, stage]
-    if random.chance(3) {
+    if random.chance(percent: 3) {
       let tick: Int = randomTick(in: stage, &random)
-      return addFault([.crash(random.element(of: startingState.members))], in: stage, at: tick)
+      return addFault(
+        [.crash(random.randomElement(of: startingState.members))], in: stage, at: tick)
     }
-    guard random.chance(stage == 0 ? 8 : 45) else { return }
+    guard random.chance(percent: stage == 0 ? 8 : 45) else { return }
     let tick: Int =
-      stage == 0 || random.chance(20)
+      stage == 0 || random.chance(percent: 20)
       ? randomTick(in: stage, &random)
-      : random.element(of: [AttackPlan.Action.beforeTimeoutsTick, 0])
-    for replica in random.sample(random.element(of: [1, 2, 2, 3]), of: startingState.members) {
+      : random.randomElement(of: [AttackPlan.Action.beforeTimeoutsTick, 0])
+    for replica in random.sample(random.randomElement(of: [1, 2, 2, 3]), of: startingState.members)
+    {
       // Erase the disk only if the protocol has a recovery procedure, because other protocols
       // cannot tolerate that loss.
-      let losesDisk: Bool = settings.protocol.hasRecovery && random.chance(50)
+      let losesDisk: Bool = settings.protocol.hasRecovery && random.chance(percent: 50)
       addFault(
         [.crash(replica), losesDisk ? .restartEmpty(replica) : .restart(replica)], in: stage,
         at: tick)

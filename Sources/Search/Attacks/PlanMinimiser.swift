@@ -22,7 +22,7 @@ struct PlanMinimiser: Sendable {
 
   init(_ plan: AttackPlan, planNumber: Int, in space: SearchSpace) {
     (self.plan, self.planNumber, goal) = (plan, planNumber, space.goal)
-    shortestRun = space.play(plan)
+    shortestRun = space.runPlan(plan)
     precondition(
       shortestRun.isSuccess, "a plan must play the same with and without its cached opening")
     deltaDebugger = DeltaDebugger(removableActionGroups)
@@ -52,11 +52,11 @@ struct PlanMinimiser: Sendable {
       return
     }
     let keptActions: Set<AttackPlan.Action> = Set(candidate.joined())
-    let isCommandPass: Bool = passes.first == .singleCommands
+    let removesSingleCommands: Bool = passes.first == .singleCommands
     let shorterPlan: AttackPlan = plan.filter {
-      keptActions.contains($0) || isCommandPass && $0.command.isCoreOfFault
+      keptActions.contains($0) || removesSingleCommands && $0.command.isEssentialToFault
     }
-    let run: AttackPlanRunner = space.play(shorterPlan)
+    let run: AttackPlanRunner = space.runPlan(shorterPlan)
     guard run.isSuccess else { return deltaDebugger.reject() }
     (plan, shortestRun) = (shorterPlan, run)
     deltaDebugger.accept(removableActionGroups)
@@ -70,7 +70,8 @@ struct PlanMinimiser: Sendable {
     }
     // Identical actions, such as the same request sent several times, are kept or removed together.
     var seenActions: Set<AttackPlan.Action> = []
-    return actions.filter { !$0.command.isCoreOfFault && seenActions.insert($0).inserted }.map {
+    return actions.filter { !$0.command.isEssentialToFault && seenActions.insert($0).inserted }.map
+    {
       [$0]
     }
   }
@@ -82,7 +83,7 @@ extension Command {
   ///
   /// For example, forged votes would be hard to understand without the forged PRE-PREPARE that they
   /// vote for.
-  fileprivate var isCoreOfFault: Bool {
+  fileprivate var isEssentialToFault: Bool {
     switch self {
     case .misbehave, .crash, .restart, .restartEmpty: true
     case .forge(let forgery): if case .prePrepare = forgery.content { true } else { false }

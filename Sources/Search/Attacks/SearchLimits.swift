@@ -22,7 +22,7 @@ package struct SearchLimits: Hashable, Sendable {
   package static let defaultMaxMovesPerPlan: Int = 6
   package static let defaultMaxSeconds: Int = 10
   /// The largest value that `maxMovesPerPlan` may have.
-  package static let longestSupportedPlan: Int = 30
+  package static let maxSupportedPlanLength: Int = 30
 
   package init(
     maxByzantine: Int? = nil, maxMovesPerPlan: Int? = nil, maxPlans: Int? = nil,
@@ -53,10 +53,10 @@ package struct SearchLimits: Hashable, Sendable {
       throw CommandError(
         "a search of \(maxPlans) plans cannot find anything", help: "allow at least 1")
     }
-    guard (1...Self.longestSupportedPlan).contains(maxMovesPerPlan) else {
+    guard (1...Self.maxSupportedPlanLength).contains(maxMovesPerPlan) else {
       throw CommandError(
         "a plan cannot have \(maxMovesPerPlan) moves",
-        help: "allow 1 to \(Self.longestSupportedPlan)")
+        help: "allow 1 to \(Self.maxSupportedPlanLength)")
     }
     let replicaCount: Int = world.cluster.replicaCount
     if let maxByzantine, !(0...replicaCount).contains(maxByzantine) {

@@ -6,18 +6,18 @@ internal import Simulation
 struct SearchSpace: Sendable {
   let goal: Condition
   /// A runner that holds the simulation as it was when the search began.
-  let initialRun: AttackPlanRunner
+  let initialRunner: AttackPlanRunner
   let seed: UInt64
   /// The maximum number of faults and view changes in one attack plan.
-  private let maxMoves: Int
+  private let maxFaultsAndViewChanges: Int
   private let maxByzantine: Int
   private let startingStates: [RandomSource.WeightedChoice<StartingState>]
 
   init(for goal: Condition, from world: World, limits: SearchLimits) {
-    (self.goal, seed, maxMoves) = (goal, limits.seed, limits.maxMovesPerPlan)
+    (self.goal, seed, maxFaultsAndViewChanges) = (goal, limits.seed, limits.maxMovesPerPlan)
     maxByzantine = limits.maxByzantineCount(in: world)
-    initialRun = AttackPlanRunner(from: world, goal: goal, maxFaulty: maxByzantine)
-    startingStates = StartingState.all(after: initialRun, maxMoves: maxMoves)
+    initialRunner = AttackPlanRunner(from: world, goal: goal, maxFaulty: maxByzantine)
+    startingStates = StartingState.all(after: initialRunner, maxMoves: maxFaultsAndViewChanges)
   }
 
   static let faultFreePlanCount: Int = 2
@@ -29,25 +29,26 @@ struct SearchSpace: Sendable {
   var plansWithoutFaults: [AttackPlan] {
     [
       AttackPlan(stages: [AttackPlan.Stage(endCondition: .afterTimeouts(30))]),
-      AttackPlan(stages: StartingState.makeRequestStages(50, in: initialRun.world)),
+      AttackPlan(stages: StartingState.makeRequestStages(50, in: initialRunner.world)),
     ]
   }
 
   /// Generates a random attack plan and runs it from a randomly chosen starting state.
   ///
   /// The returned plan includes the stages that set up that state.
-  func play(_ seeds: AttackPlanSeeds) -> (plan: AttackPlan, run: AttackPlanRunner) {
+  func runRandomPlan(_ seeds: AttackPlanSeeds) -> (plan: AttackPlan, run: AttackPlanRunner) {
     var random: RandomSource = seeds[.startingState]
     let startingState: StartingState = random.weightedElement(from: startingStates)
     let plan: AttackPlan = PlanGenerator.plan(
-      from: seeds, after: startingState, maxMoves: maxMoves, maxByzantine: maxByzantine)
-    var run: AttackPlanRunner = startingState.preparedRun
+      from: seeds, after: startingState, maxMoves: maxFaultsAndViewChanges,
+      maxByzantine: maxByzantine)
+    var run: AttackPlanRunner = startingState.runAfterSetup
     run.play(plan)
-    return (AttackPlan(stages: startingState.preparatoryPlan.stages + plan.stages), run)
+    return (AttackPlan(stages: startingState.setupPlan.stages + plan.stages), run)
   }
 
-  func play(_ plan: AttackPlan) -> AttackPlanRunner {
-    var run: AttackPlanRunner = initialRun
+  func runPlan(_ plan: AttackPlan) -> AttackPlanRunner {
+    var run: AttackPlanRunner = initialRunner
     run.play(plan)
     return run
   }

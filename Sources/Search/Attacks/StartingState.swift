@@ -7,13 +7,13 @@ internal import Simulation
 /// reply or a checkpoint. The search therefore prepares more starting states by repairing faults,
 /// finishing pending requests or executing new ones.
 struct StartingState: Sendable {
-  let preparatoryPlan: AttackPlan
+  let setupPlan: AttackPlan
   /// The simulation after `setupPlan` has run; each attack starts from a copy of it.
-  let preparedRun: AttackPlanRunner
+  let runAfterSetup: AttackPlanRunner
   /// How many of the attacker's limited moves were spent on reaching this state.
   ///
   /// For example, restarting a replica costs one move.
-  let countedActionCount: Int
+  let spentMoveCount: Int
   let members: [ReplicaID]
   /// The client requests that an attack can use in conflicting proposals for one sequence number.
   let competingRequests: [CompetingRequest]
@@ -30,14 +30,14 @@ struct StartingState: Sendable {
     let isSent: Bool
   }
 
-  private init(_ preparatoryPlan: AttackPlan, after initialRun: AttackPlanRunner) {
+  private init(_ setupPlan: AttackPlan, after initialRun: AttackPlanRunner) {
     var run: AttackPlanRunner = initialRun
-    run.play(preparatoryPlan)
+    run.play(setupPlan)
     let world: World = run.world
-    (self.preparatoryPlan, self.preparedRun, members) = (
-      preparatoryPlan, run, world.members.replicas
+    (self.setupPlan, self.runAfterSetup, members) = (
+      setupPlan, run, world.members.replicas
     )
-    countedActionCount = run.performedActions.distinctMoves.count(where: \.countsTowardsLimit)
+    spentMoveCount = run.performedActions.distinctMoves.count(where: \.countsTowardsLimit)
     view = world.highestViews.entered ?? world.highestViews.requested
     competingRequests = Self.competingRequests(in: world)
     let summaries: [ReplicaSummary] = world.correctReplicas.map(world.summary)
@@ -48,16 +48,16 @@ struct StartingState: Sendable {
   }
 
   /// Returns the view that the cluster would reach after `count` more view changes.
-  func view(at stage: Int) -> View {
-    guard preparedRun.world.settings.protocol.hasBallots else {
-      return View(view.numberInEpoch + stage, in: view.epoch)
+  func view(afterViewChanges count: Int) -> View {
+    guard runAfterSetup.world.settings.protocol.hasBallots else {
+      return View(view.numberInEpoch + count, in: view.epoch)
     }
     // A Multi-Paxos ballot is a round number and a replica. Each leader change advances both.
-    return View((view.numberInEpoch + stage) % members.count, in: view.epoch + stage)
+    return View((view.numberInEpoch + count) % members.count, in: view.epoch + count)
   }
 
-  func primary(at stage: Int) -> ReplicaID {
-    preparedRun.world.settings.primary(of: view(at: stage))
+  func primary(afterViewChanges count: Int) -> ReplicaID {
+    runAfterSetup.world.settings.primary(of: view(afterViewChanges: count))
   }
 
   /// Returns up to three requests that can compete for one sequence number.
@@ -115,7 +115,8 @@ extension StartingState {
     return choices.compactMap { weight, stages in
       let startingState: StartingState = StartingState(
         AttackPlan(stages: stages), after: initialRun)
-      return startingState.countedActionCount <= maxMoves && !startingState.preparedRun.isAbandoned
+      return startingState.spentMoveCount <= maxMoves
+        && !startingState.runAfterSetup.hasReachedStepLimit
         ? .init(weight, startingState) : nil
     }
   }

@@ -17,7 +17,7 @@ package struct InjectedFault: Hashable, Sendable {
   /// commands directly after it that block the same kind.
   static func all(in commands: [(step: Int, command: Command)]) -> [InjectedFault] {
     commands.reduce(into: []) { faults, next in
-      if faults.last?.isContinued(by: next.command, at: next.step) == true {
+      if faults.last?.shouldInclude(next.command, at: next.step) == true {
         faults[faults.count - 1].commands.append(next.command)
       } else {
         faults.append(InjectedFault(step: next.step, commands: [next.command]))
@@ -25,7 +25,7 @@ package struct InjectedFault: Hashable, Sendable {
     }
   }
 
-  private func isContinued(by command: Command, at commandStep: Int) -> Bool {
+  private func shouldInclude(_ command: Command, at commandStep: Int) -> Bool {
     guard commandStep == step + commands.count, case .cut(let blockedLinks) = commands[0],
       let kind = blockedLinks.filter.kind
     else { return false }

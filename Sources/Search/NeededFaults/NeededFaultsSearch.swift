@@ -20,7 +20,7 @@ package struct NeededFaultsSearch: Sendable {
   /// All commands of the best replay so far, which is the one that met the condition with the
   /// fewest faults.
   package private(set) var bestReplayCommands: [Command] = []
-  package private(set) var isOver: Bool = false
+  package private(set) var isFinished: Bool = false
 
   private let initialWorld: World
   private var recordedRun: RecordedRun
@@ -44,7 +44,7 @@ package struct NeededFaultsSearch: Sendable {
     try history.world.require(.faultInjection)
     try history.world.validate(condition)
     self.condition = condition
-    initialWorld = World(history.world.configuration).fastCopy(for: condition)
+    initialWorld = World(history.world.configuration).copyForTrialRun(for: condition)
     let lastStep: Int = history.world.holds(condition) ? history.step : history.end
     recordedRun = RecordedRun(history.recordedActions(upTo: lastStep), from: initialWorld)
   }
@@ -67,8 +67,8 @@ package struct NeededFaultsSearch: Sendable {
   /// Continues the search for about `steps` simulation steps.
   ///
   /// - Throws: `CommandError` if `condition` stays false even in the replay that keeps every fault.
-  package mutating func proceed(for steps: Int) throws(CommandError) {
-    guard !isOver else { return }
+  package mutating func advance(bySteps steps: Int) throws(CommandError) {
+    guard !isFinished else { return }
     guard replay != nil else {
       if recordedRun.continueRecording(for: steps) {
         beginReplay(keeping: faultIndices, grace: .seconds(0))
@@ -85,14 +85,14 @@ package struct NeededFaultsSearch: Sendable {
     }
     if wasConditionMet { bestReplayCommands = replay.commands }
     if faultMinimiser == nil {
-      faultMinimiser = DeltaDebugger(replay.usedFaultIndices)
+      faultMinimiser = DeltaDebugger(replay.injectedFaultIndices)
     } else if wasConditionMet {
-      faultMinimiser?.accept(replay.usedFaultIndices)
+      faultMinimiser?.accept(replay.injectedFaultIndices)
     } else {
       faultMinimiser?.reject()
     }
     guard let candidate = faultMinimiser?.candidate else {
-      isOver = true
+      isFinished = true
       return
     }
     // Leaving out faults changes the random latencies, so the condition may become true slightly

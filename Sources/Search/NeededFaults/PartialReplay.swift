@@ -7,7 +7,7 @@ struct PartialReplay: Sendable {
   /// The commands performed so far, with one `step` command for each event.
   private(set) var commands: [Command] = []
   /// The indices, in `entries`, of the fault commands that this replay has performed.
-  private(set) var usedFaultIndices: [Int] = []
+  private(set) var injectedFaultIndices: [Int] = []
   /// The recorded commands that were skipped because they are invalid in this replay.
   private(set) var skippedCommands: [Command] = []
   /// Whether the condition was met; nil until the replay is over.
@@ -50,10 +50,10 @@ struct PartialReplay: Sendable {
         return finish(maxEvents: commandLimit - commands.count)
       }
       let entry: RecordedRun.Entry = entries[entryIndex]
-      let earlierEventsDeadline: Instant =
+      let fastForwardTime: Instant =
         entry.precedingEventCount == 0 && entry.time > world.now
         ? entry.time : Instant(microseconds: entry.time.microseconds - 1)
-      guard run(to: earlierEventsDeadline, maxEvents: commandLimit - commands.count) == .noEventDue
+      guard run(to: fastForwardTime, maxEvents: commandLimit - commands.count) == .noEventDue
       else { return }
       guard run(to: entry.time, maxEvents: entry.precedingEventCount) != .reachedGoal else {
         return
@@ -83,7 +83,7 @@ struct PartialReplay: Sendable {
     guard !hasLeftOutFault || stillApplies(command, of: entry), (try? world.perform(command)) != nil
     else { return skippedCommands.append(command) }
     commands.append(command)
-    if command.isFault { usedFaultIndices.append(entryIndex) }
+    if command.isFault { injectedFaultIndices.append(entryIndex) }
     checkCondition()
   }
 

@@ -13,7 +13,7 @@ struct RecordedRun: Sendable {
   /// The number of replayed history steps that `world.step` does not count.
   ///
   /// These are the steps that only advance the clock or skip a command.
-  private var waitAndSkipCount: Int = 0
+  private var uncountedStepCount: Int = 0
   /// The number of events that have occurred at the current simulated time.
   ///
   /// The count restarts whenever an entry is recorded.
@@ -58,7 +58,7 @@ struct RecordedRun: Sendable {
       case .command(let command):
         record(command)
         _ = try? world.perform(command)
-      case .skipped: waitAndSkipCount += 1
+      case .skipped: uncountedStepCount += 1
       case nil:
         record(nil)
         return true
@@ -68,11 +68,11 @@ struct RecordedRun: Sendable {
   }
 
   private mutating func record(_ command: Command?) {
-    if command == nil { waitAndSkipCount += 1 }
+    if command == nil { uncountedStepCount += 1 }
     entries.append(
       Entry(
         time: world.now, precedingEventCount: eventCountAtCurrentTime,
-        step: world.step + waitAndSkipCount + 1,
+        step: world.step + uncountedStepCount + 1,
         command: command,
         commandWithoutMessageIDs: command?.replacingIDsWithDescriptions(in: world),
         envelope: command?.reference.flatMap { try? world.envelope($0) }))

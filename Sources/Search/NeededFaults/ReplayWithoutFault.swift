@@ -47,7 +47,7 @@ package struct ReplayWithoutFault: Sendable {
   package var commands: [Command] {
     guard let commands = replay?.commands, !commands.isEmpty else {
       // A branch cannot be empty, so return one command that only advances the simulation.
-      return [worldAtFork.nextEvent == nil ? .run(BranchBuilder.idleWaitDuration) : .step]
+      return [worldAtFork.nextEvent == nil ? .run(BranchBuilder.placeholderWaitDuration) : .step]
     }
     return commands
   }

@@ -6,7 +6,7 @@ public import PBFT
 /// search. Copies of the list share unchanged storage.
 public struct DigestList: Sendable {
   private var digests = ChunkedList<Digest>()
-  private var positions = PositionIndex()
+  private var indexByPrefix = PositionIndex()
 
   public init() {}
 
@@ -17,18 +17,18 @@ public struct DigestList: Sendable {
   public mutating func insert(_ digest: Digest) -> Bool {
     if firstIndex(of: digest) != nil { return false }
     digests.append(digest)
-    positions.append { digests[$0].firstWord }
+    indexByPrefix.append { digests[$0].firstWord }
     return true
   }
 
   /// Returns the zero-based index of a digest, or nil if it is not in the list.
   public func firstIndex(of digest: Digest) -> Int? {
-    positions.firstPosition(digest.firstWord) { digests[$0] == digest }
+    indexByPrefix.firstPosition(digest.firstWord) { digests[$0] == digest }
   }
 
   /// Returns the index of the first digest that begins with the given eight bytes.
   public func firstIndex(beginning leadingBytes: UInt64) -> Int? {
-    positions.firstPosition(leadingBytes) { digests[$0].firstWord == leadingBytes }
+    indexByPrefix.firstPosition(leadingBytes) { digests[$0].firstWord == leadingBytes }
   }
 }
 

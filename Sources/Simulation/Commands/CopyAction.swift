@@ -38,11 +38,11 @@ extension World {
   /// The command may be wrapped in `.ifAny` or `.among`. Returns nil if there is nothing to expand.
   /// The resulting commands deliver only the messages that are in flight now, not those sent in
   /// response.
-  func singleDeliveries(of command: Command) -> [Command]? {
+  func expandedDeliverCommands(of command: Command) -> [Command]? {
     switch command {
-    case .ifAny(let inner): return singleDeliveries(of: inner)
+    case .ifAny(let inner): return expandedDeliverCommands(of: inner)
     case .among(let protocols, let inner) where protocols.contains(settings.protocol):
-      return singleDeliveries(of: inner)?.map { .among(protocols, $0) }
+      return expandedDeliverCommands(of: inner)?.map { .among(protocols, $0) }
     case .each(.deliver, let pattern):
       let count: Int = inFlightMessages(matching: pattern, for: .deliver).count
       return count == 0 ? nil : Array(repeating: .deliver(.described(pattern)), count: count)

@@ -7,12 +7,13 @@ extension World {
     switch command {
     case .step, .run: break
     case .runUntil(let condition, _): try validate(condition)
-    case .deliver(let reference), .drop(let reference): _ = try slot(of: reference)
+    case .deliver(let reference), .drop(let reference): _ = try eventQueueSlot(of: reference)
     case .duplicate(let reference): _ = try findInFlightOrDelivered(reference)
     case .alter(let reference, let alteration): try check(alteration, of: reference)
     case .each(let action, let pattern): try check(action.command(on: .described(pattern)))
-    case .ifAny(let inner): try validateConditionalCommand(inner)
-    case .among(let protocols, let inner): try check(inner, among: protocols)
+    case .ifAny(let conditionalCommand): try validateConditionalCommand(conditionalCommand)
+    case .among(let protocols, let restrictedCommand):
+      try check(restrictedCommand, among: protocols)
     case .hold(let reference):
       guard try !findInFlight(reference, isHeld: false).envelope.isHeld else {
         throw CommandError(
@@ -45,10 +46,10 @@ extension World {
       }
     case .corruptState(let replica): try checkIsUp(replica)
     case .fire(let owner, let name): try check(owner, canFire: name)
-    case .spreadTimers(let gap): try checkCanSpreadTimers(by: gap)
+    case .spreadTimers(let timerSpacing): try checkCanSpreadTimers(by: timerSpacing)
     case .delay, .jitter, .holdLink, .cut, .lose, .duplicateLink, .heal, .partition, .timeout:
       try checkNetworkCommand(command)
-    case .rule(let rule, let isOn): try check(rule, isOn: isOn)
+    case .rule(let rule, let isOn): try checkRuleChange(rule, isOn: isOn)
     case .silence, .equivocate, .misbehave, .honest, .forge: try checkFaultCommand(command)
     case .twin(let replica, let peerGroups): try validateTwinCommand(replica, peerGroups)
     case .misbehaveClient(let client, let fault):

@@ -30,17 +30,17 @@ extension World {
     case .runUntil(let condition, let limit):
       try validate(condition)
       let end = now + (limit ?? Self.defaultRunTimeLimit)
-      let lastStep = limit == nil ? step + Self.defaultRunEventLimit : .max
-      var counts = SentMessageCounts()
-      while !holds(condition, &counts) {
-        if step >= lastStep { throw Self.tooManyEventsError }
+      let stepLimit = limit == nil ? step + Self.defaultRunEventLimit : .max
+      var sentMessageCounts = SentMessageCounts()
+      while !holds(condition, &sentMessageCounts) {
+        if step >= stepLimit { throw Self.tooManyEventsError }
         guard let due = nextDueTime, due <= end else {
           throw Self.timeoutError(nextDueTime == nil, limit ?? Self.defaultRunTimeLimit)
         }
         _ = processNextEvent(&traceEvents)
       }
     default:
-      for singleCommand in singleDeliveries(of: command) ?? [command] {
+      for singleCommand in expandedDeliverCommands(of: command) ?? [command] {
         try performSingleStep(singleCommand, &traceEvents)
       }
     }
@@ -91,14 +91,14 @@ extension World {
     case .among(let protocols, let wrappedCommand):
       if protocols.contains(settings.protocol) { applyCommand(wrappedCommand, &traceEvents) }
     case .deliver, .drop, .duplicate, .hold, .release, .alter, .each, .ifAny:
-      performOnMessage(command, &traceEvents)
+      performMessageCommand(command, &traceEvents)
     case .request(let client, let operation): submit(operation, by: client, &traceEvents)
-    case .load(let interval): setLoad(interval)
+    case .load(let interval): setRequestInterval(interval)
     case .crash(let replica): crash(replica, &traceEvents)
     case .restart(let replica): restart(replica, &traceEvents)
-    case .restartEmpty(let replica): restartEmpty(replica, &traceEvents)
+    case .restartEmpty(let replica): restartWithEmptyDisk(replica, &traceEvents)
     case .corruptState(let replica): corruptState(of: replica, &traceEvents)
-    case .fire(let owner, let name): fireTimerNow(owner, name, &traceEvents)
+    case .fire(let timerOwner, let timerName): fireTimerNow(timerOwner, timerName, &traceEvents)
     case .spreadTimers(let gap): spreadTimers(by: gap, &traceEvents)
     case .delay, .jitter, .holdLink, .cut, .lose, .duplicateLink, .heal, .partition, .timeout:
       performNetworkCommand(command, &traceEvents)
@@ -137,9 +137,9 @@ extension World {
   }
 
   /// Starts submitting client requests periodically, or stops if `interval` is nil.
-  private mutating func setLoad(_ interval: Duration?) {
+  private mutating func setRequestInterval(_ interval: Duration?) {
     eventQueue.cancelTimer(workloadTimerSlot)
-    load = interval.map { Load(interval: $0) }
+    load = interval.map { BackgroundWorkload(interval: $0) }
     if let interval { eventQueue.setTimer(workloadTimerSlot, nil, due: now + interval) }
   }
 
@@ -173,7 +173,7 @@ extension World {
     if let pendingTimer = eventQueue.removeTimer(timerSlot(owner, name)) {
       process(pendingTimer, &traceEvents)
     } else {
-      fire(owner, name, token: Replica.forcedToken, &traceEvents)
+      fireTimer(owner, name, token: Replica.forcedToken, &traceEvents)
     }
   }
 

@@ -3,36 +3,36 @@ internal import PBFT
 /// Commands that deliver, drop, duplicate, alter, hold or release messages.
 extension World {
   /// Applies a validated command to the messages that the command selects.
-  mutating func performOnMessage(_ command: Command, _ traceEvents: inout [TraceEvent]) {
+  mutating func performMessageCommand(_ command: Command, _ traceEvents: inout [TraceEvent]) {
     switch command {
-    case .ifAny(let inner):
-      guard hasMatchingMessage(for: inner) else { return }
-      performOnMessage(inner, &traceEvents)
+    case .ifAny(let wrappedCommand):
+      guard hasMatchingMessage(for: wrappedCommand) else { return }
+      performMessageCommand(wrappedCommand, &traceEvents)
     case .each(let action, let pattern):
       for envelope in inFlightMessages(matching: pattern, for: action) {
-        performOnMessage(action.command(on: .number(envelope.id)), &traceEvents)
+        performMessageCommand(action.command(on: .number(envelope.id)), &traceEvents)
       }
     case .alter(let reference, let alteration): alter(reference, alteration, &traceEvents)
     case .deliver(let reference):
-      let slot = assumingValidated(try slot(of: reference))
-      deliver(eventQueue.removeMessage(at: slot), &traceEvents)
+      let queueIndex = assumingValidated(try eventQueueSlot(of: reference))
+      deliver(eventQueue.removeMessage(at: queueIndex), &traceEvents)
     case .drop(let reference):
-      let (slot, envelope) = assumingValidated(try findInFlight(reference))
-      eventQueue.removeMessage(at: slot)
-      emit(envelope.dropEvent(.dropped), &traceEvents)
+      let (queueIndex, envelope) = assumingValidated(try findInFlight(reference))
+      eventQueue.removeMessage(at: queueIndex)
+      emit(envelope.makeDropEvent(.dropped), &traceEvents)
     case .duplicate(let reference):
       let envelope = assumingValidated(try findInFlightOrDelivered(reference))
       scheduleDuplicate(envelope, due: now + Duration(microseconds: sampleLatency()), &traceEvents)
     case .hold(let reference):
-      let (slot, envelope) = assumingValidated(try findInFlight(reference, isHeld: false))
-      eventQueue.removeMessage(at: slot)
+      let (queueIndex, envelope) = assumingValidated(try findInFlight(reference, isHeld: false))
+      eventQueue.removeMessage(at: queueIndex)
       eventQueue.add(envelope.copy(due: nil))
       emit(
         .hold(id: envelope.id, envelope.message, from: envelope.from, to: envelope.to),
         &traceEvents)
     case .release(let reference):
-      let (slot, envelope) = assumingValidated(try findInFlight(reference, isHeld: true))
-      release(at: slot, envelope, &traceEvents)
+      let (queueIndex, envelope) = assumingValidated(try findInFlight(reference, isHeld: true))
+      release(at: queueIndex, envelope, &traceEvents)
     default: break
     }
   }
@@ -56,9 +56,9 @@ extension World {
 
   /// Lets a message that was held back in the network continue, with a new random latency.
   mutating func release(
-    at slot: Int, _ envelope: Envelope, _ traceEvents: inout [TraceEvent]
+    at queueIndex: Int, _ envelope: Envelope, _ traceEvents: inout [TraceEvent]
   ) {
-    eventQueue.removeMessage(at: slot)
+    eventQueue.removeMessage(at: queueIndex)
     let due = now + Duration(microseconds: sampleLatency())
     eventQueue.add(envelope.copy(due: due))
     emit(

@@ -26,7 +26,7 @@ extension World {
   /// Returns the event-queue slot of the referenced message.
   ///
   /// Lookup by ID has a fast path, because a state-space search does millions of such lookups.
-  func slot(of reference: MessageReference) throws(CommandError) -> Int {
+  func eventQueueSlot(of reference: MessageReference) throws(CommandError) -> Int {
     if case .number(let id) = reference, let slot = eventQueue.slot(of: id) { return slot }
     return try findInFlight(reference).slot
   }

@@ -2,7 +2,7 @@ internal import PBFT
 
 /// Disabling and enabling protocol rules while the simulation runs.
 extension World {
-  func check(_ rule: Rule, isOn: Bool) throws(CommandError) {
+  func checkRuleChange(_ rule: Rule, isOn: Bool) throws(CommandError) {
     if !rule.applies(to: settings.protocol),
       let reason = rule.reasonCannotBeDisabled(in: settings.protocol)
     {
@@ -48,6 +48,8 @@ extension World {
       replicas[index].use(replicas[index].settings, into: &pendingEffects)
       applyEffects(of: .replica(replicas[index].id), &traceEvents)
     }
-    for replica in machines { updateTwin(of: replica, to: settings(of: replica), &traceEvents) }
+    for replica in machines {
+      updateTwinSettings(of: replica, to: settings(of: replica), &traceEvents)
+    }
   }
 }

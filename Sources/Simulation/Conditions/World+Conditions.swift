@@ -15,17 +15,17 @@ extension World {
   /// `counts` caches the numbers of sent messages between calls, so that old messages are not
   /// counted again.
   func holds(_ condition: Condition, _ counts: inout SentMessageCounts) -> Bool {
-    if usesOtherProtocol, condition.isUnsupported(in: self) { return false }
+    if usesNonPBFTProtocol, condition.isUnsupported(in: self) { return false }
     switch condition {
     case .phase(let phase, let n, let digestName, let scope):
       return replicasSatisfy(in: scope) { hasReached(phase, n, digestName, $0) }
     case .tentative(let n, let digestName, let scope):
       return replicasSatisfy(in: scope) {
-        hasTentativeEntry(n, digestName, isRollback: false, at: $0)
+        hasRecordedTentativeExecution(n, digestName, isRollback: false, at: $0)
       }
     case .rolledBack(let n, let digestName, let scope):
       return replicasSatisfy(in: scope) {
-        hasTentativeEntry(n, digestName, isRollback: true, at: $0)
+        hasRecordedTentativeExecution(n, digestName, isRollback: true, at: $0)
       }
     case .executed(let n, let digestName, let scope):
       return replicasSatisfy(in: scope) { hasExecuted(n, digestName, $0) }
@@ -49,11 +49,11 @@ extension World {
       return replicasSatisfy(in: scope) { runRecord.rulesCausingRejection[$0.index].contains(rule) }
     case .notYet(let rule, let scope):
       return replicasSatisfy(in: scope) {
-        runRecord.ruleCoverageByNode[$0.index].rulesThatWaited.contains(rule)
+        runRecord.ruleCoverageByNode[$0.index].rulesWithUnmetCondition.contains(rule)
       }
     case .nothingNew(let rule, let scope):
       return replicasSatisfy(in: scope) {
-        runRecord.ruleCoverageByNode[$0.index].rulesThatIgnoredInput.contains(rule)
+        runRecord.ruleCoverageByNode[$0.index].rulesWithRedundantMessages.contains(rule)
       }
     case .measure(let metric, let relation, let number, let scope):
       return replicasSatisfy(in: scope) {
@@ -65,8 +65,10 @@ extension World {
       }
     case .sent(let pattern, let relation, let number):
       return relation.holds(counts.count(pattern, in: runRecord.sentMessages), number)
-    case .contains(let set, let entry, let digest, let scope):
-      return replicasSatisfy(in: scope) { contains(set, entry, digest, $0) }
+    case .contains(let viewChangeSet, let expectedEntry, let digestName, let scope):
+      return replicasSatisfy(in: scope) {
+        viewChangeSetContains(viewChangeSet, expectedEntry, digestName, $0)
+      }
     case .disk(let inner): return holdsOnDisk(inner)
     case .timer(let owner, let timerName):
       return pendingTimers.contains { $0.owner == owner && $0.name == timerName && !$0.isTwin }
@@ -94,9 +96,9 @@ extension World {
       .acceptedRule(_, let scope), .measure(_, _, _, let scope), .tentative(_, _, let scope),
       .rolledBack(_, _, let scope):
       if case .replica(let replica) = scope { try check(.replica(replica)) }
-    case .contains(_, let entry, _, let scope):
+    case .contains(_, let expectedEntry, _, let scope):
       if case .replica(let replica) = scope { try check(.replica(replica)) }
-      if case .replica(let replica)? = entry { try check(.replica(replica)) }
+      if case .replica(let replica)? = expectedEntry { try check(.replica(replica)) }
     case .sent(let pattern, _, _):
       if let from = pattern.from { try check(from) }
       if let to = pattern.to { try check(to) }
@@ -112,7 +114,7 @@ extension World {
       try validate(lhs)
       try validate(rhs)
     }
-    try checkSettings(allow: condition)
+    try checkClusterSupports(condition)
   }
 
   /// Returns whether `predicate` holds for the replicas that `scope` selects: a named replica, all
@@ -131,11 +133,11 @@ extension World {
   ///
   /// If `digestName` is given, only the batch with that name counts.
   private func hasReached(
-    _ phase: Phase, _ n: SequenceNumber, _ name: DigestName?, _ replica: ReplicaID
+    _ phase: Phase, _ n: SequenceNumber, _ digestName: DigestName?, _ replica: ReplicaID
   ) -> Bool {
     guard let record = invariantChecker.phaseRecords.record(of: n.number) else { return false }
     let replicaBit = UInt16(1) << UInt16(replica.index)
-    let expectedDigest = name.map { digest(of: $0) }
+    let expectedDigest = digestName.map { digest(of: $0) }
     return record.proposals.contains { agreement in
       agreement.mask(phase) & replicaBit != 0
         && (expectedDigest == nil || expectedDigest == agreement.digest)
@@ -146,11 +148,11 @@ extension World {
   ///
   /// If `digestName` is given, the execution record for `n` must still exist and show that batch.
   private func hasExecuted(
-    _ n: SequenceNumber, _ name: DigestName?, _ replica: ReplicaID
+    _ n: SequenceNumber, _ digestName: DigestName?, _ replica: ReplicaID
   ) -> Bool {
-    guard let name else { return lastExecuted(of: replica) >= n }
+    guard let digestName else { return lastExecuted(of: replica) >= n }
     guard let record = invariantChecker.serviceChecker.executionRecords.record(of: n.number),
-      let expectedDigest = digest(of: name)
+      let expectedDigest = digest(of: digestName)
     else {
       return false
     }
@@ -168,9 +170,10 @@ extension World {
 
   private func hasAccepted(_ name: RequestName, _ result: String?) -> Bool {
     guard name.client.index < clients.count else { return false }
-    let results = runRecord.acceptedResults[name.client.index]
+    let acceptedResults = runRecord.acceptedResults[name.client.index]
     let index = name.timestamp.number - 1
-    guard index >= 0, index < results.count, let acceptedResult = results[index] else {
+    guard index >= 0, index < acceptedResults.count, let acceptedResult = acceptedResults[index]
+    else {
       return false
     }
     return result == nil || acceptedResult == result
@@ -185,8 +188,8 @@ extension World {
   ///
   /// C and P come from the replica's last VIEW-CHANGE. V and O come from the NEW-VIEW that it
   /// accepted. The result is false if that message does not exist.
-  func contains(
-    _ set: ViewChangeSet, _ entry: ViewChangeSet.Entry?, _ name: DigestName?,
+  func viewChangeSetContains(
+    _ set: ViewChangeSet, _ entry: ViewChangeSet.Entry?, _ digestName: DigestName?,
     _ replica: ReplicaID
   ) -> Bool {
     let message =
@@ -196,7 +199,7 @@ extension World {
       }
     guard let elements = message?.elements(of: set) else { return false }
     guard let entry else { return elements.isEmpty }
-    let expectedDigest = name.map { digest(of: $0) }
+    let expectedDigest = digestName.map { digest(of: $0) }
     return elements.contains {
       $0.entryID == entry && (expectedDigest == nil || expectedDigest == $0.digest)
     }

@@ -8,45 +8,47 @@ extension World {
   ///
   /// Nested conditions are not checked. The check is skipped for custom protocols, and when
   /// emulating a release that did not have it.
-  func checkSettings(allow condition: Condition) throws(CommandError) {
-    guard let currentProtocol = `protocol`, !settings.usesLegacy(.acceptingImpossibleConditions),
-      let requirement = Requirement(of: condition)
+  func checkClusterSupports(_ condition: Condition) throws(CommandError) {
+    guard let currentProtocol = `protocol`, !settings.emulates(.acceptingImpossibleConditions),
+      let requiredSettings = RequiredSettings(of: condition)
     else { return }
-    guard requirement.protocols.contains(currentProtocol) else {
-      let requiredProtocolName: String = requirement.protocols.first?.rawValue ?? ""
+    guard requiredSettings.protocols.contains(currentProtocol) else {
+      let requiredProtocolName: String = requiredSettings.protocols.first?.rawValue ?? ""
       throw CommandError(
-        "\(currentProtocol.name) has no \(requirement.name)",
+        "\(currentProtocol.name) has no \(requiredSettings.displayName)",
         help:
           "it needs protocol=\(requiredProtocolName); in a scenario for several protocols, write `in \(requiredProtocolName)` before it"
       )
     }
-    guard currentProtocol == .pbft, let feature = requirement.feature, !feature.isOn(in: settings)
+    guard currentProtocol == .pbft, let feature = requiredSettings.feature,
+      !feature.isOn(in: settings)
     else {
       return
     }
     throw CommandError(
-      "this cluster has no \(requirement.name)",
+      "this cluster has no \(requiredSettings.displayName)",
       help: "it needs \(feature.settingsText) in the `world` line")
   }
 }
 
 /// The cluster settings without which a scenario condition can never be true.
-private struct Requirement {
+private struct RequiredSettings {
   /// The part of the condition that needs these settings, such as "idle timer", for error messages.
-  let name: String
+  let displayName: String
   var protocols: [ReplicationProtocol] = ReplicationProtocol.allCases
   var feature: OptionalFeature?
 }
 
-extension Requirement {
+extension RequiredSettings {
   fileprivate init?(of condition: Condition) {
     switch condition {
     case .tentative, .rolledBack:
-      self.init(name: "tentative execution", feature: .tentativeExecution)
+      self.init(displayName: "tentative execution", feature: .tentativeExecution)
     case .refused(let rule, _), .notYet(let rule, _), .nothingNew(let rule, _),
       .acceptedRule(let rule, _):
       self.init(
-        name: "rule \(rule.name)", protocols: ReplicationProtocol.allCases.filter(rule.applies),
+        displayName: "rule \(rule.name)",
+        protocols: ReplicationProtocol.allCases.filter(rule.applies),
         feature: rule.feature)
     case .sent(let pattern, _, _):
       guard let kind = pattern.filter.kind else { return nil }
@@ -54,20 +56,20 @@ extension Requirement {
       let protocols: [ReplicationProtocol] = ReplicationProtocol.allCases.filter {
         Message.Kind.all(in: $0).contains(kind) || ($0 == .pbft && feature != nil)
       }
-      self.init(name: "\(kind.rawValue) messages", protocols: protocols, feature: feature)
+      self.init(displayName: "\(kind.rawValue) messages", protocols: protocols, feature: feature)
     case .view(let view, _), .changing(let view, _):
       guard view.epoch > 0 else { return nil }
-      self.init(name: "view \(view.name)", feature: .reconfiguration)
-    case .measure(let measure, let relation, let number, let scope):
-      guard measure == .view || measure == .changing, relation != .atMost else { return nil }
-      self.init(of: .view(View(number), scope))
-    case .timer(_, .idle): self.init(name: "idle timer", feature: .idleProposals)
-    case .timer(_, .keyRefresh): self.init(name: "key-refresh timer", feature: .keyRefresh)
+      self.init(displayName: "view \(view.name)", feature: .reconfiguration)
+    case .measure(let quantity, let relation, let threshold, let scope):
+      guard quantity == .view || quantity == .changing, relation != .atMost else { return nil }
+      self.init(of: .view(View(threshold), scope))
+    case .timer(_, .idle): self.init(displayName: "idle timer", feature: .idleProposals)
+    case .timer(_, .keyRefresh): self.init(displayName: "key-refresh timer", feature: .keyRefresh)
     // Linearizability is exempt: it depends only on what clients observe, so it applies to every
     // protocol.
     case .violated(let invariant?) where invariant != .linearizable:
       self.init(
-        name: "invariant \(invariant.name)",
+        displayName: "invariant \(invariant.name)",
         protocols: ReplicationProtocol.allCases.filter { invariant.applies(to: $0) })
     default: return nil
     }

@@ -122,8 +122,8 @@ extension World {
   @available(*, deprecated, renamed: "nodes")
   public var guests: [AnyNode] { nodes }
 
-  @available(*, deprecated, renamed: "usesOtherProtocol")
-  public var hasGuests: Bool { usesOtherProtocol }
+  @available(*, deprecated, renamed: "usesNonPBFTProtocol")
+  public var hasGuests: Bool { usesNonPBFTProtocol }
 
   @available(*, deprecated, renamed: "pendingTimers")
   public var alarms: [PendingTimer] { pendingTimers }

@@ -20,6 +20,9 @@ extension Alteration {
 }
 
 extension Branch {
+  @available(*, deprecated, renamed: "eventFlagsByStep")
+  public var marks: [StepMarks] { eventFlagsByStep }
+
   @available(*, deprecated, renamed: "forkStep")
   public var fork: Int { forkStep }
 
@@ -65,6 +68,18 @@ extension Comparison {
 }
 
 extension Configuration {
+  @available(*, deprecated, renamed: "maxPrepareDelay")
+  public var voteWait: Duration {
+    get { maxPrepareDelay }
+    set { maxPrepareDelay = newValue }
+  }
+
+  @available(*, deprecated, renamed: "timerJitterPercent")
+  public var timerSpread: Int {
+    get { timerJitterPercent }
+    set { timerJitterPercent = newValue }
+  }
+
   @available(*, deprecated, renamed: "adapted(to:)")
   public func playing(_ protocol: ReplicationProtocol) -> Configuration { adapted(to: `protocol`) }
 }
@@ -105,6 +120,15 @@ extension Forgery {
 }
 
 extension History {
+  @available(*, deprecated, renamed: "indexOfBranch(storing:)")
+  public func owner(of step: Int) -> Int { indexOfBranch(storing: step) }
+
+  @available(*, deprecated, renamed: "indexOfBranch(storing:)")
+  public func owner(of moment: Moment) -> Int { indexOfBranch(storing: moment) }
+
+  @available(*, deprecated, renamed: "eventFlags(of:)")
+  public func marks(of step: Int) -> StepMarks { eventFlags(of: step) }
+
   @available(*, deprecated, renamed: "eventFlags(in:along:)")
   public func marks(in steps: ClosedRange<Int>, along path: [BranchSegment]) -> StepMarks {
     eventFlags(in: steps, along: path)
@@ -221,6 +245,9 @@ extension TimeCommand {
 }
 
 extension TraceEvent.Kind {
+  @available(*, deprecated, renamed: "ruleOutcome")
+  public var decision: (result: RuleResult, kind: Message.Kind?)? { ruleOutcome }
+
   @available(*, deprecated, renamed: "unwrappingTwin")
   public var ofEither: TraceEvent.Kind { unwrappingTwin }
 
@@ -247,6 +274,9 @@ extension WatchHistory {
 }
 
 extension World {
+  @available(*, deprecated, renamed: "usesNonPBFTProtocol")
+  public var usesOtherProtocol: Bool { usesNonPBFTProtocol }
+
   @available(*, deprecated, renamed: "hasAmnesia(_:)")
   public func hasForgotten(_ replica: ReplicaID) -> Bool { hasAmnesia(replica) }
 

@@ -21,7 +21,7 @@ struct EventQueue: Sendable {
     var pendingTimer: PendingTimer?
     var dueMicroseconds = 0
     /// The timer's latest key in the heap; all its fields are zero once that key is removed.
-    var key = EventQueueKey(due: 0, serialNumber: 0, slot: 0)
+    var key = EventQueueKey(dueTime: 0, serialNumber: 0, storageIndex: 0)
 
     var pendingEvent: PendingEvent? {
       if serialNumber == 0 { return nil }
@@ -37,7 +37,7 @@ struct EventQueue: Sendable {
   /// Their slot numbers start at `timers.count`, after those of the timers.
   private var messages = InFlightMessages()
   /// The serial number of the most recently queued event.
-  private var lastTicket = 0
+  private var lastSerialNumber = 0
   private(set) var count = 0
 
   init(timers count: Int) { timers = Array(repeating: Timer(), count: count) }
@@ -49,14 +49,15 @@ struct EventQueue: Sendable {
   /// The function is inlined so that the envelope is written directly into its slot.
   @inline(__always)
   mutating func add(_ envelope: consuming Envelope) {
-    lastTicket += 1
+    lastSerialNumber += 1
     count += 1
     if let due = envelope.due {
       heap.insert(
         EventQueueKey(
-          due: due.microseconds, serialNumber: lastTicket, slot: timers.count + messages.nextSlot))
+          dueTime: due.microseconds, serialNumber: lastSerialNumber,
+          storageIndex: timers.count + messages.nextSlot))
     }
-    messages.add(consume envelope, serialNumber: lastTicket)
+    messages.add(consume envelope, serialNumber: lastSerialNumber)
   }
 
   /// Removes and returns the message in a slot.
@@ -85,22 +86,22 @@ struct EventQueue: Sendable {
   /// `pendingTimer` is nil for the timer that generates periodic client requests.
   mutating func setTimer(_ timerSlot: Int, _ pendingTimer: PendingTimer?, due: Instant) {
     cancelTimer(timerSlot)
-    lastTicket += 1
+    lastSerialNumber += 1
     count += 1
-    timers[timerSlot].serialNumber = lastTicket
+    timers[timerSlot].serialNumber = lastSerialNumber
     timers[timerSlot].pendingTimer = pendingTimer
     timers[timerSlot].dueMicroseconds = due.microseconds
     // If the timer is only being postponed, keep its heap entry. `next()` corrects the entry's time
     // later.
-    if timers[timerSlot].key.serialNumber == 0 || timers[timerSlot].key.due > due.microseconds {
+    if timers[timerSlot].key.serialNumber == 0 || timers[timerSlot].key.dueTime > due.microseconds {
       insertKey(of: timerSlot)
     }
   }
 
   private mutating func insertKey(of timerSlot: Int) {
     let key = EventQueueKey(
-      due: timers[timerSlot].dueMicroseconds, serialNumber: timers[timerSlot].serialNumber,
-      slot: timerSlot)
+      dueTime: timers[timerSlot].dueMicroseconds, serialNumber: timers[timerSlot].serialNumber,
+      storageIndex: timerSlot)
     timers[timerSlot].key = key
     heap.insert(key)
   }
@@ -123,17 +124,17 @@ struct EventQueue: Sendable {
   /// Returns the due time and slot of the next event, discarding stale heap keys on the way.
   mutating func next() -> (due: Instant, slot: Int)? {
     while let key = heap.first {
-      let slot = key.slot
+      let slot = key.storageIndex
       if slot >= timers.count {
         if messages.serialNumber(at: slot - timers.count) == key.serialNumber {
-          return (Instant(microseconds: key.due), slot)
+          return (Instant(microseconds: key.dueTime), slot)
         }
       } else if timers[slot].key == key {
         if timers[slot].serialNumber == key.serialNumber {
-          return (Instant(microseconds: key.due), slot)
+          return (Instant(microseconds: key.dueTime), slot)
         }
         heap.removeFirst()
-        timers[slot].key = EventQueueKey(due: 0, serialNumber: 0, slot: 0)
+        timers[slot].key = EventQueueKey(dueTime: 0, serialNumber: 0, storageIndex: 0)
         if timers[slot].serialNumber != 0 { insertKey(of: slot) }
         continue
       }
@@ -157,7 +158,7 @@ struct EventQueue: Sendable {
   /// Removes and returns the timer in the slot that `next()` has just returned.
   mutating func takeNextTimer(at slot: Int) -> PendingEvent? {
     heap.removeFirst()
-    timers[slot].key = EventQueueKey(due: 0, serialNumber: 0, slot: 0)
+    timers[slot].key = EventQueueKey(dueTime: 0, serialNumber: 0, storageIndex: 0)
     return removeTimer(slot)
   }
 
@@ -171,7 +172,8 @@ struct EventQueue: Sendable {
   private var timerKeys: [EventQueueKey] {
     timers.indices.filter { timers[$0].serialNumber != 0 }.map {
       EventQueueKey(
-        due: timers[$0].dueMicroseconds, serialNumber: timers[$0].serialNumber, slot: $0)
+        dueTime: timers[$0].dueMicroseconds, serialNumber: timers[$0].serialNumber, storageIndex: $0
+      )
     }
   }
 
@@ -182,7 +184,8 @@ struct EventQueue: Sendable {
       let due = messages[slot]?.due?.microseconds ?? .max
       keys.append(
         EventQueueKey(
-          due: due, serialNumber: messages.serialNumber(at: slot), slot: timers.count + slot))
+          dueTime: due, serialNumber: messages.serialNumber(at: slot),
+          storageIndex: timers.count + slot))
     }
     return keys
   }
@@ -195,17 +198,18 @@ struct EventQueue: Sendable {
 
   /// All pending events with their slots, in processing order.
   var allEvents: [(slot: Int, pending: PendingEvent)] {
-    keys.compactMap { key in pendingEvent(at: key.slot).map { (key.slot, $0) } }
+    keys.compactMap { key in pendingEvent(at: key.storageIndex).map { (key.storageIndex, $0) } }
   }
 
   /// The running timers of replicas and clients, in order of expiry.
   var pendingTimers: [PendingTimer] {
-    timerKeys.sorted().compactMap { timers[$0.slot].pendingTimer }
+    timerKeys.sorted().compactMap { timers[$0.storageIndex].pendingTimer }
   }
 
   /// The next scheduled event, which stays in the queue.
   var first: PendingEvent? {
-    guard let key = unorderedKeys.min(), let event = pendingEvent(at: key.slot), event.due != nil
+    guard let key = unorderedKeys.min(), let event = pendingEvent(at: key.storageIndex),
+      event.due != nil
     else { return nil }
     return event
   }
@@ -217,7 +221,7 @@ extension EventQueue: Equatable {
   static func == (lhs: EventQueue, rhs: EventQueue) -> Bool {
     guard lhs.count == rhs.count else { return false }
     return zip(lhs.keys, rhs.keys).allSatisfy {
-      lhs.pendingEvent(at: $0.slot) == rhs.pendingEvent(at: $1.slot)
+      lhs.pendingEvent(at: $0.storageIndex) == rhs.pendingEvent(at: $1.storageIndex)
     }
   }
 }
@@ -226,10 +230,10 @@ extension EventQueue: Fingerprintable {
   func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(count)
     for key in keys {
-      if isMessageSlot(key.slot) {
-        fingerprint.combine(messages[key.slot - timers.count])
+      if isMessageSlot(key.storageIndex) {
+        fingerprint.combine(messages[key.storageIndex - timers.count])
       } else {
-        fingerprint.combine(timers[key.slot].pendingEvent)
+        fingerprint.combine(timers[key.storageIndex].pendingEvent)
       }
     }
   }

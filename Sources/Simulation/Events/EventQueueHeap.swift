@@ -4,34 +4,36 @@
 /// event is stored.
 struct EventQueueKey: Comparable, Sendable {
   /// The due time, in microseconds.
-  let due: Int
+  let dueTime: Int
   /// `serialNumber` in the upper 40 bits, and `storageIndex` in the lower 24 bits.
-  private let ticketAndSlot: UInt64
+  private let serialNumberAndIndex: UInt64
 
-  init(due: Int, serialNumber: Int, slot: Int) {
-    precondition(slot < 1 << 24, "more than 16 million things are pending")
-    self.due = due
-    ticketAndSlot =
-      UInt64(truncatingIfNeeded: serialNumber) << 24 | UInt64(truncatingIfNeeded: slot)
+  init(dueTime: Int, serialNumber: Int, storageIndex: Int) {
+    precondition(storageIndex < 1 << 24, "more than 16 million things are pending")
+    self.dueTime = dueTime
+    serialNumberAndIndex =
+      UInt64(truncatingIfNeeded: serialNumber) << 24 | UInt64(truncatingIfNeeded: storageIndex)
   }
 
   /// The serial number that the event was given when it was scheduled.
-  var serialNumber: Int { Int(truncatingIfNeeded: ticketAndSlot >> 24) }
-  var slot: Int { Int(truncatingIfNeeded: ticketAndSlot & 0xFF_FFFF) }
+  var serialNumber: Int { Int(truncatingIfNeeded: serialNumberAndIndex >> 24) }
+  var storageIndex: Int { Int(truncatingIfNeeded: serialNumberAndIndex & 0xFF_FFFF) }
 
   /// Orders keys by due time, and simultaneous events by the order in which they were scheduled.
   @inline(__always)
   static func < (lhs: EventQueueKey, rhs: EventQueueKey) -> Bool {
-    lhs.due != rhs.due ? lhs.due < rhs.due : lhs.ticketAndSlot < rhs.ticketAndSlot
+    lhs.dueTime != rhs.dueTime
+      ? lhs.dueTime < rhs.dueTime : lhs.serialNumberAndIndex < rhs.serialNumberAndIndex
   }
 
   /// Returns 1 if this key precedes `other`, and 0 otherwise.
   ///
   /// The result is the sign bit of the difference of the keys as 128-bit numbers.
   @inline(__always)
-  func oneIfBefore(_ other: EventQueueKey) -> Int {
-    let borrow = ticketAndSlot.subtractingReportingOverflow(other.ticketAndSlot).overflow ? 1 : 0
-    return Int(bitPattern: UInt(bitPattern: due &- other.due &- borrow) >> 63)
+  func isLessAsInt(_ other: EventQueueKey) -> Int {
+    let borrow =
+      serialNumberAndIndex.subtractingReportingOverflow(other.serialNumberAndIndex).overflow ? 1 : 0
+    return Int(bitPattern: UInt(bitPattern: dueTime &- other.dueTime &- borrow) >> 63)
   }
 }
 
@@ -55,7 +57,7 @@ struct EventQueueHeap: Sendable {
   }
 
   mutating func removeFirst() {
-    guard let key = keys.popLast(), !keys.isEmpty else { return }
+    guard let lastKey = keys.popLast(), !keys.isEmpty else { return }
     var span = keys.mutableSpan
     let count = span.count
     // Move the vacant position down to a leaf, always following the smallest child, then sift the
@@ -64,13 +66,13 @@ struct EventQueueHeap: Sendable {
     var vacantIndex = 0
     var child = 1
     while child &+ 3 < count {
-      let leftMinimumIndex =
-        child &+ span[unchecked: child &+ 1].oneIfBefore(span[unchecked: child])
-      let rightMinimumIndex =
-        child &+ 2 &+ span[unchecked: child &+ 3].oneIfBefore(span[unchecked: child &+ 2])
+      let smallerOfFirstPair =
+        child &+ span[unchecked: child &+ 1].isLessAsInt(span[unchecked: child])
+      let smallerOfSecondPair =
+        child &+ 2 &+ span[unchecked: child &+ 3].isLessAsInt(span[unchecked: child &+ 2])
       let smallestChild =
-        leftMinimumIndex &+ (rightMinimumIndex &- leftMinimumIndex)
-        &* span[unchecked: rightMinimumIndex].oneIfBefore(span[unchecked: leftMinimumIndex])
+        smallerOfFirstPair &+ (smallerOfSecondPair &- smallerOfFirstPair)
+        &* span[unchecked: smallerOfSecondPair].isLessAsInt(span[unchecked: smallerOfFirstPair])
       span[unchecked: vacantIndex] = span[unchecked: smallestChild]
       vacantIndex = smallestChild
       child = 4 &* vacantIndex &+ 1
@@ -84,7 +86,7 @@ struct EventQueueHeap: Sendable {
       span[unchecked: vacantIndex] = span[unchecked: smallestChild]
       vacantIndex = smallestChild
     }
-    Self.siftUp(key, from: vacantIndex, &span)
+    Self.siftUp(lastKey, from: vacantIndex, &span)
   }
 
   /// Moves the vacant index `hole` towards the root until `key` can be stored there in heap order.

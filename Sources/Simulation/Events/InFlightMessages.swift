@@ -17,7 +17,7 @@ struct InFlightMessages: Sendable {
     var cachedMessageHash = UInt64(0)
   }
 
-  private var groups: [[Entry]] = []
+  private var slotGroups: [[Entry]] = []
   private static var groupSize: Int { 4 }
   private static func group(of slot: Int) -> Int { slot >> 2 }
   private static func index(of slot: Int) -> Int { slot & 3 }
@@ -37,14 +37,14 @@ struct InFlightMessages: Sendable {
     let (group, index) = (Self.group(of: slot), Self.index(of: slot))
     if slot == slotCount {
       if index == 0 {
-        groups.append([])
-        groups[group].reserveCapacity(Self.groupSize)
+        slotGroups.append([])
+        slotGroups[group].reserveCapacity(Self.groupSize)
       }
-      groups[group].append(Entry(serialNumber: serialNumber, envelope: consume envelope))
+      slotGroups[group].append(Entry(serialNumber: serialNumber, envelope: consume envelope))
       slotCount += 1
     } else {
       firstFreeSlot = Self.store(
-        consume envelope, serialNumber: serialNumber, in: &groups[group][index])
+        consume envelope, serialNumber: serialNumber, in: &slotGroups[group][index])
     }
   }
 
@@ -63,7 +63,7 @@ struct InFlightMessages: Sendable {
   /// Removes and returns the message in a slot.
   mutating func remove(at slot: Int) -> Envelope {
     let envelope = Self.vacate(
-      &groups[Self.group(of: slot)][Self.index(of: slot)], nextFree: firstFreeSlot)
+      &slotGroups[Self.group(of: slot)][Self.index(of: slot)], nextFree: firstFreeSlot)
     firstFreeSlot = slot
     return envelope
   }
@@ -72,7 +72,7 @@ struct InFlightMessages: Sendable {
   private static func vacate(_ entry: inout Entry, nextFree: Int) -> Envelope {
     entry.serialNumber = ~nextFree
     guard let envelope = entry.envelope.take() else {
-      preconditionFailure("nothing lies at this place")
+      preconditionFailure("no message is stored at this index")
     }
     return envelope
   }
@@ -80,7 +80,7 @@ struct InFlightMessages: Sendable {
   /// Replaces the message in a slot, keeping its position in the delivery order.
   mutating func replace(at slot: Int, with envelope: Envelope) {
     let serialNumber = serialNumber(at: slot)
-    groups[Self.group(of: slot)][Self.index(of: slot)] = Entry(
+    slotGroups[Self.group(of: slot)][Self.index(of: slot)] = Entry(
       serialNumber: serialNumber, envelope: envelope)
   }
 
@@ -88,12 +88,12 @@ struct InFlightMessages: Sendable {
   /// free.
   @inline(__always)
   func serialNumber(at slot: Int) -> Int {
-    groups[Self.group(of: slot)][Self.index(of: slot)].serialNumber
+    slotGroups[Self.group(of: slot)][Self.index(of: slot)].serialNumber
   }
 
   /// The message in a slot, or nil if the slot is free.
   subscript(slot: Int) -> Envelope? {
-    groups[Self.group(of: slot)][Self.index(of: slot)].envelope
+    slotGroups[Self.group(of: slot)][Self.index(of: slot)].envelope
   }
 
   /// The slots that hold a message.
@@ -101,14 +101,14 @@ struct InFlightMessages: Sendable {
 
   /// Whether any in-flight message is due to arrive at or before the instant.
   func hasMessage(dueBy instant: Instant) -> Bool {
-    groups.contains { entries in
+    slotGroups.contains { entries in
       entries.contains { $0.envelope?.due.map { $0 <= instant } ?? false }
     }
   }
 
   /// Returns the slot of the message with this ID, or nil if it is not in flight.
   func slot(of id: Int) -> Int? {
-    for (group, entries) in groups.enumerated() {
+    for (group, entries) in slotGroups.enumerated() {
       for index in entries.indices where entries[index].envelope?.id == id {
         return group * Self.groupSize + index
       }
@@ -121,12 +121,12 @@ struct InFlightMessages: Sendable {
   /// The result does not depend on the delivery order.
   mutating func orderIndependentHash() -> UInt64 {
     var sum = UInt64(0)
-    for group in groups.indices {
-      for index in groups[group].indices where groups[group][index].serialNumber > 0 {
-        var messageHash = groups[group][index].cachedMessageHash
-        if messageHash == 0, let envelope = groups[group][index].envelope {
+    for group in slotGroups.indices {
+      for index in slotGroups[group].indices where slotGroups[group][index].serialNumber > 0 {
+        var messageHash = slotGroups[group][index].cachedMessageHash
+        if messageHash == 0, let envelope = slotGroups[group][index].envelope {
           messageHash = envelope.hashForSearch
-          groups[group][index].cachedMessageHash = messageHash
+          slotGroups[group][index].cachedMessageHash = messageHash
         }
         sum &+= messageHash
       }

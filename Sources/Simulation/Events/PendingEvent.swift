@@ -24,11 +24,11 @@ public struct Envelope: Hashable, Sendable {
   public var isHeld: Bool { due == nil }
   public var link: Link { Link(from, to, fromTwin: fromTwin, toTwin: toTwin) }
 
-  func dropEvent(_ reason: TraceEvent.Loss) -> TraceEvent.Kind {
+  func makeDropEvent(_ reason: TraceEvent.Loss) -> TraceEvent.Kind {
     .drop(id: id, message, from: from, to: to, reason)
   }
 
-  func receiveEvent(_ result: RuleResult) -> TraceEvent.Kind {
+  func makeReceiveEvent(_ result: RuleResult) -> TraceEvent.Kind {
     .receive(id: id, message, from: from, to: to, result)
   }
 }

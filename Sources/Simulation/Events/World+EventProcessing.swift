@@ -25,7 +25,7 @@ extension World {
       if timer.isTwin, case .replica(let replica) = timer.owner {
         return fireTwinTimer(replica, timer, &traceEvents)
       }
-      fire(timer.owner, timer.name, token: timer.token, &traceEvents)
+      fireTimer(timer.owner, timer.name, token: timer.token, &traceEvents)
     case .load: submitNextLoadRequest(&traceEvents)
     case nil: break
     }
@@ -33,7 +33,7 @@ extension World {
 
   mutating func deliver(_ envelope: Envelope, _ traceEvents: inout [TraceEvent]) {
     if case .replica(let replica) = envelope.to, crashedFlags[replica.index] {
-      emit(envelope.dropEvent(.crashed), &traceEvents)
+      emit(envelope.makeDropEvent(.crashed), &traceEvents)
       return
     }
     if envelope.toTwin, case .replica(let replica) = envelope.to {
@@ -42,7 +42,7 @@ extension World {
     let result: RuleResult
     switch envelope.to {
     case .replica(let replica):
-      if usesOtherProtocol {
+      if usesNonPBFTProtocol {
         result = nodes[replica.index].node.receive(
           envelope.message, over: envelope.from, into: &pendingEffects)
       } else {
@@ -54,13 +54,13 @@ extension World {
       result = clients[client.index].receive(envelope.message, into: &pendingEffects)
     }
     if recordingOptions.contains(.traceEvents) {
-      emit(envelope.receiveEvent(result), &traceEvents)
+      emit(envelope.makeReceiveEvent(result), &traceEvents)
       recentDeliveries.append(envelope)
       if result.verdict == .refused, case .replica(let replica) = envelope.to {
         runRecord.rulesCausingRejection[replica.index].insert(result.rule)
       }
     }
-    if recordingOptions.contains(.invariants), !usesOtherProtocol,
+    if recordingOptions.contains(.invariants), !usesNonPBFTProtocol,
       case .replica(let replica) = envelope.to
     {
       checkWatermarkInvariant(envelope.message, result, replica, &traceEvents)
@@ -71,7 +71,7 @@ extension World {
     }
   }
 
-  mutating func fire(
+  mutating func fireTimer(
     _ owner: Principal, _ name: TimerName, token: Int, _ traceEvents: inout [TraceEvent]
   ) {
     emit(.timerFired(owner, name), &traceEvents)
@@ -119,9 +119,9 @@ extension World {
       if case .viewChange(let viewChange) = message, !isApplyingTwinEffects {
         runRecord.lastViewChanges[viewChange.replica.index] = viewChange
       }
-      if configuration.voteWait > .seconds(0), message.kind == .prepare {
-        extraPrepareDelay = randomStreams.prepareDelays.integer(
-          below: configuration.voteWait.microseconds + 1)
+      if configuration.maxPrepareDelay > .seconds(0), message.kind == .prepare {
+        extraPrepareDelay = randomStreams.prepareMessageDelays.integer(
+          below: configuration.maxPrepareDelay.microseconds + 1)
       }
       broadcast(message, from: owner, &traceEvents)
       extraPrepareDelay = 0
@@ -146,7 +146,7 @@ extension World {
       beginEpoch(members, by: owner)
       if !recordingOptions.isEmpty { handleObservation(.epoch(members), of: owner, &traceEvents) }
     case .observed(let observation):
-      if usesOtherProtocol { recordRecovery(observation, of: owner) }
+      if usesNonPBFTProtocol { recordRecovery(observation, of: owner) }
       if !recordingOptions.isEmpty { handleObservation(observation, of: owner, &traceEvents) }
     }
   }
@@ -206,12 +206,12 @@ extension World {
     if case .client(let client) = owner, let fault = clientFaults[client.index] {
       duration = fault.retryTimeout(duration)
     }
-    // Add jitter of up to `timerSpread` percent (5 by default), drawn from a separate random
+    // Add jitter of up to `timerJitterPercent` percent (5 by default), drawn from a separate random
     // stream.
     let maxJitter =
-      duration.microseconds / 100 * configuration.timerSpread
-      + duration.microseconds % 100 * configuration.timerSpread / 100
-    let jitter = randomStreams.timers.integer(below: maxJitter + 1)
+      duration.microseconds / 100 * configuration.timerJitterPercent
+      + duration.microseconds % 100 * configuration.timerJitterPercent / 100
+    let jitter = randomStreams.timerJitter.integer(below: maxJitter + 1)
     let expiryTime = now + Duration(microseconds: duration.microseconds + jitter)
     eventQueue.setTimer(
       timerSlot(owner, name),

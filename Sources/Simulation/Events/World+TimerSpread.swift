@@ -27,15 +27,15 @@ extension World {
   /// For example, with a gap of 2 s, timers due at 5 s and 6 s expire at 5 s and 7 s. With a gap of
   /// zero, both expire at 6 s. Adjacent timers with the same owner get the same time.
   func spreadExpiryTimes(_ timers: [PendingTimer], by gap: Duration) -> [Instant] {
-    var expiryPositions: [Int] = []
+    var gapMultipliers: [Int] = []
     for (index, pendingTimer) in timers.enumerated() {
       let hasSameOwner = index > 0 && timers[index - 1].owner == pendingTimer.owner
-      expiryPositions.append(index == 0 ? 0 : expiryPositions[index - 1] + (hasSameOwner ? 0 : 1))
+      gapMultipliers.append(index == 0 ? 0 : gapMultipliers[index - 1] + (hasSameOwner ? 0 : 1))
     }
     let gapMicroseconds = gap.microseconds
     let firstExpiryMicroseconds =
-      zip(timers, expiryPositions).map { $0.due.microseconds - $1 * gapMicroseconds }.max() ?? 0
-    return expiryPositions.map {
+      zip(timers, gapMultipliers).map { $0.due.microseconds - $1 * gapMicroseconds }.max() ?? 0
+    return gapMultipliers.map {
       Instant(microseconds: firstExpiryMicroseconds + $0 * gapMicroseconds)
     }
   }

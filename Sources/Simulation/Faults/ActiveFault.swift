@@ -64,7 +64,7 @@ public struct ActiveFault: Sendable {
   }
 
   /// Returns the extra messages that the adversary sends in response to a received message.
-  func answers(to message: Message, at host: any CorruptibleReplica) -> [AddressedMessage] {
+  func extraResponses(to message: Message, at host: any CorruptibleReplica) -> [AddressedMessage] {
     host.extraResponses(of: adversary, to: message).filter {
       scope.covers($0.message, to: $0.to, in: host.view)
     }

@@ -165,7 +165,7 @@ extension Signer {
   ///
   /// This matters because a cluster that uses MACs still signs some messages, such as the last
   /// CHECKPOINT before a reconfiguration.
-  func usingAuthentication(of message: Message) -> Signer {
+  func usingSameAuthentication(as message: Message) -> Signer {
     message.authenticator.isEmpty ? usingSignatures : self
   }
 }

@@ -29,7 +29,7 @@ extension Claims {
 
 extension ViewChange {
   /// Returns a VIEW-CHANGE with the same view and sender that reports different sets C, P and Q.
-  func withReportedSets(_ claims: Claims, by signer: Signer) -> ViewChange {
+  func replacingClaims(_ claims: Claims, by signer: Signer) -> ViewChange {
     ViewChange(view: view, claims: claims, replica: replica, by: signer)
   }
 }
@@ -43,9 +43,9 @@ extension Claims.Entry: ViewChangeElement {
   /// The signing key is unused, because an entry has no MAC of its own.
   func altered(_ change: Message.Change?, by key: Signer) -> Claims.Entry {
     switch change {
-    case .view(let newView): Claims.Entry(sequence, digest, in: newView)
-    case .sequence(let newSequence): Claims.Entry(newSequence, digest, in: view)
-    case .digest(let newDigest, _): Claims.Entry(sequence, newDigest, in: view)
+    case .view(let alteredView): Claims.Entry(sequence, digest, in: alteredView)
+    case .sequence(let alteredSequence): Claims.Entry(alteredSequence, digest, in: view)
+    case .digest(let alteredDigest, _): Claims.Entry(sequence, alteredDigest, in: view)
     default: self
     }
   }

@@ -44,7 +44,7 @@ public enum ClientFault: Hashable, Sendable {
     let to: ReplicaID
     var delay = Duration(microseconds: 0)
     /// Whether to send the request as a read-only request (a READ message), even if it is a write.
-    var isRead: Bool = false
+    var forcesReadOnly: Bool = false
   }
 
   /// Returns the requests that the faulty client sends in place of `original`.
@@ -151,7 +151,7 @@ enum WriteAsRead {
       return [ClientFault.OutgoingRequest(request: request, to: original.to)]
     }
     return original.asBroadcast(from: client) { _ in request }.map {
-      ClientFault.OutgoingRequest(request: request, to: $0.to, isRead: true)
+      ClientFault.OutgoingRequest(request: request, to: $0.to, forcesReadOnly: true)
     }
   }
 }

@@ -89,10 +89,10 @@ extension World {
   /// The `twin` command runs a replica as two copies. In that case, the result is the copy that is
   /// handling the current event.
   func corruptibleReplica(_ replica: ReplicaID) -> any CorruptibleReplica {
-    guard usesOtherProtocol else { return currentInstance(of: replica) }
-    let secondCopy: AnyNode? = isApplyingTwinEffects ? twins[replica.index]?.nonPBFTNode : nil
+    guard usesNonPBFTProtocol else { return currentInstance(of: replica) }
+    let twinNode: AnyNode? = isApplyingTwinEffects ? twins[replica.index]?.nonPBFTNode : nil
     return FaultyNodeContext(
       id: replica, configuration: configuration,
-      node: (secondCopy ?? nodes[replica.index]).node)
+      node: (twinNode ?? nodes[replica.index]).node)
   }
 }

@@ -16,7 +16,7 @@ extension FaultKind {
       // its votes.
       let currentProtocol = world.settings.protocol
       parameter = .message(
-        replicaState.isPrimary ? currentProtocol.proposalKind : currentProtocol.voteKind)
+        replicaState.isPrimary ? currentProtocol.proposalKind : currentProtocol.commitVoteKind)
       if replicaState.isPrimary { target = FaultTarget(to: [lastPeer]) }
     case .client:
       parameter = .client(replicaState.firstWaitingClient ?? world.clients[0].id)

@@ -2,13 +2,13 @@ public import PBFT
 
 extension FaultKind {
   /// A one-line description of the fault for menus.
-  public var title: String { texts.title }
+  public var title: String { titleAndExplanation.title }
 
   /// A description of the faulty replica's behaviour that starts with a verb and has no full stop,
   /// such as "withholds every message of the given type".
-  public var explanation: String { texts.explanation }
+  public var explanation: String { titleAndExplanation.explanation }
 
-  private var texts: (title: String, explanation: String) {
+  private var titleAndExplanation: (title: String, explanation: String) {
     switch self {
     case .wrongDigest:
       (
@@ -189,15 +189,20 @@ extension FaultKind {
   }
 
   /// Returns the fault's menu title, worded for the cluster's authentication mode.
-  public func title(under settings: Settings) -> String { texts(under: settings).title }
+  public func title(under settings: Settings) -> String {
+    titleAndExplanation(under: settings).title
+  }
 
   /// Returns the description of the faulty behaviour, worded for the cluster's authentication mode.
-  public func explanation(under settings: Settings) -> String { texts(under: settings).explanation }
+  public func explanation(under settings: Settings) -> String {
+    titleAndExplanation(under: settings).explanation
+  }
 
   /// Returns the title and description, adapted to the authentication mode.
   ///
   /// With MACs, a VIEW-CHANGE contains unsigned claims instead of certificates.
-  private func texts(under settings: Settings) -> (title: String, explanation: String) {
+  private func titleAndExplanation(under settings: Settings) -> (title: String, explanation: String)
+  {
     switch self {
     case .hideProofs where settings.usesMACs:
       (
@@ -218,7 +223,7 @@ extension FaultKind {
       )
     case .omitInNewView where settings.usesMACs:
       (title, "sends a NEW-VIEW with no PRE-PREPAREs (an empty O), whatever the VIEW-CHANGEs claim")
-    default: texts
+    default: titleAndExplanation
     }
   }
 

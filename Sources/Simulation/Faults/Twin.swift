@@ -22,7 +22,7 @@ struct Twin: Equatable, Sendable {
   /// Returns whether `participant` can exchange messages with one of the two copies of the replica.
   ///
   /// `isSecond` selects the copy: true for the twin, false for the original.
-  func connects(_ participant: Principal, toSecondCopy isSecond: Bool) -> Bool {
+  func isConnected(_ participant: Principal, toSecondCopy isSecond: Bool) -> Bool {
     isSecond ? !peersOfOriginalOnly.contains(participant) : !peersOfTwinOnly.contains(participant)
   }
 
@@ -41,13 +41,13 @@ struct Twin: Equatable, Sendable {
   }
 
   /// Applies new settings to this second copy of the replica.
-  mutating func use(_ settings: Settings, into effects: inout [Effect]) {
+  mutating func applySettings(_ settings: Settings, into effects: inout [Effect]) {
     replica?.use(settings, into: &effects)
     nonPBFTNode?.node.use(settings, into: &effects)
   }
 
   /// Replaces this copy's signing key with another key of the same replica.
-  mutating func use(_ signer: Signer) {
+  mutating func setSigner(_ signer: Signer) {
     replica?.use(signer)
     nonPBFTNode?.node.use(signer)
   }

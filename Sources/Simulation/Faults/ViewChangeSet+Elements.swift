@@ -38,7 +38,7 @@ extension Message {
   /// Returns the elements of the message's C, P, V or O; empty if the message has no such set.
   func elements(of set: ViewChangeSet) -> [any ViewChangeElement] {
     switch (self, set) {
-    case (.viewChange(let viewChange), .c): viewChange.stable.checkpoints
+    case (.viewChange(let viewChange), .c): viewChange.stableProof.checkpoints
     case (.viewChange(let viewChange), .p):
       viewChange.claims?.prepared ?? viewChange.prepared as [any ViewChangeElement]
     case (.newView(let newView), .v): newView.viewChanges

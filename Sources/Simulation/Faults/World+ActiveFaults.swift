@@ -93,7 +93,8 @@ extension World {
     let replicaIndex = replica.index
     let faultyReplica: any CorruptibleReplica = corruptibleReplica(replica)
     for index in activeFaults[replicaIndex].indices {
-      for (answer, to) in activeFaults[replicaIndex][index].answers(to: message, at: faultyReplica)
+      for (answer, to) in activeFaults[replicaIndex][index].extraResponses(
+        to: message, at: faultyReplica)
       {
         sendThroughAdversaries(answer, of: replica, to: to, author: index, &traceEvents)
       }

@@ -15,7 +15,7 @@ extension World {
       }
     }
     if case .sender(let claimedSender) = alteration { try check(.replica(claimedSender)) }
-    if alteration == .stale, staleReplacement(for: envelope) == nil {
+    if alteration == .stale, olderMessageToReplay(for: envelope) == nil {
       throw CommandError(
         "\(envelope.from) sent no other \(envelope.message.kind.rawValue) to "
           + "\(envelope.to) before #\(envelope.id)",
@@ -55,11 +55,11 @@ extension World {
     -> CommandError
   {
     let fieldNames = kind.alterableFields.map(\.rawValue)
-    let namesBeforeLast =
+    let leadingFieldsText =
       fieldNames.count > 1 ? fieldNames.dropLast().joined(separator: ", ") + " and " : ""
     return CommandError(
       "\(kind.rawValue) has no \(field.rawValue) field to alter",
-      help: fieldNames.last.map { "you can alter \(namesBeforeLast)\($0)" }
+      help: fieldNames.last.map { "you can alter \(leadingFieldsText)\($0)" }
         ?? "use drop, repeat, stale or corrupt")
   }
 
@@ -71,30 +71,30 @@ extension World {
     switch alteration {
     case .withheld:
       eventQueue.removeMessage(at: slot)
-      emit(envelope.dropEvent(.withheld), &traceEvents)
+      emit(envelope.makeDropEvent(.withheld), &traceEvents)
     case .repeated(let delay):
       scheduleDuplicate(envelope, due: (envelope.due ?? now) + delay, &traceEvents)
     case .stale:
-      guard let message = staleReplacement(for: envelope) else {
+      guard let message = olderMessageToReplay(for: envelope) else {
         preconditionFailure("nothing earlier is known than \(envelope), which was checked")
       }
-      replace(slot, envelope, message, alteration, &traceEvents)
+      replaceInFlightMessage(slot, envelope, message, alteration, &traceEvents)
     case .corrupt:
       let corruptingSigner: Signer = configuration.signer(of: envelope.from).withCorruptSignatures
         .withAuthenticator(envelope.message.authenticator)
-      replace(
+      replaceInFlightMessage(
         slot, envelope, envelope.message.altered(nil, by: corruptingSigner), alteration,
         &traceEvents)
     case .entry(let set, let entry, let entryAlteration):
       let alteredMessage = message(
         envelope.message, with: set, entry, entryAlteration, by: signer(of: envelope))
-      replace(slot, envelope, alteredMessage, alteration, &traceEvents)
+      replaceInFlightMessage(slot, envelope, alteredMessage, alteration, &traceEvents)
     case .view, .sequence, .digest, .sender, .result:
       guard let change = fieldChange(alteration) else {
         preconditionFailure("\(alteration) changes no field")
       }
       let alteredMessage = envelope.message.altered(change, by: signer(of: envelope))
-      replace(slot, envelope, alteredMessage, alteration, &traceEvents)
+      replaceInFlightMessage(slot, envelope, alteredMessage, alteration, &traceEvents)
     }
   }
 
@@ -127,7 +127,7 @@ extension World {
   }
 
   /// Replaces an in-flight message, keeping its ID and delivery time.
-  private mutating func replace(
+  private mutating func replaceInFlightMessage(
     _ slot: Int, _ envelope: Envelope, _ message: Message, _ alteration: Alteration,
     _ traceEvents: inout [TraceEvent]
   ) {
@@ -142,7 +142,7 @@ extension World {
   ///
   /// It has the same kind, sender and recipient, but different contents. The newest match among the
   /// in-flight and recently delivered messages is chosen.
-  private func staleReplacement(for envelope: Envelope) -> Message? {
+  private func olderMessageToReplay(for envelope: Envelope) -> Message? {
     var latestMatch: Envelope?
     for candidate in recentDeliveries.envelopes + inFlight
     where candidate.id < envelope.id && candidate.id > latestMatch?.id ?? 0
@@ -179,8 +179,8 @@ extension World {
         "this alteration does not apply to an entry of \(set.rawValue)",
         help: "drop the entry or alter one of its fields")
     }
-    if let field = entryAlteration.field, !set.fields.contains(field) {
-      let fieldNames = set.fields.map(\.rawValue).joined(separator: ", ")
+    if let field = entryAlteration.field, !set.alterableFields.contains(field) {
+      let fieldNames = set.alterableFields.map(\.rawValue).joined(separator: ", ")
       throw CommandError(
         "an entry of \(set.rawValue) has no \(field.rawValue) field to alter",
         help: "use \(fieldNames) or drop")
@@ -217,14 +217,14 @@ extension World {
     }
     switch message {
     case .viewChange(let viewChange):
-      if let claims = viewChange.claims {
+      if let reportedSets = viewChange.claims {
         return .viewChange(
-          viewChange.withReportedSets(
-            claims.with(prepared: altered(claims.prepared, in: .p)), by: key))
+          viewChange.replacingClaims(
+            reportedSets.with(prepared: altered(reportedSets.prepared, in: .p)), by: key))
       }
       let stableProof = StableProof(
-        sequence: viewChange.stable.sequence, digest: viewChange.stable.digest,
-        checkpoints: altered(viewChange.stable.checkpoints, in: .c))
+        sequence: viewChange.stableProof.sequence, digest: viewChange.stableProof.digest,
+        checkpoints: altered(viewChange.stableProof.checkpoints, in: .c))
       return .viewChange(
         ViewChange(
           view: viewChange.view, stable: stableProof,
@@ -243,7 +243,7 @@ extension World {
 
 extension ViewChangeSet {
   /// The fields that can be altered in an element of this set.
-  fileprivate var fields: [Message.Field] {
+  fileprivate var alterableFields: [Message.Field] {
     switch self {
     case .c: Message.Kind.checkpoint.alterableFields
     case .p: [.view, .sequence, .digest]

@@ -5,8 +5,8 @@ extension World {
   func checkFaultCommand(_ command: Command) throws(CommandError) {
     switch command {
     case .silence(let replica): try checkIsUp(replica)
-    case .equivocate(let replica, let equivocation): try check(replica, equivocation)
-    case .misbehave(let replica, let fault): try check(replica, fault)
+    case .equivocate(let replica, let equivocation): try checkEquivocation(replica, equivocation)
+    case .misbehave(let replica, let fault): try checkFault(replica, fault)
     case .honest(let replica):
       try check(.replica(replica))
       guard misbehaves(replica) || twins[replica.index] != nil else {
@@ -35,7 +35,9 @@ extension World {
     }
   }
 
-  private func check(_ replica: ReplicaID, _ equivocation: Equivocation) throws(CommandError) {
+  private func checkEquivocation(_ replica: ReplicaID, _ equivocation: Equivocation)
+    throws(CommandError)
+  {
     try checkIsUp(replica)
     if let colludingReplica = equivocation.colludingPrimary {
       try checkCollusion(of: replica, with: colludingReplica)
@@ -47,7 +49,7 @@ extension World {
     if let error = corruptibleReplica(replica).validationError(for: equivocation) { throw error }
   }
 
-  private func check(_ replica: ReplicaID, _ fault: FaultSpecification) throws(CommandError) {
+  private func checkFault(_ replica: ReplicaID, _ fault: FaultSpecification) throws(CommandError) {
     try check(.replica(replica))
     let kind = fault.kind
     guard kind.applies(to: settings.protocol) else {

@@ -31,7 +31,7 @@ extension World {
     }
     for outgoing in requestsToSend {
       let outgoingMessage: Message =
-        originalRead == nil && !outgoing.isRead
+        originalRead == nil && !outgoing.forcesReadOnly
         ? .request(outgoing.request)
         : .read(
           ReadRequest(outgoing.request, wantsFullReplies: originalRead?.wantsFullReplies ?? false))

@@ -13,7 +13,7 @@ extension World {
   }
 
   private func message(of forgery: Forgery) throws(CommandError) -> Message {
-    if usesOtherProtocol { return try crashTolerantMessage(forgery) }
+    if usesNonPBFTProtocol { return try crashTolerantMessage(forgery) }
     let forger = replicas[forgery.from.index]
     let claimedSender = forgery.claim ?? forger.id
     let key = forger.signer
@@ -40,7 +40,7 @@ extension World {
           in: forger.members(at: n).epoch,
           by: forger.state.memberships.contains { $0.since == n } ? key.usingSignatures : key))
     case .reply(let view, let request, let result):
-      let lastWriteSequence: SequenceNumber? = forgedLastWriteSequence(of: request, for: result)
+      let lastWriteSequence: SequenceNumber? = forgedReplyVersion(of: request, for: result)
       return .reply(
         Reply(
           lastWriteSequence == nil ? .committed : .read, view: view, timestamp: request.timestamp,
@@ -53,13 +53,14 @@ extension World {
       return .viewChange(ViewChange(view: view, claims: claims, replica: claimedSender, by: key))
     case .viewChange(let view, let checkpoint, let claims):
       let stableProof = try checkpoint.map { claim throws(CommandError) in
-        try forgedStableProof(claim, by: forger)
+        try forgedCheckpointProof(claim, by: forger)
       }
       return .viewChange(
-        try viewChange(
+        try forgedViewChange(
           view, stableProof ?? forger.stableProof, claims, of: forger, in: claimedSender))
     case .newView(let view, let senders, let omitsPrePrepares):
-      return .newView(try newView(view, senders, omitsPrePrepares, of: forger, in: claimedSender))
+      return .newView(
+        try forgedNewView(view, senders, omitsPrePrepares, of: forger, in: claimedSender))
     case .status(let view):
       return .status(
         Status(
@@ -118,8 +119,7 @@ extension World {
   /// the same result, or uses zero if there is none.
   ///
   /// Returns nil if the client is not waiting for this read-only request.
-  private func forgedLastWriteSequence(of name: RequestName, for result: String) -> SequenceNumber?
-  {
+  private func forgedReplyVersion(of name: RequestName, for result: String) -> SequenceNumber? {
     guard name.client.index < clients.count, clients[name.client.index].isReading,
       clients[name.client.index].outstandingRequest?.timestamp == name.timestamp
     else { return nil }
@@ -205,7 +205,7 @@ extension World {
   /// Forges the proof of a stable checkpoint.
   ///
   /// All of its CHECKPOINTs are signed with the forger's key, whichever sender they name.
-  private func forgedStableProof(
+  private func forgedCheckpointProof(
     _ claim: Forgery.ClaimedCheckpoint, by forger: Replica
   ) throws(CommandError) -> StableProof {
     let digest: Digest = try stateDigest(claim.digest)
@@ -218,7 +218,7 @@ extension World {
   /// each entry of `claims`.
   ///
   /// The forger signs the message and those certificates with its own key.
-  private func viewChange(
+  private func forgedViewChange(
     _ view: View, _ stable: StableProof, _ claims: [Forgery.ClaimedProof], of forger: Replica,
     in claimedSender: ReplicaID
   ) throws(CommandError) -> ViewChange {
@@ -251,7 +251,7 @@ extension World {
   /// Forges a NEW-VIEW whose V holds the VIEW-CHANGEs of the listed replicas.
   ///
   /// The forger creates its own VIEW-CHANGE if needed, and must have received the others.
-  private func newView(
+  private func forgedNewView(
     _ view: View, _ senders: [ReplicaID], _ omitsPrePrepares: Bool, of forger: Replica,
     in claimedSender: ReplicaID
   ) throws(CommandError) -> NewView {

@@ -14,7 +14,7 @@ extension World {
   /// The result can be false only for a Byzantine replica that runs as two instances, each with its
   /// own peers. Pass true for `isTwin` to ask about the second instance.
   public func isConnected(_ participant: Principal, to replica: ReplicaID, isTwin: Bool) -> Bool {
-    twins[replica.index]?.connects(participant, toSecondCopy: isTwin) ?? true
+    twins[replica.index]?.isConnected(participant, toSecondCopy: isTwin) ?? true
   }
 
   /// Returns the instance of a PBFT replica that the participant is connected to.
@@ -72,7 +72,7 @@ extension World {
       return
     }
     invariantChecker.serviceChecker.markFaulty(replica, at: now)
-    twins[replica.index] = allReplicas.twin(of: replica, groups: groups)
+    twins[replica.index] = allReplicas.makeTwin(of: replica, groups: groups)
     hasTwins = true
     for pendingTimer in pendingTimers
     where pendingTimer.owner == .replica(replica) && !pendingTimer.isTwin {
@@ -93,10 +93,10 @@ extension World {
         envelope.to == .replica(replica)
       else { continue }
       eventQueue.removeMessage(at: slot)
-      emit(envelope.dropEvent(.stopped), &traceEvents)
+      emit(envelope.makeDropEvent(.stopped), &traceEvents)
     }
     twins[replica.index] = nil
-    if links.hasFaults { links.resetTwinLinks(of: replica) }
+    if links.hasFaults { links.resetLinksOfSecondCopy(of: replica) }
     hasTwins = twins.contains { $0 != nil }
   }
 
@@ -120,16 +120,16 @@ extension World {
   /// the instance that is handling the current event. Other senders have no such limit.
   func currentInstanceCanSend(from: Principal, to: Principal) -> Bool {
     guard case .replica(let replica) = from, let twin = twins[replica.index] else { return true }
-    return twin.connects(to, toSecondCopy: isApplyingTwinEffects)
+    return twin.isConnected(to, toSecondCopy: isApplyingTwinEffects)
   }
 
   /// Returns the `Envelope.toTwin` flag for each copy of a message that the recipient should get.
   ///
   /// The result is normally `[false]`. If the recipient also runs as a second instance (a twin),
   /// each instance that is connected to the sender gets a copy.
-  func reachableInstances(of to: Principal, from: Principal) -> [Bool] {
+  func twinDeliveryFlags(to: Principal, from: Principal) -> [Bool] {
     guard case .replica(let replica) = to, let twin = twins[replica.index] else { return [false] }
-    return [false, true].filter { twin.connects(from, toSecondCopy: $0) }
+    return [false, true].filter { twin.isConnected(from, toSecondCopy: $0) }
   }
 
   /// Delivers a message to the replica's second instance (its twin), and applies the resulting
@@ -143,7 +143,7 @@ extension World {
         envelope.message, over: envelope.from, into: &pendingEffects)
     else { preconditionFailure("a copy for a twin of \(replica) outlived it") }
     isApplyingTwinEffects = true
-    emit(envelope.receiveEvent(result), &traceEvents)
+    emit(envelope.makeReceiveEvent(result), &traceEvents)
     if recordingOptions.contains(.traceEvents) { recentDeliveries.append(envelope) }
     applyEffects(of: envelope.to, &traceEvents)
     isApplyingTwinEffects = false
@@ -155,33 +155,35 @@ extension World {
   ) {
     isApplyingTwinEffects = true
     emit(.timerFired(pendingTimer.owner, pendingTimer.name), &traceEvents)
-    stepTwin(.timer(pendingTimer.name, token: pendingTimer.token), at: replica, &traceEvents)
+    handleTwinEvent(.timer(pendingTimer.name, token: pendingTimer.token), at: replica, &traceEvents)
   }
 
   /// Applies new settings to the replica's second instance (its twin), if it has one.
   ///
   /// Does nothing when the simulation reproduces an older release, in which twins ignored such
   /// changes.
-  mutating func updateTwin(
+  mutating func updateTwinSettings(
     of replica: ReplicaID, to newSettings: Settings, _ traceEvents: inout [TraceEvent]
   ) {
-    guard hasTwin(replica), !settings.usesLegacy(.byzantineTwinMissingUpdates) else { return }
+    guard hasTwin(replica), !settings.emulates(.notUpdatingSecondInstance) else { return }
     isApplyingTwinEffects = true
     updateTwinClock(replica)
-    twins[replica.index]?.use(newSettings, into: &pendingEffects)
+    twins[replica.index]?.applySettings(newSettings, into: &pendingEffects)
     applyEffects(of: .replica(replica), &traceEvents)
     isApplyingTwinEffects = false
   }
 
   private mutating func updateTwinClock(_ replica: ReplicaID) {
-    if !clockSkews.isEmpty, !usesOtherProtocol, !settings.usesLegacy(.byzantineTwinMissingUpdates) {
+    if !clockSkews.isEmpty, !usesNonPBFTProtocol, !settings.emulates(.notUpdatingSecondInstance) {
       updateClock(of: replica)
     }
   }
 
   /// Passes an event other than a message to the replica's second instance (its twin), and applies
   /// the resulting effects.
-  mutating func stepTwin(_ event: Event, at replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
+  mutating func handleTwinEvent(
+    _ event: Event, at replica: ReplicaID, _ traceEvents: inout [TraceEvent]
+  ) {
     isApplyingTwinEffects = true
     updateTwinClock(replica)
     twins[replica.index]?.step(event, into: &pendingEffects)

@@ -16,7 +16,7 @@ public struct Branch: Sendable {
   /// The notes attached to this branch's steps, in step order.
   public internal(set) var notes: [Note] = []
   /// The kinds of event that occurred at each step after the fork.
-  public private(set) var marks: [StepMarks] = []
+  public private(set) var eventFlagsByStep: [StepMarks] = []
   /// The kinds of event that occurred in each block of `chunkSize` consecutive steps.
   ///
   /// This cache lets a long timeline be drawn without reading every step.
@@ -67,14 +67,14 @@ public struct Branch: Sendable {
 
   /// Records one step: its action, the kinds of event that occurred, and the view that it started,
   /// if any.
-  mutating func append(_ action: History.Action, _ marks: StepMarks, entering view: View?) {
+  mutating func append(_ action: History.Action, _ stepFlags: StepMarks, entering view: View?) {
     actions.append(action)
-    if self.marks.count % Self.chunkSize == 0 {
-      eventFlagsByChunk.append(marks)
+    if self.eventFlagsByStep.count % Self.chunkSize == 0 {
+      eventFlagsByChunk.append(stepFlags)
     } else {
-      eventFlagsByChunk[eventFlagsByChunk.count - 1].formUnion(marks)
+      eventFlagsByChunk[eventFlagsByChunk.count - 1].formUnion(stepFlags)
     }
-    self.marks.append(marks)
+    self.eventFlagsByStep.append(stepFlags)
     if let view { enteredViews.append((end, view)) }
     cachedEndState = nil
   }
@@ -106,11 +106,13 @@ extension History {
   /// ancestors.
   ///
   /// Step 0 belongs to the root branch.
-  public func owner(of step: Int) -> Int { owner(of: Moment(branch: branch, step: step)) }
+  public func indexOfBranch(storing step: Int) -> Int {
+    indexOfBranch(storing: Moment(branch: branch, step: step))
+  }
 
   /// Returns the index of the branch that stores `moment.step`: either `moment.branch` or one of
   /// its ancestors.
-  public func owner(of moment: Moment) -> Int {
+  public func indexOfBranch(storing moment: Moment) -> Int {
     var branch = moment.branch
     while let parent = branches[branch].parent, moment.step <= branches[branch].forkStep {
       branch = parent
@@ -120,14 +122,14 @@ extension History {
 
   /// The current position in the history: a step, and the index of the branch that stores that
   /// step.
-  public var moment: Moment { Moment(branch: owner(of: step), step: step) }
+  public var moment: Moment { Moment(branch: indexOfBranch(storing: step), step: step) }
 
   /// Returns the existing branch that continues from the current step with this action, if there is
   /// one.
   func branch(continuingWith action: Action) -> Int? {
     // At the end of the current branch, no next step has been recorded yet.
     guard step < end else { return nil }
-    let owningBranch = owner(of: step)
+    let owningBranch = indexOfBranch(storing: step)
     if step < branches[owningBranch].end,
       branches[owningBranch].actions[step - branches[owningBranch].forkStep] == action
     {
@@ -137,7 +139,7 @@ extension History {
   }
 
   mutating func createBranch(after step: Int, with action: Action) {
-    let parent = owner(of: step)
+    let parent = indexOfBranch(storing: step)
     branches.append(
       Branch(
         id: createdBranchCount, name: branchLookup.uniqueName(action.branchName), parent: parent,
@@ -166,8 +168,9 @@ extension History {
     var (left, right) = (Moment(branch: left, step: branches[left].end), right)
     var step = min(left.step, branches[right].end)
     while true {
-      left = Moment(branch: owner(of: Moment(branch: left.branch, step: step)), step: step)
-      right = owner(of: Moment(branch: right, step: step))
+      left = Moment(
+        branch: indexOfBranch(storing: Moment(branch: left.branch, step: step)), step: step)
+      right = indexOfBranch(storing: Moment(branch: right, step: step))
       if left.branch == right { return step }
       // Move back to the later of the two fork points.
       step = max(branches[left.branch].forkStep, branches[right].forkStep)
@@ -199,10 +202,10 @@ extension History {
   }
 
   /// Returns the kinds of event that occurred at a step of the current branch.
-  public func marks(of step: Int) -> StepMarks {
+  public func eventFlags(of step: Int) -> StepMarks {
     guard step >= 1, step <= end else { return [] }
     // Access the branch in place, to avoid the reference-counting cost of copying it.
-    let owningBranch = owner(of: step)
-    return branches[owningBranch].marks[step - branches[owningBranch].forkStep - 1]
+    let owningBranch = indexOfBranch(storing: step)
+    return branches[owningBranch].eventFlagsByStep[step - branches[owningBranch].forkStep - 1]
   }
 }

@@ -14,11 +14,11 @@ package struct BranchBuilder: Sendable {
   /// The step at which each command started.
   private var commandStartSteps: [Int] = []
   private var commandIndex: Int = 0
-  private var operation: ResumableOperation?
+  private var commandInProgress: ResumableOperation?
 
   /// The length of the wait that is recorded when a branch needs one more step but no event is
   /// pending.
-  package static let idleWaitDuration: Duration = .milliseconds(1)
+  package static let placeholderWaitDuration: Duration = .milliseconds(1)
 
   /// A note to attach to a step of the new branch.
   ///
@@ -54,15 +54,17 @@ package struct BranchBuilder: Sendable {
     var remainingSteps: Int = steps
     while commandIndex < commands.count {
       guard remainingSteps > 0 else { return false }
-      if operation == nil { try begin(commands[commandIndex]) }
+      if commandInProgress == nil { try begin(commands[commandIndex]) }
       remainingSteps -= 1
-      guard try operation?.proceed(in: &history, for: &remainingSteps) == true else { return false }
-      (commandIndex, operation) = (commandIndex + 1, nil)
+      guard try commandInProgress?.proceed(in: &history, for: &remainingSteps) == true else {
+        return false
+      }
+      (commandIndex, commandInProgress) = (commandIndex + 1, nil)
     }
     addNotes()
     if hasBranched {
       let uniqueName: String = history.branchLookup.uniqueName(name)
-      try history.rename(uniqueName)
+      try history.renameCurrentBranch(to: uniqueName)
     }
     return true
   }
@@ -85,7 +87,7 @@ package struct BranchBuilder: Sendable {
 
   private mutating func begin(_ command: Command) throws(CommandError) {
     commandStartSteps.append(history.step)
-    operation = ResumableOperation(command, ignoring: history.breakpoints, onOwnWay: true)
+    commandInProgress = ResumableOperation(command, ignoring: history.breakpoints, onOwnWay: true)
     switch command {
     case .step, .run, .runUntil: return
     default: guard !hasBranched, history.step == history.end else { return }
@@ -94,7 +96,8 @@ package struct BranchBuilder: Sendable {
     // here, so record one and then step back.
     let (step, now): (Int, Instant) = (history.step, history.world.now)
     _ = try history.performAndRecord(
-      history.world.nextDueTime == nil ? .wait(from: now, to: now + Self.idleWaitDuration) : .step)
+      history.world.nextDueTime == nil
+        ? .wait(from: now, to: now + Self.placeholderWaitDuration) : .step)
     history.seek(step)
   }
 }

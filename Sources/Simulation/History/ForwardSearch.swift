@@ -60,16 +60,16 @@ struct ForwardSearch: Sendable {
         }
         _ = try history.performAndRecord(.step)
       }
-      if isAtMatch { return true }
+      if currentStepMatches { return true }
     }
     throw CommandError(
       "no matching event occurs within the next \(TimeCommand.forwardSearchLimit) events")
   }
 
-  private var isAtMatch: Bool {
+  private var currentStepMatches: Bool {
     mutating get {
       switch criterion {
-      case .event(let target): return history.marks(of: history.step).matches(target)
+      case .event(let target): return history.eventFlags(of: history.step).matches(target)
       case .condition(var monitor):
         history.stoppedAt = monitor.newlyTrueCondition(in: history.world)
         criterion = .condition(monitor)

@@ -4,7 +4,7 @@ internal import PBFT
 extension History {
   // MARK: Branches
 
-  mutating func rename(_ name: String) throws(CommandError) {
+  mutating func renameCurrentBranch(to name: String) throws(CommandError) {
     guard Branch.isValidName(name) else {
       throw CommandError(
         "\(name) is not a valid branch name",
@@ -59,7 +59,7 @@ extension History {
 
   /// Returns the note attached to a step of the current branch.
   public func note(at step: Int) -> String? {
-    branches[owner(of: step)].notes.first { $0.step == step }?.text
+    branches[indexOfBranch(storing: step)].notes.first { $0.step == step }?.text
   }
 
   mutating func setNote(_ text: String) throws(CommandError) {
@@ -68,7 +68,7 @@ extension History {
         "a note of \(text.utf8.count) bytes is too long",
         help: "the limit is \(Note.maxTextLength) bytes")
     }
-    let owningBranch = owner(of: step)
+    let owningBranch = indexOfBranch(storing: step)
     let step = step
     branches[owningBranch].notes.removeAll { $0.step == step }
     guard !text.isEmpty else { return }

@@ -28,7 +28,7 @@ extension History {
     let replayResult = replay(to: target, keeping: Self.cachedStepCount)
     world = replayResult.world
     recentEvents = replayResult.traceEvents
-    firstRecentStep = target - recentEvents.count + 1
+    firstCachedStep = target - recentEvents.count + 1
     wasRebuiltFromSnapshot = true
   }
 
@@ -56,7 +56,7 @@ extension History {
 
   /// The trace events of one step of this branch.
   public func traceEvents(of step: Int) -> [TraceEvent] {
-    let index = step - firstRecentStep
+    let index = step - firstCachedStep
     if recentEvents.indices.contains(index) { return recentEvents[index] }
     guard step > start, step <= end else { return [] }
     return replay(to: step, keeping: 1).traceEvents.last ?? []
@@ -75,10 +75,10 @@ extension History {
   public func visit(_ steps: ClosedRange<Int>, _ body: ([TraceEvent]) -> Void) {
     let (firstStep, lastStep) = (max(steps.lowerBound, start + 1), min(steps.upperBound, end))
     guard firstStep <= lastStep else { return }
-    if recentEvents.indices.contains(firstStep - firstRecentStep),
-      recentEvents.indices.contains(lastStep - firstRecentStep)
+    if recentEvents.indices.contains(firstStep - firstCachedStep),
+      recentEvents.indices.contains(lastStep - firstCachedStep)
     {
-      recentEvents[(firstStep - firstRecentStep)...(lastStep - firstRecentStep)].forEach(body)
+      recentEvents[(firstStep - firstCachedStep)...(lastStep - firstCachedStep)].forEach(body)
       return
     }
     _ = replaySteps(from: firstStep - 1, to: lastStep) { world, stepEvents in

@@ -37,9 +37,9 @@ extension History {
   ///
   /// `path` selects the history branches to search; see ``path(of:)``.
   public func eventFlags(in steps: ClosedRange<Int>, along path: [BranchSegment]) -> StepMarks {
-    path.reduce(into: []) { marks, segment in
+    path.reduce(into: []) { combinedFlags, segment in
       guard let steps = segment.overlap(with: steps) else { return }
-      marks.formUnion(branches[segment.branch].eventFlags(in: steps))
+      combinedFlags.formUnion(branches[segment.branch].eventFlags(in: steps))
     }
   }
 
@@ -108,7 +108,7 @@ extension History {
     let eventMasks = targets.map(StepMarks.flags)
     var counts = targets.map { _ in (behind: 0, ahead: 0) }
     for segment in path {
-      let eventFlagsByStep = branches[segment.branch].marks
+      let eventFlagsByStep = branches[segment.branch].eventFlagsByStep
       for step in segment.firstStep..<max(segment.lastStep + 1, segment.firstStep)
       where step != self.step {
         let eventFlags = eventFlagsByStep[step - segment.firstStep]
@@ -139,7 +139,7 @@ extension Branch {
         combinedFlags.formUnion(eventFlagsByChunk[index / Self.chunkSize])
         index += Self.chunkSize
       } else {
-        combinedFlags.formUnion(marks[index])
+        combinedFlags.formUnion(eventFlagsByStep[index])
         index += 1
       }
     }

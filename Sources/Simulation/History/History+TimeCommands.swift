@@ -21,13 +21,13 @@ extension History {
   /// Performs a command that needs no lengthy search or simulation.
   ///
   /// Passing a long-running command is a programming error; use `ResumableOperation` for those.
-  mutating func performAtOnce(_ command: TimeCommand) throws(CommandError) {
+  mutating func performQuickCommand(_ command: TimeCommand) throws(CommandError) {
     switch command {
     case .back(let count): try back(count)
     case .previous(let target): try goToPrevious(target)
     case .goTo(let step, let name): try goToStep(step, onBranch: name)
     case .goToTime(let instant): try go(to: instant)
-    case .name(let name): try rename(name)
+    case .name(let name): try renameCurrentBranch(to: name)
     case .note(let text): try setNote(text)
     case .breakAt(let condition):
       try world.validate(condition)
@@ -77,14 +77,14 @@ extension History {
       } - 1
     // Short branches store no snapshots, so the nearest snapshot may be before step `snapshotIndex
     // * snapshotInterval`.
-    var latestMatchingStep = snapshot(atOrBefore: snapshotIndex * Self.snapshotInterval).step
+    var latestStepSoFar = snapshot(atOrBefore: snapshotIndex * Self.snapshotInterval).step
     _ = replaySteps(
-      from: latestMatchingStep, to: min((snapshotIndex + 1) * Self.snapshotInterval, step)
+      from: latestStepSoFar, to: min((snapshotIndex + 1) * Self.snapshotInterval, step)
     ) {
       world, _ in
-      if world.now <= instant { latestMatchingStep = world.step }
+      if world.now <= instant { latestStepSoFar = world.step }
     }
-    return latestMatchingStep
+    return latestStepSoFar
   }
 
   // MARK: Conditions
@@ -105,39 +105,42 @@ extension History {
 
   private mutating func goToPrevious(_ target: NavigationTarget) throws(CommandError) {
     try checkCanGoBack()
-    try check(target)
+    try validate(target)
     // Step 0 has no events, so search it only when looking for a user's note.
     let firstStep = target == .note ? 0 : 1
-    guard let matchingStep = find(target, in: firstStep..<max(step, firstStep), isLast: true) else {
+    guard
+      let matchingStep = findStep(
+        matching: target, in: firstStep..<max(step, firstStep), isLast: true)
+    else {
       throw CommandError("no matching event occurred before step \(step)")
     }
     seek(matchingStep)
   }
 
-  func check(_ target: NavigationTarget) throws(CommandError) {
+  func validate(_ target: NavigationTarget) throws(CommandError) {
     switch target {
     case .at(let replica): try world.check(.replica(replica))
-    case .change(let watchExpression): try world.check(watchExpression)
+    case .change(let watchExpression): try world.validate(watchExpression)
     default: break
     }
   }
 
   /// Returns the first step in the range that has an event of the kind `target`, or the last such
   /// step if `isLast` is true.
-  func find(_ target: NavigationTarget, in steps: Range<Int>, isLast: Bool) -> Int? {
-    let segments = path(of: branch)
+  func findStep(matching target: NavigationTarget, in steps: Range<Int>, isLast: Bool) -> Int? {
+    let branchSegments = path(of: branch)
     if target == .note {
-      let noteSteps = notes(along: segments).map(\.step).filter(steps.contains)
+      let noteSteps = notes(along: branchSegments).map(\.step).filter(steps.contains)
       return isLast ? noteSteps.last : noteSteps.first
     }
-    for segment in isLast ? segments.reversed() : segments {
+    for segment in isLast ? branchSegments.reversed() : branchSegments {
       let (firstStep, endStep) = (
         max(segment.firstStep, steps.lowerBound), min(segment.lastStep + 1, steps.upperBound)
       )
       guard firstStep < endStep else { continue }
-      let eventFlags = branches[segment.branch].marks[
+      let eventFlags = branches[segment.branch].eventFlagsByStep[
         (firstStep - segment.firstStep)..<(endStep - segment.firstStep)]
-      let matchesTarget = { (marks: StepMarks) in marks.matches(target) }
+      let matchesTarget = { (stepFlags: StepMarks) in stepFlags.matches(target) }
       if let offset = isLast
         ? eventFlags.lastIndex(where: matchesTarget) : eventFlags.firstIndex(where: matchesTarget)
       {

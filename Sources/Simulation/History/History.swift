@@ -38,7 +38,7 @@ public struct History: Sendable {
   /// The number of branches ever created, including deleted ones.
   var createdBranchCount = 1
   /// The step to which the first element of `recentEvents` belongs.
-  package var firstRecentStep = 1
+  package var firstCachedStep = 1
   /// Whether `world` was rebuilt by replaying from a snapshot.
   ///
   /// Replay uses simulated signatures, so the configured signature scheme must be restored before a
@@ -147,7 +147,7 @@ public struct History: Sendable {
       onEvents(try performAndRecord(.step))
     default:
       stoppedAt = nil
-      for singleCommand in world.singleDeliveries(of: command) ?? [command] {
+      for singleCommand in world.expandedDeliverCommands(of: command) ?? [command] {
         onEvents(try performAndRecord(.command(singleCommand)))
       }
     }
@@ -201,7 +201,7 @@ public struct History: Sendable {
     branches[branch].append(
       action, eventCategories, entering: eventCategories.contains(.view) ? world.latestView : nil)
     let previousHash: UInt64 = eventHash(at: Moment(branch: branch, step: previousStep))
-    branches[branch].eventHashes.append(EventHash.extending(previousHash, traceEvents))
+    branches[branch].eventHashes.append(EventHash.extendedHash(previousHash, with: traceEvents))
     stepCount += 1
     if world.step % Self.snapshotInterval == 0, world.step >= branches[branch].firstSnapshotStep {
       branches[branch].snapshots.append(world.snapshot)
@@ -228,7 +228,7 @@ public struct History: Sendable {
 
   /// Returns the action recorded after a step of the current branch.
   func action(after step: Int) -> Action {
-    let owningBranch = owner(of: step + 1)
+    let owningBranch = indexOfBranch(storing: step + 1)
     return branches[owningBranch].actions[step - branches[owningBranch].forkStep]
   }
 
@@ -238,7 +238,7 @@ public struct History: Sendable {
     recentEvents.append(traceEvents)
     if recentEvents.count > 3 * Self.cachedStepCount {
       recentEvents.removeFirst(2 * Self.cachedStepCount)
-      firstRecentStep += 2 * Self.cachedStepCount
+      firstCachedStep += 2 * Self.cachedStepCount
     }
   }
 }

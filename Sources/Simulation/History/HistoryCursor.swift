@@ -18,9 +18,9 @@ public struct HistoryCursor: Sendable {
   ///
   /// - Returns: The last step up to which the caller's earlier results are still valid.
   public mutating func markAllStepsProcessed(in history: History) -> Int {
-    let path = path(of: history)
-    defer { processedRanges = path }
-    return lastCommonStep(with: path)
+    let currentRanges = stepRanges(of: history)
+    defer { processedRanges = currentRanges }
+    return lastCommonStep(with: currentRanges)
   }
 
   /// Returns the last processed step that lies on the way from step 0 to the end of the current
@@ -28,7 +28,7 @@ public struct HistoryCursor: Sendable {
   ///
   /// The caller's results for later steps are out of date, for example after a switch of branch.
   package func lastCommonStep(with history: History) -> Int {
-    lastCommonStep(with: path(of: history))
+    lastCommonStep(with: stepRanges(of: history))
   }
 
   /// Passes the trace events of each unprocessed step, up to the current one, to `body`.
@@ -36,42 +36,42 @@ public struct HistoryCursor: Sendable {
   /// To limit the work per call, pass `chunkCount`; a chunk is `History.snapshotInterval` steps.
   /// Callers must first discard their results for the steps after ``lastCommonStep(with:)``.
   package mutating func processNewSteps(
-    of history: History, atMost intervals: Int?, _ body: ([TraceEvent]) -> Void
+    of history: History, atMost chunkCount: Int?, _ body: ([TraceEvent]) -> Void
   ) {
-    advance(along: history, atMost: intervals) { history.visit($0, body) }
+    advance(along: history, atMost: chunkCount) { history.visit($0, body) }
   }
 
   /// Calls `visit` with the range of unprocessed steps up to the current one, if there are any.
   ///
   /// To limit the work per call, pass `chunkCount`; a chunk is `History.snapshotInterval` steps.
   mutating func advance(
-    along history: History, atMost intervals: Int?, _ visit: (ClosedRange<Int>) -> Void
+    along history: History, atMost chunkCount: Int?, _ visit: (ClosedRange<Int>) -> Void
   ) {
-    let path = path(of: history)
-    let commonStep = lastCommonStep(with: path)
+    let currentRanges = stepRanges(of: history)
+    let commonStep = lastCommonStep(with: currentRanges)
     guard history.step > commonStep else {
       forgetProcessedSteps(after: commonStep)
       return
     }
     let maxStep =
-      intervals.map { (commonStep / History.snapshotInterval + $0) * History.snapshotInterval }
+      chunkCount.map { (commonStep / History.snapshotInterval + $0) * History.snapshotInterval }
       ?? .max
     let lastStep = min(history.step, maxStep)
     visit((commonStep + 1)...lastStep)
-    processedRanges = path.compactMap { segment in
+    processedRanges = currentRanges.compactMap { segment in
       segment.first > lastStep ? nil : (segment.id, segment.first, min(segment.last, lastStep))
     }
   }
 
-  private func path(of history: History) -> [(id: Int, first: Int, last: Int)] {
+  private func stepRanges(of history: History) -> [(id: Int, first: Int, last: Int)] {
     history.path(of: history.branch).filter { $0.firstStep <= $0.lastStep }.map {
       (id: history.branches[$0.branch].id, first: $0.firstStep, last: $0.lastStep)
     }
   }
 
-  private func lastCommonStep(with path: [(id: Int, first: Int, last: Int)]) -> Int {
+  private func lastCommonStep(with currentRanges: [(id: Int, first: Int, last: Int)]) -> Int {
     var commonStep = 0
-    for (processedRange, currentRange) in zip(processedRanges, path) {
+    for (processedRange, currentRange) in zip(processedRanges, currentRanges) {
       guard processedRange.id == currentRange.id, processedRange.first == currentRange.first
       else { break }
       commonStep = min(processedRange.last, currentRange.last)

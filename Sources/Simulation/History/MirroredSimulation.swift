@@ -107,7 +107,7 @@ extension Configuration {
     var configuration = Configuration(
       settings: newSettings, seed: seed, clientCount: clientCount, leastLatency: leastLatency,
       mostLatency: mostLatency, scheme: scheme)
-    configuration.timerSpread = timerSpread
+    configuration.timerJitterPercent = timerJitterPercent
     return configuration
   }
 }

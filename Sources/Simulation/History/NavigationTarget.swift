@@ -109,18 +109,19 @@ public struct StepMarks: OptionSet, Hashable, Sendable {
 
   /// Computes the flags from the trace events of the step that `world` has just taken.
   init(_ traceEvents: [TraceEvent], in world: World) {
-    var marks: StepMarks = []
+    var stepFlags: StepMarks = []
     for traceEvent in traceEvents {
       let kind = traceEvent.kind.unwrappingTwin
-      marks.formUnion(Self.marks(kind, in: world))
+      stepFlags.formUnion(Self.flags(forEvent: kind, in: world))
       if case .replica(let replica)? = kind.participant {
-        marks.formUnion(StepMarks(rawValue: 1 << (Self.firstReplicaBit + UInt32(replica.index))))
+        stepFlags.formUnion(
+          StepMarks(rawValue: 1 << (Self.firstReplicaBit + UInt32(replica.index))))
       }
     }
-    self = marks
+    self = stepFlags
   }
 
-  private static func marks(_ kind: TraceEvent.Kind, in world: World) -> StepMarks {
+  private static func flags(forEvent kind: TraceEvent.Kind, in world: World) -> StepMarks {
     switch kind {
     case .observed(.replica(let replica), .phase(let phase, let view, let n, let digest, _)):
       world.isFirstToReach(replica, phase, view, n, digest) ? .phase : []

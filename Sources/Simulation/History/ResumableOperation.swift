@@ -44,7 +44,7 @@ public struct ResumableOperation: Sendable {
   private var backwardSearch = BackwardSearch([], before: 0)
   private var forwardSearch: ForwardSearch?
   /// The past values of a watched expression, collected while searching for its previous change.
-  private var watchHistory = WatchHistory()
+  private var watchedValueHistory = WatchHistory()
 
   /// The breakpoints that do not stop this operation.
   private var ignoredBreakpoints: [Condition] = []
@@ -166,13 +166,13 @@ public struct ResumableOperation: Sendable {
       history = search.history
       return true
     case .findingPreviousChange:
-      while watchHistory.lastVisitedStep(in: history) < history.step {
+      while watchedValueHistory.lastVisitedStep(in: history) < history.step {
         guard steps > 0 else { return false }
-        watchHistory.follow(history, atMost: 1)
+        watchedValueHistory.follow(history, atMost: 1)
         steps -= History.snapshotInterval
       }
       // Drop the initial value, which is not a change.
-      let changes = watchHistory.pastValues(of: 0, in: history).dropLast()
+      let changes = watchedValueHistory.pastValues(of: 0, in: history).dropLast()
       guard let previousChange = changes.first(where: { $0.step < history.step }) else {
         throw CommandError("the watched value did not change before step \(history.step)")
       }
@@ -239,11 +239,11 @@ public struct ResumableOperation: Sendable {
       backwardSearch = BackwardSearch(breakpoints(of: history) + [condition], before: step)
     case .previous(.change(let watchExpression)):
       try history.checkCanGoBack()
-      try history.check(.change(watchExpression))
+      try history.validate(.change(watchExpression))
       stage = .findingPreviousChange
-      watchHistory = WatchHistory([watchExpression])
+      watchedValueHistory = WatchHistory([watchExpression])
     case .next(.change(let watchExpression)):
-      try history.check(.change(watchExpression))
+      try history.validate(.change(watchExpression))
       stage = .searchingForward
       forwardSearch = ForwardSearch(forChangeOf: watchExpression, from: history)
     case .next(let target):
@@ -251,7 +251,7 @@ public struct ResumableOperation: Sendable {
       stage = .searchingForward
       forwardSearch = ForwardSearch(for: target, from: history)
     default:
-      try history.performAtOnce(command)
+      try history.performQuickCommand(command)
       return true
     }
     return false
@@ -298,8 +298,8 @@ extension History {
   ///
   /// If `target` is a note or a fault, finding none is an error.
   fileprivate mutating func goToNext(_ target: NavigationTarget) throws(CommandError) -> Bool {
-    try check(target)
-    if let matchingStep = find(target, in: (step + 1)..<(end + 1), isLast: false) {
+    try validate(target)
+    if let matchingStep = findStep(matching: target, in: (step + 1)..<(end + 1), isLast: false) {
       seek(matchingStep)
       return true
     }

@@ -77,7 +77,7 @@ extension History {
   }
 
   mutating func watch(_ watchExpression: WatchExpression) throws(CommandError) {
-    try world.check(watchExpression)
+    try world.validate(watchExpression)
     guard !watchExpressions.contains(watchExpression) else { return }
     guard watchExpressions.count < Self.maxWatchExpressions else {
       throw CommandError(

@@ -17,17 +17,17 @@ struct ClientRequestLog: Sendable {
     var result = ""
     /// A bit mask of the replicas that executed the request at this sequence number and batch
     /// index, with this result.
-    var replicaMask: UInt16 = 0
+    var executedByMask: UInt16 = 0
   }
 
   private(set) var entries = ChunkedList<Entry>()
   /// A hash table that maps a request's timestamp to its positions in `entries`.
-  private var positionIndex = PositionIndex()
+  private var positionsByTimestamp = PositionIndex()
   /// Whether any request was executed at two different log positions, produced two different
   /// results, or was executed although the client never sent it.
   private(set) var hasInconsistentExecution = false
   /// The highest request timestamp among the entries discarded so far.
-  private(set) var discardedUpTo = Timestamp(0)
+  private(set) var highestDiscardedTimestamp = Timestamp(0)
   /// If true, requests are compared by digest alone, so copies of a request match even if their
   /// MACs differ.
   private let comparesDigests: Bool
@@ -47,7 +47,7 @@ struct ClientRequestLog: Sendable {
 
   private mutating func append(_ entry: Entry) {
     entries.append(entry)
-    positionIndex.append { Self.key(entries[$0].request.timestamp) }
+    positionsByTimestamp.append { Self.key(entries[$0].request.timestamp) }
   }
 
   /// Returns a timestamp's key in the hash table `positionsByTimestamp`.
@@ -61,7 +61,7 @@ struct ClientRequestLog: Sendable {
   /// Returns the positions of the entries with this timestamp, in order.
   func positions(of timestamp: Timestamp) -> [Int] {
     var matchingPositions: [Int] = []
-    _ = positionIndex.firstPosition(Self.key(timestamp)) { position in
+    _ = positionsByTimestamp.firstPosition(Self.key(timestamp)) { position in
       if entries[position].request.timestamp == timestamp { matchingPositions.append(position) }
       return false
     }
@@ -78,7 +78,8 @@ struct ClientRequestLog: Sendable {
   ) -> Int? {
     var pendingEntryPosition: Int?
     var wasSentByClient = false
-    let matchingPosition = positionIndex.firstPosition(Self.key(request.timestamp)) { position in
+    let matchingPosition = positionsByTimestamp.firstPosition(Self.key(request.timestamp)) {
+      position in
       guard areSame(entries[position].request, request) else { return false }
       wasSentByClient = wasSentByClient || entries[position].wasSentByClient
       if pendingEntryPosition == nil, entries[position].sequence == .zero {
@@ -88,10 +89,10 @@ struct ClientRequestLog: Sendable {
         && entries[position].result == result
     }
     if let matchingPosition {
-      entries[matchingPosition].replicaMask |= replicaBit
+      entries[matchingPosition].executedByMask |= replicaBit
       return matchingPosition
     }
-    guard request.timestamp > discardedUpTo else { return nil }
+    guard request.timestamp > highestDiscardedTimestamp else { return nil }
     if pendingEntryPosition == nil {
       append(Entry(request: request, wasSentByClient: wasSentByClient))
       hasInconsistentExecution = true
@@ -100,7 +101,7 @@ struct ClientRequestLog: Sendable {
     entries[entryPosition].sequence = sequence
     entries[entryPosition].indexInBatch = index
     entries[entryPosition].result = result
-    entries[entryPosition].replicaMask = replicaBit
+    entries[entryPosition].executedByMask = replicaBit
     return entryPosition
   }
 
@@ -116,10 +117,10 @@ struct ClientRequestLog: Sendable {
       lastDiscardedIndex >= 32
     else { return }
     for entry in entries[...lastDiscardedIndex] {
-      discardedUpTo = max(discardedUpTo, entry.request.timestamp)
+      highestDiscardedTimestamp = max(highestDiscardedTimestamp, entry.request.timestamp)
     }
     let remainingEntries = entries[(lastDiscardedIndex + 1)...]
-    (entries, positionIndex) = (ChunkedList(), PositionIndex())
+    (entries, positionsByTimestamp) = (ChunkedList(), PositionIndex())
     for entry in remainingEntries { append(entry) }
   }
 }
@@ -129,6 +130,6 @@ extension ClientRequestLog: Equatable {
   /// `positionsByTimestamp`.
   static func == (lhs: ClientRequestLog, rhs: ClientRequestLog) -> Bool {
     lhs.entries == rhs.entries && lhs.hasInconsistentExecution == rhs.hasInconsistentExecution
-      && lhs.discardedUpTo == rhs.discardedUpTo
+      && lhs.highestDiscardedTimestamp == rhs.highestDiscardedTimestamp
   }
 }

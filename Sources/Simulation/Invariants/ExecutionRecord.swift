@@ -4,16 +4,16 @@ internal import PBFT
 /// there.
 struct ExecutionRecord: SequenceRecord {
   /// A group of replicas that agree on one digest.
-  struct DigestReport: Equatable, Sendable {
+  struct AgreeingReplicas: Equatable, Sendable {
     let digest: Digest
     /// The replicas in the group, one bit for each.
     var replicaMask: UInt16
   }
 
   /// The replicas that executed this sequence number, grouped by batch digest.
-  var executions: [DigestReport] = []
+  var executions: [AgreeingReplicas] = []
   /// The replicas that took a checkpoint at this sequence number, grouped by checkpoint digest.
-  var checkpoints: [DigestReport] = []
+  var checkpoints: [AgreeingReplicas] = []
 
   mutating func clear() {
     executions.removeAll(keepingCapacity: true)
@@ -24,19 +24,19 @@ struct ExecutionRecord: SequenceRecord {
   ///
   /// Returns the replicas that executed a different batch at this sequence number, normally none.
   @inline(__always)
-  mutating func addExecution(_ digest: Digest, by replicaMask: UInt16) -> [DigestReport] {
+  mutating func addExecution(_ digest: Digest, by replicaMask: UInt16) -> [AgreeingReplicas] {
     executions.add(digest, by: replicaMask)
   }
 
   /// Records that the given replicas took a checkpoint.
   ///
   /// Returns the replicas whose checkpoint at this sequence number has a different digest.
-  mutating func addCheckpoint(_ digest: Digest, by replicaMask: UInt16) -> [DigestReport] {
+  mutating func addCheckpoint(_ digest: Digest, by replicaMask: UInt16) -> [AgreeingReplicas] {
     checkpoints.add(digest, by: replicaMask)
   }
 }
 
-extension [ExecutionRecord.DigestReport] {
+extension [ExecutionRecord.AgreeingReplicas] {
   /// Records that the given replicas have `digest`, and returns the replicas that have other
   /// digests.
   @inline(__always)

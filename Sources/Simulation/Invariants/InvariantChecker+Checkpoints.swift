@@ -7,7 +7,7 @@ internal import PBFT
 extension InvariantChecker {
   /// Returns whether a quorum of members (normally 2f + 1) has signed the checkpoint (§4.3).
   func isSignedByQuorum(_ proof: StableProof) -> Bool {
-    let members = memberHistory.members(at: proof.sequence)
+    let members = membershipHistory.members(at: proof.sequence)
     var signers = ReplicaSet()
     for checkpoint in proof.checkpoints
     where checkpoint.sequence == proof.sequence && checkpoint.digest == proof.digest
@@ -31,10 +31,10 @@ extension InvariantChecker {
     -> SequenceNumber
   {
     let records: SequenceTable<ExecutionRecord> = serviceChecker.executionRecords
-    var latestSequence: SequenceNumber = memberHistory.members(of: newView.view).since
+    var latestSequence: SequenceNumber = membershipHistory.members(of: newView.view).since
     for entry in newView.viewChanges.flatMap({ $0.claims?.checkpoints ?? [] })
     where entry.sequence > latestSequence && entry.sequence <= maxSequence {
-      let recordedCheckpoints: [ExecutionRecord.DigestReport] =
+      let recordedCheckpoints: [ExecutionRecord.AgreeingReplicas] =
         records.record(of: entry.sequence.number)?.checkpoints ?? []
       if entry.sequence.number <= records.discardedUpTo
         || recordedCheckpoints.contains(where: { $0.digest == entry.digest })
@@ -62,9 +62,10 @@ extension InvariantChecker {
     {
       $0.digest == digest
     }
-    let checkpointHolderMask = (matchingCheckpoint?.replicaMask ?? 0) & ~faultyMask
+    let correctReplicasWithCheckpoint = (matchingCheckpoint?.replicaMask ?? 0) & ~faultyMask
     guard
-      !memberHistory.members(at: n).includesCorrectReplica(ReplicaSet(mask: checkpointHolderMask))
+      !membershipHistory.members(at: n).includesCorrectReplica(
+        ReplicaSet(mask: correctReplicasWithCheckpoint))
     else {
       return []
     }
@@ -73,7 +74,9 @@ extension InvariantChecker {
       Violation(
         .stableHeld, n, View(0),
         [.init(replica, digest)]
-          + replicas(checkpointHolderMask).filter { $0 != replica }.map { .init($0, digest) }),
+          + replicas(correctReplicasWithCheckpoint).filter { $0 != replica }.map {
+            .init($0, digest)
+          }),
       &violations)
     return violations
   }

@@ -34,7 +34,7 @@ extension InvariantChecker {
       }
       // The next check is for Multi-Paxos, where a value is decided once a quorum accepts it. In
       // VR, a value is not decided until a replica executes it.
-      guard settings.protocol.decidesOnAcceptance else { continue }
+      guard settings.protocol.decidesOnceMajorityAccepts else { continue }
       let (earlierAgreement, laterAgreement) =
         agreement.view < otherAgreement.view
         ? (agreement, otherAgreement) : (otherAgreement, agreement)
@@ -64,11 +64,11 @@ extension InvariantChecker {
     var violations: [Violation] = []
     let recordsForDigest = [agreement] + otherAgreements.filter { $0.digest == digest }
     if !recordsForDigest.contains(where: isHeldByQuorum) {
-      let loggingReplicasMask = agreement.phaseMasks.prePrepared & ~faultyMask & ~replicaBit
+      let otherWitnessesMask = agreement.phaseMasks.prePrepared & ~faultyMask & ~replicaBit
       report(
         Violation(
           .decidedMeansHeld, n, view,
-          [.init(replica, digest)] + replicas(loggingReplicasMask).map { .init($0, digest) }),
+          [.init(replica, digest)] + replicas(otherWitnessesMask).map { .init($0, digest) }),
         &violations)
     }
     // A higher view may have started before this decision was made. Its initial log must contain

@@ -158,10 +158,12 @@ struct PreCrashMessages: Equatable, Sendable {
   private static func firstDifference(
     _ lhs: [PrePrepare], _ rhs: [PrePrepare]
   ) -> SequenceNumber? {
-    func lacks(_ proposals: [PrePrepare], _ prePrepare: PrePrepare) -> Bool {
+    func lacksProposal(_ proposals: [PrePrepare], _ prePrepare: PrePrepare) -> Bool {
       !proposals.contains { $0.sequence == prePrepare.sequence && $0.digest == prePrepare.digest }
     }
-    return (lhs.filter { lacks(rhs, $0) } + rhs.filter { lacks(lhs, $0) }).map(\.sequence).min()
+    return (lhs.filter { lacksProposal(rhs, $0) } + rhs.filter { lacksProposal(lhs, $0) }).map(
+      \.sequence
+    ).min()
   }
 
   private func violation(by viewChange: ViewChange) -> Violation? {
@@ -189,15 +191,15 @@ struct PreCrashMessages: Equatable, Sendable {
         return makeViolation(vote.view, vote.sequence, vote.digest, reportedEntry?.digest)
       }
     }
-    return omissionFromQ(in: viewChange)
+    return missingPrePrepareViolation(in: viewChange)
   }
 
   /// Returns a violation if a VIEW-CHANGE fails to report a request that its sender pre-prepared
   /// before the crash.
   ///
   /// Only VIEW-CHANGEs that use MACs report such requests, in their set Q (TOCS 2002, §4.5).
-  private func omissionFromQ(in viewChange: ViewChange) -> Violation? {
-    guard let reportedSets = viewChange.claims else { return nil }
+  private func missingPrePrepareViolation(in viewChange: ViewChange) -> Violation? {
+    guard let viewChangeClaims = viewChange.claims else { return nil }
     for earlierEntry in prePreparedEntries
     where earlierEntry.sequence > viewChange.lowWatermark && earlierEntry.view < viewChange.view
       && earlierEntry.view.epoch == viewChange.view.epoch
@@ -208,11 +210,11 @@ struct PreCrashMessages: Equatable, Sendable {
       guard earlierEntry.sequence <= viewChange.lowWatermark + watermarkWindowSize else {
         continue
       }
-      let currentEntries: [Claims.Entry] = reportedSets.prePrepared.filter {
+      let reportedEntries: [Claims.Entry] = viewChangeClaims.prePrepared.filter {
         $0.sequence == earlierEntry.sequence
       }
-      guard currentEntries.isEmpty || !keepsLastDigestOnly,
-        !currentEntries.contains(where: {
+      guard reportedEntries.isEmpty || !keepsLastDigestOnly,
+        !reportedEntries.contains(where: {
           $0.digest == earlierEntry.digest && $0.view >= earlierEntry.view
         })
       else { continue }

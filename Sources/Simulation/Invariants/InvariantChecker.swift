@@ -6,7 +6,7 @@ internal import PBFT
 /// incrementally, as the trace events occur, and consider correct replicas only.
 struct InvariantChecker: Equatable, Sendable {
   let settings: Settings
-  private(set) var memberHistory: MembershipHistory
+  private(set) var membershipHistory: MembershipHistory
   /// The checker for the invariants that apply to every protocol.
   var serviceChecker: ServiceInvariantChecker
   /// The checker for ``Invariant/linearizable``.
@@ -51,7 +51,7 @@ struct InvariantChecker: Equatable, Sendable {
 
   init(settings: Settings, clients: Int, discardsOldRecords: Bool) {
     self.settings = settings
-    memberHistory = MembershipHistory(settings)
+    membershipHistory = MembershipHistory(settings)
     lowWatermarks = Array(repeating: .zero, count: settings.machineCount)
     serviceChecker = ServiceInvariantChecker(
       settings: settings, clients: clients, discardsOldRecords: discardsOldRecords)
@@ -131,7 +131,7 @@ struct InvariantChecker: Equatable, Sendable {
   /// With n = 3f + 1 this takes f + 1 correct replicas.
   @inline(__always)
   private func isPreparedInEveryQuorum(_ agreement: VoteRecord.ProposalProgress) -> Bool {
-    memberHistory.members(of: agreement.view)
+    membershipHistory.members(of: agreement.view)
       .intersectsEveryQuorum(ReplicaSet(mask: agreement.phaseMasks.prepared & ~faultyMask))
   }
 
@@ -142,18 +142,19 @@ struct InvariantChecker: Equatable, Sendable {
   /// been reconfigured, v and n must also belong to the same membership epoch.
   @inline(__always)
   private func isCommitted(_ agreement: VoteRecord.ProposalProgress, at n: SequenceNumber) -> Bool {
-    isPreparedInEveryQuorum(agreement) && memberHistory.members(at: n).epoch == agreement.view.epoch
+    isPreparedInEveryQuorum(agreement)
+      && membershipHistory.members(at: n).epoch == agreement.view.epoch
   }
 
   /// Records the step at which a reconfiguration first took effect at a correct replica.
-  mutating func recordEpochStart(at step: Int) { memberHistory.recordEpochStart(at: step) }
+  mutating func recordEpochStart(at step: Int) { membershipHistory.recordEpochStart(at: step) }
 
   /// Updates the membership history if a correct replica has executed a reconfiguration request.
   mutating func trackMembershipChange(
     _ request: Request, at n: SequenceNumber, by replica: ReplicaID
   ) {
     if settings.isReconfigurable, !isFaulty(replica) {
-      memberHistory.recordExecution(request, at: n, under: settings)
+      membershipHistory.recordExecution(request, at: n, under: settings)
     }
   }
 
@@ -169,7 +170,8 @@ struct InvariantChecker: Equatable, Sendable {
     let minS: SequenceNumber =
       settings.usesMACs
       ? latestGenuineCheckpoint(in: newView, upTo: chosenCheckpoint)
-      : newView.viewChanges.map(\.stable).filter(isSignedByQuorum).map(\.sequence).max() ?? .zero
+      : newView.viewChanges.map(\.stableProof).filter(isSignedByQuorum).map(\.sequence).max()
+        ?? .zero
     let contents = NewViewContents(view: newView.view, minS: minS, proposals: newView.prePrepares)
     if acceptedNewViews.contains(contents) { return [] }
     acceptedNewViews.append(contents)
@@ -200,7 +202,8 @@ struct InvariantChecker: Equatable, Sendable {
         [
           .init(preparedReplica, agreement.digest),
           .init(
-            memberHistory.members(of: laterView.view).primary(of: laterView.view), reproposedDigest),
+            membershipHistory.members(of: laterView.view).primary(of: laterView.view),
+            reproposedDigest),
         ]),
       &violations)
   }

@@ -90,7 +90,8 @@ struct KeyLinearizabilityChecker: Equatable, Sendable {
     events.append(
       .invocation(
         LinearizationSearch.Call(
-          position: endPosition, name: name, operation: operation, predecessor: lastAcceptedCall,
+          position: endPosition, name: name, operation: operation,
+          previousCompletedCall: lastAcceptedCall,
           isPending: isPending)))
   }
 
@@ -104,7 +105,7 @@ struct KeyLinearizabilityChecker: Equatable, Sendable {
     guard let position = pendingInvocationPositions.removeValue(forKey: name),
       case .invocation(var call) = events[position - firstEventPosition]
     else { return nil }
-    let shouldBlameNewResult: Bool = lastAcceptancePosition < searchState.position && result != nil
+    let isOnlyUncheckedResult: Bool = lastAcceptancePosition < searchState.position && result != nil
     call.isPending = false
     if let result {
       (call.result, call.completionPosition) = (result, endPosition)
@@ -121,7 +122,7 @@ struct KeyLinearizabilityChecker: Equatable, Sendable {
     guard let nonLinearizableCall = search() else { return nil }
     endSearch(as: .violated)
     // If the history was linearizable until this result arrived, this call caused the violation.
-    return shouldBlameNewResult ? call : nonLinearizableCall
+    return isOnlyUncheckedResult ? call : nonLinearizableCall
   }
 
   /// Advances the search as far as the limits allow; returns a call whose result no linearization

@@ -18,9 +18,11 @@ struct LinearizabilityChecker: Equatable, Sendable {
   /// if that feature is off.
   ///
   /// Operations on this key are not checked.
-  private let agreedTimeKey: String?
+  private let clockKey: String?
 
-  init(_ settings: Settings) { agreedTimeKey = settings.clockBound == nil ? nil : Replica.timeKey }
+  init(_ settings: Settings) {
+    clockKey = settings.maxClockDifference == nil ? nil : Replica.timeKey
+  }
 
   var uncheckedResults: LinearizabilityBacklog {
     LinearizabilityBacklog(
@@ -59,13 +61,13 @@ struct LinearizabilityChecker: Equatable, Sendable {
   /// The `result` argument is nil if the client has become faulty.
   mutating func recordResult(_ result: String?, for name: RequestName) -> Violation? {
     guard let index = historyIndexByPendingRequest.removeValue(forKey: name),
-      let unexplainedCall = histories[index].recordResult(result, for: name)
+      let nonLinearizableCall = histories[index].recordResult(result, for: name)
     else { return nil }
     return Violation(
       unexplained: Violation.Call(
-        request: unexplainedCall.name, operation: unexplainedCall.operation,
-        result: unexplainedCall.result ?? ""),
-      after: unexplainedCall.predecessor)
+        request: nonLinearizableCall.name, operation: nonLinearizableCall.operation,
+        result: nonLinearizableCall.result ?? ""),
+      after: nonLinearizableCall.previousCompletedCall)
   }
 
   /// Returns the index of the history for the operation's key, creating the history if needed.
@@ -75,7 +77,7 @@ struct LinearizabilityChecker: Equatable, Sendable {
   private mutating func indexOfHistory(of operation: Operation) -> Int? {
     if case .members = operation { return nil }
     let key: String = operation.key
-    guard key != agreedTimeKey else { return nil }
+    guard key != clockKey else { return nil }
     if let index = historyIndexByKey[key] { return index }
     historyIndexByKey[key] = histories.count
     histories.append(KeyLinearizabilityChecker(key: key))

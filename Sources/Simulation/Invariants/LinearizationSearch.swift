@@ -13,7 +13,7 @@ struct LinearizationSearch: Equatable, Sendable {
     let name: RequestName
     let operation: Operation
     /// The last call on the same key that completed before this call was sent.
-    let predecessor: Violation.Call?
+    let previousCompletedCall: Violation.Call?
     /// Whether the client is still waiting for the call's result.
     var isPending: Bool
     /// The result that the client accepted, or nil if it is unknown.

@@ -74,7 +74,7 @@ struct SequenceTable<Record: SequenceRecord>: Sendable {
     {
       return Position(index: index, isOutlier: true)
     }
-    if n - highestSequence > Self.maxGap {
+    if n - highestSequence > Self.maxSequenceGap {
       let index = outliers.firstIndex { $0.n > n } ?? outliers.count
       outliers.insert(Outlier(n: n), at: index)
       return Position(index: index, isOutlier: true)
@@ -94,7 +94,7 @@ struct SequenceTable<Record: SequenceRecord>: Sendable {
   ///
   /// It equals the largest allowed distance between the watermarks. A record further ahead is
   /// stored in `outliers`.
-  private static var maxGap: Int { 4_000 }
+  private static var maxSequenceGap: Int { 4_000 }
 
   subscript(position: Position) -> Record {
     // `_read` avoids copying the record, and so avoids reference counting on the record's arrays.

@@ -87,26 +87,27 @@ struct ServiceInvariantChecker: Equatable, Sendable {
   ) -> [Violation] {
     let replicaBit = UInt16(1) << UInt16(replica.index)
     guard let position = executionRecords.position(of: n.number) else { return [] }
-    let conflictingReports = executionRecords[position].addExecution(digest, by: replicaBit)
-    guard faultyMask & replicaBit == 0, !conflictingReports.isEmpty || hasUncommittedAcceptedResults
+    let conflictingExecutions = executionRecords[position].addExecution(digest, by: replicaBit)
+    guard faultyMask & replicaBit == 0,
+      !conflictingExecutions.isEmpty || hasUncommittedAcceptedResults
     else { return [] }
     var newViolations: [Violation] = []
-    for conflictingReport in conflictingReports {
-      if let witness = replicas(conflictingReport.replicaMask & ~faultyMask).first {
+    for conflictingExecution in conflictingExecutions {
+      if let disagreeingReplica = replicas(conflictingExecution.replicaMask & ~faultyMask).first {
         report(
           Violation(
             .agreement, n, View(0),
-            [.init(replica, digest), .init(witness, conflictingReport.digest)]),
+            [.init(replica, digest), .init(disagreeingReplica, conflictingExecution.digest)]),
           &newViolations)
       }
     }
-    reportReplacedResults(&newViolations)
+    reportLostTentativeResults(&newViolations)
     return newViolations
   }
 
   /// Whether a client has accepted a result that has not committed yet.
   private var hasUncommittedAcceptedResults: Bool {
-    @inline(__always) get { uncommittedResults?.acceptedEntries.isEmpty == false }
+    @inline(__always) get { uncommittedResults?.requestsAwaitingCommit.isEmpty == false }
   }
 
   /// Records a correct replica's checkpoint, and checks that it equals those of the other correct
@@ -117,15 +118,15 @@ struct ServiceInvariantChecker: Equatable, Sendable {
     guard !isFaulty(replica), let position = executionRecords.position(of: n.number) else {
       return []
     }
-    let conflictingReports = executionRecords[position].addCheckpoint(
+    let conflictingCheckpoints = executionRecords[position].addCheckpoint(
       digest, by: UInt16(1) << UInt16(replica.index))
     var newViolations: [Violation] = []
-    for conflictingReport in conflictingReports {
-      if let witness = replicas(conflictingReport.replicaMask & ~faultyMask).first {
+    for conflictingCheckpoint in conflictingCheckpoints {
+      if let disagreeingReplica = replicas(conflictingCheckpoint.replicaMask & ~faultyMask).first {
         report(
           Violation(
             .checkpointsEqual, n, View(0),
-            [.init(witness, conflictingReport.digest), .init(replica, digest)]),
+            [.init(disagreeingReplica, conflictingCheckpoint.digest), .init(replica, digest)]),
           &newViolations)
       }
     }
@@ -176,21 +177,23 @@ extension ServiceInvariantChecker {
     _ n: SequenceNumber, _ index: Int, _ request: Request, _ result: String, _ replica: ReplicaID
   ) -> [Violation] {
     let replicaBit = UInt16(1) << UInt16(replica.index)
-    let isCorrect = faultyMask & replicaBit == 0
+    let isReplicaCorrect = faultyMask & replicaBit == 0
     let clientIndex = request.client.index
     var newViolations: [Violation] = []
     guard clientIndex < requestLogs.count else {
-      if isCorrect { report(forgedRequestViolation(n, request, replica, result), &newViolations) }
+      if isReplicaCorrect {
+        report(forgedRequestViolation(n, request, replica, result), &newViolations)
+      }
       return newViolations
     }
-    if isCorrect, hasUncommittedAcceptedResults {
+    if isReplicaCorrect, hasUncommittedAcceptedResults {
       checkAcceptedResult(
         of: request, against: .init(replica, request.digest, result: result, at: n), &newViolations)
     }
     guard
       let position = requestLogs[clientIndex].recordExecution(
         request, n, index, result, replicaBit),
-      isCorrect
+      isReplicaCorrect
     else {
       return newViolations
     }
@@ -242,7 +245,7 @@ extension ServiceInvariantChecker {
       .init(replica, entry.request.digest, result: entry.result, at: entry.sequence)
     }
     // A replica must not execute the same request twice (§4.1).
-    if earlierEntry.replicaMask & replicaBit != 0,
+    if earlierEntry.executedByMask & replicaBit != 0,
       earlierEntry.sequence != currentEntry.sequence
         || earlierEntry.indexInBatch != currentEntry.indexInBatch
     {
@@ -255,7 +258,7 @@ extension ServiceInvariantChecker {
     // Replicas are deterministic and start in the same state, so the same order must give the same
     // results (§4).
     if earlierEntry.result != currentEntry.result,
-      let disagreeingReplica = replicas(earlierEntry.replicaMask & ~faultyMask).first
+      let disagreeingReplica = replicas(earlierEntry.executedByMask & ~faultyMask).first
     {
       report(
         Violation(
@@ -283,29 +286,33 @@ extension ServiceInvariantChecker {
     let clientIndex = client.index
     let entry: UncommittedResults.Entry? = uncommittedResults?.remove(
       RequestName(client, timestamp))
-    guard !isFaulty(client), timestamp > requestLogs[clientIndex].discardedUpTo else { return [] }
-    var conflictingWitnesses: [Violation.Witness] = []
+    guard !isFaulty(client), timestamp > requestLogs[clientIndex].highestDiscardedTimestamp else {
+      return []
+    }
+    var conflictingExecutions: [Violation.Witness] = []
     for index in requestLogs[clientIndex].positions(of: timestamp) {
       let entry = requestLogs[clientIndex].entries[index]
-      let correctReplicaMask = entry.replicaMask & ~faultyMask
+      let correctReplicaMask = entry.executedByMask & ~faultyMask
       if correctReplicaMask == 0 { continue }
       if entry.result == result { return [] }
       guard let replica = replicas(correctReplicaMask).first else { continue }
-      conflictingWitnesses.append(
+      conflictingExecutions.append(
         .init(replica, entry.request.digest, result: entry.result, at: entry.sequence))
     }
     if let entry {
       guard
-        let witnesses = contradictingExecutions(of: result, entry, committed: conflictingWitnesses)
+        let allConflictingExecutions = contradictingExecutions(
+          of: result, entry, committed: conflictingExecutions)
       else {
         return []
       }
-      conflictingWitnesses = witnesses
+      conflictingExecutions = allConflictingExecutions
     }
     var newViolations: [Violation] = []
     report(
       Violation(
-        .clientAgrees, conflictingWitnesses.first?.sequence ?? .zero, View(0), conflictingWitnesses,
+        .clientAgrees, conflictingExecutions.first?.sequence ?? .zero, View(0),
+        conflictingExecutions,
         request: RequestName(client, timestamp), accepted: result), &newViolations)
     return newViolations
   }

@@ -9,14 +9,14 @@ struct UncommittedResults: Equatable, Sendable {
   /// The read results and tentative results that replicas have computed for one request.
   struct Entry: Equatable, Sendable {
     let name: RequestName
-    var reads: [Violation.Witness] = []
-    var executions: [Violation.Witness] = []
+    var readOnlyResults: [Violation.Witness] = []
+    var tentativeResults: [Violation.Witness] = []
   }
 
   /// The requests that each client is waiting for.
   private var pendingRequests: [[Entry]]
   /// The uncommitted requests whose clients have already accepted a tentative result.
-  var acceptedEntries: [Entry] = []
+  var requestsAwaitingCommit: [Entry] = []
 
   init(clients: Int) { pendingRequests = Array(repeating: [], count: clients) }
 
@@ -34,10 +34,10 @@ struct UncommittedResults: Equatable, Sendable {
         $0.name.timestamp == request.timestamp
       })
     else { return }
-    let witnessesKeyPath: WritableKeyPath<Entry, [Violation.Witness]> =
-      witness.isTentative ? \.executions : \.reads
-    if !pendingRequests[clientIndex][index][keyPath: witnessesKeyPath].contains(witness) {
-      pendingRequests[clientIndex][index][keyPath: witnessesKeyPath].append(witness)
+    let resultsKeyPath: WritableKeyPath<Entry, [Violation.Witness]> =
+      witness.isTentative ? \.tentativeResults : \.readOnlyResults
+    if !pendingRequests[clientIndex][index][keyPath: resultsKeyPath].contains(witness) {
+      pendingRequests[clientIndex][index][keyPath: resultsKeyPath].append(witness)
     }
   }
 
@@ -77,15 +77,21 @@ extension ServiceInvariantChecker {
   mutating func contradictingExecutions(
     of result: String, _ entry: UncommittedResults.Entry, committed: [Violation.Witness]
   ) -> [Violation.Witness]? {
-    let reads: [Violation.Witness] = entry.reads.filter { !isFaulty($0.replica) }
-    if reads.contains(where: { $0.result == result }) { return nil }
+    let readOnlyResults: [Violation.Witness] = entry.readOnlyResults.filter {
+      !isFaulty($0.replica)
+    }
+    if readOnlyResults.contains(where: { $0.result == result }) { return nil }
     guard committed.isEmpty else { return committed }
-    let executions: [Violation.Witness] = entry.executions.filter { !isFaulty($0.replica) }
-    let matchingExecutions: [Violation.Witness] = executions.filter { $0.result == result }
-    guard !matchingExecutions.isEmpty else { return Array((executions + reads).prefix(1)) }
-    guard !areReplacedByCommits(matchingExecutions) else { return matchingExecutions }
-    uncommittedResults?.acceptedEntries.append(
-      UncommittedResults.Entry(name: entry.name, executions: matchingExecutions))
+    let tentativeResults: [Violation.Witness] = entry.tentativeResults.filter {
+      !isFaulty($0.replica)
+    }
+    let matchingResults: [Violation.Witness] = tentativeResults.filter { $0.result == result }
+    guard !matchingResults.isEmpty else {
+      return Array((tentativeResults + readOnlyResults).prefix(1))
+    }
+    guard !areSequenceNumbersCommitted(of: matchingResults) else { return matchingResults }
+    uncommittedResults?.requestsAwaitingCommit.append(
+      UncommittedResults.Entry(name: entry.name, tentativeResults: matchingResults))
     return nil
   }
 
@@ -95,20 +101,21 @@ extension ServiceInvariantChecker {
     _ newViolations: inout [Violation]
   ) {
     let name: RequestName = RequestName(request)
-    guard let index = uncommittedResults?.acceptedEntries.firstIndex(where: { $0.name == name }),
-      let entry = uncommittedResults?.acceptedEntries.remove(at: index),
-      entry.executions[0].result != committedExecution.result
+    guard
+      let index = uncommittedResults?.requestsAwaitingCommit.firstIndex(where: { $0.name == name }),
+      let entry = uncommittedResults?.requestsAwaitingCommit.remove(at: index),
+      entry.tentativeResults[0].result != committedExecution.result
     else { return }
     reportWrongAcceptedResult(entry, against: [committedExecution], &newViolations)
   }
 
   /// Reports a violation if a correct client accepted a tentative result, and other batches then
   /// committed in place of its request.
-  mutating func reportReplacedResults(_ newViolations: inout [Violation]) {
-    for entry in uncommittedResults?.acceptedEntries ?? []
-    where areReplacedByCommits(entry.executions) {
-      uncommittedResults?.acceptedEntries.removeAll { $0.name == entry.name }
-      reportWrongAcceptedResult(entry, against: entry.executions, &newViolations)
+  mutating func reportLostTentativeResults(_ newViolations: inout [Violation]) {
+    for entry in uncommittedResults?.requestsAwaitingCommit ?? []
+    where areSequenceNumbersCommitted(of: entry.tentativeResults) {
+      uncommittedResults?.requestsAwaitingCommit.removeAll { $0.name == entry.name }
+      reportWrongAcceptedResult(entry, against: entry.tentativeResults, &newViolations)
     }
   }
 
@@ -119,7 +126,7 @@ extension ServiceInvariantChecker {
   ///
   /// This does not check which requests the batches contain, so call it only for a request that has
   /// not committed.
-  private func areReplacedByCommits(_ executions: [Violation.Witness]) -> Bool {
+  private func areSequenceNumbersCommitted(of executions: [Violation.Witness]) -> Bool {
     executions.compactMap(\.sequence).allSatisfy { n in
       n.number <= executionRecords.discardedUpTo
         || executionRecords.record(of: n.number)?.executions.contains {
@@ -137,6 +144,6 @@ extension ServiceInvariantChecker {
     report(
       Violation(
         .clientAgrees, witnesses[0].sequence ?? .zero, View(0), witnesses, request: entry.name,
-        accepted: entry.executions[0].result), &newViolations)
+        accepted: entry.tentativeResults[0].result), &newViolations)
   }
 }

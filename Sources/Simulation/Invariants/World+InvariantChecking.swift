@@ -7,15 +7,15 @@ extension World {
   mutating func handleObservation(
     _ observation: PBFT.Observation, of owner: Principal, _ traceEvents: inout [TraceEvent]
   ) {
-    updateRunRecord(observation, of: owner)
+    recordEventFacts(observation, of: owner)
     emit(.observed(owner, observation), &traceEvents)
     // The second copy of a replica (its twin) shares the original's ID, so its events are not
     // passed to the invariant checker.
     guard recordingOptions.contains(.invariants), !isApplyingTwinEffects else { return }
     switch owner {
     case .replica(let replica):
-      checkServiceInvariants(observation, of: replica, &traceEvents)
-      if !usesOtherProtocol {
+      checkCommonInvariants(observation, of: replica, &traceEvents)
+      if !usesNonPBFTProtocol {
         checkInvariants(observation, of: replica, &traceEvents)
       } else if settings.protocol.toleratesOnlyCrashes {
         checkCrashTolerantInvariants(observation, of: replica, &traceEvents)
@@ -27,7 +27,7 @@ extension World {
   /// Stores facts about an event, such as the result that a client accepted, so that the `run
   /// until` and `expect` commands can test them later.
   @inline(__always)
-  private mutating func updateRunRecord(_ observation: PBFT.Observation, of owner: Principal) {
+  private mutating func recordEventFacts(_ observation: PBFT.Observation, of owner: Principal) {
     switch observation {
     // The `where` clause applies only to the `.held` pattern.
     case .judgedLater(_, let ruleResult),
@@ -107,7 +107,7 @@ extension World {
   /// Passes the request in a faulty client's message to the linearizability checker.
   ///
   /// The client may have altered the request since creating it.
-  mutating func recordForLinearizability(ofFaultyClient message: Message) {
+  mutating func recordFaultyClientRequest(in message: Message) {
     guard recordingOptions.contains(.invariants) else { return }
     switch message {
     case .request(let request):
@@ -119,7 +119,7 @@ extension World {
 
   /// Checks the invariants that hold in every protocol.
   @inline(__always)
-  private mutating func checkServiceInvariants(
+  private mutating func checkCommonInvariants(
     _ observation: PBFT.Observation, of replica: ReplicaID, _ traceEvents: inout [TraceEvent]
   ) {
     switch observation {
@@ -216,9 +216,9 @@ extension World {
       case .client(let client): clients[client.index].view
       }
     for violation in violations {
-      let violationWithView: Violation = invariantChecker.serviceChecker.assignView(
+      let reportedViolation: Violation = invariantChecker.serviceChecker.assignView(
         to: violation, detectedIn: view)
-      emit(.violation(violationWithView), &traceEvents)
+      emit(.violation(reportedViolation), &traceEvents)
     }
   }
 

@@ -59,7 +59,7 @@ enum LinkEffect: Hashable, Sendable {
   ///
   /// It is in microseconds for delay and jitter, and in percent for loss and duplication. It is
   /// always 1 for `hold` and `cut`.
-  var amount: Int {
+  var magnitude: Int {
     switch self {
     case .delay(let duration), .jitter(let duration): duration.microseconds
     case .lose(let percent), .duplicate(let percent): percent
@@ -110,7 +110,7 @@ package struct Links: Hashable, Sendable {
   /// value.
   var endpointCount: Int { replicaCount + clientCount }
   /// The number of endpoints, including one reserved for a second copy of each replica.
-  private var endpointCountWithTwins: Int { endpointCount + replicaCount }
+  private var endpointCapacity: Int { endpointCount + replicaCount }
 
   @inline(__always)
   func index(of principal: Principal) -> Int {
@@ -123,13 +123,13 @@ package struct Links: Hashable, Sendable {
   private func linkIndex(of link: Link) -> Int {
     let senderIndex = index(of: link.from) + (link.fromTwin ? endpointCount : 0)
     let recipientIndex = index(of: link.to) + (link.toTwin ? endpointCount : 0)
-    return senderIndex * endpointCountWithTwins + recipientIndex
+    return senderIndex * endpointCapacity + recipientIndex
   }
 
   /// Returns the link with this index, or nil if both its ends are the same replica or client.
   func link(at linkIndex: Int) -> Link? {
-    let (from, fromTwin) = endpoint(linkIndex / endpointCountWithTwins)
-    let (to, toTwin) = endpoint(linkIndex % endpointCountWithTwins)
+    let (from, fromTwin) = endpoint(linkIndex / endpointCapacity)
+    let (to, toTwin) = endpoint(linkIndex % endpointCapacity)
     return from == to ? nil : Link(from, to, fromTwin: fromTwin, toTwin: toTwin)
   }
 
@@ -202,7 +202,7 @@ package struct Links: Hashable, Sendable {
       fault.effect.kindID == effect.kindID && fault.filter.overlaps(only)
         && affectedLinks.indices.contains { affectedLinks[$0] && fault.affectedLinks[$0] }
     }
-    if effect.amount > 0 || overridesAnotherFault {
+    if effect.magnitude > 0 || overridesAnotherFault {
       faults.append(
         LinkFault(command: command, effect: effect, filter: only, affectedLinks: affectedLinks))
     }
@@ -223,7 +223,7 @@ package struct Links: Hashable, Sendable {
   }
 
   /// Resets the links of a replica's second copy (its twin) to match those of the original.
-  mutating func resetTwinLinks(of replica: ReplicaID) {
+  mutating func resetLinksOfSecondCopy(of replica: ReplicaID) {
     for linkIndex in states.indices {
       guard let link = link(at: linkIndex) else { continue }
       let isFromSecondCopy = link.fromTwin && link.from == .replica(replica)
@@ -252,15 +252,15 @@ package struct Links: Hashable, Sendable {
   }
 
   /// The states of all links that do not involve a twin (the second copy of a replica).
-  var nonTwinLinkStates: [LinkState] {
+  var statesExcludingSecondCopies: [LinkState] {
     (0..<endpointCount).flatMap {
-      states[($0 * endpointCountWithTwins)..<($0 * endpointCountWithTwins + endpointCount)]
+      states[($0 * endpointCapacity)..<($0 * endpointCapacity + endpointCount)]
     }
   }
 
   /// The links of replicas' second copies whose entry in `states` differs from that of the original
   /// replica's link.
-  var differingTwinLinkStates: [(linkIndex: Int, state: LinkState)] {
+  var secondCopyLinkOverrides: [(linkIndex: Int, state: LinkState)] {
     states.indices.compactMap { linkIndex in
       guard let link = link(at: linkIndex), link.fromTwin || link.toTwin else { return nil }
       let originalIndex = self.linkIndex(of: Link(link.from, link.to))

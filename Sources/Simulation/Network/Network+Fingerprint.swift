@@ -41,24 +41,24 @@ extension LinkState: Fingerprintable {
 
 extension Links: Fingerprintable {
   package func combine(into fingerprint: inout Fingerprint) {
-    let linkStates = hasFaults ? nonTwinLinkStates : []
-    let isFaulty = linkStates.contains(where: \.isFaulty)
-    fingerprint.combine(replicaCount, clientCount, isFaulty)
+    let linkStates = hasFaults ? statesExcludingSecondCopies : []
+    let hasFaultyLink = linkStates.contains(where: \.isFaulty)
+    fingerprint.combine(replicaCount, clientCount, hasFaultyLink)
     // Fault-free links are all identical, so their states need not be hashed.
-    if isFaulty { fingerprint.combine(linkStates) }
+    if hasFaultyLink { fingerprint.combine(linkStates) }
     guard hasFaults else { return }
-    for (linkIndex, state) in differingTwinLinkStates { fingerprint.combine(linkIndex, state) }
+    for (linkIndex, state) in secondCopyLinkOverrides { fingerprint.combine(linkIndex, state) }
     for fault in faults where fault.filter != .everything {
       fingerprint.combine(
-        fault.effect.kindID, fault.effect.amount, fault.filter, fault.affectedLinks)
+        fault.effect.kindID, fault.effect.magnitude, fault.filter, fault.affectedLinks)
     }
   }
 }
 
 extension RandomStreams: Fingerprintable {
   func combine(into fingerprint: inout Fingerprint) {
-    fingerprint.combine(latency, loss, timers)
-    for (index, stream) in [jitter, duplication, prepareDelays, clockSkew].enumerated()
+    fingerprint.combine(latency, loss, timerJitter)
+    for (index, stream) in [jitter, duplication, prepareMessageDelays, clockSkew].enumerated()
     where stream.hasBeenUsed {
       fingerprint.combine(index, stream.source)
     }

@@ -78,14 +78,14 @@ extension World {
         }
       }
     }
-    if hasTwins, !settings.usesLegacy(.byzantineTwinMissingUpdates) {
-      notifyReconnectedSecondCopies(since: oldLinks, &traceEvents)
+    if hasTwins, !settings.emulates(.notUpdatingSecondInstance) {
+      notifyReconnectedTwins(since: oldLinks, &traceEvents)
     }
   }
 
   /// Sends a `reconnected` event to each twin (second copy of a replica) whose own link to a peer
   /// has come back up.
-  private mutating func notifyReconnectedSecondCopies(
+  private mutating func notifyReconnectedTwins(
     since oldLinks: Links, _ traceEvents: inout [TraceEvent]
   ) {
     for replica in machines where hasTwin(replica) {
@@ -98,7 +98,7 @@ extension World {
         guard bothDirections.contains(where: { oldLinks.isDown($0) && !links.isDown($0) }) else {
           continue
         }
-        stepTwin(
+        handleTwinEvent(
           .reconnected(peer, isWhole: !bothDirections.contains { links.isDown($0) }), at: replica,
           &traceEvents
         )
@@ -128,12 +128,12 @@ extension World {
   ) {
     var replicaSettings = settings
     replicaSettings.viewChangeTimeout = duration
-    if usesOtherProtocol {
+    if usesNonPBFTProtocol {
       nodes[replica.index].node.use(replicaSettings, into: &pendingEffects)
       // A crashed replica must not start a timer. It uses the new timeout after it restarts.
       if isCrashed(replica) { pendingEffects.removeAll() }
       applyEffects(of: .replica(replica), &traceEvents)
-      return updateTwin(of: replica, to: replicaSettings, &traceEvents)
+      return updateTwinSettings(of: replica, to: replicaSettings, &traceEvents)
     }
     replicas[replica.index].use(replicaSettings)
     twins[replica.index]?.replica?.use(replicaSettings)

@@ -11,8 +11,8 @@ extension World {
   ) {
     guard case .replica(let sender) = from, byzantineMask == 0, !hasTwins, !links.hasAdministrator
     else {
-      for recipient in broadcastRecipients(to: message, of: from) where .replica(recipient) != from
-      {
+      for recipient in broadcastRecipients(of: message, from: from)
+      where .replica(recipient) != from {
         send(message, from: from, to: .replica(recipient), isBroadcast: true, &traceEvents)
       }
       return
@@ -20,7 +20,7 @@ extension World {
     // Fast path: the membership is fixed, and no replica is Byzantine or runs as two copies.
     // Messages can go straight onto the links.
     for index in 0..<links.replicaCount where index != sender.index {
-      transmitSingleCopy(
+      transmitOnLink(
         message, from: from, to: .replica(ReplicaID(index)), after: Duration(microseconds: 0),
         toTwin: false, &traceEvents)
     }
@@ -30,7 +30,7 @@ extension World {
   /// cluster members.
   ///
   /// An EPOCH message, which concerns a membership change, also goes to non-members.
-  private func broadcastRecipients(to message: Message, of from: Principal) -> [ReplicaID] {
+  private func broadcastRecipients(of message: Message, from: Principal) -> [ReplicaID] {
     if !canChangeMembers || message.kind == .epoch { return machines }
     return switch from {
     case .replica(let replica): currentInstance(of: replica).settings.members.replicas
@@ -70,35 +70,36 @@ extension World {
   ) {
     guard participantExists(to) else { return }
     if case .client(let client) = from, isFaulty(client) {
-      recordForLinearizability(ofFaultyClient: message)
+      recordFaultyClientRequest(in: message)
     }
     if hasTwins {
-      for toTwin in reachableInstances(of: to, from: from) {
-        transmitSingleCopy(message, from: from, to: to, after: delay, toTwin: toTwin, &traceEvents)
+      for toTwin in twinDeliveryFlags(to: to, from: from) {
+        transmitOnLink(message, from: from, to: to, after: delay, toTwin: toTwin, &traceEvents)
       }
     } else {
-      transmitSingleCopy(message, from: from, to: to, after: delay, toTwin: false, &traceEvents)
+      transmitOnLink(message, from: from, to: to, after: delay, toTwin: false, &traceEvents)
     }
   }
 
   // Puts a message on one link: to the recipient or, if `toTwin` is true, to its second copy.
   @inline(__always)
-  private mutating func transmitSingleCopy(
+  private mutating func transmitOnLink(
     _ message: Message, from: Principal, to: Principal, after delay: Duration, toTwin: Bool,
     _ traceEvents: inout [TraceEvent]
   ) {
     lastMessageID += 1
     let id = lastMessageID
     assignRequestLabel(message)
-    let fromTwin = isFromTwin(from)
+    let isFromSecondCopy = isSecondCopySending(from)
     if recordingOptions.contains(.fullHistory) {
-      runRecord.sentMessages.add(message, on: Link(from, to, fromTwin: fromTwin, toTwin: toTwin))
+      runRecord.sentMessages.add(
+        message, on: Link(from, to, fromTwin: isFromSecondCopy, toTwin: toTwin))
     }
     let latency = sampleLatency() + delay.microseconds + extraPrepareDelay
     let due: Instant = now + Duration(microseconds: latency)
     let envelope: Envelope = Envelope(
       message: message, id: id, sent: now, due: due, from: from, to: to, isHeldByLinkFault: false,
-      toTwin: toTwin, fromTwin: fromTwin)
+      toTwin: toTwin, fromTwin: isFromSecondCopy)
     guard !links.hasFaults else { return transmit(envelope, latency, &traceEvents) }
     eventQueue.add(envelope)
     emit(.send(id: id, message, from: from, to: to, arrives: due), &traceEvents)
@@ -148,7 +149,7 @@ extension World {
   /// Whether the current sender is the second copy of a replica (its twin) rather than the
   /// original.
   @inline(__always)
-  private func isFromTwin(_ from: Principal) -> Bool {
+  private func isSecondCopySending(_ from: Principal) -> Bool {
     guard isApplyingTwinEffects, case .replica(let replica) = from else { return false }
     return twins[replica.index] != nil
   }

@@ -7,7 +7,7 @@ public import PBFT
 /// same checks of protocol-independent invariants. Commands that are specific to PBFT are rejected.
 extension World {
   /// Whether the replicas run a protocol other than PBFT; ``replicas`` is then empty.
-  public var usesOtherProtocol: Bool { !nodes.isEmpty }
+  public var usesNonPBFTProtocol: Bool { !nodes.isEmpty }
 
   /// The display name of the cluster's protocol.
   public var protocolName: String {
@@ -46,17 +46,17 @@ extension World {
 
   /// The protocol that the replicas run; nil for a custom protocol.
   public var `protocol`: ReplicationProtocol? {
-    usesOtherProtocol && !settings.protocol.toleratesOnlyCrashes ? nil : settings.protocol
+    usesNonPBFTProtocol && !settings.protocol.toleratesOnlyCrashes ? nil : settings.protocol
   }
 
   /// Returns the Viewstamped Replication replica with this ID; nil under another protocol.
   public func viewstampedReplica(_ replica: ReplicaID) -> ViewstampedReplica? {
-    node(replica) as? ViewstampedReplica
+    nonPBFTReplica(replica) as? ViewstampedReplica
   }
 
   /// Returns the Multi-Paxos replica with this ID; nil under another protocol.
   public func paxosReplica(_ replica: ReplicaID) -> PaxosReplica? {
-    node(replica) as? PaxosReplica
+    nonPBFTReplica(replica) as? PaxosReplica
   }
 
   /// Returns a replica's current view-change timeout, including back-off, or the configured timeout
@@ -77,7 +77,7 @@ extension World {
   /// The replica's output is added to `pendingEffects`.
   @inline(__always)
   mutating func step(_ event: Event, at replica: ReplicaID) {
-    if usesOtherProtocol {
+    if usesNonPBFTProtocol {
       nodes[replica.index].node.step(event, into: &pendingEffects)
     } else {
       if !clockSkews.isEmpty { updateClock(of: replica) }
@@ -87,7 +87,7 @@ extension World {
 
   /// Throws if the watch expression names an unknown replica, or a quantity that the cluster's
   /// protocol lacks.
-  package func check(_ watchExpression: WatchExpression) throws(CommandError) {
+  package func validate(_ watchExpression: WatchExpression) throws(CommandError) {
     try check(.replica(watchExpression.replica))
     try require(
       watchExpression.quantity == .low || watchExpression.quantity == .high
@@ -118,8 +118,8 @@ extension Condition {
     case .phase(let phase, _, _, _):
       !(world.protocol.map { Phase.all(in: $0).contains(phase) } ?? false)
     case .view, .changing: !world.supports(.inspection)
-    case .measure(let measure, _, _, _):
-      !world.supports(measure == .stable ? .checkpoints : .inspection)
+    case .measure(let measuredQuantity, _, _, _):
+      !world.supports(measuredQuantity == .stable ? .checkpoints : .inspection)
     case .stable: !world.supports(.checkpoints)
     case .contains, .disk, .tentative, .rolledBack: !world.supports(.certificates)
     default: false

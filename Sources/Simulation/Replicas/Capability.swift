@@ -18,7 +18,7 @@ public enum Capability: Hashable, Sendable, CaseIterable {
   case faultInjection
 
   /// Whether the given built-in protocol has this capability.
-  fileprivate func isOffered(by protocol: ReplicationProtocol) -> Bool {
+  fileprivate func isSupported(by protocol: ReplicationProtocol) -> Bool {
     switch self {
     case .certificates: `protocol`.hasCertificates
     case .checkpoints: `protocol`.hasCheckpoints
@@ -43,7 +43,7 @@ extension World {
   /// Whether the cluster's protocol has the capability; always false for a custom protocol
   /// implemented as a ``Node``.
   public func supports(_ capability: Capability) -> Bool {
-    `protocol`.map(capability.isOffered) ?? false
+    `protocol`.map(capability.isSupported) ?? false
   }
 
   /// Throws an error for the user unless the cluster's protocol has the capability.

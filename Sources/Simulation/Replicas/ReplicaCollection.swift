@@ -55,7 +55,7 @@ protocol ReplicaCollection {
   ///
   /// The nodes in the first of `groups` are connected only to the original, and those in the second
   /// only to the twin.
-  func twin(of replica: ReplicaID, groups: [[Principal]]) -> Twin
+  func makeTwin(of replica: ReplicaID, groups: [[Principal]]) -> Twin
 }
 
 extension ParticipantArray: ReplicaCollection where Member == Replica {
@@ -107,7 +107,7 @@ extension ParticipantArray: ReplicaCollection where Member == Replica {
     return nil
   }
 
-  func twin(of replica: ReplicaID, groups: [[Principal]]) -> Twin {
+  func makeTwin(of replica: ReplicaID, groups: [[Principal]]) -> Twin {
     Twin(replica: self[replica.index], peerGroups: groups)
   }
 }
@@ -138,9 +138,10 @@ extension [AnyNode]: ReplicaCollection {
     in protocol: ReplicationProtocol?
   ) -> Bool {
     if n <= lastExecuted(of: replica) { return true }
-    guard let phaseIndex = `protocol`.flatMap({ Milestone.all(in: $0).firstIndex(of: milestone) })
+    guard
+      let milestoneIndex = `protocol`.flatMap({ Milestone.all(in: $0).firstIndex(of: milestone) })
     else { return false }
-    return self[replica.index].node.logRow(at: n)?.cells[phaseIndex] == .reached
+    return self[replica.index].node.logRow(at: n)?.cells[milestoneIndex] == .reached
   }
 
   func proposals(of replica: ReplicaID, in protocol: ReplicationProtocol?) -> [Proposal] {
@@ -160,7 +161,7 @@ extension [AnyNode]: ReplicaCollection {
     return nil
   }
 
-  func twin(of replica: ReplicaID, groups: [[Principal]]) -> Twin {
+  func makeTwin(of replica: ReplicaID, groups: [[Principal]]) -> Twin {
     Twin(nonPBFTNode: self[replica.index], peerGroups: groups)
   }
 }

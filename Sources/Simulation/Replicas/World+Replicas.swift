@@ -6,7 +6,7 @@ public import PBFT
 extension World {
   /// The replicas, behind a protocol-independent interface.
   var allReplicas: any ReplicaCollection {
-    @inline(__always) get { usesOtherProtocol ? nodes : replicas }
+    @inline(__always) get { usesNonPBFTProtocol ? nodes : replicas }
   }
 
   /// Returns the protocol-independent state of a replica, which must be one of ``machines``.
@@ -46,17 +46,17 @@ extension World {
 
   /// Returns a non-PBFT replica's summary with its last `count` log rows; nil under PBFT, or if
   /// there is no such replica.
-  package func crashTolerantSummary(of replica: ReplicaID, last count: Int) -> NodeSummary? {
-    node(replica)?.truncatedSummary(ofLast: count)
+  package func nonPBFTSummary(of replica: ReplicaID, last count: Int) -> NodeSummary? {
+    nonPBFTReplica(replica)?.truncatedSummary(ofLast: count)
   }
 
   /// Returns a non-PBFT replica's log row for n; nil under PBFT, or if the log has no such entry.
   package func logRow(at n: SequenceNumber, of replica: ReplicaID) -> NodeSummary.LogRow? {
-    node(replica)?.logRow(at: n)
+    nonPBFTReplica(replica)?.logRow(at: n)
   }
 
   /// Returns a non-PBFT replica; nil under PBFT, or if there is no such replica.
-  func node(_ replica: ReplicaID) -> (any Node)? {
+  func nonPBFTReplica(_ replica: ReplicaID) -> (any Node)? {
     nodes.indices.contains(replica.index) ? nodes[replica.index].node : nil
   }
 }

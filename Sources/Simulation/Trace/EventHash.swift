@@ -16,7 +16,7 @@ struct EventHash {
   private var fingerprint: Fingerprint = Fingerprint()
 
   /// Returns the previous hash extended with the events of one step.
-  static func extending(_ previousHash: UInt64, _ events: [TraceEvent]) -> UInt64 {
+  static func extendedHash(_ previousHash: UInt64, with events: [TraceEvent]) -> UInt64 {
     var hash: EventHash = EventHash()
     hash.fingerprint.combine(previousHash)
     for index in events.indices { hash.add(events[index].kind, at: events[index].time) }
@@ -69,7 +69,7 @@ extension History {
   /// Returns the hash of all observable events from step 0 up to the given branch and step.
   package func eventHash(at moment: Moment) -> UInt64 {
     guard moment.step > 0 else { return 0 }
-    let owningBranch: Int = owner(of: moment)
+    let owningBranch: Int = indexOfBranch(storing: moment)
     return branches[owningBranch].eventHashes[moment.step - branches[owningBranch].forkStep - 1]
   }
 }

@@ -5,22 +5,22 @@ extension TraceEvent.Kind {
   /// nil if there is none to report.
   ///
   /// `kind` is the kind of message that was checked, if any.
-  public var decision: (result: RuleResult, kind: Message.Kind?)? {
+  public var ruleOutcome: (result: RuleResult, kind: Message.Kind?)? {
     switch self {
     case .receive(_, let message, _, _, let result): (result, message.kind)
     case .write(_, let record): record.ruleResult.map { ($0, nil) }
     case .timerStopped(let node, _):
       // A stopped timer must not fire (§4.4), so stopping one counts as a use of the rule that
       // ignores stale timers.
-      (.nothingNew(.timerCurrent, Self.identifyingValues(of: node)), nil)
+      (.nothingNew(.timerCurrent, Self.labelledID(of: node)), nil)
     case .observed(let node, let observation): observation.ruleOutcome(at: node)
-    case .ofTwin(let kind): kind.decision
+    case .ofTwin(let kind): kind.ruleOutcome
     default: nil
     }
   }
 
   /// Returns the node's ID, labelled as a replica or a client, for the details of a `RuleResult`.
-  fileprivate static func identifyingValues(of node: Principal) -> Values {
+  fileprivate static func labelledID(of node: Principal) -> Values {
     switch node {
     case .replica(let replica): Values(.replica, replica.index)
     case .client(let client): Values(.client, Int(client.number))
@@ -74,7 +74,7 @@ extension World {
 
   /// Adds the result of an event's protocol check, if it has one, to the coverage statistics.
   mutating func recordCoverage(_ kind: TraceEvent.Kind) {
-    guard let (result, messageKind) = kind.decision else { return }
+    guard let (result, messageKind) = kind.ruleOutcome else { return }
     // Each replica has its own counters. Clients and twins (clones of Byzantine replicas) share the
     // counters at the last index.
     var index = links.replicaCount

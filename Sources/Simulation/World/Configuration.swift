@@ -21,12 +21,12 @@ public struct Configuration: Hashable, Sendable {
   /// The maximum random delay before a backup sends its PREPAREs.
   ///
   /// The delay keeps the PREPAREs of different backups from arriving together.
-  public var voteWait = Duration(microseconds: 0)
+  public var maxPrepareDelay = Duration(microseconds: 0)
   /// The maximum random extension of a timer, as a percentage of its duration.
-  public var timerSpread = 5
+  public var timerJitterPercent = 5
   /// The maximum random offset by which a replica's clock runs ahead of simulated time.
   ///
-  /// It applies only if `settings.clockBound` is set.
+  /// It applies only if `settings.maxClockDifference` is set.
   public var skew = Duration(microseconds: 0)
 
   public init(
@@ -63,18 +63,18 @@ public struct Configuration: Hashable, Sendable {
       return "latency = \(leastLatency.textInLargestUnit) to \(mostLatency.textInLargestUnit): "
         + "expected values from 1 us to 3600 s, with the smaller one first"
     }
-    if settings.usesMACs, let period = settings.keyRefresh,
-      period.microseconds <= 4 * mostLatency.microseconds
+    if settings.usesMACs, let keyRefreshPeriod = settings.keyRefresh,
+      keyRefreshPeriod.microseconds <= 4 * mostLatency.microseconds
     {
       return
-        "key-refresh = \(period.textInLargestUnit): keys would expire while messages are in flight "
+        "key-refresh = \(keyRefreshPeriod.textInLargestUnit): keys would expire while messages are in flight "
         + "(use more than 4 times the latency of \(mostLatency.textInLargestUnit), or off)"
     }
-    if voteWait > .seconds(3_600) {
-      return "vote-wait = \(voteWait.textInLargestUnit): expected at most 3600 s"
+    if maxPrepareDelay > .seconds(3_600) {
+      return "vote-wait = \(maxPrepareDelay.textInLargestUnit): expected at most 3600 s"
     }
-    if !(0...100).contains(timerSpread) {
-      return "timer-spread = \(timerSpread)%: expected 0% to 100%"
+    if !(0...100).contains(timerJitterPercent) {
+      return "timer-spread = \(timerJitterPercent)%: expected 0% to 100%"
     }
     if skew > .seconds(3_600) {
       return "skew = \(skew.textInLargestUnit): expected at most 3600 s"

@@ -14,12 +14,12 @@ extension SplitMix64 {
 struct RandomStreams: Hashable, Sendable {
   var latency: SplitMix64
   var loss: SplitMix64
-  var timers: SplitMix64
+  var timerJitter: SplitMix64
   /// The stream for the random delays that links add.
   var jitter: TrackedRandomStream
   var duplication: TrackedRandomStream
   /// The stream for the random delays before PREPAREs are sent.
-  var prepareDelays: TrackedRandomStream
+  var prepareMessageDelays: TrackedRandomStream
   /// The stream for the clock skew of each replica.
   var clockSkew: TrackedRandomStream
 
@@ -27,10 +27,10 @@ struct RandomStreams: Hashable, Sendable {
     var source = SplitMix64(seed)
     latency = SplitMix64(source.next())
     loss = SplitMix64(source.next())
-    timers = SplitMix64(source.next())
+    timerJitter = SplitMix64(source.next())
     jitter = TrackedRandomStream(SplitMix64(source.next()))
     duplication = TrackedRandomStream(SplitMix64(source.next()))
-    prepareDelays = TrackedRandomStream(SplitMix64(source.next()))
+    prepareMessageDelays = TrackedRandomStream(SplitMix64(source.next()))
     clockSkew = TrackedRandomStream(SplitMix64(source.next()))
   }
 }

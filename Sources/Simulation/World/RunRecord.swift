@@ -27,7 +27,7 @@ struct RunRecord: Equatable, Sendable {
   var lastViewChanges: [ViewChange?]
   /// The tentative executions and rollbacks of each sequence number; filled only if the recording
   /// option `.fullHistory` is on.
-  var tentativeExecutions: SequenceTable<TentativeRecord> = SequenceTable()
+  var tentativeExecutions: SequenceTable<TentativeExecutionRecord> = SequenceTable()
 
   init(_ configuration: Configuration, observing records: World.Records) {
     let settings = configuration.settings

@@ -19,7 +19,7 @@ extension World {
   public mutating func searchKey() -> SearchKey {
     var fingerprint = Fingerprint()
     for index in replicas.indices { fingerprint.combine(replicas.participantStateHash(at: index)) }
-    if usesOtherProtocol { fingerprint.combine(nodes) }
+    if usesNonPBFTProtocol { fingerprint.combine(nodes) }
     for index in clients.indices { fingerprint.combine(clients.participantStateHash(at: index)) }
     fingerprint.combine(eventQueue.inFlightMessagesHash())
     fingerprint.combine(
@@ -42,11 +42,11 @@ extension World {
     if links.hasFaults { fingerprint.combine(links) }
     if hasTwins {
       // A twin is a second copy of a Byzantine replica that runs under the same identity.
-      for case let secondCopy? in twins {
-        let secondCopyHash =
-          secondCopy.replica?.situation ?? Fingerprint.bits { $0.combine(secondCopy.nonPBFTNode) }
+      for case let twin? in twins {
+        let twinHash =
+          twin.replica?.situation ?? Fingerprint.bits { $0.combine(twin.nonPBFTNode) }
         fingerprint.combine(
-          secondCopyHash, secondCopy.peersOfOriginalOnly, secondCopy.peersOfTwinOnly)
+          twinHash, twin.peersOfOriginalOnly, twin.peersOfTwinOnly)
       }
     }
     if byzantineMask != 0 { fingerprint.combine(activeFaults) }

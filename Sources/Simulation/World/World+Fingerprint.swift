@@ -27,14 +27,18 @@ extension World {
     // The signature scheme is left out because it does not change the content of any message.
     fingerprint.combine(configuration.settings, configuration.seed, configuration.clientCount)
     fingerprint.combine(configuration.leastLatency, configuration.mostLatency)
-    if configuration.voteWait > .seconds(0) { fingerprint.combine(configuration.voteWait) }
+    if configuration.maxPrepareDelay > .seconds(0) {
+      fingerprint.combine(configuration.maxPrepareDelay)
+    }
     if !clockSkews.isEmpty { fingerprint.combine(clockSkews) }
-    if configuration.timerSpread != 5 { fingerprint.combine(configuration.timerSpread) }
+    if configuration.timerJitterPercent != 5 {
+      fingerprint.combine(configuration.timerJitterPercent)
+    }
     fingerprint.combine(Int(recordingOptions.rawValue), settings, now)
     fingerprint.combine(replicas, twins, crashedFlags, disks)
     fingerprint.combine(clients, load?.interval, load?.nextRequestIndex)
     fingerprint.combine(links, randomStreams, eventQueue, lastMessageID, recentDeliveries)
-    if usesOtherProtocol { fingerprint.combine(nodes) }
+    if usesNonPBFTProtocol { fingerprint.combine(nodes) }
     fingerprint.combine(Int(byzantineMask), activeFaults, clientFaults)
     fingerprint.combine(
       Int(invariantChecker.serviceChecker.faultyMask),

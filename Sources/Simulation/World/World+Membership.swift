@@ -4,7 +4,7 @@ public import PBFT
 extension World {
   /// Whether the cluster runs PBFT with reconfiguration enabled.
   var canChangeMembers: Bool {
-    @inline(__always) get { settings.isReconfigurable && !usesOtherProtocol }
+    @inline(__always) get { settings.isReconfigurable && !usesNonPBFTProtocol }
   }
 
   /// The next membership, if a correct member has executed a change that has not yet taken effect;
@@ -21,7 +21,7 @@ extension World {
   /// Protocols other than PBFT always get the current settings.
   public func settings(of view: View) -> Settings {
     view.epoch == members.epoch
-      ? settings : settings(for: invariantChecker.memberHistory.members(of: view))
+      ? settings : settings(for: invariantChecker.membershipHistory.members(of: view))
   }
 
   /// Returns the settings with the cluster membership that applies at sequence number `n`.
@@ -29,7 +29,7 @@ extension World {
   /// Only the membership changes executed so far are taken into account. Protocols other than PBFT
   /// always get the current settings.
   public func settings(at n: SequenceNumber) -> Settings {
-    settings(for: invariantChecker.memberHistory.members(at: n))
+    settings(for: invariantChecker.membershipHistory.members(at: n))
   }
 
   private func settings(for members: Membership) -> Settings {
@@ -44,8 +44,8 @@ extension World {
   /// A lagging member is a correct, running replica that has not yet moved on to a later
   /// membership. Byzantine replicas of the old membership can still mislead it.
   public var unfinishedEpochs: [Membership] {
-    guard members.epoch > 0, !usesOtherProtocol else { return [] }
-    return invariantChecker.memberHistory.epochs.prefix(members.epoch).filter { membership in
+    guard members.epoch > 0, !usesNonPBFTProtocol else { return [] }
+    return invariantChecker.membershipHistory.epochs.prefix(members.epoch).filter { membership in
       membership.replicas.contains {
         !isCrashed($0) && !isFaulty($0) && replicas[$0.index].view.epoch <= membership.epoch
       }
@@ -55,7 +55,7 @@ extension World {
   /// The size of the cluster in each earlier epoch.
   public var earlierClusters: [Cluster] {
     !settings.isReconfigurable
-      ? [] : invariantChecker.memberHistory.epochs.dropLast().map(\.cluster)
+      ? [] : invariantChecker.membershipHistory.epochs.dropLast().map(\.cluster)
   }
 
   /// Whether a replica is a member, or a removed member that is still transferring its state to the
@@ -70,7 +70,7 @@ extension World {
   /// its state also counts.
   public func tookPart(_ replica: ReplicaID, atStep step: Int) -> Bool {
     guard settings.isReconfigurable else { return true }
-    let membersAtStep = invariantChecker.memberHistory.members(atStep: step)
+    let membersAtStep = invariantChecker.membershipHistory.members(atStep: step)
     return membersAtStep.epoch == members.epoch
       ? takesPart(replica) : membersAtStep.contains(replica)
   }

@@ -11,7 +11,7 @@ extension World {
   package var currentPrimary: ReplicaID? {
     guard `protocol` != nil else { return runningLeaders.count == 1 ? runningLeaders[0] : nil }
     let (requestedView, enteredView): (View, View?) = highestViews
-    if let enteredView, leads(settings.primary(of: enteredView), enteredView) {
+    if let enteredView, isRunningLeader(settings.primary(of: enteredView), of: enteredView) {
       return settings.primary(of: enteredView)
     }
     return settings.primary(of: requestedView)
@@ -23,7 +23,7 @@ extension World {
   }
 
   /// Whether a replica is running and considers itself the leader of this view.
-  package func leads(_ replica: ReplicaID, _ view: View) -> Bool {
+  package func isRunningLeader(_ replica: ReplicaID, of view: View) -> Bool {
     summary(of: replica).isLeader && !isCrashed(replica) && viewStatus(of: replica)?.view == view
   }
 }

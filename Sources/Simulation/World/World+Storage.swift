@@ -28,7 +28,7 @@ extension World {
   /// In Viewstamped Replication the replica recovers from the others, and counts as crashed until
   /// then (Viewstamped Replication Revisited, §4.3). In the other protocols it may contradict its
   /// earlier messages.
-  mutating func restartEmpty(_ replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
+  mutating func restartWithEmptyDisk(_ replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     if !settings.protocol.hasRecovery {
       invariantChecker.serviceChecker.markFaulty(replica, at: now, hasAmnesia: true)
     }
@@ -45,7 +45,7 @@ extension World {
   /// This remains true if the replica crashes again before it has recovered.
   private func mustRecover(_ replica: ReplicaID) -> Bool {
     settings.protocol.hasRecovery && !rulesOff.contains(.recoveringSilent)
-      && disks[replica.index].crashTolerant?.isEmpty == true
+      && disks[replica.index].crashTolerant?.hasLostData == true
   }
 
   /// Rebuilds a replica from its disk, and reports any state that should have been saved but was
@@ -55,14 +55,14 @@ extension World {
   /// detect later contradictions.
   private mutating func restore(_ replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     let disk = disks[replica.index]
-    if usesOtherProtocol {
+    if usesNonPBFTProtocol {
       let crashedNode: any Node = nodes[replica.index].node
       reportDurabilityViolations(
         crashedNode.asBuiltInNode?.promisesAndVotes(missingFrom: disk) ?? [], replica, &traceEvents)
       nodes[replica.index].node = type(of: crashedNode).init(
         restoring: disk, as: replica, settings: settings(of: replica),
         signer: configuration.signer(of: .replica(replica)),
-        telling: recordingOptions.requiredReports)
+        telling: recordingOptions.replicaReportingOptions)
       return
     }
     let crashedReplica = replicas[replica.index]
@@ -74,7 +74,7 @@ extension World {
     }
     replicas[replica.index] = Replica(
       restoring: disk, as: replica, settings: settings(of: replica), signer: crashedReplica.signer,
-      telling: recordingOptions.requiredReports)
+      telling: recordingOptions.replicaReportingOptions)
   }
 
   private mutating func reportDurabilityViolations(

@@ -12,14 +12,14 @@ extension World {
   ///
   /// The copy uses simulated signatures. It stops recording trace events unless `condition` needs
   /// them.
-  package func fastCopy(for condition: Condition) -> World {
+  package func copyForTrialRun(for condition: Condition) -> World {
     var copy: World = snapshot
     copy.useSignatureScheme(.ideal)
     guard !condition.needsTraceEvents else { return copy }
     copy.recordingOptions.remove(.traceEvents)
     copy.recentDeliveries = RecentDeliveries()
     for index in copy.replicas.indices {
-      copy.replicas[index].reporting = copy.recordingOptions.requiredReports
+      copy.replicas[index].reporting = copy.recordingOptions.replicaReportingOptions
     }
     return copy
   }
@@ -54,10 +54,10 @@ extension World {
 
   /// Whether an in-flight message is due to arrive soon.
   ///
-  /// "Soon" means within the maximum normal link latency plus `voteWait`, the longest that a backup
+  /// "Soon" means within the maximum normal link latency plus `maxPrepareDelay`, the longest that a backup
   /// waits before it sends a PREPARE.
   package var hasImminentMessage: Bool {
-    eventQueue.hasMessage(dueBy: now + configuration.mostLatency + configuration.voteWait)
+    eventQueue.hasMessage(dueBy: now + configuration.mostLatency + configuration.maxPrepareDelay)
   }
 }
 

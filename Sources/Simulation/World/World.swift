@@ -28,15 +28,15 @@ public struct World: Sendable {
   var byzantineMask: UInt16 = 0
   var clientFaults: [ClientFault?]
   /// The workload that submits requests automatically, or nil if there is none.
-  var load: Load?
+  var load: BackgroundWorkload?
   /// A random delay, in microseconds, for the PREPARE being broadcast; zero for other messages.
   ///
   /// It keeps the PREPAREs of different backups from arriving together, and is at most
-  /// `configuration.voteWait`.
+  /// `configuration.maxPrepareDelay`.
   var extraPrepareDelay = 0
   /// How far each replica's clock is ahead of simulated time, in milliseconds.
   ///
-  /// The array is empty unless proposals carry a clock reading (see `Settings.clockBound`).
+  /// The array is empty unless proposals carry a clock reading (see `Settings.maxClockDifference`).
   private(set) var clockSkews: [Int] = []
   /// The copy-on-write storage behind the ``runRecord`` property.
   var runRecordStorage: CopyOnWrite<RunRecord>
@@ -80,15 +80,15 @@ public struct World: Sendable {
 
     /// The kinds of event that replicas must report so that the simulation can record what these
     /// options ask for.
-    var requiredReports: ReportingOptions {
-      let writes: ReportingOptions = contains(.storage) ? .writes : []
-      if contains(.traceEvents) { return [.details, .phases, .executions, writes] }
-      return contains(.invariants) ? [.phases, .executions, writes] : writes
+    var replicaReportingOptions: ReportingOptions {
+      let diskWriteOption: ReportingOptions = contains(.storage) ? .writes : []
+      if contains(.traceEvents) { return [.details, .phases, .executions, diskWriteOption] }
+      return contains(.invariants) ? [.phases, .executions, diskWriteOption] : diskWriteOption
     }
   }
 
   /// A background workload that submits requests at a fixed interval.
-  struct Load: Hashable, Sendable {
+  struct BackgroundWorkload: Hashable, Sendable {
     let interval: Duration
     var nextRequestIndex = 0
   }
@@ -115,7 +115,7 @@ public struct World: Sendable {
       (nodeType == nil ? replicaIDs : []).map {
         Replica(
           $0, settings: settings, signer: configuration.signer(of: .replica($0)),
-          telling: recordingOptions.requiredReports)
+          telling: recordingOptions.replicaReportingOptions)
       })
     clients = ParticipantArray(
       configuration.clients.map {
@@ -136,7 +136,7 @@ public struct World: Sendable {
     // run as two instances. The extra timer is for the background workload.
     eventQueue = EventQueue(
       timers: (2 * replicaIDs.count + clients.count) * TimerName.count + 1)
-    if settings.clockBound != nil {
+    if settings.maxClockDifference != nil {
       clockSkews = replicaIDs.map { _ in
         randomStreams.clockSkew.integer(below: configuration.skew.microseconds / 1_000 + 1)
       }
@@ -147,7 +147,7 @@ public struct World: Sendable {
           node: nodeType.init(
             restoring: StableStorage(), as: $0, settings: settings,
             signer: configuration.signer(of: .replica($0)),
-            telling: recordingOptions.requiredReports))
+            telling: recordingOptions.replicaReportingOptions))
       }
     }
     if settings.idleInterval != nil { startIdleTimers() }
@@ -164,7 +164,7 @@ public struct World: Sendable {
       nodes[index].node.use(settings, into: &pendingEffects)
       applyEffects(of: .replica(ReplicaID(index)), &traceEvents)
     }
-    if usesOtherProtocol { return }
+    if usesNonPBFTProtocol { return }
     let firstPrimary = settings.primary(of: View(0))
     replicas[firstPrimary.index].use(settings, into: &pendingEffects)
     applyEffects(of: .replica(firstPrimary), &traceEvents)
@@ -279,7 +279,7 @@ public struct World: Sendable {
       nodes[index].node.use(configuration.signer(of: .replica(ReplicaID(index))))
     }
     for index in twins.indices {
-      twins[index]?.use(configuration.signer(of: .replica(ReplicaID(index))))
+      twins[index]?.setSigner(configuration.signer(of: .replica(ReplicaID(index))))
     }
     for index in clients.indices {
       clients[index].use(configuration.signer(of: .client(clients[index].id)))

@@ -23,7 +23,7 @@ extension Exercise {
   /// Returns the grade for a submission that cannot be run.
   ///
   /// The score equals that of an empty submission, and `problem` is given as the reason.
-  func gradeForInvalidSubmission(_ name: String, _ problem: Grade.Problem) -> Grade {
+  func gradeForInvalidSubmission(_ name: String, _ problem: Grade.SubmissionError) -> Grade {
     var grade: Grade = grade([], named: name)
     grade.submissionError = problem
     return grade

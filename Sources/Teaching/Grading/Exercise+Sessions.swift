@@ -12,9 +12,9 @@ extension Exercise {
   /// A matching title or task text is enough, so the session may come from another version of the
   /// exercise.
   func matchesScenario(of session: SubmittedSession) -> Bool {
-    guard let task = session.scenario.exercise?.assignment else { return false }
+    guard let sessionAssignment = session.scenario.exercise?.assignment else { return false }
     return (scenario.title != nil && session.scenario.title == scenario.title)
-      || task.text == assignment.text
+      || sessionAssignment.text == assignment.text
       || ExerciseIdentity(session.scenario) == ExerciseIdentity(scenario)
   }
 
@@ -29,7 +29,7 @@ extension Exercise {
       let text: String =
         "this is a session of another \(kind)\(titleSuffix); "
         + "hand in a session of \"\(title)\", or its commands, one on each line"
-      return gradeForInvalidSubmission(name, Grade.Problem(line: 1, text: text))
+      return gradeForInvalidSubmission(name, Grade.SubmissionError(line: 1, text: text))
     }
     let movesBeforeSave: [SubmittedSession.StudentMove] = session.studentMoves.compactMap {
       $0.trimmed(after: 0, upTo: session.savedStep)
@@ -48,19 +48,21 @@ extension Exercise {
     grade.submissionError =
       grade.hasFullMarks
       ? nil
-      : run.problem ?? session.problem.map(Grade.Problem.init)
-        ?? Self.undoneCommandProblem(in: undoneMoves, savedAt: session.savedStep)
+      : run.problem ?? session.problem.map(Grade.SubmissionError.init)
+        ?? Self.ungradedCommandProblem(in: undoneMoves, savedAt: session.savedStep)
     return grade
   }
 
   /// Returns a problem that tells the student that a command was not graded, because they rewound
   /// past it before saving.
-  private static func undoneCommandProblem(
+  private static func ungradedCommandProblem(
     in undone: [SubmittedSession.StudentMove], savedAt step: Int
-  ) -> Grade.Problem? {
+  ) -> Grade.SubmissionError? {
     for move in undone {
-      guard case .command(let command) = move.action, command.countsTowardsLimit else { continue }
-      return Grade.Problem(
+      guard case .command(let command) = move.action, command.countsTowardsCommandLimit else {
+        continue
+      }
+      return Grade.SubmissionError(
         line: move.line,
         text: "`\(command.text)` does not count, because the session was saved before it, "
           + "at step \(step)")
@@ -92,9 +94,9 @@ extension Exercise {
     -> [Submission.Line]
   {
     guard seed != history.world.configuration.seed,
-      let exerciseWithRecordedSeed = try? Exercise(scenario, seed: seed)
+      let exerciseWithSessionSeed = try? Exercise(scenario, seed: seed)
     else { return lines }
-    var run: SubmissionRun = SubmissionRun(exerciseWithRecordedSeed, isSavedSession: true)
+    var run: SubmissionRun = SubmissionRun(exerciseWithSessionSeed, isSavedSession: true)
     return lines.map { line in
       defer { run.play([line]) }
       guard run.problem == nil, case .command(let command) = line.action else { return line }

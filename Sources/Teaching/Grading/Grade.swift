@@ -9,7 +9,7 @@ package struct Grade: Hashable, Sendable {
   ///
   /// Examples are an unreadable file, an invalid or rejected command, and a command that the
   /// exercise forbids.
-  package internal(set) var submissionError: Problem?
+  package internal(set) var submissionError: SubmissionError?
   /// The number of commands that the submission used.
   package let commandCount: Int
 
@@ -21,13 +21,13 @@ package struct Grade: Hashable, Sendable {
     ///
     /// For a goal that must hold throughout the run, this is instead the step at which it was
     /// violated.
-    package let step: Int?
+    package let reachedOrViolatedStep: Int?
     /// The reasons why the goal was missed, as the `why` command prints them, with each cause
     /// indented under its effect.
     package let reasons: [String]
   }
 
-  package struct Problem: Hashable, Sendable {
+  package struct SubmissionError: Hashable, Sendable {
     package let line: Int
     package let text: String
   }

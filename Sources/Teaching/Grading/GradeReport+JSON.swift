@@ -29,7 +29,7 @@ extension GradeReport {
                       .object([
                         ("text", .string(goal.text)), ("points", .number(goal.points)),
                         ("reached", .bool(goal.isReached)),
-                        ("step", goal.step.map { .number($0) } ?? .null),
+                        ("step", goal.reachedOrViolatedStep.map { .number($0) } ?? .null),
                         ("why", .array(goal.reasons.map { .string($0) })),
                       ])
                     })
@@ -121,7 +121,7 @@ extension GradeReport {
   }
 
   /// The grades in the Common Test Report Format (ctrf.io).
-  var commonTestReport: JSON {
+  var ctrfReport: JSON {
     let goals = grades.flatMap { grade in grade.goals.map { (grade, $0) } }
     let passedCount = goals.count { $0.1.isReached }
     return .object([

@@ -35,7 +35,7 @@ package struct GradeReport: Sendable {
     case .exercism: exercismReport(for: grades[0]).text + "\n"
     case .junit: junitXML
     case .tap: tapReport
-    case .ctrf: commonTestReport.text + "\n"
+    case .ctrf: ctrfReport.text + "\n"
     case .csv: csv
     }
   }
@@ -48,7 +48,7 @@ package struct GradeReport: Sendable {
         lines.append("  line \(problem.line): \(problem.text)")
       }
       for goal in grade.goals {
-        let stepSuffix = goal.step.map { " (step \($0))" } ?? ""
+        let stepSuffix = goal.reachedOrViolatedStep.map { " (step \($0))" } ?? ""
         lines.append("  \(goal.isReached ? "+" : "-")\(goal.points) \(goal.text)\(stepSuffix)")
         lines += goal.reasons.map { "       \($0)" }
       }

@@ -25,7 +25,7 @@ package struct Submission: Sendable {
   enum Content: Sendable {
     case lines([Line])
     case session(SubmittedSession)
-    case unreadable(Grade.Problem)
+    case unreadable(Grade.SubmissionError)
   }
 
   package let name: String
@@ -55,13 +55,13 @@ package struct Submission: Sendable {
       content =
         try SubmittedSession(text, in: world.configuration).map(Content.session)
         ?? Self.commandList(text)
-    } catch { content = .unreadable(Grade.Problem(error)) }
+    } catch { content = .unreadable(Grade.SubmissionError(error)) }
   }
 
   /// Creates a submission for a file that could not be read.
   package init(_ name: String, unreadable problem: String) {
     self.name = name
-    content = .unreadable(Grade.Problem(line: 1, text: problem))
+    content = .unreadable(Grade.SubmissionError(line: 1, text: problem))
   }
 
   private static func commandList(_ text: String) -> Content {
@@ -69,7 +69,7 @@ package struct Submission: Sendable {
       let limitText: String =
         "at most \(maxCommandListBytes / 1_000) kB of commands, or a saved session"
       return .unreadable(
-        Grade.Problem(line: 1, text: "the file is too long; expected \(limitText)"))
+        Grade.SubmissionError(line: 1, text: "the file is too long; expected \(limitText)"))
     }
     return .lines(
       TextLines(text).enumerated().filter { !TextLines.isBlankOrComment($0.element) }
@@ -85,7 +85,7 @@ extension Submission.Action {
     guard case .unparsed(let text) = self else { return self }
     switch try Scenario.Statement(typed: text, in: world) {
     case .command(let command): return .command(command)
-    case .timeCommand(.forward(let count)): return .steps(count)
+    case .historyCommand(.forward(let count)): return .steps(count)
     case let statement:
       throw LanguageError(
         line: 1, column: 1, problem: "`\(statement.text)` is not allowed in a submission",
@@ -94,6 +94,6 @@ extension Submission.Action {
   }
 }
 
-extension Grade.Problem {
+extension Grade.SubmissionError {
   init(_ error: LanguageError) { self.init(line: error.line, text: error.message) }
 }

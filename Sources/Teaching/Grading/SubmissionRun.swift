@@ -9,7 +9,7 @@ struct SubmissionRun {
   private(set) var history: History
   private(set) var attempt: Attempt
   /// The problem that stopped the run; later lines are ignored.
-  private(set) var problem: Grade.Problem?
+  private(set) var problem: Grade.SubmissionError?
   /// Whether the submission is a saved session.
   private let isSavedSession: Bool
   private var stepsLeft: Int = Exercise.maxSteps
@@ -29,7 +29,7 @@ struct SubmissionRun {
       if problem != nil || (isSavedSession && attempt.isSolved && !attempt.commands.isEmpty) {
         return
       }
-      problem = play(line.action).map { Grade.Problem(line: line.number, text: $0) }
+      problem = play(line.action).map { Grade.SubmissionError(line: line.number, text: $0) }
     }
   }
 
@@ -53,20 +53,20 @@ struct SubmissionRun {
       // A session saved with another random seed may have more steps than this run, so running out
       // of events is not an error.
       return isSavedSession && history.world.nextEvent == nil ? nil : failure
-    case .command(let command) where !command.countsTowardsLimit:
+    case .command(let command) where !command.countsTowardsCommandLimit:
       return runStepByStep(ResumableOperation(command), command.text)
     case .command(let command):
       guard commandsLeft > 0 else { return Self.tooLongMessage }
       commandsLeft -= 1
       if let rejectionReason = attempt.assignment.rejectionReason(for: command)
-        ?? sequenceGapError(for: command)
+        ?? sequenceTooHighError(for: command)
       {
         return "`\(command.text)`: \(rejectionReason)"
       }
       let previousState: (History, Attempt) = (history, attempt)
       let failure: String? = runStepByStep(ResumableOperation(command), command.text)
       // If the command exceeded one of the task's limits, undo it so that it has no effect.
-      if attempt.taskViolation != nil { (history, attempt) = previousState }
+      if attempt.restrictionViolation != nil { (history, attempt) = previousState }
       return failure
     }
   }
@@ -76,7 +76,7 @@ struct SubmissionRun {
   ///
   /// A view change fills every gap below that number, which could exhaust memory. No limit is
   /// needed if the replicas enforce watermarks and the student cannot disable them.
-  private func sequenceGapError(for command: Command) -> String? {
+  private func sequenceTooHighError(for command: Command) -> String? {
     guard let forgedSequence = command.highestForgedSequence else { return nil }
     let world: World = history.world
     let areWatermarksEnforced: Bool =
@@ -109,7 +109,7 @@ struct SubmissionRun {
         let isDone: Bool = try resumableOperation.proceed(in: &history, for: &stepBudget)
         stepsLeft -= 1
         attempt.evaluateLatestStep(of: history)
-        if let violation = attempt.taskViolation { return "`\(text())`: \(violation.text)" }
+        if let violation = attempt.restrictionViolation { return "`\(text())`: \(violation.text)" }
         if isDone { return nil }
       } catch { return "`\(text())`: \(error.description)" }
     }
@@ -118,10 +118,10 @@ struct SubmissionRun {
 
   func grade(named name: String) -> Grade {
     let goals: [Grade.Goal] = attempt.assignment.goals.enumerated().map { index, goal in
-      let isReached: Bool = attempt.isReached(index)
+      let isReached: Bool = attempt.isGoalMet(at: index)
       return Grade.Goal(
         text: goal.text ?? goal.condition.text, points: goal.points, isReached: isReached,
-        step: attempt.goalDecisionSteps[index],
+        reachedOrViolatedStep: attempt.goalOutcomeSteps[index],
         reasons: isReached ? [] : failureReasons(for: goal, at: index))
     }
     return Grade(
@@ -136,7 +136,7 @@ struct SubmissionRun {
     if !reasons.isEmpty { return reasons }
     guard goal.mustHoldThroughout else { return ["the goal was not reached by step \(world.step)"] }
     return [
-      attempt.goalDecisionSteps[index].map { "the condition stopped holding at step \($0)" }
+      attempt.goalOutcomeSteps[index].map { "the condition stopped holding at step \($0)" }
         ?? "this goal counts only if another goal is reached"
     ]
   }

@@ -19,7 +19,7 @@ extension LessonOutline {
   package var markdown: String {
     var lines = ["# \((scenario.title ?? "A lesson").escapedForMarkdown)", ""]
     lines += metadataEntries.map { "- \($0.name): \($0.text.escapedForMarkdown)" }
-    for (index, stop) in stops.enumerated() {
+    for (index, stop) in lessonStops.enumerated() {
       lines += ["", "## Stop \(index + 1)", ""]
       if !stop.text.isEmpty { lines += [stop.text.escapedForMarkdown, ""] }
       lines += stop.notes.map { "> \($0.escapedForMarkdown)" }
@@ -37,7 +37,7 @@ extension LessonOutline {
       "<h1>\((scenario.title ?? "A lesson").escapedForXML)</h1>", "<ul>",
     ]
     lines += metadataEntries.map { "<li>\($0.name): \($0.text.escapedForXML)</li>" } + ["</ul>"]
-    for (index, stop) in stops.enumerated() {
+    for (index, stop) in lessonStops.enumerated() {
       lines.append("<h2>Stop \(index + 1)</h2>")
       if !stop.text.isEmpty { lines.append("<p>\(stop.text.escapedForXML)</p>") }
       lines += stop.notes.map { "<blockquote>\($0.escapedForXML)</blockquote>" }
@@ -50,9 +50,9 @@ extension LessonOutline {
   }
 
   /// Returns the bullet points for one lesson stop, such as a question's answer or a task's goals.
-  private func details(_ stop: Stop) -> [String] {
+  private func details(_ stop: LessonStop) -> [String] {
     if let question = stop.question, let solution = stop.solution {
-      return ["Answer: \(question.correctAnswerText(solution))"] + solution.reasons
+      return ["Answer: \(question.correctAnswerText(solution))"] + solution.explanationTexts
     }
     if let question = stop.question {
       return question.choices.isEmpty

@@ -10,7 +10,7 @@ extension QuestionGenerator {
 
   /// Asks how many faulty replicas a cluster tolerates: f = floor((n - 1) / 3) (§3).
   func faultToleranceQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
-    let n = randomSource.number(4...16)
+    let n = randomSource.integer(in: 4...16)
     let f = (n - 1) / 3
     var draft = QuestionDraft(
       subject: QuizSubject(clusterSize: n),
@@ -31,7 +31,7 @@ extension QuestionGenerator {
   /// Asks how many replicas two quorums share: at least f + 1, so at least one correct replica
   /// (§4).
   func quorumOverlapQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
-    let size = randomSource.element(of: Self.optimalClusterSizes)
+    let size = randomSource.randomElement(of: Self.optimalClusterSizes)
     guard let cluster = Cluster(replicaCount: size) else { return nil }
     let (f, quorum) = (cluster.faultsTolerated, cluster.quorum)
     var draft = QuestionDraft(
@@ -51,10 +51,10 @@ extension QuestionGenerator {
   /// Asks how many messages of one kind a request needs, such as (n - 1)^2 PREPAREs or n (n - 1)
   /// COMMITs (§4.2).
   func messageCountQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
-    let size = randomSource.element(of: Self.optimalClusterSizes)
+    let size = randomSource.randomElement(of: Self.optimalClusterSizes)
     guard let cluster = Cluster(replicaCount: size) else { return nil }
     let messageCounts = Cost(ofOneRequestIn: cluster)
-    let kind = randomSource.element(of: [Message.Kind.prePrepare, .prepare, .commit])
+    let kind = randomSource.randomElement(of: [Message.Kind.prePrepare, .prepare, .commit])
     let (correctCount, reason) =
       switch kind {
       case .prePrepare:
@@ -75,7 +75,7 @@ extension QuestionGenerator {
       draft.addWrongAnswer(
         "\(size * (size - 1))", "only the primary sends PRE-PREPAREs (section 4.2)")
     case .prepare:
-      draft.addWrongAnswer("\(size * (size - 1))", .primaryPrepares)
+      draft.addWrongAnswer("\(size * (size - 1))", .primarySendsPrepare)
       draft.addWrongAnswer(
         "\(size - 1)",
         "each backup sends to all other replicas, not just to the primary (section 4.2)")
@@ -116,7 +116,8 @@ extension QuestionGenerator {
   func crashOutcomeQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
     guard world.faultCount == 0, correctReplicas.count >= 3 else { return nil }
     var survivors = correctReplicas.map(\.id)
-    let crashCount = randomSource.number(1...min(cluster.faultsTolerated + 1, survivors.count - 1))
+    let crashCount = randomSource.integer(
+      in: 1...min(cluster.faultsTolerated + 1, survivors.count - 1))
     var crashed: [ReplicaID] = []
     for _ in 0..<crashCount {
       crashed.append(survivors.remove(at: randomSource.integerBelow(survivors.count)))

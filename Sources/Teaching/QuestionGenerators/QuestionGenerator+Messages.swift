@@ -11,19 +11,19 @@ extension QuestionGenerator {
   /// The answer is found by delivering the message in a copy of the simulation.
   func rejectingRuleQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
     let activeReplicas = correctReplicas.filter {
-      $0.isActive && $0.transfer == nil && $0.viewStartSequence == $0.lowWatermark
+      $0.isActive && $0.transfer == nil && $0.effectiveLowWatermark == $0.lowWatermark
     }
     guard activeReplicas.count > 2 else { return nil }
-    let recipient = randomSource.element(of: activeReplicas)
+    let recipient = randomSource.randomElement(of: activeReplicas)
     let possibleSenders = activeReplicas.filter {
       $0.id != recipient.id && $0.view == recipient.view
     }
     guard !possibleSenders.isEmpty else { return nil }
-    let sender = randomSource.element(of: possibleSenders)
-    let contents = invalidMessages(from: sender, to: recipient)
-    let content = randomSource.element(of: contents)
+    let sender = randomSource.randomElement(of: possibleSenders)
+    let candidateMessages = invalidMessages(from: sender, to: recipient)
+    let forgedContent = randomSource.randomElement(of: candidateMessages)
     var trialWorld = world
-    let forgery = Forgery(from: sender.id, to: .replica(recipient.id), content: content)
+    let forgery = Forgery(from: sender.id, to: .replica(recipient.id), content: forgedContent)
     guard (try? trialWorld.perform(.forge(forgery))) != nil,
       let traceEvents = try? trialWorld.perform(.deliver(.number(trialWorld.copiesSent)))
     else { return nil }
@@ -98,23 +98,23 @@ extension QuestionGenerator {
   /// reject.
   private func invalidMessages(from sender: Replica, to recipient: Replica) -> [Forgery.Content] {
     let aboveHighWatermark = SequenceNumber(recipient.highWatermark.number + 3)
-    var contents: [Forgery.Content] = [
+    var messages: [Forgery.Content] = [
       .prepare(recipient.view, aboveHighWatermark, .bogus),
       .commit(recipient.view, aboveHighWatermark, .bogus),
     ]
     let nextSequence = recipient.lastExecuted.next
     if sender.isPrimary {
-      contents += [
+      messages += [
         .prepare(recipient.view, nextSequence, .bogus),
         .prePrepare(recipient.view, aboveHighWatermark, .bogus),
       ]
       if world.slotSummary(of: nextSequence, at: recipient).prePrepare != nil {
-        contents.append(.prePrepare(recipient.view, nextSequence, .null))
+        messages.append(.prePrepare(recipient.view, nextSequence, .null))
       }
     } else if nextSequence <= recipient.highWatermark {
-      contents.append(.prePrepare(recipient.view, nextSequence, .null))
+      messages.append(.prePrepare(recipient.view, nextSequence, .null))
     }
-    return contents
+    return messages
   }
 
   /// Asks how many more replies a client needs to have f + 1 matching replies (§4.1).
@@ -125,7 +125,7 @@ extension QuestionGenerator {
     else { return nil }
     let clients = world.clients.filter { $0.outstandingRequest != nil }
     guard !clients.isEmpty else { return nil }
-    let client = randomSource.element(of: clients)
+    let client = randomSource.randomElement(of: clients)
     guard let request = client.outstandingRequest else { return nil }
     let receivedReplies = client.replies.filter { $0.timestamp == request.timestamp }
     let results = receivedReplies.map(\.result)
@@ -167,7 +167,7 @@ extension QuestionGenerator {
   func clientRetryQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
     let clients = world.clients.filter { $0.outstandingRequest != nil && !$0.isReading }
     guard !clients.isEmpty else { return nil }
-    let client = randomSource.element(of: clients)
+    let client = randomSource.randomElement(of: clients)
     var trialWorld = world
     guard let request = client.outstandingRequest,
       let traceEvents = try? trialWorld.perform(.fire(.client(client.id), .retry))

@@ -14,12 +14,12 @@ extension QuestionGenerator {
     else {
       return nil
     }
-    func milestone(_ candidate: Replica) -> Milestone? {
+    func latestPhase(_ candidate: Replica) -> Milestone? {
       Milestone.allCases.last { $0.isReached(slot.sequence, at: candidate) }
     }
     // Skip a tentatively executed sequence number, because both "prepared" and "executed" would be
     // valid answers.
-    guard let reachedPhase = milestone(replica), reachedPhase != .executed,
+    guard let reachedPhase = latestPhase(replica), reachedPhase != .executed,
       replica.tentativeExecution?.sequence != slot.sequence
     else { return nil }
     var draft = QuestionDraft(
@@ -29,9 +29,9 @@ extension QuestionGenerator {
       correctAnswer: reachedPhase.name,
       answerExplanations: formatter.reasons(
         .replicaPhase(replica.id, reachedPhase, slot.sequence), in: world))
-    if let other = differingReplica(than: replica, milestone) {
+    if let otherReplica = differingReplica(than: replica, latestPhase) {
       draft.addWrongAnswer(
-        other.value.name, "that is the answer for \(other.id), not for \(replica.id)")
+        otherReplica.value.name, "that is the answer for \(otherReplica.id), not for \(replica.id)")
     }
     switch reachedPhase {
     case .prePrepared:
@@ -56,7 +56,7 @@ extension QuestionGenerator {
   func missingVotesQuestion(_ kind: VoteKind, _ randomSource: inout RandomSource) -> QuestionDraft?
   {
     func tally(_ slot: SlotSummary) -> QuorumTally {
-      kind == .prepare ? slot.prepares : slot.commits
+      kind == .prepare ? slot.prepareTally : slot.commitTally
     }
     func votesNeeded(_ slot: SlotSummary) -> Int { tally(slot).need - tally(slot).have }
     /// Returns whether the replica is active, the slot's PRE-PREPARE belongs to the current view,
@@ -90,7 +90,8 @@ extension QuestionGenerator {
       if cluster.weakQuorum > voteCount {
         draft.addWrongAnswer("\(cluster.weakQuorum - voteCount)", .weakQuorumSufficesForReplicas)
       }
-      draft.addWrongAnswer("\(max(missingCount - slot.prepares.have, 0))", .preparesCountAsCommits)
+      draft.addWrongAnswer(
+        "\(max(missingCount - slot.prepareTally.have, 0))", .preparesCountAsCommits)
     }
     draft.addWrongAnswer(
       "\(requiredCount)",
@@ -119,7 +120,7 @@ extension QuestionGenerator {
       for envelope in inFlight.filter({ $0.to == .replica(replica.id) }).prefix(12) {
         var trialWorld = world
         guard let events = try? trialWorld.perform(.deliver(.number(envelope.id))),
-          !settings.usesMACs || !events.contains(where: isRejectionOfMAC)
+          !settings.usesMACs || !events.contains(where: isAuthenticationFailure)
         else { continue }
         let didExecute = trialWorld.lastExecuted(of: replica.id) > replica.lastExecuted
         if !didExecute {
@@ -130,7 +131,7 @@ extension QuestionGenerator {
       }
     }
     guard !correctChoices.isEmpty else { return nil }
-    let (envelope, replica) = randomSource.element(of: correctChoices)
+    let (envelope, replica) = randomSource.randomElement(of: correctChoices)
     // If several messages have the same description, offer only one of them as a choice.
     var distractors: [Envelope] = []
     for (other, _) in wrongChoices
@@ -161,7 +162,7 @@ extension QuestionGenerator {
   ///
   /// Offering such a message as a quiz answer would be unfair, because the question does not show
   /// MACs.
-  private func isRejectionOfMAC(_ event: TraceEvent) -> Bool {
+  private func isAuthenticationFailure(_ event: TraceEvent) -> Bool {
     guard case .receive(_, _, _, _, let result) = event.kind else { return false }
     return result.isAuthenticationFailure
   }
@@ -173,8 +174,8 @@ extension QuestionGenerator {
   /// Asks which sequence numbers a replica accepts: h < n <= H (§4.2, §4.3).
   func watermarkQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
     guard !correctReplicas.isEmpty else { return nil }
-    let replica = randomSource.element(of: correctReplicas)
-    guard replica.viewStartSequence == replica.lowWatermark else { return nil }
+    let replica = randomSource.randomElement(of: correctReplicas)
+    guard replica.effectiveLowWatermark == replica.lowWatermark else { return nil }
     func acceptedRange(_ candidate: Replica) -> String {
       "\(candidate.lowWatermark.number + 1) to \(candidate.highWatermark.number)"
     }
@@ -189,8 +190,9 @@ extension QuestionGenerator {
         "the sequence number must be above the low watermark (h = \(replica.lowWatermark.number)) and at most "
           + "the high watermark (H = \(replica.highWatermark.number)); see sections 4.2 and 4.3"
       ])
-    if let other = differingReplica(than: replica, acceptedRange) {
-      draft.addWrongAnswer(other.value, "that is the answer for \(other.id), not for \(replica.id)")
+    if let otherReplica = differingReplica(than: replica, acceptedRange) {
+      draft.addWrongAnswer(
+        otherReplica.value, "that is the answer for \(otherReplica.id), not for \(replica.id)")
     }
     draft.addWrongAnswer(
       "\(replica.lastExecuted.number + 1) to \(replica.highWatermark.number)",

@@ -17,7 +17,7 @@ extension QuestionGenerator {
       }
     }
     guard !candidates.isEmpty else { return nil }
-    let (replica, checkpoint) = randomSource.element(of: candidates)
+    let (replica, checkpoint) = randomSource.randomElement(of: candidates)
     let (checkpointCount, requiredCount) = (checkpoint.tally.have, checkpoint.tally.need)
     var draft = QuestionDraft(
       subject: QuizSubject(replica: replica.id, sequence: checkpoint.sequence),
@@ -72,7 +72,7 @@ extension QuestionGenerator {
       replica.isActive && world.slotsInUse(at: replica).contains { $0.prePrepare != nil }
     }
     guard !candidates.isEmpty else { return nil }
-    let replica = randomSource.element(of: candidates)
+    let replica = randomSource.randomElement(of: candidates)
     var worldCopy = world
     guard let viewChange = viewChangeOnTimeout(of: replica.id, in: &worldCopy) else { return nil }
     let slots = world.slotsInUse(at: replica).filter { $0.sequence > replica.lowWatermark }
@@ -145,7 +145,7 @@ extension QuestionGenerator {
       let proofs = change.prepared.map {
         "\($0.sequence.number):\(digestFormatter.name(of: $0.digest))\(hasConflictingCertificates ? " (view \($0.view.name))" : "")"
       }
-      return "\(change.replica) has checkpoint \(change.stable.sequence.number) and P = "
+      return "\(change.replica) has checkpoint \(change.stableProof.sequence.number) and P = "
         + (proofs.isEmpty ? "empty" : proofs.joined(separator: " "))
     }
     let rows = newViewSelection.rows.map { ($0.sequence, $0.digest) }
@@ -160,20 +160,20 @@ extension QuestionGenerator {
           + "the highest prepared sequence number (max-s = \(newViewSelection.maxS.number)). "
           + "One certificate is enough, and gaps get null requests (section 4.4)"
       ])
-    let rowsPreparedByWeakQuorum = newViewSelection.rows.filter { row in
-      if case .proof(_, let holders) = row.reason {
-        holders.count > cluster.faultsTolerated
+    let rowsWithMoreThanFCertificates = newViewSelection.rows.filter { row in
+      if case .proof(_, let certificateSenders) = row.reason {
+        certificateSenders.count > cluster.faultsTolerated
       } else {
         false
       }
     }
     draft.addWrongAnswer(
-      proposalsText(rowsPreparedByWeakQuorum.map { ($0.sequence, $0.digest) }),
+      proposalsText(rowsWithMoreThanFCertificates.map { ($0.sequence, $0.digest) }),
       .uncommittedIsDropped)
     draft.addWrongAnswer(
       proposalsText(rows.filter { $0.1 != Batch.null.digest }),
       "a gap would block execution forever, so it gets a null request (section 4.4)")
-    let lowestCheckpoint = viewChanges.map(\.stable.sequence).min() ?? newViewSelection.minS
+    let lowestCheckpoint = viewChanges.map(\.stableProof.sequence).min() ?? newViewSelection.minS
     var allPreparedEntries: [(SequenceNumber, Digest)] = []
     for proof in certificates.filter({ $0.sequence > lowestCheckpoint }).sorted(by: {
       $0.sequence < $1.sequence
@@ -204,7 +204,7 @@ extension QuestionGenerator {
     let newPrimary = settings.primary(of: view)
     let backups = correctReplicas.filter { $0.id != newPrimary }
     guard !backups.isEmpty else { return nil }
-    let replica = randomSource.element(of: backups)
+    let replica = randomSource.randomElement(of: backups)
     var draft = QuestionDraft(
       subject: QuizSubject(replica: replica.id, view: view),
       premise: "There are \(cluster.replicaCount) replicas.",
@@ -237,7 +237,7 @@ extension QuestionGenerator {
     let recipient = remainingReplicas.remove(at: randomSource.integerBelow(remainingReplicas.count))
     // Do not ask about the next view's primary, because it might also send the NEW-VIEW.
     guard settings.primary(of: View(view.number + 1)) != recipient else { return nil }
-    let senderCount = randomSource.number(1...min(cluster.weakQuorum, remainingReplicas.count))
+    let senderCount = randomSource.integer(in: 1...min(cluster.weakQuorum, remainingReplicas.count))
     var worldCopy = world
     var senders: [ReplicaID] = []
     for _ in 0..<senderCount {

@@ -33,7 +33,7 @@ struct QuestionGenerator {
       }
       .map { (replica, $0) }
     }
-    return candidates.isEmpty ? nil : randomSource.element(of: candidates)
+    return candidates.isEmpty ? nil : randomSource.randomElement(of: candidates)
   }
 
   func name(_ digest: Digest) -> String { formatter.name(of: digest) }
@@ -48,7 +48,7 @@ struct QuestionGenerator {
     let prePrepareText =
       slot.prePrepare.map { "\($0.replica)'s PRE-PREPARE for \(name($0.digest))" }
       ?? "no PRE-PREPARE"
-    func votes(_ votes: [SlotSummary.Vote], _ kind: String) -> String {
+    func describeVotes(_ votes: [SlotSummary.Vote], _ kind: String) -> String {
       let matchingVoters = votes.filter(slot.matches).map(\.replica)
       if matchingVoters.isEmpty { return "no matching \(kind)s" }
       let matchingVotesText: String =
@@ -58,7 +58,7 @@ struct QuestionGenerator {
     return
       "There are \(cluster.replicaCount) replicas, and \(replica.id) is in view \(replica.view.name). "
       + "For \(slot.sequence.label) it has \(prePrepareText), "
-      + "\(votes(slot.prepareVotes, "PREPARE")), and \(votes(slot.commitVotes, "COMMIT"))."
+      + "\(describeVotes(slot.prepareVotes, "PREPARE")), and \(describeVotes(slot.commitVotes, "COMMIT"))."
   }
 
   /// Finds a correct replica whose `value` differs from that of `questionReplica`.

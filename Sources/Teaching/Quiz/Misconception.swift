@@ -2,7 +2,7 @@
 ///
 /// A student who picks a wrong quiz answer because of this belief is shown its `feedback`.
 package enum Misconception: Hashable, Sendable, CaseIterable {
-  case primaryPrepares, preparedNeedsExtraPrepare, preparesCountAsCommits, preparedIsDecided,
+  case primarySendsPrepare, preparedNeedsExtraPrepare, preparesCountAsCommits, preparedIsDecided,
     conflictChangesView
   case oneViewChangeIsEnough, newViewIsVotedOn, uncommittedIsDropped, executedTwice
   case weakQuorumMakesCheckpointStable, weakQuorumSufficesForReplicas, safetyNeedsClocks,
@@ -13,7 +13,7 @@ package enum Misconception: Hashable, Sendable, CaseIterable {
   /// The feedback that corrects the misconception.
   package var feedback: String {
     switch self {
-    case .primaryPrepares:
+    case .primarySendsPrepare:
       "the primary sends no PREPARE, because its PRE-PREPARE is its vote (section 4.2)"
     case .preparedNeedsExtraPrepare:
       "2f PREPAREs are enough, because the PRE-PREPARE is the primary's vote (section 4.2)"

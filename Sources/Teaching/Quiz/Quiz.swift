@@ -56,11 +56,11 @@ package struct Quiz: Sendable {
   ///
   /// The search gives up after `retryLimit` attempts in a row find no new question. However, it
   /// always allows at least `count + 20` failed attempts in total.
-  package mutating func generateItems(
-    _ count: Int, about history: History, patience: Int = Quiz.defaultRetryLimit
+  package mutating func generateQuestions(
+    _ count: Int, about history: History, retryLimit: Int = Quiz.defaultRetryLimit
   ) -> [QuizItem] {
     var (items, missCount, consecutiveMissCount): ([QuizItem], Int, Int) = ([], 0, 0)
-    while items.count < count, missCount < count + 20 || consecutiveMissCount < patience {
+    while items.count < count, missCount < count + 20 || consecutiveMissCount < retryLimit {
       var historyAtStep = history
       historyAtStep.seek(randomSource.integerBelow(history.end + 1))
       guard let item = next(about: historyAtStep.world),

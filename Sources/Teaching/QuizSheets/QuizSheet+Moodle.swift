@@ -41,7 +41,7 @@ extension QuizSheet {
         "  <question type=\"multichoice\">",
         "    " + text("name", questionName(itemIndex, item), ""),
         "    " + text("questiontext", item.question.text),
-        "    " + text("generalfeedback", item.reason),
+        "    " + text("generalfeedback", item.answerExplanation),
         "    <defaultgrade>1</defaultgrade><single>true</single>",
         "    <shuffleanswers>true</shuffleanswers><answernumbering>abc</answernumbering>",
       ]

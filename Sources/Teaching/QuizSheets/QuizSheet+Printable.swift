@@ -16,7 +16,7 @@ extension QuizSheet {
     lines += ["## Key", ""]
     for (itemIndex, item) in items.enumerated() {
       lines.append(
-        "\(itemIndex + 1). **\(Self.letter(item.correctIndex)))** \(item.answer.escapedForMarkdown): \(item.reason.escapedForMarkdown)"
+        "\(itemIndex + 1). **\(Self.letter(item.correctIndex)))** \(item.answer.escapedForMarkdown): \(item.answerExplanation.escapedForMarkdown)"
       )
     }
     return (lines + [""]).joined(separator: "\n")
@@ -31,7 +31,7 @@ extension QuizSheet {
       hasAnswerKey
       ? ["<section class=\"key\"><h2>Key</h2><ol>"]
         + items.map {
-          "<li><b>\(Self.letter($0.correctIndex))</b> \($0.answer.escapedForXML): \($0.reason.escapedForXML)</li>"
+          "<li><b>\(Self.letter($0.correctIndex))</b> \($0.answer.escapedForXML): \($0.answerExplanation.escapedForXML)</li>"
         } + ["</ol></section>"] : []
     return
       ([

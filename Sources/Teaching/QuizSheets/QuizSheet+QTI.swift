@@ -41,7 +41,7 @@ extension QuizSheet {
     for index in item.question.choices.indices where index != item.correctIndex {
       lines.append(Self.modalFeedbackXML("feedback-\(Self.letter(index))", item.feedback(index)))
     }
-    lines += [Self.modalFeedbackXML("general", item.reason), "</assessmentItem>", ""]
+    lines += [Self.modalFeedbackXML("general", item.answerExplanation), "</assessmentItem>", ""]
     return lines.joined(separator: "\n")
   }
 

@@ -56,7 +56,9 @@ package struct QuizSheet: Sendable {
 
 extension QuizItem {
   /// Why the answer is right, in one line.
-  var reason: String { solution.reasons.joined(separator: "; ") }
+  var answerExplanation: String { solution.explanationTexts.joined(separator: "; ") }
 
-  func feedback(_ choiceIndex: Int) -> String { solution.choiceFeedback[choiceIndex] ?? reason }
+  func feedback(_ choiceIndex: Int) -> String {
+    solution.choiceFeedback[choiceIndex] ?? answerExplanation
+  }
 }

@@ -10,13 +10,13 @@ extension EventLoop {
       return model.showFileError("\(path): \(ExportFormat.unknownExtensionHelp)")
     }
     let resolvedPath: String = SessionFile.absolutePath(of: path)
-    let name: String =
+    let title: String =
       model.openFilePath.map(defaultExportTitle) ?? "A run of \(model.world.protocolName)"
     do {
       try OutputFile.requireSafeToOverwrite(resolvedPath)
       let file: OutputFile = try OutputFile(resolvedPath)
       let exporter: RunExporter = RunExporter(
-        model.history, lesson: model.lesson, name: name, options: options)
+        model.history, lesson: model.lesson, name: title, options: options)
       let result: RunExporter.Output = try exporter.export(as: format)
       file.write(result.text)
       try file.finish()

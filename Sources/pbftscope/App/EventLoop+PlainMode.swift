@@ -47,7 +47,7 @@ extension EventLoop {
           : respond(line, &output)
       else { break }
     }
-    flushJournal()
+    autosaveBeforeExit()
     try output.finish()
   }
 

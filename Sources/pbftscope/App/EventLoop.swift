@@ -30,7 +30,7 @@ struct EventLoop {
   /// The signal that asked the program to end while it was reading a file.
   private var quitReason: QuitReason?
   private var overwritableFiles: OverwritableFiles
-  private let stateFolder: StateFolder?
+  private let autosaveFolder: StateFolder?
   private var solvedExercisesFile: SolvedExercisesFile?
   /// The SVG text of the last screenshot, and the names of the files that it was saved to.
   var lastScreenshot: (svg: String, names: [String])?
@@ -46,8 +46,8 @@ struct EventLoop {
     self.journal = journal
     self.maxSteps = maxSteps
     self.overwritableFiles = overwritableFiles
-    stateFolder = journal == nil ? nil : StateFolder()
-    solvedExercisesFile = stateFolder.map { SolvedExercisesFile(in: $0) }
+    autosaveFolder = journal == nil ? nil : StateFolder()
+    solvedExercisesFile = autosaveFolder.map { SolvedExercisesFile(in: $0) }
     if let solvedExercisesFile {
       self.model.scenarioLibrary.solvedExercises = solvedExercisesFile.solvedExercises
     }
@@ -67,7 +67,7 @@ struct EventLoop {
       model.workQueue.runsWorkInSlices = true
       let reason = runUntilQuit(&console)
       // If this final autosave fails, the error is printed after the terminal has been restored.
-      flushJournal()
+      autosaveBeforeExit()
       console.close()
       reason?.terminateProcess()
     } catch {
@@ -113,7 +113,7 @@ struct EventLoop {
       for input in console.wait(milliseconds: waitMilliseconds) {
         // Ctrl-C cancels a running command; it quits the program only if no command is running.
         if case .quit(let reason) = input, reason != .interrupt || !model.isWorking {
-          if reason == .interrupt, isLateInterrupt() { continue }
+          if reason == .interrupt, ignoreInterruptIfLate() { continue }
           writeJournal()
           return reason
         }
@@ -135,7 +135,7 @@ struct EventLoop {
   ///
   /// The user probably meant to cancel that command rather than quit. A notice says that the next
   /// Ctrl-C quits.
-  private mutating func isLateInterrupt() -> Bool {
+  private mutating func ignoreInterruptIfLate() -> Bool {
     guard let longCommandEndTime, longCommandEndTime.duration(to: .now) < .seconds(1) else {
       return false
     }
@@ -152,7 +152,7 @@ struct EventLoop {
       Duration(microseconds: Int(start.duration(to: .now) / .microseconds(1)))
     }
     let deadline = Duration(microseconds: elapsedTime().microseconds + milliseconds * 1_000)
-    let effect = model.proceed(until: deadline, clock: elapsedTime)
+    let effect = model.continueWork(until: deadline, clock: elapsedTime)
     longCommandEndTime =
       !model.isWorking && elapsedTime().microseconds > progressDelayMilliseconds * 1_000
       ? .now : nil
@@ -215,9 +215,9 @@ struct EventLoop {
       model.showNotice("autosave works again, and no steps were lost")
     case nil: break
     }
-    if let stateFolder,
+    if let autosaveFolder,
       let problem = solvedExercisesFile?.save(
-        model.scenarioLibrary.solvedExercises, in: stateFolder)
+        model.scenarioLibrary.solvedExercises, in: autosaveFolder)
     {
       model.showFileError(problem)
     }
@@ -226,7 +226,7 @@ struct EventLoop {
   /// Autosaves the session for the last time, and reports any failure on stderr.
   ///
   /// The report appears once the terminal has been restored.
-  mutating func flushJournal() {
+  mutating func autosaveBeforeExit() {
     _ = journal?.record(model, isLast: true)
     if let problem = journal?.lastWriteError {
       StandardStreams.writeMessage("pbftscope: the latest steps were not autosaved: \(problem)")
@@ -276,9 +276,9 @@ struct EventLoop {
   /// Replaces the current session with a new cluster of this configuration.
   mutating func startCluster(_ configuration: Configuration) {
     do {
-      let loadedRun = try SessionFile.newCluster(configuration, maxSteps)
+      let loadedRun = try SessionFile.makeInitialRun(configuration, maxSteps)
       let autosaveNote = closeJournal()
-      switchToRun(loadedRun, from: nil)
+      startSession(loadedRun, from: nil)
       overwritableFiles = OverwritableFiles()
       model.showNotice("new cluster: \(configuration.text)\(autosaveNote)")
     } catch {
@@ -312,16 +312,16 @@ struct EventLoop {
     let sourcePath = access(resolvedPath, F_OK) == 0 ? resolvedPath : path
     do throws(FileError) {
       try SessionFile.rejectSpecialFile(resolvedPath)
-      let fileVersionBeforeLoad = OverwritableFiles([resolvedPath])
+      let overwritableFilesIfSafe = OverwritableFiles([resolvedPath])
       let loadedRun = try SessionFile.load(sourcePath, limit: maxSteps, toLine: line, by: read) {
         FileCommand.load(path, toLine: $0).text
       }
       let autosaveNote = closeJournal()
-      switchToRun(loadedRun, from: path)
+      startSession(loadedRun, from: path)
       // A later save may overwrite this file only if nothing would be lost. The file must be a
       // saved session (not a scenario) that has no comments and was replayed exactly and in full.
       overwritableFiles =
-        loadedRun.isSafeToOverwrite && line == nil ? fileVersionBeforeLoad : OverwritableFiles()
+        loadedRun.isSafeToOverwrite && line == nil ? overwritableFilesIfSafe : OverwritableFiles()
       return (autosaveNote, loadedRun.report)
     } catch {
       model.showFileError(error.message)
@@ -330,7 +330,7 @@ struct EventLoop {
   }
 
   /// Switches to a newly opened scenario or session, and restarts autosaving if it is enabled.
-  private mutating func switchToRun(_ loadedRun: SessionFile.LoadedRun, from file: String?) {
+  private mutating func startSession(_ loadedRun: SessionFile.LoadedRun, from file: String?) {
     model.open(loadedRun.history, loadedRun.lesson)
     model.openFilePath = file.map { demoPath(of: $0, among: model.scenarioLibrary.demos) }
     scenario = loadedRun.scenario

@@ -49,7 +49,8 @@ enum SessionLoadingScreen {
   ) throws(SessionProblem) -> Outcome {
     var model = model
     while !(try read(&reader, for: workSliceMilliseconds)) {
-      let loadingScreenModel = progressModel(reader, of: path, like: model, on: console.size)
+      let loadingScreenModel = makeLoadingScreenModel(
+        reader, of: path, like: model, on: console.size)
       console.present(
         draw(loadingScreenModel, console.size), theme: loadingScreenModel.preferences.theme)
       for input in console.wait(milliseconds: 0) {
@@ -57,7 +58,7 @@ enum SessionLoadingScreen {
         case .quit(let reason): return .quit(reason)
         case .key(.escape), .key(.control("c")): return .cancelled
         case .resize, .key(.control("l")): console.setNeedsFullRedraw()
-        case .background: _ = model.update(input)
+        case .backgroundColour: _ = model.update(input)
         case .key, .mouse, .paste, .tick: break
         }
       }
@@ -65,7 +66,7 @@ enum SessionLoadingScreen {
     return .finished
   }
 
-  private static func progressModel(
+  private static func makeLoadingScreenModel(
     _ reader: SessionReader, of path: String, like model: Model, on size: Size
   ) -> Model {
     var model = model

@@ -13,10 +13,10 @@ extension Bench {
     .preparedProofs, .oneVote,
   ]
 
-  func measureAttacks(_ name: String) throws {
+  func measureAttackSearch(_ name: String) throws {
     try measureDivergenceSearch("\(name)-fork")
     try measureSearchThroughput("\(name)-plans")
-    try measureDemoViolationSearch("\(name)-rules")
+    try measureSearchForKnownViolations("\(name)-rules")
   }
 
   /// Measures the time to find and minimise an attack that makes correct replicas diverge.
@@ -49,7 +49,7 @@ extension Bench {
   /// It also reports the memory growth over 100,000 further candidates.
   private func measureSearchThroughput(_ name: String) throws {
     guard isSelected(name) else { return }
-    func rate(plans: Int, jobs: Int) throws -> Double {
+    func candidatesPerSecond(plans: Int, jobs: Int) throws -> Double {
       let (search, seconds): (AttackSearch, Double) = try Self.search(
         for: .violated(nil), Configuration(), SearchLimits(maxPlans: plans), jobs: jobs)
       guard search.attack == nil else {
@@ -59,11 +59,13 @@ extension Bench {
     }
     var rates: [[Double]] = [[], []]
     for _ in 0..<5 {
-      for jobs in 1...2 { rates[jobs - 1].append(try rate(plans: 10_000, jobs: jobs)) }
+      for jobs in 1...2 {
+        rates[jobs - 1].append(try candidatesPerSecond(plans: 10_000, jobs: jobs))
+      }
     }
     let (oneJobRate, twoJobRate): (Double, Double) = (Self.median(rates[0]), Self.median(rates[1]))
     let residentBytesBefore: Int = MemoryUsage.residentBytes ?? 0
-    _ = try rate(plans: 100_000, jobs: 2)
+    _ = try candidatesPerSecond(plans: 100_000, jobs: 2)
     Self.print(
       name, oneJobRate, "plans/s",
       extraFields:
@@ -75,7 +77,7 @@ extension Bench {
   ///
   /// The search starts from the demo's configuration, without its commands. The rules in
   /// `rulesPreventingDivergence` have their own benchmark and are skipped.
-  private func measureDemoViolationSearch(_ name: String) throws {
+  private func measureSearchForKnownViolations(_ name: String) throws {
     guard isSelected(name) else { return }
     for rule in Rule.allCases where !Self.rulesPreventingDivergence.contains(rule) {
       guard let demo = BuiltInScenario(named: "rules/\(rule.name)"),

@@ -48,7 +48,9 @@ extension Bench {
   ) throws {
     let scenario = Scenario(
       configuration: Configuration(settings: settings, scheme: .ideal),
-      statements: [.command(.load(every: .milliseconds(300))), .timeCommand(.forward(steps - 1))])
+      statements: [
+        .command(.load(every: .milliseconds(300))), .historyCommand(.forward(steps - 1)),
+      ])
     let residentBytesBefore = MemoryUsage.residentBytes ?? 0
     let start = ContinuousClock.now
     var player = ScenarioPlayer(scenario, keepingPast: keepingHistory)

@@ -9,7 +9,7 @@ extension Bench {
   /// Each rate is the median of five runs, and the two kinds of run alternate.
   func measureMACs(_ name: String, _ requestCount: Int) {
     guard isSelected(name) else { return }
-    func rate(usingMACs: Bool) -> Double {
+    func deliveriesPerSecond(usingMACs: Bool) -> Double {
       var configuration: Configuration = Self.configuration(.ed25519, clients: 10)
       configuration.settings.usesMACs = usingMACs
       var world: World = World(configuration, observing: [])
@@ -19,8 +19,8 @@ extension Bench {
     }
     var (signatureRates, macRates): ([Double], [Double]) = ([], [])
     for _ in 0..<5 {
-      signatureRates.append(rate(usingMACs: false))
-      macRates.append(rate(usingMACs: true))
+      signatureRates.append(deliveriesPerSecond(usingMACs: false))
+      macRates.append(deliveriesPerSecond(usingMACs: true))
     }
     let (signatureRate, macRate): (Double, Double) = (
       Self.median(signatureRates), Self.median(macRates)

@@ -38,7 +38,7 @@ extension Bench {
       else { return reportNotMeasured(name, "no frame came") }
       // Wait for start-up work to finish.
       terminal.read(for: .seconds(1))
-      guard let idleCPUSeconds = cpuSeconds(terminal) else {
+      guard let idleCPUSeconds = measureCPUSeconds(of: terminal) else {
         return reportNotMeasured(name, "no times in /proc")
       }
       Self.print(name, idleCPUSeconds * 1_000, "ms", extraFields: "\"seconds\":5")
@@ -46,7 +46,7 @@ extension Bench {
       for (key, tabSuffix) in [("", ""), ("N", "-network"), ("D", "-diagram")] {
         terminal.type(key)
         terminal.read(for: .seconds(1))
-        guard let runningCPUSeconds = cpuSeconds(terminal) else {
+        guard let runningCPUSeconds = measureCPUSeconds(of: terminal) else {
           return reportNotMeasured(name, "no times in /proc")
         }
         Self.print(
@@ -65,7 +65,7 @@ extension Bench {
     private static let endOfFrameText = "quit"
 
     /// Waits five seconds, and returns the CPU time that the program used meanwhile, in seconds.
-    private func cpuSeconds(_ terminal: PseudoTerminal) -> Double? {
+    private func measureCPUSeconds(of terminal: PseudoTerminal) -> Double? {
       guard let cpuTimeBefore = terminal.processorTime else { return nil }
       terminal.read(for: .seconds(5))
       guard let cpuTimeAfter = terminal.processorTime else { return nil }

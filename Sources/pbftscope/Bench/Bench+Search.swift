@@ -13,7 +13,7 @@ extension Bench {
   func measureSuccessorGeneration(_ name: String) throws {
     let (deliveryName, searchKeyName) = ("\(name)-deliver", "\(name)-situation")
     guard isSelected(deliveryName) || isSelected(searchKeyName) else { return }
-    var world = try Self.typicalSearchStart()
+    var world = try Self.typicalInitialState()
     let messageIDs = world.inFlight.map(\.id)
     func run(computingKeys: Bool) throws -> Double {
       if computingKeys { _ = world.searchKey() }
@@ -43,7 +43,7 @@ extension Bench {
 
   /// Returns a typical starting state for a search, with some executed requests and twelve messages
   /// in flight.
-  private static func typicalSearchStart() throws -> World {
+  private static func typicalInitialState() throws -> World {
     var world = World(Configuration(scheme: .ideal), observing: [])
     _ = try world.perform(.load(every: .milliseconds(300)))
     while world.lastExecuted(of: ReplicaID(0)).number < 27 || world.inFlight.count != 12 {
@@ -58,13 +58,13 @@ extension Bench {
     var jobs = 1
     while jobs <= ParallelOptions.processorCount {
       if isSelected("\(name)-\(jobs)") {
-        var faultSearch = FuzzCampaign()
+        var fuzzCampaign = FuzzCampaign()
         let start = ContinuousClock.now
-        faultSearch.search(from: 1, jobs: jobs) { $0.statistics.runCount >= 1_000 }
+        fuzzCampaign.search(from: 1, jobs: jobs) { $0.statistics.runCount >= 1_000 }
         let seconds = Self.seconds(since: start)
         Self.print(
-          "\(name)-\(jobs)", Double(faultSearch.statistics.runCount) / seconds, "worlds/s",
-          extraFields: "\"jobs\":\(jobs),\"worlds\":\(faultSearch.statistics.runCount)")
+          "\(name)-\(jobs)", Double(fuzzCampaign.statistics.runCount) / seconds, "worlds/s",
+          extraFields: "\"jobs\":\(jobs),\"worlds\":\(fuzzCampaign.statistics.runCount)")
       }
       jobs *= 2
     }

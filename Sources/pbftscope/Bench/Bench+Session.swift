@@ -27,16 +27,17 @@ extension Bench {
   ) throws {
     guard let folder = StateFolder(["XDG_STATE_HOME": "\(scratch.path)/\(name)"]) else { return }
     var journal = Journal(of: model, from: SessionFile.LoadedRun(model.history), in: folder)
-    var writeMicroseconds: [Double] = []
+    var microsecondsPerWrite: [Double] = []
     for _ in 0..<1_000 {
       _ = model.update(input)
       let start = ContinuousClock.now
       if case .failed(let problem) = journal.record(model) { throw fail(problem) }
-      writeMicroseconds.append(Self.seconds(since: start) * 1_000_000)
+      microsecondsPerWrite.append(Self.seconds(since: start) * 1_000_000)
     }
     let journalByteCount = folder.journals.first.flatMap { try? readText($0.path).utf8.count } ?? 0
     Self.print(
-      name, medianOf: writeMicroseconds, "us/command", extraFields: "\"bytes\":\(journalByteCount)")
+      name, medianOf: microsecondsPerWrite, "us/command",
+      extraFields: "\"bytes\":\(journalByteCount)")
   }
 
   /// Measures the milliseconds to save a session and to load it.

@@ -44,7 +44,7 @@ extension Bench {
     Self.print("\(name)-message", slowestMilliseconds, "ms", extraFields: "\"steps\":\(steps)")
     measure("marks") {
       var eventKindsSeen: StepMarks = []
-      for step in 1...end { eventKindsSeen.formUnion(history.marks(of: step)) }
+      for step in 1...end { eventKindsSeen.formUnion(history.eventFlags(of: step)) }
       precondition(!eventKindsSeen.isEmpty)
     }
   }

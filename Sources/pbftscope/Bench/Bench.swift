@@ -54,7 +54,7 @@ struct Bench: ParsableCommand {
     try measureStateHash("state-hash-13", replicas: 13)
     try measureSuccessorGeneration("search")
     measureRandomSimulations("soak")
-    try measureAttacks("attack")
+    try measureAttackSearch("attack")
     try measureExport("export")
   }
 

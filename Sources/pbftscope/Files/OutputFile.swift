@@ -34,8 +34,8 @@ final class OutputFile {
     guard stat(path, &existingStatus) == 0 else {
       guard isSession || !hasScenarioExtension else { throw Self.reservedExtensionError(path) }
       replacedFileDescription = nil
-      var linkStatus = stat()
-      isNewFile = lstat(Self.linkTarget(of: path), &linkStatus) != 0
+      var destinationStatus = stat()
+      isNewFile = lstat(Self.linkTarget(of: path), &destinationStatus) != 0
       (writer, pendingRename) = try Self.createTemporary(path, nil)
       return
     }

@@ -30,9 +30,11 @@ enum ScreenshotFile {
   ///
   /// Existing files are never overwritten; a number is added to the name instead.
   static func save(_ model: Model, _ size: Size, in folder: String) throws(FileError) -> [String] {
-    let texts = Format.allCases.map { (".\($0.rawValue)", text(of: model, size, $0)) }
+    let extensionsAndContents = Format.allCases.map {
+      (".\($0.rawValue)", text(of: model, size, $0))
+    }
     do throws(FileError) {
-      return try OutputFile.create(model.screenshotName, in: folder, texts)
+      return try OutputFile.create(model.screenshotName, in: folder, extensionsAndContents)
     } catch {
       throw FileError("the screenshot was not saved: \(error.message)")
     }

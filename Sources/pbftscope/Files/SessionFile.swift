@@ -41,13 +41,14 @@ enum SessionFile {
       report = loaded.report
       // The file lists the lesson stops (points where the lesson waits) that the user has reached.
       // Ignore those after a gap: given stops 1, 2 and 4, the lesson resumes from stop 2.
-      let consecutiveStops = loaded.reachedStops.enumerated().prefix {
+      let consecutiveLessonStops = loaded.reachedLessonStops.enumerated().prefix {
         $0.element.number == $0.offset + 1
       }
       // A session that began without a scenario has no lesson.
       lesson =
         scenario.lines.isEmpty
-        ? nil : Lesson(scenario, reachedStops: consecutiveStops.map(\.element.moment))
+        ? nil
+        : Lesson(scenario, reachedStops: consecutiveLessonStops.map(\.element.historyPosition))
     }
   }
 
@@ -88,7 +89,7 @@ enum SessionFile {
   }
 
   /// Creates a run of a new cluster in which the first client has just sent one request.
-  static func newCluster(_ configuration: Configuration, _ limit: Int) throws(CommandError)
+  static func makeInitialRun(_ configuration: Configuration, _ limit: Int) throws(CommandError)
     -> LoadedRun
   {
     var history = History(configuration, limit: limit)
@@ -117,14 +118,14 @@ enum SessionFile {
   /// Returns the complete text of the session file.
   static func text(of model: Model, on scenario: Scenario) -> String {
     SessionWriter.fileContents(
-      scenario, model.history, reached: model.reachedStops, program: PBFTScope.version)
+      scenario, model.history, reached: model.reachedLessonStops, program: PBFTScope.version)
   }
 }
 
 extension Model {
   /// The lesson stops (points where the lesson waits) that the user has reached, in the form that a
   /// session file stores.
-  var reachedStops: [ReachedLessonStop] {
+  var reachedLessonStops: [ReachedLessonStop] {
     (lesson?.stopPositionsToSave ?? []).enumerated().map {
       ReachedLessonStop($0.offset + 1, $0.element)
     }

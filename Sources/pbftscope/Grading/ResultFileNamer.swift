@@ -23,14 +23,14 @@ struct ResultFileNamer {
     for label in submissionNames { submissionCountByName[label, default: 0] += 1 }
     self.folder = folder
     preferredNames = zip(submissionNames, students).map {
-      Self.fileName(submissionCountByName[$0] == 1 ? $0 : $1)
+      Self.sanitisedFileName(submissionCountByName[$0] == 1 ? $0 : $1)
     }
     reservedNames = Set(preferredNames.map { $0.lowercased() })
   }
 
   /// Calls `write` with a unique path for the result at `index`, adding a number if the name is
   /// already used.
-  mutating func withPath(_ index: Int, _ write: (String) throws(FileError) -> Void)
+  mutating func withUniquePath(forResultAt index: Int, _ write: (String) throws(FileError) -> Void)
     throws(FileError)
   {
     var (name, number): (String, Int) = (preferredNames[index], 1)
@@ -46,10 +46,10 @@ struct ResultFileNamer {
 
   private func path(_ name: String) -> String { joinPath(folder, "\(name).json") }
 
-  private static func fileName(_ name: String) -> String {
+  private static func sanitisedFileName(_ name: String) -> String {
     var result: String = ""
     for scalar in name.unicodeScalars.drop(while: { $0 == "/" || $0 == "." }) {
-      let safeScalar: Unicode.Scalar = scalar == "/" ? "-" : scalar.isLayoutControl ? "_" : scalar
+      let safeScalar: Unicode.Scalar = scalar == "/" ? "-" : scalar.canDisruptLayout ? "_" : scalar
       guard result.utf8.count + UTF8.width(safeScalar) <= maxNameBytes else { break }
       result.unicodeScalars.append(safeScalar)
     }

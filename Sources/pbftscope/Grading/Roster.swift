@@ -60,7 +60,7 @@ struct Roster {
     let candidates: [SubmittedFile] = contents.filter { !$0.isNonPlainText }
     guard candidates.count == 1, let subfolder = candidates.first, subfolder.kind == .folder,
       subfolder.moodleStudent == nil,
-      subfolder.contents?.contains(where: { $0.moodleStudent != nil || $0.canvasUpload != nil })
+      subfolder.contents?.contains(where: { $0.moodleStudent != nil || $0.canvasLMSUpload != nil })
         == true
     else { return contents }
     for entry in contents where entry.isNonPlainText { skip(entry, "it is beside the download") }
@@ -78,7 +78,7 @@ struct Roster {
       [.file, .folder].contains($0.kind) && !isNonSubmission($0)
     }
     let foldersWithSubmissions: Set<[UInt8]> = Set(submissions.map(\.parentPathBytes))
-    let plainTextPathStems: Set<[UInt8]> = Set(
+    let gradablePathsWithoutExtension: Set<[UInt8]> = Set(
       submissions.filter { !$0.isNonPlainText }.map(folderAndStem))
     var keptEntries: [SubmittedFile] = []
     for entry in entries {
@@ -86,7 +86,7 @@ struct Roster {
         skip(entry, reason)
       } else if isNonSubmission(entry), foldersWithSubmissions.contains(entry.parentPathBytes) {
         skip(entry, "it is not a submission")
-      } else if entry.isNonPlainText, plainTextPathStems.contains(folderAndStem(entry)) {
+      } else if entry.isNonPlainText, gradablePathsWithoutExtension.contains(folderAndStem(entry)) {
         skip(entry, "another file or folder of this name is graded")
       } else {
         keptEntries.append(entry)
@@ -106,7 +106,7 @@ struct Roster {
     // accident, and would be merged into one student. So trust the pattern only if the pair of
     // student name and upload number is unique.
     var uploadCounts: [[String]: Int] = [:]
-    for case let upload? in entries.map(\.canvasUpload) {
+    for case let upload? in entries.map(\.canvasLMSUpload) {
       uploadCounts[[upload.student, String(upload.number)], default: 0] += 1
     }
     var studentIndices: [[UInt8]: Int] = [:]
@@ -116,7 +116,7 @@ struct Roster {
       }
       let moodleOrCanvasStudent: String? =
         entry.moodleStudent
-        ?? entry.canvasUpload.flatMap {
+        ?? entry.canvasLMSUpload.flatMap {
           uploadCounts[[$0.student, String($0.number)]] == 1 ? $0.student : nil
         }
       let key: [UInt8] =

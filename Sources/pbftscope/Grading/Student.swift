@@ -9,14 +9,14 @@ struct Student: Sendable {
     ///
     /// The result file is given this name. With `--seed-from file`, the name also determines the
     /// student's random seed.
-    let label: String
+    let flattenedPath: String
   }
 
   /// The file chosen for grading, with notes on the student's other files.
   struct ChosenSubmission: Sendable {
     let submission: Submission
     let submissionKind: Exercise.SubmissionKind
-    let label: String
+    let resultName: String
     /// Notes that say which files are not graded, and why.
     let notes: [String]
   }
@@ -44,7 +44,7 @@ struct Student: Sendable {
     entriesLeft -= 1
     guard entry.kind == .folder else {
       return files.append(
-        File(entry: entry, label: (folders + [entry.stem]).joined(separator: "-")))
+        File(entry: entry, flattenedPath: (folders + [entry.stem]).joined(separator: "-")))
     }
     guard let contents = entry.contents else {
       hasUnreadableFolder = true
@@ -81,7 +81,7 @@ struct Student: Sendable {
   /// The first file that looks like an answer is chosen, so submitting many attempts gains nothing.
   /// Files such as a README are tried last.
   func chooseSubmission(for exercise: Exercise) -> ChosenSubmission {
-    var bestCandidate: (file: File, submission: Submission, resemblance: Exercise.SubmissionKind)?
+    var bestCandidate: (file: File, submission: Submission, kind: Exercise.SubmissionKind)?
     for file in files.filter({ !$0.entry.isAuxiliaryFile }) + files.filter(\.entry.isAuxiliaryFile)
     {
       let submission: Submission = Self.read(file.entry, for: exercise)
@@ -89,7 +89,7 @@ struct Student: Sendable {
       // Rank a README or similar file lowest unless it looks like an answer. Otherwise the README
       // would be graded instead of an unreadable attempt such as `answer.docx`.
       if file.entry.isAuxiliaryFile, submissionKind != .answer { submissionKind = .unreadable }
-      if bestCandidate.map({ submissionKind > $0.resemblance }) ?? true {
+      if bestCandidate.map({ submissionKind > $0.kind }) ?? true {
         bestCandidate = (file, submission, submissionKind)
       }
       if submissionKind == .answer { break }
@@ -101,7 +101,7 @@ struct Student: Sendable {
       return ChosenSubmission(
         submission: Submission(submittedFileOrFolder.path, unreadable: problem),
         submissionKind: .unreadable,
-        label: name, notes: notes)
+        resultName: name, notes: notes)
     }
     let skippedFileNotes: [String] = files.filter {
       $0.entry.pathBytes != bestCandidate.file.entry.pathBytes
@@ -109,8 +109,8 @@ struct Student: Sendable {
       "\($0.entry.path): not graded, because \(bestCandidate.file.entry.path) is graded for this student"
     }
     return ChosenSubmission(
-      submission: bestCandidate.submission, submissionKind: bestCandidate.resemblance,
-      label: bestCandidate.file.label,
+      submission: bestCandidate.submission, submissionKind: bestCandidate.kind,
+      resultName: bestCandidate.file.flattenedPath,
       notes: notes + skippedFileNotes)
   }
 

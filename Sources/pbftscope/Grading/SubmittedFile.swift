@@ -189,7 +189,7 @@ extension SubmittedFile {
   /// Canvas exported.
   ///
   /// For `meieranna_LATE_123_456_answer.txt` they are `meieranna_123` and `456`.
-  var canvasUpload: (student: String, number: Substring)? {
+  var canvasLMSUpload: (student: String, number: Substring)? {
     func isNumber(_ part: Substring) -> Bool {
       part.utf8.count > 1 && part.utf8.allSatisfy { (0x30...0x39).contains($0) }
     }

@@ -27,7 +27,7 @@ struct Journal {
   /// The text to write first when the file is created: the scenario and any history loaded with it.
   ///
   /// It is nil once the file exists.
-  private var unwrittenPreamble: String?
+  private var initialFileText: String?
   private var file: JournalFile?
   /// Lines that could not be written yet.
   private var pendingLines: [String] = []
@@ -57,7 +57,8 @@ struct Journal {
     self.file = file
     self.scenario = scenario
     writer = SessionWriter(
-      continuing: session, model.history, reached: model.reachedStops, program: PBFTScope.version)
+      continuing: session, model.history, reached: model.reachedLessonStops,
+      program: PBFTScope.version)
   }
 
   /// Starts a new journal for a newly opened session, and leaves the previous session's file
@@ -66,12 +67,12 @@ struct Journal {
     scenario = loadedRun.scenario
     startNewFile()
     let historyText: String = Self.text(takeNewLines(model))
-    unwrittenPreamble?.append(historyText)
+    initialFileText?.append(historyText)
   }
 
   private mutating func startNewFile() {
     (file, pendingLines, writer) = (nil, [], SessionWriter())
-    unwrittenPreamble = writer.fileHeader(scenario, program: PBFTScope.version)
+    initialFileText = writer.fileHeader(scenario, program: PBFTScope.version)
   }
 
   /// Whether the journal file exists and no lines are waiting to be written.
@@ -79,7 +80,7 @@ struct Journal {
 
   /// Returns the journal lines for everything that happened since the last call.
   private mutating func takeNewLines(_ model: Model) -> [String] {
-    writer.lines(model.history, reached: model.reachedStops)
+    writer.lines(model.history, reached: model.reachedLessonStops)
   }
 
   private static func text(_ lines: [String]) -> String {
@@ -121,7 +122,7 @@ struct Journal {
       let file = try folder.newJournal()
       folder.prune()
       do throws(FileError) {
-        try file.append((unwrittenPreamble ?? "") + Self.text(lines))
+        try file.append((initialFileText ?? "") + Self.text(lines))
       } catch {
         // Delete the empty file. Only a limited number of journals are kept, so an empty one could
         // displace an older session that can still be resumed.
@@ -129,15 +130,15 @@ struct Journal {
         throw error
       }
       self.file = file
-      unwrittenPreamble = nil
+      initialFileText = nil
     }
     needsSync = true
   }
 
-  private mutating func sync(throttled isRunning: Bool) throws(FileError) {
+  private mutating func sync(throttled isThrottled: Bool) throws(FileError) {
     guard needsSync, let file else { return }
     let now = ContinuousClock.now
-    if isRunning, lastSyncTime.duration(to: now) < .seconds(1) { return }
+    if isThrottled, lastSyncTime.duration(to: now) < .seconds(1) { return }
     try file.sync()
     needsSync = false
     lastSyncTime = now

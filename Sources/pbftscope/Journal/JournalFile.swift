@@ -12,7 +12,7 @@ final class JournalFile {
   /// Whether the file ends in the middle of a line.
   ///
   /// If so, the next `append` writes a line break before its text.
-  var lacksLineBreak: Bool = false
+  var endsMidLine: Bool = false
 
   /// Creates and locks a new file that only its owner can access.
   init(creating path: String) throws(FileError) {
@@ -75,7 +75,7 @@ final class JournalFile {
 
   /// Appends text; if writing fails, any partly written text is removed.
   func append(_ text: String) throws(FileError) {
-    let bytes = Array(((lacksLineBreak ? "\n" : "") + text).utf8)
+    let bytes = Array(((endsMidLine ? "\n" : "") + text).utf8)
     guard length + bytes.count <= TextLimits.maxFileSize else {
       throw FileError("\(path) is full: a journal holds at most 64 MB")
     }
@@ -84,7 +84,7 @@ final class JournalFile {
       throw FileError("\(path) cannot be written: \(problem)")
     }
     length += bytes.count
-    lacksLineBreak = false
+    endsMidLine = false
   }
 
   /// Flushes the file to disk, so that its contents survive a power cut.

@@ -49,14 +49,14 @@ struct RecoveredSession {
     isAppendable =
       decodedFile.isUTF8 && damageWarnings.isEmpty && loadedRun.session?.ignoredLastLine == nil
       && loadedRun.report.matchesSavedRun
-    file.lacksLineBreak = decodedFile.text.utf8.last != 0x0A
+    file.endsMidLine = decodedFile.text.utf8.last != 0x0A
   }
 
   /// Whether the file contains the complete `session` heading, which separates the scenario from
   /// the user's recorded steps.
   ///
   /// Without that heading, appended steps would be read as part of the scenario.
-  static func hasSession(_ file: JournalFile) throws(FileError) -> Bool {
+  static func hasSessionHeader(_ file: JournalFile) throws(FileError) -> Bool {
     // The `session` line is nearly always near the start, so try the first 64 KiB before the whole
     // file.
     for byteLimit in [1 << 16, TextLimits.maxFileSize] {

@@ -127,15 +127,15 @@ extension StateFolder {
 
 extension StateFolder.Entry {
   /// The number of bytes read from each end of a journal to summarise it.
-  private static let sampleByteCount = 1 << 16
+  private static let bytesToReadPerEnd = 1 << 16
 
   /// The journal's last step and title, as in `step 57 "The primary crashes"`, or the reason why it
   /// cannot be resumed.
   var summary: String {
     guard byteCount <= TextLimits.maxFileSize else { return "unreadable: longer than 64 MB" }
-    guard let head = readBytes(of: path, from: 0, count: Self.sampleByteCount),
+    guard let head = readBytes(of: path, from: 0, count: Self.bytesToReadPerEnd),
       let tail = readBytes(
-        of: path, from: max(0, byteCount - Self.sampleByteCount), count: Self.sampleByteCount)
+        of: path, from: max(0, byteCount - Self.bytesToReadPerEnd), count: Self.bytesToReadPerEnd)
     else { return "unreadable: permission denied" }
     let lines = ((try? DecodedText(head).text) ?? "").split(
       separator: "\n", omittingEmptySubsequences: false)
@@ -147,7 +147,7 @@ extension StateFolder.Entry {
       } catch {
         return "unreadable: \(error)"
       }
-    } else if byteCount <= Self.sampleByteCount {
+    } else if byteCount <= Self.bytesToReadPerEnd {
       return "empty session"
     }
     let step =

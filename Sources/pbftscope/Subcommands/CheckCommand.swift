@@ -86,10 +86,10 @@ struct CheckCommand: ParsableCommand {
       problems += player.outcomes.filter { !$0.passed }.map {
         Problem(line: $0.line, message: "`\($0.text)`: \($0.failure ?? "")", reasons: $0.reasons)
       }
-      if !player.passed, let lastIndex = problems.indices.last {
-        problems[lastIndex].reasons += player.report.lines + player.upgradeAdvice()
+      if !player.passed, let lastProblemIndex = problems.indices.last {
+        problems[lastProblemIndex].reasons += player.report.lines + player.upgradeAdvice()
       }
-      if problems.isEmpty { problems += displayProblems(scenario) }
+      if problems.isEmpty { problems += onScreenProblems(scenario) }
     } catch {
       problems.append(
         Problem(
@@ -109,7 +109,7 @@ struct CheckCommand: ParsableCommand {
   }
 
   /// Steps through the lesson on a simulated 80x24 screen, and returns the problems that occur.
-  private static func displayProblems(_ scenario: Scenario) -> [Problem] {
+  private static func onScreenProblems(_ scenario: Scenario) -> [Problem] {
     let lesson = Lesson(scenario)
     var model = Model(history: History(scenario.configuration), lesson: lesson)
     _ = model.update(.resize(Size(columns: 80, rows: 24)))

@@ -38,6 +38,8 @@ struct DigestLabeller {
 
   /// Updates the formatter if the event changes the cluster's membership.
   mutating func trackMembership(_ traceEvent: TraceEvent) {
-    if case .observed(.replica, .epoch(let members)) = traceEvent.kind { formatter.adopt(members) }
+    if case .observed(.replica, .epoch(let members)) = traceEvent.kind {
+      formatter.updateClusterSize(from: members)
+    }
   }
 }

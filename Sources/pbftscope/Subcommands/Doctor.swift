@@ -61,12 +61,14 @@ struct Doctor: ParsableCommand {
 
   private static func terminalDiagnostic(_ terminalInfo: TerminalInfo) -> Diagnostic {
     if let error = terminalInfo.error {
-      let advice = error.description.replacing("\n", with: "; ")
-      return Diagnostic("terminal", "\(advice); or `pbftscope --plain`", isProblem: true)
+      let errorText = error.description.replacing("\n", with: "; ")
+      return Diagnostic("terminal", "\(errorText); or `pbftscope --plain`", isProblem: true)
     }
     var text = "TERM=\(terminalInfo.name)"
-    if let fallbackName = terminalInfo.fallbackName { text += ", treated as \(fallbackName)" }
-    if terminalInfo.usesBuiltInDescription {
+    if let fallbackName = terminalInfo.fallbackTerminalType {
+      text += ", treated as \(fallbackName)"
+    }
+    if terminalInfo.usesBuiltInTerminfo {
       text += "; using a built-in description because the system has none"
     }
     return Diagnostic("terminal", text)
@@ -100,7 +102,8 @@ struct Doctor: ParsableCommand {
         isProblem: isTooSmall),
       Diagnostic("colours", "\(terminalInfo.colourCount)" + noColourNote),
       Diagnostic("characters", "\(terminalInfo.encoding.rawValue); \(localeText)"),
-      Diagnostic("mouse", terminalInfo.hasMouse ? "supported" : "not supported by this terminal"),
+      Diagnostic(
+        "mouse", terminalInfo.supportsMouse ? "supported" : "not supported by this terminal"),
     ]
   }
 
@@ -138,10 +141,10 @@ struct Doctor: ParsableCommand {
     let isFreeSpaceKnown = statvfs(folder.path, &fileSystem) == 0
     let freeMegabytes =
       isFreeSpaceKnown ? Int(fileSystem.f_bavail) * Int(fileSystem.f_frsize) / 1_000_000 : 0
-    let journalCount = folder.journals.count
+    let savedSessionCount = folder.journals.count
     return Diagnostic(
       "sessions",
-      "\(journalCount) saved in \(shortPath(folder.path, environment))"
+      "\(savedSessionCount) saved in \(shortPath(folder.path, environment))"
         + (isFreeSpaceKnown ? ", \(freeMegabytes) MB free" : ""),
       isProblem: isFreeSpaceKnown && freeMegabytes < 10)
   }

@@ -85,7 +85,7 @@ struct ExportCommand: ParsableCommand {
     let outputFile: OutputFile? = try output.map {
       try OutputFile(exportingTo: $0, sparing: [file])
     }
-    let model: Model = try play(file, for: format)
+    let model: Model = try loadModel(from: file, for: format)
     let exporter: RunExporter = RunExporter(
       model.history, lesson: model.lesson, name: defaultExportTitle(of: file), options: options)
     let result: RunExporter.Output
@@ -124,11 +124,11 @@ struct ExportCommand: ParsableCommand {
   }
 
   private func exportCourse(_ options: ExportOptions) throws {
-    var allowedOptions: ExportOptions = ExportOptions()
-    (allowedOptions.format, allowedOptions.includesBackgroundTraffic) = (
+    var validCourseOptions: ExportOptions = ExportOptions()
+    (validCourseOptions.format, validCourseOptions.includesBackgroundTraffic) = (
       format == nil ? nil : .html, housekeeping
     )
-    guard file == nil, options == allowedOptions else {
+    guard file == nil, options == validCourseOptions else {
       throw fail(
         "--course writes every lesson as HTML; expected only --output FOLDER and --housekeeping")
     }
@@ -144,7 +144,7 @@ struct ExportCommand: ParsableCommand {
   }
 
   /// Returns the model to export, after restoring a saved session or playing a scenario.
-  private func play(_ file: String, for format: ExportFormat) throws -> Model {
+  private func loadModel(from file: String, for format: ExportFormat) throws -> Model {
     let loadedRun: SessionFile.LoadedRun = try SessionFile.loadOrExit(file)
     var model: Model = Model(history: loadedRun.history, lesson: loadedRun.lesson)
     let problems: [String] =
@@ -152,7 +152,7 @@ struct ExportCommand: ParsableCommand {
     for line in problems { StandardStreams.writeMessage("pbftscope: \(file): \(line)") }
     // A lesson may rewind and try alternatives, each on its own branch of the history. If the
     // format can show only one branch, select branch 0, the main run.
-    if loadedRun.session == nil, !loadedRun.scenario.pauseLineIndices.isEmpty,
+    if loadedRun.session == nil, !loadedRun.scenario.lessonStopLineIndices.isEmpty,
       !format.canReplayLesson
     {
       model.seek(Moment(branch: 0, step: 0))

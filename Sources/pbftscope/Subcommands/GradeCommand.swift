@@ -121,7 +121,7 @@ struct GradeCommand: ParsableCommand {
     do throws(LanguageError) {
       var exercise: Exercise = baseExercise
       if let scenario {
-        exercise = try Exercise(scenario, seed: Seed.derivedFromName(chosenSubmission.label))
+        exercise = try Exercise(scenario, seed: Seed.derivedFromName(chosenSubmission.resultName))
       }
       grade = exercise.grade(chosenSubmission.submission)
     } catch {
@@ -130,7 +130,7 @@ struct GradeCommand: ParsableCommand {
     }
     grade.student = student.name
     return StudentResult(
-      grade: grade, resultFileStem: chosenSubmission.label, notes: chosenSubmission.notes)
+      grade: grade, resultFileStem: chosenSubmission.resultName, notes: chosenSubmission.notes)
   }
 
   private func write(_ report: GradeReport, fileStems: [String]) throws {
@@ -146,7 +146,7 @@ struct GradeCommand: ParsableCommand {
     var failures: [String] = []
     for (index, grade) in report.grades.enumerated() {
       do throws(FileError) {
-        try fileNamer.withPath(index) { path throws(FileError) in
+        try fileNamer.withUniquePath(forResultAt: index) { path throws(FileError) in
           try write(GradeReport(exerciseTitle: report.exerciseTitle, grades: [grade]), to: path)
         }
       } catch { failures.append(error.message) }

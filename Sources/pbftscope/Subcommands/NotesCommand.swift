@@ -58,11 +58,11 @@ struct NotesCommand: ParsableCommand {
   ///
   /// If the session has no lesson, the text says so.
   private static func notes(_ path: String) throws -> (text: String, minutes: Int?) {
-    let loadedRun = try SessionFile.loadOrExit(path)
-    guard let lesson = loadedRun.lesson else { return ("no lesson is open in \(path)", nil) }
-    let lessonStopIndex = lesson.latestStopIndex(in: loadedRun.history)
+    let loadedSession = try SessionFile.loadOrExit(path)
+    guard let lesson = loadedSession.lesson else { return ("no lesson is open in \(path)", nil) }
+    let lessonStopIndex = lesson.latestStopIndex(in: loadedSession.history)
     do throws(LanguageError) {
-      var scenario = loadedRun.scenario
+      var scenario = loadedSession.scenario
       scenario.session = nil
       return (
         SpeakerNotes(try LessonOutline(scenario), at: lessonStopIndex).text,
@@ -87,24 +87,24 @@ struct SpeakerNotes {
   }
 
   var text: String {
-    let lessonStopCount = outline.stops.count
+    let lessonStopCount = outline.lessonStops.count
     var lines = [outline.scenario.title ?? "A lesson"]
     if let lessonStopIndex, lessonStopIndex < lessonStopCount {
       lines.append("stop \(lessonStopIndex + 1) of \(lessonStopCount)")
-      lines += describe(outline.stops[lessonStopIndex])
+      lines += describe(outline.lessonStops[lessonStopIndex])
     } else if lessonStopIndex == nil {
       lines.append("before stop 1 of \(lessonStopCount)")
     }
-    let nextStopIndex = lessonStopIndex.map { $0 + 1 } ?? 0
-    if nextStopIndex < lessonStopCount {
-      lines += ["", "next:"] + describe(outline.stops[nextStopIndex]).map { "  \($0)" }
+    let nextLessonStopIndex = lessonStopIndex.map { $0 + 1 } ?? 0
+    if nextLessonStopIndex < lessonStopCount {
+      lines += ["", "next:"] + describe(outline.lessonStops[nextLessonStopIndex]).map { "  \($0)" }
     } else {
       lines += ["", "the lesson ends here"]
     }
     return lines.joined(separator: "\n")
   }
 
-  private func describe(_ stop: LessonOutline.Stop) -> [String] {
+  private func describe(_ stop: LessonOutline.LessonStop) -> [String] {
     var lines = stop.text.isEmpty ? [] : ["\"\(stop.text)\""]
     lines += stop.notes.map { "* \($0)" }
     if let question = stop.question {
@@ -112,17 +112,17 @@ struct SpeakerNotes {
       let solution = stop.solution ?? revealedSolution(to: question)
       if let solution {
         lines.append("answer: \(question.correctAnswerText(solution))")
-        lines += solution.reasons
+        lines += solution.explanationTexts
       }
     }
-    if let assignment = stop.assignment, !assignment.solution.isEmpty {
-      lines.append("one solution: \(assignment.solution.map(\.text).joined(separator: "; "))")
+    if let studentTask = stop.assignment, !studentTask.solution.isEmpty {
+      lines.append("one solution: \(studentTask.solution.map(\.text).joined(separator: "; "))")
     }
     return lines
   }
 
   /// Returns the solution that the lesson shows for `question`; nil if the lesson never shows one.
   private func revealedSolution(to question: Question) -> Solution? {
-    outline.stops.first { $0.question == question && $0.solution != nil }?.solution
+    outline.lessonStops.first { $0.question == question && $0.solution != nil }?.solution
   }
 }

@@ -80,14 +80,14 @@ struct OpenCommand: ParsableCommand {
       model.toggleTour()
     }
     if let tab { model.start(on: tab) }
-    let journal = stateFolder.map { Journal(of: model, from: loadedRun, in: $0) }
+    let autosaveJournal = stateFolder.map { Journal(of: model, from: loadedRun, in: $0) }
     model.scenarioLibrary.isAutosaved = stateFolder != nil
     if historyOptions.journal, stateFolder == nil {
       model.showFileError("autosave is off because neither XDG_STATE_HOME nor HOME names a folder")
     }
     model.show(report: loadedRun.report.lines)
     var eventLoop = EventLoop(
-      model, on: loadedRun.scenario, journal: journal, maxSteps: maxSteps, launchFile: file,
+      model, on: loadedRun.scenario, journal: autosaveJournal, maxSteps: maxSteps, launchFile: file,
       overwritableFiles: loadedRun.isSafeToOverwrite && toLine == nil
         ? overwritableFiles : OverwritableFiles())
     if plain {
@@ -129,7 +129,7 @@ struct OpenCommand: ParsableCommand {
       }
     }
     try configuration.disableRules(without)
-    return try SessionFile.newCluster(configuration, maxSteps)
+    return try SessionFile.makeInitialRun(configuration, maxSteps)
   }
 
   /// Opens a scenario with the rules named by `--without` disabled from the start.

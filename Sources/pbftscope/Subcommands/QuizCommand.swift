@@ -99,7 +99,7 @@ struct QuizCommand: ParsableCommand {
     if let file {
       let history = try Self.historyAfterRunning(try readScenario(file), file)
       if let reason = Quiz.unavailableReason(in: history.world) { throw fail("\(file): \(reason)") }
-      return quiz.generateItems(count, about: history)
+      return quiz.generateQuestions(count, about: history)
     }
     let lessons = BuiltInScenario.lessons
     var histories: [String: History] = [:]
@@ -115,7 +115,7 @@ struct QuizCommand: ParsableCommand {
         try histories[lesson.path]
         ?? Self.historyAfterRunning(readScenario(lesson.path), lesson.path)
       histories[lesson.path] = history
-      for item in quiz.generateItems(1, about: history, patience: 0)
+      for item in quiz.generateQuestions(1, about: history, retryLimit: 0)
       where !items.contains(where: { $0.question.text == item.question.text }) {
         items.append(item)
         lastSuccessfulTurn = turn
@@ -186,7 +186,7 @@ struct QuizCommand: ParsableCommand {
           let remark = item.solution.feedback(on: guess).map { ": \($0)" } ?? ""
           output.write(isRight ? "right" : "wrong\(remark)")
           if !isRight { output.write("the answer is: \(item.answer)") }
-          for reason in item.solution.reasons { output.write("  \(reason)") }
+          for reason in item.solution.explanationTexts { output.write("  \(reason)") }
           break
         } catch {
           output.write(error.message)

@@ -20,7 +20,7 @@ extension RandomWalkOutcome {
       ?? (livenessFailure == nil ? "passes" : "stalls after the faults stop")
     var statements: [Scenario.Statement] = problemDescriptions.map { .say($0) }
     statements += commands.map { .command($0) }
-    statements.append(.expect(expectation))
+    statements.append(.expect(successCondition))
     return Scenario(
       title: "Random walk \(seed) \(outcomeText)", configuration: configuration,
       statements: statements)

@@ -57,9 +57,10 @@ struct Resume: ParsableCommand {
         throw noSessionError(journalFile.path)
       }
       if !plain {
-        let plainCommand = "pbftscope resume --plain" + (file.map { " " + shellQuoted($0) } ?? "")
+        let plainTextModeCommand =
+          "pbftscope resume --plain" + (file.map { " " + shellQuoted($0) } ?? "")
         try preferences.requireTerminal(
-          "`\(plainCommand)` or `pbftscope run \(shellQuoted(journalFile.path)) --plain`")
+          "`\(plainTextModeCommand)` or `pbftscope run \(shellQuoted(journalFile.path)) --plain`")
       }
       let loadedRun = recoveredSession.loadedRun
       var model = Model(
@@ -132,14 +133,14 @@ struct Resume: ParsableCommand {
       if let kind = FileKind(at: journal.path) {
         throw kind.wrongKindError(file, expected: "a session from `pbftscope resume --list`")
       }
-      guard try RecoveredSession.hasSession(journal) else { throw noSessionError(file) }
+      guard try RecoveredSession.hasSessionHeader(journal) else { throw noSessionError(file) }
       return journal
     }
     for entry in folder.journals {
       // Skip journals that another process is using, and journals whose `session` header line was
       // lost in a power cut.
       if let journal = try? JournalFile(appendingTo: entry.path),
-        (try? RecoveredSession.hasSession(journal)) == true
+        (try? RecoveredSession.hasSessionHeader(journal)) == true
       {
         return journal
       }

@@ -77,7 +77,8 @@ struct Run: ParsableCommand {
     let traceFile = try trace.map { try OutputFile($0, sparing: [file]) }
     // If the trace goes to stdout, print all other output to stderr.
     var output = LineWriter(traceFile?.isStandardOutput == true ? STDERR_FILENO : STDOUT_FILENO)
-    var player = ScenarioPlayer(scenario, isControlRun: withRules, limit: limit, keepingPast: false)
+    var player = ScenarioPlayer(
+      scenario, keepsRulesEnabled: withRules, limit: limit, keepingPast: false)
     let configuration = player.history.world.configuration
     traceFile?.write(
       Trace.header(configuration.adapted(to: tracedProtocol), program: PBFTScope.version) + "\n")
@@ -85,13 +86,15 @@ struct Run: ParsableCommand {
     // write the trace after the run and cover only the final branch.
     let writesTraceDuringRun = !scenario.needsHistory
     var labeller = DigestLabeller(configuration)
-    var lastCommentedLine = 0
+    var previousLineNumber = 0
     let result = Result {
       try player.play { line, traceEvents in
-        if plain, line.number != lastCommentedLine, let text = Self.comment(line.statement) {
+        if plain, line.number != previousLineNumber,
+          let text = Self.commentText(for: line.statement)
+        {
           output.write("# \(text)")
         }
-        lastCommentedLine = line.number
+        previousLineNumber = line.number
         if plain { labeller.assignLabels(in: traceEvents) }
         for traceEvent in traceEvents {
           if writesTraceDuringRun { traceFile?.write(Trace.line(traceEvent) + "\n") }
@@ -138,7 +141,7 @@ struct Run: ParsableCommand {
       }
       output.write(
         "\(scenario.title ?? file)\(withRules ? ", with every rule" : ""): \(passedCount) of \(player.outcomes.count) expectations held, "
-          + "\(player.history.step) steps, \(EventFormatter.seconds(player.history.world.now))")
+          + "\(player.history.step) steps, \(EventFormatter.secondsText(player.history.world.now))")
     }
     try output.finish()
     if case .failure(let error) = result { throw fail("\(file): \(error)") }
@@ -196,14 +199,14 @@ struct Run: ParsableCommand {
   ///
   /// Narration, questions, answers and tasks print their text. Commands that navigate the history,
   /// such as `back`, are echoed.
-  private static func comment(_ statement: Scenario.Statement) -> String? {
+  private static func commentText(for statement: Scenario.Statement) -> String? {
     switch statement {
     case .say(let text): text
-    case .timeCommand: statement.text
+    case .historyCommand: statement.text
     case .lesson(.ask(let text)), .lesson(.freePlay(let text)), .lesson(.task(let text)),
       .lesson(.reveal(let text?)):
       text
-    case .command, .expect, .controlExpectation, .stop, .lesson: nil
+    case .command, .expect, .expectWithAllRules, .lessonStop, .lesson: nil
     }
   }
 }

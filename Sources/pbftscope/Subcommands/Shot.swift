@@ -57,7 +57,7 @@ struct Shot: ParsableCommand {
   var format: ScreenshotFile.Format?
 
   func run() throws {
-    let format = try makeFormat()
+    let format = try outputFormat()
     guard let size = Size(ofScreen: size) else {
       throw fail("--size \(size): \(Size.invalidScreenSizeMessage)")
     }
@@ -67,7 +67,7 @@ struct Shot: ParsableCommand {
         "--theme \(theme): there is no such theme; the themes are "
           + Themes.all.map(\.name).joined(separator: ", "))
     }
-    let keys = try makeKeys()
+    let keys = try parseKeys()
     // Open the output first, so that a bad path fails before the possibly slow run.
     let outputFile = try output.map { try OutputFile($0, sparing: [file]) }
     var model = try makeModel(theme)
@@ -81,7 +81,7 @@ struct Shot: ParsableCommand {
     try outputFile.finishAndReport()
   }
 
-  private func makeFormat() throws -> ScreenshotFile.Format {
+  private func outputFormat() throws -> ScreenshotFile.Format {
     if let format { return format }
     guard let output else { return .txt }
     guard let format = ScreenshotFile.Format(path: output) else {
@@ -91,7 +91,7 @@ struct Shot: ParsableCommand {
     return format
   }
 
-  private func makeKeys() throws -> [Key] {
+  private func parseKeys() throws -> [Key] {
     try keys.split(separator: " ").map { word in
       if word.count == 1, let character = word.first { return .character(character) }
       let namedKey = Self.namedKeys.first { $0.name == word.lowercased() }?.key

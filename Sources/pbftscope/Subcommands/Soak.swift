@@ -104,16 +104,16 @@ struct Soak: ParsableCommand {
     }
     progress.clear()
     var report: SoakReport = SoakReport(
-      faultSearch, firstSeed: seed, shard: shard, seconds: Bench.seconds(since: start),
+      faultSearch, firstSeed: seed, shard: shard, elapsedSeconds: Bench.seconds(since: start),
       rulesOff: configuration.settings.rulesDisabledByUser)
     var output: LineWriter = LineWriter()
     if !parallel.json { for line in report.statisticsLines { output.write(line) } }
     var saveError: (any Error)?
     if let failure = faultSearch.failure {
       progress.show("a simulation failed; reducing it to a short scenario")
-      let minimisingStart: ContinuousClock.Instant = ContinuousClock.now
+      let minimisationStartTime: ContinuousClock.Instant = ContinuousClock.now
       let minimisedFailure: RandomWalkOutcome = Minimiser.minimised(failure) {
-        Bench.seconds(since: minimisingStart) >= Double(seconds)
+        Bench.seconds(since: minimisationStartTime) >= Double(seconds)
       }
       progress.clear()
       report.minimisedFailure = minimisedFailure

@@ -13,18 +13,20 @@ struct SoakReport {
   ///
   /// A search can be split across several machines.
   private let shard: Shard
-  private let seconds: Double
+  private let elapsedSeconds: Double
   private let rulesOff: [Rule]
   /// The shortest version of the failing run that was found.
   var minimisedFailure: RandomWalkOutcome?
   /// The path of the file in which the minimised failure was saved.
   var savedScenarioPath: String?
 
-  init(_ campaign: FuzzCampaign, firstSeed: UInt64, shard: Shard, seconds: Double, rulesOff: [Rule])
-  {
+  init(
+    _ campaign: FuzzCampaign, firstSeed: UInt64, shard: Shard, elapsedSeconds: Double,
+    rulesOff: [Rule]
+  ) {
     (totals, failure) = (campaign.statistics, campaign.failure)
-    (self.firstSeed, self.shard, self.seconds, self.rulesOff) = (
-      firstSeed, shard, seconds, rulesOff
+    (self.firstSeed, self.shard, self.elapsedSeconds, self.rulesOff) = (
+      firstSeed, shard, elapsedSeconds, rulesOff
     )
   }
 
@@ -37,13 +39,13 @@ struct SoakReport {
     labelledValues += [
       ("simulations", "\(totals.runCount)"), ("steps", "\(totals.stepCount)"),
       ("deliveries", "\(totals.deliveryCount)"), ("executions", "\(totals.executionCount)"),
-      ("views entered", "\(totals.viewEntryCount), the highest \(totals.highestView)"),
+      ("views entered", "\(totals.enteredViewCount), the highest \(totals.highestView)"),
       ("violations", "\(totals.violationCount)"),
       ("liveness failures", "\(totals.livenessFailureCount)"),
     ]
     labelledValues += [
-      ("replica behind after an unnoticed loss", "\(totals.lagAfterMessageLossCount)"),
-      ("replica behind, alone in a view change", "\(totals.loneViewChangeCount)"),
+      ("replica behind after an unnoticed loss", "\(totals.runsWithLagAfterMessageLoss)"),
+      ("replica behind, alone in a view change", "\(totals.runsWithUnilateralViewChange)"),
     ]
     if totals.abandonedRunCount > 0 {
       labelledValues.append(("abandoned", "\(totals.abandonedRunCount)"))
@@ -54,7 +56,7 @@ struct SoakReport {
     labelledValues += rejections.map { ("  \($0.rule.name)", "\($0.count)") }
     let width: Int = (labelledValues.map(\.0.count).max() ?? 0) + 2
     let shardSuffix: String = shard == .wholeSearch ? "" : ", shard \(shard)"
-    return ["soak: \(Bench.rounded(seconds)) s, first seed \(firstSeed)\(shardSuffix)"]
+    return ["soak: \(Bench.rounded(elapsedSeconds)) s, first seed \(firstSeed)\(shardSuffix)"]
       + labelledValues.map { $0.padded(width) + $1 }
   }
 
@@ -85,7 +87,7 @@ struct SoakReport {
       ("without", .array(rulesOff.map { .string($0.name) })),
       ("simulations", .number(totals.runCount)), ("steps", .number(totals.stepCount)),
       ("abandoned", .number(totals.abandonedRunCount)),
-      ("milliseconds", .number(Int(seconds * 1_000))),
+      ("milliseconds", .number(Int(elapsedSeconds * 1_000))),
       ("failure", failureJSON ?? .null),
     ])
   }

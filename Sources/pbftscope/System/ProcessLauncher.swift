@@ -11,18 +11,18 @@ struct ProcessLauncher {
     _ arguments: [String], of program: String? = nil,
     environment: [String: String] = ProcessInfo.processInfo.environment
   ) {
-    self.program = program ?? Self.thisProgram
+    self.program = program ?? Self.ownExecutablePath
     self.arguments = arguments
     self.environment = environment
   }
 
   #if os(Linux)
     /// The path of the running executable, which stays valid even if its file is replaced.
-    private static let thisProgram = "/proc/self/exe"
+    private static let ownExecutablePath = "/proc/self/exe"
     typealias FileActions = posix_spawn_file_actions_t
     typealias Attributes = posix_spawnattr_t
   #else
-    private static let thisProgram = Bundle.main.executablePath ?? ""
+    private static let ownExecutablePath = Bundle.main.executablePath ?? ""
     // On Darwin these are pointers, which Swift imports as optionals.
     typealias FileActions = posix_spawn_file_actions_t?
     typealias Attributes = posix_spawnattr_t?

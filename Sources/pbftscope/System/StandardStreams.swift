@@ -6,7 +6,7 @@ internal import Platform
 enum StandardStreams {
   /// Sets up signal handling and the standard streams at start-up, whatever state the parent
   /// process left them in.
-  static func prepare() {
+  static func setUp() {
     // Unblock all signals, because the signal mask is inherited from the parent process.
     var emptyMask = sigset_t()
     sigemptyset(&emptyMask)

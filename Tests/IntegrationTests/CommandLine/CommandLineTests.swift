@@ -67,10 +67,10 @@ import TmuxSupport
   @Test func `the "rules" command lists all protocol rules, or describes the one that is named`()
     throws
   {
-    let list = try Program.run("rules")
-    #expect(list.status == 0)
-    #expect(list.output.contains("within-watermarks"))
-    #expect(list.output.split(separator: "\n").count >= 70)
+    let listResult = try Program.run("rules")
+    #expect(listResult.status == 0)
+    #expect(listResult.output.contains("within-watermarks"))
+    #expect(listResult.output.split(separator: "\n").count >= 70)
     let detailsResult = try Program.run("rules prepared")
     #expect(detailsResult.status == 0)
     #expect(detailsResult.output.contains("To disable it, use `rule prepared off`"))

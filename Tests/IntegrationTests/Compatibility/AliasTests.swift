@@ -5,7 +5,9 @@ import Testing
 
 @Suite struct `Names from earlier releases` {
   @Test(arguments: ["beside", "compare", "b", "co"])
-  func `the --tab option accepts "compare", its old name "beside", or an abbreviation of either`(name: String)
+  func `the --tab option accepts "compare", its old name "beside", or an abbreviation of either`(
+    name: String
+  )
     throws
   {
     let screenshotResult = try Program.run("shot 30-leader-crash-compared --stop 1 --tab \(name)")
@@ -59,12 +61,12 @@ import Testing
   func `the settings file accepts the action names that earlier releases used in key bindings`(
     release: String
   ) throws {
-    let releasedActionNames = try RepositoryFiles.text(
+    let oldActionNames = try RepositoryFiles.text(
       of: "Tests/Released/\(release)/key-actions.txt"
     )
     .split(separator: "\n").map(String.init)
-    #expect(releasedActionNames.count > 70)
-    for name in releasedActionNames {
+    #expect(oldActionNames.count > 70)
+    for name in oldActionNames {
       #expect(DisplayPreferences(parsing: "key F9 \(name)").parseErrors == [], "\(name)")
     }
   }

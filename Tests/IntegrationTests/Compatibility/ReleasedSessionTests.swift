@@ -40,11 +40,12 @@ import Testing
     #expect(try oldSession.replayedLineCount == Scenario(parsing: text).session?.lines.count)
     let migratedSession = try SessionReader.read(
       SessionWriter.fileContents(
-        oldSession.scenario, oldSession.history, reached: oldSession.reachedStops, program: "test"))
+        oldSession.scenario, oldSession.history, reached: oldSession.reachedLessonStops,
+        program: "test"))
     #expect(migratedSession.report.lines == [])
     #expect(
       migratedSession.history.world == oldSession.history.world
-        && migratedSession.reachedStops == oldSession.reachedStops)
+        && migratedSession.reachedLessonStops == oldSession.reachedLessonStops)
     #expect(migratedSession.history.branches.map(\.name) == oldSession.history.branches.map(\.name))
     #expect(migratedSession.history.branches.map(\.end) == oldSession.history.branches.map(\.end))
     #expect(
@@ -119,7 +120,10 @@ import Testing
     #expect(session.history.world.isCrashed(ReplicaID(1)))
   }
 
-  @Test func `the user's notes and history branches survive when an old session replays differently`() throws {
+  @Test
+  func `the user's notes and history branches survive when an old session replays differently`()
+    throws
+  {
     // Changing the cluster size imitates a protocol fix that alters the replay.
     let text = try RepositoryFiles.text(of: "Tests/Released/07f9d94/sessions/vr-branches.pbft")
     let session = try SessionReader.read(text.replacing("n=5", with: "n=7"))

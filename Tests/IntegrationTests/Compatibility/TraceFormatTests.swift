@@ -78,10 +78,10 @@ import Testing
       digestReplyLine["result"] as? String == Reply.digest(of: "nil")
         && digestReplyLine["tentative"] != nil)
     let batchDigest = try firstLineWithField("kind", "rollback")["digest"] as? String
-    let viewChangeSets = try firstLineWithField("type", "VIEW-CHANGE")["claims"] as? [String: Any]
+    let viewChangeClaims = try firstLineWithField("type", "VIEW-CHANGE")["claims"] as? [String: Any]
     #expect(
       batchDigest != nil
-        && (viewChangeSets?["Q"] as? [[String: Any]])?.first?["digest"] as? String == batchDigest)
+        && (viewChangeClaims?["Q"] as? [[String: Any]])?.first?["digest"] as? String == batchDigest)
     #expect(try firstLineWithField("type", "DECIDED")["digest"] as? String == batchDigest)
     let ack = try firstLineWithField("type", "VIEW-CHANGE-ACK")
     #expect(
@@ -103,13 +103,15 @@ import Testing
     let prepares = lines.filter { $0["type"] as? String == "PREPARE" }
     #expect(Set(prepares.compactMap { $0["author"] as? String }) == ["R1", "R2", "R3"])
     for line in prepares {
-      let expectedReceivers: [String]? = line["author"] as? String == "R3" ? ["R0", "R2"] : nil
-      #expect(line["badMacs"] as? [String] == expectedReceivers, "\(line)")
+      let receiversWithBadMACs: [String]? = line["author"] as? String == "R3" ? ["R0", "R2"] : nil
+      #expect(line["badMacs"] as? [String] == receiversWithBadMACs, "\(line)")
     }
   }
 
   @Test(arguments: ["one-vote", "stable-checkpoint", "latest-normal-view", "highest-ballot-value"])
-  func `the trace records the view in which an invariant violation was detected`(rule: String) throws {
+  func `the trace records the view in which an invariant violation was detected`(rule: String)
+    throws
+  {
     var viewByReplica: [String: String] = [:]
     var violationViews: [String] = []
     var currentReplica = ""
@@ -152,9 +154,10 @@ import Testing
   @Test func `the diff command accepts a trace from an earlier release, which has fewer fields`()
     throws
   {
-    let oldPathStem = "Tests/Released/07f9d94/short"
+    let pathWithoutExtension = "Tests/Released/07f9d94/short"
     #expect(
-      try Program.run("diff \(oldPathStem).jsonl \(oldPathStem).pbft").output == "same: 2 steps\n")
+      try Program.run("diff \(pathWithoutExtension).jsonl \(pathWithoutExtension).pbft").output
+        == "same: 2 steps\n")
   }
 
   /// If a change to the simulator alters the traced events, update these checksums and increase

@@ -27,7 +27,8 @@ import Testing
     #expect(listedDemos.count == demoPaths.count)
   }
 
-  @Test func `a demo can be opened by a number such as 6, unless a local file is named "6"`() throws {
+  @Test func `a demo can be opened by a number such as 6, unless a local file is named "6"`() throws
+  {
     for (number, name) in [("6", "6-why-3f-1"), ("exercises/2", "exercises/02-two-two-partition")] {
       let result = try runInEmptyFolder("outline \(number)")
       #expect(try result.status == 0 && result.output == runInEmptyFolder("outline \(name)").output)
@@ -101,12 +102,14 @@ import Testing
     ("fish", [#"positional "pbftscope open" -eq 1"#]),
   ])
   func `the shell completion scripts contain the lines that are patched during packaging`(
-    _ shell: String, _ anchors: [String]
+    _ shell: String, _ expectedTexts: [String]
   )
     throws
   {
     let script = try Program.run("--generate-completion-script \(shell)").output
-    for anchor in anchors { #expect(script.contains(anchor), "\(shell): \(anchor)") }
+    for expectedText in expectedTexts {
+      #expect(script.contains(expectedText), "\(shell): \(expectedText)")
+    }
   }
 
   @Test func `an unknown demo name gets a hint on how to list the demos`() throws {
@@ -125,10 +128,10 @@ import Testing
     #expect(passingResult.status == 0)
     #expect(passingResult.output.split(separator: "\n").count == 2)
     #expect(try Program.run("run '\(failingPath)' 1-normal-case").status == 1)
-    let threeScenarioResult = try Program.run(
+    let resultWithParseError = try Program.run(
       "run '\(unparsablePath)' '\(failingPath)' 1-normal-case")
-    #expect(threeScenarioResult.status == 2)
-    #expect(threeScenarioResult.output.contains("The normal case"))
+    #expect(resultWithParseError.status == 2)
+    #expect(resultWithParseError.output.contains("The normal case"))
   }
 
   @Test func `the --trace option accepts only one scenario`() throws {

@@ -38,7 +38,7 @@ import Testing
     for statement in scenario.statements {
       if case .say = statement { narrationCount += 1 }
       if case .lesson(.ask) = statement { narrationCount += 1 }
-      if statement.pausesLesson { lessonStopCount += 1 }
+      if statement.isLessonStop { lessonStopCount += 1 }
     }
     #expect(narrationCount >= 3)
     #expect(lessonStopCount >= 4)
@@ -50,17 +50,17 @@ import Testing
     var player = ScenarioPlayer(scenario)
     try player.play()
     var history = player.history
-    let end = history.step
-    let lastStepTrace = Trace.lines(of: history.traceEvents(of: end))
-    let replicas = history.world.replicas
+    let lastStep = history.step
+    let lastStepTrace = Trace.lines(of: history.traceEvents(of: lastStep))
+    let finalReplicas = history.world.replicas
     // Rewind in large jumps to save time, because a backward move may replay from the last
     // snapshot.
     while history.back() { history.seek(max(history.step - 15, 0)) }
     #expect(history.step == 0)
     #expect(history.world.replicas == World(scenario.configuration).replicas)
-    history.seek(end)
-    #expect(history.world.replicas == replicas)
-    #expect(Trace.lines(of: history.traceEvents(of: end)) == lastStepTrace)
+    history.seek(lastStep)
+    #expect(history.world.replicas == finalReplicas)
+    #expect(Trace.lines(of: history.traceEvents(of: lastStep)) == lastStepTrace)
   }
 
   @Test(arguments: try RepositoryFiles.demos())

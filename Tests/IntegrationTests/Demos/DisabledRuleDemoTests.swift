@@ -56,7 +56,7 @@ import Testing
     #expect(safetyViolations.isEmpty == (rule.protectedProperty != .safety), "\(safetyViolations)")
     let world = player.history.world
     #expect(
-      world.guarantee.count <= max(1, world.cluster.faultsTolerated),
+      world.guarantee.faultyReplicaCount <= max(1, world.cluster.faultsTolerated),
       "more than f replicas are faulty")
   }
 
@@ -68,14 +68,14 @@ import Testing
     let scenario = try Self.scenario(path)
     let statements = scenario.statements.compactMap { statement -> Scenario.Statement? in
       switch statement {
-      case .expect(let condition): .controlExpectation(condition)
-      case .controlExpectation: nil
+      case .expect(let condition): .expectWithAllRules(condition)
+      case .expectWithAllRules: nil
       default: statement
       }
     }
     var player = ScenarioPlayer(
       Scenario(title: nil, configuration: scenario.configuration, statements: statements),
-      isControlRun: true)
+      keepsRulesEnabled: true)
     try player.play()
     #expect(player.outcomes.contains { !$0.passed })
   }
@@ -100,7 +100,7 @@ import Testing
     throws
   {
     let scenario = try Self.scenario(path)
-    var player = ScenarioPlayer(scenario, isControlRun: true)
+    var player = ScenarioPlayer(scenario, keepsRulesEnabled: true)
     try player.play()
     for outcome in player.outcomes where !outcome.passed {
       Issue.record(
@@ -121,13 +121,13 @@ import Testing
     // A demo must also explain itself: it needs at least two captions, and must stop for the user
     // at least twice.
     var narrationCount = 0
-    var stopCount = 0
+    var lessonStopCount = 0
     for statement in scenario.statements {
       if case .say = statement { narrationCount += 1 }
-      if case .stop = statement { stopCount += 1 }
+      if case .lessonStop = statement { lessonStopCount += 1 }
     }
     #expect(narrationCount >= 2)
-    #expect(stopCount >= 2)
+    #expect(lessonStopCount >= 2)
     let reparsed = try Scenario(parsing: scenario.text)
     #expect(reparsed.title == scenario.title)
     #expect(reparsed.statements == scenario.statements)

@@ -16,7 +16,7 @@ import Testing
 ///
 /// Separately, `make check-exports` validates exports with third-party tools for each format.
 @Suite struct `Exported runs` {
-  @Test(arguments: Seeds.group(0, of: 1, seedCount: 12))
+  @Test(arguments: Seeds.shard(0, of: 1, seedCount: 12))
   func `the export of a random run has one arrow per message and recipient`(seed: UInt64) throws {
     let randomRun = RandomWalk.outcome(of: seed, mixed: true)
     let replicationProtocol = ReplicationProtocol.allCases[
@@ -126,23 +126,25 @@ import Testing
     demo: String
   ) throws {
     let run = try ExportedRun(demo: demo)
-    let (page, stopPositions) = (
+    let (page, lessonStopPositions) = (
       try run.webPageContent(), try #require(run.model.lesson?.stopPositionsToSave)
     )
-    #expect(page.lessonStopIndices == Array(stopPositions.indices) && Set(page.branches).count > 1)
+    #expect(
+      page.lessonStopIndices == Array(lessonStopPositions.indices) && Set(page.branches).count > 1)
     for frame in page.frames {
       // A lesson stop is a point at which the lesson waits for the user.
       guard let lessonStopIndex = frame[3] as? Int, let eventTextIndex = frame[4] as? Int else {
         continue
       }
       var model = run.model
-      model.seek(stopPositions[lessonStopIndex])
+      model.seek(lessonStopPositions[lessonStopIndex])
       #expect(
-        frame[1] as? Int == stopPositions[lessonStopIndex].step
-          && page.texts[eventTextIndex] == StepSummary(model).lastEventText)
+        frame[1] as? Int == lessonStopPositions[lessonStopIndex].step
+          && page.stringTable[eventTextIndex] == StepSummary(model).lastEventText)
     }
     #expect(
-      try run.text(.cast).components(separatedBy: ",\"m\",\"Stop ").count == stopPositions.count + 1
+      try run.text(.cast).components(separatedBy: ",\"m\",\"Stop ").count == lessonStopPositions
+        .count + 1
     )
     #expect(try run.webPageContent("--branch main").branches == ["main"])
   }
@@ -193,7 +195,7 @@ import Testing
   {
     let run = try ExportedRun(demo: "4-equivocation")
     #expect(
-      try run.webPageContent().texts.contains {
+      try run.webPageContent().stringTable.contains {
         $0.contains("buffers the message under rule higher-view-kept")
       })
     var diagramSource = DiagramSource(History(run.model.world.configuration), at: 0)
@@ -280,15 +282,16 @@ import Testing
         run 1s
         """)
     let end = run.model.history.end
-    let healStep = try #require((1...end).last { run.model.history.marks(of: $0).contains(.fault) })
-    func releasedCount(_ options: String) throws -> Int {
+    let healStep = try #require(
+      (1...end).last { run.model.history.eventFlags(of: $0).contains(.fault) })
+    func releasedMessageCount(_ options: String) throws -> Int {
       try run.text(.mermaid, options).components(separatedBy: "held, then released").count - 1
     }
-    let heldCount = run.model.history.world(at: healStep - 1).inFlight.count(where: \.isHeld)
-    #expect(healStep > 1_000 && heldCount > 20)
+    let heldMessageCount = run.model.history.world(at: healStep - 1).inFlight.count(where: \.isHeld)
+    #expect(healStep > 1_000 && heldMessageCount > 20)
     #expect(
-      try releasedCount("--from \(healStep)") == heldCount
-        && releasedCount("--from \(healStep) --view 1") == heldCount)
+      try releasedMessageCount("--from \(healStep)") == heldMessageCount
+        && releasedMessageCount("--from \(healStep) --view 1") == heldMessageCount)
     #expect(throws: ExportError.self) { try run.text(.svg, "--from \(healStep) --view 0") }
   }
 

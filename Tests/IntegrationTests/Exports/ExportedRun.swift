@@ -80,7 +80,7 @@ struct PageContent {
   let data: [String: Any]
 
   var frames: [[Any]] { data["frames"] as? [[Any]] ?? [] }
-  var texts: [String] { data["texts"] as? [String] ?? [] }
+  var stringTable: [String] { data["texts"] as? [String] ?? [] }
   var steps: [Int] { frames.compactMap { $0[1] as? Int } }
   /// The indices of the lesson stops (the points where a lesson waits for the user) on the page.
   var lessonStopIndices: [Int] { frames.compactMap { $0[3] as? Int } }

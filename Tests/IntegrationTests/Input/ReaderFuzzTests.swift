@@ -35,7 +35,7 @@ import Testing
       if Self.fuzzingSeconds != nil {
         FileHandle.standardError.write(Data("PBFT_SEED=\(seed)\n".utf8))
       }
-      var mutator = Mutator(samples, seed: seed)
+      var mutator = FileMutator(samples, seed: seed)
       let file = mutator.nextFile()
       if isSingleSeed { FileHandle.standardError.write(Data(file)) }
       if read(file, seed) { acceptedCount += 1 }
@@ -120,11 +120,11 @@ import Testing
       }
       return try Exercise(Scenario(parsing: lines.joined(separator: "\n")))
     }
-    let ruleDemoCommands = try RepositoryFiles.disabledRuleDemos().map {
+    let demoCommands = try RepositoryFiles.disabledRuleDemos().map {
       try Scenario(parsing: RepositoryFiles.text(of: $0)).commands
     }
     let samples =
-      (exercises.map(\.assignment.solution) + ruleDemoCommands).map {
+      (exercises.map(\.assignment.solution) + demoCommands).map {
         $0.prefix(6).map { $0.text + "\n" }.joined()
       } + ["kill primary\ndelay 0 1 500 ms\nput x 1\nsplit {0,1} {2,3}\nwait 2 seconds\n"]
     fuzz(samples, count: 60) { bytes, seed in

@@ -68,7 +68,7 @@ import Testing
     throws
   {
     let page = try ManualPage("Scenario-language")
-    var modelsAtStops: [Model] = []
+    var modelsAtLessonStops: [Model] = []
     for scenario in try page.codeBlocks("pbft").suffix(2).map({ try Scenario(parsing: $0) }) {
       var model = Model(history: History(scenario.configuration), lesson: Lesson(scenario))
       model.scenarioLibrary.demos = [
@@ -80,14 +80,14 @@ import Testing
       _ = model.update(.resize(Size(columns: 80, rows: 24)))
       for _ in 0..<scenario.lessonStopCount {
         _ = model.update(.key(.character(" ")))
-        modelsAtStops.append(model)
+        modelsAtLessonStops.append(model)
       }
     }
     /// Whether the prompt accepts all the lines at some point in the manual's sample lesson or
     /// exercise.
-    func succeedsAtSomeStop(_ lines: [String]) -> Bool {
-      modelsAtStops.contains { pausedModel in
-        var model = pausedModel
+    func promptEverAccepts(_ lines: [String]) -> Bool {
+      modelsAtLessonStops.contains { startingModel in
+        var model = startingModel
         return lines.allSatisfy { line in
           for character in ":" + line { _ = model.update(.key(.character(character))) }
           // A command such as `save` asks the caller to perform I/O. Count the command as accepted,
@@ -99,8 +99,8 @@ import Testing
     }
     let rows = page.exampleRows.filter { $0.section == Self.interactiveSectionTitle }
     #expect(
-      rows.count > 10 && !succeedsAtSomeStop(["crash R9"]) && !succeedsAtSomeStop(["solution"]))
-    for row in rows { #expect(succeedsAtSomeStop(row.exampleLines), "\(row.exampleLines)") }
+      rows.count > 10 && !promptEverAccepts(["crash R9"]) && !promptEverAccepts(["solution"]))
+    for row in rows { #expect(promptEverAccepts(row.exampleLines), "\(row.exampleLines)") }
   }
 
   @Test func `the language reference documents every command and setting`() throws {
@@ -132,7 +132,9 @@ import Testing
     #expect(screenshotCount == 8)
   }
 
-  @Test func `opening the tutorial's session file prints the same as starting without a file`() throws {
+  @Test func `opening the tutorial's session file prints the same as starting without a file`()
+    throws
+  {
     let newSessionOutput = try Program.run("--plain --no-journal").output
     let tutorialOutput = try Program.run("demos/pictures/tutorial.session --plain --no-journal")
       .output

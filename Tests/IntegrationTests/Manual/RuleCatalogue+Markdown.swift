@@ -66,7 +66,7 @@ extension RuleCatalogue {
         "",
         rule.sentence, "",
       ]
-      lines += Self.examples(of: rule, examples)
+      lines += Self.scopeAndExampleLines(for: rule, examples)
       if let reason = rule.reasonCannotBeDisabled {
         lines.append("- Cannot be disabled because \(reason).")
       }
@@ -80,9 +80,11 @@ extension RuleCatalogue {
     return lines
   }
 
-  private static func examples(of rule: Rule, _ examples: RuleExampleSentences) -> [String] {
+  private static func scopeAndExampleLines(for rule: Rule, _ examples: RuleExampleSentences)
+    -> [String]
+  {
     var lines: [String] = []
-    if let settings = rule.enablingSettings { lines.append("- Used only with \(settings).") }
+    if let settings = rule.requiredSettingsText { lines.append("- Used only with \(settings).") }
     if let kinds = messageKindsText(checkedBy: rule) { lines.append("- Applies to \(kinds).") }
     for verdict in [Verdict.accepted, .kept, .refused, .notYet, .nothingNew] {
       guard let example = examples[rule, verdict] else { continue }

@@ -10,7 +10,7 @@ import Simulation
 /// for each reason why a node may be waiting.
 struct RuleExampleSentences: Hashable, Sendable {
   private var sentencesByResult: [RuleResult: String] = [:]
-  private var sentencesByTopic: [Reason.Topic: String] = [:]
+  private var sentencesByWaitReason: [Reason.Topic: String] = [:]
 
   /// The example sentence for this rule and verdict, or nil if none was recorded.
   subscript(rule: Rule, verdict: Verdict) -> String? {
@@ -18,11 +18,11 @@ struct RuleExampleSentences: Hashable, Sendable {
   }
 
   /// The example sentence for one cause of waiting, such as an election; nil if none was recorded.
-  subscript(topic: Reason.Topic) -> String? { sentencesByTopic[topic] }
+  subscript(topic: Reason.Topic) -> String? { sentencesByWaitReason[topic] }
 
   /// Records example sentences if the event reports that a protocol rule was checked.
   mutating func record(_ traceEvent: TraceEvent, _ formatter: EventFormatter) {
-    guard let (result, kind) = traceEvent.kind.decision else { return }
+    guard let (result, kind) = traceEvent.kind.ruleOutcome else { return }
     record(result, of: kind, formatter)
   }
 
@@ -44,18 +44,18 @@ struct RuleExampleSentences: Hashable, Sendable {
   /// Records example sentences that explain why a node is waiting, from `reason` and its underlying
   /// causes.
   mutating func record(_ reason: Reason, _ formatter: EventFormatter) {
-    let topic = reason.fact.topic
-    let nonPBFTTopics: [Reason.Topic] = [
+    let reasonKind = reason.fact.topic
+    let nonPBFTReasonKinds: [Reason.Topic] = [
       .recovering, .election, .primaryRecovers, .primarySteppedDown,
     ]
     // Take the examples from PBFT runs, except for reasons that are specific to the other
     // protocols.
-    guard formatter.protocol == .pbft || nonPBFTTopics.contains(topic) else {
+    guard formatter.protocol == .pbft || nonPBFTReasonKinds.contains(reasonKind) else {
       for cause in reason.causes { record(cause, formatter) }
       return
     }
-    if sentencesByTopic[topic] == nil {
-      sentencesByTopic[topic] = formatter.topLevelDescription(Reason(reason.fact))
+    if sentencesByWaitReason[reasonKind] == nil {
+      sentencesByWaitReason[reasonKind] = formatter.topLevelDescription(Reason(reason.fact))
     }
     for cause in reason.causes { record(cause, formatter) }
   }

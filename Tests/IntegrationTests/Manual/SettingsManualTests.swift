@@ -8,13 +8,16 @@ import Testing
   private static let heading = "## Actions\n"
 
   @Test func `the manual's example settings file parses without errors`() throws {
-    let parts = try RepositoryFiles.text(of: Self.path).components(separatedBy: "```")
-    let preferences = DisplayPreferences(parsing: try #require(parts.dropFirst().first))
+    let textSplitAtCodeFences = try RepositoryFiles.text(of: Self.path).components(
+      separatedBy: "```")
+    let preferences = DisplayPreferences(
+      parsing: try #require(textSplitAtCodeFences.dropFirst().first))
     #expect(preferences.parseErrors == [])
     #expect(preferences.theme == Themes.light && preferences.playbackSpeed == .slow)
   }
 
-  @Test func `the manual lists every action whose key can be changed in the settings file`() throws {
+  @Test func `the manual lists every action whose key can be changed in the settings file`() throws
+  {
     let currentText = try RepositoryFiles.text(of: Self.path)
     let headingRange = try #require(currentText.range(of: Self.heading))
     let page = String(currentText[..<headingRange.upperBound]) + Self.actionList
@@ -25,14 +28,14 @@ import Testing
   private static var actionList: String {
     KeyBinding.Group.allCases.compactMap { group in
       let lines = KeyTable.table.filter { $0.group == group }.compactMap { entry in
-        entry.name.map { "- `\($0)`, \(keys(entry)): \(entry.helpText).\n" }
+        entry.name.map { "- `\($0)`, \(keysAsMarkdown(entry)): \(entry.helpText).\n" }
       }
       return lines.isEmpty ? nil : "\n### \(group.title)\n\n" + lines.joined()
     }
     .joined()
   }
 
-  private static func keys(_ entry: KeyBinding) -> String {
+  private static func keysAsMarkdown(_ entry: KeyBinding) -> String {
     entry.label.split(separator: " ").map { "`\($0)`" }.joined(separator: " ")
   }
 }

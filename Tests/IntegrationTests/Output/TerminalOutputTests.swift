@@ -98,7 +98,7 @@ import Testing
     let header = "{\"format\":\"pbftscope-trace\",\"version\":1,\"program\":\"0.1\"}\n"
     let unsafeEventKind = String(
       String.UnicodeScalarView(Self.unsafeScalars.filter { $0 != "\n" && $0 != "\r" }))
-    let traces = try ["a", "b"].map { name in
+    let tracePaths = try ["a", "b"].map { name in
       try scratch.file(
         header + "{\"step\":1,\"t\":0,\"kind\":\"\(unsafeEventKind)\(name)\"}\n",
         "\(name).jsonl")
@@ -109,7 +109,7 @@ import Testing
     try expectSafeOutput("\(program) run '\(unsafePath)nowhere'")
     try expectSafeOutput("\(program) '\(unsafePath)'")
     try expectSafeOutput("\(program) run \(unsafeContentPath)", shows: "line 1")
-    try expectSafeOutput("\(program) diff \(traces[0]) \(traces[1])", shows: "\\u001b")
+    try expectSafeOutput("\(program) diff \(tracePaths[0]) \(tracePaths[1])", shows: "\\u001b")
     try expectSafeOutput("\(program) rules '\(Self.unsafeText)'", shows: "control character")
     try expectSafeOutput("\(program) rules 'a\u{202e}b'", shows: "a\\u{202E}b")
     try expectSafeOutput("\(program) --world 'n=\u{2028}'", shows: "\\u{2028}")
@@ -140,7 +140,10 @@ import Testing
     }
   }
 
-  @Test func `an error message shows a long Japanese path without truncating or repeating any of it`() throws {
+  @Test
+  func `an error message shows a long Japanese path without truncating or repeating any of it`()
+    throws
+  {
     let path = Array(repeating: String(repeating: "語", count: 50), count: 8).joined(separator: "/")
     let output = try Program.run("run '\(path)'").output
     #expect(output.contains(path) && output.count { $0 == "語" } == 400, "\(output)")

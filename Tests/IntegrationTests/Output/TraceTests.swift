@@ -63,7 +63,7 @@ import Testing
     let (header, lines) = try trace(of: demo)
     let f = try #require(header["f"] as? Int)
     let n = try #require(header["n"] as? Int)
-    var votersByKey: [String: Set<String>] = [:]
+    var votersByCertificate: [String: Set<String>] = [:]
     var checkedPhaseCount = 0
     var primaryByView: [Int: String] = [:]
     for line in lines where line["type"] as? String == "NEW-VIEW" {
@@ -77,23 +77,24 @@ import Testing
       let replicaFieldName = kind == "receive" ? "to" : kind == "judged" ? "at" : "from"
       if kind == "send" || kind == "receive" || kind == "judged",
         let type = line["type"] as? String, type == "PREPARE" || type == "COMMIT",
-        let countingReplica = line[replicaFieldName] as? String,
+        let voteCollector = line[replicaFieldName] as? String,
         let author = line["author"] as? String,
         line["signedBy"] as? String == author, line["verdict"] as? String != "refused",
-        kind != "send" || countingReplica == author
+        kind != "send" || voteCollector == author
       {
-        votersByKey[Self.voteKey(type, countingReplica, line), default: []].insert(author)
+        votersByCertificate[Self.certificateKey(type, voteCollector, line), default: []].insert(
+          author)
       }
       guard kind == "phase", let replica = line["replica"] as? String,
         let phase = line["phase"] as? String, let view = line["view"] as? Int
       else { continue }
       let primary = primaryByView[view] ?? "R\(view % n)"
       if phase == "prepared" {
-        let prepares = votersByKey[Self.voteKey("PREPARE", replica, line)] ?? []
+        let prepares = votersByCertificate[Self.certificateKey("PREPARE", replica, line)] ?? []
         #expect(prepares.subtracting([primary]).count >= 2 * f, "\(demo): \(line)")
         checkedPhaseCount += 1
       } else if phase == "committed" {
-        let commits = votersByKey[Self.voteKey("COMMIT", replica, line)] ?? []
+        let commits = votersByCertificate[Self.certificateKey("COMMIT", replica, line)] ?? []
         #expect(commits.count >= 2 * f + 1, "\(demo): \(line)")
         checkedPhaseCount += 1
       }
@@ -101,8 +102,10 @@ import Testing
     #expect(checkedPhaseCount >= 6)
   }
 
-  private static func voteKey(_ type: String, _ countingReplica: String, _ line: Line) -> String {
-    "\(type) \(countingReplica) \(line["view"] ?? "") \(line["sequence"] ?? "") \(line["digest"] ?? "")"
+  private static func certificateKey(_ type: String, _ voteCollector: String, _ line: Line)
+    -> String
+  {
+    "\(type) \(voteCollector) \(line["view"] ?? "") \(line["sequence"] ?? "") \(line["digest"] ?? "")"
   }
 
   @Test(arguments: try RepositoryFiles.demos())

@@ -100,7 +100,7 @@ import Testing
     throws
   {
     let player = try play("vr-answer")
-    #expect(player.passed && player.solutions.count == 1)
+    #expect(player.passed && player.questionSolutions.count == 1)
     #expect(
       try AnswerExpression.watchExpression(WatchExpression(ReplicaID(1), .view)).value(
         in: player.history.world) == .number(0)
@@ -129,9 +129,9 @@ import Testing
       }
     #expect(answers.map(\.text) == [view, role, "1", "executed", "a", "A", voteCountText, "0"])
     #expect(try AnswerValue(parsing: view, as: .number, in: Vocabulary()) == answers[0])
-    var watchHistory = WatchHistory(history.watchExpressions)
-    watchHistory.follow(history)
-    #expect(watchHistory.pastValues(of: 0, in: history).map(\.value.text) == [view, "0"])
+    var watchedValueHistory = WatchHistory(history.watchExpressions)
+    watchedValueHistory.follow(history)
+    #expect(watchedValueHistory.pastValues(of: 0, in: history).map(\.value.text) == [view, "0"])
   }
 
   @Test(arguments: ["pbft", "vr", "paxos"])

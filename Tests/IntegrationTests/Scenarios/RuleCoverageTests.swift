@@ -20,18 +20,18 @@ import Testing
 
   @Test
   func `each protocol check reports the expected kinds of value, such as a view or vote count`() {
-    var reportedQuantities = ScenarioCorpus.combinedResults.valueKindsByRule
+    var reportedValueKinds = ScenarioCorpus.combinedResults.ruleValueRecorder
     for seed in UInt64(1)...60 {
       var randomRun = RandomWalk(seed: seed, keepingTraceEvents: true)
       randomRun.runToCompletion()
-      for traceEvent in randomRun.trial.traceEvents { reportedQuantities.record(traceEvent) }
+      for traceEvent in randomRun.trial.traceEvents { reportedValueKinds.record(traceEvent) }
     }
-    for (rule, values) in reportedQuantities.mismatches {
+    for (rule, values) in reportedValueKinds.mismatches {
       Issue.record("\(rule.name) declares \(rule.quantities), and carries \(values)")
     }
     for rule in Rule.allCases {
-      let unreportedQuantities = Set(rule.quantities).subtracting(reportedQuantities[rule])
-      #expect(unreportedQuantities.isEmpty, "\(rule.name)")
+      let missingValueKinds = Set(rule.quantities).subtracting(reportedValueKinds[rule])
+      #expect(missingValueKinds.isEmpty, "\(rule.name)")
     }
   }
 
@@ -41,7 +41,7 @@ import Testing
 
   @Test
   func `the explanation of why a protocol check passed or failed does not repeat its definition`() {
-    let examples = ScenarioCorpus.combinedResults.exampleSentences
+    let examples = ScenarioCorpus.combinedResults.sampleExplanations
     for rule in Rule.allCases {
       let failureExplanations = [Verdict.kept, .refused, .notYet, .nothingNew].compactMap {
         examples[rule, $0]
@@ -58,7 +58,7 @@ import Testing
 
   @Test func `the manual's rule catalogue is up to date`() throws {
     let page = try RuleCatalogue.markdown(
-      ScenarioCorpus.combinedResults.exampleSentences,
+      ScenarioCorpus.combinedResults.sampleExplanations,
       scenarios: RepositoryFiles.disabledRuleDemos())
     let cataloguePath = "Sources/pbftscope/Manual.docc/Rules.md"
     try expectGolden(page, at: cataloguePath)
@@ -66,7 +66,7 @@ import Testing
 
   @Test func `the scenarios cover every reason that the program can give for a stalled request`() {
     for topic in Reason.Topic.allCases
-    where ScenarioCorpus.combinedResults.exampleSentences[topic] == nil {
+    where ScenarioCorpus.combinedResults.sampleExplanations[topic] == nil {
       Issue.record("nobody has waited for: \(topic.sentence)")
     }
   }

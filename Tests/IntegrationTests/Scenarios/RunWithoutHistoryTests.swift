@@ -20,7 +20,8 @@ import Testing
     var eventsPerRun: [[TraceEvent]] = []
     var players: [ScenarioPlayer] = []
     for keepsPast in [true, false] {
-      var player = ScenarioPlayer(scenario, isControlRun: enablesAllRules, keepingPast: keepsPast)
+      var player = ScenarioPlayer(
+        scenario, keepsRulesEnabled: enablesAllRules, keepingPast: keepsPast)
       var traceEvents: [TraceEvent] = []
       try player.play { traceEvents += $1 }
       eventsPerRun.append(traceEvents)

@@ -49,7 +49,7 @@ import Testing
           let lines = output.lines
           formulaLineCount += lines.count { $0.contains("f + 1 = ") }
           timerLineCount += lines.count { $0.contains("timer off") }
-          let checker = ConsistencyCheck(output.history.world)
+          let checker = ConsistencyChecker(output.history.world)
           for line in lines {
             for problem in checker.problems(in: line) {
               problems.append(
@@ -77,8 +77,8 @@ private struct RenderedOutput {
     for command in ["view-change", "replicas", "where", "why", "page view-change 160x45"] {
       _ = model.handleLine(command) { lines.append($0) }
     }
-    let n = history.world.replicas.map(\.lastExecuted.number).max() ?? 0
-    _ = model.handleLine("quorums \(n + 1)") { lines.append($0) }
+    let highestExecutedSequence = history.world.replicas.map(\.lastExecuted.number).max() ?? 0
+    _ = model.handleLine("quorums \(highestExecutedSequence + 1)") { lines.append($0) }
     for traceEvent in history.recentEvents.last ?? [] {
       lines.append(
         EventFormatter(labelledDigests: history.world.requestLabels, cluster: history.world.cluster)
@@ -90,7 +90,7 @@ private struct RenderedOutput {
 }
 
 /// Checks rendered text against the state of the cluster.
-private struct ConsistencyCheck {
+private struct ConsistencyChecker {
   let world: World
   private let f: Int
 
@@ -158,7 +158,7 @@ private struct ConsistencyCheck {
       guard let rule = Rule(name: String(match.output.1)) else { continue }
       if !world.rulesOff.contains(rule) { problems.append("\(rule.name) is on") }
     }
-    let phrasesByRule: [(Rule, [String])] = [
+    let phrasesImplyingRuleIsOn: [(Rule, [String])] = [
       (.newViewComputed, ["recomputes O", "every backup checks"]),
       (
         .join,
@@ -169,7 +169,7 @@ private struct ConsistencyCheck {
       (.proofsInViewChange, ["its prepared certificates above h"]),
       (.active, ["The backup stops accepting"]),
     ]
-    for (rule, phrases) in phrasesByRule where world.rulesOff.contains(rule) {
+    for (rule, phrases) in phrasesImplyingRuleIsOn where world.rulesOff.contains(rule) {
       for phrase in phrases where line.contains(phrase) {
         problems.append("\(rule.name) is off")
       }

@@ -153,7 +153,9 @@ import Testing
     let result = try Program.run(quotedPath)
     #expect(result.status == 2)
     #expect(result.output.contains(": `pbftscope \(quotedPath) --to-line 6`"), "\(result.output)")
-    let suggestedRun = try Program.run("\(quotedPath) --to-line 6")
-    #expect(suggestedRun.output.contains("the screen needs a terminal"), "\(suggestedRun.output)")
+    let suggestedCommandResult = try Program.run("\(quotedPath) --to-line 6")
+    #expect(
+      suggestedCommandResult.output.contains("the screen needs a terminal"),
+      "\(suggestedCommandResult.output)")
   }
 }

@@ -33,7 +33,7 @@ import Testing
       invalidScenario
 
     /// Applies this damage to `lines`, and returns the line number and text of the expected error.
-    func apply(to lines: inout [String]) throws -> (line: Int, words: String) {
+    func apply(to lines: inout [String]) throws -> (line: Int, errorText: String) {
       func lineIndex(_ prefix: String) throws -> Int {
         try #require(lines.firstIndex { $0.hasPrefix(prefix) })
       }
@@ -73,7 +73,7 @@ import Testing
     damage: Damage
   ) throws {
     var lines = try Self.sessionLines()
-    let (line, words) = try damage.apply(to: &lines)
+    let (line, errorText) = try damage.apply(to: &lines)
     let text = lines.joined(separator: "\n") + "\n"
     let path = try scratch.file(text, "session.pbft")
 
@@ -83,7 +83,7 @@ import Testing
       #expect(result.status == 2, "\(context)")
       #expect(result.output.split(separator: "\n").count == 1, "\(context)")
       #expect(result.output.contains("session.pbft: line \(line)"), "\(context)")
-      #expect(result.output.contains(words), "\(context)")
+      #expect(result.output.contains(errorText), "\(context)")
       if damage == .invalidScenario {
         #expect(!result.output.contains("can be loaded"), "\(context)")
         continue
@@ -180,14 +180,14 @@ import Testing
   {
     let lines = try Self.sessionLines()
     let pathA = try scratch.file(lines.joined(separator: "\n") + "\n", "one.pbft")
-    let returnToMain = ["goto 9 of main", "step 6"]
-    let extendOtherBranch = ["goto crash-R1", "step 2"] + returnToMain
+    let returnToMainCommands = ["goto 9 of main", "step 6"]
+    let extendBranchCommands = ["goto crash-R1", "step 2"] + returnToMainCommands
     let pathB = try scratch.file(
-      (lines + extendOtherBranch).joined(separator: "\n") + "\n", "other.pbft")
-    let pathEndingOnMain = try scratch.file(
-      (lines + returnToMain).joined(separator: "\n") + "\n", "main.pbft")
-    #expect(try Program.run("diff \(pathEndingOnMain) \(pathEndingOnMain)").status == 0)
-    let result = try Program.run("diff \(pathEndingOnMain) \(pathB)")
+      (lines + extendBranchCommands).joined(separator: "\n") + "\n", "other.pbft")
+    let baselineSessionPath = try scratch.file(
+      (lines + returnToMainCommands).joined(separator: "\n") + "\n", "main.pbft")
+    #expect(try Program.run("diff \(baselineSessionPath) \(baselineSessionPath)").status == 0)
+    let result = try Program.run("diff \(baselineSessionPath) \(pathB)")
     #expect(result.status == 1)
     #expect(
       result.output.contains(
@@ -279,19 +279,21 @@ import Testing
     throws
   {
     let scenarioPath = try scratch.file("request alice get x\n")
-    for (path, words) in [
+    for (path, errorText) in [
       (scenarioPath, "this file holds no session to resume"), ("/nowhere", "cannot be opened"),
       (scratch.path, "Is a directory"),
     ] {
       let result = try Program.run("resume \(path)")
       #expect(result.status == 2)
-      #expect(result.output.contains(words), "\(result.output)")
+      #expect(result.output.contains(errorText), "\(result.output)")
       #expect(result.output.split(separator: "\n").count == 1, "\(result.output)")
     }
     #expect(try scratch.text(of: "page.pbft") == "request alice get x\n")
   }
 
-  @Test func `protocol rules cannot be disabled with --without when opening a saved session`() throws {
+  @Test func `protocol rules cannot be disabled with --without when opening a saved session`()
+    throws
+  {
     let path = try scratch.file(
       try Self.sessionLines().joined(separator: "\n") + "\n", "session.pbft")
     let result = try Program.run("\(path) --without join")

@@ -14,8 +14,8 @@ enum ScenarioCorpus {
   /// The outcomes of protocol rule checks, collected from all the scenarios.
   struct Results: Sendable {
     var coverage = Coverage()
-    var exampleSentences = RuleExampleSentences()
-    var valueKindsByRule = RuleValueRecorder()
+    var sampleExplanations = RuleExampleSentences()
+    var ruleValueRecorder = RuleValueRecorder()
     /// The errors and failed expectations.
     var failures: [String] = []
   }
@@ -51,9 +51,9 @@ enum ScenarioCorpus {
     // Record it here, for one valid cluster and one that is too small.
     for settings in [Settings(), Settings(cluster: .three)] {
       results.coverage = .merge(results.coverage, Coverage(of: settings))
-      results.exampleSentences.record(
+      results.sampleExplanations.record(
         settings.clusterSizeResult, EventFormatter(cluster: settings.cluster))
-      results.valueKindsByRule.record(settings.clusterSizeResult)
+      results.ruleValueRecorder.record(settings.clusterSizeResult)
     }
     return results
   }()
@@ -65,7 +65,7 @@ enum ScenarioCorpus {
       var scenario = try Scenario(parsing: RepositoryFiles.text(of: file))
       // Real signatures would take most of the time, and do not change any result.
       scenario.configuration.scheme = .ideal
-      var player = ScenarioPlayer(scenario, isControlRun: enablingAllRules)
+      var player = ScenarioPlayer(scenario, keepsRulesEnabled: enablingAllRules)
       var traceEvents: [TraceEvent] = []
       try player.play { traceEvents += $1 }
       record(traceEvents, in: player.history.world, &results)
@@ -87,8 +87,8 @@ enum ScenarioCorpus {
   {
     let formatter = EventFormatter(world)
     for traceEvent in traceEvents {
-      results.exampleSentences.record(traceEvent, formatter)
-      results.valueKindsByRule.record(traceEvent)
+      results.sampleExplanations.record(traceEvent, formatter)
+      results.ruleValueRecorder.record(traceEvent)
     }
     results.coverage = .merge(results.coverage, world.coverage)
   }
@@ -120,7 +120,7 @@ enum ScenarioCorpus {
     guard let replicationProtocol = world.protocol else { return }
     let formatter = EventFormatter(world)
     for waitingRequest in world.waitingRequests() {
-      results.exampleSentences.record(waitingRequest.reason, formatter)
+      results.sampleExplanations.record(waitingRequest.reason, formatter)
     }
     for replica in world.machines {
       for n in 1...3 {
@@ -128,7 +128,7 @@ enum ScenarioCorpus {
           guard let reason = world.whyNot(milestone, SequenceNumber(n), at: replica) else {
             continue
           }
-          results.exampleSentences.record(reason, formatter)
+          results.sampleExplanations.record(reason, formatter)
         }
       }
     }

@@ -73,9 +73,9 @@ import Testing
         "libo_103,0", "libo_102,0", "meieranna_101,5", "roeeva_104,0", "week_10_2024_anna,5",
         "week_10_2024_bob,5",
       ])
-    let notes = try scratch.text(of: "notes")
+    let standardError = try scratch.text(of: "notes")
     for ignoredFile in ["about.pdf", "904_b.txt", ".DS_Store", "__MACOSX", "index.html"] {
-      #expect(notes.contains("\(ignoredFile): not graded"), "\(notes)")
+      #expect(standardError.contains("\(ignoredFile): not graded"), "\(standardError)")
     }
   }
 

@@ -22,12 +22,12 @@ private func prepare(_ digest: Digest) -> Message {
   func `the result of checking any protocol rule is formatted as one line of text`(
     rule: Rule
   ) {
-    let values: [Values] = [
+    let sampleValues: [Values] = [
       .none, Values(.have, 2, .need, 3, .n, 14, .high, 10),
       Values(.view, 1, .ownView, 0, .replica, 999, .client, -1),
       Values(.held, .min, .offered, .max, .timestamp, 3, .lastTimestamp, 4),
     ]
-    for value in values {
+    for value in sampleValues {
       for result in [
         RuleResult.accepted(rule, value), .kept(rule, value), .refused(rule, value),
       ] {
@@ -84,7 +84,8 @@ private func prepare(_ digest: Digest) -> Message {
     #expect(formatter.sentence(result) == sentence)
   }
 
-  @Test func `a digest is shown by its short name if it has one, and otherwise by its first digits`() {
+  @Test
+  func `a digest is shown by its short name if it has one, and otherwise by its first digits`() {
     #expect(formatter.name(of: digestB) == "B")
     #expect(formatter.name(of: Batch.null.digest) == "null")
     #expect(EventFormatter().name(of: Batch.null.digest) == "null")
@@ -108,12 +109,12 @@ private func prepare(_ digest: Digest) -> Message {
   }
 
   @Test func `plain trace lines have fixed columns`() {
-    let kinds: [TraceEvent.Kind] = [
+    let eventKinds: [TraceEvent.Kind] = [
       .crash(ReplicaID(0)), .fault(.cut(LinkPattern(from: r2, to: nil))),
       .drop(id: 2, prepare(digestB), from: r2, to: .client(ClientID(0)), .cut),
       .timerSet(r2, .viewChange, for: Instant(microseconds: 2_500_001)),
     ]
-    let lines = kinds.map {
+    let lines = eventKinds.map {
       formatter.traceLine(
         TraceEvent(step: 1_000, time: Instant(microseconds: 12_000_345), kind: $0))
     }
@@ -126,7 +127,9 @@ private func prepare(_ digest: Digest) -> Message {
       ])
   }
 
-  @Test func `the formatter can describe every event of a run with faults and a view change`() throws {
+  @Test func `the formatter can describe every event of a run with faults and a view change`()
+    throws
+  {
     let scenario = try Scenario(
       parsing: """
         request alice append x 1
@@ -261,7 +264,8 @@ private func prepare(_ digest: Digest) -> Message {
     )
   }
 
-  @Test func `a replica that loses its disk is called faulty in PBFT, not in Viewstamped Replication`()
+  @Test
+  func `a replica that loses its disk is called faulty in PBFT, not in Viewstamped Replication`()
     throws
   {
     func sentences(_ protocolName: String) throws -> [String] {
@@ -295,8 +299,8 @@ private func prepare(_ digest: Digest) -> Message {
   }
 
   @Test func `times are formatted in seconds`() {
-    #expect(EventFormatter.seconds(Instant(microseconds: 3_420_000)) == "3.42 s")
-    #expect(EventFormatter.seconds(.start) == "0.00 s")
-    #expect(EventFormatter.seconds(Instant(microseconds: 1_234_567)) == "1.234567 s")
+    #expect(EventFormatter.secondsText(Instant(microseconds: 3_420_000)) == "3.42 s")
+    #expect(EventFormatter.secondsText(.start) == "0.00 s")
+    #expect(EventFormatter.secondsText(Instant(microseconds: 1_234_567)) == "1.234567 s")
   }
 }

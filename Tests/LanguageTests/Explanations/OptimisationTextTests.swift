@@ -35,7 +35,7 @@ import Testing
       let events = history.traceEvents(of: step)
       for event in events {
         lines.formUnion(
-          formatter.ruleLines(behind: event, among: events) + [
+          formatter.ruleExplanationLines(behind: event, among: events) + [
             formatter.sentence(event), formatter.traceLine(event),
           ])
         guard case .send(_, let message, _, _, _) = event.kind, message.macCount > 0 else {
@@ -85,7 +85,8 @@ import Testing
     #expect(EventFormatter().sentence(result).contains(expectedText))
   }
 
-  @Test func `the help for a protocol rule cites the paper and names the setting that enables it`() {
+  @Test func `the help for a protocol rule cites the paper and names the setting that enables it`()
+  {
     let entry = RuleCatalogue.entry(of: .noConflict)
     #expect(entry[0].hasSuffix("(the journal version of the paper, TOCS 2002, section 4.5)"))
     #expect(entry.contains("It is used only with auth=macs."))

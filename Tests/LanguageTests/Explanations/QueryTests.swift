@@ -120,7 +120,8 @@ import Testing
     for step in eventsByStep {
       for traceEvent in step {
         let lines =
-          [formatter.sentence(traceEvent)] + formatter.ruleLines(behind: traceEvent, among: step)
+          [formatter.sentence(traceEvent)]
+          + formatter.ruleExplanationLines(behind: traceEvent, among: step)
         #expect(lines.allSatisfy { !$0.isEmpty && !$0.contains("Optional") })
         // Each line about a rule check must name the replica or client that made the check.
         #expect(!lines.contains { $0.hasPrefix("in this case: ") }, "\(lines)")
@@ -142,7 +143,7 @@ import Testing
       step: 1, time: .start,
       kind: .violation(Violation(.exactlyOnce, SequenceNumber(1), View(0), [])))
     #expect(
-      formatter.ruleLines(behind: violation).last
+      formatter.ruleExplanationLines(behind: violation).last
         == "invariant exactly-once (section 4.1): No correct replica executes a request twice.")
   }
 }

@@ -20,9 +20,9 @@ private let formatter = EventFormatter(labelledDigests: [digestA, digestB])
   }
 
   @Test func `a violation's description names the invariant and says what went wrong`() {
-    let firstWitness = Violation.Witness(
+    let executionAtR1 = Violation.Witness(
       ReplicaID(1), digestA, result: "a", at: SequenceNumber(1))
-    let secondWitness = Violation.Witness(
+    let executionAtR3 = Violation.Witness(
       ReplicaID(3), digestA, result: "ba", at: SequenceNumber(2))
     let request = RequestName(ClientID(0), Timestamp(1))
     func violationSentence(
@@ -35,29 +35,29 @@ private let formatter = EventFormatter(labelledDigests: [digestA, digestB])
           window: window))
     }
     #expect(
-      violationSentence(.oneResult, [firstWitness, secondWitness])
+      violationSentence(.oneResult, [executionAtR1, executionAtR3])
         == "one-result is violated for alice/1: correct replicas got different results for the same request (R1 executed it at seq 1 with result a, R3 executed it at seq 2 with result ba)"
     )
     #expect(
-      violationSentence(.exactlyOnce, [firstWitness, secondWitness])
+      violationSentence(.exactlyOnce, [executionAtR1, executionAtR3])
         == "exactly-once is violated: R1 executed alice/1 twice, at seq 1 with result a and seq 2 with result ba"
     )
     #expect(
-      violationSentence(.onlyRequested, [firstWitness])
+      violationSentence(.onlyRequested, [executionAtR1])
         == "only-requested is violated: R1 executed alice/1 at seq 2, but alice never sent that request"
     )
     #expect(
-      violationSentence(.checkpointsEqual, [firstWitness, .init(ReplicaID(2), digestB)])
+      violationSentence(.checkpointsEqual, [executionAtR1, .init(ReplicaID(2), digestB)])
         == "checkpoints-equal is violated at seq 2: correct replicas took different checkpoints (R1 has A, R2 has B)"
     )
     #expect(
       violationSentence(
-        .withinWindow, [firstWitness],
+        .withinWindow, [executionAtR1],
         window: Violation.Window(low: SequenceNumber(5), high: SequenceNumber(15)))
         == "within-window is violated: R1 accepted or executed seq 2 outside its watermarks (h = 5, H = 15)"
     )
     #expect(
-      violationSentence(.clientAgrees, [firstWitness], accepted: "LIE")
+      violationSentence(.clientAgrees, [executionAtR1], accepted: "LIE")
         == "client-agrees is violated: alice accepted LIE for alice/1, but R1 executed it at seq 1 with result a"
     )
     #expect(

@@ -14,7 +14,7 @@ import Testing
 ///
 /// It must never crash the program, which would abort the test run.
 @Suite struct `Randomly generated input in every kind of cluster` {
-  private static let clusters = [
+  private static let clusterSetups = [
     "world scheme=ideal", "world protocol=vr scheme=ideal", "world protocol=paxos scheme=ideal",
     "beside pbft vr paxos\nworld scheme=ideal",
     "world spare=2 K=2 L=4 scheme=ideal\nrequest admin members 0: +R4 -R0",
@@ -43,7 +43,7 @@ import Testing
     #expect(text.split(separator: " ").count >= 3, "\(input): \(text)")
   }
 
-  @Test(arguments: clusters)
+  @Test(arguments: clusterSetups)
   func generatedCommandsGiveReadableOutput(cluster: String) throws {
     var (initialModel, generator) = try makeModelAndGenerator(cluster)
     var lines =
@@ -52,7 +52,7 @@ import Testing
     lines += Milestone.allCases.map { "why R1 \($0.name) 2" }
     for _ in 0..<4 {
       lines += (0..<SyntaxGenerator.commandFormCount).map { generator.command(form: $0).text }
-      lines += (0..<SyntaxGenerator.historyCommandCount).map {
+      lines += (0..<SyntaxGenerator.historyCommandVariantCount).map {
         generator.historyCommand(form: $0).text
       }
     }
@@ -74,7 +74,7 @@ import Testing
     }
   }
 
-  @Test(arguments: clusters)
+  @Test(arguments: clusterSetups)
   func `random commands and conditions either succeed or fail with a readable error`(
     cluster: String
   ) throws {
@@ -91,7 +91,7 @@ import Testing
         do throws(CommandError) {
           try world.validate(condition)
           #expect(world.holds(.not(condition)) != world.holds(condition))
-          _ = world.formatter.whyUnreachable(condition, in: world)
+          _ = world.formatter.whyNoLongerPossible(condition, in: world)
           if form % 8 == 0 { _ = world.formatter.whyNot(condition, in: world) }
         } catch { expectReadableMessage(error.description, condition.text) }
       }
@@ -99,7 +99,7 @@ import Testing
     #expect(performedCount > 100)
   }
 
-  @Test(arguments: clusters)
+  @Test(arguments: clusterSetups)
   func `a lesson with a randomly generated line either runs or gives a readable error`(
     cluster: String
   ) throws {
@@ -118,7 +118,9 @@ import Testing
         var model = Model(history: History(scenario.configuration), lesson: Lesson(scenario))
         for _ in 0..<2 {
           _ = model.update(.key(.pageDown))
-          while model.isWorking { _ = model.proceed(until: .milliseconds(1)) { .milliseconds(0) } }
+          while model.isWorking {
+            _ = model.continueWork(until: .milliseconds(1)) { .milliseconds(0) }
+          }
           _ = draw(model, size)
         }
         var player = ScenarioPlayer(scenario)
@@ -152,7 +154,7 @@ import Testing
     return lines.joined(separator: "\n") + "\n"
   }
 
-  @Test(arguments: clusters)
+  @Test(arguments: clusterSetups)
   func `on every tab, each keyboard shortcut except Escape has an effect or shows a message`(
     cluster: String
   )

@@ -156,13 +156,15 @@ import Testing
   }
 
   @Test(arguments: ["world n=7", "title \"x\""])
-  func `a scenario's title or settings line is rejected if it appears among the commands`(text: String) {
+  func `a scenario's title or settings line is rejected if it appears among the commands`(
+    text: String
+  ) {
     let error = #expect(throws: LanguageError.self) {
       try Scenario.Statement(parsing: text, in: Vocabulary())
     }
-    let word = text.prefix(5)
+    let keyword = text.prefix(5)
     #expect(
-      error?.description == "line 1, column 1: `\(word)` belongs at the top of a scenario file")
+      error?.description == "line 1, column 1: `\(keyword)` belongs at the top of a scenario file")
   }
 
   @Test func `a request with a key longer than 64 bytes is rejected`() {

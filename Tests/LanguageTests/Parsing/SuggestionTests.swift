@@ -105,7 +105,7 @@ private let largeClusterVocabulary = Vocabulary(replicaCount: 13, clientCount: 1
     var suggestionCount = 0
     for round in 0..<2_000 {
       let navigationCommand = generator.historyCommand(
-        form: round % SyntaxGenerator.historyCommandCount)
+        form: round % SyntaxGenerator.historyCommandVariantCount)
       let line = damaged(navigationCommand.text, &generator)
       let statementHasSuggestion = checkSuggestion(line) { (text) throws(LanguageError) in
         _ = try Scenario.Statement(parsing: text, in: largeClusterVocabulary)

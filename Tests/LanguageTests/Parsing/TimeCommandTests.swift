@@ -4,10 +4,10 @@ import Scenarios
 import Simulation
 import Testing
 
-private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
+private let largeClusterVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
 
 @Suite struct `Parsing time-travel commands (back, goto) and file commands (save, open)` {
-  @Test(arguments: 0..<SyntaxGenerator.historyCommandCount)
+  @Test(arguments: 0..<SyntaxGenerator.historyCommandVariantCount)
   func `printing a time-travel command and parsing the text gives the same command`(form: Int)
     throws
   {
@@ -15,9 +15,11 @@ private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
     for _ in 0..<200 {
       let command = generator.historyCommand(form: form)
       #expect(
-        try TimeCommand(parsing: command.text, in: largeVocabulary) == command, "\(command.text)")
+        try TimeCommand(parsing: command.text, in: largeClusterVocabulary) == command,
+        "\(command.text)")
       #expect(
-        try Scenario.Statement(parsing: command.text, in: largeVocabulary) == .timeCommand(command),
+        try Scenario.Statement(parsing: command.text, in: largeClusterVocabulary)
+          == .historyCommand(command),
         "\(command.text)")
     }
   }

@@ -86,12 +86,14 @@ import Testing
   @Test(arguments: ["n=4", "n=7 spare=1", "protocol=vr"])
   func `every command that an error message suggests is valid`(settings: String) throws {
     let world = try clusterHistory(settings).world
-    let lines = `Other wordings of a command`.wordings.flatMap(\.1).map { $0.split(separator: " ") }
-    let words = lines.flatMap { $0 }
+    let sampleCommands = `Other wordings of a command`.wordings.flatMap(\.1).map {
+      $0.split(separator: " ")
+    }
+    let words = sampleCommands.flatMap { $0 }
     var generator = SyntaxGenerator(seed: 35)
     var rejectedCount = 0
     for _ in 0..<100 {
-      var line = lines[generator.integer(below: lines.count)]
+      var line = sampleCommands[generator.integer(below: sampleCommands.count)]
       line[generator.integer(below: line.count)] = words[generator.integer(below: words.count)]
       let text = line.joined(separator: " ")
       do throws(LanguageError) {
@@ -126,11 +128,12 @@ import Testing
             && PlaceholderPatterns.patternsByPlaceholder[$0] == nil
         }
           == [])
-      switch form.meaning {
+      switch form.matchAction {
       case .commands(let template), .settings(let template), .error(_, let template):
         // `expand` crashes if the template uses an undefined variable, such as `$3` when only two
         // values were captured.
-        let lines = context.expand(template, form.elements.filter(\.isCaptured).map { _ in ["x"] })
+        let lines = context.expand(
+          template, form.elements.filter(\.hasPlaceholder).map { _ in ["x"] })
         #expect(!lines.contains { $0.contains("$") })
       }
     }

@@ -125,7 +125,7 @@ private let completionsAfterOpenParenthesis = completionTexts("expect ").map { "
 
   @Test func `completion of garbage input never crashes and offers only non-empty, one-line words`()
   {
-    let parts = [
+    let inputFragments = [
       "run", "until", " ", "  ", "(", ")", "not", ">", "<>", ",", "R1", "as", "forge", "\"", "#",
       "within", "at", "é\u{301}", "\u{0}", "equivocate", "|",
     ]
@@ -134,7 +134,7 @@ private let completionsAfterOpenParenthesis = completionTexts("expect ").map { "
     for _ in 0..<2_000 {
       var line = ""
       for _ in 0..<Int.random(in: 0...10, using: &random) {
-        line += parts.randomElement(using: &random) ?? ""
+        line += inputFragments.randomElement(using: &random) ?? ""
         if Bool.random(using: &random) { line += " " }
       }
       for completion in completions(for: line, in: context) {

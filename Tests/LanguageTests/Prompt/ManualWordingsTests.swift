@@ -16,11 +16,11 @@ import Testing
     #expect(rows.count > 15)
     let world = try clusterHistory("scheme=ed25519").world
     for row in rows {
-      let rowCommands = row.matches(of: #/`([^`]+)`/#).map {
+      let equivalentCommands = row.matches(of: #/`([^`]+)`/#).map {
         String($0.1).replacing("\\|", with: "|")
       }
-      for line in rowCommands.dropLast() {
-        #expect(try canonicalCommands(line, in: world) == rowCommands.last, "\(line)")
+      for line in equivalentCommands.dropLast() {
+        #expect(try canonicalCommands(line, in: world) == equivalentCommands.last, "\(line)")
       }
     }
   }

@@ -27,7 +27,7 @@ import Testing
     try player.play()
     #expect(player.passed && player.outcomes.count == 1)
     #expect(player.skippedCommands.isEmpty)
-    var playerWithAllRules = ScenarioPlayer(scenario, isControlRun: true)
+    var playerWithAllRules = ScenarioPlayer(scenario, keepsRulesEnabled: true)
     try playerWithAllRules.play()
     #expect(playerWithAllRules.passed && playerWithAllRules.outcomes.count == 1)
     #expect(playerWithAllRules.history.world.rulesOff.isEmpty)
@@ -41,7 +41,7 @@ import Testing
       #expect(configuration.settings.cluster == .three)
       let scenario = Scenario(configuration: configuration, statements: [.command(.step)])
       #expect(try Scenario(parsing: scenario.text).configuration == configuration)
-      #expect(ScenarioPlayer(scenario, isControlRun: true).history.world.cluster == .four)
+      #expect(ScenarioPlayer(scenario, keepsRulesEnabled: true).history.world.cluster == .four)
     }
     #expect(throws: LanguageError.self) {
       try Configuration(parsing: "n=3", base: Configuration())

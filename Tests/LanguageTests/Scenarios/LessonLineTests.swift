@@ -164,10 +164,10 @@ import Testing
     #expect(attempt.points == 1 && attempt.commands.count == 1)
     try history.perform(.crash(ReplicaID(0)))
     attempt.updateProgress(from: history)
-    #expect(attempt.points == 1 && attempt.taskViolation == nil)
+    #expect(attempt.points == 1 && attempt.restrictionViolation == nil)
     try history.perform(.crash(ReplicaID(2)))
     attempt.updateProgress(from: history)
-    #expect(attempt.taskViolation != nil && attempt.points == 1)
+    #expect(attempt.restrictionViolation != nil && attempt.points == 1)
   }
 
   @Test func `an exercise's setup commands do not count towards the student's command limit`()
@@ -185,7 +185,7 @@ import Testing
       #expect(attempt.isSolved && attempt.commands.count == 1)
       history.back()
       attempt.updateProgress(from: history)
-      #expect(!attempt.isSolved && attempt.commands.isEmpty && attempt.taskViolation == nil)
+      #expect(!attempt.isSolved && attempt.commands.isEmpty && attempt.restrictionViolation == nil)
     }
   }
 
@@ -199,7 +199,7 @@ import Testing
 extension Attempt {
   fileprivate var points: Int {
     assignment.goals.indices.reduce(0) {
-      $0 + (isReached($1) ? assignment.goals[$1].points : 0)
+      $0 + (isGoalMet(at: $1) ? assignment.goals[$1].points : 0)
     }
   }
 }

@@ -28,8 +28,8 @@ private let sampleScenario = """
     #expect(scenario.configuration.settings.checkpointInterval == 2)
     #expect(scenario.configuration.leastLatency == .milliseconds(10))
     #expect(scenario.lines.map(\.number) == [5, 6, 7, 8, 9, 10, 11, 12])
-    #expect(scenario.statements[3] == .stop("before the crash"))
-    #expect(scenario.statements[7] == .stop(nil))
+    #expect(scenario.statements[3] == .lessonStop("before the crash"))
+    #expect(scenario.statements[7] == .lessonStop(nil))
     #expect(scenario.commands.count == 3)
   }
 

@@ -26,7 +26,7 @@ import Testing
     var checksum = TextChecksum()
     return SessionWriter.fileContents(scenario, history, program: "0.1")
       .replacing("engine \(engineRevision)", with: "engine 0").split(separator: "\n").map { line in
-        if line.hasPrefix("checksum") { return "checksum \(checksum.finish())\n" }
+        if line.hasPrefix("checksum") { return "checksum \(checksum.finishBlock())\n" }
         checksum.add(String(line))
         return line + "\n"
       }.joined()
@@ -54,7 +54,8 @@ import Testing
         "\nskipped drop STATUS R1>R2\n"))
   }
 
-  @Test func `a user's note stays with its event when the replay has more steps than the saved run`()
+  @Test
+  func `a user's note stays with its event when the replay has more steps than the saved run`()
     throws
   {
     let history = try play(
@@ -69,7 +70,8 @@ import Testing
       session.report.differences.map(\.steps) == [2...2] && session.report.skippedCommands.isEmpty)
   }
 
-  @Test func `a replay reports no difference if the state hash changes but the events stay the same`()
+  @Test
+  func `a replay reports no difference if the state hash changes but the events stay the same`()
     throws
   {
     let history = try play("request alice get x\nrun 1s\n")
@@ -95,7 +97,7 @@ import Testing
       }
     }
     var divergedReplayCount = 0
-    for seed in Seeds.group(shard, of: 4, seedCount: 60) {
+    for seed in Seeds.shard(shard, of: 4, seedCount: 60) {
       var user = try RandomUser(seed: seed)
       for _ in 0..<80 { user.performRandomAction() }
       let savedHistory = user.history
@@ -148,10 +150,10 @@ import Testing
     #expect(
       problem?.description.contains("at step 1; the file was edited or damaged in lines 4 to 8")
         == true)
-    let editedOldFileReport = try report(
+    let reportWithBothChanges = try report(
       sessionText(history, settings: "seed=2").replacing("calm", with: "palm"))
     #expect(
-      editedOldFileReport.contains {
+      reportWithBothChanges.contains {
         $0.contains("engine has changed") && $0.contains("edited or damaged")
       })
   }

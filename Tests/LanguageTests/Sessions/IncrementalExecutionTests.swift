@@ -14,7 +14,7 @@ import Testing
     throws
   {
     var pauseCount = 0
-    for seed in Seeds.group(shard, of: 4, seedCount: 16) {
+    for seed in Seeds.shard(shard, of: 4, seedCount: 16) {
       var (allAtOnceUser, incrementalUser) = (
         try RandomUser(seed: seed + 3_000), try RandomUser(seed: seed + 3_000)
       )
@@ -30,7 +30,7 @@ import Testing
         }
       }
       if let difference = allAtOnceUser.difference(
-        from: incrementalUser.history, incrementalUser.reachedStops)
+        from: incrementalUser.history, incrementalUser.reachedLessonStops)
       {
         fail(difference, seed)
       }
@@ -48,15 +48,15 @@ import Testing
     throws
   {
     var interruptionCount = 0
-    for seed in Seeds.group(shard, of: 4, seedCount: 16) {
+    for seed in Seeds.shard(shard, of: 4, seedCount: 16) {
       var user = try RandomUser(seed: seed + 4_000)
       user.incrementalRunner = RandomIncrementalRunner(seed: seed, stopsOneIn: 3)
       for _ in 0..<80 { user.performRandomAction() }
       let text = SessionWriter.fileContents(
-        user.scenario, user.history, reached: user.reachedStops, program: "0.1")
+        user.scenario, user.history, reached: user.reachedLessonStops, program: "0.1")
       do {
         let session = try SessionReader.read(text)
-        if let difference = user.difference(from: session.history, session.reachedStops) {
+        if let difference = user.difference(from: session.history, session.reachedLessonStops) {
           fail("\(difference)\n\(text)", seed)
         }
       } catch {
@@ -73,17 +73,18 @@ import Testing
   {
     var interruptedHistory = History(Configuration(seed: 5, scheme: .ideal))
     try interruptedHistory.perform(.load(every: .milliseconds(80)))
-    var shorterHistory = interruptedHistory
+    var expectedHistory = interruptedHistory
     var run = ResumableOperation(.run(.seconds(9_999)))
     var stepBudget = 700
     #expect(try run.proceed(in: &interruptedHistory, for: &stepBudget) == false)
     #expect(stepBudget == 0 && run.goal == .time(Instant(microseconds: 9_999_000_000)))
-    try shorterHistory.perform(.forward(700))
-    #expect(interruptedHistory.world == shorterHistory.world && interruptedHistory.step == 701)
-    #expect(interruptedHistory.branches.map(\.end) == shorterHistory.branches.map(\.end))
+    try expectedHistory.perform(.forward(700))
+    #expect(interruptedHistory.world == expectedHistory.world && interruptedHistory.step == 701)
+    #expect(interruptedHistory.branches.map(\.end) == expectedHistory.branches.map(\.end))
   }
 
-  @Test func `while a search for a safety violation is unfinished, the simulation stays where it was`()
+  @Test
+  func `while a search for a safety violation is unfinished, the simulation stays where it was`()
     throws
   {
     var history = History(Configuration(seed: 5, scheme: .ideal))
@@ -107,11 +108,11 @@ import Testing
   )
     throws
   {
-    for seed in Seeds.group(shard, of: 4, seedCount: 16) {
+    for seed in Seeds.shard(shard, of: 4, seedCount: 16) {
       var user = try RandomUser(seed: seed + 5_000)
       for _ in 0..<60 { user.performRandomAction() }
       var text = SessionWriter.fileContents(
-        user.scenario, user.history, reached: user.reachedStops, program: "0.1")
+        user.scenario, user.history, reached: user.reachedLessonStops, program: "0.1")
       var generator = SyntaxGenerator(seed: seed)
       if generator.coinFlip() {
         var lines = text.split(separator: "\n", omittingEmptySubsequences: false)
@@ -129,7 +130,8 @@ import Testing
       switch (allAtOnceResult, incrementalResult) {
       case (.success(let expected), .success(let actual)):
         #expect(
-          expected.scenario == actual.scenario && expected.reachedStops == actual.reachedStops)
+          expected.scenario == actual.scenario
+            && expected.reachedLessonStops == actual.reachedLessonStops)
         #expect(expected.history.world == actual.history.world, "PBFT_SEED=\(seed)")
       case (.failure(let expected as SessionProblem), .failure(let actual as SessionProblem)):
         #expect(expected.description == actual.description, "PBFT_SEED=\(seed)")
@@ -147,13 +149,13 @@ struct RandomIncrementalRunner {
   private var generator: SyntaxGenerator
   /// How often to interrupt: 3 means a one-in-three chance after each group of steps, and nil means
   /// never.
-  private let interruptionOdds: Int?
+  private let meanPausesPerInterruption: Int?
   private(set) var pauseCount = 0
   private(set) var interruptionCount = 0
 
-  init(seed: UInt64, stopsOneIn interruptionOdds: Int? = nil) {
+  init(seed: UInt64, stopsOneIn meanPausesPerInterruption: Int? = nil) {
     generator = SyntaxGenerator(seed: seed)
-    self.interruptionOdds = interruptionOdds
+    self.meanPausesPerInterruption = meanPausesPerInterruption
   }
 
   mutating func perform(
@@ -165,7 +167,7 @@ struct RandomIncrementalRunner {
       var stepBudget = 1 + generator.integer(below: 12)
       if try resumableOperation.proceed(in: &history, for: &stepBudget, report) { return }
       pauseCount += 1
-      if let interruptionOdds, generator.integer(below: interruptionOdds) == 0 {
+      if let meanPausesPerInterruption, generator.integer(below: meanPausesPerInterruption) == 0 {
         interruptionCount += 1
         return
       }

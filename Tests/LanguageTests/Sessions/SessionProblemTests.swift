@@ -34,7 +34,9 @@ import Testing
     return #expect(throws: SessionProblem.self) { try SessionReader.read(editedText, limit: limit) }
   }
 
-  @Test func `the undamaged sample session file has the expected contents and loads in full`() throws {
+  @Test func `the undamaged sample session file has the expected contents and loads in full`()
+    throws
+  {
     let lines = try Self.sampleLines()
     #expect(
       lines[3...].map { String($0.split(separator: " ~")[0]) } == [
@@ -176,11 +178,11 @@ import Testing
   func `a randomly edited session file still loads, at least in part`(part: Int)
     throws
   {
-    for seed in Seeds.group(part, of: 4, seedCount: 16) {
+    for seed in Seeds.shard(part, of: 4, seedCount: 16) {
       var user = try RandomUser(seed: seed + 2_000)
       for _ in 0..<40 { user.performRandomAction() }
       let text = SessionWriter.fileContents(
-        user.scenario, user.history, reached: user.reachedStops, program: "0.1")
+        user.scenario, user.history, reached: user.reachedLessonStops, program: "0.1")
       let originalLines = text.split(separator: "\n").map(String.init)
       var generator = SyntaxGenerator(seed: seed)
       for _ in 0..<4 {

@@ -9,16 +9,17 @@ import Testing
   @Test(arguments: 0..<4)
   func `saving and loading a session restores the same history`(part: Int) throws {
     var branchCount = 0
-    let seeds = Seeds.group(part, of: 4, seedCount: 16)
+    let seeds = Seeds.shard(part, of: 4, seedCount: 16)
     for seed in seeds {
       var user = try RandomUser(seed: seed)
       for _ in 0..<80 { user.performRandomAction() }
       let text = SessionWriter.fileContents(
-        user.scenario, user.history, reached: user.reachedStops, program: "0.1")
+        user.scenario, user.history, reached: user.reachedLessonStops, program: "0.1")
       do {
         let loadedSession = try SessionReader.read(text)
         #expect(loadedSession.report.lines == [])
-        if let difference = user.difference(from: loadedSession.history, loadedSession.reachedStops)
+        if let difference = user.difference(
+          from: loadedSession.history, loadedSession.reachedLessonStops)
         {
           fail("\(difference)\n\(text)", seed)
         }
@@ -27,13 +28,15 @@ import Testing
         #expect(scenario.session?.lines.count == loadedSession.replayedLineCount)
         var appendingWriter = SessionWriter(
           continuing: try #require(scenario.session), loadedSession.history,
-          reached: loadedSession.reachedStops,
+          reached: loadedSession.reachedLessonStops,
           program: "0.1")
         #expect(
-          appendingWriter.lines(loadedSession.history, reached: loadedSession.reachedStops) == [])
+          appendingWriter.lines(loadedSession.history, reached: loadedSession.reachedLessonStops)
+            == [])
         #expect(
           SessionWriter.fileContents(
-            loadedSession.scenario, loadedSession.history, reached: loadedSession.reachedStops,
+            loadedSession.scenario, loadedSession.history,
+            reached: loadedSession.reachedLessonStops,
             program: "0.1") == text)
         var player = ScenarioPlayer(scenario)
         try player.play()
@@ -48,7 +51,7 @@ import Testing
 
   @Test(arguments: 0..<4)
   func `a session written incrementally loads as the same history`(part: Int) throws {
-    for seed in Seeds.group(part, of: 4, seedCount: 16) {
+    for seed in Seeds.shard(part, of: 4, seedCount: 16) {
       var user = try RandomUser(seed: seed + 1_000)
       var writer = SessionWriter()
       var text = writer.fileHeader(user.scenario, program: "0.1")
@@ -58,16 +61,18 @@ import Testing
         // Usually write after every action, as the autosave journal does, but sometimes only after
         // two actions.
         if round % 7 == 3 { continue }
-        let lines = writer.lines(user.history, reached: user.reachedStops)
+        let lines = writer.lines(user.history, reached: user.reachedLessonStops)
         lineCountsPerWrite.insert(lines.count)
         text += lines.map { $0 + "\n" }.joined()
       }
-      text += writer.lines(user.history, reached: user.reachedStops).map { $0 + "\n" }.joined()
+      text += writer.lines(user.history, reached: user.reachedLessonStops).map { $0 + "\n" }
+        .joined()
       #expect(lineCountsPerWrite.count > 3, "PBFT_SEED=\(seed)")
       do {
         let loadedSession = try SessionReader.read(text)
         #expect(loadedSession.report.lines == [])
-        if let difference = user.difference(from: loadedSession.history, loadedSession.reachedStops)
+        if let difference = user.difference(
+          from: loadedSession.history, loadedSession.reachedLessonStops)
         {
           fail("\(difference)\n\(text)", seed)
         }
@@ -81,7 +86,7 @@ import Testing
     var history = History(Configuration(seed: 1, scheme: .ideal))
     var writer = SessionWriter()
     #expect(writer.lines(history) == [])
-    func expectedHashLine() -> String { "check \(history.step)" }
+    func expectedCheckCommand() -> String { "check \(history.step)" }
     /// Returns the lines that the writer adds to the session, without hashes and the final
     /// checksum.
     func newLines(_ reachedStops: [ReachedLessonStop] = []) -> [String] {
@@ -91,9 +96,9 @@ import Testing
     }
 
     try history.perform(.request(ClientID(0), .append(key: "x", value: "a")))
-    #expect(newLines() == ["request alice append x a", expectedHashLine()])
+    #expect(newLines() == ["request alice append x a", expectedCheckCommand()])
     try history.perform(.forward(12))
-    #expect(newLines() == ["step 12", expectedHashLine()])
+    #expect(newLines() == ["step 12", expectedCheckCommand()])
     #expect(newLines() == [])
     let startTime = history.world.now
     let startStep = history.step
@@ -102,12 +107,14 @@ import Testing
     let timeAfterLastEvent = Duration(
       microseconds: 90_001 - (previousStepTime(history) - startTime.microseconds))
     #expect(
-      newLines() == ["step \(eventCount)", "run \(timeAfterLastEvent.text)", expectedHashLine()])
+      newLines() == [
+        "step \(eventCount)", "run \(timeAfterLastEvent.text)", expectedCheckCommand(),
+      ])
     try history.perform(.back(9))
     try history.perform(.note("here"))
     #expect(newLines() == ["goto \(history.step)", "note \"here\""])
     try history.perform(.crash(ReplicaID(2)))
-    #expect(newLines() == ["crash R2", "name crash-R2", expectedHashLine()])
+    #expect(newLines() == ["crash R2", "name crash-R2", expectedCheckCommand()])
     try history.perform(.name("without-R2"))
     try history.perform(.breakAt(.idle))
     #expect(newLines() == ["name without-R2", "break idle"])
@@ -121,9 +128,9 @@ import Testing
         == [
           "goto 0 of main", "forget without-R2", "goto \(forkStep)", "note \"\"", "break off idle",
         ])
-    let reachedStops = [ReachedLessonStop(1, Moment(branch: 0, step: 3))]
+    let reachedLessonStops = [ReachedLessonStop(1, Moment(branch: 0, step: 3))]
     #expect(
-      newLines(reachedStops) == ["goto 3", "reached 1", "goto \(forkStep)"])
+      newLines(reachedLessonStops) == ["goto 3", "reached 1", "goto \(forkStep)"])
     #expect(newLines() == ["reached 0"])
   }
 

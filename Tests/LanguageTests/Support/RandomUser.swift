@@ -9,7 +9,7 @@ struct RandomUser {
   let scenario: Scenario
   private(set) var history: History
   /// The branch ID and step at which the user reached each `stop` line of the scenario.
-  private var stopPositions: [(number: Int, branch: Int, step: Int)] = []
+  private var lessonStopPositions: [(number: Int, branch: Int, step: Int)] = []
   /// A helper that runs each command in increments of random size.
   ///
   /// If nil, each command runs without interruption.
@@ -37,8 +37,8 @@ struct RandomUser {
 
   /// The scenario's `stop` lines that the user has reached, except those reached on a branch that
   /// is now deleted.
-  var reachedStops: [ReachedLessonStop] {
-    stopPositions.compactMap { stop in
+  var reachedLessonStops: [ReachedLessonStop] {
+    lessonStopPositions.compactMap { stop in
       history.branches.firstIndex { $0.id == stop.branch }.map {
         ReachedLessonStop(stop.number, Moment(branch: $0, step: stop.step))
       }
@@ -58,9 +58,9 @@ struct RandomUser {
         to: generator.integer(below: history.branches.count), step: generator.integer(below: 60))
       perform(ResumableOperation(generator.coinFlip() ? .run(.milliseconds(1)) : randomCommand()))
     default:
-      if stopPositions.count < scenario.lessonStopCount {
-        stopPositions.append(
-          (stopPositions.count + 1, history.branches[history.branch].id, history.step))
+      if lessonStopPositions.count < scenario.lessonStopCount {
+        lessonStopPositions.append(
+          (lessonStopPositions.count + 1, history.branches[history.branch].id, history.step))
       }
     }
   }
@@ -149,7 +149,9 @@ struct RandomUser {
       let name = expected[index].name
       if expected[index].end != actual[index].end { return "\(name) ends at \(actual[index].end)" }
       if expected[index].notes != actual[index].notes { return "\(name) has other notes" }
-      if expected[index].marks != actual[index].marks { return "\(name) has other marks" }
+      if expected[index].eventFlagsByStep != actual[index].eventFlagsByStep {
+        return "\(name) has other marks"
+      }
       let end = Moment(branch: index, step: expected[index].end)
       if history.world(at: end) != other.world(at: end) { return "\(name) ends otherwise" }
     }
@@ -157,6 +159,6 @@ struct RandomUser {
     if history.watchExpressions != other.watchExpressions { return "other watched values" }
     if history.branch != other.branch || history.step != other.step { return "another moment" }
     if history.world != other.world { return "another world" }
-    return reachedStops == stops ? nil : "stops \(stops), not \(reachedStops)"
+    return reachedLessonStops == stops ? nil : "stops \(stops), not \(reachedLessonStops)"
   }
 }

@@ -3,7 +3,7 @@ import Simulation
 
 extension SyntaxGenerator {
   /// The number of command variants that `historyCommand(form:)` can generate.
-  static let historyCommandCount = 16
+  static let historyCommandVariantCount = 16
 
   /// Returns a command that navigates or annotates the history, with random arguments; `form`
   /// selects the command.

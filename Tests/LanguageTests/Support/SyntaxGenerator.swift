@@ -77,11 +77,11 @@ struct SyntaxGenerator {
     let (from, to) = (valueOrNil { $0.principal() }, valueOrNil { $0.principal() })
     return LinkPattern(
       from: from, to: to, bothWays: coinFlip(), only: filter(of: kind),
-      fromTwin: choosesSecondCopy(from),
-      toTwin: choosesSecondCopy(to))
+      fromTwin: randomTwinFlag(from),
+      toTwin: randomTwinFlag(to))
   }
 
-  private mutating func choosesSecondCopy(_ endpoint: Principal?) -> Bool {
+  private mutating func randomTwinFlag(_ endpoint: Principal?) -> Bool {
     guard case .replica? = endpoint else { return false }
     return integer(below: 4) == 0
   }

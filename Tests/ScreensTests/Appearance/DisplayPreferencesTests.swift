@@ -82,8 +82,8 @@ import Testing
       guard entry.name?.hasPrefix("page-") == false,
         ![.nextPane, .previousPane].contains(entry.action)
       else { continue }
-      let preferences = DisplayPreferences(parsing: "key F12 \(entry.hint)")
-      #expect(preferences.keys.action(for: .function(12)) == entry.action, "\(entry.hint)")
+      let preferences = DisplayPreferences(parsing: "key F12 \(entry.shortTitle)")
+      #expect(preferences.keys.action(for: .function(12)) == entry.action, "\(entry.shortTitle)")
     }
   }
 
@@ -151,8 +151,8 @@ import Testing
   }
 
   @Test func `F1 opens help and Ctrl-C quits even when all letters are rebound`() throws {
-    let letters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ?:/;.,"
-    let lines = letters.map { "key \($0) step" } + (2...12).map { "key F\($0) step" }
+    let reboundKeys = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ?:/;.,"
+    let lines = reboundKeys.map { "key \($0) step" } + (2...12).map { "key F\($0) step" }
     var driver = try driver(lines.joined(separator: "\n"))
     #expect(driver.shows("F1 help") && driver.shows("Ctrl-C quit"))
     driver.press(.function(1))
@@ -204,17 +204,17 @@ import Testing
   @Test func `the theme follows the terminal background until the user picks one`() throws {
     var driver = try ScreenDriver()
     driver.model.applyPreferences(DisplayPreferences(parsing: ""))
-    _ = driver.model.update(.background(isLight: true))
+    _ = driver.model.update(.backgroundColour(isLight: true))
     #expect(driver.model.preferences.theme == Themes.light)
     driver.press(.character("t"))
-    _ = driver.model.update(.background(isLight: false))
+    _ = driver.model.update(.backgroundColour(isLight: false))
     #expect(driver.model.preferences.theme == Themes.highContrast)
   }
 
   @Test func `the terminal background does not override a theme from the settings file`() throws {
     var driver = try ScreenDriver()
     driver.model.applyPreferences(DisplayPreferences(parsing: "theme mono"))
-    _ = driver.model.update(.background(isLight: true))
+    _ = driver.model.update(.backgroundColour(isLight: true))
     #expect(driver.model.preferences.theme == Themes.mono)
   }
 

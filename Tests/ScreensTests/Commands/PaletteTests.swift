@@ -32,7 +32,8 @@ import Testing
     #expect(driver.shows("R2 ✗ CRASHED"))
   }
 
-  @Test func `the command palette lists the keyboard actions available on the Cluster tab`() throws {
+  @Test func `the command palette lists the keyboard actions available on the Cluster tab`() throws
+  {
     var driver = try ScreenDriver()
     driver.type(":")
     let otherTabGroups = Tab.allCases.filter { $0 != .cluster }.map(KeyBinding.Group.tab)
@@ -43,8 +44,8 @@ import Testing
       driver.press(.down)
       for (columns, rows) in ScreenRenderingTests.sizes {
         #expect(
-          driver.render(columns, rows).text.contains("┃►\(entry.hint)"),
-          "\(entry.hint) at \(columns)x\(rows)")
+          driver.render(columns, rows).text.contains("┃►\(entry.shortTitle)"),
+          "\(entry.shortTitle) at \(columns)x\(rows)")
       }
     }
     // The entry after the last keyboard action is the first simulation command, `step`.

@@ -58,7 +58,7 @@ import Testing
       var driver = try driver(inSlices: sliceMilliseconds != nil)
       driver.type(":cra")
       _ = driver.model.update(.paste("sh R0\nstep\n\(line)\ncrash R2\ncrash R3\n"))
-      driver.finishPendingWork(by: sliceMilliseconds ?? 0)
+      driver.finishPendingWork(sliceMilliseconds: sliceMilliseconds ?? 0)
       #expect(driver.model.isPromptOpen && driver.model.prompt.text == line)
       #expect(
         driver.model.world.isCrashed(ReplicaID(0)) && !driver.model.world.isCrashed(ReplicaID(2)))

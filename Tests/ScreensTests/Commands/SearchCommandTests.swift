@@ -36,8 +36,8 @@ import Testing
       driver.command("next note")
       notes.append(try #require(driver.model.history.note(at: driver.model.history.step)))
     }
-    let sentences = lines.filter { $0.first?.isNumber == true }
-    #expect(notes.count > 2 && notes.joined(separator: " ") == sentences.joined(separator: " "))
+    let numberedLines = lines.filter { $0.first?.isNumber == true }
+    #expect(notes.count > 2 && notes.joined(separator: " ") == numberedLines.joined(separator: " "))
   }
 
   @Test func `running the same attack search twice adds only one history branch`() throws {
@@ -105,12 +105,12 @@ import Testing
     driver.command(line)
     var timeSliceCount = 0
     while driver.model.isWorking {
-      var cancelledDriver = driver
-      cancelledDriver.press(.escape)
-      #expect(!cancelledDriver.model.isWorking && cancelledDriver.shows("nothing has changed"))
+      var driverCopy = driver
+      driverCopy.press(.escape)
+      #expect(!driverCopy.model.isWorking && driverCopy.shows("nothing has changed"))
       #expect(
-        cancelledDriver.model.history.stepCount == originalHistory.stepCount
-          && cancelledDriver.model.world == originalHistory.world)
+        driverCopy.model.history.stepCount == originalHistory.stepCount
+          && driverCopy.model.world == originalHistory.world)
       driver.runPendingWork(milliseconds: line == "search" ? 30 : 1)
       timeSliceCount += 1
     }
@@ -187,7 +187,8 @@ import Testing
       driver.text.containsWords("step 2 of the branch main") && branchNames(driver) == ["main"])
   }
 
-  @Test func `a command pasted after a search command runs only when the search has finished`() throws
+  @Test func `a command pasted after a search command runs only when the search has finished`()
+    throws
   {
     var driver = try ScreenDriver("")
     driver.model.workQueue.runsWorkInSlices = true
@@ -212,7 +213,8 @@ import Testing
     }
   }
 
-  @Test func `the attack search finds the same attack that the attack-finding lesson demonstrates`() throws
+  @Test func `the attack search finds the same attack that the attack-finding lesson demonstrates`()
+    throws
   {
     let scenario = try Scenario(parsing: Checkout.text(of: "demos/38-find-the-attack.pbft"))
     var driver = try ScreenDriver(lesson: Lesson(scenario))

@@ -20,9 +20,11 @@ import Testing
     #expect(
       driver.model.overlay == nil && driver.model.notice?.text == expectedEcho
         && driver.shows(expectedEcho))
-    let canonical = expectedEcho.replacing(" (3 times)", with: "")
-    for _ in 0..<(canonical == expectedEcho ? 1 : 3) {
-      for command in canonical.split(separator: "; ") { canonicalDriver.command(String(command)) }
+    let canonicalCommands = expectedEcho.replacing(" (3 times)", with: "")
+    for _ in 0..<(canonicalCommands == expectedEcho ? 1 : 3) {
+      for command in canonicalCommands.split(separator: "; ") {
+        canonicalDriver.command(String(command))
+      }
     }
     #expect(driver.model.history.step == canonicalDriver.model.history.step)
     #expect(driver.model.world.description == canonicalDriver.model.world.description)
@@ -48,21 +50,21 @@ import Testing
   }
 
   @Test func `--plain mode prints the standard form of a command typed as a synonym`() throws {
-    var conversation = `Plain mode`.PlainModeSession(try ScreenDriver())
+    var plainModeSession = `Plain mode`.PlainModeSession(try ScreenDriver())
     for (line, echo) in [
       ("kill primary", "crash R0"), ("state 1", "state R1"), ("tab 2", "show network"),
       ("crash 1 2", "crash R1; crash R2"), ("heal R0", "restart R0"),
     ] {
-      let output = conversation.enter(line).output
+      let output = plainModeSession.enter(line).output
       #expect(output.first == "read as: \(echo)" && output.count > 1, "\(output)")
     }
-    let world = conversation.driver.model.world
+    let world = plainModeSession.driver.model.world
     #expect(world.machines.filter(world.isCrashed) == [ReplicaID(1), ReplicaID(2)])
-    #expect(conversation.enter("R3 crashed").output == ["no: R3 crashed"])
+    #expect(plainModeSession.enter("R3 crashed").output == ["no: R3 crashed"])
     #expect(
-      conversation.enter("expect not R1 tentative 1").output.joined().contains(
+      plainModeSession.enter("expect not R1 tentative 1").output.joined().contains(
         "it needs tentative=on"))
-    #expect(conversation.enter(":q!").response == .quit)
+    #expect(plainModeSession.enter(":q!").response == .quit)
   }
 
   @Test func `a command for several replicas changes nothing if it fails for one of them`() throws {
@@ -115,7 +117,7 @@ import Testing
   @Test func `prompt commands can select the themes, playback speeds and tabs`() throws {
     #expect(ScreenCommand.themes == Themes.all.map(\.name))
     var driver = try ScreenDriver()
-    for (word, speed) in zip(ScreenCommand.paces, Speed.allCases) {
+    for (word, speed) in zip(ScreenCommand.speedLabels, Speed.allCases) {
       driver.command("pace \(word)")
       #expect(driver.model.preferences.speed == speed)
     }

@@ -48,11 +48,15 @@ import Testing
           Double(now.microseconds - envelope.sent.microseconds)
           / Double(arrivalTime.microseconds - envelope.sent.microseconds)
         let x =
-          lanes.x(senderLane)
+          lanes.screenColumn(ofLane: senderLane)
           + Int(
-            (Double(lanes.x(recipientLane) - lanes.x(senderLane)) * fraction).rounded(.towardZero))
+            (Double(
+              lanes.screenColumn(ofLane: recipientLane) - lanes.screenColumn(ofLane: senderLane))
+              * fraction).rounded(.towardZero))
         #expect((0...1).contains(fraction))
-        if x != lanes.x(senderLane), x != lanes.x(recipientLane) {
+        if x != lanes.screenColumn(ofLane: senderLane),
+          x != lanes.screenColumn(ofLane: recipientLane)
+        {
           expected[layout.rowsRegion.y + row, default: []].insert(x)
         }
       }
@@ -81,20 +85,20 @@ import Testing
 
   @Test func `an animation never runs backwards or past the time of the next event`() throws {
     var driver = try runningDriver()
-    var lastElapsedByID: [Int: Int] = [:]
+    var flightTimeByMessageID: [Int: Int] = [:]
     for _ in 0..<40 {
       let now = driver.model.shownInstant ?? driver.model.world.now
       #expect(now >= driver.model.world.now)
       if let nextEventTime = driver.model.playback.animation?.end { #expect(now <= nextEventTime) }
       for envelope in driver.model.world.inFlight {
         let elapsed = now.microseconds - envelope.sent.microseconds
-        #expect(elapsed >= lastElapsedByID[envelope.id] ?? 0)
-        lastElapsedByID[envelope.id] = elapsed
+        #expect(elapsed >= flightTimeByMessageID[envelope.id] ?? 0)
+        flightTimeByMessageID[envelope.id] = elapsed
       }
       _ = driver.model.update(.tick)
       guard driver.model.playback.direction != nil else { break }
     }
-    #expect(lastElapsedByID.count > 5)
+    #expect(flightTimeByMessageID.count > 5)
   }
 
   @Test(arguments: Speed.allCases)
@@ -105,7 +109,7 @@ import Testing
         speed, hasMotion
       )
       driver.type("Nc ")
-      return driver.tickAndMeasureSeconds { $0.model.history.step >= 62 }
+      return driver.measurePlaybackSeconds { $0.model.history.step >= 62 }
     }
     #expect(playbackDurations[0] > 0 && abs(playbackDurations[0] - playbackDurations[1]) < 0.01)
   }
@@ -141,7 +145,7 @@ import Testing
           && unanimatedDriver.model.tickInterval == nil)
     }
     #expect(driver.text != unanimatedDriver.text)
-    #expect(driver.tickAndMeasureSeconds { _ in false } < 0.25)
+    #expect(driver.measurePlaybackSeconds { _ in false } < 0.25)
     #expect(driver.text == unanimatedDriver.text)
   }
 
@@ -152,7 +156,7 @@ import Testing
     driver.model.preferences.showsAnimations = true
     driver.type(" ")
     var barLengths: [Int] = []
-    let seconds = driver.tickAndMeasureSeconds {
+    let seconds = driver.measurePlaybackSeconds {
       barLengths.append($0.words(of: "R1").count { $0 == "■" })
       return $0.model.world.now > Instant(microseconds: 3_000_000)
     }
@@ -165,11 +169,11 @@ import Testing
     )
     playbackDriver.model.preferences.showsAnimations = true
     playbackDriver.type(" ")
-    _ = playbackDriver.tickAndMeasureSeconds { $0.model.history.step >= 20 }
+    _ = playbackDriver.measurePlaybackSeconds { $0.model.history.step >= 20 }
     steppingDriver.press(.step, times: playbackDriver.model.history.step - 2)
     playbackDriver.type("n ")
     steppingDriver.type("n")
-    _ = playbackDriver.tickAndMeasureSeconds { $0.model.history.step >= 90 }
+    _ = playbackDriver.measurePlaybackSeconds { $0.model.history.step >= 90 }
     steppingDriver.press(
       .step, times: playbackDriver.model.history.step - steppingDriver.model.history.step)
     #expect(

@@ -26,11 +26,11 @@ struct `The highlighting of changes does not depend on how a step was reached` {
   @Test(arguments: Demo.allCases)
   func `a step looks the same after stepping forward, stepping back or jumping`(_ demo: Demo) throws
   {
-    var driver = try demo.driverAtEnd()
-    let end = driver.model.history.end
+    var driver = try demo.driverAfterPlaying()
+    let lastStep = driver.model.history.end
     driver.press(.home)
     var expectedScreensByStep = [Self.screens(driver)]
-    while driver.model.history.step < end {
+    while driver.model.history.step < lastStep {
       driver.press(.step)
       expectedScreensByStep.append(Self.screens(driver))
     }
@@ -39,7 +39,7 @@ struct `The highlighting of changes does not depend on how a step was reached` {
       expectedScreensByStep.dropFirst().contains {
         !$0[0].replicaPaneRegions(4).flatMap($0[0].newLogLines).isEmpty
       })
-    for step in stride(from: end - 1, through: 0, by: -1) {
+    for step in stride(from: lastStep - 1, through: 0, by: -1) {
       driver.press(.stepBack)
       try #require(driver.model.history.step == step)
       #expect(Self.screens(driver) == expectedScreensByStep[step], "step \(step)")
@@ -54,7 +54,7 @@ struct `The highlighting of changes does not depend on how a step was reached` {
         let step = driver.model.history.step
         // Stop if a notice has changed the screen, or if the jump went beyond the steps recorded
         // above.
-        guard driver.model.notice == nil, driver.model.history.end == end else { break }
+        guard driver.model.notice == nil, driver.model.history.end == lastStep else { break }
         #expect(Self.screens(driver) == expectedScreensByStep[step], "step \(step) by \(key)")
       }
     }
@@ -111,7 +111,7 @@ struct `The highlighting of changes does not depend on how a step was reached` {
   func `a replica's log highlights nothing if the last step did not involve that replica`(
     _ demo: Demo
   ) throws {
-    var driver = try demo.driverAtEnd()
+    var driver = try demo.driverAfterPlaying()
     driver.press(.home)
     var (uninvolvedCount, highlightedCount) = (0, 0)
     while driver.model.history.step < driver.model.history.end {

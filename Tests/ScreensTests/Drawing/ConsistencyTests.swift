@@ -71,31 +71,32 @@ import Testing
   }
 
   @Test(arguments: windowOpeningKeys.indices)
-  func `while a window is open, shortcut keys cannot switch tabs or inject faults`(_ index: Int) throws
+  func `while a window is open, shortcut keys cannot switch tabs or inject faults`(_ index: Int)
+    throws
   {
-    var initialDriver = try ScreenDriver()
+    var baselineDriver = try ScreenDriver()
     for line in ["step 9", "crash R3", "step 3", "back 6", "crash R2", "step 3"] {
-      initialDriver.command(line)
+      baselineDriver.command(line)
     }
-    for key in Self.windowOpeningKeys[index] { initialDriver.press(key) }
-    let overlay = try #require(initialDriver.model.overlay)
+    for key in Self.windowOpeningKeys[index] { baselineDriver.press(key) }
+    let overlay = try #require(baselineDriver.model.overlay)
     // Skip the keys that move through time, move in a list, or activate the selected item.
     let exemptKeys: [Key] =
       KeyTable.table.filter { $0.group == .playback }.flatMap(\.keys) + [
         .up, .down, .character("j"), .enter, .backTab,
       ]
     for key in KeyTable.table.flatMap(\.keys) where !exemptKeys.contains(key) {
-      var driver = initialDriver
+      var driver = baselineDriver
       let effect = driver.press(key)
       let model = driver.model
-      #expect(model.tab == initialDriver.model.tab, "\(key) behind \(overlay)")
+      #expect(model.tab == baselineDriver.model.tab, "\(key) behind \(overlay)")
       #expect(
-        model.history.branches.count == initialDriver.model.history.branches.count
-          && model.history.end == initialDriver.model.history.end, "\(key) behind \(overlay)")
+        model.history.branches.count == baselineDriver.model.history.branches.count
+          && model.history.end == baselineDriver.model.history.end, "\(key) behind \(overlay)")
       #expect(
-        model.windowStateDump != initialDriver.model.windowStateDump || model.notice != nil
+        model.windowStateDump != baselineDriver.model.windowStateDump || model.notice != nil
           || effect != .none
-          || driver.text != initialDriver.text, "\(key) behind \(overlay)")
+          || driver.text != baselineDriver.text, "\(key) behind \(overlay)")
     }
   }
 

@@ -40,13 +40,14 @@ struct
   {
     var driver = try driver()
     driver.press(.character(letter))
-    var (previousProgress, tickCount) = (0, 0)
-    while let progress = driver.model.historyCache.slowestScanStep {
+    var (previousScannedStep, tickCount) = (0, 0)
+    while let lastScannedStep = driver.model.historyCache.scannedUpToStep {
       #expect(
-        progress - previousProgress <= HistoryLookupCache.historyChunksPerUpdate
+        lastScannedStep - previousScannedStep <= HistoryLookupCache.historyChunksPerUpdate
           * History.snapshotInterval
-          && progress > previousProgress)
-      #expect(driver.shows("step \(progress) of \(driver.model.history.step)"), "\(driver.text)")
+          && lastScannedStep > previousScannedStep)
+      #expect(
+        driver.shows("step \(lastScannedStep) of \(driver.model.history.step)"), "\(driver.text)")
       #expect(driver.model.tickInterval != nil)
       // A key pressed during the search still takes effect.
       if tickCount == 1 {
@@ -55,12 +56,12 @@ struct
       } else {
         _ = driver.model.update(.tick)
       }
-      (previousProgress, tickCount) = (progress, tickCount + 1)
+      (previousScannedStep, tickCount) = (lastScannedStep, tickCount + 1)
     }
     #expect(tickCount >= 3 && driver.model.tickInterval == nil)
     let (archive, subject): (EventArchive, EventArchive.Subject) =
       letter == "Q"
-      ? (driver.model.tabs[QuorumsTab.self].uncountedVotes, .strayVotes)
+      ? (driver.model.tabs[QuorumsTab.self].voteAndReplyEvents, .strayVotes)
       : (driver.model.tabs[ViewChangeTab.self].viewChangeEvents, .viewChanges)
     let expectedEvents = allEvents(subject, driver.model.history)
     #expect(archive.traceEvents == expectedEvents && !expectedEvents.isEmpty)
@@ -76,7 +77,7 @@ struct
       driver.command(line)
       driver.model.finishHistoryScans()
       let pastEvents = Array(
-        driver.model.tabs[QuorumsTab.self].uncountedVotes.pastEvents(of: driver.model.history))
+        driver.model.tabs[QuorumsTab.self].voteAndReplyEvents.pastEvents(of: driver.model.history))
       var archive = EventArchive(of: .strayVotes)
       archive.follow(driver.model.history)
       #expect(pastEvents == Array(archive.pastEvents(of: driver.model.history)), "\(line)")
@@ -85,7 +86,7 @@ struct
       driver.command(line)
       driver.model.finishHistoryScans()
       let (world, uncountedVotes) = (
-        driver.model.world, driver.model.tabs[QuorumsTab.self].uncountedVotes
+        driver.model.world, driver.model.tabs[QuorumsTab.self].voteAndReplyEvents
       )
       for n in QuorumTable.sequenceNumbers(in: world) {
         let tablesAreEqual =
@@ -98,8 +99,8 @@ struct
     driver.command("goto 2900")
     driver.model.finishHistoryScans()
     costTracker.follow(driver.model.history)
-    let name = RequestName(ClientID(0), PBFT.Timestamp(3))
-    let cost = driver.model.historyCache.messageCosts.cost(of: name, upTo: 2_900)
-    #expect(cost == costTracker.cost(of: name, upTo: 2_900) && cost.total > 20)
+    let requestName = RequestName(ClientID(0), PBFT.Timestamp(3))
+    let cost = driver.model.historyCache.messageCosts.cost(of: requestName, upTo: 2_900)
+    #expect(cost == costTracker.cost(of: requestName, upTo: 2_900) && cost.total > 20)
   }
 }

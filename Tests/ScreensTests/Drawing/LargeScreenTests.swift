@@ -147,13 +147,13 @@ import Testing
     }
     let lines = screen.lines(of: pane.region)
     let isCrashed = model.world.isCrashed(id)
-    var expectedMarks: [String] = []
-    if isCrashed { expectedMarks.append("✗") }
-    if model.world.isLeading(id) { expectedMarks.append("★") }
+    var expectedSymbols: [String] = []
+    if isCrashed { expectedSymbols.append("✗") }
+    if model.world.isLeading(id) { expectedSymbols.append("★") }
     if !isCrashed, !model.world.activeFaults(of: id).isEmpty {
-      expectedMarks.append(model.world.isLeading(id) ? "★" : "◆")
+      expectedSymbols.append(model.world.isLeading(id) ? "★" : "◆")
     }
-    let missingSymbols = expectedMarks.filter { !lines[0].contains($0) }
+    let missingSymbols = expectedSymbols.filter { !lines[0].contains($0) }
     // The first word of each row, after the pane's border.
     let firstWords = lines.map { line in String(line.dropFirst().split { $0 == " " }.first ?? "") }
     let expectedSequenceNumbers = model.world.slotsInUse(at: replica).filter {

@@ -53,7 +53,7 @@ import Testing
   {
     var randomSource = SeededRandom(seed: UInt64(replicaCount))
     var driver = try ScreenDriver(replicas: replicaCount)
-    var coveredCases: Set<[Bool]> = []
+    var faultCombinationsSeen: Set<[Bool]> = []
     for round in 0..<60 {
       driver.command(Self.randomFaultCommand(&randomSource, replicaCount))
       // A rejected command leaves the prompt open, so close it.
@@ -62,7 +62,7 @@ import Testing
       let customTimeoutReplicas = driver.model.world.replicas.filter {
         $0.settings.viewChangeTimeout != driver.model.world.settings.viewChangeTimeout
       }.map(\.id)
-      coveredCases.insert([faultyLinks.isEmpty, customTimeoutReplicas.isEmpty])
+      faultCombinationsSeen.insert([faultyLinks.isEmpty, customTimeoutReplicas.isEmpty])
       for (index, tab) in Tab.allCases.enumerated() {
         var tabDriver = driver
         tabDriver.press(.character(tab.shortcutKey))
@@ -95,7 +95,7 @@ import Testing
         }
       }
     }
-    #expect(coveredCases.count >= 3)
+    #expect(faultCombinationsSeen.count >= 3)
   }
 
   @Test(arguments: [4, 7])
@@ -109,11 +109,11 @@ import Testing
       if driver.model.overlay != nil { driver.press(.escape) }
       let network = NetworkSummary(driver.model.world)
       if !network.partitionSides.isEmpty { partitionCount += 1 }
-      var namedLinks: Set<[String]> = []
+      var linksInSummary: Set<[String]> = []
       for (index, group) in network.partitionSides.enumerated() {
         for other in network.partitionSides[(index + 1)...].joined() {
           for member in group where member.principal != other.principal {
-            namedLinks.formUnion([["\(member)", "\(other)"], ["\(other)", "\(member)"]])
+            linksInSummary.formUnion([["\(member)", "\(other)"], ["\(other)", "\(member)"]])
           }
         }
       }
@@ -130,8 +130,8 @@ import Testing
         for from in nodeNames where endpoints[0] == "*" || endpoints[0] == from {
           for to in nodeNames
           where !isSameNode(from, to) && (endpoints[1] == "*" || endpoints[1] == to) {
-            namedLinks.insert([from, to])
-            if linkText.contains("<>") { namedLinks.insert([to, from]) }
+            linksInSummary.insert([from, to])
+            if linkText.contains("<>") { linksInSummary.insert([to, from]) }
           }
         }
       }
@@ -142,7 +142,7 @@ import Testing
       // Nothing is ever sent from client to client.
       func involvesReplica(_ link: [String]) -> Bool { link.contains { $0.hasPrefix("R") } }
       #expect(
-        namedLinks.filter(involvesReplica) == faultyLinks.filter(involvesReplica),
+        linksInSummary.filter(involvesReplica) == faultyLinks.filter(involvesReplica),
         "round \(round): \(network.faultDescriptions)")
     }
     #expect(partitionCount > 10)
@@ -164,13 +164,13 @@ import Testing
         #expect(
           network.partitionSides.count == 2 && network.otherFaults.isEmpty,
           "\(word) of R\(replicaIndex)")
-        partitionLabels.insert(network.labels[1])
+        partitionLabels.insert(network.faultLabels[1])
         // Neither side has a quorum.
         let largestSideSize =
           network.partitionSides.map { $0.count(where: \.isReplica) }.max() ?? replicaCount
         #expect(largestSideSize < driver.model.world.settings.voteThresholds.quorum)
         driver.press(.character("b"))
-        #expect(driver.model.faultItems()[index].isOn)
+        #expect(driver.model.faultItems()[index].isActive)
         let healIndex = try #require(driver.model.faultItems().lastIndex { $0.name == "heal" })
         driver.press(.down, times: healIndex)
         driver.press(.enter)

@@ -17,7 +17,7 @@ import Testing
   {
     for round in 0..<4 {
       var randomSource = SeededRandom(seed: UInt64(replicaCount * 100 + round))
-      var driver = try RandomScreens.make(replicas: replicaCount, &randomSource)
+      var driver = try RandomScreens.makeDriver(replicas: replicaCount, &randomSource)
       for tab in Tab.allCases {
         for window in RandomScreens.windowOpeningKeys {
           driver.model = RandomScreens.randomisedModel(driver.model, tab, window, &randomSource)
@@ -41,7 +41,8 @@ import Testing
   {
     for round in 0..<3 {
       var randomSource = SeededRandom(seed: UInt64(replicaCount * 100 + spareCount * 10 + round))
-      var driver = try RandomScreens.make(replicas: replicaCount, spare: spareCount, &randomSource)
+      var driver = try RandomScreens.makeDriver(
+        replicas: replicaCount, spare: spareCount, &randomSource)
       for tab in Tab.allCases {
         for window in RandomScreens.windowOpeningKeys {
           let replicaIndex = randomSource.integer(below: min(replicaCount + spareCount, 10))
@@ -63,7 +64,7 @@ import Testing
     // Six simulations with different faults are used in turn.
     let models = try (0..<6).map { round in
       var randomSource = SeededRandom(seed: UInt64(700 + round))
-      let driver = try RandomScreens.make(replicas: [4, 7, 13][round % 3], &randomSource)
+      let driver = try RandomScreens.makeDriver(replicas: [4, 7, 13][round % 3], &randomSource)
       return RandomScreens.randomisedModel(driver.model, tab, [], &randomSource)
     }
     let tabIndex = Tab.allCases.firstIndex(of: tab) ?? 0
@@ -90,7 +91,7 @@ import Testing
   func `every tab has a valid layout at extreme screen sizes`(_ columns: Int, _ rows: Int) throws {
     for replicaCount in [4, 10, 13] {
       var randomSource = SeededRandom(seed: UInt64(replicaCount))
-      let driver = try RandomScreens.make(replicas: replicaCount, &randomSource)
+      let driver = try RandomScreens.makeDriver(replicas: replicaCount, &randomSource)
       for tab in Tab.allCases {
         let model = RandomScreens.randomisedModel(driver.model, tab, [], &randomSource)
         expectValidLayout(model, Size(columns: columns, rows: rows), "n=\(replicaCount) \(tab)")
@@ -119,7 +120,7 @@ enum RandomScreens {
     [.character("b"), .pageDown], [.character("y")], [.character("p")], [.character("v")],
   ]
 
-  static func make(replicas: Int, spare: Int = 0, _ randomSource: inout SeededRandom) throws
+  static func makeDriver(replicas: Int, spare: Int = 0, _ randomSource: inout SeededRandom) throws
     -> ScreenDriver
   {
     var driver = try ScreenDriver(replicas: replicas, spare: spare)

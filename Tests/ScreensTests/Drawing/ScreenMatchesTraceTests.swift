@@ -65,13 +65,14 @@ import Testing
         if rows.count > 1 {
           // A replica's pane merges all sequence numbers up to the stable checkpoint into one row.
           guard n > world.latestStableCheckpoint else { continue }
-          let rowsStartingAtN = rows.map { String($0.dropFirst().dropLast()) }.prefix {
+          let rowsFromFocusedSequence = rows.map { String($0.dropFirst().dropLast()) }.prefix {
             !$0.hasPrefix(" log ")
           }.drop { !$0.hasPrefix("\(n.number) ") }
-          try #require(!rowsStartingAtN.isEmpty, "\(context): seq \(n) is hidden\n\(screen.text)")
+          try #require(
+            !rowsFromFocusedSequence.isEmpty, "\(context): seq \(n) is hidden\n\(screen.text)")
           rows = Array(
-            rowsStartingAtN.prefix(1)
-              + rowsStartingAtN.dropFirst().prefix(1).filter { $0.first?.isNumber == false }
+            rowsFromFocusedSequence.prefix(1)
+              + rowsFromFocusedSequence.dropFirst().prefix(1).filter { $0.first?.isNumber == false }
           )
         }
         let words = rows.joined(separator: " ").replacing("was prepared", with: "").replacing(
@@ -172,7 +173,7 @@ import Testing
         switch events.last?.kind {
         case .receive(_, _, _, _, let result):
           #expect(arrow.status == .judged(result) && arrow.arrivalTime == events.last?.time)
-        case .drop(_, _, _, _, let loss): #expect(arrow.status == .lost(loss))
+        case .drop(_, _, _, _, let lossReason): #expect(arrow.status == .lost(lossReason))
         default: #expect(arrow.status.isPending)
         }
         arrowCount += 1

@@ -82,14 +82,15 @@ import Testing
     demoDriver.press(.character(" "), times: 9)
     let violationStep = try #require(
       (1...demoDriver.model.history.end).first {
-        demoDriver.model.history.marks(of: $0).contains(.violation)
+        demoDriver.model.history.eventFlags(of: $0).contains(.violation)
       })
     demoDriver.press(.character("!"))
     #expect(demoDriver.render(100, 40).text.contains("violated at step \(violationStep)"))
     let index = try #require(Invariant.allCases.firstIndex(of: .agreement))
     demoDriver.press(.down, times: index)
     demoDriver.press(.left)
-    #expect(demoDriver.model.history.marks(of: demoDriver.model.history.step).contains(.violation))
+    #expect(
+      demoDriver.model.history.eventFlags(of: demoDriver.model.history.step).contains(.violation))
     #expect(demoDriver.model.world.holds(.violated(.agreement)))
     demoDriver.press(.left, .escape)
     demoDriver.press(.left)
@@ -101,11 +102,11 @@ import Testing
     throws
   {
     var driver = try ScreenDriver()
-    let openingStep = driver.model.history.step
-    try #require(openingStep > 0)
+    let stepAtLaunch = driver.model.history.step
+    try #require(stepAtLaunch > 0)
     driver.press(.step, times: 9)
     driver.press(.home)
-    #expect(driver.model.history.step == openingStep)
+    #expect(driver.model.history.step == stepAtLaunch)
     driver.press(.home)
     #expect(driver.model.history.step == 0)
     driver.press(.home)

@@ -32,9 +32,9 @@ import Testing
       #expect(driver.pressKeys("\(sender) down g") <= 4)
       driver.expect("[arrived ✓]", "Selected: the VIEW-CHANGE from R\(sender) to R1")
     }
-    let unusedSender = try #require([0, 2, 3].first { $0 != first && $0 != second })
+    let omittedReplica = try #require([0, 2, 3].first { $0 != first && $0 != second })
     driver.expect(
-      "3 send NEW-VIEW ✓", "R\(unusedSender) not in V", "R\(first) timed out",
+      "3 send NEW-VIEW ✓", "R\(omittedReplica) not in V", "R\(first) timed out",
       "R\(second) timed out")
     #expect(
       driver.model.world.replicas[1].newView?.viewChanges.map(\.replica.index).sorted()

@@ -57,7 +57,7 @@ import Testing
           #expect(
             response != .none || driver.model.notice != nil || !isScreenUnchanged
               || driver.model.overlay != nil,
-            "\(key) (\(entry.hint)) on the page \(tab), \(state.name)")
+            "\(key) (\(entry.shortTitle)) on the page \(tab), \(state.name)")
         }
       }
     }

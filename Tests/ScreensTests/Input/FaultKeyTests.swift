@@ -75,7 +75,7 @@ import Testing
   {
     var driver = try ScreenDriver("")
     driver.type("c ")
-    #expect((7...9).contains(driver.tickAndMeasureSeconds { $0.model.world.hasChangedView }))
+    #expect((7...9).contains(driver.measurePlaybackSeconds { $0.model.world.hasChangedView }))
   }
 
   @Test func `the delay shortcut makes a message take several times as long to arrive`() throws {
@@ -83,7 +83,7 @@ import Testing
       var driver = try ScreenDriver("")
       driver.type(keys)
       #expect(driver.shows("slow") == keys.contains("d"))
-      return driver.tickAndMeasureSeconds {
+      return driver.measurePlaybackSeconds {
         $0.model.world.inFlight.contains { $0.message.kind == .prepare }
       }
     }
@@ -122,11 +122,11 @@ import Testing
     driver.press(.right)
     #expect(driver.shows("stopped at a breakpoint") && driver.model.history.step < 27)
     // In an idle cluster, the key must also stop instead of skipping events for ever.
-    var idleDriver = try ScreenDriver("protocol=paxos", "crash R0", "run 4s")
-    idleDriver.press(.right)
+    var idleClusterDriver = try ScreenDriver("protocol=paxos", "crash R0", "run 4s")
+    idleClusterDriver.press(.right)
     #expect(
-      idleDriver.model.playback.skippedEventCount > 0
-        && idleDriver.model.world.now < Instant(microseconds: 30_000_000))
+      idleClusterDriver.model.playback.skippedEventCount > 0
+        && idleClusterDriver.model.world.now < Instant(microseconds: 30_000_000))
   }
 
   @Test(arguments: [
@@ -144,7 +144,7 @@ import Testing
   {
     var driver = try ScreenDriver("")
     for line in commands.split(separator: ";") { driver.command(String(line)) }
-    let waitingText = driver.model.commentary.waitingTexts[0]
+    let waitingText = driver.model.commentary.waitReasonTexts[0]
     #expect(waitingText.hasPrefix("Waiting for " + expectedText))
   }
 

@@ -60,11 +60,11 @@ import Testing
         let step = driver.model.history.step
         for y in stride(from: -1, through: rows - 3, by: 3) {
           for x in stride(from: -1, through: columns + 1, by: 9) {
-            var clickedDriver = driver
-            let response = clickedDriver.click(Position(x: x, y: y))
+            var driverCopy = driver
+            let clickEffect = driverCopy.click(Position(x: x, y: y))
             #expect(
-              response == .none && clickedDriver.model.history.step == step,
-              "\(x),\(y) at \(columns)x\(rows) after \(keys): \(clickedDriver.model.tab)")
+              clickEffect == .none && driverCopy.model.history.step == step,
+              "\(x),\(y) at \(columns)x\(rows) after \(keys): \(driverCopy.model.tab)")
           }
         }
         _ = driver.render(columns, rows)

@@ -66,7 +66,7 @@ import Testing
     while replica(driver, 3).log[SequenceNumber(2)]?.prePrepare == nil { driver.press(.right) }
     driver.press(.character("y"), .down)
     let slot = try #require(replica(driver, 3).log[SequenceNumber(2)])
-    let prepareCount = slot.matchingPrepares(in: replica(driver, 3).settings)
+    let prepareCount = slot.matchingPrepareCount(in: replica(driver, 3).settings)
     #expect(prepareCount < 2 && driver.shows("Why R3 has not prepared seq 2"), "\(driver.text)")
     #expect(
       driver.shows("R3 has \(prepareCount) of 2 required PREPAREs for seq 2"), "\(driver.text)")
@@ -210,7 +210,10 @@ import Testing
     #expect(driver.shows("branched from main") || driver.shows("main") && driver.shows("drop"))
   }
 
-  @Test func `during a view change, the screen shows "next primary" until a replica enters the view`() throws {
+  @Test
+  func `during a view change, the screen shows "next primary" until a replica enters the view`()
+    throws
+  {
     var driver = try ScreenDriver()
     driver.press(.step, times: 5)
     driver.press(.character("c"), .character("n"))

@@ -9,7 +9,7 @@ import Testing
   func `pressing Down at the bottom of a window does nothing, and Up scrolls back at once`(
     _ columns: Int, _ rows: Int
   ) throws {
-    var scrollableWindowShortcuts: [String] = []
+    var keysOfScrolledWindows: [String] = []
     // The key `?` opens the help window, and `k` opens the replica state window.
     for openingKey in ["?", "k"] {
       var driver = try ScreenshotState.changed.driver()
@@ -21,7 +21,7 @@ import Testing
       driver.press(.down, times: 100)
       let screenAtBottom = driver.render(columns, rows).text
       guard screenAtBottom != screenAtTop else { continue }
-      scrollableWindowShortcuts.append(openingKey)
+      keysOfScrolledWindows.append(openingKey)
       driver.press(.down)
       #expect(driver.render(columns, rows).text == screenAtBottom, "\(openingKey)")
       driver.press(.up)
@@ -29,6 +29,6 @@ import Testing
     }
     // The help window needs scrolling at every tested screen size. The replica state window needs
     // it at all but the tallest.
-    #expect(scrollableWindowShortcuts == (rows < 45 ? ["?", "k"] : ["?"]))
+    #expect(keysOfScrolledWindows == (rows < 45 ? ["?", "k"] : ["?"]))
   }
 }

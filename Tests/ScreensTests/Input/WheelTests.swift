@@ -103,7 +103,9 @@ import Testing
   }
 
   @Test
-  func `the wheel changes the selected message over the message list, but not over a diagram`() throws {
+  func `the wheel changes the selected message over the message list, but not over a diagram`()
+    throws
+  {
     var driver = try ScreenshotState.request.driver()
     driver.resize(160, 45)
     let scene = Scene(driver.model)
@@ -117,14 +119,15 @@ import Testing
     let diagramRegion = ClusterDrawing(scene: scene).clusterLayout(bodyLayout.tabContent)
       .diagramsRegion
     #expect(diagramRegion.rows > 3)
-    let selectedMessage = driver.model.cursor.selectedMessageID
+    let selectedMessageID = driver.model.cursor.selectedMessageID
     driver.turnWheel(.wheelDown, diagramRegion.origin)
     #expect(
-      driver.model.cursor.selectedMessageID == selectedMessage
+      driver.model.cursor.selectedMessageID == selectedMessageID
         && driver.model.notice?.text.contains("Ladder") == true)
     // The wheel does nothing over the status line that describes the next event.
     driver.turnWheel(.wheelDown, bodyLayout.nextEvent.origin)
-    #expect(driver.model.cursor.selectedMessageID == selectedMessage && driver.model.notice == nil)
+    #expect(
+      driver.model.cursor.selectedMessageID == selectedMessageID && driver.model.notice == nil)
     let step = driver.model.history.step
     driver.turnWheel(
       .wheelUp, ScreenLayout(driver.model.display.size).timeline.origin.moved(right: 60))

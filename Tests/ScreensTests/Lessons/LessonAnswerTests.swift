@@ -72,7 +72,7 @@ import Testing
     driver.type("  ")
     #expect(!driver.model.isRunning)
     driver.type(" ")
-    _ = driver.tickAndMeasureSeconds { _ in false }
+    _ = driver.measurePlaybackSeconds { _ in false }
     #expect(driver.model.hasSolvedTask)
   }
 }

@@ -116,7 +116,9 @@ import Testing
     }
   }
 
-  @Test func `a note of maximum length can be pasted into the prompt, which pauses playback`() throws {
+  @Test func `a note of maximum length can be pasted into the prompt, which pauses playback`()
+    throws
+  {
     var driver = try ScreenDriver()
     driver.press(.character("."))
     driver.tickToNextEvent()
@@ -164,11 +166,12 @@ import Testing
     let scenario = try Scenario(parsing: Self.lessonSource)
     var originalDriver = try ScreenDriver(lesson: Lesson(scenario))
     for _ in 0..<reachedStopCount { originalDriver.press(.character(" ")) }
-    let stopPositions = try #require(originalDriver.model.lesson).stopPositionsToSave
-    #expect(stopPositions.count == reachedStopCount)
+    let lessonStopPositions = try #require(originalDriver.model.lesson).stopPositionsToSave
+    #expect(lessonStopPositions.count == reachedStopCount)
     var restoredDriver = originalDriver
     restoredDriver.model = Model(
-      history: originalDriver.model.history, lesson: Lesson(scenario, reachedStops: stopPositions))
+      history: originalDriver.model.history,
+      lesson: Lesson(scenario, reachedStops: lessonStopPositions))
     #expect(restoredDriver.text == originalDriver.text)
     for _ in reachedStopCount..<3 {
       originalDriver.press(.character(" "))
@@ -197,9 +200,10 @@ import Testing
     let (end, name) = (history.end, history.branches[2].name)
     history.go(to: 0, step: 0)
     let scenario = try Scenario(parsing: Self.lessonSource)
-    let stopPositions = [Simulation.Moment(branch: 2, step: end)]
+    let lessonStopPositions = [Simulation.Moment(branch: 2, step: end)]
     var driver = try ScreenDriver()
-    driver.model = Model(history: history, lesson: Lesson(scenario, reachedStops: stopPositions))
+    driver.model = Model(
+      history: history, lesson: Lesson(scenario, reachedStops: lessonStopPositions))
     driver.command("forget crash-R1")
     #expect(driver.shows("deleted branch crash-R1") && driver.model.history.branches.count == 2)
     driver.press(.character(" "))
@@ -253,7 +257,8 @@ import Testing
     #expect(driver.model.history.breakpoints.count == 1 && driver.model.history.branches.count == 1)
   }
 
-  @Test func `continuing a lesson shows an error if the history branch that it was on no longer exists`()
+  @Test
+  func `continuing a lesson shows an error if the history branch that it was on no longer exists`()
     throws
   {
     let scenario = try Scenario(parsing: Self.lessonSource)
@@ -261,8 +266,9 @@ import Testing
     driver.press(.character(" "), .character(" "))
     let history = driver.model.history
     // Put the lesson's saved positions on branch 7, which does not exist.
-    let stopPositions = [1, 2].map { Simulation.Moment(branch: 7, step: history.end + $0) }
-    driver.model = Model(history: history, lesson: Lesson(scenario, reachedStops: stopPositions))
+    let lessonStopPositions = [1, 2].map { Simulation.Moment(branch: 7, step: history.end + $0) }
+    driver.model = Model(
+      history: history, lesson: Lesson(scenario, reachedStops: lessonStopPositions))
     driver.press(.home, .character(" "))
     #expect(driver.shows("the branch with this stop was deleted"))
     driver.press(.backspace, .end, .character(" "))

@@ -141,7 +141,7 @@ import Testing
     blockingDriver.model.workQueue.runsWorkInSlices = false
     driver.press(.character(" "))
     driver.finishPendingWork()
-    let stepAtFirstStop = driver.model.history.step
+    let stepAtFirstLessonStop = driver.model.history.step
     driver.command("break executed 40 at R1")
     blockingDriver.press(.character(" "))
     blockingDriver.command("break executed 40 at R1")
@@ -152,7 +152,8 @@ import Testing
     driver.press(.escape)
     #expect(driver.text.containsWords("interrupted before the lesson's next stop"))
     #expect(
-      driver.model.history.step == stepAtFirstStop && driver.model.history.breakpoints.count == 1)
+      driver.model.history.step == stepAtFirstLessonStop
+        && driver.model.history.breakpoints.count == 1)
     #expect(driver.model.lesson?.reachedStops.count == 1)
 
     driver.press(.character(" "))
@@ -207,14 +208,14 @@ import Testing
     var driver = try driver(lesson: Lesson(Scenario(parsing: source)))
     driver.press(.character(" "))
     driver.finishPendingWork()
-    let positionAtFirstStop = driver.model.history.moment
+    let positionAtFirstLessonStop = driver.model.history.moment
     #expect(driver.model.history.branches.map(\.name) == ["main", "crash-R3", "crash-R2"])
     driver.press(.character(" "))
     driver.finishPendingWork()
     #expect(driver.model.history.branches.map(\.name) == ["main", "crash-R2"])
     #expect(
       driver.model.lesson?.stopPositionsToSave == [
-        Simulation.Moment(branch: 1, step: positionAtFirstStop.step),
+        Simulation.Moment(branch: 1, step: positionAtFirstLessonStop.step),
         Simulation.Moment(branch: 0, step: driver.model.history.step),
       ])
   }

@@ -26,9 +26,9 @@ import Testing
         of: prePrepare.digest)
       let phase = replica.phase(of: SequenceNumber(1)).name
       #expect(output.contains("\(replica.id) in view 0: \(phase), accepted \(requestLabel)"))
-      let prepareCount = slot.matchingPrepares(in: world.settings)
+      let prepareCount = slot.matchingPrepareCount(in: world.settings)
       #expect(output.contains { $0.hasPrefix("\(replica.id) has \(prepareCount) of 2 PREPAREs") })
-      let commitCount = slot.matchingCommits()
+      let commitCount = slot.matchingCommitCount()
       #expect(output.contains { $0.hasPrefix("\(replica.id) has \(commitCount) of 3 COMMITs") })
       for vote in slot.prepares where vote.digest != prePrepare.digest {
         #expect(
@@ -65,7 +65,9 @@ import Testing
       let senderLines = output.filter { $0.hasPrefix("VIEW-CHANGE from \(change.replica): ") }
       #expect(senderLines.filter { $0.contains(": P has seq ") }.count == change.prepared.count)
       #expect(
-        senderLines.contains { $0.contains(": h = \(change.stable.sequence.number), C is empty") })
+        senderLines.contains {
+          $0.contains(": h = \(change.stableProof.sequence.number), C is empty")
+        })
       #expect(
         senderLines.contains { $0.contains("R1 counted it") || change.replica == ReplicaID(1) })
     }

@@ -79,8 +79,8 @@ import Testing
     let helpLines = session.enter("help").output.dropFirst().prefix { $0.hasPrefix("  ") }
     #expect(helpLines.count > 20)
     for helpLine in helpLines {
-      let pattern = helpLine.dropFirst(2).components(separatedBy: "  ")[0]
-      let line = pattern.filter { $0 != "[" && $0 != "]" }
+      let commandSyntax = helpLine.dropFirst(2).components(separatedBy: "  ")[0]
+      let line = commandSyntax.filter { $0 != "[" && $0 != "]" }
       let (output, response) = session.enter(line)
       #expect(!output.isEmpty || response != .none, "\(line)")
       #expect(!output.contains { $0.hasPrefix("column ") }, "\(line): \(output)")
@@ -127,7 +127,7 @@ import Testing
     var session = PlainModeSession(try ScreenDriver(lesson: lesson))
     for line in lesson.scenario.lines {
       switch line.statement {
-      case .command, .timeCommand:
+      case .command, .historyCommand:
         driver.command(line.statement.text)
         session.enter(line.statement.text)
       default: break

@@ -14,11 +14,11 @@ import Testing
   func `keyboard shortcuts act on the highlighted item on every tab`(
     _ settings: String
   ) throws {
-    var coveredSelections: Set<String> = []
-    for seed in Seeds.group(0, of: 1, seedCount: 3) {
-      let run = try randomRun(settings, seed)
+    var testedSelectionKinds: Set<String> = []
+    for seed in Seeds.shard(0, of: 1, seedCount: 3) {
+      let baseDriver = try randomRun(settings, seed)
       for tab in Tab.allCases {
-        var tabDriver = run
+        var tabDriver = baseDriver
         tabDriver.model.start(on: tab)
         tabDriver.press(.function(12))
         for selectionDriver in driversForEachSelection(from: tabDriver) {
@@ -30,21 +30,22 @@ import Testing
           if Self.actionKeys.map({ expectCommands(for: $0, selectionDriver, context) }).contains(
             true)
           {
-            coveredSelections.insert(
+            testedSelectionKinds.insert(
               "\(tab) \("\(selectionDriver.model.selection)".prefix { $0 != "(" })")
           }
         }
       }
     }
-    let requiredSelections = [
-      "cluster replica", "cluster copy", "network link", "network copy", "diagram copy",
-      "ladder message", "view-change copy", "message copy",
+    let expectedSelectionKinds = [
+      "cluster replica", "cluster messageCopy", "network link", "network messageCopy",
+      "diagram messageCopy",
+      "ladder message", "view-change messageCopy", "message messageCopy",
     ]
     if Seeds.fromEnvironment == nil {
       #expect(
-        coveredSelections.isSuperset(
-          of: requiredSelections + (settings.isEmpty ? ["quorums copy"] : [])),
-        "\(coveredSelections.sorted())"
+        testedSelectionKinds.isSuperset(
+          of: expectedSelectionKinds + (settings.isEmpty ? ["quorums messageCopy"] : [])),
+        "\(testedSelectionKinds.sorted())"
       )
     }
   }
@@ -109,21 +110,21 @@ import Testing
     switch selection {
     case .other: return
     case .replica(let id):
-      let textWithFocusBorder = screen.text.contains(#/┏ R\d+/#) ? screen.text : ""
-      let text = String(highlightedPositions.map { Character(screen[$0.x, $0.y].glyph) })
+      let screenTextIfReplicaFocused = screen.text.contains(#/┏ R\d+/#) ? screen.text : ""
+      let highlightedText = String(highlightedPositions.map { Character(screen[$0.x, $0.y].glyph) })
       #expect(
-        textWithFocusBorder.contains("┏ \(id) ") || text.contains("\(id.index)")
+        screenTextIfReplicaFocused.contains("┏ \(id) ") || highlightedText.contains("\(id.index)")
           || screen.text.contains("Selected: \(id) "), context)
     case .link, .messageCopy, .message:
       #expect(!screen.text.contains("┏ R"), context)
-      let opensMenu = highlightedPositions.contains { position in
-        var clickedDriver = driver
-        clickedDriver.sendMouseEvent(.press, position.x, position.y)
-        return clickedDriver.model.selection == selection
-          && (clickedDriver.model.shownWindow(ActionsMenu.self)?.selectedItemIndex == 0
-            || clickedDriver.model.notice != nil)
+      let respondsToClick = highlightedPositions.contains { position in
+        var driverCopy = driver
+        driverCopy.sendMouseEvent(.press, position.x, position.y)
+        return driverCopy.model.selection == selection
+          && (driverCopy.model.shownWindow(ActionsMenu.self)?.selectedItemIndex == 0
+            || driverCopy.model.notice != nil)
       }
-      #expect(opensMenu, context)
+      #expect(respondsToClick, context)
     }
     guard driver.model.tab == .viewChange, case .messageCopy(let selectedMessage) = selection,
       let cell = highlightedPositions.last(where: { screen[$0.x, $0.y].glyph == "[" })
@@ -182,9 +183,9 @@ import Testing
       #expect(!selectedEnvelopes.isEmpty, context)
       for envelope in selectedEnvelopes {
         #expect(selection.copies.contains(MessageCopy(envelope)), context)
-        let isHoldMessageKey = key == .character("w") || key == .character("W")
+        let keepsMessageInFlight = key == .character("w") || key == .character("W")
         #expect(
-          isHoldMessageKey || !driver.model.world.inFlight.contains { $0.id == envelope.id },
+          keepsMessageInFlight || !driver.model.world.inFlight.contains { $0.id == envelope.id },
           "\(key) \(context)")
       }
       let otherEnvelopes = world.inFlight.filter { envelope in

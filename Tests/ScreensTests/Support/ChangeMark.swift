@@ -74,7 +74,7 @@ extension CellBuffer {
 enum Demo: String, CaseIterable {
   case normal = "1-normal-case"
   case crash = "2-primary-crash"
-  case delayed = "3-delayed-link"
+  case delayedLink = "3-delayed-link"
   case equivocation = "4-equivocation"
 
   var lesson: Lesson { get throws { try Self.lesson(rawValue) } }
@@ -92,7 +92,7 @@ enum Demo: String, CaseIterable {
 
   /// Returns a driver that has played the demo up to its first question, or to its end if it has
   /// none.
-  func driverAtEnd() throws -> ScreenDriver {
+  func driverAfterPlaying() throws -> ScreenDriver {
     var driver = try ScreenDriver(lesson: lesson)
     for _ in 0..<30 { driver.press(.character(" ")) }
     return driver

@@ -36,7 +36,7 @@ func expectValidLayout(
   let header = screen.lines(of: Region(x: 0, y: 0, columns: size.columns, rows: 1))[0]
   let faultTolerance = model.world.guarantee
   #expect(
-    header.contains("\(faultTolerance.count)/\(faultTolerance.faultsTolerated ?? 0)"),
+    header.contains("\(faultTolerance.faultyReplicaCount)/\(faultTolerance.faultsTolerated ?? 0)"),
     "\(failureContext): \(header)",
     sourceLocation: sourceLocation)
   let expectedHints =

@@ -12,7 +12,7 @@ extension Model {
   var windowStateDump: String { String(describing: overlay) }
 
   /// The rows of the Ladder tab, which shows a message sequence diagram.
-  var ladderTabRows: LadderRowLoader { tabs[LadderTab.self].rows }
+  var ladderTabRows: LadderRowLoader { tabs[LadderTab.self].rowLoader }
   var messageTab: MessageTab { tabs[MessageTab.self] }
   /// The drawing of the message sequence diagram on the Ladder tab.
   var ladderTabDrawing: LadderDrawing {

@@ -138,14 +138,14 @@ extension ScreenDriver {
   /// Advances the playback clock until the simulation moves to another step or playback stops.
   mutating func tickToNextEvent() {
     let step = model.history.step
-    _ = tickAndMeasureSeconds { $0.model.history.step != step }
+    _ = measurePlaybackSeconds { $0.model.history.step != step }
   }
 
   /// Advances the playback clock until `isDone` returns true, playback stops or a minute has
   /// passed.
   ///
   /// Returns how many seconds that would take in real time.
-  mutating func tickAndMeasureSeconds(until isDone: (ScreenDriver) -> Bool) -> Double {
+  mutating func measurePlaybackSeconds(until isDone: (ScreenDriver) -> Bool) -> Double {
     var elapsedMicroseconds = 0
     while !isDone(self), let interval = model.tickInterval, elapsedMicroseconds < 60_000_000 {
       elapsedMicroseconds += interval.microseconds
@@ -164,7 +164,7 @@ extension LadderDrawing {
     return SequenceDiagram(
       diagramRows: display.collapsesStatusMessages
         ? chunk.diagramRows.collapsingStatusExchanges : chunk.diagramRows,
-      diagramChunks: [chunk])
+      cachedChunks: [chunk])
   }
 }
 
@@ -182,14 +182,14 @@ extension ScreenDriver {
   @discardableResult
   mutating func runPendingWork(milliseconds: Int) -> UpdateEffect {
     var time = 0
-    return model.proceed(until: .milliseconds(milliseconds)) {
+    return model.continueWork(until: .milliseconds(milliseconds)) {
       time += 1
       return .milliseconds(time)
     }
   }
 
   /// Runs all pending work to completion, in time slices of the given length.
-  mutating func finishPendingWork(by milliseconds: Int = 70) {
+  mutating func finishPendingWork(sliceMilliseconds milliseconds: Int = 70) {
     while model.isWorking { runPendingWork(milliseconds: milliseconds) }
   }
 }

@@ -64,13 +64,15 @@ struct SequenceDiagramFuzzer {
     var status: DeliveryStatus.Category
     var time: Instant?
     /// Whether a message sent later on the same link arrived first.
-    var isOvertaken = false
+    var arrivedOutOfOrder = false
     /// The ID of the original message if this message is a duplicate; otherwise `nil`.
     var originalID: Int?
     /// Whether the recipient has stored the message for a view that it has not entered yet.
     var isKeptForLaterView = false
 
-    var description: String { "\(from)>\(to) \(message.kind.rawValue) \(status) \(isOvertaken)" }
+    var description: String {
+      "\(from)>\(to) \(message.kind.rawValue) \(status) \(arrivedOutOfOrder)"
+    }
   }
 
   /// Scans the trace up to the current step and returns the outcome of every message, keyed by
@@ -93,7 +95,7 @@ struct SequenceDiagramFuzzer {
         expectedDeliveries[id]?.time = traceEvent.time
         expectedDeliveries[id]?.isKeptForLaterView =
           result.rule == .higherViewKept && result.verdict == .kept
-        expectedDeliveries[id]?.isOvertaken = arrivals.contains {
+        expectedDeliveries[id]?.arrivedOutOfOrder = arrivals.contains {
           $0.id > id && $0.from == from && $0.to == to
         }
         arrivals.append((id, from, to))
@@ -138,7 +140,7 @@ extension Model {
       (
         diagramRow,
         diagramRow.recipientCopies.map {
-          diagram.diagramChunks.outcome(of: $0, diagramRow, upTo: world.step, inFlight: inFlight)
+          diagram.cachedChunks.outcome(of: $0, diagramRow, upTo: world.step, inFlight: inFlight)
         }
       )
     }

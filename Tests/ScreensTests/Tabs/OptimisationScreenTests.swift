@@ -9,8 +9,8 @@ import Testing
 
 /// Tests of the tabs with MACs, tentative execution, fast reads and digest replies.
 @Suite struct OptimisationScreenTests {
-  private func textAfterKeys(
-    _ keys: String, _ driver: ScreenDriver, _ columns: Int = 80, _ rows: Int = 24
+  private func screenText(
+    afterTyping keys: String, _ driver: ScreenDriver, _ columns: Int = 80, _ rows: Int = 24
   )
     -> String
   {
@@ -43,8 +43,9 @@ import Testing
     driver.command("request bob get x")
     driver.command("run 200ms")
     for text in [
-      textAfterKeys("", driver), textAfterKeys("", driver, 120, 36), textAfterKeys("1z", driver),
-      textAfterKeys("+", driver),
+      screenText(afterTyping: "", driver), screenText(afterTyping: "", driver, 120, 36),
+      screenText(afterTyping: "1z", driver),
+      screenText(afterTyping: "+", driver),
     ] {
       #expect(text.containsWords("A tentative"), "\(text)")
     }
@@ -56,19 +57,20 @@ import Testing
     )
     #expect(
       driver.plainTextOutput("replicas").contains("at R1: seq 1 A tentative (1 of 3 COMMITs)"))
-    #expect(textAfterKeys("Q", driver).containsWords("READ bob/1 0/3 · waiting"))
+    #expect(screenText(afterTyping: "Q", driver).containsWords("READ bob/1 0/3 · waiting"))
     #expect(driver.plainTextOutput("R1 tentative 1 A and not R1 rolled back 1")[0].hasPrefix("yes"))
     #expect(driver.plainTextOutput("R1 tentative 2 or R1 tentative 1 null")[0].hasPrefix("no"))
     driver.command("run until R1 rolled-back 1 A")
     for text in [
-      textAfterKeys("", driver), textAfterKeys("", driver, 120, 36), textAfterKeys("1z", driver),
-      textAfterKeys("+", driver),
+      screenText(afterTyping: "", driver), screenText(afterTyping: "", driver, 120, 36),
+      screenText(afterTyping: "1z", driver),
+      screenText(afterTyping: "+", driver),
     ] {
       #expect(
         text.containsWords("A rolled back") || text.containsWords("rolled back seq 1 A in view 0"),
         "\(text)")
     }
-    #expect(textAfterKeys("L", driver, 120, 36).contains("R1 rolls back seq 1 A"))
+    #expect(screenText(afterTyping: "L", driver, 120, 36).contains("R1 rolls back seq 1 A"))
     driver.command("heal")
     driver.command("run until executed 1")
     #expect(
@@ -81,10 +83,11 @@ import Testing
     throws
   {
     let driver = try ScreenDriver("auth=macs", "cut PRE-PREPARE R0>R3", "run 3s")
-    #expect(driver.shows("via DECIDED") && textAfterKeys("3z", driver).contains("via DECIDED"))
-    #expect(textAfterKeys("D", driver).containsWords("commit reply decided"))
     #expect(
-      textAfterKeys("3Q", driver).containsWords(
+      driver.shows("via DECIDED") && screenText(afterTyping: "3z", driver).contains("via DECIDED"))
+    #expect(screenText(afterTyping: "D", driver).containsWords("commit reply decided"))
+    #expect(
+      screenText(afterTyping: "3Q", driver).containsWords(
         "R3 has executed seq 1 after f + 1 matching DECIDED"))
   }
 
@@ -102,7 +105,7 @@ import Testing
     ] { driver.command(line) }
     #expect(
       driver.text.containsWords("A unverified")
-        && textAfterKeys("2Q", driver).containsWords("cannot verify the client's MAC"))
+        && screenText(afterTyping: "2Q", driver).containsWords("cannot verify the client's MAC"))
     driver.command("run 600ms")
     let text = messageTabText(3, driver)
     for words in [
@@ -118,20 +121,22 @@ import Testing
   {
     var driver = try ScreenDriver(
       "auth=macs", "misbehave R0 bad-mac to R3", "step 1", "fire R1 key-refresh")
-    let ids = try (
+    let messageIDs = try (
       newestMessageID(.prePrepare, driver, to: 1), newestMessageID(.newKey, driver, to: 0)
     )
-    #expect(messageTabText(ids.1, driver).containsWords("is signed with R1's key"))
+    #expect(messageTabText(messageIDs.1, driver).containsWords("is signed with R1's key"))
     for hasArrived in [false, true] {
       if hasArrived { driver.command("run 200ms") }
-      let text = messageTabText(ids.0, driver)
+      let text = messageTabText(messageIDs.0, driver)
       for words in ["old key 0", "key 0 valid", "key 0 invalid", "Rule key-current rejects"] {
         #expect(text.containsWords(words), "\(words): \(text)")
       }
     }
   }
 
-  @Test func `when MACs replace signatures, the details of a NEW-VIEW do not mention a signature`() throws {
+  @Test func `when MACs replace signatures, the details of a NEW-VIEW do not mention a signature`()
+    throws
+  {
     let driver = try ScreenDriver(
       "auth=macs", "cut COMMIT *>*", "misbehave R3 bad-mac to R2", "cut VIEW-CHANGE R0>R1",
       "run until sent NEW-VIEW")
@@ -152,7 +157,7 @@ import Testing
       "tentative=on", "cut COMMIT *>*", "cut REPLY R2>alice", "cut REPLY R3>alice",
       "run until R1 changing 1", "heal REPLY R2>alice", "heal REPLY R3>alice", "cut REPLY R0>alice",
       "cut REPLY R1>alice", "run until R2 view 1", "run 400ms")
-    let text = textAfterKeys("Q", driver, 120, 36)
+    let text = screenText(afterTyping: "Q", driver, 120, 36)
     #expect(
       text.containsWords("REPLY alice/1 2/3") && text.contains("○ \"a\" tentative v1"), "\(text)")
   }
@@ -173,7 +178,7 @@ import Testing
     for line in ["cut READ alice>R1", "cut READ alice>R2", "request alice get x", "run 2s"] {
       driver.command(line)
     }
-    let text = textAfterKeys("", driver, 120, 36)
+    let text = screenText(afterTyping: "", driver, 120, 36)
     #expect(text.containsWords("read reply request pre-prepare prepare commit & reply"), "\(text)")
     #expect(text.contains("after a failed read") && text.contains("6 message delays"))
   }
@@ -188,8 +193,10 @@ import Testing
     _ settings: String, _ expectedText: String
   ) throws {
     let driver = try ScreenDriver(settings, "cut R1>alice", "run 900ms")
-    #expect(textAfterKeys("Q", driver, 120, 36).containsWords("alice/1 has " + expectedText))
-    #expect(textAfterKeys("Q", driver).contains("✓ digest") == settings.hasPrefix("digest"))
+    #expect(
+      screenText(afterTyping: "Q", driver, 120, 36).containsWords("alice/1 has " + expectedText))
+    #expect(
+      screenText(afterTyping: "Q", driver).contains("✓ digest") == settings.hasPrefix("digest"))
   }
 
   private static let allOptimisations = "auth=macs tentative=on reads=fast digest-replies=on"
@@ -200,8 +207,8 @@ import Testing
   func `the Quorums tab shows what is wrong with a rejected vote's MAC`(
     _ fault: String, _ cell: String
   ) throws {
-    let text = textAfterKeys(
-      "3Q",
+    let text = screenText(
+      afterTyping: "3Q",
       try ScreenDriver(Self.allOptimisations, "step 1", "cut NEW-KEY R3>R0", fault, "run 300ms"))
     #expect(text.contains(cell) && !text.contains("A authentic"), "\(text)")
   }
@@ -212,7 +219,7 @@ import Testing
     let driver = try ScreenDriver(
       Self.allOptimisations, "cut COMMIT *>* v0", "run until alice/1 accepted",
       "fire R0 view-change")
-    let text = textAfterKeys("Q", driver)
+    let text = screenText(afterTyping: "Q", driver)
     #expect(
       text.containsWords(
         "R0 has rolled back seq 1 and left view 0. A must prepare again in view 1."),
@@ -224,16 +231,17 @@ import Testing
     throws
   {
     let driver = try ScreenDriver("n=\(n) " + Self.allOptimisations, "crash R1", "run 450ms")
-    #expect(driver.shows("● digests only") && textAfterKeys("N", driver).contains("alice dig"))
-    let text = textAfterKeys("Q", driver)
+    #expect(
+      driver.shows("● digests only") && screenText(afterTyping: "N", driver).contains("alice dig"))
+    let text = screenText(afterTyping: "Q", driver)
     #expect(text.contains(#/alice/1 \d digests/#) && text.contains("✓ dig"), "\(text)")
   }
 
   @Test func `the sequence diagram labels a tentative digest reply "REPLY tent. digest"`()
     throws
   {
-    let text = textAfterKeys(
-      "L", try ScreenDriver(Self.allOptimisations, "run until alice/1 accepted"))
+    let text = screenText(
+      afterTyping: "L", try ScreenDriver(Self.allOptimisations, "run until alice/1 accepted"))
     #expect(text.contains("REPLY tent. digest") && !text.contains("RE tent"), "\(text)")
   }
 
@@ -260,8 +268,8 @@ import Testing
     }
     // The Quorums tab must not show the reply counts of these requests by default.
     #expect(
-      !textAfterKeys("Q", driver).containsWords("bob/1 has")
-        && !textAfterKeys("Q", driver).containsWords("alice/2 has"))
+      !screenText(afterTyping: "Q", driver).containsWords("bob/1 has")
+        && !screenText(afterTyping: "Q", driver).containsWords("alice/2 has"))
     // Bob's read ran on the original four replicas, so it needed three replies.
     #expect(
       driver.plainTextOutput("quorums 5").contains {
@@ -272,7 +280,7 @@ import Testing
   @Test func `the legend and the message filter omit the message types of disabled features`()
     throws
   {
-    func messageTypeVisibility(_ settings: String) throws -> [Bool] {
+    func areOptionalMessageTypesListed(_ settings: String) throws -> [Bool] {
       let driver = try ScreenDriver(settings)
       let legendDescriptions = LegendDrawing(scene: driver.scene).legend.flatMap(\.lines).map(
         \.meaning)
@@ -282,13 +290,15 @@ import Testing
         return isListed
       }
     }
-    #expect(try messageTypeVisibility("") == [false, false, false, false])
-    #expect(try messageTypeVisibility("reads=fast") == [true, false, false, true])
-    #expect(try messageTypeVisibility("auth=macs") == [false, true, true, true])
+    #expect(try areOptionalMessageTypesListed("") == [false, false, false, false])
+    #expect(try areOptionalMessageTypesListed("reads=fast") == [true, false, false, true])
+    #expect(try areOptionalMessageTypesListed("auth=macs") == [false, true, true, true])
   }
 
   @Test(arguments: [4, 16])
-  func `the tabs fit the screen without overlaps when all protocol optimisations are on`(_ n: Int) throws {
+  func `the tabs fit the screen without overlaps when all protocol optimisations are on`(_ n: Int)
+    throws
+  {
     var driver = try ScreenDriver(
       "n=\(n) auth=macs tentative=on reads=fast digest-replies=on", "cut COMMIT *>*", "run 400ms",
       "request bob get x", "run 100ms")

@@ -15,7 +15,7 @@ import Testing
   /// Returns commands that inject a fault, send a second request and change the primary.
   ///
   /// The seed chooses the fault and the timing.
-  private static func faultyRunCommands(_ settings: Settings, _ seed: UInt64) -> [String] {
+  private static func faultScenarioCommands(_ settings: Settings, _ seed: UInt64) -> [String] {
     let forgeryFault: String = settings.usesMACs ? "invent-prepared" : "invent-proofs"
     let faults: [String] =
       settings.protocol == .pbft
@@ -65,12 +65,12 @@ import Testing
 
   @Test(
     arguments: ["protocol=pbft", "auth=macs tentative=on", "protocol=vr", "protocol=paxos"],
-    Seeds.group(0, of: 1, seedCount: 3))
+    Seeds.shard(0, of: 1, seedCount: 3))
   func `no tab shows an empty description, a truncated rule name or a hexadecimal digest`(
     _ settings: String, _ seed: UInt64
   ) throws {
     var driver: ScreenDriver = try ScreenDriver("\(settings) seed=\(seed)")
-    for line in Self.faultyRunCommands(driver.model.world.settings, seed) {
+    for line in Self.faultScenarioCommands(driver.model.world.settings, seed) {
       driver.command(line)
       try #require(driver.model.overlay == nil, "\(line): \(driver.text)")
       guard line.hasPrefix("run") else { continue }

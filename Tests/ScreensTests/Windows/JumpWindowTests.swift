@@ -12,10 +12,10 @@ import Testing
     var driver = try ScreenshotState.changed.driver()
     driver.press(.home)
     var forwardSteps: [Int] = []
-    let end = driver.model.history.end
+    let lastStep = driver.model.history.end
     while true {
       driver.press(.character(forwardKey))
-      guard driver.model.history.step <= end, driver.model.notice == nil else { break }
+      guard driver.model.history.step <= lastStep, driver.model.notice == nil else { break }
       forwardSteps.append(driver.model.history.step)
     }
     try #require(!forwardSteps.isEmpty && forwardSteps.allSatisfy { $0 > 0 })
@@ -28,7 +28,7 @@ import Testing
     }
     #expect(driver.shows("no matching event occurred before step"))
     #expect(
-      backwardSteps.filter { $0 <= end }.reversed()
+      backwardSteps.filter { $0 <= lastStep }.reversed()
         == forwardSteps.filter { $0 < driver.model.history.end })
   }
 
@@ -56,7 +56,7 @@ import Testing
     driver.press(.right)
     let viewChangeStep = driver.model.history.step
     #expect(driver.model.shownWindow(JumpWindow.self)?.selectedItemIndex == 2 && viewChangeStep > 0)
-    #expect(driver.model.history.marks(of: viewChangeStep).contains(.view))
+    #expect(driver.model.history.eventFlags(of: viewChangeStep).contains(.view))
     driver.press(.end, .home, .up, .down)
     #expect(driver.model.shownWindow(JumpWindow.self)?.selectedItemIndex == 1)
     driver.press(.character("p"))
@@ -68,8 +68,8 @@ import Testing
     throws
   {
     let driver = try ScreenshotState.changed.driver()
-    let end = driver.model.history.end
-    for step in [0, 1, end / 2, end] {
+    let lastStep = driver.model.history.end
+    for step in [0, 1, lastStep / 2, lastStep] {
       var history = driver.model.history
       history.seek(step)
       let targets = NavigationTarget.withoutArguments + [.at(ReplicaID(2))]
@@ -79,7 +79,9 @@ import Testing
         var historyCopy = history
         while (try? historyCopy.perform(TimeCommand.previous(target))) != nil { earlierCount += 1 }
         historyCopy = history
-        while (try? historyCopy.perform(TimeCommand.next(target))) != nil, historyCopy.step <= end {
+        while (try? historyCopy.perform(TimeCommand.next(target))) != nil,
+          historyCopy.step <= lastStep
+        {
           laterCount += 1
         }
         #expect(count == (earlierCount, laterCount), "\(target.keyword) at \(step)")
@@ -91,16 +93,16 @@ import Testing
     var driver = try ScreenshotState.changed.driver()
     let condition = Condition.changing(View(1), .replica(ReplicaID(1)))
     try driver.perform(.breakAt(condition))
-    let end = driver.model.history.end
+    let lastStep = driver.model.history.end
     let breakpointMoment = try #require(
-      driver.model.history.latestMoment(becoming: [condition], before: end))
+      driver.model.history.latestMoment(becoming: [condition], before: lastStep))
     driver.press(.end, .character(","))
     #expect(driver.model.isRunning)
-    for _ in 0..<end where driver.model.isRunning { driver.tickToNextEvent() }
+    for _ in 0..<lastStep where driver.model.isRunning { driver.tickToNextEvent() }
     #expect(driver.model.history.step == breakpointMoment.step)
     #expect(driver.shows("stopped at a breakpoint: R1 changing 1"))
     driver.press(.home, .character("."))
-    for _ in 0..<end where driver.model.isRunning { driver.tickToNextEvent() }
+    for _ in 0..<lastStep where driver.model.isRunning { driver.tickToNextEvent() }
     #expect(driver.model.history.step == breakpointMoment.step)
     #expect(driver.shows("stopped at a breakpoint: R1 changing 1"))
     driver.press(.home, .character("p"))

@@ -93,7 +93,7 @@ extension ScreenDriver {
 
   /// Runs the commands in a cluster with MACs and the optimisations of §5.1, and returns the
   /// on-screen explanation of why a request is waiting.
-  private func whyWindowText(_ commands: String..., replicas: Int = 4) throws -> String {
+  private func waitExplanation(_ commands: String..., replicas: Int = 4) throws -> String {
     var driver = try ScreenDriver(
       "n=\(replicas) auth=macs tentative=on reads=fast digest-replies=on")
     for line in commands { driver.command(line) }
@@ -108,7 +108,7 @@ extension ScreenDriver {
   func `the explanation of a missing COMMIT does not blame an unrelated Byzantine fault`(
     _ fault: String, _ isBlamed: Bool
   ) throws {
-    let text = try whyWindowText(
+    let text = try waitExplanation(
       "cut COMMIT *>* v0", "run until alice/1 accepted", "misbehave R3 \(fault)",
       "request bob get x", "run 200ms")
     #expect(text.containsWords("Why R0 has not committed seq 1"), "\(text)")
@@ -120,13 +120,13 @@ extension ScreenDriver {
   func `if the selected replica is up to date, the screen explains why the client is waiting`()
     throws
   {
-    let textForWrite = try whyWindowText("crash R1", "run 500ms")
+    let textForWrite = try waitExplanation("crash R1", "run 500ms")
     #expect(
       textForWrite.containsWords("R0 is up to date. Why alice/1 is waiting"), "\(textForWrite)")
     #expect(textForWrite.containsWords("but not the full result from R1"), "\(textForWrite)")
-    let textForRead = try whyWindowText("run 500ms", "request bob get x")
+    let textForRead = try waitExplanation("run 500ms", "request bob get x")
     #expect(textForRead.containsWords("R0 is up to date. Why bob/1 is waiting"), "\(textForRead)")
-    #expect(try whyWindowText("run 500ms").containsWords("no client has sent another request"))
+    #expect(try waitExplanation("run 500ms").containsWords("no client has sent another request"))
   }
 
   @Test(arguments: [

@@ -17,12 +17,12 @@ import Testing
     let size = Size(columns: 80, rows: 24)
     var model = Model(history: History(Configuration()))
     _ = model.update(.resize(size))
-    func shows(_ text: String) -> Bool { draw(model, size).text.contains(text) }
+    func screenContains(_ text: String) -> Bool { draw(model, size).text.contains(text) }
     model.show(report: (1...30).map { "line \($0) is skipped" })
-    #expect(shows("line 1 is") && !shows("line 30 is"))
+    #expect(screenContains("line 1 is") && !screenContains("line 30 is"))
     for _ in 0..<6 { _ = model.update(.key(.pageDown)) }
-    #expect(!shows("line 1 is") && shows("line 30 is"))
+    #expect(!screenContains("line 1 is") && screenContains("line 30 is"))
     _ = model.update(.key(.escape))
-    #expect(!shows("is skipped"))
+    #expect(!screenContains("is skipped"))
   }
 }

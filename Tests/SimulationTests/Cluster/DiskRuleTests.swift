@@ -137,7 +137,8 @@ import Testing
     #expect(clusterWithRule.world.violations.isEmpty)
   }
 
-  @Test func `with f = 1, agreement can break if the primary is Byzantine and a backup loses its disk`()
+  @Test
+  func `with f = 1, agreement can break if the primary is Byzantine and a backup loses its disk`()
     throws
   {
     let testCluster = try runWithRestartAfterVoting(without: [], losingDisk: true)
@@ -183,7 +184,7 @@ import Testing
     // R2's PREPARE is on its way to R3; R1 and R2 ask for view 1.
     try testCluster.forceTimeout(at: r1)
     try testCluster.forceTimeout(at: r2)
-    #expect(testCluster.preparedProofs(of: r2, for: 1) == [])
+    #expect(testCluster.preparedCertificates(of: r2, for: 1) == [])
     try drop(&testCluster) { $0.message.kind == .viewChange && $0.to == .replica(r3) }
     try testCluster.run(70)
     try testCluster.perform(.crash(r2))

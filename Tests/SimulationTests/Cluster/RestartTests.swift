@@ -76,7 +76,7 @@ import Testing
     try testCluster.run(until: .executed(3))
 
     var disks = [r0, r1, r2, r3].map { _ in StableStorage() }
-    var checkedCount = 0
+    var checkedMessageCount = 0
     for traceEvent in testCluster.traceEvents {
       if case .write(let replica, let record) = traceEvent.kind {
         disks[replica.index].write(record)
@@ -85,7 +85,7 @@ import Testing
         message.author == .replica(sender)
       else { continue }
       let disk = disks[sender.index]
-      checkedCount += 1
+      checkedMessageCount += 1
       switch message {
       case .prePrepare(let prePrepare, let batch):
         #expect(disk[prePrepare.sequence]?.acceptedPrePrepare == prePrepare)
@@ -110,10 +110,10 @@ import Testing
           } ?? false
         }
         #expect(isInCheckpoint || isInLog)
-      default: checkedCount -= 1
+      default: checkedMessageCount -= 1
       }
     }
-    #expect(checkedCount > 100)
+    #expect(checkedMessageCount > 100)
     for replica in [r0, r1, r2, r3] {
       #expect(disks[replica.index] == testCluster.world.disk(of: replica))
       // A stable checkpoint discards older entries from the disk as well as from the log.
@@ -124,7 +124,9 @@ import Testing
     }
   }
 
-  @Test func `if disks are not simulated, a restarted replica resumes with its in-memory state`() throws {
+  @Test func `if disks are not simulated, a restarted replica resumes with its in-memory state`()
+    throws
+  {
     var world = World(Configuration(scheme: .ideal), observing: .invariants)
     _ = try world.perform(.request(alice, .append(key: "x", value: "a")))
     _ = try world.perform(.run(.seconds(1)))
@@ -134,7 +136,8 @@ import Testing
     #expect(world.replicas[1].lastExecuted == n1)
   }
 
-  @Test func `a replica does not prepare a request that arrives after it has moved to the next view`()
+  @Test
+  func `a replica does not prepare a request that arrives after it has moved to the next view`()
     throws
   {
     // In view 1, R2 votes for a batch of which it knows only the digest. The batch itself arrives
@@ -170,7 +173,7 @@ import Testing
   {
     var restartCount = 0
     var repeatedVoteCount = 0
-    for seed in Seeds.group(part, of: 4, seedCount: 200) {
+    for seed in Seeds.shard(part, of: 4, seedCount: 200) {
       var randomRun = RandomRestartRun(seed: seed)
       randomRun.run(rounds: 160)
       restartCount += randomRun.restartCount
@@ -208,38 +211,39 @@ private struct RandomRestartRun {
 
   init(seed: UInt64) {
     randomSource = RandomSource(seed &+ 77)
-    let checkpointInterval = randomSource.element(of: [1, 2, 3])
+    let checkpointInterval = randomSource.randomElement(of: [1, 2, 3])
     world = World(
       Configuration(
         settings: Settings(
           checkpointInterval: checkpointInterval, logSize: 2 * checkpointInterval, assignAhead: 2,
-          batchSize: randomSource.element(of: [1, 2])),
+          batchSize: randomSource.randomElement(of: [1, 2])),
         seed: seed, clientCount: 3, leastLatency: .milliseconds(1), scheme: .ideal))
   }
 
   mutating func run(rounds: Int) {
     for _ in 0..<rounds where problem == nil {
-      attempt(.run(.milliseconds(randomSource.number(0...60))))
-      let replica = randomSource.element(of: world.cluster.replicas)
+      performAndCheck(.run(.milliseconds(randomSource.integer(in: 0...60))))
+      let replica = randomSource.randomElement(of: world.cluster.replicas)
       switch randomSource.integerBelow(20) {
       case 0..<6:
-        let client = randomSource.element(of: world.clients).id
+        let client = randomSource.randomElement(of: world.clients).id
         if world.clients[client.index].queue.isEmpty {
-          attempt(.request(client, .append(key: "x", value: "\(client.index)")))
+          performAndCheck(.request(client, .append(key: "x", value: "\(client.index)")))
         }
       case 6..<9:
-        if let message = world.inFlight.first { attempt(.drop(.number(message.id))) }
-      case 9..<10: attempt(.fire(.replica(replica), .viewChange))
-      case 10..<11: attempt(.lose(LinkPattern(from: .replica(replica), to: nil), percent: 40))
-      case 11..<12: attempt(.heal(nil))
-      case 12..<13: attempt(.run(.milliseconds(randomSource.number(100...2_500))))
-      case 13..<18: attempt(.crash(replica))
-      default: for member in world.cluster.replicas { attempt(.restart(member)) }
+        if let message = world.inFlight.first { performAndCheck(.drop(.number(message.id))) }
+      case 9..<10: performAndCheck(.fire(.replica(replica), .viewChange))
+      case 10..<11:
+        performAndCheck(.lose(LinkPattern(from: .replica(replica), to: nil), percent: 40))
+      case 11..<12: performAndCheck(.heal(nil))
+      case 12..<13: performAndCheck(.run(.milliseconds(randomSource.integer(in: 100...2_500))))
+      case 13..<18: performAndCheck(.crash(replica))
+      default: for member in world.cluster.replicas { performAndCheck(.restart(member)) }
       }
     }
   }
 
-  private mutating func attempt(_ command: Command) {
+  private mutating func performAndCheck(_ command: Command) {
     let replicasBefore = world.replicas
     guard let traceEvents = try? world.perform(command) else { return }
     if case .restart(let replica) = command {
@@ -275,7 +279,7 @@ private struct RandomRestartRun {
       recordView(of: sender, as: viewChange.view)
       for (key, digest) in votedDigests
       where key.kind == .commit && key.replica == sender && key.view < viewChange.view
-        && key.sequence > viewChange.stable.sequence
+        && key.sequence > viewChange.stableProof.sequence
       {
         guard let proof = viewChange.prepared.first(where: { $0.sequence == key.sequence }),
           proof.view > key.view || (proof.view == key.view && proof.digest == digest)

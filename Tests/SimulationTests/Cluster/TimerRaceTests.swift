@@ -33,7 +33,7 @@ import Testing
     let firedTimers = testCluster.firedTimers.prefix(cluster.replicaCount - 1)
     #expect(firedTimers.map(\.time) == firedTimers.map { _ in latestDeadline })
     #expect(firedTimers.map(\.replica) == cluster.replicas.dropFirst().map { $0 })
-    try testCluster.expectViewOne(cluster)
+    try testCluster.expectSuccessfulViewChange(cluster)
   }
 
   @Test(arguments: [4, 7])
@@ -56,13 +56,14 @@ import Testing
     try testCluster.run(1_000)
     // The first f + 1 backups time out. Their VIEW-CHANGEs reach the other backups before those
     // time out.
-    let weakQuorum = cluster.faultsTolerated + 1
+    let timedOutBackupCount = cluster.faultsTolerated + 1
     #expect(
-      testCluster.firedTimers.prefix(weakQuorum).map(\.replica)
-        == (1...weakQuorum).map { ReplicaID($0) })
+      testCluster.firedTimers.prefix(timedOutBackupCount).map(\.replica)
+        == (1...timedOutBackupCount).map { ReplicaID($0) })
     #expect(!testCluster.replicas(thatTriggered: .join).isEmpty)
-    #expect(testCluster.replicas(thatTriggered: .join).allSatisfy { $0.index > weakQuorum })
-    try testCluster.expectViewOne(cluster)
+    #expect(
+      testCluster.replicas(thatTriggered: .join).allSatisfy { $0.index > timedOutBackupCount })
+    try testCluster.expectSuccessfulViewChange(cluster)
   }
 
   @Test func `staggering the timers emits events only for timers whose deadline changes`()
@@ -174,7 +175,7 @@ extension TestCluster {
 
   /// Checks that all replicas but the crashed primary have entered view 1 and executed alice's
   /// request.
-  fileprivate func expectViewOne(_ cluster: Cluster) throws {
+  fileprivate func expectSuccessfulViewChange(_ cluster: Cluster) throws {
     #expect(replicas(thatEnteredView: 1).count == cluster.replicaCount - 1)
     for replica in cluster.replicas.dropFirst() {
       #expect(executedBatches(at: replica) == ["1:alice/1"])

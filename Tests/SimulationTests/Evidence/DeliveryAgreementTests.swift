@@ -10,7 +10,7 @@ import Testing
     throws
   {
     var seenCategories: Set<DeliveryStatus.Category> = []
-    var processedLaterCount = 0
+    var bufferedThenProcessedCount = 0
     for seed: UInt64 in 1...12 {
       var randomWalk = RandomWalk(seed: seed)
       randomWalk.injectFaults(rounds: 80)
@@ -20,7 +20,7 @@ import Testing
       }
       history.seek(min(history.step, 700))
       var (sequenceDiagram, exportLog) = (
-        SequenceDiagramChunk(from: 1), MessageDiagramLog.keepingAllMessages
+        SequenceDiagramChunk(from: 1), MessageDiagramLog.emptyUnboundedLog
       )
       history.visit(1...history.step) {
         sequenceDiagram.append($0)
@@ -46,11 +46,12 @@ import Testing
           #expect(
             history.sentMessage(of: copy.id)?.copy(copy.id)?.state == outcome.state,
             "seed \(seed), #\(copy.id)")
-          if outcome.state.resultAfterBuffering != nil { processedLaterCount += 1 }
+          if outcome.state.resultAfterBuffering != nil { bufferedThenProcessedCount += 1 }
         }
       }
     }
     #expect(
-      seenCategories == [.counted, .kept, .rejected, .lost, .notNeeded] && processedLaterCount > 0)
+      seenCategories == [.counted, .kept, .rejected, .lost, .notNeeded]
+        && bufferedThenProcessedCount > 0)
   }
 }

@@ -10,11 +10,11 @@ import Testing
   func `in random runs, the quorum table agrees with the replicas' logs and the messages sent`(
     _ part: Int
   ) throws {
-    for seed in Seeds.group(part, of: 4, seedCount: 24) {
-      var randomRun = RandomQuorumRun(seed)
+    for seed in Seeds.shard(part, of: 4, seedCount: 24) {
+      var fuzzer = QuorumTableFuzzer(seed)
       for _ in 0..<30 {
-        randomRun.injectFaults()
-        if let problem = randomRun.firstErrorDescription {
+        fuzzer.injectFaults()
+        if let problem = fuzzer.firstMismatch {
           fail(problem, seed)
           return
         }
@@ -22,30 +22,31 @@ import Testing
     }
   }
 
-  @Test func `vote tables and message counts built step by step match those built from the full trace`()
+  @Test
+  func `vote tables and message counts built step by step match those built from the full trace`()
     throws
   {
-    for seed in Seeds.group(0, of: 1, seedCount: 6) {
-      var randomRun = RandomQuorumRun(seed)
-      var uncountedVoteArchive = EventArchive(of: .strayVotes)
+    for seed in Seeds.shard(0, of: 1, seedCount: 6) {
+      var fuzzer = QuorumTableFuzzer(seed)
+      var cachedVoteEvents = EventArchive(of: .strayVotes)
       var costTracker = MessageCostTracker()
       for round in 0..<12 {
-        randomRun.injectFaults()
-        if round % 3 == 2 { randomRun.branchFromRandomStep() }
-        uncountedVoteArchive.follow(randomRun.history)
-        costTracker.follow(randomRun.history)
+        fuzzer.injectFaults()
+        if round % 3 == 2 { fuzzer.branchFromRandomStep() }
+        cachedVoteEvents.follow(fuzzer.history)
+        costTracker.follow(fuzzer.history)
         let allEvents = Array(
-          randomRun.history.traceEvents(in: 1...max(randomRun.history.step, 1)).joined()
+          fuzzer.history.traceEvents(in: 1...max(fuzzer.history.step, 1)).joined()
         )
-        .filter { $0.step <= randomRun.history.step }
-        let world = randomRun.history.world
+        .filter { $0.step <= fuzzer.history.step }
+        let world = fuzzer.history.world
         for n in QuorumTable.sequenceNumbers(in: world).prefix(12) {
           let tableFromFullTrace = QuorumTable(n, in: world, strays: allEvents)
-          let tableFromArchive = QuorumTable(
-            n, in: world, strays: uncountedVoteArchive.pastEvents(of: randomRun.history))
-          if tableFromFullTrace != tableFromArchive { fail("the table of \(n) differs", seed) }
+          let tableFromCachedEvents = QuorumTable(
+            n, in: world, strays: cachedVoteEvents.pastEvents(of: fuzzer.history))
+          if tableFromFullTrace != tableFromCachedEvents { fail("the table of \(n) differs", seed) }
         }
-        checkMessageCounts(costTracker, allEvents, randomRun.history, seed)
+        checkMessageCounts(costTracker, allEvents, fuzzer.history, seed)
       }
     }
   }
@@ -161,23 +162,24 @@ import Testing
 
 /// A simulation with random faults, such as lost messages and crashes, that checks its own quorum
 /// tables.
-struct RandomQuorumRun {
+struct QuorumTableFuzzer {
   private(set) var history: History
   private var randomSource: RandomSource
   private var referenceTable: ReferenceVoteTable
 
   init(_ seed: UInt64) {
     randomSource = RandomSource(seed)
-    let cluster = randomSource.chance(25) ? Cluster(replicaCount: 7) ?? .four : .four
-    let checkpointInterval = randomSource.element(of: [2, 3, 5])
+    let cluster = randomSource.chance(percent: 25) ? Cluster(replicaCount: 7) ?? .four : .four
+    let checkpointInterval = randomSource.randomElement(of: [2, 3, 5])
     let settings = Settings(
       cluster: cluster, checkpointInterval: checkpointInterval, logSize: checkpointInterval * 2,
-      assignAhead: min(4, checkpointInterval * 2), batchSize: randomSource.element(of: [1, 1, 3]),
-      viewChangeTimeout: .milliseconds(randomSource.element(of: [400, 2_000])))
+      assignAhead: min(4, checkpointInterval * 2),
+      batchSize: randomSource.randomElement(of: [1, 1, 3]),
+      viewChangeTimeout: .milliseconds(randomSource.randomElement(of: [400, 2_000])))
     history = History(
       Configuration(
         settings: settings, seed: seed, clientCount: 2, leastLatency: .milliseconds(10),
-        mostLatency: .milliseconds(randomSource.element(of: [60, 200])), scheme: .ideal))
+        mostLatency: .milliseconds(randomSource.randomElement(of: [60, 200])), scheme: .ideal))
     referenceTable = ReferenceVoteTable(history.world)
     let byzantineReplica = ReplicaID(randomSource.integerBelow(cluster.replicaCount))
     let kinds: [FaultKind] = [
@@ -187,7 +189,7 @@ struct RandomQuorumRun {
     switch randomSource.integerBelow(4) {
     case 0:
       performIfValid(
-        .misbehave(byzantineReplica, FaultSpecification(randomSource.element(of: kinds))))
+        .misbehave(byzantineReplica, FaultSpecification(randomSource.randomElement(of: kinds))))
     case 1: performIfValid(.equivocate(byzantineReplica, Equivocation()))
     case 2: performIfValid(.silence(byzantineReplica))
     default: break
@@ -201,15 +203,15 @@ struct RandomQuorumRun {
   /// Randomly submits a request and injects or repairs faults, and then runs up to 25 steps.
   mutating func injectFaults() {
     let world = history.world
-    let client = randomSource.element(of: world.clients).id
+    let client = randomSource.randomElement(of: world.clients).id
     let replica = ReplicaID(randomSource.integerBelow(world.replicas.count))
     let inFlightMessages = world.inFlight
-    if randomSource.chance(50) {
+    if randomSource.chance(percent: 50) {
       performIfValid(
         .request(client, .append(key: "x", value: "\(randomSource.integerBelow(100))")))
     }
     if !inFlightMessages.isEmpty {
-      let message = MessageReference.number(randomSource.element(of: inFlightMessages).id)
+      let message = MessageReference.number(randomSource.randomElement(of: inFlightMessages).id)
       switch randomSource.integerBelow(8) {
       case 0, 1: performIfValid(.drop(message))
       case 2: performIfValid(.duplicate(message))
@@ -228,25 +230,25 @@ struct RandomQuorumRun {
     case 7: performIfValid(.fire(.replica(replica), .viewChange))
     default: break
     }
-    for _ in 0..<randomSource.number(1...25) { performIfValid(.step) }
+    for _ in 0..<randomSource.integer(in: 1...25) { performIfValid(.step) }
   }
 
   /// Seeks to a random step and submits a request there, which starts a new branch if that step is
   /// in the past.
   mutating func branchFromRandomStep() {
-    history.seek(randomSource.number(0...history.step))
+    history.seek(randomSource.integer(in: 0...history.step))
     performIfValid(
       .request(ClientID(0), .append(key: "x", value: "b\(randomSource.integerBelow(1_000))")))
   }
 
   /// A description of the first error in the current quorum tables, or nil if they are correct.
-  var firstErrorDescription: String? {
+  var firstMismatch: String? {
     let world = history.world
     let allEvents = Array(history.traceEvents(in: 1...max(history.step, 1)).joined())
     for n in QuorumTable.sequenceNumbers(in: world) {
       let table = QuorumTable(n, in: world, strays: allEvents)
       for column in table.columns {
-        if let problem = errorDescription(table, column) {
+        if let problem = describeMismatch(table, column) {
           return "\(n) at \(column.replica): \(problem)"
         }
       }
@@ -254,10 +256,10 @@ struct RandomQuorumRun {
     return nil
   }
 
-  private func errorDescription(_ table: QuorumTable, _ column: QuorumColumn) -> String? {
+  private func describeMismatch(_ table: QuorumTable, _ column: QuorumColumn) -> String? {
     let replica = history.world.replicas[column.replica.index]
     let slot = replica.log[table.sequence]
-    let phaseSections = [table.proposals, table.prepares, table.commits]
+    let votesByPhase = [table.proposals, table.prepares, table.commits]
     // The table's counts must equal those that the replica uses for `prepared` and
     // `committed-local` (§4.2).
     func countedVotes(_ block: QuorumBlock) -> Int {
@@ -269,11 +271,11 @@ struct RandomQuorumRun {
         }
       }
     }
-    let prepareCount = slot?.matchingPrepares(in: history.world.settings) ?? 0
+    let prepareCount = slot?.matchingPrepareCount(in: history.world.settings) ?? 0
     if countedVotes(table.prepares) != prepareCount || column.prepares.have != prepareCount {
       return "\(countedVotes(table.prepares)) PREPAREs lit of \(prepareCount)"
     }
-    let commitCount = slot?.matchingCommits() ?? 0
+    let commitCount = slot?.matchingCommitCount() ?? 0
     if countedVotes(table.commits) != commitCount || column.commits.have != commitCount {
       return "\(countedVotes(table.commits)) COMMITs lit of \(commitCount)"
     }
@@ -285,14 +287,16 @@ struct RandomQuorumRun {
     // Skip restarted replicas, which the reference table does not model, and faulty replicas. A
     // faulty replica's log holds the votes that it would have sent if it were correct, not the
     // votes that it really sent.
-    guard referenceTable.isModelled(replica.id), !history.world.isFaulty(replica.id) else {
+    guard referenceTable.knowsVotes(at: replica.id), !history.world.isFaulty(replica.id) else {
       return nil
     }
-    for block in phaseSections {
+    for block in votesByPhase {
       for sender in history.world.cluster.replicas {
         guard let row = block.rows.first(where: { $0.sender == sender }) else { continue }
         let voteStatus = row.statuses[replica.id.index]
-        if let problem = referenceTable.problem(with: voteStatus, table.sequence, at: replica.id) {
+        if let problem = referenceTable.discrepancy(
+          with: voteStatus, table.sequence, at: replica.id)
+        {
           return "\(block.voteKind.messageKind.rawValue) of \(sender): \(problem)"
         }
       }

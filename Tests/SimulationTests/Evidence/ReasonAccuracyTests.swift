@@ -11,13 +11,13 @@ import Testing
 /// The kinds of fact listed in `isTrue` are checked against the simulation's state, independently
 /// of the code that builds the explanations.
 @Suite struct `Explaining why requests wait, with reconfiguration, VR and Multi-Paxos` {
-  @Test(arguments: FaultyCluster.allCases)
+  @Test(arguments: FaultyClusterKind.allCases)
   func `the reasons given for a waiting request agree with the state of the cluster`(
-    cluster: FaultyCluster
+    cluster: FaultyClusterKind
   ) {
     var topics: Set<Reason.Topic> = []
     // With seed 302 a faulty replica is the first to execute a request.
-    for seed in Seeds.group(0, of: 1, seedCount: 120) + [302] {
+    for seed in Seeds.shard(0, of: 1, seedCount: 120) + [302] {
       var world = cluster.world(seed: seed)
       for _ in 0..<4 {
         let requestWaitReasons = world.waitingRequests().map { ($0.reason, Optional($0.request)) }
@@ -36,7 +36,7 @@ import Testing
       }
     }
     let expectedTopics: Set<Reason.Topic> =
-      cluster == .reconfigured
+      cluster == .reconfigurablePBFT
       ? [.epochUnknown, .epochEnds, .votes, .replyQuorum, .readWaits, .tentative, .decisions]
       : [.election, .votes, .replies]
     #expect(expectedTopics.subtracting(topics) == [] || Seeds.fromEnvironment != nil)

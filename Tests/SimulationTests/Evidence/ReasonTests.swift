@@ -19,7 +19,7 @@ import Testing
     part: Int
   ) {
     var reasonCount = 0
-    for seed in Seeds.group(part, of: Self.shardCount, seedCount: Self.seedCount) {
+    for seed in Seeds.shard(part, of: Self.shardCount, seedCount: Self.seedCount) {
       var randomRun = RandomWalk(seed: seed)
       for _ in 0..<4 {
         randomRun.injectFaults(rounds: 30)
@@ -29,10 +29,11 @@ import Testing
     #expect(reasonCount > 0 || Seeds.fromEnvironment != nil)
   }
 
-  @Test func `in a reconfigured cluster, the commands suggested for a stalled request unblock it`() {
+  @Test func `in a reconfigured cluster, the commands suggested for a stalled request unblock it`()
+  {
     var stalledRunCount = 0
-    for seed in Seeds.group(0, of: 1, seedCount: 60) {
-      var world = FaultyCluster.reconfigured.world(seed: seed)
+    for seed in Seeds.shard(0, of: 1, seedCount: 60) {
+      var world = FaultyClusterKind.reconfigurablePBFT.world(seed: seed)
       _ = checkAllReasons(world, seed)
       let pendingRequests = world.clients.compactMap(\.outstandingRequest).filter {
         !world.isFaulty($0.client)
@@ -132,17 +133,18 @@ import Testing
 
   private func checkReason(_ reason: Reason, _ context: String, _ seed: UInt64) {
     if reason.remedies.isEmpty { fail("\(context): nothing can be done about \(reason)", seed) }
-    let totalFactCount = factCount(in: reason)
-    if totalFactCount > 300 { fail("\(context): a chain of \(totalFactCount)", seed) }
+    let treeSize = reasonTreeSize(of: reason)
+    if treeSize > 300 { fail("\(context): a chain of \(treeSize)", seed) }
   }
 
-  private func factCount(in reason: Reason) -> Int { 1 + reason.causes.map(factCount).reduce(0, +) }
+  private func reasonTreeSize(of reason: Reason) -> Int {
+    1 + reason.causes.map(reasonTreeSize).reduce(0, +)
+  }
 
   @Test(arguments: 0..<shardCount)
-  func `the commands suggested for a correct client's stalled request unblock it`(part: Int)
-  {
+  func `the commands suggested for a correct client's stalled request unblock it`(part: Int) {
     var stalledRunCount = 0
-    for seed in Seeds.group(part, of: Self.shardCount, seedCount: Self.seedCount) {
+    for seed in Seeds.shard(part, of: Self.shardCount, seedCount: Self.seedCount) {
       var randomRun = RandomWalk(seed: seed)
       randomRun.injectFaults(rounds: 120)
       var world = randomRun.world

@@ -19,7 +19,7 @@ import Testing
     part: Int
   ) {
     var remedyCount = 0
-    for seed in Seeds.group(part, of: Self.seedGroupCount, seedCount: Self.seedCount) {
+    for seed in Seeds.shard(part, of: Self.seedGroupCount, seedCount: Self.seedCount) {
       var walk = RandomWalk(seed: seed)
       for _ in 0..<3 {
         walk.injectFaults(rounds: 40)
@@ -29,12 +29,12 @@ import Testing
     #expect(remedyCount > 100 || Seeds.fromEnvironment != nil)
   }
 
-  @Test(arguments: FaultyCluster.allCases)
+  @Test(arguments: FaultyClusterKind.allCases)
   func `commands suggested for a blocked request help in VR, Multi-Paxos and reconfiguration`(
-    cluster: FaultyCluster
+    cluster: FaultyClusterKind
   ) {
     // With seed 185 two VR replicas recover at once.
-    let remedyCount = (Seeds.group(0, of: 1, seedCount: 30) + [185]).reduce(0) {
+    let remedyCount = (Seeds.shard(0, of: 1, seedCount: 30) + [185]).reduce(0) {
       $0 + checkRemedies(cluster.world(seed: $1), $1)
     }
     #expect(remedyCount > 100 || Seeds.fromEnvironment != nil)

@@ -10,11 +10,11 @@ import Testing
   private func randomHistory(_ seed: UInt64, rounds: Int) -> (
     history: History, traceEvents: [TraceEvent]
   ) {
-    var walk = RandomWalk(seed: seed)
-    walk.injectFaults(rounds: rounds)
-    var history = History(walk.world.configuration)
+    var randomRun = RandomWalk(seed: seed)
+    randomRun.injectFaults(rounds: rounds)
+    var history = History(randomRun.world.configuration)
     var allEvents: [TraceEvent] = []
-    for command in walk.trial.commands {
+    for command in randomRun.trial.commands {
       if let events = try? history.perform(command) { allEvents += events }
     }
     return (history, allEvents)
@@ -52,7 +52,7 @@ import Testing
     return matchingEvents
   }
 
-  @Test(arguments: Seeds.group(0, of: 1, seedCount: 12))
+  @Test(arguments: Seeds.shard(0, of: 1, seedCount: 12))
   func `looking up a message by ID finds all trace events about that message`(
     _ seed: UInt64
   ) {
@@ -86,37 +86,37 @@ import Testing
     #expect(history.sentMessage(of: 0) == nil && history.sentMessage(of: sentCount + 1) == nil)
   }
 
-  @Test(arguments: Seeds.group(0, of: 1, seedCount: 12))
+  @Test(arguments: Seeds.shard(0, of: 1, seedCount: 12))
   func `looking up one recipient's copy of a multicast finds the other recipients' copies too`(
     _ seed: UInt64
   ) {
     let (history, allEvents) = randomHistory(seed, rounds: 50)
-    var firstCopyIDs: Set<Int> = []
+    var checkedMessageIDs: Set<Int> = []
     for traceEvent in allEvents {
       guard case .send(let id, let message, let from, _, _) = traceEvent.kind else { continue }
       guard id % 7 == 0, let sentMessage = history.sentMessage(of: id) else { continue }
-      firstCopyIDs.insert(sentMessage.copies.first?.id ?? 0)
+      checkedMessageIDs.insert(sentMessage.copies.first?.id ?? 0)
       if sentMessage.step != traceEvent.step || sentMessage.from != from {
         fail("#\(id): wrong step", seed)
       }
-      let copiesWithoutDuplicates = sentMessage.copies.filter { $0.originalID == nil }
-      if copiesWithoutDuplicates.contains(where: { $0.originalMessage.kind != message.kind }) {
+      let originalCopies = sentMessage.copies.filter { $0.originalID == nil }
+      if originalCopies.contains(where: { $0.originalMessage.kind != message.kind }) {
         fail("#\(id): other kinds", seed)
       }
       // The copies of a multicast are sent in the same step and have consecutive IDs.
       var nextID = id + 1
       for other in allEvents where other.step == traceEvent.step {
         guard case .send(nextID, message, from, let to, _) = other.kind,
-          !copiesWithoutDuplicates.contains(where: { $0.to == to && $0.id < nextID })
+          !originalCopies.contains(where: { $0.to == to && $0.id < nextID })
         else { continue }
         if sentMessage.copy(nextID) == nil { fail("#\(nextID) belongs to #\(id)", seed) }
         nextID += 1
       }
-      for copy in copiesWithoutDuplicates where history.sentMessage(of: copy.id) != sentMessage {
+      for copy in originalCopies where history.sentMessage(of: copy.id) != sentMessage {
         fail("#\(copy.id) and #\(id) are of one message", seed)
       }
     }
-    #expect(!firstCopyIDs.isEmpty)
+    #expect(!checkedMessageIDs.isEmpty)
   }
 
   @Test func `a message's delivery is found even if it occurs thousands of steps after the send`()

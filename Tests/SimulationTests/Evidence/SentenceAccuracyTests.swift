@@ -19,13 +19,13 @@ import Testing
   @Test(arguments: 0..<shardCount)
   func `the numbers in explanatory sentences match the replicas' state`(part: Int) {
     var checkedCount = 0
-    for seed in Seeds.group(part, of: Self.shardCount, seedCount: Self.seedCount) {
-      var walk = RandomWalk(seed: seed)
+    for seed in Seeds.shard(part, of: Self.shardCount, seedCount: Self.seedCount) {
+      var randomRun = RandomWalk(seed: seed)
       for _ in 0..<3 {
-        walk.injectFaults(rounds: 30)
+        randomRun.injectFaults(rounds: 30)
         checkedCount +=
-          checkArrivalSentences(after: walk.world, seed)
-          + checkReasonsForWaiting(in: walk.world, seed)
+          checkArrivalSentences(after: randomRun.world, seed)
+          + checkReasonsForWaiting(in: randomRun.world, seed)
       }
     }
     #expect(checkedCount > 500 || Seeds.fromEnvironment != nil)
@@ -59,7 +59,7 @@ import Testing
   /// Returns the number of phrases checked.
   private func checkReasonsForWaiting(in world: World, _ seed: UInt64) -> Int {
     let formatter = EventFormatter(labelledDigests: world.requestLabels, cluster: world.cluster)
-    let checks = StateSentenceChecks(world).checks
+    let checks = WaitReasonChecks(world).checks
     var reasons = world.waitingRequests().map(\.reason)
     for replica in world.replicas {
       for milestone in Milestone.all(in: .pbft) {
@@ -98,7 +98,9 @@ private struct PhraseCheck {
     (self.pattern, self.findProblem) = (pattern, findProblem)
   }
 
-  static func mismatch(_ statedNumber: String, _ expected: Int, _ quantityName: String) -> String? {
+  static func describeMismatch(_ statedNumber: String, _ expected: Int, _ quantityName: String)
+    -> String?
+  {
     Int(statedNumber) == expected ? nil : "\(quantityName) is \(expected)"
   }
 }
@@ -148,43 +150,45 @@ private struct ArrivalSentenceChecks {
       PhraseCheck(
         #"(\d+) of (\d+) matching (PREPAREs|COMMITs|CHECKPOINTs)[^(]*\((?:2f \+ 1|2f) needed"#
       ) {
-        PhraseCheck.mismatch($0[0], voteCount($0[2]), "the number of its \($0[2])")
-          ?? PhraseCheck.mismatch($0[1], thresholds[$0[2]] ?? 0, "what it takes")
+        PhraseCheck.describeMismatch($0[0], voteCount($0[2]), "the number of its \($0[2])")
+          ?? PhraseCheck.describeMismatch($0[1], thresholds[$0[2]] ?? 0, "what it takes")
       },
       PhraseCheck(
         #"(\d+) matching (PREPAREs|COMMITs|CHECKPOINTs)[^(]*\((?:2f \+ 1|2f) = (\d+) needed"#
       ) {
-        PhraseCheck.mismatch($0[0], voteCount($0[1]), "the number of its \($0[1])")
-          ?? PhraseCheck.mismatch($0[2], thresholds[$0[1]] ?? 0, "what it takes")
+        PhraseCheck.describeMismatch($0[0], voteCount($0[1]), "the number of its \($0[1])")
+          ?? PhraseCheck.describeMismatch($0[2], thresholds[$0[1]] ?? 0, "what it takes")
       },
       PhraseCheck(#"(\d+) of (\d+) VIEW-CHANGEs for view (\d+)[^(]*\(2f \+ 1 needed"#) { captures in
         var senders = Set(
           receiver.viewChanges.filter { "\($0.view.number)" == captures[2] }.map(\.replica))
         if let sender { senders.insert(sender) }
-        return PhraseCheck.mismatch(captures[0], senders.count, "the number of VIEW-CHANGEs")
-          ?? PhraseCheck.mismatch(captures[1], 2 * f + 1, "what it takes")
+        return PhraseCheck.describeMismatch(
+          captures[0], senders.count, "the number of VIEW-CHANGEs")
+          ?? PhraseCheck.describeMismatch(captures[1], 2 * f + 1, "what it takes")
       },
       PhraseCheck(#"seq (-?\d+) is above the high watermark \(H = (\d+)\)"#) {
-        PhraseCheck.mismatch($0[0], message.sequence?.number ?? -1, "n")
-          ?? PhraseCheck.mismatch($0[1], receiver.lowWatermark.number + settings.logSize, "h + L")
+        PhraseCheck.describeMismatch($0[0], message.sequence?.number ?? -1, "n")
+          ?? PhraseCheck.describeMismatch(
+            $0[1], receiver.lowWatermark.number + settings.logSize, "h + L")
           ?? ((Int($0[0]) ?? 0) > (Int($0[1]) ?? 0) ? nil : "it is not above")
       },
       PhraseCheck(#"seq (-?\d+) is not above the low watermark \(h = (\d+)\)"#) {
-        PhraseCheck.mismatch($0[0], message.sequence?.number ?? -1, "n")
-          ?? PhraseCheck.mismatch(
+        PhraseCheck.describeMismatch($0[0], message.sequence?.number ?? -1, "n")
+          ?? PhraseCheck.describeMismatch(
             $0[1], receiver.stableProof.sequence.number, "the stable checkpoint")
           ?? ((Int($0[0]) ?? 0) <= (Int($0[1]) ?? 0) ? nil : "it is above")
       },
       PhraseCheck(#"the receiver is (?:already|still) in view (\d+), not view (-?\d+)"#) {
-        PhraseCheck.mismatch($0[1], message.view?.number ?? -1, "the view of the message")
-          ?? PhraseCheck.mismatch($0[0], receiver.view.number, "its own view")
+        PhraseCheck.describeMismatch($0[1], message.view?.number ?? -1, "the view of the message")
+          ?? PhraseCheck.describeMismatch($0[0], receiver.view.number, "its own view")
       },
     ]
   }
 }
 
 /// The checks for sentences that explain why a replica or client is waiting.
-private struct StateSentenceChecks {
+private struct WaitReasonChecks {
   let checks: [PhraseCheck]
 
   init(_ world: World) {
@@ -227,46 +231,50 @@ private struct StateSentenceChecks {
       }
       return runningReplicas.flatMap { leader in
         let backups = runningReplicas.filter { $0 != leader && canReceive($0, from: leader) }
-        let committers = (backups + [leader]).filter { receiver in
+        let commitSenders = (backups + [leader]).filter { receiver in
           backups.count { canReceive(receiver, from: $0) } >= 2 * f
         }
-        return runningReplicas.map { receiver in committers.count { canReceive(receiver, from: $0) }
+        return runningReplicas.map { receiver in
+          commitSenders.count { canReceive(receiver, from: $0) }
         }
       }.max() ?? 0
     }
     checks = [
       PhraseCheck(#"(R\d+) has (\d+) of (\d+) required (PREPARE|COMMIT|CHECKPOINT)s for seq (\d+)"#)
       {
-        PhraseCheck.mismatch(
+        PhraseCheck.describeMismatch(
           $0[1], voteCount($0[0], $0[3], Int($0[4]) ?? 0), "the number of \($0[3])s")
-          ?? PhraseCheck.mismatch($0[2], $0[3] == "PREPARE" ? 2 * f : 2 * f + 1, "what it takes")
+          ?? PhraseCheck.describeMismatch(
+            $0[2], $0[3] == "PREPARE" ? 2 * f : 2 * f + 1, "what it takes")
       },
       PhraseCheck(#"(R\d+), the primary of view (\d+), has (\d+) of (\d+) required VIEW-CHANGEs"#) {
         captures in
         let viewChanges = replica(captures[0]).viewChanges.filter {
           "\($0.view.number)" == captures[1]
         }
-        return PhraseCheck.mismatch(
+        return PhraseCheck.describeMismatch(
           captures[2], Set(viewChanges.map(\.replica)).count, "the number of VIEW-CHANGEs")
-          ?? PhraseCheck.mismatch(captures[3], 2 * f + 1, "what it takes")
+          ?? PhraseCheck.describeMismatch(captures[3], 2 * f + 1, "what it takes")
       },
       PhraseCheck(#"(\d+) of (\d+) required replicas (?:is|are) active in view (\d+)"#) {
         captures in
         let activeReplicas = world.replicas.filter {
           $0.isActive && "\($0.view.number)" == captures[2] && !world.isCrashed($0.id)
         }
-        return PhraseCheck.mismatch(captures[0], activeReplicas.count, "how many work there")
-          ?? PhraseCheck.mismatch(captures[1], 2 * f + 1, "what it takes")
+        return PhraseCheck.describeMismatch(
+          captures[0], activeReplicas.count, "how many work there")
+          ?? PhraseCheck.describeMismatch(captures[1], 2 * f + 1, "what it takes")
       },
       PhraseCheck(#"seq (\d+) is above (R\d+)'s high watermark \(H = (\d+)\)"#) {
-        PhraseCheck.mismatch(
+        PhraseCheck.describeMismatch(
           $0[2], replica($0[1]).stableProof.sequence.number + world.settings.logSize, "h + L")
           ?? ((Int($0[0]) ?? 0) > (Int($0[2]) ?? 0) ? nil : "it is not above")
       },
       PhraseCheck(#"(R\d+) cannot propose .* its window \(W = (\d+)\) ends at seq (\d+)"#) {
         let window = world.settings.assignAhead
-        return PhraseCheck.mismatch($0[1], window, "W")
-          ?? PhraseCheck.mismatch($0[2], replica($0[0]).lastExecuted.number + window, "its end")
+        return PhraseCheck.describeMismatch($0[1], window, "W")
+          ?? PhraseCheck.describeMismatch(
+            $0[2], replica($0[0]).lastExecuted.number + window, "its end")
       },
       PhraseCheck("the link faults prevent any new request from committing") { _ in
         // Skip this check if any link fault applies only to one message type.
@@ -279,7 +287,7 @@ private struct StateSentenceChecks {
       PhraseCheck(
         #"(R\d+) has discarded seq (\d+), so R\d+ needs the state of \1's stable checkpoint at seq (\d+)"#
       ) {
-        PhraseCheck.mismatch(
+        PhraseCheck.describeMismatch(
           $0[2], replica($0[0]).stableProof.sequence.number, "its stable checkpoint")
           ?? ((Int($0[1]) ?? 0) <= (Int($0[2]) ?? 0) ? nil : "that does not cover it")
       },

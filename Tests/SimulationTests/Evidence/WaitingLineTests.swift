@@ -15,7 +15,9 @@ import Testing
 /// prediction.
 @Suite struct `The event predicted by the "Waiting for" line` {
   private func makeWorld(_ clusterIndex: Int, seed: UInt64) -> World {
-    guard clusterIndex == 3 else { return FaultyCluster.allCases[clusterIndex].world(seed: seed) }
+    guard clusterIndex == 3 else {
+      return FaultyClusterKind.allCases[clusterIndex].world(seed: seed)
+    }
     var randomWalk = RandomWalk(seed: seed)
     randomWalk.injectFaults(rounds: Int(seed % 60))
     return randomWalk.world
@@ -26,7 +28,7 @@ import Testing
     clusterIndex: Int
   ) throws {
     var (predictionCount, noPredictionCount) = (0, 0)
-    for seed in Seeds.group(0, of: 1, seedCount: 80) {
+    for seed in Seeds.shard(0, of: 1, seedCount: 80) {
       var world = makeWorld(clusterIndex, seed: seed)
       for round in 0..<8 {
         if round == 4 { _ = try? world.perform(.heal(nil)) }
@@ -34,7 +36,7 @@ import Testing
         let narrator = Narrator(world)
         guard let waitingRequest = narrator.waitingRequests.first,
           world.twinProgress(with: waitingRequest.request).isEmpty,
-          let line = narrator.waitingForTexts.first(where: { !$0.contains(". Also for ") })
+          let line = narrator.waitingLineTexts.first(where: { !$0.contains(". Also for ") })
         else { continue }
         let awaitedCondition = narrator.waitExplanation(for: waitingRequest).condition
         let expectedSuffix = try firstEvent(advancing: awaitedCondition, in: world).map {
@@ -147,15 +149,15 @@ import Testing
       return message.kind == kind && message.sequence == n && result.verdict == .accepted
     case (.decidedMessages(let n, _), .decided(let decision)):
       return isValidAndNew && decision.sequence == n
-    case (.request(let name, _, _), .request(let request)):
-      return RequestName(request) == name && result.verdict != .refused
-    case (.replies(let name), .reply(let reply)):
-      let client = worldBefore.clients[name.client.index]
-      let largestGroupSize =
+    case (.request(let requestName, _, _), .request(let request)):
+      return RequestName(request) == requestName && result.verdict != .refused
+    case (.replies(let requestName), .reply(let reply)):
+      let client = worldBefore.clients[requestName.client.index]
+      let maxMatchingReplyCount =
         client.replies.map { client.replyGroup(of: $0, among: client.replies).replies.count }.max()
         ?? 0
-      return reply.timestamp == name.timestamp && isValidAndNew
-        && result.values[.have] ?? 0 > largestGroupSize
+      return reply.timestamp == requestName.timestamp && isValidAndNew
+        && result.values[.have] ?? 0 > maxMatchingReplyCount
     case (.timeoutUnderFaultyPrimary(_, let view), .prePrepare(let proposal, _)):
       return result.verdict == .accepted && proposal.view == view
     case (.viewChanges(let view, let id, _), .viewChange(let viewChange)):
@@ -205,9 +207,9 @@ import Testing
     ):
       reachedSequence == n && phase.name == awaitedPhase.name
     case (.proposal(let n, _, _), .phase(_, _, let reachedSequence, _, _)): reachedSequence == n
-    case (.replies(let name), .accepted(let timestamp, _, _)),
-      (.result(let name), .accepted(let timestamp, _, _)):
-      timestamp == name.timestamp
+    case (.replies(let requestName), .accepted(let timestamp, _, _)),
+      (.result(let requestName), .accepted(let timestamp, _, _)):
+      timestamp == requestName.timestamp
     case (.timeout, .view(_, false, _)), (.timeoutUnderFaultyPrimary, .view(_, false, _)):
       if case .alarm(let timer)? = cause { timer.name == .viewChange } else { false }
     case (.timeoutUnderFaultyPrimary(let primary, let view), .view(let enteredView, true, _)):

@@ -6,7 +6,7 @@ import Testing
   @Test(arguments: ["digest", "view", "number"])
   func `votes with a wrong digest, view or sequence number are not counted`(field: String) throws {
     var testCluster = TestCluster()
-    try testCluster.misbehave(r3, .wrongVotes, .word(field))
+    try testCluster.makeByzantine(r3, .wrongVotes, .word(field))
     try testCluster.request(alice, "a")
     try testCluster.run(600)
     for correctReplica in [r0, r1, r2] {
@@ -21,7 +21,7 @@ import Testing
       #expect(testCluster.voteCount(correctReplica, .committed) == 3)
       #expect(testCluster.executedBatches(at: correctReplica) == ["1:alice/1"])
       let slot = testCluster.replica(correctReplica).log[n1]
-      #expect(slot?.matchingCommits() == 3)
+      #expect(slot?.matchingCommitCount() == 3)
     }
     #expect(testCluster.acceptedResults(of: alice).count == 1)
     #expect(
@@ -30,7 +30,7 @@ import Testing
 
   @Test func `a repeated vote counts only once`() throws {
     var testCluster = TestCluster()
-    try testCluster.misbehave(r3, .repeatVotes, .count(5))
+    try testCluster.makeByzantine(r3, .repeatVotes, .count(5))
     // With R1 and R2 crashed, R0 could prepare only by counting R3's PREPARE twice.
     try testCluster.perform(.crash(r2))
     try testCluster.perform(.crash(r1))
@@ -47,7 +47,7 @@ import Testing
 
   @Test func `a client does not accept one replica's wrong reply`() throws {
     var testCluster = TestCluster()
-    try testCluster.misbehave(r3, .lieToClients)
+    try testCluster.makeByzantine(r3, .lieToClients)
     // Delay the correct replies, so that R3's wrong reply arrives first.
     for replica in [r0, r1, r2] {
       try testCluster.perform(
@@ -68,7 +68,7 @@ import Testing
 
   @Test func `one replica's repeated VIEW-CHANGE for a high view causes no view change`() throws {
     var testCluster = TestCluster(checkpointInterval: 5, logSize: 10)
-    try testCluster.misbehave(r3, .askForView, .view(View(9)))
+    try testCluster.makeByzantine(r3, .askForView, .view(View(9)))
     for round in 0..<8 {
       try testCluster.request(alice, "\(round)")
       try testCluster.run(1_000)
@@ -95,7 +95,7 @@ import Testing
     throws
   {
     var testCluster = TestCluster()
-    try testCluster.misbehave(r3, .askForView, .view(View(9)))
+    try testCluster.makeByzantine(r3, .askForView, .view(View(9)))
     try testCluster.run(100)
     try testCluster.forceTimeout(at: r2)
     try testCluster.run(1_000)
@@ -113,7 +113,7 @@ import Testing
 
   @Test func `a message with a forged sender fails authentication`() throws {
     var testCluster = TestCluster()
-    try testCluster.misbehave(r3, .forgeSender, .replica(r2))
+    try testCluster.makeByzantine(r3, .forgeSender, .replica(r2))
     try testCluster.request(alice, "a")
     try testCluster.run(600)
     for correctReplica in [r0, r1, r2] {

@@ -5,7 +5,7 @@ import Testing
 @Suite struct `A Byzantine replica that misreports its state (§4.3)` {
   @Test func `a checkpoint becomes stable despite one replica's wrong digest`() throws {
     var testCluster = TestCluster()
-    try testCluster.misbehave(r3, .wrongCheckpoints)
+    try testCluster.makeByzantine(r3, .wrongCheckpoints)
     try testCluster.request(alice, "a")
     try testCluster.request(bob, "b")
     try testCluster.run(800)
@@ -21,7 +21,7 @@ import Testing
 
   @Test func `a replica that misses CHECKPOINTs stalls until they are resent`() throws {
     var testCluster = TestCluster()
-    try testCluster.misbehave(r3, .wrongCheckpoints)
+    try testCluster.makeByzantine(r3, .wrongCheckpoints)
     for round in 0..<2 {
       try testCluster.request(alice, "a\(round)")
       try testCluster.request(bob, "b\(round)")
@@ -70,7 +70,7 @@ import Testing
       try testCluster.run(800)
     }
     if let faultVariant {
-      try testCluster.misbehave(byzantineReplica, .bogusState, .word(faultVariant))
+      try testCluster.makeByzantine(byzantineReplica, .bogusState, .word(faultVariant))
     }
     try testCluster.heal()
     try testCluster.request(alice, "z")
@@ -82,13 +82,13 @@ import Testing
     // Use a fault-free run to find the replica that R2 asks first.
     var faultFreeCluster = try clusterWithLaggingR2(nil, at: r0)
     try faultFreeCluster.run(until: .executed(8, by: r2))
-    let firstSource = try #require(faultFreeCluster.stateTransferSources(of: r2).first)
+    let firstReplicaAsked = try #require(faultFreeCluster.stateTransferSources(of: r2).first)
 
-    var testCluster = try clusterWithLaggingR2("data", at: firstSource)
+    var testCluster = try clusterWithLaggingR2("data", at: firstReplicaAsked)
     try testCluster.run(until: .executed(8, by: r2))
     #expect(testCluster.stateTransferSources(of: r2).count >= 2)
-    #expect(testCluster.stateTransferSources(of: r2).first == firstSource)
-    #expect(testCluster.verdicts(r2, on: .data, from: firstSource) == ["refused data-digest"])
+    #expect(testCluster.stateTransferSources(of: r2).first == firstReplicaAsked)
+    #expect(testCluster.verdicts(r2, on: .data, from: firstReplicaAsked) == ["refused data-digest"])
     #expect(testCluster.replica(r2).state.store == testCluster.replica(r1).state.store)
     #expect(testCluster.world.violations.isEmpty)
   }

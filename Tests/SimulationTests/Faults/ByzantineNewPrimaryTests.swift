@@ -19,7 +19,7 @@ import Testing
     try testCluster.run(70)
     #expect(testCluster.executedBatches(at: r3) == ["1:alice/1"])
     #expect([r0, r1, r2].allSatisfy { testCluster.executedBatches(at: $0).isEmpty })
-    try testCluster.misbehave(r1, kind, parameter, to: to)
+    try testCluster.makeByzantine(r1, kind, parameter, to: to)
     for replica in [r0, r2, r3] { try testCluster.forceTimeout(at: replica) }
     return testCluster
   }
@@ -82,7 +82,7 @@ import Testing
     let sevenReplicas = try #require(Cluster(replicaCount: 7))
     var testCluster = TestCluster(cluster: sevenReplicas)
     try testCluster.perform(.silence(r0))
-    try testCluster.misbehave(r1, .withhold, .message(.newView))
+    try testCluster.makeByzantine(r1, .withhold, .message(.newView))
     try testCluster.request(alice, "a")
     try testCluster.run(until: .and(.executed(1), .accepted(alice)))
     #expect(
@@ -141,7 +141,7 @@ import Testing
     try testCluster.run(60)
     #expect(testCluster.phase(r1) == "prepared alice/1")
     #expect(testCluster.phase(r2) == "pre-prepared alice/1")
-    try testCluster.misbehave(r1, .twoNewViews, to: recipients)
+    try testCluster.makeByzantine(r1, .twoNewViews, to: recipients)
     for replica in [r0, r2, r3] { try testCluster.forceTimeout(at: replica) }
     try testCluster.run(500)
     return testCluster

@@ -11,7 +11,7 @@ import Testing
         Equivocation(shares: [
           .init(requestName(alice), [r1, r2]), .init(requestName(bob), [r3]),
         ])))
-    try testCluster.misbehave(r0, .secondProposal)
+    try testCluster.makeByzantine(r0, .secondProposal)
     try testCluster.request(alice, "a")
     try testCluster.request(bob, "b")
     try testCluster.run(800)
@@ -32,7 +32,7 @@ import Testing
     throws
   {
     var testCluster = TestCluster()
-    try testCluster.misbehave(r0, .wrongDigest)
+    try testCluster.makeByzantine(r0, .wrongDigest)
     try testCluster.request(alice, "a")
     try testCluster.run(1_500)
     for backup in [r1, r2, r3] {
@@ -51,7 +51,7 @@ import Testing
 
   @Test func `a request committed at two sequence numbers executes only once`() throws {
     var testCluster = TestCluster()
-    try testCluster.misbehave(r0, .repeatRequest)
+    try testCluster.makeByzantine(r0, .repeatRequest)
     try testCluster.request(alice, "a")
     try testCluster.run(1_000)
     for backup in [r1, r2, r3] {
@@ -71,7 +71,7 @@ import Testing
 
   @Test func `a request that no client has signed is not pre-prepared`() throws {
     var testCluster = TestCluster()
-    try testCluster.misbehave(r0, .inventRequest)
+    try testCluster.makeByzantine(r0, .inventRequest)
     try testCluster.request(alice, "a")
     try testCluster.run(1_500)
     for backup in [r1, r2, r3] {
@@ -94,7 +94,7 @@ import Testing
     throws
   {
     var testCluster = TestCluster()
-    try testCluster.misbehave(r0, .wrongView)
+    try testCluster.makeByzantine(r0, .wrongView)
     try testCluster.request(alice, "a")
     try testCluster.run(1_500)
     for backup in [r1, r2, r3] {
@@ -115,7 +115,7 @@ import Testing
 
   @Test func `a PRE-PREPARE from a backup is rejected`() throws {
     var testCluster = TestCluster()
-    try testCluster.misbehave(r3, .usurp)
+    try testCluster.makeByzantine(r3, .usurp)
     // Alice's retry also reaches R3, which then acts as if it were the primary.
     try testCluster.request(alice, "a")
     try testCluster.perform(.fire(.client(alice), .retry))

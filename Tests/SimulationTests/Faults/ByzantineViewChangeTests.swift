@@ -25,12 +25,12 @@ import Testing
     var testCluster = try clusterWhereOnlyR3Executed()
     #expect(testCluster.executedBatches(at: r3) == ["1:alice/1"])
     #expect([r0, r1, r2].allSatisfy { testCluster.executedBatches(at: $0).isEmpty })
-    try testCluster.misbehave(r2, .hideProofs)
+    try testCluster.makeByzantine(r2, .hideProofs)
     try testCluster.isolate(r3)
     for replica in [r0, r1, r2] { try testCluster.forceTimeout(at: replica) }
     try testCluster.run(until: .view(View(1), .replica(r0)))
     // R2 sends no prepared certificate, but R0 and R1 each send one for alice's request.
-    #expect(testCluster.preparedProofs(of: r2, for: 1) == [])
+    #expect(testCluster.preparedCertificates(of: r2, for: 1) == [])
     let reproposal = try #require(testCluster.reproposals(inView: 1).first?.first)
     #expect(reproposal == "1:alice/1 v0 R0 R1")
     try testCluster.run(1_000)
@@ -41,7 +41,7 @@ import Testing
 
   @Test func `a VIEW-CHANGE with a forged prepared certificate is rejected`() throws {
     var testCluster = try clusterWhereOnlyR3Executed()
-    try testCluster.misbehave(r2, .inventProofs)
+    try testCluster.makeByzantine(r2, .inventProofs)
     try testCluster.heal()
     for replica in [r0, r1, r2, r3] { try testCluster.forceTimeout(at: replica) }
     try testCluster.run(until: .view(View(1), .replica(r0)))
@@ -82,7 +82,7 @@ import Testing
           r2, correctReplica, .viewChange(View(1), stable: falseCheckpoint, prepared: []))
       }
     } else {
-      try testCluster.misbehave(r2, .inventCheckpoint)
+      try testCluster.makeByzantine(r2, .inventCheckpoint)
       try testCluster.forceTimeout(at: r2)
     }
     try testCluster.forceTimeout(at: r3)
@@ -103,8 +103,8 @@ import Testing
     var testCluster = TestCluster(rulesOff: [.stableProof])
     try testCluster.request(alice, "a")
     try testCluster.run(600)
-    try testCluster.misbehave(r3, .inventCheckpoint)
-    try testCluster.misbehave(r3, .bogusState)
+    try testCluster.makeByzantine(r3, .inventCheckpoint)
+    try testCluster.makeByzantine(r3, .bogusState)
     for replica in [r0, r1, r3] { try testCluster.forceTimeout(at: replica) }
     try testCluster.run(5_000)
     for replica in [r0, r1, r2] {
@@ -121,7 +121,7 @@ import Testing
       var testCluster = try clusterWhereOnlyR3Executed()
       // R2 omits its prepared certificates from the VIEW-CHANGE that it sends to `recipients`. The
       // other replicas get the real VIEW-CHANGE. The new primary is R1.
-      try testCluster.misbehave(r2, .twoFaced, to: recipients)
+      try testCluster.makeByzantine(r2, .twoFaced, to: recipients)
       try testCluster.isolate(r3)
       for replica in [r0, r1, r2] { try testCluster.forceTimeout(at: replica) }
       try testCluster.run(until: .view(View(1), .replica(r0)))

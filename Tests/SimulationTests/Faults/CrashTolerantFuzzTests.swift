@@ -31,9 +31,9 @@ import Testing
         let events: [Event] =
           [TimerName.viewChange, .resend, .idle].map { .timer($0, token: Replica.forcedToken) }
           + [.restart]
-        if fuzzer.randomSource.chance(20) {
+        if fuzzer.randomSource.chance(percent: 20) {
           world.nodes[fuzzedNodeIndex].node.step(
-            fuzzer.randomSource.element(of: events), into: &effects)
+            fuzzer.randomSource.randomElement(of: events), into: &effects)
         }
       }
       for replica in world.machines {

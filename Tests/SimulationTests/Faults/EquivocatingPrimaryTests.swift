@@ -36,7 +36,7 @@ import Testing
 
     try testCluster.run(until: .executed(2))
     #expect(testCluster.reproposals(inView: 1) == [["1:alice/1 v0 R1 R2"]])
-    #expect(testCluster.preparedProofs(of: r3, for: 1) == [])
+    #expect(testCluster.preparedCertificates(of: r3, for: 1) == [])
     for replica in [r1, r2, r3] {
       #expect(testCluster.executedBatches(at: replica) == ["1:alice/1", "2:bob/1"])
       #expect(testCluster.replica(replica).view == View(1))
@@ -126,7 +126,7 @@ import Testing
 
     try testCluster.run(until: .executed(3))
     for replica in [r1, r2, r3] {
-      #expect(testCluster.preparedProofs(of: replica, for: 1) == [])
+      #expect(testCluster.preparedCertificates(of: replica, for: 1) == [])
       #expect(testCluster.executedBatches(at: replica) == ["1:alice/1", "2:bob/1", "3:carol/1"])
       #expect(testCluster.replica(replica).state.store["x"] == "abd")
     }

@@ -40,11 +40,11 @@ import Testing
   @Test func `a replica can have several faults, and the "honest" command clears them all`() throws
   {
     var testCluster = TestCluster()
-    try testCluster.misbehave(r3, .lieToClients)
-    try testCluster.misbehave(r3, .withhold, .message(.prepare), to: [r1])
-    try testCluster.misbehave(r3, .withhold, .message(.commit))
-    try testCluster.misbehave(r3, .repeatVotes, .count(2))
-    try testCluster.misbehave(r3, .repeatVotes, .count(3))
+    try testCluster.makeByzantine(r3, .lieToClients)
+    try testCluster.makeByzantine(r3, .withhold, .message(.prepare), to: [r1])
+    try testCluster.makeByzantine(r3, .withhold, .message(.commit))
+    try testCluster.makeByzantine(r3, .repeatVotes, .count(2))
+    try testCluster.makeByzantine(r3, .repeatVotes, .count(3))
     #expect(
       testCluster.world.activeFaults(of: r3).map(\.label)
         == ["lie-to-clients", "withhold", "withhold", "repeat-votes"])
@@ -146,17 +146,19 @@ import Testing
     #expect(testCluster.world.step == stepBefore && testCluster.world.faultCount == 0)
   }
 
-  @Test func `a fault that could have no effect, such as lying by a crashed replica, is rejected`() throws {
+  @Test func `a fault that could have no effect, such as lying by a crashed replica, is rejected`()
+    throws
+  {
     var testCluster = TestCluster()
     try testCluster.perform(.crash(r2))
     #expect(throws: CommandError("R2 has crashed", help: "run `restart R2` first")) {
-      try testCluster.misbehave(r2, .lieToClients)
+      try testCluster.makeByzantine(r2, .lieToClients)
     }
     try testCluster.perform(.silence(r3))
     #expect(
       throws: CommandError(
         "R3 is silent and sends no messages", help: "run `honest R3` first")
-    ) { try testCluster.misbehave(r3, .lieToClients) }
+    ) { try testCluster.makeByzantine(r3, .lieToClients) }
     try testCluster.forceTimeout(at: r1)
     #expect(
       throws: CommandError(
@@ -168,8 +170,7 @@ import Testing
     }
   }
 
-  @Test func `if a fault must wait until its replica is primary, the user is told in which view`()
-  {
+  @Test func `if a fault must wait until its replica is primary, the user is told in which view`() {
     let world = TestCluster().world
     #expect(
       FaultKind.skipNumber.deferralReason(for: r2, in: world)
@@ -181,7 +182,8 @@ import Testing
         == "the fault starts when R0 becomes the primary of a new view (view 4 at the earliest)")
   }
 
-  @Test func `the "equivocate" command is rejected if the replica cannot propose the given requests`()
+  @Test
+  func `the "equivocate" command is rejected if the replica cannot propose the given requests`()
     throws
   {
     var testCluster = TestCluster()

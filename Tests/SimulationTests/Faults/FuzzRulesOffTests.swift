@@ -17,14 +17,14 @@ import Testing
 
   @Test(arguments: 0..<shardCount)
   func `fuzzed messages do not crash the program when random rules are disabled`(part: Int) throws {
-    for seed in Seeds.group(part, of: Self.shardCount, seedCount: Self.runCount) {
+    for seed in Seeds.shard(part, of: Self.shardCount, seedCount: Self.runCount) {
       var randomSource = RandomSource(seed ^ 0xF0F0)
       var rulesOff: RuleSet = []
-      for _ in 0..<randomSource.number(1...4) {
-        rulesOff.insert(randomSource.element(of: Self.rulesThatCanBeDisabled))
+      for _ in 0..<randomSource.integer(in: 1...4) {
+        rulesOff.insert(randomSource.randomElement(of: Self.rulesThatCanBeDisabled))
       }
       var walk = RandomWalk(seed: seed, rulesOff: rulesOff)
-      walk.injectFaults(rounds: walk.randomSource.number(5...40))
+      walk.injectFaults(rounds: walk.randomSource.integer(in: 5...40))
       var world = walk.world
       let fuzzedReplica = try world.silenceAllButOne(seed: seed)
       let processedCount = try world.fuzz(
@@ -135,14 +135,14 @@ import Testing
     }
     try testCluster.perform(.silence(r1))
     var world = testCluster.world
-    let keys = world.replicas.map(\.signer)
+    let signers = world.replicas.map(\.signer)
     let stableProof = world.replicas[0].stableProof
     // R1 adds a thousand CHECKPOINTs, signed with its own key, that name either R0 or a nonexistent
     // replica.
     let padding = (0..<1_000).map {
       Checkpoint(
         sequence: stableProof.sequence, digest: stableProof.checkpoints[0].digest,
-        replica: ReplicaID($0 % 2 == 0 ? 200 : 0), by: keys[1])
+        replica: ReplicaID($0 % 2 == 0 ? 200 : 0), by: signers[1])
     }
     let paddedProof = StableProof(
       sequence: stableProof.sequence, digest: stableProof.digest,
@@ -150,10 +150,10 @@ import Testing
     let viewChanges = [r1, r0, r2].map {
       ViewChange(
         view: View(1), stable: $0 == r1 ? paddedProof : stableProof, prepared: [], replica: $0,
-        by: keys[$0.index])
+        by: signers[$0.index])
     }
     let newView = NewView(
-      view: View(1), viewChanges: viewChanges, prePrepares: [], replica: r1, by: keys[1])
+      view: View(1), viewChanges: viewChanges, prePrepares: [], replica: r1, by: signers[1])
     Fuzzer(world, as: r1, RandomSource(1)).deliver(.newView(newView), to: .replica(r3), in: &world)
     #expect(world.replicas[3].view == View(1))
     #expect(world.replicas[3].stableProof.checkpoints.count == 3)

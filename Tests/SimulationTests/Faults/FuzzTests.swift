@@ -12,9 +12,9 @@ import Testing
 
   @Test(arguments: 0..<shardCount)
   func `correct replicas keep every invariant under fuzzed messages`(part: Int) throws {
-    for seed in Seeds.group(part, of: Self.shardCount, seedCount: Self.runCount) {
+    for seed in Seeds.shard(part, of: Self.shardCount, seedCount: Self.runCount) {
       var walk = RandomWalk(seed: seed)
-      walk.injectFaults(rounds: walk.randomSource.number(5...60))
+      walk.injectFaults(rounds: walk.randomSource.integer(in: 5...60))
       var world = walk.world
       let faultyReplicas =
         walk.byzantineReplicas.isEmpty
@@ -24,16 +24,18 @@ import Testing
         _ = try world.perform(.silence(replica))
         _ = try world.perform(.honest(replica))
       }
-      var processedCount = 0
+      var processedMessageCount = 0
       for _ in 0..<Self.roundCount {
         // Rebuild the fuzzer each round, so that it draws on the current state of the simulation.
         var fuzzer = Fuzzer(
-          world, as: walk.randomSource.element(of: faultyReplicas), walk.randomSource)
-        for _ in 0..<Self.messagesPerRound where fuzzer.deliver(in: &world) { processedCount += 1 }
+          world, as: walk.randomSource.randomElement(of: faultyReplicas), walk.randomSource)
+        for _ in 0..<Self.messagesPerRound where fuzzer.deliver(in: &world) {
+          processedMessageCount += 1
+        }
         walk.randomSource = fuzzer.randomSource
         for _ in 0..<4 { _ = try? world.perform(.step) }
       }
-      #expect(processedCount > 0, "seed \(seed)")
+      #expect(processedMessageCount > 0, "seed \(seed)")
       if let violation = world.violations.first {
         fail("\(violation.invariant) at \(violation.sequence)", seed)
       }
@@ -45,15 +47,15 @@ import Testing
 
   @Test(arguments: 0..<shardCount)
   func `fuzzed messages from more than f replicas do not crash the program`(part: Int) throws {
-    for seed in Seeds.group(part, of: Self.shardCount, seedCount: Self.runCount / 2) {
+    for seed in Seeds.shard(part, of: Self.shardCount, seedCount: Self.runCount / 2) {
       var walk = RandomWalk(seed: seed)
-      walk.injectFaults(rounds: walk.randomSource.number(5...60))
+      walk.injectFaults(rounds: walk.randomSource.integer(in: 5...60))
       var world = walk.world
       let victim = try world.silenceAllButOne(seed: seed)
-      let processedCount = try world.fuzz(
+      let processedMessageCount = try world.fuzz(
         victim, rounds: Self.roundCount, messagesPerRound: Self.messagesPerRound, &walk.randomSource
       )
-      #expect(processedCount == Self.roundCount * Self.messagesPerRound, "seed \(seed)")
+      #expect(processedMessageCount == Self.roundCount * Self.messagesPerRound, "seed \(seed)")
     }
   }
 

@@ -8,7 +8,7 @@ import Testing
     throws
   {
     var testCluster = TestCluster(clientTimeout: .seconds(10))
-    try testCluster.misbehave(r0, .withhold, .message(.prePrepare), to: [r3])
+    try testCluster.makeByzantine(r0, .withhold, .message(.prePrepare), to: [r3])
     try testCluster.request(alice, "a")
     try testCluster.run(600)
     // R0 still sends COMMITs, so R0, R1 and R2 form a quorum of 2f + 1.
@@ -38,8 +38,8 @@ import Testing
     throws
   {
     var testCluster = TestCluster(clientTimeout: .seconds(10))
-    try testCluster.misbehave(r0, .withhold, .message(.prePrepare), to: [r3])
-    try testCluster.misbehave(r0, .withhold, .message(.commit))
+    try testCluster.makeByzantine(r0, .withhold, .message(.prePrepare), to: [r3])
+    try testCluster.makeByzantine(r0, .withhold, .message(.commit))
     try testCluster.request(alice, "a")
     try testCluster.run(600)
     #expect(testCluster.phase(r1) == "prepared alice/1")
@@ -55,7 +55,7 @@ import Testing
     var testCluster = TestCluster()
     try testCluster.request(alice, "a")
     try testCluster.run(600)
-    try testCluster.misbehave(r0, .skipNumber)
+    try testCluster.makeByzantine(r0, .skipNumber)
     try testCluster.request(carol, "d")
     try testCluster.run(600)
     for backup in [r1, r2, r3] {
@@ -77,7 +77,7 @@ import Testing
 
   @Test func `a PRE-PREPARE just above the high watermark is rejected and not logged`() throws {
     var testCluster = TestCluster()
-    try testCluster.misbehave(r0, .beyondWindow)
+    try testCluster.makeByzantine(r0, .beyondWindow)
     let replicasBefore = testCluster.world.replicas
     try testCluster.request(alice, "a")
     try testCluster.run(500)
@@ -92,7 +92,7 @@ import Testing
 
   @Test func `a primary that censors a client is replaced, and the client is then served`() throws {
     var testCluster = TestCluster()
-    try testCluster.misbehave(r0, .censor, .client(alice))
+    try testCluster.makeByzantine(r0, .censor, .client(alice))
     try testCluster.request(bob, "b")
     try testCluster.request(alice, "a")
     try testCluster.run(900)
@@ -119,23 +119,25 @@ import Testing
     throws
   {
     var testCluster = TestCluster(checkpointInterval: 5, logSize: 10)
-    try testCluster.misbehave(r0, .slow, .time(.milliseconds(1_800)))
+    try testCluster.makeByzantine(r0, .slow, .time(.milliseconds(1_800)))
     for round in 0..<8 { try testCluster.request(alice, "\(round)") }
     try testCluster.run(until: .accepted(alice, 8))
     #expect(testCluster.world.replicas.allSatisfy { $0.view == v0 && $0.isActive })
     #expect(testCluster.replicas(thatTriggered: .timeout).isEmpty)
     // Each request takes the primary's 1.8 s delay (the timeout is 2 s) plus five message delays of
     // 60 ms.
-    let completionTimes = [0] + testCluster.acceptTimes
+    let completionTimes = [0] + testCluster.resultAcceptanceTimes
     #expect(
       zip(completionTimes, completionTimes.dropFirst()).map { $1 - $0 }
         == Array(repeating: 2_100, count: 8))
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a backup waiting for one request does not restart its timer when another executes`() throws {
+  @Test func `a backup waiting for one request does not restart its timer when another executes`()
+    throws
+  {
     var testCluster = TestCluster(clientTimeout: .seconds(100))
-    try testCluster.misbehave(r0, .slow, .time(.milliseconds(1_800)))
+    try testCluster.makeByzantine(r0, .slow, .time(.milliseconds(1_800)))
     try testCluster.request(alice, "a")
     try testCluster.request(bob, "b")
     // Make bob resend his request to all replicas, so that the backups start their timers for it.
@@ -155,7 +157,7 @@ import Testing
 
   @Test func `a primary that delays longer than the timeout is replaced`() throws {
     var testCluster = TestCluster()
-    try testCluster.misbehave(r0, .slow, .time(.milliseconds(4_000)))
+    try testCluster.makeByzantine(r0, .slow, .time(.milliseconds(4_000)))
     try testCluster.request(alice, "a")
     try testCluster.run(until: .accepted(alice))
     #expect(

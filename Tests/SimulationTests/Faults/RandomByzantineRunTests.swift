@@ -16,7 +16,7 @@ import Testing
   ) {
     var executionCount = 0
     var injectedFaultKinds: Set<FaultKind> = []
-    for seed in Seeds.group(part, of: Self.seedGroupCount, seedCount: Self.seedCount) {
+    for seed in Seeds.shard(part, of: Self.seedGroupCount, seedCount: Self.seedCount) {
       var run = RandomByzantineRun(seed: seed)
       run.injectFaults(rounds: 60)
       run.stopFaults()
@@ -42,26 +42,26 @@ private struct RandomByzantineRun {
 
   init(seed: UInt64) {
     var randomSource = RandomSource(seed ^ 0x5EED)
-    let cluster = randomSource.chance(20) ? Cluster(replicaCount: 7) ?? .four : .four
-    let checkpointInterval = randomSource.element(of: [2, 3, 5])
-    let logSize = checkpointInterval * randomSource.element(of: [1, 2, 2])
+    let cluster = randomSource.chance(percent: 20) ? Cluster(replicaCount: 7) ?? .four : .four
+    let checkpointInterval = randomSource.randomElement(of: [2, 3, 5])
+    let logSize = checkpointInterval * randomSource.randomElement(of: [1, 2, 2])
     let settings = Settings(
       cluster: cluster, checkpointInterval: checkpointInterval, logSize: logSize,
-      assignAhead: min(logSize, randomSource.number(1...5)),
-      batchSize: randomSource.element(of: [1, 1, 3]))
+      assignAhead: min(logSize, randomSource.integer(in: 1...5)),
+      batchSize: randomSource.randomElement(of: [1, 1, 3]))
     world = World(
       Configuration(
-        settings: settings, seed: seed, clientCount: randomSource.number(1...3),
-        leastLatency: .milliseconds(randomSource.element(of: [1, 20, 50])),
+        settings: settings, seed: seed, clientCount: randomSource.integer(in: 1...3),
+        leastLatency: .milliseconds(randomSource.randomElement(of: [1, 20, 50])),
         mostLatency: .milliseconds(100),
         scheme: .ideal))
     var candidates = cluster.replicas
     var faultyReplicas: [ReplicaID] = []
-    for _ in 0..<randomSource.number(1...cluster.faultsTolerated) {
+    for _ in 0..<randomSource.integer(in: 1...cluster.faultsTolerated) {
       // Favour the primaries of the earliest views, whose faults matter most.
       faultyReplicas.append(
         candidates.remove(
-          at: randomSource.chance(50) ? 0 : randomSource.integerBelow(candidates.count)))
+          at: randomSource.chance(percent: 50) ? 0 : randomSource.integerBelow(candidates.count)))
     }
     self.faultyReplicas = faultyReplicas
     self.randomSource = randomSource
@@ -77,37 +77,42 @@ private struct RandomByzantineRun {
 
   mutating func injectFaults(rounds: Int) {
     for _ in 0..<rounds {
-      attempt(.run(.milliseconds(randomSource.number(0...120))))
+      attempt(.run(.milliseconds(randomSource.integer(in: 0...120))))
       switch randomSource.integerBelow(100) {
       case 0..<25:
-        let client = randomSource.element(of: world.clients)
+        let client = randomSource.randomElement(of: world.clients)
         guard client.queue.count < 2 else { continue }
         attempt(.request(client.id, .append(key: "x", value: "\(client.id.index)")))
       case 25..<55:
         attempt(
           .misbehave(
-            randomSource.element(of: faultyReplicas), randomSource.faultSpecification(in: world)))
-      case 55..<60: attempt(.honest(randomSource.element(of: faultyReplicas)))
+            randomSource.randomElement(of: faultyReplicas),
+            randomSource.faultSpecification(in: world)))
+      case 55..<60: attempt(.honest(randomSource.randomElement(of: faultyReplicas)))
       case 60..<64:
         attempt(
           .equivocate(
-            randomSource.element(of: faultyReplicas), Equivocation(votes: randomSource.chance(60))))
-      case 64..<66: attempt(.silence(randomSource.element(of: faultyReplicas)))
+            randomSource.randomElement(of: faultyReplicas),
+            Equivocation(votes: randomSource.chance(percent: 60))))
+      case 64..<66: attempt(.silence(randomSource.randomElement(of: faultyReplicas)))
       case 66..<76: delayRandomReplica()
       case 76..<82: attempt(.heal(nil))
       case 82..<88:
-        attempt(.fire(.replica(randomSource.element(of: world.cluster.replicas)), .viewChange))
-      case 88..<91: attempt(.fire(.client(randomSource.element(of: world.clients).id), .retry))
-      default: attempt(.run(.milliseconds(randomSource.number(100...3_000))))
+        attempt(
+          .fire(.replica(randomSource.randomElement(of: world.cluster.replicas)), .viewChange))
+      case 88..<91:
+        attempt(.fire(.client(randomSource.randomElement(of: world.clients).id), .retry))
+      default: attempt(.run(.milliseconds(randomSource.integer(in: 100...3_000))))
       }
       if !world.violations.isEmpty { return }
     }
   }
 
   private mutating func delayRandomReplica() {
-    let sender = Principal.replica(randomSource.element(of: world.cluster.replicas))
+    let sender = Principal.replica(randomSource.randomElement(of: world.cluster.replicas))
     attempt(
-      .delay(LinkPattern(from: sender, to: nil), by: .milliseconds(randomSource.number(50...3_000)))
+      .delay(
+        LinkPattern(from: sender, to: nil), by: .milliseconds(randomSource.integer(in: 50...3_000)))
     )
   }
 

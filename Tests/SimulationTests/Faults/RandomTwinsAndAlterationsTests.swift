@@ -11,15 +11,15 @@ import Testing
   @Test(arguments: 0..<seedGroupCount)
   func `correct replicas agree, and every correct client eventually gets a result`(part: Int) throws
   {
-    for seed in Seeds.group(part, of: Self.seedGroupCount, seedCount: Self.runCount) {
+    for seed in Seeds.shard(part, of: Self.seedGroupCount, seedCount: Self.runCount) {
       var randomSource = RandomSource(seed)
       let settings = Settings(
-        checkpointInterval: 2, logSize: randomSource.element(of: [4, 6]), assignAhead: 3)
+        checkpointInterval: 2, logSize: randomSource.randomElement(of: [4, 6]), assignAhead: 3)
       var world = World(
         Configuration(
           settings: settings, seed: seed, clientCount: 3, leastLatency: .milliseconds(10),
           scheme: .ideal))
-      let faultyReplica = randomSource.element(of: world.cluster.replicas)
+      let faultyReplica = randomSource.randomElement(of: world.cluster.replicas)
       try injectFaults(&world, faultyReplica, &randomSource)
       _ = try world.perform(.heal(nil))
       _ = try? world.perform(.load(every: .milliseconds(700)))
@@ -40,32 +40,33 @@ import Testing
   private func injectFaults(
     _ world: inout World, _ faultyReplica: ReplicaID, _ randomSource: inout RandomSource
   ) throws {
-    var groups: [[Principal]] = [[], []]
+    var peerGroups: [[Principal]] = [[], []]
     for other in world.cluster.replicas where other != faultyReplica {
       let groupIndex = randomSource.integerBelow(3)
-      if groupIndex < 2 { groups[groupIndex].append(.replica(other)) }
+      if groupIndex < 2 { peerGroups[groupIndex].append(.replica(other)) }
     }
     for client in world.clients {
       let groupIndex = randomSource.integerBelow(3)
-      if groupIndex < 2 { groups[groupIndex].append(.client(client.id)) }
+      if groupIndex < 2 { peerGroups[groupIndex].append(.client(client.id)) }
     }
     // The faulty replica runs as two copies, and each group lists the nodes that one copy can
     // reach. If either group is empty, drop the groups, so that both copies reach every node.
-    if groups.contains([]) { groups = [] }
-    _ = try world.perform(.twin(faultyReplica, groups))
-    let clientFault = randomSource.element(of: [
-      ClientFault.onlyTo(randomSource.element(of: world.cluster.replicas)), .mute,
+    if peerGroups.contains([]) { peerGroups = [] }
+    _ = try world.perform(.twin(faultyReplica, peerGroups))
+    let clientFault = randomSource.randomElement(of: [
+      ClientFault.onlyTo(randomSource.randomElement(of: world.cluster.replicas)), .mute,
       .slow(.seconds(2)),
       .oldTimestamps, .twoOperations, .hugeTimestamp, .impatient, .unsigned,
     ])
     _ = try world.perform(.misbehaveClient(carol, clientFault))
     for _ in 0..<60 {
-      let client = randomSource.element(of: world.clients)
+      let client = randomSource.randomElement(of: world.clients)
       if client.queue.count < 2 {
         _ = try world.perform(.request(client.id, .append(key: "x", value: "\(client.id.index)")))
       }
-      if let message = world.inFlight.isEmpty ? nil : randomSource.element(of: world.inFlight) {
-        let alteration = randomSource.element(of: [
+      if let message = world.inFlight.isEmpty ? nil : randomSource.randomElement(of: world.inFlight)
+      {
+        let alteration = randomSource.randomElement(of: [
           Alteration.view(View(randomSource.integerBelow(4))),
           .sequence(SequenceNumber(randomSource.integerBelow(9))),
           .digest(.bogus), .digest(.letter(randomSource.integerBelow(4))), .sender(r1),
@@ -79,14 +80,14 @@ import Testing
         _ = try? world.perform(
           .duplicate(.number(max(1, message.id - randomSource.integerBelow(60)))))
       }
-      if randomSource.chance(10) {
+      if randomSource.chance(percent: 10) {
         _ = try world.perform(
           .lose(LinkPattern(from: nil, to: nil), percent: randomSource.integerBelow(30)))
       }
-      if randomSource.chance(5) {
+      if randomSource.chance(percent: 5) {
         _ = try? world.perform(.honest(faultyReplica))
-      } else if randomSource.chance(5) {
-        _ = try? world.perform(.twin(faultyReplica, groups))
+      } else if randomSource.chance(percent: 5) {
+        _ = try? world.perform(.twin(faultyReplica, peerGroups))
       }
       _ = try world.perform(.run(.milliseconds(randomSource.integerBelow(250))))
     }

@@ -36,12 +36,12 @@ import Testing
     branchCount: Int, stepsPerBranch: Int
   ) throws {
     let history = try branchChain(branchCount, every: stepsPerBranch)
-    var historyCursor = history
-    historyCursor.seek(0)
-    var times = [historyCursor.world.now]
-    while historyCursor.step < historyCursor.end {
-      try historyCursor.advance()
-      times.append(historyCursor.world.now)
+    var replayedHistory = history
+    replayedHistory.seek(0)
+    var times = [replayedHistory.world.now]
+    while replayedHistory.step < replayedHistory.end {
+      try replayedHistory.advance()
+      times.append(replayedHistory.world.now)
     }
     let now = history.world.now.microseconds
     for time in [0, 1, 4_999_999, 5_000_000] + stride(from: 0, to: now, by: now / 12) {
@@ -57,12 +57,13 @@ import Testing
   {
     var history = try branchChain(12, every: 150)
     for target: NavigationTarget in [.fault, .checkpoint, .timeout, .view] {
-      let matchingSteps = (1...history.end).filter { history.marks(of: $0).matches(target) }
+      let matchingSteps = (1...history.end).filter { history.eventFlags(of: $0).matches(target) }
       for step in stride(from: 1, through: history.end, by: 67) {
         history.seek(step)
-        let previousMatch = history.find(target, in: 1..<step, isLast: true)
+        let previousMatch = history.findStep(matching: target, in: 1..<step, isLast: true)
         #expect(previousMatch == matchingSteps.last { $0 < step }, "\(target) before step \(step)")
-        let nextMatch = history.find(target, in: (step + 1)..<(history.end + 1), isLast: false)
+        let nextMatch = history.findStep(
+          matching: target, in: (step + 1)..<(history.end + 1), isLast: false)
         #expect(nextMatch == matchingSteps.first { $0 > step }, "\(target) after step \(step)")
       }
     }

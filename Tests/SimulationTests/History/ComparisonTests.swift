@@ -6,7 +6,7 @@ import Testing
   /// Returns a history under steady load with two branches.
   ///
   /// R2 crashes after step 20 on the second branch only.
-  private static func history() throws -> History {
+  private static func makeForkedHistory() throws -> History {
     var history = History(Configuration(scheme: .ideal))
     try history.perform(.load(every: .milliseconds(100)))
     try history.perform(.run(.seconds(1)))
@@ -19,7 +19,7 @@ import Testing
   @Test func `a comparison finds no difference between two branches at their last common step`()
     throws
   {
-    let history = try Self.history()
+    let history = try Self.makeForkedHistory()
     for step in [0, 7, 20, history.end] {
       let moment = Moment(branch: 1, step: step)
       #expect(Comparison(history, moment, moment).isEqual)
@@ -34,14 +34,14 @@ import Testing
   func `a comparison of two branches shows that a replica has crashed on only one of them`()
     throws
   {
-    let history = try Self.history()
+    let history = try Self.makeForkedHistory()
     let moments = Comparison.pointsToCompare(history, branches: 0, 1, after: 1)
     let comparison = Comparison(history, moments.left, moments.right)
     #expect(!comparison.isEqual)
-    let crashedReplicaPair = comparison.replicas[r2.index]
+    let r2States = comparison.replicas[r2.index]
     #expect(
-      !crashedReplicaPair.left.isCrashed && crashedReplicaPair.right.isCrashed
-        && crashedReplicaPair.differs(\.isCrashed))
+      !r2States.left.isCrashed && r2States.right.isCrashed
+        && r2States.differs(\.isCrashed))
     for pair in comparison.replicas {
       #expect(
         !pair.differs(\.view) && !pair.differs(\.storeEntries) && !pair.differs(\.lowWatermark))
@@ -49,10 +49,12 @@ import Testing
   }
 
   @Test(arguments: [nil, 5, 40, 10_000])
-  func `a comparison reports the correct replica and client states for both branches`(_ stepsAfterFork: Int?)
+  func `a comparison reports the correct replica and client states for both branches`(
+    _ stepsAfterFork: Int?
+  )
     throws
   {
-    let history = try Self.history()
+    let history = try Self.makeForkedHistory()
     let moments = Comparison.pointsToCompare(history, branches: 1, 0, after: stepsAfterFork)
     let comparison = Comparison(history, moments.left, moments.right)
     for (moment, isLeft) in [(moments.left, true), (moments.right, false)] {
@@ -91,7 +93,7 @@ import Testing
   }
 
   @Test func `comparing B with A gives the mirror image of comparing A with B`() throws {
-    let history = try Self.history()
+    let history = try Self.makeForkedHistory()
     let moments = Comparison.pointsToCompare(history, branches: 0, 1, after: nil)
     let original = Comparison(history, moments.left, moments.right)
     let swappedComparison = Comparison(history, moments.right, moments.left)
@@ -105,7 +107,7 @@ import Testing
   func `the event kinds listed for a range of steps are the union of those of its steps`()
     throws
   {
-    let history = try Self.history()
+    let history = try Self.makeForkedHistory()
     for branch in history.branches.indices {
       let branchPath = history.path(of: branch)
       var historyOnBranch = history
@@ -114,7 +116,7 @@ import Testing
       for (first, last) in [(0, end), (1, 1), (15, 25), (60, 130), (63, 64), (end, end)] {
         let range = first...min(max(last, first), end)
         let expected = range.reduce(into: StepMarks()) {
-          $0.formUnion(historyOnBranch.marks(of: $1))
+          $0.formUnion(historyOnBranch.eventFlags(of: $1))
         }
         #expect(
           history.eventFlags(in: range, along: branchPath) == expected,

@@ -116,13 +116,13 @@ import Testing
       history.go(to: 0, step: forkStep)
       try history.perform(.crash(r1))
       let newBranch = history.branch
-      var worlds: [World] = []
+      var sampledStates: [World] = []
       while history.step < forkStep + 2_200 {
         try history.perform(.step)
-        if history.step % 128 < 2 { worlds.append(history.world) }
+        if history.step % 128 < 2 { sampledStates.append(history.world) }
       }
       history.go(to: 0)
-      for world in worlds {
+      for world in sampledStates {
         #expect(history.world(at: Moment(branch: newBranch, step: world.step)) == world)
       }
       let expectedSnapshotCount =

@@ -26,7 +26,7 @@ import Testing
     case .observed(_, .view), .observed(_, .stable), .observed(_, .transferred), .violation, .crash,
       .restart, .fault:
       true
-    case .timerFired(_, let name): name == .viewChange
+    case .timerFired(_, let timerName): timerName == .viewChange
     default: false
     }
   }
@@ -84,7 +84,7 @@ import Testing
   func `crashed and silenced replicas are excluded from the list of correct replicas`(part: Int)
     throws
   {
-    for seed in Seeds.group(part, of: 4, seedCount: 8) {
+    for seed in Seeds.shard(part, of: 4, seedCount: 8) {
       var history = try lossyHistory(seed)
       try history.perform(.silence(ReplicaID(Int(seed % 4))))
       try history.perform(.crash(ReplicaID(Int((seed + 1) % 4))))

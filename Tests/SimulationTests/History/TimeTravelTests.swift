@@ -14,7 +14,7 @@ import Testing
   func `random navigation through the history matches a naive reference implementation`(part: Int)
     throws
   {
-    for seed in Seeds.group(part, of: Self.seedGroupCount, seedCount: Self.runCount) {
+    for seed in Seeds.shard(part, of: Self.seedGroupCount, seedCount: Self.runCount) {
       var walk = RandomHistoryWalk(seed)
       walk.performRandomCommands(count: 50)
       walk.checkAllBranches()
@@ -24,7 +24,7 @@ import Testing
   @Test func `navigating a long history with several snapshots matches a naive implementation`()
     throws
   {
-    for seed in Seeds.group(0, of: 1, seedCount: 2) {
+    for seed in Seeds.shard(0, of: 1, seedCount: 2) {
       var walk = RandomHistoryWalk(seed)
       walk.attempt(.load(every: .milliseconds(60)))
       walk.attempt(.run(.seconds(25)))
@@ -94,7 +94,7 @@ struct RandomHistoryWalk {
   init(_ seed: UInt64) {
     self.seed = seed
     randomSource = RandomSource(seed)
-    let checkpointInterval = randomSource.element(of: [2, 3])
+    let checkpointInterval = randomSource.randomElement(of: [2, 3])
     let configuration = Configuration(
       settings: Settings(
         checkpointInterval: checkpointInterval, logSize: 2 * checkpointInterval,
@@ -111,17 +111,18 @@ struct RandomHistoryWalk {
       switch randomSource.integerBelow(15) {
       case 0...4: attempt(randomCommand)
       case 5: attempt(.step)
-      case 6: attempt(.run(.milliseconds(randomSource.element(of: [40, 130, 700]))))
+      case 6: attempt(.run(.milliseconds(randomSource.randomElement(of: [40, 130, 700]))))
       case 7: attempt(.runUntil(randomCondition, within: .seconds(3)))
       case 8: goToRandomStep()
       case 9: attempt(time: .back(1 + randomSource.integerBelow(max(1, history.step / 2 + 1))))
       case 10: attempt(time: .backUntil(randomCondition))
-      case 11: attempt(time: .backFor(.milliseconds(randomSource.element(of: [30, 200, 900]))))
+      case 11:
+        attempt(time: .backFor(.milliseconds(randomSource.randomElement(of: [30, 200, 900]))))
       case 12:
         attempt(
-          time: randomSource.chance(60)
+          time: randomSource.chance(percent: 60)
             ? .previous(randomNavigationTarget) : .next(randomNavigationTarget))
-      case 13 where randomSource.chance(30): deleteRandomBranch()
+      case 13 where randomSource.chance(percent: 30): deleteRandomBranch()
       default: changeBreakpoints()
       }
     }
@@ -146,13 +147,14 @@ struct RandomHistoryWalk {
       case 6: return .deliver(message)
       case 7: return .duplicate(message)
       case 8: return .delay(link, by: .milliseconds(300))
-      case 9: return randomSource.chance(50) ? .cut(link) : .heal(nil)
-      case 10: return .equivocate(replica, Equivocation(votes: randomSource.chance(50)))
+      case 9: return randomSource.chance(percent: 50) ? .cut(link) : .heal(nil)
+      case 10: return .equivocate(replica, Equivocation(votes: randomSource.chance(percent: 50)))
       case 11: return .silence(replica)
       case 12: return .fire(.replica(replica), .viewChange)
       default:
         return .rule(
-          randomSource.element(of: [.oneVote, .committed, .join]), isOn: randomSource.chance(40))
+          randomSource.randomElement(of: [.oneVote, .committed, .join]),
+          isOn: randomSource.chance(percent: 40))
       }
     }
   }
@@ -177,7 +179,9 @@ struct RandomHistoryWalk {
 
   private var randomNavigationTarget: NavigationTarget {
     mutating get {
-      randomSource.element(of: [.phase, .view, .refusal, .violation, .checkpoint, .fault, .timeout])
+      randomSource.randomElement(of: [
+        .phase, .view, .refusal, .violation, .checkpoint, .fault, .timeout,
+      ])
     }
   }
 
@@ -246,7 +250,8 @@ struct RandomHistoryWalk {
   private mutating func changeBreakpoints() {
     let condition = randomCondition
     commandLog.append("breakpoint \(condition)")
-    let command: TimeCommand = randomSource.chance(60) ? .breakAt(condition) : .breakOff(nil)
+    let command: TimeCommand =
+      randomSource.chance(percent: 60) ? .breakAt(condition) : .breakOff(nil)
     do { try history.perform(command) } catch { fail("\(error)", seed) }
     reference.breakpoints = history.breakpoints
   }
@@ -287,7 +292,7 @@ struct RandomHistoryWalk {
   private func checkTree() {
     for branch in reference.nodeIndicesByBranch.indices {
       for (step, node) in reference.nodeIndicesByBranch[branch].enumerated()
-      where history.owner(of: Moment(branch: branch, step: step))
+      where history.indexOfBranch(storing: Moment(branch: branch, step: step))
         != reference.nodes[node].owningBranchIndex
       {
         fail("another owner of step \(step) of branch \(branch)", seed)

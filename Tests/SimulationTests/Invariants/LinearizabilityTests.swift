@@ -16,7 +16,7 @@ import Testing
   private static let signer = Configuration(scheme: .ideal).signer(of: .client(alice))
   private var checker = LinearizabilityChecker(Settings())
   private var calls: [Call] = []
-  private var server = KeyValueStore()
+  private var serverStore = KeyValueStore()
   private var time = 0
 
   @discardableResult
@@ -30,16 +30,16 @@ import Testing
 
   private mutating func execute(_ callIndex: Int) {
     if calls[callIndex].serverResult == nil {
-      calls[callIndex].serverResult = server.execute(calls[callIndex].request.operation)
+      calls[callIndex].serverResult = serverStore.execute(calls[callIndex].request.operation)
     }
   }
 
   /// Makes the client accept the server's result, or `forgedResult` if given, and returns any
   /// violation.
-  private mutating func accept(_ callIndex: Int, _ falseResult: String? = nil) -> Violation? {
+  private mutating func accept(_ callIndex: Int, _ forgedResult: String? = nil) -> Violation? {
     execute(callIndex)
     time += 1
-    calls[callIndex].acceptedResult = (time, falseResult ?? calls[callIndex].serverResult ?? "")
+    calls[callIndex].acceptedResult = (time, forgedResult ?? calls[callIndex].serverResult ?? "")
     return checker.recordResult(
       calls[callIndex].acceptedResult?.result, for: RequestName(calls[callIndex].request))
   }
@@ -73,7 +73,7 @@ import Testing
       .delete(key: "x"), .put(key: "y", value: "a"), .get(key: "y"),
     ]
     var (countsByVerdict, deferralCount) = ([true: 0, false: 0], 0)
-    for seed in Seeds.group(0, of: 1, seedCount: 1_000) {
+    for seed in Seeds.shard(0, of: 1, seedCount: 1_000) {
       var (run, random) = (Self(), SplitMix64(seed))
       func randomInteger(below bound: Int) -> Int { Int(random.next() % UInt64(bound)) }
       let clientCount = [2, 3, 4, 7][randomInteger(below: 4)]
@@ -82,19 +82,20 @@ import Testing
         if run.calls.count < 7, pendingCalls.count < clientCount,
           clientCount == 7 || randomInteger(below: clientCount) > 0
         {
-          let isFaulty = randomInteger(below: 10) == 0
+          let isClientFaulty = randomInteger(below: 10) == 0
           let callIndex = run.send(
-            operations[randomInteger(below: operations.count)], isFaulty: isFaulty)
-          if !isFaulty { pendingCalls.append(callIndex) }
+            operations[randomInteger(below: operations.count)], isFaulty: isClientFaulty)
+          if !isClientFaulty { pendingCalls.append(callIndex) }
         } else if !run.calls.isEmpty, randomInteger(below: 2) == 0 {
           run.execute(randomInteger(below: run.calls.count))
         } else if !pendingCalls.isEmpty {
-          let falseResult =
+          let forgedResult =
             randomInteger(below: 5) == 0
             ? ["nil", "a", "1", "aa", "2"][randomInteger(below: 5)] : nil
           isViolated =
             run.accept(
-              pendingCalls.remove(at: randomInteger(below: pendingCalls.count)), falseResult) != nil
+              pendingCalls.remove(at: randomInteger(below: pendingCalls.count)), forgedResult)
+            != nil
           isLinearizable = hasLinearization(run.calls)
           // While calls are pending, the checker may postpone some checks and so report a violation
           // late. Otherwise it must agree with the brute-force search.

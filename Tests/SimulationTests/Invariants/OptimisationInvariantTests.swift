@@ -154,7 +154,9 @@ import Testing
       "\(sentences)")
   }
 
-  @Test func `a stale read is reported as a linearizability violation that names the missed write`() throws {
+  @Test func `a stale read is reported as a linearizability violation that names the missed write`()
+    throws
+  {
     var world = try play(
       """
       world latency=60ms scheme=ideal tentative=on reads=fast without=read-after-roll-back
@@ -185,16 +187,17 @@ import Testing
     }
     _ = try world.perform(.runUntil(.accepted(alice), within: .seconds(5)))
     let backlogText = world.linearizabilityBacklog.flatMap {
-      world.formatter.uncheckedSummary(of: $0)
+      world.formatter.backlogSummary(of: $0)
     }
     #expect(backlogText?.hasSuffix("not checked yet") == true)
     _ = try world.perform(.run(.seconds(30)))
     #expect(world.clients.allSatisfy { $0.outstandingRequest == nil } && world.violations.isEmpty)
     #expect(
-      world.linearizabilityBacklog.map { world.formatter.uncheckedSummary(of: $0) } == .some(nil))
+      world.linearizabilityBacklog.map { world.formatter.backlogSummary(of: $0) } == .some(nil))
   }
 
-  @Test func `a client request for the current time is not reported as a linearizability violation`()
+  @Test
+  func `a client request for the current time is not reported as a linearizability violation`()
     throws
   {
     // The linearizability check is off by default.

@@ -5,23 +5,25 @@ import Testing
 
 @testable import PBFT
 
-/// Checks that `Rule.path(for:)` lists the rules in the order in which the handlers apply them.
+/// Checks that `Rule.orderedChecks(for:)` lists the rules in the order in which the handlers apply them.
 @Suite struct `The order of rule checks on a message` {
   private static let runCount = 80
   private static let messagesPerRun = 400
 
   /// Delivers a message repeatedly, each time disabling the rule that rejected it.
   ///
-  /// The rules must reject the message in the order that `Rule.path(for:)` lists.
-  @Test func `the protocol rules check a received message in the order listed for its message type`() {
+  /// The rules must reject the message in the order that `Rule.orderedChecks(for:)` lists.
+  @Test
+  func `the protocol rules check a received message in the order listed for its message type`() {
     var rejectingRules: [Message.Kind: Set<Rule>] = [:]
-    var detectedSwapCount = 0
-    for seed in Seeds.group(0, of: 1, seedCount: Self.runCount) {
-      var walk = RandomWalk(seed: seed)
-      walk.injectFaults(rounds: walk.randomSource.number(5...60))
-      let world = walk.world
+    var wrongOrderDetectionCount = 0
+    for seed in Seeds.shard(0, of: 1, seedCount: Self.runCount) {
+      var randomRun = RandomWalk(seed: seed)
+      randomRun.injectFaults(rounds: randomRun.randomSource.integer(in: 5...60))
+      let world = randomRun.world
       var fuzzer = Fuzzer(
-        world, as: walk.randomSource.element(of: world.cluster.replicas), walk.randomSource)
+        world, as: randomRun.randomSource.randomElement(of: world.cluster.replicas),
+        randomRun.randomSource)
       for _ in 0..<Self.messagesPerRun {
         let recipient = Recipient(in: world, &fuzzer.randomSource)
         let message = recipient.message(from: &fuzzer)
@@ -30,7 +32,7 @@ import Testing
         if case .benign = message { continue }
         let results = recipient.rejections(of: message)
         rejectingRules[message.kind, default: []].formUnion(results.map(\.rule))
-        var ruleOrder = Rule.path(for: message.kind)
+        var ruleOrder = Rule.orderedChecks(for: message.kind)
         if !Self.areInRuleOrder(results, expected: ruleOrder, message.kind) {
           fail("\(message.kind.rawValue) is refused by \(results.map(\.rule.name))", seed)
         }
@@ -38,12 +40,12 @@ import Testing
         guard let index = ruleOrder.firstIndex(of: .sameView) else { continue }
         ruleOrder.swapAt(index, index + 1)
         if !Self.areInRuleOrder(results, expected: ruleOrder, message.kind) {
-          detectedSwapCount += 1
+          wrongOrderDetectionCount += 1
         }
       }
     }
     guard Seeds.fromEnvironment == nil else { return }
-    #expect(detectedSwapCount > 0)
+    #expect(wrongOrderDetectionCount > 0)
     #expect(rejectingRules.values.reduce(0) { $0 + $1.count } > 40)
   }
 
@@ -62,8 +64,8 @@ private struct Recipient {
   let client: Client?
 
   init(in world: World, _ randomSource: inout RandomSource) {
-    replica = randomSource.element(of: Array(world.replicas))
-    client = randomSource.chance(10) ? randomSource.element(of: world.clients) : nil
+    replica = randomSource.randomElement(of: Array(world.replicas))
+    client = randomSource.chance(percent: 10) ? randomSource.randomElement(of: world.clients) : nil
   }
 
   /// Returns a random message for this recipient.

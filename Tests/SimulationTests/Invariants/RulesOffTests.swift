@@ -138,17 +138,17 @@ import Testing
     }
     _ = try world.perform(.silence(ReplicaID(0)))
     let traceEvents = try world.perform(.run(.milliseconds(2_500)))
-    let proposalSelections = traceEvents.compactMap { traceEvent -> Selection? in
+    let reproposalTables = traceEvents.compactMap { traceEvent -> Selection? in
       if case .observed(_, .view(_, true, let viewEntry)) = traceEvent.kind {
         viewEntry?.selection
       } else {
         nil
       }
     }
-    let proposalSelection = try #require(proposalSelections.first)
-    #expect(proposalSelection.maxS.number == 1_000_000)
-    #expect(proposalSelection.rows.count == Selection.maxRows)
-    #expect(proposalSelection.omittedRowCount == 1_000_000 - Selection.maxRows)
+    let reproposalTable = try #require(reproposalTables.first)
+    #expect(reproposalTable.maxS.number == 1_000_000)
+    #expect(reproposalTable.rows.count == Selection.maxRows)
+    #expect(reproposalTable.omittedRowCount == 1_000_000 - Selection.maxRows)
   }
 
   @Test func `when clients go idle, the primary's null requests keep the low watermark advancing`()

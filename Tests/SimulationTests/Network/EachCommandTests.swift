@@ -19,8 +19,8 @@ import Testing
   )
     throws
   {
-    var bulkHarness = try harnessWithCommitsInFlight()
-    var oneByOneHarness = bulkHarness
+    var allAtOnceHarness = try harnessWithCommitsInFlight()
+    var oneByOneHarness = allAtOnceHarness
     guard
       case .each(let action, let messagePattern) = try Command(
         parsing: "\(verb) each \(pattern)", in: Vocabulary())
@@ -28,26 +28,28 @@ import Testing
       Issue.record("\(pattern) was not read as a pattern")
       return
     }
-    let ids = bulkHarness.world.inFlight.filter {
+    let ids = allAtOnceHarness.world.inFlight.filter {
       messagePattern.matches($0.link) && $0.message.kind == .commit
     }
     .map(
       \.id
     ).sorted()
     #expect(ids.count > 1 && action.rawValue == verb)
-    var world = bulkHarness.world
+    var world = allAtOnceHarness.world
     _ = try world.perform(.each(action, messagePattern))
-    try bulkHarness.play("\(verb) each \(pattern)")
+    try allAtOnceHarness.play("\(verb) each \(pattern)")
     for id in ids { try oneByOneHarness.play("\(verb) #\(id)") }
     #expect(
-      bulkHarness.world.stateHash == oneByOneHarness.world.stateHash
+      allAtOnceHarness.world.stateHash == oneByOneHarness.world.stateHash
         && world.stateHash == oneByOneHarness.world.stateHash)
     #expect(
-      bulkHarness.world.step == oneByOneHarness.world.step - (verb == "deliver" ? 0 : ids.count - 1)
+      allAtOnceHarness.world.step == oneByOneHarness.world.step
+        - (verb == "deliver" ? 0 : ids.count - 1)
     )
   }
 
-  @Test func `delivering all matching messages does not deliver the new messages that they trigger`()
+  @Test
+  func `delivering all matching messages does not deliver the new messages that they trigger`()
     throws
   {
     var harness = try ScenarioHarness()

@@ -110,7 +110,9 @@ struct ScenarioHarness {
     #expect(harness.world.inFlight.allSatisfy { !$0.isHeld })
   }
 
-  @Test func `adding jitter to one link does not change the latency of messages on other links`() throws {
+  @Test func `adding jitter to one link does not change the latency of messages on other links`()
+    throws
+  {
     let lines = "request alice append x a\nrequest bob append x b\nrun 3s"
     let baselineRun = try ScenarioHarness("scheme=ideal seed=5", lines)
     let jitteredRun = try ScenarioHarness("scheme=ideal seed=5", "jitter R3>alice 40ms\n" + lines)
@@ -151,7 +153,8 @@ struct ScenarioHarness {
     #expect(harness.networkFaultCommands == [])
   }
 
-  @Test func `a view-change timeout set for one replica lasts until the network is healed`() throws {
+  @Test func `a view-change timeout set for one replica lasts until the network is healed`() throws
+  {
     var harness = try ScenarioHarness(
       "latency=60ms scheme=ideal T=2s",
       "timeout R2 300ms\ncut R0>*\nrequest alice append x a\nrun 60ms\nfire alice retry\nrun 400ms")
@@ -200,14 +203,14 @@ struct ScenarioHarness {
             && delayCommands[$0].pattern.filter.matches(message)
         }
         // A delay command without a message filter overrides earlier commands that have one.
-        let lastLinkDelayIndex = matchingIndices.last {
+        let lastUnfilteredIndex = matchingIndices.last {
           delayCommands[$0].pattern.filter == .everything
         }
         let overridingDelayIndex = matchingIndices.last {
-          delayCommands[$0].pattern.filter != .everything && $0 > lastLinkDelayIndex ?? -1
+          delayCommands[$0].pattern.filter != .everything && $0 > lastUnfilteredIndex ?? -1
         }
         let expectedDelay =
-          (overridingDelayIndex ?? lastLinkDelayIndex).map { delayCommands[$0].delay } ?? 0
+          (overridingDelayIndex ?? lastUnfilteredIndex).map { delayCommands[$0].delay } ?? 0
         #expect(
           arrivalTime.microseconds - traceEvent.time.microseconds == 1_000 * (1 + expectedDelay),
           "\(message.kind.rawValue) \(from)>\(to): \(delayCommands.map(\.text))")

@@ -11,10 +11,10 @@ import Testing
   /// Each message is represented by a `LinkPattern` with its sender, recipient, kind, view and
   /// sequence number.
   private func randomHistory(_ seed: UInt64) -> (history: History, sent: [[LinkPattern]]) {
-    var walk = RandomWalk(seed: seed)
-    walk.injectFaults(rounds: 60)
-    var history = History(walk.world.configuration)
-    for command in walk.trial.commands { _ = try? history.perform(command) }
+    var randomRun = RandomWalk(seed: seed)
+    randomRun.injectFaults(rounds: 60)
+    var history = History(randomRun.world.configuration)
+    for command in randomRun.trial.commands { _ = try? history.perform(command) }
     let messagesByStep = history.traceEvents(in: 1...history.end).map { events in
       events.compactMap { traceEvent -> LinkPattern? in
         guard case .send(_, let message, let from, let to, _) = traceEvent.kind else { return nil }
@@ -33,12 +33,12 @@ import Testing
   private func pattern(like message: LinkPattern, _ randomSource: inout RandomSource) -> LinkPattern
   {
     LinkPattern(
-      from: randomSource.chance(50) ? message.from : nil,
-      to: randomSource.chance(30) ? message.to : nil,
+      from: randomSource.chance(percent: 50) ? message.from : nil,
+      to: randomSource.chance(percent: 30) ? message.to : nil,
       only: MessageFilter(
-        randomSource.chance(80) ? message.filter.kind : nil,
-        views: randomSource.chance(30) ? message.filter.views : nil,
-        numbers: randomSource.chance(30) ? message.filter.sequences : nil))
+        randomSource.chance(percent: 80) ? message.filter.kind : nil,
+        views: randomSource.chance(percent: 30) ? message.filter.views : nil,
+        numbers: randomSource.chance(percent: 30) ? message.filter.sequences : nil))
   }
 
   private func isMessage(_ message: LinkPattern, matchedBy pattern: LinkPattern) -> Bool {
@@ -55,12 +55,12 @@ import Testing
   )
     throws
   {
-    for seed in Seeds.group(part, of: 4, seedCount: 24) {
+    for seed in Seeds.shard(part, of: 4, seedCount: 24) {
       var (history, messagesByStep) = randomHistory(seed)
       var randomSource = RandomSource(seed)
       for _ in 0..<20 {
         let pattern = pattern(
-          like: randomSource.element(of: messagesByStep.filter { !$0.isEmpty }.joined() + []),
+          like: randomSource.randomElement(of: messagesByStep.filter { !$0.isEmpty }.joined() + []),
           &randomSource)
         var cumulativeCounts = [0]
         for stepMessages in messagesByStep {
@@ -73,9 +73,9 @@ import Testing
         guard let total = cumulativeCounts.last, total > cumulativeCounts[startStep] else {
           continue
         }
-        let targetCount = randomSource.number(cumulativeCounts[startStep] + 1...total)
+        let targetCount = randomSource.integer(in: cumulativeCounts[startStep] + 1...total)
         let condition = Condition.sent(pattern, .atLeast, targetCount)
-        if randomSource.chance(50) {
+        if randomSource.chance(percent: 50) {
           _ = try history.perform(.runUntil(condition, within: nil))
         } else {
           try history.perform(.breakAt(condition))

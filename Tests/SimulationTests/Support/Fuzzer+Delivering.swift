@@ -14,13 +14,13 @@ extension Fuzzer {
     if let victim {
       recipient = .replica(victim)
       message = self.message()
-    } else if randomSource.chance(10) {
-      let client = randomSource.element(of: world.clients).id
+    } else if randomSource.chance(percent: 10) {
+      let client = randomSource.randomElement(of: world.clients).id
       recipient = .client(client)
-      message = randomSource.chance(80) ? .reply(reply(to: client)) : self.message()
+      message = randomSource.chance(percent: 80) ? .reply(reply(to: client)) : self.message()
     } else {
       recipient = .replica(
-        randomSource.element(of: world.cluster.replicas.filter { !world.isFaulty($0) }))
+        randomSource.randomElement(of: world.cluster.replicas.filter { !world.isFaulty($0) }))
       message = self.message()
     }
     return deliver(message, to: recipient, in: &world)
@@ -63,10 +63,10 @@ extension World {
     var processedCount = 0
     for _ in 0..<rounds {
       // Rebuild the fuzzer each round, so that it draws on the current state of the simulation.
-      var fuzzer = Fuzzer(self, as: randomSource.element(of: cluster.replicas), randomSource)
+      var fuzzer = Fuzzer(self, as: randomSource.randomElement(of: cluster.replicas), randomSource)
       for _ in 0..<messageCount where fuzzer.deliver(to: victim, in: &self) { processedCount += 1 }
       randomSource = fuzzer.randomSource
-      for name in [TimerName.viewChange, .resend] where randomSource.chance(10) {
+      for name in [TimerName.viewChange, .resend] where randomSource.chance(percent: 10) {
         _ = try perform(.fire(.replica(victim), name))
       }
       for _ in 0..<4 { _ = try? perform(.step) }

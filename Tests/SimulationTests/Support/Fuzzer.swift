@@ -41,45 +41,45 @@ struct Fuzzer {
     self.digests = digests
   }
 
-  private mutating func chance(percent: Int) -> Bool { randomSource.chance(percent) }
+  private mutating func chance(percent: Int) -> Bool { randomSource.chance(percent: percent) }
 
   private mutating func list<Value>(upTo maxCount: Int, _ make: (inout Self) -> Value) -> [Value] {
     var values: [Value] = []
-    for _ in 0..<randomSource.number(0...maxCount) { values.append(make(&self)) }
+    for _ in 0..<randomSource.integer(in: 0...maxCount) { values.append(make(&self)) }
     return values
   }
 
   // MARK: Fields
 
   private mutating func number(near base: Int) -> Int {
-    if chance(percent: 70) { return base &+ randomSource.number(-2...5) }
-    return randomSource.element(of: [
+    if chance(percent: 70) { return base &+ randomSource.integer(in: -2...5) }
+    return randomSource.randomElement(of: [
       .min, .min + 1, -1_000_000, -256, -10, -1, 0, 1, 255, 256, 65_536, 1_000_000_000,
       Int(UInt32.max), 1 << 62, .max - 1, .max,
     ])
   }
 
   private mutating func view() -> View {
-    let actualView = randomSource.element(of: Array(world.replicas)).view
-    return View(number(near: actualView.number))
+    let baseView = randomSource.randomElement(of: Array(world.replicas)).view
+    return View(number(near: baseView.number))
   }
 
   private mutating func sequence() -> SequenceNumber {
-    let replica = randomSource.element(of: Array(world.replicas))
-    let actualSequence =
+    let replica = randomSource.randomElement(of: Array(world.replicas))
+    let baseSequence =
       chance(percent: 50)
       ? replica.lastExecuted : chance(percent: 50) ? replica.lowWatermark : replica.highWatermark
-    return SequenceNumber(number(near: actualSequence.number))
+    return SequenceNumber(number(near: baseSequence.number))
   }
 
   private mutating func replica() -> ReplicaID {
     if chance(percent: 60) { return sender }
     return chance(percent: 70)
-      ? randomSource.element(of: world.cluster.replicas)
-      : ReplicaID(randomSource.element(of: [4, 13, 15, 16, 64, 255]))
+      ? randomSource.randomElement(of: world.cluster.replicas)
+      : ReplicaID(randomSource.randomElement(of: [4, 13, 15, 16, 64, 255]))
   }
 
-  private mutating func digest() -> Digest { randomSource.element(of: digests) }
+  private mutating func digest() -> Digest { randomSource.randomElement(of: digests) }
 
   /// Returns either an observed request or a forged one, which often has extreme values.
   private mutating func request() -> Request {
@@ -91,10 +91,10 @@ struct Fuzzer {
       }
     }
     if chance(percent: 50), !genuineRequests.isEmpty {
-      return randomSource.element(of: genuineRequests)
+      return randomSource.randomElement(of: genuineRequests)
     }
-    let client = ClientID(randomSource.element(of: [0, 1, 7, 63, 64, 255]))
-    let operation = randomSource.element(of: [
+    let client = ClientID(randomSource.randomElement(of: [0, 1, 7, 63, 64, 255]))
+    let operation = randomSource.randomElement(of: [
       Operation.add(key: "x", amount: .max), .add(key: "x", amount: .min),
       .append(key: "", value: String(repeating: "é", count: 300)), .get(key: "x"),
       .delete(key: "\u{0}"),
@@ -111,7 +111,7 @@ struct Fuzzer {
       if case .prepare(let vote) = $0 { vote } else { nil }
     }
     if chance(percent: 50), !genuinePrepares.isEmpty {
-      return randomSource.element(of: genuinePrepares)
+      return randomSource.randomElement(of: genuinePrepares)
     }
     return Prepare(
       view: view(), sequence: sequence(), digest: digest(), replica: replica(), by: signer)
@@ -119,10 +119,10 @@ struct Fuzzer {
 
   private mutating func prePrepare() -> PrePrepare {
     let genuinePrePrepares = observedMessages.compactMap {
-      if case .prePrepare(let payload, _) = $0 { payload } else { nil }
+      if case .prePrepare(let genuinePrePrepare, _) = $0 { genuinePrePrepare } else { nil }
     }
     if chance(percent: 50), !genuinePrePrepares.isEmpty {
-      return randomSource.element(of: genuinePrePrepares)
+      return randomSource.randomElement(of: genuinePrePrepares)
     }
     return PrePrepare(
       view: view(), sequence: sequence(), digest: digest(), replica: replica(), by: signer)
@@ -130,10 +130,10 @@ struct Fuzzer {
 
   private mutating func checkpoint() -> Checkpoint {
     let genuineCheckpoints = observedMessages.compactMap {
-      if case .checkpoint(let payload) = $0 { payload } else { nil }
+      if case .checkpoint(let genuineCheckpoint) = $0 { genuineCheckpoint } else { nil }
     }
     if chance(percent: 50), !genuineCheckpoints.isEmpty {
-      return randomSource.element(of: genuineCheckpoints)
+      return randomSource.randomElement(of: genuineCheckpoints)
     }
     let interval = world.settings.checkpointInterval
     let n = sequence().number
@@ -142,14 +142,14 @@ struct Fuzzer {
       replica: replica(), by: signer)
   }
 
-  private mutating func preparedProof() -> PreparedProof {
+  private mutating func preparedCertificate() -> PreparedProof {
     PreparedProof(prePrepare: prePrepare(), prepares: list(upTo: 4) { $0.prepare() })
   }
 
-  private mutating func stableProof() -> StableProof {
+  private mutating func checkpointCertificate() -> StableProof {
     switch randomSource.integerBelow(3) {
     case 0: .initial
-    case 1: randomSource.element(of: Array(world.replicas)).stableProof
+    case 1: randomSource.randomElement(of: Array(world.replicas)).stableProof
     default:
       StableProof(
         sequence: sequence(), digest: chance(percent: 80) ? digest() : nil,
@@ -159,13 +159,14 @@ struct Fuzzer {
 
   private mutating func viewChange() -> ViewChange {
     let genuineViewChanges = observedMessages.compactMap {
-      if case .viewChange(let payload) = $0 { payload } else { nil }
+      if case .viewChange(let genuineViewChange) = $0 { genuineViewChange } else { nil }
     }
     if chance(percent: 50), !genuineViewChanges.isEmpty {
-      return randomSource.element(of: genuineViewChanges)
+      return randomSource.randomElement(of: genuineViewChanges)
     }
     return ViewChange(
-      view: view(), stable: stableProof(), prepared: list(upTo: 4) { $0.preparedProof() },
+      view: view(), stable: checkpointCertificate(),
+      prepared: list(upTo: 4) { $0.preparedCertificate() },
       replica: replica(),
       by: signer)
   }
@@ -177,17 +178,20 @@ struct Fuzzer {
       commits: UInt16(truncatingIfNeeded: number(near: 0)))
   }
 
-  private mutating func fetchItem() -> FetchItem {
+  private mutating func itemToFetch() -> FetchItem {
     chance(percent: 50) ? .batch(sequence(), digest()) : .state(sequence(), digest())
   }
 
   private mutating func dataContent() -> DataMessage.Content {
     if chance(percent: 50) { return .batch(batch()) }
-    if chance(percent: 50) { return .state(randomSource.element(of: Array(world.replicas)).state) }
+    if chance(percent: 50) {
+      return .state(randomSource.randomElement(of: Array(world.replicas)).state)
+    }
     var snapshot = Snapshot()
     _ = snapshot.store.execute(.add(key: "x", amount: .max))
     snapshot.replies[ClientID(255)] =
-      randomSource.element(of: Array(world.replicas)).state.replies.entriesByClient.first?.entry
+      randomSource.randomElement(of: Array(world.replicas)).state.replies.entriesByClient.first?
+      .entry
     return .state(snapshot)
   }
 
@@ -202,12 +206,12 @@ struct Fuzzer {
     case 0: .prepare(batch(), sequence(), committed: sequence())
     case 1: .prepareOk(sequence())
     case 2: .startViewChange
-    case 3: .doViewChange(viewLog(), lastNormal: view())
-    case 4: .startView(viewLog())
+    case 3: .doViewChange(logSuffix(), lastNormal: view())
+    case 4: .startView(logSuffix())
     case 5: .getState(after: sequence())
-    case 6: .newState(viewLog())
+    case 6: .newState(logSuffix())
     case 7: .recovery(nonce: number(near: 1))
-    case 8: .recoveryResponse(nonce: number(near: 1), chance(percent: 50) ? viewLog() : nil)
+    case 8: .recoveryResponse(nonce: number(near: 1), chance(percent: 50) ? logSuffix() : nil)
     case 9: .ask(from: sequence())
     case 10: .promise(acceptedEntries())
     case 11: .accept(batch(), sequence(), committed: sequence())
@@ -219,7 +223,7 @@ struct Fuzzer {
     }
   }
 
-  private mutating func viewLog() -> ViewLog {
+  private mutating func logSuffix() -> ViewLog {
     ViewLog(after: sequence(), list(upTo: 4) { $0.batch() }, committed: sequence())
   }
 
@@ -233,9 +237,9 @@ struct Fuzzer {
 
   mutating func message() -> Message {
     if chance(percent: 10), !observedMessages.isEmpty {
-      return randomSource.element(of: observedMessages)
+      return randomSource.randomElement(of: observedMessages)
     }
-    return message(of: randomSource.element(of: Message.Kind.allCases))
+    return message(of: randomSource.randomElement(of: Message.Kind.allCases))
   }
 
   mutating func message(of kind: Message.Kind) -> Message {
@@ -262,12 +266,13 @@ struct Fuzzer {
           lastExecuted: sequence(),
           lacks: list(upTo: 5) { $0.missingMessages() }, periods: number(near: 1),
           replica: replica(), by: signer))
-    case .fetch: .fetch(Fetch(fetchItem(), replica: replica(), by: signer))
-    case .data: .data(DataMessage(fetchItem(), dataContent(), replica: replica(), by: signer))
+    case .fetch: .fetch(Fetch(itemToFetch(), replica: replica(), by: signer))
+    case .data: .data(DataMessage(itemToFetch(), dataContent(), replica: replica(), by: signer))
     case .epoch:
       .epoch(
         Epoch(
-          number(near: 1), proofs: list(upTo: 3) { $0.epochProof() }, sender: .replica(replica()),
+          number(near: 1), proofs: list(upTo: 3) { $0.reconfigurationCertificate() },
+          sender: .replica(replica()),
           by: signer
         ))
     default: .benign(vrOrPaxosMessage())
@@ -277,7 +282,7 @@ struct Fuzzer {
   /// Returns a random certificate for the first, second or third reconfiguration of a cluster.
   ///
   /// The new members have IDs from 0 to 15.
-  private mutating func epochProof() -> EpochProof {
+  private mutating func reconfigurationCertificate() -> EpochProof {
     let members = Array(
       Set(list(upTo: 6) { ReplicaID($0.randomSource.integerBelow(16)) } + [ReplicaID(0)])
     )

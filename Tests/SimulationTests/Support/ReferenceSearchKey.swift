@@ -62,8 +62,8 @@ struct ReferenceSearchKey: Hashable {
   private static func text(_ message: Message) -> String {
     switch message {
     case .viewChange(let message):
-      "\(message.replica) \(message.view) \(text(message.stable)) "
-        + "\(message.stable.checkpoints.count) \(message.prepared.map { text($0) })"
+      "\(message.replica) \(message.view) \(text(message.stableProof)) "
+        + "\(message.stableProof.checkpoints.count) \(message.prepared.map { text($0) })"
     case .newView(let message):
       "\(message.replica) \(message.view) "
         + "\(message.viewChanges.map { text(.viewChange($0)) }.sorted()) \(text(message.prePrepares))"

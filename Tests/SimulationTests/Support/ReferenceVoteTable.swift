@@ -43,7 +43,7 @@ struct ReferenceVoteTable {
   ///
   /// The result is false once the replica has restarted, because the table does not track what is
   /// saved to disk.
-  func isModelled(_ replica: ReplicaID) -> Bool { !recipients[replica.index].hasRestarted }
+  func knowsVotes(at replica: ReplicaID) -> Bool { !recipients[replica.index].hasRestarted }
 
   mutating func record(_ traceEvents: [TraceEvent]) {
     for traceEvent in traceEvents { record(traceEvent.kind, traceEvent.time) }
@@ -119,7 +119,7 @@ struct ReferenceVoteTable {
   }
 
   /// Describes how `voteStatus` disagrees with the trace, or returns nil if it is correct.
-  func problem(with voteStatus: VoteStatus, _ n: SequenceNumber, at replica: ReplicaID)
+  func discrepancy(with voteStatus: VoteStatus, _ n: SequenceNumber, at replica: ReplicaID)
     -> String?
   {
     let recipient = recipients[replica.index]

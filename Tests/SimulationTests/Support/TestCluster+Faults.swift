@@ -3,7 +3,7 @@ import Simulation
 
 extension TestCluster {
   /// Gives `replica` a Byzantine fault that affects `recipients`, or all recipients if nil.
-  mutating func misbehave(
+  mutating func makeByzantine(
     _ replica: ReplicaID, _ kind: FaultKind, _ parameter: FaultSpecification.Parameter? = nil,
     to recipients: [ReplicaID]? = nil
   ) throws {
@@ -60,7 +60,7 @@ extension TestCluster {
   }
 
   /// The times at which clients accepted results, in milliseconds.
-  var acceptTimes: [Int] {
+  var resultAcceptanceTimes: [Int] {
     traceEvents.compactMap {
       if case .observed(_, .accepted) = $0.kind { $0.time.microseconds / 1_000 } else { nil }
     }

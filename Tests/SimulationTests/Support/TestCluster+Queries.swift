@@ -76,7 +76,7 @@ extension TestCluster {
   /// A row such as `1:alice/1 v0 R1 R2` gives the sequence number, the request, the view of its
   /// certificate and the replicas that sent the certificate. A null request is written `2:null`.
   func reproposals(inView view: Int) -> [[String]] {
-    var distinctSets: [[String]] = []
+    var reproposalSets: [[String]] = []
     for traceEvent in traceEvents {
       guard case .observed(_, .view(View(view), true, let newViewDetails?)) = traceEvent.kind else {
         continue
@@ -89,9 +89,9 @@ extension TestCluster {
             + certificateSenders.map(\.description).joined(separator: " ")
         }
       }
-      if !distinctSets.contains(rows) { distinctSets.append(rows) }
+      if !reproposalSets.contains(rows) { reproposalSets.append(rows) }
     }
-    return distinctSets
+    return reproposalSets
   }
 
   /// Returns the replicas that entered `view`, in order.
@@ -171,7 +171,7 @@ extension TestCluster {
 
   /// Returns the prepared certificates (the set P) in a replica's first VIEW-CHANGE for `view`,
   /// such as `1:alice/1 v0`, or nil if it sent none.
-  func preparedProofs(of replica: ReplicaID, for view: Int) -> [String]? {
+  func preparedCertificates(of replica: ReplicaID, for view: Int) -> [String]? {
     for traceEvent in traceEvents {
       if case .send(_, .viewChange(let message), .replica(replica), _, _) = traceEvent.kind,
         message.view == View(view), message.replica == replica

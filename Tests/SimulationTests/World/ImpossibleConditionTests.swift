@@ -55,11 +55,11 @@ import Testing
 
   @Test func `a condition rejected as impossible never holds in a random run`() {
     var (rejectedCount, trueCount) = (0, 0)
-    for seed in Seeds.group(0, of: 1, seedCount: 60) {
-      var walk = RandomWalk(seed: seed, mixed: seed % 2 == 0)
-      walk.runToCompletion()
+    for seed in Seeds.shard(0, of: 1, seedCount: 60) {
+      var randomRun = RandomWalk(seed: seed, mixed: seed % 2 == 0)
+      randomRun.runToCompletion()
       let ruleConditions = Rule.allCases.flatMap { rule -> [Condition] in
-        walk.world.machines.map(Scope.replica).flatMap {
+        randomRun.world.machines.map(Scope.replica).flatMap {
           [.acceptedRule(rule, $0), .refused(rule, $0), .notYet(rule, $0), .nothingNew(rule, $0)]
         }
       }
@@ -67,11 +67,11 @@ import Testing
         Condition.sent(LinkPattern(from: nil, to: nil, only: MessageFilter($0)), .atLeast, 1)
       }
       for condition in ruleConditions + messageConditions {
-        let isRefused = (try? walk.world.validate(condition)) == nil
-        let conditionHolds = walk.world.holds(condition)
-        if isRefused && conditionHolds { fail("`\(condition.text)` is refused, but holds", seed) }
+        let isRejected = (try? randomRun.world.validate(condition)) == nil
+        let conditionHolds = randomRun.world.holds(condition)
+        if isRejected && conditionHolds { fail("`\(condition.text)` is refused, but holds", seed) }
         (rejectedCount, trueCount) = (
-          rejectedCount + (isRefused ? 1 : 0), trueCount + (conditionHolds ? 1 : 0)
+          rejectedCount + (isRejected ? 1 : 0), trueCount + (conditionHolds ? 1 : 0)
         )
       }
     }

@@ -82,7 +82,7 @@ import Testing
       let otherStep = randomSource.integerBelow(history.end) + 1
       #expect(history.traceEvents(of: otherStep) == traceEvents[otherStep])
       #expect(history.world(at: otherStep) == worlds[otherStep])
-      if randomSource.chance(50), history.back() {
+      if randomSource.chance(percent: 50), history.back() {
         #expect(history.world == worlds[targetStep - 1])
       }
     }

@@ -9,7 +9,7 @@ import Testing
   /// Returns a simulation under load with messages in flight.
   ///
   /// For even seeds the primary has crashed, which causes a view change.
-  private func busyWorld(_ seed: UInt64) throws -> World {
+  private func worldUnderLoad(_ seed: UInt64) throws -> World {
     let settings = Settings(checkpointInterval: 2, logSize: 4, assignAhead: 4)
     var world = World(
       Configuration(settings: settings, seed: seed, scheme: .ideal),
@@ -32,11 +32,11 @@ import Testing
     throws
   {
     var (transitionCount, revisitCount) = (0, 0)
-    for seed in Seeds.group(part, of: 2, seedCount: 12) {
+    for seed in Seeds.shard(part, of: 2, seedCount: 12) {
       // Keep two copies of each state to detect a stale cache. The first copy computes its key
       // after every delivery, which fills the cache. The second copy's key is always computed from
       // scratch.
-      let initialWorld = try busyWorld(seed)
+      let initialWorld = try worldUnderLoad(seed)
       var worlds = [(cached: initialWorld, uncached: initialWorld)]
       var hashesByFullState: [ReferenceSearchKey: SearchKey] = [:]
       var fullStatesByHash: [SearchKey: ReferenceSearchKey] = [:]
@@ -47,8 +47,8 @@ import Testing
           _ = try cachedWorld.perform(.deliver(.number(id)))
           _ = try uncachedWorld.perform(.deliver(.number(id)))
           let key = cachedWorld.searchKey()
-          var freshWorld = uncachedWorld
-          if freshWorld.searchKey() != key { fail("what was remembered no longer holds", seed) }
+          var uncachedCopy = uncachedWorld
+          if uncachedCopy.searchKey() != key { fail("what was remembered no longer holds", seed) }
           let fullState = ReferenceSearchKey(cachedWorld)
           transitionCount += 1
           if let previousFullState = fullStatesByHash[key], previousFullState != fullState {
@@ -78,7 +78,7 @@ import Testing
   }
 
   @Test func `different commands lead to states with different hashes`() throws {
-    let world = try busyWorld(3)
+    let world = try worldUnderLoad(3)
     let firstMessageID = try #require(world.inFlight.first?.id)
     let link = LinkPattern(from: .replica(r1), to: .replica(r2))
     let commands: [Command] = [

@@ -10,7 +10,7 @@ import Testing
   private static let runCount = 40
 
   @Test func `a ChunkedList and its copies behave like independent arrays`() {
-    for seed in Seeds.group(0, of: 1, seedCount: Self.runCount) {
+    for seed in Seeds.shard(0, of: 1, seedCount: Self.runCount) {
       var random = SplitMix64(seed)
       var pairs = [(list: ChunkedList<Int>(), reference: [Int]())]
       for iteration in 0..<4_000 {
@@ -35,7 +35,7 @@ import Testing
 
   @Test func `a DigestList ignores duplicates and keeps insertion order`() {
     let digests = (0..<3_000).map { Digest(of: [UInt8($0 & 255), UInt8($0 >> 8)]) }
-    for seed in Seeds.group(0, of: 1, seedCount: 4) {
+    for seed in Seeds.shard(0, of: 1, seedCount: 4) {
       var random = SplitMix64(seed)
       var (list, reference) = (DigestList(), [Digest]())
       // A copy taken during the run must not be affected by later insertions.
@@ -62,7 +62,7 @@ import Testing
     let signers = [0, 1].map {
       Signer(owner: $0 == 0 ? .client(alice) : .replica(r0), seed: 1, scheme: .ideal)
     }
-    for seed in Seeds.group(0, of: 1, seedCount: Self.runCount) {
+    for seed in Seeds.shard(0, of: 1, seedCount: Self.runCount) {
       var random = SplitMix64(seed)
       func randomInteger(below bound: Int) -> Int { Int.random(in: 0..<bound, using: &random) }
       var (log, reference) = (ClientRequestLog(), ReferenceRequestLog())
@@ -105,7 +105,7 @@ import Testing
         }
       }
       if Array(log.entries) != reference.entries
-        || log.hasInconsistentExecution != reference.hasUnexpectedExecution
+        || log.hasInconsistentExecution != reference.hasInconsistentExecution
       {
         fail("the entries differ", seed)
       }
@@ -124,7 +124,7 @@ import Testing
 /// A naive `ClientRequestLog`: one array, searched from its end.
 private struct ReferenceRequestLog {
   var entries: [ClientRequestLog.Entry] = []
-  var hasUnexpectedExecution = false
+  var hasInconsistentExecution = false
   var discardedUpTo = Timestamp(0)
 
   mutating func recordRequest(_ request: Request) {
@@ -140,7 +140,7 @@ private struct ReferenceRequestLog {
       entries[$0].sequence == sequence && entries[$0].indexInBatch == index
         && entries[$0].result == result
     }) {
-      entries[existingIndex].replicaMask |= replicaBit
+      entries[existingIndex].executedByMask |= replicaBit
       return existingIndex
     }
     guard request.timestamp > discardedUpTo else { return nil }
@@ -148,14 +148,14 @@ private struct ReferenceRequestLog {
     if entryIndex == nil {
       let wasRequested = matchingIndices.contains { entries[$0].wasSentByClient }
       entries.append(ClientRequestLog.Entry(request: request, wasSentByClient: wasRequested))
-      hasUnexpectedExecution = true
+      hasInconsistentExecution = true
       entryIndex = entries.count - 1
     }
     guard let entryIndex else { return nil }
     entries[entryIndex].sequence = sequence
     entries[entryIndex].indexInBatch = index
     entries[entryIndex].result = result
-    entries[entryIndex].replicaMask = replicaBit
+    entries[entryIndex].executedByMask = replicaBit
     return entryIndex
   }
 

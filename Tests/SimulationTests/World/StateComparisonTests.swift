@@ -41,13 +41,14 @@ import Testing
       }
   }
 
-  @Test func `a replica's hash depends on all its stored properties, with three known exceptions`() {
+  @Test func `a replica's hash depends on all its stored properties, with three known exceptions`()
+  {
     let fields: [Field<Replica>] = [
       Field("id", \.id), Field("settings", \.settings), Field("signer", \.signer),
       Field("reporting", \.reporting), Field("lastExecuted", \.lastExecuted),
       Field("state", \.state),
       Field("waitingRequests", \.waitingRequests), Field("stableProof", \.stableProof),
-      Field("deferredStableProof", \.deferredStableProof),
+      Field("proofAwaitingGarbageCollection", \.proofAwaitingGarbageCollection),
       Field("ownCheckpoints", \.ownCheckpoints), Field("bufferedMessages", \.bufferedMessages),
       Field("lastExecutionView", \.lastExecutionView), Field("transfer", \.transfer),
       Field("viewChangeTimer", \.viewChangeTimer), Field("epochProofs", \.epochProofs),
@@ -70,7 +71,7 @@ import Testing
       Field("consecutiveTimeouts", \.epochState.consecutiveTimeouts),
       Field("newMembersWithState", \.epochState.newMembersWithState),
       Field("votersAboveHighWatermark", \.epochState.votersAboveHighWatermark),
-      Field("deferredProofs", \.epochState.deferredProofs),
+      Field("pendingMembershipProofs", \.epochState.pendingMembershipProofs),
       Field("replicasAskedForProofs", \.epochState.replicasAskedForProofs),
       Field("macState", \.epochState.macState),
     ]
@@ -102,19 +103,20 @@ import Testing
       Field("batchSize", \.batchSize), Field("viewChangeTimeout", \.viewChangeTimeout),
       Field("clientTimeout", \.clientTimeout), Field("idleInterval", \.idleInterval),
       Field("spare", \.spare), Field("maxOutstanding", \.maxOutstanding),
-      Field("keepsOrder", \.keepsOrder), Field("clockBound", \.clockBound),
+      Field("executesInTimestampOrder", \.executesInTimestampOrder),
+      Field("maxClockDifference", \.maxClockDifference),
       Field("optimisations", \.optimisations), Field("keyRefresh", \.keyRefresh),
       Field("emulatedRelease", \.emulatedRelease),
     ]
-    var firstReleaseSettings = Settings()
-    firstReleaseSettings.emulatedRelease = .first
+    var legacySettings = Settings()
+    legacySettings.emulatedRelease = .first
     #expect(
       fields.ignoredFields(
-        in: [Self.statesByRun.map { $0[0].settings } + [firstReleaseSettings]], by: hash) == [])
+        in: [Self.statesByRun.map { $0[0].settings } + [legacySettings]], by: hash) == [])
     // `cluster`, `rulesOff` and `primaries` are tested separately below. Their setters update
     // derived properties, so they cannot be replaced in isolation.
     #expect(
-      fields.unlistedProperties(of: firstReleaseSettings) == [
+      fields.unlistedProperties(of: legacySettings) == [
         "cluster", "rulesOff", "primaries", "voteThresholds", "members",
       ])
     let settingsVariants = [

@@ -11,7 +11,7 @@ import Testing
     let clients: [Client]
     let disks: [StableStorage]
     /// For each replica, the clone that runs under the same ID, or nil if it has none.
-    let secondCopies: [Replica?]
+    let replicaClones: [Replica?]
     let inFlight: [Envelope]
     let timers: [PendingTimer]
     let now: Instant
@@ -26,7 +26,7 @@ import Testing
       replicas = Array(world.replicas)
       clients = Array(world.clients)
       disks = ids.map(world.disk)
-      secondCopies = ids.map(world.twin)
+      replicaClones = ids.map(world.twin)
       inFlight = world.inFlight
       timers = world.pendingTimers
       now = world.now
@@ -68,14 +68,15 @@ import Testing
     }
     performAndRecord(walk.trial.commands)
     performAndRecord([
-      .twin(randomSource.element(of: history.world.cluster.replicas), []), .run(.milliseconds(500)),
+      .twin(randomSource.randomElement(of: history.world.cluster.replicas), []),
+      .run(.milliseconds(500)),
     ])
     return (history, worlds)
   }
 
   @Test(arguments: 0..<4)
   func `revisiting a step gives an equal state and the same hash`(part: Int) throws {
-    for seed in Seeds.group(part, of: 4, seedCount: 12) {
+    for seed in Seeds.shard(part, of: 4, seedCount: 12) {
       var (history, worlds) = try randomHistory(seed, rounds: 40)
       guard worlds.count == history.end + 1 else {
         fail("\(worlds.count) worlds of \(history.end) steps", seed)
@@ -106,7 +107,7 @@ import Testing
     throws
   {
     var (stepCount, repeatedHashCount) = (0, 0)
-    for seed in Seeds.group(part, of: 4, seedCount: 24) {
+    for seed in Seeds.shard(part, of: 4, seedCount: 24) {
       let worlds = try randomHistory(seed, rounds: 90).worlds
       stepCount += worlds.count
       var firstStepByHash: [StateHash: Int] = [:]
@@ -151,7 +152,9 @@ import Testing
     #expect(healedWorld != initialWorld && healedWorld.step == initialWorld.step + 2)
   }
 
-  @Test func `the state and its hash are the same with Ed25519 signatures as with mock signatures`() throws {
+  @Test func `the state and its hash are the same with Ed25519 signatures as with mock signatures`()
+    throws
+  {
     var worlds = [Scheme.ed25519, .ideal].map { World(Configuration(seed: 7, scheme: $0)) }
     for command in script.prefix(9) {
       for index in worlds.indices { _ = try worlds[index].perform(command) }

@@ -32,10 +32,10 @@ import Testing
     rethrows
   {
     let alphabet = Self.printableScalars + Self.controlReplacements.keys.sorted()
-    for seed in Seeds.group(0, of: 1, seedCount: 300) {
+    for seed in Seeds.shard(0, of: 1, seedCount: 300) {
       var randomSource = RandomSource(seed)
       let scalars = (0..<randomSource.integerBelow(16)).map { _ in
-        randomSource.element(of: alphabet)
+        randomSource.randomElement(of: alphabet)
       }
       let text = scalars.map(String.init).joined()
       if try !property(text, scalars.map { Self.controlReplacements[$0] ?? String($0) }.joined()) {

@@ -59,7 +59,9 @@ import Testing
     }
   }
 
-  @Test func `the JSON parser rejects a document that contains more values than the caller allows`() throws {
+  @Test func `the JSON parser rejects a document that contains more values than the caller allows`()
+    throws
+  {
     let bytes = Array(#"[1,{"a":2}]"#.utf8)
     #expect(try JSON(parsing: bytes, valueLimit: 4) == JSON(parsing: bytes))
     #expect { try JSON(parsing: bytes, valueLimit: 3) } throws: {
@@ -78,15 +80,16 @@ import Testing
     let validJSON = Array(
       #"{"step":12,"a":[-1.50e+3,true,null,{"b":"\u00e9\ud83d\ude00\n你"}]}"#.utf8)
     var parsedCount = 0
-    for seed in Seeds.group(0, of: 1, seedCount: 1_000) {
+    for seed in Seeds.shard(0, of: 1, seedCount: 1_000) {
       var (randomSource, bytes) = (RandomSource(seed), validJSON)
       for _ in 0...randomSource.integerBelow(3) {
         let index = randomSource.integerBelow(bytes.count)
         let byte =
-          randomSource.chance(80)
-          ? randomSource.element(of: validJSON) : UInt8(randomSource.integerBelow(256))
+          randomSource.chance(percent: 80)
+          ? randomSource.randomElement(of: validJSON) : UInt8(randomSource.integerBelow(256))
         bytes.replaceSubrange(
-          index..<index + randomSource.integerBelow(2), with: randomSource.chance(70) ? [byte] : [])
+          index..<index + randomSource.integerBelow(2),
+          with: randomSource.chance(percent: 70) ? [byte] : [])
       }
       guard let value = try? JSON(parsing: bytes) else { continue }
       parsedCount += 1

@@ -17,7 +17,7 @@ import Testing
     for line in typedLines {
       switch try Scenario.Statement(parsing: line, in: Vocabulary(history.world.configuration)) {
       case .command(let command): try history.perform(command)
-      case .timeCommand(let command): try history.perform(command)
+      case .historyCommand(let command): try history.perform(command)
       default: Issue.record("\(line) cannot be typed")
       }
     }

@@ -71,7 +71,8 @@ import Testing
     }
   }
 
-  @Test func `a quiz in QTI format gives a point for the right choice and feedback on wrong ones`() throws
+  @Test func `a quiz in QTI format gives a point for the right choice and feedback on wrong ones`()
+    throws
   {
     for (file, item) in zip(sheet().files(.qti).dropFirst(2), Self.items) {
       let document = try XMLDocument(data: Data(file.text.utf8))
@@ -90,7 +91,7 @@ import Testing
       }
       #expect(
         try values("//modalFeedback[@identifier='general']")
-          == [item.solution.reasons.joined(separator: "; ")])
+          == [item.solution.explanationTexts.joined(separator: "; ")])
     }
   }
 

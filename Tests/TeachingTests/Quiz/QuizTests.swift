@@ -18,7 +18,7 @@ import Testing
   @Test(arguments: 0..<4)
   func `quiz answers match an independent computation in a thousand random states`(part: Int) {
     var countsByKind: [QuizKind: Int] = [:]
-    for seed in Seeds.group(part, of: 4, seedCount: 1_000) {
+    for seed in Seeds.shard(part, of: 4, seedCount: 1_000) {
       let world = Self.world(seed)
       var quiz = Quiz(seed: seed)
       for _ in 0..<6 {
@@ -67,11 +67,12 @@ import Testing
     }
   }
 
-  @Test func `the question "which message makes this replica execute?" has exactly one right answer`()
+  @Test
+  func `the question "which message makes this replica execute?" has exactly one right answer`()
     throws
   {
     var questionCount = 0
-    for seed in Seeds.group(0, of: 1, seedCount: 1_000) {
+    for seed in Seeds.shard(0, of: 1, seedCount: 1_000) {
       let world = Self.world(seed)
       var quiz = Quiz(seed: seed, kinds: [.executes])
       guard let item = quiz.next(about: world), let id = item.subject.replica else { continue }
@@ -90,9 +91,10 @@ import Testing
     #expect(questionCount > 10 || Seeds.fromEnvironment != nil, "\(questionCount)")
   }
 
-  @Test func `the quiz omits questions about the parts of PBFT that an enabled optimisation changes`() {
+  @Test
+  func `the quiz omits questions about the parts of PBFT that an enabled optimisation changes`() {
     var askedKinds: Set<QuizKind> = []
-    for seed in Seeds.group(0, of: 1, seedCount: 200) {
+    for seed in Seeds.shard(0, of: 1, seedCount: 200) {
       var walk = RandomWalk(seed: seed, mixed: true)
       let settings = walk.world.settings
       guard settings.hasOptimisations, settings.cluster.hasMinimumSize else { continue }
@@ -146,7 +148,7 @@ import Testing
     let index = try #require(prepareCountQuizItem.question.choices.firstIndex(of: "42"))
     #expect(
       prepareCountQuizItem.solution.feedback(on: .choice(index))
-        == Misconception.primaryPrepares.feedback)
+        == Misconception.primarySendsPrepare.feedback)
     // "NEW-VIEW comes from 2f + 1 replicas" is wrong, because only the new primary sends it.
     let newViewQuizItem = try item(.newView) { _ in true }
     #expect(newViewQuizItem.answer.hasSuffix("alone"))

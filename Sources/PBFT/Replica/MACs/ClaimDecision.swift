@@ -14,7 +14,7 @@ public struct ClaimDecision: Hashable, Sendable {
     /// The replicas that claim to hold this checkpoint; f + 1 are needed.
     public let holders: [ReplicaID]
     /// The replicas whose stable checkpoint is at or below this checkpoint; a quorum is needed.
-    public let replicasAtOrBelow: [ReplicaID]
+    public let replicasNotPastCheckpoint: [ReplicaID]
   }
 
   /// A batch that some replica lists as prepared, in the set *P* of its VIEW-CHANGE.
@@ -33,7 +33,7 @@ public struct ClaimDecision: Hashable, Sendable {
     /// The replicas that pre-prepared this batch in the claimed view or later.
     ///
     /// Choosing the candidate needs f + 1 of these replicas (condition A2 of TOCS 2002).
-    public let vouchingReplicas: [ReplicaID]
+    public let prePreparedReplicas: [ReplicaID]
   }
 
   /// The result for one sequence number.
@@ -98,7 +98,8 @@ public struct ClaimDecision: Hashable, Sendable {
         CheckpointCandidate(
           entry: entry,
           holders: allClaims.filter { $0.claims.checkpoints.contains(entry) }.map(\.replica),
-          replicasAtOrBelow: allClaims.filter { $0.claims.low <= entry.sequence }.map(\.replica))
+          replicasNotPastCheckpoint: allClaims.filter { $0.claims.low <= entry.sequence }.map(
+            \.replica))
       }
     chosenCheckpoint = checkpointCandidates.first(where: isEligible)
     guard let startSequence = chosenCheckpoint?.entry.sequence else { return }
@@ -114,7 +115,9 @@ public struct ClaimDecision: Hashable, Sendable {
       }
       .max()
       ?? startSequence
-    rows = (startSequence.number..<highestPrepared.number).map { row(at: SequenceNumber($0 + 1)) }
+    rows = (startSequence.number..<highestPrepared.number).map {
+      decision(at: SequenceNumber($0 + 1))
+    }
   }
 
   /// Returns whether the new view may start from this checkpoint.
@@ -123,14 +126,15 @@ public struct ClaimDecision: Hashable, Sendable {
   /// it.
   private func isEligible(_ candidate: CheckpointCandidate) -> Bool {
     rulesOff.contains(.checkpointChoice)
-      || (candidate.holders.count >= weakQuorum && candidate.replicasAtOrBelow.count >= quorum)
+      || (candidate.holders.count >= weakQuorum
+        && candidate.replicasNotPastCheckpoint.count >= quorum)
   }
 
   private func replicas(where predicate: (Claims) -> Bool) -> [ReplicaID] {
     claims.filter { predicate($0.claims) }.map(\.replica)
   }
 
-  private func row(at n: SequenceNumber) -> Row {
+  private func decision(at n: SequenceNumber) -> Row {
     let candidates: [Candidate] = Set(claims.flatMap(\.claims.prepared).filter { $0.sequence == n })
       .sorted { ($1.view, $0.digest) < ($0.view, $1.digest) }.map(candidate)
     // Find the replicas that prepared nothing at n (condition B of TOCS 2002). A replica whose low
@@ -157,7 +161,7 @@ public struct ClaimDecision: Hashable, Sendable {
         claims.low < n
           && claims.prepared.allSatisfy { $0.sequence != n || $0.view < entry.view || $0 == entry }
       },
-      vouchingReplicas: replicas { claims in
+      prePreparedReplicas: replicas { claims in
         claims.prePrepared.contains {
           $0.sequence == n && $0.digest == entry.digest && $0.view >= entry.view
         }
@@ -176,7 +180,7 @@ public struct ClaimDecision: Hashable, Sendable {
   ///
   /// Returns true if this check is disabled.
   private func hasEnoughPrePrepares(_ candidate: Candidate) -> Bool {
-    candidate.vouchingReplicas.count >= weakQuorum || rulesOff.contains(.vouchedPrepared)
+    candidate.prePreparedReplicas.count >= weakQuorum || rulesOff.contains(.vouchedPrepared)
   }
 
   /// The decisions that become the PRE-PREPAREs of the NEW-VIEW (its set *O*).
@@ -199,7 +203,7 @@ public struct ClaimDecision: Hashable, Sendable {
         Selection.Shortage(sequence: nil, actualCount: claims.count, requiredCount: quorum))
     }
     guard let startCheckpoint = chosenCheckpoint?.entry else {
-      return .waits(checkpointVoteShortage)
+      return .waits(checkpointHolderShortage)
     }
     if let undecidedRow = rows.first(where: { $0.outcome == .waits }) {
       return .waits(
@@ -233,11 +237,13 @@ public struct ClaimDecision: Hashable, Sendable {
   /// How many replicas hold the best-supported checkpoint, compared with the f + 1 needed.
   ///
   /// A checkpoint is considered only if a quorum still has the log entries above it.
-  private var checkpointVoteShortage: Selection.Shortage {
-    let maxHolderCount: Int? = checkpointCandidates.filter { $0.replicasAtOrBelow.count >= quorum }
-      .map(
-        \.holders.count
-      ).max()
+  private var checkpointHolderShortage: Selection.Shortage {
+    let maxHolderCount: Int? = checkpointCandidates.filter {
+      $0.replicasNotPastCheckpoint.count >= quorum
+    }
+    .map(
+      \.holders.count
+    ).max()
     return Selection.Shortage(
       sequence: nil, actualCount: maxHolderCount ?? 0, requiredCount: weakQuorum)
   }
@@ -252,7 +258,8 @@ public struct ClaimDecision: Hashable, Sendable {
       let hasEnoughHolders: Bool = candidate.holders.count >= weakQuorum
       let (voteCount, requiredCount): (Int, Int) =
         hasEnoughHolders && candidate != chosenCheckpoint
-        ? (candidate.replicasAtOrBelow.count, quorum) : (candidate.holders.count, weakQuorum)
+        ? (candidate.replicasNotPastCheckpoint.count, quorum)
+        : (candidate.holders.count, weakQuorum)
       results.append(result(.checkpointChoice, candidate.entry.sequence, voteCount, requiredCount))
       if candidate == chosenCheckpoint { break }
     }
@@ -268,7 +275,7 @@ public struct ClaimDecision: Hashable, Sendable {
       results.append(
         result(.noConflict, n, candidate.nonConflictingReplicas.count, quorum, in: view))
       results.append(
-        result(.vouchedPrepared, n, candidate.vouchingReplicas.count, weakQuorum, in: view))
+        result(.vouchedPrepared, n, candidate.prePreparedReplicas.count, weakQuorum, in: view))
       guard row.outcome == .chosen(candidate.entry) else { continue }
       if candidate.entry.digest == Batch.null.digest {
         results.append(.accepted(.preparedNullKept, Values(.n, n.number)))

@@ -32,13 +32,13 @@ struct KeyRefreshState: EmptyByDefault {
   ///
   /// The next refresh waits until `lastExecuted` changes, so that repeated refreshes cannot prevent
   /// progress. Nothing is recorded when emulating a release that did not wait.
-  var lastExecutedWhenStalled: SequenceNumber?
+  var lastExecutedAtKeyRefresh: SequenceNumber?
   /// The replicas to which this replica may resend its last STATUS (a request for missing
   /// messages).
   ///
   /// Each gets one retry, which is used if a MAC key shared with that replica turns out to be
   /// outdated.
-  var statusRetryRecipients: ReplicaSet = ReplicaSet()
+  var pendingStatusRecipients: ReplicaSet = ReplicaSet()
 }
 
 /// A PRE-PREPARE with a request whose MAC is invalid at this replica.

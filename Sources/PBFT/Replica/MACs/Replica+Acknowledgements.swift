@@ -17,7 +17,7 @@ extension Replica {
     // Do not acknowledge a VIEW-CHANGE for a distant view yet. This replica might discard that
     // message, and would then be unable to resend the acknowledgement to other backups.
     if newPrimary != id,
-      isUpcomingView(viewChange.view) || settings.usesLegacy(.forgettingAcknowledgements)
+      isUpcomingView(viewChange.view) || settings.emulates(.forgettingAcknowledgements)
     {
       acknowledge(viewChange, to: newPrimary, &effects)
     }
@@ -29,7 +29,7 @@ extension Replica {
   /// Returns false when emulating an older release that keeps no such messages.
   private func isUpcomingView(_ otherView: View) -> Bool {
     canEnter(otherView) && otherView <= view.next
-      && !settings.usesLegacy(.forgettingAcknowledgements)
+      && !settings.emulates(.forgettingAcknowledgements)
   }
 
   /// Keeps a copy of the sender's stored VIEW-CHANGE, which a newer one is about to replace.
@@ -135,7 +135,7 @@ extension Replica {
   private func needsAcknowledgements(for otherView: View) -> Bool {
     isUpcomingView(otherView)
       || (unconfirmedNewViews.contains { $0.view == otherView }
-        && !settings.usesLegacy(.forgettingAcknowledgements))
+        && !settings.emulates(.forgettingAcknowledgements))
   }
 
   /// The number of acknowledgements that a VIEW-CHANGE needs: normally *2f − 1*, or 0 if the
@@ -177,10 +177,10 @@ extension Replica {
   ///
   /// The result is empty if the user has disabled this check.
   public func unconfirmedViewChanges(in newView: NewView) -> [ViewChange] {
-    isOff(.ownWords) ? [] : newView.viewChanges.filter { !isConfirmed($0, in: newView) }
+    isOff(.ownWords) ? [] : newView.viewChanges.filter { !canAuthenticate($0, in: newView) }
   }
 
-  private func isConfirmed(_ viewChange: ViewChange, in newView: NewView) -> Bool {
+  private func canAuthenticate(_ viewChange: ViewChange, in newView: NewView) -> Bool {
     if viewChange.replica == newView.replica { return true }
     // A replica can verify its own VIEW-CHANGE, because it holds the keys of all the MACs.
     if viewChange.replica == id, viewChange.isFromClaimedSender { return true }
@@ -203,7 +203,8 @@ extension Replica {
   /// Buffers a NEW-VIEW if this replica cannot yet authenticate all the VIEW-CHANGEs in it.
   ///
   /// Returns nil if the NEW-VIEW was not buffered.
-  mutating func bufferUnlessConfirmed(_ newView: NewView, _ effects: inout [Effect]) -> RuleResult?
+  mutating func bufferUnlessAuthenticated(_ newView: NewView, _ effects: inout [Effect])
+    -> RuleResult?
   {
     let unconfirmedMessages: [ViewChange] = unconfirmedViewChanges(in: newView)
     let viewChangeCount: Int = newView.viewChanges.count

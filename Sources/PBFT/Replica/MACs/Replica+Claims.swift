@@ -49,10 +49,10 @@ extension Replica {
     // VIEW-CHANGE with MACs carries none.
     _ = preparedCertificates(&effects)
     let claims: Claims = claims
-    let reportedValues: Values = Values(.have, claims.prePrepared.count, .view, view.number)
+    let resultDetails: Values = Values(.have, claims.prePrepared.count, .view, view.number)
     if isOn(.prePreparedSet) {
       let verdict: Verdict = claims.prePrepared.isEmpty ? .notYet : .accepted
-      reportDetail(RuleResult(.prePreparedSet, verdict, reportedValues), &effects)
+      reportDetail(RuleResult(.prePreparedSet, verdict, resultDetails), &effects)
     }
     multicast(ViewChange(view: view, claims: claims, replica: id, by: signer), &effects)
     updateAcknowledgements(after: previousView, &effects)
@@ -63,7 +63,7 @@ extension Replica {
   ///
   /// Whether the entries are true cannot be checked here: ``ClaimDecision`` compares them with
   /// those of the other replicas.
-  func rejectionOfClaims(in viewChange: ViewChange) -> RuleResult? {
+  func rejectionIfClaimsMalformed(in viewChange: ViewChange) -> RuleResult? {
     let h: SequenceNumber = viewChange.lowWatermark
     func rejection(_ n: SequenceNumber) -> RuleResult {
       .refused(

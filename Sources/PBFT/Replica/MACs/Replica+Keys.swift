@@ -31,12 +31,12 @@ extension Replica {
     effects.append(.send(newKeyMessage, to: .replica(sender)))
     // The message is about to be rejected, so this replica will need it retransmitted.
     isBehind = true
-    if clearPendingStatus(to: sender) { resend(.status(statusMessage), to: sender, &effects) }
+    if consumeStatusRetry(to: sender) { resend(.status(statusMessage), to: sender, &effects) }
     // Different epochs mean that the sender or this replica has missed a reconfiguration. Resolve
     // that despite the outdated key, because no further STATUS may come. This is safe because the
     // proof of a reconfiguration is signed.
     if case .status(let status) = message, status.view.epoch != view.epoch {
-      _ = reconcileEpoch(status.view.epoch, of: message.author, &effects)
+      _ = sendEpochMessage(peerEpoch: status.view.epoch, to: message.author, &effects)
     }
     return .refused(
       .keyCurrent, Values(.replica, sender.index, .have, keyNumber, .need, signer.currentKeyNumber))
@@ -60,7 +60,7 @@ extension Replica {
     // If messages were missing at the last refresh, wait until another request executes (not in the
     // paper). Each refresh invalidates the messages in flight, so on slow links repeated refreshes
     // could prevent all progress.
-    guard keyRefreshState.value.lastExecutedWhenStalled != lastExecuted else { return }
+    guard keyRefreshState.value.lastExecutedAtKeyRefresh != lastExecuted else { return }
     let token: Int = nextTimerToken()
     keyRefreshState.value.timerToken = token
     effects.append(.setTimer(.keyRefresh, token: token, after: period))
@@ -74,7 +74,7 @@ extension Replica {
     // Ask again for missing messages, because answers that are still in flight use the old keys and
     // will be rejected.
     if isAwaitingRetransmission { effects.append(.broadcast(.status(statusMessage))) }
-    if !settings.usesLegacy(.recoveringOnlyByTimer) { fetchState(&effects) }
+    if !settings.emulates(.recoveringOnlyByTimer) { fetchState(&effects) }
   }
 
   /// Whether the replica has asked for missing messages with a STATUS and is still waiting for
@@ -89,8 +89,8 @@ extension Replica {
   /// Chooses new MAC keys for incoming messages, and announces them in a signed NEW-KEY.
   mutating func refreshKeys(_ effects: inout [Effect]) {
     keyRefreshState.value.timerToken = nil
-    if !settings.usesLegacy(.refreshingKeysWhileStalled) {
-      keyRefreshState.value.lastExecutedWhenStalled = isMissingMessages ? lastExecuted : nil
+    if !settings.emulates(.refreshingKeysWhileStalled) {
+      keyRefreshState.value.lastExecutedAtKeyRefresh = isMissingMessages ? lastExecuted : nil
     }
     signer.keyRefreshCount += 1
     effects.report(.accepted(.keyCurrent, Values(.need, signer.currentKeyNumber)))
@@ -99,13 +99,13 @@ extension Replica {
 
   mutating func receive(_ newKey: NewKey, _ effects: inout [Effect]) -> RuleResult {
     let sender: ReplicaID = newKey.replica
-    let reportedValues: Values = Values(
+    let resultDetails: Values = Values(
       .replica, sender.index, .have, newKey.counter % Authenticator.keyCount)
     var keyCountersByReplica: [Int] = keyRefreshState.value.newKeyCounters
     while keyCountersByReplica.count <= sender.index { keyCountersByReplica.append(0) }
     guard settings.usesMACs, sender != id, newKey.counter > keyCountersByReplica[sender.index]
     else {
-      return .nothingNew(.keyCurrent, reportedValues)
+      return .nothingNew(.keyCurrent, resultDetails)
     }
     keyCountersByReplica[sender.index] = newKey.counter
     keyRefreshState.value.newKeyCounters = keyCountersByReplica
@@ -113,26 +113,26 @@ extension Replica {
     // Messages in flight to `sender` use the old key and will be rejected, so resend those that it
     // still needs.
     if isMember, settings.members.contains(sender) { resendPendingMessages(to: sender, &effects) }
-    if clearPendingStatus(to: sender) || isAwaitingRetransmission {
+    if consumeStatusRetry(to: sender) || isAwaitingRetransmission {
       resend(.status(statusMessage), to: sender, &effects)
     }
-    if !settings.usesLegacy(.recoveringOnlyByTimer) { fetchState(onlyFrom: sender, &effects) }
-    return .accepted(.keyCurrent, reportedValues)
+    if !settings.emulates(.recoveringOnlyByTimer) { fetchState(onlyFrom: sender, &effects) }
+    return .accepted(.keyCurrent, resultDetails)
   }
 
   /// Allows the STATUS sent to `receivers` to be resent once to each of them, in case a MAC key
   /// turns out to be outdated.
-  mutating func recordPendingStatus(to receivers: [ReplicaID]) {
-    guard settings.usesMACs, !settings.usesLegacy(.recoveringOnlyByTimer) else { return }
-    for receiver in receivers { keyRefreshState.value.statusRetryRecipients.insert(receiver) }
+  mutating func allowStatusRetry(to receivers: [ReplicaID]) {
+    guard settings.usesMACs, !settings.emulates(.recoveringOnlyByTimer) else { return }
+    for receiver in receivers { keyRefreshState.value.pendingStatusRecipients.insert(receiver) }
   }
 
   /// Returns whether the last STATUS may be resent to `receiver`, and if so, uses up that one
   /// retry.
-  private mutating func clearPendingStatus(to receiver: ReplicaID) -> Bool {
-    guard keyRefreshState.value.statusRetryRecipients.contains(receiver) else { return false }
-    keyRefreshState.value.statusRetryRecipients = ReplicaSet(
-      keyRefreshState.value.statusRetryRecipients.replicas.filter { $0 != receiver })
+  private mutating func consumeStatusRetry(to receiver: ReplicaID) -> Bool {
+    guard keyRefreshState.value.pendingStatusRecipients.contains(receiver) else { return false }
+    keyRefreshState.value.pendingStatusRecipients = ReplicaSet(
+      keyRefreshState.value.pendingStatusRecipients.replicas.filter { $0 != receiver })
     return true
   }
 

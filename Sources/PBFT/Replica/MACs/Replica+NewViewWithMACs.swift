@@ -15,9 +15,9 @@ extension Replica {
   mutating func sendNewViewWithMACs(_ effects: inout [Effect]) {
     let usableViewChanges: [ViewChange] = acknowledgedViewChanges
     guard usableViewChanges.count >= voteThresholds.newView else {
-      let ruleDetails: Values = Values(
+      let traceDetails: Values = Values(
         .view, view.number, .have, usableViewChanges.count, .need, voteThresholds.newView)
-      reportDetail(.notYet(.viewChangeAck, ruleDetails), &effects)
+      reportDetail(.notYet(.viewChangeAck, traceDetails), &effects)
       return
     }
     let decision: ClaimDecision = newViewDecision(on: usableViewChanges)
@@ -64,7 +64,7 @@ extension Replica {
       if let result = checkPrePrepares(in: newView, against: selection) {
         return reject(newView, with: result, &effects)
       }
-      return bufferUnlessConfirmed(newView, &effects) ?? accept(newView, selection, &effects)
+      return bufferUnlessAuthenticated(newView, &effects) ?? accept(newView, selection, &effects)
     }
   }
 
@@ -72,7 +72,7 @@ extension Replica {
   ///
   /// With MACs, the embedded PRE-PREPAREs are covered by the NEW-VIEW's own MACs, and the embedded
   /// VIEW-CHANGEs are authenticated separately, with the help of VIEW-CHANGE-ACKs.
-  func isAuthenticInNewView(_ embeddedMessage: some Signed) -> Bool {
+  func isEmbeddedMessageAuthentic(_ embeddedMessage: some Signed) -> Bool {
     settings.usesMACs || embeddedMessage.isAuthentic(for: id)
   }
 
@@ -85,7 +85,7 @@ extension Replica {
     // Move on to the next view only if this is the NEW-VIEW that the replica was waiting for.
     // Otherwise the primary of a later view could make the replica skip views.
     if !isActive, invalidNewView.view == view, invalidNewView.replica == primary,
-      !settings.usesLegacy(.waitingAfterWrongNewView)
+      !settings.emulates(.waitingAfterWrongNewView)
     {
       startViewChange(to: view.next, &effects)
     }
@@ -111,7 +111,7 @@ extension Replica {
   /// Returns whether this replica, as the new primary, must re-propose `request` in its NEW-VIEW.
   ///
   /// Only batches that the replica already holds are searched.
-  func isAwaitedForNewView(_ request: Request) -> Bool {
+  func mustRepropose(_ request: Request) -> Bool {
     guard isPrimary,
       case .decided(let selection) = newViewDecision(on: acknowledgedViewChanges).choice
     else { return false }

@@ -20,7 +20,7 @@ extension Replica {
     // Add a log slot for n, because an uncommitted slot makes this replica ask the others for the
     // missing votes.
     log.addSlotIfMissing(n)
-    return .kept(.requestVouched, ruleResultValues(for: request, in: batch, at: n))
+    return .kept(.requestVouched, vouchingDetails(for: request, in: batch, at: n))
   }
 
   /// Returns whether some correct replica is known to have verified a request that this replica
@@ -41,7 +41,7 @@ extension Replica {
       return false
     }
     reportDetail(
-      .accepted(.requestVouched, ruleResultValues(for: request, in: batch, at: n)), &effects)
+      .accepted(.requestVouched, vouchingDetails(for: request, in: batch, at: n)), &effects)
     return true
   }
 
@@ -53,7 +53,7 @@ extension Replica {
     1 + (log[n]?.prepareVotes.count { $0.digest == batch.digest && $0.replica != primary } ?? 0)
   }
 
-  private func ruleResultValues(for request: Request, in batch: Batch, at n: SequenceNumber)
+  private func vouchingDetails(for request: Request, in batch: Batch, at n: SequenceNumber)
     -> Values
   {
     Values(

@@ -86,7 +86,7 @@ extension Replica {
   /// Makes the checkpoint at n stable if the replica has 2f + 1 matching CHECKPOINTs for n,
   /// including its own (§4.3).
   mutating func stabilise(_ n: SequenceNumber, _ effects: inout [Effect]) {
-    guard n > lowWatermark, n > deferredStableProof?.sequence ?? .zero else { return }
+    guard n > lowWatermark, n > proofAwaitingGarbageCollection?.sequence ?? .zero else { return }
     // The replica's own CHECKPOINT must be in the quorum (TOCS 2002, §4.4; the 1999 paper does not
     // require that).
     guard let ownCheckpoint = ownCheckpoints.first(where: { $0.sequence == n })?.message else {
@@ -134,7 +134,7 @@ extension Replica {
   mutating func moveWatermarks(_ proof: StableProof, _ effects: inout [Effect]) {
     guard proof.sequence > lowWatermark, proof.digest != nil else { return }
     guard isOn(.garbageCollection) else { return deferGarbageCollection(for: proof, &effects) }
-    deferredStableProof = nil
+    proofAwaitingGarbageCollection = nil
     stableProof = proof
     // Move the watermarks to h = n and H = h + L. Discard all messages up to n and all earlier
     // checkpoints.
@@ -144,7 +144,7 @@ extension Replica {
     ownCheckpoints.removeAll { $0.sequence < proof.sequence }
     if lastAssigned < proof.sequence { lastAssigned = proof.sequence }
     if reporting.contains(.writes) { effects.append(.write(.stable(proof))) }
-    effects.observe(.stable(proof, low: lowWatermark, high: highWatermark))
+    effects.appendObservation(.stable(proof, low: lowWatermark, high: highWatermark))
     if settings.hasOptimisations { trimOptimisationState() }
     if !state.memberships.isEmpty { completeReconfiguration(&effects) }
     if settings.usesMACs { handleNewWatermarksWithMACs(&effects) }

@@ -8,7 +8,7 @@ extension Replica {
 
   /// The clock reading that a primary puts into its proposal, or nil if the replicas are not set to
   /// agree on the time.
-  var clockToPropose: Int? { settings.clockBound == nil ? nil : clock }
+  var clockToPropose: Int? { settings.maxClockDifference == nil ? nil : clock }
 
   /// Returns a rejection if a proposal's clock reading is too far from this replica's clock,
   /// otherwise nil.
@@ -21,17 +21,19 @@ extension Replica {
     else {
       return nil
     }
-    if let result = rejectionOfClock(in: batch) { return result }
+    if let result = checkClockSkew(in: batch) { return result }
     reportDetail(.accepted(.clockNear, Values(.clock, proposedClock, .ownClock, clock)), &effects)
     return nil
   }
 
   /// Returns a rejection if the batch's clock reading is too far from this replica's clock,
   /// otherwise nil.
-  func rejectionOfClock(in batch: Batch) -> RuleResult? {
-    guard let bound = settings.clockBound, let proposedClock = batch.clock else { return nil }
+  func checkClockSkew(in batch: Batch) -> RuleResult? {
+    guard let maxClockSkew = settings.maxClockDifference, let proposedClock = batch.clock else {
+      return nil
+    }
     let (distance, didOverflow) = proposedClock.subtractingReportingOverflow(clock)
-    guard didOverflow || distance.magnitude > bound.microseconds / 1_000 else { return nil }
+    guard didOverflow || distance.magnitude > maxClockSkew.microseconds / 1_000 else { return nil }
     return .refused(.clockNear, Values(.clock, proposedClock, .ownClock, clock))
   }
 
@@ -51,7 +53,7 @@ extension Replica {
   func isClockAlreadyAccepted(of batch: Batch, at n: SequenceNumber) -> Bool {
     // No batch qualifies if the rule `clock-once` is disabled, or when emulating release 0.1 or 0.2
     // of this program.
-    guard !settings.usesLegacy(.recheckingCommittedClocks), isOn(.clockOnce), let slot = log[n]
+    guard !settings.emulates(.recheckingClockAfterCommit), isOn(.clockOnce), let slot = log[n]
     else {
       return false
     }
@@ -72,9 +74,9 @@ extension Replica {
   ///
   /// The batch may have committed, so even an old reading is accepted unless the rule `clock-once`
   /// is disabled.
-  func acceptsClockOfReproposal(at n: SequenceNumber, _ effects: inout [Effect]) -> Bool {
+  func acceptsReproposedTime(at n: SequenceNumber, _ effects: inout [Effect]) -> Bool {
     guard let batch = log[at: n].batch, batch.clock != nil else { return true }
-    let rejection: RuleResult? = rejectionOfClock(in: batch)
+    let rejection: RuleResult? = checkClockSkew(in: batch)
     if let rejection, isOff(.clockOnce) {
       effects.report(rejection)
       return false

@@ -15,7 +15,7 @@ extension Replica {
     }
     if isOff(.executeInOrder), executeOutOfOrder(&effects) { executedAny = true }
     guard executedAny else { return }
-    updateTimer(&effects)
+    updateViewChangeTimer(&effects)
     propose(&effects)
   }
 
@@ -58,7 +58,7 @@ extension Replica {
   /// A request that must wait for an earlier one from the same client is postponed. The null
   /// request is an empty batch.
   mutating func execute(_ batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]) {
-    if settings.clockBound != nil { advanceTime(by: batch) }
+    if settings.maxClockDifference != nil { advanceTime(by: batch) }
     for (index, request) in batch.requests.enumerated() {
       guard let outcome = applyRequest(request, at: n, &effects) else {
         postpone(request)

@@ -23,11 +23,14 @@ extension Replica {
     idleTimerToken = nil
     guard isActive, isPrimary, transfer == nil, isOn(.idleNull) else { return }
     let n = nextSequence
-    let values = Values(.n, n.number, .executed, lastExecuted.number, .high, highWatermark.number)
+    let reportedValues = Values(
+      .n, n.number, .executed, lastExecuted.number, .high, highWatermark.number)
     // Like any other proposal, the null request must wait until the primary may assign the next
     // sequence number (§4.2).
-    guard mayAssign(n), !isBatchMissing else { return effects.report(.notYet(.idleNull, values)) }
-    effects.report(.accepted(.idleNull, values))
+    guard mayAssign(n), !isBatchMissing else {
+      return effects.report(.notYet(.idleNull, reportedValues))
+    }
+    effects.report(.accepted(.idleNull, reportedValues))
     assign(n, to: .null, &effects)
   }
 }

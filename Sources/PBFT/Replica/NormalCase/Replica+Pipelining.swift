@@ -17,17 +17,17 @@ extension Replica {
   /// A timestamp may be at most `maxOutstanding` ahead of the client's last executed one, which
   /// bounds the size of the reply table. A client that skips timestamps blocks only its own
   /// requests.
-  func checkTimestampJump(_ request: Request, _ effects: inout [Effect]) -> RuleResult? {
+  func checkTimestampRange(_ request: Request, _ effects: inout [Effect]) -> RuleResult? {
     let lastTimestamp: Timestamp = state.replies.lastTimestamp(of: request.client) ?? Timestamp(0)
     assert(settings.maxOutstanding > 1)
-    let reportedValues = Values(
+    let resultDetails = Values(
       .timestamp, request.timestamp.number, .lastTimestamp, lastTimestamp.number, .need,
       settings.maxOutstanding)
     if hasTimestampBelowOne(request) { return .oldRequest(request.timestamp, last: lastTimestamp) }
     guard settings.isWithinClientWindow(request.timestamp, of: lastTimestamp) else {
-      return .refused(.clientWindow, reportedValues)
+      return .refused(.clientWindow, resultDetails)
     }
-    reportDetail(.accepted(.clientWindow, reportedValues), &effects)
+    reportDetail(.accepted(.clientWindow, resultDetails), &effects)
     return nil
   }
 
@@ -37,8 +37,8 @@ extension Replica {
   /// It is skipped in compatibility mode for releases that lacked it.
   @inline(__always)
   func hasTimestampBelowOne(_ request: Request) -> Bool {
-    settings.maxOutstanding > 1 && settings.keepsOrder && request.timestamp.number < 1
-      && !settings.usesLegacy(.waitingOnUnexecutableRequests)
+    settings.maxOutstanding > 1 && settings.executesInTimestampOrder && request.timestamp.number < 1
+      && !settings.emulates(.waitingOnUnexecutableRequests)
   }
 
   /// Returns whether a pipelined request may execute, given the last executed timestamp of its
@@ -46,18 +46,19 @@ extension Replica {
   func mayExecute(_ request: Request, _ effects: inout [Effect]) -> Bool {
     let lastTimestamp: Timestamp = state.replies.lastTimestamp(of: request.client) ?? Timestamp(0)
     assert(settings.maxOutstanding > 1)
-    guard settings.keepsOrder else {
+    guard settings.executesInTimestampOrder else {
       return settings.isWithinClientWindow(request.timestamp, of: lastTimestamp)
     }
     if isOff(.clientOrder) { return true }
-    let reportedValues = Values(
+    let resultDetails = Values(
       .client, Int(request.client.number), .timestamp, request.timestamp.number,
       .lastTimestamp, lastTimestamp.number)
-    let isNext = request.timestamp == lastTimestamp.next
+    let hasNextTimestamp = request.timestamp == lastTimestamp.next
     reportDetail(
-      isNext ? .accepted(.clientOrder, reportedValues) : .notYet(.clientOrder, reportedValues),
+      hasNextTimestamp
+        ? .accepted(.clientOrder, resultDetails) : .notYet(.clientOrder, resultDetails),
       &effects)
-    return isNext
+    return hasNextTimestamp
   }
 
   /// The oldest waiting request that is not blocked by a missing earlier request from its client.
@@ -89,7 +90,7 @@ extension Replica {
   /// number.
   func mayPropose(_ request: Request) -> Bool {
     assert(settings.maxOutstanding > 1)
-    guard settings.keepsOrder, isOn(.clientOrder) else {
+    guard settings.executesInTimestampOrder, isOn(.clientOrder) else {
       return settings.isExecutable(request, after: state.replies, among: waitingRequests)
     }
     let lastTimestamp = state.replies[request.client]?.timestamp ?? Timestamp(0)
@@ -106,7 +107,7 @@ extension Replica {
   /// false in compatibility mode for releases that lacked this check.
   func hasExecutedPipelinedBatch(_ n: SequenceNumber) -> Bool {
     settings.maxOutstanding > 1 && n <= lastExecuted
-      && !settings.usesLegacy(.waitingOnUnexecutableRequests)
+      && !settings.emulates(.waitingOnUnexecutableRequests)
   }
 
   /// Queues a request again, so that it gets a new sequence number.
@@ -128,7 +129,8 @@ extension Replica {
     let entry: ReplyTable.Entry =
       state.replies[request.client] ?? ReplyTable.Entry(timestamp: Timestamp(0), result: "")
     state.replies[request.client] = entry.adding(
-      request.timestamp, result, keeping: settings.maxOutstanding, inOrder: settings.keepsOrder)
+      request.timestamp, result, keeping: settings.maxOutstanding,
+      inOrder: settings.executesInTimestampOrder)
   }
 }
 
@@ -150,9 +152,11 @@ extension Settings {
   fileprivate func isExecutable(
     _ request: Request, after replies: ReplyTable, among waiting: [Replica.WaitingRequest]
   ) -> Bool {
-    if usesLegacy(.waitingOnUnexecutableRequests) { return true }
+    if emulates(.waitingOnUnexecutableRequests) { return true }
     var lastTimestamp: Timestamp = replies[request.client]?.timestamp ?? Timestamp(0)
-    guard keepsOrder else { return isWithinClientWindow(request.timestamp, of: lastTimestamp) }
+    guard executesInTimestampOrder else {
+      return isWithinClientWindow(request.timestamp, of: lastTimestamp)
+    }
     while lastTimestamp.next < request.timestamp, !rulesOff.contains(.clientOrder) {
       lastTimestamp = lastTimestamp.next
       guard

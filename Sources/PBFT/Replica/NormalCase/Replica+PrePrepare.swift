@@ -17,8 +17,8 @@ extension Replica {
     // The primary ignores its own PRE-PREPARE when another replica sends it back.
     if i == id, log[n]?.prePrepare == prePrepare { return .ownPrePrepare(n) }
     // Only the primary of v proposes.
-    guard satisfies(.fromPrimary, i == primaryOfEnteredView && i != id) else {
-      return .notFromPrimary(i, primary: primaryOfEnteredView, in: view)
+    guard satisfies(.fromPrimary, i == primaryOfLastEnteredView && i != id) else {
+      return .notFromPrimary(i, primary: primaryOfLastEnteredView, in: view)
     }
     // If the batch is available, check that d is its digest and that its requests are authentic.
     let batch: Batch? = attachedBatch ?? localBatch(with: d)
@@ -73,7 +73,7 @@ extension Replica {
     } else {
       fetchBatch(at: n, from: [prePrepare.replica], &effects)
     }
-    startTimerIfNeeded(&effects)
+    startViewChangeTimerIfNeeded(&effects)
     advancePhase(of: n, &effects)
   }
 }

@@ -6,7 +6,7 @@ extension Replica {
     // Check that the replica is in view v, and that h < n ≤ H.
     if let result = checkViewAndWatermarks(.prepare(prepare), v, n, i) { return result }
     // Only backups send PREPAREs. The primary's PRE-PREPARE is its vote.
-    guard satisfies(.notFromPrimary, i != primaryOfEnteredView) else {
+    guard satisfies(.notFromPrimary, i != primaryOfLastEnteredView) else {
       return .prepareFromPrimary(i, in: view)
     }
     return countVote(prepare.vote, in: .prepare, &effects)
@@ -21,7 +21,7 @@ extension Replica {
   }
 
   /// Logs a PREPARE or COMMIT, and acts if it completes a quorum (§4.2).
-  private mutating func countVote(_ vote: Vote, in round: Round, _ effects: inout [Effect])
+  private mutating func countVote(_ vote: Vote, in round: VotingPhase, _ effects: inout [Effect])
     -> RuleResult
   {
     let (n, d, i) = (vote.sequence, vote.digest, vote.replica)
@@ -33,10 +33,12 @@ extension Replica {
     }
     // A vote that arrives before its PRE-PREPARE is kept in the log, unless the rule
     // `vote-before-proposal` is disabled.
-    if isOff(.voteBeforeProposal), log[at: n].prePrepare.isNil { return .earlyVoteDropped(n) }
+    if isOff(.voteBeforeProposal), log[at: n].prePrepare.isNil {
+      return .droppedVoteBeforePrePrepare(n)
+    }
     log[at: n].add(vote, in: round, settings)
     guard let acceptedDigest = log[at: n].prePrepare?.digest else {
-      return .earlyVoteKept(n, have: log[at: n][round].count)
+      return .keptVoteBeforePrePrepare(n, have: log[at: n][round].count)
     }
     // The view and sequence number have already been checked, so only the digest is compared with
     // the PRE-PREPARE.
@@ -55,7 +57,7 @@ extension Replica {
   /// With the check for conflicting PRE-PREPAREs off (`onePrePrepare`), a sender may vote once per
   /// digest. With the check for duplicate votes off (`oneVote`), a sender may vote any number of
   /// times.
-  private mutating func checkSecondVote(_ vote: Vote, in round: Round) -> RuleResult? {
+  private mutating func checkSecondVote(_ vote: Vote, in round: VotingPhase) -> RuleResult? {
     let earlierVote: Vote? = log[at: vote.sequence][round].first {
       $0.replica == vote.replica && (isOn(.onePrePrepare) || $0.digest == vote.digest)
     }
@@ -70,7 +72,9 @@ extension Replica {
   /// Each phase is handled once. ``Slot/phase(in:)`` implements the paper's predicates.
   @inline(__always)
   mutating func advancePhase(of n: SequenceNumber, _ effects: inout [Effect]) {
-    if let phase = log[at: n].unhandledPhase(in: settings) { handlePhase(phase, of: n, &effects) }
+    if let phase = log[at: n].nextPhaseToHandle(in: settings) {
+      handlePhase(phase, of: n, &effects)
+    }
   }
 
   private mutating func handlePhase(_ phase: Phase, of n: SequenceNumber, _ effects: inout [Effect])
@@ -80,7 +84,7 @@ extension Replica {
     if phase == .prepared {
       // When prepared(m, v, n, i) becomes true, the replica multicasts a COMMIT (§4.2).
       sendCommit(for: n, &effects)
-      if settings.executesTentatively { reportBlockedTentativeExecution(below: n, &effects) }
+      if settings.executesTentatively { reportBlockedTentativeExecution(of: n, &effects) }
     }
     guard phase == .committed else { return advancePhase(of: n, &effects) }
     // When committed-local(m, v, n, i) becomes true, the replica executes m in sequence order

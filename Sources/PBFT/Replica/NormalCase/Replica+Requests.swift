@@ -16,7 +16,7 @@ extension Replica {
       return .replyResent(t, last: lastReply.timestamp)
     }
     if settings.executesTentatively, isFromClient { repeatTentativeReply(to: request, &effects) }
-    if settings.maxOutstanding > 1, let result = checkTimestampJump(request, &effects) {
+    if settings.maxOutstanding > 1, let result = checkTimestampRange(request, &effects) {
       return result
     }
     if isOn(.requestNewest),
@@ -28,7 +28,7 @@ extension Replica {
       if queuedRequest.timestamp == t, isFromClient, isActive, !isPrimary {
         return relay(queuedRequest, &effects)
       }
-      return .alreadyWaiting(t, queued: queuedRequest.timestamp)
+      return .requestAlreadyQueued(t, queued: queuedRequest.timestamp)
     }
     guard isActive else { return keepForNewView(request, &effects) }
     enqueue(request, evenIfExecuted: isOff(.requestFresh))
@@ -36,13 +36,14 @@ extension Replica {
     guard isPrimary else {
       // A backup relays the request to the primary only if it came directly from a client. The
       // backup also starts its timer if needed (§4.4).
-      let result: RuleResult = isFromClient ? relay(request, &effects) : .notRelayed(to: primary)
-      startTimerIfNeeded(&effects)
+      let result: RuleResult =
+        isFromClient ? relay(request, &effects) : .requestNotRelayed(to: primary)
+      startViewChangeTimerIfNeeded(&effects)
       return result
     }
     // The primary starts the three phases (§4.2).
     propose(&effects)
-    startTimerIfNeeded(&effects)
+    startViewChangeTimerIfNeeded(&effects)
     if viewChangeTimer.isNil { reportDetail(.primaryHasNoTimer(on: request), &effects) }
     return resultOfProposing(request)
   }
@@ -54,7 +55,7 @@ extension Replica {
     let v: View = view
     guard isOn(.requestDuringViewChange) else { return .requestDropped(changingTo: v) }
     enqueue(request, evenIfExecuted: isOff(.requestFresh))
-    if settings.usesMACs, isAwaitedForNewView(request) { sendNewView(&effects) }
+    if settings.usesMACs, mustRepropose(request) { sendNewView(&effects) }
     return .requestBuffered(changingTo: v)
   }
 
@@ -79,9 +80,9 @@ extension Replica {
   /// Passes a request on to the primary (§4.1).
   @discardableResult
   func relay(_ request: Request, _ effects: inout [Effect]) -> RuleResult {
-    guard isOn(.relayRequest) else { return .notRelayed(to: primary) }
+    guard isOn(.relayRequest) else { return .requestNotRelayed(to: primary) }
     effects.append(.send(.request(request), to: .replica(primary)))
-    return .relayed(to: primary)
+    return .requestRelayed(to: primary)
   }
 
   /// The primary assigns sequence numbers to the waiting requests, as far as flow control allows (§4.2).
@@ -136,7 +137,8 @@ extension Replica {
     lastAssigned = n
     idleTimerToken = nil
     reportDetail(
-      .assigned(n, low: lowWatermark, high: highWatermark, interval: settings.checkpointInterval),
+      .sequenceNumberAssigned(
+        n, low: lowWatermark, high: highWatermark, interval: settings.checkpointInterval),
       &effects)
     let prePrepare = PrePrepare(
       view: view, sequence: n, digest: batch.digest, replica: id, by: signer)

@@ -16,7 +16,7 @@ extension Replica {
       if v.epoch < view.epoch {
         return .epochMismatch(v, ownView: view, isRedundant: n <= lowWatermark)
       }
-      return isActive ? .viewMismatch(v, ownView: view) : .changingView(v, ownView: view)
+      return isActive ? .viewMismatch(v, ownView: view) : .viewChangeInProgress(v, ownView: view)
     }
     // The sequence number must lie between the watermarks: h < n ≤ H (§4.2).
     guard isWithinWatermarks(n) else {
@@ -32,13 +32,13 @@ extension Replica {
   /// During a view change this is still the old primary, because the votes in the log belong to the
   /// old view.
   @inline(__always)
-  var primaryOfEnteredView: ReplicaID { settings.primary(of: isActive ? view : enteredView) }
+  var primaryOfLastEnteredView: ReplicaID { settings.primary(of: isActive ? view : enteredView) }
 
   /// Buffers a message that arrived before its view's NEW-VIEW, up to a limit per sender (not in
   /// the paper).
   mutating func buffer(_ message: Message, for v: View, from i: ReplicaID) -> RuleResult {
     assert(canEnter(v))
-    guard isOn(.higherViewKept) else { return .laterViewDropped(v, ownView: view) }
+    guard isOn(.higherViewKept) else { return .laterViewMessageDropped(v, ownView: view) }
     let (bufferedCount, maxBufferedCount) = (
       bufferedMessages.count { $0.author == .replica(i) }, 4 * settings.logSize
     )
@@ -49,7 +49,7 @@ extension Replica {
       return .alreadyBuffered(from: i)
     }
     bufferedMessages.append(message)
-    return .laterViewBuffered(v, ownView: view)
+    return .laterViewMessageBuffered(v, ownView: view)
   }
 
   /// Processes the messages that were buffered for the view just entered.

@@ -9,7 +9,7 @@ struct OptimisationState: EmptyByDefault {
   ///
   /// It is set when a rollback or a restart discards a tentative execution. A client may already
   /// have accepted the tentative result, so a read must not return older state.
-  var readBarrierSequence: SequenceNumber = .zero
+  var minSequenceForReads: SequenceNumber = .zero
   var pendingReads: [ReadRequest] = []
   var forwardedDecisions: [Decided] = []
   /// The batches executed above the low watermark h, in order; kept only if they may be forwarded
@@ -99,7 +99,7 @@ extension Replica {
     if trimmedState.rolledBackExecution?.sequence ?? .zero <= lastExecuted {
       trimmedState.rolledBackExecution = nil
     }
-    if trimmedState.readBarrierSequence <= lastExecuted { trimmedState.readBarrierSequence = .zero }
+    if trimmedState.minSequenceForReads <= lastExecuted { trimmedState.minSequenceForReads = .zero }
     optimisations = trimmedState
   }
 
@@ -116,7 +116,7 @@ extension Replica {
     // The disk does not record tentative executions. If the next batch had prepared, it may have
     // executed tentatively, so reads must wait for it.
     if settings.executesTentatively, disk[lastExecuted.next]?.preparedProof != nil {
-      optimisations.readBarrierSequence = lastExecuted.next
+      optimisations.minSequenceForReads = lastExecuted.next
     }
     trimOptimisationState()
   }

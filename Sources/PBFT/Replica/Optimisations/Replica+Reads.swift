@@ -2,17 +2,17 @@
 extension Replica {
   mutating func receive(_ read: ReadRequest, _ effects: inout [Effect]) -> RuleResult {
     let request: Request = read.request
-    let ruleDetails: Values = Values(
+    let traceDetails: Values = Values(
       .client, Int(request.client.number), .timestamp, request.timestamp.number)
     // Check that the operation really is read-only, instead of trusting the client (§5.1).
     guard settings.hasFastReads, request.operation.isReadOnly || isOff(.onlyReads) else {
-      return .refused(.onlyReads, ruleDetails)
+      return .refused(.onlyReads, traceDetails)
     }
     if let pendingRequest = pendingReads.first(where: { $0.request.client == request.client })?
       .request,
       pendingRequest.timestamp > request.timestamp
     {
-      return .alreadyWaiting(request.timestamp, queued: pendingRequest.timestamp)
+      return .requestAlreadyQueued(request.timestamp, queued: pendingRequest.timestamp)
     }
     if let reason = reasonToDeferReads {
       optimisations.pendingReads.removeAll { $0.request.client == request.client }
@@ -47,7 +47,7 @@ extension Replica {
     guard isOn(.readAfterRollBack) else { return nil }
     // A client may have accepted a tentative result that this replica has since rolled back, so
     // wait until that sequence number is executed again.
-    let requiredSequence: SequenceNumber = optimisations.readBarrierSequence
+    let requiredSequence: SequenceNumber = optimisations.minSequenceForReads
     if requiredSequence > tentativeExecution?.sequence ?? lastExecuted {
       return .kept(
         .readAfterRollBack, Values(.n, requiredSequence.number, .executed, lastExecuted.number))
@@ -60,11 +60,11 @@ extension Replica {
     guard !reads.isEmpty, !isMember || reasonToDeferReads == nil else { return }
     optimisations.pendingReads.removeAll()
     guard isMember else { return }
-    let ruleDetails: Values = Values(.executed, lastExecuted.number)
+    let traceDetails: Values = Values(.executed, lastExecuted.number)
     for read in reads {
       processDeferred(.read(read), &effects) { replica, effects in
         replica.answer(read, &effects)
-        return .accepted(.readCommitted, ruleDetails)
+        return .accepted(.readCommitted, traceDetails)
       }
     }
   }
@@ -80,7 +80,7 @@ extension Replica {
       optimisations.tentativeState?.store = store
     }
     let lastApplied: SequenceNumber = tentativeExecution?.sequence ?? lastExecuted
-    effects.observe(.answeredRead(request, result: result, after: lastApplied))
+    effects.appendObservation(.answeredRead(request, result: result, after: lastApplied))
     reply(
       .read, to: request, result, mayDigest: !read.wantsFullReplies,
       version: lastWriteSequence(of: request.operation.key, after: lastApplied), &effects)

@@ -13,7 +13,7 @@ extension Replica {
       tentativeExecution == nil, let batch = log[at: n].batch, allowsTentativeExecution(batch)
     else { return }
     let committedState: Snapshot = state
-    if settings.clockBound != nil { advanceTime(by: batch) }
+    if settings.maxClockDifference != nil { advanceTime(by: batch) }
     var outcomes: [TentativeExecution.Outcome] = []
     for request in batch.requests {
       let outcome: Outcome? = applyRequest(request, at: n, &effects)
@@ -27,7 +27,7 @@ extension Replica {
     optimisations.tentativeState = state
     optimisations.rolledBackExecution = nil
     state = committedState
-    effects.observe(.executedTentatively(execution))
+    effects.appendObservation(.executedTentatively(execution))
     reportDetail(.accepted(.tentativePrepared, Values(.n, n.number)), &effects)
     for outcome in outcomes where !outcome.isSkipped {
       guard let result = outcome.result else { continue }
@@ -46,7 +46,7 @@ extension Replica {
 
   /// If an earlier batch has not executed yet, reports that the batch at `n` must wait for it
   /// (§5.1).
-  func reportBlockedTentativeExecution(below n: SequenceNumber, _ effects: inout [Effect]) {
+  func reportBlockedTentativeExecution(of n: SequenceNumber, _ effects: inout [Effect]) {
     guard n > lastExecuted.next else { return }
     let values: Values = Values(.n, n.number, .executed, lastExecuted.number)
     reportDetail(.notYet(.tentativePrepared, values), &effects)
@@ -97,9 +97,9 @@ extension Replica {
       return
     }
     optimisations.rolledBackExecution = tentativeExecution
-    optimisations.readBarrierSequence = max(
-      optimisations.readBarrierSequence, tentativeExecution.sequence)
-    effects.observe(.rolledBack(tentativeExecution))
+    optimisations.minSequenceForReads = max(
+      optimisations.minSequenceForReads, tentativeExecution.sequence)
+    effects.appendObservation(.rolledBack(tentativeExecution))
     let values: Values = Values(
       .n, tentativeExecution.sequence.number, .view, tentativeExecution.view.number)
     reportDetail(.accepted(.rollBack, values), &effects)

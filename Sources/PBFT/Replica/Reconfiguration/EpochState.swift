@@ -23,7 +23,7 @@ struct EpochState: Hashable, Sendable {
   ///
   /// If the replica is still behind when its resend timer fires, it uses them to jump to the new
   /// membership.
-  var deferredProofs: [EpochProof] = []
+  var pendingMembershipProofs: [EpochProof] = []
   /// The replicas that this replica has asked to prove a membership change.
   ///
   /// The set is cleared when the resend timer fires.

@@ -18,7 +18,7 @@ extension Replica {
   /// The next membership, if the replica has proof of a reconfiguration but has not finished the
   /// current epoch yet.
   package var provenNextMembers: Membership? {
-    epochState.deferredProofs.first { $0.members.epoch == view.epoch + 1 }?.members
+    epochState.pendingMembershipProofs.first { $0.members.epoch == view.epoch + 1 }?.members
   }
 
   /// Whether the replica holds a proof of each reconfiguration so far, and the service state with
@@ -33,7 +33,7 @@ extension Replica {
   /// The members that this replica knows may all have left the cluster, so it must be able to ask
   /// other replicas. It sends no request here if it regards both itself and the sender as members.
   mutating func requestProofsIfLaterEpoch(_ message: Message, _ effects: inout [Effect]) {
-    guard settings.isReconfigurable, !settings.usesLegacy(.noRecoveryAcrossEpochs),
+    guard settings.isReconfigurable, !settings.emulates(.noRecoveryAcrossEpochs),
       let messageEpoch = message.keyEpoch, messageEpoch > view.epoch, message.isAuthentic(for: id),
       case .replica(let sender) = message.author, sender != id,
       !isMember || !settings.members.contains(sender)
@@ -42,13 +42,13 @@ extension Replica {
     // trigger an unlimited number of requests for proofs.
     guard !epochState.replicasAskedForProofs.contains(sender) else { return }
     epochState.replicasAskedForProofs.insert(sender)
-    _ = reconcileEpoch(messageEpoch, of: message.author, &effects)
+    _ = sendEpochMessage(peerEpoch: messageEpoch, to: message.author, &effects)
   }
 
   /// Records that the replica has asked for missed messages, so that it asks again after a
   /// reconfiguration.
   mutating func recordCatchUpRequest() {
-    if settings.isReconfigurable, !settings.usesLegacy(.noRecoveryAcrossEpochs) {
+    if settings.isReconfigurable, !settings.emulates(.noRecoveryAcrossEpochs) {
       hasRequestedCatchUp = true
     }
   }
@@ -60,7 +60,7 @@ extension Replica {
   /// message only if this replica holds a proof of each reconfiguration so far.
   ///
   /// - Returns: The number of messages sent, 0 or 1.
-  mutating func reconcileEpoch(_ peerEpoch: Int, of peer: Principal, _ effects: inout [Effect])
+  mutating func sendEpochMessage(peerEpoch: Int, to peer: Principal, _ effects: inout [Effect])
     -> Int
   {
     guard peerEpoch > view.epoch || epochProofs.count == view.epoch else { return 0 }
@@ -71,15 +71,15 @@ extension Replica {
 
   mutating func receive(_ message: Epoch, _ effects: inout [Effect]) -> RuleResult {
     if message.number < view.epoch {
-      let sentCount = reconcileEpoch(message.number, of: message.sender, &effects)
+      let sentCount = sendEpochMessage(peerEpoch: message.number, to: message.sender, &effects)
       return .accepted(.statusHelps, Values(.have, sentCount))
     }
     let previousEpoch = view.epoch
     if let result = applyEpochProofs(message.proofs, &effects) { return result }
-    if message.number == view.epoch { recordNewMemberWithState(message.sender, &effects) }
-    let reportedValues = Values(.n, settings.members.since.number, .view, view.number)
+    if message.number == view.epoch { recordHandoverConfirmation(message.sender, &effects) }
+    let resultDetails = Values(.n, settings.members.since.number, .view, view.number)
     return view.epoch > previousEpoch
-      ? .accepted(.epochProof, reportedValues) : .nothingNew(.epochProof, reportedValues)
+      ? .accepted(.epochProof, resultDetails) : .nothingNew(.epochProof, resultDetails)
   }
 
   /// Applies, in order, the proofs of reconfigurations that the replica has missed.
@@ -89,8 +89,8 @@ extension Replica {
   mutating func applyEpochProofs(_ proofs: [EpochProof], _ effects: inout [Effect]) -> RuleResult? {
     for proof in proofs where proof.members.epoch == view.epoch + 1 {
       guard let result = applyEpochProof(proof, &effects) else { continue }
-      if result.verdict == .kept, !settings.usesLegacy(.noRecoveryAcrossEpochs) {
-        epochState.deferredProofs = proofs
+      if result.verdict == .kept, !settings.emulates(.noRecoveryAcrossEpochs) {
+        epochState.pendingMembershipProofs = proofs
       }
       return result
     }
@@ -105,19 +105,19 @@ extension Replica {
   {
     let earlierMemberships = membershipHistory.prefix(view.epoch)
     let signerCount = proof.signerCount(among: settings.members, after: earlierMemberships)
-    let reportedValues = Values(
+    let resultDetails = Values(
       .n, proof.members.since.number, .view, View(0, in: proof.members.epoch).number, .have,
       signerCount,
       .need, voteThresholds.stableCheckpoint)
     guard signerCount >= voteThresholds.stableCheckpoint else {
-      return .refused(.epochProof, reportedValues)
+      return .refused(.epochProof, resultDetails)
     }
     // A lagging member may still catch up by executing requests. It therefore postpones applying
     // the proof until its resend timer fires with no progress made.
     guard lastExecuted >= proof.members.since || !isMember || resendTimeoutsWithoutProgress > 0
     else {
       isBehind = true
-      return .kept(.epochProof, reportedValues)
+      return .kept(.epochProof, resultDetails)
     }
     let startingCheckpoint = proof.startingCheckpoint(after: earlierMemberships)
     storeEpochProof(proof, &effects)

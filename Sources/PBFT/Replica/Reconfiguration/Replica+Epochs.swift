@@ -7,21 +7,21 @@ extension Replica {
   /// remains a full member of the current epoch.
   mutating func completeReconfiguration(_ effects: inout [Effect]) {
     if let nextMembers = pendingMembers {
-      let skipsStableCheckpoint = isOff(.stableHandOver) || isOff(.changeAtCheckpoint)
-      let reportedValues = Values(.n, nextMembers.since.number, .executed, lastExecuted.number)
+      let skipsCheckpointWait = isOff(.stableHandOver) || isOff(.changeAtCheckpoint)
+      let resultDetails = Values(.n, nextMembers.since.number, .executed, lastExecuted.number)
       // The reconfiguration proof is built from the checkpoint's state, which the replica may still
       // be fetching.
       if nextMembers.since <= lastExecuted,
-        skipsStableCheckpoint
+        skipsCheckpointWait
           || (nextMembers.since <= lowWatermark && holdsState(at: nextMembers.since))
       {
-        effects.report(.accepted(.stableHandOver, reportedValues))
+        effects.report(.accepted(.stableHandOver, resultDetails))
         // Write the proof to disk before sending any message in the new epoch.
         buildEpochProof(nextMembers, &effects)
         beginEpoch(nextMembers, from: nil, &effects)
         announceEpoch(&effects)
       } else if lastExecuted >= nextMembers.since {
-        reportDetail(.notYet(.stableHandOver, reportedValues), &effects)
+        reportDetail(.notYet(.stableHandOver, resultDetails), &effects)
       } else {
         reportDetail(.notYet(.changeAtCheckpoint, Values(.n, nextMembers.since.number)), &effects)
       }
@@ -31,7 +31,7 @@ extension Replica {
     if epochProofs.count < view.epoch, buildEpochProof(settings.members, &effects) {
       announceEpoch(&effects)
     }
-    if isOff(.stayUntilTakenOver), newMembersWithState != nil { stopServingState() }
+    if isOff(.stayUntilTakenOver), newMembersWithState != nil { endStateHandover() }
   }
 
   /// Starts a new membership epoch at its view 0, even if this replica is not one of the new
@@ -44,7 +44,7 @@ extension Replica {
   ) {
     let answersStateRequests: Bool = isMember || !newMembersWithState.isNil
     let previousEpoch: EpochState = epochState
-    stopTimer(&effects)
+    stopViewChangeTimer(&effects)
     if settings.hasOptimisations { rollBack(&effects) }
     epochState = EpochState(nextMembers, low: lowWatermark, window: settings.logWindow)
     carryOverRequests(from: previousEpoch, endingAt: nextMembers.since, &effects)
@@ -53,7 +53,7 @@ extension Replica {
     if settings.hasOptimisations { trimOptimisationState() }
     effects.report(.accepted(.oldKeysErased, Values(.view, view.number)))
     effects.report(.accepted(.sameEpoch, Values(.view, view.number)))
-    effects.observe(.epoch(nextMembers))
+    effects.appendObservation(.epoch(nextMembers))
     guard isMember else {
       for entry in waitingRequests { relay(entry.request, &effects) }
       // A non-member never uses `lastAssigned`. It is set only so that the state hash matches the
@@ -66,7 +66,7 @@ extension Replica {
       if answersStateRequests { newMembersWithState = ReplicaSet() }
       return
     }
-    if settings.usesLegacy(.keepingSlotsAcrossEpochs) {
+    if settings.emulates(.keepingSlotsAcrossEpochs) {
       // For compatibility with release 0.2, this path adopts the checkpoint only after processing
       // the buffered messages. To make that safe, first drop the messages for the old epoch's
       // sequence numbers.
@@ -76,10 +76,10 @@ extension Replica {
     } else if let checkpoint {
       adoptStableCheckpoint(checkpoint, &effects)
     }
-    resumeRequests(&effects)
+    requeueUnexecutedRequests(&effects)
     receiveBufferedMessages(&effects)
     propose(&effects)
-    if settings.usesLegacy(.keepingSlotsAcrossEpochs), let checkpoint {
+    if settings.emulates(.keepingSlotsAcrossEpochs), let checkpoint {
       adoptStableCheckpoint(checkpoint, &effects)
     }
     // Ask again for the missing messages. The earlier request (a STATUS message) named the old
@@ -97,7 +97,7 @@ extension Replica {
     from previousEpoch: EpochState, endingAt lastSequence: SequenceNumber, _ effects: inout [Effect]
   ) {
     if isOff(.stableHandOver) || isOff(.changeAtCheckpoint)
-      || settings.usesLegacy(.keepingSlotsAcrossEpochs)
+      || settings.emulates(.keepingSlotsAcrossEpochs)
     {
       // Keep the old epoch's CHECKPOINTs and executed slots, because its last checkpoint may not be
       // stable yet.
@@ -164,7 +164,7 @@ extension Replica {
   /// If the primary stalls the reconfiguration, the timeout replaces the primary. The timer
   /// restarts after each execution.
   mutating func startReconfigurationTimer(_ effects: inout [Effect]) {
-    startTimer(
+    startViewChangeTimer(
       .change,
       .accepted(
         .pendingWaits, Values(.n, epochEnd.number, .duration, timeout.microseconds)), &effects)

@@ -3,7 +3,7 @@
 /// A removed replica answers state transfer requests until a quorum of the new members holds the
 /// state.
 extension Replica {
-  mutating func stopServingState() {
+  mutating func endStateHandover() {
     newMembersWithState = nil
     ownCheckpoints.removeAll()
   }
@@ -11,7 +11,7 @@ extension Replica {
   /// Records that a new member holds the service state; only a removed replica tracks this.
   ///
   /// Once a quorum of new members holds the state, the removed replica discards its checkpoints.
-  mutating func recordNewMemberWithState(_ sender: Principal, _ effects: inout [Effect]) {
+  mutating func recordHandoverConfirmation(_ sender: Principal, _ effects: inout [Effect]) {
     guard case .replica(let replica) = sender, var confirmedMembers = newMembersWithState else {
       return
     }
@@ -22,7 +22,7 @@ extension Replica {
       return reportDetail(.notYet(.stayUntilTakenOver, quorumProgress), &effects)
     }
     effects.report(.accepted(.stayUntilTakenOver, quorumProgress))
-    stopServingState()
+    endStateHandover()
   }
 
   /// Announces the reconfiguration again to each new member that has not confirmed that it holds
@@ -35,7 +35,7 @@ extension Replica {
       effects.append(.send(epochMessage, to: .replica(member)))
       // The member's confirmation may have been lost. A STATUS message prompts the member to repeat
       // it.
-      if !settings.usesLegacy(.noRecoveryAcrossEpochs) {
+      if !settings.emulates(.noRecoveryAcrossEpochs) {
         effects.append(.send(.status(statusMessage), to: .replica(member)))
       }
     }
@@ -45,8 +45,8 @@ extension Replica {
   ///
   /// The replica collects their confirmations afresh. Nothing happens if it has already discarded
   /// its checkpoints.
-  mutating func resumeServingState() {
-    if !settings.usesLegacy(.noRecoveryAcrossEpochs), newMembersWithState.isNil, view.epoch > 0,
+  mutating func resumeStateHandover() {
+    if !settings.emulates(.noRecoveryAcrossEpochs), newMembersWithState.isNil, view.epoch > 0,
       !ownCheckpoints.isEmpty
     {
       newMembersWithState = ReplicaSet()
@@ -63,7 +63,7 @@ extension Replica {
     case .request, .read:
       // If the membership has changed, the client's list of replicas is outdated. Send the client
       // proof of the current membership.
-      if view.epoch > 0 { _ = reconcileEpoch(0, of: message.author, &effects) }
+      if view.epoch > 0 { _ = sendEpochMessage(peerEpoch: 0, to: message.author, &effects) }
     default: break
     }
     return .refused(.sameEpoch, Values(.replica, id.index, .view, view.number))

@@ -111,7 +111,7 @@ extension Replica {
   private func rejection(
     of change: MembershipChange, by client: ClientID, at n: SequenceNumber, _ members: Membership
   ) -> (RuleResult, String)? {
-    let comparedEpochs = Values(.have, change.epoch, .need, members.epoch)
+    let requestedAndCurrentEpochs = Values(.have, change.epoch, .need, members.epoch)
     if !client.isAdministrator {
       return (
         .refused(.administratorAsks, Values(.client, Int(client.number))),
@@ -125,20 +125,22 @@ extension Replica {
     }
     if change.epoch != members.epoch {
       return (
-        .refused(.changeForEpoch, comparedEpochs),
+        .refused(.changeForEpoch, requestedAndCurrentEpochs),
         "it is made for epoch \(change.epoch), and this is epoch \(members.epoch)"
       )
     }
     for replica in change.joining {
       if members.contains(replica) {
-        return (.refused(.changeForEpoch, comparedEpochs), "\(replica) is a member already")
+        return (
+          .refused(.changeForEpoch, requestedAndCurrentEpochs), "\(replica) is a member already"
+        )
       }
       if replica.index >= settings.machineCount {
-        return (.refused(.changeForEpoch, comparedEpochs), "there is no \(replica)")
+        return (.refused(.changeForEpoch, requestedAndCurrentEpochs), "there is no \(replica)")
       }
     }
     if let nonMember = change.leaving.first(where: { !members.contains($0) }) {
-      return (.refused(.changeForEpoch, comparedEpochs), "\(nonMember) is no member")
+      return (.refused(.changeForEpoch, requestedAndCurrentEpochs), "\(nonMember) is no member")
     }
     let newMemberCount = members.cluster.replicaCount + change.joining.count - change.leaving.count
     guard newMemberCount >= (isOff(.leastMembers) ? 1 : 4) else {

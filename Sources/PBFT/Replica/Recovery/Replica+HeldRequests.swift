@@ -14,7 +14,7 @@ extension Replica {
   /// primary's clock reading. Always returns nil when emulating a release that did not reuse stored
   /// requests.
   func localBatch(with digest: Digest) -> Batch? {
-    guard !settings.usesLegacy(.refetchingStoredRequests) else { return nil }
+    guard !settings.emulates(.refetchingStoredRequests) else { return nil }
     if let loggedBatch = log.slots.lazy.flatMap(\.batches).first(where: { $0.digest == digest }) {
       return loggedBatch
     }

@@ -41,7 +41,7 @@ extension Replica {
   }
 
   private var holdsWrongState: Bool {
-    !settings.usesLegacy(.cancellingStateRepair)
+    !settings.emulates(.cancellingStateRepair)
       && ownCheckpoints.contains { $0.sequence == lowWatermark && $0.digest != stableProof.digest }
   }
 
@@ -55,7 +55,7 @@ extension Replica {
     var discardedEffects: [Effect] = []
     while let batch = disk[lastExecuted.next]?.executedBatch, lastExecuted.next > lastExecuted {
       lastExecuted = lastExecuted.next
-      if settings.clockBound != nil { advanceTime(by: batch) }
+      if settings.maxClockDifference != nil { advanceTime(by: batch) }
       for request in batch.requests {
         _ = applyRequest(request, at: lastExecuted, &discardedEffects)
       }
@@ -142,14 +142,14 @@ extension StableStorage {
   /// The check covers its view, its own votes and checkpoints, its prepared certificates and its
   /// executed batches.
   public func durabilityViolations(of replica: Replica) -> [RuleResult] {
-    var results: [RuleResult] = []
+    var violations: [RuleResult] = []
     if view < replica.view || (view == replica.view && isActive != replica.isActive) {
       let rule: Rule = replica.isActive ? .durableNewView : .durableView
-      results.append(.refused(rule, Values(.view, replica.view.number, .ownView, view.number)))
+      violations.append(.refused(rule, Values(.view, replica.view.number, .ownView, view.number)))
     }
-    for slot in replica.log.slots { results += durabilityViolations(in: slot, of: replica) }
+    for slot in replica.log.slots { violations += durabilityViolations(in: slot, of: replica) }
     for checkpoint in replica.ownCheckpoints where !checkpoints.contains(checkpoint) {
-      results.append(.refused(.durableCheckpoint, Values(.n, checkpoint.sequence.number)))
+      violations.append(.refused(.durableCheckpoint, Values(.n, checkpoint.sequence.number)))
     }
     var lastExecutedOnDisk = checkpoints.last?.sequence ?? .zero
     while self[lastExecutedOnDisk.next]?.executedBatch != nil,
@@ -158,16 +158,16 @@ extension StableStorage {
       lastExecutedOnDisk = lastExecutedOnDisk.next
     }
     if lastExecutedOnDisk < replica.lastExecuted {
-      results.append(
+      violations.append(
         .refused(
           .durableExecuted,
           Values(.n, lastExecutedOnDisk.number, .executed, replica.lastExecuted.number)))
     }
-    return results
+    return violations
   }
 
   private func durabilityViolations(in slot: Slot, of replica: Replica) -> [RuleResult] {
-    var results: [RuleResult] = []
+    var violations: [RuleResult] = []
     let entry = self[slot.sequence]
     let violationDetails = Values(.n, slot.sequence.number, .view, replica.view.number)
     if let prePrepare = slot.prePrepare,
@@ -175,18 +175,18 @@ extension StableStorage {
         || slot.prepares.contains(where: { $0.replica == replica.id }),
       entry?.acceptedPrePrepare != prePrepare
     {
-      results.append(.refused(.durablePrePrepared, violationDetails))
+      violations.append(.refused(.durablePrePrepared, violationDetails))
     }
     if let commit = slot.commits.first(where: { $0.replica == replica.id }),
       entry?.preparedProof?.view != commit.view || entry?.preparedProof?.digest != commit.digest
     {
-      results.append(.refused(.durablePrepared, violationDetails))
+      violations.append(.refused(.durablePrepared, violationDetails))
     } else if let proof = slot.certificate, entry?.preparedProof?.view ?? View(-1) < proof.view {
-      results.append(
+      violations.append(
         .refused(
           .durablePrepared, Values(.n, slot.sequence.number, .view, proof.view.number)))
     }
-    return results
+    return violations
   }
 }
 

@@ -73,19 +73,19 @@ extension Replica {
     }
     resendTimerToken = nil
     guard isOn(.resend) else { return }
-    let reportedValues = Values(
+    let resultDetails = Values(
       .executed, lastExecuted.number, .low, lowWatermark.number, .view, view.number)
     guard isMissingMessages else {
-      effects.report(.notYet(.resend, reportedValues))
+      effects.report(.notYet(.resend, resultDetails))
       // If the user fired the timer manually, send a STATUS anyway, because other replicas may be
       // further ahead.
-      if token == Self.forcedToken, !settings.usesLegacy(.noStatusOnForcedResend) {
+      if token == Self.forcedToken, !settings.emulates(.statusOnlyIfMessagesMissing) {
         recordCatchUpRequest()
         effects.append(.broadcast(.status(statusMessage)))
       }
       return
     }
-    effects.report(.accepted(.resend, reportedValues))
+    effects.report(.accepted(.resend, resultDetails))
     requestMissingMessages(&effects)
   }
 
@@ -95,9 +95,9 @@ extension Replica {
     isBehind = false
     resendTimeoutsWithoutProgress += 1
     recordCatchUpRequest()
-    if !epochState.deferredProofs.isEmpty {
+    if !epochState.pendingMembershipProofs.isEmpty {
       let previousEpoch: Int = view.epoch
-      _ = applyEpochProofs(epochState.deferredProofs, &effects)
+      _ = applyEpochProofs(epochState.pendingMembershipProofs, &effects)
       if view.epoch > previousEpoch { return }
     }
     // Keep resending the VIEW-CHANGE until a NEW-VIEW for this view or a higher one has been
@@ -110,7 +110,7 @@ extension Replica {
     // If a later checkpoint is available, fetch its state instead. The other replicas may have
     // discarded the state of the earlier one.
     if let (n, digest) = stateTransferCandidate, n > transfer?.sequence ?? .zero {
-      if !settings.usesLegacy(.fetchingStateFromOneReplica) { transfer?.attempt += 1 }
+      if !settings.emulates(.fetchingStateFromOneReplica) { transfer?.attempt += 1 }
       startStateTransfer(n, digest, &effects)
     } else if transfer != nil {
       transfer?.advanceSource(
@@ -132,11 +132,11 @@ extension Replica {
     _ peer: ReplicaID, isBidirectional: Bool, _ effects: inout [Effect]
   ) {
     guard isOn(.reconnect) else { return }
-    let reportedValues = Values(.replica, peer.index)
-    guard isBidirectional else { return effects.report(.notYet(.reconnect, reportedValues)) }
-    effects.report(.accepted(.reconnect, reportedValues))
+    let resultDetails = Values(.replica, peer.index)
+    guard isBidirectional else { return effects.report(.notYet(.reconnect, resultDetails)) }
+    effects.report(.accepted(.reconnect, resultDetails))
     recordCatchUpRequest()
-    recordPendingStatus(to: [peer])
+    allowStatusRetry(to: [peer])
     effects.append(.send(.status(statusMessage), to: .replica(peer)))
   }
 
@@ -144,7 +144,7 @@ extension Replica {
   ///
   /// Any f + 1 such senders include a correct replica, which shows that this replica is behind.
   mutating func recordVoteAboveHighWatermark(from sender: ReplicaID) {
-    if settings.usesLegacy(.ignoringVotesAboveWindow) { return }
+    if settings.emulates(.ignoringVotesAboveWindow) { return }
     epochState.votersAboveHighWatermark |= 1 << UInt16(sender.index)
     if epochState.votersAboveHighWatermark.nonzeroBitCount >= voteThresholds.stateTransfer {
       isBehind = true
@@ -170,12 +170,12 @@ extension Replica {
     let recipient = Principal.replica(status.replica)
     guard isOn(.statusHelps) else { return .kept(.statusHelps) }
     if status.view.epoch != view.epoch {
-      let sentCount = reconcileEpoch(status.view.epoch, of: recipient, &effects)
+      let sentCount = sendEpochMessage(peerEpoch: status.view.epoch, to: recipient, &effects)
       return .accepted(.statusHelps, Values(.replica, status.replica.index, .have, sentCount))
     }
     let initialEffectCount = effects.count
     if !settings.members.contains(status.replica), view.epoch > 0,
-      !settings.usesLegacy(.noRecoveryAcrossEpochs)
+      !settings.emulates(.noRecoveryAcrossEpochs)
     {
       // The sender does not belong to the reconfigured cluster, so it needs no votes. A removed
       // replica sends STATUS only to learn whether the new members have the service state.
@@ -234,14 +234,14 @@ extension Replica {
     to status: Status, missing missingMessages: [MissingMessages], _ effects: inout [Effect]
   ) {
     let recipient: ReplicaID = status.replica
-    let isRepeatedStatus = status.periodsWithoutProgress > 1
+    let isRepeatedStatus = status.timeoutsWithoutProgress > 1
     for slot in log.slots {
-      let reportedSlot = missingMessages.first { $0.sequence == slot.sequence }
-      guard reportedSlot != nil || slot.sequence > status.lastExecuted else { continue }
+      let missingForSlot = missingMessages.first { $0.sequence == slot.sequence }
+      guard missingForSlot != nil || slot.sequence > status.lastExecuted else { continue }
       // Normally the primary resends the PRE-PREPARE. If the recipient has had to ask more than
       // once, a backup that has executed the batch forwards the PRE-PREPARE too.
       if isPrimary || (isRepeatedStatus && slot.sequence <= lastExecuted),
-        reportedSlot?.hasPrePrepare != true,
+        missingForSlot?.hasPrePrepare != true,
         let prePrepare = slot.prePrepare, let batch = slot.batch
       {
         resend(.prePrepare(prePrepare, batch), to: recipient, &effects)
@@ -249,10 +249,11 @@ extension Replica {
       func shouldResendVote(_ voter: ReplicaID, _ receivedMask: UInt16?) -> Bool {
         (voter == id || isRepeatedStatus) && (receivedMask ?? 0) & (1 << UInt16(voter.index)) == 0
       }
-      for prepare in slot.prepares where shouldResendVote(prepare.replica, reportedSlot?.prepares) {
+      for prepare in slot.prepares where shouldResendVote(prepare.replica, missingForSlot?.prepares)
+      {
         resend(.prepare(prepare), to: recipient, &effects)
       }
-      for commit in slot.commits where shouldResendVote(commit.replica, reportedSlot?.commits) {
+      for commit in slot.commits where shouldResendVote(commit.replica, missingForSlot?.commits) {
         resend(.commit(commit), to: recipient, &effects)
       }
     }
@@ -292,7 +293,7 @@ extension Replica {
   /// The signs are that this replica is still waiting for messages, has executed nothing in this
   /// view, and has received no PREPARE from `backup`.
   private func mayLackNewView(_ backup: ReplicaID) -> Bool {
-    isMissingMessages && lastExecutionView < view && !settings.usesLegacy(.recoveringOnlyByTimer)
+    isMissingMessages && lastExecutionView < view && !settings.emulates(.recoveringOnlyByTimer)
       && !log.slots.contains { slot in slot.prepares.contains { $0.replica == backup } }
   }
 
@@ -305,11 +306,11 @@ extension Replica {
     }
     if settings.usesMACs {
       refreshKeys(&effects)
-      recordPendingStatus(to: settings.machines)
+      allowStatusRetry(to: settings.machines)
     }
     guard isMember else {
       resendTimerToken = nil
-      resumeServingState()
+      resumeStateHandover()
       // Ask the other replicas for news, because they may have added this replica to the cluster
       // while it was down.
       effects.append(.broadcast(.status(statusMessage)))
@@ -322,7 +323,7 @@ extension Replica {
     if !isActive, let ownViewChange = viewChangeToResend {
       effects.append(.broadcast(ownViewChange))
       if reasonNotToStartTimer == nil {
-        startTimer(
+        startViewChangeTimer(
           .newView,
           .accepted(.newViewTimer, Values(.view, view.number, .duration, timeout.microseconds)),
           &effects)
@@ -332,7 +333,7 @@ extension Replica {
     if transfer != nil { fetchState(&effects) }
     if settings.usesMACs { fetchStartingCheckpoint(&effects) }
     if isActive { fetchMissingBatches(&effects) }
-    startTimerIfNeeded(&effects)
+    startViewChangeTimerIfNeeded(&effects)
     propose(&effects)
   }
 }

@@ -26,7 +26,7 @@ extension Replica {
       // other ways to catch up can fail. A peer that fetched its own state has no batches to
       // forward, and a peer that uses MACs cannot prove that its checkpoint is stable.
       let requiredCount =
-        isAboveWindow(checkpoint.sequence) || settings.forwardsDecisions
+        exceedsHighWatermark(checkpoint.sequence) || settings.forwardsDecisions
         ? checkpointThresholds.stateTransfer : checkpointThresholds.stableCheckpoint
       if checkpointVoteCount(for: checkpoint.sequence, checkpoint.digest) >= requiredCount {
         highestCheckpoint = (checkpoint.sequence, checkpoint.digest)
@@ -37,7 +37,7 @@ extension Replica {
 
   /// Returns whether n is above the high watermark H and that limit is enforced.
   @inline(__always)
-  private func isAboveWindow(_ n: SequenceNumber) -> Bool {
+  private func exceedsHighWatermark(_ n: SequenceNumber) -> Bool {
     n > highWatermark && !settings.ignoresHighWatermark
   }
 
@@ -51,18 +51,19 @@ extension Replica {
   mutating func fetchStateIfBehind(
     _ checkpoint: Checkpoint, votes voteCount: Int, _ effects: inout [Effect]
   ) {
-    if isAboveWindow(checkpoint.sequence), voteCount < voteThresholds.stateTransfer {
-      let reportedValues = Values(
+    if exceedsHighWatermark(checkpoint.sequence), voteCount < voteThresholds.stateTransfer {
+      let resultDetails = Values(
         .have, voteCount, .need, voteThresholds.stateTransfer, .n, checkpoint.sequence.number,
         .high,
         highWatermark.number)
-      reportDetail(.notYet(.checkpointVouched, reportedValues), &effects)
+      reportDetail(.notYet(.checkpointVouched, resultDetails), &effects)
     }
     // With MACs, replacing session keys loses messages even in a healthy cluster. So a replica that
     // has been stuck for one resend timeout fetches a checkpoint even below its high watermark.
     // Waiting for a second timeout would trigger a view change.
     let isStalledWithMACs: Bool = settings.usesMACs && resendTimeoutsWithoutProgress > 0
-    guard let (n, digest) = stateTransferCandidate, isAboveWindow(n) || isStalledWithMACs else {
+    guard let (n, digest) = stateTransferCandidate, exceedsHighWatermark(n) || isStalledWithMACs
+    else {
       return
     }
     startStateTransfer(n, digest, &effects)
@@ -82,11 +83,11 @@ extension Replica {
     // Keep the attempt count of any transfer that this one replaces. A first attempt asks only one
     // replica, so resetting the count could mean asking the same faulty replica forever.
     let attempt: Int =
-      settings.usesLegacy(.fetchingStateFromOneReplica) ? 0 : transfer?.attempt ?? 0
+      settings.emulates(.fetchingStateFromOneReplica) ? 0 : transfer?.attempt ?? 0
     transfer = Transfer(sequence: n, digest: digest, sources: peersWithState, attempt: attempt)
     // Stop the request timer during the transfer (not in the paper). A timer for the NEW-VIEW keeps
     // running (§4.4).
-    if isActive { stopTimer(&effects) }
+    if isActive { stopViewChangeTimer(&effects) }
     effects.report(
       .accepted(
         .stateTransfer,
@@ -151,7 +152,7 @@ extension Replica {
 
   mutating func receive(_ fetch: Fetch, _ effects: inout [Effect]) -> RuleResult {
     let recipient = Principal.replica(fetch.replica)
-    let reportedValues = Values(.n, fetch.item.sequence.number, .replica, fetch.replica.index)
+    let resultDetails = Values(.n, fetch.item.sequence.number, .replica, fetch.replica.index)
     let content: DataMessage.Content?
     switch fetch.item {
     case .batch(let n, let digest):
@@ -166,12 +167,12 @@ extension Replica {
       if let ownCheckpoint = ownCheckpoints.first, ownCheckpoint.sequence >= fetch.item.sequence {
         resend(.checkpoint(ownCheckpoint.message), to: fetch.replica, &effects)
       }
-      return .refused(.dataHeld, reportedValues)
+      return .refused(.dataHeld, resultDetails)
     }
     let data: DataMessage = DataMessage(
       fetch.item, content, replica: id, by: signer.usingSingleMAC(for: fetch.replica))
     effects.append(.send(.data(data), to: recipient))
-    return .accepted(.dataHeld, reportedValues)
+    return .accepted(.dataHeld, resultDetails)
   }
 
   mutating func receive(_ data: DataMessage, _ effects: inout [Effect]) -> RuleResult {
@@ -199,7 +200,7 @@ extension Replica {
       // The primary's timestamp in the batch must be close to this replica's clock. That could not
       // be checked earlier, because the PRE-PREPARE arrived without its batch.
       if isOn(.clockNear), !isReproposed(log[at: n]), !isClockAlreadyAccepted(of: batch, at: n),
-        let result = rejectionOfClock(in: batch)
+        let result = checkClockSkew(in: batch)
       {
         return result
       }
@@ -246,10 +247,10 @@ extension Replica {
     }
     // During a view change, the replica does not vote on proposals from the previous view (§4.4).
     if isActive || isOff(.active) {
-      if primaryOfEnteredView != id { sendPrepare(for: n, &effects) }
+      if primaryOfLastEnteredView != id { sendPrepare(for: n, &effects) }
       advancePhase(of: n, &effects)
     }
-    startTimerIfNeeded(&effects)
+    startViewChangeTimerIfNeeded(&effects)
     propose(&effects)
     return .accepted(.dataDigest, Values(.n, n.number, .held, batch.digest.integerPrefix))
   }
@@ -266,7 +267,7 @@ extension Replica {
     if settings.hasOptimisations { trimOptimisationState() }
     // A state transfer counts as progress, so reset the timeout back-off.
     consecutiveTimeouts = 0
-    effects.observe(.transferred(n, digest))
+    effects.appendObservation(.transferred(n, digest))
     for entry in snapshot.replies.entriesByClient { dropAnsweredRequests(entry.client) }
     let checkpoint = Checkpoint(
       sequence: n, digest: digest, replica: id, in: members(at: n).epoch, by: checkpointSigner)
@@ -276,10 +277,10 @@ extension Replica {
     // members' final checkpoint is stable.
     if epochEnd <= lowWatermark { completeReconfiguration(&effects) }
     execute(&effects)
-    updateTimer(&effects)
+    updateViewChangeTimer(&effects)
     propose(&effects)
     // Ask peers to resend any messages that this replica rejected as above its old high watermark.
-    if isMember, !settings.usesLegacy(.recoveringOnlyByTimer) {
+    if isMember, !settings.emulates(.recoveringOnlyByTimer) {
       effects.append(.broadcast(.status(statusMessage)))
     }
   }
@@ -302,7 +303,7 @@ extension Replica {
   mutating func verifyState(
     at n: SequenceNumber, _ digest: Digest, from sources: [ReplicaID], _ effects: inout [Effect]
   ) {
-    guard settings.usesLegacy(.cancellingStateRepair) else {
+    guard settings.emulates(.cancellingStateRepair) else {
       return repairState(at: n, digest, from: sources, &effects)
     }
     // To emulate earlier releases, cancel the state transfer instead of repairing the state.

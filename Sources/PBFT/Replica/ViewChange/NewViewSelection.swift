@@ -63,8 +63,9 @@ public struct Selection: Hashable, Sendable {
     // min-s is the latest stable checkpoint in V, and max-s is the highest sequence number of any
     // prepared certificate in V (§4.4).
     var latestStableProof = StableProof.initial
-    for viewChange in viewChanges where viewChange.stable.sequence > latestStableProof.sequence {
-      latestStableProof = viewChange.stable
+    for viewChange in viewChanges where viewChange.stableProof.sequence > latestStableProof.sequence
+    {
+      latestStableProof = viewChange.stableProof
     }
     let minS = latestStableProof.sequence
     let maxS: SequenceNumber = viewChanges.flatMap(\.prepared).map(\.sequence).reduce(minS, max)

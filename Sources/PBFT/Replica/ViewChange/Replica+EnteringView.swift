@@ -2,7 +2,7 @@
 extension Replica {
   mutating func enter(_ newView: NewView, _ selection: Selection, _ effects: inout [Effect]) {
     let previousView: View = view
-    reset(entering: newView, &effects)
+    resetViewState(entering: newView, &effects)
     reportViewEntered(newView, selection, &effects)
     if settings.usesMACs {
       adoptNewViewCheckpoint(of: selection, after: previousView, &effects)
@@ -24,13 +24,13 @@ extension Replica {
     // Requests that were already executed go through the phases again, but `lastExecuted` and the
     // table of last replies prevent a second execution.
     advanceAllPhases(&effects)
-    resumeRequests(&effects)
+    requeueUnexecutedRequests(&effects)
     receiveBufferedMessages(&effects)
     propose(&effects)
   }
 
   /// Enters the view, and discards the old votes and VIEW-CHANGEs.
-  private mutating func reset(entering newView: NewView, _ effects: inout [Effect]) {
+  private mutating func resetViewState(entering newView: NewView, _ effects: inout [Effect]) {
     let v: View = newView.view
     assert(v.epoch == view.epoch && satisfies(.newViewCurrent, canEnter(v)))
     // If this NEW-VIEW completes the replica's own view change, the timeout's exponential back-off
@@ -75,7 +75,7 @@ extension Replica {
     log[at: n].accept(prePrepare, in: settings)
     if d == Batch.null.digest { log[at: n].add(.null) }
     if !log[at: n].hasBatch, let batch = localBatch(with: d) { log[at: n].add(batch) }
-    guard acceptsClockOfReproposal(at: n, &effects) else { return }
+    guard acceptsReproposedTime(at: n, &effects) else { return }
     // A non-null batch was already prepared in an earlier view, so a backup sends its PREPARE even
     // if it has yet to fetch the batch.
     if !isPrimary { sendPrepare(for: n, &effects) }
@@ -86,17 +86,17 @@ extension Replica {
   ///
   /// The primary marks a request as needing a sequence number, unless the NEW-VIEW re-proposed it.
   /// A backup relays the requests to the primary and starts its timer if needed.
-  mutating func resumeRequests(_ effects: inout [Effect]) {
+  mutating func requeueUnexecutedRequests(_ effects: inout [Effect]) {
     for request in log.slots.flatMap({ $0.batch?.requests ?? [] }) { enqueue(request) }
-    let orderedRequests: [Request] = log.slots.filter { !hasExecutedPipelinedBatch($0.sequence) }
+    let reproposedRequests: [Request] = log.slots.filter { !hasExecutedPipelinedBatch($0.sequence) }
       .flatMap {
         $0.batch?.requests ?? []
       }
     for index in waitingRequests.indices {
       waitingRequests[index].isAssigned =
-        isPrimary && orderedRequests.contains(waitingRequests[index].request)
+        isPrimary && reproposedRequests.contains(waitingRequests[index].request)
     }
     if !isPrimary { for entry in waitingRequests { relay(entry.request, &effects) } }
-    startTimerIfNeeded(&effects)
+    startViewChangeTimerIfNeeded(&effects)
   }
 }

@@ -37,13 +37,16 @@ extension Replica {
   mutating func receive(_ newView: NewView, _ effects: inout [Effect]) -> RuleResult {
     let (v, i) = (newView.view, newView.replica)
     // The primary ignores its own NEW-VIEW when another replica sends it back.
-    if i == id, newView == self.newView { return .oldNewView(v, ownView: view, isRedundant: true) }
+    if i == id, newView == self.newView {
+      return .staleNewView(v, ownView: view, isRedundant: true)
+    }
     // The NEW-VIEW must come from the primary of v.
     guard v > View(0), i != id, satisfies(.newViewFromPrimary, i == settings.primary(of: v)) else {
       return .notFromNewPrimary(i, of: v)
     }
     guard satisfies(.newViewCurrent, canEnter(v)) else {
-      return .oldNewView(v, ownView: view, isRedundant: v < enteredView || newView == self.newView)
+      return .staleNewView(
+        v, ownView: view, isRedundant: v < enteredView || newView == self.newView)
     }
     if settings.usesMACs { return receiveWithMACs(newView, &effects) }
     // Check that V has valid VIEW-CHANGEs for v from 2f + 1 different replicas.
@@ -56,7 +59,8 @@ extension Replica {
 
   func checkViewChanges(in newView: NewView) -> RuleResult? {
     let validViewChanges: [ViewChange] = newView.viewChanges.filter {
-      $0.view == newView.view && isAuthenticInNewView($0) && settings.members.contains($0.replica)
+      $0.view == newView.view && isEmbeddedMessageAuthentic($0)
+        && settings.members.contains($0.replica)
         && rejection(of: $0) == nil
     }
     let senderCount: Int = ReplicaSet(validViewChanges.map(\.replica)).count
@@ -75,7 +79,7 @@ extension Replica {
     newView.prePrepares.elementsEqual(selection.rows) { prePrepare, row in
       prePrepare.sequence == row.sequence && prePrepare.digest == row.digest
         && prePrepare.view == newView.view && prePrepare.replica == newView.replica
-        && isAuthenticInNewView(prePrepare)
+        && isEmbeddedMessageAuthentic(prePrepare)
     }
   }
 

@@ -5,7 +5,7 @@ extension Replica {
     assert(v >= view, "a view change never goes back")
     let previousView: View = view
     leaveView(for: v, &effects)
-    effects.observe(.view(v, active: false, nil))
+    effects.appendObservation(.view(v, active: false, nil))
     if settings.usesMACs {
       sendViewChangeWithClaims(after: previousView, &effects)
     } else {
@@ -18,7 +18,7 @@ extension Replica {
         ViewChange(view: v, stable: stableProof, prepared: preparedProofs, replica: id, by: signer),
         &effects)
     }
-    actOnViewChanges(&effects)
+    advanceViewChange(&effects)
   }
 
   /// Stops working in the current view and sets the view to v, without becoming active in v yet.
@@ -29,7 +29,7 @@ extension Replica {
     if satisfies(.active, isActive) { log.savePreparedCertificates(in: settings) }
     view = v
     isActive = false
-    stopTimer(&effects)
+    stopViewChangeTimer(&effects)
   }
 
   /// Returns the VIEW-CHANGE's set P: a certificate for each sequence number between the watermarks
@@ -56,13 +56,13 @@ extension Replica {
     let (v, i) = (viewChange.view, viewChange.replica)
     assert(v.epoch == view.epoch)
     guard satisfies(.viewChangeCurrent, canEnter(v)) else {
-      return .oldViewChange(v, ownView: view, isRedundant: v <= enteredView)
+      return .staleViewChange(v, ownView: view, isRedundant: v <= enteredView)
     }
     // Keep only one VIEW-CHANGE per sender: the one for the highest view.
     if isOn(.viewChangeOnce), let earlierViewChange = viewChanges.first(where: { $0.replica == i }),
       earlierViewChange.view >= v
     {
-      return .secondViewChange(
+      return .viewChangeAlreadyLogged(
         from: i, v, loggedView: earlierViewChange.view,
         isRedundant: earlierViewChange.view > v || earlierViewChange == viewChange)
     }
@@ -72,8 +72,8 @@ extension Replica {
     store(viewChange)
     let viewChangeCount: Int = viewChanges.count { $0.view == v }
     joinViewChangeIfNeeded(&effects)
-    actOnViewChanges(&effects)
-    startTimerIfNeeded(&effects)
+    advanceViewChange(&effects)
+    startViewChangeTimerIfNeeded(&effects)
     return .viewChangeCounted(v, have: viewChangeCount, need: voteThresholds.quorum)
   }
 
@@ -101,7 +101,7 @@ extension Replica {
 
   /// Once 2f + 1 VIEW-CHANGEs have arrived, starts the timer (§4.5.2) and, at the new primary,
   /// sends the NEW-VIEW (§4.4).
-  private mutating func actOnViewChanges(_ effects: inout [Effect]) {
+  private mutating func advanceViewChange(_ effects: inout [Effect]) {
     guard !isActive else { return }
     startNewViewTimerIfNeeded(&effects)
     sendNewView(&effects)

@@ -9,7 +9,7 @@ extension Replica {
   /// disabled.
   @inline(__always)
   public var timeout: Duration {
-    settings.viewChangeTimeout.doubled(isOff(.backOff) ? 0 : failedViewCount - 1)
+    settings.viewChangeTimeout.doubled(isOff(.backOff) ? 0 : backOffTimeoutCount - 1)
   }
 
   /// The number of consecutive view-change timeouts, which determines the back-off (§4.5.2).
@@ -17,15 +17,15 @@ extension Replica {
   /// Joining a view change that other replicas started counts as the first timeout. The count can
   /// differ when an earlier release is emulated.
   @inline(__always)
-  var failedViewCount: Int {
-    if settings.usesLegacy(.doublingTimeoutPerView) {
+  var backOffTimeoutCount: Int {
+    if settings.emulates(.doublingTimeoutPerView) {
       return view.number - lastExecutionView.number
     }
     return isActive ? consecutiveTimeouts : timeoutsDuringViewChange
   }
 
   private var timeoutsDuringViewChange: Int {
-    settings.usesLegacy(.noBackOffInJoinedViewChange)
+    settings.emulates(.noBackOffInJoinedViewChange)
       ? consecutiveTimeouts : max(consecutiveTimeouts, 1)
   }
 
@@ -40,30 +40,31 @@ extension Replica {
   /// If there is no such request, the timer may start for a pending reconfiguration instead.
   /// Nothing happens during a view change, if the timer is already running, or if
   /// ``reasonNotToStartTimer`` is not nil.
-  mutating func startTimerIfNeeded(_ effects: inout [Effect]) {
+  mutating func startViewChangeTimerIfNeeded(_ effects: inout [Effect]) {
     guard isActive, viewChangeTimer.isNil, reasonNotToStartTimer == nil else { return }
     guard
       let oldestRequest = isOff(.timerOnRequest) ? firstProposedRequest : oldestExecutableRequest
     else {
       return startReconfigurationTimer(&effects)
     }
-    startTimer(.request(oldestRequest), .timerStarted(on: oldestRequest, for: timeout), &effects)
+    startViewChangeTimer(
+      .request(oldestRequest), .timerStarted(on: oldestRequest, for: timeout), &effects)
   }
 
   /// Starts the timer that waits for the NEW-VIEW, normally once the replica has 2f + 1
   /// VIEW-CHANGEs for this view or higher ones (§4.5.2).
   mutating func startNewViewTimerIfNeeded(_ effects: inout [Effect]) {
     let viewChangeCount: Int = viewChanges.count { $0.view >= view }
-    let result: RuleResult = .newViewTimerStartCheck(
+    let result: RuleResult = .startingNewViewTimer(
       view, have: viewChangeCount, need: voteThresholds.quorum, for: timeout,
       isStarted: reasonNotToStartTimer == nil)
     guard reasonNotToStartTimer == nil else { return reportDetail(result, &effects) }
     if viewChangeTimer?.purpose != .newView {
-      startTimer(.newView, result, &effects)
+      startViewChangeTimer(.newView, result, &effects)
     }
   }
 
-  mutating func startTimer(
+  mutating func startViewChangeTimer(
     _ purpose: RunningTimer.Purpose, _ reason: RuleResult,
     _ effects: inout [Effect]
   ) {
@@ -73,7 +74,7 @@ extension Replica {
     effects.append(.setTimer(.viewChange, token: token, after: timeout))
   }
 
-  mutating func stopTimer(_ effects: inout [Effect]) {
+  mutating func stopViewChangeTimer(_ effects: inout [Effect]) {
     guard !viewChangeTimer.isNil else { return }
     viewChangeTimer = nil
     effects.append(.stopTimer(.viewChange))
@@ -81,15 +82,15 @@ extension Replica {
 
   /// Stops the view-change timer once its request has executed, and restarts it if other requests
   /// are waiting (§4.4).
-  mutating func updateTimer(_ effects: inout [Effect]) {
+  mutating func updateViewChangeTimer(_ effects: inout [Effect]) {
     guard isActive else { return }
     if case .request(let request) = viewChangeTimer?.purpose, isOn(.timerStops) {
       let isNoLongerWaiting = !waitingRequests.contains { $0.request == request }
-      reportDetail(.timerStopCheck(for: request, isDone: isNoLongerWaiting), &effects)
-      if isNoLongerWaiting { stopTimer(&effects) }
+      reportDetail(.stoppingRequestTimer(for: request, isDone: isNoLongerWaiting), &effects)
+      if isNoLongerWaiting { stopViewChangeTimer(&effects) }
     }
-    if case .change = viewChangeTimer?.purpose { stopTimer(&effects) }
-    startTimerIfNeeded(&effects)
+    if case .change = viewChangeTimer?.purpose { stopViewChangeTimer(&effects) }
+    startViewChangeTimerIfNeeded(&effects)
   }
 
   /// Starts a view change to v + 1 when the timer expires in view v (§4.4).
@@ -106,7 +107,7 @@ extension Replica {
     }
     effects.report(.timedOut(in: view))
     if isOn(.backOff) {
-      effects.report(.backOff(in: view.next, to: nextTimeout, isLonger: failedViewCount > 0))
+      effects.report(.backOff(in: view.next, to: nextTimeout, isLonger: backOffTimeoutCount > 0))
     }
     saveTimeoutCount()
     consecutiveTimeouts += 1

@@ -2,12 +2,12 @@
 extension Replica {
   /// Returns why ⟨VIEW-CHANGE, v, n, C, P, i⟩ is invalid, or nil.
   func rejection(of viewChange: ViewChange) -> RuleResult? {
-    if settings.usesMACs { return rejectionOfClaims(in: viewChange) }
+    if settings.usesMACs { return rejectionIfClaimsMalformed(in: viewChange) }
     guard case .proofs(let checkpointProof, let preparedProofs) = viewChange.evidence else {
       return .invalidCheckpointProof(.zero, have: 0, need: voteThresholds.stableCheckpoint)
     }
     let n: SequenceNumber = checkpointProof.sequence
-    guard n >= .zero else { return .negativeCheckpoint(n) }
+    guard n >= .zero else { return .negativeCheckpointSequence(n) }
     // C must have 2f + 1 valid CHECKPOINTs for n. The initial state needs no proof.
     if n > .zero, isOn(.stableProof) {
       let (validCount, requiredCount) = (

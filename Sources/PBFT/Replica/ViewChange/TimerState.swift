@@ -42,7 +42,7 @@ extension Replica {
   /// The timeout that the replica would use in the next view if its timer expired now (§4.5.2).
   public var nextTimeout: Duration {
     isOff(.backOff)
-      ? timeout : settings.viewChangeTimeout.doubled(failedViewCount)
+      ? timeout : settings.viewChangeTimeout.doubled(backOffTimeoutCount)
   }
 
   /// The reason not to start the view-change timer, or nil if it may start.

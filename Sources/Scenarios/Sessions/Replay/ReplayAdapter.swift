@@ -12,24 +12,24 @@ struct ReplayAdapter: Sendable {
   private(set) var skippedCommands: [ReplayReport.SkippedCommand] = []
   /// For each branch ID, the ranges of steps that exist in the replay but not in the saved run, in
   /// ascending order.
-  private var extraSteps: [Int: [Range<Int>]] = [:]
+  private var extraStepsByBranchID: [Int: [Range<Int>]] = [:]
   /// The branch and step just before the current command was replayed.
-  private var positionBeforeLine: Moment = Moment(branch: 0, step: 0)
+  private var positionBeforeCommand: Moment = Moment(branch: 0, step: 0)
   /// The total number of steps in all branches just before the current command was replayed.
-  private var stepCountBeforeLine: Int = 0
+  private var stepCountBeforeCommand: Int = 0
 
   func stepMap(of branch: Int, in history: History) -> StepMap {
-    if extraSteps.isEmpty { return StepMap(extraSteps: []) }
+    if extraStepsByBranchID.isEmpty { return StepMap(extraSteps: []) }
     return StepMap(
       extraSteps: history.path(of: branch).flatMap { segment in
-        extraSteps[history.branches[segment.branch].id, default: []].filter {
+        extraStepsByBranchID[history.branches[segment.branch].id, default: []].filter {
           $0.lowerBound <= segment.lastStep
         }
       })
   }
 
   mutating func start(_ command: Command, in history: inout History) -> ResumableOperation {
-    recordPositionBeforeLine(in: history)
+    savePositionBeforeCommand(in: history)
     guard case .run = command, history.endTimeIfNoEvents(command) == nil else {
       return ResumableOperation(again: command)
     }
@@ -40,7 +40,7 @@ struct ReplayAdapter: Sendable {
   }
 
   mutating func start(_ command: TimeCommand, in history: History) -> ResumableOperation {
-    recordPositionBeforeLine(in: history)
+    savePositionBeforeCommand(in: history)
     guard case .goTo(let savedStep?, let branchName) = command, savedStep <= history.stepCount
     else {
       return ResumableOperation(command)
@@ -50,9 +50,9 @@ struct ReplayAdapter: Sendable {
       .goTo(step: stepMap(of: branch, in: history)[savedStep], branch: branchName))
   }
 
-  private mutating func recordPositionBeforeLine(in history: History) {
-    positionBeforeLine = Moment(branch: history.branch, step: history.step)
-    stepCountBeforeLine = history.stepCount
+  private mutating func savePositionBeforeCommand(in history: History) {
+    positionBeforeCommand = Moment(branch: history.branch, step: history.step)
+    stepCountBeforeCommand = history.stepCount
   }
 
   /// Finishes replaying a command, which is expected to add one step, and records any extra steps.
@@ -60,14 +60,14 @@ struct ReplayAdapter: Sendable {
   /// Throws if the command added no step at all.
   mutating func finish(_ line: Session.Line, in history: inout History) throws(CommandError) {
     guard case .command = line.entry else { return }
-    let addedStepCount: Int = history.stepCount - stepCountBeforeLine
+    let addedStepCount: Int = history.stepCount - stepCountBeforeCommand
     if addedStepCount == 0 {
-      history.go(to: positionBeforeLine.branch, step: positionBeforeLine.step)
+      history.go(to: positionBeforeCommand.branch, step: positionBeforeCommand.step)
       throw CommandError("it no longer starts a separate branch")
     }
     if addedStepCount > 1 {
-      extraSteps[history.branches[history.branch].id, default: []].append(
-        (positionBeforeLine.step + 1)..<history.step)
+      extraStepsByBranchID[history.branches[history.branch].id, default: []].append(
+        (positionBeforeCommand.step + 1)..<history.step)
     }
   }
 
@@ -75,15 +75,15 @@ struct ReplayAdapter: Sendable {
   ///
   /// A newer simulation engine may reject a command that an older one accepted. Rejections that
   /// cannot arise this way, such as that of a `goto`, are rethrown.
-  mutating func recover(
-    from rejection: CommandError, _ line: Session.Line, in history: inout History
+  mutating func skipCommand(
+    rejectedWith rejection: CommandError, _ line: Session.Line, in history: inout History
   ) throws(CommandError) {
     var reason: String = rejection.reason
     switch line.entry {
     case .command(let command): try history.skip(command)
     case .historyCommand(.forward(let count)) where count <= SessionWriter.stepsBetweenHashChecks:
-      reason = "the replay has only \(history.step - positionBeforeLine.step) of these events"
-      while history.step < positionBeforeLine.step + count { try history.skip(.step) }
+      reason = "the replay has only \(history.step - positionBeforeCommand.step) of these events"
+      while history.step < positionBeforeCommand.step + count { try history.skip(.step) }
     case .historyCommand(.breakAt), .historyCommand(.breakOff), .historyCommand(.watch),
       .historyCommand(.watchOff):
       break

@@ -46,7 +46,7 @@ package struct ReplayReport: Sendable {
   /// A complete session file ends with a checksum. Set `isPartial` if reading stopped before the
   /// end, so that the file is not reported as truncated.
   init(_ replay: SessionReplay, of session: Session, isPartial: Bool) {
-    skippedCommands = replay.divergenceAdapter.skippedCommands
+    skippedCommands = replay.replayAdapter.skippedCommands
     differences = replay.verifier.differences.map { difference in
       var updatedDifference: Difference = difference
       updatedDifference.branchName =
@@ -56,10 +56,10 @@ package struct ReplayReport: Sendable {
     }
     lines = differences.map(\.text)
     // An incomplete last line has its own warning, so avoid reporting the truncation twice.
-    let isPartial: Bool = isPartial || session.ignoredLastLine != nil
+    let isFilePartlyRead: Bool = isPartial || session.ignoredLastLine != nil
     if !matchesSavedRun {
-      lines.append(session.causeOfDifference(isPartial: isPartial))
-    } else if let damage = session.damageDescription(isPartial: isPartial) {
+      lines.append(session.causeOfDifference(isPartial: isFilePartlyRead))
+    } else if let damage = session.damageDescription(isPartial: isFilePartlyRead) {
       lines.append(damage)
     }
     if let earlierRelease = replay.plan.emulatedRelease {

@@ -46,8 +46,8 @@ struct ReplayVerifier: Sendable {
     _ entry: Session.Entry, _ history: History, _ stepMap: StepMap
   ) -> ClosedRange<Int>? {
     switch entry {
-    case .eventHash(let check):
-      let firstDifferingSavedStep: Int? = check.firstDifference {
+    case .eventHash(let savedChecksum):
+      let firstDifferingSavedStep: Int? = savedChecksum.firstDifference {
         history.eventHash(at: Moment(branch: history.branch, step: stepMap[$0]))
       }
       return firstDifferingSavedStep.map { stepMap[$0 - 1] + 1 }.map { $0...$0 }

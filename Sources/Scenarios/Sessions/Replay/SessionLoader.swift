@@ -15,12 +15,12 @@ struct SessionLoader: Sendable {
   private struct FailedReplay {
     let plan: SessionReplay.Plan
     let verifier: ReplayVerifier
-    let problem: SessionProblem
-    let failure: SessionReplay.Failure
+    let errorToReport: SessionProblem
+    let cause: SessionReplay.Failure
 
     /// Whether the replay stopped at a hash mismatch, rather than at a rejected command or a wrong
     /// step count.
-    var failedOnHashOnly: Bool { if case .hashMismatch = failure { true } else { false } }
+    var failedOnHashOnly: Bool { if case .hashMismatch = cause { true } else { false } }
   }
 
   /// The simulator version that release 0.3 writes in the header of a session file.
@@ -55,7 +55,7 @@ struct SessionLoader: Sendable {
     scenario.configuration.scheme = .ideal
     var loader: SessionLoader? = SessionLoader(scenario, limit: limit)
     var remainingSteps: Int = .max
-    let hasLoaded: Bool = (try? loader?.proceed(for: &remainingSteps)) == true
+    let hasLoaded: Bool = (try? loader?.continueLoading(for: &remainingSteps)) == true
     return (hasLoaded ? loader?.replay.plan : loader?.bestFailedReplay?.plan)
       ?? SessionReplay.Plan()
   }
@@ -65,7 +65,7 @@ struct SessionLoader: Sendable {
   /// Continues the replay for at most `remainingSteps` steps, and deducts the steps used.
   ///
   /// Returns whether the whole session has been loaded.
-  mutating func proceed(for remainingSteps: inout Int) throws(SessionProblem) -> Bool {
+  mutating func continueLoading(for remainingSteps: inout Int) throws(SessionProblem) -> Bool {
     while !replay.isFinished {
       guard remainingSteps > 0 else { return false }
       do throws(SessionReplay.Failure) {
@@ -85,14 +85,14 @@ struct SessionLoader: Sendable {
     let problem: SessionProblem = SessionProblem(
       failure, in: replay, session, isPartial: isPartialFile)
     if case .commandRejected = failure, replay.history.isFull { throw problem }
-    guard replay.plan.toleratesDifferencesAfterLine == .max else { throw problem }
+    guard replay.plan.lastStrictlyCheckedLine == .max else { throw problem }
     var failedReplay: FailedReplay = FailedReplay(
-      plan: replay.plan, verifier: replay.verifier, problem: problem, failure: failure)
+      plan: replay.plan, verifier: replay.verifier, errorToReport: problem, cause: failure)
     if let bestFailedReplay, !isCloserToSavedRun(failedReplay, than: bestFailedReplay) {
       failedReplay = bestFailedReplay
     }
     bestFailedReplay = failedReplay
-    let line: Int = failedReplay.problem.line
+    let line: Int = failedReplay.errorToReport.line
     let untriedReleases: [Release] =
       replay.plan.emulatedRelease.map { triedRelease in
         Array(candidateReleases.drop { $0 != triedRelease }.dropFirst())
@@ -101,14 +101,14 @@ struct SessionLoader: Sendable {
     if let release = untriedReleases.first, isCoveredBySavedHash(line) || setsBreakpoint(line) {
       return SessionReplay.Plan(emulatedRelease: release)
     }
-    guard isCoveredBySavedHash(line) else { throw failedReplay.problem }
+    guard isCoveredBySavedHash(line) else { throw failedReplay.errorToReport }
     guard session.checksum.isIntact || session.lastHeader.recordedEngineRevision != engineRevision
     else {
-      throw failedReplay.problem
+      throw failedReplay.errorToReport
     }
     return SessionReplay.Plan(
       emulatedRelease: failedReplay.plan.emulatedRelease,
-      toleratesDifferencesAfterLine: failedReplay.verifier.lastMatchingLine?.number ?? 0
+      lastStrictlyCheckedLine: failedReplay.verifier.lastMatchingLine?.number ?? 0
     )
   }
 
@@ -117,8 +117,8 @@ struct SessionLoader: Sendable {
   private func isCloserToSavedRun(_ legacyReplay: FailedReplay, than bestReplay: FailedReplay)
     -> Bool
   {
-    if legacyReplay.problem.line != bestReplay.problem.line {
-      return legacyReplay.problem.line > bestReplay.problem.line
+    if legacyReplay.errorToReport.line != bestReplay.errorToReport.line {
+      return legacyReplay.errorToReport.line > bestReplay.errorToReport.line
     }
     // A file from release 0.3 can be recognised by the simulator version in its header.
     if legacyReplay.plan.emulatedRelease == .third {
@@ -138,7 +138,7 @@ struct SessionLoader: Sendable {
     }
     // Break the tie in favour of release 0.1 if the session restores a network link, which is a
     // command that behaves differently in that release.
-    return restoresLinks
+    return sessionRestoresLinks
   }
 
   /// Returns whether the session file has a hash at or after this line.
@@ -179,7 +179,7 @@ struct SessionLoader: Sendable {
     }
   }
 
-  private var restoresLinks: Bool {
+  private var sessionRestoresLinks: Bool {
     session.lines.contains {
       if case .command(let command) = $0.entry { command.canRestoreLink } else { false }
     }

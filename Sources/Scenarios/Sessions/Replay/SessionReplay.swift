@@ -14,7 +14,7 @@ struct SessionReplay: Sendable {
     /// saved run.
     ///
     /// After this line, the replay tolerates hash mismatches and tries to skip rejected commands.
-    var toleratesDifferencesAfterLine: Int = .max
+    var lastStrictlyCheckedLine: Int = .max
 
     func apply(to settings: inout Settings) {
       guard let emulatedRelease else { return }
@@ -37,14 +37,14 @@ struct SessionReplay: Sendable {
 
   let plan: Plan
   private let lines: [Session.Line]
-  let lessonPauseCount: Int
+  let lessonStopCount: Int
   private(set) var history: History
   private(set) var verifier: ReplayVerifier = ReplayVerifier()
   /// Adapts the remaining commands and step numbers once the replay differs from the saved run.
-  private(set) var divergenceAdapter: ReplayAdapter = ReplayAdapter()
+  private(set) var replayAdapter: ReplayAdapter = ReplayAdapter()
   /// The number of session lines whose replay has begun.
   private(set) var startedLineCount: Int = 0
-  private var recordedLessonPauses: [SessionWriter.LessonStop] = []
+  private var recordedLessonStops: [SessionWriter.LessonStop] = []
   /// The command being replayed, or nil if none is in progress.
   private var runningCommand: ResumableOperation?
 
@@ -56,7 +56,7 @@ struct SessionReplay: Sendable {
     plan.apply(to: &configuration.settings)
     self.plan = plan
     lines = scenario.session?.lines ?? []
-    lessonPauseCount = scenario.lessonStopCount
+    lessonStopCount = scenario.lessonStopCount
     history = History(configuration, limit: limit, playedBy: node)
   }
 
@@ -71,14 +71,14 @@ struct SessionReplay: Sendable {
   ///
   /// Stops on deleted history branches are omitted.
   var reachedLessonStops: [ReachedLessonStop] {
-    recordedLessonPauses.compactMap { stop in
+    recordedLessonStops.compactMap { stop in
       history.branches.firstIndex { $0.id == stop.cursor.branchID }.map {
         ReachedLessonStop(stop.number, Moment(branch: $0, step: stop.cursor.step))
       }
     }
   }
 
-  private var toleratesDifferences: Bool { currentLine.number > plan.toleratesDifferencesAfterLine }
+  private var toleratesDifferences: Bool { currentLine.number > plan.lastStrictlyCheckedLine }
 
   /// Continues replaying the current session line, or starts the next line.
   ///
@@ -93,12 +93,12 @@ struct SessionReplay: Sendable {
     do throws(CommandError) {
       guard try runningCommand?.proceed(in: &history, for: &remainingSteps) == true else { return }
       runningCommand = nil
-      if toleratesDifferences { try divergenceAdapter.finish(currentLine, in: &history) }
+      if toleratesDifferences { try replayAdapter.finish(currentLine, in: &history) }
     } catch {
       runningCommand = nil
       guard toleratesDifferences else { throw .commandRejected(error) }
       do throws(CommandError) {
-        try divergenceAdapter.recover(from: error, currentLine, in: &history)
+        try replayAdapter.skipCommand(rejectedWith: error, currentLine, in: &history)
       } catch {
         throw .commandRejected(error)
       }
@@ -111,12 +111,12 @@ struct SessionReplay: Sendable {
     case .stateHash(let step, _):
       remainingSteps -= Self.stateHashCostInSteps
       try verifyHash(atSavedStep: step)
-    case .eventHash(let check): try verifyHash(atSavedStep: check.step)
-    case .reachedLessonStop(0): recordedLessonPauses = []
-    case .reachedLessonStop(let pauseNumber):
-      guard pauseNumber <= lessonPauseCount else { throw .unknownLessonStop(pauseNumber) }
-      recordedLessonPauses.append(
-        SessionWriter.LessonStop(number: pauseNumber, cursor: SessionWriter.currentCursor(history)))
+    case .eventHash(let savedHash): try verifyHash(atSavedStep: savedHash.step)
+    case .reachedLessonStop(0): recordedLessonStops = []
+    case .reachedLessonStop(let stopNumber):
+      guard stopNumber <= lessonStopCount else { throw .unknownLessonStop(stopNumber) }
+      recordedLessonStops.append(
+        SessionWriter.LessonStop(number: stopNumber, cursor: SessionWriter.currentCursor(history)))
     case .skipped(let command):
       do throws(CommandError) { try history.skip(command) } catch { throw .commandRejected(error) }
     case .command(let savedCommand):
@@ -124,16 +124,16 @@ struct SessionReplay: Sendable {
         clients: history.world.configuration.clientCount)
       runningCommand =
         toleratesDifferences
-        ? divergenceAdapter.start(command, in: &history) : ResumableOperation(again: command)
+        ? replayAdapter.start(command, in: &history) : ResumableOperation(again: command)
     case .historyCommand(let command):
       runningCommand =
         toleratesDifferences
-        ? divergenceAdapter.start(command, in: history) : ResumableOperation(command)
+        ? replayAdapter.start(command, in: history) : ResumableOperation(command)
     }
   }
 
   private mutating func verifyHash(atSavedStep savedStep: Int) throws(Failure) {
-    let savedToReplayedSteps: StepMap = divergenceAdapter.stepMap(of: history.branch, in: history)
+    let savedToReplayedSteps: StepMap = replayAdapter.stepMap(of: history.branch, in: history)
     guard savedStep <= history.step, savedToReplayedSteps[savedStep] == history.step else {
       throw .wrongStep(saved: savedStep)
     }

@@ -22,14 +22,14 @@ package struct HistoryLookupCache: Sendable {
   @CopyOnWrite package internal(set) var previousWorld: World?
   /// The step that the slowest background scan of the history has reached; nil when all scans are
   /// complete.
-  var slowestScanStep: Int?
+  var scannedUpToStep: Int?
   var messages: MessageDiagramLog = MessageDiagramLog()
   private(set) var messageCosts: MessageCostTracker = MessageCostTracker()
   private(set) var violations: EventArchive = EventArchive(of: .violations)
   /// The past values of the expressions that the user is watching.
   private(set) var watchedExpressionHistory: WatchHistory = WatchHistory()
   /// The past values of the expressions listed in the Values window.
-  private(set) var listedExpressionHistory: WatchHistory = WatchHistory()
+  private(set) var valuesWindowHistory: WatchHistory = WatchHistory()
 
   /// Continues to scan the history for the data that `lookup` names.
   ///
@@ -56,7 +56,7 @@ package struct HistoryLookupCache: Sendable {
     case .watchedValues:
       recordProgress(scanValues(history.watchExpressions, &watchedExpressionHistory), in: history)
     case .expressionValues(let expressions):
-      recordProgress(scanValues(expressions, &listedExpressionHistory), in: history)
+      recordProgress(scanValues(expressions, &valuesWindowHistory), in: history)
     }
   }
 
@@ -64,7 +64,7 @@ package struct HistoryLookupCache: Sendable {
   /// next timer tick.
   mutating func recordProgress(_ reachedStep: Int, in history: History) {
     if reachedStep < history.step {
-      slowestScanStep = min(slowestScanStep ?? reachedStep, reachedStep)
+      scannedUpToStep = min(scannedUpToStep ?? reachedStep, reachedStep)
     }
   }
 }

@@ -2,7 +2,7 @@ internal import Simulation
 
 /// The operations in progress that may take longer than one screen frame.
 package struct WorkQueue: Sendable {
-  /// Whether long operations run a little at a time, in calls to ``Model/proceed(until:clock:)``,
+  /// Whether long operations run a little at a time, in calls to ``Model/continueWork(until:clock:)``,
   /// rather than all at once.
   package var runsWorkInSlices: Bool = false
   /// Returns whether the user has asked to interrupt the work.
@@ -14,7 +14,7 @@ package struct WorkQueue: Sendable {
   /// The number of simulation steps completed since the current operation, or batch of pasted
   /// lines, began.
   var completedStepCount: Int = 0
-  @CopyOnWrite var work: PendingWork?
+  @CopyOnWrite var currentWork: PendingWork?
   /// The search in progress, if any.
   ///
   /// It looks either for an attack or for the injected faults that caused a run's outcome.

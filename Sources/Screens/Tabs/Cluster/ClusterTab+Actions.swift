@@ -45,7 +45,7 @@ extension ClusterDrawing {
         world.supports(.inspection),
         world.queryableSequences(at: card.id).contains(n.number)
       else { return .sequence(n, at: card.id) }
-      return .phaseExplanation(card.id, PhaseGridCell(n, at: card.id, in: world))
+      return .phaseCell(card.id, PhaseGridCell(n, at: card.id, in: world))
     }
     guard card.logRegion.contains(position),
       let id = visibleLog(of: .replica(card.id), card.logRegion).lines.dropFirst(

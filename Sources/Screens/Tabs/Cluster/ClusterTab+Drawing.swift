@@ -54,7 +54,7 @@ struct ClusterDrawing: Drawing {
   func parts(_ bodyLayout: BodyLayout) -> [ScreenPart] {
     if display.isBigMode, !(display.isZoomed && scene.cursor.focus == .messages) {
       return bigModeParts(bodyLayout.tabContent)
-        + InFlightDrawing(scene: scene).parts(bodyLayout)
+        + InFlightListDrawing(scene: scene).parts(bodyLayout)
     }
     if display.isZoomed { return zoomedScreenParts(bodyLayout.tabContent) }
     let layout: ClusterLayout = clusterLayout(bodyLayout.tabContent)
@@ -70,7 +70,7 @@ struct ClusterDrawing: Drawing {
       ScreenPart("clients", layout.clientsRegion) { drawClients(&$0, layout.clientsRegion) }
     ]
       + networkAndDiagramParts(layout.diagramsRegion)
-      + InFlightDrawing(scene: scene).parts(bodyLayout)
+      + InFlightListDrawing(scene: scene).parts(bodyLayout)
   }
 
   private func networkAndDiagramParts(_ region: Region) -> [ScreenPart] {
@@ -93,9 +93,9 @@ struct ClusterDrawing: Drawing {
 extension ClusterDrawing {
   func replicaRowParts(_ region: Region, _ n: SequenceNumber) -> [ScreenPart] {
     let ids: [ReplicaID] = world.machines
-    let height: Int = max(region.rows - 1, 1)
+    let maxReplicasPerTable: Int = max(region.rows - 1, 1)
     let tableRegions: [Region] = region.inset(horizontally: 1).columns(
-      (ids.count + height - 1) / height, gap: 1)
+      (ids.count + maxReplicasPerTable - 1) / maxReplicasPerTable, gap: 1)
     let replicasPerTable: Int = (ids.count + tableRegions.count - 1) / tableRegions.count
     let table: Table = replicaTable(n, width: tableRegions.last?.columns ?? 0)
     return tableRegions.map { tableRegion in
@@ -126,12 +126,12 @@ extension ClusterDrawing {
       scene.equivocatedRequests(at: n, by: $0).map { scene.requestLabel($0.digest) }.joined(
         separator: " and ")
     }
-    let isWide: Bool = width >= 56
+    let fitsLongLabels: Bool = width >= 56
     return Table(
       [
         Table.Column(
-          heading: isWide ? "replica" : "",
-          cells: world.machines.map { scene.nameLabel($0, width: isWide ? 17 : 5) }),
+          heading: fitsLongLabels ? "replica" : "",
+          cells: world.machines.map { scene.nameLabel($0, width: fitsLongLabels ? 17 : 5) }),
         column("", dropPriority: 3) { scene.viewLabel($0, width: 10) },
         column("") {
           conflictingRequestLabels[$0.index].isEmpty
@@ -139,11 +139,11 @@ extension ClusterDrawing {
         },
         column("seq \(n.number)", dropPriority: 1) {
           conflictingRequestLabels[$0.index].isEmpty
-            ? scene.phaseLabel(progress[$0.index], width: isWide ? 16 : 12)
+            ? scene.phaseLabel(progress[$0.index], width: fitsLongLabels ? 16 : 12)
             : Span("sent " + conflictingRequestLabels[$0.index], .fault)
         },
         column("votes", dropPriority: 2) {
-          scene.replicaStatusLabel(n, at: $0, width: isWide ? 18 : 5)
+          scene.replicaStatusLabel(n, at: $0, width: fitsLongLabels ? 18 : 5)
         },
         column("timer", dropPriority: 4) { scene.timerBar($0, width: 10) },
         column("watermarks", dropPriority: 6) { scene.watermarkLine($0, width: 0).first ?? "" },
@@ -170,7 +170,7 @@ extension ClusterDrawing {
     let activeClients: [Client] =
       world.clients.filter { $0.outstandingRequest != nil }
       + world.clients.filter { $0.outstandingRequest == nil && $0.lastAcceptedReply != nil }
-    func line(_ clientCount: Int, isLong: Bool) -> [Span] {
+    func clientStatusLine(_ clientCount: Int, isLong: Bool) -> [Span] {
       let visibleClients: [Client] = activeClients.prefix(clientCount).sorted { $0.id < $1.id }
       return visibleClients.map {
         [Span("\($0.id) ", Style(.client, .bold))] + clientStatusSpans($0, isLong: isLong)
@@ -180,8 +180,8 @@ extension ClusterDrawing {
     }
     let clientSpans: [Span] = firstFitting(
       row.columns - 24,
-      [line(activeClients.count, isLong: true)]
-        + (0...activeClients.count).reversed().map { line($0, isLong: false) })
+      [clientStatusLine(activeClients.count, isLong: true)]
+        + (0...activeClients.count).reversed().map { clientStatusLine($0, isLong: false) })
     scene.putLines(&buffer, [clientSpans], in: row)
     guard !scene.inFlight.isEmpty else { return }
     let inFlightKinds: [Message.Kind] = scene.inFlight.map(\.message.kind)

@@ -10,7 +10,7 @@ extension ClusterDrawing {
   /// The minimum size of a replica's box in big mode (the layout for projectors).
   ///
   /// The box has a border and three lines of text, and is wide enough for the longest phase name.
-  private static let minimumBigCardSize: Size = Size(columns: 16, rows: 5)
+  private static let minimumReplicaBoxSize: Size = Size(columns: 16, rows: 5)
 
   /// Returns the parts of the Cluster tab in big mode (the layout for projectors).
   func bigModeParts(_ region: Region) -> [ScreenPart] {
@@ -18,37 +18,37 @@ extension ClusterDrawing {
     let (heading, body): (Region, Region) = region.split(top: 1)
     let ids: [ReplicaID] = display.isZoomed ? [scene.replica] : world.machines
     func rowCount(_ columns: Int) -> Int {
-      let cardsPerRow: Int = max(columns / Self.minimumBigCardSize.columns, 1)
-      return (ids.count + cardsPerRow - 1) / cardsPerRow
+      let boxesPerRow: Int = max(columns / Self.minimumReplicaBoxSize.columns, 1)
+      return (ids.count + boxesPerRow - 1) / boxesPerRow
     }
-    let cardRowCount: Int = rowCount(body.columns)
+    let boxRowCount: Int = rowCount(body.columns)
     let view: View = scene.displayedClusterView
-    guard cardRowCount * Self.minimumBigCardSize.rows <= body.rows else {
+    guard boxRowCount * Self.minimumReplicaBoxSize.rows <= body.rows else {
       let (panel, table): (Region, Region) = region.split(
         left: region.columns >= 80 ? scene.viewPanelWidths(view)[1] : 0)
       return [scene.viewPanel(view, panel)] + replicaRowParts(table, n)
     }
     // The view number is drawn to the left of the replica boxes. Keep it narrow enough that the
     // boxes need no extra row.
-    let (panel, cardArea): (Region, Region) = body.split(
-      left: scene.viewPanelWidths(view).first { rowCount(body.columns - $0) == cardRowCount } ?? 0)
-    let replicaBoxes: [Region] = cardArea.rows(cardRowCount).flatMap {
-      $0.columns((ids.count + cardRowCount - 1) / cardRowCount)
+    let (panel, boxArea): (Region, Region) = body.split(
+      left: scene.viewPanelWidths(view).first { rowCount(body.columns - $0) == boxRowCount } ?? 0)
+    let replicaBoxes: [Region] = boxArea.rows(boxRowCount).flatMap {
+      $0.columns((ids.count + boxRowCount - 1) / boxRowCount)
     }
     // All replica boxes use the content size of the smallest box, so that they are easy to compare.
     let contentSize: Size = replicaBoxes[replicaBoxes.count - 1].inset(by: 1).size
     return [
       scene.viewPanel(view, panel),
       ScreenPart("number", heading) {
-        scene.putLines(&$0, [bigModeHeading(n, width: heading.columns)], in: heading)
+        scene.putLines(&$0, [sequenceHeading(n, width: heading.columns)], in: heading)
       },
     ]
-      + zip(ids, replicaBoxes).map { id, card in
-        ScreenPart("\(id)", card, hitTest: { _ in .replica(id) }) { buffer in
+      + zip(ids, replicaBoxes).map { id, box in
+        ScreenPart("\(id)", box, hitTest: { _ in .replica(id) }) { buffer in
           scene.drawReplicaFrame(
-            &buffer, card, id, footer: scene.linkLabel(id, width: contentSize.columns)
+            &buffer, box, id, footer: scene.linkLabel(id, width: contentSize.columns)
           ) {
-            drawBigCard(&$0, $1.centred(contentSize), id, n)
+            drawReplicaBoxContents(&$0, $1.centred(contentSize), id, n)
           }
         }
       }
@@ -56,7 +56,7 @@ extension ClusterDrawing {
 
   /// Returns the heading, which shows the sequence number and the requests that the replicas hold
   /// for it.
-  private func bigModeHeading(_ n: SequenceNumber, width: Int) -> [Span] {
+  private func sequenceHeading(_ n: SequenceNumber, width: Int) -> [Span] {
     let digests: [Digest] = world.machines.flatMap { id -> [Digest] in
       let progress: SequenceProgress = world.progress(of: n, at: id)
       let loggedDigests: [Digest] =
@@ -84,7 +84,7 @@ extension ClusterDrawing {
       })
   }
 
-  private func drawBigCard(
+  private func drawReplicaBoxContents(
     _ buffer: inout CellBuffer, _ region: Region, _ id: ReplicaID, _ n: SequenceNumber
   ) {
     let width: Int = region.columns
@@ -136,14 +136,14 @@ extension ClusterDrawing {
       equivocatedDigests.isEmpty || world.isCrashed(id)
       ? [progress.detail == .withheld ? nil : progress.digest] : equivocatedDigests
     for (digest, area) in zip(digests, labelArea.columns(digests.count)) {
-      let requestLetters: BlockLetters = BlockLetters(
+      let requestLabel: BlockLetters = BlockLetters(
         world.isCrashed(id) ? "✗" : digest.map(scene.shortRequestLabel)?.uppercased() ?? "-")
-      guard let scale = BlockLetters.scale(in: area.size, width: max(requestLetters.width, 5) + 1)
+      guard let scale = BlockLetters.scale(in: area.size, width: max(requestLabel.width, 5) + 1)
       else {
         continue
       }
       buffer.put(
-        requestLetters, in: area, scale: scale, dot: glyphs.barFilled,
+        requestLabel, in: area, scale: scale, dot: glyphs.barFilled,
         style: digest == nil ? .muted : Style(scene.requestColour(of: digest)))
     }
   }

@@ -103,13 +103,13 @@ extension ClusterDrawing {
     guard let message = entry.message else {
       let entryText: String =
         firstFitting(availableWidth, [entry.text] + entry.abbreviatedTexts)
-        + (entry.happenedAtTwin ? "'" : "")
+        + (entry.isFromDuplicateReplica ? "'" : "")
         + repeatSuffix
-      return timestampSpans + [Span(entryText, entry.isNew ? entry.style.bold : .muted)]
+      return timestampSpans + [Span(entryText, entry.isFromLatestStep ? entry.style.bold : .muted)]
     }
     let style: Style =
       entry.ruleResult?.verdict == .refused
-      ? .fault : entry.isNew ? scene.style(message).bold : .muted
+      ? .fault : entry.isFromLatestStep ? scene.style(message).bold : .muted
     return timestampSpans + [
       Span(description(message, entry, width: availableWidth) + repeatSuffix, style)
     ]
@@ -119,7 +119,7 @@ extension ClusterDrawing {
   /// abbreviating the message type.
   private func description(_ message: Message, _ entry: LogEntry, width: Int) -> String {
     let isWide: Bool = width + entry.countText.columns >= 28
-    let name: String = message.kind.rawValue + (entry.happenedAtTwin ? "'" : "")
+    let name: String = message.kind.rawValue + (entry.isFromDuplicateReplica ? "'" : "")
     let requestText: String = message.requestDigest.map { " " + scene.requestLabel($0) } ?? ""
     var detailTexts: [String] = [requestText]
     if !message.replySuffix.isEmpty { detailTexts = [message.replySuffix, ""] }
@@ -165,14 +165,14 @@ extension ClusterDrawing {
     var entries: [LogEntry] = []
     // Identical entries are merged into one line. This limits how many entries back to look for a
     // match.
-    let maxRepeatDistance: Int = 2 * scene.totalReplicaCount
+    let duplicateSearchLimit: Int = 2 * scene.totalReplicaCount
     func collapseRepeats(isComplete: Bool) -> LogWithCollapsedRepeats {
       LogWithCollapsedRepeats(
-        entries, isComplete: isComplete, maxRepeatDistance: maxRepeatDistance,
+        entries, isComplete: isComplete, maxRepeatDistance: duplicateSearchLimit,
         showsVerdicts: display.isZoomed)
     }
-    var nextCollapseThreshold: Int = 0
-    let statusResponseIDs = display.collapsesStatusMessages ? history.idsOfAnswersToStatus : []
+    var entryCountForNextMerge: Int = 0
+    let statusResponseMessageIDs = display.collapsesStatusMessages ? history.statusResponseIDs : []
     var endIndex: Int = history.recentEvents.count
     while let index = history.lastRecentEventIndex(at: node, before: endIndex) {
       let traceEvents = history.recentEvents[index]
@@ -180,7 +180,7 @@ extension ClusterDrawing {
       var sentMessages: [Message] = []
       // A faulty replica may have a twin: a second instance with the same identity. If the twin
       // handled this step's message or timeout, it also sent this step's messages.
-      let isSentBySecondCopy = traceEvents.contains { traceEvent in
+      let isSentByTwin = traceEvents.contains { traceEvent in
         switch traceEvent.kind {
         case .ofTwin(.receive(_, _, _, node, _)), .ofTwin(.timerFired(node, _)): true
         default: false
@@ -193,21 +193,25 @@ extension ClusterDrawing {
           sentMessages.append(message)
         }
         if var entry = entry(traceEvent, at: node) {
-          if case .ofTwin = traceEvent.kind { entry.happenedAtTwin = true }
-          if case .send = traceEvent.kind { entry.happenedAtTwin = isSentBySecondCopy }
-          entry.isNew = scene.isNew(traceEvent)
+          if case .ofTwin = traceEvent.kind { entry.isFromDuplicateReplica = true }
+          if case .send = traceEvent.kind { entry.isFromDuplicateReplica = isSentByTwin }
+          entry.isFromLatestStep = scene.isNew(traceEvent)
           if display.collapsesStatusMessages {
-            entry.collapsedStatusMessages = StatusGroup(traceEvent, in: statusResponseIDs)
+            entry.collapsedStatusMessages = StatusGroup(traceEvent, in: statusResponseMessageIDs)
           }
-          if entry.collapsedStatusMessages != nil, !entry.isNew, !display.isZoomed { continue }
+          if entry.collapsedStatusMessages != nil, !entry.isFromLatestStep, !display.isZoomed {
+            continue
+          }
           entries.append(entry)
         }
       }
-      guard entries.count - maxRepeatDistance >= max(count, nextCollapseThreshold) else { continue }
+      guard entries.count - duplicateSearchLimit >= max(count, entryCountForNextMerge) else {
+        continue
+      }
       guard display.collapsesStatusMessages else { break }
       let log: LogWithCollapsedRepeats = collapseRepeats(isComplete: false)
-      if log.finalisedEntryCount >= count { return Array(log.entries.prefix(count)) }
-      nextCollapseThreshold = 2 * entries.count
+      if log.fullyMergedEntryCount >= count { return Array(log.entries.prefix(count)) }
+      entryCountForNextMerge = 2 * entries.count
     }
     return Array(
       (display.collapsesStatusMessages ? collapseRepeats(isComplete: true).entries : entries)

@@ -58,22 +58,22 @@ extension ClusterDrawing {
     let (left, right) = inside.split(left: isWide ? inside.columns * 3 / 5 : inside.columns)
     let details = detailLines(replica)
     let summary = Array(statusLines(replica, width: 18).joined(separator: ["   "]))
-    let linkLines = scene.network.labels(of: replica).prefix(1).map {
+    let linkLines = scene.network.faultLabels(of: replica).prefix(1).map {
       [Span("links".leftAligned(9), .label), Span($0, Style(.notice))]
     }
-    var status: [[Span]] =
-      [summary] + extraProgressLabels(replica, width: left.columns).map { [$0] }
-    status += linkLines
-    status += isWide ? details.prefix(1) : details[...]
+    var allStatusLines: [[Span]] =
+      [summary] + labelsBelowSequences(replica, width: left.columns).map { [$0] }
+    allStatusLines += linkLines
+    allStatusLines += isWide ? details.prefix(1) : details[...]
     let minimumLogRows = isWide ? 0 : min(6, left.rows / 3)
-    let visibleStatus = Array(status.prefix(max(left.rows - minimumLogRows - 2, 1)))
-    let remainingRegion = left.split(top: visibleStatus.count).rest
+    let visibleStatusLines = Array(allStatusLines.prefix(max(left.rows - minimumLogRows - 2, 1)))
+    let remainingRegion = left.split(top: visibleStatusLines.count).rest
     let availableRows = max(remainingRegion.rows - minimumLogRows - 1, 0)
     let visibleSequences = Array(sequencesInUse(replica).suffix(availableRows))
     let (tableRegion, below) = remainingRegion.split(
       top: min(visibleSequences.count, availableRows) + 1)
     return ZoomLayout(
-      leftRegion: left, statusLines: visibleStatus, sequences: visibleSequences,
+      leftRegion: left, statusLines: visibleStatusLines, sequences: visibleSequences,
       sequenceTableRegion: tableRegion,
       stateRegion: isWide ? below : nil,
       logRegion: isWide ? right.split(left: 2).rest : below)
@@ -102,20 +102,20 @@ extension ClusterDrawing {
       return (world.slotsInUse(at: replica).map(\.sequence) + possiblyUnloggedSequences).uniqued()
         .sorted()
     }
-      ?? world.crashTolerantSummary(of: id, last: display.size.rows)?.logRows.map(\.sequence) ?? []
+      ?? world.nonPBFTSummary(of: id, last: display.size.rows)?.logRows.map(\.sequence) ?? []
   }
 
   /// Returns the lines that show a replica's timers and key-value state and, under PBFT, its
   /// waiting requests and optimisation details.
   private func detailLines(_ id: ReplicaID) -> [[Span]] {
-    func timers(_ allTimers: [PendingTimer]) -> [PendingTimer] {
+    func ownTimers(_ allTimers: [PendingTimer]) -> [PendingTimer] {
       allTimers.filter { $0.owner == .replica(id) && !$0.isTwin }
     }
-    let timerTexts = timers(scene.pendingTimers).map {
+    let timerTexts = ownTimers(scene.pendingTimers).map {
       "\($0.name.keyword) in \(scene.remainingSecondsText(until: $0.due)) s"
     }
     let timersChanged =
-      timers(scene.pendingTimers).map(\.due) != timers(scene.previousPendingTimers).map(\.due)
+      ownTimers(scene.pendingTimers).map(\.due) != ownTimers(scene.previousPendingTimers).map(\.due)
     let entries = world.state(of: id).store.entries.map { "\($0.key) = \($0.value)" }
     func waitingRequests(in world: World) -> [Request]? {
       world.pbft(id)?.waitingRequests.map(\.request)
@@ -195,10 +195,11 @@ extension ClusterDrawing {
           Style(.viewChange))
       },
       column("PREPAREs") { slot, previous in
-        voteCountLabel(slot.prepares, previous.prepares, .prepare)
+        voteCountLabel(slot.prepareTally, previous.prepareTally, .prepare)
       },
       column("from", dropPriority: 2) { slot, _ in votersLabel(slot, slot.prepareVotes) },
-      column("COMMITs") { slot, previous in voteCountLabel(slot.commits, previous.commits, .commit)
+      column("COMMITs") { slot, previous in
+        voteCountLabel(slot.commitTally, previous.commitTally, .commit)
       },
       column("from", dropPriority: 2) { slot, _ in votersLabel(slot, slot.commitVotes) },
     ]

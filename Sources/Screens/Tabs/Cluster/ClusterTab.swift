@@ -17,7 +17,7 @@ struct ClusterTab: TabDefinition {
     keyBinding(
       [.character("/")], "/", ClusterAction.swapNetworkAndDiagram, "swap",
       "switch between the diagram and the network below the replicas (large screens only)"
-    ).withKeyOptional
+    ).allowedToBeUnbound
   ]
 
   static let listsMessages: Bool = true
@@ -48,11 +48,11 @@ struct ClusterTab: TabDefinition {
     }
   }
 
-  static let plainModeQueries: [TabQuery] = [
+  static let plainModeCommands: [TabQuery] = [
     query(
       "replicas", requiresPBFT: true,
       "list each replica's view, watermarks, last executed request and timer"
-    ) { tab, context, _ in ClusterDrawing(scene: context.scene).replicaLines },
+    ) { tab, context, _ in ClusterDrawing(scene: context.scene).replicaStatusLines },
     query(
       "state", as: "state R1", requiresPBFT: true, needs: [.costs],
       "show a replica's key-value state, disk and last replies"
@@ -105,9 +105,10 @@ extension ClusterDrawing {
   }
 
   /// The status of all replicas as lines of text, for the line-based `--plain` mode.
-  fileprivate var replicaLines: [String] {
+  fileprivate var replicaStatusLines: [String] {
     if !world.supports(.certificates) {
-      return (formatter.leaderChangeTables(in: world).first?.plainLines ?? []) + phaseLines
+      return (formatter.leaderChangeTables(in: world).first?.plainLines ?? [])
+        + sequenceProgressLines
     }
     return world.pbftReplicas.map { replica in
       let id = replica.id
@@ -129,7 +130,7 @@ extension ClusterDrawing {
         statusPhrases.append("view-change timer expires at \(timer.due.roundedSecondsText) s")
       }
       return "\(id): \(statusPhrases.joined(separator: ", "))"
-    } + phaseLines
+    } + sequenceProgressLines
       + world.pbftReplicas.flatMap { replica in
         replica.pendingReads.map { "at \(replica.id): read \($0.request) is waiting" }
       }
@@ -138,7 +139,7 @@ extension ClusterDrawing {
   /// One line per replica with its progress, such as prepared, on `scene.focusedSequence`.
   ///
   /// The array is empty before the first proposal.
-  private var phaseLines: [String] {
+  private var sequenceProgressLines: [String] {
     guard world.lastSequence > .zero else { return [] }
     let n: SequenceNumber = scene.focusedSequence
     return world.machines.map { id in
@@ -214,7 +215,7 @@ extension ClusterDrawing {
             Span.symbol(glyphs.delivery.rejected, .fault),
             "rejected; the next line gives the reason"
           ),
-          (Span.symbol(glyphs.delivery.counted, .success), "accepted (shown when zoomed)"),
+          (Span.symbol(glyphs.delivery.accepted, .success), "accepted (shown when zoomed)"),
           (
             Span.symbol(glyphs.delivery.stored),
             "buffered, or a vote for another request (shown when zoomed)"

@@ -20,9 +20,9 @@ struct LogEntry {
   /// messages.
   var ruleResult: RuleResult?
   /// Whether the event happened at the replica's twin, a second instance with the same identity.
-  var happenedAtTwin: Bool = false
+  var isFromDuplicateReplica: Bool = false
   /// Whether the event happened in the last step.
-  var isNew: Bool = false
+  var isFromLatestStep: Bool = false
   /// The consecutive STATUS messages (retransmission requests) and responses that this entry
   /// summarises; nil for any other event.
   var collapsedStatusMessages: StatusGroup?
@@ -42,7 +42,7 @@ struct LogEntry {
       return collapsedStatusMessages != nil && other.collapsedStatusMessages != nil
     }
     guard message != nil || timer != nil, timer == other.timer, peer == other.peer,
-      happenedAtTwin == other.happenedAtTwin, message == other.message
+      isFromDuplicateReplica == other.isFromDuplicateReplica, message == other.message
     else { return false }
     guard let result = ruleResult, let otherResult = other.ruleResult else {
       return ruleResult == other.ruleResult
@@ -74,7 +74,7 @@ struct LogWithCollapsedRepeats {
   /// How many entries, counted from the newest, are fully merged.
   ///
   /// Reading older events cannot change these entries.
-  private(set) var finalisedEntryCount: Int = 0
+  private(set) var fullyMergedEntryCount: Int = 0
 
   /// Creates a log from the given events, merging repeated ones.
   ///
@@ -88,12 +88,12 @@ struct LogWithCollapsedRepeats {
       func isRepeat(_ other: LogEntry) -> Bool {
         event.canMerge(other, showsVerdicts: showsVerdicts)
       }
-      if let laterEntryIndex = entries[finalisedEntryCount...].firstIndex(where: isRepeat) {
+      if let laterEntryIndex = entries[fullyMergedEntryCount...].firstIndex(where: isRepeat) {
         entries[laterEntryIndex].merge(event)
       } else {
         entries.append(event)
         if !events[(index + 1)...].prefix(maxRepeatDistance).contains(where: isRepeat) {
-          finalisedEntryCount = entries.count
+          fullyMergedEntryCount = entries.count
         }
       }
     }

@@ -44,7 +44,7 @@ extension ClusterDrawing {
     let statusRows: Int = world.supports(.checkpoints) ? 3 : 2
     let availableRows: Int = (regions.map(\.rows).min() ?? 0) - 3 - statusRows
     let progressLabelLines: [[ReplicaCard.Line]] = ids.map {
-      extraProgressLabels($0, width: width).map { ReplicaCard.Line(spans: [$0]) }
+      labelsBelowSequences($0, width: width).map { ReplicaCard.Line(spans: [$0]) }
     }
     let progressLabelRowCount: Int = progressLabelLines.map(\.count).max() ?? 0
     // The list of sequence numbers shares the box with the log. Try to leave the log at least two
@@ -151,7 +151,7 @@ extension ClusterDrawing {
   ///
   /// A sequence number qualifies if the current lesson highlights it, or if it is the site of a
   /// detected conflict between requests.
-  private var emphasisedSequences: [SequenceNumber] {
+  private var pinnedSequences: [SequenceNumber] {
     scene.lessonHighlightedSequences + [world.sequenceInConflict].compactMap { $0 }
   }
 
@@ -162,7 +162,7 @@ extension ClusterDrawing {
     guard lastSequence > 0 else { return ([], 0) }
     let stableSequence: SequenceNumber = world.latestStableCheckpoint
     let checkpointedSequences: [SequenceNumber] =
-      (emphasisedSequences.filter { $0 <= stableSequence } + world.unexecutedSequencesUpToCheckpoint)
+      (pinnedSequences.filter { $0 <= stableSequence } + world.unexecutedSequencesUpToCheckpoint)
       .uniqued()
     let currentSequence: Int = world.sequenceInProgress.number
     let nearbySequences: [Int] =
@@ -192,7 +192,7 @@ extension ClusterDrawing {
         at: n, by: id)
     let progress: SequenceProgress = world.progress(of: n, at: id)
     // Show nothing for a garbage-collected sequence number, unless it is pinned.
-    if progress.detail == .discarded, !emphasisedSequences.contains(n) { return [] }
+    if progress.detail == .discarded, !pinnedSequences.contains(n) { return [] }
     if let equivocatorLabel = scene.equivocatorPhaseLabel(n, at: id, width: width) {
       return conflictingProposals.enumerated().map { index, proposal in
         let prefix: [Span] = [
@@ -227,7 +227,7 @@ extension ClusterDrawing {
     let fittingPrefix: [Span]? = prefixes.first { $0.columns + phaseLabel.columns <= width }
     let lines: [[Span]] = fittingPrefix.map { [$0 + [phaseLabel]] } ?? [prefixes[0], [phaseLabel]]
     guard hasDetail,
-      let detail = earlierViewLabel ?? scene.votesOrRemarkLabel(progress, width: width)
+      let detail = earlierViewLabel ?? scene.progressDetailLabel(progress, width: width)
     else {
       return lines
     }
@@ -239,16 +239,17 @@ extension ClusterDrawing {
   /// Returns the labels shown below a replica's sequence numbers; empty if the replica has crashed.
   ///
   /// For example, they count the votes for a view change or a checkpoint.
-  func extraProgressLabels(_ id: ReplicaID, width: Int) -> [Span] {
+  func labelsBelowSequences(_ id: ReplicaID, width: Int) -> [Span] {
     guard !world.isCrashed(id) else { return [] }
     let viewChangeLabel: Span? = world.viewChangeVotes(at: id).map {
       Span(scene.voteLabel($0, width: width).text, Style(.viewChange))
     }
     // A Byzantine replica can run as two instances with the same identity.
-    let twinLabel: Span? = world.twin(of: id).map { twin in
+    let secondInstanceLabel: Span? = world.twin(of: id).map { twin in
       let progress: SequenceProgress = world.progress(of: scene.focusedSequence, at: twin)
       let (phaseText, requestText): (String, String) = (
-        formatter.phaseWord(progress), progress.digest.map { scene.requestLabel($0) + " " } ?? ""
+        formatter.shortPhaseName(progress),
+        progress.digest.map { scene.requestLabel($0) + " " } ?? ""
       )
       let alternativeLabels: [String] = [
         "view \(twin.view.name), " + formatter.sentence(progress), requestText + phaseText,
@@ -259,7 +260,7 @@ extension ClusterDrawing {
     return [
       viewChangeLabel, scene.pendingReadsLabel(id, width: width),
       scene.checkpointLabel(id, width: width),
-      twinLabel,
+      secondInstanceLabel,
     ]
     .compactMap { $0 }
   }

@@ -28,15 +28,15 @@ struct CompareDrawing: Drawing {
         hitTest: { _ in .action(.onTab(CompareAction.selectProtocol(index))) }
       ) {
         CompareDrawing(scene: scenes[index], tab: tab).drawColumn(
-          &$0, region, comparedColumn(scenes[index], index, rows: 0), conflictingSequence,
+          &$0, region, protocolColumn(scenes[index], index, rows: 0), conflictingSequence,
           isChosen: index == tab.selectedIndex)
       }
     }
   }
 
   /// Each protocol's column as a text table, for the line-based `--plain` mode.
-  var compareTabColumns: [TextTable] {
-    comparedScenes.enumerated().map { comparedColumn($1, $0, rows: 8).table }
+  var protocolTables: [TextTable] {
+    comparedScenes.enumerated().map { protocolColumn($1, $0, rows: 8).table }
   }
 
   /// One `Scene` (the data to draw) for each compared protocol, starting with the simulation that
@@ -54,7 +54,7 @@ struct CompareDrawing: Drawing {
       }
   }
 
-  private func comparedColumn(_ scene: Scene, _ index: Int, rows: Int) -> ComparisonColumn {
+  private func protocolColumn(_ scene: Scene, _ index: Int, rows: Int) -> ComparisonColumn {
     let inapplicableCommand: MirroredSimulation.InapplicableCommand? =
       index == 0 ? nil : tab.otherProtocolSimulations[index - 1].inapplicableCommands.last
     return scene.formatter.column(
@@ -84,7 +84,7 @@ struct CompareDrawing: Drawing {
     let drawing: DiagramDrawing = DiagramDrawing(scene: scene)
     let diagram: MessageDiagram =
       conflictingSequence.flatMap(drawing.diagram(of:)) ?? drawing.shownDiagram
-    let diagramTitle: String = formatter.title(of: diagram.subject)
+    let diagramTitle: String = formatter.title(of: diagram.depictedPart)
 
     scene.putLines(
       &buffer, [[Span(firstFitting(innerRegion.columns, [" \(diagramTitle) ", ""]), .muted)]],
@@ -121,31 +121,31 @@ struct CompareDrawing: Drawing {
   private func replicaLines(_ n: SequenceNumber, _ size: Size) -> [[Span]] {
     let replicasPerRow: Int = (scene.totalReplicaCount + max(size.rows, 1) - 1) / max(size.rows, 1)
     let width: Int = size.columns / replicasPerRow
-    let cells: [[Span]] = world.machines.map { id in
+    let replicaLabels: [[Span]] = world.machines.map { id in
       let title: Span = scene.title(id, width: world.isCrashed(id) ? width - 1 : min(5, width - 1))
       let name: Span = id == scene.replica ? Span(title.text, title.style.reverse) : title
-      let namePrefix: [Span] = [name, Span("".leftAligned(max(5 - name.columns, 1)))]
-      let phase: [Span] = scene.phaseLine(n, at: id, width: 14)
-      let prefixedPhaseLabels: [[Span]] = ["seq \(n.number) ", "\(n.number) ", ""].filter {
+      let paddedName: [Span] = [name, Span("".leftAligned(max(5 - name.columns, 1)))]
+      let phaseLabel: [Span] = scene.phaseLine(n, at: id, width: 14)
+      let sequenceAndPhaseLabels: [[Span]] = ["seq \(n.number) ", "\(n.number) ", ""].filter {
         $0.columns + 19 <= width
-      }.map { [Span($0)] + phase }
+      }.map { [Span($0)] + phaseLabel }
       let stateLabels: [[Span]] =
         world.isCrashed(id)
         ? []
-        : prefixedPhaseLabels + [
-          phase, [scene.colouredLetter(world.progress(of: n, at: id), padded: false)],
+        : sequenceAndPhaseLabels + [
+          phaseLabel, [scene.colouredLetter(world.progress(of: n, at: id), padded: false)],
         ]
       let summary: ReplicaSummary = world.summary(of: id)
       let roleLabels: [[Span]] =
         summary.isActive || world.isCrashed(id)
         ? [] : [[Span(summary.role, Style(.viewChange, .bold))]]
-      let cell: [Span] = firstFitting(
+      let replicaLabel: [Span] = firstFitting(
         replicasPerRow == 1 ? width : width - 1,
-        (roleLabels + stateLabels).map { namePrefix + $0 } + [[name]])
-      return cell + [Span("".leftAligned(width - cell.columns))]
+        (roleLabels + stateLabels).map { paddedName + $0 } + [[name]])
+      return replicaLabel + [Span("".leftAligned(width - replicaLabel.columns))]
     }
-    return stride(from: 0, to: cells.count, by: replicasPerRow).map {
-      Array(cells[$0...].prefix(replicasPerRow).joined())
+    return stride(from: 0, to: replicaLabels.count, by: replicasPerRow).map {
+      Array(replicaLabels[$0...].prefix(replicasPerRow).joined())
     }
   }
 }

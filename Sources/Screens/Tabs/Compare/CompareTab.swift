@@ -33,13 +33,13 @@ struct CompareTab: TabDefinition {
       "show the selected protocol in full (Esc: back)", rank: 0),
   ]
 
-  static let plainModeQueries: [TabQuery] = ["compare", "beside"].map { name in
+  static let plainModeCommands: [TabQuery] = ["compare", "beside"].map { name in
     query(
       name, name == "compare" ? "show the same scenario in each protocol" : "the same as compare"
     ) { tab, context, arguments in
       guard arguments.isEmpty else { return nil }
       tab.synchronise(with: context.scene)
-      return CompareDrawing(scene: context.scene, tab: tab).compareTabColumns.flatMap(\.plainLines)
+      return CompareDrawing(scene: context.scene, tab: tab).protocolTables.flatMap(\.plainLines)
     }
   }
 

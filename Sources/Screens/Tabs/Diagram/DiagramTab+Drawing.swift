@@ -11,7 +11,7 @@ struct DiagramLayout {
   let nodes: [Principal]
   /// The number of rows between the timelines of two replicas; clients are one row apart.
   let rowSpacing: Int
-  private let rowsAboveLastClient: Int
+  private let lastClientRowOffset: Int
 
   init(_ region: Region, _ diagram: MessageDiagram, nameWidth: Int, selected: ReplicaID) {
     let (top, body): (Region, Region) = region.split(
@@ -23,14 +23,14 @@ struct DiagramLayout {
       visibleNodes[visibleNodes.count - 1] = .replica(selected)
     }
     nodes = visibleNodes
-    rowsAboveLastClient = max(
+    lastClientRowOffset = max(
       visibleNodes.count { if case .client = $0 { true } else { false } } - 1, 0)
     // If the name column is wide enough, leave one extra row at the bottom for the last replica's
     // phase label.
     rowSpacing = min(
       max(
-        (body.rows - rowsAboveLastClient - (nameWidth > 6 ? 2 : 1))
-          / max(visibleNodes.count - rowsAboveLastClient - 1, 1), 1
+        (body.rows - lastClientRowOffset - (nameWidth > 6 ? 2 : 1))
+          / max(visibleNodes.count - lastClientRowOffset - 1, 1), 1
       ), 8)
   }
 
@@ -40,7 +40,7 @@ struct DiagramLayout {
 
   func y(_ node: Principal) -> Int? {
     nodes.firstIndex(of: node).map {
-      plotRegion.y + min($0, rowsAboveLastClient) + max($0 - rowsAboveLastClient, 0) * rowSpacing
+      plotRegion.y + min($0, lastClientRowOffset) + max($0 - lastClientRowOffset, 0) * rowSpacing
     }
   }
 }
@@ -85,7 +85,7 @@ struct DiagramDrawing: Drawing {
       // the bottom row if that row is free, and otherwise in the caption.
       let plot: Region = layout.plotRegion
       let lastTimelineY: Int = layout.nodes.compactMap(layout.y).max() ?? plot.y
-      let costTexts: [String] = scene.tab == .diagram ? costSummaries(diagram) : []
+      let costTexts: [String] = scene.tab == .diagram ? requestCostSummaries(diagram) : []
       let hasFreeRow: Bool = lastTimelineY < plot.endY - 1
       if hasFreeRow, !costTexts.isEmpty {
         scene.putLines(
@@ -106,7 +106,7 @@ struct DiagramDrawing: Drawing {
   ///
   /// They describe the first request that has a reply in the diagram. The list is empty until the
   /// client has accepted that request's result.
-  private func costSummaries(_ diagram: MessageDiagram) -> [String] {
+  private func requestCostSummaries(_ diagram: MessageDiagram) -> [String] {
     let requests: [RequestName] = diagram.arrows.compactMap {
       if case .reply(let reply) = $0.message {
         RequestName(reply.client, reply.timestamp)
@@ -123,7 +123,7 @@ struct DiagramDrawing: Drawing {
 
   func drawDiagram(_ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ layout: DiagramLayout) {
     guard layout.plotRegion.columns > diagram.columns.count else { return }
-    let n: SequenceNumber? = if case .sequence(let n, _) = diagram.subject { n } else { nil }
+    let n: SequenceNumber? = if case .sequence(let n, _) = diagram.depictedPart { n } else { nil }
     for node in layout.nodes {
       guard let y = layout.y(node) else { continue }
       let area: Region = layout.namesRegion.inset(top: y - layout.namesRegion.y, right: 1).split(
@@ -158,8 +158,8 @@ struct DiagramDrawing: Drawing {
       ]
     }
     let width: Int = size.rows > 1 ? size.columns : size.columns - 6
-    let phase: [Span] = scene.phaseLine(n ?? scene.focusedSequence, at: id, width: width)
-    let viewOrPhaseLabel: [Span] = n == nil ? [scene.viewLabel(id, width: width)] : phase
+    let phaseLabel: [Span] = scene.phaseLine(n ?? scene.focusedSequence, at: id, width: width)
+    let viewOrPhaseLabel: [Span] = n == nil ? [scene.viewLabel(id, width: width)] : phaseLabel
     let name: Span = scene.nameLabel(id, width: size.rows > 1 ? size.columns : 5)
     guard size.rows > 1 else {
       return [
@@ -173,7 +173,7 @@ struct DiagramDrawing: Drawing {
         world.progress(of: $0, at: id).votes != nil
           || !scene.equivocatedRequests(at: $0, by: id).isEmpty
           ? [[scene.replicaStatusLabel($0, at: id, width: width)]] : []
-      } ?? [phase])
+      } ?? [phaseLabel])
   }
 
   private func drawHeadings(
@@ -184,9 +184,9 @@ struct DiagramDrawing: Drawing {
     // requests.
     var headings: [(position: Double, span: Span)] = diagram.columns.enumerated().map {
       index, kind in
-      let span: ClosedRange<Double> = diagram.span(ofColumn: index)
+      let horizontalRange: ClosedRange<Double> = diagram.span(ofColumn: index)
       return (
-        (span.lowerBound + span.upperBound) / 2,
+        (horizontalRange.lowerBound + horizontalRange.upperBound) / 2,
         Span(names[index], Style(diagram.digests.count > 1 ? .plain : Role(kind), .bold))
       )
     }
@@ -201,8 +201,8 @@ struct DiagramDrawing: Drawing {
             .label)
         )
       }
-    } else if let last = diagram.arrows.last,
-      let index = diagram.column(of: last.message),
+    } else if let lastArrow = diagram.arrows.last,
+      let index = diagram.column(of: lastArrow.message),
       headings.reduce(0, { $0 + $1.span.columns + 1 }) > layout.plotRegion.columns
     {
       // The phase headings do not all fit. Show only the latest phase's heading, because a partial
@@ -240,16 +240,16 @@ struct DiagramDrawing: Drawing {
         Span(Scene.digestReplyMark, Style(.client, .bold)), Span(" = digest reply", .muted),
       ])
     }
-    for (mark, word) in Self.statusesWithSymbols
-    where diagram.arrows.contains(where: { $0.status.category == mark }) {
+    for (status, word) in Self.statusesWithSymbols
+    where diagram.arrows.contains(where: { $0.status.category == status }) {
       captionParts.append([
-        Span(text(scene.glyph(of: mark)), scene.style(of: mark, .plain)),
+        Span(text(scene.glyph(of: status)), scene.style(of: status, .plain)),
         Span(" = \(word) message", .muted),
       ])
     }
     if diagram.arrows.contains(where: { $0.status.category == .inFlight }) {
       captionParts.append([
-        Span(text(glyphs.delivery.inFlightPosition)), Span(" = in flight", .muted),
+        Span(text(glyphs.delivery.inFlightMarker)), Span(" = in flight", .muted),
       ])
     }
     if showsOnlySelectedReplicaVotes {
@@ -305,7 +305,7 @@ struct DiagramDrawing: Drawing {
         Self.statusesWithSymbols.first { $0.mark == arrow.status.category }?.word
         ?? (arrow.status.hasArrived ? "arrived" : "in flight")
       let requestLabel: String =
-        diagram.digestInConflict(of: arrow).map { " " + scene.requestLabel($0) } ?? ""
+        diagram.digestIfDisputed(of: arrow).map { " " + scene.requestLabel($0) } ?? ""
       return "\(requestLabel)\(arrow.message.replySuffix) to \(arrow.to) \(status)"
     }
     return "\(first.message.kind.rawValue) from \(first.from):"
@@ -338,12 +338,12 @@ extension DiagramDrawing {
     guard arrow.sendTime <= scene.now, !isHidden, let senderY = layout.y(arrow.from),
       let recipientY = layout.y(arrow.to)
     else { return nil }
-    let span: ClosedRange<Double> = diagram.span(of: arrow, on: display.diagramAxis)
-    let startX: Int = layout.x(span.lowerBound)
+    let horizontalRange: ClosedRange<Double> = diagram.span(of: arrow, on: display.diagramAxis)
+    let startX: Int = layout.x(horizontalRange.lowerBound)
     // End one cell early, so that the arrowhead does not overlap the arrows that start next.
     return Segment(
       from: Position(x: startX, y: senderY),
-      to: Position(x: max(layout.x(span.upperBound) - 1, startX), y: recipientY))
+      to: Position(x: max(layout.x(horizontalRange.upperBound) - 1, startX), y: recipientY))
   }
 
   /// Returns the fraction of an arrow to draw, with a minimum so that a message just sent is
@@ -361,7 +361,7 @@ extension DiagramDrawing {
   func drawArrows(_ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ layout: DiagramLayout) {
     // Symbols such as arrowheads are drawn after all lines; where two overlap, the higher rank
     // wins.
-    var marks: [(rank: Int, cell: Position, span: Span)] = []
+    var symbols: [(rank: Int, cell: Position, span: Span)] = []
     // Where arrows cross, the last one drawn determines the colour. Draw two kinds last to keep
     // them visible: messages for a conflicting request, and tentative replies, which cross the
     // COMMITs.
@@ -371,7 +371,7 @@ extension DiagramDrawing {
     let selectedMessageID: Int? = scene.tab == .compare ? nil : scene.selectedInFlightMessage?.id
     for arrow in diagram.arrows.filter({ !isDrawnLast($0) }) + diagram.arrows.filter(isDrawnLast) {
       guard let segment = segment(of: arrow, diagram, layout) else { continue }
-      let conflictingDigest: Digest? = diagram.digestInConflict(of: arrow)
+      let conflictingDigest: Digest? = diagram.digestIfDisputed(of: arrow)
       let (status, extent): (DeliveryStatus.Category, Double) = (
         arrow.status.category, drawnFraction(of: arrow)
       )
@@ -382,44 +382,44 @@ extension DiagramDrawing {
       buffer.draw(
         segment, part: 0...extent, pattern, style: status == .rejected ? .fault : arrowStyle,
         isASCII: glyphs.isASCII)
-      marks.append((1, segment.start, Span(text(glyphs.received), arrowStyle)))
+      symbols.append((1, segment.start, Span(text(glyphs.received), arrowStyle)))
       if case .reply(let reply) = arrow.message, reply.isDigest {
-        marks.append((3, segment.start, Span(Scene.digestReplyMark, arrowStyle.bold)))
+        symbols.append((3, segment.start, Span(Scene.digestReplyMark, arrowStyle.bold)))
       }
       if status == .lost || status == .held || status == .rejected {
         // Draw the rejection symbol slightly before the end of the arrow, because accepted messages
         // may end in the same cell.
-        marks.append(
+        symbols.append(
           (
             4, segment.cell(at: status == .rejected ? 0.85 * extent : extent),
             Span(text(scene.glyph(of: status)), scene.style(of: status, arrowStyle))
           ))
       } else if extent == 1, arrow.status.hasArrived {
         let isForOtherRequest: Bool = arrow.isVoteForOtherRequest
-        marks.append(
+        symbols.append(
           (
             isForOtherRequest ? 1 : 2, segment.end,
             Span(text(isForOtherRequest ? glyphs.notEqualSign : glyphs.arrowRight), arrowStyle)
           ))
       } else {
-        marks.append(
-          (0, segment.cell(at: extent), Span(text(glyphs.delivery.inFlightPosition), arrowStyle)))
+        symbols.append(
+          (0, segment.cell(at: extent), Span(text(glyphs.delivery.inFlightMarker), arrowStyle)))
       }
       if arrow.id == selectedMessageID {
-        marks.append(
+        symbols.append(
           (
             5, segment.cell(at: extent),
-            Span(text(glyphs.delivery.inFlightPosition), Style(.focus, .reverse))
+            Span(text(glyphs.delivery.inFlightMarker), Style(.focus, .reverse))
           ))
       }
       if let conflictingDigest, arrow.message.kind.role(in: settings.protocol) == .propose {
-        marks.append(
+        symbols.append(
           (3, segment.cell(at: extent), scene.colouredLetter(conflictingDigest, padded: false)))
       }
     }
-    for mark in marks.sorted(by: { $0.rank < $1.rank })
-    where mark.cell.x + mark.span.columns <= layout.plotRegion.endX {
-      buffer.put([mark.span], at: mark.cell)
+    for symbol in symbols.sorted(by: { $0.rank < $1.rank })
+    where symbol.cell.x + symbol.span.columns <= layout.plotRegion.endX {
+      buffer.put([symbol.span], at: symbol.cell)
     }
   }
 }

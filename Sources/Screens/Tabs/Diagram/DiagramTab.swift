@@ -16,18 +16,19 @@ struct DiagramTab: TabDefinition {
 
   static let keys: [KeyBinding] = [
     keyBinding(
-      [.up], "↑", DiagramAction.move(-1), "earlier", "show the previous request or view change",
+      [.up], "↑", DiagramAction.moveSelection(-1), "earlier",
+      "show the previous request or view change",
       rank: 1),
     keyBinding(
-      [.down, .character("j")], "↓ j", DiagramAction.move(1), "later",
+      [.down, .character("j")], "↓ j", DiagramAction.moveSelection(1), "later",
       "show the next request or view change; after the last, always show the newest", rank: 2),
     keyBinding(
       [.character("/")], "/", DiagramAction.switchAxis, "time",
       "switch between a time axis and one column per phase", rank: 0
-    ).withKeyOptional,
+    ).allowedToBeUnbound,
   ]
 
-  static let plainModeQueries: [TabQuery] = [
+  static let plainModeCommands: [TabQuery] = [
     query(
       "diagram", as: "diagram [2]",
       "list the messages of the current request or view change, or of a sequence number"
@@ -54,7 +55,7 @@ struct DiagramTab: TabDefinition {
       DiagramDrawing(scene: scene, selectedSubject: selectedSubject).screenPart(
         "page", bodyLayout.tabContent)
     ]
-      + InFlightDrawing(scene: scene).parts(bodyLayout)
+      + InFlightListDrawing(scene: scene).parts(bodyLayout)
   }
 
   mutating func handleEscape(_ context: inout ActionContext) -> Bool {

@@ -46,7 +46,7 @@ package struct LadderFilter: Hashable, Sendable {
         return false
       }
     }
-    if let sequence, !diagramRow.concerns(sequence) { return false }
+    if let sequence, !diagramRow.refers(to: sequence) { return false }
     return view == nil || diagramRow.view == view
   }
 
@@ -75,7 +75,7 @@ extension SequenceDiagramRow {
 
   /// Returns whether the row is a rollback of sequence number `n`, or a message that refers to `n`
   /// or carries a proof about it.
-  func concerns(_ n: SequenceNumber) -> Bool {
+  func refers(to n: SequenceNumber) -> Bool {
     if case .event(.observed(_, .rolledBack(let undoneExecution))) = content {
       return undoneExecution.sequence == n
     }

@@ -29,8 +29,8 @@ struct LadderFilterWindow: ListWindow {
   private var matchCountText: String?
 
   mutating func refresh(from model: Model) -> Bool {
-    let rows: LadderRowLoader = model.tabs[LadderTab.self].rows
-    (filter, matchCountText) = (rows.filter, rows.countText)
+    let rowLoader: LadderRowLoader = model.tabs[LadderTab.self].rowLoader
+    (filter, matchCountText) = (rowLoader.filter, rowLoader.countText)
     return true
   }
 
@@ -40,14 +40,14 @@ struct LadderFilterWindow: ListWindow {
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
-    let lines: [LadderFilterOption] = options(in: context.world)
-    selectedItemIndex = min(selectedItemIndex, lines.count - 1)
+    let allOptions: [LadderFilterOption] = options(in: context.world)
+    selectedItemIndex = min(selectedItemIndex, allOptions.count - 1)
     switch key {
-    case .enter, .character(" "): change(lines[selectedItemIndex], by: nil, &context)
-    case .right: change(lines[selectedItemIndex], by: 1, &context)
-    case .left: change(lines[selectedItemIndex], by: -1, &context)
+    case .enter, .character(" "): change(allOptions[selectedItemIndex], by: nil, &context)
+    case .right: change(allOptions[selectedItemIndex], by: 1, &context)
+    case .left: change(allOptions[selectedItemIndex], by: -1, &context)
     case .character("/"): context.request(.closeWindow)
-    default: return moveSelection(key, among: lines.count)
+    default: return moveSelection(key, among: allOptions.count)
     }
     return true
   }
@@ -67,41 +67,43 @@ struct LadderFilterWindow: ListWindow {
   ///
   /// `increment` is 1 for the right arrow and -1 for the left arrow. It is nil for Enter or Space,
   /// which toggle the option.
-  private func change(_ line: LadderFilterOption, by distance: Int?, _ context: inout ActionContext)
-  {
+  private func change(
+    _ option: LadderFilterOption, by increment: Int?, _ context: inout ActionContext
+  ) {
     let world: World = context.world
     var filter: LadderFilter = filter
-    switch line {
+    switch option {
     case .everything: filter = LadderFilter()
-    case .kind(let kind): updateCheckbox(&filter.kinds, kind, distance)
-    case .node(let node): updateCheckbox(&filter.nodes, node, distance)
+    case .kind(let kind): updateCheckbox(&filter.kinds, kind, increment)
+    case .node(let node): updateCheckbox(&filter.nodes, node, increment)
     case .sequence:
       let highestSequences = world.summaries.map { max($0.lastExecuted, $0.lastLoggedSequence) }
       let newValue = adjustedFilterValue(
-        filter.sequence?.number, distance, 1, highestSequences.max()?.number ?? 0, "seq ",
+        filter.sequence?.number, increment, 1, highestSequences.max()?.number ?? 0, "seq ",
         "no sequence number has been assigned", &context)
       if let newValue { filter.sequence = newValue.value.map { SequenceNumber($0) } }
     case .view:
       // The arrow keys step through integers, so convert each view to one integer. A view has two
       // parts: the membership epoch and a number within it. A Multi-Paxos ballot likewise has a
       // round and a replica.
-      let indexStride: Int =
+      let viewsPerEpoch: Int =
         world.settings.protocol.hasBallots ? world.machines.count : View(0, in: 1).number
-      func index(_ view: View) -> Int { view.epoch * indexStride + view.numberInEpoch }
+      func index(_ view: View) -> Int { view.epoch * viewsPerEpoch + view.numberInEpoch }
       let highestViewIndex = world.summaries.map { index($0.view) }.max() ?? 0
       let wordForView: String = world.settings.protocol.terms.view
       let newValue = adjustedFilterValue(
-        filter.view.map(index), distance, 0, highestViewIndex, "\(wordForView) ",
+        filter.view.map(index), increment, 0, highestViewIndex, "\(wordForView) ",
         "no \(wordForView) has been requested", &context)
       if let newValue {
-        filter.view = newValue.value.map { View($0 % indexStride, in: $0 / indexStride) }
+        filter.view = newValue.value.map { View($0 % viewsPerEpoch, in: $0 / viewsPerEpoch) }
       }
     }
     context.request(.action(.onTab(LadderAction.setFilter(filter))))
   }
 
-  private func updateCheckbox<Value>(_ values: inout Set<Value>, _ value: Value, _ distance: Int?) {
-    let isOn = distance.map { $0 > 0 } ?? !values.contains(value)
+  private func updateCheckbox<Value>(_ values: inout Set<Value>, _ value: Value, _ increment: Int?)
+  {
+    let isOn = increment.map { $0 > 0 } ?? !values.contains(value)
     if isOn { values.insert(value) } else { values.remove(value) }
   }
 
@@ -110,26 +112,26 @@ struct LadderFilterWindow: ListWindow {
   /// A nil `increment` turns the filter on or off. Stepping below `minimum` also turns it off. If
   /// no further step is possible, this method shows an error and returns nil.
   private func adjustedFilterValue(
-    _ current: Int?, _ distance: Int?, _ minimum: Int, _ maximum: Int, _ valuePrefix: String,
+    _ current: Int?, _ increment: Int?, _ minimum: Int, _ maximum: Int, _ valuePrefix: String,
     _ missingValueText: String,
     _ context: inout ActionContext
   ) -> NumericFilterValue? {
-    guard let distance = distance ?? (current == nil ? 1 : nil) else {
+    guard let increment = increment ?? (current == nil ? 1 : nil) else {
       return NumericFilterValue(value: nil)
     }
     switch current {
-    case nil where distance < 0:
+    case nil where increment < 0:
       context.showError("this filter is already set to any; → selects a value")
       return nil
     case nil where maximum < minimum:
       context.showError("\(missingValueText) yet")
       return nil
     case nil: return NumericFilterValue(value: minimum)
-    case let current? where distance > 0 && current >= maximum:
+    case let current? where increment > 0 && current >= maximum:
       context.showError("\(missingValueText) above \(valuePrefix)\(maximum)")
       return nil
     case let current?:
-      return NumericFilterValue(value: current + distance < minimum ? nil : current + distance)
+      return NumericFilterValue(value: current + increment < minimum ? nil : current + increment)
     }
   }
 
@@ -138,12 +140,12 @@ struct LadderFilterWindow: ListWindow {
     let selectedIndex = min(max(selectedItemIndex, 0), allOptions.count - 1)
     var lines: [ListContent.Line] = []
     var heading: String?
-    for (index, line) in allOptions.enumerated() {
-      if let newHeading = line.heading, newHeading != heading {
+    for (index, option) in allOptions.enumerated() {
+      if let newHeading = option.heading, newHeading != heading {
         lines.append(.init(spans: [Span(newHeading, Style(.label, .bold))], itemIndex: nil))
         heading = newHeading
       }
-      lines.append(.init(spans: spans(line, in: scene), itemIndex: index))
+      lines.append(.init(spans: spans(option, in: scene), itemIndex: index))
     }
     return ListContent(
       title: "Filter the Ladder tab", lines: lines, selectedIndex: selectedIndex,
@@ -151,9 +153,9 @@ struct LadderFilterWindow: ListWindow {
       keyHints: "Enter: toggle  ← →: change value  Esc: close")
   }
 
-  private func spans(_ line: LadderFilterOption, in scene: Scene) -> [Span] {
+  private func spans(_ option: LadderFilterOption, in scene: Scene) -> [Span] {
     func checkbox(_ isOn: Bool) -> Span { Span(isOn ? "[x] " : "[ ] ", isOn ? .success : .muted) }
-    switch line {
+    switch option {
     case .everything: return [checkbox(!filter.isActive), Span("everything")]
     case .sequence:
       return [checkbox(filter.sequence != nil)]

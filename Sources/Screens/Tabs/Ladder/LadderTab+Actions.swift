@@ -19,32 +19,33 @@ enum LadderAction: TabAction {
     case .selectMessage(let id): context.cursor.select(messageID: id)
     case .selectRow(let position): tab.select(position, &context)
     case .openFilter: context.request(.open(LadderFilterWindow()))
-    case .setFilter(let filter): tab.rows.filter = filter
+    case .setFilter(let filter): tab.rowLoader.filter = filter
     }
   }
 }
 
 extension LadderTab {
   fileprivate mutating func moveRowSelection(by distance: Int, _ context: inout ActionContext) {
-    let (loadedRows, index) = (rows.loadedRows, rows.selectedIndex)
+    let (loadedRows, index) = (rowLoader.loadedRows, rowLoader.selectedIndex)
     guard !loadedRows.isEmpty else {
       return context.showError(
-        rows.isScanningHistory
+        rowLoader.isScanningHistory
           ? "still loading rows"
-          : rows.filter.isActive
+          : rowLoader.filter.isActive
             ? "no row matches; / changes the filter"
             : "nothing has happened yet; press n to send a request")
     }
     // Without a selected row, the first press of ↑ selects the newest.
-    let targetIndex: Int = index + (rows.selectedPosition == nil && distance < 0 ? 0 : distance)
+    let targetIndex: Int =
+      index + (rowLoader.selectedPosition == nil && distance < 0 ? 0 : distance)
     context.cursor.focus = .replicas
     if targetIndex < 0 {
       context.showError("this is the first row")
     } else if targetIndex >= loadedRows.count {
-      if rows.selectedPosition == nil {
+      if rowLoader.selectedPosition == nil {
         context.showError("this is the newest row; \(context.scene.hint(.continueStepping))")
       }
-      rows.selectedPosition = nil
+      rowLoader.selectedPosition = nil
     } else {
       select(loadedRows[targetIndex].position, &context)
     }
@@ -52,7 +53,7 @@ extension LadderTab {
 
   fileprivate mutating func select(_ position: SequenceDiagramIndex, _ context: inout ActionContext)
   {
-    (rows.selectedPosition, context.cursor.focus) = (
+    (rowLoader.selectedPosition, context.cursor.focus) = (
       position.step > context.history.step ? nil : position, .replicas
     )
     refresh(&context)
@@ -65,11 +66,11 @@ extension LadderTab {
   mutating func handleEscape(_ context: inout ActionContext) -> Bool {
     if context.scene.selectedInFlightMessage != nil {
       context.cursor.focus = .replicas
-    } else if rows.selectedPosition != nil {
-      rows.selectedPosition = nil
+    } else if rowLoader.selectedPosition != nil {
+      rowLoader.selectedPosition = nil
       context.notice = Notice("following the newest row")
-    } else if rows.filter.isActive {
-      rows.filter = LadderFilter()
+    } else if rowLoader.filter.isActive {
+      rowLoader.filter = LadderFilter()
       context.notice = Notice("filter cleared")
     } else {
       return false

@@ -29,7 +29,7 @@ struct LadderDrawing: ClickableDrawing {
 
   func draw(_ buffer: inout CellBuffer, _ region: Region) {
     guard region.rows >= 3 else { return }
-    let layout = LadderTabLayout(region, hasHeading: tab.rows.filter.isActive)
+    let layout = LadderTabLayout(region, hasHeading: tab.rowLoader.filter.isActive)
     let diagram = visibleSequenceDiagram(layout.rowsRegion.rows)
     let lanes = laneLayout(layout.rowsRegion, diagram.diagramRows)
     drawDiagramRows(&buffer, layout.namesRegion.y, lanes, diagram)
@@ -43,9 +43,9 @@ struct LadderDrawing: ClickableDrawing {
     }
     if diagram.diagramRows.isEmpty {
       let placeholder =
-        tab.rows.isScanningHistory
+        tab.rowLoader.isScanningHistory
         ? "searching for matching rows \(glyphs.ellipsis)"
-        : tab.rows.filter.isActive
+        : tab.rowLoader.filter.isActive
           ? "no matching rows up to this step"
           : scene.keys.replacingKeyNames("nothing has been sent yet; press n to send a request")
       buffer.put(
@@ -59,24 +59,25 @@ struct LadderDrawing: ClickableDrawing {
   ///
   /// The selected row is centred, as far as the ends of the diagram allow.
   func visibleSequenceDiagram(_ rows: Int) -> SequenceDiagram {
-    let tabRows = tab.rows
+    let tabRows = tab.rowLoader
     let diagramRows = tabRows.loadedRows
     let firstRowIndex = ListViewport.startIndex(
       centring: tabRows.selectedIndex, of: diagramRows.count, in: rows)
     let visibleRows = Array(diagramRows.dropFirst(firstRowIndex).prefix(rows))
-    let diagramChunks = tabRows.cache.chunks(
+    let cachedDiagramParts = tabRows.cache.chunks(
       from: visibleRows.first?.position.step ?? 1, upTo: world.step)
     let selectedPosition =
       scene.selectedInFlightMessage == nil ? tabRows.selectedRow?.position : nil
     return SequenceDiagram(
-      diagramRows: visibleRows, diagramChunks: diagramChunks, selectedPosition: selectedPosition,
+      diagramRows: visibleRows, cachedChunks: cachedDiagramParts,
+      selectedPosition: selectedPosition,
       showsArrivalTimes: true)
   }
 
   private func drawFilterHeading(_ buffer: inout CellBuffer, _ region: Region) {
     guard region.rows > 0 else { return }
-    let filterText = "only \(tab.rows.filter.text(in: settings.protocol))"
-    let countText = tab.rows.countText ?? ""
+    let filterText = "only \(tab.rowLoader.filter.text(in: settings.protocol))"
+    let countText = tab.rowLoader.countText ?? ""
     let keyHintText = "   /: edit filter, Esc: show all"
     let heading = firstFitting(
       region.columns,
@@ -127,18 +128,18 @@ struct LadderDrawing: ClickableDrawing {
     guard region.rows >= 3, let firstStep = diagram.diagramRows.first?.position.step,
       let lastStep = diagram.diagramRows.last?.position.step
     else { return }
-    let tabRows = tab.rows
+    let tabRows = tab.rowLoader
     let showsAllRows =
       diagram.diagramRows.count == tabRows.loadedRows.count && !tabRows.hasMoreRows.before
       && !tabRows.hasMoreRows.after
     guard !showsAllRows else { return }
     let rows = region.rows
     let isAtEnd = tabRows.selectedPosition == nil
-    let top = min((firstStep - 1) * rows / max(world.step, 1), rows - 1)
-    let bottom =
-      isAtEnd ? rows - 1 : max(top, min((lastStep - 1) * rows / max(world.step, 1), rows - 1))
+    let thumbTop = min((firstStep - 1) * rows / max(world.step, 1), rows - 1)
+    let thumbBottom =
+      isAtEnd ? rows - 1 : max(thumbTop, min((lastStep - 1) * rows / max(world.step, 1), rows - 1))
     for row in 0..<rows {
-      let isThumb = top...bottom ~= row
+      let isThumb = thumbTop...thumbBottom ~= row
       buffer[region.x, region.y + row] = Cell(
         isThumb ? glyphs.barFilled : glyphs.lightLines.vertical,
         isThumb ? Style(.focus) : Style(.frame))
@@ -148,14 +149,15 @@ struct LadderDrawing: ClickableDrawing {
   /// Returns the screen cell of the arrowhead for the message with this ID; nil if its row is not
   /// visible.
   func arrowheadRegion(ofMessage id: Int, _ region: Region) -> Region? {
-    let rowsRegion = LadderTabLayout(region, hasHeading: tab.rows.filter.isActive).rowsRegion
+    let rowsRegion = LadderTabLayout(region, hasHeading: tab.rowLoader.filter.isActive).rowsRegion
     let diagram = visibleSequenceDiagram(rowsRegion.rows)
     let lanes = laneLayout(rowsRegion, diagram.diagramRows)
     for (row, diagramRow) in diagram.diagramRows.enumerated() {
       if let message = diagramRow.recipientCopies.first(where: { $0.id == id }),
         let lane = lanes.lane(of: message.to)
       {
-        return Region(x: lanes.x(lane), y: rowsRegion.y + row, columns: 1, rows: 1)
+        return Region(
+          x: lanes.screenColumn(ofLane: lane), y: rowsRegion.y + row, columns: 1, rows: 1)
       }
     }
     return nil
@@ -163,7 +165,7 @@ struct LadderDrawing: ClickableDrawing {
 
   /// Returns the click target at a screen position, if any.
   func target(at position: Position, _ region: Region) -> ClickTarget? {
-    let layout = LadderTabLayout(region, hasHeading: tab.rows.filter.isActive)
+    let layout = LadderTabLayout(region, hasHeading: tab.rowLoader.filter.isActive)
     if layout.headingRegion.contains(position) { return .action(.onTab(LadderAction.openFilter)) }
     if layout.scrollBar.contains(position) {
       let row = position.y - layout.scrollBar.y
@@ -176,7 +178,9 @@ struct LadderDrawing: ClickableDrawing {
     if layout.namesRegion.contains(position) {
       let lanes: SequenceDiagramLanes = laneLayout(layout.rowsRegion, diagram.diagramRows)
       return world.machines.first { id in
-        lanes.lane(of: .replica(id)).map { abs(lanes.x($0) - position.x) <= lanes.laneSpacing / 2 }
+        lanes.lane(of: .replica(id)).map {
+          abs(lanes.screenColumn(ofLane: $0) - position.x) <= lanes.laneSpacing / 2
+        }
           ?? false
       }.map(ClickTarget.replica)
     }
@@ -187,7 +191,9 @@ struct LadderDrawing: ClickableDrawing {
     let lanes = laneLayout(layout.rowsRegion, diagram.diagramRows)
     let clickTolerance = lanes.laneSpacing >= 5 ? 1 : 0
     if let message = diagramRow.recipientCopies.first(where: { message in
-      lanes.lane(of: message.to).map { abs(lanes.x($0) - position.x) <= clickTolerance } ?? false
+      lanes.lane(of: message.to).map {
+        abs(lanes.screenColumn(ofLane: $0) - position.x) <= clickTolerance
+      } ?? false
     }) {
       return scene.inFlight.contains { $0.id == message.id }
         ? .message(message.id) : .action(.inspectMessage(message.id))

@@ -6,9 +6,9 @@ internal import Simulation
 /// The Ladder tab: a sequence diagram of the messages from sender to recipient, with time running
 /// downwards.
 struct LadderTab: TabDefinition {
-  var rows: LadderRowLoader = LadderRowLoader()
+  var rowLoader: LadderRowLoader = LadderRowLoader()
 
-  var isScanningHistory: Bool { rows.isScanningHistory }
+  var isScanningHistory: Bool { rowLoader.isScanningHistory }
 
   static let title = "Ladder"
   static let shortDescription = "a sequence diagram of all messages, with time running down"
@@ -26,13 +26,13 @@ struct LadderTab: TabDefinition {
   /// The commands that print this tab's contents in `--plain` mode.
   ///
   /// There are none, because the `log` command already lists a replica's messages.
-  static let plainModeQueries: [TabQuery] = []
+  static let plainModeCommands: [TabQuery] = []
 
   static let listsMessages: Bool = true
   static let messageSelectionHint: String = "press ↑ to select one"
 
   func selection(in scene: Scene) -> SelectedItem {
-    guard scene.selectedInFlightMessage == nil, let row = rows.selectedRow else {
+    guard scene.selectedInFlightMessage == nil, let row = rowLoader.selectedRow else {
       return scene.selectedReplicaOrMessage
     }
     guard let kind = row.message?.kind, let from = row.from, !row.recipientCopies.isEmpty else {
@@ -42,15 +42,15 @@ struct LadderTab: TabDefinition {
       row.recipientCopies.map { MessageCopy(id: $0.id, kind: kind, from: from, to: $0.to) })
   }
 
-  mutating func clearSelection() { rows.selectedPosition = nil }
+  mutating func clearSelection() { rowLoader.selectedPosition = nil }
 
   func actions(in scene: Scene) -> [OfferedAction] {
-    guard scene.selectedInFlightMessage == nil, let row = rows.selectedRow else { return [] }
+    guard scene.selectedInFlightMessage == nil, let row = rowLoader.selectedRow else { return [] }
     if case .collapsedStatusExchange = row.content {
       return [OfferedAction(action: .toggleStatusCollapsing, title: "Unfold the STATUS messages")]
     }
     let inFlightIDs: [Int] = scene.world.inFlight.map(\.id)
-    let pendingDeliveries: [SequenceDiagramRow.Copy] = row.recipientCopies.filter {
+    let pendingDeliveries: [SequenceDiagramRow.RecipientCopy] = row.recipientCopies.filter {
       inFlightIDs.contains($0.id)
     }
     guard pendingDeliveries.count > 1 else { return [] }
@@ -64,8 +64,8 @@ struct LadderTab: TabDefinition {
   /// Returns the parts of the screen that this tab draws: the diagram and the list of messages in
   /// flight.
   func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
-    [LadderDrawing(scene: scene, tab: self).part(bodyLayout.tabContent)]
-      + InFlightDrawing(scene: scene).parts(bodyLayout)
+    [LadderDrawing(scene: scene, tab: self).screenPart(bodyLayout.tabContent)]
+      + InFlightListDrawing(scene: scene).parts(bodyLayout)
   }
 
   static func legend(_ scene: Scene) -> [LegendSection] {
@@ -88,7 +88,7 @@ struct LadderTab: TabDefinition {
   mutating func refresh(_ context: inout ActionContext) {
     guard context.cursor.tab == .ladder else { return }
     let inFlight = Dictionary(context.scene.inFlight.map { ($0.id, $0) }) { first, _ in first }
-    rows.update(
+    rowLoader.update(
       context.history, inFlight: inFlight, foldsStatus: context.display.collapsesStatusMessages)
   }
 }
@@ -107,7 +107,7 @@ extension LadderDrawing {
       return (mark: Span.symbol(word: text(mark.right) + leftGlyphText), meaning: mark.meaning)
     }
     let inFlightSymbol =
-      deliveryGlyphs.inFlightPosition == glyphs.bullet ? "" : text(deliveryGlyphs.inFlightPosition)
+      deliveryGlyphs.inFlightMarker == glyphs.bullet ? "" : text(deliveryGlyphs.inFlightMarker)
     return arrowheadEntries + [
       (Span.symbol(deliveryGlyphs.unknown), "outcome still loading"),
       (Span.symbol(glyphs.received), "the sender"),

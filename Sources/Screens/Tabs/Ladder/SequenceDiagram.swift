@@ -9,7 +9,7 @@ struct SequenceDiagram {
   /// The rows to draw, oldest first.
   let diagramRows: [SequenceDiagramRow]
   /// Cached sections of the diagram, used to look up whether each message arrived.
-  let diagramChunks: [SequenceDiagramChunk]
+  let cachedChunks: [SequenceDiagramChunk]
   var selectedPosition: SequenceDiagramIndex?
   /// Whether a message's arrival time is shown beside each arrowhead, where it fits.
   var showsArrivalTimes = false
@@ -32,12 +32,12 @@ extension LadderDrawing {
       let step =
         row < diagram.diagramRows.count ? diagram.diagramRows[row].position.step : world.step
       for (index, lane) in lanes.nodes.enumerated() {
-        buffer[lanes.x(index), y] = laneCell(lane, atStep: step)
+        buffer[lanes.screenColumn(ofLane: index), y] = laneCell(lane, atStep: step)
       }
       guard row < diagram.diagramRows.count else { continue }
       let diagramRow = diagram.diagramRows[row]
       let outcomes = diagramRow.recipientCopies.map {
-        diagram.diagramChunks.outcome(of: $0, diagramRow, upTo: world.step, inFlight: inFlight)
+        diagram.cachedChunks.outcome(of: $0, diagramRow, upTo: world.step, inFlight: inFlight)
       }
       drawRow(
         &buffer, diagramRow, outcomes, y, lanes, inFlight,
@@ -47,8 +47,8 @@ extension LadderDrawing {
         let hasLongTimestamp =
           diagram.diagramRows[row].time.roundedSecondsText.columns >= SequenceDiagramLanes.timeWidth
           - 1
-        let start = SequenceDiagramLanes.timeWidth - (hasLongTimestamp ? 0 : 1)
-        scene.highlightSelectedRow(&buffer, lanes.region.row(row).inset(left: start))
+        let highlightStartColumn = SequenceDiagramLanes.timeWidth - (hasLongTimestamp ? 0 : 1)
+        scene.highlightSelectedRow(&buffer, lanes.region.row(row).inset(left: highlightStartColumn))
       }
     }
   }
@@ -58,13 +58,13 @@ extension LadderDrawing {
     _ y: Int,
     _ lanes: SequenceDiagramLanes, _ inFlight: [Int: Envelope], showsArrivalTimes: Bool
   ) {
-    let isNew = diagramRow.lastStep == world.step
+    let isFromCurrentStep = diagramRow.lastStep == world.step
     let timeText = diagramRow.time.roundedSecondsText
     let x = lanes.region.x
     buffer.put(
       timeText,
       at: Position(x: x + max(SequenceDiagramLanes.timeWidth - 2 - timeText.columns, 0), y: y),
-      style: .muted.markedAsChanged(if: isNew))
+      style: .muted.markedAsChanged(if: isFromCurrentStep))
     let style = style(diagramRow)
     let availableWidth = max(lanes.labelsRegion.columns - 1, 0)
     let label = Span(firstFitting(availableWidth, labels(diagramRow)), style)
@@ -77,17 +77,19 @@ extension LadderDrawing {
     buffer.put(
       spans, at: Position(x: lanes.labelsRegion.x, y: y),
       maxWidth: availableWidth, ellipsis: glyphs.ellipsis)
-    if case .collapsedStatusExchange(let statusGroup) = diagramRow.content {
-      for lane in statusGroup.senders.compactMap(lanes.lane) {
-        buffer[lanes.x(lane), y] = Cell(originSymbol(diagramRow), style.bold)
+    if case .collapsedStatusExchange(let statusMessages) = diagramRow.content {
+      for lane in statusMessages.senders.compactMap(lanes.lane) {
+        buffer[lanes.screenColumn(ofLane: lane), y] = Cell(originSymbol(diagramRow), style.bold)
       }
       return
     }
     guard let from = diagramRow.from else {
       // An event that belongs to no single node is drawn across all lanes.
-      let length = lanes.x(lanes.nodes.count - 1) - lanes.x(0) + 1
+      let length =
+        lanes.screenColumn(ofLane: lanes.nodes.count - 1) - lanes.screenColumn(ofLane: 0) + 1
       buffer.drawHorizontalLine(
-        at: Position(x: lanes.x(0), y: y), length: length, glyph: glyphs.dashedHorizontal,
+        at: Position(x: lanes.screenColumn(ofLane: 0), y: y), length: length,
+        glyph: glyphs.dashedHorizontal,
         style: style)
       return
     }
@@ -98,15 +100,18 @@ extension LadderDrawing {
     }.filter { $0.target != senderLane }
     for delivery in deliveries {
       drawArrowhead(
-        &buffer, delivery.outcome, from: lanes.x(senderLane), to: lanes.x(delivery.target), y,
-        width: lanes.laneSpacing, style: style, isNew: isNew, showsArrivalTime: showsArrivalTimes)
+        &buffer, delivery.outcome, from: lanes.screenColumn(ofLane: senderLane),
+        to: lanes.screenColumn(ofLane: delivery.target), y,
+        width: lanes.laneSpacing, style: style, isNew: isFromCurrentStep,
+        showsArrivalTime: showsArrivalTimes)
     }
     for delivery in deliveries where delivery.outcome.category == .inFlight {
       guard let envelope = inFlight[delivery.copy.id] else { continue }
       drawInFlightMarker(
-        &buffer, envelope, from: lanes.x(senderLane), to: lanes.x(delivery.target), y, style)
+        &buffer, envelope, from: lanes.screenColumn(ofLane: senderLane),
+        to: lanes.screenColumn(ofLane: delivery.target), y, style)
     }
-    buffer[lanes.x(senderLane), y] = Cell(originSymbol(diagramRow), style.bold)
+    buffer[lanes.screenColumn(ofLane: senderLane), y] = Cell(originSymbol(diagramRow), style.bold)
   }
 
   private func drawArrowLine(
@@ -120,7 +125,10 @@ extension LadderDrawing {
       outcome.category == .withheld ? nil : lanes.lane(of: copy.to)
     }
     guard let firstLane = recipientLanes.min(), let lastLane = recipientLanes.max() else { return }
-    let (left, right) = (lanes.x(min(firstLane, senderLane)), lanes.x(max(lastLane, senderLane)))
+    let (left, right) = (
+      lanes.screenColumn(ofLane: min(firstLane, senderLane)),
+      lanes.screenColumn(ofLane: max(lastLane, senderLane))
+    )
     let glyph =
       if case .duplicate = diagramRow.content { glyphs.delivery.duplicateArrowShaft } else {
         glyphs.lightLines.horizontal
@@ -144,17 +152,17 @@ extension LadderDrawing {
     if outcome.isOvertaken {
       symbolText += text(
         pointsRight
-          ? glyphs.delivery.overtakenMarkPointingRight : glyphs.delivery.overtakenMarkPointingLeft)
+          ? glyphs.delivery.rightReorderingMark : glyphs.delivery.leftReorderingMark)
     }
-    let arrivalTime =
+    let arrivalTimeText =
       showsArrivalTime && outcome.category.hasArrived
       ? outcome.time.map(\.roundedSecondsText) ?? "" : ""
     // Keep the annotation short enough to leave at least one cell of the arrow visible.
     let annotation = firstFitting(
       width - 2,
       pointsRight
-        ? [arrivalTime + symbolText, symbolText, String(symbolText.suffix(1))]
-        : [symbolText + arrivalTime, symbolText])
+        ? [arrivalTimeText + symbolText, symbolText, String(symbolText.suffix(1))]
+        : [symbolText + arrivalTimeText, symbolText])
     guard annotation.columns <= width - 2 else { return }
     var column = pointsRight ? end - annotation.columns : end + 1
     for scalar in annotation.unicodeScalars {
@@ -177,7 +185,7 @@ extension LadderDrawing {
     let travelTime = arrivalTime.microseconds - envelope.sent.microseconds
     let elapsed = min(max(instant.microseconds - envelope.sent.microseconds, 0), travelTime)
     let x = start + (end - start) * elapsed / travelTime
-    if x != start, x != end { buffer[x, y] = Cell(glyphs.delivery.inFlightPosition, style.bold) }
+    if x != start, x != end { buffer[x, y] = Cell(glyphs.delivery.inFlightMarker, style.bold) }
   }
 }
 
@@ -187,7 +195,7 @@ extension LadderDrawing {
     switch diagramRow.content {
     case .message(let message), .duplicate(let message, _): scene.style(message)
     case .collapsedStatusExchange: Style(Role(.status))
-    case .event(.timerFired(_, let name)): name == .viewChange ? .fault : .muted
+    case .event(.timerFired(_, let timerName)): timerName == .viewChange ? .fault : .muted
     case .event(.restart), .event(.observed(_, .rolledBack)): Style(.notice)
     case .event(.observed(_, .view)): Style(.viewChange, .bold)
     case .event(.observed(_, .accepted)): Style(.success)
@@ -206,7 +214,7 @@ extension LadderDrawing {
         $0.columns > $1.columns
       }
     case .event(let kind): return formatter.labels(of: kind, at: diagramRow.from)
-    case .collapsedStatusExchange(let statusGroup): return statusGroup.summaryTexts
+    case .collapsedStatusExchange(let statusMessages): return statusMessages.summaryTexts
     }
   }
 
@@ -256,7 +264,7 @@ extension LadderDrawing {
   var deliverySymbols: [(right: Unicode.Scalar, left: Unicode.Scalar, meaning: String)] {
     let deliveryGlyphs = glyphs.delivery
     return [
-      (deliveryGlyphs.counted, deliveryGlyphs.counted, "accepted"),
+      (deliveryGlyphs.accepted, deliveryGlyphs.accepted, "accepted"),
       (deliveryGlyphs.rightArrowhead, deliveryGlyphs.leftArrowhead, "in flight"),
       (deliveryGlyphs.rejected, deliveryGlyphs.rejected, "rejected"),
       (deliveryGlyphs.lost, deliveryGlyphs.lost, "lost"),
@@ -264,7 +272,7 @@ extension LadderDrawing {
       (deliveryGlyphs.stored, deliveryGlyphs.stored, "buffered"),
       (deliveryGlyphs.held, deliveryGlyphs.held, "held"),
       (
-        deliveryGlyphs.overtakenMarkPointingRight, deliveryGlyphs.overtakenMarkPointingLeft,
+        deliveryGlyphs.rightReorderingMark, deliveryGlyphs.leftReorderingMark,
         "overtaken"
       ),
       (deliveryGlyphs.duplicateArrowTail, deliveryGlyphs.duplicateArrowTail, "duplicate"),

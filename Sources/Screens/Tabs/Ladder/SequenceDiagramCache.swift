@@ -81,7 +81,7 @@ extension [SequenceDiagramChunk] {
   /// Returns what has happened to one recipient's copy of a message by `step`, such as its arrival
   /// or loss.
   func outcome(
-    of copy: SequenceDiagramRow.Copy, _ diagramRow: SequenceDiagramRow, upTo step: Int,
+    of copy: SequenceDiagramRow.RecipientCopy, _ diagramRow: SequenceDiagramRow, upTo step: Int,
     inFlight: [Int: Envelope]
   ) -> DeliveryOutcome {
     var outcome = DeliveryOutcome()

@@ -49,7 +49,7 @@ struct SequenceDiagramLanes {
   }
 
   /// Returns the screen column of the lane with the given index.
-  func x(_ lane: Int) -> Int { firstLaneX + laneSpacing * lane }
+  func screenColumn(ofLane lane: Int) -> Int { firstLaneX + laneSpacing * lane }
 
   /// Returns the index of the lane on which a replica or client is drawn.
   func lane(of principal: Principal) -> Int? {
@@ -99,7 +99,9 @@ extension LadderDrawing {
         lane.map { lane in scene.hasChanged { laneStatusFlags(lane, in: $0) } } ?? false
       let nameWidth = min(name.columns, availableWidth)
       let centringOffset = min(nameWidth, max(lane?.description.columns ?? 2, 1)) / 2
-      let startX = max(lanes.x(index) - centringOffset, lanes.x(index) - lanes.laneSpacing / 2)
+      let startX = max(
+        lanes.screenColumn(ofLane: index) - centringOffset,
+        lanes.screenColumn(ofLane: index) - lanes.laneSpacing / 2)
       let style: Style =
         if case .replica(let id) = lane, scene.isSelected(id) { laneStyle(lane).reverse } else {
           laneStyle(lane)
@@ -115,9 +117,9 @@ extension LadderDrawing {
   private func laneNames(_ lane: Principal?, _ lanes: SequenceDiagramLanes) -> [String] {
     switch lane {
     case nil:
-      let namedClientCount = lanes.nodes.count { if case .client = $0 { true } else { false } }
+      let clientLaneCount = lanes.nodes.count { if case .client = $0 { true } else { false } }
       let activeClientCount = world.clients.count { $0.lastTimestamp.number > 0 }
-      return ["others", "+\(max(activeClientCount - namedClientCount, 1))", "+"]
+      return ["others", "+\(max(activeClientCount - clientLaneCount, 1))", "+"]
     case .client(let client): return [client.description, String(client.description.prefix(1))]
     case .replica(let id):
       var statusSymbols: [String] = []

@@ -50,11 +50,11 @@ struct AlterationWindow: ListWindow {
       scene.world.inFlight.first { $0.id == messageID }.map { ", in flight to \($0.to)" } ?? ""
     return ListContent(
       title: "Alter #\(messageID)\(recipientSuffix)", lines: lines, selectedIndex: selectedIndex,
-      detail: items.indices.contains(selectedIndex) ? detail(items[selectedIndex]) : [],
+      detail: items.indices.contains(selectedIndex) ? detailLines(for: items[selectedIndex]) : [],
       keyHints: "Enter: apply  Tab: edit  Esc: close")
   }
 
-  private func detail(_ item: AlterationMenuItem) -> [[Span]] {
+  private func detailLines(for item: AlterationMenuItem) -> [[Span]] {
     var lines = [[Span(": ", .label), Span(item.command.text, Style(.key))]]
     if let reason = item.unavailableReason {
       lines.append([Span("unavailable: \(reason.description)", .fault)])

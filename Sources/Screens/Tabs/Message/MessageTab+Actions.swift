@@ -35,9 +35,9 @@ extension MessageTab {
   ) {
     let selectedID: Int? =
       context.scene.envelopes(of: selection).first?.id ?? selection.copies.compactMap(\.id).first
-    let originTab: Tab = context.cursor.tab == .message ? previousTab : context.cursor.tab
+    let tabToReturnTo: Tab = context.cursor.tab == .message ? previousTab : context.cursor.tab
     self = MessageTab(
-      previousTab: originTab,
+      previousTab: tabToReturnTo,
       messageID: messageID ?? selectedID ?? defaultMessageID(in: context.scene))
     context.cursor.tab = .message
     context.request(.closeWindow)
@@ -184,7 +184,7 @@ extension MessageTab {
   /// that sends it.
   mutating func openAlterationWindow(_ context: inout ActionContext) {
     if sentMessage == nil, let futureSendStep {
-      return context.request(.timeCommand(.goTo(step: futureSendStep, branch: nil)))
+      return context.request(.historyCommand(.goTo(step: futureSendStep, branch: nil)))
     }
     guard let messageID, let envelope = context.world.inFlight.first(where: { $0.id == messageID })
     else {

@@ -105,7 +105,7 @@ struct MessageDrawing: ClickableDrawing {
     let senderSpans = [
       Span("  from "), Span("\(sentMessage.from)", Style(.plain, .bold)),
       Span(isFaulty ? " \(text(glyphs.faulty)) faulty" : "", .fault),
-      authorNote(message, sentMessage),
+      claimedSenderNote(message, sentMessage),
     ]
     let wasJustSent = sentMessage.step == world.step
     let sendTimeSpan = Span(
@@ -129,7 +129,7 @@ struct MessageDrawing: ClickableDrawing {
   /// name.
   ///
   /// The span is empty for any other message.
-  private func authorNote(_ message: Message, _ sentMessage: SentMessage) -> Span {
+  private func claimedSenderNote(_ message: Message, _ sentMessage: SentMessage) -> Span {
     guard message.author != sentMessage.from else { return Span("") }
     return message.isFromClaimedSender
       ? Span(", relayed for \(message.author)")
@@ -335,7 +335,7 @@ extension MessageDrawing {
   private func deliveryStatusText(_ copy: SentCopy) -> String {
     let outcomeTime = copy.finalStatusTime.map { "\($0.roundedSecondsText) s" } ?? ""
     return switch copy.status {
-    case .onItsWay(let due): "arrives \(due.roundedSecondsText) s"
+    case .onItsWay(let arrivalTime): "arrives \(arrivalTime.roundedSecondsText) s"
     case .held: "held"
     case .lost(.withheld): "withheld \(outcomeTime)"
     case .lost: "lost \(outcomeTime)"

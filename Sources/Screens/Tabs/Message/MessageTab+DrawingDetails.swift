@@ -31,11 +31,13 @@ extension MessageDrawing {
       verdictSection(formatter, copy), effectsSection(copy), differencesSection(copy, sentMessage),
     ]
     let contentSections = [fieldsSection(copy), signatureSection(formatter, to: copy.to)]
-    let historySections = [historySection(copy, sentMessage), alterationSection(copy, sentMessage)]
+    let historyAndAlterationSections = [
+      historySection(copy, sentMessage), alterationSection(copy, sentMessage),
+    ]
     let columns =
       layout.detailRegions.count > 1
-      ? [outcomeSections + historySections, contentSections]
-      : [outcomeSections + contentSections + historySections]
+      ? [outcomeSections + historyAndAlterationSections, contentSections]
+      : [outcomeSections + contentSections + historyAndAlterationSections]
     return zip(layout.detailRegions, columns).map { region, parts in
       (region, parts.flatMap { $0.lines(region.columns) })
     }
@@ -47,8 +49,9 @@ extension MessageDrawing {
 
   /// The maximum scroll offset of the details pane at the current screen size.
   var maxDetailsScroll: Int {
-    guard let copy = tab.selectedMessageCopy else { return 0 }
-    return maxScrollOffset(detailColumns(copy, messageLayout(BodyLayout(scene).tabArea)))
+    guard let selectedMessageCopy = tab.selectedMessageCopy else { return 0 }
+    return maxScrollOffset(
+      detailColumns(selectedMessageCopy, messageLayout(BodyLayout(scene).tabArea)))
   }
 
   // MARK: The verdict
@@ -181,15 +184,15 @@ extension MessageDrawing {
     }
     let hasMACs: Bool = !copy.message.authenticator.isEmpty
     let isUnsigned: Bool = !settings.protocol.signsMessages && world.rulesOff.contains(.authentic)
-    let whyForgeryIsImpossible: String =
+    let correctSenderExplanation: String =
       isUnsigned
       ? "is correct, so it follows the protocol. "
       : "is correct, so its \(hasMACs ? "MACs" : "signed messages") cannot be forged. "
     if world.isFaultySender(sentMessage.from) {
-      let forgeryVerb: String = isUnsigned ? "send" : hasMACs ? "make valid MACs for" : "sign"
+      let signingVerb: String = isUnsigned ? "send" : hasMACs ? "make valid MACs for" : "sign"
       section.add([
         shortcutHint,
-        Span("alters this copy. \(sentMessage.from) is faulty, so it can \(forgeryVerb) anything."),
+        Span("alters this copy. \(sentMessage.from) is faulty, so it can \(signingVerb) anything."),
       ])
       return section
     }
@@ -197,14 +200,14 @@ extension MessageDrawing {
     switch sentMessage.from {
     case .replica(let replica):
       section.add([
-        Span("\(replica) \(whyForgeryIsImpossible)"),
+        Span("\(replica) \(correctSenderExplanation)"),
         Span("\(replica.index) e ", Style(.key)), Span("makes \(replica) faulty, and "),
         Span(": misbehave \(replica) by-hand", Style(.key)),
         Span(" makes it faulty only in the messages you alter or forge."),
       ])
     case .client(let client):
       section.add([
-        Span("\(client) \(whyForgeryIsImpossible)"),
+        Span("\(client) \(correctSenderExplanation)"),
         Span(": misbehave \(client) mute", Style(.key)), Span(" makes \(client) faulty."),
       ])
     }
@@ -289,11 +292,11 @@ extension MessageDrawing {
     section.add(
       [
         Span(summary.headline, summary.isValid ? .plain : .fault), Span(summary.detail),
-        Span(formatter.schemeNote, .muted),
+        Span(formatter.authenticationSchemeNote, .muted),
       ],
       after: validityMark(summary.isValid))
     add(authenticator?.entries ?? [], for: recipient, to: &section)
-    if let relayText = formatter.relayNote { section.add(relayText) }
+    if let relayedMessageNote = formatter.relayNote { section.add(relayedMessageNote) }
     for embedded in formatter.embeddedAuthenticators {
       let heading: DeliveryFormatter.SignatureText = embedded.heading
       section.add(
@@ -301,10 +304,13 @@ extension MessageDrawing {
         after: validityMark(heading.isValid))
       add(embedded.entries, for: recipient, to: &section)
     }
-    if let embeddedSignatures = formatter.embeddedSignaturesText {
+    if let embeddedSignaturesSummary = formatter.embeddedSignaturesText {
       section.add(
-        [Span(embeddedSignatures.headline, embeddedSignatures.isValid ? .plain : .fault)],
-        after: validityMark(embeddedSignatures.isValid))
+        [
+          Span(
+            embeddedSignaturesSummary.headline, embeddedSignaturesSummary.isValid ? .plain : .fault)
+        ],
+        after: validityMark(embeddedSignaturesSummary.isValid))
     }
     for (label, value) in formatter.verificationRows {
       section.add([Span(value)], after: [Span(label.leftAligned(12), .label)])
@@ -328,11 +334,13 @@ extension MessageDrawing {
         Span("key \(entry.keyNumber)".leftAligned(7), .label),
       ]
       let status: Span = Span(entry.status.rawValue, entry.status == .valid ? .success : .fault)
-      guard !entry.tag.isEmpty else {
+      guard !entry.hexadecimalMAC.isEmpty else {
         section.add([status], after: prefixSpans)
         continue
       }
-      let tag: String = isForRecipient ? entry.tag : entry.tag.prefix(16) + text(glyphs.ellipsis)
+      let tag: String =
+        isForRecipient
+        ? entry.hexadecimalMAC : entry.hexadecimalMAC.prefix(16) + text(glyphs.ellipsis)
       section.add(
         [Span(tag, isForRecipient ? .plain : .muted)],
         after: prefixSpans + [Span(status.text.leftAligned(9), status.style)])

@@ -78,7 +78,7 @@ struct MessageTab: TabDefinition {
   }
 
   func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
-    [MessageDrawing(scene: scene, tab: self).part(bodyLayout.tabArea)]
+    [MessageDrawing(scene: scene, tab: self).screenPart(bodyLayout.tabArea)]
   }
 
   mutating func open(from selection: SelectedItem, _ context: inout ActionContext) {
@@ -99,7 +99,7 @@ struct MessageTab: TabDefinition {
     return true
   }
 
-  static let plainModeQueries: [TabQuery] = [
+  static let plainModeCommands: [TabQuery] = [
     query("messages", "list the messages in flight") { tab, context, _ in
       MessageDrawing(scene: context.scene, tab: tab).messageLines
     },
@@ -129,7 +129,7 @@ extension MessageDrawing {
       lines.append((text.heading.headline + text.heading.detail).trimmed)
       lines += text.entries.map {
         "  MAC for \($0.receiver): key \($0.keyNumber), \($0.status.rawValue)"
-          + ($0.tag.isEmpty ? "" : ", \($0.tag)")
+          + ($0.hexadecimalMAC.isEmpty ? "" : ", \($0.hexadecimalMAC)")
       }
     }
     lines += copy.traceEvents.map { formatter.traceLine($0) }

@@ -97,13 +97,14 @@ struct NetworkLayout {
     let size: Size = Size(columns: region.columns >= 60 * sideCount ? 18 : 8, rows: area.rows)
     let hubRegion: Region =
       sideCount == 1 ? Region(origin: area.origin, size: size) : area.centred(size)
-    let width: Int = (region.columns - hubRegion.columns) / sideCount >= 44 ? 22 : Self.clientWidth
+    let nodeWidth: Int =
+      (region.columns - hubRegion.columns) / sideCount >= 44 ? 22 : Self.clientWidth
     nodes = [Node(principal: .replica(id), region: hubRegion)]
     for (index, name) in otherNodes.prefix(sideCount * nodesPerSide).enumerated() {
       let y: Int = area.y + index % nodesPerSide * rowSpacing + rowSpacing / 2
       let isLeft: Bool = sideCount == 2 && index < nodesPerSide
       let nodeRegion: Region = Region(
-        x: isLeft ? area.x : area.endX - width, y: y, columns: width, rows: 1)
+        x: isLeft ? area.x : area.endX - nodeWidth, y: y, columns: nodeWidth, rows: 1)
       let hubEndpoint: Position = Position(x: isLeft ? hubRegion.x - 1 : hubRegion.endX, y: y)
       let nodeEndpoint: Position = Position(x: isLeft ? nodeRegion.endX : nodeRegion.x - 2, y: y)
       let pair: NodePair = NodePair(.replica(id), name)

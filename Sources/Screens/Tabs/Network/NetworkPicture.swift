@@ -60,17 +60,18 @@ struct NetworkPicture {
 extension NetworkDrawing {
   /// Lays out the network in `region`, leaving the last row for the caption.
   func networkLayout(_ region: Region) -> NetworkLayout {
-    var hub: ReplicaID = scene.replica
+    var centralReplica: ReplicaID = scene.replica
     // When the network is drawn around one central replica, only that replica's messages appear. So
     // put the selected message's sender or recipient in the centre.
-    if let envelope = selectedMessage, ![envelope.from, envelope.to].contains(.replica(hub)),
+    if let envelope = selectedMessage,
+      ![envelope.from, envelope.to].contains(.replica(centralReplica)),
       case .replica(let id) = min(envelope.from, envelope.to)
     {
-      hub = id
+      centralReplica = id
     }
     return NetworkLayout(
       region.inset(left: 1, right: 1, bottom: 1), replicas: world.machines,
-      clients: world.clients.map(\.id), hub: hub)
+      clients: world.clients.map(\.id), hub: centralReplica)
   }
 
   var selectedMessage: Envelope? { scene.selectedInFlightMessage }
@@ -149,7 +150,7 @@ extension NetworkDrawing {
       }
     }
     for (messages, _, path) in groups {
-      let first: Envelope = messages[0]
+      let firstEnvelope: Envelope = messages[0]
       let deltaX: Int = path.end.x - path.start.x
       let isHorizontal: Bool = abs(deltaX) > 3 * abs(path.end.y - path.start.y)
       let arrow: Unicode.Scalar =
@@ -157,14 +158,17 @@ extension NetworkDrawing {
         ? deltaX > 0 ? glyphs.arrowRight : glyphs.arrowLeft
         : path.end.y > path.start.y ? glyphs.arrowDown : glyphs.arrowUp
       let labelAlignment: Double =
-        !isHorizontal ? 0.5 : deltaX > 0 ? travelledFraction(first) : 1 - travelledFraction(first)
+        !isHorizontal
+        ? 0.5 : deltaX > 0 ? travelledFraction(firstEnvelope) : 1 - travelledFraction(firstEnvelope)
       let texts: [[Span]] = messageLabels(
         messages, arrow: arrow, showsEndpoints: picture.layout.hub == nil)
       // The selected message is placed first, and its label may go anywhere on its link.
       let cells: [Position] = path.cells(
-        near: travelledFraction(first), within: first.id == selectedMessage?.id ? 1 : 0.4)
+        near: travelledFraction(firstEnvelope),
+        within: firstEnvelope.id == selectedMessage?.id ? 1 : 0.4)
       if !picture.addLabel(
-        texts, over: cells, leftFraction: labelAlignment, NodePair(first.from, first.to), messages)
+        texts, over: cells, leftFraction: labelAlignment,
+        NodePair(firstEnvelope.from, firstEnvelope.to), messages)
       {
         picture.hiddenMessageCount += messages.count
       }
@@ -179,21 +183,22 @@ extension NetworkDrawing {
   private func messageLabels(_ messages: [Envelope], arrow: Unicode.Scalar, showsEndpoints: Bool)
     -> [[Span]]
   {
-    let first: Envelope = messages[0]
+    let firstEnvelope: Envelope = messages[0]
     let style: Style =
-      first.id == selectedMessage?.id
-      ? scene.style(first.message).bold.reverse : scene.style(first.message).bold
+      firstEnvelope.id == selectedMessage?.id
+      ? scene.style(firstEnvelope.message).bold.reverse : scene.style(firstEnvelope.message).bold
     let body: [Span] =
-      [Span((first.isHeld ? "held " : "") + first.message.kind.rawValue, style)]
-      + (first.message.requestDigest.map {
+      [Span((firstEnvelope.isHeld ? "held " : "") + firstEnvelope.message.kind.rawValue, style)]
+      + (firstEnvelope.message.requestDigest.map {
         [Span(" ", style), scene.colouredLetter($0, padded: false)]
       }
         ?? [])
     let extraCountSuffix: String = messages.count > 1 ? " +\(messages.count - 1)" : ""
     let endpointsText: String =
-      showsEndpoints ? " \(first.link.ends.from)\(text(glyphs.sent))\(first.link.ends.to)" : ""
+      showsEndpoints
+      ? " \(firstEnvelope.link.ends.from)\(text(glyphs.sent))\(firstEnvelope.link.ends.to)" : ""
     let abbreviatedLabels: [[Span]] =
-      first.isHeld ? [[Span("held " + first.message.kind.abbreviation, style)]] : []
+      firstEnvelope.isHeld ? [[Span("held " + firstEnvelope.message.kind.abbreviation, style)]] : []
     return ([body, Array(body.prefix(1))] + abbreviatedLabels).map { name in
       let label: [Span] =
         [Span("[", style)] + name + [Span(extraCountSuffix + endpointsText + "]", style)]

@@ -100,12 +100,13 @@ struct NetworkDrawing: Drawing {
       let timerBarSpan: Span = scene.timerBar(id, width: width - (region.rows < 5 ? 8 : 6))
       // In a short replica box, a running timer replaces the view label in the bottom border.
       // During a view change, the view label stays.
-      let timerFooters: [[Span]] =
+      let timerFooterCandidates: [[Span]] =
         region.rows < 5 && !timerBarSpan.text.isEmpty && world.summary(of: id).isActive
         ? [["timer ", timerBarSpan]] : []
       scene.drawReplicaFrame(
         &buffer, region, id,
-        footer: firstFitting(width, timerFooters + [[scene.viewLabel(id, width: width)], []])
+        footer: firstFitting(
+          width, timerFooterCandidates + [[scene.viewLabel(id, width: width)], []])
       ) { buffer, inside in
         let sequenceLabel: Span = Span("seq \(n.number) ")
         let phase: [Span] = scene.phaseLine(
@@ -135,7 +136,7 @@ struct NetworkDrawing: Drawing {
     buffer.put(hiddenMessagesNote, endingAt: row.endX, y: row.y)
     var captionTexts: [String] =
       picture.layout.hub.map { ["Traffic of \($0), seq \(n.number)"] } ?? []
-    var keys: [(Action, String)] =
+    var shortcuts: [(Action, String)] =
       scene.tab != .network
       ? display.fitsNetworkAndDiagram || scene.tab != .cluster
         ? [] : [(.onTab(ClusterAction.swapNetworkAndDiagram), "diagram")]
@@ -144,22 +145,23 @@ struct NetworkDrawing: Drawing {
       ]
     if let pair = selectedLink {
       captionTexts = ["Link between \(pair.first) and \(pair.second)"]
-      keys = [(.delay, "delay"), (.drop, "cut"), (.hold, "hold"), (.restart, "heal")]
+      shortcuts = [(.delay, "delay"), (.drop, "cut"), (.hold, "hold"), (.restart, "heal")]
     } else if let envelope = selectedMessage {
       captionTexts = [
         scene.description(envelope), "#\(envelope.id) from \(envelope.from) to \(envelope.to)",
         "#\(envelope.id)",
       ]
-      keys = [
+      shortcuts = [
         (.actionsMenu, "actions"), (.deliver, "deliver"), (.drop, "drop"),
         (.hold, envelope.isHeld ? "release" : "hold"),
       ]
     } else if !scene.network.partitionSides.isEmpty {
       captionTexts = [scene.network.faultDescriptions[0]] + captionTexts
     }
-    let prefixes: [[Span]] = captionTexts.isEmpty ? [[]] : captionTexts.map { [Span($0 + "   ")] }
-    let lines: [[Span]] = (0...keys.count).reversed().flatMap { count in
-      prefixes.map { $0 + scene.keyHints(keys.prefix(count)) }
+    let captionCandidates: [[Span]] =
+      captionTexts.isEmpty ? [[]] : captionTexts.map { [Span($0 + "   ")] }
+    let lines: [[Span]] = (0...shortcuts.count).reversed().flatMap { count in
+      captionCandidates.map { $0 + scene.keyHints(shortcuts.prefix(count)) }
     }
     scene.putLines(
       &buffer, [firstFitting(row.columns - hiddenMessagesNote.columns, lines)],

@@ -13,15 +13,15 @@ struct NetworkTab: TabDefinition {
     keyBinding(
       [.character("/")], "/", NetworkAction.moveLinkSelection(1), "link",
       "select the next link; then d delays it, x cuts it, w holds its messages back and r heals it"
-    ).withKeyOptional,
+    ).allowedToBeUnbound,
     keyBinding(
       [.character("\\")], "\\", NetworkAction.moveLinkSelection(-1), "link back",
       "select the previous link"
-    ).withKeyOptional,
+    ).allowedToBeUnbound,
   ]
 
   /// The commands that print this tab's contents as text when the program runs with `--plain`.
-  static let plainModeQueries: [TabQuery] = [
+  static let plainModeCommands: [TabQuery] = [
     query("network", "list the faulty links and the messages in flight") {
       tab, context, arguments in
       guard arguments.isEmpty else { return nil }
@@ -51,7 +51,7 @@ struct NetworkTab: TabDefinition {
       NetworkDrawing(scene: scene, selectedLink: selectedLink).screenPart(
         "page", bodyLayout.tabContent)
     ]
-      + InFlightDrawing(scene: scene).parts(bodyLayout)
+      + InFlightListDrawing(scene: scene).parts(bodyLayout)
   }
 
   func region(ofMessage id: Int, in tabRegion: Region, _ scene: Scene) -> Region? {

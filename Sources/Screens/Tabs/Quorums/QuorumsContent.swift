@@ -85,7 +85,7 @@ extension QuorumsDrawing {
   /// The tab's content for the displayed sequence number.
   var quorumsContent: QuorumsContent {
     let displayedSequence = shownSequence
-    let uncountedVotes = tab.uncountedVotes
+    let uncountedVotes = tab.voteAndReplyEvents
     var table = QuorumTable(displayedSequence, in: world, using: uncountedVotes)
     if table.isDiscarded {
       // The votes have been garbage-collected, so show the CHECKPOINT messages of the stable

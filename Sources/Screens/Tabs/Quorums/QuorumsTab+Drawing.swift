@@ -19,17 +19,17 @@ struct QuorumsDrawing: ClickableDrawing {
     drawHeading(&buffer, layout, content.table)
     // Build the previous step's table too, so that changes can be highlighted.
     let previousTable: QuorumTable = QuorumTable(
-      content.table.sequence, in: scene.previousWorld, using: tab.uncountedVotes)
+      content.table.sequence, in: scene.previousWorld, using: tab.voteAndReplyEvents)
     for (row, line) in layout.lines.enumerated() {
       drawLine(
         &buffer, layout, line, y: layout.tableBody.y + row, content.table, since: previousTable)
     }
     drawOverflowArrows(&buffer, layout, content)
     let selectedVoteText = voteStatusText(content)
-    scene.drawLabelled(
+    scene.drawLabelledText(
       &buffer, layout.missingVotesArea, selectedVoteText == nil ? "now" : "vote",
       selectedVoteText ?? missingVotesText(content))
-    scene.drawLabelled(
+    scene.drawLabelledText(
       &buffer, layout.messageCountArea, "cost",
       [Span(firstFitting(region.columns - 8, messageCountTexts(content)))]
     )
@@ -77,27 +77,28 @@ struct QuorumsDrawing: ClickableDrawing {
     let width = max(region.columns - 2, 0)
     let title = titleLines(content, width: width, atMost: region.rows < 12 ? 1 : 2)
     var remainingRegion = region.split(top: title.count).rest.inset(horizontally: 1)
-    let viewRows = content.table.areAllActiveInSameView ? 0 : 1
-    let (heading, below) = remainingRegion.split(top: 1 + viewRows)
+    let viewNumberRowCount = content.table.areAllActiveInSameView ? 0 : 1
+    let (heading, below) = remainingRegion.split(top: 1 + viewNumberRowCount)
     remainingRegion = below
     let (messageCountArea, regionAboveCounts) = remainingRegion.split(
       bottom: region.rows < 11 ? 0 : 1)
-    let tableRows =
+    let tableHeight =
       content.prePrepareRows.count + content.replyRows.count
       + content.sections.reduce(0) { $0 + 1 + $1.rows.count }
-    let textRows = scene.labelledTextHeight(
+    let explanationHeight = scene.labelledTextHeight(
       of: voteStatusText(content) ?? missingVotesText(content), region.columns)
     // Leave room for the explanation below the table, even if that hides part of the table.
-    let maxTextRows = max(regionAboveCounts.rows - tableRows, region.rows < 10 ? 1 : 2)
-    let (missingVotesArea, list) = regionAboveCounts.split(bottom: min(textRows, maxTextRows, 3))
+    let maxExplanationHeight = max(regionAboveCounts.rows - tableHeight, region.rows < 10 ? 1 : 2)
+    let (missingVotesArea, list) = regionAboveCounts.split(
+      bottom: min(explanationHeight, maxExplanationHeight, 3))
     let columnCount = content.table.columns.count
     let labelWidth =
       (width - 21) / columnCount >= 20 ? 21 : (width - 18) / columnCount >= 8 ? 18 : 12
     let cellWidth = min(max((width - labelWidth) / columnCount, columnCount < 14 ? 5 : 6), 26)
-    let visibleCount = min(max((width - labelWidth) / cellWidth, 1), columnCount)
+    let visibleColumnCount = min(max((width - labelWidth) / cellWidth, 1), columnCount)
     // Keep the selected replica's column visible.
     let firstVisibleColumn = ListViewport.startIndex(
-      centring: scene.replica.index, of: columnCount, in: visibleCount)
+      centring: scene.replica.index, of: columnCount, in: visibleColumnCount)
     func widened(_ region: Region) -> Region {
       Region(x: region.x - 1, y: region.y, columns: region.columns + 2, rows: region.rows)
     }
@@ -105,7 +106,7 @@ struct QuorumsDrawing: ClickableDrawing {
       title: title, heading: heading, tableBody: list,
       lines: content.lines(list.rows, selected: tab.selectedVoteRow), labelWidth: labelWidth,
       cellWidth: cellWidth,
-      visibleColumns: firstVisibleColumn..<firstVisibleColumn + visibleCount,
+      visibleColumns: firstVisibleColumn..<firstVisibleColumn + visibleColumnCount,
       missingVotesArea: widened(missingVotesArea),
       messageCountArea: widened(messageCountArea))
   }
@@ -163,14 +164,14 @@ struct QuorumsDrawing: ClickableDrawing {
         isFocused ? "[\(id)]" : " \(column.name)",
         isFocused && scene.isSelected(id) ? Style(.focus, .reverse) : .plain.bold)
     ]
-    func add(_ glyph: Unicode.Scalar, _ style: Style, if condition: Bool) {
+    func appendSymbol(_ glyph: Unicode.Scalar, _ style: Style, if condition: Bool) {
       guard condition, spans.columns < width else { return }
       spans.append(Span(text(glyph), style))
     }
     if spans.columns + 3 < width { spans.append(Span(" ")) }
-    add(glyphs.crashed, .fault, if: world.isCrashed(id))
-    add(glyphs.faulty, .fault, if: world.isFaulty(id))
-    add(glyphs.primary, Style(.leader), if: world.isLeading(id))
+    appendSymbol(glyphs.crashed, .fault, if: world.isCrashed(id))
+    appendSymbol(glyphs.faulty, .fault, if: world.isFaulty(id))
+    appendSymbol(glyphs.primary, Style(.leader), if: world.isLeading(id))
     return spans
   }
 
@@ -188,7 +189,7 @@ struct QuorumsDrawing: ClickableDrawing {
       var span: Span
       switch line {
       case .header(let kind):
-        span = quorumCell(kind, of: table.sequence, table.columns[index], width: availableWidth)
+        span = voteCountCell(kind, of: table.sequence, table.columns[index], width: availableWidth)
         let hasTallyChanged =
           !previousTable.columns.indices.contains(index)
           || table.columns[index].tally(kind) != previousTable.columns[index].tally(kind)
@@ -198,11 +199,11 @@ struct QuorumsDrawing: ClickableDrawing {
         if case .reply(let request) = row {
           span =
             table.replies.first { $0.request == request }.map {
-              quorumCell($0, at: index, width: availableWidth)
+              replyCell($0, at: index, width: availableWidth)
             } ?? Span("")
         } else {
           span =
-            voteStatus.map { quorumCell($0, digests(of: $0.kind, table), width: availableWidth) }
+            voteStatus.map { voteCell($0, digests(of: $0.kind, table), width: availableWidth) }
             ?? Span("")
         }
         span.style = span.style.markedAsChanged(
@@ -262,11 +263,11 @@ struct QuorumsDrawing: ClickableDrawing {
       }
       let row: ReplyRow = table.replies[index]
       if !row.isAccepted, row.countedReplies?.hasOnlyDigests == true {
-        let texts: [String] = [
+        let digestOnlyLabels: [String] = [
           "\(request) digests only", "\(request) \(row.tally.have) digests", "digests only",
           "digests",
         ]
-        return [Span(firstFitting(width, texts), Style(.client, .bold))]
+        return [Span(firstFitting(width, digestOnlyLabels), Style(.client, .bold))]
       }
       // Use the same format for all replies: the longest one in which every label fits.
       let formatIndices = 0..<4
@@ -337,11 +338,11 @@ extension QuorumsDrawing {
       return .selectableItem(.onTab(QuorumsAction.selectVote(row, at: id)))
     case .header(let kind):
       let n = content.table.sequence
-      guard let milestone = kind.milestone, world.queryableSequences(at: id).contains(n.number)
+      guard let phase = kind.resultingPhase, world.queryableSequences(at: id).contains(n.number)
       else {
         return .replica(id)
       }
-      return .phaseExplanation(id, PhaseGridCell(n, milestone))
+      return .phaseCell(id, PhaseGridCell(n, phase))
     }
   }
 }
@@ -350,7 +351,7 @@ extension VoteKind {
   /// The phase that a replica reaches once it has enough votes of this kind.
   ///
   /// It is nil for CHECKPOINTs, which cover many sequence numbers.
-  fileprivate var milestone: Milestone? {
+  fileprivate var resultingPhase: Milestone? {
     switch self {
     case .prePrepare: .prePrepared
     case .prepare: .prepared

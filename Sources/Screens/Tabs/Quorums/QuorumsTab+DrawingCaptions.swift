@@ -14,7 +14,7 @@ extension QuorumsDrawing {
   }
 
   /// Returns the tab's title for the line-based `--plain` mode.
-  func plainTitle(_ content: QuorumsContent) -> [String] {
+  func plainModeTitle(_ content: QuorumsContent) -> [String] {
     guard !content.prePrepareRows.isEmpty else {
       return [shownSequence.label, garbageCollectedNotice]
     }
@@ -91,7 +91,7 @@ extension QuorumsDrawing {
   /// Describes the requests that have the given digest.
   private func requestDescription(_ digest: Digest, _ table: QuorumTable, isLong: Bool) -> String {
     if digest == Batch.null.digest { return isLong ? "the null request" : "null" }
-    if formatter.isMadeUp(digest) { return "no request" }
+    if formatter.isUnproposedBogusDigest(digest) { return "no request" }
     guard let batch = table.batches.first(where: { $0.digest == digest }) else {
       return isLong ? "an unknown request" : "unknown"
     }

@@ -21,7 +21,7 @@ extension QuorumsDrawing {
   ///
   /// As space allows, the cell shows a status symbol, the letter (A, B, …) that labels the request,
   /// and a remark.
-  func quorumCell(_ voteStatus: VoteStatus, _ digests: [Digest], width: Int) -> Span {
+  func voteCell(_ voteStatus: VoteStatus, _ digests: [Digest], width: Int) -> Span {
     let mark = text(glyph(voteStatus))
     switch voteStatus.state {
     case .discarded, .unexpected: return Span("")
@@ -93,12 +93,12 @@ extension QuorumsDrawing {
     case .notNeeded: return ["too late", "late"]
     case .withheld: return ["withheld", "lost"]
     case .lost: return ["lost"]
-    case .counted, .kept, .absent, .unknown: return []
+    case .counted, .kept, .unsentOrGone, .unknown: return []
     }
   }
 
   /// Formats a replica's vote count and the phase that it establishes, such as `2 of 2 prepared`.
-  func quorumCell(
+  func voteCountCell(
     _ kind: VoteKind, of n: SequenceNumber, _ column: QuorumColumn, width: Int
   ) -> Span {
     let tally = column.tally(kind)
@@ -143,7 +143,7 @@ extension QuorumsDrawing {
   }
 
   /// Formats the table cell for one replica's reply, to fit in `width` columns.
-  func quorumCell(_ row: ReplyRow, at index: Int, width: Int) -> Span {
+  func replyCell(_ row: ReplyRow, at index: Int, width: Int) -> Span {
     guard row.statuses.indices.contains(index) else { return Span("") }
     let voteStatus = row.statuses[index]
     let mark = text(glyph(voteStatus))

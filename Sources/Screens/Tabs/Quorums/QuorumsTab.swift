@@ -13,7 +13,7 @@ struct QuorumsTab: TabDefinition {
   /// The trace events that explain missing votes and replies.
   ///
   /// They cover votes that were lost or not accepted, and replies that were received or lost.
-  private(set) var uncountedVotes: EventArchive = EventArchive(of: .strayVotes)
+  private(set) var voteAndReplyEvents: EventArchive = EventArchive(of: .strayVotes)
 
   static let title = "Quorums"
   static let shortDescription =
@@ -32,7 +32,7 @@ struct QuorumsTab: TabDefinition {
       [.character("/")], "/", QuorumsAction.selectNextVote, "vote",
       "select and explain the next vote at the selected replica; after the last, show the missing votes",
       rank: 11
-    ).withSettingsName("quorums-lamp"),
+    ).withNameInSettingsFile("quorums-lamp"),
   ]
 
   static let messageSelectionHint: String = "press / to select a vote"
@@ -63,7 +63,7 @@ struct QuorumsTab: TabDefinition {
     let (drawing, tabRegion): (QuorumsDrawing, Region) = (drawing(scene), bodyLayout.tabArea)
     // In PBFT, every replica collects votes. In VR and Multi-Paxos, only the leader counts them.
     return scene.world.supports(.certificates)
-      ? [drawing.part(tabRegion)]
+      ? [drawing.screenPart(tabRegion)]
       : [
         ScreenPart("page", tabRegion) {
           drawing.drawTextTables(&$0, tabRegion, drawing.tallyTables)
@@ -85,11 +85,11 @@ struct QuorumsTab: TabDefinition {
 
   mutating func refresh(_ context: inout ActionContext) {
     guard context.cursor.tab == .quorums, context.world.supports(.certificates) else { return }
-    uncountedVotes.follow(context.history, atMost: HistoryLookupCache.historyChunksPerUpdate)
-    context.lastScannedStep = uncountedVotes.lastVisitedStep(of: context.history)
+    voteAndReplyEvents.follow(context.history, atMost: HistoryLookupCache.historyChunksPerUpdate)
+    context.lastScannedStep = voteAndReplyEvents.lastVisitedStep(of: context.history)
   }
 
-  static let plainModeQueries: [TabQuery] = [
+  static let plainModeCommands: [TabQuery] = [
     query(
       "quorums", as: "quorums 2", requiresPBFT: true, needs: [.costs],
       "show each replica's votes for one sequence number"
@@ -112,7 +112,7 @@ struct QuorumsTab: TabDefinition {
     guard (first...last).contains(n.number) else {
       return ["\(n.label) is not in any log; choose a sequence number from \(first) to \(last)"]
     }
-    uncountedVotes.follow(scene.history)
+    voteAndReplyEvents.follow(scene.history)
     return QuorumsDrawing(scene: scene, tab: self, sequence: n).plainTextQuorumLines
   }
 }
@@ -133,7 +133,7 @@ extension QuorumsDrawing {
   /// number of messages sent.
   var plainTextQuorumLines: [String] {
     let content = quorumsContent
-    return plainTitle(content)
+    return plainModeTitle(content)
       + world.pbftReplicas.flatMap { plainTextLines($0, content) }
       + content.table.replies.compactMap(quorumFormatter(content).summary)
       + ["message cost: \(messageCountTexts(content)[0])"]

@@ -117,7 +117,7 @@ struct RulesDrawing: ClickableDrawing {
       [
         Span(rule.title(under: settings), Style(.plain, .bold)),
         Span("  \(rule.section(in: settings.protocol)), \(rule.protectedProperty.phrase)", .label),
-        Span(rule.enablingSettings.map { "; only with \($0)" } ?? "", .label),
+        Span(rule.requiredSettingsText.map { "; only with \($0)" } ?? "", .label),
       ],
       [Span(scene.cluster.replacingFormulas(in: rule.sentence(under: settings)))],
     ]
@@ -143,15 +143,15 @@ struct RulesDrawing: ClickableDrawing {
 struct RuleColumns {
   let nameWidth: Int
   let sectionWidth: Int
-  let propertyWidth: Int
+  let protectedPropertyWidth: Int
   let countWidth: Int
   let titleWidth: Int
 
   init(width: Int) {
     nameWidth = (Rule.allCases.map { $0.name.columns }.max() ?? 0) + 1
     countWidth = width < 70 ? 6 : 10
-    propertyWidth = width < 60 ? 5 : 10
-    let remainingWidth = width - 7 - nameWidth - propertyWidth - 2 * countWidth
+    protectedPropertyWidth = width < 60 ? 5 : 10
+    let remainingWidth = width - 7 - nameWidth - protectedPropertyWidth - 2 * countWidth
     sectionWidth = min(max(remainingWidth, 4), 16)
     titleWidth = max(remainingWidth - sectionWidth - 2, 0)
   }
@@ -160,14 +160,16 @@ struct RuleColumns {
     let countHeadings = countWidth < 10 ? ["ok", "block"] : ["accepted", "blocked"]
     return "".leftAligned(7) + "rule".leftAligned(nameWidth)
       + (sectionWidth < 8 ? "sec" : "section").leftAligned(sectionWidth)
-      + (propertyWidth < 10 ? "for" : "protects").leftAligned(propertyWidth)
+      + (protectedPropertyWidth < 10 ? "for" : "protects").leftAligned(protectedPropertyWidth)
       + countHeadings.map { $0.rightAligned(countWidth) }.joined()
       + (titleWidth > 0 ? "  title" : "")
   }
 
   /// Returns the name of the property that a rule protects, abbreviated if the column is narrow.
   func label(_ protects: Rule.ProtectedProperty) -> String {
-    guard self.propertyWidth < 10 else { return protects.rawValue.leftAligned(self.propertyWidth) }
+    guard self.protectedPropertyWidth < 10 else {
+      return protects.rawValue.leftAligned(self.protectedPropertyWidth)
+    }
     let abbreviation =
       switch protects {
       case .safety: "safe"
@@ -175,6 +177,6 @@ struct RuleColumns {
       case .resources: "res."
       case .nothing: "none"
       }
-    return abbreviation.leftAligned(self.propertyWidth)
+    return abbreviation.leftAligned(self.protectedPropertyWidth)
   }
 }

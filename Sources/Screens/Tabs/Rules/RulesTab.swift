@@ -50,7 +50,7 @@ struct RulesTab: TabDefinition {
   }
 
   /// Clears the search and selects `rule`, so that a lesson can highlight it.
-  mutating func show(_ rule: Rule?, in scene: Scene) {
+  mutating func clearSearchAndSelect(_ rule: Rule?, in scene: Scene) {
     (filter, matchingRules) = (SearchFilter(), Rule.allCases)
     selectedIndex = rule.flatMap(rules(in: scene).firstIndex) ?? selectedIndex
   }
@@ -62,7 +62,7 @@ struct RulesTab: TabDefinition {
   }
 
   func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
-    [RulesDrawing(scene: scene, tab: self).part(bodyLayout.tabArea)]
+    [RulesDrawing(scene: scene, tab: self).screenPart(bodyLayout.tabArea)]
   }
 
   mutating func open(from selection: SelectedItem, _ context: inout ActionContext) {
@@ -72,7 +72,7 @@ struct RulesTab: TabDefinition {
     }
   }
 
-  static let plainModeQueries: [TabQuery] = [
+  static let plainModeCommands: [TabQuery] = [
     query("faults", "list the faults that count against f, and the faulty links") {
       tab, context, _ in RulesDrawing(scene: context.scene, tab: tab).faultLines
     },

@@ -60,7 +60,7 @@ package enum DemoGroup: Hashable, Sendable, CaseIterable {
 
   private init(_ topic: CourseTopic) {
     switch topic {
-    case .messageCost, .prepareQuorum, .voteCounts, .prePrepareChecks, .twoPhases,
+    case .messageCost, .prepareQuorum, .voteCounts, .prePrepareChecks, .withoutPreparePhases,
       .withoutCommitPhase,
       .replies,
       .retransmission, .nondeterminism:

@@ -5,13 +5,13 @@ internal import Simulation
 /// The window for changing a setting, by picking a suggested value or typing one.
 struct SettingWindow: ListWindow {
   /// The setting that the window changes.
-  enum Subject: Hashable, Sendable {
+  enum EditedSetting: Hashable, Sendable {
     case cluster(Setting)
     /// The playback speed, which takes effect immediately.
     case playbackSpeed
   }
 
-  let subject: Subject
+  let editedSetting: EditedSetting
   /// The configuration that the user is editing on the Start tab, for a cluster that has not
   /// started yet.
   let draftConfiguration: Configuration
@@ -27,42 +27,42 @@ struct SettingWindow: ListWindow {
 
   /// Creates the window and selects the current value, or the first line if that value is not
   /// listed.
-  init(_ subject: Subject, of draftConfiguration: Configuration, in scene: Scene) {
-    (self.subject, self.draftConfiguration) = (subject, draftConfiguration)
+  init(_ editedSetting: EditedSetting, of draftConfiguration: Configuration, in scene: Scene) {
+    (self.editedSetting, self.draftConfiguration) = (editedSetting, draftConfiguration)
     currentValue =
-      if case .cluster(let setting) = subject { setting.text(in: draftConfiguration) } else {
+      if case .cluster(let setting) = editedSetting { setting.text(in: draftConfiguration) } else {
         scene.preferences.speed.label
       }
     selectedItemIndex =
-      Self.suggestedValues(of: subject).map(\.text).firstIndex(of: currentValue) ?? 0
+      Self.suggestedValues(of: editedSetting).map(\.text).firstIndex(of: currentValue) ?? 0
   }
 
   /// The suggested values that the window lists.
-  var suggestedValues: [Completion] { Self.suggestedValues(of: subject) }
+  var suggestedValues: [Completion] { Self.suggestedValues(of: editedSetting) }
 
-  private static func suggestedValues(of subject: Subject) -> [Completion] {
-    switch subject {
+  private static func suggestedValues(of editedSetting: EditedSetting) -> [Completion] {
+    switch editedSetting {
     case .cluster(let setting): setting.suggestedValues
     case .playbackSpeed: Speed.allCases.map { Completion($0.label, $0.explanation) }
     }
   }
 
   var name: String {
-    switch subject {
+    switch editedSetting {
     case .cluster(let setting): setting.keyword
     case .playbackSpeed: "pace"
     }
   }
 
   var explanation: String {
-    switch subject {
+    switch editedSetting {
     case .cluster(let setting): setting.explanation
     case .playbackSpeed: "the playback speed, which the keys * and _ also change"
     }
   }
 
   /// Whether the user may type a value other than the suggested ones.
-  var acceptsTypedValue: Bool { if case .cluster = subject { true } else { false } }
+  var acceptsTypedValue: Bool { if case .cluster = editedSetting { true } else { false } }
 
   /// Returns the suggested or typed value on the given line; nil if the user has yet to type it.
   func value(onLine line: Int) -> String? {
@@ -86,7 +86,7 @@ struct SettingWindow: ListWindow {
   ///
   /// The message offers the nearest valid suggested value, if there is one.
   func validationError(for text: String) -> String? {
-    guard case .cluster(let setting) = subject,
+    guard case .cluster(let setting) = editedSetting,
       case .failure(let error) = configurationByChanging(setting, to: text)
     else { return nil }
     return error.message
@@ -139,7 +139,7 @@ struct SettingWindow: ListWindow {
     guard let value = value(onLine: selectedItemIndex) else {
       return context.showError("type a value for \(name) first")
     }
-    switch subject {
+    switch editedSetting {
     case .playbackSpeed:
       let speed: Speed = Speed.allCases[min(selectedItemIndex, Speed.allCases.count - 1)]
       context.request(.setSpeed(speed))
@@ -148,7 +148,7 @@ struct SettingWindow: ListWindow {
       guard case .success(let configuration) = configurationByChanging(setting, to: value) else {
         return context.showError(validationError(for: value) ?? "")
       }
-      context.request(.action(.onTab(StartAction.configure(configuration))))
+      context.request(.action(.onTab(StartTabAction.configure(configuration))))
       context.notice = Notice(
         "\(setting.keyword)=\(value) is set for the new cluster; the last row starts it")
     }
@@ -170,7 +170,8 @@ struct SettingWindow: ListWindow {
           itemIndex: suggestedValues.count))
     }
     return ListContent(
-      title: name, lines: lines, selectedIndex: selectedItemIndex, detail: detail(in: scene),
+      title: name, lines: lines, selectedIndex: selectedItemIndex,
+      detail: explanationLines(in: scene),
       keyHints: acceptsTypedValue
         ? "Enter: select  Esc: close  or type a value" : "Enter: select  Esc: close")
   }
@@ -192,7 +193,7 @@ struct SettingWindow: ListWindow {
     return [Span("  "), Span(paddedValue, Style(.key)), Span(value.explanation)]
   }
 
-  private func detail(in scene: Scene) -> [[Span]] {
+  private func explanationLines(in scene: Scene) -> [[Span]] {
     let explanationLine = [Span(scene.asciiIfNeeded(explanation))]
     guard let value = value(onLine: selectedItemIndex) else { return [explanationLine] }
     if let problem = validationError(for: value) {

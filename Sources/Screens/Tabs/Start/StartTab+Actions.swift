@@ -3,7 +3,7 @@ internal import PBFT
 internal import Simulation
 
 /// An action on the Start tab.
-enum StartAction: TabAction {
+enum StartTabAction: TabAction {
   /// Moves the selection down by this many rows, or up if negative.
   case move(Int)
   /// Jumps to the next section (1) or the previous one (-1).
@@ -23,7 +23,7 @@ enum StartAction: TabAction {
 }
 
 /// A selectable row of the Start tab.
-enum StartRow: Hashable {
+enum StartTabRow: Hashable {
   /// The open file, if it is not one of the demos.
   case file(String)
   /// A demo, identified by its index in the library.
@@ -49,15 +49,16 @@ extension StartTab {
   /// Returns the tab's sections with their rows.
   ///
   /// During a search, returns a single section with the matching rows.
-  func sections(in scene: Scene) -> [(title: String, rows: [StartRow])] {
+  func sections(in scene: Scene) -> [(title: String, rows: [StartTabRow])] {
     guard !filter.isEmpty else { return allSections(in: scene) }
     // Omit the "common questions" rows, because searching for a question already finds the lesson
     // that answers it.
-    let rows: [StartRow] = allSections(in: scene).flatMap(\.rows).uniqued().filter {
+    let rows: [StartTabRow] = allSections(in: scene).flatMap(\.rows).uniqued().filter {
       if case .commonQuestion = $0 { false } else { true }
     }
-    let matches: [StartRow] = filter.rankedMatches(rows, name: { searchTerms($0, in: scene).name })
-    {
+    let matches: [StartTabRow] = filter.rankedMatches(
+      rows, name: { searchTerms($0, in: scene).name }
+    ) {
       searchTerms($0, in: scene).description
     }
     // If a setting matches the search, also list the row that starts a new cluster, because the
@@ -68,8 +69,9 @@ extension StartTab {
     return [("Matches", (matches + (hasMatchingSetting ? [.startCluster] : [])).uniqued())]
   }
 
-  private func searchTerms(_ row: StartRow, in scene: Scene) -> (name: String, description: String)
-  {
+  private func searchTerms(_ row: StartTabRow, in scene: Scene) -> (
+    name: String, description: String
+  ) {
     switch row {
     case .file(let path): return (path, "")
     case .demo(let index), .commonQuestion(_, let index):
@@ -84,25 +86,25 @@ extension StartTab {
     }
   }
 
-  private func allSections(in scene: Scene) -> [(title: String, rows: [StartRow])] {
+  private func allSections(in scene: Scene) -> [(title: String, rows: [StartTabRow])] {
     let (demos, openFile): ([DemoFile], String?) = (
       scene.scenarioLibrary.demos, scene.scenarioLibrary.openFilePath
     )
     let isOpenFileADemo = demos.contains { $0.path == openFile }
-    let openFileRows = openFile.flatMap { isOpenFileADemo ? nil : [StartRow.file($0)] } ?? []
+    let openFileRows = openFile.flatMap { isOpenFileADemo ? nil : [StartTabRow.file($0)] } ?? []
     let exerciseIndices: [Int] = demos.indices.filter { demos[$0].kind == .exercise }
     // These two settings apply only when MACs are used.
     let hiddenSettings: [Setting] =
       draftConfiguration(in: scene).settings.usesMACs ? [] : [.requests, .keyRefresh]
     let newClusterRows =
-      Self.settings.filter { !hiddenSettings.contains($0) }.map(StartRow.setting) + [
+      Self.settings.filter { !hiddenSettings.contains($0) }.map(StartTabRow.setting) + [
         .playbackSpeed, .startCluster,
       ]
-    let groups: [(title: String, rows: [StartRow])] = DemoGroup.nonEmptyGroups(of: demos).map {
-      ($0.group.title, $0.indices.map(StartRow.demo))
+    let groups: [(title: String, rows: [StartTabRow])] = DemoGroup.nonEmptyGroups(of: demos).map {
+      ($0.group.title, $0.indices.map(StartTabRow.demo))
     }
-    let overviewSections: [(title: String, rows: [StartRow])] = [
-      ("All exercises in order", exerciseIndices.map(StartRow.demo)),
+    let overviewSections: [(title: String, rows: [StartTabRow])] = [
+      ("All exercises in order", exerciseIndices.map(StartTabRow.demo)),
       ("Common questions, and the lessons that answer them", commonQuestionRows(in: scene)),
     ]
     return (openFileRows.isEmpty ? [] : [("The open file", openFileRows)])
@@ -135,7 +137,7 @@ extension StartTab {
 
   /// Returns a row for each common student question that a lesson answers, linked to the first such
   /// lesson.
-  private func commonQuestionRows(in scene: Scene) -> [StartRow] {
+  private func commonQuestionRows(in scene: Scene) -> [StartTabRow] {
     CourseTopic.allCases.compactMap { topic in
       scene.scenarioLibrary.demos.firstIndex { $0.kind == .lesson && $0.topics.contains(topic) }
         .map { .commonQuestion(topic, $0) }
@@ -143,10 +145,10 @@ extension StartTab {
   }
 
   /// Returns the selectable rows that the tab currently lists, in display order.
-  func rows(in scene: Scene) -> [StartRow] { sections(in: scene).flatMap(\.rows) }
+  func rows(in scene: Scene) -> [StartTabRow] { sections(in: scene).flatMap(\.rows) }
 
   /// Returns the selected row; nil if no row matches the search.
-  func selectedRow(in scene: Scene) -> StartRow? {
+  func selectedRow(in scene: Scene) -> StartTabRow? {
     rows(in: scene).prefix(max(selectedIndex, 0) + 1).last
   }
 
@@ -155,7 +157,7 @@ extension StartTab {
     changedConfiguration ?? scene.world.configuration
   }
 
-  fileprivate mutating func perform(_ action: StartAction, _ context: inout ActionContext) {
+  fileprivate mutating func perform(_ action: StartTabAction, _ context: inout ActionContext) {
     switch action {
     case .move(let distance):
       selectedIndex = context.movedIndex(

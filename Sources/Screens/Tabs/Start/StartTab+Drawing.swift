@@ -26,7 +26,7 @@ struct StartTabDrawing: ClickableDrawing {
       guard let lineIndex = column.list.index(at: position),
         case .row(let index, _) = column.lines[lineIndex]
       else { continue }
-      return .action(.onTab(StartAction.click(index)))
+      return .action(.onTab(StartTabAction.click(index)))
     }
     return nil
   }
@@ -36,7 +36,7 @@ struct StartTabDrawing: ClickableDrawing {
 enum StartTabLine {
   case heading(String)
   /// A selectable row, with its index among all selectable rows.
-  case row(Int, StartRow)
+  case row(Int, StartTabRow)
   case empty
   /// The message shown in a section that has no rows.
   case emptySectionMessage(String)
@@ -53,9 +53,9 @@ extension StartTabDrawing {
   ///
   /// The list has two columns if the tab is wide enough and has more than two sections.
   func tabLayout(_ region: Region) -> (columns: [ListColumn], detail: Region) {
-    let detailRows = min(4, max(region.rows * 2 / 5, 0))
-    let (detailRegion, upperRegion) = region.split(bottom: detailRows)
-    let listRegion = upperRegion.split(bottom: detailRows > 0 ? 1 : 0).rest.inset(horizontally: 2)
+    let detailHeight = min(4, max(region.rows * 2 / 5, 0))
+    let (detailRegion, upperRegion) = region.split(bottom: detailHeight)
+    let listRegion = upperRegion.split(bottom: detailHeight > 0 ? 1 : 0).rest.inset(horizontally: 2)
     let sections = linesBySection
     guard listRegion.columns >= 156, sections.count > 2 else {
       return ([column(listRegion, sections)], detailRegion.inset(horizontally: 2))
@@ -70,11 +70,11 @@ extension StartTabDrawing {
 
   private func column(_ region: Region, _ sections: [[StartTabLine]]) -> ListColumn {
     let lines: [StartTabLine] = Array(sections.joined(separator: [.empty]))
-    let selectedLine = lines.firstIndex {
+    let selectedLineIndex = lines.firstIndex {
       if case .row(tab.selectedIndex, _) = $0 { true } else { false }
     }
     // When the first row is selected, keep its heading visible too.
-    let row = selectedLine ?? 0
+    let row = selectedLineIndex ?? 0
     let list: ListViewport = ListViewport(region, count: lines.count, centring: row <= 1 ? 0 : row)
     return ListColumn(list: list, lines: lines)
   }
@@ -118,18 +118,20 @@ extension StartTabDrawing {
 
 /// Formats the Start tab's rows and the details of the selected row.
 extension StartTabDrawing {
-  func spans(_ row: StartRow, _ width: Int) -> [Span] {
+  func spans(_ row: StartTabRow, _ width: Int) -> [Span] {
     switch row {
     case .file(let path): return [Span("\(path)  ", Style(.key)), currentlyOpenLabel]
     case .demo(let index): return spans(scene.scenarioLibrary.demos[index], width)
-    case .commonQuestion(let topic, let index):
+    case .commonQuestion(let commonQuestion, let index):
       let name = label(scene.scenarioLibrary.demos[index])
       let availableWidth = max(width - name.columns - 2, 0)
       return [
         Span(
-          topic.question.truncated(toColumns: availableWidth, ellipsis: text(glyphs.ellipsis))
-            .leftAligned(
-              availableWidth + 2)),
+          commonQuestion.question.truncated(
+            toColumns: availableWidth, ellipsis: text(glyphs.ellipsis)
+          )
+          .leftAligned(
+            availableWidth + 2)),
         Span(name, Style(.key)),
       ]
     case .setting(let setting):
@@ -162,10 +164,10 @@ extension StartTabDrawing {
 
   /// Returns an exercise's status: "to do", or the fewest commands with which it was solved.
   private func exerciseStatus(_ demo: DemoFile) -> Span {
-    guard let count = scene.scenarioLibrary.solvedExercises.fewestCommands(for: demo) else {
+    guard let commandCount = scene.scenarioLibrary.solvedExercises.fewestCommands(for: demo) else {
       return Span("to do", .muted)
     }
-    return Span("\(text(glyphs.done)) \(pluralised(count, "command"))", .success)
+    return Span("\(text(glyphs.done)) \(pluralised(commandCount, "command"))", .success)
   }
 
   /// Returns a demo's label, such as `Lesson 4` or `Rule demo`.
@@ -218,7 +220,7 @@ extension StartTabDrawing {
   }
 
   /// Returns the details of a row, such as what Enter does and the equivalent command.
-  func detailLines(_ row: StartRow) -> [[Span]] {
+  func detailLines(_ row: StartTabRow) -> [[Span]] {
     func commandLine(_ text: String) -> [Span] {
       [Span("Command: ", .label), Span(text, Style(.key))]
     }
@@ -245,10 +247,11 @@ extension StartTabDrawing {
         title, [Span(enterHint)] + commandLine(isOpen ? "open again" : "open \(demo.name)"),
         autosaveNote,
       ]
-    case .commonQuestion(let topic, let index):
-      let citationText = topic.section.isEmpty ? "" : " (section \(topic.section) of the paper)"
+    case .commonQuestion(let commonQuestion, let index):
+      let citationText =
+        commonQuestion.section.isEmpty ? "" : " (section \(commonQuestion.section) of the paper)"
       return [
-        [Span(topic.question, Style(.plain, .bold)), Span(citationText, .muted)],
+        [Span(commonQuestion.question, Style(.plain, .bold)), Span(citationText, .muted)],
         [Span("Enter opens the lesson. ")]
           + commandLine("open \(scene.scenarioLibrary.demos[index].name)"),
         autosaveNote,

@@ -13,29 +13,30 @@ struct StartTab: TabDefinition {
   static let shortDescription = "lessons, exercises and settings for a new cluster"
 
   static let keys: [KeyBinding] = [
-    keyBinding([.up], "↑", StartAction.move(-1), "choose", "select the previous row"),
+    keyBinding([.up], "↑", StartTabAction.move(-1), "choose", "select the previous row"),
     keyBinding(
-      [.down], "↓", StartAction.move(1), "choose", "select the next row",
+      [.down], "↓", StartTabAction.move(1), "choose", "select the next row",
       rank: 1),
-    keyBinding([.pageUp], "PgUp", StartAction.move(-10), "up", "move up ten rows"),
-    keyBinding([.pageDown], "PgDn", StartAction.move(10), "down", "move down ten rows"),
+    keyBinding([.pageUp], "PgUp", StartTabAction.move(-10), "up", "move up ten rows"),
+    keyBinding([.pageDown], "PgDn", StartTabAction.move(10), "down", "move down ten rows"),
     keyBinding(
-      [.tab], "Tab", StartAction.jumpToSection(1), "next topic", "jump to the next section", rank: 1
+      [.tab], "Tab", StartTabAction.jumpToSection(1), "next topic", "jump to the next section",
+      rank: 1
     ),
     keyBinding(
-      [.backTab], "S-Tab", StartAction.jumpToSection(-1), "previous topic",
+      [.backTab], "S-Tab", StartTabAction.jumpToSection(-1), "previous topic",
       "jump to the previous section"),
     keyBinding(
-      [.enter], "Enter", StartAction.activateSelection, "open",
+      [.enter], "Enter", StartTabAction.activateSelection, "open",
       "open the selected demo, change the selected setting, or start the new cluster",
       command: "open again", rank: 0),
     keyBinding(
-      [.character("/")], "/", StartAction.openByName, "by name",
+      [.character("/")], "/", StartTabAction.openByName, "by name",
       "open a demo or a file by name", command: "open 2-primary-crash", rank: 2),
   ]
 
   /// The commands that show this tab's contents in the line-based `--plain` mode.
-  static let plainModeQueries: [TabQuery] = [
+  static let plainModeCommands: [TabQuery] = [
     query(
       "find-demo", as: "find-demo checkpoint",
       "list the lessons, exercises and rule demos that match"
@@ -60,14 +61,14 @@ struct StartTab: TabDefinition {
   var searchFilter: SearchFilter? { filter }
 
   mutating func setSearchFilter(_ filter: SearchFilter, in scene: Scene) {
-    let rowToKeepSelected: StartRow? = filter.isEmpty ? selectedRow(in: scene) : nil
+    let rowToKeepSelected: StartTabRow? = filter.isEmpty ? selectedRow(in: scene) : nil
     self.filter = filter
     selectedIndex = rowToKeepSelected.flatMap(rows(in: scene).firstIndex) ?? 0
   }
 
   /// Returns the areas of the screen that this tab draws.
   func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
-    [StartTabDrawing(scene: scene, tab: self).part(bodyLayout.tabArea)]
+    [StartTabDrawing(scene: scene, tab: self).screenPart(bodyLayout.tabArea)]
   }
 
   mutating func refresh(_ context: inout ActionContext) {

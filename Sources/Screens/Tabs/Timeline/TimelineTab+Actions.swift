@@ -34,7 +34,7 @@ enum TimelineAction: TabAction {
     case .selectBranch(let index, let step):
       tab.selectedBranch = index
       if let step {
-        context.request(.timeCommand(.goTo(step: step, branch: history.branches[index].name)))
+        context.request(.historyCommand(.goTo(step: step, branch: history.branches[index].name)))
       }
     }
   }

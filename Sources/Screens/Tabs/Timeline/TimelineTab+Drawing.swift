@@ -10,7 +10,7 @@ struct TimelineLayout {
   let list: ListViewport
   /// The three columns of the list: branch names, timeline bars and summaries.
   let namesRegion, barsRegion, summariesRegion: Region
-  let stepScale: TimelineBar
+  let timelineBar: TimelineBar
 }
 
 /// Draws the Timeline tab: the tree of branches, with a timeline bar and a summary for each.
@@ -34,7 +34,7 @@ struct TimelineDrawing: ClickableDrawing {
       list: ListViewport(list, count: tree.rows.count, centring: selectedRow), namesRegion: left,
       barsRegion: bars,
       summariesRegion: right,
-      stepScale: TimelineBar(lastStep: tree.maxStep, columns: bars.columns))
+      timelineBar: TimelineBar(lastStep: tree.maxStep, columns: bars.columns))
   }
 
   func draw(_ buffer: inout CellBuffer, _ region: Region) {
@@ -46,18 +46,18 @@ struct TimelineDrawing: ClickableDrawing {
     let currentPath = history.path(of: history.branch)
     for (row, line) in tree.rows[layout.list.visibleIndices].enumerated() {
       drawName(&buffer, layout.namesRegion.row(row), line)
-      let segment = currentPath.first { $0.branch == line.branch }
+      let segmentOnCurrentPath = currentPath.first { $0.branch == line.branch }
       let branch = history.branches[line.branch]
       let currentPosition = history.moment
-      TimelineRowDrawing(scene: scene).drawLine(
-        &buffer, layout.barsRegion.row(row), layout.stepScale,
+      TimelineRowDrawing(scene: scene).drawTimeline(
+        &buffer, layout.barsRegion.row(row), layout.timelineBar,
         markSelector: TimelineMarkSelector(history, branch: line.branch),
         steps: branch.forkStep...branch.end,
         forkGlyph: line.parentRowIndex == nil
           ? nil
           : rowsWithTJunction.contains(row)
             ? glyphs.lightLines.teeRight : glyphs.lightLines.bottomLeft,
-        reachedStep: segment.map { min($0.lastStep, history.step) },
+        reachedStep: segmentOnCurrentPath.map { min($0.lastStep, history.step) },
         currentStep: currentPosition.branch == line.branch ? currentPosition.step : nil)
       buffer.put(
         summarySpans(line.branch), at: layout.summariesRegion.row(row).origin,
@@ -79,7 +79,7 @@ struct TimelineDrawing: ClickableDrawing {
     let branch = history.branches[index]
     let clickedCell = position.x - layout.barsRegion.x
     let (firstCell, lastCell) = (
-      layout.stepScale.cell(of: branch.forkStep), layout.stepScale.cell(of: branch.end)
+      layout.timelineBar.cell(of: branch.forkStep), layout.timelineBar.cell(of: branch.end)
     )
     guard layout.barsRegion.contains(position),
       firstCell...max(firstCell + 1, lastCell) ~= clickedCell
@@ -88,7 +88,7 @@ struct TimelineDrawing: ClickableDrawing {
     }
     // A click on the last cell goes to the branch's end, even if that cell also covers earlier
     // steps.
-    let step = clickedCell >= lastCell ? branch.end : layout.stepScale.step(at: clickedCell)
+    let step = clickedCell >= lastCell ? branch.end : layout.timelineBar.step(at: clickedCell)
     return .action(.onTab(TimelineAction.selectBranch(index, step: max(step, branch.forkStep))))
   }
 
@@ -100,7 +100,7 @@ struct TimelineDrawing: ClickableDrawing {
     put("  branch", layout.heading.x)
     put("0", layout.barsRegion.x)
     buffer.put(
-      [Span("\(layout.stepScale.lastStep)", Style(.label, .bold))],
+      [Span("\(layout.timelineBar.lastStep)", Style(.label, .bold))],
       endingAt: layout.barsRegion.endX, y: y
     )
     put("   end \(formatter.terms.view)  exec safe", layout.summariesRegion.x)
@@ -117,13 +117,13 @@ struct TimelineDrawing: ClickableDrawing {
     var rowsWithTJunction: Set<Int> = []
     for (rowIndex, row) in tree.rows.enumerated() {
       guard let parentRowIndex = row.parentRowIndex, rowIndex > firstVisibleRow else { continue }
-      let forkCell = layout.stepScale.cell(of: history.branches[row.branch].forkStep)
+      let forkCell = layout.timelineBar.cell(of: history.branches[row.branch].forkStep)
       let top = max(parentRowIndex + 1 - firstVisibleRow, 0)
       for y in top..<max(min(rowIndex - firstVisibleRow, list.rows), top) {
         buffer[layout.barsRegion.x + forkCell, list.y + y] = Cell(
           glyphs.lightLines.vertical, Style(.frame))
         let otherBranch = tree.rows[firstVisibleRow + y].branch
-        if layout.stepScale.cell(of: history.branches[otherBranch].forkStep) == forkCell {
+        if layout.timelineBar.cell(of: history.branches[otherBranch].forkStep) == forkCell {
           rowsWithTJunction.insert(y)
         }
       }

@@ -30,7 +30,7 @@ struct TimelineTab: TabDefinition {
   func selection(in scene: Scene) -> SelectedItem { .other(name: "a branch") }
 
   func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
-    [TimelineDrawing(scene: scene, tab: self).part(bodyLayout.tabArea)]
+    [TimelineDrawing(scene: scene, tab: self).screenPart(bodyLayout.tabArea)]
   }
 
   mutating func open(from selection: SelectedItem, _ context: inout ActionContext) {
@@ -38,7 +38,7 @@ struct TimelineTab: TabDefinition {
   }
 
   /// The commands that print this tab's content in the line-based `--plain` mode.
-  static let plainModeQueries: [TabQuery] = [
+  static let plainModeCommands: [TabQuery] = [
     query("branches", "list the branches and how each ends") { tab, context, _ in
       TimelineDrawing(scene: context.scene, tab: tab).branchLines
     },
@@ -58,8 +58,8 @@ extension TimelineDrawing {
           "branched from \(history.branches[$0].name) after step \(branch.forkStep)"
         }
         ?? "the first branch"
-      let currentSuffix = index == history.branch ? " (current)" : ""
-      return "\(branch.name)\(currentSuffix), \(originText), ends at step \(branch.end): "
+      let currentBranchMarker = index == history.branch ? " (current)" : ""
+      return "\(branch.name)\(currentBranchMarker), \(originText), ends at step \(branch.end): "
         + formatter.summary(tab.summary(of: index, in: scene))
     }
   }

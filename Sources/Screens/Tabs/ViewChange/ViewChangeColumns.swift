@@ -11,43 +11,43 @@ struct ViewChangeColumns {
   /// The horizontal ranges of the sender column and the checkpoint column.
   ///
   /// In VR, the checkpoint column shows the last view in which the sender operated normally.
-  let senderRange, checkpointRange: Range<Int>
+  let senderColumnRange, checkpointColumnRange: Range<Int>
   let sequenceColumns: [(n: SequenceNumber, span: Range<Int>)]
   /// The horizontal range that shows what each VIEW-CHANGE contains: the checkpoint column and the
   /// sequence-number columns.
-  let messageContentsRange: Range<Int>
+  let contentColumnsRange: Range<Int>
   /// One column for each visible recipient, showing whether the messages have reached it.
-  let deliveryColumns: [(column: ViewChangeTable.Column, span: Range<Int>)]
+  let recipientColumns: [(column: ViewChangeTable.Column, span: Range<Int>)]
   /// Whether the sequence-number columns have space for long labels, such as `seq 5` instead of
   /// `5`.
   let usesLongLabels: Bool
   /// Whether there is space to show each delivery status as a word rather than a symbol.
-  let showsStatusWords: Bool
-  let hiddenSequenceCount, hiddenDeliveryCount: Int
+  let showsDeliveryStatusAsText: Bool
+  let hiddenSequenceCount, hiddenRecipientCount: Int
 
-  var dividerX: Int { messageContentsRange.upperBound }
+  var dividerX: Int { contentColumnsRange.upperBound }
 
   /// The preferred width of each part of the table, excluding the gap after it.
   struct PreferredWidths {
-    let sender, checkpoint: Int
-    let wideSequenceColumn, narrowSequenceColumn: Int
+    let senderColumnWidth, checkpointColumnWidth: Int
+    let wideSequenceColumnWidth, narrowSequenceColumnWidth: Int
     /// The preferred total width of the checkpoint and sequence-number columns, which leaves room
     /// for text that spans them.
-    let messageContents: Int
-    let deliverySymbolColumn: Int
+    let contentColumnsWidth: Int
+    let statusSymbolWidth: Int
   }
 
-  private static let deliveryWordWidth: Int = 9
+  private static let statusTextWidth: Int = 9
 
   init(
     _ table: ViewChangeTable, _ preferred: PreferredWidths, width: Int, sequence: SequenceNumber?,
     column: ViewChangeTable.Column?
   ) {
-    senderRange = 0..<preferred.sender
-    let contentsStartX: Int = preferred.sender + 1
-    checkpointRange = contentsStartX..<contentsStartX + preferred.checkpoint
+    senderColumnRange = 0..<preferred.senderColumnWidth
+    let contentsStartX: Int = preferred.senderColumnWidth + 1
+    checkpointColumnRange = contentsStartX..<contentsStartX + preferred.checkpointColumnWidth
     let sequenceColumnsX: Int =
-      preferred.checkpoint == 0 ? contentsStartX : checkpointRange.upperBound + 1
+      preferred.checkpointColumnWidth == 0 ? contentsStartX : checkpointColumnRange.upperBound + 1
     let availableWidth: Int = width - sequenceColumnsX - 2
     let (sequenceCount, recipientCount): (Int, Int) = (
       table.sequences.count, table.deliveryColumns.count
@@ -55,24 +55,24 @@ struct ViewChangeColumns {
     func columnsFit(_ entry: Int, _ cell: Int, sequences: Int = table.sequences.count) -> Bool {
       max(sequences * (entry + 1), 7) + recipientCount * (cell + 1) <= availableWidth
     }
-    showsStatusWords = columnsFit(
-      preferred.narrowSequenceColumn, Self.deliveryWordWidth, sequences: min(sequenceCount, 4))
-    let deliveryColumnWidth: Int =
-      showsStatusWords ? Self.deliveryWordWidth : preferred.deliverySymbolColumn
-    usesLongLabels = columnsFit(preferred.wideSequenceColumn, deliveryColumnWidth)
+    showsDeliveryStatusAsText = columnsFit(
+      preferred.narrowSequenceColumnWidth, Self.statusTextWidth, sequences: min(sequenceCount, 4))
+    let recipientColumnWidth: Int =
+      showsDeliveryStatusAsText ? Self.statusTextWidth : preferred.statusSymbolWidth
+    usesLongLabels = columnsFit(preferred.wideSequenceColumnWidth, recipientColumnWidth)
     let sequenceColumnWidth: Int =
-      usesLongLabels ? preferred.wideSequenceColumn : preferred.narrowSequenceColumn
-    let reservedWidth: Int = max(min(sequenceCount, 3) * (sequenceColumnWidth + 1), 7)
-    let visibleDeliveryCount: Int = min(
-      recipientCount, max((availableWidth - reservedWidth) / (deliveryColumnWidth + 1), 2))
+      usesLongLabels ? preferred.wideSequenceColumnWidth : preferred.narrowSequenceColumnWidth
+    let minSequenceAreaWidth: Int = max(min(sequenceCount, 3) * (sequenceColumnWidth + 1), 7)
+    let visibleRecipientCount: Int = min(
+      recipientCount, max((availableWidth - minSequenceAreaWidth) / (recipientColumnWidth + 1), 2))
     let remainingWidth: Int = max(
-      availableWidth - visibleDeliveryCount * (deliveryColumnWidth + 1), 0)
+      availableWidth - visibleRecipientCount * (recipientColumnWidth + 1), 0)
     let visibleSequenceCount: Int = min(
       sequenceCount, max(remainingWidth / (sequenceColumnWidth + 1), 1))
     // Use wider gaps between columns if there is space.
     let gap: Int =
-      usesLongLabels && showsStatusWords
-        && columnsFit(sequenceColumnWidth + 2, deliveryColumnWidth + 2) ? 3 : 1
+      usesLongLabels && showsDeliveryStatusAsText
+        && columnsFit(sequenceColumnWidth + 2, recipientColumnWidth + 2) ? 3 : 1
     let firstSequenceIndex: Int = ListViewport.startIndex(
       centring: table.sequences.firstIndex { $0 == sequence } ?? sequenceCount - 1,
       of: sequenceCount,
@@ -87,22 +87,22 @@ struct ViewChangeColumns {
     let sequenceAreaWidth: Int = max(
       visibleSequenceCount * (sequenceColumnWidth + gap),
       min(
-        preferred.messageContents - (sequenceColumnsX - contentsStartX),
-        remainingWidth - visibleDeliveryCount * (gap - 1)))
-    messageContentsRange = contentsStartX..<sequenceColumnsX + sequenceAreaWidth
-    let otherColumns: [ViewChangeTable.Column] = Array(table.deliveryColumns.dropFirst())
+        preferred.contentColumnsWidth - (sequenceColumnsX - contentsStartX),
+        remainingWidth - visibleRecipientCount * (gap - 1)))
+    contentColumnsRange = contentsStartX..<sequenceColumnsX + sequenceAreaWidth
+    let scrollableColumns: [ViewChangeTable.Column] = Array(table.deliveryColumns.dropFirst())
     let skippedColumnCount: Int = ListViewport.startIndex(
-      centring: otherColumns.firstIndex { $0 == column } ?? 0, of: otherColumns.count,
-      in: max(visibleDeliveryCount - 1, 0))
-    deliveryColumns =
+      centring: scrollableColumns.firstIndex { $0 == column } ?? 0, of: scrollableColumns.count,
+      in: max(visibleRecipientCount - 1, 0))
+    recipientColumns =
       (table.deliveryColumns.prefix(1)
-      + otherColumns.dropFirst(skippedColumnCount).prefix(max(visibleDeliveryCount - 1, 0)))
+      + scrollableColumns.dropFirst(skippedColumnCount).prefix(max(visibleRecipientCount - 1, 0)))
       .enumerated().map { index, column in
-        let x: Int = sequenceColumnsX + sequenceAreaWidth + 2 + index * (deliveryColumnWidth + gap)
-        return (column, x..<x + deliveryColumnWidth)
+        let x: Int = sequenceColumnsX + sequenceAreaWidth + 2 + index * (recipientColumnWidth + gap)
+        return (column, x..<x + recipientColumnWidth)
       }
-    (hiddenSequenceCount, hiddenDeliveryCount) = (
-      sequenceCount - visibleSequenceCount, recipientCount - visibleDeliveryCount
+    (hiddenSequenceCount, hiddenRecipientCount) = (
+      sequenceCount - visibleSequenceCount, recipientCount - visibleRecipientCount
     )
   }
 }

@@ -10,7 +10,7 @@ internal import Simulation
 /// The rows for the replicas' VIEW-CHANGEs come first, then a separator, then the rows for the
 /// NEW-VIEW.
 struct ViewChangeGrid {
-  private typealias Piece = ViewChangeLine.TextSegment
+  private typealias TextSegment = ViewChangeLine.TextSegment
   private typealias Row = ViewChangeTable.Row
 
   private let drawing: ViewChangeDrawing
@@ -41,33 +41,34 @@ struct ViewChangeGrid {
     let senderColumnTexts: [String] =
       captions.senderHeading + table.newViewRows.indices.map(captions.name) + ["R0 timed out  "]
     let preferredWidths: ViewChangeColumns.PreferredWidths = ViewChangeColumns.PreferredWidths(
-      sender: (labelWidths + senderColumnTexts.map(\.columns)).max() ?? 0,
-      checkpoint: captions.checkpointOrViewHeading.map(\.columns).max() ?? 0,
-      wideSequenceColumn: entryWidth(isWide: true), narrowSequenceColumn: entryWidth(isWide: false),
-      messageContents: 26,
-      deliverySymbolColumn: (table.deliveryColumns.count > 8 || width < 56)
+      senderColumnWidth: (labelWidths + senderColumnTexts.map(\.columns)).max() ?? 0,
+      checkpointColumnWidth: captions.checkpointOrViewHeading.map(\.columns).max() ?? 0,
+      wideSequenceColumnWidth: entryWidth(isWide: true),
+      narrowSequenceColumnWidth: entryWidth(isWide: false),
+      contentColumnsWidth: 26,
+      statusSymbolWidth: (table.deliveryColumns.count > 8 || width < 56)
         && table.members.count <= 10
         ? 2 : 3)
     // Unless a sequence number is selected, scroll to the first one at which the VIEW-CHANGEs
     // disagree, leave a gap, or differ from the NEW-VIEW.
-    let sequence: SequenceNumber? =
+    let sequenceToShow: SequenceNumber? =
       if case .sequence(let n) = selectedItem { n } else { captions.disputedSequence }
-    let column: ViewChangeTable.Column? =
+    let selectedColumn: ViewChangeTable.Column? =
       if case .delivery(_, let column) = selectedItem { column } else { nil }
     columns = ViewChangeColumns(
-      table, preferredWidths, width: width, sequence: sequence, column: column)
+      table, preferredWidths, width: width, sequence: sequenceToShow, column: selectedColumn)
   }
 
   private var headingStyle: Style { Style(.label, .bold) }
-  private var divider: Piece {
-    Piece(
+  private var divider: TextSegment {
+    TextSegment(
       columns: columns.dividerX..<columns.dividerX + 1,
       spans: [Span(Screens.text(scene.glyphs.lightLines.vertical), Style(.frame))])
   }
-  private var entryArea: Range<Int> {
+  private var sequenceColumnsRange: Range<Int> {
     let start: Int =
-      columns.checkpointRange.isEmpty
-      ? columns.checkpointRange.lowerBound : columns.checkpointRange.upperBound + 1
+      columns.checkpointColumnRange.isEmpty
+      ? columns.checkpointColumnRange.lowerBound : columns.checkpointColumnRange.upperBound + 1
     return min(start, columns.dividerX)..<columns.dividerX
   }
 
@@ -76,13 +77,14 @@ struct ViewChangeGrid {
     var lines: [ViewChangeLine] = (0..<2).map { index in
       ViewChangeLine(
         [
-          Piece(
-            columns: columns.senderRange, spans: [Span(captions.senderHeading[index], headingStyle)]
+          TextSegment(
+            columns: columns.senderColumnRange,
+            spans: [Span(captions.senderHeading[index], headingStyle)]
           ),
           divider,
         ]
           + captions.checkpointOrViewHeading.dropFirst(index).prefix(1).map {
-            Piece(columns: columns.checkpointRange, spans: [Span($0, headingStyle)])
+            TextSegment(columns: columns.checkpointColumnRange, spans: [Span($0, headingStyle)])
           })
     }
     let hiddenCountSuffixes: [String] =
@@ -93,19 +95,19 @@ struct ViewChangeGrid {
         hiddenCountSuffixes.map { title + $0 }
       }
     lines[0].segments.append(
-      Piece(
-        columns: entryArea,
-        spans: [Span(firstFitting(entryArea.count - 1, titles + [""]), headingStyle)]))
+      TextSegment(
+        columns: sequenceColumnsRange,
+        spans: [Span(firstFitting(sequenceColumnsRange.count - 1, titles + [""]), headingStyle)]))
     for kind in table.deliveryColumns.map(\.kind).uniqued() {
-      let columnRanges: [Range<Int>] = columns.deliveryColumns.filter { $0.column.kind == kind }
+      let columnRanges: [Range<Int>] = columns.recipientColumns.filter { $0.column.kind == kind }
         .map(
           \.span)
       guard let firstRange = columnRanges.first, let lastRange = columnRanges.last else { continue }
-      let isLastKind: Bool = kind == columns.deliveryColumns.last?.column.kind
+      let isRightmostHeading: Bool = kind == columns.recipientColumns.last?.column.kind
       let headingRange: Range<Int> =
         firstRange
-        .lowerBound..<(isLastKind ? max(width, lastRange.upperBound) : lastRange.upperBound)
-      let hiddenCount: Int = isLastKind ? columns.hiddenDeliveryCount : 0
+        .lowerBound..<(isRightmostHeading ? max(width, lastRange.upperBound) : lastRange.upperBound)
+      let hiddenCount: Int = isRightmostHeading ? columns.hiddenRecipientCount : 0
       let titles: [String] =
         hiddenCount == 0
         ? captions.deliveryHeading(kind)
@@ -113,26 +115,26 @@ struct ViewChangeGrid {
           "\(hiddenCount) more", "+\(hiddenCount)",
         ]
       lines[0].segments.append(
-        Piece(
+        TextSegment(
           columns: headingRange,
           spans: [Span(firstFitting(headingRange.count, titles + [""]), headingStyle)]))
     }
     lines[1].segments += columns.sequenceColumns.map { n, span in
-      Piece(
+      TextSegment(
         columns: span,
         spans: [Span(columns.usesLongLabels ? n.label : "\(n.number)", headingStyle)],
         target: clickTarget(.sequence(n)),
         isSelected: selectedItem == .sequence(n))
     }
-    lines[1].segments += columns.deliveryColumns.map { column, span in
+    lines[1].segments += columns.recipientColumns.map { column, span in
       let id: ReplicaID = column.recipient
       let statusSymbols: String = drawing.statusSymbols(of: id, in: table).joined()
       let name: String = firstFitting(
         span.count,
-        (columns.showsStatusWords ? ["to \(id) \(statusSymbols)"] : []) + [
+        (columns.showsDeliveryStatusAsText ? ["to \(id) \(statusSymbols)"] : []) + [
           "\(id)\(statusSymbols)", "\(id)",
         ])
-      return Piece(
+      return TextSegment(
         columns: span,
         spans: [Span(name, id == table.primary ? Style(.leader, .bold) : headingStyle)])
     }
@@ -161,13 +163,15 @@ struct ViewChangeGrid {
         captions.statusLabel(for: row),
         statusStyle.markedAsChanged(if: row.step == scene.world.step)),
     ]
-    var pieces: [Piece] = [
-      Piece(columns: columns.senderRange, spans: label, target: .replica(row.sender)), divider,
+    var segments: [TextSegment] = [
+      TextSegment(columns: columns.senderColumnRange, spans: label, target: .replica(row.sender)),
+      divider,
     ]
-    pieces +=
+    segments +=
       row.hasEntries
-      ? entryCells(of: row) : [Piece(columns: columns.messageContentsRange, spans: timerSpans(row))]
-    return ViewChangeLine(pieces + deliveryCells(of: row))
+      ? messageContentCells(of: row)
+      : [TextSegment(columns: columns.contentColumnsRange, spans: timerSpans(row))]
+    return ViewChangeLine(segments + deliveryCells(of: row))
   }
 
   /// Returns the view-change timer of a replica that has yet to join the view change.
@@ -175,7 +179,7 @@ struct ViewChangeGrid {
   /// The result is empty for other replicas, or if the view change was abandoned.
   private func timerSpans(_ row: Row) -> [Span] {
     guard row.status == .notStarted, !table.isAbandoned else { return [] }
-    let availableWidth: Int = columns.messageContentsRange.count - 1
+    let availableWidth: Int = columns.contentColumnsRange.count - 1
     let prefix: String =
       availableWidth >= 21 ? "times out in " : availableWidth >= 14 ? "timer " : ""
     let bar: Span = scene.timerBar(row.sender, width: min(availableWidth - prefix.columns, 16))
@@ -183,44 +187,44 @@ struct ViewChangeGrid {
     let (terms, status): (Terminology, ViewStatus?) = (
       scene.formatter.terms, scene.world.viewStatus(of: row.sender)
     )
-    let noTimerLabels: [String] =
+    let timerOffLabels: [String] =
       if let status, !status.isActive {
         ["changing to \(terms.view) \(status.view.name)", "to \(terms.view) \(status.view.name)"]
       } else {
         scene.world.isLeading(row.sender) ? ["\(terms.primary), timer off"] : []
       }
-    return [Span(firstFitting(availableWidth, noTimerLabels + ["timer off"]), .muted)]
+    return [Span(firstFitting(availableWidth, timerOffLabels + ["timer off"]), .muted)]
   }
 
-  private func entryCells(of row: Row) -> [Piece] {
-    let checkpointText: String =
+  private func messageContentCells(of row: Row) -> [TextSegment] {
+    let checkpointOrViewText: String =
       row.checkpoint.map { "\($0.number)" } ?? row.lastNormalView?.name ?? ""
-    let pieces: [Piece] = columns.sequenceColumns.map { n, span in
+    let segments: [TextSegment] = columns.sequenceColumns.map { n, span in
       let spans: [Span] =
         row.entries[n].map { drawing.spans(of: $0, isWide: columns.usesLongLabels) } ?? [
           Span(Screens.text(scene.glyphs.empty), .muted)
         ]
-      return Piece(
+      return TextSegment(
         columns: span, spans: row.isUnusedByPrimary ? [Span(spans.text, .muted)] : spans,
         target: clickTarget(.sequence(n)))
     }
-    let placeholder: [Piece] =
+    let placeholder: [TextSegment] =
       table.sequences.isEmpty
       ? [
-        Piece(
-          columns: entryArea,
-          spans: [Span(firstFitting(entryArea.count, ["nothing", ""]), .muted)])
+        TextSegment(
+          columns: sequenceColumnsRange,
+          spans: [Span(firstFitting(sequenceColumnsRange.count, ["nothing", ""]), .muted)])
       ] : []
     return [
-      Piece(
-        columns: columns.checkpointRange,
-        spans: [Span(checkpointText, row.isUnusedByPrimary ? .muted : .plain)])
+      TextSegment(
+        columns: columns.checkpointColumnRange,
+        spans: [Span(checkpointOrViewText, row.isUnusedByPrimary ? .muted : .plain)])
     ]
-      + pieces + placeholder
+      + segments + placeholder
   }
 
-  private func deliveryCells(of row: Row) -> [Piece] {
-    columns.deliveryColumns.compactMap { column, span in
+  private func deliveryCells(of row: Row) -> [TextSegment] {
+    columns.recipientColumns.compactMap { column, span in
       guard let delivery = row.deliveries[column] else { return nil }
       let (statusWord, category): (String, DeliveryStatus.Category) = (
         captions.statusLabel(for: delivery), delivery.record.status.category
@@ -240,11 +244,11 @@ struct ViewChangeGrid {
           : category == .counted
             ? .success : category.isPending || category == .kept ? .plain.bold : .fault
       let deliveryItem: ViewChangeItem = .delivery(row.id, column)
-      return Piece(
+      return TextSegment(
         columns: span,
         spans: [
           Span(
-            columns.showsStatusWords
+            columns.showsDeliveryStatusAsText
               ? firstFitting(span.count, candidateLabels)
               : candidateLabels[candidateLabels.count - 1],
             style.markedAsChanged(if: delivery.record.step == scene.world.step && !isOwnMessage))
@@ -262,14 +266,14 @@ struct ViewChangeGrid {
   func separator(remark: String) -> ViewChangeLine {
     let lineGlyphs: LineGlyphs = scene.glyphs.lightLines
     let text: String = remark.isEmpty ? "" : Screens.text(lineGlyphs.horizontal) + " \(remark) "
-    let voteCountPieces: [Piece] = columns.deliveryColumns.compactMap { column, span in
+    let voteCountSegments: [TextSegment] = columns.recipientColumns.compactMap { column, span in
       guard column.kind == table.deliveryColumns[0].kind,
         let votes = table.voteCounts[column.recipient]
       else {
         return nil
       }
       let countText: String = "\(votes.receivedCount)/\(votes.requiredCount)"
-      return Piece(
+      return TextSegment(
         columns: span,
         spans: [
           Span(
@@ -284,7 +288,7 @@ struct ViewChangeGrid {
     }
     let availableWidth: Int = columns.dividerX - text.columns
     let label: String =
-      voteCountPieces.isEmpty
+      voteCountSegments.isEmpty
       ? ""
       : firstFitting(
         availableWidth - 1, [" \(table.deliveryColumns[0].kind.pluralName) held ", " held ", ""])
@@ -295,24 +299,25 @@ struct ViewChangeGrid {
       Span(Screens.text(lineGlyphs.teeLeft), Style(.frame)),
     ]
     return ViewChangeLine(
-      [Piece(columns: 0..<columns.dividerX + 1, spans: spans)] + voteCountPieces)
+      [TextSegment(columns: 0..<columns.dividerX + 1, spans: spans)] + voteCountSegments)
   }
 
   func newViewLine(at index: Int) -> ViewChangeLine {
     let row: Row = table.newViewRows[index]
     let style: Style = (row.status == .sent ? Style(.viewChange, .bold) : .label).markedAsChanged(
       if: row.step == scene.world.step)
-    let label: Piece = Piece(
-      columns: columns.senderRange, spans: [Span(captions.name(ofResult: index), style)])
+    let label: TextSegment = TextSegment(
+      columns: columns.senderColumnRange, spans: [Span(captions.name(ofResult: index), style)])
     let deliveryRange: Range<Int> = columns.dividerX + 2..<max(width, columns.dividerX + 2)
     let notSentText: String = firstFitting(
       deliveryRange.count, (table.isAbandoned ? [] : ["not sent yet"]) + ["not sent"])
-    let notSentPieces: [Piece] =
-      row.status == .sent || columns.deliveryColumns.isEmpty || !row.deliveries.isEmpty
-      ? [] : [Piece(columns: deliveryRange, spans: [Span(notSentText, .muted)])]
+    let notSentNotice: [TextSegment] =
+      row.status == .sent || columns.recipientColumns.isEmpty || !row.deliveries.isEmpty
+      ? [] : [TextSegment(columns: deliveryRange, spans: [Span(notSentText, .muted)])]
     return ViewChangeLine(
-      [label, divider] + (row.hasEntries ? entryCells(of: row) : []) + deliveryCells(of: row)
-        + notSentPieces)
+      [label, divider] + (row.hasEntries ? messageContentCells(of: row) : [])
+        + deliveryCells(of: row)
+        + notSentNotice)
   }
 
   /// The table's footer line.
@@ -320,58 +325,59 @@ struct ViewChangeGrid {
   /// It shows the NEW-VIEW's status and, where they fit, the timers of the replicas in this view.
   /// In PBFT with signatures, it also marks the paper's min-s and max-s once they are known.
   var footer: ViewChangeLine {
-    var pieces: [Piece] = [
-      Piece(
-        columns: columns.senderRange,
+    var segments: [TextSegment] = [
+      TextSegment(
+        columns: columns.senderColumnRange,
         spans: [Span(captions.statusLabel(for: table.newViewRows[0]), .muted)]),
       divider,
     ]
     if let newViewDerivation = table.derivations.first, newViewDerivation.areProposalsDetermined,
       !newViewDerivation.viewChanges.isEmpty,
-      newViewDerivation.macDecision == nil
+      newViewDerivation.decisionWithMACs == nil
     {
-      pieces.append(Piece(columns: columns.checkpointRange, spans: [Span("min-s", .muted)]))
+      segments.append(
+        TextSegment(columns: columns.checkpointColumnRange, spans: [Span("min-s", .muted)]))
       if let maxSColumn = columns.sequenceColumns.first(where: {
         $0.n == newViewDerivation.expectedProposals.maxS
       }
       ),
         maxSColumn.n > newViewDerivation.expectedProposals.minS
       {
-        pieces.append(
-          Piece(
+        segments.append(
+          TextSegment(
             columns: maxSColumn.span.lowerBound..<columns.dividerX, spans: [Span("max-s", .muted)]))
       }
     }
-    var timerBars: [Piece] = []
-    for (column, span) in columns.deliveryColumns
+    var timerBars: [TextSegment] = []
+    for (column, span) in columns.recipientColumns
     where scene.world.summary(of: column.recipient).view == table.view {
       guard
         column
-          == columns.deliveryColumns.last(where: { $0.column.recipient == column.recipient })?
+          == columns.recipientColumns.last(where: { $0.column.recipient == column.recipient })?
           .column
       else { continue }
       let bar: Span = scene.timerBar(column.recipient, width: span.count)
       if bar.columns > 0, bar.columns <= span.count {
-        timerBars.append(Piece(columns: span, spans: [bar]))
+        timerBars.append(TextSegment(columns: span, spans: [bar]))
       }
     }
-    if let firstRange = columns.deliveryColumns.first?.span, let bar = timerBars.first,
+    if let firstRange = columns.recipientColumns.first?.span, let bar = timerBars.first,
       bar.columns != firstRange
     {
       let label: String = firstFitting(firstRange.count, ["timeout in", "timer:", ""])
-      pieces.append(Piece(columns: firstRange, spans: [Span(label, .muted)]))
+      segments.append(TextSegment(columns: firstRange, spans: [Span(label, .muted)]))
     }
-    return ViewChangeLine(pieces + timerBars)
+    return ViewChangeLine(segments + timerBars)
   }
 
   /// The legend for the table's delivery symbols and its `(Q)` mark; nil if the table needs no
   /// legend.
   var legend: [Span]? {
     let visibleDeliveries: [ViewChangeTable.Delivery] = table.rows.flatMap { row in
-      columns.deliveryColumns.compactMap { row.deliveries[$0.column] }
+      columns.recipientColumns.compactMap { row.deliveries[$0.column] }
     }
     var legendEntries: [String] = visibleDeliveries.filter {
-      !columns.showsStatusWords && $0.record.status != .own && $0.record.status != .unsent
+      !columns.showsDeliveryStatusAsText && $0.record.status != .own && $0.record.status != .unsent
     }.map {
       "\(drawing.symbol(of: $0)) \(captions.statusLabel(for: $0))"
     }.uniqued()
@@ -420,8 +426,9 @@ extension ViewChangeDrawing {
     return switch entry {
     // A digest that matches no request has the long label "made-up". Omit the view number after it,
     // to keep the column narrow.
-    case .reported(let digest, _) where formatter.isMadeUp(digest): [name(digest)]
-    case .reported(let digest, let view):
+    case .preparedOrAccepted(let digest, _) where formatter.isUnproposedBogusDigest(digest):
+      [name(digest)]
+    case .preparedOrAccepted(let digest, let view):
       [name(digest)] + (view.map { [Span("\(gap)(\($0.name))")] } ?? [])
     case .prePrepared(let digest):
       [

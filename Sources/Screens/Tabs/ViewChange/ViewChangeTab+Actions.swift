@@ -36,7 +36,7 @@ enum ViewChangeAction: TabAction {
   /// Moves the selection left or right in the table.
   ///
   /// If nothing is selected, the focus moves to the previous or next pane of the screen instead.
-  case moveAcross(Int)
+  case moveHorizontally(Int)
   case choose(ViewChangeItem)
   /// Shows the next view change, wrapping around after the last.
   case showNextViewChange
@@ -48,7 +48,7 @@ enum ViewChangeAction: TabAction {
     let table: ViewChangeTable = tab.table(in: context.scene)
     switch self {
     case .move(let distance): tab.move(by: distance, in: table, &context)
-    case .moveAcross(let distance): tab.moveAcross(by: distance, in: table, &context)
+    case .moveHorizontally(let distance): tab.moveHorizontally(by: distance, in: table, &context)
     case .choose(let item): tab.choose(item, in: table)
     case .showNextViewChange: tab.showNextViewChange(after: table, &context)
     case .show(let view): tab.show(view, in: context.scene)
@@ -64,20 +64,20 @@ extension ViewChangeTab {
   func table(in scene: Scene) -> ViewChangeTable {
     let table: ViewChangeTable = ViewChangeTable(
       of: view, viewChangeEvents.pastEvents(of: scene.history), in: scene.world)
-    let isQuestionOpen: Bool =
+    let hidesProposals: Bool =
       scene.activeQuestion.map { !$0.isRevealed && $0.question.answerKind == .proposals } ?? false
-    return isQuestionOpen ? table.withoutProposals : table
+    return hidesProposals ? table.withoutProposals : table
   }
 
   /// The selected item, if the table still has it.
   func selectedItem(in table: ViewChangeTable) -> ViewChangeItem? {
     tableSelection.flatMap {
-      viewWhenSelected == table.view && table.items.contains($0) ? $0 : nil
+      selectedItemViewNumber == table.view && table.items.contains($0) ? $0 : nil
     }
   }
 
   fileprivate mutating func choose(_ item: ViewChangeItem?, in table: ViewChangeTable) {
-    (self.tableSelection, viewWhenSelected) = (item, table.view)
+    (self.tableSelection, selectedItemViewNumber) = (item, table.view)
   }
 
   fileprivate mutating func move(
@@ -127,7 +127,7 @@ extension ViewChangeTab {
       ?? firstPendingItem(table.viewChangeRows, table.deliveryColumns)
   }
 
-  fileprivate mutating func moveAcross(
+  fileprivate mutating func moveHorizontally(
     by distance: Int, in table: ViewChangeTable, _ context: inout ActionContext
   ) {
     guard let item = selectedItem(in: table) else {

@@ -106,22 +106,22 @@ struct ViewChangeDrawing: Drawing {
     let selectedSequence: SequenceNumber? = if case .sequence(let n) = item { n } else { nil }
     var notes: NoteLayout = NoteLayout(
       captions.notes(selecting: selectedSequence), width: size.columns)
-    notes.fill(upTo: .rejection, rows: &freeRows)
+    notes.addNotes(upTo: .rejection, rows: &freeRows)
     if isSelectedReplicaInTable {
       caption = reserveRows(text: selectionCaption(table, width: size.columns))
     }
     let gapBelow: [ViewChangeLine] = reserveRows([ViewChangeLine()])
-    if !display.isBigMode { notes.fill(upTo: .background, rows: &freeRows) }
+    if !display.isBigMode { notes.addNotes(upTo: .background, rows: &freeRows) }
     let gapAbove: [ViewChangeLine] = reserveRows([ViewChangeLine()])
-    if !display.isBigMode, size.rows >= 24 { notes.fill(upTo: .detail, rows: &freeRows) }
+    if !display.isBigMode, size.rows >= 24 { notes.addNotes(upTo: .detail, rows: &freeRows) }
     let firstVisibleIndex: Int = ListViewport.startIndex(
       centring: selectedRowIndex(in: table, item), of: table.viewChangeRows.count,
       in: replicaRowCount)
-    let hiddenCountsAndArrows: [(Int, Unicode.Scalar)] = [
+    let scrollIndicators: [(Int, Unicode.Scalar)] = [
       (firstVisibleIndex, glyphs.arrowUp),
       (table.viewChangeRows.count - firstVisibleIndex - replicaRowCount, glyphs.arrowDown),
     ]
-    let hiddenCountsText: String = hiddenCountsAndArrows.filter { $0.0 > 0 }.map {
+    let scrollIndicatorText: String = scrollIndicators.filter { $0.0 > 0 }.map {
       "\(text($0.1)) \($0.0) more"
     }.joined(
       separator: " ")
@@ -130,7 +130,7 @@ struct ViewChangeDrawing: Drawing {
     ].map(
       grid.viewChangeLine(for:))
     let body: [ViewChangeLine] =
-      heading + replicaLines + [grid.separator(remark: hiddenCountsText)] + newViewLines + footer
+      heading + replicaLines + [grid.separator(remark: scrollIndicatorText)] + newViewLines + footer
       + legend
     let padding: [ViewChangeLine] = Array(repeating: ViewChangeLine(), count: max(freeRows, 0))
     return [title, stageLines, gapAbove, body, gapBelow, notes.lines, padding, caption].flatMap(
@@ -152,7 +152,7 @@ struct ViewChangeDrawing: Drawing {
     -> ViewChangeLine
   {
     var segments: [ViewChangeLine.TextSegment] = []
-    var endX: Int = width
+    var remainingWidth: Int = width
     if table.views.count > 1, let currentViewIndex = table.views.firstIndex(of: table.view) {
       let firstVisibleIndex: Int = ListViewport.startIndex(
         centring: currentViewIndex, of: table.views.count, in: 3)
@@ -174,17 +174,18 @@ struct ViewChangeDrawing: Drawing {
       for (span, action) in choices.reversed() {
         segments.append(
           ViewChangeLine.TextSegment(
-            columns: endX - span.columns..<endX, spans: [span], target: .action(.onTab(action))))
-        endX -= span.columns + 1
+            columns: remainingWidth - span.columns..<remainingWidth, spans: [span],
+            target: .action(.onTab(action))))
+        remainingWidth -= span.columns + 1
       }
     }
     let (name, detailTexts): (String, [String]) = captions.title
     let spans: [Span] = [
       Span(name, Style(.viewChange, .bold)),
-      Span(firstFitting(endX - 1 - name.columns, detailTexts)),
+      Span(firstFitting(remainingWidth - 1 - name.columns, detailTexts)),
     ]
     return ViewChangeLine(
-      [ViewChangeLine.TextSegment(columns: 0..<max(endX, 0), spans: spans)] + segments)
+      [ViewChangeLine.TextSegment(columns: 0..<max(remainingWidth, 0), spans: spans)] + segments)
   }
 
   /// Returns the line of the four view-change stages, with a tick on completed stages.
@@ -262,22 +263,22 @@ private struct NoteLayout {
   ///
   /// Each note first gets its shortest wording. If rows are left over, the most important notes get
   /// their longest wording instead.
-  mutating func fill(upTo lowestImportance: ViewChangeNote.Importance, rows: inout Int) {
+  mutating func addNotes(upTo lowestImportance: ViewChangeNote.Importance, rows: inout Int) {
     let indicesByImportance: [Int] = notes.indices.filter {
       linesByNoteIndex[$0] == nil && notes[$0].importance <= lowestImportance
     }
     .sorted { (notes[$0].importance, $0) < (notes[$1].importance, $1) }
     for index in indicesByImportance where rows > 0 {
-      let wordings: [[[Span]]] = notes[index].texts.map { wrapped($0, notes[index].importance) }
+      let wordings: [[[Span]]] = notes[index].wordings.map { wrapped($0, notes[index].importance) }
       guard let shortest = wordings.min(by: { $0.count < $1.count }), shortest.count <= rows else {
         continue
       }
       linesByNoteIndex[index] = shortest
       rows -= shortest.count
     }
-    for index in indicesByImportance where notes[index].importance <= .choice {
+    for index in indicesByImportance where notes[index].importance <= .proposalChoice {
       guard let currentLines = linesByNoteIndex[index] else { continue }
-      let longestWording: [[Span]] = wrapped(notes[index].texts[0], notes[index].importance)
+      let longestWording: [[Span]] = wrapped(notes[index].wordings[0], notes[index].importance)
       guard longestWording.count - currentLines.count <= rows else { continue }
       linesByNoteIndex[index] = longestWording
       rows -= longestWording.count - currentLines.count
@@ -288,9 +289,9 @@ private struct NoteLayout {
     let style: Style =
       switch importance {
       case .problem, .rejection: Style(.fault)
-      case .selected: .plain.bold
+      case .selectedSequence: .plain.bold
       case .detail: .muted
-      case .progress, .choice, .waiting, .background: .plain
+      case .progress, .proposalChoice, .waiting, .background: .plain
       }
     return [Span(text, style)].wrapped(width: width)
   }

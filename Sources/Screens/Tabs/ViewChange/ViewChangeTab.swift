@@ -14,7 +14,7 @@ struct ViewChangeTab: TabDefinition {
   /// The view number of the view change that `tableSelection` belongs to.
   ///
   /// The selection does not apply to the table of any other view change.
-  var viewWhenSelected: View?
+  var selectedItemViewNumber: View?
   /// The view-change events found so far on the current branch.
   var viewChangeEvents: EventArchive = EventArchive(of: .viewChanges)
 
@@ -33,10 +33,10 @@ struct ViewChangeTab: TabDefinition {
       "select the next delivery or sequence number; from a replica, select its message in flight",
       rank: 1),
     keyBinding(
-      [.tab], "Tab", ViewChangeAction.moveAcross(1), "column",
+      [.tab], "Tab", ViewChangeAction.moveHorizontally(1), "column",
       "select the next column, or the next replica if one is selected"),
     keyBinding(
-      [.backTab], "S-Tab", ViewChangeAction.moveAcross(-1), "column back",
+      [.backTab], "S-Tab", ViewChangeAction.moveHorizontally(-1), "column back",
       "select the previous column or replica"),
     keyBinding(
       [.character("/")], "/", ViewChangeAction.showNextViewChange, "view",
@@ -91,7 +91,7 @@ struct ViewChangeTab: TabDefinition {
     }
   }
 
-  static let plainModeQueries: [TabQuery] = [
+  static let plainModeCommands: [TabQuery] = [
     query(
       "view-change", as: "view-change [1]", requiresPBFT: true,
       "show the VIEW-CHANGEs for a view, what each replica waits for, and the NEW-VIEW"
@@ -102,10 +102,11 @@ struct ViewChangeTab: TabDefinition {
   ///
   /// `arguments` are the words typed after the `view-change` command: nothing, or a view number. A
   /// nil result means that they are invalid.
-  mutating func viewChangeLines(for words: [String], in scene: Scene) -> [String]? {
-    let viewNumber: Int? = words.firstWordAsNumber
+  mutating func viewChangeLines(for arguments: [String], in scene: Scene) -> [String]? {
+    let viewNumber: Int? = arguments.firstWordAsNumber
     guard
-      words.isEmpty || viewNumber.map({ (0...TabQuery.maxNumericArgument).contains($0) }) == true
+      arguments.isEmpty
+        || viewNumber.map({ (0...TabQuery.maxNumericArgument).contains($0) }) == true
         || !scene.world.supports(.certificates)
     else {
       return nil

@@ -27,7 +27,7 @@ struct BogusState: Adversary {
     case .checkpoint(let checkpoint)
     where checkpoint.replica == replica.id && variant == .checkpoint:
       return message.altered(
-        .digest(Self.digest, nil), by: replica.signer.usingAuthentication(of: message))
+        .digest(Self.digest, nil), by: replica.signer.usingSameAuthentication(as: message))
     case .data(let data):
       guard case .state = data.item else { return nil }
       return .data(

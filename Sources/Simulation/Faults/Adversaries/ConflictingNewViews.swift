@@ -11,16 +11,16 @@ struct ConflictingNewViews: Adversary {
   /// Whether the user chose which replicas get the altered NEW-VIEW.
   ///
   /// If so, `intercept` is called only for messages to those replicas.
-  let hasNamedRecipients: Bool
+  let hasExplicitRecipients: Bool
 
   mutating func intercept(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
   ) -> [OutgoingMessage] {
     guard let original = replica.ownNewView(in: message),
-      hasNamedRecipients || replica.shouldDeceive(recipient)
+      hasExplicitRecipients || replica.shouldDeceive(recipient)
     else { return [OutgoingMessage(message)] }
     let viewChanges = original.viewChanges.map {
-      $0.replica == replica.id ? $0.withoutProofs(by: replica.signer) : $0
+      $0.replica == replica.id ? $0.withoutPreparedCertificates(by: replica.signer) : $0
     }
     return [
       OutgoingMessage(.newView(replica.newView(original.view, from: viewChanges) ?? original))
@@ -43,10 +43,10 @@ extension Replica {
   /// Returns the requests that a new view must re-propose (the set O), or nil if the given
   /// VIEW-CHANGEs are not enough to decide them.
   func reproposals(from viewChanges: [ViewChange]) -> [Selection.Row]? {
-    let choice: Selection.Choice = Selection.choose(
+    let selectionOutcome: Selection.Choice = Selection.choose(
       from: viewChanges, by: settings.members, logSize: settings.logSize,
       rulesOff: settings.rulesOff)
-    if case .decided(let selection) = choice { return selection.rows }
+    if case .decided(let selection) = selectionOutcome { return selection.rows }
     return nil
   }
 }

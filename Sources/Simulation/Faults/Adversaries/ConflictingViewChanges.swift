@@ -9,14 +9,16 @@ struct ConflictingViewChanges: Adversary {
   /// Whether the user listed the replicas to deceive.
   ///
   /// If so, `intercept` is called only for messages to those replicas.
-  let hasNamedRecipients: Bool
+  let hasExplicitRecipients: Bool
 
   mutating func intercept(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
   ) -> [OutgoingMessage] {
     guard let viewChange = replica.ownViewChange(in: message),
-      hasNamedRecipients || replica.shouldDeceive(recipient)
+      hasExplicitRecipients || replica.shouldDeceive(recipient)
     else { return [OutgoingMessage(message)] }
-    return [OutgoingMessage(.viewChange(viewChange.withoutProofs(by: replica.signer)))]
+    return [
+      OutgoingMessage(.viewChange(viewChange.withoutPreparedCertificates(by: replica.signer)))
+    ]
   }
 }

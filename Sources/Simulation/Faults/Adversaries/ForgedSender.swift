@@ -14,7 +14,8 @@ struct ForgedSender: Adversary {
     return [
       OutgoingMessage(message),
       OutgoingMessage(
-        message.altered(.sender(claimedSender), by: replica.signer.usingAuthentication(of: message))
+        message.altered(
+          .sender(claimedSender), by: replica.signer.usingSameAuthentication(as: message))
       ),
     ]
   }

@@ -9,17 +9,17 @@ struct HiddenCertificates: Adversary {
     guard let viewChange = replica.ownViewChange(in: message) else { return nil }
     let strippedViewChange: ViewChange =
       viewChange.claims.map {
-        viewChange.withReportedSets($0.withOnlyStableCheckpoint, by: replica.signer)
+        viewChange.replacingClaims($0.withOnlyStableCheckpoint, by: replica.signer)
       }
-      ?? viewChange.withoutProofs(by: replica.signer)
+      ?? viewChange.withoutPreparedCertificates(by: replica.signer)
     return .viewChange(strippedViewChange)
   }
 }
 
 extension ViewChange {
   /// Returns a copy of this VIEW-CHANGE with an empty P.
-  func withoutProofs(by signer: Signer) -> ViewChange {
-    if let claims { return withReportedSets(claims.with(prepared: []), by: signer) }
-    return ViewChange(view: view, stable: stable, prepared: [], replica: replica, by: signer)
+  func withoutPreparedCertificates(by signer: Signer) -> ViewChange {
+    if let claims { return replacingClaims(claims.with(prepared: []), by: signer) }
+    return ViewChange(view: view, stable: stableProof, prepared: [], replica: replica, by: signer)
   }
 }

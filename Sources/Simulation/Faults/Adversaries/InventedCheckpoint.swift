@@ -12,7 +12,7 @@ struct InventedCheckpoint: Adversary {
     let n = SequenceNumber((replica.lastExecuted.number / interval + 1) * interval)
     if let claims = original.claims {
       let falseClaims: Claims = claims.withStableCheckpoint(at: n, BogusState.digest)
-      return .viewChange(original.withReportedSets(falseClaims, by: replica.signer))
+      return .viewChange(original.replacingClaims(falseClaims, by: replica.signer))
     }
     let forgedProof = StableProof.forged(
       n, BogusState.digest, from: replica.settings.members.replicas, by: replica.signer)

@@ -10,7 +10,7 @@ struct InventedProofs: Adversary {
     guard let original = replica.ownViewChange(in: message), original.view > View(0) else {
       return nil
     }
-    let n = original.stable.sequence.next
+    let n = original.stableProof.sequence.next
     let genuineProof = original.prepared.first { $0.sequence == n }
     let digest =
       replica.waitingRequests.map { Batch([$0.request]).digest }.first {
@@ -28,7 +28,7 @@ struct InventedProofs: Adversary {
       })
     return .viewChange(
       ViewChange(
-        view: original.view, stable: original.stable,
+        view: original.view, stable: original.stableProof,
         prepared: [forgedProof] + original.prepared.filter { $0.sequence != n },
         replica: replica.id,
         by: replica.signer))

@@ -7,6 +7,6 @@ struct WrongCheckpoints: Adversary {
       return nil
     }
     return message.altered(
-      .digest(.bogus, nil), by: replica.signer.usingAuthentication(of: message))
+      .digest(.bogus, nil), by: replica.signer.usingSameAuthentication(as: message))
   }
 }

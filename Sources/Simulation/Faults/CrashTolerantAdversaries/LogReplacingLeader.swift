@@ -14,11 +14,11 @@ struct LogReplacingLeader: Adversary {
       return nodeContext.makeMessage(
         .startView(ViewLog(after: log.start, Array(falsifiedBatches), committed: log.committed)),
         in: original.view)
-    case .accept(_, let n, let committed):
+    case .accept(_, let n, let commitNumber):
       let promises = (nodeContext.node as? PaxosReplica)?.promises ?? []
       let firstInheritedSequence = promises.flatMap(\.acceptedEntries).map(\.sequence).min()
       guard n == firstInheritedSequence else { return nil }
-      return nodeContext.makeMessage(.accept(batch, n, committed: committed), in: original.view)
+      return nodeContext.makeMessage(.accept(batch, n, committed: commitNumber), in: original.view)
     default: return nil
     }
   }

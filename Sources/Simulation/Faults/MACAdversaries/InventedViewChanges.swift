@@ -8,7 +8,7 @@ struct InventedViewChanges: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard let original = replica.ownNewView(in: message) else { return nil }
     let forgedViewChanges: [ViewChange] = original.viewChanges.map {
-      $0.withoutProofs(by: replica.signer)
+      $0.withoutPreparedCertificates(by: replica.signer)
     }
     return .newView(replica.newView(original.view, from: forgedViewChanges) ?? original)
   }

@@ -8,27 +8,29 @@ internal import PBFT
 /// h + 1, with a request other than the one that the replica prepared there.
 struct ViewChangeEntryForger: Adversary {
   /// Whether the false entry goes into the prepared set *P* as well as the pre-prepared set *Q*.
-  let claimsPrepared: Bool
+  let forgesPreparedEntry: Bool
 
   func replacement(for message: Message, from replica: Replica) -> Message? {
-    guard let original = replica.ownViewChange(in: message), let originalClaims = original.claims,
-      original.view.numberInEpoch > 0
+    guard let originalViewChange = replica.ownViewChange(in: message),
+      let originalLogReport = originalViewChange.claims,
+      originalViewChange.view.numberInEpoch > 0
     else { return nil }
-    let n: SequenceNumber = originalClaims.low.next
+    let n: SequenceNumber = originalLogReport.low.next
     let preparedDigest: Digest? = replica.claims.prepared.first { $0.sequence == n }?.digest
     let digest: Digest =
       candidateBatches(at: replica).map(\.digest).first { $0 != preparedDigest } ?? .bogus
     let inventedEntry: Claims.Entry = Claims.Entry(
-      n, digest, in: View(original.view.numberInEpoch - 1, in: original.view.epoch))
+      n, digest,
+      in: View(originalViewChange.view.numberInEpoch - 1, in: originalViewChange.view.epoch))
     // Remove the true entries for n, because a receiver accepts only a limited number of entries
     // per sequence number.
     let withInventedEntry: ([Claims.Entry]) -> [Claims.Entry] = {
       [inventedEntry] + $0.filter { $0.sequence != n }
     }
-    let falseClaims: Claims = originalClaims.with(
-      prepared: claimsPrepared ? withInventedEntry(originalClaims.prepared) : nil,
-      prePrepared: withInventedEntry(originalClaims.prePrepared))
-    return .viewChange(original.withReportedSets(falseClaims, by: replica.signer))
+    let forgedLogReport: Claims = originalLogReport.with(
+      prepared: forgesPreparedEntry ? withInventedEntry(originalLogReport.prepared) : nil,
+      prePrepared: withInventedEntry(originalLogReport.prePrepared))
+    return .viewChange(originalViewChange.replacingClaims(forgedLogReport, by: replica.signer))
   }
 
   /// Answers a FETCH for the batch named in the false VIEW-CHANGE entry.

@@ -46,7 +46,7 @@ struct DiffSide {
     }
     let playback = try ScenarioPlayback(
       try readScenario(path, from: input?.file), path: path, limit: limit)
-    header = try TraceFields(parsing: Array(playback.header.utf8))
+    header = try TraceFields(parsing: Array(playback.traceHeader.utf8))
     source = .scenario(playback)
   }
 

@@ -69,7 +69,7 @@ struct ScenarioPlayback {
     replay = Replay(history)
   }
 
-  var header: String { Trace.header(configuration, program: PBFTScope.version) }
+  var traceHeader: String { Trace.header(configuration, program: PBFTScope.version) }
 
   /// Returns the next event, or nil at the end of the branch.
   mutating func next() -> TraceEvent? {

@@ -38,9 +38,9 @@ struct TraceFields {
       + second.orderedFields.filter { first[$0.name] == nil }.map(\.name)
     // Older traces lack the header field `quorum` and the event field `clock`. Ignore their
     // absence, because both can be derived from other fields.
-    let optionalField: String = first["format"] == nil ? "clock" : "quorum"
+    let derivedFieldName: String = first["format"] == nil ? "clock" : "quorum"
     return names.filter {
-      $0 != optionalField || (first[optionalField] != nil && second[optionalField] != nil)
+      $0 != derivedFieldName || (first[derivedFieldName] != nil && second[derivedFieldName] != nil)
     }
   }
 
@@ -50,9 +50,9 @@ struct TraceFields {
     let otherFields: [String] = orderedFields.filter { !["step", "t", "kind"].contains($0.name) }
       .map { "\($0.name)=\(Self.abbreviated($0.value.text))" }
     let time: String =
-      number("t").map { ", " + EventFormatter.seconds(Instant(microseconds: $0)) } ?? ""
-    let head: String = "step \(number("step") ?? 0)\(time): \(text("kind") ?? "?")"
-    return ([head] + otherFields).joined(separator: " ")
+      number("t").map { ", " + EventFormatter.secondsText(Instant(microseconds: $0)) } ?? ""
+    let summaryPrefix: String = "step \(number("step") ?? 0)\(time): \(text("kind") ?? "?")"
+    return ([summaryPrefix] + otherFields).joined(separator: " ")
   }
 
   private static func unquoted(_ json: String) -> String {

@@ -28,11 +28,11 @@ struct InitialSearchState {
     let text: String = try readText(file)
     // A search can start from a file that only configures the cluster. The parser requires at least
     // one statement, so append a dummy `stop` statement.
-    if let paddedScenario = try? Scenario(parsing: text + "\nstop\n"),
-      paddedScenario.lines.count == 1,
+    if let configurationOnlyScenario = try? Scenario(parsing: text + "\nstop\n"),
+      configurationOnlyScenario.lines.count == 1,
       !text.allSatisfy(\.isWhitespace)
     {
-      world = World(paddedScenario.configuration)
+      world = World(configurationOnlyScenario.configuration)
       try disableRules(rulesOff)
       return
     }
@@ -93,7 +93,7 @@ struct InitialSearchState {
     }
     return history.recordedActions(upTo: history.step).compactMap { action in
       switch action {
-      case .steps(let count): .timeCommand(.forward(count))
+      case .steps(let count): .historyCommand(.forward(count))
       case .wait(let duration): .command(.run(duration))
       case .command(let command): .command(command)
       case .skipped: nil

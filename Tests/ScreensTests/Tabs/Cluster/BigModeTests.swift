@@ -40,7 +40,8 @@ import Testing
     var narrowScreenDriver = driver
     _ = narrowScreenDriver.model.update(.resize(Size(columns: 43, rows: 17)))
     drag(&narrowScreenDriver)
-    #expect(narrowScreenDriver.model.history.step == end, "what is too small shows no line of time")
+    #expect(
+      narrowScreenDriver.model.history.step == end, "a screen that is too small shows no timeline")
     drag(&driver)
     let step = driver.model.history.step
     #expect(step > 0 && step < end)
@@ -71,11 +72,11 @@ import Testing
           paneLines.contains { $0.contains(" \(phaseName) ") },
           "\(replica.id): \(phaseName)\n\(screenText)")
         if phaseName == "pre-prepared" {
-          let voteCount = slot?.matchingPrepares(in: world.settings) ?? 0
+          let voteCount = slot?.matchingPrepareCount(in: world.settings) ?? 0
           #expect(paneLines.contains { $0.contains("prepares " + ["○○", "●○"][voteCount]) })
         }
         if phaseName == "prepared" {
-          let voteCount = slot?.matchingCommits() ?? 0
+          let voteCount = slot?.matchingCommitCount() ?? 0
           #expect(
             paneLines.contains { $0.contains("commits " + ["○○○", "●○○", "●●○"][voteCount]) })
         }

@@ -30,9 +30,9 @@ import Testing
   {
     var driver = try Self.driver(Self.scenarios[index])
     for _ in 0..<3 { driver.press(.character(" ")) }
-    let end = driver.model.history.end
+    let lastStep = driver.model.history.end
     var checkpointTallyTexts: Set<String> = []
-    for step in stride(from: 1, through: end, by: max(end / 250, 1)) {
+    for step in stride(from: 1, through: lastStep, by: max(lastStep / 250, 1)) {
       driver.model.goTo(step: step)
       let (world, scene) = (driver.model.world, Scene(driver.model))
       for replica in world.replicas {

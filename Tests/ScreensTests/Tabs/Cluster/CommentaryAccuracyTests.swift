@@ -18,12 +18,14 @@ import Testing
   @Test func `the event description reports that two replies do not match`() throws {
     var driver = try ScreenDriver()
     driver.command("misbehave R3 lie-to-clients")
-    let replies = stepAndCollectCommentary(&driver, 28).filter { $0.hasPrefix("alice receives") }
-    #expect(replies.count { $0.contains("1 of the 2") } == 1)
+    let replyDescriptions = stepAndCollectCommentary(&driver, 28).filter {
+      $0.hasPrefix("alice receives")
+    }
+    #expect(replyDescriptions.count { $0.contains("1 of the 2") } == 1)
     #expect(
-      replies.dropFirst().first?.hasSuffix(
+      replyDescriptions.dropFirst().first?.hasSuffix(
         "R3 said \"LIE\" and R0 says \"a\", so no two match yet.")
-        == true, "\(replies)")
+        == true, "\(replyDescriptions)")
   }
 
   @Test func `the event description reports that two checkpoints do not match`() throws {
@@ -33,11 +35,12 @@ import Testing
       stepAndCollectCommentary(&driver, 45).contains { $0.contains("R3 reported another state") })
   }
 
-  @Test func `the "Waiting for" line names only an in-flight vote that matches the request`() throws {
+  @Test func `the "Waiting for" line names only an in-flight vote that matches the request`() throws
+  {
     var driver = try ScreenDriver()
     driver.pressKeys("e right right right right")
     #expect(
-      driver.model.commentary.waitingTexts[0].contains(
+      driver.model.commentary.waitReasonTexts[0].contains(
         "at R1; PREPARE from R2 reaches R1"))
   }
 
@@ -47,9 +50,9 @@ import Testing
     var driver = try ScreenDriver()
     for line in ["partition R0 R1 | R2 R3", "run 20s", "heal"] { driver.command(line) }
     #expect(
-      driver.model.commentary.waitingTexts[0].contains(
+      driver.model.commentary.waitReasonTexts[0].contains(
         /VIEW-CHANGE from R. reaches R1 at 20\./))
-    #expect(!driver.model.commentary.waitingTexts[0].contains("alice"))
+    #expect(!driver.model.commentary.waitReasonTexts[0].contains("alice"))
   }
 
   @Test func `the "Waiting for" line says that a restarted replica will fetch the state`() throws {
@@ -67,11 +70,13 @@ import Testing
     for line in ["crash R0", "run until R1 view 1", "drop each NEW-VIEW R1>*"] {
       driver.command(line)
     }
-    let sentences = stepAndCollectCommentary(&driver, 9)
+    let eventDescriptions = stepAndCollectCommentary(&driver, 9)
     let resendIndex = try #require(
-      sentences.firstIndex { $0.contains("resends NEW-VIEW") }, "\(sentences)")
-    #expect(sentences[resendIndex].contains(/^R1 .*: R. reports that it has not entered view 1\.$/))
-    #expect(!sentences[..<resendIndex].contains { $0.contains("receives NEW-VIEW") })
+      eventDescriptions.firstIndex { $0.contains("resends NEW-VIEW") }, "\(eventDescriptions)")
+    #expect(
+      eventDescriptions[resendIndex].contains(
+        /^R1 .*: R. reports that it has not entered view 1\.$/))
+    #expect(!eventDescriptions[..<resendIndex].contains { $0.contains("receives NEW-VIEW") })
   }
 
   @Test(arguments: ["protocol=pbft", "auth=macs", "protocol=vr"])
@@ -79,9 +84,9 @@ import Testing
     throws
   {
     var driver = try ScreenDriver(settings, "request alice append x a", "crash R0")
-    let sentences = stepAndCollectCommentary(&driver, 22)
-    #expect(sentences.contains { $0.contains("enters view 1") })
-    #expect(!sentences.contains { $0.contains("ignores") }, "\(sentences)")
+    let eventDescriptions = stepAndCollectCommentary(&driver, 22)
+    #expect(eventDescriptions.contains { $0.contains("enters view 1") })
+    #expect(!eventDescriptions.contains { $0.contains("ignores") }, "\(eventDescriptions)")
   }
 
   @Test func `the screen explains that a backup requests the next view after an invalid NEW-VIEW`()

@@ -35,8 +35,9 @@ import Testing
   @Test func `plain-text output shows the view number for a phase reached in an earlier view`()
     throws
   {
-    var conversation = `Plain mode`.PlainModeSession(try driver())
-    #expect(conversation.enter("replicas").output.contains("at R1: seq 1 A pre-prepared in view 1"))
+    var plainModeSession = `Plain mode`.PlainModeSession(try driver())
+    #expect(
+      plainModeSession.enter("replicas").output.contains("at R1: seq 1 A pre-prepared in view 1"))
   }
 
   @Test(arguments: [("vr", "logged", "in view 0"), ("paxos", "accepted", "in ballot 0")])

@@ -14,10 +14,10 @@ import Testing
     for (columns, rows) in [(60, 18), (80, 24), (120, 36), (200, 60)] {
       driver.resize(columns, rows)
       for id in driver.model.world.machines {
-        let words = driver.words(of: "\(id)")
+        let paneText = driver.words(of: "\(id)")
         #expect(
-          words.contains("\(id) ") && words.contains("prepared") && !words.contains("…"),
-          "\(columns): \(words)")
+          paneText.contains("\(id) ") && paneText.contains("prepared") && !paneText.contains("…"),
+          "\(columns): \(paneText)")
       }
     }
   }
@@ -68,7 +68,8 @@ import Testing
     }
   }
 
-  @Test func `after an equivocation, the projector layout shows the request that each replica accepted`()
+  @Test
+  func `after an equivocation, the projector layout shows the request that each replica accepted`()
     throws
   {
     var driver = try ScreenDriver(
@@ -117,10 +118,11 @@ import Testing
     var driver = try ScreenDriver("", "crash R0", "run 3290ms")
     driver.type("B")
     for (name, count) in [("PBFT", 4), ("VR", 3), ("Multi-Paxos", 3)] {
-      let words = driver.words(of: name)
+      let paneText = driver.words(of: name)
       #expect(
-        words.contains("R0 ✗ CRASHED") && (0..<count).allSatisfy { words.contains("R\($0) ") })
-      #expect(words.unicodeScalars.contains { Braille.codePoints.contains($0.value) })
+        paneText.contains("R0 ✗ CRASHED") && (0..<count).allSatisfy { paneText.contains("R\($0) ") }
+      )
+      #expect(paneText.unicodeScalars.contains { Braille.codePoints.contains($0.value) })
     }
     driver = try ScreenDriver(
       "", "equivocate R0 alice/1>R1 bob/1>R2 votes", "request bob append x b", "run 1s")

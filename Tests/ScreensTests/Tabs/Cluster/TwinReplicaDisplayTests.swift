@@ -20,7 +20,7 @@ import Testing
   {
     var driver = try ScreenDriver()
     for line in Self.scenarios[index] { driver.command(line) }
-    var divergentStepCount = 0
+    var stepsWhereCopiesDiffer = 0
     for step in 1...driver.model.history.end {
       driver.model.goTo(step: step)
       let world = driver.model.world
@@ -33,25 +33,25 @@ import Testing
         let slot = twin.log[SequenceNumber(1)]
         #expect(column.isTwin && column.replica == twin.id && column.view == twin.enteredView)
         #expect(column.acceptedDigest == slot?.prePrepare?.digest)
-        #expect(column.prepares.have == slot?.matchingPrepares(in: world.settings) ?? 0)
-        #expect(column.commits.have == slot?.matchingCommits() ?? 0)
+        #expect(column.prepares.have == slot?.matchingPrepareCount(in: world.settings) ?? 0)
+        #expect(column.commits.have == slot?.matchingCommitCount() ?? 0)
         let countedCommits = table.commits.rows.count {
           $0.statuses[world.replicas.count + twinIndex].state.isCounted
         }
         #expect(countedCommits == column.commits.have, "step \(step)")
         if table.columns[twin.id.index].acceptedDigest != column.acceptedDigest {
-          divergentStepCount += 1
+          stepsWhereCopiesDiffer += 1
         }
       }
     }
-    #expect(index == 2 || divergentStepCount > 0)
+    #expect(index == 2 || stepsWhereCopiesDiffer > 0)
   }
 
   @Test
   func `the status line reports a request that only the second copy of the primary holds`()
     throws
   {
-    var mentionCount = 0
+    var secondCopyMentionCount = 0
     for scenario in [
       ["twin R0 R1 alice | R2 R3 bob"], ["twin R0 alice | bob"], ["twin R0 R2 | alice"],
     ] {
@@ -68,31 +68,30 @@ import Testing
           let isOnlyInSecondCopy =
             containsRequest(twin.log) && !containsRequest(world.replicas[0].log)
           if isOnlyInSecondCopy, world.waitingRequests().first?.request == request {
-            #expect(CommentaryDrawing(scene: scene).waitingTexts[0].contains("R0' has "))
+            #expect(CommentaryDrawing(scene: scene).waitReasonTexts[0].contains("R0' has "))
           }
           let reasons = Narrator(world).reasonsForWaiting
           if isOnlyInSecondCopy {
-            let parts = reasons.split(separator: #/(^|; )(?=(alice|bob)\/\d+: )/#)
-            for part in parts where part.hasPrefix("\(request): ") {
+            let reasonsPerRequest = reasons.split(separator: #/(^|; )(?=(alice|bob)\/\d+: )/#)
+            for part in reasonsPerRequest where part.hasPrefix("\(request): ") {
               guard
                 part.contains(
                   #/R0(, the primary of view \d+,)? has not (received|proposed)/#)
               else { continue }
-              mentionCount += 1
+              secondCopyMentionCount += 1
               #expect(part.contains("R0' has "), "step \(step): \(reasons)")
             }
           }
-          let mentionsTwin = reasons.contains("R0' has ")
-          if mentionsTwin { mentionCount += 1 }
+          let mentionsSecondCopy = reasons.contains("R0' has ")
+          if mentionsSecondCopy { secondCopyMentionCount += 1 }
         }
       }
     }
-    #expect(mentionCount > 10)
+    #expect(secondCopyMentionCount > 10)
   }
 
   @Test
-  func `the Quorums tab explains that a missing vote went to the replica's other copy`() throws
-  {
+  func `the Quorums tab explains that a missing vote went to the replica's other copy`() throws {
     var driver = try ScreenDriver()
     for line in ["twin R3 R1 alice | R0 R2 bob", "run 400ms"] { driver.command(line) }
     var reasonsSeen: Set<String> = []

@@ -20,7 +20,7 @@ import Testing
     let text = driver.render(160, 45).text
     let replica = driver.model.world.replicas[1]
     for slot in replica.log.slots where slot.prePrepare != nil {
-      let prepareCount = slot.matchingPrepares(in: driver.model.world.settings)
+      let prepareCount = slot.matchingPrepareCount(in: driver.model.world.settings)
       let voters = slot.prepares.map(\.replica).sorted().map(\.description).joined(separator: " ")
       #expect(text.contains("\(prepareCount) of 2 ") && text.contains(voters), "\(text)")
     }

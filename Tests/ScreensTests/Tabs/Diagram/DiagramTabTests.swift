@@ -66,9 +66,9 @@ import Testing
     driver.type("D")
     let screen = driver.render(120, 36)
     #expect(["conflict:", "⊘ = lost", "✗ = rejected"].allSatisfy { screen.text.contains($0) })
-    let roles = screen.cells.filter { Braille.codePoints.contains($0.glyph.value) }.map(
+    let arrowColourRoles = screen.cells.filter { Braille.codePoints.contains($0.glyph.value) }.map(
       \.style.role)
-    #expect(Set(roles).isSuperset(of: [.requestA, .requestB, .fault]))
+    #expect(Set(arrowColourRoles).isSuperset(of: [.requestA, .requestB, .fault]))
     driver.type("i")
     #expect(!driver.words(of: "page").contains("?"))
     try expectGolden(driver.render(120, 36), "diagram-faults-120x36-ascii")

@@ -48,7 +48,7 @@ import Testing
         }
         for diagramRow in diagram.diagramRows {
           for copy in diagramRow.recipientCopies where copy.id == id {
-            let outcome = diagram.diagramChunks.outcome(
+            let outcome = diagram.cachedChunks.outcome(
               of: copy, diagramRow, upTo: step, inFlight: inFlight)
             #expect(
               text(scene.glyph(of: outcome.category)) == symbolInLog, "#\(id) at step \(step)")
@@ -64,9 +64,9 @@ import Testing
           let slot = worldBefore.replicas[to.index].log[n]
           let hadQuorum =
             kind == .prepare
-            ? slot?.matchingPrepares(in: worldBefore.settings) ?? 0
+            ? slot?.matchingPrepareCount(in: worldBefore.settings) ?? 0
               >= worldBefore.settings.voteThresholds.prepares
-            : slot?.matchingCommits() ?? 0 >= worldBefore.settings.voteThresholds.quorum
+            : slot?.matchingCommitCount() ?? 0 >= worldBefore.settings.voteThresholds.quorum
           #expect(symbolInLog == (hadQuorum ? "≡" : "✓"), "#\(id) at step \(step)")
         }
         let events = driver.model.history.traceEvents(in: 1...step).joined()
@@ -89,7 +89,7 @@ import Testing
     for glyphs in [Glyphs.unicode, .ascii] {
       let deliverySymbols = glyphs.delivery
       let statusSymbols = [
-        deliverySymbols.counted, deliverySymbols.stored, deliverySymbols.notNeeded,
+        deliverySymbols.accepted, deliverySymbols.stored, deliverySymbols.notNeeded,
         deliverySymbols.rejected, deliverySymbols.lost, deliverySymbols.withheld,
         deliverySymbols.held,
         deliverySymbols.rightArrowhead, deliverySymbols.leftArrowhead, deliverySymbols.unknown,
@@ -110,13 +110,13 @@ import Testing
     for line in [
       "run 400ms", "crash R0", "request bob append x b", "delay R1>R3 90ms", "run 5s",
     ] { driver.command(line) }
-    var deferredCount = 0
+    var bufferedMessageCount = 0
     for step in 1...driver.model.history.end {
       for case .observed(.replica(let replica), .judgedLater(let message, let result)) in driver
         .model.history
         .traceEvents(in: step...step).joined().map(\.kind)
       {
-        deferredCount += 1
+        bufferedMessageCount += 1
         for shownStep in [step - 1, step, driver.model.history.end] {
           var driverAtStep = driver
           driverAtStep.model.goTo(step: shownStep)
@@ -133,6 +133,6 @@ import Testing
         }
       }
     }
-    #expect(deferredCount > 0)
+    #expect(bufferedMessageCount > 0)
   }
 }

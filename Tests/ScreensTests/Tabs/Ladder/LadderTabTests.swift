@@ -45,7 +45,8 @@ import Testing
             && diagramRow.message == expectedDelivery?.message,
           "seed \(seed): #\(copy.id) \(outcome.category), really \(expectedDelivery?.description ?? "unknown")"
         )
-        #expect(outcome.isOvertaken == expectedDelivery?.isOvertaken, "seed \(seed): #\(copy.id)")
+        #expect(
+          outcome.isOvertaken == expectedDelivery?.arrivedOutOfOrder, "seed \(seed): #\(copy.id)")
         if outcome.category.isFinal {
           #expect(outcome.time == expectedDelivery?.time, "seed \(seed): #\(copy.id)")
         }
@@ -91,7 +92,7 @@ import Testing
     let statuses = Set(expectedDeliveries.values.map(\.status))
     #expect(statuses.isSuperset(of: [.counted, .lost, .notNeeded]), "seed \(seed): \(statuses)")
     #expect(
-      expectedDeliveries.values.contains { $0.isOvertaken }
+      expectedDeliveries.values.contains { $0.arrivedOutOfOrder }
         && expectedDeliveries.values.contains { $0.originalID != nil })
   }
 
@@ -173,20 +174,20 @@ import Testing
       #expect(selectEveryRow(&driver).map(\.position) == expectedRows.map(\.position))
       driver.press(.escape)
     }
-    func choose(_ line: LadderFilterOption, _ key: Key = .enter) throws {
-      let position = try #require(driver.model.ladderTabFilterOptions.firstIndex(of: line))
+    func chooseFilterOption(_ option: LadderFilterOption, _ key: Key = .enter) throws {
+      let position = try #require(driver.model.ladderTabFilterOptions.firstIndex(of: option))
       driver.press(.character("/"), .home)
       driver.press(.down, times: position)
       driver.press(key, .escape)
     }
-    try choose(.kind(.message(.prepare)))
+    try chooseFilterOption(.kind(.message(.prepare)))
     expectOnly { $0.message?.kind == .prepare }
-    try choose(.kind(.message(.commit)))
+    try chooseFilterOption(.kind(.message(.commit)))
     expectOnly { $0.message?.kind == .prepare || $0.message?.kind == .commit }
     let replica3 = Principal.replica(ReplicaID(3))
-    try choose(.node(replica3))
-    try choose(.sequence, .right)
-    try choose(.sequence, .right)
+    try chooseFilterOption(.node(replica3))
+    try chooseFilterOption(.sequence, .right)
+    try chooseFilterOption(.sequence, .right)
     #expect(driver.model.ladderTabRows.filter.text(in: .pbft) == "PREPARE, COMMIT for seq 2 at R3")
     expectOnly { diagramRow in
       (diagramRow.message?.kind == .prepare || diagramRow.message?.kind == .commit)
@@ -195,14 +196,14 @@ import Testing
           || diagramRow.recipientCopies.contains { $0.to == replica3 })
     }
     #expect(driver.shows("only PREPARE, COMMIT for seq 2 at R3: "))
-    try choose(.everything)
-    try choose(.view, .right)
-    try choose(.kind(.message(.prepare)), .right)
+    try chooseFilterOption(.everything)
+    try chooseFilterOption(.view, .right)
+    try chooseFilterOption(.kind(.message(.prepare)), .right)
     expectOnly { $0.message?.kind == .prepare && $0.message?.view == View(0) }
     // While a filter is active, Esc clears it instead of leaving the tab.
     driver.press(.escape)
     #expect(driver.model.tab == .ladder && !driver.model.ladderTabRows.filter.isActive)
-    try choose(.kind(.events))
+    try chooseFilterOption(.kind(.events))
     expectOnly { $0.message == nil }
   }
 
@@ -258,7 +259,7 @@ import Testing
       $0.diagramRow.recipientCopies.contains { inFlightIDs.contains($0.id) }
     }
     let diagramRow = try #require(row?.diagramRow)
-    driver.model.tabs[LadderTab.self].rows.selectedPosition = diagramRow.position
+    driver.model.tabs[LadderTab.self].rowLoader.selectedPosition = diagramRow.position
     driver.press(.character("t"), .character("M"))
     #expect(driver.model.tab == .message)
     #expect(
@@ -300,8 +301,8 @@ import Testing
         }
         #expect(Set(arrowheads).count == arrowheads.count)
       }
-      let marks = LadderDrawing(scene: scene, tab: LadderTab()).deliverySymbols
-      #expect(Set(marks.map(\.right)).count == marks.count)
+      let deliverySymbols = LadderDrawing(scene: scene, tab: LadderTab()).deliverySymbols
+      #expect(Set(deliverySymbols.map(\.right)).count == deliverySymbols.count)
       for case let glyph as Unicode.Scalar in Mirror(reflecting: glyphs.delivery).children.map(
         \.value)
       {
@@ -322,7 +323,7 @@ import Testing
           Region(x: 0, y: 0, columns: columns, rows: 20), hasHeading: false)
         let lanes = driver.model.ladderTabDrawing.laneLayout(
           layout.rowsRegion, driver.model.ladderTabDrawing.visibleSequenceDiagram(20).diagramRows)
-        let verticalLinePositions = lanes.nodes.indices.map { lanes.x($0) }
+        let verticalLinePositions = lanes.nodes.indices.map { lanes.screenColumn(ofLane: $0) }
         #expect(
           zip(verticalLinePositions, verticalLinePositions.dropFirst()).allSatisfy { $1 - $0 >= 2 })
         #expect(

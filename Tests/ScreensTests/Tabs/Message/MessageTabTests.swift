@@ -8,7 +8,7 @@ import Testing
 @Suite struct MessageTabTests {
   static let sizes = [(64, 20), (80, 24), (100, 28), (160, 45)]
 
-  private func expectGoldens(_ driver: ScreenDriver, _ name: String) throws {
+  private func expectGoldenScreens(_ driver: ScreenDriver, _ name: String) throws {
     for (columns, rows) in Self.sizes.dropLast() {
       try expectGolden(driver.render(columns, rows), "\(name)-\(columns)x\(rows)")
     }
@@ -45,7 +45,7 @@ import Testing
   {
     var driver = try Self.driverShowingEquivocation()
     #expect(driver.shows("2 versions") && driver.shows("digest A") && driver.shows("digest B"))
-    try expectGoldens(driver, "message-equivocation")
+    try expectGoldenScreens(driver, "message-equivocation")
     driver.press(.character("i"))
     let asciiScreen = driver.render(80, 24)
     #expect(asciiScreen.isASCII)
@@ -63,7 +63,7 @@ import Testing
     let text = driver.render(160, 60).text
     #expect(text.contains("NEW-VIEW v1") && text.contains(#/V (R\d) +\1's VIEW-CHANGE/#))
     #expect(text.contains("PRE-PREPARE from R0, PREPAREs from"), "\(text)")
-    try expectGoldens(driver, "message-new-view")
+    try expectGoldenScreens(driver, "message-new-view")
     driver.resize(80, 24)
     driver.press(.tab)
     let screenAtTop = driver.text
@@ -87,7 +87,7 @@ import Testing
       text.contains("R1 rejects the message at")
         && text.contains("not signed with the named sender's key"))
     #expect(text.contains("The message claims to come from R2, but it is signed with R3's key"))
-    try expectGoldens(driver, "message-forged")
+    try expectGoldenScreens(driver, "message-forged")
   }
 
   @Test func `the Message tab updates as soon as the user alters the message`() throws {
@@ -203,12 +203,12 @@ import Testing
     while !driver.model.world.inFlight.isEmpty { driver.press(.right) }
     driver.press(.escape, .character("M"))
     #expect(driver.shows("arrived") && driver.model.messageTab.messageID != nil)
-    var emptyDriver = try ScreenDriver(request: false)
-    emptyDriver.press(.character("M"))
-    #expect(emptyDriver.shows("No message has been sent yet"))
-    emptyDriver.press(.enter, .down, .tab)
-    emptyDriver.press(.character("n"))
-    #expect(emptyDriver.shows("REQUEST alice/1"))
+    var driverWithoutMessages = try ScreenDriver(request: false)
+    driverWithoutMessages.press(.character("M"))
+    #expect(driverWithoutMessages.shows("No message has been sent yet"))
+    driverWithoutMessages.press(.enter, .down, .tab)
+    driverWithoutMessages.press(.character("n"))
+    #expect(driverWithoutMessages.shows("REQUEST alice/1"))
   }
 
   @Test

@@ -90,8 +90,8 @@ import Testing
         let slot = driver.model.world.replicas[index].log[table.sequence]
         let votesInLog =
           kind == .prepare
-          ? slot?.matchingPrepares(in: driver.model.world.settings) ?? 0
-          : slot?.matchingCommits() ?? 0
+          ? slot?.matchingPrepareCount(in: driver.model.world.settings) ?? 0
+          : slot?.matchingCommitCount() ?? 0
         #expect(tally.have == votesInLog)
         let cellText = parsedTab.tally(kind.messageKind, index)
         #expect(

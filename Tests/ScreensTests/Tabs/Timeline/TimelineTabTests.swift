@@ -96,21 +96,21 @@ import Testing
         let index = try #require(driver.model.history.branches.firstIndex { $0.name == bar.name })
         let branch = driver.model.history.branches[index]
         for x in [bar.startOffset, (bar.startOffset + bar.endOffset) / 2, bar.endOffset] {
-          var clickedDriver = driver
-          clickedDriver.resize(columns, rows)
-          clickedDriver.sendMouseEvent(.press, bar.x + x, bar.y)
+          var driverCopy = driver
+          driverCopy.resize(columns, rows)
+          driverCopy.sendMouseEvent(.press, bar.originColumn + x, bar.row)
           #expect(
-            clickedDriver.model.history.branch == index
-              && clickedDriver.model.tabs[TimelineTab.self].selectedBranch == index)
-          let step = clickedDriver.model.history.step
+            driverCopy.model.history.branch == index
+              && driverCopy.model.tabs[TimelineTab.self].selectedBranch == index)
+          let step = driverCopy.model.history.step
           #expect((branch.forkStep...branch.end).contains(step))
           if x == bar.endOffset { #expect(step == branch.end) }
         }
-        var clickedDriver = driver
-        clickedDriver.resize(columns, rows)
-        clickedDriver.sendMouseEvent(.press, 4, bar.y)
-        #expect(clickedDriver.model.tabs[TimelineTab.self].selectedBranch == index)
-        #expect(clickedDriver.model.history.branch == driver.model.history.branch)
+        var driverCopy = driver
+        driverCopy.resize(columns, rows)
+        driverCopy.sendMouseEvent(.press, 4, bar.row)
+        #expect(driverCopy.model.tabs[TimelineTab.self].selectedBranch == index)
+        #expect(driverCopy.model.history.branch == driver.model.history.branch)
       }
     }
   }
@@ -220,8 +220,8 @@ extension ScreenDriver {
 
   struct Bar {
     let name: String
-    let x: Int
-    let y: Int
+    let originColumn: Int
+    let row: Int
     /// The number of columns from step 0 of the timeline to the start of the bar.
     let startOffset: Int
     let endOffset: Int
@@ -246,7 +246,7 @@ extension ScreenDriver {
         let end = cells.indices.last(where: { $0 > start && "┤●".contains(cells[$0]) })
       else { return nil }
       return Bar(
-        name: name, x: originColumn, y: y, startOffset: start - originColumn,
+        name: name, originColumn: originColumn, row: y, startOffset: start - originColumn,
         endOffset: end - originColumn)
     }
   }

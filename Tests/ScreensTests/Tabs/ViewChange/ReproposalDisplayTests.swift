@@ -29,15 +29,15 @@ import Testing
       guard !table.record.newViews.isEmpty else { continue }
       checkedStepCount += 1
       let row = try #require(table.derivations[0].rows.first)
-      let certificateSenders = row.proofs[0].reportingReplicas.map(\.description).joined(
+      let certificateSenders = row.certificates[0].reportingReplicas.map(\.description).joined(
         separator: " ")
       let reason = ViewChangeDrawing(scene: driver.scene, tab: ViewChangeTab()).captions(of: table)
         .details(of: row.sequence)[0]
-      let acceptedWordings: [String] = [
+      let allowedPhrases: [String] = [
         "reported by \(certificateSenders))", "one certificate (from \(certificateSenders))",
       ]
       #expect(
-        acceptedWordings.contains { reason.contains($0) } && reason.contains("view 0"),
+        allowedPhrases.contains { reason.contains($0) } && reason.contains("view 0"),
         "\(step): \(reason)")
       #expect(reason.contains(#/R1 ha[sd] only the digest of A/#), "\(step): \(reason)")
       #expect(driver.shows("seq 1 gets A"), "\(step): \(driver.text)")

@@ -123,12 +123,14 @@ import Testing
         for _ in 0..<12 { try fuzzer.performRandomCommand() }
         for replica in fuzzer.world.replicas
         where !fuzzer.world.isFaulty(replica.id) && replica.view > View(0) {
-          let record = fuzzer.record(of: replica.view)
+          let viewChangeRecord = fuzzer.record(of: replica.view)
           // A VIEW-CHANGE that is resent with new MACs still counts as the same message.
-          #expect(record.viewChanges.count { $0.sender == replica.id } <= 1, "seed \(seed)")
+          #expect(
+            viewChangeRecord.viewChanges.count { $0.sender == replica.id } <= 1, "seed \(seed)")
           guard replica.isPrimary, !fuzzer.world.isCrashed(replica.id) else { continue }
           comparisonCount += 1
-          let newViewComputation = try #require(record.derivations(in: fuzzer.world).first)
+          let newViewComputation = try #require(
+            viewChangeRecord.derivations(in: fuzzer.world).first)
           let usedViewChanges =
             replica.isActive ? replica.newView?.viewChanges : replica.acknowledgedViewChanges
           #expect(

@@ -115,13 +115,16 @@ import Testing
             under: world.settings)
           // Recompute the NEW-VIEW's PRE-PREPAREs independently. Each sequence number gets the
           // digest that prepared in the highest view, or the null request if none prepared.
-          let expectedO = referenceProposals(newView.content.viewChanges)
-          let derivedO = derivation.expectedProposals.rows.map { "\($0.sequence) \($0.digest)" }
-          #expect(derivedO == expectedO, context)
-          let sentO = newView.content.prePrepares.map { "\($0.sequence) \($0.digest)" }
-          #expect(derivation.isCorrect == (sentO == expectedO), context)
+          let expectedPrePrepares = referenceProposals(newView.content.viewChanges)
+          let derivedPrePrepares = derivation.expectedProposals.rows.map {
+            "\($0.sequence) \($0.digest)"
+          }
+          #expect(derivedPrePrepares == expectedPrePrepares, context)
+          let sentPrePrepares = newView.content.prePrepares.map { "\($0.sequence) \($0.digest)" }
+          #expect(derivation.isCorrect == (sentPrePrepares == expectedPrePrepares), context)
           #expect(
-            derivation.rows.contains(where: \.hasWrongProposal) == (sentO != expectedO), context)
+            derivation.rows.contains(where: \.hasWrongProposal)
+              == (sentPrePrepares != expectedPrePrepares), context)
           if derivation.isCorrect { correctCount += 1 } else { wrongCount += 1 }
           // If there was only one NEW-VIEW, the replicas that entered the view must have used the
           // derived set O.
@@ -163,7 +166,7 @@ import Testing
   }
 
   private func referenceProposals(_ viewChanges: [ViewChange]) -> [String] {
-    let minS = viewChanges.map(\.stable.sequence.number).max() ?? 0
+    let minS = viewChanges.map(\.stableProof.sequence.number).max() ?? 0
     let proofs = viewChanges.flatMap(\.prepared)
     let maxS = max(proofs.map(\.sequence.number).max() ?? minS, minS)
     return (minS..<maxS).map { number in
@@ -202,7 +205,8 @@ import Testing
               && result.verdict == .accepted
           }
           #expect(
-            record.viewChangeStarts[id.index]?.cause == (didJoinOthers ? .joining : .timeout),
+            record.viewChangeStarts[id.index]?.cause
+              == (didJoinOthers ? .joinedOtherReplicas : .timeout),
             context)
           if didJoinOthers { joinCount += 1 } else { timeoutCount += 1 }
         }

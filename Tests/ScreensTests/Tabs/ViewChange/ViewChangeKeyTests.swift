@@ -9,7 +9,8 @@ import Testing
 
 /// Tests of keys and mouse input on the View change tab.
 extension ViewChangeTabTests {
-  @Test func `on the View change tab, the Down key selects each message and sequence number in turn`()
+  @Test
+  func `on the View change tab, the Down key selects each message and sequence number in turn`()
     throws
   {
     var driver = try Self.crashLessonDriver(stop: 6)
@@ -58,8 +59,8 @@ extension ViewChangeTabTests {
     #expect(driver.shows("Change to view 2"))
     let lines = driver.text.split(separator: "\n", omittingEmptySubsequences: false)
     let row = try #require(lines.firstIndex { $0.contains("views") })
-    let viewOneRange = try #require(lines[row].range(of: " 1 [2]"))
-    let x = lines[row].distance(from: lines[row].startIndex, to: viewOneRange.lowerBound) + 1
+    let viewSelectorRange = try #require(lines[row].range(of: " 1 [2]"))
+    let x = lines[row].distance(from: lines[row].startIndex, to: viewSelectorRange.lowerBound) + 1
     driver.resize(80, 24)
     driver.sendMouseEvent(.press, x, row)
     #expect(driver.shows("Change to view 1"), "\(driver.text)")

@@ -5,7 +5,7 @@ internal import PBFT
 internal import Simulation
 
 /// Draws the list of the messages in flight.
-struct InFlightDrawing: Drawing {
+struct InFlightListDrawing: Drawing {
   let scene: Scene
 
   /// The number of columns reserved for the heading to the left of the list.

@@ -4,7 +4,7 @@ internal import PBFT
 ///
 /// If it skips 3, it sends its proposals 3 and 4 as 4 and 5. Retransmissions of earlier proposals
 /// keep their sequence numbers.
-struct SkippedSequenceNumber: Adversary {
+struct SequenceSkippingPrimary: Adversary {
   /// The sequence numbers that the primary may skip; nil if it may skip any.
   let skippableRange: ClosedRange<SequenceNumber>?
   /// The skipped sequence number and its view.

@@ -2,7 +2,7 @@ internal import PBFT
 
 /// A Byzantine VR or Multi-Paxos replica that hides its log by reporting an empty one to the next
 /// leader.
-struct HiddenLog: Adversary {
+struct LogHidingReplica: Adversary {
   func replacement(for message: Message, from nodeContext: FaultyNodeContext) -> Message? {
     guard let original = nodeContext.ownMessage(in: message) else { return nil }
     switch original.content {

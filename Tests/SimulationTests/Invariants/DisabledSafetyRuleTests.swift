@@ -9,7 +9,7 @@ import Testing
   /// request.
   ///
   /// The network holds back R1's messages to the primary R0.
-  private func clusterWithBobPendingAtR1(without rules: RuleSet) throws -> TestCluster {
+  private func makeClusterWithTwoRequests(without rules: RuleSet) throws -> TestCluster {
     var testCluster = TestCluster(clientTimeout: .seconds(100), clients: 2, rulesOff: rules)
     for other in [r0, r2, r3] {
       try testCluster.perform(.cut(LinkPattern(from: .client(bob), to: .replica(other))))
@@ -43,7 +43,7 @@ import Testing
 
   /// Runs a schedule in which the PREPAREs reach only R3, and the view then changes without R3.
   private func runWithPreparesOnlyAtR3(without rules: RuleSet) throws -> TestCluster {
-    var testCluster = try clusterWithBobPendingAtR1(without: rules)
+    var testCluster = try makeClusterWithTwoRequests(without: rules)
     for message in testCluster.world.inFlight
     where message.message.kind == .prepare && message.to != .replica(r3) {
       try testCluster.perform(.drop(.number(message.id)))
@@ -74,7 +74,7 @@ import Testing
   /// Runs a schedule in which all replicas prepare alice's request, the COMMITs reach only R3, and
   /// the view then changes without R3.
   private func runWithCommitsOnlyAtR3(without rules: RuleSet) throws -> TestCluster {
-    var testCluster = try clusterWithBobPendingAtR1(without: rules)
+    var testCluster = try makeClusterWithTwoRequests(without: rules)
     try testCluster.perform(.heal(LinkPattern(from: .replica(r1), to: .replica(r0))))
     for message in testCluster.world.inFlight where message.message.kind == .request {
       try testCluster.perform(.drop(.number(message.id)))

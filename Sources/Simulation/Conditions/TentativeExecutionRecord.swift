@@ -3,7 +3,7 @@ internal import PBFT
 /// The tentative executions (§5.1) and rollbacks at one sequence number.
 ///
 /// A scenario queries them with the conditions `tentative` and `rolled-back`.
-struct TentativeRecord: SequenceRecord {
+struct TentativeExecutionRecord: SequenceRecord {
   /// One tentative execution or rollback of a batch at a replica.
   struct Entry: Equatable, Sendable {
     let replica: ReplicaID
@@ -29,7 +29,7 @@ extension World {
       let index = runRecord.tentativeExecutions.position(of: execution.sequence.number)
     else { return }
     runRecord.tentativeExecutions[index].entries.append(
-      TentativeRecord.Entry(
+      TentativeExecutionRecord.Entry(
         replica: replica, digest: execution.batch.digest, isRollback: isRollback))
   }
 
@@ -37,10 +37,10 @@ extension World {
   /// rollback if `isRollback` is true.
   ///
   /// If `digestName` is not nil, only a batch with that digest counts.
-  func hasTentativeEntry(
-    _ n: SequenceNumber, _ name: DigestName?, isRollback: Bool, at replica: ReplicaID
+  func hasRecordedTentativeExecution(
+    _ n: SequenceNumber, _ digestName: DigestName?, isRollback: Bool, at replica: ReplicaID
   ) -> Bool {
-    let expectedDigest: Digest?? = name.map { digest(of: $0) }
+    let expectedDigest: Digest?? = digestName.map { digest(of: $0) }
     return runRecord.tentativeExecutions.record(of: n.number)?.entries.contains {
       $0.replica == replica && $0.isRollback == isRollback
         && (expectedDigest == nil || expectedDigest == $0.digest)

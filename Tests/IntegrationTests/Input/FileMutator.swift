@@ -3,11 +3,11 @@ import PBFT
 /// Makes randomly damaged copies of sample files.
 ///
 /// The same seed always produces the same copies.
-struct Mutator {
+struct FileMutator {
   private let samples: [[UInt8]]
   private var random: SplitMix64
 
-  private static let fragments: [[UInt8]] =
+  private static let fragmentsToInsert: [[UInt8]] =
     [
       "\"", "\\", "\\u{", "#", "\n", "\r", "\0", " ", "(", ")", "{", "}", "[", "]", ",", ":", "=",
       ">",
@@ -43,7 +43,9 @@ struct Mutator {
     let lineRange = Self.matchingRange(in: bytes, at: index) { $0 != 0x0a }
     switch randomInt(below: 10) {
     case 0: bytes[index] = UInt8(randomInt(below: 256))
-    case 1: bytes.insert(contentsOf: pick(Self.fragments), at: pick([index, wordRange.lowerBound]))
+    case 1:
+      bytes.insert(
+        contentsOf: pick(Self.fragmentsToInsert), at: pick([index, wordRange.lowerBound]))
     case 2: bytes.removeSubrange(pick([wordRange, lineRange, index..<index + 1]))
     case 3:
       bytes[wordRange] =
@@ -55,8 +57,8 @@ struct Mutator {
         Self.matchingRange(in: otherSample, at: randomInt(below: otherSample.count)) { $0 != 0x0a }]
       bytes.insert(contentsOf: insertedLine + [0x0a], at: lineRange.lowerBound)
     case 6:
-      let piece = pick([pick(Self.fragments), bytes[wordRange] + [0x20]])
-      let copies = repeatElement(piece, count: pick([2, 40, 3_000]))
+      let bytesToRepeat = pick([pick(Self.fragmentsToInsert), bytes[wordRange] + [0x20]])
+      let copies = repeatElement(bytesToRepeat, count: pick([2, 40, 3_000]))
       bytes.insert(contentsOf: copies.joined().prefix(50_000), at: wordRange.lowerBound)
     default:
       let digits: ClosedRange<UInt8> = 0x30...0x39

@@ -6,22 +6,23 @@ internal import Simulation
 extension WaitAnalyser {
   /// Explains why the new primary has not sent its NEW-VIEW.
   mutating func whyNoNewView(_ obstacle: NewViewObstacle, at primary: Replica) -> Reason {
-    let fact: Reason.Fact = .newViewWaits(primary.id, primary.view, obstacle)
+    let pendingNewView: Reason.Fact = .newViewWaits(primary.id, primary.view, obstacle)
     if case .missingBody(let n, _) = obstacle {
-      return Reason(fact, [whyBatchMissing(n, for: primary)])
+      return Reason(pendingNewView, [whyBatchMissing(n, for: primary)])
     }
     // For every other obstacle, the primary is waiting for another acknowledged VIEW-CHANGE.
     let usableViewChanges: [ViewChange] = primary.acknowledgedViewChanges
     var causes: [Reason] = []
     for viewChange in primary.viewChanges
     where viewChange.view == primary.view && !usableViewChanges.contains(viewChange) {
-      let fact: Reason.Fact = .acknowledgements(
+      let missingAcknowledgements: Reason.Fact = .acknowledgements(
         of: viewChange.replica, at: primary.id, have: primary.acknowledgers(of: viewChange).count,
         need: primary.acknowledgementsNeeded)
-      causes.append(Reason(fact, whyNotAcknowledged(viewChange, at: primary)))
+      causes.append(Reason(missingAcknowledgements, whyNotAcknowledged(viewChange, at: primary)))
     }
     causes += whyNoViewChanges(primary.view, at: primary)
-    return Reason(fact, causes.isEmpty ? [viewChangeTimerReason(of: primary.id)] : causes)
+    return Reason(
+      pendingNewView, causes.isEmpty ? [whyNoViewChangeTimeout(of: primary.id)] : causes)
   }
 
   /// Explains each VIEW-CHANGE-ACK that the new primary is missing for `viewChange`.
@@ -29,10 +30,10 @@ extension WaitAnalyser {
     -> [Reason]
   {
     let author: Replica = pbftReplica(viewChange.replica)
-    let excludedReplicas: [ReplicaID] =
+    let replicasNotAwaited: [ReplicaID] =
       primary.acknowledgers(of: viewChange) + [author.id, primary.id]
     var causes: [Reason] = []
-    for backup in members where !excludedReplicas.contains(backup.id) {
+    for backup in members where !replicasNotAwaited.contains(backup.id) {
       let receivedViewChanges: [ViewChange] = backup.verifiedViewChanges.filter {
         $0.replica == author.id
       }
@@ -50,12 +51,12 @@ extension WaitAnalyser {
               let replicaAhead: Replica = backup.view > viewChange.view ? backup : author
               return Reason(
                 .elsewhere(replicaAhead.id, replicaAhead.view, isActive: replicaAhead.isActive),
-                [analyser.viewChangeTimerReason(of: primary.id)])
+                [analyser.whyNoViewChangeTimeout(of: primary.id)])
             }
             return analyser.whyMissing(
               .viewChange, from: .replica(author.id), to: .replica(backup.id), isSent: true,
               .viewChange(viewChange), where: { $0.view == viewChange.view },
-              unsent: { $0.crashReason(author.id) })
+              unsent: { $0.blockedByCrash(author.id) })
           }))
     }
     return causes.uniqued()
@@ -77,16 +78,16 @@ extension WaitAnalyser {
       $0.to == recipient && Self.acknowledges($0.message, unverifiedViewChange)
     }
     var causes: [Reason] =
-      byzantineCauses(unverifiedViewChange.replica, in: .viewChange)
-      + byzantineCauses(primary, in: .newView)
+      byzantineFaultReasons(unverifiedViewChange.replica, in: .viewChange)
+      + byzantineFaultReasons(primary, in: .newView)
     causes +=
       acksInFlight.isEmpty
       ? runningMembers.filter { $0.id != replica.id && $0.id != primary }.map {
-        linkFaultReason(.viewChangeAck, .replica($0.id), recipient)
+        blockedByLinkFault(.viewChangeAck, .replica($0.id), recipient)
           ?? whyNotResent(recipient, .replica($0.id))
       }
-      : acksInFlight.map(inFlightReason)
-    if let timeoutReason = timerReason(recipient, .viewChange), acksInFlight.isEmpty {
+      : acksInFlight.map(waitingForDelivery)
+    if let timeoutReason = waitingForTimer(recipient, .viewChange), acksInFlight.isEmpty {
       causes.append(timeoutReason)
     }
     return Reason(

@@ -4,11 +4,11 @@ import Simulation
 
 /// The kinds of cluster into which tests inject random faults: reconfigurable PBFT, Viewstamped
 /// Replication and Multi-Paxos.
-enum FaultyCluster: CaseIterable {
-  case reconfigured, vr, paxos
+enum FaultyClusterKind: CaseIterable {
+  case reconfigurablePBFT, vr, paxos
 
   func world(seed: UInt64) -> World {
-    guard self == .reconfigured else {
+    guard self == .reconfigurablePBFT else {
       var randomWalk = CrashTolerantWalk(seed: seed, of: self == .vr ? .vr : .paxos)
       randomWalk.injectFaults()
       return randomWalk.world

@@ -1,7 +1,7 @@
 internal import PBFT
 
 /// An adversary that withholds all messages of one kind, including those that it only relays.
-struct Withholding: Adversary {
+struct MessageWithholder: Adversary {
   let kind: Message.Kind
 
   mutating func intercept(

@@ -24,7 +24,8 @@ extension MessageTabTests {
     }
   }
 
-  @Test(arguments: 1...6) func `the Message tab correctly reports whether a message arrived, was lost or is in flight`(
+  @Test(arguments: 1...6)
+  func `the Message tab correctly reports whether a message arrived, was lost or is in flight`(
     _ seed: UInt64
   ) throws {
     var random = SplitMix64(seed)
@@ -52,8 +53,8 @@ extension MessageTabTests {
           #expect(row.contains("arrived") && row.contains("\(to)"), "seed \(seed): \(row)")
           #expect(row.contains(result.verdict.label), "seed \(seed): \(row)")
           #expect(row.contains(result.rule.name), "seed \(seed): \(row)")
-        case .drop(id, _, _, let to, let loss):
-          let word = loss == .withheld ? "withheld" : "lost"
+        case .drop(id, _, _, let to, let lossReason):
+          let word = lossReason == .withheld ? "withheld" : "lost"
           #expect(row.contains(word) && row.contains("\(to)"), "seed \(seed): \(row)")
         default: break
         }
@@ -70,8 +71,9 @@ extension MessageTabTests {
   }
 
   @Test(arguments: [4, 7, 13])
-  func `the Message tab shows the selected message's type on small and large screens`(_ replicaCount: Int) throws
-  {
+  func `the Message tab shows the selected message's type on small and large screens`(
+    _ replicaCount: Int
+  ) throws {
     var driver = try ScreenDriver(replicas: replicaCount)
     for line in ["load 200ms", "run 3s", "crash R1", "run 2s", "restart R1", "fire R2 view-change"]
     {
