@@ -6,10 +6,7 @@ internal import Simulation
 extension PromptInterpreter {
   /// Adds suggested commands to the error for an informally worded line.
   ///
-  /// - Parameters:
-  ///   - problem: The error to add suggestions to.
-  ///   - strictError: The error from parsing the line exactly as typed. It gives the line and
-  ///     column.
+  /// The line and column come from `strictError`, the error from parsing the line exactly as typed.
   func addingSuggestions(to problem: LanguageError, at strictError: LanguageError) -> LanguageError
   {
     var error: LanguageError = problem

@@ -5,7 +5,7 @@ internal import Simulation
 package struct RandomWalkStatistics: Hashable, Sendable {
   package internal(set) var runCount = 0
   package internal(set) var stepCount = 0
-  /// The number of messages that a replica or client received.
+  /// The total number of messages delivered.
   package private(set) var deliveryCount = 0
   /// The number of sequence numbers executed, summed over all replicas.
   package private(set) var executionCount = 0

@@ -106,7 +106,8 @@ import Testing
         == "from 0: 1:null")
   }
 
-  @Test func `a prepared request is re-proposed even if a later view pre-prepared a different one`() {
+  @Test func `a prepared request is re-proposed even if a later view pre-prepared a different one`()
+  {
     // In view 0, only one replica prepared request A. In view 1, the replicas pre-prepared request
     // B, but none prepared it.
     let prePreparedBoth = Self.claims(prePrepared: [(Self.digestA, 0), (Self.digestB, 1)])

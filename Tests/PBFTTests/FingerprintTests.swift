@@ -112,8 +112,7 @@ import Testing
         && fingerprintBits(forgedBatch) != fingerprintBits(fixture.batchA))
   }
 
-  @Test func `a replica's fingerprint changes with its state and is the same for equal states`()
-  {
+  @Test func `a replica's fingerprint changes with its state and is the same for equal states`() {
     let fixture = ReplicaFixture()
     var (first, second) = (fixture.replica(1), fixture.replica(1))
     var distinctFingerprints: Set<UInt64> = [fingerprintBits(first)]

@@ -8,7 +8,9 @@ import Testing
 ///
 /// `sodium_init()` returns 1 if libsodium is already initialised.
 @Suite struct `Initialising libsodium` {
-  @Test func `libsodium initialises correctly when several threads first use it at the same time`() async {
+  @Test func `libsodium initialises correctly when several threads first use it at the same time`()
+    async
+  {
     await #expect(processExitsWith: .success) {
       DispatchQueue.concurrentPerform(iterations: 8) { _ in
         precondition(Digest(of: []).firstWord == 0xe3b0_c442_98fc_1c14)

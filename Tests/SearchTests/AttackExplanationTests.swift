@@ -41,7 +41,9 @@ import Testing
         "Multi-Paxos tolerates only crashes.") == true)
   }
 
-  @Test func `an attack explanation describes a series of client requests in a single sentence`() throws {
+  @Test func `an attack explanation describes a series of client requests in a single sentence`()
+    throws
+  {
     let lines = try explanationLines("", goal: "R1 executed 7")
     #expect(lines.count == 2 && lines[0] == "1. alice sends 7 requests, one after the other.")
     #expect(

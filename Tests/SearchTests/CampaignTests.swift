@@ -46,7 +46,8 @@ import Testing
     #expect(campaign.statistics.runCount == 2)
   }
 
-  @Test func `a very long random run ends at the step limit, or earlier if the caller cancels it`() {
+  @Test func `a very long random run ends at the step limit, or earlier if the caller cancels it`()
+  {
     // Seed 16,000 gives a very long run. A client is forced to retry many times, and its timeout
     // doubles until it waits for days of simulated time.
     let disabledRules: RuleSet = [.timeout, .resend, .reconnect]

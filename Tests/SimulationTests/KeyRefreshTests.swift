@@ -73,7 +73,10 @@ import Testing
     #expect(history.world.replicas.allSatisfy { $0.view == v0 && $0.lastExecuted.number > 200 })
   }
 
-  @Test func `a simulation produces the same events whether MACs are really computed or only modelled`() throws {
+  @Test
+  func `a simulation produces the same events whether MACs are really computed or only modelled`()
+    throws
+  {
     let commands: [Command] = [
       writeRequest, .run(.milliseconds(170)), .fire(.replica(r2), .keyRefresh), .crash(r0),
       .request(bob, .get(key: "x")), .run(.seconds(8)), .restart(r0), .run(.seconds(8)),

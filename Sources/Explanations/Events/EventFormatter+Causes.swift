@@ -129,7 +129,9 @@ extension EventFormatter {
     }
   }
 
-  /// Returns the first of `rules` that was evaluated in `stepEvents`, if any.
+  /// Searches `rules` in order for one that has a result in `stepEvents`.
+  ///
+  /// Returns nil if there is none, or if `timerName` is not the view-change timer.
   private func firstAppliedRule(
     _ rules: [Rule], among stepEvents: [TraceEvent], for timerName: TimerName = .viewChange
   ) -> Rule? {

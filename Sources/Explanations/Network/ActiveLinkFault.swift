@@ -70,8 +70,8 @@ extension Command {
     {
       let filterWords = LinkPattern(from: nil, to: nil, only: links.filter).text.split(
         separator: " ")
-      // A delay of 0 s or a rate of 0% is labelled "normal". Such a command makes an exception to
-      // another fault, for example to delay all messages except COMMITs.
+      // A delay of 0 s or a rate of 0% is labelled "normal", because its purpose is to exempt some
+      // messages from a broader fault.
       return .other(
         ([hasNoEffect ? "normal" : effect] + filterWords.filter { $0 != "*>*" }.map(String.init))
           .joined(separator: " "))

@@ -24,7 +24,7 @@ extension EventFormatter {
     return factText + (suggestedCommand.map { " (try `\($0.text)`)" } ?? "")
   }
 
-  /// Describes one reason for waiting briefly, writing `primary R0` instead of `R0, the primary of
+  /// Briefly describes one reason for waiting, writing `primary R0` instead of `R0, the primary of
   /// view 0,`.
   package func briefDescription(_ fact: Reason.Fact) -> String {
     switch fact {

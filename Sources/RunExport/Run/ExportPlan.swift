@@ -29,7 +29,7 @@ struct ExportPlan {
   /// only without `--branch`.
   private(set) var omittedBranches: [String] = []
 
-  /// The range from the earliest to the latest step of all parts.
+  /// The range from the earliest to the latest exported step.
   var steps: ClosedRange<Int> {
     (parts.map(\.steps.lowerBound).min() ?? 0)...(parts.map(\.steps.upperBound).max() ?? 0)
   }

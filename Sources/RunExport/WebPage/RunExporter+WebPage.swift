@@ -69,9 +69,9 @@ extension RunExporter {
           ? "" : ", \(exportedLessonStopIndices.count) of \(pluralised(lessonStopCount, "stop"))"))
   }
 
-  /// Returns HTML templates for one cluster's legend and space-time diagrams.
+  /// Returns a cluster's legend and space-time diagrams as HTML `<template>` elements.
   ///
-  /// A template can hold several arrows for one message: for example, one to show while the message
+  /// A diagram can hold several arrows for one message: for example, one to show while the message
   /// is in flight and one to show after its delivery.
   private static func diagramTemplates(ofCluster index: Int, _ parts: [ClusterRecording])
     -> [String]

@@ -27,16 +27,14 @@ struct UndoLog: Sendable {
 
   /// Returns the number of steps that `undo` goes back.
   ///
-  /// This is the length of the command that ended at the current step, or 1 if the log has no such
-  /// command.
+  /// If a recorded command ended at the current step, `undo` reverts all its steps; otherwise one.
   func stepsBack(in history: History) -> Int {
     stepCount(in: history) { $0.endStep == history.step }
   }
 
   /// Returns the number of steps that `redo` goes forward.
   ///
-  /// This is the length of the command that began at the current step, or 1 if the log has no such
-  /// command.
+  /// If a recorded command began at the current step, `redo` repeats all its steps; otherwise one.
   func stepsForward(in history: History) -> Int {
     stepCount(in: history) { $0.startStep == history.step }
   }

@@ -33,9 +33,8 @@ struct EquivocationPlan {
       return
     }
     let accomplices: [ReplicaID] = equivocators.filter { $0 != primary && $0 != id } + [id]
-    // Each of the primary's two conflicting proposals should reach a correct backup, but this
-    // backup is about to become faulty. If the proposals have not been sent yet, choose their
-    // recipients again.
+    // Replica `id` is about to become faulty. If the primary's two conflicting proposals are still
+    // unsent, choose their recipients again, to aim each proposal at a correct backup.
     if world.conflictingProposals(of: primary) == nil,
       let oldEquivocation = world.equivocation(of: primary),
       oldEquivocation.shares.count == 2

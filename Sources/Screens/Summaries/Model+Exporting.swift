@@ -31,9 +31,9 @@ extension Model {
   /// lesson stop (a point where the lesson waits for the user).
   package mutating func playWholeLesson() -> [String] {
     var problems: [String] = []
-    while let previousLessonStopCount = lesson?.reachedStops.count, let problem = playLesson() {
+    while let lessonStopCountBefore = lesson?.reachedStops.count, let problem = playLesson() {
       problems.append(problem)
-      if lesson?.reachedStops.count == previousLessonStopCount { break }
+      if lesson?.reachedStops.count == lessonStopCountBefore { break }
     }
     return problems
   }

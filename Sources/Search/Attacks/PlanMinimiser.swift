@@ -62,7 +62,7 @@ struct PlanMinimiser: Sendable {
     deltaDebugger.accept(removableActionGroups)
   }
 
-  /// The actions that the current pass may remove, in groups that are kept or removed together.
+  /// The candidates for removal from the attack; each inner array is kept or removed as a whole.
   private var removableActionGroups: [[AttackPlan.Action]] {
     let actions: [AttackPlan.Action] = shortestRun.performedActions
     guard passes.first == .singleCommands else {

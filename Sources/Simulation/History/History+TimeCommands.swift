@@ -4,8 +4,8 @@ package import PBFT
 extension History {
   /// Performs a command that navigates or annotates the history.
   ///
-  /// A failed command normally leaves the current step unchanged. However, if `step 12` fails
-  /// partway, the steps already taken remain.
+  /// A failed command normally leaves the current step unchanged. However, if a command to take
+  /// several steps fails partway, the steps already taken remain.
   ///
   /// - Throws: `CommandError`, for example in these cases:
   ///   - The target step is before the start, after the end of the branch, or never reached.

@@ -2,7 +2,9 @@ import Foundation
 import Testing
 
 @Suite struct `pbftscope soak` {
-  @Test func `a soak test that finds no failure prints its statistics and exits with status 0`() throws {
+  @Test func `a soak test that finds no failure prints its statistics and exits with status 0`()
+    throws
+  {
     let result = try Program.run("soak --seconds 1 --seed 5")
     #expect(result.status == 0, "\(result.output)")
     for word in ["simulations", "steps", "deliveries", "views entered", "rejections", "same-view"] {
@@ -12,7 +14,9 @@ import Testing
       result.output.contains(/violations +0\n/) && result.output.contains(/liveness failures +0\n/))
   }
 
-  @Test func `a failing soak test prints a scenario that reproduces the failure and exits with 1`() throws {
+  @Test func `a failing soak test prints a scenario that reproduces the failure and exits with 1`()
+    throws
+  {
     let result = try Program.run("soak --seconds 60 --without committed --print")
     #expect(result.status == 1, "\(result.output)")
     #expect(result.output.contains("commands reproduce the failure"))

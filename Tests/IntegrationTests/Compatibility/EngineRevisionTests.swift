@@ -9,7 +9,8 @@ import Testing
   ///
   /// After editing a scenario, just update that file. If the simulator's behaviour has changed,
   /// raise `engineRevision` first.
-  @Test func `the demo scenarios produce the same events as long as the engine version is unchanged`()
+  @Test
+  func `the demo scenarios produce the same events as long as the engine version is unchanged`()
     throws
   {
     var text =

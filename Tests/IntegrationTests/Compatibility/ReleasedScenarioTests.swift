@@ -93,7 +93,10 @@ import Testing
       result.status == 2 && result.output.contains("expected \(expected)"), "\(result.output)")
   }
 
-  @Test func `an old scenario that fails because its partition lists no clients gets a suggested fix`() throws {
+  @Test
+  func `an old scenario that fails because its partition lists no clients gets a suggested fix`()
+    throws
+  {
     let result = try run(
       "partition R3 | R0 R1 R2\nrequest alice get x\nrun 1s\nexpect not alice/1 accepted\n")
     #expect(result.output.contains("in line 1, write `partition R3 alice bob | R0 R1 R2`"))

@@ -46,7 +46,9 @@ import Testing
   @Test(arguments: [
     "19-amnesia", "demos/19-amnesia.pbft", RepositoryFiles.path("demos/19-amnesia.pbft"),
   ])
-  func `a renamed demo can still be run, opened and loaded by its old name or path`(name: String) throws {
+  func `a renamed demo can still be run, opened and loaded by its old name or path`(name: String)
+    throws
+  {
     #expect(try run("run '\(name)'") == run("run 19-lost-disk"))
     let output = try run("--plain --no-journal", input: "open \"\(name)\"\\nload \"\(name)\"\\n")
     #expect(output.contains("opened: ") && output.contains("loaded: "), "\(output)")

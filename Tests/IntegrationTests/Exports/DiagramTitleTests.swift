@@ -3,7 +3,8 @@ import Language
 import Testing
 
 @Suite struct `The titles of diagrams on a web page` {
-  @Test func `a diagram's title states its topic, such as "Change to view 1" or "Request of alice"`()
+  @Test
+  func `a diagram's title states its topic, such as "Change to view 1" or "Request of alice"`()
     throws
   {
     let run: ExportedRun = try ExportedRun(

@@ -63,7 +63,9 @@ import Testing
   }
 
   @Test(arguments: ["lesson.pbft", "lesson.svg", "lesson.txt"])
-  func `an export does not overwrite a scenario file, whatever the file's extension`(name: String) throws {
+  func `an export does not overwrite a scenario file, whatever the file's extension`(name: String)
+    throws
+  {
     let text = "# Exported by PBFTScope? No.\n\nworld n=4\nrequest alice get x\nrun 1s\n"
     _ = try scratch.file(text, name)
     for source in [name, "1"] {

@@ -78,7 +78,9 @@ import Testing
     #expect(try output(pastedInput, .utf16) == cleanOutput)
   }
 
-  @Test func `grading accepts a correct solution that is saved as UTF-16 with no-break spaces`() throws {
+  @Test func `grading accepts a correct solution that is saved as UTF-16 with no-break spaces`()
+    throws
+  {
     let exercise = "exercises/02-two-two-partition"
     let savedPath = "\(scratch.path)/saved.pbft"
     _ = try Program.shell(

@@ -61,7 +61,8 @@ import Testing
     }
   }
 
-  @Test func `the "resume" command rejects a scenario file and says how to open it instead`() throws {
+  @Test func `the "resume" command rejects a scenario file and says how to open it instead`() throws
+  {
     let result = try Program.run("resume \(scenarioPath)")
     #expect(result.status == 2)
     #expect(result.output.contains("holds no session to resume"), "\(result.output)")

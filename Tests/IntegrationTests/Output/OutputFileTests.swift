@@ -58,7 +58,9 @@ import Testing
   }
 
   @Test(arguments: OutputKind.allCases)
-  func `an output file that does not exist yet is created, even through symbolic links`(kind: OutputKind)
+  func `an output file that does not exist yet is created, even through symbolic links`(
+    kind: OutputKind
+  )
     throws
   {
     try FileManager.default.createSymbolicLink(
@@ -175,7 +177,9 @@ import Testing
   }
 
   @Test(arguments: ["TERM", "HUP", "KILL"])
-  func `killing the process during a run leaves an existing trace file unchanged`(signal: String) throws {
+  func `killing the process during a run leaves an existing trace file unchanged`(signal: String)
+    throws
+  {
     let existingPath = try scratch.file("an older trace", "old.jsonl")
     let longScenarioPath = try scratch.file("load 100ms\nrun 900000s\n", "long.pbft")
     let result = try Program.shell(

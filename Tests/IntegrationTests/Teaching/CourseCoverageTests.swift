@@ -43,7 +43,8 @@ import TmuxSupport
     }
   }
 
-  @Test func `every course topic except nondeterminism has a lesson, an exercise or a quiz question`()
+  @Test
+  func `every course topic except nondeterminism has a lesson, an exercise or a quiz question`()
     throws
   {
     let exercises = try Self.scenarioPaths(in: "demos/exercises").map {

@@ -39,7 +39,10 @@ import Testing
     }
   }
 
-  @Test func `a quiz exported in the QTI format has the same files in a zip archive as in a folder`() throws {
+  @Test
+  func `a quiz exported in the QTI format has the same files in a zip archive as in a folder`()
+    throws
+  {
     for name in ["bank.zip", "AGAIN.ZIP", "folder"] {
       let result = try Program.run(
         "\(quizCommand) --count 2 --export qti -o \(scratch.path)/\(name)")

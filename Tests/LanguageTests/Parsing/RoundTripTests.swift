@@ -119,7 +119,8 @@ private let validParticipantNames = Vocabulary(replicaCount: 13, clientCount: 12
       parsed == .or(.idle, .and(.not(.crashed(ReplicaID(0))), .violated(nil))))
   }
 
-  @Test func `short names for digests, such as A or AA, are parsed, but keywords such as "at" are not`() {
+  @Test
+  func `short names for digests, such as A or AA, are parsed, but keywords such as "at" are not`() {
     for index in 0..<20_000 {
       #expect(DigestShortNames.index(of: DigestShortNames.name(of: index)) == index)
     }

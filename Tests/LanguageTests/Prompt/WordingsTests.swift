@@ -149,7 +149,9 @@ import Testing
   @Test(arguments: [
     "Kill", "primary", "the", "a", "to", "0", "R0", "$primary", "a;b", "now", "500-ms", "你好，世界",
   ])
-  func `"put" takes its key and value literally, even if they are words such as "primary"`(word: String)
+  func `"put" takes its key and value literally, even if they are words such as "primary"`(
+    word: String
+  )
     throws
   {
     let world = try clusterHistory().world

@@ -41,7 +41,9 @@ private let equivalentPairs = [
     #expect(worlds[0].stateHash == worlds[1].stateHash)
   }
 
-  @Test func `the parser also normalises characters that are written as Unicode escape sequences`() throws {
+  @Test func `the parser also normalises characters that are written as Unicode escape sequences`()
+    throws
+  {
     let command = try Command(parsing: #"request alice put x "e\u{301}""#, in: Vocabulary())
 
     #expect(Array(command.text.utf8) == Array("request alice put x \"\u{E9}\"".utf8))

@@ -45,7 +45,9 @@ import Testing
   }
 
   @Test(arguments: ["dark", "light", "high-contrast"])
-  func `colour-blind users can tell apart the colours that mark protocol phases or digests`(_ name: String)
+  func `colour-blind users can tell apart the colours that mark protocol phases or digests`(
+    _ name: String
+  )
     throws
   {
     for (roles, minimumDistance) in [(Self.phaseColourRoles, 15.0), (Self.digestColourRoles, 20)] {

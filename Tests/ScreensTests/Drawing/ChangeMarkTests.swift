@@ -5,7 +5,9 @@ import Simulation
 import Testing
 
 @Suite struct `Highlighting the changes of the last step` {
-  @Test func `when a replica receives a PREPARE, only the new line in its log is highlighted`() throws {
+  @Test func `when a replica receives a PREPARE, only the new line in its log is highlighted`()
+    throws
+  {
     let screen = try ScreenshotState.request.driver().render(80, 24)
     #expect(
       screen.replicaPaneRegions(4).map(screen.newLogLines) == [["← PREPARE A R1"], [], [], []])

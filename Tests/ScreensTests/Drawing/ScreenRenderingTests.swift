@@ -177,7 +177,10 @@ import Testing
     }
   }
 
-  @Test func `small and large screens both show the last event and what the cluster is waiting for`() throws {
+  @Test
+  func `small and large screens both show the last event and what the cluster is waiting for`()
+    throws
+  {
     let driver = try ScreenshotState.changed.driver()
     for columns in stride(from: 60, through: 160, by: 5) {
       for rows in 18...50 {

@@ -61,7 +61,9 @@ import Testing
     #expect(asciiRow.firstMatch(of: #/@-*x[-V]*V[-V]*1[-V]*\+/#) != nil, "\(asciiRow)")
   }
 
-  @Test func `the timeline bar shows a note instead of a fork symbol when both fall in one column`() throws {
+  @Test func `the timeline bar shows a note instead of a fork symbol when both fall in one column`()
+    throws
+  {
     var driver = try ScreenDriver()
     driver.press(.step, times: 8)
     driver.press(.stepBack, times: 4)
@@ -104,7 +106,9 @@ import Testing
   }
 
   @Test
-  func `dragging the mouse changes the current step only if the drag starts on the timeline bar`() throws {
+  func `dragging the mouse changes the current step only if the drag starts on the timeline bar`()
+    throws
+  {
     var driver = try ScreenshotState.changed.driver()
     driver.resize(80, 24)
     driver.press(.end)

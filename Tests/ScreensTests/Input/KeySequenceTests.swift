@@ -49,7 +49,9 @@ import Testing
     #expect(driver.shows("R3 is running; run `crash R3` first"))
   }
 
-  @Test func `crashing a replica after rewinding branches the history and keeps the original run`() throws {
+  @Test func `crashing a replica after rewinding branches the history and keeps the original run`()
+    throws
+  {
     var driver = try ScreenDriver()
     driver.press(.step, times: 8)
     driver.press(.stepBack, times: 4)
@@ -62,7 +64,9 @@ import Testing
   }
 
   @Test
-  func `rewinding and repeating the same command does not create a duplicate history branch`() throws {
+  func `rewinding and repeating the same command does not create a duplicate history branch`()
+    throws
+  {
     var driver = try ScreenDriver()
     driver.press(.step, times: 8)
     driver.press(.stepBack, times: 4)
@@ -110,7 +114,9 @@ import Testing
     #expect(driver.press(.escape) == .none)
   }
 
-  @Test func `Esc does not quit the program, and q quits only when no pop-up window is open`() throws {
+  @Test func `Esc does not quit the program, and q quits only when no pop-up window is open`()
+    throws
+  {
     var driver = try ScreenDriver()
     #expect(driver.press(.escape) == .none)
     driver.press(.character("p"))
@@ -184,7 +190,9 @@ import Testing
     #expect(driver.shows("2/3 The primary proposes it.") && driver.model.history.branch == 0)
   }
 
-  @Test func `a lesson continues on a separate history branch if the user has stepped ahead manually`() throws
+  @Test
+  func `a lesson continues on a separate history branch if the user has stepped ahead manually`()
+    throws
   {
     let scenario = try Scenario(
       parsing: """

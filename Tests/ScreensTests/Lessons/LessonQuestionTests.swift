@@ -77,7 +77,9 @@ import Testing
     }
   }
 
-  @Test func `the answer prompt shows the expected format after invalid input, and allows a retry`() throws {
+  @Test func `the answer prompt shows the expected format after invalid input, and allows a retry`()
+    throws
+  {
     var driver = try driver()
     driver.press(.character(" "), times: 3)
     driver.press(.character("A"))
@@ -367,7 +369,9 @@ import Testing
     #expect(driver.model.scenarioLibrary.solvedExercises.fewestCommands.isEmpty)
   }
 
-  @Test func `solving an exercise from a set shows the progress, such as "1 of 2 exercises solved"`() throws
+  @Test
+  func `solving an exercise from a set shows the progress, such as "1 of 2 exercises solved"`()
+    throws
   {
     var driverWithExerciseList = try driver()
     var driverWithoutExerciseList = try ScreenDriver(lesson: Lesson(Scenario(parsing: Self.source)))

@@ -89,7 +89,8 @@ import Testing
     #expect(driver.commands.suffix(2) == ["cut NEW-VIEW *>* v1", "drop each NEW-VIEW R1>* v1"])
   }
 
-  @Test func `a dropped NEW-VIEW causes another view change only if resent copies are dropped too`() throws
+  @Test func `a dropped NEW-VIEW causes another view change only if resent copies are dropped too`()
+    throws
   {
     for (key, view) in [("X", 1), ("^x", 2)] {
       var driver = try driverWithNewViewInFlight()
@@ -114,7 +115,9 @@ import Testing
     driver.expect("4 check and enter ✓", "R1, R2 and R3 entered view 1")
   }
 
-  @Test func `a notice appears when a command matches several messages but affects only one`() throws {
+  @Test func `a notice appears when a command matches several messages but affects only one`()
+    throws
+  {
     var driver = try driverWithNewViewInFlight()
     driver.command("drop NEW-VIEW")
     driver.expect("took 1 of 3 copies, the one to R0; `drop each NEW-VIEW *>*` takes all")

@@ -131,8 +131,7 @@ import Testing
       "\(output)")
   }
 
-  @Test func `a fault that a lesson injected is not attributed to the user`() throws
-  {
+  @Test func `a fault that a lesson injected is not attributed to the user`() throws {
     var driver = try ScreenDriver(lesson: Demo.crash.lesson)
     driver.press(.character(" "), times: 4)
     driver.press(.stepBack)

@@ -5,7 +5,9 @@ import Simulation
 import Testing
 
 @Suite struct `The Why window, which explains what a replica is waiting for` {
-  @Test func `pressing "y" opens a window that explains why a replica has not committed a request`() throws {
+  @Test func `pressing "y" opens a window that explains why a replica has not committed a request`()
+    throws
+  {
     var driver = try ScreenshotState.request.driver()
     driver.press(.character("1"), .character("y"))
     #expect(driver.shows("Why: progress at R1"))
@@ -127,7 +129,8 @@ import Testing
 }
 
 @Suite struct `The replica state window` {
-  @Test func `when a Byzantine replica runs as two instances, the state window shows the second too`()
+  @Test
+  func `when a Byzantine replica runs as two instances, the state window shows the second too`()
     throws
   {
     var driver = try ScreenshotState.request.driver()

@@ -187,7 +187,10 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a digest that matches no request is neither prepared nor re-proposed in the next view`() throws {
+  @Test
+  func `a digest that matches no request is neither prepared nor re-proposed in the next view`()
+    throws
+  {
     var testCluster = TestCluster()
     try testCluster.perform(.silence(r0))
     try testCluster.request(alice, "a")

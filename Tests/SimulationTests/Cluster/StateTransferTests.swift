@@ -150,7 +150,8 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `forging a state-transfer response fails if the recipient has not requested any state`()
+  @Test
+  func `forging a state-transfer response fails if the recipient has not requested any state`()
     throws
   {
     var testCluster = TestCluster()

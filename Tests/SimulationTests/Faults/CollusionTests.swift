@@ -34,7 +34,8 @@ import Testing
     #expect(world.violations.isEmpty && world.clients.allSatisfy { $0.outstandingRequest == nil })
   }
 
-  @Test func `two colluding replicas out of four break agreement even if the backup joins late`() throws
+  @Test func `two colluding replicas out of four break agreement even if the backup joins late`()
+    throws
   {
     var cluster = TestCluster()
     try cluster.perform(.equivocate(r0, Equivocation()))
@@ -68,7 +69,8 @@ import Testing
     #expect(!primarySentCommit)
   }
 
-  @Test func `a command to collude is rejected if the named partner is honest or itself an accomplice`()
+  @Test
+  func `a command to collude is rejected if the named partner is honest or itself an accomplice`()
     throws
   {
     var cluster = TestCluster()

@@ -186,7 +186,9 @@ import Testing
     try expectCorrectClientIsServed(&testCluster)
   }
 
-  @Test func `the command that makes a faulty client honest fails if the client is already honest`() throws {
+  @Test func `the command that makes a faulty client honest fails if the client is already honest`()
+    throws
+  {
     var testCluster = TestCluster()
     let error = #expect(throws: CommandError.self) { try testCluster.perform(.honestClient(bob)) }
     #expect(error?.reason == "bob is not misbehaving")

@@ -175,7 +175,10 @@ import Testing
     #expect(kinds == [.tentative, .read])
   }
 
-  @Test func `a client counts a Byzantine replica's reply to a read if it matches the other replies`() throws {
+  @Test
+  func `a client counts a Byzantine replica's reply to a read if it matches the other replies`()
+    throws
+  {
     try play(
       "reads=fast",
       """
@@ -184,7 +187,8 @@ import Testing
       """)
   }
 
-  @Test func `with MACs, seven replicas tolerate two Byzantine replicas, including the primary`() throws
+  @Test func `with MACs, seven replicas tolerate two Byzantine replicas, including the primary`()
+    throws
   {
     try play(
       "n=7 auth=macs key-refresh=1s \(Self.optimisations)",

@@ -32,7 +32,8 @@ import Testing
     #expect(testCluster.world.faultCount == 1)
   }
 
-  @Test func `if the primary's two copies disagree, the request that reaches a quorum executes first`()
+  @Test
+  func `if the primary's two copies disagree, the request that reaches a quorum executes first`()
     throws
   {
     var testCluster = TestCluster()
@@ -52,7 +53,9 @@ import Testing
   }
 
   @Test(arguments: [true, false])
-  func `running two copies of a backup causes no view change and violates no invariant`(hasSeparateGroups: Bool) throws {
+  func `running two copies of a backup causes no view change and violates no invariant`(
+    hasSeparateGroups: Bool
+  ) throws {
     var testCluster = TestCluster()
     let groups: [[Principal]] =
       hasSeparateGroups ? [[.replica(r1), .client(alice)], [.replica(r0), .replica(r2)]] : []

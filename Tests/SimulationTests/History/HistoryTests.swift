@@ -301,7 +301,10 @@ import Testing
     #expect(throws: CommandError.self) { try history.perform(.next(.at(ReplicaID(9)))) }
   }
 
-  @Test func `jumping to a replica's next or previous event stops at each delivery or timeout there`() throws {
+  @Test
+  func `jumping to a replica's next or previous event stops at each delivery or timeout there`()
+    throws
+  {
     var history = try makeHistory()
     var stepsFound: [Int] = []
     history.seek(0)

@@ -80,7 +80,9 @@ import Testing
     #expect(changeCount > 100)
   }
 
-  @Test func `the next and previous commands jump to the steps at which a watched value changes`() throws {
+  @Test func `the next and previous commands jump to the steps at which a watched value changes`()
+    throws
+  {
     var history = try makeHistory(4)
     history.go(to: 0)
     history.seek(history.end)

@@ -26,7 +26,9 @@ import Testing
     return testCluster
   }
 
-  @Test func `with duplicate detection disabled, a request that is proposed twice executes twice`() throws {
+  @Test func `with duplicate detection disabled, a request that is proposed twice executes twice`()
+    throws
+  {
     let unsafeRun = try clusterWithDuplicateProposal(without: [.exactlyOnce])
     #expect(unsafeRun.executedBatches(at: r1) == ["1:alice/1", "2:alice/1"])
     let violation = try #require(
@@ -168,7 +170,9 @@ import Testing
     #expect(checker.checkWatermarks(SequenceNumber(99), v0, r2, checksLowWatermark: true).isEmpty)
   }
 
-  @Test func `it is a violation if fewer than f + 1 correct replicas hold a stable checkpoint`() throws {
+  @Test func `it is a violation if fewer than f + 1 correct replicas hold a stable checkpoint`()
+    throws
+  {
     var checker = InvariantChecker(settings: Settings(), clients: 1, discardsOldRecords: false)
     let stableProof = checkpointCertificate(5, of: [r0, r1, r2])
     let digest = try #require(stableProof.digest)
@@ -222,8 +226,7 @@ import Testing
     #expect(checkpointsByStep.values.contains { $0.count == 2 }, "nowhere two at once")
   }
 
-  @Test func `discarding old records does not hide violations that involve recent requests`()
-  {
+  @Test func `discarding old records does not hide violations that involve recent requests`() {
     var checker = InvariantChecker(settings: Settings(), clients: 1, discardsOldRecords: true)
     let signer = Self.configuration.signer(of: .client(alice))
     var requests: [Request] = []

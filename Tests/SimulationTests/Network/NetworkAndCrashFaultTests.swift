@@ -174,7 +174,9 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `if timeouts never double, nothing executes when the network delay equals the timeout`() throws
+  @Test
+  func `if timeouts never double, nothing executes when the network delay equals the timeout`()
+    throws
   {
     var testCluster = TestCluster(clientTimeout: .seconds(60), rulesOff: [.backOff])
     let timeout = testCluster.world.settings.viewChangeTimeout

@@ -6,7 +6,9 @@ import Testing
 
 @Suite struct `Message commands made optional by the suffix "if any"` {
   @Test(arguments: ["deliver", "drop", "duplicate", "hold", "release", "alter"])
-  func `a command ending in "if any" runs normally, but does nothing if no message matches`(verb: String)
+  func `a command ending in "if any" runs normally, but does nothing if no message matches`(
+    verb: String
+  )
     throws
   {
     let alterationText = verb == "alter" ? " corrupt" : ""

@@ -59,7 +59,8 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a COMMIT altered by its faulty sender has a valid signature; a corrupted one does not`()
+  @Test
+  func `a COMMIT altered by its faulty sender has a valid signature; a corrupted one does not`()
     throws
   {
     var testCluster = try clusterWithCommitsInFlight()

@@ -37,7 +37,9 @@ import Testing
     #expect(try harness.holds("R2 C R1 and R2 C R2 and R2 sent VIEW-CHANGE n2 and not R2 P 1"))
   }
 
-  @Test func `a scenario can compare a replica's view or sequence number with a given value`() throws {
+  @Test func `a scenario can compare a replica's view or sequence number with a given value`()
+    throws
+  {
     var harness = try ScenarioHarness("latency=60ms scheme=ideal")
     try harness.play("request alice append x a\nrequest alice append x b\nrun until executed 2")
     #expect(try harness.holds("executed = 2 and R1 executed <= 2 and executed >= 1 and executed 1"))
@@ -66,7 +68,10 @@ import Testing
     #expect(try harness.holds("R0 accepted within-watermarks"))
   }
 
-  @Test func `a scenario condition such as "sent PREPARE = 3" counts the same messages as the trace`() throws {
+  @Test
+  func `a scenario condition such as "sent PREPARE = 3" counts the same messages as the trace`()
+    throws
+  {
     var harness = try ScenarioHarness(
       "scheme=ideal seed=9 K=2 L=4 clients=3",
       "load 200ms\nlose *>* 10%\nrun 4s\ntwin R2 R0 | R1\nrun 1s\nfire R1 view-change\nfire R3 view-change\nrun 5s"

@@ -126,7 +126,9 @@ extension Exercise {
   ]
 
   @Test(arguments: submissionFiles)
-  func `a student's file may use UTF-16, Latin-1, any line ending or a Markdown code fence`(bytes: [UInt8])
+  func `a student's file may use UTF-16, Latin-1, any line ending or a Markdown code fence`(
+    bytes: [UInt8]
+  )
     throws
   {
     let exercise = try Exercise(Exercise.partitionExerciseText)

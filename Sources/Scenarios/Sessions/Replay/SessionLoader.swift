@@ -120,7 +120,7 @@ struct SessionLoader: Sendable {
     if legacyReplay.errorToReport.line != bestReplay.errorToReport.line {
       return legacyReplay.errorToReport.line > bestReplay.errorToReport.line
     }
-    // A file from release 0.3 can be recognised by the simulator version in its header.
+    // A file from release 0.3 can be recognised by the engine revision in its header.
     if legacyReplay.plan.emulatedRelease == .third {
       return session.header.recordedEngineRevision == Self.legacyEngineRevision
     }

@@ -32,7 +32,8 @@ import Testing
     #expect(driver.words(of: "R1").contains("1-2 discarded"), "\(driver.text)")
   }
 
-  @Test func `a lagging replica's pane shows a log entry that other replicas have already discarded`()
+  @Test
+  func `a lagging replica's pane shows a log entry that other replicas have already discarded`()
     throws
   {
     let driver = try ScreenDriver("K=1 L=2", "cut COMMIT *>R3", "cut CHECKPOINT *>R3", "run 900ms")

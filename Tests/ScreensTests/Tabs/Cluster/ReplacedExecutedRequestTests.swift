@@ -9,7 +9,8 @@ import Testing
 /// request at that sequence number.
 @Suite struct `An executed request that a later proposal replaces` {
   @Test
-  func `the screen reports that a request was replaced in the log after the replica executed it`() throws
+  func `the screen reports that a request was replaced in the log after the replica executed it`()
+    throws
   {
     var driver = try ScreenDriver()
     // With the quorum rule off, R1 and R2 execute different requests, and view 1 re-proposes one of

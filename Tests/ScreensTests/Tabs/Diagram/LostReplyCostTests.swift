@@ -11,7 +11,8 @@ import Testing
     driver.expect("7 message delays")
   }
 
-  @Test func `a retry sent before the request executes adds no message delays to the reported latency`()
+  @Test
+  func `a retry sent before the request executes adds no message delays to the reported latency`()
     throws
   {
     var driver: ScreenDriver = try ScreenDriver(

@@ -77,7 +77,10 @@ import Testing
     #expect(shownMessages.allSatisfy { [$0.from, $0.to].contains(.replica(ReplicaID(5))) })
   }
 
-  @Test func `the --plain mode describes link faults and messages in words instead of drawing them`() throws {
+  @Test
+  func `the --plain mode describes link faults and messages in words instead of drawing them`()
+    throws
+  {
     var model = try ScreenDriver("", "cut R0>R3", "crash R2", "step 1").model
     var output = ""
     for line in ["network", "forward", "diagram", "replicas", "backward"] {

@@ -7,7 +7,8 @@ import Testing
 
 /// Tests the keyboard shortcuts of the Quorums tab.
 extension QuorumsTabTests {
-  @Test func `the selected sequence number does not change when the simulation steps backwards`() throws
+  @Test func `the selected sequence number does not change when the simulation steps backwards`()
+    throws
   {
     var driver = try ScreenDriver()
     for letter in "bc" { driver.command("request bob append x \(letter)") }
@@ -33,8 +34,7 @@ extension QuorumsTabTests {
   }
 
   @Test
-  func `each press of the slash key selects the next vote and explains it`() throws
-  {
+  func `each press of the slash key selects the next vote and explains it`() throws {
     var driver = try Fixture.equivocation.driver()
     driver.press(.character("3"), .character("/"))
     #expect(driver.shows("R3 counts R0's PRE-PREPARE v0 seq 1 B"))

@@ -62,7 +62,10 @@ import Testing
     #expect(driver.selectedLine?.contains("OFF    prepared ") == true)
   }
 
-  @Test func `disabling a rule after stepping back starts a new timeline branch and keeps the old one`() throws {
+  @Test
+  func `disabling a rule after stepping back starts a new timeline branch and keeps the old one`()
+    throws
+  {
     var driver = try ScreenshotState.request.driver()
     driver.press(.stepBack, times: 3)
     driver.select(.oneVote)
@@ -74,7 +77,8 @@ import Testing
     #expect(driver.model.world.settings.rulesOff.rules == [.oneVote])
   }
 
-  @Test func `undoing a command on the Rules tab shows a hint on how to list the timeline branches`()
+  @Test
+  func `undoing a command on the Rules tab shows a hint on how to list the timeline branches`()
     throws
   {
     var driver = try ScreenshotState.request.driver()

@@ -219,7 +219,9 @@ import Testing
     #expect(driver.press(.enter) == .startCluster(driver.model.world.configuration))
   }
 
-  @Test func `one click selects a demo or a setting's value, and a second click confirms the choice`() throws
+  @Test
+  func `one click selects a demo or a setting's value, and a second click confirms the choice`()
+    throws
   {
     for (columns, rows) in Self.sizes {
       var driver = try ScreenDriver.onStartTab()

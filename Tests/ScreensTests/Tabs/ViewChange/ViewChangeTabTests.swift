@@ -116,7 +116,8 @@ import Testing
     }
   }
 
-  @Test func `the View change tab shows no timer for a crashed replica and does not offer to fire it`()
+  @Test
+  func `the View change tab shows no timer for a crashed replica and does not offer to fire it`()
     throws
   {
     var driver = try Self.lessonDriver("2-primary-crash", stop: 4)
@@ -141,7 +142,8 @@ import Testing
     try expectGolden(driver.render(columns, rows), "viewchange-big-\(columns)x\(rows)")
   }
 
-  @Test func `big mode (for projectors) shows view 0 for as long as a quorum is active in that view`()
+  @Test
+  func `big mode (for projectors) shows view 0 for as long as a quorum is active in that view`()
     throws
   {
     var driver = try ScreenDriver("")
@@ -362,7 +364,9 @@ import Testing
     driver.expect("needs ACK", "1 of 3", "R1 holds no acknowledged VIEW-CHANGE")
   }
 
-  @Test func `on the smallest screen, the View change tab says how many table columns are hidden`() throws {
+  @Test func `on the smallest screen, the View change tab says how many table columns are hidden`()
+    throws
+  {
     var driver = try ScreenDriver("")
     driver.pressKeys("V 2 f 3 f down")
     let text = driver.render(44, 16).text
