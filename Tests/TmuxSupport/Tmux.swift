@@ -104,7 +104,7 @@ public final class Tmux: Sendable {
       """)
   }
 
-  /// Returns the terminal's `stty` settings, without the window size.
+  /// Returns the terminal's `stty` settings.
   public func sttySettings() throws -> String {
     try Self.shell("stty -a < \(expandFormat("#{pane_tty}"))").replacing(
       #/[0-9]+ (rows|columns);/#, with: "")

@@ -14,8 +14,8 @@ extension PaxosReplica {
     guard ballot >= promisedBallot else { return reject(.promiseHigher, message, &effects) }
     let isNew = ballot > promisedBallot
     if isNew { recordPromise(ballot, &effects) }
-    // Unless this rule is disabled, a PROMISE lists every value accepted from `start` on, each with
-    // its ballot (Paxos Made Simple §2.2, §3).
+    // A PROMISE lists every value accepted from `start` on, each with its ballot (Paxos Made Simple
+    // §2.2, §3). Disabling the rule `promiseTells` leaves the list empty.
     let acceptedEntries =
       isOff(.promiseTells) ? [] : Array(entries[firstEntryIndex(from: start)...])
     reportRuleResult(

@@ -36,7 +36,8 @@ package struct MessageDiagramLog: Sendable {
     /// Whether the message is a retransmission, triggered by the resend timer or by a peer's STATUS
     /// message.
     ///
-    /// If `keepsAllMessages` is set, the heartbeats of an idle VR or Multi-Paxos leader count too.
+    /// If `keepsAllMessages` is set, this is also true for the heartbeats of an idle VR or
+    /// Multi-Paxos leader.
     let isResend: Bool
     var states: [State]
 
@@ -62,8 +63,9 @@ package struct MessageDiagramLog: Sendable {
   /// Maps each step that violated an invariant to the sequence number involved, if there is one.
   private var violationSequenceNumbers: [Int: SequenceNumber] = [:]
 
-  /// Whether the log keeps every message and its outcome, as exports require; the log for the
-  /// screen keeps only a subset.
+  /// Whether the log keeps every message and its delivery history, as exports require.
+  ///
+  /// If false, the log keeps just the recent messages that a diagram can show.
   private(set) var keepsAllMessages: Bool = false
 
   package init() {}
@@ -83,8 +85,9 @@ package struct MessageDiagramLog: Sendable {
     add(events, replicationProtocol)
   }
 
-  /// Returns each delivery state of the message with this ID, and the step at which it began; empty
-  /// for an unknown ID.
+  /// Returns the delivery states that a message has passed through, each with its starting step.
+  ///
+  /// The result is empty if the log has no message with this ID.
   package func states(of id: Int) -> [(step: Int, arrow: MessageDiagram.Arrow)] {
     guard let index = recordIndex(of: id) else { return [] }
     return records[index].states.map { ($0.step, records[index].arrow(in: $0)) }
@@ -130,7 +133,8 @@ package struct MessageDiagramLog: Sendable {
     costLedger.startStep(of: request) == nil ? nil : costLedger.cost(of: request, upTo: step)
   }
 
-  /// Returns the sequence number at which `step` violated an invariant.
+  /// Returns the sequence number at which `step` violated an invariant, or nil if the log has none
+  /// for that step.
   ///
   /// If the step has several violations, an agreement violation takes priority.
   package func sequenceNumberOfViolation(at step: Int) -> SequenceNumber? {

@@ -15,11 +15,12 @@ package struct ViewChangeTable: Sendable {
     case viewChange(ReplicaID, version: Int)
     /// The row of a NEW-VIEW, or of the new leader's proposals in VR or Multi-Paxos.
     ///
-    /// A Byzantine primary may send conflicting NEW-VIEWs, so these rows are numbered from 0.
+    /// A Byzantine primary may send several conflicting NEW-VIEWs; the associated value is the
+    /// zero-based index among them.
     case newView(Int)
   }
 
-  /// The reason why a row's message was sent, or why the row has no message.
+  /// The status shown for a row, such as why its message was sent or why it has no message.
   package enum Status: Hashable, Sendable {
     case timedOut, joined, forged
     /// The replica asked for a view change because it rejected the NEW-VIEW of the given earlier
@@ -39,7 +40,7 @@ package struct ViewChangeTable: Sendable {
     case sent, withheld
   }
 
-  /// The content of a row for one sequence number.
+  /// A table cell, which shows what the row's message says about one sequence number.
   package enum Entry: Hashable, Sendable {
     /// The sender prepared or accepted this digest in the given view.
     ///
@@ -106,10 +107,12 @@ package struct ViewChangeTable: Sendable {
   /// The rows for the replicas' VIEW-CHANGEs (DO-VIEW-CHANGEs in VR, PROMISEs in Multi-Paxos).
   package internal(set) var viewChangeRows: [Row] = []
   package internal(set) var newViewRows: [Row] = []
-  /// The columns that show each message's delivery to a recipient, starting with the new primary.
+  /// The columns that show which replicas have received each row's message.
+  ///
+  /// The new primary's column comes first.
   package internal(set) var deliveryColumns: [Column] = []
   package private(set) var sequences: [SequenceNumber] = []
-  /// In PBFT, how the proposals in each NEW-VIEW row follow from the VIEW-CHANGEs (the set V).
+  /// For each PBFT NEW-VIEW row, an explanation of how its proposals follow from the VIEW-CHANGEs.
   package internal(set) var derivations: [NewViewDerivation] = []
   /// The count of view-change votes at each running replica that is still collecting them.
   package private(set) var voteCounts: [ReplicaID: VoteCount] = [:]

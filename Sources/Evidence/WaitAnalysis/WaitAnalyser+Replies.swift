@@ -5,7 +5,7 @@ internal import Simulation
 ///
 /// The cases are tentative execution, larger reply quorums, digest replies and read-only requests.
 extension WaitAnalyser {
-  /// The correct members that have executed a request tentatively.
+  /// Returns the non-faulty replicas in the cluster that have executed `request` tentatively.
   func tentativeExecutors(of request: Request) -> [Replica] {
     members.filter { !world.isFaulty($0.id) && hasExecutedTentatively(request, $0) }
   }
@@ -56,8 +56,10 @@ extension WaitAnalyser {
     if let reason = whyOutdatedClientWaits(client, request) { return Reason(fact, [reason]) }
     var causes: [Reason] =
       reasonsForLargerQuorum(quorumRule, need: requiredCount, of: client) + viewMismatchCauses
-    // Lagging replicas matter if too few replicas have executed the request. They also matter if
-    // the client needs more than f + 1 replies and none is in flight from a correct replica.
+    // The client depends on lagging replicas in two cases:
+    // - Too few replicas have executed the request.
+    // - The client needs more than f + 1 replies, and no reply from a non-faulty replica is in
+    //   flight.
     let dependsOnLaggingReplicas: Bool =
       finalExecutors.count + tentativelyExecutedBy.count < requiredCount
       || (requiredCount > quorumSizes.replies && pendingReply == nil)
@@ -124,7 +126,8 @@ extension WaitAnalyser {
     guard client.view.epoch < world.members.epoch, !world.rulesOff.contains(.repliesOfEpoch) else {
       return nil
     }
-    // Only replies that were sent in the client's own epoch can still count.
+    // The client counts a reply only if it was sent under the membership (epoch) that the client
+    // knows.
     let reply: Envelope? = replyInFlight(to: request) { $0.view.epoch == client.view.epoch }
     return reply.map(waitingForDelivery)
       ?? whyNoEpochProof(at: .client(client.id), in: client.settings.members)
@@ -183,8 +186,8 @@ extension WaitAnalyser {
       let reply = client.replies.first(where: { $0.replica == id })
     else { return nil }
     let hasSameResult: Bool = reply.hasSameResult(as: referenceReply)
-    // Do not report a tentative reply unless a faulty replica sent a different result. The mismatch
-    // is temporary: the replica replies again when it re-executes the request.
+    // A mismatch in a tentative reply is normally temporary, because the replica replies again when
+    // it re-executes the request. The exception is a different result from a faulty replica.
     if reply.kind == .tentative, hasSameResult || firstFault(of: id, affecting: .reply) == nil {
       return nil
     }
@@ -294,8 +297,8 @@ extension WaitAnalyser {
       guard case .read(let read) = $0.message else { return false }
       return $0.to == to && read.request.digest == request.digest
     }
-    // A replica keeps no record of the READs that it has answered, so either the READ or its reply
-    // may have been lost.
+    // Check the links in both directions. A lost READ looks the same as a lost reply, because
+    // replicas do not record which READs they have answered.
     return readInFlight.map(waitingForDelivery) ?? invalidMACCauses(of: request, at: [replica.id])
       .first
       ?? byzantineFaultReasons(replica.id, in: .reply, to: client).first ?? blockedByLinkFault(

@@ -70,8 +70,7 @@ extension EventFormatter {
       message.signedBy.map(\.description) ?? "nobody"
     let forgeryNote =
       message.isFromClaimedSender ? "" : ", but the message names \(message.author) as its sender"
-    // If the protocol does not sign messages, show who really sent a message only when it is
-    // forged.
+    // In a protocol without signatures, the signer field is hidden unless the message is forged.
     let omitsSigner: Bool = !`protocol`.signsMessages && message.isFromClaimedSender
     let authentication: MessageField =
       message.authenticator.isEmpty
@@ -140,10 +139,10 @@ extension EventFormatter {
     }
   }
 
-  /// Returns the fields to display for a reconfiguration proof.
+  /// Returns the fields to display for the proof of a membership change.
   ///
-  /// They give the new members, the last sequence number of the old membership, and the
-  /// checkpoint's signers and digest.
+  /// The fields show the new members, the last sequence number of the old membership, and the
+  /// signers and digest of the checkpoint at that sequence number.
   private func reconfigurationFields(_ proof: EpochProof) -> [MessageField] {
     let members = proof.members
     let digest = Snapshot.digest(of: proof.service, [members])

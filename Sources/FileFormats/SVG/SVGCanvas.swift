@@ -10,7 +10,9 @@ struct SVGCanvas {
   private let imageBackgroundColour: String
   /// The SVG rectangles for cells whose background differs from `imageBackgroundColour`.
   private(set) var backgrounds: [String] = []
-  /// The foreground layers, in order of first use.
+  /// The characters to draw, grouped into one layer per combination of colour and font weight.
+  ///
+  /// The layers are in order of first appearance in the grid.
   private(set) var layers: [SVGLayer] = []
 
   init(painting buffer: CellBuffer, _ theme: Theme) {

@@ -9,7 +9,9 @@ public struct Client: Hashable, Sendable {
   public internal(set) var outstandingRequest: Request?
   /// The replies to the outstanding request, one per replica, in order of arrival.
   public internal(set) var replies: [Reply] = []
-  /// The client's later outstanding requests, oldest first, if the settings allow several at once.
+  /// The unanswered requests that were sent after `outstandingRequest`, oldest first.
+  ///
+  /// The array is empty unless the settings allow several requests at once.
   public internal(set) var pipelinedRequests: [PipelinedRequest] = []
   /// The operations that have been submitted but not yet sent.
   public private(set) var queue: [Operation] = []
@@ -53,7 +55,8 @@ public struct Client: Hashable, Sendable {
   @inline(__always)
   func isOff(_ rule: Rule) -> Bool { settings.rulesOff.contains(rule) }
 
-  /// Queues an operation, and sends it as soon as earlier requests allow.
+  /// Sends an operation as a request, or queues the operation if the client must first wait for
+  /// earlier results.
   public mutating func submit(_ operation: Operation, into effects: inout [Effect]) {
     queue.append(operation)
     sendNextRequest(&effects)
@@ -102,10 +105,10 @@ public struct Client: Hashable, Sendable {
     }
   }
 
-  /// Handles a message, and returns the verdict on it with the protocol rule that applied.
+  /// Handles a message, and returns whether it was accepted and under which protocol rule.
   ///
   /// A client accepts only replies and proofs of a membership change (EPOCH messages). Unlike
-  /// ``step(_:into:)``, this method does not add the verdict to `effects`.
+  /// ``step(_:into:)``, this method does not add the result to `effects`.
   public mutating func receive(_ message: Message, into effects: inout [Effect]) -> RuleResult {
     switch message {
     case .reply(let reply): receive(reply, &effects)

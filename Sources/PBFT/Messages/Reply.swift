@@ -1,10 +1,11 @@
-/// ⟨REPLY, v, t, c, i, r⟩σi: the result of a request, and the view its sender is in (§4.1).
+/// ⟨REPLY, v, t, c, i, r⟩σi: the result of a request, and the replying replica's current view
+/// (§4.1).
 public struct Reply: Signed {
   /// The kind of execution that a reply reports (§5.1).
   public enum Kind: UInt8, Hashable, Sendable {
     /// The request has committed at the sender.
     case committed
-    /// The request has only prepared, so its execution may be rolled back.
+    /// The request has prepared but not yet committed, so its execution may be rolled back.
     case tentative
     /// The sender answered a read-only request without ordering it.
     case read
@@ -21,12 +22,12 @@ public struct Reply: Signed {
   public let result: String
   /// The version of the value that a read-only request returned.
   ///
-  /// This is the sequence number of the last write to the key, or of the last checkpoint if that is
-  /// later.
+  /// This is the sequence number of the last write to that value, or of the last checkpoint if that
+  /// is later.
   ///
-  /// A client counts read-only replies together only if their versions are equal. This matters when
-  /// a value changes from A to B and back to A. Without versions, replies from before and after B
-  /// could form a quorum for A, although a later read could still return B.
+  /// Read-only replies match only if their versions are equal. Suppose that a value changes from A
+  /// to B and back to A. Without versions, replies with the old A and the new A could form a
+  /// quorum, although a later read could still return B.
   public let version: SequenceNumber
 
   public init(

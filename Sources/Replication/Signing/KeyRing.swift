@@ -2,8 +2,8 @@
 final class KeyRing: Sendable {
   /// The source of the private keys that this key ring signs with.
   ///
-  /// A directory holds whole key pairs, so this is normally the same as `publicKeyDirectory`. Tests
-  /// use a different one to produce invalid signatures.
+  /// A `KeyDirectory` provides both private and public keys, so this is normally the same as
+  /// `publicKeyDirectory`. Tests make the two differ to produce invalid signatures.
   let privateKeyDirectory: KeyDirectory
   /// The directory of public keys that receivers verify against.
   let publicKeyDirectory: KeyDirectory

@@ -1,6 +1,6 @@
 /// Identifies the secret key that one sender shares with one receiver.
 struct SessionKeyID: Hashable, Sendable {
-  /// The sender, and the epoch in which it uses the key, if any.
+  /// The sender and, unless the key is a long-term key, the key's epoch.
   ///
   /// An epoch is the period between two changes of membership.
   let sender: KeyID

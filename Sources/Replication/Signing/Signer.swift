@@ -10,10 +10,11 @@ public struct Signer: Hashable, Sendable {
   private var rejectingReplicas: ReplicaSet = ReplicaSet(mask: 0)
   /// The cryptographic keys, or nil under ``Scheme/ideal``, which uses none.
   private var keys: KeyRing?
-  /// The earliest epoch whose key the signer still holds.
+  /// The earliest epoch (period between two reconfigurations) whose key the signer still holds.
   package private(set) var epoch: Int = 0
-  /// The receivers and session keys for which the signer creates MACs; `.none` if it uses digital
-  /// signatures.
+  /// The receivers that get a MAC, and which session key to use for each.
+  ///
+  /// The value is `.none` if the signer uses digital signatures.
   package internal(set) var authenticator: Authenticator = .none
   /// The number of times that the owner has announced fresh session keys in a NEW-KEY message.
   ///
@@ -102,8 +103,8 @@ public struct Signer: Hashable, Sendable {
       for check in checks where !check.isValid {
         if case .replica(let replica) = check.receiver { failedReceivers.insert(replica) }
       }
-      // A faulty sender may deliberately give every replica an invalid MAC. It still counts as the
-      // signer, provided that it used the right key.
+      // A faulty sender may deliberately give every replica an invalid MAC. If the sender used the
+      // right key, the message is still recorded as coming from that sender.
       let areMACFailuresDeliberate: Bool =
         client == nil && failedReceivers == rejectingReplicas && signingKey == claimedKey
       if checks.contains(where: \.isValid) || (areMACFailuresDeliberate && !corruptsSignatures) {
@@ -163,8 +164,9 @@ public struct Signer: Hashable, Sendable {
     return signer
   }
 
-  /// Returns the 64-byte signature of `content` under the long-term key, or nil under
-  /// ``Scheme/ideal``, which has no keys.
+  /// Signs `content` with the long-term key, and returns the 64-byte signature.
+  ///
+  /// Returns nil for ``Scheme/ideal``, which has no keys.
   public func signatureBytes(for content: Encoder) -> [UInt8]? {
     keys?.keyPair(KeyID(owner, epoch: nil)).signature(over: content.bytes)
   }

@@ -18,10 +18,10 @@ package struct ReachedLessonStop: Hashable, Sendable {
 ///
 /// A writer remembers what it has written, so each call writes only what is new.
 package struct SessionWriter: Sendable {
-  /// The maximum number of steps between two hashes in a session file.
+  /// The maximum number of steps between two `check` lines in a session file.
   ///
-  /// The hashes are used to verify a replay. One is also written after the last new step of each
-  /// branch.
+  /// A `check` line holds a hash for verifying a replay. The writer also adds such a line whenever
+  /// it finishes appending steps to a branch.
   package static let stepsBetweenHashChecks: Int = 1_024
 
   /// What has been written of a branch so far.
@@ -57,7 +57,8 @@ package struct SessionWriter: Sendable {
   private var checksum: TextChecksum = TextChecksum()
   /// A header with the current program version, to be written before the next lines.
   ///
-  /// It is set only when appending to a file from a different version of the simulator.
+  /// It is set when appending to a file that was saved with a different revision of the simulation
+  /// engine.
   private var pendingHeader: Session.Header?
 
   /// Creates a writer for a new session, with nothing written yet.
@@ -131,10 +132,10 @@ package struct SessionWriter: Sendable {
     Cursor(branchID: history.branches[history.branch].id, step: history.step)
   }
 
-  /// Converts the stops that a lesson has reached to their saved form, which identifies branches by
-  /// ID instead of by index.
+  /// Converts lesson stops (the points where a lesson waited for the user) to their saved form.
   ///
-  /// A stop is omitted if its branch or step no longer exists.
+  /// The saved form identifies branches by ID instead of by index. A stop is omitted if its branch
+  /// or step no longer exists.
   private static func lessonStops(_ reachedStops: [ReachedLessonStop], _ history: History)
     -> [LessonStop]
   {

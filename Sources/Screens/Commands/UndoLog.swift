@@ -14,8 +14,9 @@ struct UndoLog: Sendable {
 
   private static let maxEntries: Int = 200
 
-  /// Records a command that ran from step `start` to the current step, unless it did not move
-  /// forward.
+  /// Records a command that ran from step `start` to the current step.
+  ///
+  /// A command that did not advance the simulation is ignored.
   mutating func record(from start: Int, in history: History) {
     guard history.step > start else { return }
     if entries.count == Self.maxEntries { entries.removeFirst() }
@@ -27,14 +28,16 @@ struct UndoLog: Sendable {
 
   /// Returns the number of steps that `undo` goes back.
   ///
-  /// If a recorded command ended at the current step, `undo` reverts all its steps; otherwise one.
+  /// If a recorded command ended at the current step, this is the command's step count. Otherwise
+  /// the result is 1.
   func stepsBack(in history: History) -> Int {
     stepCount(in: history) { $0.endStep == history.step }
   }
 
   /// Returns the number of steps that `redo` goes forward.
   ///
-  /// If a recorded command began at the current step, `redo` repeats all its steps; otherwise one.
+  /// If a recorded command began at the current step, this is the command's step count. Otherwise
+  /// the result is 1.
   func stepsForward(in history: History) -> Int {
     stepCount(in: history) { $0.startStep == history.step }
   }

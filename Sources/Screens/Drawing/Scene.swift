@@ -30,7 +30,7 @@ final class Scene: SharedState {
 
   /// The simulation one step earlier, used to highlight what the last step changed.
   ///
-  /// At the first step it equals `world`, so nothing is highlighted.
+  /// At step 0, or if the earlier state is not cached, this equals `world`.
   private(set) lazy var previousWorld: World = historyCache.previousWorld ?? world
   private(set) lazy var formatter: EventFormatter = EventFormatter(world, usesRoundedTimes: true)
   private(set) lazy var inFlight: [Envelope] = world.inFlight
@@ -79,7 +79,7 @@ final class Scene: SharedState {
   /// Returns the label of a request digest, such as `A` or `null`.
   func requestLabel(_ digest: Digest) -> String { formatter.name(of: digest) }
 
-  /// Returns the label of a request digest for narrow spaces, with `-` for the null request.
+  /// Returns the same label as `requestLabel(_:)`, but shortens `null` to `-`.
   func shortRequestLabel(_ digest: Digest) -> String {
     digest == Batch.null.digest ? "-" : formatter.name(of: digest)
   }

@@ -1,7 +1,7 @@
 /// A hint about what the user can do next.
 ///
-/// Most hints name a key in the full-screen interface, and a command in the line-based `--plain`
-/// mode.
+/// Most hints have two wordings: a key to press in the full-screen interface, and a command to type
+/// in the line-based `--plain` mode.
 package enum NextStepHint {
   case request, requestOrCommand, continueStepping, begin
   case nextLessonStop, continueToStop, retry, afterLesson
@@ -67,8 +67,8 @@ extension SharedState {
 extension Model {
   /// The hint that tells the user how to reach another branch of the simulation's history.
   ///
-  /// It suggests `T` on a tab with a search field, because the field would consume the usual key,
-  /// `o`.
+  /// The usual shortcut is `o`. A search field would treat that letter as text, so on a tab with a
+  /// search field the hint suggests `T`.
   var otherBranchesHint: String {
     tabs[tab].searchFilter != nil && !display.isPlainMode
       ? "press T to list both" : hint(.otherBranches)

@@ -6,9 +6,9 @@ internal import Simulation
 /// The state of a lesson while it plays from one lesson stop (a point where it waits for the user)
 /// to the next.
 ///
-/// The lesson first plays to the next stop, ignoring the user's breakpoints. It then rewinds to the
-/// first step that hit one, if any. Stopping at the breakpoint directly would cut a `run` command
-/// short, and the scenario's later commands would run too early.
+/// The lesson first plays to the next stop, ignoring the user's breakpoints. If a breakpoint was
+/// hit on the way, the lesson then rewinds to the earliest hit. Stopping at the breakpoint directly
+/// would cut a `run` command short, and the scenario's later commands would run too early.
 struct LessonSegment: Sendable {
   /// The point in the history at which playback started.
   fileprivate let start: Moment
@@ -22,18 +22,18 @@ struct LessonSegment: Sendable {
   ///
   /// Those steps stay on a separate branch.
   fileprivate let hasUserSteps: Bool
-  /// Whether the lesson is shown event by event, instead of jumping straight to the next lesson
-  /// stop.
+  /// Whether the lesson is shown event by event, instead of jumping to the next point where it
+  /// waits for the user.
   fileprivate var isAnimated = false
   /// The index of the next scenario line to run.
   fileprivate var nextLineIndex: Int
   fileprivate var narrationParts: [String] = []
-  /// The first error or failed expectation since the previous lesson stop.
+  /// The first error or failed expectation since the lesson last waited for the user.
   fileprivate var firstProblem: String?
 }
 
 extension Model {
-  /// Starts playing the scenario up to the next lesson stop.
+  /// Starts playing the lesson up to its next lesson stop (a point where it waits for the user).
   mutating func playToNextLessonStop(animated isAnimated: Bool = false) {
     guard let lesson else { return }
     let scenarioBreakpoints = lesson.breakpoints(upTo: lesson.nextLineIndex)
@@ -50,7 +50,7 @@ extension Model {
     startPendingWork()
   }
 
-  /// Runs scenario lines until it reaches a lesson stop, a command or the end of the scenario.
+  /// Runs scenario lines until the lesson has to wait for the user, reaches a command or ends.
   ///
   /// A command may take a long time, so it is queued to run later.
   mutating func continuePlayingLesson(_ segment: LessonSegment) {
@@ -71,8 +71,8 @@ extension Model {
         guard line.isLessonStop else { continue }
         if let caption = line.caption { segment.narrationParts.append(caption) }
         return arriveAtLessonStop(segment)
-      // A `control` line states what to expect when the scenario is rerun with all protocol rules
-      // enabled, so lesson playback skips it.
+      // This expectation applies to a separate run with all protocol rules enabled, so lesson
+      // playback skips it.
       case .expectWithAllRules: continue
       case .expect(let condition):
         if !world.meets(expectation: condition) {
@@ -91,7 +91,9 @@ extension Model {
     arriveAtLessonStop(segment)
   }
 
-  /// Records a problem to show at the next lesson stop, unless an earlier problem was recorded.
+  /// Records a problem to show when the lesson next waits for the user.
+  ///
+  /// If `segment` already has a problem, the new one is ignored.
   mutating func recordProblem(_ text: String, on segment: inout LessonSegment) {
     guard segment.firstProblem == nil, let lesson else { return }
     segment.firstProblem =
@@ -100,8 +102,8 @@ extension Model {
 
   /// The last step of the current branch that belongs to the lesson.
   ///
-  /// This is usually the end of the branch. If the lesson has run no steps since the previous
-  /// lesson stop, later steps were added by the user and do not count.
+  /// This is usually the end of the branch. If the lesson has not advanced since it last waited for
+  /// the user, any steps that the user added are excluded.
   private var lastLessonStep: Int {
     guard let previousLessonStop = lesson?.reachedStops.last else {
       return history.step == 0 ? 0 : history.end
@@ -112,8 +114,7 @@ extension Model {
 
   /// Returns the text to append to the error of a failed `run until` line; empty for other lines.
   ///
-  /// The text says why the condition is not met, if known, and which key returns to the previous
-  /// lesson stop.
+  /// The text says why the condition is not met, if known, and how to go back in the lesson.
   func unmetConditionExplanation(_ segment: LessonSegment) -> String {
     guard let lesson,
       case .command(.runUntil(let condition, _)) = lesson.scenario.lines[segment.nextLineIndex - 1]
@@ -132,10 +133,11 @@ extension Model {
     return segment.userBreakpoints.filter { !scenarioBreakpoints.contains($0) }
   }
 
-  /// Records and shows the lesson stop that playback has reached.
+  /// Records and shows the lesson stop (a point where the lesson waits for the user) that playback
+  /// has reached.
   ///
-  /// If the user is jumping to a later lesson stop, playback continues. Otherwise the new steps may
-  /// be replayed, to animate them or to check the user's breakpoints.
+  /// If the user is jumping to a later stop, playback normally continues. Otherwise the new steps
+  /// may be replayed, to animate them or to check the user's breakpoints.
   private mutating func arriveAtLessonStop(_ segment: LessonSegment) {
     if let firstProblem = segment.firstProblem { showError(firstProblem) }
     let end = lastLessonStep
@@ -162,8 +164,8 @@ extension Model {
       }
       return
     }
-    // Replay the new steps to check the user's breakpoints. Do not rewind while a notice, such as
-    // an error, is on screen, because the notice describes the current step.
+    // Replay the new steps to check the user's breakpoints. Skip the replay if a notice, such as an
+    // error, is on screen, because the notice describes the current step.
     guard !segment.userBreakpoints.isEmpty, notice == nil, reachedStep > segment.start.step,
       positionInHistory(ofStep: segment.start.step) == segment.start
     else { return showNoticeIfLessonBranched() }
@@ -173,9 +175,9 @@ extension Model {
     workQueue.currentWork = PendingWork(.lessonBreakpointCheck, breakpointSearch, in: history)
   }
 
-  /// Cancels playback to the next lesson stop, and restores the step and breakpoints from before
-  /// playback.
+  /// Cancels the lesson's playback, and restores the breakpoints from before playback.
   ///
+  /// The simulation returns to the step where playback started, unless that branch was deleted.
   /// Steps that were already simulated stay in the history.
   mutating func cancelPlayingLesson(_ segment: LessonSegment) {
     lesson?.targetStopIndex = nil

@@ -73,8 +73,7 @@ extension Model {
     return isAnimated ? min(remainingTime, PlaybackAnimation.frameDuration) : remainingTime
   }
 
-  /// Advances the playback animation by one tick, and returns the number of events that are now
-  /// due.
+  /// Advances playback by one tick, and returns the number of simulation steps that are now due.
   mutating func advanceFrame() -> Int {
     guard var animation = playback.animation else { return preferences.speed.stepsPerTick }
     animation.progress +=
@@ -89,8 +88,9 @@ extension Model {
     return animation.firstStep + dueEventCount - history.step
   }
 
-  /// Discards an outdated playback animation and, if playback needs one, plans the next; called
-  /// after every input.
+  /// Keeps the playback animation up to date after each input.
+  ///
+  /// An outdated animation is discarded, and a new animation is created if playback needs one.
   mutating func refreshPlaybackAnimation() {
     if playback.animation?.historyPosition != positionInHistory(ofStep: history.step)
       || playback.direction == .backwards

@@ -55,7 +55,7 @@ extension Window {
   /// Returns whether an action may run while the window is open.
   ///
   /// - Global actions, such as quitting, are always allowed.
-  /// - Opening a window such as the fault menu is allowed, except from the help window.
+  /// - Opening a window such as the fault menu is allowed, unless the help window is open.
   /// - Selecting another replica is allowed if the window shows the selected replica.
   /// - Moving to another step is allowed if the window shows the current step.
   func allows(_ action: Action) -> Bool {

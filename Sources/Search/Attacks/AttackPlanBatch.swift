@@ -13,19 +13,22 @@ struct AttackPlanBatch: Sendable {
   private static let maxSuccessfulPlans: Int = 8
 
   private(set) var triedPlanCount: Int = 0
-  /// The number of events and commands that the batch's plans have simulated.
+  /// The number of simulation steps run so far, summed over the attack plans tried.
   private(set) var stepCount: Int = 0
   private(set) var successfulPlans: [(number: Int, plan: AttackPlan)] = []
 
   private let planNumbers: Range<Int>
   private var random: RandomSource
-  /// The most promising plan so far: the random seeds that generate it, and a score for how close
-  /// it came to violating agreement.
+  /// The random seeds and the score of the attack plan that has come closest to violating
+  /// agreement.
   ///
-  /// A later plan with an equal score replaces it.
+  /// If two plans have the same score, the later plan is kept.
   private var bestNearMiss: (seeds: AttackPlanSeeds, score: Int)?
 
-  /// Creates batch number `index` of a search that tries `totalPlanCount` plans.
+  /// Creates one batch of attack plans.
+  ///
+  /// `index` is the zero-based number of this batch, and `totalPlanCount` is the number of plans in
+  /// the whole search.
   init(_ index: Int, of totalPlanCount: Int, seed: UInt64) {
     planNumbers =
       index * Self.size..<index * Self.size + min(Self.size, totalPlanCount - index * Self.size)

@@ -35,7 +35,7 @@ struct SearchSpace: Sendable {
 
   /// Generates a random attack plan and runs it from a randomly chosen starting state.
   ///
-  /// The returned plan includes the stages that set up that state.
+  /// The returned plan begins with the actions that lead to the starting state.
   func runRandomPlan(_ seeds: AttackPlanSeeds) -> (plan: AttackPlan, run: AttackPlanRunner) {
     var random: RandomSource = seeds[.startingState]
     let startingState: StartingState = random.weightedElement(from: startingStates)

@@ -19,7 +19,7 @@ struct EventQueueKey: Comparable, Sendable {
   var serialNumber: Int { Int(truncatingIfNeeded: serialNumberAndIndex >> 24) }
   var storageIndex: Int { Int(truncatingIfNeeded: serialNumberAndIndex & 0xFF_FFFF) }
 
-  /// Orders keys by due time, and simultaneous events by the order in which they were scheduled.
+  /// Orders events by due time; in a tie, the event that was scheduled earlier comes first.
   @inline(__always)
   static func < (lhs: EventQueueKey, rhs: EventQueueKey) -> Bool {
     lhs.dueTime != rhs.dueTime

@@ -25,7 +25,8 @@ extension World {
   /// Returns new expiry times that are `gap` apart, postponing each timer as little as possible.
   ///
   /// For example, with a gap of 2 s, timers due at 5 s and 6 s expire at 5 s and 7 s. With a gap of
-  /// zero, both expire at 6 s. Adjacent timers with the same owner get the same time.
+  /// zero, both expire at 6 s. Consecutive entries of `timers` that belong to the same replica get
+  /// the same time.
   func spreadExpiryTimes(_ timers: [PendingTimer], by gap: Duration) -> [Instant] {
     var gapMultipliers: [Int] = []
     for (index, pendingTimer) in timers.enumerated() {
@@ -40,8 +41,9 @@ extension World {
     }
   }
 
-  /// Whether at least two replicas have a view-change timer running, and the timers expire `gap`
-  /// apart in replica order.
+  /// Whether the running view-change timers expire at intervals of `gap`, in order of replica ID.
+  ///
+  /// The result is false if fewer than two replicas have a view-change timer running.
   public func areTimersSpread(by gap: Duration) -> Bool {
     let timers = viewChangeTimers
     return owners(of: timers).count > 1 && timers.map(\.due) == spreadExpiryTimes(timers, by: gap)

@@ -1,9 +1,9 @@
 internal import PBFT
 
-/// The `forge` command, with which a faulty replica fabricates a message and signs it with its own
-/// key.
+/// The `forge` command, with which a faulty replica fabricates a message.
 extension World {
-  /// Builds the forged message, or returns the error that prevents it.
+  /// Builds the message that `forgery` describes, or returns an error if the message cannot be
+  /// forged.
   func forgedMessage(_ forgery: Forgery) -> Result<Message, CommandError> {
     do throws(CommandError) {
       return .success(try message(of: forgery))
@@ -170,8 +170,8 @@ extension World {
 
   /// Returns the state digest for the checkpoint in a forged VIEW-CHANGE.
   ///
-  /// If the user wrote `bogus`, this is the digest of the made-up state that the `bogus-state`
-  /// fault sends.
+  /// The name `bogus` stands for the digest of a fixed fake state. A replica with the `bogus-state`
+  /// fault sends that same state.
   private func stateDigest(_ name: DigestName) throws(CommandError) -> Digest {
     name == .bogus ? BogusState.digest : try resolve(name).digest
   }
@@ -179,7 +179,8 @@ extension World {
   /// Forges a proof that the cluster's membership changed to `members` at the forger's last stable
   /// checkpoint.
   ///
-  /// Faulty replicas in `signers` sign with their own keys. The forger uses its key for the rest.
+  /// The proof has a CHECKPOINT for each replica in `signers`. Faulty replicas sign their own
+  /// CHECKPOINTs, and the forger signs the other CHECKPOINTs.
   private func forgedEpochProof(
     of epoch: Int, _ members: [ReplicaID], _ signers: [ReplicaID], by forger: Replica
   ) throws(CommandError) -> EpochProof {

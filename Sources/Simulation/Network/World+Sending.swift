@@ -62,8 +62,8 @@ extension World {
 
   /// Puts a message on the link to the recipient.
   ///
-  /// If the recipient runs as two copies, each copy that is connected to the sender gets the
-  /// message.
+  /// A Byzantine recipient may run as two instances with the same identity. Each instance that is
+  /// connected to the sender then gets the message.
   mutating func transmit(
     _ message: Message, from: Principal, to: Principal,
     after delay: Duration = Duration(microseconds: 0), _ traceEvents: inout [TraceEvent]
@@ -81,7 +81,8 @@ extension World {
     }
   }
 
-  // Puts a message on one link: to the recipient or, if `toTwin` is true, to its second copy.
+  // Puts a message on one link. If `toTwin` is true, the message goes to the recipient's twin, a
+  // second instance with the same identity.
   @inline(__always)
   private mutating func transmitOnLink(
     _ message: Message, from: Principal, to: Principal, after delay: Duration, toTwin: Bool,

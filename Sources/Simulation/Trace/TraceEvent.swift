@@ -48,14 +48,14 @@ public struct TraceEvent: Hashable, Sendable {
     case duplicate(id: Int, of: Int, Message, from: Principal, to: Principal, arrives: Instant)
     case hold(id: Int, Message, from: Principal, to: Principal)
     case release(id: Int, Message, from: Principal, to: Principal, arrives: Instant)
-    /// An in-flight message was altered; the payload is the version that will be delivered.
+    /// An in-flight message was altered; the event holds the altered message.
     case alter(id: Int, Message, from: Principal, to: Principal, Alteration)
     case timerSet(Principal, TimerName, for: Instant)
     case timerFired(Principal, TimerName)
     case timerStopped(Principal, TimerName)
     case crash(ReplicaID)
     case restart(ReplicaID)
-    /// A replica writes a record to its disk before sending the messages that depend on it.
+    /// A replica writes a record to its disk before sending the messages that depend on the record.
     case write(ReplicaID, StableRecord)
     /// A command injected or removed a fault, changed timers or a timeout, or switched a protocol
     /// rule on or off.
@@ -74,8 +74,9 @@ public struct TraceEvent: Hashable, Sendable {
     /// The `send`, `drop` and `hold` events of a twin are not wrapped in `ofTwin`.
     indirect case ofTwin(Kind)
 
-    /// The inner event if this is an `ofTwin` event (one at the second copy of a replica);
-    /// otherwise `self`.
+    /// The wrapped event if this is an `ofTwin` event; otherwise `self`.
+    ///
+    /// A twin is a second instance of a Byzantine replica, with the same identity.
     public var unwrappingTwin: Kind { if case .ofTwin(let kind) = self { kind } else { self } }
 
     /// The recipient of the message that this event concerns, if any.
@@ -113,8 +114,8 @@ public struct TraceEvent: Hashable, Sendable {
 extension TraceEvent.Kind {
   /// The replica or client at which the event occurred; for a `send` event, the sender.
   ///
-  /// It is nil for commands, violations and network events such as drops. A `fault` event has a
-  /// participant only if it makes a replica faulty or honest.
+  /// For a `fault` event, this is the replica that becomes faulty or honest again, if any. The
+  /// value is nil for commands, violations and network events such as drops.
   public var participant: Principal? {
     switch self {
     case .receive(_, _, _, let node, _), .send(_, _, let node, _, _), .observed(let node, _),

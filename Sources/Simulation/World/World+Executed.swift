@@ -7,14 +7,14 @@ extension World {
     settings.hasFastReads && (try? sentRequest(name))?.operation.isReadOnly == true
   }
 
-  /// Returns the digest of the batch that a replica executed at sequence number `n` in place of the
-  /// expected `digest`.
+  /// If the replica executed a batch other than `digest` at sequence number `n`, returns that
+  /// batch's digest.
+  ///
+  /// This can happen if a protocol rule is disabled or more than f replicas are faulty: a replica
+  /// may then execute one proposal and accept another in a later view.
   ///
   /// The result is nil if the replica executed `digest`, if no execution is on record, or if
   /// `digest` is nil.
-  ///
-  /// A replica can execute one proposal and accept another in a later view if a protocol rule is
-  /// disabled or more than f replicas are faulty.
   public func executedDigest(
     insteadOf digest: Digest?, at n: SequenceNumber, by replica: ReplicaID
   ) -> Digest? {
@@ -23,8 +23,10 @@ extension World {
     return digests.contains(digest) ? nil : digests.last
   }
 
-  /// Returns the digest of a batch that the replica executed at sequence number `n`, or nil if no
-  /// execution is on record.
+  /// Returns the digest that the replica executed at sequence number `n`, or nil if no execution is
+  /// on record.
+  ///
+  /// If several digests are on record, one of them is returned.
   public func executedDigest(at n: SequenceNumber, by replica: ReplicaID) -> Digest? {
     executedDigests(at: n, by: replica).last
   }

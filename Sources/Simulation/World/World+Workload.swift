@@ -1,6 +1,6 @@
 internal import PBFT
 
-/// Long runs under a closed-loop workload, for benchmarks; no trace events are kept.
+/// Runs benchmark workloads without keeping trace events.
 extension World {
   /// Runs a closed-loop workload, in which each client sends a request as soon as its previous one
   /// is answered.

@@ -45,7 +45,8 @@ struct QuestionDraft {
   var correctAnswer = ""
   /// The wrong answers with their feedback.
   ///
-  /// An entry that happens to equal the correct answer is dropped when the question is built.
+  /// The finished question uses at most three. Duplicates, and entries that equal the correct
+  /// answer, are dropped.
   var wrongAnswers: [(text: String, remark: String)] = []
   var answerExplanations: [String] = []
 

@@ -4,7 +4,8 @@ internal import Platform
 internal import Scenarios
 internal import Simulation
 
-/// Benchmarks for the time and memory of long runs, with and without keeping their history.
+/// Benchmarks that measure the time and memory that long simulations use, with and without a stored
+/// history.
 extension Bench {
   private static let runLengths = [("100k", 100_000), ("1m", 1_000_000)]
   private static let variants: [(nameSuffix: String, Settings, keepsHistory: Bool)] = [

@@ -3,11 +3,11 @@ internal import Platform
 /// An output file that is written atomically where possible.
 ///
 /// The data goes to a temporary file, which replaces the destination when complete, so the old file
-/// survives if the program ends early. Symbolic links are followed. Pipes, devices and files that
-/// the shell has already opened for the program are written directly.
+/// survives if the program ends early. Symbolic links are followed. Pipes and devices are written
+/// directly, as are files that the shell has already opened for the program.
 ///
-/// This class refuses to replace the caller's input files, or the autosave file of a running
-/// pbftscope. Autosaving itself does not use this class.
+/// This class refuses to overwrite a file that the caller lists as an input, or the autosave file
+/// of a running pbftscope. Autosaving itself does not use this class.
 final class OutputFile {
   let path: String
   /// A short description of the file being overwritten, such as `a trace`; nil if no content is
@@ -17,7 +17,7 @@ final class OutputFile {
   /// The rename that `finish()` still has to perform, from the temporary path to the destination;
   /// nil if there is none.
   private var pendingRename: (from: String, to: String)?
-  /// Whether the destination did not exist when this file was opened.
+  /// Whether the destination path was unused when this object was created.
   private let isNewFile: Bool
 
   /// Opens `path` for writing; throws if that would overwrite one of the `inputs`.
@@ -185,7 +185,7 @@ final class OutputFile {
 
 /// Creates new files without ever overwriting an existing one.
 extension OutputFile {
-  /// Writes each text to a new file called `name` plus the text's extension, and returns the file
+  /// Writes each entry of `texts` to a new file called `name + fileExtension`, and returns the file
   /// names.
   ///
   /// If one of the files already exists, all names get a number, as in `name-2.svg` and

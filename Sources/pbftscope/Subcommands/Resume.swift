@@ -110,7 +110,8 @@ struct Resume: ParsableCommand {
       return (journal, recoveredSession)
     } catch {
       guard file == nil else { throw error }
-      // The user named no file, so suggest the newest of the older journals that still loads.
+      // The automatically chosen journal (autosave file) failed to load, so suggest an older one
+      // that does load.
       let fallbackJournal = folder.journals.drop { $0.path != journal.path }.dropFirst().first {
         entry in
         guard let olderJournal = try? JournalFile(appendingTo: entry.path) else { return false }

@@ -3,8 +3,8 @@ internal import Scenarios
 
 /// Handles Ctrl-C when the line-based `--plain` mode reads from a terminal.
 ///
-/// At the prompt, Ctrl-C ends the program. During a command, it cancels the command. The signal is
-/// then blocked and polled, so that no operation is cut off in the middle.
+/// At the prompt, Ctrl-C ends the program. During a command, Ctrl-C cancels the command. SIGINT is
+/// blocked and polled while a command runs, so that no operation is cut off in the middle.
 enum InterruptHandler {
   private static var interruptSignalSet: sigset_t {
     var signals = sigset_t()
@@ -19,7 +19,7 @@ enum InterruptHandler {
     var (blockedSignals, previousMask) = (interruptSignalSet, sigset_t())
     pthread_sigmask(SIG_BLOCK, &blockedSignals, &previousMask)
     defer {
-      // Consume a pending Ctrl-C, so that it does not end the program once it is unblocked.
+      // Consume any pending SIGINT; otherwise unblocking the signal would end the program.
       var signalNumber: Int32 = 0
       if isInterruptPending() { sigwait(&blockedSignals, &signalNumber) }
       pthread_sigmask(SIG_SETMASK, &previousMask, nil)

@@ -82,7 +82,9 @@ struct PageContent {
   var frames: [[Any]] { data["frames"] as? [[Any]] ?? [] }
   var stringTable: [String] { data["texts"] as? [String] ?? [] }
   var steps: [Int] { frames.compactMap { $0[1] as? Int } }
-  /// The indices of the lesson stops (the points where a lesson waits for the user) on the page.
+  /// The indices of the lesson stops that the exported web page includes.
+  ///
+  /// A lesson stop is a point where a lesson waits for the user.
   var lessonStopIndices: [Int] { frames.compactMap { $0[3] as? Int } }
   var branches: [String] {
     (data["parts"] as? [[String: Any]] ?? []).compactMap { $0["branch"] as? String }

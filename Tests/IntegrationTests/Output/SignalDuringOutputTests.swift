@@ -38,7 +38,9 @@
       #expect(try folder.text(of: "soak-1.pbft").hasSuffix("\nexpect not violated\n"))
     }
 
-    /// Runs the program in an empty folder until SIGTERM ends the program, and returns the folder.
+    /// Runs the program in an empty folder, and returns the folder once the program has exited.
+    ///
+    /// The program receives SIGTERM when `event` occurs in the folder.
     private func runUntilSignalled(
       _ arguments: String, typing input: String = "", at event: FileEvent
     ) throws -> ScratchDirectory {

@@ -8,8 +8,8 @@ import Testing
 
   init() throws { scratch = try ScratchDirectory() }
 
-  /// The control characters other than NUL and tab, and the characters that reorder or break a
-  /// line.
+  /// The control characters other than NUL and tab, plus Unicode line separators and text-direction
+  /// controls.
   private static let unsafeScalars: [Unicode.Scalar] =
     ([0x01...0x1f, 0x7f...0x9f, 0x2028...0x202e, 0x2066...0x2069] as [ClosedRange<UInt32>])
     .flatMap { $0 }.filter { $0 != 0x09 }.compactMap(Unicode.Scalar.init)
@@ -141,7 +141,7 @@ import Testing
   }
 
   @Test
-  func `an error message shows a long Japanese path without truncating or repeating any of it`()
+  func `an error message shows a long Japanese file path in full, exactly once`()
     throws
   {
     let path = Array(repeating: String(repeating: "語", count: 50), count: 8).joined(separator: "/")
@@ -170,7 +170,7 @@ import Testing
     }
   }
 
-  @Test func `a reader that closes the pipe early causes no error message`() throws {
+  @Test func `the program prints no error if its output is piped to a command that exits early`() throws {
     let result = try Program.shell(
       "( '\(Program.path)' run demos/2-primary-crash.pbft --plain | head -n 1 )")
     #expect(result.output.split(separator: "\n").count == 1, "\(result.output)")

@@ -153,7 +153,7 @@ import Testing
     }
   }
 
-  @Test func `the "run" command replays a saved session and verifies the result`() throws {
+  @Test func `the "run" command replays a saved session and verifies its recorded hashes`() throws {
     let path = try scratch.file(
       try Self.sessionLines().joined(separator: "\n") + "\n", "session.pbft")
     let result = try Program.run("run \(path)")
@@ -162,7 +162,7 @@ import Testing
     #expect(!result.output.contains("0 of 0"), "\(result.output)")
   }
 
-  @Test func `comparing two sessions reports the branches that only one of them has`() throws {
+  @Test func `the diff command lists history branches that are in one session but not in the other`() throws {
     var lines = try Self.sessionLines()
     let pathA = try scratch.file(lines.joined(separator: "\n") + "\n", "one.pbft")
     lines.append("name other")
@@ -226,7 +226,7 @@ import Testing
     }
   }
 
-  @Test func `an endless input file is rejected as too long`() throws {
+  @Test func `an infinite stream of input bytes is rejected as too long`() throws {
     let result = try Program.run("run /dev/zero")
     #expect(result.status == 2)
     #expect(

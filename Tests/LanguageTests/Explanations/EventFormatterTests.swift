@@ -19,7 +19,7 @@ private func prepare(_ digest: Digest) -> Message {
 
 @Suite struct `Formatting events as sentences` {
   @Test(arguments: Rule.allCases)
-  func `the result of checking any protocol rule is formatted as one line of text`(
+  func `for every protocol rule, the verdict on a message is formatted as one line of text`(
     rule: Rule
   ) {
     let sampleValues: [Values] = [
@@ -85,7 +85,7 @@ private func prepare(_ digest: Digest) -> Message {
   }
 
   @Test
-  func `a digest is shown by its short name if it has one, and otherwise by its first digits`() {
+  func `a digest is shown by its label, such as B, or by its first four digits if it has none`() {
     #expect(formatter.name(of: digestB) == "B")
     #expect(formatter.name(of: Batch.null.digest) == "null")
     #expect(EventFormatter().name(of: Batch.null.digest) == "null")
@@ -265,7 +265,7 @@ private func prepare(_ digest: Digest) -> Message {
   }
 
   @Test
-  func `a replica that loses its disk is called faulty in PBFT, not in Viewstamped Replication`()
+  func `a replica that loses its disk is called faulty in PBFT but not in VR`()
     throws
   {
     func sentences(_ protocolName: String) throws -> [String] {
@@ -285,7 +285,7 @@ private func prepare(_ digest: Digest) -> Message {
     #expect(!vrSentences.contains { $0.contains("faulty") }, "\(vrSentences)")
   }
 
-  @Test func `the "signed by" field of a formatted message reveals a forged sender`() {
+  @Test func `the "signed by" field of a forged message names the replica that really signed it`() {
     let fields = formatter.fields(prepare(digestA))
     #expect(
       fields.map(\.name) == ["type", "v view", "n sequence", "d digest", "sender", "signed by"])

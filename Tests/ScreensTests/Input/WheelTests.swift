@@ -26,7 +26,7 @@ import Testing
   }
 
   @Test
-  func `the mouse wheel scrolls only the replica log under the pointer`() throws {
+  func `scrolling the replica log under the pointer does not scroll another replica's log`() throws {
     var driver = try driver(100, 28)
     driver.press(.character("1"))
     for replica in [2, 3] {
@@ -103,7 +103,7 @@ import Testing
   }
 
   @Test
-  func `the wheel changes the selected message over the message list, but not over a diagram`()
+  func `the wheel changes the selected message when the pointer is over the message list`()
     throws
   {
     var driver = try ScreenshotState.request.driver()
@@ -175,7 +175,7 @@ import Testing
   }
 
   @Test
-  func `after rewinding to before the selected message was sent, Up selects the newest message`()
+  func `if a rewind removes the selected message, the Up key selects the newest message left`()
     throws
   {
     var driver = try ScreenshotState.request.driver()

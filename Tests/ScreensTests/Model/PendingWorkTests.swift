@@ -104,7 +104,7 @@ import Testing
     "break executed 70 at R2", "run 40s", "back 9s", "crash R0", "run 25s", "goto 0",
   ]
 
-  @Test func `a long command gives the same result when run incrementally or all at once`() throws {
+  @Test func `a slow command gives the same result whether it runs a little at a time or all at once`() throws {
     var incrementalDriver = try driver()
     var blockingDriver = incrementalDriver
     blockingDriver.model.workQueue.runsWorkInSlices = false
@@ -166,7 +166,7 @@ import Testing
   }
 
   @Test
-  func `interrupting a running lesson restores the previous breakpoints`()
+  func `interrupting a lesson's playback restores the breakpoints from before the playback`()
     throws
   {
     let source =
@@ -220,7 +220,7 @@ import Testing
       ])
   }
 
-  @Test func `a short run finishes at once and leaves no pending work`() throws {
+  @Test func `a command that simulates just 100 ms finishes immediately`() throws {
     var driver = try driver()
     driver.command("run 100ms")
     #expect(!driver.model.isWorking && driver.text.containsWords("run 100ms"))

@@ -3,7 +3,6 @@ import PBFT
 import Simulation
 import Testing
 
-/// Tests the network and crash faults that no other suite covers.
 @Suite struct `Network and crash faults (§3, §4)` {
   private func links(_ from: Principal?, _ to: Principal?, bothWays: Bool = false) -> LinkPattern {
     LinkPattern(from: from, to: to, bothWays: bothWays)
@@ -51,7 +50,7 @@ import Testing
   }
 
   @Test(arguments: [true, false])
-  func `without retransmission, a replica recovers lost COMMITs only by state transfer`(
+  func `without retransmission, a replica that missed COMMITs needs a state transfer to catch up`(
     retransmits: Bool
   )
     throws
@@ -94,8 +93,8 @@ import Testing
       else { return nil }
       return [.prePrepare, .prepare, .commit].contains(message.kind) ? id : nil
     }
-    // In view 0, R3 receives up to six such messages: one PRE-PREPARE, two PREPAREs and three
-    // COMMITs.
+    // R3 receives up to six messages for the request in view 0: one PRE-PREPARE, two PREPAREs and
+    // three COMMITs.
     #expect(oldMessageIDs.count == 5 || oldMessageIDs.count == 6)
     let rejectionCountBefore = testCluster.discardCount(.sameView, by: r3)
     for id in oldMessageIDs { try testCluster.perform(.duplicate(.number(id))) }
@@ -107,7 +106,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `corrupted messages are rejected and then retransmitted`() throws {
+  @Test func `replicas reject corrupted COMMITs and still execute the request without a view change`() throws {
     var testCluster = TestCluster()
     try testCluster.request(alice, "a")
     try testCluster.run(until: .phase(.prepared, n1, nil, .allCorrect))
@@ -154,7 +153,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `on a slow network, each view change doubles the timeout until a request can commit`()
+  @Test func `on a slow network, the view-change timeout keeps doubling until a request can commit`()
     throws
   {
     var testCluster = TestCluster(clientTimeout: .seconds(60))
@@ -190,7 +189,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `if one backup times out and another crashes, requests stall until the next view`()
+  @Test func `requests stall until the next view if one backup leaves the view and another crashes`()
     throws
   {
     var testCluster = TestCluster()
@@ -208,7 +207,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `an equivocating primary plus a crashed backup stall the cluster but keep it safe`()
+  @Test func `with an equivocating primary and a crashed backup, the cluster stalls but stays safe`()
     throws
   {
     var testCluster = TestCluster()

@@ -43,7 +43,7 @@ import Testing
   }
 
   @Test(arguments: [QuizSheet.Format.moodle, .qti])
-  func `the Moodle and QTI exports are well-formed XML with the correct answers`(
+  func `the Moodle XML and QTI exports mark the right answer to each question`(
     format: QuizSheet.Format
   ) throws {
     let files = sheet().files(format)
@@ -102,7 +102,7 @@ import Testing
   }
 
   @Test(arguments: [QuizSheet.Format.markdown, .html])
-  func `a printable sheet includes the answer key only on request`(format: QuizSheet.Format) {
+  func `a printable sheet can be exported with or without the answer key`(format: QuizSheet.Format) {
     let (textWithKey, textWithoutKey) = (
       sheet().files(format)[0].text, sheet(hasAnswerKey: false).files(format)[0].text
     )

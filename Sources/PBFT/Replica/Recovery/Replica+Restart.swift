@@ -1,4 +1,3 @@
-/// Restoring a replica from its disk after a crash.
 extension Replica {
   /// Restores a crashed replica from its disk alone.
   ///
@@ -64,8 +63,8 @@ extension Replica {
 
   /// Restores the replica's epoch (the period between two changes of membership).
   ///
-  /// If the stable checkpoint includes a newer change of membership, the replica enters the first
-  /// view of that epoch.
+  /// If the stable checkpoint shows that a newer epoch has begun, the replica enters the first view
+  /// of that epoch.
   private mutating func restoreEpoch() {
     if let latestMembers = state.memberships.last(where: { $0.since <= stableProof.sequence }),
       latestMembers.epoch > view.epoch
@@ -139,8 +138,8 @@ extension StableStorage {
   /// Checks that `replica` has saved its state to this disk, and returns a violation for each
   /// missing part.
   ///
-  /// The check covers its view, its own votes and checkpoints, its prepared certificates and its
-  /// executed batches.
+  /// The check covers the replica's view, votes, checkpoints, prepared certificates and executed
+  /// batches.
   public func durabilityViolations(of replica: Replica) -> [RuleResult] {
     var violations: [RuleResult] = []
     if view < replica.view || (view == replica.view && isActive != replica.isActive) {

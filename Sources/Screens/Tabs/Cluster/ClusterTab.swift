@@ -136,9 +136,11 @@ extension ClusterDrawing {
       }
   }
 
-  /// One line per replica with its progress, such as prepared, on `scene.focusedSequence`.
+  /// One line per replica, showing the phase that the replica has reached for
+  /// `scene.focusedSequence`.
   ///
-  /// The array is empty before the first proposal.
+  /// The line for an equivocating primary lists its conflicting proposals instead. The array is
+  /// empty before the first proposal.
   private var sequenceProgressLines: [String] {
     guard world.lastSequence > .zero else { return [] }
     let n: SequenceNumber = scene.focusedSequence
@@ -158,8 +160,8 @@ extension ClusterDrawing {
 extension TraceEvent.Kind {
   /// The replica or client whose log shows this event, if any.
   ///
-  /// A network event, such as a dropped message, belongs to the sender. For an event at a replica's
-  /// second copy, apply `unwrappingTwin` first.
+  /// A network event, such as a dropped message, belongs to the sender. The value is nil for an
+  /// `ofTwin` event, so apply `unwrappingTwin` first.
   fileprivate var location: Principal? {
     switch self {
     case .send(_, _, let from, _, _), .hold(_, _, let from, _), .release(_, _, let from, _, _),

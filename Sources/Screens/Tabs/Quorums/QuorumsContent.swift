@@ -4,8 +4,7 @@ internal import Simulation
 
 /// One line of the Quorums tab's vote table.
 enum QuorumLine: Hashable {
-  /// A section header, which shows the vote type, the number of votes needed, and the number that
-  /// each replica has.
+  /// A section header, which shows the kind of vote, the quorum size and each replica's vote count.
   case header(VoteKind)
   case voteStatuses(VoteRow)
 }

@@ -35,7 +35,7 @@ import Testing
       stepAndCollectCommentary(&driver, 45).contains { $0.contains("R3 reported another state") })
   }
 
-  @Test func `the "Waiting for" line names only an in-flight vote that matches the request`() throws
+  @Test func `if the primary equivocates, the "Waiting for" line names a PREPARE that will count`() throws
   {
     var driver = try ScreenDriver()
     driver.pressKeys("e right right right right")
@@ -44,7 +44,7 @@ import Testing
         "at R1; PREPARE from R2 reaches R1"))
   }
 
-  @Test func `after a partition heals, the status says that the cluster awaits a VIEW-CHANGE`()
+  @Test func `if a partition heals during a view change, the status names the awaited VIEW-CHANGE`()
     throws
   {
     var driver = try ScreenDriver()
@@ -80,7 +80,7 @@ import Testing
   }
 
   @Test(arguments: ["protocol=pbft", "auth=macs", "protocol=vr"])
-  func `stepping through a view change skips the messages that replicas ignore`(settings: String)
+  func `during a view change, the right arrow key skips the messages that replicas ignore`(settings: String)
     throws
   {
     var driver = try ScreenDriver(settings, "request alice append x a", "crash R0")

@@ -24,7 +24,7 @@ import Testing
   }
 
   @Test(arguments: [("+", "A pre-prep. v1"), ("N", "A pre-prep. v1"), ("1 z", "A pre-prepared v1")])
-  func `a replica's short status shows the view if a request was pre-prepared in an earlier one`(
+  func `a request that was pre-prepared in an earlier view is labelled with that view, as in v1`(
     _ keys: String, _ label: String
   ) throws {
     var driver = try driver()
@@ -41,7 +41,7 @@ import Testing
   }
 
   @Test(arguments: [("vr", "logged", "in view 0"), ("paxos", "accepted", "in ballot 0")])
-  func `a crash-fault-tolerant replica shows which earlier view or ballot a log entry is from`(
+  func `in VR and Multi-Paxos, a replica's pane names the view or ballot of an older log entry`(
     _ protocolName: String, _ phase: String, _ expectedViewText: String
   ) throws {
     let driver = try ScreenDriver(
