@@ -1,8 +1,9 @@
 public import PBFT
 public import Simulation
 
-/// The current faults and their effect on PBFT's safety and liveness guarantees, which hold with up
-/// to f faults (§3).
+/// The current faults, and the safety and liveness guarantees that remain.
+///
+/// PBFT guarantees both safety and liveness if at most f replicas are faulty (§3).
 public struct Guarantee: Hashable, Sendable {
   /// The number of faulty replicas that the cluster tolerates; nil for a user-defined protocol.
   ///
@@ -22,8 +23,7 @@ public struct Guarantee: Hashable, Sendable {
 
   /// The guarantees that remain under the current faults.
   package enum Status: Hashable, Sendable {
-    /// The faults are within the number that the cluster tolerates, so they endanger neither safety
-    /// nor liveness.
+    /// The cluster can tolerate the current number of faults.
     case holds
     /// Only safety is guaranteed: enough replicas are running, but every quorum would have to
     /// include a Byzantine replica.
@@ -47,17 +47,17 @@ public struct Guarantee: Hashable, Sendable {
     public let hasTwin: Bool
     /// Whether the replica has lost its state and has no way to recover it.
     package let hasLostState: Bool
-    /// Whether the replica has ever been Byzantine; if so, it counts as faulty even after it
-    /// follows the protocol again.
+    /// Whether the replica has ever been Byzantine or has lost its state irrecoverably.
+    ///
+    /// Such a replica counts as faulty even if it now follows the protocol.
     public let wasEverByzantine: Bool
   }
 
   /// The number of faulty members.
   public var faultyReplicaCount: Int { faults.count }
-  /// Whether more replicas are faulty than the cluster tolerates, so that liveness is not
-  /// guaranteed.
+  /// Whether more replicas are faulty, or more are Byzantine, than the cluster tolerates.
   ///
-  /// Safety may still hold if few enough of them are Byzantine.
+  /// Liveness is then not guaranteed. Safety may still hold if few enough replicas are Byzantine.
   public var exceedsTolerance: Bool {
     faultsTolerated.map { faultyReplicaCount > $0 || byzantineCount > byzantineFaultsTolerated }
       ?? false
@@ -87,8 +87,9 @@ public struct Guarantee: Hashable, Sendable {
 extension World {
   /// The cluster's faults, and the safety and liveness guarantees that remain.
   ///
-  /// The result normally describes the current membership. It describes an earlier one if a correct
-  /// replica still uses that membership and more than f of its members are Byzantine.
+  /// After a reconfiguration, a correct, running replica may still use an old membership. If more
+  /// than f of those old members are Byzantine, the result describes the old membership instead of
+  /// the current one.
   public var guarantee: Guarantee {
     let compromisedEpoch = unfinishedEpochs.first {
       $0.replicas.count(where: isFaulty) > $0.cluster.faultsTolerated

@@ -16,7 +16,7 @@ internal import Language
 ///   ``PromptContext``. If either has several values, the command is repeated for each.
 /// - `;` separates commands.
 struct Phrasing: Sendable {
-  /// The command whose help is shown for these verbs.
+  /// The command to explain when the user asks for help on a word in `verbs`.
   ///
   /// For example, `help kill` shows the help for `crash`.
   let helpTopic: String
@@ -54,8 +54,9 @@ struct Phrasing: Sendable {
     self.init(helpTopic, verbs, Set(Self.commonFillerWords + Self.words(ignoredWords)), patterns)
   }
 
-  /// Creates a phrasing that is matched strictly: the verb, if any, must come first, and filler
-  /// words are not skipped.
+  /// Creates a set of wordings in which the verb, if any, must start the line.
+  ///
+  /// Filler words such as `the` are not skipped.
   init(
     _ helpTopic: String, leading verbs: String = "", _ patterns: KeyValuePairs<String, MatchAction>
   ) {

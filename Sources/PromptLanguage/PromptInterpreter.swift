@@ -30,8 +30,8 @@ struct PromptInterpreter {
     if let command = try? PromptCommand(parsing: line, in: context.vocabulary) {
       return .commands([command])
     }
-    // Treat a line that is just a condition as an assertion, as `--plain` mode does. For example,
-    // `R0 crashed` means `expect R0 crashed`, and must not be mistaken for a command to crash R0.
+    // Treat a line that is just a condition as an assertion. For example, `R0 crashed` means
+    // `expect R0 crashed`, and must not be mistaken for a command to crash R0.
     if let condition = try? Condition(parsing: line, in: context.vocabulary) {
       return .commands([.statement(.expect(condition))])
     }
@@ -67,8 +67,9 @@ struct PromptInterpreter {
 
   /// Parses a line that may contain informal names or times.
   ///
-  /// For example, `watch primary view` is rewritten as `watch R0 view`. Only arguments that the
-  /// parser rejects are rewritten, so keys, values and quoted text stay as typed.
+  /// For example, `watch primary view` is rewritten as `watch R0 view`. An argument is rewritten
+  /// only if the parser rejects it, so quoted text and the data in a client's request stay as
+  /// typed.
   private func parseLeniently(_ line: String) throws(LanguageError) -> PromptCommand {
     var line: String = line
     for _ in 0..<Self.maxArgumentRewrites {
@@ -119,7 +120,8 @@ extension PromptCommand {
     _ line: String, rejectedWith error: LanguageError, in context: PromptContext
   ) throws(LanguageError) -> [PromptCommand] {
     guard let interpreter = PromptInterpreter(line, in: context) else {
-      // A likely cause is an unclosed quotation mark. Close it in order to find suggestions.
+      // The line may have an unclosed quotation mark. Append a closing one, so that corrections can
+      // still be suggested.
       throw PromptInterpreter(line + "\"", in: context)?.addingSuggestions(to: error, at: error)
         ?? error
     }

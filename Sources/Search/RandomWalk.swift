@@ -3,8 +3,8 @@ package import Simulation
 
 /// A randomised PBFT run: random faults are injected, and then the cluster must recover.
 ///
-/// The seed determines the configuration, at most f Byzantine replicas and every action, so the
-/// same seed gives the same run in every process.
+/// At most f replicas are made Byzantine. The seed determines every random choice, so the same seed
+/// gives the same run in every process.
 package struct RandomWalk: Sendable {
   package let seed: UInt64
   /// The simulation, with a record of the commands performed on it.
@@ -66,8 +66,8 @@ package struct RandomWalk: Sendable {
       ? ClientID(randomSource.integerBelow(clientCount)) : nil
     self.randomSource = randomSource
     for replica in faultyReplicas {
-      // Mark the replica as faulty at once, so that its early messages do not count as those of a
-      // correct replica.
+      // Mark the replica as faulty from the start. Otherwise, the messages that it sends before it
+      // misbehaves would count as those of a correct replica.
       attempt(.misbehave(replica, FaultSpecification(.byHand)))
       startRandomMisbehaviour(for: replica)
     }
@@ -138,11 +138,11 @@ package struct RandomWalk: Sendable {
     trial.checkRecovery(until: isOver)
   }
 
-  /// Whether the run also injects narrow faults, such as a fault that affects only one kind of
-  /// message.
+  /// Whether the run also injects fine-grained faults, such as a fault that affects a single kind
+  /// of message.
   ///
-  /// Only every fifth seed uses them, so that the results recorded for the other seeds stay
-  /// reproducible.
+  /// One seed in five enables these faults. The other seeds do not, so that their recorded results
+  /// stay reproducible.
   var usesFineGrainedFaults: Bool { seed % 5 == 4 }
 
   package var outcome: RandomWalkOutcome { RandomWalkOutcome(trial, seed: seed) }
@@ -160,7 +160,7 @@ package struct RandomWalk: Sendable {
 
 /// Random fault injection, which is the first part of a run.
 extension RandomWalk {
-  /// The actions that one round of fault injection can take, with their weights.
+  /// The possible actions in a round of fault injection, each with its relative probability.
   static let weightedActions: [RandomSource.WeightedChoice<RandomAction>] = [
     .init(22) { $0.submitRandomRequest() },
     .init(28) { $0.injectMessageFault() },
@@ -184,8 +184,10 @@ extension RandomWalk {
     },
   ]
 
-  /// Alternates brief periods of simulation with random requests and faults, until `rounds` are
-  /// done or an invariant is violated.
+  /// Runs the given number of rounds, stopping early if an invariant is violated.
+  ///
+  /// Each round advances the simulation briefly, and then takes a random action, such as sending a
+  /// request or injecting a fault.
   package mutating func injectFaults(rounds: Int = RandomWalk.defaultRoundCount) {
     for _ in 0..<rounds {
       attempt(.run(.milliseconds(randomSource.integer(in: 0...40))))
@@ -213,7 +215,7 @@ extension RandomWalk {
   }
 }
 
-/// Random membership changes, chosen so that at most f of the new members are Byzantine.
+/// Random membership changes that leave at most f Byzantine replicas in the cluster.
 extension RandomWalk {
   mutating func changeMembers() {
     guard let administrator = world.clients.last, administrator.id.isAdministrator,
@@ -227,7 +229,8 @@ extension RandomWalk {
       let cluster = Cluster(replicaCount: nextMembers.count),
       nextMembers.count(where: byzantineReplicas.contains) <= cluster.faultsTolerated
     else { return }
-    // Occasionally request the change for the wrong epoch.
+    // A valid change names the current membership by its epoch number. Occasionally give a wrong
+    // number.
     let epoch = randomSource.chance(percent: 90) ? members.epoch : members.epoch + 1
     attempt(
       .request(

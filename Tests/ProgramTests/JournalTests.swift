@@ -37,7 +37,7 @@ extension ProgramInTerminal {
       #expect(try resumedTerminal.loadedJournal().report.lines == [])
     }
 
-    @Test func `no journal is written before the simulation changes, or with --no-journal`()
+    @Test func `a journal is written only if the simulation has changed and --no-journal is not given`()
       async throws
     {
       var runningProgram = try await MirroredTerminal.launch()
@@ -114,7 +114,7 @@ extension ProgramInTerminal {
         "autosave is off because neither XDG_STATE_HOME nor HOME names a folder")
     }
 
-    @Test func `an unwritable journal is reported once, and the program keeps working`()
+    @Test func `if the journal cannot be written, the program shows a warning and keeps running`()
       async throws
     {
       let terminal = try Tmux(columns: 200, environment: "XDG_STATE_HOME=/dev/null")
@@ -170,7 +170,7 @@ extension ProgramInTerminal {
         try runningProgram.loadedJournal().history.world == runningProgram.model.history.world)
     }
 
-    @Test func `the journal ends with a complete line when the disk fills up`() async throws {
+    @Test func `a full disk does not leave a half-written line in the journal`() async throws {
       let terminal = try Tmux(columns: 200)
       try await terminal.waitForText("$")
       try terminal.run("ulimit -f 1")
@@ -194,7 +194,7 @@ extension ProgramInTerminal {
 }
 
 extension MirroredTerminal {
-  /// Returns the paths of the autosave journals written in this terminal, oldest first.
+  /// Returns the paths of this test's autosave journals, oldest first.
   ///
   /// Sorting by name would be unreliable: the names of files created in the same second differ only
   /// by a process ID, which can wrap around.

@@ -4,9 +4,10 @@ import Testing
 
 @testable import Replication
 
-/// Checks that libsodium is initialised on first use, so each test needs a new process.
+/// Checks that libsodium is initialised on first use.
 ///
-/// `sodium_init()` returns 1 if libsodium is already initialised.
+/// Initialisation happens once per process, so each test runs in a new process. `sodium_init()`
+/// returns 1 if libsodium is already initialised.
 @Suite struct `Initialising libsodium` {
   @Test func `libsodium initialises correctly when several threads first use it at the same time`()
     async

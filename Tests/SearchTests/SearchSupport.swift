@@ -20,7 +20,7 @@ extension World {
     try Condition(parsing: text, in: Vocabulary(configuration))
   }
 
-  /// Runs an attack search from this state to completion.
+  /// Searches for an attack that starts from this state, and returns the finished search.
   func search(
     _ goal: String = "violated agreement", byzantine: Int? = nil, moves: Int? = nil,
     plans: Int = 50_000, seed: UInt64 = 1, shard: Shard = .wholeSearch, jobs: Int = 1

@@ -26,7 +26,7 @@ import Testing
   }
 
   @Test(arguments: [false, true])
-  func `the Right arrow key is decoded correctly whichever two bytes precede it`(isLatin1: Bool) {
+  func `the Right arrow key is recognised even after two bytes of garbage`(isLatin1: Bool) {
     for first in UInt8.min...UInt8.max {
       for second in UInt8.min...UInt8.max {
         let inputsFromOneChunk = inputs([first, second] + Self.rightArrow, isLatin1: isLatin1)
@@ -114,7 +114,7 @@ import Testing
     #expect(inputs(Array("\u{1B}\(reply)\u{7}".utf8)).isEmpty)
   }
 
-  @Test func `a truncated terminal reply is dropped without swallowing the next key`() {
+  @Test func `a truncated terminal reply is dropped without losing the next key press`() {
     let reply = Array("\u{1B}]11;rgb:ffff/ffff/ffff\u{1B}\\".utf8)
     for splitIndex in 2..<reply.count - 1 {
       var decoder = InputDecoder()
@@ -125,7 +125,7 @@ import Testing
     }
   }
 
-  @Test func `keys typed around the terminal's background-colour report are not lost`() {
+  @Test func `key presses before and after the terminal's background-colour report are not lost`() {
     var decoder = InputDecoder()
     decoder.feed("ab\u{1B}]11;rgb:f/f/f\u{7}c".utf8)
     #expect(decoder.takeBackgroundColourReply() == .backgroundColour(isLight: true))

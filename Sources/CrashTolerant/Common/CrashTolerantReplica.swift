@@ -2,7 +2,7 @@ internal import PBFT
 
 /// A Viewstamped Replication (VR) or Multi-Paxos replica.
 ///
-/// Extensions of this protocol implement the request handling and timers that both have in common.
+/// The request handling and timers that VR and Multi-Paxos share are implemented in extensions.
 protocol CrashTolerantReplica {
   /// The messages from the leader that count as a heartbeat.
   static var heartbeatKinds: [Message.Kind] { get }
@@ -11,8 +11,8 @@ protocol CrashTolerantReplica {
   var replicaTimers: ReplicaTimers { get set }
   /// The highest sequence number that this replica, as leader, has announced as committed.
   var lastAnnouncedCommit: SequenceNumber { get set }
-  /// How often the leader has resent its COMMIT to lagging replicas since it last executed a batch
-  /// or reconnected.
+  /// The number of times that the leader has resent its COMMIT to lagging replicas since it last
+  /// executed a batch or reconnected.
   var commitResendCount: Int { get set }
 
   var id: ReplicaID { get }
@@ -87,7 +87,7 @@ extension CrashTolerantReplica {
     executor.report(result(), &effects)
   }
 
-  /// Handles any message, and then updates the timers.
+  /// Handles a message from a client or a replica, and then updates the timers.
   mutating func handle(
     _ message: Message, _ sender: Principal, _ effects: inout [Effect]
   ) -> RuleResult {
@@ -108,8 +108,8 @@ extension CrashTolerantReplica {
 
   /// Handles a client's request (VR Revisited §4.1, Paxos Made Simple §3).
   ///
-  /// The leader proposes a new request. Any other replica stores it, and may forward it to the
-  /// leader.
+  /// If the request is valid and new, the leader proposes it. A replica that is not the leader
+  /// stores the request, and may forward it to the leader.
   private mutating func process(
     _ request: Request, _ sender: Principal, _ effects: inout [Effect]
   ) -> RuleResult {

@@ -210,8 +210,8 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
   private mutating func resumeAfterRestart(_ effects: inout [Effect]) {
     replicaTimers.resetAfterCrash()
     if recovery != nil { return broadcastRecovery(&effects) }
-    // Request any missed entries at once, because the replica might otherwise not notice the gap
-    // for a long time. The VR paper does not include this step.
+    // Request any missed log entries immediately (not in the VR paper). Otherwise, the replica
+    // might not notice the gap for a long time.
     if status == .normal { requestState(view, after: logEnd, &effects) }
   }
 

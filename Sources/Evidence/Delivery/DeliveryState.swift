@@ -4,7 +4,7 @@ internal import Simulation
 /// The delivery state of a message to one recipient, built by applying its delivery events in
 /// order.
 package struct DeliveryState: Hashable, Sendable {
-  /// The message, including any tampering on the way; nil until the first event is applied.
+  /// The message, with any alterations made in transit; nil until `apply` is first called.
   package private(set) var message: Message?
   package private(set) var isAltered: Bool = false
   /// What happened to the message up to and including its arrival.
@@ -12,7 +12,8 @@ package struct DeliveryState: Hashable, Sendable {
   /// If the recipient buffers the message and processes it later, that outcome is in
   /// `resultAfterBuffering`.
   package var status: DeliveryStatus = .unknown
-  /// The result of processing a message that the recipient had first buffered; nil until then.
+  /// The result of processing the message after it was buffered; nil if it was never buffered or
+  /// has not been processed yet.
   private(set) var resultAfterBuffering: RuleResult?
   /// The actual or scheduled arrival time; nil if the message is held or was lost in transit.
   private(set) var arrivalTime: Instant?

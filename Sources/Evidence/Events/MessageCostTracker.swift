@@ -17,8 +17,9 @@ public struct MessageCostTracker: Sendable {
 
   /// Updates the counts by scanning `history` up to its current step.
   ///
-  /// To spread the work over several frames, pass `maxIntervals`. The call then scans at most that
-  /// many chunks of `History.snapshotInterval` steps. Each chunk takes about as long as one seek.
+  /// To spread a long scan over several calls, pass `maxIntervals`. Each call then scans at most
+  /// that many intervals of `History.snapshotInterval` steps. One interval takes about as long as a
+  /// call to `History.seek`.
   public mutating func follow(_ history: History, atMost maxIntervals: Int? = nil) {
     ledger.discardEntries(after: cursor.lastCommonStep(with: history))
     var cursor = cursor
@@ -26,9 +27,9 @@ public struct MessageCostTracker: Sendable {
     self.cursor = cursor
   }
 
-  /// Returns the last step that the counts cover on the current branch of `history`.
+  /// Returns the last step on the current branch of `history` whose messages have been counted.
   ///
-  /// If the user has gone back in time, the result may be later than `history.step`.
+  /// If the user has rewound the simulation, the result may be later than `history.step`.
   public func lastVisitedStep(of history: History) -> Int { cursor.lastCommonStep(with: history) }
 
   /// Returns the number of messages of each kind that were sent for a request up to `step`.
@@ -36,7 +37,8 @@ public struct MessageCostTracker: Sendable {
     fullCost(of: request, upTo: step).messages
   }
 
-  /// Returns the cost of a request up to `step` in messages, message delays, signatures and MACs.
+  /// Returns the numbers of messages, message delays, signatures and MACs that a request has needed
+  /// up to `step`.
   public func fullCost(of request: RequestName, upTo step: Int) -> RequestCost {
     ledger.cost(of: request, upTo: step)
   }
@@ -50,9 +52,10 @@ public struct Cost: Hashable, Sendable {
   public private(set) var prepares = 0
   public private(set) var commits = 0
   public private(set) var replies = 0
-  /// The number of requests in the largest batch that contains this request.
+  /// The number of requests in this request's batch.
   ///
-  /// The requests in a batch share its proposals and votes.
+  /// Batched requests share their PRE-PREPAREs, PREPAREs and COMMITs. If the request was proposed
+  /// in several batches, this is the size of the largest.
   public internal(set) var batchSize = 1
 
   public var total: Int { reads + requests + prePrepares + prepares + commits + replies }

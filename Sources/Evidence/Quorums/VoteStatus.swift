@@ -35,10 +35,11 @@ public struct VoteStatus: Hashable, Sendable {
     /// The value is how often it counts, which exceeds 1 only if the one-vote-per-replica rule is
     /// disabled.
     case counts(Int)
-    /// The vote does not count, because its digest differs from the accepted PRE-PREPARE or the
-    /// recipient's own checkpoint.
+    /// The vote does not count, because it is for a different digest than the recipient's accepted
+    /// PRE-PREPARE or own CHECKPOINT.
     ///
-    /// A REPLY is in this state if it does not match the replies that the client counts.
+    /// For a REPLY, this means that it differs from the replies that count towards the client's
+    /// quorum.
     case otherDigest
     /// The vote is stored, but cannot count until the recipient has the matching PRE-PREPARE or
     /// checkpoint.
@@ -96,7 +97,8 @@ public struct QuorumColumn: Hashable, Sendable {
   /// Whether the replica is a member of the cluster at this sequence number; a reconfiguration can
   /// change the members.
   package let isMember: Bool
-  /// Whether the column shows the second copy (the twin) of a Byzantine replica that runs twice.
+  /// Whether this column shows a twin: a second instance of a Byzantine replica, with the same
+  /// identity.
   package let isTwin: Bool
   /// The view that the replica last entered, to which its logged votes belong.
   public let view: View
@@ -112,10 +114,10 @@ public struct QuorumColumn: Hashable, Sendable {
   public let hasRequests: Bool
   public let prepares: QuorumTally
   public let commits: QuorumTally
-  /// The CHECKPOINT votes for the first checkpoint that covers the column's sequence number.
+  /// The CHECKPOINT votes for the nearest checkpoint at or above this sequence number.
   public let checkpoints: QuorumTally
   public let isStable: Bool
-  /// The replica's prepared certificate for the sequence number from an earlier view, if any.
+  /// The prepared certificate that the replica has kept from an earlier view, if any.
   public let certificate: PreparedProof?
 }
 
@@ -162,7 +164,7 @@ public struct ReplyRow: Hashable, Sendable {
   public let isAccepted: Bool
   /// Whether the replies answer a read-only request, which has no sequence number (§5.1).
   package var isReadOnlyRequest: Bool = false
-  /// The reply of each replica, where that is known.
+  /// Each replica's reply; an element is nil if the reply is unknown.
   package var replies: [Reply?] = []
   /// The replies that count towards the client's quorum.
   ///

@@ -10,12 +10,14 @@ package struct CheckpointProgress: Hashable, Sendable {
     /// The replica has executed up to the checkpoint, but the checkpoint is not yet stable at this
     /// replica.
     case executed
-    /// The replica has not reached the checkpoint yet, either by executing requests or by state
-    /// transfer.
+    /// The replica's last executed sequence number is still below the checkpoint.
     case notExecuted
   }
 
-  /// The sequence numbers that `state` describes, ending at the checkpoint.
+  /// The sequence numbers that the replica has discarded, has executed or has yet to execute,
+  /// depending on `state`.
+  ///
+  /// The range ends at the checkpoint.
   package let sequences: ClosedRange<SequenceNumber>
   package let state: State
 }
@@ -26,8 +28,8 @@ extension World {
     pbftReplicas.map(\.lowWatermark).max() ?? .zero
   }
 
-  /// Returns a replica's progress towards the latest stable checkpoint; nil until some replica has
-  /// a stable checkpoint.
+  /// Returns a PBFT replica's progress towards the latest stable checkpoint; nil until some replica
+  /// has a stable checkpoint.
   package func checkpointProgress(at id: ReplicaID) -> CheckpointProgress? {
     let checkpoint: SequenceNumber = latestStableCheckpoint
     guard checkpoint > .zero, let replica = pbft(id) else { return nil }

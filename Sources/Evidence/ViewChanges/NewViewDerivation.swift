@@ -43,7 +43,9 @@ package struct NewViewDerivation: Sendable {
   ///
   /// It is nil if the cluster uses signatures.
   package let decisionWithMACs: ClaimDecision?
-  /// Whether the VIEW-CHANGEs suffice to determine the proposals; with MACs, more may be needed.
+  /// Whether there are enough VIEW-CHANGEs to determine the proposals.
+  ///
+  /// This can be false only if the cluster uses MACs.
   package let areProposalsDetermined: Bool
   package let newView: TrackedMessage<NewView>?
   package let rows: [NewViewRow]

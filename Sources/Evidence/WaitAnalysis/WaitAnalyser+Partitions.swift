@@ -1,7 +1,7 @@
 internal import PBFT
 internal import Simulation
 
-/// Detects when link faults prevent any quorum of replicas from communicating.
+/// Detects when link faults leave no quorum of replicas able to communicate.
 ///
 /// No timeout can restore progress in that situation.
 extension WaitAnalyser {

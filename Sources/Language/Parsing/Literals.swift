@@ -2,7 +2,8 @@ internal import PBFT
 
 /// The keywords that can follow a condition.
 ///
-/// A value that equals one of them must be quoted, or the parser would end the condition there.
+/// To use one of these words as a value inside a condition, quote it. Otherwise, the parser ends
+/// the condition at that word.
 let conditionTerminators: Set<String> = ["and", "or", "within", "because", "say"]
 
 /// Quotes the text, unless it is a single plain word that is not a keyword such as `and` or
@@ -39,7 +40,9 @@ package func quoted(_ text: String) -> String {
   return String(result)
 }
 
-/// Parses and prints times such as `2s`, `1.5s`, `500ms` and `800us`; it also parses minutes, `5m`.
+/// Parses and prints durations such as `2s`, `1.5s`, `500ms` and `800us`.
+///
+/// Minutes, as in `5m`, are accepted as input but are printed as seconds.
 package enum TimeLiteral {
   /// The longest time that the language accepts, in microseconds.
   static let maxMicroseconds = 1_000_000_000_000
@@ -75,7 +78,8 @@ package enum TimeLiteral {
     return digits
   }
 
-  /// Parses a time such as `1.5s` into microseconds; nil if it is invalid or too long.
+  /// Parses a duration such as `1.5s` into microseconds; nil if it is malformed or exceeds
+  /// `maxMicroseconds`.
   package static func microseconds(_ word: String) -> Int? {
     let word = word.lowercased()
     for unit in units {

@@ -22,6 +22,6 @@ package struct Token: Hashable, Sendable {
     return beginning.endIndex == text.endIndex ? text : String(beginning.dropLast()) + "…"
   }
 
-  /// The maximum number of a token's scalars that an error message quotes.
+  /// The maximum length, in Unicode scalars, of the token text quoted in an error message.
   private static let maxExcerptLength = 60
 }

@@ -11,8 +11,7 @@ extension Replica {
     fingerprint.combine(lastExecuted, lastAssigned, log.lowWatermark, log.windowSize)
     fingerprint.combine(state, waitingRequests, Int(epochState.votersAboveHighWatermark))
     fingerprint.combine(isActive, isBehind, !resendTimerToken.isNil, !idleTimerToken.isNil)
-    // If the replica has made progress, this counter is about to be reset, so its value is
-    // irrelevant.
+    // After progress, `resendTimeoutsWithoutProgress` is about to be reset, so hash it as 0.
     fingerprint.combine(hasProgressed ? 0 : resendTimeoutsWithoutProgress)
     switch viewChangeTimer?.purpose {
     case nil: fingerprint.combine(0)

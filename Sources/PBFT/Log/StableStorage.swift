@@ -18,11 +18,13 @@ public indirect enum StableRecord: Hashable, Sendable {
   case newView(NewView)
   /// The replica's own CHECKPOINT and the state that it certifies.
   case checkpoint(Checkpoint, Snapshot)
-  /// The proof of a stable checkpoint, below which records can be discarded.
+  /// The proof of a stable checkpoint, which allows records up to that checkpoint to be discarded.
   case stable(StableProof)
-  /// The proof of the membership epoch that the replica has entered.
+  /// The proof of a reconfiguration (a change of the cluster's members) that the replica has
+  /// applied.
   case epoch(EpochProof)
-  /// A record of VR or Multi-Paxos, which tolerate only benign (crash) faults.
+  /// A disk write by a VR or Multi-Paxos replica; these protocols tolerate only benign (crash)
+  /// faults.
   case benign(CrashTolerantRecord)
   /// A batch that the replica executes because f + 1 replicas have forwarded it as committed, in
   /// DECIDED messages.
@@ -41,9 +43,9 @@ public indirect enum StableRecord: Hashable, Sendable {
     }
   }
 
-  /// The reason for this disk write, or nil if no rule requires it.
+  /// A result that cites `rule` as the reason for this disk write; nil if `rule` is nil.
   ///
-  /// It names `rule`, and includes the record's sequence number and view, if any.
+  /// The result includes the record's sequence number and view, if any.
   public var ruleResult: RuleResult? {
     guard let rule else { return nil }
     if let sequence, let view {
@@ -81,7 +83,7 @@ public indirect enum StableRecord: Hashable, Sendable {
     }
   }
 
-  /// The batch or state digest that the record refers to, if any.
+  /// The digest of the record's batch or checkpoint, if any.
   public var digest: Digest? {
     switch self {
     case .prePrepared(let prePrepare, _), .committed(let prePrepare, _, _): prePrepare.digest
@@ -157,15 +159,16 @@ public struct StableStorage: Hashable, Sendable {
   public private(set) var isActive = true
   /// The replica's own VIEW-CHANGE, while a view change is in progress.
   public private(set) var viewChange: ViewChange?
-  /// The NEW-VIEW with which the replica last entered a view; nil in the initial view, including
-  /// after a reconfiguration.
+  /// The NEW-VIEW with which the replica last entered a view.
+  ///
+  /// It is nil until a view change completes, and a reconfiguration resets it to nil.
   public private(set) var newView: NewView?
   public private(set) var stableProof = StableProof.initial
   /// The proof of each reconfiguration, oldest first; these are never discarded.
   public private(set) var epochProofs: [EpochProof] = []
   /// The replica's own checkpoints with their states, oldest first.
   ///
-  /// A restarted replica re-executes requests from the latest checkpoint.
+  /// A restarted replica loads the newest checkpoint, and re-executes the requests that follow it.
   public private(set) var checkpoints: [Replica.OwnCheckpoint] = []
   /// The entries, sorted by sequence number.
   public private(set) var entries: [Entry] = []
@@ -236,8 +239,8 @@ public struct StableStorage: Hashable, Sendable {
       // Ignore a duplicate proof. The `twin` fault runs two copies of one replica, and both copies
       // write to this disk.
       if epochProofs.last?.members.epoch ?? 0 < proof.members.epoch { epochProofs.append(proof) }
-      // If reconfiguration rules are disabled, a replica can start voting in the new membership
-      // epoch before it writes this proof. Its view must not be reset in that case.
+      // Do not reset the view if the replica has already started voting under the new membership.
+      // That can happen if reconfiguration rules are disabled.
       guard view.epoch < proof.members.epoch else { return }
       (view, isActive) = (View(0, in: proof.members.epoch), true)
       (viewChange, newView) = (nil, nil)

@@ -25,9 +25,9 @@ extension CrashTolerantMessage.Content {
 extension Message.Kind {
   /// Returns a protocol's basic message kinds, in their typical order of appearance.
   ///
-  /// ``all(under:)`` adds the kinds that depend on settings. Protocols may share a name: PREPARE is
-  /// a vote in PBFT, a proposal in Viewstamped Replication, and a request for promises in
-  /// Multi-Paxos.
+  /// ``all(under:)`` adds the kinds that depend on settings. One kind can occur in several
+  /// protocols: PREPARE is a vote in PBFT, a proposal in Viewstamped Replication, and a request for
+  /// promises in Multi-Paxos.
   public static func all(in protocol: ReplicationProtocol) -> [Message.Kind] {
     switch `protocol` {
     case .pbft:

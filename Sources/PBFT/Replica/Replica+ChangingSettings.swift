@@ -15,7 +15,9 @@ extension Replica {
     finishEvent(&effects)
   }
 
-  /// Replaces the settings without acting on them until the next event.
+  /// Replaces the settings, but sends no messages and executes no requests as a result.
+  ///
+  /// The replica acts on the new settings when it handles later events.
   public mutating func use(_ settings: Settings) {
     precondition(settings.logSize == self.settings.logSize, "L cannot change in a running world")
     self.settings = settings

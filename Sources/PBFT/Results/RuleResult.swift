@@ -59,11 +59,12 @@ public enum Quantity: UInt8, Hashable, Sendable {
   /// The paper's min-s and max-s: a NEW-VIEW re-proposes the sequence numbers from min-s + 1 to
   /// max-s.
   case minS, maxS
-  /// The checkpoint interval *K*, the primary's proposal window *W*, and the last executed sequence
-  /// number.
+  /// The checkpoint interval *K*, the window size *W*, and the last executed sequence number.
+  ///
+  /// The primary may assign at most *W* sequence numbers beyond the last one that it executed.
   case interval, window, executed
-  /// The time that the primary put in its proposal, and the time on the receiver's own clock, both
-  /// in milliseconds.
+  /// The primary's clock reading in a PRE-PREPARE, and the receiver's own clock reading, both in
+  /// milliseconds.
   case clock, ownClock
 }
 
@@ -108,7 +109,7 @@ public struct Values: Hashable, Sendable {
     return nil
   }
 
-  /// Every name with its number, in the order in which they were given.
+  /// The name and number pairs, in the order in which they were passed to the initialiser.
   public var namedNumbers: [(name: Quantity, number: Int)] {
     [(names.0, numbers.0), (names.1, numbers.1), (names.2, numbers.2), (names.3, numbers.3)]
       .filter { $0.name != .none }

@@ -8,11 +8,11 @@ package enum Citation: Hashable, Sendable {
   case viewstampedPaper(String)
   /// Lamport, *Paxos Made Simple*, 2001.
   case paxosPaper(String)
-  /// Additions that are not in the papers: for stable storage, for reconfiguration, or for anything
-  /// else.
+  /// This project's additions to the papers; `addition` covers those that concern neither stable
+  /// storage nor reconfiguration.
   case stableStorage, reconfiguration, addition
 
-  /// The short form used in tables: `4.2`, `TOCS 4.5` or `extension`.
+  /// The short form used in tables, such as `4.2`, `TOCS 4.5` or `extension`.
   package var shortText: String {
     switch self {
     case .pbftPaper(let section): section

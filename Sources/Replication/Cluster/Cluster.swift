@@ -79,15 +79,14 @@ public struct Cluster: Hashable, Sendable {
 
   /// The fewest replicas whose failure makes a quorum impossible: *f + 1* when n = 3f + 1.
   ///
-  /// Adding a replica to the cluster increases this number by at most one. In an undersized
-  /// cluster, the value is raised to `weakQuorum`.
+  /// Adding a replica to the cluster increases this number by at most one. A cluster that is too
+  /// small to tolerate f faults reports f + 1 anyway.
   @inlinable public var blockingSetSize: Int { max(replicaCount - quorum + 1, weakQuorum) }
 
-  /// Returns how many faulty replicas the cluster tolerates in total, given that `byzantineCount`
-  /// of them are Byzantine.
+  /// Returns how many faulty replicas, crashed or Byzantine, the cluster tolerates.
   ///
-  /// This is the number of replicas that can fail while a quorum remains, which may exceed *f*. If
-  /// too many replicas are Byzantine, the result is just *f*.
+  /// Normally, this is the number of replicas that can fail and still leave a quorum. That number
+  /// may exceed *f*. If `byzantineCount` exceeds `byzantineFaultsTolerated`, the result is *f*.
   public func toleratedFaults(byzantineCount: Int) -> Int {
     byzantineCount > byzantineFaultsTolerated ? faultsTolerated : blockingSetSize - 1
   }

@@ -1,7 +1,7 @@
 /// A reconfiguration that the administrator requests: the replicas that join and those that leave
 /// (not in the PBFT paper).
 public struct MembershipChange: Hashable, Sendable, CustomStringConvertible {
-  /// The epoch whose membership the change applies to.
+  /// The epoch (the period between two reconfigurations) whose membership is to be changed.
   public let epoch: Int
   /// The replicas that join, in the order in which they will become primary.
   public let joining: [ReplicaID]

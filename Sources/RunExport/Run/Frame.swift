@@ -57,8 +57,8 @@ extension RunExporter {
         let note: String? = model.history.note(at: step)
         var lessonStopIndices: [Int?] =
           includingStops ? part.lessonStops.filter { $0.step == step }.map(\.index) : []
-        // The first step, the last step and steps with a note get a frame even if the filters would
-        // hide them.
+        // The first and last steps of the exported range always get a frame, as does any step
+        // between them that has a note.
         if lessonStopIndices.isEmpty,
           step == first || step == last || note != nil
             || showsCurrentStep(model.history, selectedSteps)

@@ -21,9 +21,9 @@ extension Scenario {
 
   /// Whether the simulation must remember past messages, requests and results.
   ///
-  /// They are needed if the scenario asks about them, or if it could violate safety, for example
-  /// with a Byzantine fault. In other runs they can be discarded, because no replica acts on a
-  /// sequence number below its low watermark.
+  /// This data is needed if the scenario queries it, or if safety could be violated, for example by
+  /// a Byzantine fault. Otherwise, old data can be discarded, because correct replicas ignore
+  /// sequence numbers below their low watermark.
   var needsPastMessagesAndResults: Bool {
     let settings = configuration.settings
     return !settings.rulesOff.isEmpty || !settings.cluster.hasEnoughReplicas

@@ -34,8 +34,10 @@ package struct Prompt: Hashable, Sendable {
     clearSelectionAndErrors()
   }
 
-  /// Inserts pasted text, or rejects it if it is too long, because a truncated command could mean
-  /// something else.
+  /// Inserts pasted text, unless the line would become too long.
+  ///
+  /// The text is rejected rather than truncated, because truncation could change a command's
+  /// meaning.
   mutating func insert(pasted text: String) {
     let length = self.text.utf8.count + text.utf8.count
     guard length <= Self.maxBytes else {
@@ -138,8 +140,8 @@ extension Model {
   /// Replaces the unfinished last word with a completion.
   private mutating func complete(with completion: Completion) {
     let precedingText = prompt.text.lastIndex(of: " ").map { prompt.text[...$0] } ?? ""
-    // Add no space after a completion such as `seed=` or `alice/1>`, because the user types its
-    // value directly after it.
+    // Add no space after a completion such as `seed=`, because a value must follow directly, as in
+    // `seed=7`.
     let expectsValue = completion.text.hasSuffix(">") || completion.text.hasSuffix("=")
     prompt.replace(with: precedingText + completion.text + (expectsValue ? "" : " "))
   }
@@ -153,8 +155,8 @@ extension Model {
     case .down: movePaletteSelection(1)
     case .left: selectPaletteColumn(ofKeyBindings: true)
     case .right: selectPaletteColumn(ofKeyBindings: false)
-    // Backspace on an empty line does not close the prompt, in case the user holds the key too
-    // long.
+    // Keep the prompt open even if the line is empty, so that holding Backspace down does not close
+    // the prompt by accident.
     case .backspace: if !prompt.text.isEmpty { prompt.deleteLast() }
     case .control("u"): prompt.replace(with: "")
     case .control("w"):
@@ -202,7 +204,9 @@ extension Model {
     prompt.selectedIndex = (start + distance + count) % count
   }
 
-  /// Appends a closing quotation mark if the line needs one.
+  /// Appends `"` if the line has an unclosed quoted string.
+  ///
+  /// A line that ends with an unmatched curly quote (”) is left unchanged.
   private static func addingMissingClosingQuote(_ line: String) -> String {
     let endsWithCurlyQuote: Bool = line.hasSuffix("”") && !line.contains("“")
     return isQuotationOpen(line) && !endsWithCurlyQuote ? line + "\"" : line

@@ -108,8 +108,8 @@ struct TimelineRowDrawing: ClickableDrawing {
 
   /// Returns the steps that one cell of the timeline bar represents; nil if there are none.
   ///
-  /// The first cell holds the start symbol, so the second cell (`firstEventCell`) represents the
-  /// steps of both.
+  /// The bar's first cell is reserved for the start symbol, so its steps are added to the next
+  /// cell, `firstEventCell`.
   private func stepRange(
     of cell: Int, _ firstEventCell: Int, _ bar: TimelineBar, _ steps: ClosedRange<Int>,
     isBranch: Bool

@@ -33,10 +33,10 @@ extension World {
         replica: replica, digest: execution.batch.digest, isRollback: isRollback))
   }
 
-  /// Returns whether the replica has a recorded tentative execution at sequence number `n`, or a
-  /// rollback if `isRollback` is true.
+  /// Returns whether the replica is recorded as having tentatively executed sequence number `n`.
   ///
-  /// If `digestName` is not nil, only a batch with that digest counts.
+  /// If `isRollback` is true, looks for a rollback of `n` instead. If `digestName` is not nil, only
+  /// a batch with that digest counts.
   func hasRecordedTentativeExecution(
     _ n: SequenceNumber, _ digestName: DigestName?, isRollback: Bool, at replica: ReplicaID
   ) -> Bool {

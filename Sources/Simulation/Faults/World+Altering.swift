@@ -105,8 +105,8 @@ extension World {
     guard case .replica(let sender) = envelope.from else {
       preconditionFailure("\(envelope.message.kind.rawValue) of \(envelope.from) has no fields")
     }
-    // Authenticate the altered message in the same way as the original: with a signature, or with
-    // MACs for the same receivers and keys.
+    // Authenticate the altered message like the original. If the original has MACs, use the same
+    // receivers and session keys.
     return (allReplicas.epochSigner(of: sender) ?? configuration.signer(of: .replica(sender)))
       .withAuthenticator(envelope.message.authenticator)
   }

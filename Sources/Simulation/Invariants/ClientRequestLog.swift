@@ -52,8 +52,8 @@ struct ClientRequestLog: Sendable {
 
   /// Returns a timestamp's key in the hash table `positionsByTimestamp`.
   ///
-  /// Two entries can have the same timestamp. Doubling the timestamp leaves every other bucket free
-  /// for such second entries.
+  /// The table uses linear probing. Doubling the timestamp leaves a free bucket after each key, in
+  /// case a second entry has the same timestamp.
   private static func key(_ timestamp: Timestamp) -> UInt64 {
     UInt64(truncatingIfNeeded: timestamp.number) << 1
   }
@@ -105,10 +105,10 @@ struct ClientRequestLog: Sendable {
     return entryPosition
   }
 
-  /// Discards the entries up to and including the last one that was executed at or below sequence
-  /// number `n`.
+  /// Discards the oldest entries, up to sequence number `n`.
   ///
-  /// Does nothing if that would discard 32 entries or fewer.
+  /// The last entry executed at or below `n` is discarded, along with all entries before it.
+  /// Nothing happens unless more than 32 entries can be discarded.
   mutating func discardEntries(upTo n: Int) {
     guard
       let lastDiscardedIndex = entries.lastIndex(where: {

@@ -53,7 +53,7 @@ struct SentMessageLog: Equatable, Sendable {
     }
   }
 
-  /// One row per message and recipient, in sending order.
+  /// The messages in the order sent; a broadcast has one row for each recipient.
   private var rows = ChunkedList<Row>()
 
   mutating func add(_ message: Message, on link: Link) { rows.append(Row(message, on: link)) }

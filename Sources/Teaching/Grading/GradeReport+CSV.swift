@@ -1,6 +1,6 @@
 internal import FileFormats
 
-/// The report for gradebooks, in the CSV of RFC 4180.
+/// The report in CSV format (RFC 4180), for import into a gradebook.
 extension GradeReport {
   /// A header, then one row for each submission, with a column of points for each goal.
   var csv: String {

@@ -196,7 +196,7 @@ extension QuestionGenerator {
     return draft
   }
 
-  /// Asks which replica sends the NEW-VIEW: only the primary of the new view (§4.4).
+  /// Asks which replica sends the NEW-VIEW (§4.4).
   func newViewSenderQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
     guard settings.primaries == .inTurn else { return nil }
     let currentView = correctReplicas.map(\.view).max() ?? View(0)

@@ -5,14 +5,10 @@ internal import Simulation
 
 /// The kinds of quiz questions that can be generated from a state of the cluster.
 package enum QuizKind: String, Hashable, Sendable, CaseIterable {
-  /// Questions about how many faults are tolerated, how far quorums overlap, how many messages a
-  /// request costs, and which replica is the primary.
   case tolerance, overlap, messages, leader
   case phase
   case missingPrepares = "missing-prepares"
   case missingCommits = "missing-commits"
-  /// Questions about which message lets a replica execute, which rule rejects a message, and which
-  /// sequence numbers lie between the watermarks.
   case executes, refusal, window
   case replies, retry
   case checkpoint

@@ -1,7 +1,9 @@
 internal import Simulation
 internal import Teaching
 
-/// A student and the files that the student submitted, only one of which is graded.
+/// A student and the student's submitted files.
+///
+/// At most one file is graded.
 struct Student: Sendable {
   struct File: Sendable {
     let entry: SubmittedFile
@@ -78,16 +80,17 @@ struct Student: Sendable {
 
   /// Chooses the one file to grade.
   ///
-  /// The first file that looks like an answer is chosen, so submitting many attempts gains nothing.
-  /// Files such as a README are tried last.
+  /// Files are tried in the order in which they were added, except that files such as a README come
+  /// last. The first that looks like an answer is chosen, so submitting many attempts gains
+  /// nothing.
   func chooseSubmission(for exercise: Exercise) -> ChosenSubmission {
     var bestCandidate: (file: File, submission: Submission, kind: Exercise.SubmissionKind)?
     for file in files.filter({ !$0.entry.isAuxiliaryFile }) + files.filter(\.entry.isAuxiliaryFile)
     {
       let submission: Submission = Self.read(file.entry, for: exercise)
       var submissionKind: Exercise.SubmissionKind = exercise.submissionKind(of: submission)
-      // Rank a README or similar file lowest unless it looks like an answer. Otherwise the README
-      // would be graded instead of an unreadable attempt such as `answer.docx`.
+      // A README that contains no answer must not be chosen over an unreadable attempt such as
+      // `answer.docx`, so give it the lowest rank.
       if file.entry.isAuxiliaryFile, submissionKind != .answer { submissionKind = .unreadable }
       if bestCandidate.map({ submissionKind > $0.kind }) ?? true {
         bestCandidate = (file, submission, submissionKind)

@@ -80,10 +80,10 @@ struct GradeCommand: ParsableCommand {
     StandardStreams.writeMessage(notes.map { "pbftscope: \($0)" }.joined(separator: "\n"))
   }
 
-  /// Returns whether to grade all files as one student's submission, because the output can hold
-  /// only one result.
+  /// Returns whether all files must be graded as one student's submission.
   ///
-  /// A Gradescope results file is an example of such an output.
+  /// This is necessary when the output, such as a Gradescope results file, can hold only one
+  /// result.
   ///
   /// - Throws: If the single result would go to stdout, but several students submitted answers.
   private func mustGradeAsOneStudent(_ students: [Student], _ exercise: Exercise) throws -> Bool {

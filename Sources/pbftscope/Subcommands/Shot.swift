@@ -112,9 +112,10 @@ struct Shot: ParsableCommand {
     ("del", .delete),
   ]
 
-  /// Loads the file and plays it to the lesson stop that the `--stop` option selects.
+  /// Loads the file and advances it to the point to be shown.
   ///
-  /// Without that option, a scenario plays to its end, and a saved session stays at its saved step.
+  /// With `--stop N`, that is the Nth point at which the lesson waits for the user. Otherwise, a
+  /// scenario plays to its end, and a saved session stays at its saved step.
   private func makeModel(_ theme: Theme) throws -> Model {
     let loadedRun = try SessionFile.loadOrExit(file)
     for line in loadedRun.report.lines {

@@ -19,7 +19,7 @@ import Testing
     }
   #endif
 
-  @Test func `both benchmarks of the state-space search report a positive duration`() throws {
+  @Test func `each benchmark of the state-space search reports a duration greater than zero`() throws {
     let result = try Program.run("bench --only search-")
     #expect(result.status == 0)
     let searchMeasurements = try benchmarkResults(result.output)
@@ -56,7 +56,7 @@ import Testing
     #expect(runs.allSatisfy { $0.executed == 200 && $0.deliveries == 5_824 })
   }
 
-  /// One line of the benchmarks' JSON output; the property names are its keys.
+  /// One line of the benchmarks' JSON output.
   private struct BenchmarkResult: Decodable {
     /// The name of the measurement, such as `start-up`.
     let figure: String

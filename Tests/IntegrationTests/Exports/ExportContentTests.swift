@@ -17,7 +17,7 @@ import Testing
 /// Separately, `make check-exports` validates exports with third-party tools for each format.
 @Suite struct `Exported runs` {
   @Test(arguments: Seeds.shard(0, of: 1, seedCount: 12))
-  func `the export of a random run has one arrow per message and recipient`(seed: UInt64) throws {
+  func `the export of a random run draws an arrow to each recipient of each message`(seed: UInt64) throws {
     let randomRun = RandomWalk.outcome(of: seed, mixed: true)
     let replicationProtocol = ReplicationProtocol.allCases[
       seed % 4 == 0 ? 1 : seed % 4 == 1 ? 2 : 0]
@@ -122,7 +122,7 @@ import Testing
     "5-what-if", "15-back-off", "27-removing-the-primary", "33-vr-and-paxos-diverge",
     "37-a-stale-read",
   ])
-  func `exporting a lesson keeps each lesson stop at its original simulation step`(
+  func `an exported lesson stops at the same simulation steps as the original lesson`(
     demo: String
   ) throws {
     let run = try ExportedRun(demo: demo)
@@ -132,7 +132,6 @@ import Testing
     #expect(
       page.lessonStopIndices == Array(lessonStopPositions.indices) && Set(page.branches).count > 1)
     for frame in page.frames {
-      // A lesson stop is a point at which the lesson waits for the user.
       guard let lessonStopIndex = frame[3] as? Int, let eventTextIndex = frame[4] as? Int else {
         continue
       }
@@ -231,7 +230,7 @@ import Testing
     #expect(try run.titles("--seq 40").allSatisfy { $0.hasPrefix("Seq 40 in view") })
   }
 
-  @Test func `an export omits a lesson stop whose history branch was deleted`()
+  @Test func `an export omits the part of a lesson that lies on a deleted history branch`()
     throws
   {
     let run = try ExportedRun(
@@ -333,7 +332,7 @@ import Testing
     #expect(try run.text(.html).utf8.count < 1_000_000)
   }
 
-  @Test func `special characters are escaped for Mermaid, PlantUML and script elements`() {
+  @Test func `special characters are escaped in Mermaid, in PlantUML and in JSON embedded in HTML`() {
     #expect("a; #1 <b> end: 值\n".escapedForMermaid == "a#59; #35;1 #60;b#62; end#58; 值#92;n")
     #expect("-- a//b %x 值".escapedForPlantUML == "<U+002D><U+002D> a/<U+002F>b <U+0025>x <U+503C>")
     #expect(JSON.string("</script><!--").textForScriptElement == #""\u003c/script>\u003c!--""#)

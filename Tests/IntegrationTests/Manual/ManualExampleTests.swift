@@ -132,7 +132,7 @@ import Testing
     #expect(screenshotCount == 8)
   }
 
-  @Test func `opening the tutorial's session file prints the same as starting without a file`()
+  @Test func `the tutorial's saved session produces the same output as a new session`()
     throws
   {
     let newSessionOutput = try Program.run("--plain --no-journal").output

@@ -4,7 +4,9 @@ import Foundation
 struct ManualPage: CustomStringConvertible, Sendable {
   static let folder = "Sources/pbftscope/Manual.docc"
 
-  /// A row of a table whose last column has the heading "Example".
+  /// A row of a table of examples.
+  ///
+  /// Such a table is recognised by the heading "Example" on its last column.
   struct Row {
     let section: String
     /// The code spans of the first column.
@@ -41,7 +43,7 @@ struct ManualPage: CustomStringConvertible, Sendable {
 
   var links: [String] { text.matches(of: #/\]\(([^):]+)\)/#).map { String($0.output.1) } }
 
-  /// The URL fragment that links to each heading below the page's title.
+  /// The link anchors (URL fragments) of the page's section headings.
   var anchors: [String] {
     text.split(separator: "\n").filter { $0.hasPrefix("##") }.map { heading in
       String(heading.drop { $0 != " " }.dropFirst().lowercased().replacing(" ", with: "-"))

@@ -19,7 +19,7 @@ import Testing
   }
 
   @Test
-  func `each protocol check reports the expected kinds of value, such as a view or vote count`() {
+  func `a rule's results contain the fields that the rule declares, such as a vote count`() {
     var reportedValueKinds = ScenarioCorpus.combinedResults.ruleValueRecorder
     for seed in UInt64(1)...60 {
       var randomRun = RandomWalk(seed: seed, keepingTraceEvents: true)
@@ -35,12 +35,12 @@ import Testing
     }
   }
 
-  @Test func `every test scenario meets its expectations`() {
+  @Test func `the assertions in every test scenario hold`() {
     #expect(ScenarioCorpus.combinedResults.failures == [])
   }
 
   @Test
-  func `the explanation of why a protocol check passed or failed does not repeat its definition`() {
+  func `the explanation of a rule's result does not repeat the rule's definition`() {
     let examples = ScenarioCorpus.combinedResults.sampleExplanations
     for rule in Rule.allCases {
       let failureExplanations = [Verdict.kept, .refused, .notYet, .nothingNew].compactMap {
@@ -56,7 +56,7 @@ import Testing
     }
   }
 
-  @Test func `the manual's rule catalogue is up to date`() throws {
+  @Test func `the manual's list of protocol rules is up to date`() throws {
     let page = try RuleCatalogue.markdown(
       ScenarioCorpus.combinedResults.sampleExplanations,
       scenarios: RepositoryFiles.disabledRuleDemos())

@@ -8,7 +8,7 @@ import Testing
 /// at once.
 @Suite struct `Running long operations a few steps at a time` {
   @Test(arguments: 0..<4)
-  func `running commands a few steps at a time does not change their history or output`(
+  func `running commands a few steps at a time gives the same result as running them in one go`(
     shard: Int
   )
     throws
@@ -84,7 +84,7 @@ import Testing
   }
 
   @Test
-  func `while a search for a safety violation is unfinished, the simulation stays where it was`()
+  func `an unfinished search for a safety violation leaves the simulation's state unchanged`()
     throws
   {
     var history = History(Configuration(seed: 5, scheme: .ideal))
@@ -103,7 +103,7 @@ import Testing
   }
 
   @Test(arguments: 0..<4)
-  func `loading a saved session in parts gives the same result or error as loading it at once`(
+  func `a saved session gives the same result whether it is loaded incrementally or in one go`(
     shard: Int
   )
     throws

@@ -103,7 +103,7 @@ import Testing
   }
 
   @Test
-  func `themes use only the eight basic ANSI colours on a 16-colour terminal`() {
+  func `on a 16-colour terminal, themes avoid the eight bright ANSI colours`() {
     for theme in Themes.all {
       for (roleName, role) in Role.allWithNames {
         let attributes = theme.attributes(for: Style(role), depth: .sixteen)

@@ -14,10 +14,10 @@ struct ChangeMark: Hashable, CustomStringConvertible {
 }
 
 extension CellBuffer {
-  /// The runs of cells that are marked as changed, row by row.
+  /// Each horizontal group of adjacent cells that is highlighted as changed, from top to bottom.
   var changeMarks: [ChangeMark] { changeMarks(in: region) }
 
-  /// Returns the runs of cells in a region that are marked as changed, row by row.
+  /// Returns each horizontal group of adjacent cells in `region` that is highlighted as changed.
   func changeMarks(in region: Region) -> [ChangeMark] {
     var marks: [ChangeMark] = []
     for y in region.y..<region.endY {

@@ -51,8 +51,7 @@ import Testing
           "refused prepared-proofs"
         ])
     }
-    // The NEW-VIEW holds the other three VIEW-CHANGEs, and re-proposes the request in their
-    // prepared certificates.
+    // The NEW-VIEW is built from the three valid VIEW-CHANGEs, so it re-proposes alice's request.
     let newView = try #require(testCluster.replica(r0).newView)
     #expect(newView.viewChanges.map(\.replica).sorted() == [r0, r1, r3])
     #expect(testCluster.reproposals(inView: 1) == [["1:alice/1 v0 R0 R1 R3"]])
@@ -73,8 +72,7 @@ import Testing
     try testCluster.forceTimeout(at: r1)
     if usesForgeCommand {
       try testCluster.perform(.silence(r2))
-      // The certificate names the correct replicas R0 and R1, but R2 can sign only with its own
-      // key.
+      // The certificate lists R0 and R1 as signers, but R2 cannot produce their signatures.
       let falseCheckpoint = Forgery.ClaimedCheckpoint(
         SequenceNumber(5), .bogus, from: [r0, r1, r2])
       for correctReplica in [r0, r1, r3] {

@@ -6,8 +6,7 @@ extension Replica {
   {
     let (t, c) = (request.timestamp, request.client)
     let isFromClient: Bool = if case .client = link { true } else { false }
-    // If the request has been executed, the replica only resends the reply, provided that it still
-    // has the result.
+    // Do not execute a request twice. Resend the reply instead, if the result is still stored.
     if isOn(.requestFresh), state.replies.hasExecuted(request), let lastReply = state.replies[c] {
       guard let result = lastReply.result(of: t) else {
         return .oldRequest(t, last: lastReply.timestamp)
@@ -123,8 +122,8 @@ extension Replica {
   /// last executed sequence number. The settings can disable these limits.
   @inline(__always)
   func mayAssign(_ n: SequenceNumber) -> Bool {
-    // `n > lastAssigned` prevents `Int.max` from being assigned twice, since sequence numbers stop
-    // growing there.
+    // Sequence numbers saturate at `Int.max`. Without the check `n > lastAssigned`, that number
+    // could be assigned twice.
     guard n > lastAssigned, n <= epochEnd else { return false }
     if isOff(.flowControl) { return true }
     return n <= lastExecuted + settings.assignAhead

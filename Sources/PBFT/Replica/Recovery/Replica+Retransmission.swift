@@ -42,8 +42,8 @@ extension Replica {
 
   private mutating func restartResendTimer(_ effects: inout [Effect]) {
     if hasProgressed { resendTimeoutsWithoutProgress = 0 }
-    // For speed, test the common case of a waiting request first. Evaluating `isMissingMessages` is
-    // slower, because it copies the `Replica` value.
+    // A waiting request is the common case, so check for one first. Evaluating `isMissingMessages`
+    // is slower, because it copies the `Replica` value.
     if (isMember && !waitingRequests.isEmpty && resendTimeoutsWithoutProgress == 0)
       || isMissingMessages
     {
@@ -107,8 +107,8 @@ extension Replica {
     }
     if isActive, !isPrimary { for entry in waitingRequests { relay(entry.request, &effects) } }
     effects.append(.broadcast(.status(statusMessage)))
-    // If a later checkpoint is available, fetch its state instead. The other replicas may have
-    // discarded the state of the earlier one.
+    // Start a state transfer if one is needed. A transfer in progress switches to a newer
+    // checkpoint, because the other replicas may have discarded the older checkpoint's state.
     if let (n, digest) = stateTransferCandidate, n > transfer?.sequence ?? .zero {
       if !settings.emulates(.fetchingStateFromOneReplica) { transfer?.attempt += 1 }
       startStateTransfer(n, digest, &effects)
@@ -177,8 +177,8 @@ extension Replica {
     if !settings.members.contains(status.replica), view.epoch > 0,
       !settings.emulates(.noRecoveryAcrossEpochs)
     {
-      // The sender does not belong to the reconfigured cluster, so it needs no votes. A removed
-      // replica sends STATUS only to learn whether the new members have the service state.
+      // The sender is not a member of the cluster, so it needs no votes. A replica that was removed
+      // uses STATUS to learn whether the current members have received the service state.
       if hasEpochProofsAndState { effects.append(.send(epochMessage, to: recipient)) }
       return .accepted(
         .statusHelps,
@@ -261,8 +261,8 @@ extension Replica {
 
   /// Resends a logged message to `receiver`.
   ///
-  /// With MACs, other replicas' messages are skipped, because the receiver would reject them as
-  /// forwarded (§5.2).
+  /// With MACs, a replica resends only its own messages, because the receiver would reject a
+  /// forwarded message (§5.2).
   func resend(_ message: Message, to receiver: ReplicaID, _ effects: inout [Effect]) {
     guard !settings.usesMACs || message.author == .replica(id) else { return }
     effects.append(.send(reauthenticated(message, for: receiver), to: .replica(receiver)))

@@ -28,7 +28,7 @@ struct SessionLoader: Sendable {
 
   let scenario: Scenario
   private let session: Session
-  /// Whether only part of the file was read, so that its final checksum may be missing.
+  /// Whether only part of the file was read, in which case the checksum at its end may be missing.
   private let isPartialFile: Bool
   private let nodeType: (any Node.Type)?
   private(set) var replay: SessionReplay
@@ -120,13 +120,13 @@ struct SessionLoader: Sendable {
     if legacyReplay.errorToReport.line != bestReplay.errorToReport.line {
       return legacyReplay.errorToReport.line > bestReplay.errorToReport.line
     }
-    // A file from release 0.3 can be recognised by the engine revision in its header.
+    // A file from release 0.3 can be recognised by the simulator version in its header.
     if legacyReplay.plan.emulatedRelease == .third {
       return session.header.recordedEngineRevision == Self.legacyEngineRevision
     }
     if legacyReplay.plan.emulatedRelease == .second {
-      // Standby replicas (`spare`) point to release 0.2. Release 0.1 uses the same file format, but
-      // has no standby replicas.
+      // Releases 0.1 and 0.2 use the same file format, but 0.1 has no standby replicas (`spare`).
+      // Prefer 0.2 if the session uses them.
       return scenario.configuration.settings.spare > 0
         || (legacyReplay.failedOnHashOnly && !bestReplay.failedOnHashOnly)
     }
@@ -136,8 +136,8 @@ struct SessionLoader: Sendable {
     if legacyReplay.failedOnHashOnly != bestReplay.failedOnHashOnly {
       return legacyReplay.failedOnHashOnly
     }
-    // Break the tie in favour of release 0.1 if the session restores a network link, which is a
-    // command that behaves differently in that release.
+    // Break the tie in favour of release 0.1 if the session has a command that can restore a
+    // network link, such as `heal`. These commands behave differently in 0.1.
     return sessionRestoresLinks
   }
 
@@ -151,8 +151,8 @@ struct SessionLoader: Sendable {
 
   /// Returns whether this line of the session file sets a breakpoint.
   ///
-  /// A rejected breakpoint suggests that the file comes from an earlier release, because those
-  /// releases allow conditions that can never be true.
+  /// Earlier releases accept a breakpoint whose condition can never be true, but the current
+  /// release rejects it. An error on a breakpoint line therefore suggests an old file.
   private func setsBreakpoint(_ line: Int) -> Bool {
     session.lines.contains {
       if case .historyCommand(.breakAt) = $0.entry { $0.number == line } else { false }
@@ -170,8 +170,8 @@ struct SessionLoader: Sendable {
           && !settings.rulesOff.contains(.reconnect)
       case .second: session.header.formatVersion == 1
       case .third:
-        // If the format version rises partway through the file, release 0.3 may have appended to an
-        // older autosave file.
+        // A file can have several headers. If the last has a newer format version than the first,
+        // release 0.3 may have appended to an older autosave file.
         settings.emulatedRelease == nil
           && (session.header.recordedEngineRevision == Self.legacyEngineRevision
             || session.header.formatVersion < session.lastHeader.formatVersion)

@@ -38,8 +38,8 @@ extension ClusterDrawing {
 
   /// Returns the lines of a node's log that are visible in `region`, from top to bottom.
   ///
-  /// `first` is the number of newer lines hidden below the region. `count` is the total of those
-  /// lines, the visible lines and at most one older line.
+  /// `first` is the scroll offset: the number of lines hidden below the region. `count` is `first +
+  /// lines.count`, plus 1 if any lines are hidden above the region.
   func visibleLog(
     of node: Principal, _ region: Region
   ) -> (first: Int, lines: [LogLine], count: Int) {
@@ -115,8 +115,10 @@ extension ClusterDrawing {
     ]
   }
 
-  /// Describes a message as in `got PREPARE A seq 1 from R2`, shortened to fit but never
-  /// abbreviating the message type.
+  /// Returns a description of a message, such as `got PREPARE A seq 1 from R2`.
+  ///
+  /// The text is shortened to fit `width` where possible. The message type is always written in
+  /// full.
   private func description(_ message: Message, _ entry: LogEntry, width: Int) -> String {
     let isWide: Bool = width + entry.countText.columns >= 28
     let name: String = message.kind.rawValue + (entry.isFromDuplicateReplica ? "'" : "")
@@ -131,8 +133,8 @@ extension ClusterDrawing {
           requestText.isEmpty ? " \(n.number)" : requestText
         ]
     }
-    // The sender is what best distinguishes the lines of repeated messages, so drop the details
-    // first if such a line is too long.
+    // If the line for a repeated message is too long, omit details such as the sequence number
+    // rather than the sender. The sender is more useful for telling lines apart.
     if entry.repeatCount > 1, entry.peer != nil { detailTexts.append("") }
     // Only the primary sends a valid PRE-PREPARE, so a narrow log can omit the sender.
     let isSenderImplied: Bool =
@@ -163,8 +165,8 @@ extension ClusterDrawing {
 
   private func logEntries(of node: Principal, atMost count: Int) -> [LogEntry] {
     var entries: [LogEntry] = []
-    // Identical entries are merged into one line. This limits how many entries back to look for a
-    // match.
+    // The number of older entries to search for a duplicate when merging repeated entries into one
+    // line.
     let duplicateSearchLimit: Int = 2 * scene.totalReplicaCount
     func collapseRepeats(isComplete: Bool) -> LogWithCollapsedRepeats {
       LogWithCollapsedRepeats(
@@ -274,9 +276,8 @@ extension ClusterDrawing {
     }
   }
 
-  /// Returns the label for a fault command in a replica's log.
-  ///
-  /// Some faults have a short label without the replica's name. The others show the whole command.
+  /// Returns the text that a replica's log shows for an injected fault: a short label if there is
+  /// one, or else the whole command.
   private static func shortLabel(_ command: Command) -> String {
     switch command {
     case .misbehave(_, let fault): fault.kind.keyword

@@ -11,7 +11,7 @@ struct LogEntry {
   let time: Instant
   var message: Message?
   var peer: Principal?
-  /// The timer that fired, if it is a recurring timer.
+  /// The timer that fired; nil for a view-change timeout and for all other kinds of event.
   var timer: TimerName?
   var text: String = ""
   var abbreviatedTexts: [String] = []
@@ -21,7 +21,7 @@ struct LogEntry {
   var ruleResult: RuleResult?
   /// Whether the event happened at the replica's twin, a second instance with the same identity.
   var isFromDuplicateReplica: Bool = false
-  /// Whether the event happened in the last step.
+  /// Whether the event happened in the most recent simulation step.
   var isFromLatestStep: Bool = false
   /// The consecutive STATUS messages (retransmission requests) and responses that this entry
   /// summarises; nil for any other event.
@@ -51,7 +51,7 @@ struct LogEntry {
       || !showsVerdicts && result.verdict != .refused && otherResult.verdict != .refused
   }
 
-  /// Merges an earlier repeat into this entry.
+  /// Merges an earlier occurrence of the same event into this entry.
   mutating func merge(_ earlierEntry: LogEntry) {
     if let group = earlierEntry.collapsedStatusMessages {
       collapsedStatusMessages?.add(group)
@@ -71,9 +71,8 @@ struct LogEntry {
 struct LogWithCollapsedRepeats {
   /// The merged entries, newest first.
   private(set) var entries: [LogEntry] = []
-  /// How many entries, counted from the newest, are fully merged.
-  ///
-  /// Reading older events cannot change these entries.
+  /// The number of entries at the start of `entries` that are final, meaning that no older event
+  /// can be merged into them.
   private(set) var fullyMergedEntryCount: Int = 0
 
   /// Creates a log from the given events, merging repeated ones.

@@ -3,7 +3,7 @@ internal import Simulation
 
 /// An action on the Ladder tab, which shows messages as a sequence diagram.
 enum LadderAction: TabAction {
-  /// Moves the selection down or up by this many rows.
+  /// Moves the selection down by this many rows, or up if the number is negative.
   case move(Int)
   /// Selects the in-flight message with this ID.
   case selectMessage(Int)
@@ -35,7 +35,7 @@ extension LadderTab {
             ? "no row matches; / changes the filter"
             : "nothing has happened yet; press n to send a request")
     }
-    // Without a selected row, the first press of ↑ selects the newest.
+    // If no row is selected, pressing ↑ selects the newest row.
     let targetIndex: Int =
       index + (rowLoader.selectedPosition == nil && distance < 0 ? 0 : distance)
     context.cursor.focus = .replicas

@@ -3,8 +3,8 @@ internal import PBFT
 
 /// The screen positions of the network's nodes and links.
 ///
-/// Three to six replicas are drawn as a ring if there is room. Otherwise one replica is drawn as
-/// the hub, with a horizontal line to each other node that fits.
+/// A cluster of three to six replicas is drawn as a ring if there is room. Otherwise, one replica
+/// is drawn as a hub, with horizontal lines to the other nodes. Nodes that do not fit are omitted.
 struct NetworkLayout {
   struct Node {
     let principal: Principal
@@ -69,7 +69,7 @@ struct NetworkLayout {
           region: Region(
             x: region.x, y: firstClientRow + 2 * index, columns: Self.clientWidth, rows: 1)))
     }
-    // The links between replicas come first.
+    // In `links`, the links between two replicas precede the links to clients.
     for (index, other) in nodes.enumerated() {
       for replicaNode in nodes.prefix(min(index, replicas.count)) {
         let nodeCentres: [Position] = [replicaNode, other].map {

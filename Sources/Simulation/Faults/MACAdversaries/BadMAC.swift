@@ -6,7 +6,7 @@ internal import PBFT
 /// All receivers of a broadcast get the same authenticator. Those whose MAC is valid accept the
 /// message and cannot detect the fault.
 struct BadMAC: Adversary {
-  /// The receivers whose MACs are invalid; nil for all.
+  /// The receivers that get an invalid MAC; nil means every receiver.
   let receivers: [Principal]?
 
   mutating func intercept(

@@ -79,8 +79,8 @@ struct InitialSearchState {
 
   /// Returns scenario statements that reproduce the current state of `history`.
   ///
-  /// The commands of `scenario` are preferred. The fallback is to convert the actions recorded in
-  /// `history`.
+  /// Where possible, these are the commands of `scenario`. Otherwise, they are built from the
+  /// actions recorded in `history`.
   private static func statements(leadingTo history: History, of scenario: Scenario)
     -> [Scenario.Statement]
   {

@@ -23,7 +23,7 @@ import Testing
     #expect(driver.words(of: "number").hasPrefix("seq 11 "))
   }
 
-  @Test func `a replica's log entries are labelled "discarded" only once its checkpoint is stable`()
+  @Test func `log entries are not labelled "discarded" until the replica's checkpoint is stable`()
     throws
   {
     let driver = try ScreenDriver(
