@@ -5,9 +5,9 @@ internal import Simulation
 extension Trial {
   /// A legitimate reason why two correct replicas can end in different states.
   enum DivergenceCause: Hashable, Sendable {
-    /// A replica lags because a message from or to it was dropped.
+    /// A replica lags because an incoming or outgoing message was dropped.
     ///
-    /// It is not waiting for any request, so it does not notice the loss.
+    /// With no request pending, the replica does not notice the loss.
     case messageLoss
     /// A replica started a view change that no other replica joins.
     ///
@@ -15,12 +15,12 @@ extension Trial {
     case loneViewChange
   }
 
-  /// Returns whether a Byzantine message may keep `replica` from executing its next sequence
-  /// number.
+  /// Returns whether a Byzantine proposal or vote in the log may keep `replica` from executing its
+  /// next sequence number.
   ///
-  /// Such a message is a logged proposal or vote that conflicts with the batch that a correct
-  /// replica executed. A replica keeps only the first proposal or vote from each sender (§4.2). It
-  /// may therefore be stuck until new requests cause a checkpoint or a view change.
+  /// A replica keeps only the first proposal or vote from each sender (§4.2). If that message
+  /// conflicts with what the correct replicas executed, the replica may be stuck until new requests
+  /// cause a checkpoint or a view change.
   private func hasConflictingByzantineMessage(_ replica: Replica) -> Bool {
     let n: SequenceNumber = replica.lastExecuted.next
     guard let slot = replica.log[n] else { return false }
@@ -39,10 +39,9 @@ extension Trial {
 
   /// Whether `replica` has no way to authenticate the next batch that it must execute.
   ///
-  /// With MACs, a replica trusts a batch from the primary, or from f + 1 replicas that forward it
-  /// in DECIDED messages. It is stuck if the primary is faulty and too few correct replicas have
-  /// executed the batch. The next client request then causes a view change, which re-proposes the
-  /// batch.
+  /// With MACs, a replica needs either the primary's PRE-PREPARE or f + 1 reports that the batch
+  /// was executed (DECIDED messages). If the primary is faulty, the replica may get neither. The
+  /// next client request then causes a view change, which re-proposes the batch.
   private func cannotVerifyNextBatch(_ replica: Replica) -> Bool {
     let replicasAheadCount: Int = correctReplicas.count { $0.lastExecuted > replica.lastExecuted }
     return world.settings.usesMACs && world.isFaulty(replica.primary)
@@ -87,12 +86,12 @@ extension Trial {
   /// Checks that the correct replicas reach the same view and sequence number within about a
   /// simulated minute after all links are healed.
   ///
-  /// No new request is sent, because healing a link prompts the replicas at both ends to catch up.
-  /// Differences that the protocol allows are not failures. The check is skipped if a correct
-  /// client is still waiting, because the liveness check covers that case.
+  /// The check submits no requests: healing a link should be enough to make the replicas catch up.
+  /// Differences that the protocol allows are not failures. If a correct client is still waiting,
+  /// the verdict is left to the liveness check.
   mutating func checkConvergence(until isOver: () -> Bool = { false }) {
-    // Replicas request missing messages when the resend timer fires, so they need not converge if
-    // resending is disabled.
+    // Convergence is not expected if resending is disabled, because replicas rely on the resend
+    // timer to request missing messages.
     guard livenessFailure == nil, !wasStoppedEarly, !world.rulesOff.contains(.resend) else {
       return
     }
@@ -108,8 +107,8 @@ extension Trial {
     guard let highestExecuted = correctReplicas.map(\.lastExecuted).max(),
       let highestActiveView = correctReplicas.filter(\.isActive).map(\.view).max()
     else { return }
-    // A primary that keeps proposing null requests never lets the cluster become idle. A replica
-    // may then lag only because messages are still in flight, so give it time to catch up.
+    // A primary that keeps proposing null requests never lets the cluster become idle. Allow time
+    // for the messages in flight to arrive before deciding that a replica is behind.
     if !world.holds(.idle) { attempt(.run(.seconds(10))) }
     for replica in correctReplicas
     where replica.lastExecuted < highestExecuted || replica.view < highestActiveView

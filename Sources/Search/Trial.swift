@@ -23,17 +23,15 @@ package struct Trial: Sendable {
   var divergenceCauses: Set<DivergenceCause> = []
   /// The replicas affected by message loss, as one bit per replica; see `hasLostMessage(_:)`.
   var messageLossMask: UInt16 = 0
-  /// The views in which a correct backup rejected a correct primary's proposal because its
-  /// timestamp was too far from the backup's clock.
+  /// The views in which a correct backup rejected a correct primary's proposal because the
+  /// proposal's timestamp was too far from the backup's clock.
   ///
-  /// They are recorded only if `combinesOptionalFeatures` is true.
+  /// The set stays empty unless `combinesOptionalFeatures` is true.
   private(set) var viewsWithLateProposals: Set<View> = []
   /// Whether the run was stopped before the liveness check reached a verdict.
   var wasStoppedEarly = false
   /// Whether the run enables several optional protocol features at once, as `pbftscope soak
   /// --mixed` does.
-  ///
-  /// Such a run gets additional checks.
   let combinesOptionalFeatures: Bool
 
   package init(
@@ -96,8 +94,8 @@ package struct Trial: Sendable {
 
   /// Appends a command to `commands`.
   ///
-  /// Consecutive timed runs, such as `run 1s` and `run 2s`, are merged unless fault injection ended
-  /// between them.
+  /// Adjacent commands such as `run 1s` and `run 2s` are merged into `run 3s`, unless fault
+  /// injection ended between them.
   private mutating func record(_ command: Command) {
     if case .run(let duration) = command, commands.count > commandCountWhenFaultsStopped ?? 0,
       case .run(let previousDuration)? = commands.last

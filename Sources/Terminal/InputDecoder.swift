@@ -1,11 +1,11 @@
 internal import Cells
 
-/// Decodes the bytes that a terminal sends into input events.
+/// Decodes a terminal's byte stream into input events.
 ///
 /// The decoder reads no clock: the same bytes and timeouts give the same inputs, however the bytes
 /// are split into chunks. Unknown escape sequences are skipped. ESC always starts a new sequence,
 /// so that an unfinished sequence cannot consume the next one. The grammar is that of ECMA-48, plus
-/// xterm's reports and paste markers.
+/// xterm's extensions for mouse events, colour queries and bracketed paste.
 struct InputDecoder {
   /// The decoded inputs that have not been returned yet.
   private var inputs: [Input] = []
@@ -43,7 +43,8 @@ struct InputDecoder {
 
   /// The maximum length of an escape sequence; a longer one is abandoned.
   private static let maxSequenceLength = 4_096
-  /// The number of bytes kept of a terminal reply; all recognised replies are shorter.
+  /// The length in bytes at which a terminal reply is truncated; all recognised replies are
+  /// shorter.
   private static let maxReplyLength = 64
 
   init(isLatin1: Bool = false) { characterDecoder = CharacterDecoder(isLatin1: isLatin1) }
@@ -154,14 +155,15 @@ struct InputDecoder {
     case UInt8(ascii: "\\"):
       state = .text
       finishTerminalReply()
-    // These bytes start the control strings OSC, DCS, APC, PM and SOS, which include terminal
-    // replies.
+    // Each of these bytes starts a control string (OSC, DCS, APC, PM or SOS), which may be the
+    // terminal's reply to a query.
     case UInt8(ascii: "]"), UInt8(ascii: "P"), UInt8(ascii: "_"), UInt8(ascii: "^"),
       UInt8(ascii: "X"):
       state = .controlString(0)
       replyBytes = [byte]
     default:
-      // Ignore Alt plus a character, so that it does not act as Escape followed by that key.
+      // A terminal sends Alt-x as ESC followed by x. Ignore the combination, so that it does not
+      // act as two key presses.
       state = .text
       isAltKey = true
       handleTextByte(byte)
@@ -227,7 +229,7 @@ struct InputDecoder {
   }
 
   private mutating func handleMouseByte(_ byte: UInt8, _ bytes: [UInt8]) {
-    // Each byte of a legacy mouse report is its value plus 32.
+    // A legacy mouse report encodes the number n as the byte n + 32, so a byte below 32 is invalid.
     guard byte >= 32 else {
       state = .text
       handleTextByte(byte)

@@ -4,7 +4,7 @@ import Testing
 
 @Suite struct `Conditions for accepting a message (§4.1 to §4.4)` {
   @Test(arguments: RejectedMessageCase.all)
-  func `a replica that rejects a message reports the reason and keeps its state`(
+  func `a replica reports why it rejects a message, and leaves its protocol state unchanged`(
     testCase: RejectedMessageCase
   ) {
     var replica = RejectedMessageCase.fixture.replica(1)
@@ -20,7 +20,7 @@ import Testing
     #expect(replica == replicaBefore)
   }
 
-  @Test func `a replica ignores the expiry of an outdated timer`() {
+  @Test func `a replica ignores a timeout from a timer that is not running`() {
     var replica = RejectedMessageCase.fixture.replica(1)
     replica.deliver(RejectedMessageCase.prePrepareForBatchA)
     let replicaBefore = replica
@@ -74,7 +74,7 @@ import Testing
         .broadcast(.prepare(fixture.prepare(0, 1, fixture.batchA.digest, from: 1)))))
   }
 
-  @Test func `a missing batch is fetched from every replica that voted for it`() {
+  @Test func `a replica that lacks a proposed batch asks every replica that voted for that batch`() {
     let fixture = RejectedMessageCase.fixture
     var replica = fixture.replica(1)
     replica.deliver(.prePrepare(fixture.prePrepare(0, 1, fixture.batchA.digest), nil))
@@ -92,7 +92,7 @@ import Testing
     }
   }
 
-  @Test func `a state transfer does not end the wait for a NEW-VIEW`() {
+  @Test func `starting a state transfer during a view change leaves the NEW-VIEW timer running`() {
     let fixture = RejectedMessageCase.fixture
     var replica = fixture.replica(1)
     for message in RejectedMessageCase.viewChangesToView2 { replica.deliver(message) }

@@ -32,7 +32,7 @@
       @Test(arguments: [
         ("ffff/ffff/ffff", lightBackgroundCode), ("1e1e/1e1e/1e1e", darkBackgroundCode),
       ])
-      func `the background colour that the terminal reports selects the theme`(
+      func `the program picks a light or dark theme to match the terminal's background`(
         colour: String, backgroundCode: String
       ) throws {
         let (terminal, _) = try launch()
@@ -41,7 +41,7 @@
         #expect(terminal.read(for: Tmux.timeout, until: backgroundCode))
       }
 
-      @Test func `a late background-colour reply is applied and is not read as key presses`() throws
+      @Test func `a late reply to the colour query sets the theme and is not mistaken for key presses`() throws
       {
         let (terminal, _) = try launch()
         #expect(terminal.read(for: Tmux.timeout, until: Self.darkBackgroundCode))
@@ -73,7 +73,7 @@
         #expect(configuredTerminal.read(for: Tmux.timeout, until: "theme high-contrast"))
       }
 
-      @Test func `a colour reply that arrives after quitting does not reach the shell`() throws {
+      @Test func `a reply to the colour query does not leak to the shell if the user has just quit`() throws {
         let stateFolder = try TemporaryFolder()
         let program = builtProgramPath("pbftscope")
         let shellCommand =
@@ -83,8 +83,8 @@
             ["-c", shellCommand], of: "/bin/sh", columns: 80, rows: 24, state: stateFolder.path))
         #expect(terminal.read(for: Tmux.timeout, until: Self.backgroundQuery))
         terminal.type("q")
-        // Delay the reply until the program is quitting. It waits up to one second for the reply
-        // before it exits.
+        // Send the reply while the program is quitting. Before exiting, the program waits up to one
+        // second for the reply.
         terminal.read(for: .milliseconds(20))
         terminal.type("\u{1B}]11;rgb:0000/0000/0000\u{1B}\\" + Self.deviceAttributesReply)
         #expect(terminal.read(for: Tmux.timeout, until: "=="))

@@ -5,9 +5,9 @@ internal import PBFT
 extension PaxosReplica {
   /// Handles the leader's announcement that all entries up to `committed` are chosen.
   ///
-  /// The announcement names a ballot but carries no values. The replica therefore marks as chosen
-  /// only the entries that it accepted in that ballot. It fetches the rest, because an entry from
-  /// another ballot may differ from the chosen value.
+  /// The announcement names a ballot but carries no values. Under the rule `commit-own-ballot`, the
+  /// replica therefore marks an entry as chosen only if it was accepted in that ballot. The replica
+  /// fetches the rest, because an entry from another ballot may differ from the chosen value.
   ///
   /// The COMMIT message that carries this announcement is not part of Paxos Made Simple.
   mutating func learnChosenEntries(

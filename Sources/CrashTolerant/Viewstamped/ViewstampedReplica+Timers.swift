@@ -2,15 +2,15 @@ public import PBFT
 
 /// The timeouts of a VR replica, and the handlers for its timers.
 extension ViewstampedReplica {
-  /// The view-change timeout, including exponential back-off.
+  /// The view-change timeout, including exponential back-off if that rule is enabled.
   ///
-  /// Unless back-off is disabled, each consecutive view change doubles the timeout, until a new
-  /// entry is executed (not in the paper).
+  /// Back-off doubles the timeout with each view change until a new entry is executed. The VR paper
+  /// has no back-off.
   public var electionTimeout: Duration {
     settings.viewChangeTimeout.doubled(isOff(.backOff) ? 0 : consecutiveViewChanges)
   }
 
-  /// How long the replica waits for the current or next primary; nil if it is not waiting.
+  /// The duration of the view-change timer, or nil if the timer should not run.
   var leaderTimeout: Duration? {
     let isTimerNeeded =
       switch status {
@@ -25,8 +25,8 @@ extension ViewstampedReplica {
     return isTimerNeeded ? electionTimeout : nil
   }
 
-  /// Whether the replica needs a response to finish a view change, a recovery, a state transfer or
-  /// a commit.
+  /// Whether the replica is waiting for other replicas in order to change views, recover, fetch
+  /// state or commit an entry.
   var awaitsAnswer: Bool { status != .normal || stateRequest != nil || logEnd > executed }
 
   func isLagging(_ replica: ReplicaID) -> Bool {
@@ -63,7 +63,8 @@ extension ViewstampedReplica {
   /// If every entry is committed, the primary resends its COMMIT to lagging backups instead, up to
   /// `maxCommitResendCount` times.
   private mutating func resendAsPrimary(_ effects: inout [Effect]) {
-    // `executed` can even exceed `logEnd` if a Byzantine replica has misled this one.
+    // A Byzantine message can make `executed` exceed `logEnd`, so testing for equality is not
+    // enough.
     guard logEnd > executed else { return resendCommitToLagging(&effects) }
     for n in executed.number..<logEnd.number {
       broadcastPrepare(entries[n], at: SequenceNumber(n + 1), &effects)

@@ -1,11 +1,10 @@
 package import PBFT
 package import Simulation
 
-/// Searches of the cached events of the most recent simulation steps.
+/// Queries about the events of recent simulation steps.
 extension History {
-  /// Finds the most recent step that was either a user command or an event at `node`.
-  ///
-  /// The result is an index into ``recentEvents`` that is less than `end`.
+  /// Searches `recentEvents[..<end]` backwards for a step triggered by a user command or by an
+  /// event at `node`, and returns that step's index.
   package func lastRecentEventIndex(at node: Principal, before end: Int) -> Int? {
     recentEvents[..<end].lastIndex { stepEvents in
       guard let triggeringEvent = stepEvents.first?.kind else { return false }

@@ -8,9 +8,9 @@ struct QuorumTableBuilder {
   let world: World
   /// The settings in effect at `sequence`, including which replicas are members of the cluster.
   private let settings: Settings
-  /// The replica whose twin the table shows, or nil for an ordinary table.
+  /// If set, the table shows the votes received by this replica's twin.
   ///
-  /// A twin is a second running copy of a replica, with the same ID and key.
+  /// A twin is a second running copy of a replica, with the same ID and signing key.
   private let clonedReplicaID: ReplicaID?
   /// The in-flight messages that the table needs: votes for `sequence` or `checkpoint`, and replies
   /// to clients.
@@ -58,8 +58,8 @@ struct QuorumTableBuilder {
     self.world = world
     let checkpoint = Self.checkpoint(of: sequence, in: world)
     self.checkpoint = checkpoint
-    // These settings also apply to `checkpoint`, because membership cannot change between two
-    // checkpoints.
+    // The settings at `sequence` also apply at `checkpoint`, because membership cannot change
+    // between two checkpoints.
     settings = world.settings(at: sequence)
     func isRelevant(_ message: Message) -> Bool {
       switch message.kind {
@@ -116,7 +116,6 @@ struct QuorumTableBuilder {
     where result.verdict == .refused || isReply && result.verdict == .nothingNew:
       state = .copy(status)
     case .judged(let result) where isReply && result.verdict == .accepted: state = .counts(1)
-    // Skip all other messages, such as votes that are in flight, logged or ignored as duplicates.
     default: return nil
     }
     return MessageOutcome(message: event.message, to: event.to, state: state, time: event.time)
@@ -190,8 +189,8 @@ struct QuorumTableBuilder {
     return voteStatus
   }
 
-  /// Returns the status of a vote from replica state alone, ignoring messages in flight and past
-  /// events.
+  /// Derives a vote's status from what the replicas have stored, ignoring messages in flight and
+  /// past events.
   private func voteStatusFromReplicaState(
     _ kind: VoteKind, from sender: ReplicaID, at recipient: Replica
   )
@@ -248,7 +247,7 @@ struct QuorumTableBuilder {
       )
       return voteStatus
     }
-    // Only the primary sends a PRE-PREPARE, and that message replaces its PREPARE (§4.2).
+    // A correct backup sends no PRE-PREPARE, and a correct primary sends no PREPARE (§4.2).
     if (kind == .prePrepare && sender != primary) || (kind == .prepare && sender == primary) {
       voteStatus.state = .unexpected
       return voteStatus
@@ -283,7 +282,8 @@ struct QuorumTableBuilder {
     guard digest == prePrepare.digest || rulesOff.contains(.voteForOtherDigest) else {
       return false
     }
-    // The primary's PRE-PREPARE is its vote; a PREPARE in its name would be a second one (§4.2).
+    // A PREPARE from the primary normally does not count, because the PRE-PREPARE is already the
+    // primary's vote (§4.2).
     return kind != .prepare
       || sender != world.settings(of: prePrepare.view).primary(of: prePrepare.view)
       || rulesOff.contains(.notFromPrimary)
@@ -310,7 +310,8 @@ struct QuorumTableBuilder {
       .contains { $1 == sender }
   }
 
-  /// Whether `sender` appears to have sent this kind of vote in `view`.
+  /// Whether `sender` appears to have sent this kind of vote in `view`; false if the sender is now
+  /// in another view.
   ///
   /// The answer is inferred from the sender's log and low watermark, so it may be wrong for a
   /// Byzantine sender.

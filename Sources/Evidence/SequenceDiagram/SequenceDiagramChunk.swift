@@ -17,7 +17,7 @@ package struct SequenceDiagramChunk: Sendable {
     let to: Principal
   }
 
-  /// The delivery events of each message after it was sent, keyed by message ID.
+  /// What happened to each message after sending, such as its arrival or loss, keyed by message ID.
   private var deliveryEvents: [Int: [DeliveryEvent]] = [:]
   /// The events in which a recipient processed a message that it had buffered earlier.
   ///
@@ -63,7 +63,8 @@ package struct SequenceDiagramChunk: Sendable {
         add(recipientCopy, of: event.message, from: from, traceEvent, after: firstRowIndex)
         continue
       case .statusChanged(.lost(.withheld)) where !isAlteredByUser:
-        // A message that its faulty sender withheld has no send event, so its row is added here.
+        // Add the row here, because there is no send event for a message withheld by a faulty
+        // sender.
         add(recipientCopy, of: event.message, from: from, traceEvent, after: firstRowIndex)
       case .statusChanged(.judged):
         let link: Link = Link(from: from, to: event.to)
@@ -142,9 +143,9 @@ package struct SequenceDiagramChunk: Sendable {
 
   // MARK: Queries
 
-  /// Returns whether message `id` was lost, or processed on arrival, at or before `step`.
+  /// Returns whether this chunk records a final outcome for message `id` at or before `step`.
   ///
-  /// Only the events in this chunk are considered.
+  /// The outcome is final if the message was lost or was processed on arrival.
   package func hasFinalStatus(for id: Int, upTo step: Int) -> Bool {
     guard let lastEvent = deliveryEvents[id]?.last, lastEvent.step <= step else { return false }
     var state: DeliveryState = DeliveryState()
@@ -152,8 +153,9 @@ package struct SequenceDiagramChunk: Sendable {
     return state.isFinal
   }
 
-  /// Updates `outcome` with this chunk's delivery events for one message and recipient, up to
-  /// `step`.
+  /// Updates `outcome` with what happened to one recipient's copy of a message.
+  ///
+  /// This chunk's events are applied up to and including `step`.
   package func applyEvents(
     for copy: SequenceDiagramRow.RecipientCopy, of diagramRow: SequenceDiagramRow, upTo step: Int,
     to outcome: inout DeliveryOutcome

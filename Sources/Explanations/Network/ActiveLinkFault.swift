@@ -6,7 +6,7 @@ package import Simulation
 /// identity).
 package struct LinkEndpoint: Hashable, Sendable, CustomStringConvertible {
   package let principal: Principal
-  /// Whether the endpoint is the second instance of a replica that runs twice.
+  /// Whether the endpoint is a twin: a second running copy of a replica, with the same identity.
   package var isTwin = false
 
   package init(principal: Principal, isTwin: Bool = false) {
@@ -15,7 +15,7 @@ package struct LinkEndpoint: Hashable, Sendable, CustomStringConvertible {
 
   package var isReplica: Bool { if case .replica = principal { true } else { false } }
 
-  /// The name shown on screen, such as `R3`, or `R3'` for the replica's second instance.
+  /// The name shown on screen, such as `R3`, or `R3'` for a second running copy of R3.
   package var description: String { "\(principal)\(isTwin ? "'" : "")" }
 }
 
@@ -70,8 +70,8 @@ extension Command {
     {
       let filterWords = LinkPattern(from: nil, to: nil, only: links.filter).text.split(
         separator: " ")
-      // A delay of 0 s or a rate of 0% is labelled "normal", because its purpose is to exempt some
-      // messages from a broader fault.
+      // A fault with no effect, such as 0% loss, exempts some messages from a broader fault. Label
+      // those messages "normal".
       return .other(
         ([hasNoEffect ? "normal" : effect] + filterWords.filter { $0 != "*>*" }.map(String.init))
           .joined(separator: " "))

@@ -67,9 +67,8 @@ extension Parser {
     return .watchExpression(try watchExpression(of: replica))
   }
 
-  /// Returns a quiz answer with the literal `value`, such as `yes`.
-  ///
-  /// If the line continues with `if CONDITION`, the method parses that condition too.
+  /// Parses the optional `if CONDITION` after a literal answer such as `yes`, and returns the whole
+  /// answer.
   private mutating func literalAnswer(_ value: AnswerValue) throws(LanguageError)
     -> AnswerExpression
   {

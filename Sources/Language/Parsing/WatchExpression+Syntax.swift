@@ -28,8 +28,8 @@ extension WatchExpression.Value {
   /// The value as displayed, such as `3`, `view change`, `prepared` or `"a b"`.
   package var text: String {
     switch self {
-    // The number may be a view or a Paxos ballot, which can have two parts, such as `1.2`.
-    // `View.name` formats those, and prints other numbers as usual.
+    // `View.name` prints a two-part view or Paxos ballot in the form `1.2`, and any other number as
+    // a plain integer.
     case .number(let number): View(number).name
     case .status(let status): status.rawValue
     case .milestone(let phase): phase?.name ?? "not proposed"
@@ -39,7 +39,8 @@ extension WatchExpression.Value {
 }
 
 extension NavigationTarget {
-  /// The kind of event to jump to, in command syntax, such as `view`, `at R2` or `change R1 view`.
+  /// The destination of a jump in the history, as written in a command, such as `view`, `at R2` or
+  /// `change R1 view`.
   package var text: String {
     if case .change(let watchExpression) = self {
       "\(keyword) \(watchExpression.text)"

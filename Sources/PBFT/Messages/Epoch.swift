@@ -18,8 +18,8 @@ public struct EpochProof: Hashable, Sendable {
 
   /// Returns the stable checkpoint at which the new membership takes over.
   ///
-  /// `earlierMemberships` holds the results of the earlier reconfigurations, which the checkpoint's
-  /// digest also covers.
+  /// The checkpoint's digest also covers `earlierMemberships`, the memberships created by earlier
+  /// reconfigurations.
   func startingCheckpoint(after earlierMemberships: some Sequence<Membership>) -> StableProof {
     StableProof(
       sequence: members.since,
@@ -49,12 +49,11 @@ public struct EpochProof: Hashable, Sendable {
 /// the message as a request to send its proofs back.
 public struct Epoch: Hashable, Sendable {
   public let number: Int
-  /// The proofs of reconfigurations that the sender holds, oldest first; empty in a client's
-  /// message.
+  /// The sender's proofs of past reconfigurations, oldest first; empty if the sender is a client.
   public let proofs: [EpochProof]
   /// The replica or client that sent this message.
   ///
-  /// A client sends it to ask for the proofs of later reconfigurations.
+  /// A client sends an EPOCH message to ask for the proofs of reconfigurations that it has missed.
   public let sender: Principal
   public let signature: Signature
 

@@ -1,8 +1,8 @@
 /// A protocol rule, such as "only the primary may send PRE-PREPAREs".
 ///
-/// `RuleDefinition.of(_:)`, below, states each rule in full. Raw values are stable only within one
-/// version of the program. Scenarios, traces and the screen use the rule's name instead:
-/// `within-watermarks` for `withinWatermarks`.
+/// `RuleDefinition.of(_:)`, below, states each rule in full. Scenarios, traces and the screen
+/// identify a rule by its name, such as `within-watermarks`. The raw values may change between
+/// versions of the program.
 public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
   // Authentication and the size of the cluster
   case authentic, knownSender, clusterSize, quorum

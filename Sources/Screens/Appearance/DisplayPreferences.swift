@@ -4,13 +4,13 @@ package import Language
 /// The user's preferences for the screen, the mouse and the key bindings; a nil property means the
 /// default.
 package struct DisplayPreferences: Sendable {
-  /// The colour theme; if none is set, it matches the terminal's light or dark background.
+  /// The colour theme; nil selects a light or dark theme to match the terminal's background.
   package var theme: Theme?
   /// Whether to draw with ASCII characters only.
   package var isASCIIOnly: Bool?
   /// Whether messages and timer bars are animated between events.
   package var isAnimated: Bool?
-  /// Whether the program captures the mouse; otherwise the terminal uses it to select text.
+  /// Whether the program captures the mouse; if not, the mouse selects text in the terminal.
   package var capturesMouse: Bool?
   /// The initial playback speed.
   package var playbackSpeed: Speed?
@@ -75,7 +75,7 @@ package struct DisplayPreferences: Sendable {
 
   /// Records an error if rebinding `key` has left an action without a key.
   ///
-  /// If it can, the error suggests a free key for that action.
+  /// Where possible, the error suggests an unused key for that action.
   private mutating func reportUnboundActions(of key: Key, _ line: Int, _ column: Int) {
     let unboundActionNames = keys.bindingsLeftWithoutKey(of: key).compactMap(\.name)
     guard let first = unboundActionNames.first else { return }

@@ -34,8 +34,8 @@ extension TabQuery {
 extension TabDefinition {
   /// Creates a query: a command that prints this tab's contents in the line-based `--plain` mode.
   ///
-  /// The query first looks up the data listed in `needs` in the simulation's history. It then calls
-  /// `answer` on a copy of the tab to get the output lines.
+  /// `needs` lists the data to load from the history first. `answer` receives a copy of the tab and
+  /// returns the lines to print.
   static func query(
     _ name: String, as pattern: String? = nil, argumentCount count: Int? = nil,
     requiresPBFT: Bool = false,

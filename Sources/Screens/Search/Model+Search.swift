@@ -7,9 +7,9 @@ internal import Simulation
 extension Model {
   /// Starts a `search`, `needed` or `retract` command.
   ///
-  /// The full-screen interface must then call ``continueWork(until:clock:)``, and the `--plain` mode
-  /// ``finishSearch(clock:showProgress:output:)``. For other callers, the command finishes before
-  /// this method returns.
+  /// To finish the command, the full-screen interface calls ``continueWork(until:clock:)``, and the
+  /// `--plain` mode calls ``finishSearch(clock:showProgress:output:)``. Elsewhere, such as in a
+  /// screenshot, the command finishes before this method returns.
   mutating func beginSearch(_ command: SearchCommand) {
     do throws(CommandError) {
       if case .search = command, isExerciseUnsolved {
@@ -85,13 +85,15 @@ extension Model {
     if !lines.isEmpty { window = TextWindow(title: command.text, lines: lines) }
   }
 
-  /// Switches to the new history branch that replays the run without a removed command.
+  /// Shows the result of `retract`: a new history branch that replays the run with one command left
+  /// out.
   private mutating func show(retraction summary: String, after fork: Int, on newHistory: History) {
     let (now, isAtEnd, isBeforeFork): (Instant, Bool, Bool) = (
       world.now, history.step == history.end, history.step <= fork
     )
     history = newHistory
-    // Keep the user at about the same simulated time, but past the fork, where the branches differ.
+    // If the user had rewound, stay near the same simulated time. Go at least one step past the
+    // fork, because the two branches are identical up to there.
     if !isAtEnd {
       history.seek(max(isBeforeFork ? 0 : history.latestStep(notAfter: now), fork + 1))
     }

@@ -10,7 +10,7 @@ struct Tabs: Sendable {
   subscript<Owner: TabDefinition>(owner: Owner.Type) -> Owner {
     get { states[Tab(owner)] as? Owner ?? Owner() }
     _modify {
-      // Remove the state from the dictionary while it is mutated, to avoid a copy-on-write of its
+      // Take the state out of the dictionary first, so that mutating the state does not copy its
       // caches.
       var state: Owner = states.removeValue(forKey: Tab(owner)) as? Owner ?? Owner()
       defer { states[Tab(owner)] = state }

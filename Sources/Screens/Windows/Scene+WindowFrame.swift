@@ -26,7 +26,7 @@ extension Scene {
     return innerRegion
   }
 
-  /// The warning about disabled protocol rules, in one or more lengths, longest first.
+  /// Alternative wordings of the warning about disabled protocol rules, longest first.
   ///
   /// The array is empty if the user has disabled no rule.
   var disabledRulesWarnings: [String] {

@@ -6,8 +6,8 @@ package import Simulation
 /// The search incrementally replays the branch with fewer and fewer faults, until none can be left
 /// out.
 package struct NeededFaultsSearch: Sendable {
-  /// A command that injected a fault, with its step on the original branch and whether the
-  /// condition depends on it.
+  /// An injected fault: its command, its step on the original branch, and whether the search found
+  /// it necessary.
   package struct Fault: Hashable, Sendable {
     package let step: Int
     package let command: Command
@@ -96,8 +96,8 @@ package struct NeededFaultsSearch: Sendable {
       return
     }
     // Leaving out faults changes the random latencies, so the condition may become true slightly
-    // later than in the original run. Allow a little extra time, but not so much that an unrelated
-    // timeout could make it true.
+    // later than in the original run. Allow a grace period, but keep it short, so that an unrelated
+    // timeout does not satisfy the condition.
     let maxLatency: Duration = initialWorld.configuration.mostLatency
     beginReplay(keeping: candidate, grace: Duration(microseconds: 5 * maxLatency.microseconds))
   }

@@ -54,7 +54,7 @@ extension World {
         arrives: due), &traceEvents)
   }
 
-  /// Lets a message that was held back in the network continue, with a new random latency.
+  /// Releases a held message, which then arrives after a new random latency.
   mutating func release(
     at queueIndex: Int, _ envelope: Envelope, _ traceEvents: inout [TraceEvent]
   ) {

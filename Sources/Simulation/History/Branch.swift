@@ -22,7 +22,7 @@ public struct Branch: Sendable {
   /// This cache lets a long timeline be drawn without reading every step.
   private(set) var eventFlagsByChunk: [StepMarks] = []
   static let chunkSize = 64
-  /// The number of steps that creating a branch uses up from the history's step limit.
+  /// The fixed cost of a branch, counted towards the history's limit on the number of steps.
   ///
   /// The limit bounds memory use, and even the shortest branch takes 600 bytes.
   public static let overheadInSteps = 4
@@ -102,10 +102,10 @@ public struct BranchSummary: Hashable, Sendable {
 
 /// Navigating and extending the tree of branches.
 extension History {
-  /// Returns the index of the branch that stores a step: the current branch or one of its
-  /// ancestors.
+  /// Returns the index of the branch that stores `step` of the current branch.
   ///
-  /// Step 0 belongs to the root branch.
+  /// A branch stores the steps after its fork, and its ancestors store the earlier ones. Step 0
+  /// belongs to the root branch.
   public func indexOfBranch(storing step: Int) -> Int {
     indexOfBranch(storing: Moment(branch: branch, step: step))
   }
@@ -153,8 +153,8 @@ extension History {
   /// Returns the step at which to take the first snapshot of a branch that forks after `step`.
   private func firstSnapshotStep(after step: Int) -> Int {
     let hasRecentSnapshot = step - snapshot(atOrBefore: step).step < 2 * Self.snapshotInterval
-    // A branch's first snapshot is costly, because it shares little memory with other snapshots.
-    // Postpone it so that short branches need none, unless the previous snapshot is far back.
+    // A branch's first snapshot is costly, because it shares little memory with other snapshots. If
+    // a recent snapshot exists, postpone the new one, so that a short branch needs none.
     let earliestStep = hasRecentSnapshot ? step + Self.snapshotInterval / 2 : step + 1
     return (earliestStep + Self.snapshotInterval - 1) / Self.snapshotInterval
       * Self.snapshotInterval

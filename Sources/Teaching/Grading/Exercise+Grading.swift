@@ -35,8 +35,8 @@ extension Exercise {
   /// among several files.
   package enum SubmissionKind: Comparable, Sendable {
     case unreadable
-    /// The file is readable but is not an answer: either it does not begin with a simulator
-    /// command, or it was saved from another exercise.
+    /// A readable file that does not begin with a simulator command, or a session saved from
+    /// another exercise.
     case unrelated
     case answer
   }
@@ -52,11 +52,12 @@ extension Exercise {
 
   /// The goals that a student could reach just by letting time pass, with their line numbers.
   ///
-  /// A goal that must stay true for the whole run is omitted if the exercise also has a goal to
-  /// reach, because it then earns no points by itself.
+  /// A `keep` goal (a condition that must stay true throughout) is included only if the exercise
+  /// has no other kind of goal. Otherwise it earns no points by itself.
   package var goalsReachedByWaiting: [(line: Int, goal: LessonLine.Goal)] {
-    // Pause the run at each time that a goal mentions, as in `time 3s`. Otherwise the grader, which
-    // checks goals after each event, could miss a goal that holds only between two events.
+    // If a goal mentions an instant, as in `time 3s`, pause the run at that instant. The grader
+    // checks goals after each event, so it could otherwise miss a goal that holds only between two
+    // events.
     let start: Instant = history.world.now
     let instants: [Instant] = assignment.goals.flatMap(\.condition.instants)
       .filter { $0 > start && $0 <= start + assignment.timeLimit }.sorted()

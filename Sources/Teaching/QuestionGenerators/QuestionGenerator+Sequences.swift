@@ -59,8 +59,8 @@ extension QuestionGenerator {
       kind == .prepare ? slot.prepareTally : slot.commitTally
     }
     func votesNeeded(_ slot: SlotSummary) -> Int { tally(slot).need - tally(slot).have }
-    /// Returns whether the replica is active, the slot's PRE-PREPARE belongs to the current view,
-    /// and the slot is not executed yet (§4.2).
+    /// Returns whether the slot has a PRE-PREPARE from the current view and is not yet executed
+    /// (§4.2); false during a view change.
     func isCollectingVotes(_ replica: Replica, _ slot: SlotSummary) -> Bool {
       replica.isActive && slot.prePrepare?.view == replica.view
         && slot.sequence > replica.lastExecuted
@@ -109,10 +109,11 @@ extension QuestionGenerator {
 
   /// Asks which message in flight would let a replica execute its next request.
   ///
-  /// The correct answer is a COMMIT. It is found by trying up to 12 messages per correct replica,
-  /// each in its own copy of the simulation.
+  /// The answer is a COMMIT. To find one, the method tries delivering up to 12 messages to each
+  /// non-faulty replica, using a fresh copy of the simulation each time.
   func executionTriggerQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
-    // Skip this question with tentative execution, which does not wait for COMMITs (§5.1).
+    // The question does not apply if tentative execution is enabled, because replicas then execute
+    // without waiting for COMMITs (§5.1).
     guard !settings.executesTentatively else { return nil }
     let inFlight = world.inFlight
     var (correctChoices, wrongChoices): ([(Envelope, Replica)], [(Envelope, Replica)]) = ([], [])

@@ -39,7 +39,7 @@ func makeFolder(_ path: String) throws {
 
 /// Reads and parses the scenario at `path`; an error ends the program with exit code 2.
 ///
-/// If `file` is given, it supplies the text, and `path` appears only in messages.
+/// If `file` is given, the text comes from `file`, and `path` just labels errors and warnings.
 func readScenario(_ path: String, from file: InputFile? = nil) throws -> Scenario {
   do {
     let scenario: Scenario = try Scenario(

@@ -9,13 +9,13 @@ import Simulation
 import Teaching
 import Testing
 
-/// A damaged file must be either read or rejected, without a trap or a hang.
+/// The parsers must accept or reject a damaged file without trapping or hanging.
 ///
 /// Each random seed produces one damaged file. Two environment variables choose the seeds:
 ///
-/// - `PBFT_FUZZ_SECONDS=600` tries new seeds for 600 seconds, and prints each seed first.
-/// - `PBFT_SEED=7` tries only seed 7, and prints its file. With both variables, 7 is the first
-///   seed.
+/// - `PBFT_FUZZ_SECONDS=600` tries seeds for 600 seconds, and prints each seed before trying it.
+/// - `PBFT_SEED=7` tries only seed 7, and prints the damaged file. If both variables are set, the
+///   timed run starts at seed 7.
 @Suite struct `Fuzzing the file parsers` {
   private static let fuzzingSeconds = ProcessInfo.processInfo.environment["PBFT_FUZZ_SECONDS"]
     .flatMap { Int($0) }
@@ -68,7 +68,7 @@ import Testing
 
   /// Reproduces a case that the fuzzer found: a replica accepts the proof of a membership change
   /// without having the proof of the previous change.
-  @Test func `the program does not trap when a replica misses the first of two reconfigurations`()
+  @Test func `the program does not trap when a replica skips a membership change and accepts the next`()
     throws
   {
     let demo = try RepositoryFiles.text(of: "demos/rules/change-at-checkpoint.pbft")
@@ -85,7 +85,7 @@ import Testing
         try RepositoryFiles.text(of: "\(folder)/\($0)")
       }
     }
-    // Use simulated signatures, because real ones would take nearly all of the time.
+    // Use simulated signatures, because real ones would dominate the test's running time.
     var samples = sessionsFromPastReleases.map {
       $0.replacing("scheme=ed25519", with: "scheme=ideal")
     }
@@ -113,7 +113,8 @@ import Testing
     let scenarios = try RepositoryFiles.exercises().map {
       try Scenario(parsing: RepositoryFiles.text(of: $0))
     }
-    // Remove the exercises' restrictions, so that they do not reject commands before those can run.
+    // Remove the exercises' `allow` and `limit` lines, which would keep fuzzed commands from
+    // running.
     let exercises = try scenarios.map { scenario in
       let lines = scenario.text.split(separator: "\n").filter {
         !$0.hasPrefix("allow ") && !$0.hasPrefix("limit ")

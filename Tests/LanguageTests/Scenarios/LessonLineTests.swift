@@ -150,7 +150,7 @@ import Testing
     return (Attempt(try #require(scenario.exercise).assignment, from: history), history)
   }
 
-  @Test func `a student who rewinds to before a command loses the points that the command earned`()
+  @Test func `a student who undoes a command loses the points that the command earned`()
     throws
   {
     var (attempt, history) = try beginAttempt("goal R1 crashed\ngoal R2 crashed\nlimit 2 commands")

@@ -15,7 +15,8 @@ import Testing
     return driver
   }
 
-  /// Returns the x positions of the moving message markers on the Ladder tab, keyed by screen row.
+  /// Returns the x positions of the moving message markers in the sequence diagram, keyed by screen
+  /// row.
   private func markerPositions(_ driver: ScreenDriver) -> [Int: [Int]] {
     var unanimatedDriver = driver
     unanimatedDriver.model.preferences.showsAnimations = false
@@ -30,7 +31,7 @@ import Testing
     return positions
   }
 
-  /// Computes where the in-flight messages' markers should be at the animated time.
+  /// Computes where the markers of the in-flight messages should be in the current animation frame.
   private func expectedPositions(_ driver: ScreenDriver) throws -> [Int: Set<Int>] {
     let scene = Scene(driver.model.resized(to: Size(columns: 160, rows: 45)))
     let now = try #require(driver.model.shownInstant)
@@ -83,7 +84,7 @@ import Testing
     #expect(distinctFrames.count > 25)
   }
 
-  @Test func `an animation never runs backwards or past the time of the next event`() throws {
+  @Test func `the time shown during an animation never decreases and never passes the next event`() throws {
     var driver = try runningDriver()
     var flightTimeByMessageID: [Int: Int] = [:]
     for _ in 0..<40 {
@@ -130,7 +131,7 @@ import Testing
         && driver.model.tickInterval == nil)
   }
 
-  @Test func `the animation after a manual step is brief and never delays the next key press`()
+  @Test func `when the user single-steps, the animation is brief and does not delay key presses`()
     throws
   {
     var (driver, unanimatedDriver) = (

@@ -93,7 +93,7 @@ import Testing
     #expect(driver.shows("These.") && driver.shows("✓ Answer: R1 R2 R3"))
   }
 
-  @Test func `the "hands" command draws a bar chart of how many students chose each answer`() throws
+  @Test func `a teacher can enter a show of hands for each answer and see the counts as a bar chart`() throws
   {
     var driver = try driver()
     driver.press(.character(" "))
@@ -105,7 +105,7 @@ import Testing
     #expect(driver.shows("the question has only 3 choices"))
   }
 
-  @Test func `a crash that the user injects during a pause does not affect the rest of the lesson`()
+  @Test func `a replica crashed during a hands-on task is running again when the lesson continues`()
     throws
   {
     var driver = try driver()
@@ -126,7 +126,7 @@ import Testing
   }
 
   @Test(arguments: 0...4)
-  func `a lesson reaches the same end state whatever the user does during a pause`(stop: Int) throws
+  func `a lesson ends in the same state even if the user adds crashes and requests midway`(stop: Int) throws
   {
     var (driverWithoutInput, driverWithInput) = (try driver(), try driver())
     for stopIndex in 0..<6 {
@@ -154,7 +154,7 @@ import Testing
     #expect(driver.shows("3/6 Who will have sent a PREPARE?"))
   }
 
-  @Test func `playback runs until the lesson's next pause`() throws {
+  @Test func `playback runs until the next point at which the lesson waits for the user`() throws {
     var driver = try driver()
     driver.press(.character("."))
     #expect(driver.model.isRunning && driver.model.history.step == 0)
@@ -164,7 +164,7 @@ import Testing
       tickCount += 1
     }
     #expect(driver.shows("1/6") && driver.model.history.step == 5 && tickCount > 4)
-    // After the answer is revealed, "." starts playback again, and another press pauses it.
+    // Once the answer has been revealed, the "." key starts and pauses playback.
     driver.press(.character("."), .character("."), .character("."))
     #expect(driver.model.isRunning)
     _ = driver.model.update(.tick)
@@ -172,7 +172,7 @@ import Testing
     #expect(!driver.model.isRunning)
   }
 
-  @Test func `F5 starts a lesson, and asks for confirmation before restarting it`() throws {
+  @Test func `pressing F5 starts a lesson, but restarting the lesson takes a second press to confirm`() throws {
     var driver = try driver()
     driver.press(.function(5))
     #expect(driver.shows("1/6"))
@@ -184,7 +184,7 @@ import Testing
     #expect(driver.shows("1/6"))
   }
 
-  @Test func `the p key lists the pauses in a lesson and jumps to the selected one`() throws {
+  @Test func `pressing p lists the points at which a lesson waits, and Enter jumps to the chosen one`() throws {
     var driver = try driver()
     driver.press(.character("p"))
     #expect(driver.shows("How many PREPAREs does R1 still need?"))
@@ -261,7 +261,7 @@ import Testing
   @Test(arguments: [
     (#""Take a backup down" R2 crashed"#, "Take a backup down"), ("R2 crashed", "R2 crashed"),
   ])
-  func `a goal with a description shows the description instead of the condition that it tests`(
+  func `a task's goal is shown as its author's description, or else as its formal condition`(
     until: String, goal: String
   ) throws {
     var driver: ScreenDriver = try driver("free \"Try it.\"\nuntil \(until)\nstop \"The end.\"")
@@ -290,7 +290,7 @@ import Testing
 }
 
 @Suite struct `Quiz questions about the current step` {
-  @Test func `the A key starts a quiz, which counts the correct answers`() throws {
+  @Test func `pressing "A" starts a quiz that keeps the user's score`() throws {
     var driver = try ScreenshotState.request.driver()
     driver.press(.character("A"))
     let activeQuestion = try #require(driver.model.activeQuestion)
@@ -358,7 +358,7 @@ import Testing
   }
 
   @Test(arguments: ["in pbft rule quorum off", "disable quorum"])
-  func `an exercise rejects an attempt to disable the quorum check, in either command syntax`(
+  func `an exercise does not let the student disable the quorum check`(
     line: String
   ) throws {
     var driver = try driver()
@@ -370,7 +370,7 @@ import Testing
   }
 
   @Test
-  func `solving an exercise from a set shows the progress, such as "1 of 2 exercises solved"`()
+  func `solving an exercise shows the overall progress, such as "1 of 2 exercises solved"`()
     throws
   {
     var driverWithExerciseList = try driver()
@@ -384,7 +384,7 @@ import Testing
   }
 
   @Test(arguments: [("task", false), ("free", true)])
-  func `the status line suggests how to heal a partition in a lesson, but not in an exercise`(
+  func `a lesson hints at how to heal a network partition, but an exercise does not`(
     keyword: String, expectsSuggestion: Bool
   ) throws {
     let source = """

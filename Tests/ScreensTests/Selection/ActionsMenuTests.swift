@@ -34,7 +34,7 @@ import Testing
   }
 
   @Test(arguments: [("V 2 f 3 f 0 down down", 3), ("2 down", 0), ("3 N /", 0), ("c V ) down", 1)])
-  func `with a message or link selected, the b key offers faults for a replica at one end`(
+  func `pressing b on a message or link opens the fault menu for a replica that it involves`(
     keys: String, replica: Int
   ) throws {
     var driver = try ScreenDriver("")
@@ -44,7 +44,7 @@ import Testing
     #expect(driver.model.selection == .replica(ReplicaID(replica)))
   }
 
-  @Test func `naming a PBFT message in Viewstamped Replication gives an error listing valid kinds`()
+  @Test func `a command that names a message type from another protocol fails and lists valid types`()
     throws
   {
     var driver = try ScreenDriver("protocol=vr")
@@ -89,7 +89,7 @@ import Testing
     #expect(driver.commands.suffix(2) == ["cut NEW-VIEW *>* v1", "drop each NEW-VIEW R1>* v1"])
   }
 
-  @Test func `a dropped NEW-VIEW causes another view change only if resent copies are dropped too`()
+  @Test func `dropping a NEW-VIEW once is harmless, but dropping its resends too forces another view`()
     throws
   {
     for (key, view) in [("X", 1), ("^x", 2)] {
@@ -100,7 +100,7 @@ import Testing
     }
   }
 
-  @Test func `a multicast can be held back, released or delivered for all recipients at once`()
+  @Test func `one key press holds back, releases or delivers every copy of a multicast message`()
     throws
   {
     var driver = try driverWithNewViewInFlight()
@@ -115,7 +115,7 @@ import Testing
     driver.expect("4 check and enter ✓", "R1, R2 and R3 entered view 1")
   }
 
-  @Test func `a notice appears when a command matches several messages but affects only one`()
+  @Test func `if "drop" or "hold" matches several messages, a notice says which one was affected`()
     throws
   {
     var driver = try driverWithNewViewInFlight()

@@ -36,7 +36,7 @@ import Testing
     ).id
   }
 
-  @Test func `the screen shows a request as tentatively executed, rolled back and then executed`()
+  @Test func `the screen follows a request through tentative execution, rollback and final execution`()
     throws
   {
     var driver = try ScreenDriver("tentative=on reads=fast", "cut COMMIT *>*", "run 500ms")
@@ -79,7 +79,7 @@ import Testing
   }
 
   @Test
-  func `the screen explains how a replica executed a request despite missing its PRE-PREPARE`()
+  func `the screen explains how a replica that missed the PRE-PREPARE executed the request`()
     throws
   {
     let driver = try ScreenDriver("auth=macs", "cut PRE-PREPARE R0>R3", "run 3s")
@@ -116,7 +116,7 @@ import Testing
     #expect(!text.contains("signature"), "\(text)")
   }
 
-  @Test func `the Message tab shows whether each MAC is valid, invalid or made with an old key`()
+  @Test func `the Message tab marks each MAC as valid, invalid or made with an expired session key`()
     throws
   {
     var driver = try ScreenDriver(
@@ -204,7 +204,7 @@ import Testing
   @Test(arguments: [
     ("misbehave R0 bad-mac to R3,alice", "✗ A bad MAC"), ("fire R3 key-refresh", "✗ A old key"),
   ])
-  func `the Quorums tab shows what is wrong with a rejected vote's MAC`(
+  func `the Quorums tab shows why a vote failed MAC authentication`(
     _ fault: String, _ cell: String
   ) throws {
     let text = screenText(
@@ -237,7 +237,7 @@ import Testing
     #expect(text.contains(#/alice/1 \d digests/#) && text.contains("✓ dig"), "\(text)")
   }
 
-  @Test func `the sequence diagram labels a tentative digest reply "REPLY tent. digest"`()
+  @Test func `the sequence diagram shows that a reply is tentative and carries only a digest`()
     throws
   {
     let text = screenText(
@@ -266,11 +266,10 @@ import Testing
       #expect(driver.model.tab == tab)
       expectValidLayout(driver.model, Size(columns: 80, rows: 24), "\(tab)")
     }
-    // The Quorums tab must not show the reply counts of these requests by default.
     #expect(
       !screenText(afterTyping: "Q", driver).containsWords("bob/1 has")
         && !screenText(afterTyping: "Q", driver).containsWords("alice/2 has"))
-    // Bob's read ran on the original four replicas, so it needed three replies.
+    // Bob's read ran before R4 joined, when a quorum was three of four replicas.
     #expect(
       driver.plainTextOutput("quorums 5").contains {
         $0.containsWords("bob/1 has 3 of 3 replies needed (2f + 1)")

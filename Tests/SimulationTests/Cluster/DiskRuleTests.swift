@@ -26,9 +26,9 @@ import Testing
     }
   }
 
-  /// Completes the change to view 1 with a VIEW-CHANGE from R0 that hides its prepared requests.
+  /// Completes the change to view 1, then sends bob's request to the new primary R1.
   ///
-  /// Then sends bob's request to the new primary R1.
+  /// R0 contributes a forged VIEW-CHANGE that lists no prepared requests.
   private func enterViewOne(_ testCluster: inout TestCluster) throws {
     try testCluster.forge(r0, r1, .viewChange(View(1), prepared: []))
     try testCluster.run(70)
@@ -55,7 +55,7 @@ import Testing
   }
 
   @Test(arguments: [Rule.durableNewView, .durableCheckpoint, .durableExecuted])
-  func `a restarted replica catches up safely even if its latest progress was not saved to disk`(
+  func `a replica safely recovers a NEW-VIEW, checkpoint or executed request lost in a restart`(
     rule: Rule
   )
     throws
@@ -101,7 +101,7 @@ import Testing
     #expect(testCluster.executedBatches(at: r1) == ["1:alice/1"])
     #expect(testCluster.executedBatches(at: r2) == [])
 
-    // Isolate R1, so that no other replica learns that it executed request A.
+    // Isolate R1, so that the other replicas do not learn that request A was executed.
     try testCluster.isolate(r1)
     try testCluster.perform(.heal(LinkPattern(from: .replica(r2), to: .replica(r3))))
     try testCluster.perform(.crash(r2))
@@ -275,8 +275,8 @@ import Testing
 extension TestCluster {
   /// Returns the stable-storage rules that `replica` broke, each listed once.
   ///
-  /// Each such rule requires some data to be on disk. It is broken if that data is missing after a
-  /// restart.
+  /// A replica breaks one of these rules by restarting without data that should have been on its
+  /// disk.
   func storageRulesBroken(by replica: ReplicaID) -> [Rule] {
     traceEvents.reduce(into: []) { rules, traceEvent in
       if case .observed(.replica(replica), .held(let result)) = traceEvent.kind,

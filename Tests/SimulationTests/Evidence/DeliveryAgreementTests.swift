@@ -30,8 +30,8 @@ import Testing
         for copy in row.recipientCopies {
           var outcome = DeliveryOutcome()
           sequenceDiagram.applyEvents(for: copy, of: row, upTo: history.step, to: &outcome)
-          // Skip messages that are still in transit, and those that a faulty sender never sent,
-          // which exported diagrams do not show.
+          // Skip messages that are still in transit. Also skip messages withheld by a faulty
+          // sender, because exported diagrams do not show them.
           guard outcome.category.isFinal, outcome.category != .withheld else { continue }
           #expect(
             exportLog.states(of: copy.id).last?.arrow.status == outcome.state.latestStatus,

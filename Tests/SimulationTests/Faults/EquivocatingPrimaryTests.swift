@@ -22,7 +22,7 @@ import Testing
   }
 
   @Test
-  func `after equivocation, the request that two backups prepared keeps its sequence number`()
+  func `of two conflicting proposals, the new view re-proposes the one that was prepared`()
     throws
   {
     var testCluster = try clusterWithSplitProposals()

@@ -279,9 +279,8 @@ struct Fuzzer {
     }
   }
 
-  /// Returns a random certificate for the first, second or third reconfiguration of a cluster.
-  ///
-  /// The new members have IDs from 0 to 15.
+  /// Returns a random proof of a membership change, with an epoch number from 1 to 3 and member IDs
+  /// from 0 to 15.
   private mutating func reconfigurationCertificate() -> EpochProof {
     let members = Array(
       Set(list(upTo: 6) { ReplicaID($0.randomSource.integerBelow(16)) } + [ReplicaID(0)])

@@ -32,7 +32,7 @@ extension Replica {
   /// Intercepts a message that cannot be handled normally because of a change of membership.
   ///
   /// For example, a VIEW-CHANGE from a later epoch is buffered. Returns nil if the normal handler
-  /// should run, or `rejection` if an earlier check has rejected the message.
+  /// should run. A `rejection` from an earlier check is returned unchanged.
   mutating func checkEpoch(
     of message: Message, rejectedWith rejection: RuleResult?, _ effects: inout [Effect]
   ) -> RuleResult? {
@@ -64,9 +64,9 @@ extension Replica {
       ? nil : .epochMismatch(View(0, in: checkpoint.epoch), ownView: view)
   }
 
-  /// Rejects a sequence number that comes after a pending change of membership.
+  /// Rejects a sequence number beyond the end of the current membership epoch.
   ///
-  /// Only the new members may order requests from that point on.
+  /// Only the next epoch's members may order requests from that point on.
   @inline(__always)
   func checkEndOfEpoch(_ n: SequenceNumber) -> RuleResult? {
     n <= epochEnd ? nil : .refused(.oldVotesVoid, Values(.n, n.number, .high, epochEnd.number))

@@ -3,14 +3,15 @@ internal import Evidence
 internal import PBFT
 internal import Simulation
 
-/// A key or click action specific to the Cluster tab.
+/// A keyboard or mouse action specific to the Cluster tab.
 enum ClusterAction: TabAction {
   /// Toggles between the network picture and the sequence diagram, on a screen that has room for
   /// only one of them.
   case swapNetworkAndDiagram
   /// A click on a message in a replica's log.
   ///
-  /// The first click selects the replica, and a second click opens the message.
+  /// The click opens the message if the replica already has the focus, and otherwise selects the
+  /// replica.
   case clickLogLine(ReplicaID, message: Int)
 
   func perform(on tab: inout ClusterTab, _ context: inout ActionContext) {
@@ -64,7 +65,7 @@ struct LogScrollPosition: Hashable {
   let replica: ReplicaID
   /// The number of lines by which the log is scrolled up from its end.
   let offset: Int
-  /// The stable ID of the branch on which the log was scrolled.
+  /// The ID (not the array index) of the history branch on which the log was scrolled.
   let branchID: Int
   let step: Int
 }

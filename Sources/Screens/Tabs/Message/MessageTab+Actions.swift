@@ -28,8 +28,9 @@ enum MessageAction: TabAction {
 }
 
 extension MessageTab {
-  /// Opens the tab on the message with the given ID, or on the selected message if `messageID` is
-  /// nil.
+  /// Opens the Message tab and shows the message with the given ID.
+  ///
+  /// Without an ID, the tab shows the message in `selection`, or else a default message.
   mutating func show(
     _ messageID: Int?, from selection: SelectedItem, _ context: inout ActionContext
   ) {
@@ -44,8 +45,10 @@ extension MessageTab {
     syncInFlightSelection(&context)
   }
 
-  /// Returns the ID of the next message to arrive or, if none is in flight, of the last one
-  /// received or sent.
+  /// Returns the ID of the message to show when none is selected.
+  ///
+  /// The order of preference is: the next message to arrive, a recently received message, the last
+  /// message sent.
   private func defaultMessageID(in scene: Scene) -> Int? {
     if let next = scene.world.inFlight.first { return next.id }
     for traceEvent in scene.history.recentEvents.reversed().joined() {
@@ -85,15 +88,15 @@ extension MessageTab {
     }
   }
 
-  /// Selects the message's next or previous recipient.
+  /// Moves the selection up or down the list of recipients.
   ///
-  /// Past either end of the list, selects the next or previous message sent.
+  /// Moving beyond the top or bottom of the list selects the previous or next message.
   fileprivate mutating func moveSelection(by distance: Int, _ context: inout ActionContext) {
     guard let sentMessage,
       let currentIndex = sentMessage.copies.firstIndex(where: { $0.id == messageID })
     else {
-      // No sent message is selected, for example because the user rewound to before it was sent.
-      // Moving up then selects the latest sent message.
+      // This happens, for example, when the user rewinds and the selected message has not been sent
+      // yet. Moving up then selects the most recently sent message.
       if distance < 0, context.world.copiesSent > 0 {
         return selectMessage(context.world.copiesSent, &context)
       }
@@ -192,8 +195,8 @@ extension MessageTab {
         selection(in: context.scene).copies.first.map(context.scene.notInFlightReason)
           ?? "no message has been sent; \(context.scene.hint(.request))")
     }
-    // Some alterations may be unavailable: if the sender is correct, the user can only corrupt the
-    // message in transit.
+    // Preselect an available alteration. For a message from a correct sender, the only choice is
+    // corruption in transit.
     let firstAvailableIndex =
       context.world.alterations(of: envelope).firstIndex { $0.unavailableReason == nil } ?? 0
     context.request(

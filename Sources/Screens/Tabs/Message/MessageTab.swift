@@ -16,10 +16,10 @@ struct MessageTab: TabDefinition {
   var messageID: Int?
   /// Whether the details pane has the keyboard focus, so that the arrow keys scroll it.
   var isDetailsFocused = false
-  /// How many lines of the details are scrolled out at the top.
+  /// The number of lines by which the details pane is scrolled down.
   var scrollOffset = 0
-  /// The selected message with each recipient's copy, as of the current step; nil if it has not
-  /// been sent.
+  /// The selected message and its delivery status at each recipient; nil if the message has not
+  /// been sent by the current step.
   var sentMessage: SentMessage?
   /// The step at which the selected message is sent, if that is after the current step.
   var futureSendStep: Int?

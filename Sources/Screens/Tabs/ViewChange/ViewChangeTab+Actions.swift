@@ -13,8 +13,7 @@ enum ViewChangeItem: Hashable, Sendable {
 extension ViewChangeTable {
   /// The items that the user can select, in navigation order.
   ///
-  /// Message deliveries come first, column by column and from top to bottom. Sequence numbers
-  /// follow.
+  /// The cells of sent messages come first, column by column. The sequence numbers follow.
   var items: [ViewChangeItem] {
     let rows: [Row] = rows
     return deliveryColumns.flatMap { column in
@@ -41,7 +40,7 @@ enum ViewChangeAction: TabAction {
   /// Shows the next view change, wrapping around after the last.
   case showNextViewChange
   case show(View)
-  /// Opens a window with the details of the view change, starting with those of the selected item.
+  /// Opens a window that describes the selected item and then the rest of the view change.
   case showDetails
 
   func perform(on tab: inout ViewChangeTab, _ context: inout ActionContext) {
@@ -100,7 +99,7 @@ extension ViewChangeTab {
     choose(items[(currentIndex + distance + items.count) % items.count], in: table)
   }
 
-  /// Returns a delivery that is in flight or held back, if there is one.
+  /// Returns the table cell of a message that is in flight or held back, if there is one.
   ///
   /// The search order is: NEW-VIEWs to `replica`, other NEW-VIEWs, VIEW-CHANGEs from `replica`,
   /// other VIEW-CHANGEs.
@@ -162,8 +161,7 @@ extension ViewChangeTab {
 
   /// Shows the view change that leads to `view`.
   ///
-  /// If it is the latest view change, the tab will also switch automatically to any view change
-  /// that begins later.
+  /// Choosing the most recent view change makes the tab follow new view changes as they begin.
   fileprivate mutating func show(_ view: View, in scene: Scene) {
     let latestView: View = ViewChangeTable(
       of: nil, viewChangeEvents.pastEvents(of: scene.history), in: scene.world

@@ -2,8 +2,8 @@ internal import PBFT
 
 /// An adversary that hides its prepared certificates by sending VIEW-CHANGEs with an empty P.
 ///
-/// With MACs, it also leaves out its pre-prepared requests (Q) and its unstable checkpoints, so
-/// that they cannot confirm what other replicas report.
+/// With MACs, the adversary also omits its pre-prepared requests (Q) and its unstable checkpoints,
+/// to avoid confirming other replicas' claims.
 struct HiddenCertificates: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard let viewChange = replica.ownViewChange(in: message) else { return nil }

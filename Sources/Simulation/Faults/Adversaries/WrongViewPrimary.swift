@@ -1,7 +1,6 @@
 internal import PBFT
 
-/// A Byzantine primary that sends its PRE-PREPAREs with the next view's number instead of the
-/// current one.
+/// A Byzantine primary that puts view v + 1 in the PRE-PREPAREs that it sends in view v.
 struct WrongViewPrimary: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard let (prePrepare, _) = replica.ownProposal(in: message) else { return nil }

@@ -23,8 +23,8 @@ extension InitialSearchState {
         title: "An attack that reaches: \(attack.goal.text)", configuration: world.configuration,
         statements: scenarioStatements.dropLast() + checks + scenarioStatements.suffix(1))
     }
-    // If the attack depends on a disabled protocol rule, the scenario should also check that the
-    // attack fails with all rules enabled. Try that control run here to find out.
+    // If a protocol rule is disabled, replay the attack with all rules enabled. If the attack then
+    // fails, the scenario includes this control run as a second check.
     let scenarioWithControlRun: Scenario = scenario(checking: [
       .expect(attack.goal), .expectWithAllRules(.not(attack.goal)),
     ])

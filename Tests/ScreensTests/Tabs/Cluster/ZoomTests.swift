@@ -7,7 +7,7 @@ import Testing
 
 @Suite struct `Zooming in on one pane` {
   @Test
-  func `the z key zooms in on the focused replica's full state, and Esc zooms out`() throws {
+  func `pressing z shows the selected replica in full detail, and Esc returns to the overview`() throws {
     var driver = try ScreenshotState.changed.driver()
     driver.press(.character("z"), .function(12))
     #expect(driver.model.display.isZoomed)

@@ -8,7 +8,7 @@ import Testing
 
 @Suite struct `Lesson highlights on the Quorums tab` {
   @Test(arguments: [(50, " PP R0"), (120, " PRE-PREPARE R0")])
-  func `a lesson highlights the PRE-PREPARE row on both narrow and wide screens`(
+  func `a lesson can highlight the table's PRE-PREPARE row on narrow and wide screens`(
     columns: Int, label: String
   ) throws {
     let lesson = try Lesson(Scenario(parsing: Checkout.text(of: "demos/13-falling-behind.pbft")))

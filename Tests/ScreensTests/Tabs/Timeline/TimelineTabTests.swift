@@ -34,7 +34,7 @@ import Testing
   }
 
   @Test
-  func `a branch's row shows its last step, view, last executed sequence number and violations`()
+  func `each branch's row summarises its final state, such as the view and any violations`()
     throws
   {
     let driver = try ScreenDriver.withBranches()
