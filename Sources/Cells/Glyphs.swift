@@ -72,7 +72,7 @@ package struct Glyphs: Hashable, Sendable {
 
   // MARK: Messages
 
-  /// A right-pointing arrowhead, as for a message in the sequence diagram.
+  /// A right-pointing arrowhead.
   package var arrowRight: Unicode.Scalar
   /// A left-pointing arrowhead.
   package var arrowLeft: Unicode.Scalar
@@ -94,7 +94,7 @@ package struct Glyphs: Hashable, Sendable {
 
   package var running: Unicode.Scalar
   package var paused: Unicode.Scalar
-  /// Marks the current step, or the position being viewed.
+  /// Marks the current step on the timeline, or the current entry in a list.
   package var currentPosition: Unicode.Scalar
   /// A bullet that marks an event in the sequence diagram, or a changed setting.
   package var bullet: Unicode.Scalar
@@ -129,7 +129,7 @@ extension Glyphs {
     notEqualSign: "≠",
     ellipsis: "…", cursor: "█", marginBar: "▌", barFilled: "█", barUnfilled: "░", tallyMark: "▐")
 
-  /// The glyphs for terminals that can only show ASCII reliably.
+  /// The glyphs for terminals that cannot show Unicode reliably.
   package static let ascii = Glyphs(
     isASCII: true, lightLines: .ascii, heavyLines: .asciiHeavy,
     received: "*", incomplete: "o", empty: ".", rejected: "x", done: "+",

@@ -38,8 +38,8 @@ struct Term {
       }
     }
     guard terms.count <= maxTerms else { return nil }
-    // Do not ignore a decimal comma. Otherwise `1,5s` (1.5 seconds) would be read as two values,
-    // `1` and `5s`.
+    // A decimal comma must not be skipped as punctuation. Otherwise `1,5s` (1.5 seconds) would be
+    // read as two values, `1` and `5s`.
     for index in terms.indices.dropLast() where terms[index].text == "," {
       let next: Term = terms[index + 1]
       let isAdjacent: Bool = next.token.column == terms[index].token.column + 1

@@ -6,7 +6,7 @@ package struct FuzzCampaign: SearchAccumulator {
   package let rulesOff: RuleSet
   /// Whether the random runs repeatedly reconfigure the cluster (PBFT only).
   package let reconfiguresCluster: Bool
-  /// Whether each run enables a random combination of optional PBFT features, such as MACs.
+  /// Whether the runs use random combinations of optional PBFT features, such as MACs.
   ///
   /// The option `--mixed` of `pbftscope soak` turns this on.
   package let combinesOptionalFeatures: Bool

@@ -60,7 +60,7 @@ extension RandomWalk {
     randomSource.weightedElement(from: Self.byzantineActions)(&self, replica)
   }
 
-  /// Alters a random in-flight message of a faulty sender.
+  /// Picks a random in-flight message sent by the faulty `sender`, and tries to alter it.
   mutating func alterRandomMessage(from sender: Principal) {
     let messages = world.inFlight.filter { $0.from == sender }
     guard !messages.isEmpty else { return }
@@ -68,8 +68,9 @@ extension RandomWalk {
     attempt(.alter(.number(randomSource.randomElement(of: messages).id), randomAlteration()))
   }
 
-  /// Alters one entry of a VIEW-CHANGE or NEW-VIEW among `messages`; returns false if there is no
-  /// such entry.
+  /// Tries to alter one random element of the sets in a VIEW-CHANGE (C, P) or NEW-VIEW (V, O).
+  ///
+  /// Returns false if `messages` contains no element to alter.
   private mutating func alterViewChangeEntry(inOneOf messages: [Envelope]) -> Bool {
     let alterableEntries = messages.flatMap { envelope in
       ViewChangeSet.allCases.map { (envelope.id, $0, envelope.message.entries(of: $0)) }

@@ -9,7 +9,7 @@ package struct RandomWalkStatistics: Hashable, Sendable {
   package private(set) var deliveryCount = 0
   /// The number of sequence numbers executed, summed over all replicas.
   package private(set) var executionCount = 0
-  /// How often a replica entered a new view.
+  /// The number of new views entered, summed over all replicas.
   package private(set) var enteredViewCount = 0
   /// The highest view that any replica was active in.
   package private(set) var highestView = View(0)
@@ -29,7 +29,8 @@ package struct RandomWalkStatistics: Hashable, Sendable {
 
   package init() {}
 
-  /// Each rule that rejected a message, with its count, in the order of `Rule.allCases`.
+  /// The number of messages that each rule rejected, in the order of `Rule.allCases`; zero counts
+  /// are omitted.
   package var rejections: [(rule: Rule, count: Int)] {
     zip(Rule.allCases, rejectionCounts).compactMap { $1 > 0 ? ($0, $1) : nil }
   }

@@ -10,7 +10,7 @@ internal import CTerminal
 
 /// The reason why the terminal cannot show the full-screen interface.
 package enum ConsoleError: Error, Hashable, Sendable {
-  /// The process belongs to no terminal, as under cron or in a container without one.
+  /// The process has no terminal, for example because it runs under cron.
   case noTerminal
   /// TERM is unset or empty.
   case termNotSet

@@ -56,7 +56,7 @@ import Testing
     #expect(buffer.text == "  ? help  q quit")
   }
 
-  @Test func `text wraps between words and keeps its styles`() {
+  @Test func `text wraps between words, and each word keeps its style`() {
     let highlightStyle = Style(Role(1))
     let spans: [Span] = ["R1 has 2 of ", Span("2f = 2 matching", highlightStyle), " PREPAREs"]
 

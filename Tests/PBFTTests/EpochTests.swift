@@ -20,8 +20,10 @@ import Testing
     return state
   }
 
-  /// Returns a CHECKPOINT signed for `epoch`, which defaults to the epoch that contains sequence
-  /// number `n`.
+  /// Returns a signed CHECKPOINT for sequence number `n`.
+  ///
+  /// `epoch` is the membership epoch that the message names. It defaults to the epoch that contains
+  /// `n`.
   private static func checkpoint(
     _ n: Int, _ digest: Digest, from replica: Int, in epoch: Int? = nil
   ) -> Checkpoint {
@@ -45,7 +47,7 @@ import Testing
       restoring: disk, as: ReplicaID(1), settings: fixture.settings, signer: fixture.signingKey(1))
   }
 
-  @Test func `appending replica 0 to the member list changes the state digest`() {
+  @Test func `member lists that differ only by a trailing replica ID 0 give different state digests`() {
     func digest(_ members: [Int]) -> Digest {
       var state = Snapshot()
       state.memberships = [
@@ -84,7 +86,7 @@ import Testing
   }
 
   @Test
-  func `a CHECKPOINT counts only if its sender was a member at the checkpoint's sequence number`() {
+  func `a CHECKPOINT is rejected if its sender was not a member at that sequence number`() {
     var replica = Self.restoredReplica()
     func ruleAppliedTo(_ message: Message) -> Rule? { replica.deliver(message)?.rule }
     let digest = Self.fixture.batchA.digest
@@ -93,7 +95,7 @@ import Testing
     #expect(ruleAppliedTo(.checkpoint(Self.checkpoint(6, digest, from: 4))) == .checkpointCounts)
   }
 
-  @Test func `a CHECKPOINT signed for an earlier or later membership does not count`() {
+  @Test func `a CHECKPOINT that names the wrong membership epoch is not counted as a vote`() {
     var replica = Self.restoredReplica()
     #expect(
       replica.deliver(.checkpoint(Self.checkpoint(6, Self.state.digest, from: 2, in: 0)))?.rule
@@ -112,7 +114,7 @@ import Testing
   }
 
   @Test
-  func `a checkpoint certificate needs a quorum of the replicas that were members at the time`() {
+  func `a checkpoint certificate needs a quorum of the members as of its sequence number`() {
     let replica = Self.restoredReplica()
     func rejectingRule(_ stable: StableProof) -> Rule? {
       replica.rejection(of: Self.fixture.viewChange(1, from: 2, stable: stable))?.rule

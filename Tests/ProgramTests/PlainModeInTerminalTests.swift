@@ -21,7 +21,7 @@ extension ProgramInTerminal {
       try await terminal.expectExit(status: 0)
     }
 
-    @Test func `the --plain mode exits on Ctrl-C and at the end of input`() async throws {
+    @Test func `pressing Ctrl-C or Ctrl-D at the prompt exits --plain mode`() async throws {
       let terminal = try Tmux(columns: 120, rows: 40)
       try terminal.runProgram("--plain")
       try await terminal.waitForText("step 1 main>")
@@ -41,8 +41,8 @@ extension ProgramInTerminal {
       try await terminal.waitForText("step 2 main>")
       try terminal.run("run 99999s")
       let processID = try #require(try terminal.processID(of: "pbftscope"))
-      // The program blocks SIGINT only while a command runs, so a blocked SIGINT shows that the run
-      // has started.
+      // Wait until the run has started. The signal mask shows this, because SIGINT is masked only
+      // while a command runs.
       try await terminal.eventually("it is at work", { try Self.blockedSignals(processID) }) {
         $0 & 1 << (SIGINT - 1) != 0
       }

@@ -32,7 +32,7 @@ import Testing
       ])
   }
 
-  @Test func `an attack explanation notes when there are more faults than are tolerated`() throws {
+  @Test func `an explanation warns if the attack uses more faults than the cluster tolerates`() throws {
     #expect(
       try explanationLines("", byzantineCount: 2).last
         == "This run has 2 faulty replicas, but the cluster tolerates 1.")

@@ -10,24 +10,26 @@ package struct MessageDiagram: Hashable, Sendable {
   package enum Subject: Hashable, Sendable {
     /// A request that has not been proposed yet, or a read-only request.
     case request(ClientID, Timestamp)
-    /// The agreement on a sequence number in one view, with its requests, replies and checkpoint.
+    /// The normal-case messages for one sequence number in one view, including the related
+    /// requests, replies and CHECKPOINTs.
     case sequence(SequenceNumber, View)
     case viewChange(View)
-    /// The CHECKPOINT messages for a sequence number that has no `sequence` diagram to show them
-    /// in.
+    /// The CHECKPOINT messages for one sequence number.
+    ///
+    /// This case is used if the sequence number has no `sequence` diagram.
     case checkpoint(SequenceNumber)
     /// A request that is sent again after it was proposed.
     ///
-    /// Only exports show this diagram.
+    /// This diagram appears in exported files, but not on screen.
     case retransmission(ClientID, Timestamp)
     /// A burst of state-transfer, recovery and fetch messages that starts at the given time.
     ///
-    /// Only exports show this diagram.
+    /// This diagram appears in exported files, but not on screen.
     case catchUp(Instant)
     /// A burst of routine messages that starts at the given time: STATUS, NEW-KEY and redundant
     /// retransmissions.
     ///
-    /// Only exports show this diagram.
+    /// This diagram appears in exported files, but not on screen.
     case maintenanceTraffic(Instant)
 
     /// The view of a `sequence` or `viewChange` diagram; nil for the other cases.
@@ -43,8 +45,9 @@ package struct MessageDiagram: Hashable, Sendable {
       if case .sequence(let n, _) = self { n } else { nil }
     }
 
-    /// Whether the diagram shows background traffic, which is recorded for exports but not for the
-    /// screen.
+    /// Whether the diagram shows background traffic, such as retransmissions.
+    ///
+    /// Background traffic appears in exported files, but not on screen.
     package var isBackgroundTraffic: Bool {
       switch self {
       case .request, .sequence, .viewChange, .checkpoint: false
@@ -96,7 +99,7 @@ package struct MessageDiagram: Hashable, Sendable {
   /// The digests proposed or voted for, in order of appearance.
   ///
   /// More than one digest indicates a conflict. A digest that all recipients rejected comes last.
-  /// The list is empty in a diagram of background traffic.
+  /// The list is empty if the diagram shows background traffic, such as retransmissions.
   package let digests: [Digest]
   /// The range of the time axis, which always has a positive length.
   package let timeRange: ClosedRange<Instant>
@@ -121,7 +124,8 @@ package struct MessageDiagram: Hashable, Sendable {
     }
   }
 
-  /// Returns the horizontal positions at which the fully drawn arrow starts and ends.
+  /// Returns the horizontal positions at which the arrow starts and ends when drawn at its full
+  /// length.
   package func span(of arrow: Arrow, on axis: Axis) -> ClosedRange<Double> {
     guard axis == .time else {
       return span(ofColumn: column(of: arrow.message) ?? 0)
@@ -144,8 +148,7 @@ package struct MessageDiagram: Hashable, Sendable {
     digests.count > 1 ? digests.first { $0 == arrow.message.digest } : nil
   }
 
-  /// Whether an arrow proposes or votes for a digest that conflicts with the diagram's first
-  /// digest.
+  /// Whether the arrow's message proposes or votes for a digest other than `digests[0]`.
   package func isConflicting(_ arrow: Arrow) -> Bool {
     digestIfDisputed(of: arrow).map { $0 != digests[0] } ?? false
   }
@@ -161,8 +164,8 @@ extension MessageDiagram.Subject {
     case (.request(let request), _, _, _): self = .request(request.client, request.timestamp)
     case (.reply(let reply), _, _, _): self = .request(reply.client, reply.timestamp)
     case (.read(let read), _, _, _): self = .request(read.request.client, read.request.timestamp)
-    // A DECIDED message, which forwards a committed batch, belongs in the latest diagram for its
-    // sequence number. It names no view, so it is placed in the same way as a CHECKPOINT.
+    // A DECIDED message forwards a committed batch. Like a CHECKPOINT, it names no view, so it
+    // joins the most recent diagram for its sequence number.
     case (.decided(let decided), _, _, _): self = .checkpoint(decided.sequence)
     case (.checkpoint, _, _, let n?): self = .checkpoint(n)
     case (_, .move, _, _): return nil

@@ -9,9 +9,10 @@ struct MessageDelayCounter {
   /// For each message ID, the number of hops from the client's request up to and including that
   /// message.
   private var hopCountsByMessage: [Int32: Int] = [:]
-  /// The hop count of the first message of each kind that each node accepted.
+  /// The hop counts of accepted messages, by recipient and message kind.
   ///
-  /// For replies, the highest hop count is stored instead.
+  /// An entry keeps the count of the first message to arrive, except that a REPLY entry keeps the
+  /// highest count.
   private var receivedHopCounts: [Principal: [Message.Kind: Int]] = [:]
   /// The highest hop count of any reply sent so far, whether or not the reply arrived.
   private var maxReplyHopCount: Int = 0
@@ -39,8 +40,7 @@ struct MessageDelayCounter {
     }
   }
 
-  /// Returns the number of hops from the client's request until the message in `entry` could be
-  /// sent (§4.1, §4.2, §5.1).
+  /// Returns the length of the message chain that led to the message in `entry` (§4.1, §4.2, §5.1).
   ///
   /// For example, the result for a PREPARE is normally 2: the REQUEST and the PRE-PREPARE.
   private func hopCountBeforeSending(
@@ -49,11 +49,12 @@ struct MessageDelayCounter {
     -> Int
   {
     let hopCountsAtSender: [Message.Kind: Int] = receivedHopCounts[entry.node] ?? [:]
-    // When a client retries, keep counting from the replies to its previous attempt, even if those
-    // replies were lost.
+    // A client's retry counts as the next hop after the replies to its previous attempt, even if
+    // those replies were lost.
     if case .client = entry.node { return hopCountsAtSender[.reply] ?? maxReplyHopCount }
     let requestHopCount: Int? = lastRequest.flatMap { $0.step == entry.step ? $0.depth : nil }
-    // When a replica forwards a request, keep counting from the copy that it has just received.
+    // A forwarded request counts as the next hop after the REQUEST that the replica has just
+    // received.
     if entry.kind == .request, let requestHopCount { return requestHopCount }
     let prerequisiteKinds: [Message.Kind] =
       switch (entry.kind, reply) {

@@ -60,10 +60,9 @@ extension QuorumTable {
 }
 
 extension QuorumColumn {
-  /// Returns whether this replica is in an earlier view than the vote and has not buffered the
-  /// vote.
+  /// Returns whether the vote is for a view that this replica has not reached.
   ///
-  /// The result is false for a CHECKPOINT.
+  /// The result is false if the replica has buffered the vote, or if the vote is a CHECKPOINT.
   package func isInEarlierView(than voteStatus: VoteStatus) -> Bool {
     guard let view = voteStatus.view, view > self.view else { return false }
     return voteStatus.state != .later && voteStatus.kind != .checkpoint

@@ -26,8 +26,8 @@ package struct SequenceDiagramRow: Sendable {
   package let from: Principal?
   package let content: Content
   package var recipientCopies: [RecipientCopy] = []
-  /// The row's part in a STATUS exchange: the triggering timeout, the STATUS or an answer; nil for
-  /// other rows.
+  /// Whether the row shows a STATUS message, the timeout that triggered a STATUS, or an answer to a
+  /// STATUS; nil for other rows.
   package var statusExchangeRole: StatusGroup.Role?
 
   package var message: Message? {
@@ -66,8 +66,8 @@ package struct DeliveryOutcome: Hashable, Sendable {
   package init() {}
 
   package var category: DeliveryStatus.Category { state.latestStatus.category }
-  /// The time of the latest status change; nil if the message is in flight or held, or its status
-  /// is unknown.
+  /// The time at which the message's delivery status last changed; nil if the message is still in
+  /// the network or its status is unknown.
   package var time: Instant? { category.isFinal ? state.lastUpdateTime : nil }
   package var step: Int? { category.isFinal ? state.lastUpdateStep : nil }
 }

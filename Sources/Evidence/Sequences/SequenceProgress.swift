@@ -168,8 +168,7 @@ extension World {
 
   /// Whether a faulty primary has logged a non-null batch without ever sending it in a PRE-PREPARE.
   ///
-  /// A batch's digest enters `requestLabels` when the batch is first sent, so a missing digest
-  /// means an unsent batch.
+  /// The check relies on `requestLabels`, which lists the digests of the batches sent so far.
   private func hasUnsentProposal(at n: SequenceNumber, _ id: ReplicaID) -> Bool {
     guard isFaulty(id), let prePrepare = pbft(id)?.log[n]?.prePrepare, prePrepare.replica == id
     else {
@@ -182,8 +181,8 @@ extension World {
   private func isProposalWithheld(at n: SequenceNumber, by id: ReplicaID) -> Bool {
     guard isFaulty(id), isLeading(id), let view = viewStatus(of: id)?.view,
       machines.allSatisfy({ $0 == id || digest(at: n, of: $0) == nil }),
-      // The proposal may be on its way inside a NEW-VIEW or VR's START-VIEW, so do not call it
-      // withheld while one is in flight.
+      // An in-flight NEW-VIEW (START-VIEW in VR) may be carrying the proposal, in which case the
+      // proposal is not withheld.
       !inFlight.contains(where: { $0.message.kind == .newView || $0.message.kind == .startView })
     else { return false }
     let proposalFilter: MessageFilter = MessageFilter(views: view...view, numbers: n...n)
@@ -192,10 +191,10 @@ extension World {
 }
 
 extension Replica {
-  /// Returns the unverified PRE-PREPARE for `n`, if any.
+  /// Returns the buffered PRE-PREPARE for `n` whose requests the replica could not authenticate, if
+  /// any.
   ///
-  /// The replica cannot authenticate the requests in such a message, and buffers the message until
-  /// other backups vouch for them.
+  /// The PRE-PREPARE stays buffered until other backups vouch for those requests.
   package func unverifiedProposal(at n: SequenceNumber) -> UnverifiedProposal? {
     unverifiedProposals.first { $0.prePrepare.sequence == n }
   }
@@ -205,8 +204,11 @@ extension Replica {
     pendingReads.contains { RequestName($0.request) == name }
   }
 
-  /// The recent sequence numbers that the replica executed because others reported them as
-  /// committed, in DECIDED messages.
+  /// The sequence numbers that the replica executed because others reported them as committed, in
+  /// DECIDED messages.
+  ///
+  /// The list covers at most the last `logSize` executed sequence numbers, all above the low
+  /// watermark.
   package var sequencesReportedCommitted: [SequenceNumber] {
     guard settings.forwardsDecisions else { return [] }
     let firstSequence: Int = max(lowWatermark.number, lastExecuted.number - settings.logSize) + 1
@@ -214,6 +216,6 @@ extension Replica {
       .filter(wasForwarded)
   }
 
-  /// The number that identifies the replica's current session key for incoming MACs.
+  /// The number that identifies the key that the replica currently uses to verify MACs.
   package var currentKeyNumber: Int { keyCounter % Authenticator.keyCount }
 }

@@ -1,9 +1,10 @@
 internal import PBFT
 internal import Simulation
 
-/// Finds the fault of a Byzantine replica that can explain a missing or wrong message.
+/// Finds which Byzantine fault can explain a missing or wrong message.
 extension WaitAnalyser {
-  /// Returns the first of the replica's faults that can affect a message of one of `kinds`, if any.
+  /// Returns a fault of replica `id` that can affect any of the given message kinds, or nil if
+  /// there is none.
   func firstFault(of id: ReplicaID, affecting kinds: Message.Kind..., to receiver: Principal? = nil)
     -> ActiveFault.Behaviour?
   {
@@ -12,10 +13,10 @@ extension WaitAnalyser {
     }
   }
 
-  /// Returns the replica's Byzantine fault as the reason why a message of `kind` is missing or
-  /// wrong.
+  /// Explains a missing or wrong message of `kind` by a Byzantine fault of replica `id`.
   ///
-  /// The array is empty if none of the replica's faults can affect such a message.
+  /// The result holds one reason, or is empty if none of the replica's faults can affect the
+  /// message.
   func byzantineFaultReasons(_ id: ReplicaID, in kind: Message.Kind, to receiver: Principal? = nil)
     -> [Reason]
   {

@@ -1050,8 +1050,8 @@ extension EventFormatter {
 
   /// Returns the sentences that explain whether a new view can start from a checkpoint.
   ///
-  /// First, f + 1 replicas must hold the checkpoint. Second, a quorum of replicas must have no
-  /// later stable checkpoint. If either count is too low, `facts` holds that count.
+  /// There are two conditions: f + 1 replicas hold the checkpoint, and a quorum has no later stable
+  /// checkpoint. If a condition fails, `facts` gives the number of replicas that satisfy it.
   private func checkpointChoiceSentences(_ facts: RuleValueFormatter) -> VerdictSentences {
     let checkpointPhrase: String = "the checkpoint at \(facts.sequenceText)"
     let checkpointTallyText: String =
@@ -1087,8 +1087,9 @@ extension EventFormatter {
       + "is for \(facts.digestText(.held))"
   }
 
-  /// Returns a suffix saying that the sequence number is within the watermarks h and H; empty if it
-  /// is not, or if they are unknown.
+  /// Returns a suffix such as `, within the watermarks (h = 0, H = 4)`.
+  ///
+  /// The suffix is empty unless `facts` shows that the sequence number is within the watermarks.
   private func watermarksSuffix(_ facts: RuleValueFormatter) -> String {
     guard let low = facts[.low], let high = facts[.high], let n = facts[.n], low < n, n <= high
     else { return "" }

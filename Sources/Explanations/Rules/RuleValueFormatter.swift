@@ -115,9 +115,10 @@ struct RuleValueFormatter {
       ? "and at most f = \(f) of them can be faulty" : "but all of them could be faulty"
   }
 
-  /// Returns the end of a sentence about a vote count, such as "so it commits".
+  /// Returns the clause that follows a vote count in a sentence.
   ///
-  /// With too few votes, that example becomes "but it commits because the rule … is disabled".
+  /// With enough votes, an example is "so it commits". With too few, the clause is "but it commits
+  /// because the rule … is disabled".
   func conclusionClause(_ conclusion: String, of rule: Rule) -> String {
     guard let actualCount = values[.have], let requiredCount = values[.need],
       actualCount < requiredCount

@@ -12,8 +12,8 @@ package struct ScenarioParser: Sendable {
 
   private let suggestionProvider: SuggestionProvider
 
-  /// A function that adds suggestions to a parse error, given the faulty line and the cluster's
-  /// configuration.
+  /// A function that adds suggestions to a parse error, given the text of the invalid line and the
+  /// cluster's configuration.
   package typealias SuggestionProvider =
     @Sendable (LanguageError, String, Configuration) -> LanguageError
 

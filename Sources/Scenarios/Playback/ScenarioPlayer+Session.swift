@@ -7,8 +7,8 @@ internal import Simulation
 extension ScenarioPlayer {
   /// Replays a saved session.
   ///
-  /// Normally each hash in the file is compared with the replay, and the result is added to
-  /// `outcomes`.
+  /// Unless `keepsRulesEnabled` is set, the file's state and event hashes are checked against the
+  /// replay, and the results are added to `outcomes`.
   mutating func play(
     _ session: Session, _ onEvents: (Scenario.Line, [TraceEvent]) -> Void
   ) throws(LanguageError) {
@@ -94,16 +94,16 @@ extension ScenarioPlayer {
 
   /// Handles a command that the simulation rejected, normally by throwing an error.
   ///
-  /// If the scenario is being rerun with every protocol rule enabled, the command is recorded as
-  /// skipped instead.
+  /// The rejection is recorded instead if an earlier `run until` failed, or if the scenario is
+  /// being rerun with every protocol rule enabled.
   mutating func handleRejection(_ rejection: CommandError, _ line: Scenario.Line)
     throws(LanguageError)
   {
     let text = line.statement.text
     guard keepsRulesEnabled else {
       if hasFailedRunUntilCommand {
-        // An earlier `run until` failed, which probably caused this rejection. Record it as one
-        // more failure.
+        // An earlier `run until` failed and probably caused this rejection, so record the rejection
+        // instead of throwing.
         outcomes.append(Outcome(line: line.number, text: text, failure: rejection.description))
         return
       }

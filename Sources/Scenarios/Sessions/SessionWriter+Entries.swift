@@ -19,7 +19,7 @@ extension SessionWriter {
 
   // MARK: Branches
 
-  /// Writes a `forget` command for each deleted timeline branch.
+  /// Writes `forget` commands for the deleted timeline branches.
   ///
   /// Descendants of a deleted branch need no command, because `forget` deletes them too.
   mutating func writeDeletedBranches(_ history: History) {
@@ -62,8 +62,9 @@ extension SessionWriter {
     }
   }
 
-  /// Returns whether `name` is unused by the other branches written to the session so far, ignoring
-  /// case.
+  /// Returns whether no other branch in the session file is called `name`.
+  ///
+  /// The comparison ignores case.
   private func isNameAvailable(_ name: String, for index: Int) -> Bool {
     !branches.indices.contains {
       $0 != index && branches[$0].name.lowercased() == name.lowercased()
@@ -80,7 +81,7 @@ extension SessionWriter {
 
   // MARK: Recorded actions
 
-  /// Writes the actions of a branch that have not been written yet.
+  /// Writes a branch's new actions to the session file.
   mutating func writeActions(of index: Int, _ history: History) {
     let isNew = index == branches.count
     guard isNew || branches[index].endStep < history.branches[index].end else { return }
@@ -176,8 +177,8 @@ extension RecordedAction {
   /// Returns the line of the session file that replays this action.
   fileprivate func text(in history: History) -> String {
     switch self {
-    // Write `step` without a count, because only that form can start a new timeline branch. With a
-    // count, the command would follow the existing branch.
+    // Write a single step as `step`, not `step 1`. Only a bare `step` can start a new timeline
+    // branch; `step 1` would follow the existing branch.
     case .steps(1): Command.step.text
     case .steps(let count): TimeCommand.forward(count).text
     case .wait(let time): Command.run(time).text

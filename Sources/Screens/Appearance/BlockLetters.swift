@@ -5,7 +5,7 @@ internal import Cells
 ///
 /// If there is enough space, each dot is scaled up to a roughly square group of cells.
 struct BlockLetters {
-  /// The rows of the text from top to bottom; a dot that is set is `true`.
+  /// The text as a bitmap, from the top row to the bottom row; `true` is a filled dot.
   let rows: [[Bool]]
 
   /// Renders the text in block letters, leaving a gap for each character that the font lacks.
@@ -22,10 +22,10 @@ struct BlockLetters {
   /// The width of the text in dots.
   var width: Int { rows.first?.count ?? 0 }
 
-  /// Returns the largest size of one dot, in cells, at which text that is `width` dots wide fits
-  /// into `size`.
+  /// Returns the largest dot size in `scales` at which the text fits into `size`.
   ///
-  /// The result is nil if the text does not fit even with one cell per dot.
+  /// `width` is the width of the text in dots. The result is nil if the text does not fit even with
+  /// one cell per dot.
   static func scale(in size: Size, width: Int) -> (columns: Int, rows: Int)? {
     scales.last { width * $0.columns <= size.columns && height * $0.rows <= size.rows }
   }

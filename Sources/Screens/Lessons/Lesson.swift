@@ -20,7 +20,7 @@ package struct Lesson: Sendable {
     let narration: String
   }
 
-  /// The lesson stops reached so far, in order.
+  /// The lesson stops (points where the lesson waits for the user) reached so far, in order.
   var reachedStops: [Stop] = []
   /// The index in `reachedStops` of the lesson stop that the user visited most recently.
   var lastVisitedStopIndex: Int?
@@ -47,9 +47,10 @@ package struct Lesson: Sendable {
     skipLinesOfCurrentStop()
   }
 
-  /// Skips the scenario lines that only add detail to the current lesson stop, such as hints.
+  /// Skips the scenario lines, such as hints, that belong to the stop where the lesson is now
+  /// waiting.
   ///
-  /// Otherwise a lesson that ends with such lines would appear unfinished.
+  /// Otherwise a lesson that ends with those lines would appear unfinished.
   private mutating func skipLinesOfCurrentStop() {
     while nextLineIndex > 0, nextLineIndex < scenario.lines.count,
       scenario.lines[nextLineIndex].statement.belongsToPreviousLessonStop
@@ -58,9 +59,9 @@ package struct Lesson: Sendable {
     }
   }
 
-  /// The branch and step of each lesson stop reached so far, for saving in a session file.
+  /// The branch and step of each entry in `reachedStops`, for saving in a session file.
   ///
-  /// The list ends before the first stop whose branch was deleted.
+  /// If an entry's branch was deleted, that entry and all later ones are omitted.
   package var stopPositionsToSave: [Moment] {
     lessonStopPositions.prefix { $0 != nil }.compactMap { $0 }
   }
@@ -102,7 +103,7 @@ package struct Lesson: Sendable {
   /// The number of hints shown for the current assignment.
   var shownHintCount = 0
 
-  /// The text shown at each lesson stop.
+  /// The text shown at each point where the lesson waits for the user.
   let narrations: [String]
 
   private static func narrations(_ scenario: Scenario) -> [String] {
@@ -122,7 +123,7 @@ package struct Lesson: Sendable {
     return narrations.map { $0.hasSuffix(" ") ? String($0.dropLast()) : $0 }
   }
 
-  /// Returns the breakpoints that are active after the first `position` scenario lines have run.
+  /// Returns the breakpoints that the first `position` scenario lines set and do not remove.
   func breakpoints(upTo position: Int) -> [Condition] {
     scenario.lines.prefix(position).reduce(into: []) { breakpoints, line in
       switch line.statement {
@@ -242,8 +243,8 @@ extension Model {
     else { return }
     let addedActions: [RecordedAction] = history.recordedActions(
       of: branch, after: originalLength, upTo: history.branches[branch].end)
-    // A single added step does not count as a change by the user, because the `search` command adds
-    // one automatically to make the history fork.
+    // The `search` command adds one placeholder step so that it can start a new branch. Do not
+    // report a lone step as the user's change.
     let hasUserChanges: Bool =
       addedActions != [.steps(1)] && addedActions != [.wait(BranchBuilder.placeholderWaitDuration)]
     notice = Notice(
@@ -267,7 +268,7 @@ extension Model {
   }
 }
 
-/// Animates a lesson event by event from one lesson stop to the next.
+/// Animates a lesson event by event, up to the next point where it waits for the user.
 extension Model {
   /// Starts playback that ends at the next lesson stop; returns false if ordinary playback should
   /// be used instead.
@@ -284,8 +285,8 @@ extension Model {
     if lesson.reachedStops.indices.contains(nextStopIndex) {
       let nextStop = lesson.reachedStops[nextStopIndex]
       guard nextStop.step > history.step, nextStop.isOnCurrentBranch(of: history) else {
-        // Playing forward would never reach the next lesson stop. Jump there instead, unless the
-        // user has moved away from the current stop.
+        // Playback cannot reach the next lesson stop, which does not lie ahead on this branch. If
+        // the user is still at the current stop, jump to the next one.
         guard let currentStopIndex, lesson.reachedStops[currentStopIndex].step == history.step
         else {
           return false
@@ -309,7 +310,10 @@ extension Model {
       == true
   }
 
-  /// Starts the lesson; restarting a lesson in progress takes a second key press as confirmation.
+  /// Starts the lesson.
+  ///
+  /// If the lesson is already in progress, the first call asks the user to confirm, and a second
+  /// call restarts the lesson.
   mutating func beginLesson() {
     guard let lesson, let currentStopIndex = lesson.latestStopIndex(in: history) else {
       return goToNextStop()

@@ -6,7 +6,7 @@ internal import Simulation
 /// A possibly long operation, such as a `run` command, that is executed a few simulation steps at a
 /// time.
 ///
-/// It also records where the history stood when the operation began.
+/// The struct also records the position in the history at which the operation began.
 struct PendingWork: Sendable {
   /// The command, breakpoint search or lesson line that started the work.
   enum Origin: Sendable {
@@ -25,12 +25,13 @@ struct PendingWork: Sendable {
   var resumableOperation: ResumableOperation
   /// Whether the command was typed at the `:` prompt, where any error is then shown.
   var wasTypedAtPrompt = false
-  /// The numbers of branches and steps when the work began, and whether the user had rewound to an
-  /// earlier step.
+  /// The state of the history when the work began; `startedInPast` is true if the user had rewound
+  /// to an earlier step.
   let (initialBranchCount, initialStepCount, startedInPast): (Int, Int, Bool)
   let startStep: Int
   let initialBranchNames: [String]
-  /// The note that the user had attached to `startStep`, which a `note` command may replace.
+  /// The user's note at `startStep` when the work began, kept because a `note` command may
+  /// overwrite it.
   let originalUserNote: String?
 
   init(_ origin: Origin, _ resumableOperation: ResumableOperation, in history: History) {
@@ -60,7 +61,7 @@ struct PendingWork: Sendable {
 extension Model {
   /// The number of simulation steps to run immediately when an operation starts.
   ///
-  /// Almost every operation that a key starts finishes within this limit.
+  /// This is enough to finish almost any operation started by a key press.
   private static let initialStepBudget = 1_000
   /// The number of simulation steps to run between checks of the clock.
   ///
@@ -81,8 +82,8 @@ extension Model {
 
   /// Starts to run the pending work; returns false on an error.
   ///
-  /// If `workQueue.runsWorkInSlices` is true, at most `initialStepBudget` steps run now. Otherwise
-  /// the work runs until it ends or is interrupted.
+  /// If `workQueue.runsWorkInSlices` is true, this call is limited to roughly `initialStepBudget`
+  /// steps. Otherwise the work runs until it ends or is interrupted.
   @discardableResult
   mutating func startPendingWork() -> Bool {
     isRunning = false
@@ -106,14 +107,15 @@ extension Model {
 
   /// Runs `work` to its end without interruption; returns false on an error.
   ///
-  /// It is meant for quick operations, such as a jump to a step.
+  /// Use this method for quick operations, such as a jump to a step.
   mutating func runToCompletion(_ work: PendingWork) -> Bool {
     isRunning = false
     workQueue.currentWork = work
     return continueWork(for: .max)
   }
 
-  /// Continues the pending work for at most `steps` steps; returns false if it ends with an error.
+  /// Continues the pending work for roughly `steps` steps; returns false if an error stops the
+  /// work.
   private mutating func continueWork(for steps: Int) -> Bool {
     var remainingSteps = steps
     while var work = workQueue.currentWork, remainingSteps > 0 {
@@ -137,9 +139,9 @@ extension Model {
     return true
   }
 
-  /// Shows the result of finished work, or continues the lesson.
+  /// Shows the result of finished work, and updates the undo log if needed.
   ///
-  /// A command that changes or advances the simulation is also recorded in the undo log.
+  /// If the work was one line of a lesson, the lesson continues instead.
   private mutating func handleCompletion(_ work: PendingWork) {
     switch work.origin {
     case .command, .historyNavigation(.forward), .historyNavigation(.next):
@@ -182,7 +184,7 @@ extension Model {
 
   // MARK: Running in slices
 
-  /// Continues the pending work until it is done or `clock` reaches `limit`.
+  /// Continues the pending work, normally until it is done or `clock` reaches `limit`.
   ///
   /// `clock` gives the real time since the work began.
   ///
@@ -203,13 +205,14 @@ extension Model {
       if effect == .none { _ = continueWork(for: Self.stepsPerClockCheck) }
     } while isWorking && workQueue.search == nil && effect == .none && clock() < limit
     if isWorking, effect == .none {
-      // The screen highlights what changed since `previousState`. Limit that to a single step.
+      // Run one more step separately, so that the screen highlights just the changes made by that
+      // step.
       previousState = self.stateSnapshot
       _ = continueWork(for: 1)
     }
     workQueue.progress = isWorking && effect == .none ? Notice(progressText(after: clock())) : nil
-    // Close the prompt only while a command is running. Between two pasted commands, the prompt may
-    // be showing an error from the first.
+    // Leave the prompt open between pasted commands, because it may be showing the previous
+    // command's error.
     if workQueue.progress != nil, workQueue.currentWork != nil { overlay = nil }
     refreshDerivedState(previousState)
     return effect

@@ -12,7 +12,7 @@ package struct ClusterSummary: Sendable {
     /// The lines that show the replica's status, such as its view and timer.
     package let statusLines: [[Span]]
     package let sequenceProgressLines: [[Span]]
-    /// The latest events, the oldest first.
+    /// The replica's last few events, in chronological order.
     package let logLines: [[Span]]
   }
 
@@ -60,7 +60,7 @@ extension ClusterDrawing {
   }
 }
 
-/// The text of the screen at one step, without hints about keys or commands.
+/// The text of the screen at one step, without hints about keyboard shortcuts or commands.
 package struct StepSummary: Sendable {
   /// A summary of each cluster; there are several when simulations are compared side by side.
   package let clusters: [ClusterSummary]

@@ -7,7 +7,7 @@ protocol ScrollingWindow: Window {
   var scrollOffset: Int { get set }
   func title(in scene: Scene) -> String
   func lines(for region: Region, _ scene: Scene) -> [[Span]]
-  /// The hints for the window's own keys, shown in its bottom border.
+  /// The keyboard shortcuts specific to this window, shown in its bottom border.
   var keyHints: String { get }
 }
 
@@ -31,8 +31,8 @@ extension ScrollingWindow {
 
   /// Scrolls the window in response to `key`, and returns whether the key was handled.
   ///
-  /// If `showsCurrentStep` is true, Page Up, Page Down and Home are not handled here, so that they
-  /// still move through the simulation's history.
+  /// A window that shows the current simulation step ignores Page Up, Page Down and Home, so that
+  /// the user can still move through the history with those keys.
   mutating func scroll(with key: Key, _ context: ActionContext) -> Bool {
     let scrollRowsByKey: [Key: Int] = [
       .up: -1, .down: 1, .character("j"): 1, .pageUp: -10, .pageDown: 10, .home: -10_000,
@@ -61,8 +61,8 @@ struct TextWindow: ScrollingWindow {
   let lines: [String]
   /// Whether each element of `lines` is a paragraph.
   ///
-  /// If true, the window puts a blank line between the elements, and never replaces Unicode symbols
-  /// with ASCII.
+  /// Paragraphs are separated by blank lines. Unlike ordinary lines, they are not passed through
+  /// `asciiIfNeeded`.
   var linesAreParagraphs: Bool = false
   var scrollOffset: Int = 0
 

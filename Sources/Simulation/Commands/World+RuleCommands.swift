@@ -33,7 +33,8 @@ extension World {
     if isOn { settings.rulesOff.remove(rule) } else { settings.rulesOff.insert(rule) }
     emit(.fault(command), &traceEvents)
     for index in clients.indices { clients[index].use(settings) }
-    // Update every replica before applying any effects, so that none responds under the old rules.
+    // Update every PBFT replica before applying any effects, so that none responds under the old
+    // rules.
     for index in replicas.indices {
       let replicaSettings = settings(of: replicas[index].id)
       replicas[index].use(replicaSettings)

@@ -23,7 +23,7 @@ struct BackwardSearch: Sendable {
     intervalEnd = endStep - 1
   }
 
-  /// A smaller step budget is raised to this value.
+  /// The minimum step budget for one call of `continueSearch`.
   ///
   /// Replaying this many steps takes about half a millisecond.
   private static let minimumStepsPerCall = 256

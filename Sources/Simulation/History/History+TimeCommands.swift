@@ -125,8 +125,8 @@ extension History {
     }
   }
 
-  /// Returns the first step in the range that has an event of the kind `target`, or the last such
-  /// step if `isLast` is true.
+  /// Returns the first step in the range that matches `target`, or the last matching step if
+  /// `isLast` is true.
   func findStep(matching target: NavigationTarget, in steps: Range<Int>, isLast: Bool) -> Int? {
     let branchSegments = path(of: branch)
     if target == .note {
@@ -167,8 +167,8 @@ extension History {
     let originalStep = step
     // `latestStep(notAfter:)` searches only up to the current step, so move to the end first.
     seek(end)
-    // The screen shows rounded times, so also accept a time that rounds to the same value as the
-    // branch's end time.
+    // The user may have copied a rounded time from the screen, so accept a time just past the
+    // branch's end if both round to the same value.
     guard instant <= world.now || instant.roundedSecondsText == world.now.roundedSecondsText else {
       let endTime = world.now
       seek(originalStep)

@@ -11,7 +11,8 @@ public struct MirroredSimulation: Sendable {
   public private(set) var history: History
   /// The commands that could not be performed in this simulation, with their errors.
   public private(set) var inapplicableCommands: [InapplicableCommand] = []
-  /// The number of times that this simulation has restarted because the main history moved back.
+  /// The number of times that this simulation has restarted because the main history was rewound or
+  /// switched branches.
   package private(set) var restartCount: Int = 0
   private var cursor = HistoryCursor()
 
@@ -30,18 +31,21 @@ public struct MirroredSimulation: Sendable {
 
   public var world: World { history.world }
 
-  /// Creates a simulation that runs another protocol with the seed, clients, latencies and fault
-  /// tolerance of `configuration`.
+  /// Creates a simulation of another protocol, with settings comparable to `configuration`.
+  ///
+  /// The seed, clients and latencies are the same. So is the number of tolerated faults, if
+  /// possible.
   public init(of protocol: ReplicationProtocol, beside configuration: Configuration) {
     self.init(configuration.adapted(to: `protocol`))
   }
 
   public var `protocol`: ReplicationProtocol { configuration.settings.protocol }
 
-  /// Brings this simulation to the current time of `history`.
+  /// Brings this simulation to the current time of `history`, performing any new commands on the
+  /// way.
   ///
-  /// It performs the commands given since the last call. It first restarts from the beginning if
-  /// `history` has gone back in time or has undone a command.
+  /// If `history` has gone back in time or has undone a command, this simulation reruns from the
+  /// beginning.
   public mutating func follow(_ history: History) {
     let commonStep = min(cursor.lastCommonStep(with: history), history.step)
     if commonStep < lastCommandStep || world.now > history.world.now { restart() }
@@ -96,8 +100,8 @@ extension Configuration {
     guard `protocol` != settings.protocol else { return self }
     let toleratedFaultCount = settings.cluster.faultsTolerated
     var newSettings = Settings(of: `protocol`, like: settings)
-    // Keep the cluster size between protocols that need the same number of replicas, such as VR and
-    // Multi-Paxos.
+    // Keep the cluster size if both protocols need the same number of replicas, as VR and
+    // Multi-Paxos do.
     let supportsSameClusterSizes = settings.protocol.supportedSizes == `protocol`.supportedSizes
     newSettings.cluster =
       supportsSameClusterSizes

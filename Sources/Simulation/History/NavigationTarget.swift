@@ -31,7 +31,7 @@ public enum NavigationTarget: Hashable, Sendable {
   /// The value of a watch expression changes.
   case change(WatchExpression)
 
-  /// The targets that a command names with a single keyword, in menu order.
+  /// The targets that take no argument, in menu order.
   public static let withoutArguments: [NavigationTarget] = [
     .phase, .event, .view, .refusal, .violation, .checkpoint, .fault, .timeout, .note,
   ]

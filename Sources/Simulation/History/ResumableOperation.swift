@@ -12,10 +12,10 @@ public struct ResumableOperation: Sendable {
     case time(Instant)
     /// The operation advances to this step, unless it finishes earlier.
     case step(Int)
-    /// A search of earlier steps has reached this step.
+    /// A backward search has reached this step.
     ///
     /// The history's current step does not move during the search. A search for a change in a
-    /// watched value always reports step 0.
+    /// watched value does not report its progress, and always gives 0.
     case past(Int)
     /// A search of later steps has reached this step.
     ///
@@ -27,14 +27,14 @@ public struct ResumableOperation: Sendable {
     case command(Command), savedCommand(Command), timeCommand(TimeCommand)
     case running(RunOperation)
     case stepping(to: Int, ConditionMonitor)
-    /// Searching earlier steps.
+    /// The operation is searching earlier steps.
     ///
-    /// Without a match, the history moves to the fallback step, or the operation fails if that is
-    /// nil.
+    /// If no step matches, the history moves to step `fallback`. If there is no fallback either,
+    /// the operation fails.
     case searchingBackward(fallback: Int?)
-    /// Searching later steps.
+    /// The operation is searching later steps.
     ///
-    /// Without a match, the history stays unchanged.
+    /// If no step matches, the history stays unchanged.
     case searchingForward
     /// Searching for the previous change of a watched value.
     case findingPreviousChange
@@ -55,8 +55,8 @@ public struct ResumableOperation: Sendable {
   /// - Parameters:
   ///   - command: The command to perform.
   ///   - breakpoints: The breakpoints that must not stop the operation.
-  ///   - onOwnWay: Whether to ignore the commands recorded after the current step. By default,
-  ///     running forward after a rewind replays them.
+  ///   - onOwnWay: Running forward after a rewind normally replays the commands recorded at later
+  ///     steps. Pass true to ignore those commands.
   public init(
     _ command: Command, ignoring breakpoints: [Condition] = [], onOwnWay: Bool = false
   ) {
@@ -73,13 +73,12 @@ public struct ResumableOperation: Sendable {
   /// Creates an operation that replays a command from a saved session.
   ///
   /// Unlike an ordinary `run`, a replayed `run` adds a step to the history even if time passes
-  /// without any event. The saved history may have branched at that step, and the branch could not
-  /// be restored without it.
+  /// without any event. That step is needed because a saved branch may start there.
   public init(again command: Command) { stage = .savedCommand(command) }
 
   /// Creates a forward search for a step at which one of the conditions becomes true.
   ///
-  /// If there is none, the history stays unchanged.
+  /// If the search finds nothing, the history stays unchanged.
   public init(from history: History, toOneOf conditions: [Condition]) {
     stage = .searchingForward
     forwardSearch = ForwardSearch(for: conditions, from: history)
@@ -95,7 +94,7 @@ public struct ResumableOperation: Sendable {
   /// The information for a progress display: where a run will end, or which step a search has
   /// reached.
   ///
-  /// The value is nil while the operation holds a command that has not started a run or search.
+  /// The value is nil until a run or search has started.
   public var goal: Goal? {
     switch stage {
     case .command, .savedCommand, .timeCommand: nil
@@ -260,9 +259,10 @@ public struct ResumableOperation: Sendable {
 
 /// Helpers that `ResumableOperation` uses to perform long-running commands in increments.
 extension History {
-  /// Returns the end time of a `run` command during which no event would occur.
+  /// Returns the time at which a `run` command would end, provided that no event is due by then.
   ///
-  /// Returns nil for any other command, and for a run of zero duration.
+  /// The result is nil if an event is due, if the duration is zero, or if the command is not a
+  /// `run`.
   package mutating func endTimeIfNoEvents(_ command: Command) -> Instant? {
     guard case .run(let duration) = command, duration.microseconds > 0 else { return nil }
     let end = world.now + duration
@@ -296,7 +296,7 @@ extension History {
 
   /// Moves to the next recorded step that matches `target`, and returns whether there was one.
   ///
-  /// If `target` is a note or a fault, finding none is an error.
+  /// For the targets `.note` and `.fault`, the method throws instead of returning false.
   fileprivate mutating func goToNext(_ target: NavigationTarget) throws(CommandError) -> Bool {
     try validate(target)
     if let matchingStep = findStep(matching: target, in: (step + 1)..<(end + 1), isLast: false) {

@@ -23,19 +23,19 @@ public struct WatchHistory: Sendable {
     changes = watchExpressions.map { _ in [] }
   }
 
-  /// Returns the values of the watch expression at an index, up to the current step and newest
-  /// first.
+  /// Returns the values that a watch expression has had up to the current step, from newest to
+  /// oldest.
   ///
-  /// The last element is the initial value. Call ``follow(_:atMost:)`` first.
+  /// The last element is the initial value. Call ``follow(_:atMost:)`` beforehand.
   public func pastValues(of expressionIndex: Int, in history: History) -> [Change] {
     changes[expressionIndex].prefix { $0.step <= history.step }.reversed()
   }
 
   /// Records the values of the watch expressions up to the history's current step.
   ///
-  /// This replays the history from one snapshot to the next, and each such interval takes as long
-  /// as a `History.seek`. Pass `intervals` to stop after that many; the next call continues from
-  /// there.
+  /// The history is replayed in intervals, each from one snapshot to the next. One interval takes
+  /// as long as a `History.seek`. To limit the work, pass a maximum number of `intervals`; the next
+  /// call resumes where this call stopped.
   public mutating func follow(_ history: History, atMost intervals: Int? = nil) {
     guard !watchExpressions.isEmpty else { return }
     let commonStep = cursor.lastCommonStep(with: history)

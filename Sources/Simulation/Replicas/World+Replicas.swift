@@ -21,10 +21,11 @@ extension World {
     replicas.indices.contains(replica.index) ? replicas[replica.index] : nil
   }
 
-  /// The highest view that any correct replica has asked to enter, and the highest that any has
-  /// entered and not left.
+  /// The highest views among the correct replicas in the current membership epoch.
   ///
-  /// If there are no correct replicas, the faulty ones are used.
+  /// `requested` includes views that a replica is still changing to. `entered` covers just the
+  /// views in which a replica is now active. If there are no correct replicas, the faulty ones are
+  /// used.
   package var highestViews: (requested: View, entered: View?) {
     var statuses: [ViewStatus] = (correctReplicas.isEmpty ? machines : correctReplicas).compactMap(
       viewStatus)

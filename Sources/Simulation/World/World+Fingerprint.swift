@@ -49,8 +49,8 @@ extension World {
 
 extension Violation: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
-    // Some violations are not tied to a view; their `view` just records when they were detected.
-    // Hash view 0 instead, to match the hashes stored in version 1 session files.
+    // For a view-independent violation, `view` just records when the violation was detected. Hash 0
+    // in its place, to match the hashes stored in version 1 session files.
     fingerprint.combine(
       invariant.name, sequence, isViewIndependent ? View(0) : view, witnesses)
     fingerprint.combine(request, acceptedResult, window?.low, window?.high)

@@ -13,7 +13,7 @@ extension [Int] {
 
 /// Collects results that arrive in any order.
 ///
-/// Several jobs may fill it at once, because one serial queue guards every access.
+/// The class is thread-safe, because one serial queue guards every access.
 private final class ConcurrentResults<Value: Sendable>: @unchecked Sendable {
   private let queue = DispatchQueue(label: "answers")
   private var results: [Value?]

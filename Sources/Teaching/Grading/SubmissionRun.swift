@@ -23,7 +23,7 @@ struct SubmissionRun {
 
   /// Runs the submission's lines until one fails.
   ///
-  /// In a saved session, the lines after the student has solved the exercise are ignored.
+  /// A saved session also stops once the student's commands have solved the exercise.
   mutating func play(_ lines: [Submission.Line]) {
     for line in lines {
       if problem != nil || (isSavedSession && attempt.isSolved && !attempt.commands.isEmpty) {
@@ -71,11 +71,11 @@ struct SubmissionRun {
     }
   }
 
-  /// Returns an error if the command forges a message with a sequence number that is too high to
-  /// simulate.
+  /// Returns an error message if the command forges a sequence number that is too high to simulate.
   ///
-  /// A view change fills every gap below that number, which could exhaust memory. No limit is
-  /// needed if the replicas enforce watermarks and the student cannot disable them.
+  /// A view change fills every unused sequence number below the forged one, which could exhaust
+  /// memory. No limit is needed if the replicas enforce watermarks and the student cannot disable
+  /// that check.
   private func sequenceTooHighError(for command: Command) -> String? {
     guard let forgedSequence = command.highestForgedSequence else { return nil }
     let world: World = history.world

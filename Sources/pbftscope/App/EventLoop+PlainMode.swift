@@ -19,8 +19,8 @@ extension EventLoop {
   /// This mode neither needs nor reconfigures a terminal, and shows a prompt only if stdin is a
   /// terminal. `problems` lists the errors in the settings file, which are printed first.
   mutating func runPlainMode(reporting problems: [String] = []) throws {
-    // Load the demo list and set `isPlainMode` before the first update. That update needs both if
-    // it has to announce that an exercise is already solved.
+    // The `model.update` call below may announce that an exercise is already solved. The
+    // announcement depends on the demo list and on `isPlainMode`, so set those up first.
     loadDemoList()
     model.display.isPlainMode = true
     _ = model.update(.resize(Self.defaultScreenSize))
@@ -59,7 +59,7 @@ extension EventLoop {
     // Autosave before printing, so that a command is already saved by the time the user sees its
     // response.
     writeJournal()
-    // If Ctrl-C has already interrupted the command, it should not also cut off a short response.
+    // Print a short response in full even if the user pressed Ctrl-C to interrupt the command.
     let printsDespiteInterrupt =
       model.workQueue.isInterruptRequested() && responseLines.count <= 100
     for line in responseLines {

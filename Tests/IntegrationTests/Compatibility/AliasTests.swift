@@ -21,7 +21,7 @@ import Testing
     #expect(Tab(stableName: name) == .compare)
   }
 
-  @Test func `the ways to select a tab in earlier releases still work`() throws {
+  @Test func `the old --page option and the old tab shortcuts still work`() throws {
     #expect(Tab(stableName: "c") == .cluster)
     #expect(Tab.compare.title == "Compare" && Tab.compare.shortcutKey == "B")
     for flag in ["--tab", "--page"] {

@@ -5,7 +5,7 @@ import Simulation
 import Testing
 
 @Suite struct `The version number of the simulation engine` {
-  /// Compares a hash of each scenario's events with the hash stored in `engine-revision.txt`.
+  /// Compares a hash of each demo scenario's events with the hash stored in `engine-revision.txt`.
   ///
   /// After editing a scenario, just update that file. If the simulator's behaviour has changed,
   /// raise `engineRevision` first.

@@ -26,7 +26,7 @@ import Testing
     #expect(topicByName["rules/majority"] == "Viewstamped Replication and Multi-Paxos")
   }
 
-  @Test func `the Start tab lists the core lessons first, and the Tab key jumps between topics`()
+  @Test func `the start screen lists the core lessons first, and pressing Tab jumps between topics`()
     throws
   {
     func screen(_ keys: String) throws -> String {
@@ -43,7 +43,7 @@ import Testing
     #expect(try screen("E tab tab tab") == initialScreen)
   }
 
-  @Test func `the help groups the subcommands and gives examples`() throws {
+  @Test func `the --help output lists the subcommands in groups and gives examples`() throws {
     let help = try Program.run("--help").output
     let headings = help.split(separator: "\n").filter { $0.hasSuffix("SUBCOMMANDS:") }
     #expect(headings.count == 4 && !headings.contains("SUBCOMMANDS:"))

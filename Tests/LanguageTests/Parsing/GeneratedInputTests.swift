@@ -24,7 +24,7 @@ import Testing
 
   /// Returns scenario text that leaves the history with two branches.
   ///
-  /// At its end, Alice's request has executed and Bob's was sent 120 ms earlier.
+  /// The scenario executes a request from Alice, and ends 120 ms after Bob sends his request.
   private func twoBranchScenario(_ cluster: String) -> String {
     "\(cluster)\nrequest alice append x a\nrun 500ms\ncrash R1\nback 1\nrequest bob append x b\nrun 120ms\n"
   }
@@ -100,7 +100,7 @@ import Testing
   }
 
   @Test(arguments: clusterSetups)
-  func `a lesson with a randomly generated line either runs or gives a readable error`(
+  func `a lesson script containing a random statement either runs or gives a readable error`(
     cluster: String
   ) throws {
     var (generator, playedKeywords) = (try makeModelAndGenerator(cluster).1, Set<String>())

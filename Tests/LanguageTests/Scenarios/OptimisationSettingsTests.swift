@@ -35,7 +35,7 @@ import Testing
         == parseConfiguration("auth=macs"))
   }
 
-  @Test func `switching to VR or Multi-Paxos drops the optimisation settings`() throws {
+  @Test func `switching from PBFT to another protocol resets the optimisation settings`() throws {
     #expect(
       try parseConfiguration(Self.allOptimisations, "protocol=vr")
         == parseConfiguration("protocol=vr"))

@@ -52,7 +52,7 @@ import Testing
   }
 
   @Test(arguments: Fixture.allCases)
-  func `every tab is drawn completely and with a valid layout on large screens`(
+  func `on a large screen, every tab shows its expected content and no panes overlap`(
     _ fixture: Fixture
   ) throws {
     let initialDriver = try fixture.driver()
@@ -79,7 +79,8 @@ import Testing
           where String(row).columns > size.columns {
             Issue.record("\(failureContext): a row is too wide: \(row)")
           }
-          // The Start tab has two panes side by side, and 160 columns are not enough for both.
+          // Allow truncation on the Start tab of the 160-column screen, which is too narrow for the
+          // tab's two panes.
           let truncatedRows =
             tab == .start && size.columns < 300 ? [] : needlesslyTruncatedRows(screen)
           #expect(truncatedRows.isEmpty, "\(failureContext): there is room for more")
@@ -121,7 +122,7 @@ import Testing
     case .message:
       return missingWords(model.messageTab.sentMessage?.copies.map { "#\($0.id) " } ?? [])
     case .rules:
-      // On the shorter screen the list scrolls, so some rules may be hidden.
+      // The list scrolls, so the rules that do not fit on the screen may be hidden.
       let hiddenRuleNames = missingWords(Rule.allCases.map { " \($0.name) " })
       return hiddenRuleNames.count <= max(Rule.allCases.count - (size.rows - 22), 0)
         ? [] : hiddenRuleNames

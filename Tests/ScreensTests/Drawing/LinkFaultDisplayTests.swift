@@ -47,7 +47,7 @@ import Testing
 
   @Test(arguments: [4, 7, 13])
   func
-    `a link fault or custom timeout is shown on screen exactly while it applies`(
+    `the screen shows a link fault or custom timeout if and only if it is in effect`(
       _ replicaCount: Int
     ) throws
   {
@@ -99,7 +99,7 @@ import Testing
   }
 
   @Test(arguments: [4, 7])
-  func `the network summary names every faulty link and no other`(_ replicaCount: Int) throws {
+  func `the network summary lists all faulty links and no healthy links`(_ replicaCount: Int) throws {
     var randomSource = SeededRandom(seed: UInt64(90 + replicaCount))
     var driver = try ScreenDriver(replicas: replicaCount)
     var partitionCount = 0
@@ -197,7 +197,7 @@ import Testing
     }
   }
 
-  @Test func `the header shows a network partition as the user typed it`() throws {
+  @Test func `the header describes a network partition in the syntax of the partition command`() throws {
     var driver = try ScreenDriver()
     driver.command("partition R0 R1 alice bob | R2 R3")
     #expect(driver.render(100, 28).text.contains("partition R0 R1 alice bob | R2 R3  faulty 0/1"))

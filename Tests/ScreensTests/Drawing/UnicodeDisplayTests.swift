@@ -49,7 +49,7 @@ import Testing
     #expect(driver.model.overlay == nil)
   }
 
-  @Test func `pasting a huge number of combining accents cannot exceed the prompt's length limit`()
+  @Test func `the prompt enforces its length limit when many combining accents are pasted`()
     throws
   {
     var driver = try driver()

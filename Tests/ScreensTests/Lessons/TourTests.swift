@@ -49,7 +49,7 @@ import Testing
   }
 
   @Test(arguments: 0..<5)
-  func `the tour can be left at any step and restarted`(_ step: Int) throws {
+  func `the user can quit the tour at any point and restart it`(_ step: Int) throws {
     var driver = try startTour()
     driver.press(.character(" "), times: step)
     #expect(driver.shows("\(step + 1)/5"))

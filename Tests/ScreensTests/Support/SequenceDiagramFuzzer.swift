@@ -67,7 +67,8 @@ struct SequenceDiagramFuzzer {
     var arrivedOutOfOrder = false
     /// The ID of the original message if this message is a duplicate; otherwise `nil`.
     var originalID: Int?
-    /// Whether the recipient has stored the message for a view that it has not entered yet.
+    /// Whether the recipient has buffered the message because it has not entered the message's view
+    /// yet.
     var isKeptForLaterView = false
 
     var description: String {

@@ -19,7 +19,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a replica that misses CHECKPOINTs stalls until they are resent`() throws {
+  @Test func `a replica that receives too few matching CHECKPOINTs stalls and later catches up`() throws {
     var testCluster = TestCluster()
     try testCluster.makeByzantine(r3, .wrongCheckpoints)
     for round in 0..<2 {
@@ -78,7 +78,7 @@ import Testing
     return testCluster
   }
 
-  @Test func `bogus state fails the digest check, and another replica is asked`() throws {
+  @Test func `a replica rejects a state with the wrong digest and fetches from another replica`() throws {
     // Use a fault-free run to find the replica that R2 asks first.
     var faultFreeCluster = try clusterWithLaggingR2(nil, at: r0)
     try faultFreeCluster.run(until: .executed(8, by: r2))
@@ -93,7 +93,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a lagging replica does not fetch a bogus state that only one CHECKPOINT supports`()
+  @Test func `a single bogus CHECKPOINT does not make a lagging replica fetch the bogus state`()
     throws
   {
     var testCluster = try clusterWithLaggingR2("checkpoint", at: r3)

@@ -3,9 +3,9 @@ import Simulation
 import Testing
 
 @Suite struct `Comparing two points in a history` {
-  /// Returns a history under steady load with two branches.
+  /// Returns a two-branch history of a cluster under steady load.
   ///
-  /// R2 crashes after step 20 on the second branch only.
+  /// The branches split after step 20, where R2 crashes on the second branch.
   private static func makeForkedHistory() throws -> History {
     var history = History(Configuration(scheme: .ideal))
     try history.perform(.load(every: .milliseconds(100)))
@@ -49,7 +49,7 @@ import Testing
   }
 
   @Test(arguments: [nil, 5, 40, 10_000])
-  func `a comparison reports the correct replica and client states for both branches`(
+  func `a comparison's replica and client states match the simulation on each branch`(
     _ stepsAfterFork: Int?
   )
     throws
@@ -104,7 +104,7 @@ import Testing
   }
 
   @Test
-  func `the event kinds listed for a range of steps are the union of those of its steps`()
+  func `the event flags for a range of steps are the union of each step's flags`()
     throws
   {
     let history = try Self.makeForkedHistory()

@@ -119,7 +119,7 @@ struct ReferenceHistory {
 
   /// Returns the next action that is due by the time `limit`, if any.
   ///
-  /// If the branch already has a next step, that step's action is replayed.
+  /// An action that is already recorded on the branch takes priority over a new one.
   private func nextAction(until limit: Instant) -> StepAction? {
     if step < lastStep, let recordedAction = nodes[currentNodeIndices[step + 1]].action {
       switch recordedAction {
@@ -196,8 +196,7 @@ struct ReferenceHistory {
 
   // MARK: Navigation targets
 
-  /// Returns every step of the current branch with an event that matches `target`, by scanning all
-  /// events.
+  /// Scans all events of the current branch, and returns the steps that match `target`.
   func steps(matching target: NavigationTarget) -> [Int] {
     var seenEventKeys: Set<[String]> = []
     return (0..<currentNodeIndices.count).filter { stepMatches(target, at: $0, &seenEventKeys) }
@@ -206,7 +205,8 @@ struct ReferenceHistory {
   private func stepMatches(
     _ target: NavigationTarget, at step: Int, _ seenEventKeys: inout Set<[String]>
   ) -> Bool {
-    // Do not stop at the first match, because every event must be recorded in `seenEventKeys`.
+    // Do not stop at the first match, because later events may also need to be recorded in
+    // `seenEventKeys`.
     traceEvents(of: step).filter {
       self.eventMatches($0.kind.unwrappingTwin, target, &seenEventKeys)
     }.count > 0

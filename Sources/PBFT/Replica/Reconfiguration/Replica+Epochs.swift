@@ -1,22 +1,24 @@
 /// The transition from one membership epoch to the next, which completes a reconfiguration (not in
 /// the paper).
 extension Replica {
-  /// Completes a pending reconfiguration once the current epoch's last checkpoint is stable.
+  /// Completes a pending reconfiguration, normally once the current epoch's last checkpoint is
+  /// stable.
   ///
-  /// The replica builds the proof of the reconfiguration and begins the next epoch. Until then, it
+  /// The replica builds a proof of the new membership and begins the next epoch. Until then, it
   /// remains a full member of the current epoch.
   mutating func completeReconfiguration(_ effects: inout [Effect]) {
     if let nextMembers = pendingMembers {
       let skipsCheckpointWait = isOff(.stableHandOver) || isOff(.changeAtCheckpoint)
       let resultDetails = Values(.n, nextMembers.since.number, .executed, lastExecuted.number)
-      // The reconfiguration proof is built from the checkpoint's state, which the replica may still
-      // be fetching.
+      // The replica may still be fetching the checkpoint's state, which it needs to prove the new
+      // membership to others.
       if nextMembers.since <= lastExecuted,
         skipsCheckpointWait
           || (nextMembers.since <= lowWatermark && holdsState(at: nextMembers.since))
       {
         effects.report(.accepted(.stableHandOver, resultDetails))
-        // Write the proof to disk before sending any message in the new epoch.
+        // Write the proof of the new membership to disk before sending any message in the new
+        // epoch.
         buildEpochProof(nextMembers, &effects)
         beginEpoch(nextMembers, from: nil, &effects)
         announceEpoch(&effects)
@@ -26,8 +28,8 @@ extension Replica {
         reportDetail(.notYet(.changeAtCheckpoint, Values(.n, nextMembers.since.number)), &effects)
       }
     }
-    // Build the current epoch's membership proof if it is still missing. This can happen if the
-    // user has disabled the rule that an epoch begins only after a stable checkpoint.
+    // If the user has disabled the wait for a stable checkpoint, an epoch can begin before the
+    // replica can prove who its members are. Try to build the missing proof now.
     if epochProofs.count < view.epoch, buildEpochProof(settings.members, &effects) {
       announceEpoch(&effects)
     }
@@ -37,8 +39,8 @@ extension Replica {
   /// Starts a new membership epoch at its view 0, even if this replica is not one of the new
   /// members.
   ///
-  /// `checkpoint`, if given, is the previous epoch's last checkpoint. A member normally adopts it
-  /// before proposing or voting.
+  /// `checkpoint`, if given, is the previous epoch's last checkpoint. A member normally records
+  /// that checkpoint as stable before proposing or voting.
   mutating func beginEpoch(
     _ nextMembers: Membership, from checkpoint: StableProof?, _ effects: inout [Effect]
   ) {
@@ -67,9 +69,8 @@ extension Replica {
       return
     }
     if settings.emulates(.keepingSlotsAcrossEpochs) {
-      // For compatibility with release 0.2, this path adopts the checkpoint only after processing
-      // the buffered messages. To make that safe, first drop the messages for the old epoch's
-      // sequence numbers.
+      // Drop the buffered messages for the old epoch's sequence numbers. Processing them would be
+      // unsafe, because this compatibility mode (release 0.2) has not adopted the checkpoint yet.
       bufferedMessages.removeAll {
         $0.kind != .viewChange && $0.sequence ?? nextMembers.since.next <= nextMembers.since
       }
@@ -82,8 +83,8 @@ extension Replica {
     if settings.emulates(.keepingSlotsAcrossEpochs), let checkpoint {
       adoptStableCheckpoint(checkpoint, &effects)
     }
-    // Ask again for the missing messages. The earlier request (a STATUS message) named the old
-    // epoch, so the other replicas answer it only with proof of the new membership.
+    // Send a new STATUS to ask for the missing messages. The previous STATUS named the old epoch,
+    // so its answers contain nothing but proof of the new membership.
     if hasRequestedCatchUp { effects.append(.broadcast(.status(statusMessage))) }
   }
 
@@ -99,8 +100,8 @@ extension Replica {
     if isOff(.stableHandOver) || isOff(.changeAtCheckpoint)
       || settings.emulates(.keepingSlotsAcrossEpochs)
     {
-      // Keep the old epoch's CHECKPOINTs and executed slots, because its last checkpoint may not be
-      // stable yet.
+      // The old epoch's last checkpoint may not be stable yet, so keep that epoch's CHECKPOINTs and
+      // executed log entries.
       checkpoints = previousEpoch.checkpoints.filter { $0.sequence <= lastSequence }
       log.slots = previousEpoch.log.slots.filter {
         $0.sequence <= min(lastSequence, lastExecuted) && $0.handledPhase == .committed
@@ -123,9 +124,11 @@ extension Replica {
     lastExecuted >= n && (transfer.map { $0.sequence > n } ?? true)
   }
 
-  /// Builds and stores the proof of an epoch's membership, and returns whether it succeeded.
+  /// Builds and stores a proof that the previous members agreed on the new `members`; returns false
+  /// on failure.
   ///
-  /// The previous epoch's last checkpoint must be stable at this replica.
+  /// The proof uses the previous epoch's last checkpoint, which must be this replica's current
+  /// stable checkpoint.
   @discardableResult
   private mutating func buildEpochProof(_ members: Membership, _ effects: inout [Effect]) -> Bool {
     guard stableProof.sequence == members.since,

@@ -9,9 +9,9 @@ extension Replica {
     if settings.usesMACs {
       sendViewChangeWithClaims(after: previousView, &effects)
     } else {
-      // A missing batch may have arrived during an unfinished view change and completed a
-      // certificate. `leaveView` normally saves certificates only when it leaves an active view, so
-      // save them here too.
+      // `leaveView` normally saves prepared certificates only if the replica was active. Save them
+      // here too, because a batch that arrived during an earlier, unfinished view change may have
+      // completed a certificate.
       log.savePreparedCertificates(in: settings)
       let preparedProofs: [PreparedProof] = preparedCertificates(&effects)
       multicast(
@@ -32,8 +32,8 @@ extension Replica {
     stopViewChangeTimer(&effects)
   }
 
-  /// Returns the VIEW-CHANGE's set P: a certificate for each sequence number between the watermarks
-  /// that prepared at this replica (§4.4).
+  /// Returns the VIEW-CHANGE's set P: this replica's prepared certificates for the sequence numbers
+  /// between its watermarks (§4.4).
   ///
   /// The set is empty if the rule `proofs-in-view-change` is disabled.
   func preparedCertificates(_ effects: inout [Effect]) -> [PreparedProof] {

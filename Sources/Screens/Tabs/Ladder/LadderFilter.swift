@@ -67,7 +67,8 @@ package struct LadderFilter: Hashable, Sendable {
 extension SequenceDiagramRow {
   var kind: LadderFilter.Kind { message.map { .message($0.kind) } ?? .events }
 
-  /// The view number in the row's message or view event, if any.
+  /// The view named in the row's message, or the view that the row shows a replica moving to;
+  /// otherwise nil.
   var view: View? {
     if case .event(.observed(_, .view(let view, _, _))) = content { return view }
     return message?.view

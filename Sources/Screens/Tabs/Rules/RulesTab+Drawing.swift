@@ -95,14 +95,16 @@ struct RulesDrawing: ClickableDrawing {
   /// Returns the paths of the scenarios that demonstrate why the rule is needed; nil if there are
   /// none.
   ///
-  /// If the list of scenarios is not loaded, the path is guessed from the rule's name.
+  /// If the list of scenarios is not loaded, the path is guessed from the rule's name, unless the
+  /// rule is mandatory or redundant.
   func demoPathsText(for rule: Rule) -> String? {
     guard let ruleScenarios = scene.scenarioLibrary.ruleDemoNames else {
       return rule.reasonCannotBeDisabled == nil && rule.redundancyReason == nil
         ? "demos/rules/\(rule.name).pbft" : nil
     }
     let candidates = ruleScenarios.filter { $0 == rule.name || $0.hasPrefix(rule.name + "-") }
-    // Exclude the scenarios of other rules whose names start with this rule's name.
+    // Exclude scenarios that belong to a rule with a longer name. For example, `prepared-proofs` is
+    // not a scenario for the rule `prepared`.
     let matches = candidates.filter { scenario in
       !Rule.allCases.contains {
         $0 != rule && $0.name.count > rule.name.count && scenario.hasPrefix($0.name)

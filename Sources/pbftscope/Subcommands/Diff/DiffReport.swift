@@ -39,8 +39,8 @@ struct DiffReport {
         ? TraceFields.abbreviated("…" + json.dropFirst(excerptStart))
         : TraceFields.abbreviated(json)
     }
-    // If the excerpts look the same, as for the string "1" and the number 1, show the raw JSON
-    // instead.
+    // Different values, such as the string "1" and the number 1, can give identical excerpts. The
+    // raw JSON tells them apart.
     return excerpt(valueA) == excerpt(valueB) && excerptStart == 0
       ? "\(name) \(valueA.prefix(40)) in A, \(valueB.prefix(40)) in B"
       : "\(name) \(excerpt(valueA)) in A, \(excerpt(valueB)) in B"
@@ -125,8 +125,8 @@ struct DiffReport {
 
   /// Describes one event of a run.
   ///
-  /// If both runs come from scenario files, prefers the wording of `pbftscope run --plain`.
-  /// Otherwise, uses the event's line in the JSON trace, summarised if possible.
+  /// If both runs come from scenario files, the text is normally what `pbftscope run --plain`
+  /// prints. Otherwise it is the event's line in the JSON trace, summarised if possible.
   private func describe(_ entry: DiffSide.Entry) -> String {
     if sideA.isScenario, sideB.isScenario, let plainText = entry.plainText {
       return String(plainText.drop { $0 == " " })

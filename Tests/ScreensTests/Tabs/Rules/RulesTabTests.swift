@@ -55,7 +55,7 @@ import Testing
     #expect(driver.shows("on     one-vote"))
   }
 
-  @Test func `if a rule is disabled, opening the Rules tab selects that rule`() throws {
+  @Test func `the Rules tab opens with the disabled rule selected`() throws {
     var driver = try ScreenshotState.request.driver()
     driver.command("rule prepared off")
     driver.press(.character("R"))
@@ -78,7 +78,7 @@ import Testing
   }
 
   @Test
-  func `undoing a command on the Rules tab shows a hint on how to list the timeline branches`()
+  func `when undoing a command forks the history, the Rules tab says how to list the branches`()
     throws
   {
     var driver = try ScreenshotState.request.driver()
