@@ -1,9 +1,8 @@
 extension CellBuffer {
-  /// A copy of the buffer that has the same column layout on every terminal.
+  /// A copy of the buffer without the characters on whose width terminals disagree.
   ///
-  /// Terminals disagree on the width of some characters, so these are replaced. A flag becomes two
-  /// letters, a keycap becomes its digit, an emoji sequence becomes its first emoji, and decomposed
-  /// Hangul becomes question marks.
+  /// A flag becomes two letters, a keycap becomes its digit, an emoji sequence becomes its first
+  /// emoji, and decomposed Hangul becomes question marks.
   package var withPortableWidths: CellBuffer {
     var buffer = self
     for index in cells.indices where cells[index].hasAmbiguousWidth {

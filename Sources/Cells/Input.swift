@@ -61,7 +61,7 @@ package struct MouseEvent: Hashable, Sendable {
 package enum QuitReason: Hashable, Sendable {
   /// The user pressed Ctrl-C (SIGINT).
   case interrupt
-  /// Another process asked the program to end with SIGTERM.
+  /// Another process sent SIGTERM.
   case terminate
   /// The terminal was closed or disconnected (SIGHUP).
   case hangUp

@@ -4,9 +4,8 @@ extension [Span] {
   /// A word longer than a line is split, and Chinese and Japanese break between characters. The
   /// space at a break is dropped; other spaces, such as indentation, and all styles are kept.
   ///
-  /// - Parameter width: The line width, which only a single wide character can exceed; less than 1
-  ///   gives no lines.
-  /// - Returns: The lines from top to bottom; empty for empty text.
+  /// - Parameter width: The line width. At width 1, a two-column character overflows its line.
+  /// - Returns: The lines from top to bottom; empty if the text is empty or `width` is less than 1.
   package func wrapped(width: Int) -> [[Span]] {
     guard width > 0 else { return [] }
     var lines: [[Span]] = []
@@ -31,8 +30,8 @@ extension [Span] {
       end += 1
     }
     guard end < graphemes.endIndex else { return (graphemes.count, 0) }
-    // Search backwards for a break: at a space, or next to a wide character, which counts as a
-    // word.
+    // Search backwards for a place to break the line: at a space, or next to a two-column (CJK)
+    // character.
     var position = end
     var breakInFormula: Int?
     while position > start {

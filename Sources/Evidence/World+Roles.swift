@@ -8,6 +8,8 @@ extension World {
   }
 
   /// Whether a replica or client is, or has ever been, Byzantine.
+  ///
+  /// A replica also counts if it has lost its disk and cannot recover.
   package func isFaultySender(_ principal: Principal) -> Bool {
     switch principal {
     case .replica(let replica): isFaulty(replica)

@@ -6,7 +6,7 @@ package enum PromptCommand: Hashable, Sendable {
   case statement(Scenario.Statement)
   case query(Query)
   case file(FileCommand)
-  /// A command that is typed during a lesson, such as `answer` or `hint`, and its original text.
+  /// A lesson command such as `answer` or `hint`; the string is the line as it was typed.
   case classroom(ClassroomCommand, String)
   case screen(ScreenCommand)
   case search(SearchCommand)

@@ -20,8 +20,8 @@ package struct RandomWalkOutcome: Sendable {
   package let livenessFailure: String?
   /// The condition that a replay of the commands must satisfy to pass.
   ///
-  /// Normally it is that no invariant is violated. If the run failed only a liveness check, it is
-  /// the condition of that check.
+  /// Normally the condition is "no invariant is violated". If the run's only failure was a liveness
+  /// check, the replay must pass that check instead.
   package let successCondition: Condition
   /// The final state, which is kept only if an invariant was violated.
   package let violatingWorld: World?

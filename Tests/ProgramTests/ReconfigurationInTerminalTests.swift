@@ -3,7 +3,8 @@ import Testing
 import TmuxSupport
 
 extension ProgramInTerminal {
-  /// Tests stepping, one event at a time, across a membership change on an 80x24 screen.
+  /// Steps through a membership change one event at a time, and checks the header of an 80x24
+  /// screen.
   @Suite struct `Reconfiguration in a terminal` {
     @Test(arguments: [
       ("two-changes", "e0 +R4 after seq 4", 5), ("primary-leaves", "e0 +R4 -R0", 4),

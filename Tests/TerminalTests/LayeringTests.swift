@@ -2,7 +2,8 @@ import Foundation
 import Testing
 import TmuxSupport
 
-/// The files of `CTerminal` form layers, in the order in which `internal.h` lists them.
+/// Checks the layering of the C files in `CTerminal`, which `internal.h` lists from the lowest
+/// layer to the highest.
 @Suite struct LayeringTests {
   let folder = repositoryPath("Sources/CTerminal")
 

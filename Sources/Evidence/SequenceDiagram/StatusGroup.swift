@@ -76,8 +76,8 @@ extension StatusGroup {
   /// Creates a group from one trace event, or returns nil if the event is not part of a STATUS
   /// exchange.
   ///
-  /// `answerIDs` identifies the messages that were sent in answer to a STATUS. An event in which a
-  /// replica accepts such an answer also gives nil, because it changes that replica's state.
+  /// `answerIDs` identifies the messages that were sent in answer to a STATUS. Accepting an answer
+  /// changes a replica's state, so that event is never grouped and also gives nil.
   package init?(_ traceEvent: TraceEvent, in answerIDs: Set<Int>) {
     let role: Role
     let sender: Principal
@@ -119,8 +119,8 @@ extension [SequenceDiagramRow] {
 }
 
 extension SequenceDiagramRow {
-  /// The group that this row represents, ready to merge with adjacent rows; nil if the row is not
-  /// part of a STATUS exchange.
+  /// This row as a `StatusGroup`, for merging with adjacent rows; nil if the row is not part of a
+  /// STATUS exchange.
   fileprivate var statusGroup: StatusGroup? {
     if case .collapsedStatusExchange(let group) = content { return group }
     guard let statusExchangeRole else { return nil }

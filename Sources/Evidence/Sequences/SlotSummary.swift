@@ -53,8 +53,8 @@ package struct SlotSummary: Hashable, Sendable {
 extension World {
   /// Summarises the log slot for sequence number `n` at a replica.
   package func slotSummary(of n: SequenceNumber, at replica: Replica) -> SlotSummary {
-    // Quorum sizes can change in a reconfiguration. An existing slot uses the replica's current
-    // sizes; a missing slot uses those of the membership responsible for `n`.
+    // Quorum sizes can change in a reconfiguration. If `n` is not in the replica's log, use the
+    // sizes of the membership that is responsible for `n`.
     SlotSummary(n, replica.log[n], replica.log[n] == nil ? settings(at: n) : replica.settings)
   }
 

@@ -30,8 +30,8 @@ extension Reason {
     case uncommitted(SequenceNumber)
     /// A rollback or restart undid the execution of this sequence number.
     ///
-    /// A client may already have the result, so the replica must execute it again before answering
-    /// reads.
+    /// A client may already have the result, so the replica must repeat the execution before
+    /// answering reads.
     case rolledBack(SequenceNumber)
     case changingView(View)
     /// The replica lacks the state of this checkpoint.
@@ -51,10 +51,7 @@ extension Reason {
 }
 
 extension Reason.ReadObstacle {
-  /// Creates the reason for delaying a read-only request from the result of the check that delayed
-  /// it.
-  ///
-  /// `result` comes from `Replica.reasonToDeferReads`.
+  /// Converts a result of `Replica.reasonToDeferReads` to a `ReadObstacle`.
   init(_ result: RuleResult, in view: View) {
     guard let n = result.values[.n].map({ SequenceNumber($0) }) else {
       self = .changingView(view)

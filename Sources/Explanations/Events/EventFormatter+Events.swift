@@ -113,10 +113,10 @@ extension EventFormatter {
 
   /// Returns the outcome of a rule check in parentheses, such as ` (rejected)`.
   ///
-  /// Returns an empty string if the check passed, and for the `rollBack` rule.
+  /// The string is empty if the check passed or if the rule is `rollBack`.
   func verdictNote(_ result: RuleResult) -> String {
-    // The `rollBack` rule reports "not yet" when a tentative execution becomes final. Showing that
-    // verdict would wrongly suggest that the replica is waiting.
+    // For the `rollBack` rule, the verdict "not yet" means that no rollback was needed. Showing
+    // that verdict would wrongly suggest that the replica is waiting.
     result.verdict == .accepted || result.rule == .rollBack ? "" : " (\(result.verdict.label))"
   }
 

@@ -114,7 +114,7 @@ extension Narrator {
     nodes.count > 4 ? "\(nodes.count) replicas" : EventFormatter.list(nodes.map(\.description))
   }
 
-  /// Describes a message with the main fields that a faulty sender may have changed.
+  /// Describes a message, showing the main fields that a faulty sender could have changed.
   private func contentText(_ message: Message) -> String {
     func entriesText(_ pairs: [(SequenceNumber, Digest)]) -> String {
       pairs.isEmpty
@@ -146,10 +146,10 @@ extension Narrator {
     return "\(message.kind.rawValue) (\(fields.joined(separator: ", ")))"
   }
 
-  /// Returns labels such as `forged request` for an invalid payload: a PRE-PREPARE's requests, or a
+  /// Returns labels, such as `forged request`, for defects in a PRE-PREPARE's requests or in a
   /// transferred state.
   ///
-  /// The user could not see these defects from the message's digest.
+  /// The labels are needed because the message's digest does not reveal these defects.
   private func invalidPayloadLabels(in message: Message) -> [String] {
     switch message {
     case .prePrepare(let proposal, let batch?):

@@ -4,10 +4,10 @@ internal import Simulation
 
 /// Descriptions of the network's faults, in several lengths to fit the available width.
 extension NetworkSummary {
-  /// Alternative summaries of the active faults for the screen's top row; empty if there are no
-  /// faults.
+  /// Alternative summaries of the link faults and timeout overrides, for the screen's top row;
+  /// empty if there are none.
   ///
-  /// They run from longest to shortest, so that the caller can pick one that fits.
+  /// The summaries run from longest to shortest, so that the caller can pick one that fits.
   package var faultLabels: [String] { Self.joinLabelParts([linkLabels, timeoutLabels], "  ") }
 
   private var linkLabels: [String] {
@@ -166,8 +166,8 @@ extension NetworkSummary {
     return faults.compactMap { fault in
       guard undescribedFaults.contains(fault) else { return nil }
       let (from, to) = (fault.from, fault.to)
-      /// Describes a group of links in one phrase, such as `R0>* cut`, and removes them from
-      /// `undescribedFaults`.
+      /// Describes a group of links in one phrase, such as `R0>* cut`, and removes their faults
+      /// from `undescribedFaults`.
       ///
       /// Returns nil unless each link has an undescribed fault with the same effect as `fault`.
       func describeLinkGroup(_ pattern: String, _ links: [(LinkEndpoint, LinkEndpoint)]) -> String?
@@ -190,10 +190,11 @@ extension NetworkSummary {
 
   // MARK: Names
 
-  /// Joins the parts of a label, giving several versions from longest to shortest.
+  /// Returns several versions of a label, from longest to shortest.
   ///
-  /// For example, the parts `["partition R0 | R1", "partition"]` and `["T"]` give "partition R0 |
-  /// R1, T" and "partition, T". Parts with more versions are shortened first.
+  /// Each element of `parts` lists the versions of one part of the label. Parts with more versions
+  /// are shortened first. For example, `[["link cut", "cut"], ["slow"]]` gives "link cut, slow" and
+  /// "cut, slow".
   private static func joinLabelParts(_ parts: [[String]], _ separator: String) -> [String] {
     let parts = parts.filter { !$0.isEmpty }
     let variantCount = parts.map(\.count).max() ?? 0

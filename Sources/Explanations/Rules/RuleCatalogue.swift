@@ -13,8 +13,8 @@ package enum RuleCatalogue {
 
   /// Returns a rule's full catalogue entry as lines for a terminal.
   ///
-  /// The entry uses the terminology of `protocol`, which defaults to the first protocol that has
-  /// the rule.
+  /// The entry uses the terminology of `protocol`. The default is PBFT, or VR or Multi-Paxos for a
+  /// rule that PBFT lacks.
   package static func entry(of rule: Rule, in protocol: ReplicationProtocol? = nil) -> [String] {
     let effectiveProtocol =
       `protocol` ?? ReplicationProtocol.allCases.first(where: rule.applies) ?? .pbft

@@ -6,9 +6,9 @@ extension String {
 
   /// The text escaped as a single-line CSV field.
   ///
-  /// An apostrophe is inserted before any character that a spreadsheet could read as the start of a
-  /// formula. That includes characters after a semicolon or tab, because some spreadsheets start a
-  /// new cell there.
+  /// An apostrophe is inserted before leading white space, and before a character that a
+  /// spreadsheet could read as the start of a formula. A formula may also follow a semicolon or
+  /// tab, because some spreadsheets start a new cell there.
   package var escapedForCSV: String {
     var field: String.UnicodeScalarView = String.UnicodeScalarView()
     var (mayStartCell, needsQuotes): (Bool, Bool) = (true, false)

@@ -1,10 +1,10 @@
 internal import Language
 
 extension String {
-  /// The text as the content of an XML, HTML or SVG element, or as an attribute in double quotes.
+  /// The text escaped for use inside an XML, HTML or SVG element, or in a double-quoted attribute.
   ///
-  /// XML 1.0 cannot represent most control characters, even by reference, so they are spelt out
-  /// as in `\u{001B}`. The two non-characters that it forbids become U+FFFD.
+  /// XML 1.0 cannot represent most control characters, even as character references, so they are
+  /// spelt out as in `\u{001B}`. XML also forbids U+FFFE and U+FFFF, which become U+FFFD.
   package var escapedForXML: String {
     var output: String = ""
     for scalar in unicodeScalars {

@@ -3,8 +3,8 @@ internal import PBFT
 extension CrashTolerantMessage {
   /// The message's trace fields: its view or ballot, and its content.
   ///
-  /// Replica logs are written in full, so that the trace alone shows which log a new leader adopted
-  /// and why.
+  /// If the message carries log entries, the digest of each is listed. The trace alone then shows
+  /// which log a new leader adopted and why.
   var fields: [(String, JSON)] { [("view", .view(view))] + content.fields }
 }
 

@@ -2,7 +2,8 @@ package import Simulation
 
 /// A command that reads or writes a file, or starts a new simulation.
 ///
-/// These commands can be typed at the prompt, but a scenario file cannot run them.
+/// These commands can be typed at the prompt. Except for `world`, they cannot appear in a scenario
+/// file.
 package enum FileCommand: Hashable, Sendable {
   /// `save "FILE"`: writes the session to a file.
   case save(String)

@@ -35,8 +35,8 @@ extension FaultTarget {
       text += " n " + Self.rangeText(sequences.lowerBound.number, sequences.upperBound.number)
     }
     if let views {
-      // Views after a reconfiguration have names such as `1.2`. The syntax has no ranges of such
-      // views, so print only the first.
+      // Views after a reconfiguration have names such as `1.2`. The syntax cannot express a range
+      // of such views, so print only the lower bound.
       let (first, last): (View, View) = (views.lowerBound, views.upperBound)
       text += " v " + (first.epoch > 0 ? first.name : Self.rangeText(first.number, last.number))
     }

@@ -1,4 +1,4 @@
-/// Behaviour that occurs only if the user has disabled a rule (not in the paper).
+/// Deviations from the paper that occur when the user disables a protocol rule.
 extension Replica {
   /// Returns whether the replica accepts a message for view `v` although it has left that view.
   ///
@@ -34,8 +34,9 @@ extension Replica {
     if lastExecuted < n { startStateTransfer(n, digest, from: proof.map(\.replica), &effects) }
   }
 
-  /// Records a stable checkpoint but keeps the log and watermarks, while the rule
-  /// `garbage-collection` is disabled.
+  /// Records a stable checkpoint without trimming the log or moving the watermarks.
+  ///
+  /// This is used when the rule `garbage-collection` is disabled.
   mutating func deferGarbageCollection(for proof: StableProof, _ effects: inout [Effect]) {
     proofAwaitingGarbageCollection = proof
     effects.appendObservation(.stable(proof, low: lowWatermark, high: highWatermark))
@@ -43,8 +44,8 @@ extension Replica {
 
   /// The oldest waiting request that the primary has proposed.
   ///
-  /// If the rule `timer-on-request` (§4.4) is disabled, a backup starts its view-change timer only
-  /// for proposed requests. It then never suspects a primary that proposes nothing.
+  /// A backup runs its view-change timer for this request if the rule `timer-on-request` (§4.4) is
+  /// disabled. As a result, the backup never suspects a primary that proposes nothing.
   @inline(__always)
   var firstProposedRequest: Request? {
     waitingRequests.first { [log] entry in

@@ -127,7 +127,8 @@ extension DiagramPanel {
 
   /// Returns the x position of a crash or restart mark.
   ///
-  /// A crash is drawn after the replica's last arrow, and a restart before its next arrow.
+  /// A crash goes to the right of the replica's earlier sends and receives. A restart goes to the
+  /// left of its later ones.
   private func crashOrRestartX(of change: DiagramSource.Health, at node: Principal) -> Double {
     guard change.step <= recordedDiagram.steps.upperBound else { return lifelineEndX }
     var arrowEnds: [(step: Int, x: Double)] = []

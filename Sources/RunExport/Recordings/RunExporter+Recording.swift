@@ -8,12 +8,13 @@ internal import Simulation
 /// How long a recording shows each screen, in milliseconds.
 private enum ScreenDuration {
   static let perEvent: Int = 600
-  /// The maximum playback time for the events that lead up to a lesson stop; if they would take
-  /// longer, they are sped up.
+  /// The maximum playback time for the events before a lesson stop (a point where the lesson waits
+  /// for the user).
   ///
-  /// In a lesson, a step with a note also counts as a stop.
+  /// Playback is sped up to fit this time. In a lesson, the limit also applies to the events before
+  /// a text annotation.
   static let maxTotalBetweenStops: Int = 20_000
-  /// The minimum time per screen; if speeding up would need a shorter time, screens are skipped.
+  /// The minimum time per screen; if playback must be faster than this, some screens are skipped.
   static let minPerScreen: Int = 200
   static let minReadingTime: Int = 2_500
   /// The reading time per character: 150 words a minute, at six characters a word.
@@ -121,9 +122,10 @@ extension RunExporter {
     max(text.columns * ScreenDuration.perCharacter, ScreenDuration.minReadingTime)
   }
 
-  /// Returns the chapter title that a recording player lists for a lesson stop.
+  /// Returns the title of the recording's chapter that starts at a lesson stop, such as `Stop 3:
+  /// The answer`.
   ///
-  /// The title must not reveal the answer to a question.
+  /// Viewers can see the list of chapters, so a title must not reveal the answer to a question.
   private static func chapterTitle(for stop: LessonStopSummary, number: Int) -> String {
     let lines: [String] = (stop.revealsAnswer ? "The answer" : stop.text).lines(ofAtMost: 60)
     return "Stop \(number)" + (lines.first.map { ": \($0)" } ?? "") + (lines.count > 1 ? " …" : "")

@@ -33,8 +33,8 @@ extension LessonStopSummary {
     .object([
       ("goals", jsonArray(assignment.goals.map { $0.text ?? $0.condition.text })),
       ("hints", jsonArray(assignment.hints)),
-      // Leave out the solution of a graded assignment, as the app does until the assignment is
-      // solved.
+      // Students must not see the solution of a graded assignment before they have solved it, so
+      // leave the solution out.
       ("solution", jsonArray(assignment.isGraded ? [] : assignment.solution.map(\.text))),
     ])
   }

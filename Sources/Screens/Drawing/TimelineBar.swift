@@ -16,7 +16,8 @@ struct TimelineBar: Hashable {
 
   /// Returns the cell that shows a step.
   ///
-  /// If the bar has several cells, the last cell is reserved for `lastStep`.
+  /// If the bar has several cells and several steps, the last cell shows `lastStep` and no other
+  /// step.
   func cell(of step: Int) -> Int {
     guard lastStep > firstStep else { return 0 }
     return (min(max(step, firstStep), lastStep) - firstStep) * (columns - 1)
@@ -34,8 +35,8 @@ struct TimelineBar: Hashable {
       ? firstStep + firstOffset...firstStep + min(lastOffset, stepSpan) : nil
   }
 
-  /// Returns the step that a click on a cell selects: the cell's first step, or the nearest step if
-  /// it has none.
+  /// Returns the step that a click on a cell selects: the earliest step in the cell, or the nearest
+  /// step if the cell is empty.
   func step(at cell: Int) -> Int {
     let cell = min(max(cell, 0), columns - 1)
     if let steps = steps(of: cell) { return steps.lowerBound }
@@ -71,8 +72,9 @@ struct TimelineMarkSelector {
     forkSteps = history.forks(along: segments)
   }
 
-  /// Returns the symbol for the most important event in a range of steps; the result is never
-  /// `.currentStep`.
+  /// Returns the symbol for the most important event in a range of steps, if any.
+  ///
+  /// This method does not mark the current step.
   func mark(in steps: ClosedRange<Int>) -> TimelineMark? {
     let eventCategories = history.eventFlags(in: steps, along: segments)
     if eventCategories.contains(.violation) { return .violation }

@@ -22,8 +22,8 @@ extension Model {
       output("the line has \(line.utf8.count) bytes, but the limit is \(Self.maxLineLength)")
       return .none
     }
-    // Ignore comments and Markdown code fences. Keep an empty line, because it advances the lesson
-    // or the simulation.
+    // Ignore comments and Markdown code fences, but not empty lines: pressing Enter advances the
+    // lesson or the simulation.
     guard !TextLines.isBlankOrComment(line) || line.allSatisfy(\.isWhitespace) else { return .none }
     var line = TextNormalizer.normalized(line).replacing("\t", with: " ").escapingControlCharacters
       .trimmed
@@ -38,13 +38,15 @@ extension Model {
     return effect
   }
 
-  /// Executes a line as a command or query specific to `--plain` mode, or else passes it to the
-  /// general command prompt.
+  /// Executes one input line.
+  ///
+  /// Commands and queries that are specific to `--plain` mode are handled here. Other lines go to
+  /// the general command prompt.
   mutating func respond(to line: String, _ printLine: (String) -> Void) -> UpdateEffect {
     let words: [String] = line.split(separator: " ").map { $0.lowercased() }
     let arguments: [String] = line.split(separator: " ").dropFirst().map(String.init)
-    // The `tab` command expects a tab's name. Translate other arguments first: for example, `tab 2`
-    // becomes `show network`.
+    // If the argument of `tab` is not a tab's name, try to read the line as an informal command.
+    // For example, `tab 2` means `show network`.
     if PlainModeCommand(words) == .tab, let name = arguments.first, Tab(stableName: name) == nil,
       let commands = commands(fromInformalLine: line)
     {
@@ -133,9 +135,9 @@ extension Model {
 
   /// Returns the lines that answer a query.
   ///
-  /// A query may ask whether a replica has reached a phase, such as committed. In PBFT, the
-  /// replica's certificate explains how it got there. VR and Multi-Paxos keep no certificates, so
-  /// their explanation comes from the run's history.
+  /// To explain how a replica reached a phase such as committed, the answer cites the replica's
+  /// certificate. VR and Multi-Paxos keep no certificates, so the answer then uses the run's
+  /// history.
   func answer(_ query: Query) -> [String] {
     let lines = exactTimeFormatter.answer(query, in: world)
     guard !world.supports(.certificates),
@@ -151,9 +153,10 @@ extension Model {
 
   // MARK: Reporting steps
 
-  /// Runs `body`, then prints each step by which the simulation advanced.
+  /// Runs `body`, then prints the simulation steps that it performed.
   ///
-  /// If `body` only rewound the simulation, or deleted a branch, prints the new position instead.
+  /// If `body` deleted a history branch, or rewound without advancing again, prints the new
+  /// position instead.
   mutating func runAndPrintSteps(
     _ printLine: (String) -> Void, _ body: (inout Model) -> UpdateEffect
   ) -> UpdateEffect {

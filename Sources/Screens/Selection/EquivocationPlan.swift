@@ -4,8 +4,8 @@ internal import Simulation
 
 /// The commands that make a replica equivocate, as requested by a key press or from the fault menu.
 ///
-/// A primary needs two real client requests to propose, so the commands may also make clients send
-/// them. A backup colludes with an equivocating primary if possible, and otherwise sends
+/// An equivocating primary proposes two real client requests, so the commands may also make clients
+/// send requests. A backup colludes with an equivocating primary if possible, and otherwise sends
 /// conflicting votes.
 struct EquivocationPlan {
   private(set) var commands: [Command] = []
@@ -13,8 +13,9 @@ struct EquivocationPlan {
 
   /// Plans the equivocation of replica `id`.
   ///
-  /// Set `countsCommands` to limit the plan to one command, as in an exercise that counts the
-  /// user's commands. The user must then send the client requests, and `requestHint` explains how.
+  /// Set `countsCommands` in an exercise that counts the user's commands. The plan then has just
+  /// one command, and sends no client requests. `requestHint` is the text that tells the user how
+  /// to send the requests.
   init(for id: ReplicaID, in world: World, countsCommands: Bool, _ requestHint: String) {
     let equivocators: [ReplicaID] = world.machines.filter {
       !world.isCrashed($0) && world.equivocation(of: $0) != nil
@@ -33,8 +34,8 @@ struct EquivocationPlan {
       return
     }
     let accomplices: [ReplicaID] = equivocators.filter { $0 != primary && $0 != id } + [id]
-    // Replica `id` is about to become faulty. If the primary's two conflicting proposals are still
-    // unsent, choose their recipients again, to aim each proposal at a correct backup.
+    // Each of the primary's two conflicting proposals should reach a correct backup, but `id` is
+    // about to become faulty. If the proposals are still unsent, choose new recipients.
     if world.conflictingProposals(of: primary) == nil,
       let oldEquivocation = world.equivocation(of: primary),
       oldEquivocation.shares.count == 2
@@ -69,7 +70,7 @@ struct EquivocationPlan {
       RequestName($0.id, $1?.timestamp ?? $0.lastTimestamp.next)
     }
     // By default, `equivocate` picks the first two waiting requests, even if one has already been
-    // proposed. Name the requests explicitly whenever that could happen.
+    // proposed. So name the requests explicitly if the log holds an unexecuted proposal.
     let hasUnexecutedProposal: Bool =
       world.summary(of: id).lastLoggedSequence > world.lastExecuted(of: id)
     commands = [
@@ -87,8 +88,8 @@ struct EquivocationPlan {
   /// Returns an equivocation that sends a different request to each half of the non-colluding
   /// backups.
   ///
-  /// Colluding backups receive the first request. If fewer than two backups remain to split, the
-  /// choice of requests and recipients is left to the simulation.
+  /// Colluding backups receive `requests[0]`. If there are fewer than two non-colluding backups,
+  /// the simulation chooses the requests and recipients.
   private static func makeEquivocation(
     _ requests: [RequestName], by primary: ReplicaID, with accomplices: [ReplicaID], in world: World
   )

@@ -13,8 +13,8 @@ protocol TabDefinition: Sendable {
 
   /// The tab's identifier in settings and benchmarks, which stays the same across releases.
   ///
-  /// Its first letter, in upper case, is the key that opens the tab. The default is derived from
-  /// the title, so a renamed tab must override it.
+  /// Typing its first letter in upper case opens the tab. The default is derived from `title`, so
+  /// if you change a title, define `stableName` to keep the old identifier.
   static var stableName: String { get }
 
   /// A short description of what the tab shows.
@@ -31,13 +31,13 @@ protocol TabDefinition: Sendable {
   /// The parts fill the region `bodyLayout.tabArea`.
   func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart]
 
-  /// Returns the highlighted item, which key presses act on.
+  /// Returns the highlighted item, the target of keyboard commands.
   func selection(in scene: Scene) -> SelectedItem
   /// Clears the tab's own selection; called when the user selects a replica.
   mutating func clearSelection()
-  /// Returns the actions that only this tab offers for the selected item.
+  /// Returns the tab-specific actions for the selected item.
   func actions(in scene: Scene) -> [OfferedAction]
-  /// Whether the user can select each in-flight message on this tab.
+  /// Whether this tab lists the in-flight messages for the user to select.
   static var listsMessages: Bool { get }
   /// The hint on how to select a message, shown when the user tries to act on a message without
   /// selecting one.
@@ -129,7 +129,7 @@ extension TabDefinition {
   }
 }
 
-/// An action that a key or a click performs on one tab only.
+/// A tab-specific action, triggered by a key press or a click.
 protocol TabAction: Hashable, Sendable {
   associatedtype Owner: TabDefinition
   func perform(on tab: inout Owner, _ context: inout ActionContext)

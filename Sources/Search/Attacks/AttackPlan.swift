@@ -46,8 +46,8 @@ struct AttackPlan: Hashable, Sendable {
 
     /// Two negative `tick` values that order the actions at the very start of a stage.
     ///
-    /// Actions at `beforeTimeoutsTick` run first, then the forced timeouts at `timeoutsTick`. No
-    /// simulated time passes between them.
+    /// The attacker forces view-change timers to expire at `timeoutsTick`. Actions at
+    /// `beforeTimeoutsTick` run just before, at the same simulated time.
     static let (beforeTimeoutsTick, timeoutsTick): (Int, Int) = (-2, -1)
   }
 

@@ -21,13 +21,13 @@ struct PartialReplay: Sendable {
   private let condition: Condition?
   /// Whether to check the condition only when the replay ends, instead of after each step.
   ///
-  /// This is needed if the condition already holds at the start, for example "the request is
-  /// unanswered". It is also true if there is no condition.
+  /// This flag is set if there is no condition, or if the condition already holds at the start, as
+  /// "the request is unanswered" does.
   private let checksOnlyAtEnd: Bool
   /// How long to wait for the condition after the last recorded command.
   ///
-  /// With faults left out, the condition may be met later than in the recorded run. The replay does
-  /// not wait if `checksOnlyAtEnd` is true.
+  /// A replay that omits some faults may meet the condition later than the recorded run did. There
+  /// is no wait if `checksOnlyAtEnd` is true.
   private let gracePeriod: Duration
   private var entryIndex: Int = 0
   private var hasLeftOutFault: Bool = false

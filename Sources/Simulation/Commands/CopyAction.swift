@@ -33,11 +33,11 @@ extension World {
     }.sorted { $0.id < $1.id }
   }
 
-  /// Expands a `deliver each` command into one `deliver` command per matching message.
+  /// Expands a `deliver each` command into one `deliver` command per matching message that is in
+  /// flight now.
   ///
-  /// The command may be wrapped in `.ifAny` or `.among`. Returns nil if there is nothing to expand.
-  /// The resulting commands deliver only the messages that are in flight now, not those sent in
-  /// response.
+  /// Also expands a `deliver each` that is nested in a conditional command (`.ifAny` or `.among`).
+  /// Returns nil if there is nothing to expand.
   func expandedDeliverCommands(of command: Command) -> [Command]? {
     switch command {
     case .ifAny(let inner): return expandedDeliverCommands(of: inner)
@@ -54,6 +54,8 @@ extension World {
 extension Command {
   /// The action and its target message, if this command delivers, drops, holds or releases one
   /// message.
+  ///
+  /// The value is nil for a command that is restricted to certain protocols (`.among`).
   package var messageAction: (action: CopyAction, reference: MessageReference)? {
     switch self {
     case .deliver(let reference): (.deliver, reference)

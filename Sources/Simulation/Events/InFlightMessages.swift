@@ -48,7 +48,7 @@ struct InFlightMessages: Sendable {
     }
   }
 
-  /// Fills a free entry, and returns the next free slot.
+  /// Stores a message in a free slot's `entry`, and returns the next slot in the free list.
   @inline(__always)
   private static func store(
     _ envelope: consuming Envelope, serialNumber: Int, in entry: inout Entry
@@ -116,9 +116,9 @@ struct InFlightMessages: Sendable {
     return nil
   }
 
-  /// Returns the messages' contribution to the hash that identifies a state during a search.
+  /// Returns a hash of the in-flight messages that ignores their order and arrival times.
   ///
-  /// The result does not depend on the delivery order.
+  /// A search uses this hash to recognise states that it has already visited.
   mutating func orderIndependentHash() -> UInt64 {
     var sum = UInt64(0)
     for group in slotGroups.indices {

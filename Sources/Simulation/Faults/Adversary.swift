@@ -31,7 +31,7 @@ protocol Adversary: Equatable, Sendable {
     _ message: Message, to recipient: Principal, from nodeContext: FaultyNodeContext
   ) -> [OutgoingMessage]
 
-  /// Returns the messages that the adversary sends unprompted under VR or Multi-Paxos.
+  /// Returns the messages that a faulty VR or Multi-Paxos replica sends on its own initiative.
   mutating func unpromptedMessages(of nodeContext: FaultyNodeContext, at now: Instant)
     -> [AddressedMessage]
 
@@ -122,7 +122,7 @@ extension Replica {
 
   /// Returns a copy of `vote` that has a wrong digest.
   ///
-  /// If the message also carries the batch of requests, as a DECIDED does, the batch is replaced to
+  /// A DECIDED message forwards a committed batch of requests, so its batch is also replaced, to
   /// match the new digest.
   func falsified(_ vote: Message) -> Message {
     guard case .decided(let decidedMessage) = vote else {
@@ -146,9 +146,9 @@ extension Replica {
       PrePrepare(view: view, sequence: n, digest: batch.digest, replica: id, by: signer), batch)
   }
 
-  /// Returns whether an adversary that lies to only some replicas lies to this recipient.
+  /// Returns whether `recipient` is a default victim of a fault that deceives part of the cluster.
   ///
-  /// It lies to the replicas whose ID is above n / 2. In a cluster of four, that is only R3.
+  /// The victims are the replicas whose ID is above n / 2. In a cluster of four, that is only R3.
   func shouldDeceive(_ recipient: Principal) -> Bool {
     guard case .replica(let recipientID) = recipient else { return false }
     return recipientID.index > cluster.replicaCount / 2

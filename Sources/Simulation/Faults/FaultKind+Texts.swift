@@ -4,8 +4,10 @@ extension FaultKind {
   /// A one-line description of the fault for menus.
   public var title: String { titleAndExplanation.title }
 
-  /// A description of the faulty replica's behaviour that starts with a verb and has no full stop,
-  /// such as "withholds every message of the given type".
+  /// A phrase that says what the faulty replica does, such as "withholds every message of the given
+  /// type".
+  ///
+  /// The phrase starts with a verb and has no full stop.
   public var explanation: String { titleAndExplanation.explanation }
 
   private var titleAndExplanation: (title: String, explanation: String) {

@@ -102,7 +102,8 @@ extension History {
   /// Counts how often each kind of event in `targets` occurs before (`behind`) and after (`ahead`)
   /// the current step.
   ///
-  /// Several events of one kind in the same step count once, except for notes.
+  /// Several events of one kind in the same step count once. Text annotations (`.note`) are counted
+  /// individually.
   public func eventCounts(for targets: [NavigationTarget]) -> [(behind: Int, ahead: Int)] {
     let path = path(of: branch)
     let eventMasks = targets.map(StepMarks.flags)
@@ -128,7 +129,8 @@ extension History {
 }
 
 extension Branch {
-  /// Returns the kinds of event that occurred in a range of this branch's own steps.
+  /// Returns the kinds of event that occurred in `steps`, which must lie after this branch's fork
+  /// point.
   fileprivate func eventFlags(in steps: ClosedRange<Int>) -> StepMarks {
     let (firstIndex, lastIndex) = (steps.lowerBound - forkStep - 1, steps.upperBound - forkStep - 1)
     var (combinedFlags, index): (StepMarks, Int) = ([], firstIndex)

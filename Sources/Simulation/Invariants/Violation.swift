@@ -20,19 +20,20 @@ public struct Violation: Hashable, Sendable {
   public let window: Window?
   /// The kind of message in which a replica contradicted what it had sent before a restart.
   ///
-  /// Only some violations of ``Invariant/restartConsistent`` set this. The message is one of the
-  /// following:
-  /// - A NEW-VIEW, a CHECKPOINT or a REPLY.
-  /// - A VIEW-CHANGE that omits a batch that the replica had pre-prepared (its set Q).
+  /// Only some violations of ``Invariant/restartConsistent`` set this property. The kind is
+  /// NEW-VIEW, CHECKPOINT, REPLY or VIEW-CHANGE. A VIEW-CHANGE counts if its set *Q* omits a batch
+  /// that the replica had pre-prepared.
   public let contradictingMessageKind: Message.Kind?
   /// The operation whose accepted result is not linearizable.
   public private(set) var operation: Operation?
-  /// The last operation on the same key that completed before ``operation`` was sent.
+  /// The last operation that completed before ``operation`` was sent, among those on the same entry
+  /// of the key-value store.
   public private(set) var predecessor: Call?
 
-  /// Whether this violation is not tied to a view, as with executions, results and checkpoints.
+  /// Whether the violation concerns something that belongs to no view: an execution, a result or a
+  /// checkpoint.
   ///
-  /// If so, `view` only records the view in which the violation was detected.
+  /// If so, `view` is just the view in which the violation was detected.
   var isViewIndependent: Bool {
     switch invariant {
     case .agreement, .oneResult, .exactlyOnce, .onlyRequested, .checkpointsEqual, .stableHeld,
@@ -104,8 +105,9 @@ public struct Violation: Hashable, Sendable {
     self.contradictingMessageKind = statement
   }
 
-  /// Creates a violation of ``Invariant/linearizable``, which names no replicas because only
-  /// clients observe it.
+  /// Creates a violation of ``Invariant/linearizable``.
+  ///
+  /// The violation names no replicas, because linearizability concerns only what clients observe.
   init(unexplained call: Call, after predecessor: Call?) {
     self.init(.linearizable, .zero, View(0), [], request: call.request, accepted: call.result)
     operation = call.operation

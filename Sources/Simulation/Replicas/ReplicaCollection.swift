@@ -2,8 +2,8 @@ internal import PBFT
 
 /// Read access to the replicas of a simulation, whichever replication protocol they run.
 ///
-/// This protocol describes the whole array of replicas to avoid heap allocations: an array fits
-/// inline in an `any` value, but a single replica does not.
+/// The conforming types are arrays of replicas rather than single replicas. This avoids heap
+/// allocations: an array fits inline in an `any` value, but a replica does not.
 protocol ReplicaCollection {
   /// A proposal in a replica's log, with the phase that it has reached.
   typealias Proposal = (sequence: SequenceNumber, digest: Digest, phase: Phase)

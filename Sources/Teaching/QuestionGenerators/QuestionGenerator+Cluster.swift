@@ -103,8 +103,7 @@ extension QuestionGenerator {
     draft.addWrongAnswer(
       "\(nextPrimary)", "\(nextPrimary) is the primary of view \(view.number + 1)")
     let previousPrimary = settings.primary(of: View(view.number + cluster.replicaCount - 1))
-    // View 0 has no predecessor. Primaries rotate, so the previous one is then the primary of view
-    // n - 1.
+    // View 0 has no previous view, so use view n - 1, whose primary is the last in the rotation.
     let viewOfPreviousPrimary: Int = view.number == 0 ? cluster.replicaCount - 1 : view.number - 1
     draft.addWrongAnswer(
       "\(previousPrimary)", "\(previousPrimary) is the primary of view \(viewOfPreviousPrimary)")

@@ -107,7 +107,7 @@ import Testing
     #expect(files == ["Sources/Replication/Signing/Sodium.swift"])
   }
 
-  @Test func `file names are unique`() throws {
+  @Test func `no two Swift files in Sources and Tests have the same name`() throws {
     var pathsByName: [Substring: String] = [:]
     for file in try RepositoryFiles.swiftFiles(in: "Sources")
       + RepositoryFiles.swiftFiles(in: "Tests")

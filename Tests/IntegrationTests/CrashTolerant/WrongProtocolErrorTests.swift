@@ -29,7 +29,7 @@ import Testing
     ("beside pbft vr pbft", "pbft is named twice"),
     ("beside pbft vr\nin raft crash R0", "\"raft\" is not a protocol"),
   ])
-  func `using another protocol's setting, rule or message gives a one-line error`(
+  func `a setting, rule or message that the chosen protocol lacks gives a one-line error`(
     source: String, expectedText: String
   ) throws {
     let message = try errorMessage(for: source)

@@ -63,7 +63,7 @@ import Testing
   }
 
   @Test(arguments: ["lesson.pbft", "lesson.svg", "lesson.txt"])
-  func `an export does not overwrite a scenario file, whatever the file's extension`(name: String)
+  func `an export does not overwrite a scenario file, even one named lesson.svg`(name: String)
     throws
   {
     let text = "# Exported by PBFTScope? No.\n\nworld n=4\nrequest alice get x\nrun 1s\n"

@@ -58,7 +58,7 @@ import Testing
   }
 
   @Test(arguments: OutputKind.allCases)
-  func `an output file that does not exist yet is created, even through symbolic links`(
+  func `a missing output file is created, even if its path is a dangling symbolic link`(
     kind: OutputKind
   )
     throws
@@ -154,8 +154,8 @@ import Testing
     #expect(stat(fifo, &status) == 0 && status.st_mode & S_IFMT == S_IFIFO)
 
     #expect(try write(kind, "/dev/null").status == 0)
-    // When the output path is /dev/stdout, stdout contains only the file's contents, whether stdout
-    // is a pipe or a file.
+    // Output written to /dev/stdout is not mixed with any other text, whether stdout is piped or
+    // redirected to a file.
     let pipeResult = try Program.shell(
       "( \(kind.command(scenarioPath, "/dev/stdout")) 2> /dev/null | cat )")
     #expect(pipeResult.output == pipedOutput)
@@ -165,7 +165,7 @@ import Testing
     #expect(try scratch.text(of: "out") == pipedOutput)
   }
 
-  @Test func `an invalid scenario leaves an existing trace file unchanged`() throws {
+  @Test func `running an invalid scenario does not overwrite an existing trace file`() throws {
     let existingPath = try scratch.file("an older trace", "old.jsonl")
     for invalidLine in ["crsh R0\n", "restart R0\n"] {
       let invalidScenarioPath = try scratch.file(Self.scenarioText + invalidLine, "wrong.pbft")

@@ -139,8 +139,8 @@ import Testing
   @Test func `grading rejects a submission that tries to disable the quorum check`()
     throws
   {
-    // The prefix `in pbft` limits a command to one protocol. It must not hide the command from the
-    // grader.
+    // The grader must reject `rule quorum off` even after the prefix `in pbft`, which limits a
+    // command to one protocol.
     try createFiles(["rule-by-in.txt": "in pbft rule quorum off\n"])
     let output = try run("grade exercises/19-stuck-at-high-watermark rule-by-in.txt").output
     #expect(output.contains("0 of 4") && output.contains("rules cannot be changed here"))

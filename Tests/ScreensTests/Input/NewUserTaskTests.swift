@@ -51,7 +51,7 @@ import Testing
     driver.press(.character("]"), times: 2)
     #expect(replica(driver, 0).log[SequenceNumber(2)]?.prePrepare != nil)
     #expect(replica(driver, 3).log[SequenceNumber(2)]?.prePrepare == nil)
-    // The user can ask about seq 2 even before R3 has received its PRE-PREPARE.
+    // The user can ask about seq 2 even before the PRE-PREPARE for seq 2 reaches R3.
     driver.press(.character("3"), .character("y"), .down, .right)
     #expect(driver.shows("Why: progress at R3") && driver.shows("Why R3 has not prepared seq 2"))
     let prePrepareToR3 = try #require(
@@ -61,7 +61,7 @@ import Testing
       })
     #expect(
       driver.shows("PRE-PREPARE from R0 to R3 (#\(prePrepareToR3.id)) arrives"), "\(driver.text)")
-    // Once R3 has the PRE-PREPARE, the explanation counts its PREPAREs.
+    // Once R3 has the PRE-PREPARE, the explanation says how many PREPAREs R3 holds.
     driver.press(.escape)
     while replica(driver, 3).log[SequenceNumber(2)]?.prePrepare == nil { driver.press(.right) }
     driver.press(.character("y"), .down)
@@ -94,7 +94,7 @@ import Testing
   }
 
   @Test
-  func `after a primary crash, the status line shows when the first backup will time out`()
+  func `after a primary crash, the status line shows when the next view-change timeout is due`()
     throws
   {
     var driver = try ScreenDriver()
@@ -135,7 +135,7 @@ import Testing
     #expect(driver.shows("view 1  primary R1"))
   }
 
-  @Test func `the fault menu can make R0 send a conflicting PRE-PREPARE to R3 alone`() throws {
+  @Test func `the fault menu can make R0 propose one request to R1 and R2, and another to R3`() throws {
     var driver = try ScreenDriver()
     #expect(driver.render(120, 36).text.contains("b faults"))
     driver.press(.character("b"))
@@ -190,7 +190,7 @@ import Testing
     #expect(plan.shares.map(\.replicas) == [backups.dropLast(), [backups[replicas - 2]]])
   }
 
-  @Test func `dropping a message after a rewind forks the history and keeps the original run`()
+  @Test func `if the user rewinds and drops a message, the original run is kept as a separate branch`()
     throws
   {
     var driver = try ScreenDriver()
@@ -211,7 +211,7 @@ import Testing
   }
 
   @Test
-  func `during a view change, the screen shows "next primary" until a replica enters the view`()
+  func `during a view change, the header says "next primary" until the new view starts`()
     throws
   {
     var driver = try ScreenDriver()
@@ -265,7 +265,7 @@ import Testing
     #expect(driver.model.history.end == end && driver.model.history.branches.count == 1)
   }
 
-  @Test func `tab completion adds no trailing space when it completes only part of an argument`()
+  @Test func `tab completion adds no space after "alice/1>", because a recipient must follow`()
     throws
   {
     var driver = try ScreenDriver()

@@ -7,7 +7,7 @@ import Testing
 @testable import Screens
 
 @Suite struct `Undoing a fault` {
-  @Test func `pressing Delete skips a crash that is about to be replayed`()
+  @Test func `after a rewind, pressing Delete continues the run without the upcoming crash`()
     throws
   {
     var driver = try ScreenDriver(
@@ -30,7 +30,7 @@ import Testing
   }
 
   @Test(arguments: ["", "auth=macs", "protocol=vr", "protocol=paxos", "n=16", "spare=1"])
-  func `undoing an earlier fault keeps the later commands that still apply`(_ settings: String)
+  func `undoing a crash also removes the restart, but keeps an unrelated later fault`(_ settings: String)
     throws
   {
     var driver = try ScreenDriver(
@@ -69,7 +69,7 @@ import Testing
     #expect(driver.commands == ["cut PREPARE R1>*", "crash R2", "crash R3"])
   }
 
-  @Test func `undoing a fault that was just injected creates a second history branch`() throws {
+  @Test func `undoing a fault that was just injected creates a new branch of the history`() throws {
     for initialCommand in ["step 3", "run 10s"] {
       var driver = try ScreenDriver("", initialCommand, "crash R1")
       driver.pressKeys("del enter")
@@ -131,7 +131,7 @@ import Testing
       "\(output)")
   }
 
-  @Test func `a fault that a lesson injected is not attributed to the user`() throws {
+  @Test func `the screen does not say "as you did before" about a crash that a lesson injected`() throws {
     var driver = try ScreenDriver(lesson: Demo.crash.lesson)
     driver.press(.character(" "), times: 4)
     driver.press(.stepBack)

@@ -3,9 +3,10 @@ import Testing
 
 /// Explores the possible orders of message delivery in a small cluster without timers.
 ///
-/// Two orders that deliver the same messages should lead to the same state, apart from the order of
-/// the logged votes. The explorer checks that they agree on each replica's progress, and then
-/// continues from only one of them.
+/// Delivering the same messages in a different order should lead to the same state, apart from the
+/// order of the logged votes. So the explorer continues only once from each set of delivered
+/// messages. When it reaches a set again, it checks that each correct replica has made the same
+/// progress as before.
 private struct DeliveryOrderExplorer {
   let faultyReplicas: Set<ReplicaID>
   private(set) var deliveries: [(message: Message, to: ReplicaID)] = []
@@ -19,17 +20,16 @@ private struct DeliveryOrderExplorer {
 
   struct State {
     var replicas: [Replica]
-    /// A bit set in which bit i means that `deliveries[i]` is in flight.
+    /// A mask whose bit i is 1 if `deliveries[i]` is in flight.
     var inFlightMask: UInt64 = 0
-    /// A bit set in which bit i means that `deliveries[i]` has arrived.
+    /// A mask whose bit i is 1 if `deliveries[i]` has arrived.
     var deliveredMask: UInt64 = 0
   }
 
-  /// Marks a PRE-PREPARE, PREPARE or COMMIT to a correct replica as in flight, and ignores any
-  /// other message.
+  /// Puts a PRE-PREPARE, PREPARE or COMMIT in flight, unless its recipient is faulty.
   ///
-  /// Each pair of message and recipient gets a fixed index in `deliveries`, and is delivered only
-  /// once.
+  /// Other kinds of message are ignored. Each pair of message and recipient gets a fixed index in
+  /// `deliveries`, and is delivered only once.
   mutating func send(_ message: Message, to replica: ReplicaID, in state: inout State) {
     guard !faultyReplicas.contains(replica), message.isThreePhaseMessage else { return }
     let deliveryKey =
@@ -156,7 +156,7 @@ extension Message {
     #expect(explorer.stateCount > 150)
   }
 
-  @Test func `a backup executes the request whatever the order in which its messages arrive`() {
+  @Test func `a backup executes a request in whatever order the PRE-PREPARE and the votes arrive`() {
     var explorer = DeliveryOrderExplorer(faultyReplicas: [r0, r1, r2])
     var state = initialState
     let batch = Batch([request(alice, "a")])

@@ -23,7 +23,7 @@ import Testing
   }
 
   @Test
-  func `vote tables and message counts built step by step match those built from the full trace`()
+  func `incrementally built vote tables and message counts match those from the full trace`()
     throws
   {
     for seed in Seeds.shard(0, of: 1, seedCount: 6) {
@@ -160,8 +160,8 @@ import Testing
   }
 }
 
-/// A simulation with random faults, such as lost messages and crashes, that checks its own quorum
-/// tables.
+/// Runs a simulation with random faults, such as lost messages and crashes, and checks the
+/// resulting quorum tables.
 struct QuorumTableFuzzer {
   private(set) var history: History
   private var randomSource: RandomSource
@@ -200,7 +200,8 @@ struct QuorumTableFuzzer {
     if let traceEvents = try? history.perform(command) { referenceTable.record(traceEvents) }
   }
 
-  /// Randomly submits a request and injects or repairs faults, and then runs up to 25 steps.
+  /// Performs a few random commands (a request, faults or repairs), and then runs up to 25
+  /// simulation steps.
   mutating func injectFaults() {
     let world = history.world
     let client = randomSource.randomElement(of: world.clients).id

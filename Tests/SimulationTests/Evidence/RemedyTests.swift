@@ -9,13 +9,13 @@ import Testing
 
 /// Tests the commands that are suggested to the user when a request or replica is blocked.
 ///
-/// Each command must either unblock it or change the reported reason.
+/// Each command must either end the wait or change the reason that is reported for the wait.
 @Suite struct `Commands suggested for unblocking a request` {
   static let seedGroupCount = 4
   static let seedCount = 64
 
   @Test(arguments: 0..<seedGroupCount)
-  func `after a suggested command, a request is no longer blocked for the same reason`(
+  func `a suggested command unblocks a request or changes the reason why it is blocked`(
     part: Int
   ) {
     var remedyCount = 0
@@ -30,10 +30,10 @@ import Testing
   }
 
   @Test(arguments: FaultyClusterKind.allCases)
-  func `commands suggested for a blocked request help in VR, Multi-Paxos and reconfiguration`(
+  func `suggested commands also take effect in VR, Multi-Paxos and reconfigurable PBFT`(
     cluster: FaultyClusterKind
   ) {
-    // With seed 185 two VR replicas recover at once.
+    // Seed 185 covers the case in which two VR replicas are recovering at the same time.
     let remedyCount = (Seeds.shard(0, of: 1, seedCount: 30) + [185]).reduce(0) {
       $0 + checkRemedies(cluster.world(seed: $1), $1)
     }

@@ -19,7 +19,7 @@ import Testing
   }
 
   @Test
-  func `a client that withholds its request causes no replica to time out`()
+  func `a client that never sends its request causes no replica to time out`()
     throws
   {
     var testCluster = try testCluster(.mute)
@@ -109,7 +109,7 @@ import Testing
       }.first)
   }
 
-  @Test func `only the first of two operations with the same timestamp executes`() throws {
+  @Test func `if a client sends two operations with the same timestamp, only one executes`() throws {
     var testCluster = try testCluster(.twoOperations)
     try testCluster.request(alice, "a")
     try testCluster.run(until: .executed(1))

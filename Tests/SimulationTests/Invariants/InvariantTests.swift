@@ -60,7 +60,7 @@ import Testing
     return testCluster
   }
 
-  @Test func `a client accepts a false result from two Byzantine replicas but not from one`() throws
+  @Test func `with f = 1, it takes two Byzantine replicas to make a client accept a false result`() throws
   {
     let unsafeRun = try clusterWithFalseReplies(from: [r2, r3])
     #expect(unsafeRun.acceptedResults(of: alice) == ["LIE from R2 R3"])
@@ -151,7 +151,8 @@ import Testing
   {
     var checker = InvariantChecker(settings: Settings(), clients: 1, discardsOldRecords: false)
     _ = checker.checkStableCheckpoint(checkpointCertificate(5, of: [r0, r1, r2]), at: r1)
-    // These certificates are invalid, so they do not move the watermarks even if R1 accepts them.
+    // The checker keeps its own record of R1's watermarks. These invalid certificates must not
+    // change that record, even if R1 accepts them.
     _ = checker.checkStableCheckpoint(checkpointCertificate(10, of: [r0, r1]), at: r1)
     _ = checker.checkStableCheckpoint(checkpointCertificate(10, of: [r0, r1, r2], by: r3), at: r1)
     _ = checker.checkStableCheckpoint(checkpointCertificate(10, of: [r0, r0, r0]), at: r1)
@@ -170,7 +171,7 @@ import Testing
     #expect(checker.checkWatermarks(SequenceNumber(99), v0, r2, checksLowWatermark: true).isEmpty)
   }
 
-  @Test func `it is a violation if fewer than f + 1 correct replicas hold a stable checkpoint`()
+  @Test func `a stable checkpoint that fewer than f + 1 correct replicas computed is a violation`()
     throws
   {
     var checker = InvariantChecker(settings: Settings(), clients: 1, discardsOldRecords: false)
@@ -193,7 +194,7 @@ import Testing
   }
 
   @Test
-  func `the trace gives each stable checkpoint its own watermarks, even for two in one step`()
+  func `if two checkpoints become stable together, the trace shows the watermarks of each`()
     throws
   {
     let settings = Settings(
@@ -226,7 +227,7 @@ import Testing
     #expect(checkpointsByStep.values.contains { $0.count == 2 }, "nowhere two at once")
   }
 
-  @Test func `discarding old records does not hide violations that involve recent requests`() {
+  @Test func `the invariant checker still finds recent violations after it forgets old requests`() {
     var checker = InvariantChecker(settings: Settings(), clients: 1, discardsOldRecords: true)
     let signer = Self.configuration.signer(of: .client(alice))
     var requests: [Request] = []

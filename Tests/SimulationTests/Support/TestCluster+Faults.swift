@@ -14,10 +14,11 @@ extension TestCluster {
           kind, parameter, target: FaultTarget(to: recipients?.map { Principal.replica($0) }))))
   }
 
-  /// Returns how `replica` handled each message of one kind from `sender`, as a verdict and a rule
-  /// name such as `refused digest-matches`.
+  /// Returns how `replica` handled the messages of one kind from `sender`, each as a verdict and a
+  /// rule name such as `refused digest-matches`.
   ///
-  /// The entries are in order of arrival, with consecutive repeats removed.
+  /// The entries are in order of arrival, with consecutive repeats removed. If `view` is given,
+  /// messages of other views are ignored.
   func verdicts(
     _ replica: ReplicaID, on kind: Message.Kind, from sender: ReplicaID, view: Int? = nil
   ) -> [String] {

@@ -86,7 +86,7 @@ import Testing
   }
 
   @Test(arguments: 2...5 as ClosedRange<UInt64>)
-  func `a submission that refers to message IDs passes even if the grader uses another seed`(
+  func `a submission that uses message IDs passes even if the grader's random seed differs`(
     seed: UInt64
   ) throws {
     let scenarioText = """

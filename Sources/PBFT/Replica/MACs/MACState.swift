@@ -1,7 +1,7 @@
 /// The extra state that a replica needs because MACs prove nothing to third parties (TOCS 2002,
 /// §4.5).
 ///
-/// The state belongs to one membership epoch.
+/// This state is reset when the cluster's membership changes.
 struct MACState: EmptyByDefault {
   /// The batches that this replica has pre-prepared (the set *Q* in TOCS 2002).
   ///
@@ -11,8 +11,7 @@ struct MACState: EmptyByDefault {
   var acknowledgements: [ViewChangeAck] = []
   /// Older VIEW-CHANGEs from replicas that have since sent a newer one.
   ///
-  /// This replica has acknowledged them, and keeps them while they are for its current or next
-  /// view.
+  /// This replica has acknowledged these messages. It keeps those for its current or next view.
   var replacedViewChanges: [ViewChange] = []
   var unconfirmedNewViews: [NewView] = []
   var unverifiedProposals: [UnverifiedProposal] = []
@@ -27,17 +26,17 @@ struct KeyRefreshState: EmptyByDefault {
   /// The counter of the last NEW-KEY (session key announcement) from each replica, by replica
   /// number; missing entries are 0.
   var newKeyCounters: [Int] = []
-  /// The value of `lastExecuted` at the last key refresh, recorded only if the replica was missing
+  /// The value of `lastExecuted` at the last key refresh; nil if the replica was not missing any
   /// messages then.
   ///
-  /// The next refresh waits until `lastExecuted` changes, so that repeated refreshes cannot prevent
-  /// progress. Nothing is recorded when emulating a release that did not wait.
+  /// If a value is stored, the next refresh waits until `lastExecuted` changes, so that repeated
+  /// refreshes cannot prevent progress. The compatibility option `refreshingKeysWhileStalled` turns
+  /// this wait off.
   var lastExecutedAtKeyRefresh: SequenceNumber?
   /// The replicas to which this replica may resend its last STATUS (a request for missing
   /// messages).
   ///
-  /// Each gets one retry, which is used if a MAC key shared with that replica turns out to be
-  /// outdated.
+  /// The STATUS is resent if a MAC key turns out to be outdated, but at most once per recipient.
   var pendingStatusRecipients: ReplicaSet = ReplicaSet()
 }
 

@@ -27,9 +27,9 @@ extension Replica {
 
   /// Adds a digest that this replica proposes or votes for to its pre-prepared set *Q*.
   ///
-  /// *Q* keeps every digest for a sequence number until a stable checkpoint covers it, with no size
-  /// limit (TOCS 2002, §4.5). If the rule `pre-prepared-set` is off, only the latest digest is
-  /// kept.
+  /// *Q* can hold any number of digests per sequence number, until a stable checkpoint covers that
+  /// sequence number (TOCS 2002, §4.5). If the rule `pre-prepared-set` is off, the new digest
+  /// replaces the previous one.
   mutating func recordPrePrepared(_ entry: Claims.Entry) {
     let n: SequenceNumber = entry.sequence
     let keepsOtherDigests: Bool = isOn(.prePreparedSet)
@@ -45,8 +45,8 @@ extension Replica {
 
   /// Multicasts the VIEW-CHANGE used with MACs, which describes the replica's log without proofs.
   mutating func sendViewChangeWithClaims(after previousView: View, _ effects: inout [Effect]) {
-    // Report how many requests have prepared. The certificates themselves are discarded, because a
-    // VIEW-CHANGE with MACs carries none.
+    // This call reports the number of prepared certificates. Its result is unused, because a
+    // VIEW-CHANGE with MACs carries no certificates.
     _ = preparedCertificates(&effects)
     let claims: Claims = claims
     let resultDetails: Values = Values(.have, claims.prePrepared.count, .view, view.number)

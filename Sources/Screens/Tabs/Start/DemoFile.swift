@@ -24,7 +24,7 @@ package struct DemoFile: Hashable, Sendable {
 
   /// The purpose of a scenario.
   ///
-  /// The Start tab's search matches the names of these cases.
+  /// The case names, such as `exercise`, also work as search terms on the Start tab.
   package enum Kind: Hashable, Sendable, CaseIterable {
     case lesson
     /// A scenario with a task for the user to solve.

@@ -7,7 +7,7 @@ internal import Simulation
 /// The View change tab: a table of each replica's VIEW-CHANGE, the requests that the NEW-VIEW
 /// re-proposes, and which messages have arrived.
 struct ViewChangeTab: TabDefinition {
-  /// The view whose view change is shown; nil shows the latest view change.
+  /// The target view of the view change to show; nil shows the most recent view change.
   var view: View?
   /// The message delivery or sequence number that is selected in the table; nil if there is none.
   var tableSelection: ViewChangeItem?

@@ -2,8 +2,8 @@ internal import PBFT
 
 /// The fault `invent-view-changes`: the primary's NEW-VIEW contains forged VIEW-CHANGEs.
 ///
-/// Each forgery claims that nothing has prepared, which justifies an empty set *O*. The primary has
-/// only its own keys with which to compute the forgeries' MACs.
+/// Each forgery claims that nothing has prepared, which justifies an empty set *O*. The primary
+/// lacks the other replicas' keys, so it computes the MACs with its own.
 struct InventedViewChanges: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard let original = replica.ownNewView(in: message) else { return nil }

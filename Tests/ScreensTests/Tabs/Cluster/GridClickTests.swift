@@ -83,7 +83,7 @@ import Testing
     #expect(driver.model.history.step == step)
   }
 
-  @Test func `a click on a log line focuses its replica, and a second click opens the message`()
+  @Test func `clicking a message in a replica's pane selects the replica; clicking again shows details`()
     throws
   {
     var driver = try ScreenshotState.request.driver()
