@@ -11,12 +11,12 @@ package struct LabelPlacer: Sendable {
     (self.region, occupiedRegions, self.gap) = (region, obstacles, gap)
   }
 
-  /// Finds and reserves a free position at which a label covers the given cell.
+  /// Reserves free space for a label on top of the given cell.
   ///
   /// - Parameters:
   ///   - width: The label's width in columns.
   ///   - cell: The cell that the label must cover.
-  ///   - leftFraction: The fraction of the label's width that should preferably be left of `cell`.
+  ///   - leftFraction: The preferred alignment: 0 starts the label at `cell`, and 1 ends it there.
   /// - Returns: The label's region, or nil if there is no free position.
   package mutating func reserve(width: Int, over cell: Position, leftFraction: Double) -> Region? {
     let preferredOffset: Int = Int((Double(width - 1) * leftFraction).rounded())

@@ -27,7 +27,8 @@ enum PatternPlaceholder: String {
   case quotedText = "QUOTED"
   /// A key of the key-value store.
   ///
-  /// A word of three or more characters does not match if it could name a setting or a command.
+  /// Words that could name a setting or a command are not taken as keys, unless they are shorter
+  /// than three characters.
   case key = "KEY"
   /// The rest of the line, as it was typed.
   case restOfLine = "REST"

@@ -28,7 +28,7 @@ extension PaxosReplica {
     effects.append(.broadcast(makeMessage(.ask(from: executed.next))))
   }
 
-  /// Counts a PROMISE (phase 1b), and becomes leader if it completes a majority.
+  /// Counts a PROMISE (phase 1b), and makes this replica the leader once a majority has promised.
   mutating func handlePromise(
     _ acceptedEntries: [AcceptedEntry], _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
@@ -108,8 +108,10 @@ extension PaxosReplica {
     self[n].flatMap { $0.isChosen ? $0 : nil } ?? entryFromPromises(at: n)
   }
 
-  /// Returns the entry for n selected from the PROMISEs: a chosen entry, or else the entry with the
-  /// highest ballot.
+  /// Returns the entry to re-propose at sequence number `n`, according to the PROMISEs.
+  ///
+  /// An entry that is already decided takes priority. Otherwise the entry with the highest ballot
+  /// normally wins.
   public func entryFromPromises(at n: SequenceNumber) -> AcceptedEntry? {
     let candidates = promises.flatMap(\.acceptedEntries).filter { $0.sequence == n }
     if let chosenEntry = candidates.first(where: \.isChosen) { return chosenEntry }

@@ -17,7 +17,7 @@ public struct QuorumTable: Hashable, Sendable {
   public let prepares: QuorumBlock
   public let commits: QuorumBlock
   public let checkpoints: QuorumBlock
-  /// The replies to each request at this sequence number, one row per request.
+  /// One row of replies for each request that a replica has accepted at this sequence number.
   ///
   /// Extra rows at the end show the clients' current read-only requests (§5.1), which have no
   /// sequence number.
@@ -50,8 +50,8 @@ public struct QuorumTable: Hashable, Sendable {
 
   /// Builds the table from the simulation's current state and from past events.
   ///
-  /// Pass the trace events of replies and of lost or rejected votes as `strays`, because the
-  /// replicas' logs do not record them.
+  /// The replicas' logs do not record replies, lost votes or rejected votes. `strays` supplies the
+  /// trace events for those messages.
   public init(
     _ sequence: SequenceNumber, in world: World, strays: some Sequence<TraceEvent>
   ) {
@@ -131,8 +131,8 @@ public struct QuorumTable: Hashable, Sendable {
 
   /// Returns the sequence number to show by default.
   ///
-  /// That is the first of `sequenceNumbers(in:)` that some correct replica has not executed. If
-  /// there is none, it is the last.
+  /// This is the lowest number in `sequenceNumbers(in:)` that some correct replica has not
+  /// executed, or the highest if all have been executed.
   public static func defaultSequence(in world: World) -> SequenceNumber {
     let usedSequences = sequenceNumbers(in: world)
     let correctReplicaSummaries = world.correctReplicas.map(world.summary)
@@ -143,7 +143,8 @@ public struct QuorumTable: Hashable, Sendable {
 
   /// Returns the sequence numbers for which a table can be shown, in ascending order.
   ///
-  /// They cover the logs of all replicas.
+  /// The list includes every sequence number for which a replica's log holds a proposal, a vote or
+  /// a certificate.
   public static func sequenceNumbers(in world: World) -> [SequenceNumber] {
     var usedSequences: [SequenceNumber] = []
     for replica in world.pbftReplicas + world.pbftReplicas.compactMap({ world.twin(of: $0.id) }) {
@@ -157,8 +158,8 @@ public struct QuorumTable: Hashable, Sendable {
     }
     usedSequences.sort()
     let firstSequence = usedSequences[0].number
-    // Fill the gaps between the used sequence numbers, but only within the first 8,000. Otherwise
-    // one huge forged number would make the list enormous.
+    // Also list the unused numbers between the used ones, up to 8,000 above the lowest. Without
+    // that limit, one huge forged number would make the list enormous.
     let consecutiveRangeEnd =
       usedSequences.last { $0.number <= firstSequence + 8_000 }?.number ?? firstSequence
     return (firstSequence...consecutiveRangeEnd).map { SequenceNumber($0) }

@@ -1,14 +1,15 @@
 package import PBFT
 package import Simulation
 
-/// Queries for the sequence numbers and requests that are currently in use.
+/// Finds the sequence numbers and requests that are currently in use.
 extension World {
   /// The highest sequence number that any replica holds or has executed; zero if there is none.
   package var lastSequence: SequenceNumber {
     let lastUsedSequences: [SequenceNumber] = summaries.map {
       max($0.lastLoggedSequence, $0.lastExecuted)
     }
-    // After a view change, a log slot may contain only a prepared certificate.
+    // Check the prepared certificates too: after a view change, a certificate may be all that
+    // remains of a log entry.
     let lastCertifiedSequences: [SequenceNumber] = pbftReplicas.compactMap {
       $0.log.slots.last { $0.certificate != nil }?.sequence
     }
@@ -17,7 +18,7 @@ extension World {
 
   /// The sequence number that the cluster is working on; at least 1.
   ///
-  /// This is the first unfinished number, or `lastSequence` if all are finished. A number is
+  /// This is the lowest unfinished number, or `lastSequence` if all are finished. A number is
   /// finished once every correct replica has executed it or a stable checkpoint covers it.
   package var sequenceInProgress: SequenceNumber {
     let lastExecutedByAll: SequenceNumber = correctReplicas.map(lastExecuted).min() ?? .zero

@@ -15,7 +15,7 @@ public enum NewViewObstacle: Hashable, Sendable {
   /// For one sequence number, the VIEW-CHANGEs give too little support to choose either a request
   /// or the null request.
   case undecided(ClaimDecision.Row, vouchers: Int, quorum: Int)
-  /// The new primary has only the digest of a batch that it must re-propose.
+  /// The new primary must re-propose a batch, and knows its digest but not its requests.
   case missingBody(SequenceNumber, Digest)
 }
 
@@ -52,10 +52,9 @@ extension Replica {
     unconfirmedNewViews.filter { $0.view == view }.flatMap(unconfirmedViewChanges)
   }
 
-  /// The checkpoint from which this replica continues in its current view.
+  /// The low watermark, or the checkpoint that the NEW-VIEW starts from if that is higher.
   ///
-  /// This is normally the low watermark. With MACs, the NEW-VIEW may have chosen a later
-  /// checkpoint.
+  /// The NEW-VIEW is considered only if the cluster uses MACs.
   package var effectiveLowWatermark: SequenceNumber {
     guard settings.usesMACs, let newView else { return lowWatermark }
     let decision: ClaimDecision = ClaimDecision(

@@ -1,7 +1,7 @@
 public import PBFT
 public import Simulation
 
-/// Why something has not happened, as a chain of causes that ends in something the user can change.
+/// Why something has not happened: a fact, its causes, and possibly a command that would help.
 public struct Reason: Hashable, Sendable {
   public let fact: Fact
   /// A command that would remove this obstacle, if any.
@@ -20,8 +20,10 @@ public struct Reason: Hashable, Sendable {
 
   /// The commands suggested by this reason and all its causes, without duplicates.
   ///
-  /// Commands that heal links come first; if there are several, a command that heals all links
-  /// precedes them. The other commands follow in the order of the causes.
+  /// They are listed in this order:
+  /// - A command that heals all links, if several `heal` commands were suggested.
+  /// - The suggested `heal` commands.
+  /// - The other commands, in the order of the causes.
   public var remedies: [Command] {
     var healCommands: [Command] = []
     var otherCommands: [Command] = []
@@ -77,8 +79,10 @@ public struct Reason: Hashable, Sendable {
     case requestsUnknown(ReplicaID, SequenceNumber)
     /// A sequence number cannot execute until a lower one has.
     case waitsForLower(ReplicaID, SequenceNumber, lower: SequenceNumber)
-    /// After a reconfiguration, the listed replicas decide this sequence number, and this replica
-    /// does not vote on it.
+    /// The replica cannot vote on the sequence number, because it is not a member of the cluster in
+    /// that number's epoch.
+    ///
+    /// The array lists the members in that epoch.
     case decidedByOthers(ReplicaID, SequenceNumber, epoch: Int, [ReplicaID])
     /// The sequence number is above the replica's high watermark H.
     case windowFull(ReplicaID, SequenceNumber, high: SequenceNumber)
@@ -90,8 +94,8 @@ public struct Reason: Hashable, Sendable {
 
     /// The replica has fallen behind and needs a state transfer.
     ///
-    /// The replica `at` has a stable checkpoint that covers the sequence number, and has discarded
-    /// the messages for that number.
+    /// Another replica, given by `at`, has a stable checkpoint that covers the sequence number, and
+    /// has discarded the messages for that number.
     case outdated(
       ReplicaID, SequenceNumber, checkpoint: SequenceNumber, at: ReplicaID, isKnown: Bool)
 
@@ -125,8 +129,8 @@ public struct Reason: Hashable, Sendable {
     case mixedViews(ClientID, [View])
     /// A replica's reply differs from those that the client is counting.
     ///
-    /// If `isOtherVersion` is true, the replica read the same value, but from a different version
-    /// of the key.
+    /// If `isOtherVersion` is true, the replica read the same value from the key-value store, but
+    /// with a different version.
     case otherResult(ReplicaID, isOtherVersion: Bool)
     /// The client has enough matching result digests, but the full result from the designated
     /// replica is missing or wrong (§5.1).
@@ -140,9 +144,9 @@ public struct Reason: Hashable, Sendable {
     case readLost(ReplicaID)
 
     // Execution without a quorum of COMMITs
-    /// The replica has executed the sequence number only tentatively.
+    /// The replica's execution of the sequence number is still tentative.
     case tentative(ReplicaID, SequenceNumber)
-    /// The replica has undone what it executed tentatively in this view.
+    /// The replica has undone a tentative execution that took place in the given view.
     case rolledBack(ReplicaID, SequenceNumber, View)
     /// The replica has too few matching DECIDED messages, in which other replicas report the
     /// sequence number as committed.
@@ -183,8 +187,7 @@ public struct Reason: Hashable, Sendable {
     case nothingRequested
     /// The simulation's next event is due at this time.
     ///
-    /// This fact is the fallback when there is no better advice for the user than to run until that
-    /// event.
+    /// If no other cause suggests a command, the user is advised to run until then.
     case next(Instant)
   }
 

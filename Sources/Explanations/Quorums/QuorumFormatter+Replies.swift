@@ -9,8 +9,7 @@ internal import Simulation
 extension QuorumFormatter {
   /// Describes how many of the required replies a client has.
   ///
-  /// Returns nil for basic PBFT, because this text is only for clusters that use an optimisation
-  /// from §5.
+  /// Returns nil unless the cluster uses an optimisation from §5.
   package func summary(of row: ReplyRow) -> String? {
     guard let quorumProgress = row.countedReplies else { return nil }
     let tallyText: String =

@@ -2,7 +2,8 @@ internal import Language
 package import PBFT
 
 extension EventFormatter {
-  /// The sentence for each verdict that a protocol rule can give.
+  /// The sentences that describe the outcomes of checking a protocol rule, such as accepting or
+  /// rejecting a message.
   ///
   /// A missing sentence is replaced by a default.
   struct VerdictSentences {
@@ -19,16 +20,17 @@ extension EventFormatter {
     var shortRejectionReasons: [String] = []
   }
 
-  /// Describes a protocol rule's verdict in one sentence.
+  /// Describes the outcome of checking a protocol rule in one sentence.
   ///
-  /// The sentence cites the rule's source unless the message was accepted or ignored.
+  /// Unless the message was accepted or ignored, the sentence ends with a citation, such as a
+  /// section of the paper.
   package func sentence(_ result: RuleResult) -> String {
     let reason: String = reason(result)
     guard result.verdict != .accepted, result.verdict != .nothingNew else { return reason }
     return "\(reason) (\(result.rule.source(in: `protocol`).inlineText))"
   }
 
-  /// Describes how a protocol rule decided, without citing the paper, for narrow layouts.
+  /// Describes the outcome of checking a protocol rule, leaving out the citation to save space.
   package func reason(_ result: RuleResult) -> String {
     let valueFormatter = RuleValueFormatter(values: result.values, formatter: self)
     let rule = result.rule

@@ -104,8 +104,8 @@ package struct ViewChangeCaptions: Sendable {
 
   /// Returns alternative headings for the group of sequence-number columns, longest first.
   ///
-  /// Set `namesSequences` to add the word "seq" when the columns are too narrow to show it
-  /// themselves.
+  /// If `namesSequences` is true, the headings include the word "seq". Use this when the columns
+  /// are so narrow that they are labelled `5` instead of `seq 5`.
   package func sequenceColumnsHeading(namesSequences: Bool) -> [String] {
     let (verb, viewTerm): (String, String) =
       switch replicationProtocol {
@@ -130,8 +130,10 @@ package struct ViewChangeCaptions: Sendable {
     return [kind.rawValue] + (kind == .doViewChange ? ["log"] : kind == .promise ? ["1b"] : [])
   }
 
-  /// The first sequence number at which the VIEW-CHANGEs disagree, leave a gap, or differ from the
-  /// NEW-VIEW.
+  /// The lowest sequence number whose re-proposal is in dispute, if any.
+  ///
+  /// There is a dispute if the VIEW-CHANGEs conflict or offer no usable request, or if the NEW-VIEW
+  /// proposes the wrong request.
   package var disputedSequence: SequenceNumber? {
     table.derivations.first?.rows.first(where: isDisputed)?.sequence
   }

@@ -67,8 +67,8 @@ extension AnswerValue {
   package var text: String {
     switch self {
     case .boolean(let isTrue): isTrue ? "yes" : "no"
-    // Format the number as a view, because the answer may be a two-part view or Paxos ballot, such
-    // as `1.2`. Ordinary numbers are printed unchanged.
+    // The number may encode a view or a Paxos ballot that is written with a dot, such as `1.2`.
+    // `View.name` handles those, and prints ordinary numbers unchanged.
     case .number(let number): View(number).name
     case .replica(let replica): "\(replica)"
     case .replicas(let replicas):

@@ -16,8 +16,9 @@ package enum TabSelection: Hashable, Sendable {
 }
 
 extension TabSelection {
-  /// The tab names to suggest for a lesson's `show` line, which also accepts `beside` for
-  /// `compare`.
+  /// The tab names to suggest for a lesson's `show` line.
+  ///
+  /// The list omits `beside`, which is a synonym of `compare`.
   package static let tabNames = [
     "cluster", "network", "diagram", "ladder", "quorums", "view-change", "message", "rules",
     "timeline", "compare",
@@ -59,7 +60,7 @@ package enum HighlightTarget: Hashable, Sendable {
 }
 
 extension HighlightTarget {
-  /// The target in scenario syntax, without the keyword `point`.
+  /// The highlighted item as a lesson file writes it, such as the `R1` in the line `point R1`.
   package var text: String {
     switch self {
     case .replica(let replica): "\(replica)"

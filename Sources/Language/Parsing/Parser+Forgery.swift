@@ -25,7 +25,9 @@ extension Parser {
       from: sender, to: recipient, claim: impersonatedReplica, content: try content(of: kind))
   }
 
-  /// Parses the replica that a forgery impersonates, which need not exist in this cluster.
+  /// Parses the replica that a forgery impersonates.
+  ///
+  /// The replica need not exist in this cluster.
   private mutating func claimedSender() throws(LanguageError) -> ReplicaID {
     if let token = next, token.kind == .word,
       let nonexistentReplica = vocabulary.replicaOutsideCluster(named: token.text)
@@ -121,6 +123,9 @@ extension Parser {
   }
 
   /// Parses the fields of a forged NEW-VIEW, as in `v1 from R1 R2 R3 empty`.
+  ///
+  /// `from` lists the senders of its VIEW-CHANGEs, and `empty` leaves out its PRE-PREPAREs (the set
+  /// O).
   private mutating func newView() throws(LanguageError) -> Forgery.Content {
     let view = try view()
     var viewChangeSenders: [ReplicaID] = []

@@ -18,8 +18,7 @@ package struct Terminology: Sendable {
   package let viewOwnerNoun: String
   /// The verb in `R1 enters view 1` or `R1 adopts ballot 1.1`.
   package let enterViewVerb: String
-  /// The verb for starting a view change in short texts: `requests` (a view) or `starts` (a
-  /// ballot).
+  /// The verb in `requests view 1` or `starts ballot 1.1`; a short form of `startViewChangePhrase`.
   package let startViewChangeVerb: String
   /// The verb phrase in `R1 starts a view change to view 1` or `R1 starts ballot 1.1`.
   package let startViewChangePhrase: String

@@ -27,7 +27,7 @@ extension Batches: RandomAccessCollection {
 }
 
 extension Batches: Fingerprintable {
-  /// Hashes the count and then each batch in order.
+  /// Hashes the number of batches, and then each batch in order.
   ///
   /// Saved sessions contain hashes that were computed this way, so `orderIndependentHash` cannot be
   /// used here.

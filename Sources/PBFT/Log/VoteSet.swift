@@ -95,7 +95,7 @@ extension VoteSet: RandomAccessCollection {
 
 /// The content of a PREPARE or a COMMIT (§4.2).
 ///
-/// It does not store its phase: that follows from the ``VoteSet`` that holds it.
+/// The phase is not stored, because all votes in a ``VoteSet`` belong to the same phase.
 struct Vote: Hashable, Sendable {
   let view: View
   let sequence: SequenceNumber
@@ -105,8 +105,7 @@ struct Vote: Hashable, Sendable {
   private let senderNumber: Int32
   /// The signature, encoded in 32 bits.
   ///
-  /// If the message was authenticated with MACs, the MACs themselves are not stored. This keeps a
-  /// vote within seven machine words.
+  /// A message's MACs are not stored, so that a vote fits in seven machine words.
   private let signatureBits: Int32
 
   @inline(__always)

@@ -20,7 +20,7 @@ public struct PreparedProof: Hashable, Sendable {
 /// The initial state at n = 0 needs no CHECKPOINTs.
 public struct StableProof: Hashable, Sendable {
   public let sequence: SequenceNumber
-  /// The digest of the state; nil for n = 0.
+  /// The digest of the state; nil for the initial state, at sequence number 0.
   public let digest: Digest?
   public let checkpoints: [Checkpoint]
 

@@ -76,11 +76,11 @@ public struct Settings: Hashable, Sendable {
     voteThresholds = Thresholds(cluster, without: rulesOff)
   }
 
-  /// Creates the settings for a protocol, with the given cluster or the smallest that tolerates one
-  /// fault.
+  /// Creates the settings for a protocol.
   ///
-  /// For VR and Multi-Paxos, the signature check (the rule `authentic`) is off, because they assume
-  /// that the network identifies the sender (VR Revisited §2.1).
+  /// `cluster` defaults to the smallest cluster that tolerates one fault. For VR and Multi-Paxos,
+  /// the signature check (the rule `authentic`) is off, because those protocols assume that the
+  /// network identifies the sender (VR Revisited §2.1).
   public init(of protocol: ReplicationProtocol, cluster: Cluster? = nil) {
     self.init(
       cluster: cluster ?? `protocol`.smallestCluster,
@@ -117,8 +117,8 @@ public struct Settings: Hashable, Sendable {
 
   /// Whether an administrator can change the cluster's membership.
   ///
-  /// This normally requires a spare machine. A PBFT cluster of the maximum size, 16, needs none,
-  /// because it can still remove members. Emulating an earlier release can disable that exception.
+  /// This normally requires a spare machine. A PBFT cluster of the maximum size, 16, has no room
+  /// for spares but may still remove members, unless it emulates a release that forbade this.
   public var isReconfigurable: Bool {
     @inline(__always) get {
       spare > 0
@@ -165,7 +165,8 @@ public struct Settings: Hashable, Sendable {
   /// timeout.
   public var resendPeriod: Duration { Duration(microseconds: viewChangeTimeout.microseconds / 2) }
 
-  /// The result of checking that there are at least 3f + 1 replicas (§3).
+  /// The result of checking that there are enough replicas: 3f + 1 for PBFT (§3), or 2f + 1 for VR
+  /// and Multi-Paxos.
   public var clusterSizeResult: RuleResult {
     let replicaCounts = Values(.have, cluster.replicaCount, .need, cluster.minimumReplicaCount)
     return cluster.hasEnoughReplicas
@@ -227,8 +228,8 @@ public struct Settings: Hashable, Sendable {
     return nil
   }
 
-  /// An error message for the first setting that is invalid under VR or Multi-Paxos, or nil if all
-  /// are valid.
+  /// An error message if the timeouts, the heartbeat or the leader rotation are invalid for VR or
+  /// Multi-Paxos; otherwise nil.
   private var vrOrPaxosSettingsProblem: String? {
     if let timeoutProblem { return timeoutProblem }
     if let heartbeat, heartbeat < .milliseconds(1) {

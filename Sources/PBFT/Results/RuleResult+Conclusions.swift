@@ -1,14 +1,14 @@
 extension RuleResult {
-  /// Calls `report` with what this result implies for its own protocol rule and for related rules.
+  /// Reports which protocol rules this result shows to be satisfied or unsatisfied.
   ///
-  /// For example, a result that counts two of three required COMMITs implies that the request has
-  /// not committed yet. All reported results have the same `values`.
+  /// For example, accepting the second of three required COMMITs shows that the rule `committed` is
+  /// not satisfied yet. Each reported result carries this result's `values`.
   public func forEachConclusion(of kind: Message.Kind? = nil, _ report: (RuleResult) -> Void) {
     let isAccepted = verdict == .accepted
     let actualCount = values[.have] ?? 0
     let hasRequiredCount = actualCount >= values[.need] ?? 0
-    // An unsatisfied rule normally gets the verdict "not yet". If the message was rejected or
-    // ignored, the rule gets that verdict instead.
+    // Report an unsatisfied rule as `.notYet`, unless the message was rejected (`.refused`) or
+    // ignored (`.nothingNew`).
     let unsatisfiedVerdict = verdict == .refused || verdict == .nothingNew ? verdict : .notYet
     func reportImpliedResult(_ rule: Rule, _ isSatisfied: Bool) {
       report(RuleResult(rule, isSatisfied ? .accepted : unsatisfiedVerdict, values))

@@ -6,8 +6,8 @@ internal import Simulation
 /// simulation.
 ///
 /// Steps are counted from the text alone: `step 5` is five steps, and a command such as `crash R0`
-/// is one. The work therefore depends only on the file's length, not on the cluster or the
-/// simulator's version.
+/// is one. The time to build the tree therefore depends on the file's length, not on the cluster or
+/// the simulator's version.
 struct SessionTree {
   private struct Branch {
     let parent: Int?
@@ -50,7 +50,7 @@ struct SessionTree {
   /// Applies a timeline command such as `back` or `goto`, and returns whether it succeeded.
   ///
   /// It fails if the target step does not exist. A command such as `goto 3s` also fails, because
-  /// only running the simulation could find its step.
+  /// its target cannot be found without running the simulation.
   private mutating func apply(_ command: TimeCommand, line: Int) -> Bool {
     switch command {
     case .forward(let count):

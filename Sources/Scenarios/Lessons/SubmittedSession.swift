@@ -8,7 +8,7 @@ package struct SubmittedSession: Sendable {
   package struct StudentMove: Sendable {
     package let line: Int
     package let action: RecordedAction
-    /// The simulation's step after this move.
+    /// The step number that the simulation had reached when this move ended.
     package let endStep: Int
 
     /// Returns the part of this move that lies in a range of steps, or nil if no part does.
@@ -42,11 +42,10 @@ package struct SubmittedSession: Sendable {
   /// The maximum size in bytes of the scenario text that precedes the `session` line.
   private static let maxScenarioSize: Int = 200_000
 
-  /// Parses a submitted session; nil if no `session` line starts within the first `maxScenarioSize`
-  /// bytes.
+  /// Parses a submitted session; nil if the text has no `session` header line.
   ///
-  /// Replica and client names are resolved against `configuration`, the original exercise's
-  /// cluster.
+  /// The header must start within the first `maxScenarioSize` bytes. Replica and client names are
+  /// resolved against `configuration`, the original exercise's cluster.
   ///
   /// - Throws: `LanguageError` if the scenario or the `session` line cannot be read.
   package init?(_ text: String, in configuration: Configuration) throws(LanguageError) {
@@ -110,8 +109,8 @@ package struct SubmittedSession: Sendable {
     else {
       return nil
     }
-    // If the student skipped the introduction, the session records no start for the task. Use step
-    // 0, provided that the exercise has no setup commands.
+    // If the student skipped the exercise's introduction, the session does not record when the task
+    // began. Assume step 0, unless the exercise has setup commands that had to run first.
     return tree.lessonStopPositions[lessonStopIndex + 1]
       ?? (scenario.commands.isEmpty ? Moment(branch: 0, step: 0) : nil)
   }

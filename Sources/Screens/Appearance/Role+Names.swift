@@ -1,36 +1,34 @@
 package import Cells
 package import PBFT
 
-/// The purposes that text can have on screen, such as header or alert; a theme gives each one a
-/// colour.
+/// The kinds of text on screen, such as header or alert, to which a theme assigns colours.
 extension Role {
   /// Dimmed text of secondary importance.
   package static let muted = Role(1)
   package static let header = Role(2)
-  /// An urgent warning in the header.
+  /// The colour of an urgent warning in the header.
   package static let alert = Role(3)
   package static let frame = Role(4)
-  /// The border of the focused element.
+  /// The colour of the focused element's border.
   package static let focus = Role(5)
   package static let prePrepare = Role(6)
   package static let prepare = Role(7)
   package static let commit = Role(8)
   package static let viewChange = Role(9)
   package static let fault = Role(10)
-  /// Client requests and replies.
+  /// The colour of client requests and replies.
   package static let client = Role(11)
-  /// The colour of timer bars, and of messages for checkpoints, catching up, recovery and key
-  /// changes.
+  /// The colour of timer bars and of maintenance messages, such as CHECKPOINT, FETCH and NEW-KEY.
   package static let maintenanceMessage = Role(12)
-  /// Success, such as an executed request, an accepted result or a met condition.
+  /// The colour of a success, such as an executed request, an accepted result or a met condition.
   package static let success = Role(13)
-  /// The primary or leader.
+  /// The colour that marks the primary or leader.
   package static let leader = Role(14)
-  /// A caption, such as the one at the start of a row.
+  /// The colour of a caption, such as the one at the start of a row.
   package static let label = Role(15)
-  /// A key that can be pressed.
+  /// The colour of a keyboard shortcut.
   package static let key = Role(16)
-  /// The text of a lesson.
+  /// The colour of a lesson's text.
   package static let lesson = Role(17)
   /// Text that needs attention, such as the program's response to a key press or a command.
   package static let notice = Role(18)
@@ -48,7 +46,7 @@ extension Role {
     self = index.map { [.requestA, .requestB, .requestC, .requestD][$0 % 4] } ?? .plain
   }
 
-  /// Creates the colour role for a kind of message.
+  /// Selects the theme colour for a kind of message.
   package init(_ kind: Message.Kind) {
     switch kind {
     case .request, .reply, .read: self = .client

@@ -6,14 +6,14 @@ internal import Simulation
 
 /// Runs a `search`, `needed` or `retract` command in small increments.
 ///
-/// `search` looks for an attack, `needed` finds which faults were necessary, and `retract` removes
-/// an earlier command. The work is done on a copy of the history, so interrupting it changes
-/// nothing.
+/// `search` looks for an attack. `needed` finds which faults were necessary for an outcome.
+/// `retract` replays the run without an earlier command. The runner uses a copy of the history, so
+/// interrupting it changes nothing.
 struct SearchCommandRunner: Sendable {
   /// The current stage of the work.
   ///
-  /// The enum is indirect because each stage holds several simulation states, which would otherwise
-  /// enlarge every copy of the model.
+  /// The enum is indirect because its payloads are large, and storing them inline would enlarge
+  /// every copy of `Model`.
   private indirect enum Stage: Sendable {
     case searching(AttackSearch, SearchLimits)
     case minimisingFaults(NeededFaultsSearch)
@@ -27,8 +27,8 @@ struct SearchCommandRunner: Sendable {
     var lines: [String] = []
     /// Whether `lines` describe an attack that the search found.
     var describesAttack: Bool = false
-    /// The step at which the `retract` command starts a new history branch: the last step before
-    /// the command that it removes.
+    /// For `retract`, the step at which the new history branch forks: just before the retracted
+    /// command.
     var forkStep: Int?
   }
 
@@ -38,10 +38,10 @@ struct SearchCommandRunner: Sendable {
   private var lastClockReading: Duration?
   private var elapsed: Duration = .seconds(0)
 
-  /// The step limits that keep one call of `runNextChunk` to a few milliseconds.
+  /// How many simulation steps one call of `runNextChunk` may replay, and how many it may record in
+  /// a new history branch.
   ///
-  /// The first applies while replaying a run, and the second while recording the result as a
-  /// history branch.
+  /// These limits keep each call to a few milliseconds.
   private static let (replayStepsPerCall, recordedStepsPerCall): (Int, Int) = (1_000, 16)
 
   init(_ command: SearchCommand, in history: History) throws(CommandError) {

@@ -15,14 +15,14 @@ extension Model {
     guard performCommands(offeredAction.commands, explaining: offeredAction.explanation),
       let selectedEnvelope
     else { return }
-    // If the selected message is no longer in flight, select the next message in the list that
-    // still is.
+    // If the action removed the selected message from the network, select the next in-flight
+    // message.
     let remainingIDs: [Int] = world.inFlight.map(\.id)
     cursor.selectedMessageID = inFlightBefore.map(\.id).drop { $0 != selectedEnvelope.id }.first(
       where: remainingIDs.contains)
   }
 
-  /// If a message to a replica is selected and no window is open, selects that replica.
+  /// Selects the replica to which the selected message is addressed, unless a window is open.
   ///
   /// Call this before opening a window that describes the selected replica, such as `StateWindow`.
   mutating func selectRecipientOfSelectedMessage() {

@@ -22,16 +22,16 @@ package struct LessonStopSummary: Sendable {
 }
 
 extension Lesson {
-  /// The position in the simulation's history of each lesson stop reached so far.
+  /// The points in the simulation's history at which the lesson has stopped for the student so far.
   ///
-  /// An element is nil if that branch of the history has been deleted.
+  /// An element is nil if the history branch that contained it has been deleted.
   package var lessonStopPositions: [Moment?] {
     reachedStops.map { lessonStop in
       lessonStop.branch.map { Moment(branch: $0, step: lessonStop.step) }
     }
   }
 
-  /// Returns a summary of each lesson stop reached so far.
+  /// Returns a summary of each point at which the lesson has stopped for the student so far.
   package func lessonStopSummaries(in history: History) -> [LessonStopSummary] {
     let positions: [Moment?] = lessonStopPositions
     func solution(of block: Scenario.QuestionBlock) -> Solution? {

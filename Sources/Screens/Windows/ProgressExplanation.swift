@@ -40,8 +40,8 @@ extension WhyWindowDrawing {
   /// Explains why clients are still waiting although the selected replica is up to date.
   ///
   /// This can happen with the optimisations of §5: for example, a read-only request may lack
-  /// replies. Returns nil in other situations, or if `cell` is not the pre-prepare phase of the
-  /// next sequence number.
+  /// replies. The result is nil unless the user is asking why the next sequence number has not been
+  /// pre-prepared.
   private func explainWaitingClients(insteadOf reason: Reason, _ cell: PhaseGridCell)
     -> ProgressExplanation?
   {
@@ -52,8 +52,8 @@ extension WhyWindowDrawing {
     func isCausedByLackOfRequests(_ reason: Reason) -> Bool {
       reason.fact == .nothingRequested || reason.causes.contains(where: isCausedByLackOfRequests)
     }
-    // This explanation does not apply while a request still needs a sequence number. Read-only
-    // requests need none.
+    // If a request is still waiting for a sequence number, `reason` is the better explanation.
+    // Read-only requests do not count, because they never get one.
     guard
       isCausedByLackOfRequests(reason)
         || world.clients.allSatisfy({ $0.outstandingRequest == nil || $0.isReading })
@@ -72,14 +72,13 @@ extension WhyWindowDrawing {
       heading: "\(scene.replica) is up to date. Why \(first.request) is waiting")
   }
 
-  /// Describes the event at which the selected sequence number reached the selected phase, with the
-  /// protocol rules that applied.
+  /// Explains how a sequence number reached a phase at the selected replica.
   private func explainReachedPhase(_ cell: PhaseGridCell) -> ProgressExplanation {
     let events = history.recentEvents.joined().filter {
       reachesPhase($0.kind, scene.replica, cell)
     }
-    // After a view change, a replica can reach the same phase again, so use the latest such event.
-    // If there is none, fall back to a state transfer.
+    // A replica can reach the same phase in several views, so describe the most recent time. If the
+    // replica skipped the phase by state transfer, describe the transfer.
     let latestPhaseEvent = events.last {
       if case .observed(_, .transferred) = $0.kind { false } else { true }
     }

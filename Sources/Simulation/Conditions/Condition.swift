@@ -34,7 +34,7 @@ public indirect enum Condition: Hashable, Sendable {
   /// If a digest is given, the replica must have executed the batch with that digest at sequence
   /// number 3.
   case executed(SequenceNumber, DigestName?, Scope)
-  /// `view 1 at all correct`: the replica is active in view 1 or later.
+  /// `R1 view 1`: the replica is active in view 1 or later.
   case view(View, Scope)
   /// `R1 changing 1`: the replica is changing to view 1 or later.
   case changing(View, Scope)
@@ -67,13 +67,16 @@ public indirect enum Condition: Hashable, Sendable {
   /// `R1 accepted <rule>`: at least once, the replica checked the named protocol rule and found it
   /// satisfied.
   case acceptedRule(Rule, Scope)
-  /// `R1 sent VIEW-CHANGE v2`, `sent PREPARE <= 9`: compares the number of matching messages sent,
-  /// including lost ones, with a constant.
+  /// `sent PREPARE <= 9`: at most 9 PREPAREs have been sent, including lost ones.
+  ///
+  /// Without a comparison, as in `R1 sent VIEW-CHANGE v2`, at least one such message must have been
+  /// sent.
   case sent(LinkPattern, Relation, Int)
   /// `R1 P 2 A`: the set P of R1's last VIEW-CHANGE contains batch A at sequence number 2.
   ///
-  /// The set can also be C of that message, or V or O of the last NEW-VIEW that the replica
-  /// accepted. A nil entry tests whether the set is empty.
+  /// The paper's sets C and P are read from the replica's last VIEW-CHANGE. V and O are read from
+  /// the last NEW-VIEW that it accepted. If the `Entry` is nil, the condition tests whether the set
+  /// is empty.
   case contains(ViewChangeSet, ViewChangeSet.Entry?, DigestName?, Scope)
   /// `R1 disk prepared 1`: the inner condition is true of the state that the replica has saved to
   /// disk.
@@ -84,7 +87,7 @@ public indirect enum Condition: Hashable, Sendable {
   case timer(Principal, TimerName)
   /// `violated agreement`: the invariant has been violated at some point.
   ///
-  /// `violated` alone (nil) matches any invariant.
+  /// If no invariant is named, any violation counts.
   case violated(Invariant?)
   /// `idle`: no delivery or timeout is scheduled, apart from heartbeats.
   case idle

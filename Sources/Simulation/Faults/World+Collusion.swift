@@ -19,8 +19,8 @@ extension World {
 
   /// Lets a Byzantine replica send unsolicited messages, such as conflicting proposals.
   ///
-  /// While an equivocating primary is running, it acts together with the backups that collude with
-  /// it: the primary sends first, and then each running backup.
+  /// Colluding replicas act together: the equivocating primary sends first, and then each colluding
+  /// backup that has not crashed. If the primary has crashed, each backup acts alone.
   mutating func sendAdversaryMessages(of replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     let primary: ReplicaID = equivocation(of: replica)?.colludingPrimary ?? replica
     guard equivocation(of: primary) != nil, !isCrashed(primary) else {

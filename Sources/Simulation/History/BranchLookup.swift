@@ -10,9 +10,10 @@ struct BranchLookup: Sendable {
   }
 
   private var branchesByOrigin: [Origin: Int] = [:]
-  /// The index of each branch, keyed by its lowercased name.
+  /// Maps each branch's lowercased name to its index.
   private var branchesByName: [String: Int] = [:]
-  /// The next numeric suffix to try for each base name.
+  /// The next suffix to try when a name is already taken, such as 3 once `attack` and `attack-2`
+  /// exist.
   private var nextSuffixes: [String: Int] = [:]
 
   init(_ branches: [Branch]) {
@@ -31,7 +32,7 @@ struct BranchLookup: Sendable {
   mutating func rename(_ oldName: String, to newName: String, at index: Int) {
     branchesByName[oldName.lowercased()] = nil
     branchesByName[newName.lowercased()] = index
-    // The rename may have freed a numeric suffix.
+    // A numbered name such as `attack-2` may be free again, so restart the numbering.
     nextSuffixes = [:]
   }
 

@@ -49,7 +49,8 @@ extension LessonOutline {
     return (lines + ["</body></html>", ""]).joined(separator: "\n")
   }
 
-  /// Returns the bullet points for one lesson stop, such as a question's answer or a task's goals.
+  /// Returns the outline's bullet points for one place where the lesson waits, such as a question's
+  /// answer or a task's goals.
   private func details(_ stop: LessonStop) -> [String] {
     if let question = stop.question, let solution = stop.solution {
       return ["Answer: \(question.correctAnswerText(solution))"] + solution.explanationTexts

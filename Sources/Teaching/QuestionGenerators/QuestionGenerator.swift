@@ -61,9 +61,9 @@ struct QuestionGenerator {
       + "\(describeVotes(slot.prepareVotes, "PREPARE")), and \(describeVotes(slot.commitVotes, "COMMIT"))."
   }
 
-  /// Finds a correct replica whose `value` differs from that of `questionReplica`.
+  /// Finds a non-faulty replica whose `value` differs from that of `questionReplica`.
   ///
-  /// The quiz uses the differing value as a wrong answer.
+  /// The quiz offers the differing value as a wrong answer.
   func differingReplica<Value: Equatable>(
     than questionReplica: Replica, _ value: (Replica) -> Value?
   ) -> (id: ReplicaID, value: Value)? {

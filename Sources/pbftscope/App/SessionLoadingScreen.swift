@@ -83,7 +83,7 @@ enum SessionLoadingScreen {
 extension ResolvedPreferences {
   /// Reads a session at start-up; returns false if the user cancels.
   ///
-  /// If reading is slow and the program runs in a terminal, it shows a progress screen.
+  /// In a terminal, a progress screen appears if reading is slow.
   func read(_ reader: inout SessionReader, of path: String) throws(SessionProblem) -> Bool {
     if try SessionLoadingScreen.read(&reader, for: progressDelayMilliseconds) { return true }
     guard isatty(STDIN_FILENO) == 1, isatty(STDOUT_FILENO) == 1, var console = try? makeConsole()

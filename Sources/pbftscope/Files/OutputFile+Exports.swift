@@ -2,7 +2,7 @@ internal import FileFormats
 internal import Language
 internal import Platform
 
-/// Safeguards against overwriting the user's other files with an export.
+/// Prevents an export from overwriting files such as the user's scenarios and sessions.
 extension OutputFile {
   /// Opens the file for an export; throws if its current contents look like a scenario or a
   /// session.
@@ -12,7 +12,7 @@ extension OutputFile {
     throw FileError("\(path): this is a scenario or a session; choose another name")
   }
 
-  /// Throws if a file exists at `path`, unless the file is empty or is an earlier export.
+  /// Throws if anything exists at `path` other than an empty regular file or an earlier export.
   static func requireSafeToOverwrite(_ path: String) throws(FileError) {
     var status: stat = stat()
     guard stat(path, &status) == 0 else { return }
@@ -30,7 +30,8 @@ extension OutputFile {
   private static func looksLikeScenario(_ path: String) -> Bool {
     let bytes: [UInt8] = readBytes(of: path, from: 0, count: 100_000) ?? []
     let text: String = (try? DecodedText(bytes).text) ?? String(decoding: bytes, as: UTF8.self)
-    // A line such as `world n=4` parses only if a command follows it, so append the command `step`.
+    // A configuration line such as `world n=4` parses only if a command follows it, so append the
+    // command `step`.
     return !isExport(bytes)
       && TextLines(text).filter { !TextLines.isBlankOrComment($0) }.prefix(3).contains {
         (try? Scenario(parsing: $0 + "\nstep")) != nil

@@ -22,7 +22,7 @@ import Testing
   }
 
   @Test
-  func `when a newer protocol rule breaks an old scenario, the error suggests disabling it`()
+  func `the error for an old scenario suggests disabling the newer protocol rule that breaks it`()
     throws
   {
     let text = try RepositoryFiles.text(of: "\(folder)/resend.pbft")
@@ -56,7 +56,7 @@ import Testing
     #expect(try run(text.replacing("\nworld ", with: "\nworld compat=93a83adb ")).status == 1)
   }
 
-  @Test func `a scenario that passes only under release 0.3 gets a hint to set compat=0.3`()
+  @Test func `a scenario that relies on release 0.3's behaviour fails with a hint to set compat=0.3`()
     throws
   {
     let text = try RepositoryFiles.text(
@@ -94,7 +94,7 @@ import Testing
   }
 
   @Test
-  func `an old scenario that fails because its partition lists no clients gets a suggested fix`()
+  func `if an old scenario fails because a partition omits the clients, the error shows a fix`()
     throws
   {
     let result = try run(
@@ -105,8 +105,8 @@ import Testing
   // In this scenario, R1 receives the same PRE-PREPARE twice. Each `expect` line names an outcome
   // and a protocol rule, such as `one-pre-prepare`. The outcomes are:
   // - `nothing new`: the message was redundant.
-  // - `refused`: the message was rejected. The form `expect R1 refused` accepts a redundant message
-  //   too.
+  // - `refused`: the message was rejected. `expect R1 refused` also passes if the message was
+  //   redundant.
   // - `not yet`: the rule's condition is still unmet.
   @Test(arguments: [
     ("expect R1 nothing new one-pre-prepare", true),
@@ -125,7 +125,7 @@ import Testing
     #expect(result.status == (shouldPass ? 0 : 1), "\(result.output)")
   }
 
-  @Test func `a run-until command with the old wording for a duplicate message fails with a hint`()
+  @Test func `a scenario that waits for a duplicate message to be rejected fails with a suggested fix`()
     throws
   {
     let result = try run(duplicatePrePrepareScenario + "run until R1 refused one-pre-prepare\n")

@@ -46,7 +46,7 @@ import Testing
     )
   }
 
-  @Test func `the trace has fields for MACs and optimisations only when they are enabled`()
+  @Test func `the trace omits the fields for MACs and optimisations unless those features are enabled`()
     throws
   {
     let commands = """
@@ -97,7 +97,7 @@ import Testing
     #expect(optionalFields.isDisjoint(with: try parsedTraceLines(commands).flatMap(\.keys)))
   }
 
-  @Test func `the trace lists the receivers whose MACs are invalid`() throws {
+  @Test func `the trace lists the receivers for which a message carries an invalid MAC`() throws {
     let lines = try parsedTraceLines(
       "world auth=macs\nmisbehave R3 bad-mac to R0,R2\nrequest alice put x 1\nrun 1s\n")
     let prepares = lines.filter { $0["type"] as? String == "PREPARE" }
@@ -130,7 +130,7 @@ import Testing
     "request alice put x 1\nrun 1s\ncrash R0\nrequest bob get x\nrun 9s\nrestart R0\nrun 3s\n"
 
   @Test(arguments: ["pbft", "vr", "paxos"])
-  func `running other protocols in the same scenario does not change a protocol's trace`(
+  func `a protocol produces the same trace whether it runs alone or alongside other protocols`(
     name: String
   ) throws {
     let multiProtocolTrace = try traceText(
@@ -169,7 +169,7 @@ import Testing
       "world spare=2 compat=93a83adb\nrequest admin members 0: +R4 -R3\nrun 3s", "3699977611 334637"
     ),
   ])
-  func `the traces of fixed scenarios have the expected checksums`(
+  func `the traces of reference scenarios have the expected checksums`(
     setupLines: String, checksum: String
   ) throws {
     _ = try traceText(setupLines + "\n" + failoverCommands)

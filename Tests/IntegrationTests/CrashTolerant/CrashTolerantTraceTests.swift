@@ -39,11 +39,11 @@ private struct TracedVotes {
 
   init(_ header: `JSON traces`.Line) throws { quorum = try #require(header["q"] as? Int) }
 
-  /// Records a trace line, and returns the numbers of votes received and needed if the line reports
-  /// a quorum or a commit.
+  /// Processes the next line of the trace.
   ///
-  /// A replica's own vote is not a message, so a quorum of q needs q - 1 received votes. A replica
-  /// that learns of a commit from another replica needs only one message.
+  /// If the line reports a quorum or a commit, this method returns how many votes the replica
+  /// received and how many it needed. A quorum of q needs q - 1, because a replica does not send
+  /// its vote to itself. A commit announced by another replica needs just that one message.
   mutating func read(_ line: `JSON traces`.Line) -> (votes: Int, need: Int)? {
     if line["kind"] as? String == "receive" { receivedMessages.append(line) }
     let values = line["values"] as? `JSON traces`.Line ?? [:]

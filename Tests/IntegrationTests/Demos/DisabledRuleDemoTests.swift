@@ -22,7 +22,7 @@ import Testing
     path.split(separator: "/").last?.split(separator: ".").first.flatMap { Rule(name: String($0)) }
   }
 
-  @Test func `every protocol rule that can be disabled has a demo, unless the rule is redundant`()
+  @Test func `a protocol rule has a demo if the user can disable it and doing so loses a guarantee`()
     throws
   {
     let rulesWithDemo = try RepositoryFiles.disabledRuleDemos().compactMap(Self.rule)
@@ -96,7 +96,7 @@ import Testing
   }
 
   @Test(arguments: try RepositoryFiles.disabledRuleDemos())
-  func `with all rules enabled, each demo's assertions about correct behaviour hold`(path: String)
+  func `each demo behaves as the protocol intends when it is rerun with all rules enabled`(path: String)
     throws
   {
     let scenario = try Self.scenario(path)
@@ -108,7 +108,7 @@ import Testing
     }
     #expect(!player.outcomes.isEmpty)
     // One demo ends with more than f faulty replicas, so it violates safety even with all rules
-    // enabled. Its assertion passes above because it is checked before the second replica turns
+    // enabled. It passes the check above because it makes its assertion while only one replica is
     // faulty.
     if path != Self.tooManyFaultsDemoPath { #expect(player.history.world.violations.isEmpty) }
   }

@@ -41,8 +41,8 @@ import Testing
     let result = try resume()
     #expect(result.output.contains("the screen needs a terminal"), "\(result.output)")
     #expect(result.output.contains("`pbftscope run \(olderPath) --plain`"), "\(result.output)")
-    // `resume` must refuse a file that lacks the `session` header line, because commands appended
-    // to it could never be read back.
+    // `resume` must refuse a file that lacks the `session` header line. Without the header,
+    // commands autosaved to the file could not be loaded as a session.
     for (index, text) in truncatedContents.enumerated() where !text.isEmpty {
       let path = try writeAutosaveFile(2 + index, text)
       let result = try resume(path)

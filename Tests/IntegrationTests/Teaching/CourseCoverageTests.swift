@@ -107,7 +107,7 @@ import TmuxSupport
     ("05-silent-primary", "fire R1 idle"), ("12-early-view-change", "fire R1 idle"),
     ("16-held-messages", "release COMMIT R0>R1"), ("22-different-views", "fire R1 idle"),
   ])
-  func `a submission cannot earn points by waiting 700 seconds before its only command`(
+  func `a submission earns no points merely by letting a long time pass before it acts`(
     name: String, command: String
   ) throws {
     let exercise = try Exercise(
@@ -169,7 +169,7 @@ import TmuxSupport
     #expect(try Program.run(gradeCommand).output.contains("a name that is not UTF-8"))
   }
 
-  @Test func `grade reports in TAP, JSON and CTRF are accepted by standard parsers`() throws {
+  @Test func `standard parsers accept the grading reports in the TAP, JSON and CTRF formats`() throws {
     let scratch = try ScratchDirectory()
     for (name, text) in [
       ("right", "heal\n"), ("wrong", "heal R0<>R1\n"), ("cheat", "rule quorum off\n"),
@@ -180,8 +180,8 @@ import TmuxSupport
     #expect(try Program.run(gradeCommand).status == 1)
     #expect(try Program.run("\(gradeCommand)/right.txt").status == 0)
     #expect(try Program.run("\(gradeCommand)/wrong.txt --format exercism").status == 0)
-    // The TAP report is parsed with `prove`, which comes with Perl and so is usually installed
-    // alongside Git.
+    // `prove` is Perl's TAP parser. It is usually available, because Perl is installed alongside
+    // Git.
     let program = builtProgramPath("pbftscope")
     let tapParserResult = try Program.shell(
       "'\(program)' \(gradeCommand) --format tap > \(scratch.path)/all.tap; prove -e cat \(scratch.path)/all.tap"

@@ -7,7 +7,7 @@ import Testing
 @Suite struct `Partitions in sessions` {
   private let header = "world seed=3 clients=3 scheme=ideal\n"
 
-  @Test func `in a version 1 session file, unlisted clients join the first group of a partition`()
+  @Test func `in a version 1 session, clients omitted from "partition A | B" are put in group A`()
     throws
   {
     let version1Text = header + "session 1 \"0.1\"\npartition R2 R3 | R0 R1 bob\n"

@@ -55,7 +55,7 @@ import Testing
     #expect(driver.model.history.watchExpressions == [WatchExpression(ReplicaID(2), .status)])
   }
 
-  @Test func `after asking why a replica waits, the user is offered its request's phase to watch`()
+  @Test func `the menu of values to watch preselects the sequence number that was just explained`()
     throws
   {
     var driver = try ScreenDriver()
@@ -98,7 +98,7 @@ import Testing
   }
 
   @Test
-  func `the Home key rewinds to the step shown at launch, and a second press rewinds to step 0`()
+  func `pressing Home rewinds to where the user started, and pressing it again goes to step 0`()
     throws
   {
     var driver = try ScreenDriver()

@@ -7,7 +7,7 @@ import Testing
 @testable import Screens
 
 @Suite struct `The keyboard shortcuts that inject crashes, delays and equivocation` {
-  @Test func `the equivocation shortcut makes the primary give two requests one sequence number`()
+  @Test func `the equivocation shortcut makes the primary assign one sequence number to two requests`()
     throws
   {
     var driver = try ScreenDriver("")
@@ -30,7 +30,7 @@ import Testing
   }
 
   @Test(arguments: ["", "n=7", "protocol=vr", "protocol=paxos"], [0, 1, 4, 9, 22, 200])
-  func `the equivocation shortcut makes the primary equivocate after any number of steps`(
+  func `the equivocation shortcut works whether it is pressed early or late in a run`(
     _ cluster: String, _ steps: Int
   )
     throws
@@ -46,7 +46,7 @@ import Testing
   }
 
   @Test
-  func `stepping stops when a VIEW-CHANGE arrives, unless that message is redundant`()
+  func `stepping forward pauses at each VIEW-CHANGE that tells its receiver something new`()
     throws
   {
     var driver = try ScreenDriver("")
@@ -91,7 +91,7 @@ import Testing
   }
 
   @Test(arguments: ["", "N", "D"])
-  func `the screen explains why a request prepared at an equivocating primary cannot commit`(
+  func `when the primary equivocates, the screen explains why a prepared request cannot commit`(
     _ tab: String
   ) throws {
     var driver = try ScreenDriver("")
@@ -101,7 +101,7 @@ import Testing
     #expect(driver.shows(phase) && driver.shows("too few correct replicas agree"))
   }
 
-  @Test func `the right arrow key stops at the COMMIT that makes a Paxos leader step down`()
+  @Test func `stepping forward does not skip the COMMIT that makes a Paxos leader give up leadership`()
     throws
   {
     var driver = try ScreenDriver(
@@ -112,7 +112,7 @@ import Testing
   }
 
   @Test
-  func `the right arrow key stops at a user's note or a breakpoint`()
+  func `stepping forward does not skip past a user's note or a breakpoint`()
     throws
   {
     var driver = try ScreenDriver("", "crash R0", "step 13", "note \"here\"", "goto 7")
@@ -121,7 +121,8 @@ import Testing
     driver.command("break time 2200ms")
     driver.press(.right)
     #expect(driver.shows("stopped at a breakpoint") && driver.model.history.step < 27)
-    // In an idle cluster, the key must also stop instead of skipping events for ever.
+    // The right arrow key skips routine events. An idle cluster produces those for ever, so the
+    // skipping must have a limit.
     var idleClusterDriver = try ScreenDriver("protocol=paxos", "crash R0", "run 4s")
     idleClusterDriver.press(.right)
     #expect(

@@ -116,7 +116,7 @@ import Testing
     }
   }
 
-  @Test func `a note of maximum length can be pasted into the prompt, which pauses playback`()
+  @Test func `the user can interrupt playback to paste a note of the maximum length`()
     throws
   {
     var driver = try ScreenDriver()
@@ -235,7 +235,7 @@ import Testing
   }
 
   @Test
-  func `a breakpoint interrupts a lesson, and Space resumes it`()
+  func `pressing Space resumes a lesson that a breakpoint has interrupted`()
     throws
   {
     var baselineDriver = try ScreenDriver(
@@ -258,7 +258,7 @@ import Testing
   }
 
   @Test
-  func `continuing a lesson shows an error if the history branch that it was on no longer exists`()
+  func `resuming a lesson fails if its saved position is on a deleted history branch`()
     throws
   {
     let scenario = try Scenario(parsing: Self.lessonSource)

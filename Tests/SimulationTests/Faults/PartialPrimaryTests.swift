@@ -115,7 +115,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a primary that delays just under the timeout slows requests but is not replaced`()
+  @Test func `a primary that delays each request by slightly less than the timeout is not replaced`()
     throws
   {
     var testCluster = TestCluster(checkpointInterval: 5, logSize: 10)
@@ -133,7 +133,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a backup waiting for one request does not restart its timer when another executes`()
+  @Test func `a backup's timer for one request is not restarted when a different request executes`()
     throws
   {
     var testCluster = TestCluster(clientTimeout: .seconds(100))
@@ -144,8 +144,8 @@ import Testing
     // The primary orders it after alice's request.
     try testCluster.perform(.fire(.client(bob), .retry))
     try testCluster.run(until: .and(.accepted(alice), .accepted(bob)))
-    // Executing alice's request does not restart the timers. They expire after 2 s, while the
-    // primary is still delaying bob's request (by 3.6 s in total).
+    // The primary delays each request in turn by 1.8 s, so bob's would wait 3.6 s. The timers
+    // expire after 2 s, because executing alice's request does not restart them.
     #expect(testCluster.phase(r1, 1, in: 0) == "committed alice/1")
     #expect(
       Set(testCluster.replicas(thatTriggered: .timeout)).isSubset(of: [r1, r2, r3])

@@ -1,6 +1,7 @@
 /// The batches that a new view re-proposes: the set *O*, computed from the VIEW-CHANGEs *V* (§4.4).
 ///
-/// The new primary and the backups that check its NEW-VIEW share this computation.
+/// The new primary computes it to build the NEW-VIEW, and backups recompute it to check that
+/// message.
 public struct Selection: Hashable, Sendable {
   /// The reason why a digest was chosen for a sequence number.
   public enum Reason: Hashable, Sendable {
@@ -52,8 +53,8 @@ public struct Selection: Hashable, Sendable {
   /// The maximum number of sequence numbers that a new view re-proposes, equal to the largest
   /// allowed log size.
   ///
-  /// The limit matters only with the watermarks disabled, when one PRE-PREPARE for n = 1,000,000
-  /// would produce a million rows.
+  /// The limit is needed because the user can disable the high watermark. One request prepared at
+  /// sequence number 1,000,000 would then produce a million rows.
   public static let maxRows = 4_000
 
   /// Computes O from V.
@@ -177,12 +178,12 @@ extension Selection {
 
   /// Why the new primary must wait for more VIEW-CHANGEs.
   ///
-  /// Too few replicas have done one of the following:
-  /// - Sent a VIEW-CHANGE.
-  /// - Reported a checkpoint from which the view could start.
-  /// - Reported that they prepared nothing at `sequence`.
+  /// There are three possible reasons:
+  /// - Too few replicas have sent a VIEW-CHANGE.
+  /// - Too few report a checkpoint from which the view could start.
+  /// - Too few report that they prepared nothing at `sequence`.
   public struct Shortage: Hashable, Sendable {
-    /// The first sequence number for which the primary cannot choose a request yet.
+    /// The lowest sequence number for which the primary cannot choose a request yet.
     ///
     /// It is nil if the primary has not yet chosen the checkpoint from which the view starts.
     public let sequence: SequenceNumber?

@@ -18,7 +18,8 @@ struct SequenceDiagramLanes {
   /// The column of the first lane.
   private let firstLaneX: Int
 
-  /// The width of a row's timestamp, including the symbols on either side of it.
+  /// The number of screen columns reserved for the timestamp at the start of a row, including its
+  /// margin.
   static let timeWidth = 7
 
   init(_ region: Region, replicas: [ReplicaID], clients: [ClientID]) {
@@ -75,7 +76,7 @@ extension LadderDrawing {
 
   private func isInactive(_ lane: Principal?, atStep step: Int) -> Bool {
     guard case .replica(let replica) = lane else { return false }
-    // A replica's lane is inactive before it joins the cluster and after it leaves.
+    // A replica takes no part before it joins the cluster or after it leaves.
     return world.isCrashed(replica) || !world.tookPart(replica, atStep: step)
   }
 

@@ -43,7 +43,8 @@ extension QuorumsDrawing {
       )
     }
     if table.digests.isEmpty { spans.append(Span("   no messages yet", .muted)) }
-    // If the title is too long with each request's operation, show only the requests' names.
+    // Prefer a title that includes each request's operation. If that does not fit, just name the
+    // requests.
     let titleAlternatives = [true, false].map { isLong in
       (spans + table.digests.flatMap { [Span("  ")] + legend($0, table, isLong: isLong) }).wrapped(
         width: width)
@@ -123,7 +124,7 @@ extension QuorumsDrawing {
   /// Describes which votes the selected replica is missing for the displayed sequence number, and
   /// why.
   ///
-  /// If the client has a valid reply, the text also summarises the replies.
+  /// If the cluster uses an optimisation from §5, the text may also summarise the replies.
   func missingVotesText(_ content: QuorumsContent) -> [Span] {
     let formatter: QuorumFormatter = quorumFormatter(content)
     let rows: [ReplyRow] = content.table.replies

@@ -129,8 +129,10 @@ extension [String] {
 
 /// Describes the Quorums tab for the line-based `--plain` mode, with one fact per line.
 extension QuorumsDrawing {
-  /// Text lines with the title, each replica's received and missing votes, the replies, and the
-  /// number of messages sent.
+  /// Text lines with the title, each replica's received and missing votes, and the number of
+  /// messages sent.
+  ///
+  /// If the cluster uses an optimisation from §5, the lines also summarise the replies.
   var plainTextQuorumLines: [String] {
     let content = quorumsContent
     return plainModeTitle(content)

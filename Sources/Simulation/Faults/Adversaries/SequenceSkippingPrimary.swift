@@ -48,8 +48,10 @@ struct SequenceSkippingPrimary: Adversary {
     return replica.newView?.prePrepares.last?.sequence ?? replica.lowWatermark
   }
 
-  /// Records the last assigned sequence number after each step; this adversary sends no extra
-  /// messages.
+  /// Returns no messages.
+  ///
+  /// The method is called after each step, so this adversary uses it to keep `lastAssignedSlot` up
+  /// to date.
   mutating func unpromptedMessages(of replica: Replica, at now: Instant) -> [AddressedMessage] {
     lastAssignedSlot = ViewAndSequence(view: replica.view, sequence: replica.lastAssigned)
     return []

@@ -7,8 +7,8 @@ import Testing
 @testable import Screens
 
 @Suite struct RequestCostTests {
-  /// Returns a request's costs: message delays (0 if unknown), messages, signatures made and
-  /// checked, and MACs made and checked.
+  /// Returns six counts for a request: message delays (0 if unknown), messages, signatures made,
+  /// signatures checked, MACs made and MACs checked.
   private func costCounts(_ driver: ScreenDriver, _ timestamp: Int = 1) -> [Int] {
     var tracker = MessageCostTracker()
     tracker.follow(driver.model.history)
@@ -60,10 +60,10 @@ import Testing
   }
 
   @Test
-  func `a request's hop count grows with relays and retries, but not with message reordering`()
+  func `forwarding or resending a request adds to its hop count, but reordered messages do not`()
     throws
   {
-    // R3 gets COMMITs before its PRE-PREPARE, and the client needs R3's reply.
+    // R3 receives the COMMITs before the PRE-PREPARE, and the client needs R3's reply.
     let driverWithDelayedLink = try ScreenDriver(
       "replies=quorum", "cut R1>alice", "delay R0>R3 300ms", "run 900ms")
     #expect(costCounts(driverWithDelayedLink)[0] == 5)

@@ -60,7 +60,7 @@ import Testing
     ("checkpoint-choice", "Starts from checkpoint 5, as checkpoint-choice is disabled"),
     ("vouched-prepared", "seq 1 gets d6c3: vouched-prepared is disabled"),
   ])
-  func `the tab shows the effect of disabling one of the view change's safety checks`(
+  func `the tab shows the faulty view change that results when a safety check is disabled`(
     _ rule: String, _ expectedText: String
   )
     throws

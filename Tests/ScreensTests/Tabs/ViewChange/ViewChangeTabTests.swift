@@ -25,8 +25,8 @@ import Testing
     return driver
   }
 
-  /// Returns a driver on the View change tab for seven replicas whose primary crashes, run until
-  /// the condition holds.
+  /// Crashes the primary of seven replicas, runs until `condition` holds, and shows the View change
+  /// tab.
   static func sevenReplicaDriver(until condition: String) throws -> ScreenDriver {
     var driver = try ScreenDriver(replicas: 7)
     driver.press(.step, times: 20)
@@ -117,7 +117,7 @@ import Testing
   }
 
   @Test
-  func `the View change tab shows no timer for a crashed replica and does not offer to fire it`()
+  func `for a crashed replica, the tab shows neither a timer nor the "time out now" action`()
     throws
   {
     var driver = try Self.lessonDriver("2-primary-crash", stop: 4)
@@ -143,7 +143,7 @@ import Testing
   }
 
   @Test
-  func `big mode (for projectors) shows view 0 for as long as a quorum is active in that view`()
+  func `in big mode (for projectors), the view number stays at 0 while a quorum is in view 0`()
     throws
   {
     var driver = try ScreenDriver("")
@@ -216,7 +216,7 @@ import Testing
   }
 
   @Test
-  func `the View change tab labels a forged VIEW-CHANGE as "forged" instead of "timed out"`()
+  func `the View change tab distinguishes a forged VIEW-CHANGE from one caused by a timeout`()
     throws
   {
     var driver: ScreenDriver = try ScreenDriver(
@@ -235,7 +235,7 @@ import Testing
   }
 
   @Test
-  func `a VIEW-CHANGE sent by a Byzantine replica's clone is not labelled "forged"`()
+  func `if a replica runs as two copies, the second copy's VIEW-CHANGE is not shown as forged`()
     throws
   {
     var driver: ScreenDriver = try ScreenDriver("", "twin R3 R0 alice | R1 R2 bob", "crash R0")
@@ -257,7 +257,7 @@ import Testing
   }
 
   @Test
-  func `the tab shows a view change among seven replicas, in progress and completed`() throws {
+  func `with seven replicas, the tab shows both ongoing and completed view changes`() throws {
     let inProgressDriver = try Self.sevenReplicaDriver(until: "R2 changing 1")
     try expectGolden(inProgressDriver.render(80, 24), "viewchange-seven-asking-80x24")
     let completedDriver = try Self.sevenReplicaDriver(until: "R1 view 1")
@@ -288,7 +288,7 @@ import Testing
       let expiryText = "\(hundredths / 100).\(fraction < 10 ? "0" : "")\(fraction) s"
       #expect(text.contains("\(timer.owner)") && text.contains(expiryText), "\(timer): \(text)")
     }
-    // The f key expires the focused replica's timer, so that replica requests a view change.
+    // Pressing 2 selects R2, and pressing f fires its view-change timer.
     driver.press(.character("2"), .character("f"))
     let textAfterTimeout = driver.render(160, 45).text
     #expect(textAfterTimeout.contains("R2 has requested view 1."), "\(textAfterTimeout)")
