@@ -19,8 +19,8 @@ extension LanguageError {
     -> LanguageError
   {
     let context: PromptContext = PromptContext(configuration)
-    // If the interactive prompt would accept the line exactly as written, it needs no correction.
-    // The line is merely not allowed at this point in a file.
+    // Suggest nothing for a line that already has the standard syntax of a prompt command. Its
+    // wording is not the cause of the error.
     guard let interpreter = PromptInterpreter(text, in: context),
       (try? PromptCommand(parsing: text, in: context.vocabulary)) == nil
     else { return self }

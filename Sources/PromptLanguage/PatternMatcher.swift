@@ -27,7 +27,7 @@ struct PatternMatcher {
   /// Matches the whole line against each pattern of a command, and returns the first match.
   ///
   /// The result holds the action to perform and the values of the pattern's placeholders. A match
-  /// that would produce an empty list of commands is skipped.
+  /// does not count if it would give no commands to run.
   func firstMatch(of phrasing: Phrasing) -> (meaning: MatchAction, slots: [[String]])? {
     let argumentMatchers: [PatternMatcher] = makeArgumentMatchers(for: phrasing)
     for pattern in phrasing.patterns where !argumentMatchers.isEmpty {
@@ -46,11 +46,11 @@ struct PatternMatcher {
     return nil
   }
 
-  /// Finds the command's verb in the line, and returns a matcher for the remaining words.
+  /// Finds the command's verb, such as `crash`, and returns matchers for the rest of the line.
   ///
-  /// A line with several possible verbs gets one matcher for each, up to `maxVerbOccurrences`. If
-  /// the command requires exact wording, the verb must come first. A command without a verb gets
-  /// one matcher for the whole line.
+  /// There is one matcher per occurrence of the verb, up to `maxVerbOccurrences`. With
+  /// `requiresExactWording`, the verb must start the line. If `phrasing` has no verbs, one matcher
+  /// covers the whole line.
   private func makeArgumentMatchers(for phrasing: Phrasing) -> [PatternMatcher] {
     func matcher(_ terms: [Term]) -> PatternMatcher {
       PatternMatcher(

@@ -10,7 +10,7 @@ package struct RunExporter {
     package let text: String
     /// A short summary of the export, such as `3 diagrams`.
     package let summary: String
-    /// A warning that the export omits some branches of the run; nil if none is needed.
+    /// An optional warning that the export omits some branches of the run.
     package var warning: String?
   }
 

@@ -4,7 +4,7 @@ package import Simulation
 /// A run of VR or Multi-Paxos with random non-Byzantine faults.
 ///
 /// Messages are reordered, duplicated and lost, the network is partitioned, and timers fire at any
-/// moment. Up to f replicas at once crash, restart or recover lost state.
+/// moment. Replicas crash and restart, but at most f are down or recovering at any time.
 package struct CrashTolerantWalk: Sendable {
   private var simulation: Trial
   private var randomSource: RandomSource
@@ -46,7 +46,7 @@ package struct CrashTolerantWalk: Sendable {
 
   /// A command that cuts the leader off from the other replicas.
   ///
-  /// A random subset of the clients stays connected to the leader, so that it can keep proposing
+  /// The leader stays connected to a random subset of the clients, and so can keep proposing
   /// requests.
   private var commandToIsolateLeader: Command {
     mutating get {
@@ -120,8 +120,8 @@ extension Trial {
   /// Records a liveness failure if that takes too much simulated time. Gives up without a failure
   /// at the step limit, or when `isOver` returns true.
   mutating func checkVROrPaxosLiveness(until isOver: () -> Bool) {
-    // A recovering replica cannot lead, so several views in a row may fail, and each failure
-    // doubles the timeout.
+    // Allow plenty of time. Several view changes in a row may fail because a recovering replica
+    // cannot lead, and each failure doubles the timeout.
     let longestTimeout = world.machines.map { world.currentTimeout(of: $0).microseconds }.max() ?? 0
     let timeLimit = Duration.seconds(400).microseconds + longestTimeout << 4
     let end = world.now + Duration(microseconds: timeLimit)
@@ -134,8 +134,8 @@ extension Trial {
       wasStoppedEarly = world.step >= Self.maxSteps || isOver()
       if wasStoppedEarly { return }
       attempt(.run(.seconds(1)))
-      // Stop the load once all requests are answered. The leader announces the last commit without
-      // needing another request.
+      // Stop generating requests once all are answered. The backups still learn of the last commit,
+      // because the leader announces it even when idle.
       if isLoadRunning, world.clients.allSatisfy({ $0.outstandingRequest == nil }) {
         attempt(.load(every: nil))
         isLoadRunning = false

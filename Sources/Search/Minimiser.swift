@@ -67,8 +67,8 @@ package struct Minimiser: Sendable {
       trial.attempt(command)
       if trial.world.violations.contains(where: { $0.invariant == invariant }) { return trial }
     }
-    // The failure has not recurred yet. Continue without faults only if the original run also
-    // failed after its faults had stopped.
+    // Some failures appear during the fault-free recovery phase that follows the commands. Run that
+    // phase if the original run failed in it.
     guard invariant == nil || originalRun.commands.count > originalRun.commandCountWhenFaultsStopped
     else { return nil }
     trial.checkRecovery(until: isOver)

@@ -31,8 +31,8 @@ import Testing
           expectedVotes.removeAll { $0.replica == removedVote.replica }
         } else {
           let vote = randomVote(&random)
-          // Let a replica vote twice in only a third of the runs, because the protocol normally
-          // rejects a second vote.
+          // The protocol normally rejects a replica's second vote, so two thirds of the runs skip
+          // second votes.
           if seed % 3 > 0, voteSet.contains(vote.replica) { continue }
           voteSet.append(vote)
           expectedVotes.append(vote)

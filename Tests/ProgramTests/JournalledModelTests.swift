@@ -17,8 +17,8 @@ import TmuxSupport
     var session = try JournalledModel(seed: seed)
     for round in 1...160 {
       session.performRandomAction()
-      // Skip every fifth update, so that one journal write covers two actions, as happens when a
-      // key is held down.
+      // Skip every fifth update, so that one journal write covers two actions, as happens with
+      // keyboard auto-repeat.
       if round % 5 != 3 { session.updateJournal() }
       guard round % 40 == 0 else { continue }
       session.updateJournal()
@@ -61,7 +61,7 @@ private struct JournalledModel {
     }
     journal = writer.fileHeader(scenario, program: "0.1")
     _ = model.update(.resize(Size(columns: 100, rows: 30)))
-    // Create two branches before the random input starts.
+    // Fork the history once before the random input starts.
     for line in ["request alice append x 1", "step 12", "back 3", "crash R1"] { enterCommand(line) }
     maxBranchCount = model.history.branches.count
   }

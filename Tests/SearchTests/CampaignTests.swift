@@ -20,8 +20,8 @@ import Testing
 
   @Test(arguments: [1, 2, 5])
   func `random runs give the same result in parallel as in sequence`(jobs: Int) throws {
-    // With this rule off, the first seeds pass and several later seeds fail, so the parallel search
-    // must pick the earliest failure.
+    // With the rule `committed` disabled, some seeds pass and several fail. The parallel search
+    // must report the lowest failing seed.
     var sequentialCampaign = FuzzCampaign(rulesOff: [.committed])
     sequentialCampaign.run(seeds: 1...300) { $0.failure != nil }
     var campaign = FuzzCampaign(rulesOff: [.committed])
@@ -106,7 +106,7 @@ import Testing
   }
 
   @Test
-  func `random runs report a liveness failure if catching up after a reconnection is disabled`()
+  func `random runs find a liveness failure if reconnected replicas do not try to catch up`()
     throws
   {
     var campaign = FuzzCampaign(rulesOff: [.reconnect])

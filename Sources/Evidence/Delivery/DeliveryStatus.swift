@@ -22,8 +22,7 @@ public enum DeliveryStatus: Hashable, Sendable {
   /// The status has not been determined yet.
   case unknown
 
-  /// Creates the status of a message that will arrive at `due`; nil means that the network holds
-  /// the message back.
+  /// Creates the status `onItsWay` with the arrival time `due`, or `held` if `due` is nil.
   package init(due: Instant?) { self = due.map(Self.onItsWay) ?? .held }
 
   /// A delivery status without its details; each category is displayed as one symbol.
@@ -81,8 +80,7 @@ public enum DeliveryStatus: Hashable, Sendable {
 }
 
 extension RuleResult {
-  /// Whether the message was a valid PREPARE or COMMIT that arrived after the quorum was reached
-  /// (§4.2).
+  /// Whether the message was a valid PREPARE or COMMIT in excess of the quorum (§4.2).
   package var isSurplusVote: Bool {
     guard verdict == .accepted, rule == .prepareCounts || rule == .commitCounts,
       let voteCount = values[.have], let requiredCount = values[.need]

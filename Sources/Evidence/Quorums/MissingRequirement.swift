@@ -1,11 +1,9 @@
 package import PBFT
 package import Simulation
 
-/// The next thing that a replica is waiting for at one sequence number, from the PRE-PREPARE to a
-/// stable checkpoint.
+/// What a replica needs next to make progress on one sequence number, such as a quorum of COMMITs.
 package enum MissingRequirement: Hashable, Sendable {
-  /// The replica is not a member of the cluster at this sequence number; the value lists the
-  /// members.
+  /// The replica is not among the given members of the cluster at this sequence number.
   case notMember(Membership)
   /// The replica is fetching the state of this checkpoint.
   case checkpointState(SequenceNumber)
@@ -43,10 +41,10 @@ extension World {
     return column.isTwin ? twin(of: column.replica) ?? original : original
   }
 
-  /// Returns the current view and the last entered view of the replica in a column of the quorum
-  /// table.
+  /// Returns two views of the column's replica: its current view, and the last view that it
+  /// entered.
   ///
-  /// The two differ during a view change. The result is empty if there is no such PBFT replica.
+  /// The two differ during a view change. The result is empty if the column has no PBFT replica.
   package func views(of column: QuorumColumn) -> [View] {
     if column.isTwin, twin(of: column.replica) == nil { return [] }
     return replicaState(of: column).map { [$0.view, $0.enteredView] } ?? []

@@ -23,7 +23,7 @@ package struct VoteCount: Hashable, Sendable {
 extension World {
   /// Returns the votes that a replica holds for the view that it is changing to.
   ///
-  /// Returns nil if the replica is not changing views, or is a VR backup.
+  /// Returns nil if the replica is not collecting view-change votes.
   package func viewChangeVotes(at id: ReplicaID) -> VoteCount? {
     guard viewStatus(of: id)?.isActive == false else { return nil }
     if let replica = pbft(id) { return VoteCount(.viewChange, viewChangeTally(with: replica)) }

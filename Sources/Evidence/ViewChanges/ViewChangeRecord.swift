@@ -58,9 +58,10 @@ package struct ViewChangeRecord: Sendable {
   /// The tentative executions that were rolled back because of this view change.
   package private(set) var rollbacks:
     [(replica: ReplicaID, execution: TentativeExecution, step: Int)] = []
-  /// The most recent rollback of a tentative execution.
+  /// The most recent rollback of a tentative execution, whose cause is not yet known.
   ///
-  /// It is added to `rollbacks` if the same replica moves to this view in the same step.
+  /// This view change counts as the cause if the replica moves to this view in the same simulation
+  /// step.
   private var lastRollback: (replica: ReplicaID, execution: TentativeExecution, step: Int)?
   /// The VIEW-CHANGEs as the replicas created them, before any Byzantine tampering, whether or not
   /// they were sent.
@@ -79,7 +80,9 @@ package struct ViewChangeRecord: Sendable {
   /// view.
   private var latestViewChangeTriggers: [(step: Int, cause: ViewChangeStart.Cause)?]
 
-  /// Builds the record from the events up to the current step and the replicas' current state.
+  /// Builds the record from `pastEvents` and from the replicas' state in `world`.
+  ///
+  /// Events later than `world.step` are ignored.
   package init(of view: View, _ pastEvents: some Sequence<TraceEvent>, in world: World) {
     self.view = view
     replicaCount = world.settings.machineCount
@@ -185,8 +188,8 @@ package struct ViewChangeRecord: Sendable {
     case .altered:
       for index in viewChanges.indices { viewChanges[index].record(.gone, from: event, at: to) }
       for index in newViews.indices { newViews[index].record(.gone, from: event, at: to) }
-    // Ignore buffered messages, except a MAC-authenticated NEW-VIEW: the only view-change message
-    // that replicas buffer. Ignore that too at a replica's second copy.
+    // Of the buffered messages, only a NEW-VIEW with MACs is part of a view change. It is not
+    // recorded if the recipient is a twin (the second instance of a Byzantine replica).
     case .processedAfterBuffering
     where !usesMACs || event.message.kind != .newView || event.isAtTwin: return
     default: break
@@ -246,8 +249,9 @@ package struct ViewChangeRecord: Sendable {
   private mutating func addUnsentViewChanges(_ world: World) {
     for replica in world.pbftReplicas {
       guard let viewChangeStart = viewChangeStarts[replica.id.index] else { continue }
-      // Collect the replica's own VIEW-CHANGE from its log as well as from its disk writes. Both
-      // are needed: a replica may have no disk, and the log drops the message once the view starts.
+      // The disk writes in the trace usually supply a replica's own VIEW-CHANGE. Read the log too,
+      // because the replica may have no disk. The log alone is not enough, as it drops the message
+      // once the view starts.
       untamperedViewChanges += replica.viewChanges.filter {
         $0.replica == replica.id && $0.view == view
       }
@@ -317,10 +321,11 @@ extension NewView {
 }
 
 extension ViewChangeRecord {
-  /// Returns the views that occur in the events, in ascending order, and the latest view.
+  /// Returns the view numbers that occur in the events.
   ///
-  /// The latest view is the highest that a replica requested or entered. If there is none, it is
-  /// the highest view in any message, even a forged one.
+  /// `all` is in ascending order. `latest` is the highest view that a replica requested or entered.
+  /// If no replica has changed views, `latest` is the highest view in any message, even a forged
+  /// one.
   package static func views(in pastEvents: some Sequence<TraceEvent>) -> (
     all: [View], latest: View?
   ) {

@@ -4,8 +4,9 @@ internal import Simulation
 
 /// Describes the faults, timeouts and requests of an attack in English.
 struct AttackSentences {
-  /// The simulation at the end of the attack, when every proposed request has been given a display
-  /// letter (A, B, …).
+  /// The simulation at the end of the attack.
+  ///
+  /// It supplies the letters (A, B, …) that name the proposed requests.
   let world: World
   /// The sequence number at which the attack violated an invariant.
   ///
@@ -50,10 +51,9 @@ struct AttackSentences {
 
   // MARK: Requests
 
-  /// Describes a client's request, or returns nil if the steps do something else.
+  /// Describes a client's request, as in `bob sends request B to all replicas`.
   ///
-  /// An example is `bob sends request B to all replicas, but this and all later requests to R0 are
-  /// lost`.
+  /// Returns nil if `steps` are not about sending a request.
   private func requestClause(_ steps: [Step]) -> String? {
     var (client, operations): (ClientID?, [Operation]) = (nil, [])
     var (isToAll, deliveryNote, lossNote): (Bool, String, String) = (false, "", "")
@@ -87,7 +87,8 @@ struct AttackSentences {
 
   /// Returns the letter (A, B, …) that stands for a request on screen.
   ///
-  /// Letters are given to proposed batches, so this is nil unless the request was proposed alone.
+  /// Letters are given to proposed batches, so the result is nil unless the request was proposed in
+  /// a batch of one.
   private func requestLabel(of request: Request) -> String? {
     let digest: Digest = Batch([request]).digest
     return world.requestLabels.contains(digest) ? formatter.name(of: digest) : nil
@@ -130,8 +131,9 @@ struct AttackSentences {
       ?? (digest == .null ? "the null request" : digest.text)
   }
 
-  /// Describes link patterns that differ only in their receiver, as in `COMMIT of view 0 to R0 and
-  /// R1`.
+  /// Describes the messages that `links` match, as in `COMMIT of view 0 to R0 and R1`.
+  ///
+  /// The elements of `links` must be equal except for their receiver.
   private func messagesPhrase(_ links: [LinkPattern]) -> String {
     let receivers: [String] = links.compactMap(\.to?.description)
     return (links[0].filter.kind?.rawValue ?? "message") + viewAndSequenceSuffix(links[0].filter)

@@ -39,10 +39,10 @@ package struct LinkCondition: Hashable, Sendable {
 }
 
 extension [LinkCondition] {
-  /// The most severe fault; nil if the array is empty.
+  /// The most severe fault, merged with the faults that have the same `kind` and `effect`.
   ///
-  /// Its `links` include those of all faults with the same `kind` and `effect`. The array must be
-  /// sorted with the most severe fault first.
+  /// The array must be sorted with the most severe fault first. The result is nil if the array is
+  /// empty.
   package var mostSevere: LinkCondition? {
     guard var merged = first else { return nil }
     merged.links = filter { $0.kind == self[0].kind && $0.effect == self[0].effect }.flatMap(

@@ -6,7 +6,9 @@ package struct JSONNumber: Hashable, Sendable {
   /// many zeros.
   package let text: String
 
-  /// The most leading or trailing zeros to write out before switching to exponent notation.
+  /// The maximum number of leading or trailing zeros in plain decimal notation.
+  ///
+  /// A number that needs more is written with an exponent.
   private static let maxPaddingZeros: Int = 20
 
   init(_ integer: Int) { text = String(integer) }

@@ -167,10 +167,10 @@ extension Parser {
 
   /// Parses the arguments of the `equivocate` command.
   ///
-  /// - `alice/1>R1,R2` proposes Alice's first request to R1 and R2. Several such groups may be
+  /// - `alice/1>R1,R2` proposes alice's first request to R1 and R2. Several proposals may be
   ///   listed.
-  /// - A final `votes` also sends each group a vote for its proposal.
-  /// - `with R0` instead makes a backup collude with the primary R0.
+  /// - The keyword `votes` at the end makes the replica also vote for each proposal.
+  /// - `with R0`, used alone, makes a backup collude with the primary R0.
   private mutating func equivocation() throws(LanguageError) -> Equivocation {
     if consume("with") { return Equivocation(with: try replica()) }
     var groupProposals: [Equivocation.GroupProposal] = []

@@ -19,7 +19,7 @@ private let conditionStartKeywords =
 
 /// The phases whose names have only one meaning in a condition.
 ///
-/// `accepted` is left out, because it can also mean that a protocol rule accepted a message.
+/// `accepted` is left out, because that word also starts the unrelated condition `accepted RULE`.
 private let unambiguousPhases = Phase.allCases.filter { $0 != .accepted }
 
 private let ruleNames = Rule.allCases.map(\.name)
@@ -198,16 +198,17 @@ extension Parser {
 
   /// Whether the next token is a sequence number.
   ///
-  /// This distinguishes two conditions: `accepted 1` tests the Multi-Paxos phase of sequence number
-  /// 1, whereas `accepted RULE` tests the outcome of a protocol rule.
+  /// The parser uses this to tell `accepted 1` (a Multi-Paxos replica accepted sequence number 1)
+  /// from `accepted RULE` (the named protocol check passed).
   private var nextIsSequenceNumber: Bool {
     guard let next, next.kind == .word else { return false }
     let digits = next.text.first?.lowercased() == "n" ? next.text.dropFirst() : next.text[...]
     return naturalNumber(digits) != nil
   }
 
-  /// Parses the comparison, such as `3`, `>= 3` or `= 3`, that follows a numeric keyword such as
-  /// `view` or `executed`.
+  /// Parses the rest of a numeric condition, such as the `>= 3` of `view >= 3`.
+  ///
+  /// A number without an operator means "at least".
   private mutating func condition(
     on measure: Measure, _ replica: ReplicaID?
   ) throws(LanguageError) -> Condition {
@@ -224,7 +225,7 @@ extension Parser {
     }
   }
 
-  /// Parses a reference to a digest, such as the request label `A` or `null`, if one comes next.
+  /// Parses an optional digest name, such as `A` for request A or `null` for the null request.
   mutating func digestIfAny() throws(LanguageError) -> DigestName? {
     guard let token = next, token.kind == .word,
       token.text.lowercased() != "at", !conditionTerminators.contains(token.text.lowercased())

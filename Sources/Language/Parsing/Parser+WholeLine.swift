@@ -124,9 +124,9 @@ extension Parser {
 
   /// Extends `error` with the Unicode name of a character that the user may have overlooked.
   ///
-  /// For example, `сrash` looks correct but starts with a Cyrillic letter. The rejected word's
-  /// first non-ASCII character is named if it is a non-letter, or a non-Latin letter mixed with
-  /// ASCII.
+  /// For example, `сrash` looks correct but starts with a Cyrillic letter. Only the rejected word's
+  /// first non-ASCII character is considered. Letters that look intentional, as in `é` or `你好`, are
+  /// not reported.
   private func addingCharacterName(in error: LanguageError) -> LanguageError {
     guard let token = tokens.first(where: { $0.column == error.column }),
       error.problem.contains(token.quotedExcerpt), let scalar = token.firstNonASCII,

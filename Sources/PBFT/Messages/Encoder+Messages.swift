@@ -1,4 +1,4 @@
-/// The bytes of each message that its sender signs.
+/// Encodes messages as the bytes over which their signatures are computed.
 extension Encoder {
   static func reply(
     _ view: View, _ timestamp: Timestamp, _ client: ClientID, _ replica: ReplicaID,
@@ -67,8 +67,8 @@ extension Encoder {
   static func epoch(_ epochNumber: Int, _ proofs: [EpochProof], _ sender: Principal) -> Encoder {
     var encoder: Encoder = Encoder(tag: "EPOCH")
     encoder.append(epochNumber)
-    // A proof is already signed, so it need not be signed again in full. Include only the state
-    // digest that it contains.
+    // Each proof of a membership change carries its own signatures, so it is enough to sign the
+    // proof's state digest.
     for proof in proofs { encoder.append(proof.service) }
     encoder.append(sender)
     return encoder

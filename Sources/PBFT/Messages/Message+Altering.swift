@@ -1,4 +1,5 @@
-/// Message tampering, by an adversary that holds a key or by a network that corrupts bytes.
+/// Message tampering: an adversary alters and re-signs a message, or the network corrupts its
+/// bytes.
 extension Message {
   /// A message field that an adversary can alter.
   public enum Field: String, Hashable, Sendable, CaseIterable {

@@ -3,12 +3,13 @@
 ///
 /// Observations are not part of the protocol.
 public enum Observation: Hashable, Sendable {
-  /// The result of handling a received message, reported exactly once and before the message's
-  /// other effects.
+  /// The result of handling a received message, such as accepting or rejecting it.
+  ///
+  /// This observation is reported once per message, ahead of the message's other effects.
   case judged(RuleResult)
   /// The result of handling a message that had been buffered, for example until its view started.
   case judgedLater(Message, RuleResult)
-  /// The replica checked a protocol rule, such as whether it has a quorum, with this result.
+  /// The result of checking a protocol rule, such as whether the replica has a quorum.
   ///
   /// Despite its name, this case reports both passed and failed checks. The decision to accept or
   /// reject a received message is reported as `judged` instead.

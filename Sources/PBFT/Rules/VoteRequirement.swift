@@ -5,8 +5,7 @@
 public struct VoteRequirement: Hashable, Sendable {
   /// The protocol steps that need a minimum number of votes; ``Thresholds`` holds those numbers.
   public enum Step: Hashable, Sendable, CaseIterable {
-    /// The PREPAREs that a request needs to become *prepared*, which also form its prepared
-    /// certificate (§4.2).
+    /// The PREPAREs needed for a prepared certificate (§4.2).
     case prepares
     /// The 2f + 1 COMMITs needed for *committed-local* (§4.2).
     ///
@@ -15,8 +14,8 @@ public struct VoteRequirement: Hashable, Sendable {
     case quorum
     /// Thresholds for matching CHECKPOINTs (§4.3).
     ///
-    /// `stable` is the number that makes a checkpoint stable. `vouching` is the smallest number
-    /// that lets a lagging replica fetch the checkpoint's state.
+    /// `stable` is the number that makes a checkpoint stable. `vouching` is the number that a
+    /// lagging replica needs before it trusts a checkpoint and fetches its state.
     case stable, vouching
     /// Thresholds for VIEW-CHANGEs (§4.4, §4.5.2).
     ///
@@ -45,10 +44,10 @@ public struct VoteRequirement: Hashable, Sendable {
 
   /// Whether the cluster tolerates only crashes, so that quorums are majorities: *q = n − f*.
   private let isCrashTolerant: Bool
-  /// The number of replicas that may vote in this step.
+  /// The number of replicas that may vote: the 5 in `4 of 5`.
   ///
-  /// It is set only for a PBFT quorum with n > 3f + 1. The paper's formula does not apply there, so
-  /// the quorum is shown in the form `4 of 5`.
+  /// A PBFT quorum is displayed in that form when n > 3f + 1, because the paper's formula assumes n
+  /// = 3f + 1. In all other cases the value is nil.
   private let eligibleVoterCount: Int?
 
   /// Creates the vote requirement for a protocol step.
@@ -69,13 +68,15 @@ public struct VoteRequirement: Hashable, Sendable {
       switch step {
       case .vouching, .join, .replies: nil
       case .quorum, .stable, .newView, .prepares:
-        // The primary sends no PREPARE, so that step has one voter fewer (§4.2).
+        // Subtract one voter for PREPAREs, because the primary sends none (§4.2).
         !isCrashTolerant && cluster.replicaCount > cluster.minimumReplicaCount
           ? cluster.replicaCount - (step == .prepares ? 1 : 0) : nil
       }
   }
 
-  /// The formula in terms of f, or of the majority size q for a crash-tolerant protocol.
+  /// The formula for the number of votes.
+  ///
+  /// PBFT's formulas use f. Those of crash-tolerant protocols use the majority size q.
   private var formula: String {
     guard isCrashTolerant else { return step.formula }
     return switch step {
@@ -90,8 +91,8 @@ public struct VoteRequirement: Hashable, Sendable {
 
   /// The number of votes needed, as text such as `2f + 1 = 3`.
   ///
-  /// For a PBFT quorum with n > 3f + 1, the text is just the number: `4`, where `description` gives
-  /// `4 of 5`.
+  /// For a PBFT quorum with n > 3f + 1, the formula is left out. Unlike `description`, the text
+  /// then reads `4` rather than `4 of 5`.
   public var thresholdText: String {
     let normalThresholdText =
       eligibleVoterCount == nil ? "\(formula) = \(standardCount)" : "\(standardCount)"

@@ -1,6 +1,6 @@
 /// One write to the disk of a replica in a crash-fault-tolerant protocol (VR or Multi-Paxos).
 ///
-/// It holds state that must be durable before the replica sends a message that depends on it.
+/// A record must be durable before the replica sends any message that depends on the record.
 public enum CrashTolerantRecord: Hashable, Sendable {
   /// The replica has accepted a log entry in a view or ballot.
   case entry(AcceptedEntry)
@@ -58,7 +58,9 @@ public struct CrashTolerantDisk: Hashable, Sendable {
   package private(set) var log: SharedList<AcceptedEntry> = SharedList()
   /// The log entries, copied into an array.
   public var entries: [AcceptedEntry] { Array(log) }
-  /// The number of recoveries that the replica has started, which survives a disk loss.
+  /// The number of recoveries that the replica has started.
+  ///
+  /// This counter is kept even when the disk's other data is lost.
   public private(set) var nonce = 0
   /// Whether the disk's contents were lost and the replica has not yet returned to normal status.
   public private(set) var hasLostData = false

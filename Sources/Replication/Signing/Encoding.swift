@@ -33,7 +33,7 @@ public struct Encoder {
   public mutating func append(_ principal: Principal?) { append(principal?.encodedID ?? -1) }
 }
 
-/// A SHA-256 digest *d* over canonical bytes.
+/// A SHA-256 digest, written *d* in the paper.
 public struct Digest: Hashable, Comparable, Sendable, CustomStringConvertible {
   /// The first eight bytes as a number; enough to tell digests apart on a screen.
   public let firstWord: UInt64

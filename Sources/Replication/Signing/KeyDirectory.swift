@@ -1,7 +1,7 @@
 /// Identifies a key pair.
 package struct KeyID: Hashable, Sendable {
   package let owner: Principal
-  /// The epoch in which a replica signs votes with this key, or nil for a long-term key.
+  /// The epoch in which a replica signs its votes with this key pair; nil for a long-term key pair.
   ///
   /// An epoch is the period between two changes of membership.
   package let epoch: Int?

@@ -2,8 +2,8 @@ private import CSodium
 
 /// The libsodium functions that the project uses.
 ///
-/// libsodium requires `sodium_init()` before any other call. The only instance is ``shared``, which
-/// Swift creates once, even if several threads need it at the same time.
+/// libsodium requires `sodium_init()` before any other call. To guarantee that order, all calls go
+/// through ``shared``, whose initialiser Swift runs exactly once, even with several threads.
 struct Sodium: Sendable {
   static let shared: Sodium = Sodium()
 

@@ -5,7 +5,7 @@ internal import PBFT
 /// explaining.
 struct FigureLegend {
   struct Entry {
-    /// The SVG markup of the sample, drawn in a box of ``sampleWidth`` by 16.
+    /// The SVG markup of an example line or arrow, ``sampleWidth`` units wide and 16 high.
     let sampleSVG: String
     let caption: String
   }

@@ -14,13 +14,16 @@ package struct ScenarioPlayer: Sendable {
   package internal(set) var comparedSimulations: [MirroredSimulation] = []
   /// The pass or fail results of the scenario lines checked so far.
   package internal(set) var outcomes: [Outcome] = []
-  /// The correct answers to the lesson's questions played so far.
+  /// The right answers to the questions that the lesson has asked so far.
   ///
-  /// Each key is the index of the question's `reveal` statement in `scenario.lines`.
+  /// The dictionary is keyed by the index of each question's `reveal` statement in
+  /// `scenario.lines`.
   package internal(set) var questionSolutions: [Int: Solution] = [:]
-  /// The indices of the `highlight` and `show message` lines that still need checking.
+  /// The indices of the scenario's `highlight` and `show message` statements that still need
+  /// checking.
   ///
-  /// The item that such a line refers to must exist by the time the lesson next waits for the user.
+  /// Each statement names an item to display. That item must exist by the time the lesson next
+  /// waits for the user.
   var uncheckedHighlightLines: [Int] = []
   /// Whether the player ignores the scenario's instructions to disable protocol rules.
   ///
@@ -36,7 +39,7 @@ package struct ScenarioPlayer: Sendable {
   let replayPlan: SessionReplay.Plan
   package internal(set) var report: ReplayReport = ReplayReport()
 
-  /// The result of checking one line of a scenario, such as an `expect` line.
+  /// Whether one statement of a scenario, such as an `expect` assertion, passed or failed.
   package struct Outcome: Hashable, Sendable {
     /// The line number, counted from one.
     package let line: Int
@@ -58,7 +61,7 @@ package struct ScenarioPlayer: Sendable {
   ///
   /// Set `keepsRulesEnabled` to see how the unmodified protocol behaves. The player then:
   /// - ignores the scenario's instructions to disable protocol rules;
-  /// - uses four replicas if the scenario has too few;
+  /// - uses four replicas if the scenario's cluster is too small to tolerate f faults;
   /// - checks the assertions marked `control` instead of those marked `expect`;
   /// - skips the commands that the simulation rejects.
   ///
@@ -100,8 +103,9 @@ package struct ScenarioPlayer: Sendable {
   ///
   /// If the scenario file contains a recorded session, that session is replayed instead.
   ///
-  /// A failed expectation is recorded in `outcomes`. A rejected command throws an error, unless
-  /// `keepsRulesEnabled` is true or a `run until` command has failed.
+  /// A failed `expect` or `run until` is recorded, and playback continues. If the simulation
+  /// rejects any other command, this method normally throws; see `handleRejection` for the
+  /// exceptions.
   package mutating func play(
     onEvents: (Scenario.Line, [TraceEvent]) -> Void = { _, _ in }
   ) throws(LanguageError) {
@@ -168,8 +172,7 @@ package struct ScenarioPlayer: Sendable {
   ) {
     if isSkipped, keepsRulesEnabled { return }
     do throws(CommandError) {
-      // A normal run validates even the conditions that it skips, so that mistakes in them are
-      // reported.
+      // Validate the condition before skipping it, so that a mistake in it is still reported.
       try history.world.validate(condition)
       if isSkipped { return }
       outcomes.append(

@@ -12,15 +12,16 @@ package struct SessionProblem: Error, Sendable, CustomStringConvertible {
   package internal(set) var step: Int?
   /// What is wrong, in a few words.
   package let problem: String
-  /// Advice on how to fix the problem, if there is any.
+  /// Optional advice on how to fix the problem.
   package let help: String?
   /// The number of the first line that cannot be loaded.
   package let firstUnloadableLine: Int
   /// The part of the file that was loaded; nil if nothing could be loaded.
   package internal(set) var loadedPart: SessionReader.LoadedSession?
 
-  /// The problem with its position and any advice, followed by how much of the file can still be
-  /// loaded, if any.
+  /// The error message: the position, the problem and any advice.
+  ///
+  /// If part of the file can be loaded, the message also says how much.
   package var description: String {
     var text = "line \(line)"
     if let column { text += ", column \(column)" }

@@ -3,9 +3,10 @@ internal import Explanations
 internal import Language
 internal import Simulation
 
-/// Draws the rows below every tab: the last event, what the cluster is waiting for, and notices.
+/// Draws the commentary below the current tab: the last event, what the cluster is waiting for, and
+/// notices.
 ///
-/// No window covers these rows.
+/// No window covers the commentary.
 struct CommentaryDrawing: Drawing {
   let scene: Scene
   var notice: Notice?
@@ -104,7 +105,7 @@ struct CommentaryDrawing: Drawing {
     world.gravestViolation.map { [Span(formatter.sentence($0), .fault)] } ?? []
   }
 
-  /// Returns the number of rows needed for the invariant violation and the user's note at the
+  /// Returns the number of rows needed to show any invariant violation and any user note at the
   /// current step.
   func violationAndNoteRowCount(_ columns: Int) -> Int {
     violationSpans.wrapped(width: columns - 2).count + noteSpans.wrapped(width: columns - 2).count

@@ -30,8 +30,9 @@ extension Model {
     if overlay == nil, selection != .replica(id) { cursor.tab = .cluster }
   }
 
-  /// Cycles the focus through the replicas and, if the tab shows one, the list of messages in
-  /// flight.
+  /// Cycles the focus through the replicas.
+  ///
+  /// The cycle includes the list of in-flight messages if that list is visible and not empty.
   mutating func moveFocus(by distance: Int) {
     let hasMessageList: Bool =
       overlay == nil && tab.definition.listsMessages && !world.inFlight.isEmpty

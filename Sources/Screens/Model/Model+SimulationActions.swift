@@ -77,8 +77,7 @@ extension World {
     }
   }
 
-  /// Returns a remark for the user if several in-flight messages match the command but it acts on
-  /// only one.
+  /// Returns a notice for a command that acts on one message but matches several; otherwise nil.
   func remarkOnOtherMatchingMessages(_ command: Command) -> String? {
     guard case (let action, .described(let pattern))? = command.messageAction else { return nil }
     let matchingMessages: [Envelope] = inFlightMessages(matching: pattern, for: action)

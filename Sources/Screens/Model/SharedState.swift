@@ -33,11 +33,12 @@ extension SharedState {
   /// The user's command that the next step would replay, after the user has gone back in the
   /// history.
   ///
-  /// A lesson's own commands do not count. The value is nil when the screen is drawn for a
-  /// recording.
+  /// The value is nil for a command from a lesson's script, and while a screen recording is being
+  /// exported.
   var upcomingCommand: Command? {
     guard let command = history.nextCommand, !display.isForRecording else { return nil }
-    // Ignore the first request of a new cluster, which is sent by the program and not by the user.
+    // Ignore a request at step 0, because the program sends one automatically when a simulation
+    // starts.
     if history.step == 0, case .request = command { return nil }
     let isScripted: Bool =
       lesson?.reachedStops.contains { $0.step > history.step && $0.isOnCurrentBranch(of: history) }
@@ -47,8 +48,8 @@ extension SharedState {
 
   /// Whether the user is attempting a graded exercise.
   ///
-  /// An exercise counts the user's commands, so some shortcuts behave differently. For example, the
-  /// shortcut for equivocation then issues only one command.
+  /// An exercise counts the user's commands. The keyboard shortcut for equivocation, which can
+  /// otherwise issue several commands, then issues just one.
   var isInGradedExercise: Bool { lesson?.assignmentProgress?.attempt.assignment.isGraded == true }
 
   /// Whether the user is working on an unsolved exercise in the full-screen interface.

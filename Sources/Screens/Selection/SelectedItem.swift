@@ -28,10 +28,10 @@ enum SelectedItem: Hashable, Sendable {
     }
   }
 
-  /// The replica associated with the item.
+  /// The replica associated with the item, if any.
   ///
-  /// For a message, this is the sender if that is a replica, and otherwise the recipient. For a
-  /// link, it is the first end that is a replica.
+  /// For a message, the sender is preferred to the recipient. For a link, `first` is preferred to
+  /// `second`. Clients are skipped.
   var replica: ReplicaID? {
     let endpoints: [Principal] =
       switch self {

@@ -16,9 +16,8 @@ struct AttackPlanSeeds: Hashable, Sendable {
 
   /// The number of seeds stored for each `RandomChoice`.
   ///
-  /// A choice that is made once per view uses the next seed in each view, and wraps around after
-  /// the last seed. The view's index is added to the seed, so a reused seed still gives different
-  /// random numbers.
+  /// Successive views of a plan use these seeds in rotation. The view's index is added to the seed,
+  /// so that two views with the same seed get different random numbers.
   private static let seedsPerChoice: Int = 4
 
   init(_ random: inout RandomSource) {

@@ -4,7 +4,7 @@ internal import Simulation
 /// Generates one random attack plan, which consists of client requests, view changes and faults.
 ///
 /// Breaking agreement can take a long series of lost messages, which is unlikely if each loss is
-/// chosen separately. Message faults are therefore chosen for a whole view.
+/// chosen separately. One random choice therefore affects many messages of a view.
 ///
 /// The plan does not depend on which protocol rules are disabled.
 struct PlanGenerator {
@@ -128,8 +128,8 @@ struct PlanGenerator {
     var candidates: [ReplicaID] = startingState.members.filter { $0 != primary }
     var random: RandomSource = seeds[.excludedReplica, stage]
     if random.chance(percent: 75), !candidates.isEmpty {
-      // Prefer to exclude a replica whose incoming votes were not blocked in the old view, because
-      // the view change is most likely to go wrong without it.
+      // A view change is most likely to go wrong if it leaves out a replica that received all the
+      // votes of the old view, so prefer those replicas.
       let preferredCandidates: [ReplicaID] = replicasReceivingAllVotes.filter(candidates.contains)
       let excludedReplica: ReplicaID = random.randomElement(
         of: preferredCandidates.isEmpty || random.chance(percent: 40)
@@ -146,8 +146,8 @@ struct PlanGenerator {
     if random.chance(percent: 25) {
       stages[stage - 1].endCondition = .atTick(randomTick(in: stage - 1, &random))
     }
-    // In Multi-Paxos only the next leader times out, because each replica that timed out would
-    // start a ballot of its own.
+    // In Multi-Paxos, every replica that times out starts its own ballot. To avoid competing
+    // ballots, fire just one timer: the next leader's.
     let timedOutReplicas: [ReplicaID] =
       settings.protocol.hasBallots
       ? [primary]
@@ -161,7 +161,10 @@ struct PlanGenerator {
       countsTowardsLimit: true, targetView: view)
   }
 
-  /// Sometimes restarts up to three replicas in turn, or crashes one replica without restarting it.
+  /// Decides at random whether to add crashes to one view of the plan.
+  ///
+  /// Either one replica crashes and stays down, or up to three crash and restart in turn. Nothing
+  /// is added if the plan already has f Byzantine replicas.
   private mutating func addRestarts(in stage: Int) {
     guard byzantineReplicas.count < settings.members.cluster.faultsTolerated else { return }
     var random: RandomSource = seeds[.restarts, stage]

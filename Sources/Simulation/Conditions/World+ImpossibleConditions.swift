@@ -6,8 +6,8 @@ extension World {
   /// Throws if the condition refers to a feature that this cluster lacks, such as tentative
   /// execution.
   ///
-  /// Nested conditions are not checked. The check is skipped for custom protocols, and when
-  /// emulating a release that did not have it.
+  /// Nested conditions are not checked. Nothing is checked for a custom protocol, or when the
+  /// simulator emulates an older release that allowed impossible conditions.
   func checkClusterSupports(_ condition: Condition) throws(CommandError) {
     guard let currentProtocol = `protocol`, !settings.emulates(.acceptingImpossibleConditions),
       let requiredSettings = RequiredSettings(of: condition)
@@ -33,7 +33,7 @@ extension World {
 
 /// The cluster settings without which a scenario condition can never be true.
 private struct RequiredSettings {
-  /// The part of the condition that needs these settings, such as "idle timer", for error messages.
+  /// The name that error messages use for the required feature, such as "idle timer".
   let displayName: String
   var protocols: [ReplicationProtocol] = ReplicationProtocol.allCases
   var feature: OptionalFeature?
@@ -65,8 +65,8 @@ extension RequiredSettings {
       self.init(of: .view(View(threshold), scope))
     case .timer(_, .idle): self.init(displayName: "idle timer", feature: .idleProposals)
     case .timer(_, .keyRefresh): self.init(displayName: "key-refresh timer", feature: .keyRefresh)
-    // Linearizability is exempt: it depends only on what clients observe, so it applies to every
-    // protocol.
+    // Linearizability needs no particular protocol, because it depends only on what clients
+    // observe.
     case .violated(let invariant?) where invariant != .linearizable:
       self.init(
         displayName: "invariant \(invariant.name)",

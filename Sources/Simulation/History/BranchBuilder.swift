@@ -2,8 +2,8 @@ package import PBFT
 
 /// Runs a list of commands on a copy of the history, to record them as a new branch.
 ///
-/// The caller drives the work a few steps at a time. The branch starts at the first step that
-/// differs from the recorded history.
+/// Call `build(maxSteps:)` repeatedly until it returns true. No branch is created if the commands
+/// merely repeat steps that are already recorded.
 package struct BranchBuilder: Sendable {
   package private(set) var history: History
 
@@ -16,13 +16,16 @@ package struct BranchBuilder: Sendable {
   private var commandIndex: Int = 0
   private var commandInProgress: ResumableOperation?
 
-  /// The length of the wait that is recorded when a branch needs one more step but no event is
-  /// pending.
+  /// The simulated duration of a placeholder step, in which nothing happens.
+  ///
+  /// A branch cannot be forked at its last step, so the builder appends a placeholder if the
+  /// cluster is idle.
   package static let placeholderWaitDuration: Duration = .milliseconds(1)
 
   /// A note to attach to a step of the new branch.
   ///
-  /// The step comes `offset` steps after the start of the command at `commandIndex`.
+  /// The step comes `offset` steps after the start of the command at `commandIndex`, but no later
+  /// than the end of the last command.
   package struct StepNote: Hashable, Sendable {
     package let text: String
     package let commandIndex: Int
@@ -92,8 +95,8 @@ package struct BranchBuilder: Sendable {
     case .step, .run, .runUntil: return
     default: guard !hasBranched, history.step == history.end else { return }
     }
-    // A command starts a new branch only if the current branch has later steps. There are none
-    // here, so record one and then step back.
+    // At the end of a branch, the command would extend that branch instead of forking it. To force
+    // a fork, record one more step and then go back.
     let (step, now): (Int, Instant) = (history.step, history.world.now)
     _ = try history.performAndRecord(
       history.world.nextDueTime == nil

@@ -15,7 +15,7 @@ struct ForwardSearch: Sendable {
   }
 
   private var criterion: Criterion
-  /// The copy of the history, positioned at the step that the search has reached.
+  /// The search's own copy of the history, positioned at the last step examined.
   private(set) var history: History
   /// The step at which the search gives up.
   private let stepLimit: Int

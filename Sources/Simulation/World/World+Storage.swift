@@ -98,8 +98,9 @@ extension World {
     replicas[replica.index].corruptState()
   }
 
-  /// Checks that a correct replica's message does not contradict the messages that the replica sent
-  /// before it restarted.
+  /// Checks that a correct replica does not contradict what it sent before a restart.
+  ///
+  /// Does nothing if invariant checking is off.
   @inline(__always)
   mutating func checkRestartConsistency(
     _ message: Message, of owner: Principal, _ traceEvents: inout [TraceEvent]

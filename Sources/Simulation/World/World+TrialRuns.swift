@@ -64,8 +64,8 @@ extension World {
 extension Condition {
   /// Whether evaluating the condition requires trace events.
   ///
-  /// An example is the condition that a replica has rejected a message because of a given protocol
-  /// rule.
+  /// They are needed for conditions about the result of a protocol check, such as the rejection of
+  /// a message.
   fileprivate var needsTraceEvents: Bool {
     switch self {
     case .refused, .notYet, .nothingNew, .acceptedRule: true

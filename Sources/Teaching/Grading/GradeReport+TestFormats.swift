@@ -1,6 +1,6 @@
 internal import FileFormats
 
-/// The reports in the standard test formats of CI servers.
+/// Converts a grade report to test-result formats that CI servers can read.
 extension GradeReport {
   /// The report as JUnit XML, with one test suite for each submission.
   var junitXML: String {

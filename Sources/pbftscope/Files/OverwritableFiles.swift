@@ -2,8 +2,8 @@ internal import Platform
 
 /// The files that the `save` command may overwrite.
 ///
-/// A file qualifies if this session was loaded from it or saved to it, and the file has not changed
-/// since.
+/// These are the files that this session was saved to, and the file that it was loaded from if
+/// overwriting would lose nothing. A file no longer qualifies once another program changes it.
 struct OverwritableFiles {
   private struct FileVersion: Equatable {
     let inode, size, seconds, nanoseconds: Int
@@ -25,7 +25,7 @@ struct OverwritableFiles {
   /// Records a file's current inode, size and modification time.
   mutating func record(_ path: String) { recordedVersions[path] = FileVersion(of: path) }
 
-  /// Whether the file was recorded and has not changed since.
+  /// Whether `record(_:)` was called for the file, and the file has not changed since.
   func contains(_ path: String) -> Bool {
     guard let recordedVersion = recordedVersions[path] else { return false }
     return FileVersion(of: path) == recordedVersion

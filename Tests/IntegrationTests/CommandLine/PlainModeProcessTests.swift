@@ -12,7 +12,7 @@ import Testing
     )
   }
 
-  @Test func `--plain mode answers piped input without a prompt or escape codes`() throws {
+  @Test func `with piped input, --plain mode prints no prompt and no escape codes`() throws {
     let scratch = try ScratchDirectory()
     let result = try runPlainMode(
       ["", "run until alice/1 accepted", "alice/1 accepted", "crsh R0", "page cluster"], in: scratch
@@ -64,7 +64,7 @@ import Testing
   }
 
   @Test
-  func `start-up does not hang if the scenario's folder contains a named pipe ending in .pbft`()
+  func `start-up does not hang if a named pipe called pipe.pbft is next to the scenario file`()
     throws
   {
     let scratch = try ScratchDirectory()
@@ -121,7 +121,7 @@ import Testing
     #expect(result.status == 0, "\(result.output)")
   }
 
-  @Test func `a command is autosaved before its output appears, so it survives a killed process`()
+  @Test func `a command whose output has appeared is in the autosave file even after SIGKILL`()
     throws
   {
     for stepCount in 1...8 {

@@ -46,8 +46,7 @@ import Testing
 
   /// Returns the PBFT demos that start with all rules enabled.
   ///
-  /// Other demos may not use PBFT's standard quorum sizes. VR and Multi-Paxos are tested
-  /// separately.
+  /// The other demos might use different quorum sizes. VR and Multi-Paxos are tested separately.
   private static func demosOfPBFT() throws -> [String] {
     try RepositoryFiles.demos().filter { demo in
       let text = try RepositoryFiles.text(of: demo)
@@ -57,7 +56,7 @@ import Testing
   }
 
   @Test(arguments: try demosOfPBFT())
-  func `the trace shows a quorum of votes before a replica prepares or commits a request`(
+  func `every "prepared" or "committed" event in a trace is preceded by a quorum of votes`(
     demo: String
   ) throws {
     let (header, lines) = try trace(of: demo)

@@ -57,7 +57,7 @@ import Testing
     ("request admin members 0: +R4", "the setting spare=; try `world spare=2`"),
     ("crash primary", "\"primary\" is not a replica (expected a replica: R0, R1, R2, R3)"),
   ])
-  func `a scenario file rejects informal commands and suggests the standard syntax`(
+  func `informal wording such as "kill R0" in a scenario file gets an error with a correction`(
     line: String, ending: String
   ) {
     let error = #expect(throws: LanguageError.self) {
@@ -113,7 +113,7 @@ import Testing
 }
 
 @Suite struct `The prompt's tables of alternative wordings and command help` {
-  @Test func `alternative command wordings use only placeholders and help topics that exist`()
+  @Test func `every placeholder and help topic named in the table of command patterns is defined`()
     throws
   {
     let context = PromptContext(try clusterHistory().world)
@@ -170,7 +170,7 @@ import Testing
   }
 
   @Test
-  func `an error suggests a larger cluster only if the command expects a replica`() {
+  func `the error for "crash R5" suggests a larger cluster, but the error for "show R5" does not`() {
     func parseErrorText(_ line: String) -> String? {
       #expect(throws: LanguageError.self) {
         try Scenario(parsing: line, advice: LanguageError.suggestionProvider)

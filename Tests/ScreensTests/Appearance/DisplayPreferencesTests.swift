@@ -88,7 +88,7 @@ import Testing
   }
 
   @Test
-  func `a key can be bound to a new action if its old action is given another key`() {
+  func `rebinding a key is not an error if the action that loses the key gets a new one`() {
     #expect(DisplayPreferences(parsing: "key k up\nkey K state").parseErrors.isEmpty)
     #expect(DisplayPreferences(parsing: "key K state\nkey k up").parseErrors.isEmpty)
   }
@@ -102,7 +102,7 @@ import Testing
     return driver
   }
 
-  @Test func `a custom key works and appears in the footer, help and command palette`() throws {
+  @Test func `a custom key binding works and appears in the footer, help and command palette`() throws {
     var driver = try driver("key F6 forward")
     #expect(driver.shows("F6 step") && !driver.shows("→ step"))
     let step = driver.model.history.step
@@ -179,7 +179,7 @@ import Testing
     #expect(KeyMap.standard.replacingKeyNames("n sends") == "n sends")
   }
 
-  @Test func `custom keys work in the fault menu and appear in its hints`() throws {
+  @Test func `custom key bindings work in the fault menu and appear in its hints`() throws {
     var driver = try driver("key : step\nkey F9 cmd\nkey n down\nkey N request")
     #expect(driver.model.keys.replacingKeyNames(driver.model.hint(.hints)) == "F9 hint for help")
     driver.press(.character("b"))
@@ -193,7 +193,7 @@ import Testing
     #expect(driver.model.isPromptOpen)
   }
 
-  @Test func `custom keys and the theme persist when another scenario is opened`() throws {
+  @Test func `custom key bindings and the theme persist when another scenario is opened`() throws {
     var driver = try driver("key F6 forward\ntheme light")
     driver.model.open(driver.model.history, nil)
     #expect(driver.shows("F6 step") && driver.model.preferences.theme == Themes.light)

@@ -21,7 +21,7 @@ import Testing
   }
 
   @Test(arguments: ["b", "?", "R", "S"])
-  func `letters typed in a list go to the search instead of acting as shortcuts`(_ key: String)
+  func `while a searchable list is open, letter keys type search text and trigger no shortcuts`(_ key: String)
     throws
   {
     var driver = try ScreenDriver("")
@@ -70,7 +70,7 @@ import Testing
     driver.expect("h H")
   }
 
-  @Test func `Enter toggles the rule found by a search on the Rules tab`() throws {
+  @Test func `on the Rules tab, the user can search for a protocol rule and disable it with Enter`() throws {
     var driver = try ScreenDriver("")
     driver.type("Rjoin")
     driver.pressKeys("enter esc")
@@ -109,7 +109,7 @@ import Testing
   @Test func `the user can block COMMITs to chosen replicas from the fault menu`()
     throws
   {
-    // The choice must also apply to COMMITs that are already in flight.
+    // Start with COMMITs already in flight, because they must be blocked too.
     var driver = try ScreenDriver("", "run until R2 prepared 1")
     driver.pressKeys("1 b c o m m enter 3")
     driver.expect(
@@ -129,7 +129,7 @@ import Testing
   }
 
   @Test(arguments: ["", "K=3 L=6", "K=20 L=40 batch=4"], [0, 3, 200])
-  func `a request burst chosen from the fault menu ends exactly at the next checkpoint`(
+  func `the "burst" menu item sends just enough requests to reach the next checkpoint`(
     _ settings: String, _ steps: Int
   )
     throws
@@ -158,7 +158,7 @@ import Testing
 }
 
 @Suite struct `The Rules tab in a lesson` {
-  @Test func `when a lesson opens the tab, letters act as shortcuts until the user presses R`()
+  @Test func `when a lesson opens the Rules tab, letter keys stay shortcuts until R starts a search`()
     throws
   {
     let scenario = try Scenario(parsing: "world n=4\nshow rules join\nstop \"The rule.\"")

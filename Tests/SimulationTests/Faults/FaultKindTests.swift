@@ -23,7 +23,7 @@ import Testing
   }
 
   @Test(arguments: ReplicationProtocol.allCases)
-  func `grouping faults by the replica role that they require lists each fault exactly once`(
+  func `each fault is listed under exactly one replica role, such as primary`(
     replicationProtocol: ReplicationProtocol
   ) {
     let kindsInRoleOrder = FaultKind.Role.allCases.flatMap {
@@ -146,7 +146,7 @@ import Testing
     #expect(testCluster.world.step == stepBefore && testCluster.world.faultCount == 0)
   }
 
-  @Test func `a fault that could have no effect, such as lying by a crashed replica, is rejected`()
+  @Test func `a pointless fault, such as making a crashed replica lie, is rejected`()
     throws
   {
     var testCluster = TestCluster()
@@ -170,7 +170,7 @@ import Testing
     }
   }
 
-  @Test func `if a fault must wait until its replica is primary, the user is told in which view`() {
+  @Test func `the user is told in which view a primary-only fault given to a backup will take effect`() {
     let world = TestCluster().world
     #expect(
       FaultKind.skipNumber.deferralReason(for: r2, in: world)
@@ -183,7 +183,7 @@ import Testing
   }
 
   @Test
-  func `the "equivocate" command is rejected if the replica cannot propose the given requests`()
+  func `an "equivocate" command cannot make a backup propose, or reuse an executed request`()
     throws
   {
     var testCluster = TestCluster()
@@ -231,7 +231,7 @@ import Testing
   }
 
   @Test
-  func `with a shuffled order of primaries, the user is told the view in which a fault starts`()
+  func `the user is told when a faulty backup will be primary, even if primaries are shuffled`()
     throws
   {
     for seed in UInt64(1)...8 {

@@ -49,8 +49,8 @@ import Testing
       let groupIndex = randomSource.integerBelow(3)
       if groupIndex < 2 { peerGroups[groupIndex].append(.client(client.id)) }
     }
-    // The faulty replica runs as two copies, and each group lists the nodes that one copy can
-    // reach. If either group is empty, drop the groups, so that both copies reach every node.
+    // The faulty replica runs as two copies. Each group of nodes reaches just one copy, and
+    // unlisted nodes reach both. If either group is empty, use no groups.
     if peerGroups.contains([]) { peerGroups = [] }
     _ = try world.perform(.twin(faultyReplica, peerGroups))
     let clientFault = randomSource.randomElement(of: [
@@ -74,8 +74,8 @@ import Testing
           .withheld,
           .repeated(after: .milliseconds(randomSource.integerBelow(900))), .stale, .corrupt,
         ])
-        // The command may be rejected, because a message signed by a correct sender cannot be
-        // altered.
+        // The command may be rejected, because most alterations are not allowed on a correct
+        // sender's message.
         _ = try? world.perform(.alter(.number(message.id), alteration))
         _ = try? world.perform(
           .duplicate(.number(max(1, message.id - randomSource.integerBelow(60)))))

@@ -34,8 +34,8 @@ import Testing
     return history
   }
 
-  /// Returns each watch expression's initial value and later changes, newest first, found by
-  /// evaluating it at every step.
+  /// Evaluates each watch expression at every step, and returns its successive values, newest
+  /// first.
   private func expectedChanges(_ history: History) -> [[String]] {
     var changes = [[String]](repeating: [], count: Self.watchExpressions.count)
     var previousValues = [WatchExpression.Value?](
@@ -80,7 +80,7 @@ import Testing
     #expect(changeCount > 100)
   }
 
-  @Test func `the next and previous commands jump to the steps at which a watched value changes`()
+  @Test func `the user can jump to the next or previous change of a watched value`()
     throws
   {
     var history = try makeHistory(4)

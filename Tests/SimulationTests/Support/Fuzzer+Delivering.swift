@@ -5,7 +5,7 @@ import Search
 extension Fuzzer {
   /// Delivers one fuzzed message to `victim`, and returns whether the recipient processed it.
   ///
-  /// If `victim` is nil, the recipient is chosen at random from the clients and the correct
+  /// If `victim` is nil, the recipient is chosen at random from the clients and the non-Byzantine
   /// replicas.
   @discardableResult
   mutating func deliver(to victim: ReplicaID? = nil, in world: inout World) -> Bool {

@@ -3,15 +3,15 @@
 ///
 /// This works across views and during a view change, but not across a reconfiguration.
 extension Replica {
-  /// Sends a lagging replica the stored batches that it has not executed, up to its high watermark.
+  /// Sends a lagging replica the stored batches that it has not executed.
   ///
-  /// Sends nothing if the rule `decisionVouched` is disabled.
+  /// Batches above the recipient's high watermark are left out. Nothing is sent if the rule
+  /// `decisionVouched` is disabled.
   mutating func forwardDecisions(to status: Status, _ effects: inout [Effect]) {
     for executedBatch in optimisations.executedBatches {
       let isNewToReceiver: Bool = executedBatch.sequence > status.lastExecuted
-      // The lagging replica may need this replica's votes. If this replica executed a forwarded
-      // batch, it may never have voted. Set `isBehind` to fetch the messages that it needs in order
-      // to vote.
+      // The lagging replica may need our votes, but we may have executed a forwarded batch without
+      // voting for it. Setting `isBehind` requests the messages that we need in order to vote.
       if executedBatch.wasForwarded,
         log[executedBatch.sequence]?.handledPhase ?? .committed < .committed,
         isNewToReceiver || status.missing.contains(where: { $0.sequence == executedBatch.sequence })
@@ -83,8 +83,8 @@ extension Replica {
 
   /// Whether a slot above the low watermark still needs votes to commit.
   ///
-  /// A slot needs no votes if the replica has already executed a batch that other replicas
-  /// forwarded for it.
+  /// A slot does not count if this replica has already executed it, using a batch forwarded by
+  /// other replicas.
   var hasSlotAwaitingVotes: Bool {
     @inline(never) get {
       log.slots.contains {
@@ -96,7 +96,7 @@ extension Replica {
   /// Returns whether this replica executed sequence number `n` from a batch that other replicas
   /// forwarded.
   ///
-  /// Such a batch needs no votes.
+  /// Such a batch needs no votes. The result is false if the batch is no longer stored.
   package func wasForwarded(_ n: SequenceNumber) -> Bool {
     settings.forwardsDecisions
       && optimisations.executedBatches.contains { $0.sequence == n && $0.wasForwarded }

@@ -97,7 +97,8 @@ extension QuorumsDrawing {
     }
   }
 
-  /// Formats a replica's vote count and the phase that it establishes, such as `2 of 2 prepared`.
+  /// Formats a replica's vote count, followed by the phase once it is reached, as in `2 of 2
+  /// prepared`.
   func voteCountCell(
     _ kind: VoteKind, of n: SequenceNumber, _ column: QuorumColumn, width: Int
   ) -> Span {

@@ -49,8 +49,8 @@ struct ViewChangeGrid {
       statusSymbolWidth: (table.deliveryColumns.count > 8 || width < 56)
         && table.members.count <= 10
         ? 2 : 3)
-    // Unless a sequence number is selected, scroll to the first one at which the VIEW-CHANGEs
-    // disagree, leave a gap, or differ from the NEW-VIEW.
+    // Scroll to the selected sequence number. With no selection, scroll to the lowest disputed one,
+    // such as one for which the VIEW-CHANGEs conflict.
     let sequenceToShow: SequenceNumber? =
       if case .sequence(let n) = selectedItem { n } else { captions.disputedSequence }
     let selectedColumn: ViewChangeTable.Column? =
@@ -261,8 +261,7 @@ struct ViewChangeGrid {
 
   /// Returns the horizontal line between the VIEW-CHANGE rows and the NEW-VIEW rows.
   ///
-  /// The line includes `remark`, and shows how many VIEW-CHANGEs each replica holds, such as `2 of
-  /// 3`.
+  /// The line includes `remark` and any counts of collected VIEW-CHANGEs, such as `2 of 3`.
   func separator(remark: String) -> ViewChangeLine {
     let lineGlyphs: LineGlyphs = scene.glyphs.lightLines
     let text: String = remark.isEmpty ? "" : Screens.text(lineGlyphs.horizontal) + " \(remark) "
@@ -320,10 +319,10 @@ struct ViewChangeGrid {
         + notSentNotice)
   }
 
-  /// The table's footer line.
+  /// The table's footer line, with the NEW-VIEW's status.
   ///
-  /// It shows the NEW-VIEW's status and, where they fit, the timers of the replicas in this view.
-  /// In PBFT with signatures, it also marks the paper's min-s and max-s once they are known.
+  /// If there is room, it shows the timers of the replicas whose current view is `table.view`. In
+  /// PBFT with signatures, it also labels the min-s and max-s columns once those values are known.
   var footer: ViewChangeLine {
     var segments: [TextSegment] = [
       TextSegment(
@@ -424,8 +423,8 @@ extension ViewChangeDrawing {
     }
     let gap: String = isWide ? " " : ""
     return switch entry {
-    // A digest that matches no request has the long label "made-up". Omit the view number after it,
-    // to keep the column narrow.
+    // A bogus digest is displayed as "made-up". That label is long, so omit the view number to keep
+    // the column narrow.
     case .preparedOrAccepted(let digest, _) where formatter.isUnproposedBogusDigest(digest):
       [name(digest)]
     case .preparedOrAccepted(let digest, let view):

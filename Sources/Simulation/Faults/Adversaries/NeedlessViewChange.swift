@@ -1,8 +1,9 @@
 internal import CrashTolerant
 internal import PBFT
 
-/// An adversary that requests a needless view change, and repeats the request at most once per
-/// resend period.
+/// An adversary that requests a needless view change to `view`.
+///
+/// Until the replica reaches that view, the request is repeated at most once per resend period.
 struct NeedlessViewChange: Adversary {
   let view: View
   private var lastSentAt: Instant?

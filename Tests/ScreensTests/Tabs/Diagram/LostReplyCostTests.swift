@@ -12,7 +12,7 @@ import Testing
   }
 
   @Test
-  func `a retry sent before the request executes adds no message delays to the reported latency`()
+  func `a request still takes five message delays if the client retries before it is executed`()
     throws
   {
     var driver: ScreenDriver = try ScreenDriver(

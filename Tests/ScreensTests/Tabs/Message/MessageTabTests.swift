@@ -168,7 +168,7 @@ import Testing
   }
 
   @Test
-  func `after rewinding, the Message tab can jump forward to the step that sends its message`()
+  func `after rewinding, the user can jump to the step at which the displayed message is sent`()
     throws
   {
     var driver = try ScreenshotState.request.driver()
@@ -248,7 +248,7 @@ fileprivate extension ScreenDriver {
     try #require(model.messageTab.messageID == id)
   }
 
-  /// Opens the Message tab on the first in-flight message of the given kind.
+  /// Opens the Message tab on the oldest in-flight message of the given kind.
   mutating func openFirstMessage(_ kind: Message.Kind) throws {
     let ids = model.world.inFlight.filter { $0.message.kind == kind }.map(\.id)
     try openMessage(try #require(ids.min()))
