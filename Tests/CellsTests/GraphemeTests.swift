@@ -114,7 +114,7 @@ extension CellBuffer {
   }
 
   @Test(arguments: GraphemeSample.all)
-  func `clipping or drawing over a wide character never leaves half of it`(
+  func `no half character remains when a wide character is clipped or partly overwritten`(
     sample: GraphemeSample
   ) {
     let text = "x" + sample.text + "主" + sample.text + "y"

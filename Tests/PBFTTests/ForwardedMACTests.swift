@@ -3,7 +3,7 @@ import Testing
 
 @Suite struct `A message with MACs that another replica forwards` {
   @Test(arguments: [(2, true, true), (3, true, false), (3, false, true)])
-  func `a PREPARE with MACs must arrive directly from its author, unless that check is off`(
+  func `a forwarded PREPARE with MACs is rejected unless the ban on forwarding is disabled`(
     _ sender: Int, _ isRuleOn: Bool, _ isCounted: Bool
   ) throws {
     var fixture = ReplicaFixture()

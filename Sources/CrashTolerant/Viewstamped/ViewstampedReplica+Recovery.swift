@@ -54,8 +54,9 @@ extension ViewstampedReplica {
 
   /// Handles a NEW-STATE.
   ///
-  /// Unlike in the paper, the log is truncated only once the replacement entries have arrived,
-  /// unless the rule `transferKeepsLog` is disabled.
+  /// By default, the replica keeps its log until this message brings the replacement entries. If
+  /// the rule `transferKeepsLog` is disabled, the replica truncates the log when it requests the
+  /// entries, as in the VR paper.
   mutating func handleNewState(
     _ log: ViewLog, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
@@ -88,8 +89,8 @@ extension ViewstampedReplica {
   /// Broadcasts a RECOVERY if the replica has lost its state.
   mutating func broadcastRecovery(_ effects: inout [Effect]) {
     guard let recovery else { return }
-    // Store the nonce so that it is never reused. The simulated disk keeps the nonce even when it
-    // loses its other data.
+    // Store the nonce so that it is never reused. The nonce survives even a simulated loss of the
+    // disk's other data.
     effects.append(.write(.benign(.recovery(nonce: recovery.nonce))))
     effects.append(
       .broadcast(executor.message(.recovery(nonce: recovery.nonce), in: recovery.minimumView)))
@@ -103,9 +104,9 @@ extension ViewstampedReplica {
   ) -> RuleResult {
     guard status == .normal else { return .refused(.stateFromNormal, comparedViewNumbers(message)) }
     guard message.view <= view else {
-      // The recovering replica had reached a higher view before it lost its state. Change to that
-      // view so that it can rejoin. If it is that view's primary, change to the following view
-      // instead (not in the paper).
+      // The sender had reached a higher view before losing its state. Change to that view so that
+      // the sender can rejoin. If the sender would be the primary, go one view further (not in the
+      // paper).
       let senderIsPrimary = settings.primary(of: message.view) == message.replica
       startViewChange(to: senderIsPrimary ? message.view.next : message.view, &effects)
       return .kept(.viewSurvives, comparedViewNumbers(message))

@@ -9,12 +9,12 @@ package struct CheckpointTally: Hashable, Sendable {
   /// A CHECKPOINT matches if it has the replica's own state digest or, if the replica has none yet,
   /// the most common digest.
   package let tally: QuorumTally
-  /// The number of CHECKPOINTs with a different digest.
+  /// The number of CHECKPOINTs that `tally` does not count because their digest does not match.
   package let conflictingCount: Int
   /// Whether the replica has taken this checkpoint itself.
   ///
-  /// Its low watermark cannot advance to the checkpoint until it has (Castro and Liskov, TOCS 2002,
-  /// §4.4).
+  /// The replica must take the checkpoint before advancing its low watermark (Castro and Liskov,
+  /// TOCS 2002, §4.4).
   package let hasOwnCheckpoint: Bool
 }
 

@@ -1,9 +1,9 @@
 internal import PBFT
 internal import Simulation
 
-/// Fills in the CHECKPOINT votes of the quorum table (§4.3).
+/// Fills in the table cells that show which CHECKPOINTs each replica has received (§4.3).
 ///
-/// The table is about one sequence number. The votes are for the first checkpoint at or above that
+/// The table is about one sequence number, and shows the nearest checkpoint at or above that
 /// number.
 extension QuorumTableBuilder {
   func fillCheckpointStatus(_ voteStatus: inout VoteStatus, at recipient: Replica) {
@@ -30,8 +30,8 @@ extension QuorumTableBuilder {
       return
     }
     voteStatus.digest = vote.digest
-    // CHECKPOINTs count only after the replica has taken the checkpoint itself, because its low
-    // watermark cannot advance before then (TOCS 2002, §4.4).
+    // A replica must take a checkpoint itself before advancing its low watermark (TOCS 2002, §4.4).
+    // Until then, the CHECKPOINTs that it receives do not count.
     voteStatus.state =
       ownDigest == nil
       ? .early

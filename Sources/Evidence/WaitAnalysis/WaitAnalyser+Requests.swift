@@ -5,7 +5,8 @@ internal import Simulation
 extension WaitAnalyser {
   mutating func whyRequestIsPending(_ request: Request, _ client: Client) -> Reason {
     self.request = request
-    // A read-only request skips the agreement protocol, so it is explained separately.
+    // A request sent with the read-only optimisation skips the agreement protocol, so it is
+    // explained separately.
     if client.isReading { return whyReadWaits(request, client) }
     let replicasThatExecuted = members.filter {
       !world.isFaulty($0.id)
@@ -120,9 +121,9 @@ extension WaitAnalyser {
 
   // MARK: Requests that no replica has executed
 
-  /// The highest view of the current membership in which a quorum of replicas is active.
+  /// The highest view in which a quorum of the current members is active.
   ///
-  /// Crashed replicas are counted too, each in its last view.
+  /// A crashed replica counts too, if it was active in that view when it crashed.
   var highestViewWithQuorum: View? {
     var highestView: View?
     let views: [View] = members.compactMap { $0.isActive ? $0.view : nil }
@@ -211,7 +212,7 @@ extension WaitAnalyser {
     return mostAdvanced.map { ($0.n, $0.replica) }
   }
 
-  /// Explains why the primary has not received a request, from the client or relayed by a backup.
+  /// Explains why a request has not reached the primary, either directly or through a backup.
   func whyPrimaryLacksRequest(_ request: Request, at primary: ReplicaID) -> [Reason] {
     let to = Principal.replica(primary)
     if let envelope = inFlightMessage(of: request, to: primary) {
@@ -238,8 +239,10 @@ extension WaitAnalyser {
     return causes
   }
 
-  /// Returns the timer that will start a view change, or explains why no backup's timer is running
-  /// (§4.4).
+  /// Explains why no view change has started yet (§4.4).
+  ///
+  /// For example, a timer has yet to expire, timeouts are disabled, or the backups have not
+  /// received the request.
   mutating func whyNoViewChangeStarts(in view: View, _ request: Request) -> [Reason] {
     if let viewChangeTimerCause = earliestViewChangeTimerReason { return [viewChangeTimerCause] }
     let client = Principal.client(request.client)

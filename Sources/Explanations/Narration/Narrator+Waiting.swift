@@ -31,8 +31,8 @@ extension Narrator {
 
   /// The unanswered requests, roughly in the order in which they will complete.
   ///
-  /// Requests that lack only replies come first. Those that wait for votes or a phase follow, in
-  /// order of sequence number.
+  /// Requests that lack only replies come first. Next come the requests still being agreed or
+  /// executed, in order of sequence number.
   package var waitingRequests: [WaitingRequest] {
     func sortKey(_ waiting: WaitingRequest) -> Int {
       switch waiting.reason.fact {
@@ -85,7 +85,8 @@ extension Narrator {
         + NetworkSummary(world).faultDescriptions)
   }
 
-  /// Descriptions of what the replicas still wait for once every client has its result.
+  /// Describes the replicas' unfinished work, such as a view change; used when no client is
+  /// waiting.
   private var replicaWaitDescriptions: [String] {
     let replicas: [ReplicaID] = world.correctReplicas
     let replicasChangingView: [ReplicaID] = replicas.filter {
@@ -131,8 +132,8 @@ extension Narrator {
   /// Returns the condition that an unanswered request is currently waiting for.
   package func waitExplanation(for waiting: WaitingRequest) -> WaitExplanation {
     var reason: Reason = waiting.reason
-    // The user wants to know which message is missing, and "executed tentatively" or "rolled back"
-    // does not say. Report the underlying cause instead, if there is just one.
+    // Reasons such as "executed tentatively" and "rolled back" do not tell the user which message
+    // is missing. Report the underlying cause instead, if there is just one.
     while [.tentative, .rolledBack].contains(reason.fact.topic), reason.causes.count == 1 {
       reason = reason.causes[0]
     }

@@ -92,8 +92,11 @@ extension EventFormatter {
     return answer(.replicaPhase(replica, milestone, n), in: world)
   }
 
-  /// Returns the replica that `scope` names, or else the first correct replica at which the
-  /// condition is false; nil if there is no such replica.
+  /// Chooses the replica to use when explaining why the condition is false, or returns nil if there
+  /// is none.
+  ///
+  /// If `scope` names no particular replica, chooses a non-faulty replica at which the condition is
+  /// false.
   private func replicaToExplain(_ condition: Condition, _ scope: Scope, in world: World)
     -> ReplicaID?
   {
@@ -166,7 +169,8 @@ extension EventFormatter {
       return world.correctReplicas.compactMap { reason(world.summary(of: $0)) }.first
     case .anyCorrect:
       let reasons = world.correctReplicas.map { reason(world.summary(of: $0)) }
-      // The condition needs only one correct replica, so all of them must be ruled out.
+      // Any one correct replica could satisfy the condition, so every correct replica must be ruled
+      // out.
       return reasons.contains(nil) ? nil : reasons.first ?? nil
     }
   }

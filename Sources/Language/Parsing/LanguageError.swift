@@ -2,7 +2,7 @@
 package struct LanguageError: Error, Hashable, Sendable, CustomStringConvertible {
   /// The line number, counted from one.
   package var line: Int
-  /// The column, counted from one in Unicode scalars.
+  /// The one-based column number, measured in Unicode scalars.
   package var column: Int
   /// What is wrong, in a few words.
   package var problem: String

@@ -22,9 +22,10 @@ extension Parser {
     }
   }
 
-  /// Runs `read` with the names that are valid in the first protocol in `protocols`.
+  /// Runs `read`, accepting the replica and client names of a cluster that uses `protocols.first`.
   ///
-  /// For example, to tolerate one fault PBFT has replicas R0 to R3, but VR has only R0 to R2.
+  /// The names depend on the protocol: to tolerate one fault, PBFT has replicas R0 to R3, but VR
+  /// has only R0 to R2.
   mutating func withVocabulary<Value>(
     of protocols: [ReplicationProtocol],
     _ read: (inout Parser) throws(LanguageError) -> Value

@@ -17,7 +17,7 @@ extension TimeCommand {
 }
 
 extension Parser {
-  /// Whether a timeline command is next, rather than a command that changes the simulation.
+  /// Whether the remaining input starts with a timeline command, such as `back` or `goto`.
   var nextIsTimelineCommand: Bool {
     nextIs("step") ? secondToken != nil : timelineKeywords.contains { nextIs($0) }
   }
@@ -47,8 +47,8 @@ extension Parser {
     }
   }
 
-  /// Parses the argument of `back`: a number of steps, a time, `until` with a condition, or a kind
-  /// of event.
+  /// Parses the argument of `back`: a number of steps, a duration, `until` with a condition, or a
+  /// kind of event.
   private mutating func backCommand() throws(LanguageError) -> TimeCommand {
     guard let next else { return .back(1) }
     if consume("until") { return .backUntil(try condition()) }

@@ -41,10 +41,10 @@ package struct Vocabulary: Hashable, Sendable {
     Self.numericSuffix(in: word, after: "r").flatMap { $0 < replicaCount ? ReplicaID($0) : nil }
   }
 
-  /// Parses the name of a replica that this cluster does not have, such as `R9` among four
-  /// replicas.
+  /// Parses the name of a replica that only a larger cluster would have, such as `R9` when there
+  /// are four replicas.
   ///
-  /// The replica must exist in the largest supported cluster. Returns nil for any other word.
+  /// Returns nil for any other word, or if the number is too high for every supported cluster size.
   package func replicaOutsideCluster(named word: String) -> ReplicaID? {
     Self.numericSuffix(in: word, after: "r").flatMap {
       (replicaCount..<max(replicaCount, Forgery.claimableIDCount)).contains($0)

@@ -28,7 +28,7 @@ extension Settings {
     set { optimisations.set(.signedRequests, to: newValue) }
   }
 
-  /// Whether a replica may execute a prepared request before it commits (§5.1).
+  /// Whether a replica may execute a request that has prepared but not yet committed (§5.1).
   public var executesTentatively: Bool {
     @inline(__always) get { optimisations.contains(.tentativeExecution) }
     set { optimisations.set(.tentativeExecution, to: newValue) }
@@ -48,8 +48,9 @@ extension Settings {
     set { optimisations.set(.replyQuorum, to: newValue) }
   }
 
-  /// Whether normally only one replica sends the full result, and the others send its digest
-  /// (§5.1).
+  /// Whether the digest replies of §5.1 are enabled.
+  ///
+  /// Normally, one replica then sends the full result, and the others send only a digest.
   public var usesDigestReplies: Bool {
     @inline(__always) get { optimisations.contains(.digestReplies) }
     set { optimisations.set(.digestReplies, to: newValue) }
@@ -68,28 +69,27 @@ extension Settings {
 
   /// Whether every request needs 2f + 1 replies.
   ///
-  /// The read-only optimisation requires this, so that every read quorum includes a correct replica
-  /// that has executed each accepted write.
+  /// The read-only optimisation requires this. Once a client accepts a write, any quorum that
+  /// answers a later read must include a correct replica that has executed the write.
   public var needsReplyQuorum: Bool { waitsForReplyQuorum || hasFastReads }
 
-  /// Whether replicas forward committed batches, in DECIDED messages, to a replica that lags.
+  /// Whether replicas forward committed batches to lagging replicas, in DECIDED messages.
   ///
-  /// This is needed with MACs, because a replica cannot prove a commit by passing on other
-  /// replicas' votes. It is also needed if clients wait for 2f + 1 replies, because even a replica
-  /// that has left the view may then have to reply.
+  /// With MACs, forwarding is needed because relayed COMMITs prove nothing. It is also needed if
+  /// clients wait for 2f + 1 replies: a client may then depend on a replica that has left the view.
   public var forwardsDecisions: Bool { @inline(__always) get { usesMACs || needsReplyQuorum } }
 
   /// Returns the replica that sends a request's full result while the others send only its digest.
   ///
-  /// In §5.1 the client designates that replica. Here it follows from the request's timestamp, so
-  /// that the replicas take turns.
+  /// In §5.1 the client designates that replica. Here it is computed from the client's ID and the
+  /// request's timestamp, so that the replicas take turns.
   public func replier(for timestamp: Timestamp, of client: ClientID) -> ReplicaID {
     let replicas: [ReplicaID] = members.replicas
     let rotationIndex: UInt = timestamp.number.magnitude + UInt(client.index)
     return replicas[Int(rotationIndex % UInt(replicas.count))]
   }
 
-  /// The first enabled optimisation, as written in a scenario's `world` command.
+  /// One of the enabled optimisations, such as `tentative = on`, to name in an error message.
   private var firstOptimisationText: String? {
     let optimisationSettings: [(isOn: Bool, text: String)] = [
       (usesMACs, "auth = macs"), (executesTentatively, "tentative = on"),

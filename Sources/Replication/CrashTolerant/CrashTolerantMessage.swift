@@ -48,7 +48,7 @@ public struct CrashTolerantMessage: Hashable, Sendable {
     /// The log is nil unless the sender is the primary of v.
     case recoveryResponse(nonce: Int, ViewLog?)
 
-    // Multi-Paxos (Paxos Made Simple 2.2, 3)
+    // Multi-Paxos (Paxos Made Simple §2.2, §3)
     /// PREPARE(b), phase 1a: requests a promise for all sequence numbers starting at `from`.
     case ask(from: SequenceNumber)
     /// PROMISE(b), phase 1b: the entries that the sender has accepted, each with its ballot.
@@ -59,7 +59,7 @@ public struct CrashTolerantMessage: Hashable, Sendable {
     /// ACCEPTED(b, n), phase 2b: the sender has accepted the proposal for sequence number n in
     /// ballot b.
     case accepted(SequenceNumber)
-    /// NACK(b): rejects a message because the sender has already promised ballot b.
+    /// NACK(b): a replica rejects a message because the replica has already promised ballot b.
     case nack
     /// CATCH-UP(n): requests the chosen entries from sequence number n on.
     case catchUp(from: SequenceNumber)

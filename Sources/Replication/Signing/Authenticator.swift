@@ -1,7 +1,7 @@
 /// The vector of MACs on a message (§5.2).
 ///
-/// It records only which receivers have a MAC, and the session key used for each. The MAC bytes are
-/// not stored, because the simulation determines their validity when the message is created.
+/// It records which receivers have a MAC, and the session key used for each. The MAC bytes are not
+/// stored, because the simulation decides whether each MAC is valid when it creates the message.
 public struct Authenticator: Hashable, Sendable {
   /// A 64-bit value with four bits for each replica: 0 if the replica has no MAC, otherwise its
   /// session key number plus one.
@@ -19,7 +19,7 @@ public struct Authenticator: Hashable, Sendable {
   /// The authenticator of a REPLY, which has a single MAC for the client.
   ///
   /// It is encoded with all bits set. No other authenticator from a replica has this value, because
-  /// the sender's own four bits are always zero.
+  /// a replica never includes a MAC for itself.
   static var addressedToClient: Authenticator { Authenticator(bits: .max) }
 
   @inlinable init(bits: UInt64) {

@@ -87,8 +87,10 @@ struct ClusterRecording {
     emptyDiagram = placeholderDiagram
   }
 
-  /// The exported steps, narrowed to the diagrams that `--seq` or `--view` selects; nil if those
-  /// options select nothing.
+  /// The part of the exported step range that the selected diagrams cover.
+  ///
+  /// Without `--seq` or `--view`, it is the whole range. It is nil if those options match no
+  /// diagram.
   var selectedSteps: ClosedRange<Int>? {
     guard options.filtersMessages else { return steps }
     guard let first = diagrams.map(\.steps.lowerBound).min(),

@@ -5,7 +5,7 @@ package import Cells
 extension Size {
   private static let largestScreen: Size = Size(columns: 400, rows: 200)
 
-  /// The error text for an invalid screen size, which gives the expected format and range.
+  /// The error message for an invalid screen size.
   package static var invalidScreenSizeMessage: String {
     "expected columns and rows like 100x28, from \(minimumBigModeSize.columns)x\(minimumBigModeSize.rows) "
       + "to \(largestScreen.columns)x\(largestScreen.rows)"

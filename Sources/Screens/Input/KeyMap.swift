@@ -38,7 +38,7 @@ package struct KeyMap: Sendable {
     return tabActions[tab]?[key] ?? globalActions[key]
   }
 
-  /// Returns the first binding for an action.
+  /// Returns the first binding in `table` that performs `action`.
   func binding(_ action: Action) -> KeyBinding? { table.first { $0.action == action } }
 
   /// Translates a key that the user has bound into the default key for the same action, and returns
@@ -59,8 +59,8 @@ extension KeyMap {
 
   /// Binds `key` to the action with this name.
   ///
-  /// `key` then does whatever the action's first default key does. If the action belongs to one
-  /// tab, the other tabs are unaffected.
+  /// `key` becomes an alias of the first key that `KeyTable` lists for the action. If the action
+  /// belongs to one tab, the other tabs are unaffected.
   mutating func bind(_ key: Key, to name: String) {
     guard let binding = KeyTable.table.first(where: { $0.name == name }),
       let originalKey = binding.keys.first,
@@ -82,9 +82,9 @@ extension KeyMap {
     rebuildLookupTables()
   }
 
-  /// Returns the bindings that lost their last key when the user reassigned `key`.
+  /// Returns the bindings that have no key left because the user reassigned `key`.
   ///
-  /// Bindings for which a key is optional are left out.
+  /// Bindings that do not need a key are omitted.
   func bindingsLeftWithoutKey(of key: Key) -> [KeyBinding] {
     zip(KeyTable.table, table).filter {
       !$0.mayBeUnbound && $0.keys.contains(key) && $1.keys.isEmpty
@@ -132,7 +132,7 @@ extension KeyBinding {
   /// The label of the binding's first key, for places that show only one key.
   var firstLabel: String { label.split(separator: " ").first.map(String.init) ?? "" }
 
-  /// Adds a key as the binding's first key.
+  /// Inserts `key` at the front of the binding's keys and updates the label.
   fileprivate mutating func add(_ key: Key) {
     remove(key)
     let existingLabels = keys.isEmpty ? [] : [label]

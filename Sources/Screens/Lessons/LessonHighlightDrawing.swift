@@ -84,7 +84,7 @@ struct LessonHighlightDrawing: Drawing {
     }
   }
 
-  /// The screen parts outside the tab's content, which `highlightName` does not search.
+  /// The screen parts that `highlightName` skips because they are outside the tab's content.
   private static let partNamesOutsideTab = [
     "header", "pages", "lesson", "next", "commentary", "timeline", "footer",
   ]

@@ -35,7 +35,9 @@ package struct Tour: Hashable, Sendable {
 }
 
 extension Model {
-  /// Leaves the tour if it is running, and otherwise starts it, unless a lesson is open.
+  /// Starts the tour, or leaves it if it is already running.
+  ///
+  /// The tour cannot start while a lesson is open.
   package mutating func toggleTour() {
     guard teachingAids.tour == nil else {
       leaveTour()

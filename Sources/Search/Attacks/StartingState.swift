@@ -3,14 +3,14 @@ internal import Simulation
 
 /// A simulation state from which the search tries attacks.
 ///
-/// The current state is one starting state. Some attacks need an unused sequence number, an earlier
-/// reply or a checkpoint. The search therefore prepares more starting states by repairing faults,
-/// finishing pending requests or executing new ones.
+/// The current state is one starting state. Some attacks need an unused sequence number, a
+/// checkpoint, or a request that has already been answered. The search therefore prepares more
+/// starting states by repairing faults, finishing pending requests or executing new ones.
 struct StartingState: Sendable {
   let setupPlan: AttackPlan
   /// The simulation after `setupPlan` has run; each attack starts from a copy of it.
   let runAfterSetup: AttackPlanRunner
-  /// How many of the attacker's limited moves were spent on reaching this state.
+  /// How much of the attacker's budget of moves was spent on reaching this state.
   ///
   /// For example, restarting a replica costs one move.
   let spentMoveCount: Int
@@ -19,8 +19,9 @@ struct StartingState: Sendable {
   let competingRequests: [CompetingRequest]
   /// The two sequence numbers that an attack can target.
   ///
-  /// The first is the next one that the slowest correct replica must execute. The second is just
-  /// above those that correct replicas have logged or executed.
+  /// The first is the sequence number that the slowest correct replica will execute next. The
+  /// second is one above the highest sequence number that any correct replica has logged or
+  /// executed.
   let targetSequenceNumbers: [SequenceNumber]
   private let view: View
 
@@ -52,7 +53,8 @@ struct StartingState: Sendable {
     guard runAfterSetup.world.settings.protocol.hasBallots else {
       return View(view.numberInEpoch + count, in: view.epoch)
     }
-    // A Multi-Paxos ballot is a round number and a replica. Each leader change advances both.
+    // A Multi-Paxos ballot consists of a round and a leader. Each leader change moves to the next
+    // round and the next replica.
     return View((view.numberInEpoch + count) % members.count, in: view.epoch + count)
   }
 
@@ -62,8 +64,8 @@ struct StartingState: Sendable {
 
   /// Returns up to three requests that can compete for one sequence number.
   ///
-  /// Pending requests come before unsent ones. If there is only one client, the result is two
-  /// consecutive requests from that client.
+  /// Requests that await a result are listed first, followed by the next request of each idle
+  /// client. If there is only one client, it contributes two consecutive requests.
   private static func competingRequests(in world: World) -> [CompetingRequest] {
     let clients: [Client] = world.clients.filter { !$0.id.isAdministrator }
     func nextRequest(of client: Client, skipping count: Int = 0) -> CompetingRequest {
@@ -102,7 +104,8 @@ extension StartingState {
     }
     choices.append((2, [repairStage] + makeRequestStages(1, in: world)))
     if world.supports(.checkpoints) {
-      // Also try starting just before a checkpoint, so that the attack's first request triggers it.
+      // If a few requests can bring the cluster to just before a checkpoint, also start from there.
+      // The attack's first request then triggers the checkpoint.
       let interval: Int = world.settings.checkpointInterval
       let lastUsedSequence: Int =
         StartingState(AttackPlan(stages: [repairStage]), after: initialRun).targetSequenceNumbers[1]

@@ -35,10 +35,11 @@ public enum DigestName: Hashable, Sendable {
 public enum MessageReference: Hashable, Sendable {
   /// `#31`: the message with this ID.
   case number(Int)
-  /// `PREPARE R2>R3 v0 n1`, `COMMIT *>R2`: the oldest message that matches the pattern.
+  /// The oldest message that matches a pattern such as `PREPARE R2>R3 v0 n1` or `COMMIT *>R2`.
   ///
-  /// The pattern must name a message kind. `release` prefers a held message, and `hold` prefers one
-  /// that is not held.
+  /// The pattern must name a message kind. Among several matches, the `release` command prefers a
+  /// message that the network is holding back, and the `hold` command prefers one that is still
+  /// travelling.
   case described(LinkPattern)
 
   /// Returns a reference such as `PREPARE R2>R3 v0 n1`; a nil view or sequence number matches any.

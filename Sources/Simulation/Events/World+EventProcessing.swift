@@ -85,8 +85,8 @@ extension World {
 
   /// Applies the effects (messages, disk writes, timers) that a replica or client has produced.
   ///
-  /// A Byzantine replica then also sends its malicious messages. That step is skipped for a twin (a
-  /// second running copy of the replica).
+  /// A Byzantine replica then also sends its malicious messages, unless the effects came from its
+  /// twin (a second running copy of the replica).
   @inline(__always)
   mutating func applyEffects(of owner: Principal, _ traceEvents: inout [TraceEvent]) {
     if !pendingEffects.isEmpty { drainPendingEffects(of: owner, &traceEvents) }
@@ -151,8 +151,8 @@ extension World {
     }
   }
 
-  /// Adopts the new membership after a reconfiguration, as soon as the first correct replica has
-  /// adopted it.
+  /// Updates the simulation's record of the membership as soon as any correct replica completes a
+  /// reconfiguration.
   private mutating func beginEpoch(_ members: Membership, by owner: Principal) {
     guard case .replica(let replica) = owner, !isFaulty(replica), !isApplyingTwinEffects,
       members.epoch > settings.members.epoch
@@ -161,11 +161,11 @@ extension World {
     settings.adopt(members)
   }
 
-  /// Tells the invariant checker that a replica has recovered, if `observation` shows that it is
+  /// Tells the invariant checker that a replica has recovered, if `observation` shows the replica
   /// active in a view.
   ///
-  /// A replica that has lost its state counts as crashed until then (Viewstamped Replication
-  /// Revisited, §4.3).
+  /// A replica that has lost its state counts as crashed until its recovery completes (Viewstamped
+  /// Replication Revisited, §4.3).
   private mutating func recordRecovery(_ observation: PBFT.Observation, of owner: Principal) {
     guard case .view(_, active: true, _) = observation, case .replica(let replica) = owner else {
       return
@@ -183,7 +183,7 @@ extension World {
 
   // MARK: Timers
 
-  /// Returns the slot of a replica's or client's timer in the event queue.
+  /// Returns the index at which the event queue stores a replica's or client's timer.
   ///
   /// This method is inlined because it runs often, and each call would otherwise copy the whole
   /// `World`.

@@ -17,7 +17,8 @@ public enum ClientFault: Hashable, Sendable {
   case twoOperations
   /// `huge-timestamp`: gives every request the same very large timestamp.
   case hugeTimestamp
-  /// `impatient`: broadcasts each request at once, and retransmits it rapidly.
+  /// `impatient`: broadcasts each request without waiting for a timeout, and retransmits it
+  /// rapidly.
   case impatient
   /// `unsigned`: sends requests that fail authentication.
   case unsigned
@@ -32,7 +33,7 @@ public enum ClientFault: Hashable, Sendable {
   struct OriginalRequest {
     let request: Request
     let to: ReplicaID
-    /// Whether the honest client code also sends the request to all other replicas.
+    /// Whether an honest client would send the request to all replicas.
     let isBroadcast: Bool
     /// The primary of the latest view in which a correct replica is active.
     let primary: ReplicaID
@@ -121,7 +122,8 @@ public enum ClientFault: Hashable, Sendable {
 }
 
 extension ClientFault.OriginalRequest {
-  /// Turns a request to the primary into a broadcast; `requestFor` supplies each replica's request.
+  /// Expands this request into a broadcast; `requestFor` supplies the request to send to each
+  /// replica.
   func asBroadcast(
     from client: Client, _ requestFor: (ReplicaID) -> Request
   ) -> [ClientFault.OutgoingRequest] {
@@ -170,7 +172,8 @@ enum HugeTimestamp {
   }
 }
 
-/// A client fault that broadcasts each request at once, and retransmits it at short intervals.
+/// A client fault that broadcasts each request without waiting for a timeout, and retransmits it at
+/// short intervals.
 enum Impatient {
   /// The upper limit on the client's retransmission timeout.
   static let retryInterval = Duration.milliseconds(100)
@@ -189,7 +192,7 @@ enum OldTimestamps {
   }
 }
 
-/// A client fault that sends requests to only one replica, even if no reply arrives.
+/// A client fault that sends all requests, including retransmissions, to a single replica.
 struct SingleRecipient {
   let recipient: ReplicaID
 
@@ -198,7 +201,8 @@ struct SingleRecipient {
   func requestsToSend(insteadOf original: ClientFault.OriginalRequest) -> [ClientFault
     .OutgoingRequest]
   {
-    // Of a broadcast, keep only the copy for `recipient`, so that it gets the request just once.
+    // If the request is a broadcast, drop the copies for other replicas. Redirecting them would
+    // give `recipient` duplicates.
     guard !original.isBroadcast || original.to == recipient else { return [] }
     return [ClientFault.OutgoingRequest(request: original.request, to: recipient)]
   }

@@ -20,7 +20,10 @@ struct PreCrashMessages: Equatable, Sendable {
   /// The requests that the replica had prepared within its watermarks, as shown by its COMMITs and
   /// certificates.
   private(set) var preparedRequests: [SentVote] = []
-  /// With MACs, the set Q: the requests that the replica had pre-prepared above its low watermark.
+  /// The requests that the replica had pre-prepared above its low watermark.
+  ///
+  /// They are recorded only when MACs are in use, because a VIEW-CHANGE must then report them in
+  /// its set Q.
   private(set) var prePreparedEntries: [Claims.Entry] = []
   /// Whether the replica remembers only the last digest that it pre-prepared for each sequence
   /// number.
@@ -176,9 +179,9 @@ struct PreCrashMessages: Equatable, Sendable {
     }
     // A replica must never return to an earlier view.
     if viewChange.view < view { return makeViolation(view, viewChange.lowWatermark, nil, nil) }
-    // P must hold every request above the stable checkpoint for which the replica sent a COMMIT
-    // (§4.4). Requests from before the last reconfiguration are exempt, because they are either
-    // decided or abandoned.
+    // If the replica sent a COMMIT for a request above the stable checkpoint, the VIEW-CHANGE must
+    // report that request in its set P (§4.4). Requests from before the last reconfiguration are
+    // exempt, because they are either decided or abandoned.
     let reportedEntries: [Claims.Entry] =
       viewChange.claims?.prepared
       ?? viewChange.prepared.map { Claims.Entry($0.sequence, $0.digest, in: $0.view) }
@@ -194,19 +197,19 @@ struct PreCrashMessages: Equatable, Sendable {
     return missingPrePrepareViolation(in: viewChange)
   }
 
-  /// Returns a violation if a VIEW-CHANGE fails to report a request that its sender pre-prepared
-  /// before the crash.
+  /// Checks that a VIEW-CHANGE reports the requests that its sender pre-prepared before the crash.
   ///
-  /// Only VIEW-CHANGEs that use MACs report such requests, in their set Q (TOCS 2002, §4.5).
+  /// The check applies only with MACs (the set Q of TOCS 2002, §4.5). Requests outside the
+  /// watermarks or from before a reconfiguration are exempt.
   private func missingPrePrepareViolation(in viewChange: ViewChange) -> Violation? {
     guard let viewChangeClaims = viewChange.claims else { return nil }
     for earlierEntry in prePreparedEntries
     where earlierEntry.sequence > viewChange.lowWatermark && earlierEntry.view < viewChange.view
       && earlierEntry.view.epoch == viewChange.view.epoch
     {
-      // A VIEW-CHANGE need not report requests above its high watermark. The replica can still hold
-      // such requests: its disk stores all proposals of a NEW-VIEW, and a resent VIEW-CHANGE keeps
-      // its old watermarks.
+      // Skip requests above the VIEW-CHANGE's high watermark, which need not be reported. They can
+      // occur because a replica saves every proposal in a NEW-VIEW, or because a resent VIEW-CHANGE
+      // has outdated watermarks.
       guard earlierEntry.sequence <= viewChange.lowWatermark + watermarkWindowSize else {
         continue
       }

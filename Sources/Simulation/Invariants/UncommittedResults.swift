@@ -68,12 +68,11 @@ extension ServiceInvariantChecker {
       Violation.Witness(replica, request.digest, result: result), for: request)
   }
 
-  /// Checks a result that a client has accepted, although no correct replica has committed that
-  /// result.
+  /// Checks an uncommitted result that a client has accepted.
   ///
-  /// Returns nil if the result is valid so far. A valid tentative result is saved, to be checked
-  /// again when its request commits. For an invalid result, returns the executions to cite in the
-  /// violation report, which may be none.
+  /// If the result is invalid, returns the executions to cite as evidence; the array may be empty.
+  /// Otherwise returns nil. A valid tentative result is saved and checked again when the request
+  /// commits.
   mutating func contradictingExecutions(
     of result: String, _ entry: UncommittedResults.Entry, committed: [Violation.Witness]
   ) -> [Violation.Witness]? {
@@ -109,8 +108,8 @@ extension ServiceInvariantChecker {
     reportWrongAcceptedResult(entry, against: [committedExecution], &newViolations)
   }
 
-  /// Reports a violation if a correct client accepted a tentative result, and other batches then
-  /// committed in place of its request.
+  /// Reports a violation if a correct client accepted a tentative result, but a different batch
+  /// then committed at that sequence number.
   mutating func reportLostTentativeResults(_ newViolations: inout [Violation]) {
     for entry in uncommittedResults?.requestsAwaitingCommit ?? []
     where areSequenceNumbersCommitted(of: entry.tentativeResults) {
@@ -119,13 +118,13 @@ extension ServiceInvariantChecker {
     }
   }
 
-  /// Returns whether a batch has committed at the sequence number of each tentative execution.
+  /// Returns whether some batch has committed at the sequence number of each tentative execution.
   ///
-  /// A sequence number counts as committed once a correct replica has executed its committed batch,
-  /// or once the checker has discarded its record.
+  /// Only commits executed by a correct replica count. A sequence number that is too old to look up
+  /// is assumed to be committed.
   ///
-  /// This does not check which requests the batches contain, so call it only for a request that has
-  /// not committed.
+  /// The batches' contents are not checked, so call this method only for a request that has not
+  /// committed.
   private func areSequenceNumbersCommitted(of executions: [Violation.Witness]) -> Bool {
     executions.compactMap(\.sequence).allSatisfy { n in
       n.number <= executionRecords.discardedUpTo

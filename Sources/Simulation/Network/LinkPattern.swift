@@ -82,7 +82,7 @@ public struct LinkPattern: Hashable, Sendable {
   public let to: Principal?
   /// Whether the pattern also matches the opposite direction.
   public let bothWays: Bool
-  /// The filter that selects among the messages on the matching links.
+  /// The conditions that a message on a matching link must also meet.
   public let filter: MessageFilter
   /// Whether the sender must be a twin (the second copy of a replica), as in `R3'>R1`.
   ///

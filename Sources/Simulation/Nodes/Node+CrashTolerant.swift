@@ -50,7 +50,8 @@ extension ViewstampedReplica: Node, BuiltInNode {
     entries.indices.dropFirst(max(n.number, 0)).map { (SequenceNumber($0 + 1), entries[$0]) }
   }
 
-  /// Returns an empty array, because this check for unsaved state applies only to Multi-Paxos.
+  /// Returns an empty array, because only Multi-Paxos replicas are checked for unsaved promises and
+  /// votes.
   func promisesAndVotes(missingFrom disk: StableStorage) -> [RuleResult] { [] }
 }
 

@@ -69,7 +69,7 @@ public struct NodeSummary: Hashable, Sendable {
   public let role: String
   /// The column headings of the log table, one for each element of a row's `cells`.
   public let columns: [String]
-  /// The rows of the sequence numbers in use, in order.
+  /// The rows of the log table, ordered by sequence number.
   public let logRows: [LogRow]
 
   public init(

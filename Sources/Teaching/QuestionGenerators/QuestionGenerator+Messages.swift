@@ -35,8 +35,8 @@ extension QuestionGenerator {
         rejection = (result.rule, message)
       }
     }
-    // Ask no question if the message was rejected for an outdated MAC key, because the student
-    // cannot see the key.
+    // Ask no question if the message was rejected for using an outdated session key, because
+    // students cannot see session keys.
     guard let (rule, message) = rejection, rule != .keyCurrent else { return nil }
     let acceptedPrePrepare =
       recipient.lastExecuted.next <= recipient.highWatermark
@@ -117,7 +117,7 @@ extension QuestionGenerator {
     return messages
   }
 
-  /// Asks how many more replies a client needs to have f + 1 matching replies (§4.1).
+  /// Asks how many of the required f + 1 matching replies a client still lacks (§4.1).
   func missingRepliesQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
     // Skip the question under the optimisations of §5.1, where f + 1 matching replies are not
     // always enough.

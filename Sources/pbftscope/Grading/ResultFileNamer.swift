@@ -17,7 +17,8 @@ struct ResultFileNamer {
   /// Prepares a file name for each submission's result, such as `alice.json` for a submission named
   /// `alice`.
   ///
-  /// Where submissions share a name, the students' names are used instead.
+  /// If several submissions have the same name, each result file is named after its student
+  /// instead.
   init(in folder: String, submissionNames: [String], students: [String]) {
     var submissionCountByName: [String: Int] = [:]
     for label in submissionNames { submissionCountByName[label, default: 0] += 1 }

@@ -82,8 +82,8 @@ struct Run: ParsableCommand {
     let configuration = player.history.world.configuration
     traceFile?.write(
       Trace.header(configuration.adapted(to: tracedProtocol), program: PBFTScope.version) + "\n")
-    // A trace cannot represent branches. If the scenario needs its history, for example to rewind,
-    // write the trace after the run and cover only the final branch.
+    // A trace cannot represent history branches. So if the scenario keeps its past steps, for
+    // example to rewind, wait until the run ends and trace only the final branch.
     let writesTraceDuringRun = !scenario.needsHistory
     var labeller = DigestLabeller(configuration)
     var previousLineNumber = 0
@@ -104,8 +104,8 @@ struct Run: ParsableCommand {
         }
       }
     }
-    // Finish the trace only if the scenario ran without an error. If writing fails, keep that error
-    // and throw it after the scenario's results have been printed.
+    // Finish the trace only if the scenario ran without an error. Any error in writing the trace is
+    // thrown later, so that the scenario's results are printed first.
     let traceWriteResult = Result {
       guard let traceFile, case .success = result else { return }
       if !writesTraceDuringRun {
@@ -170,9 +170,9 @@ struct Run: ParsableCommand {
 
   /// Returns the history to write to the trace file.
   ///
-  /// If the main simulation uses `tracedProtocol`, this is `mainHistory`. Otherwise, its commands
-  /// are rerun under `tracedProtocol` at the same simulated times. Commands that do not apply there
-  /// are skipped with a warning.
+  /// If `mainHistory` uses `tracedProtocol`, it is returned unchanged. Otherwise, the recorded
+  /// commands are rerun under `tracedProtocol` at the same simulated times. Commands that do not
+  /// apply to that protocol are skipped with a warning.
   private func history(of tracedProtocol: ReplicationProtocol, beside mainHistory: History) throws
     -> History
   {
@@ -195,10 +195,10 @@ struct Run: ParsableCommand {
     return tracedSimulation.history
   }
 
-  /// Returns the text that `--plain` prints as a `#` comment line for a statement, if any.
+  /// Returns the `#` comment that `--plain` prints for a statement, if any.
   ///
-  /// Narration, questions, answers and tasks print their text. Commands that navigate the history,
-  /// such as `back`, are echoed.
+  /// The comment is either text for the reader, such as narration or a question, or an echo of a
+  /// history command such as `back`.
   private static func commentText(for statement: Scenario.Statement) -> String? {
     switch statement {
     case .say(let text): text

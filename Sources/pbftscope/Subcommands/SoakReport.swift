@@ -15,7 +15,7 @@ struct SoakReport {
   private let shard: Shard
   private let elapsedSeconds: Double
   private let rulesOff: [Rule]
-  /// The shortest version of the failing run that was found.
+  /// A shortened version of the failing run that still reproduces the failure.
   var minimisedFailure: RandomWalkOutcome?
   /// The path of the file in which the minimised failure was saved.
   var savedScenarioPath: String?
@@ -60,8 +60,8 @@ struct SoakReport {
       + labelledValues.map { $0.padded(width) + $1 }
   }
 
-  /// The lines that describe the failure and name its saved scenario; empty if there is no
-  /// minimised failure.
+  /// The lines that describe the failure and say where its scenario was saved; empty until
+  /// `minimisedFailure` is set.
   var failureLines: [String] {
     guard let failure, let minimisedFailure else { return [] }
     let minimisationSummary: String =

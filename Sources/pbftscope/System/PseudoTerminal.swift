@@ -60,8 +60,9 @@ internal import Platform
       self.processID = process
     }
 
-    /// The Linux values of TIOCSPTLCK, TIOCGPTN, POSIX_SPAWN_SETSID and POSIX_SPAWN_SETSIGDEF, not
-    /// all of which Swift imports.
+    /// The Linux values of TIOCSPTLCK, TIOCGPTN, POSIX_SPAWN_SETSID and POSIX_SPAWN_SETSIGDEF.
+    ///
+    /// They are defined here because Swift imports only some of them.
     private enum LinuxConstants {
       static let setTerminalLock: UInt = 0x4004_5431
       static let getTerminalNumber: UInt = 0x8004_5430

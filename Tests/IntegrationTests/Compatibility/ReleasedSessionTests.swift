@@ -18,7 +18,7 @@ import Testing
   }
 
   @Test(arguments: releases)
-  func `replaying an old session sends the same messages and executes the same requests`(
+  func `replaying an old session reproduces the messages and executions of the original run`(
     release: String
   ) throws {
     let folder = "Tests/Released/\(release)"
@@ -52,7 +52,7 @@ import Testing
       migratedSession.history.branches.map(\.notes) == oldSession.history.branches.map(\.notes))
   }
 
-  @Test func `an old session in which the network heals loads with its history and notes intact`()
+  @Test func `an old session containing a network repair is loaded with its history and notes intact`()
     throws
   {
     let history = try read("4009fe6/sessions/heal-then-branch").history
@@ -71,7 +71,7 @@ import Testing
     ("4009fe6/sessions/partition-heal", true), ("07f9d94/sessions/partition-heal", false),
     ("4009fe6/sessions/primary-restart", false), ("4009fe6/corrected/demo-stable-checkpoint", true),
   ])
-  func `replicas catch up on reconnection unless that would change an old session's replay`(
+  func `catch-up on reconnection is disabled if an old session must be replayed without it`(
     name: String, isOff: Bool
   ) throws {
     #expect(try read(name).history.world.rulesOff.contains(.reconnect) == isOff)
@@ -121,7 +121,7 @@ import Testing
   }
 
   @Test
-  func `the user's notes and history branches survive when an old session replays differently`()
+  func `notes and history branches survive even if the replay differs from the saved run`()
     throws
   {
     // Changing the cluster size imitates a protocol fix that alters the replay.

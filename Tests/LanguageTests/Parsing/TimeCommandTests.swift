@@ -114,7 +114,7 @@ private let largeClusterVocabulary = Vocabulary(replicaCount: 13, clientCount: 1
     #expect(branchCount > 200)
   }
 
-  @Test func `long names generated for history branches are truncated but stay unique`() throws {
+  @Test func `automatic branch names stay unique when they are truncated to the maximum length`() throws {
     var history = History(Configuration(scheme: .ideal))
     try history.perform(.request(ClientID(0), .get(key: "x")))
     try history.perform(.step)
@@ -195,7 +195,7 @@ private let largeClusterVocabulary = Vocabulary(replicaCount: 13, clientCount: 1
       try Command(parsing: "load 300ms", in: Vocabulary()) == .load(every: .milliseconds(300)))
   }
 
-  @Test func `a scenario that rewinds and replays steps does not emit their events twice`() throws {
+  @Test func `each step is reported only once, even if a scenario rewinds and replays it`() throws {
     let scenario = try Scenario(
       parsing: """
         world seed=3 scheme=ideal

@@ -12,7 +12,7 @@ import Testing
     ("crash 1 and 2", "crash R1; crash R2"), ("set theme=light", "theme light"),
     ("send 3 requests", "request alice append x a (3 times)"), ("tab ladder", "show ladder"),
   ])
-  func `a synonym such as "kill primary" is echoed and run as the standard command`(
+  func `typing a synonym such as "kill primary" shows and runs its equivalent, "crash R0"`(
     line: String, expectedEcho: String
   ) throws {
     var (driver, canonicalDriver) = (try ScreenDriver(), try ScreenDriver())
@@ -34,7 +34,7 @@ import Testing
   }
 
   @Test(arguments: [("status", "`where`"), ("view change", "`force view change`")])
-  func `an ambiguous command such as "status" also suggests the command for its other meaning`(
+  func `typing an ambiguous command shows a hint about another command the user may have meant`(
     line: String, alternative: String
   ) throws {
     var driver = try ScreenDriver()
@@ -67,7 +67,7 @@ import Testing
     #expect(plainModeSession.enter(":q!").response == .quit)
   }
 
-  @Test func `a command for several replicas changes nothing if it fails for one of them`() throws {
+  @Test func `"crash R1 R2" fails and leaves R1 running if R2 has already crashed`() throws {
     var driver = try ScreenDriver()
     driver.command("crash R2")
     driver.command("crash R1 R2")
@@ -150,7 +150,7 @@ import Testing
     #expect((driver.press(.enter) == .quit) == isAutosaved)
   }
 
-  @Test func `the info command does not reveal the answer to an open quiz question`() throws {
+  @Test func `the info command does not give away the answer to an unanswered quiz question`() throws {
     var driver = try ScreenDriver()
     driver.command("info")
     #expect(driver.shows("waiting: "))
@@ -191,7 +191,7 @@ import Testing
     ("undo", "syntax: back [COUNT]"), ("theme", "example: theme light"), ("scrub", "key: >"),
     ("commands", "Network: delay, jitter"), ("crsh", "try `help crash`"),
   ])
-  func `the help command explains commands, synonyms and shortcuts, and corrects typos`(
+  func `the help command explains a given topic, or suggests a command if the topic is misspelt`(
     topic: String, text: String
   ) throws {
     var driver = try ScreenDriver()

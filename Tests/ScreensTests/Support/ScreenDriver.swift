@@ -51,8 +51,8 @@ struct ScreenDriver {
 
   /// The screen's text without the timeline row.
   ///
-  /// That row changes as the history grows, so tests omit it when they compare two visits to a
-  /// step.
+  /// That row changes as the history grows, so tests omit it when checking that a rewind restores
+  /// an earlier screen.
   var textWithoutTimeline: String {
     let rows = text.split(separator: "\n", omittingEmptySubsequences: false)
     return (rows.prefix(22) + rows.suffix(1)).joined(separator: "\n")
@@ -125,8 +125,7 @@ extension ScreenDriver {
     lines(of: name).joined(separator: " ").split(separator: " ").joined(separator: " ")
   }
 
-  /// Whether the screen shows the model's current status message, judged by its first 40
-  /// characters.
+  /// Whether the first 40 characters of the current status message appear on the screen.
   var showsNotice: Bool { model.notice.map { shows(String($0.text.prefix(40))) } ?? false }
 
   var scene: Scene { Scene(model) }
@@ -141,10 +140,10 @@ extension ScreenDriver {
     _ = measurePlaybackSeconds { $0.model.history.step != step }
   }
 
-  /// Advances the playback clock until `isDone` returns true, playback stops or a minute has
-  /// passed.
+  /// Advances the playback clock until `isDone` returns true, playback stops or the clock has
+  /// advanced by a minute.
   ///
-  /// Returns how many seconds that would take in real time.
+  /// Returns the elapsed playback time in seconds, without actually waiting.
   mutating func measurePlaybackSeconds(until isDone: (ScreenDriver) -> Bool) -> Double {
     var elapsedMicroseconds = 0
     while !isDone(self), let interval = model.tickInterval, elapsedMicroseconds < 60_000_000 {

@@ -5,7 +5,7 @@ import Testing
 /// Regression tests for schedules in which a bug or a missing rule could leave a request waiting
 /// forever.
 @Suite struct `Every pending request eventually executes (§4.5.2)` {
-  @Test func `a stale client request starts no view-change timer`() throws {
+  @Test func `receiving an old, already executed request starts no view-change timer`() throws {
     var testCluster = TestCluster()
     // R3 receives alice's first request again after it has executed her second request.
     try testCluster.request(alice, "a")
@@ -92,7 +92,7 @@ import Testing
     #expect(testCluster.replicas(thatTriggered: .timeout).count == 2)
   }
 
-  @Test func `the timeout doubles with consecutive view changes and resets after an execution`()
+  @Test func `the timeout doubles with consecutive view changes and resets once a request executes`()
     throws
   {
     var testCluster = TestCluster()

@@ -18,7 +18,7 @@ import Testing
   private static let printableScalars = Array(
     "&<>\"'\\#~={}:%[]*_`|$-+1.) an\t\n\u{200d}\u{301}\u{fe0f}\u{20e3}\u{600}é你😀".unicodeScalars)
 
-  /// Control scalars that some format forbids, with the visible text that replaces each.
+  /// Maps control characters that some formats forbid to their visible replacements.
   private static let controlReplacements: [Unicode.Scalar: String] = [
     "\0": #"\u{0000}"#, "\r": #"\u{000D}"#, "\u{1b}": #"\u{001B}"#, "\u{85}": #"\u{0085}"#,
     "\u{2028}": #"\u{2028}"#, "\u{202e}": #"\u{202E}"#,
@@ -80,7 +80,7 @@ import Testing
     }
   }
 
-  @Test func `escaped text round-trips through both JSONDecoder and the built-in JSON parser`()
+  @Test func `escaped text round-trips through both JSONDecoder and this project's JSON parser`()
     throws
   {
     try checkRandomStrings { text, _ in

@@ -2,7 +2,8 @@
 /// read-only requests.
 struct OptimisationState: EmptyByDefault {
   var tentativeExecution: TentativeExecution?
-  /// The service state after the tentative execution, which leaves `Replica.state` unchanged.
+  /// A copy of the service state with the tentative execution applied; `Replica.state` is not
+  /// modified.
   var tentativeState: Snapshot?
   var rolledBackExecution: TentativeExecution?
   /// The sequence number that must be executed before the replica answers read-only requests.
@@ -19,8 +20,8 @@ struct OptimisationState: EmptyByDefault {
   struct ExecutedBatch: Hashable, Sendable {
     let sequence: SequenceNumber
     let batch: Batch
-    /// Whether the replica executed the batch because other replicas forwarded it as committed,
-    /// rather than after a quorum of COMMITs.
+    /// Whether the replica learned of the commit from other replicas that forwarded the batch,
+    /// instead of from a quorum of COMMITs.
     let wasForwarded: Bool
   }
 }
@@ -33,7 +34,7 @@ public struct TentativeExecution: Hashable, Sendable {
     /// The result, or nil if the request was postponed because an earlier request of its client is
     /// missing.
     public let result: String?
-    /// Whether the request had already been executed, so that its stored result was returned.
+    /// Whether the request was skipped as already executed; `result` is then the stored result.
     public let isSkipped: Bool
   }
 
@@ -113,8 +114,9 @@ extension Replica {
         }
       }
     }
-    // The disk does not record tentative executions. If the next batch had prepared, it may have
-    // executed tentatively, so reads must wait for it.
+    // The disk does not record tentative executions. If the next batch had prepared before the
+    // crash, it may have executed tentatively, so reads must wait until that sequence number
+    // executes.
     if settings.executesTentatively, disk[lastExecuted.next]?.preparedProof != nil {
       optimisations.minSequenceForReads = lastExecuted.next
     }

@@ -32,7 +32,8 @@ extension Replica {
     {
       return .kept(.noReadsAtChange, Values(.n, lastSequenceOfEpoch.number))
     }
-    // A replica answers a read-only request only from committed state (§5.1).
+    // A read-only request must be answered from committed state (§5.1), unless that rule is
+    // disabled.
     if let tentativeExecution, isOn(.readCommitted) {
       return .kept(
         .readCommitted,
@@ -88,8 +89,8 @@ extension Replica {
 
   /// Returns the sequence number at which `key` was last written, as of sequence number `n`.
   ///
-  /// A write before the last checkpoint is reported as the checkpoint's sequence number. Replicas
-  /// may have discarded older batches, and this way they all compute the same value.
+  /// The result is never below the last checkpoint. All replicas therefore compute the same value,
+  /// even if some have discarded the batches before that checkpoint.
   private func lastWriteSequence(of key: String, after n: SequenceNumber) -> SequenceNumber {
     func writesKey(_ batch: Batch) -> Bool {
       (batch.clock != nil && key == Self.timeKey)

@@ -8,9 +8,10 @@ extension Replica {
     ownCheckpoints.removeAll()
   }
 
-  /// Records that a new member holds the service state; only a removed replica tracks this.
+  /// Handles a new member's confirmation that it holds the service state.
   ///
-  /// Once a quorum of new members holds the state, the removed replica discards its checkpoints.
+  /// Only a replica that was removed from the cluster counts confirmations. It discards its
+  /// checkpoints once a quorum of new members has confirmed.
   mutating func recordHandoverConfirmation(_ sender: Principal, _ effects: inout [Effect]) {
     guard case .replica(let replica) = sender, var confirmedMembers = newMembersWithState else {
       return

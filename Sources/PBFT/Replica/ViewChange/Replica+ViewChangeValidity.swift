@@ -58,10 +58,10 @@ extension Replica {
       && validPrepareCount(in: proof) >= voteThresholds.prepares
   }
 
-  /// Counts the certificate's PREPAREs that are signed by different backups and match its view,
-  /// sequence number and digest.
+  /// Counts the certificate's valid PREPAREs.
   ///
-  /// A check is skipped if its protocol rule is disabled.
+  /// With all protocol rules enabled, they must be signed by different backups and match the
+  /// certificate's view, sequence number and digest.
   private func validPrepareCount(in proof: PreparedProof) -> Int {
     guard proof.view >= View(0) else { return 0 }
     let members: Membership = members(of: proof.view)

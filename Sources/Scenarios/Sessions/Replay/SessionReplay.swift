@@ -10,10 +10,9 @@ struct SessionReplay: Sendable {
     /// The earlier release of pbftscope whose behaviour the replay reproduces, or nil for the
     /// current behaviour.
     var emulatedRelease: Release?
-    /// The number of the last line in the session file that must give the same result as in the
-    /// saved run.
+    /// The replay must match the saved run up to and including this line of the session file.
     ///
-    /// After this line, the replay tolerates hash mismatches and tries to skip rejected commands.
+    /// On later lines, the replay tolerates hash mismatches and tries to skip rejected commands.
     var lastStrictlyCheckedLine: Int = .max
 
     func apply(to settings: inout Settings) {
@@ -30,8 +29,8 @@ struct SessionReplay: Sendable {
     /// different step.
     case wrongStep(saved: Int)
     case hashMismatch(ReplayReport.Difference)
-    /// The session file refers to a lesson stop that does not exist, such as stop 9 of a lesson
-    /// with five stops.
+    /// The session file refers to a lesson stop (a point where the lesson waits) that does not
+    /// exist.
     case unknownLessonStop(Int)
   }
 

@@ -50,7 +50,7 @@ package enum Speed: Int, Hashable, Sendable, CaseIterable {
   /// The number of events that run on each playback tick.
   var stepsPerTick: Int { self == .fastest ? 10 : 1 }
 
-  /// The label shown on the screen, as a multiple of the normal speed.
+  /// The speed as shown on screen, such as `x2` for about twice the normal speed.
   var label: String {
     switch self {
     case .slowest: "x1/5"

@@ -3,9 +3,9 @@ internal import Language
 internal import PBFT
 
 extension StatusGroup {
-  /// Alternative one-line summaries of the group, such as `3 STATUS from R1 R2` and `3 STATUS`.
+  /// Alternative one-line summaries of this group of STATUS messages and their answers.
   ///
-  /// They run from longest to shortest, so that the caller can pick one that fits.
+  /// The summaries are ordered from longest to shortest, so that the caller can pick one that fits.
   var summaryTexts: [String] {
     let namesText: String = (statusCount + answerCount == 0 ? timerOwners : senders).map(
       \.description

@@ -43,8 +43,8 @@ extension CompareTab {
 
   /// Returns an error message if the Compare tab does not allow `action` at present.
   ///
-  /// While another protocol is expanded to full size, the user cannot select or act on its replicas
-  /// and messages.
+  /// The user can select and act on replicas and messages only in the main simulation, not while a
+  /// simulation of another protocol fills the tab.
   func rejectionReason(of action: Action) -> String? {
     guard isExpanded, selectedIndex > 0 else { return nil }
     let needsMainSimulation: Bool =

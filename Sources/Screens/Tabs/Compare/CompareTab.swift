@@ -17,7 +17,9 @@ struct CompareTab: TabDefinition {
   var isExpanded = false
 
   static let title = "Compare"
-  /// The tab's identifier in settings files, which must stay the same across releases.
+  /// The tab's identifier in settings files.
+  ///
+  /// The identifier must stay the same across releases.
   static let stableName: String = "beside"
   static let shortDescription = "the same scenario in PBFT, VR and Multi-Paxos, side by side"
 

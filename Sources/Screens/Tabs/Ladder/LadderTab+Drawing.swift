@@ -88,8 +88,8 @@ struct LadderDrawing: ClickableDrawing {
     scene.putLines(&buffer, [[Span(heading, Style(.notice))]], in: region)
   }
 
-  /// Draws the legend, listing the symbols that are on the screen first and then as many others as
-  /// fit.
+  /// Draws as much of the legend as fits, starting with the symbols that are visible in the
+  /// diagram.
   private func drawSymbolLegend(
     _ buffer: inout CellBuffer, _ region: Region, _ lanes: SequenceDiagramLanes
   ) {

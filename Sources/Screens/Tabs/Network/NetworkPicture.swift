@@ -4,8 +4,9 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// The drawing of the network at one instant, with message and fault labels placed on their links
-/// so that none overlap.
+/// A drawing of the network at one instant.
+///
+/// Messages and link faults appear as labels, which are placed along the links without overlapping.
 struct NetworkPicture {
   struct Label {
     let region: Region
@@ -139,7 +140,8 @@ extension NetworkDrawing {
       let path: Segment =
         envelope.from < envelope.to ? segment : Segment(from: segment.end, to: segment.start)
       let cell: Position = path.cell(at: travelledFraction(envelope))
-      // Messages that are close together on the same link share one label.
+      // Messages on the same link share one label if they are close together in the same screen
+      // row.
       let nearbyGroupIndex: Int? = groups.firstIndex {
         $0.cell.y == cell.y && abs($0.cell.x - cell.x) < 20 && $0.messages[0].link == envelope.link
       }
@@ -213,10 +215,10 @@ extension NetworkDrawing {
 }
 
 extension NetworkPicture {
-  /// Returns whether to label the link between two nodes with its fault.
+  /// Returns whether to draw a fault label on the link between two nodes.
   ///
-  /// One fault can affect many links. When the replicas are drawn in a ring, a link to a client is
-  /// labelled only if the fault is limited to client links.
+  /// In the ring layout, a fault that affects links between replicas is not labelled again on the
+  /// links to clients.
   func showsFault(of pair: NodePair) -> Bool {
     guard let condition = faults[pair]?.condition else { return false }
     guard hasClient(pair), layout.hub == nil else { return true }

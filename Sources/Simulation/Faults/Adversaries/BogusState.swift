@@ -3,11 +3,11 @@ internal import PBFT
 /// An adversary that answers a FETCH for a checkpoint's state with a fabricated state.
 struct BogusState: Adversary {
   enum Variant: String, Hashable, Sendable, CaseIterable {
-    /// The replica sends correct CHECKPOINTs, so the fabricated state in its DATA message does not
-    /// match their digest.
+    /// The replica's CHECKPOINTs carry the real state's digest, so the fabricated state fails the
+    /// recipient's digest check.
     case data
-    /// The replica's CHECKPOINTs carry the fabricated state's digest, so that state appears valid
-    /// when it arrives in a DATA message.
+    /// The replica's CHECKPOINTs carry the fabricated state's digest, which makes the fabricated
+    /// state look valid.
     case checkpoint
   }
 

@@ -1,7 +1,7 @@
 internal import PBFT
 
-/// A primary whose NEW-VIEW has an empty set O of PRE-PREPAREs, although its VIEW-CHANGEs (the set
-/// V) may contain prepared requests.
+/// A Byzantine primary that sends a NEW-VIEW with no PRE-PREPAREs, even if there are prepared
+/// requests to re-propose.
 struct NewViewWithoutPrePrepares: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard let original = replica.ownNewView(in: message) else { return nil }
