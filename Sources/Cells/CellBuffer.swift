@@ -19,7 +19,9 @@ package struct CellBuffer: Hashable, Sendable {
   /// The cell at column `x` of row `y`; outside the buffer, reads return a blank and writes are
   /// ignored.
   ///
-  /// Assigning half of a wide character stores a blank, and overwriting one half blanks the other.
+  /// A wide character occupies two cells, and the setter never leaves just one of them. If the new
+  /// cell is half of a wide character, a blank is stored instead. If the old cell is, its other
+  /// half becomes blank.
   package subscript(x: Int, y: Int) -> Cell {
     get { contains(x, y) ? cells[y * size.columns + x] : .blank }
     set {

@@ -45,11 +45,14 @@ extension RandomWalk {
     }
   }
 
-  /// Sends the attacker's VIEW-CHANGEs for the next f + 1 views to only some of the replicas.
+  /// Sends VIEW-CHANGEs from the attacker that some backups never receive, one for each of the next
+  /// f + 1 views.
   ///
-  /// Each one goes to its view's primary, without MACs for the backups, and then in full to a
-  /// random group of backups. The other backups can verify it only with that group's help. Finally,
-  /// the attacker sends the group a VIEW-CHANGE for an even later view.
+  /// The view's primary gets a copy without MACs for the backups. A random group of backups then
+  /// gets a copy with all its MACs. The remaining backups need that group's help to verify the
+  /// VIEW-CHANGE.
+  ///
+  /// Finally, the attacker sends the group a VIEW-CHANGE for an even later view.
   private mutating func sendFutureViewChanges(_ attacker: ReplicaID) {
     let (currentView, members): (View, Membership) = (trial.highestView, world.members)
     let views: [View] = (1...members.cluster.faultsTolerated + 1).map {
@@ -87,8 +90,8 @@ extension RandomWalk {
     attempt(.run(Duration(microseconds: 2 * world.configuration.mostLatency.microseconds)))
   }
 
-  /// Delivers the attacker's VIEW-CHANGE to `receivers` at once, and drops its other in-flight
-  /// messages.
+  /// Immediately delivers the attacker's VIEW-CHANGE to `receivers`, and drops the attacker's other
+  /// in-flight messages.
   private mutating func deliverViewChange(
     of attacker: ReplicaID, for view: View, to receivers: [ReplicaID]
   ) {

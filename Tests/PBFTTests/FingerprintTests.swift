@@ -25,7 +25,7 @@ import Testing
     8_737_331_026_246_616_903,
   ]
 
-  @Test func `a string's fingerprint is the hash of its length followed by its bytes`() {
+  @Test func `a string is fingerprinted by hashing first its length and then its bytes`() {
     for count in 0...40 {
       let text = String((0..<count).map { Character(Unicode.Scalar(UInt8($0 * 7 % 96 + 32))) })
       var expected = Fingerprint()
@@ -39,8 +39,8 @@ import Testing
     }
   }
 
-  @Test func `fingerprints distinguish values, their order and the boundaries between them`() {
-    // Each group holds fingerprints of values of the same type, which must all differ. Values of
+  @Test func `different inputs, such as ("ab", "c") and ("a", "bc"), have different fingerprints`() {
+    // The fingerprints within each group must all differ. The groups are by type, because values of
     // different types may share a fingerprint.
     let groups = [
       [

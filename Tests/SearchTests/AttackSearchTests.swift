@@ -79,7 +79,7 @@ import Testing
     #expect(try Command(parsing: line, in: Vocabulary(world.configuration)).text == line)
   }
 
-  @Test func `the search finds an attack even if the cluster keeps sending messages forever`()
+  @Test func `the search finds an attack even if heartbeats keep the cluster from ever going idle`()
     throws
   {
     let world = try playScenario(
@@ -150,8 +150,8 @@ import Testing
   }
 
   @Test func `a search split into shards does the same total work as an undivided search`() throws {
-    // The search also tries variations of attacks that nearly violate an invariant. Disabling the
-    // `committed` rule produces many such attacks.
+    // Besides random attacks, the search tries variations of attacks that nearly violated an
+    // invariant. Disabling the `committed` rule produces many of these near misses.
     let world = try playScenario("without=committed").world
     // No attack reaches this goal, so each search runs to its limit.
     let goal = "violated only-requested"
@@ -164,7 +164,7 @@ import Testing
   }
 
   @Test
-  func `mutating an attack plan keeps about three quarters of its random choices`() {
+  func `mutating a randomly generated attack leaves about 75% of its random seeds unchanged`() {
     var random = RandomSource(1)
     let seeds = AttackPlanSeeds(&random)
     let unchangedCount = (0..<100).map { _ in

@@ -48,7 +48,7 @@ import Testing
   }
 
   @Test
-  func `random testing finds a known bug of release 0.3: a view change that never completes`()
+  func `random testing detects a stuck view change when the bugs of release 0.3 are emulated`()
     throws
   {
     var oldReleaseRun = RandomWalk(seed: 13, mixed: true, like: .third)

@@ -19,7 +19,7 @@ import Testing
     var error: LanguageError?
 
     init(_ scenario: Scenario, keepingPast: Bool) {
-      // `keepsRulesEnabled` makes the player leave the protocol's rules enabled, and skip any command
+      // With `keepsRulesEnabled`, the player disables no protocol rules. It also skips any command
       // that the simulation rejects.
       var player = ScenarioPlayer(scenario, keepsRulesEnabled: true, keepingPast: keepingPast)
       do throws(LanguageError) { try player.play { traceEvents += $1 } } catch {

@@ -41,7 +41,7 @@ import Testing
     #expect(history.world.holds(.idle))
   }
 
-  @Test mutating func `a lost NEW-KEY is sent again, with no view change`() throws {
+  @Test mutating func `replicas recover from lost NEW-KEY messages without a view change`() throws {
     try perform(
       .lose(LinkPattern(from: nil, to: nil, only: MessageFilter(.newKey)), percent: 100),
       .fire(.replica(r1), .keyRefresh), .fire(.replica(r2), .keyRefresh), .heal(nil), writeRequest,
@@ -64,7 +64,7 @@ import Testing
   }
 
   @Test
-  mutating func `requests keep executing after so many key refreshes that key IDs are reused`()
+  mutating func `requests keep executing after the MAC key IDs wrap around`()
     throws
   {
     try perform(.load(every: .milliseconds(900)), .run(.seconds(200)), .load(every: nil))

@@ -12,7 +12,7 @@ extension RealTerminalTests {
       ("Enter", "key enter"), ("Escape", "key escape"), ("C-l", #"key control("l")"#),
       ("C-a", #"key control("a")"#), (".", "key ."),
     ])
-    func `each key press is decoded as the corresponding key`(key: String, input: String)
+    func `letters, arrows, function keys and control keys are decoded correctly`(key: String, input: String)
       async throws
     {
       let terminal = try await ProbeProgram.startInTerminal()
@@ -22,7 +22,7 @@ extension RealTerminalTests {
       try await terminal.waitForText("┘\n\(input)\n")
     }
 
-    @Test func `a burst of keys arrives whole and in order`() async throws {
+    @Test func `rapidly typed characters all arrive, in the order typed`() async throws {
       let terminal = try await ProbeProgram.startInTerminal(rows: 60)
 
       try terminal.type("abcdefghijklmnoprs1234567890")

@@ -1,7 +1,8 @@
 internal import PBFT
 
-/// One timer of a VR or Multi-Paxos replica, which the replica starts or stops as needed after each
-/// event.
+/// One timer of a VR or Multi-Paxos replica.
+///
+/// After each event, the replica starts or stops the timer as needed.
 struct ReplicaTimer: Hashable, Sendable {
   let name: TimerName
   private(set) var isSet = false
@@ -43,8 +44,9 @@ struct ReplicaTimer: Hashable, Sendable {
     return true
   }
 
-  /// Marks the timer as stopped without emitting an effect, because the crash has already cancelled
-  /// it.
+  /// Marks the timer as stopped.
+  ///
+  /// No `stopTimer` effect is needed, because the crash has already cancelled the timer.
   mutating func resetAfterCrash() { isSet = false }
 }
 

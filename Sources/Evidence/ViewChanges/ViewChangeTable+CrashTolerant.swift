@@ -106,6 +106,8 @@ extension ViewChangeTable {
 
 extension ViewChangeTable.Row {
   /// Fills the row with the log entries in a DO-VIEW-CHANGE, START-VIEW or PROMISE message.
+  ///
+  /// A VR log is cut to its last `NewViewDerivation.maxRows` entries.
   fileprivate mutating func fill(from content: CrashTolerantMessage.Content) {
     func setEntries(from log: ViewLog, as entry: (Digest) -> ViewChangeTable.Entry) {
       entries = [:]

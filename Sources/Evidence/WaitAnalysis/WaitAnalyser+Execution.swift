@@ -6,7 +6,10 @@ internal import Simulation
 /// These methods account for two optimisations: tentative execution and the forwarding of committed
 /// batches.
 extension WaitAnalyser {
-  /// Explains why sequence number `n` has not reached the given phase at a replica; nil if it has.
+  /// Explains why sequence number `n` has not reached the given phase at a replica.
+  ///
+  /// Returns nil if `n` has reached the phase, has executed, or is covered by the replica's stable
+  /// checkpoint.
   mutating func whyNotReached(_ milestone: Milestone, _ n: SequenceNumber, _ id: ReplicaID)
     -> Reason?
   {
@@ -14,7 +17,8 @@ extension WaitAnalyser {
     guard world.settings.hasOptimisations, milestone == .executed, !world.isCrashed(id) else {
       return basicProtocolReason
     }
-    // A reason without causes refers to an explanation given earlier, so add nothing to it.
+    // If this wait has already been explained, `basicProtocolReason` is only a placeholder with no
+    // `causes`. Leave it as it is, to avoid repeating the explanation.
     if case .notYet(id, .executed, n) = basicProtocolReason.fact, basicProtocolReason.causes.isEmpty
     {
       return basicProtocolReason
@@ -26,11 +30,12 @@ extension WaitAnalyser {
     return Reason(.rolledBack(id, n, rollback.view), [reason])
   }
 
-  /// Adds to an explanation the DECIDED messages that the replica still needs in order to execute
-  /// `n`.
+  /// Extends an explanation to say which DECIDED messages the replica still needs in order to
+  /// execute `n`.
   ///
   /// A DECIDED message tells a lagging replica which batch was committed. The replica can execute
-  /// the batch once f + 1 senders agree. Nothing is added if such messages cannot help.
+  /// the batch once f + 1 senders agree. Nothing is added if DECIDED messages cannot help, or if
+  /// the replica is just waiting for an ordinary message in flight.
   private mutating func addingMissingDecidedMessages(
     to basicProtocolReason: Reason, _ n: SequenceNumber, _ replica: Replica
   )
@@ -59,8 +64,8 @@ extension WaitAnalyser {
       : replicasAhead.filter { holder in !decisions.contains { $0.replica == holder.id } }
         .map { whyDecidedMessageIsMissing(n, from: $0.id, at: replica) }.uniqued()
     let fact: Reason.Fact = .decisions(replica.id, n, have: matchingCount, need: requiredCount)
-    // If the replica cannot receive the usual votes, the missing DECIDED messages are the main
-    // reason for the wait.
+    // If the replica cannot get PREPAREs and COMMITs in its current view, the missing DECIDED
+    // messages are the main reason for the wait.
     return canReceiveVotes
       ? Reason(
         basicProtocolReason.fact, remedy: basicProtocolReason.remedy,

@@ -21,8 +21,8 @@ extension World {
   package func remedies(
     for reason: Reason, _ milestone: Milestone, _ n: SequenceNumber, at replica: ReplicaID
   ) -> Remedies {
-    // Executing `n` also counts as success, because the replica may never enter the requested
-    // phase: it may have passed it in an earlier view, or may catch up by state transfer.
+    // Executing `n` also counts as success, because the replica may skip the requested phase. It
+    // may have completed that phase in an earlier view, or may catch up by state transfer.
     let goals = [milestone.condition(n, replica), .executed(n, nil, .replica(replica))]
     return remedies(for: reason, until: goals.filter { !holds($0) })
   }
@@ -30,8 +30,8 @@ extension World {
   /// Returns the commands that may make one of `goals` true.
   ///
   /// If waiting for up to `trialDuration` is enough, the result is a single `run until` command.
-  /// Otherwise it lists the commands that `reason` suggests. A few commands are tried on a copy of
-  /// the simulation, and the first that works is put at the front.
+  /// Otherwise it lists the commands that `reason` suggests. If a test run on a copy of the
+  /// simulation finds a command that works, that command heads the list.
   package func remedies(for reason: Reason, until goals: [Condition]) -> Remedies {
     var scratchWorld = self
     // Use simulated signatures, which are much faster than real ones and give the same outcome.
@@ -65,7 +65,8 @@ extension World {
 }
 
 extension Milestone {
-  /// Returns the condition that `n` has reached this phase at a replica, such as `R2 committed 3`.
+  /// Returns a condition, such as `R2 committed 3`, that holds when sequence number `n` has reached
+  /// this phase at the replica.
   func condition(_ n: SequenceNumber, _ replica: ReplicaID) -> Condition {
     switch self {
     case .prePrepared: .phase(.prePrepared, n, nil, .replica(replica))

@@ -4,7 +4,8 @@ internal import PBFT
 /// Formats the messages that are new or different when MACs or the other optimisations of section 5
 /// are enabled.
 extension EventFormatter {
-  /// Formats a reply's result, as in `a`, `digest 3fa2 (tentative)` or `a (read, version 3)`.
+  /// Formats a reply's result or result digest, and marks a tentative or read-only reply, as in
+  /// `digest 3fa2 (tentative)`.
   func resultText(of reply: Reply) -> String {
     let result: String =
       reply.isDigest ? "digest \(reply.result.prefix(4))" : quotedIfNeeded(reply.result)

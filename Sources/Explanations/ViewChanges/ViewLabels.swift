@@ -5,7 +5,7 @@ package import Simulation
 /// Labels that say which view the correct replicas are in, which view they ask for, and who is
 /// primary.
 package struct ViewLabels: Hashable, Sendable {
-  /// The current view, as in `view 0`, or `view 0 ► 1` while a requested view has not started.
+  /// The current view, as in `view 0`, or `view 0 ► 1` during a change from view 0 to view 1.
   package let viewLabel: String
   /// The primary, as in `primary R0` or `primary R0 crashed`; `next primary R1` if it has not
   /// entered its view yet.

@@ -7,8 +7,7 @@ package enum RenamedDemos {
     replacingName(in: path) { currentNames[$0] } ?? path
   }
 
-  /// Replaces the demo name in `path` with the demo's former name; nil if the demo was never
-  /// renamed.
+  /// Returns the path that a demo had before it was renamed, or nil if it was never renamed.
   package static func formerName(for path: String) -> String? {
     replacingName(in: path) { name in currentNames.first { $0.value == name }?.key }
   }

@@ -13,10 +13,10 @@ public struct Slot: Hashable, Sendable {
   private(set) var prepareVotes = VoteSet()
   /// The COMMITs of the current view, including the replica's own.
   private(set) var commitVotes = VoteSet()
-  /// The prepared certificate from the latest past view in which this slot prepared.
+  /// The most recent prepared certificate that this slot obtained before the current view.
   ///
-  /// The certificate is saved when the replica leaves that view, and kept until a stable checkpoint
-  /// covers the slot (§4.4).
+  /// The certificate is saved during a view change, and kept until a stable checkpoint covers the
+  /// slot (§4.4).
   public internal(set) var certificate: PreparedProof?
   /// The latest phase for which the replica has taken the required action in this view, such as
   /// sending its COMMIT once prepared.
@@ -42,7 +42,7 @@ public struct Slot: Hashable, Sendable {
 
   // Accessors that run for every message are marked `@inline(__always)` to avoid copying the slot.
 
-  /// The batch that the accepted PRE-PREPARE orders, or nil if it is not known.
+  /// The batch of requests proposed by the accepted PRE-PREPARE; nil until the replica has both.
   public var batch: Batch? { batchIndex.map { batches[$0] } }
 
   /// Whether a PRE-PREPARE has been accepted and its requests are known.
@@ -96,13 +96,14 @@ public struct Slot: Hashable, Sendable {
     let requiredPrepareCount = settings.voteThresholds.prepares
     guard matchingPrepareCount(in: settings) >= requiredPrepareCount else { return .prePrepared }
     // committed-local: prepared, and 2f + 1 COMMITs from different replicas match the PRE-PREPARE
-    // (§4.2).
+    // (§4.2). With the rule `committed` disabled, being prepared is enough.
     if settings.rulesOff.contains(.committed) { return .committed }
     assert(commitTally == commitVotes.count { hasAcceptedDigest($0, in: settings) })
     return matchingCommitCount() >= settings.voteThresholds.quorum ? .committed : .prepared
   }
 
-  /// Returns the phase after `handledPhase`, or nil if the slot has not reached it yet.
+  /// Returns the phase that follows `handledPhase`, or nil if the slot has got no further than
+  /// `handledPhase`.
   @inline(__always)
   func nextPhaseToHandle(in settings: Settings) -> Phase? {
     handledPhase < phase(in: settings) ? Phase(rawValue: handledPhase.rawValue + 1) : nil

@@ -55,7 +55,8 @@ package struct RuleDefinition: Sendable {
   /// An alternative title, statement or citation for a rule, used with a particular protocol or
   /// with MACs.
   struct Variant {
-    /// Where a variant applies; `vr` is Viewstamped Replication.
+    /// The protocol or authentication mode in which the alternative text is used; `vr` is
+    /// Viewstamped Replication.
     enum Scope { case vr, paxos, crashTolerant, macs, requestMACs }
 
     let scope: Scope
@@ -68,10 +69,10 @@ package struct RuleDefinition: Sendable {
     }
   }
 
-  /// Looks up a field, such as the title, in the rule's variants for the given protocol and
-  /// settings.
+  /// Returns the alternative title, statement or citation that the rule has under the given
+  /// protocol and settings, or nil if there is none.
   ///
-  /// Returns the first value found, or nil if there is none.
+  /// If several alternatives apply, the earliest in `variants` is used.
   func valueFromVariants<Field>(
     _ field: (Variant) -> Field?, in protocol: ReplicationProtocol, under settings: Settings? = nil
   ) -> Field? {

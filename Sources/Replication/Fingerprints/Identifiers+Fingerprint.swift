@@ -35,8 +35,8 @@ extension Digest: Fingerprintable {
 extension Signature: Fingerprintable {
   /// Adds the signer's identity to the fingerprint, rather than the signature's bytes.
   ///
-  /// An invalid signature adds a constant instead. Each MAC, if there are any, adds its receiver
-  /// and the number of its session key.
+  /// All invalid signatures add the same constant instead. With MACs, the fingerprint also covers
+  /// each MAC's receiver and session key number.
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(Int(bitsForComparison))
     if !storedAuthenticator.isEmpty { fingerprint.combine(storedAuthenticator) }

@@ -22,8 +22,9 @@ extension Signer {
     return signer
   }
 
-  /// Returns a copy that computes a MAC for `receiver` only, or an unchanged copy if it has no MAC
-  /// key for `receiver`.
+  /// Returns a copy that computes a single MAC, for `receiver`.
+  ///
+  /// If this signer has no MAC key for `receiver`, the copy is unchanged.
   package func usingSingleMAC(for receiver: ReplicaID) -> Signer {
     authenticator.isEmpty ? self : withAuthenticator(authenticator.restricted(to: receiver))
   }

@@ -5,7 +5,7 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The diagrams of a run as one SVG figure, with a title, a legend and the notes.
+/// The diagrams of a run as one SVG figure, with a title, a legend and footnotes.
 struct Figure {
   /// The maximum number of diagrams in a figure; a larger figure would be unreadable on one page.
   static let diagramLimit: Int = 24
@@ -109,8 +109,8 @@ struct Figure {
 
   /// The paragraphs below the figure.
   ///
-  /// They say which request each letter (A, B, …) stands for. Then they give each cluster's most
-  /// serious invariant violation, and the user's notes.
+  /// They say which request each letter (A, B, …) stands for. Next comes the most serious invariant
+  /// violation, if any, for each protocol shown. The user's notes come last.
   private var footnotes: [String] {
     let requestLegend: [String] = recordings.flatMap(\.requestLegend).uniqued()
     let violations: [String] = recordings.compactMap { cluster in

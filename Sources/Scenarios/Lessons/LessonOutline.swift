@@ -7,11 +7,13 @@ package struct LessonOutline: Sendable {
   package let scenario: Scenario
   package let lessonStops: [LessonStop]
 
-  /// A point where the lesson waits for the user, or the lesson's closing text.
+  /// A point where the lesson waits for the user.
+  ///
+  /// Any text at the very end of the lesson forms one more lesson stop.
   package struct LessonStop: Sendable {
-    /// The narration and caption shown at this lesson stop.
+    /// The narration and caption shown while the lesson waits here.
     package let text: String
-    /// The presenter's notes since the previous lesson stop.
+    /// The presenter's notes for the part of the lesson that leads up to this point.
     package let notes: [String]
     package let question: Question?
     /// The correct answer, if the lesson reveals one here.

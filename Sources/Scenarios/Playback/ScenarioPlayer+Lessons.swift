@@ -12,7 +12,8 @@ extension ScenarioPlayer {
   mutating func checkLessonLine(_ index: Int) {
     guard case .lesson(let lessonStatement) = scenario.lines[index].statement else { return }
     switch lessonStatement {
-    // A highlighted item only has to exist at the next lesson stop, so defer the check until then.
+    // A highlighted item need not exist until the lesson next waits for the user, so defer the
+    // check until then.
     case .highlight(_?), .show(.message(_?)): uncheckedHighlightLines.append(index)
     case .highlight(nil): uncheckedHighlightLines = []
     case .reveal:
@@ -27,7 +28,7 @@ extension ScenarioPlayer {
     }
   }
 
-  /// Checks, at a lesson stop, that the newly highlighted items exist.
+  /// Checks that the newly highlighted items exist; called when the lesson waits for the user.
   mutating func checkHighlights() {
     for index in uncheckedHighlightLines {
       switch scenario.lines[index].statement {

@@ -112,7 +112,8 @@ extension Scene {
   func viewLabel(_ id: ReplicaID, width: Int) -> Span {
     guard let status = world.viewStatus(of: id) else { return Span("") }
     let viewText: String = "\(formatter.terms.view) \(status.view.name)"
-    // Add the role for a faulty primary, because its title shows the fault instead of the role.
+    // Add "primary" here for a faulty primary, because the label beside its name shows the fault
+    // instead of the role.
     let textsWithRole: [String] =
       world.isFaulty(id) && world.isLeading(id) ? ["\(viewText), \(formatter.terms.primary)"] : []
     if status.isActive || world.summary(of: id).isRecovering {
@@ -160,8 +161,8 @@ extension Scene {
   /// Returns a label for the replica's network problems: its side of a partition, or else its most
   /// severe link fault.
   ///
-  /// The label also shows the replica's view-change timeout if that was set individually. It is
-  /// empty if none of these applies.
+  /// The label also shows whether the replica has a custom view-change timeout. The result is empty
+  /// if there is nothing to show.
   func linkLabel(_ id: ReplicaID, width: Int) -> [Span] {
     let node: Principal = .replica(id)
     let timeout: String? = customTimeoutText(of: id)

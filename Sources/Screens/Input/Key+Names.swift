@@ -1,6 +1,6 @@
 package import Cells
 
-/// The names of the keys that users can rebind.
+/// Converts keyboard keys to and from their names, for hints and custom key bindings.
 extension Key {
   /// The key's name in hints and help; empty for keys such as Enter, Tab and the arrows.
   var label: String {

@@ -1,4 +1,4 @@
-/// A message from the program in response to a key or a command.
+/// A message shown to the user in response to a key press or a command.
 package struct Notice: Hashable, Sendable {
   package let text: String
   /// Whether the notice explains why an action failed.

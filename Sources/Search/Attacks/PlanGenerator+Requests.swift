@@ -3,7 +3,8 @@ internal import Simulation
 
 /// Adds client requests to a randomly generated attack on the protocol.
 ///
-/// The requests are timed to give each view's primary a different request to propose first.
+/// The requests are timed so that successive primaries may propose different requests for the same
+/// sequence number.
 extension PlanGenerator {
   mutating func addRequests() {
     var random: RandomSource = seeds[.requests]
@@ -37,10 +38,10 @@ extension PlanGenerator {
     }
   }
 
-  /// Returns the timed commands that send the second (`index` 1) or third (`index` 2) client
-  /// request.
+  /// Returns the timed commands that send `competingRequests[index]`, where `index` is 1 or 2.
   ///
-  /// After a view change, the new primary can propose this request in place of the first one.
+  /// After a view change, the new primary can propose that request in place of
+  /// `competingRequests[0]`.
   private func competingRequestCommands(_ index: Int, _ random: inout RandomSource)
     -> [TimedCommand]
   {
@@ -74,7 +75,8 @@ extension PlanGenerator {
   /// command fires the client's retry timer, which makes the client broadcast the request (§4.1).
   private func commandsSendingRequest(_ index: Int, toAll: Bool) -> [Command] {
     let request: StartingState.CompetingRequest = startingState.competingRequests[index]
-    // Each request appends a different letter, so the stored value shows the order of execution.
+    // Each competing request appends a different letter, so the stored value shows the order of
+    // execution.
     let operation: Operation = .append(key: "x", value: ["a", "b", "c"][index])
     return (request.isSent ? [] : [.request(request.name.client, operation)])
       + (toAll ? [.fire(.client(request.name.client), .retry)] : [])

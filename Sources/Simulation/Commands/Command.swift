@@ -10,7 +10,8 @@ public indirect enum Command: Hashable, Sendable {
   case run(Duration)
   /// `run until CONDITION [within 60s]`: processes events until the condition becomes true.
   ///
-  /// The command fails if it reaches its limit or runs out of events first.
+  /// The command fails if the condition is still false when the run reaches its limit or no events
+  /// remain.
   case runUntil(Condition, within: Duration?)
 
   // Commands for messages in flight. `REF` is a message's ID (`#31`) or description (`PREPARE
@@ -26,10 +27,11 @@ public indirect enum Command: Hashable, Sendable {
   case hold(MessageReference)
   /// `release REF`: lets a held message continue, with a new latency.
   case release(MessageReference)
-  /// `alter REF view 3`: tampers with an in-flight message from a faulty sender.
+  /// `alter REF view 3`: tampers with an in-flight message.
   ///
-  /// If a field changes, the message is signed again with the sender's key. The `corrupt`
-  /// alteration models damage by the network, so it applies to any sender's message.
+  /// The sender must be faulty, and a message with a changed field is signed again with the
+  /// sender's key. The exception is `alter REF corrupt`, which models damage by the network and
+  /// works for any sender.
   case alter(MessageReference, Alteration)
   /// `drop each NEW-VIEW R1>* v1`: applies an action to every in-flight message that matches the
   /// pattern.
@@ -121,8 +123,9 @@ public indirect enum Command: Hashable, Sendable {
   case equivocate(ReplicaID, Equivocation)
   /// `misbehave R0 withhold COMMIT to R1,R2`: gives the replica a Byzantine fault.
   ///
-  /// The new fault replaces `silence` and any earlier fault of the same kind. A few kinds, such as
-  /// `withhold`, can instead be active several times with different parameters.
+  /// The replica must not be crashed or silent. The new fault normally replaces an earlier fault of
+  /// the same kind. A few kinds accumulate instead: for example, a replica can withhold both
+  /// PREPAREs and COMMITs.
   case misbehave(ReplicaID, FaultSpecification)
   /// `honest R2`: makes a Byzantine replica follow the protocol again.
   ///
@@ -164,15 +167,16 @@ public struct Equivocation: Hashable, Sendable {
   /// lower-numbered half of the backups and the second to the rest. Colluding backups always get
   /// the first.
   public let shares: [GroupProposal]
-  /// Whether the primary also sends each group a vote for that group's proposal (the `votes`
-  /// option).
+  /// Whether the primary goes on to support its conflicting proposals instead of falling silent
+  /// (the `votes` option).
   ///
-  /// Otherwise the primary falls silent after proposing, unless a backup colludes with it.
+  /// A PBFT primary sends each group a COMMIT for that group's proposal. If a backup colludes, the
+  /// PBFT primary does so even without this option.
   public let votes: Bool
   /// The equivocating primary that this backup colludes with, written `with R0`.
   ///
-  /// For example, if the primary proposes A to R1 and B to R2, both colluders send R1 votes for A
-  /// and R2 votes for B.
+  /// Suppose that the primary proposes A to R1 and B to R2. The primary and this backup then vote
+  /// for A in their messages to R1, and for B in their messages to R2.
   public let colludingPrimary: ReplicaID?
 
   public init(shares: [GroupProposal] = [], votes: Bool = false) {

@@ -130,8 +130,8 @@ extension World {
 
   /// Checks that the cluster is reconfigurable and that the named replicas exist.
   ///
-  /// The replicas decide whether the membership change is allowed, and report the outcome in their
-  /// replies.
+  /// Whether the change is allowed is not checked here. The cluster's members decide that, and
+  /// report the outcome in their replies.
   private func check(_ change: MembershipChange) throws(CommandError) {
     guard settings.isReconfigurable else {
       throw CommandError(

@@ -5,11 +5,12 @@ internal import PBFT
 /// Events are ordered by due time. Events that are due at the same time keep the order in which
 /// they were queued.
 ///
-/// Each event is stored in a numbered slot, and a heap holds keys that refer to the slots. Removing
-/// an event early empties its slot. The stale key stays in the heap and is skipped later.
+/// Each event is stored in a numbered slot. A heap holds the events' sort keys, each of which
+/// refers to a slot. Removing an event early empties its slot. The stale key stays in the heap and
+/// is skipped later.
 ///
-/// Each timer has a fixed slot and at most one valid key. Timers are often postponed, so postponing
-/// must be cheap and leaves the heap unchanged. When the old key reaches the top of the heap, it is
+/// Each timer has a fixed slot and at most one valid key. Timers are often postponed, so to save
+/// time, postponing leaves the heap unchanged. When the old key reaches the top of the heap, it is
 /// reinserted with the new due time.
 struct EventQueue: Sendable {
   private struct Timer: Sendable {
@@ -164,9 +165,9 @@ struct EventQueue: Sendable {
 
   // MARK: All pending events
 
-  /// The keys of all pending events in processing order.
+  /// The sort keys of all pending events, in processing order.
   ///
-  /// Held messages come last, in the order in which they were queued.
+  /// Messages that are held back come last, in the order in which they were queued.
   private var keys: [EventQueueKey] { unorderedKeys.sorted() }
 
   private var timerKeys: [EventQueueKey] {

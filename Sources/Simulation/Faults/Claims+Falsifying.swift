@@ -1,7 +1,9 @@
 internal import PBFT
 
-/// Ways for a Byzantine replica to falsify the sets C, P and Q, which a MAC-authenticated
-/// VIEW-CHANGE reports without proof.
+/// Ways for a Byzantine replica to falsify a MAC-authenticated VIEW-CHANGE.
+///
+/// The message lists the sender's checkpoints (C), prepared requests (P) and pre-prepared requests
+/// (Q) without proof.
 extension Claims {
   /// Returns a copy with new prepared entries (*P*) or new pre-prepared entries (*Q*).
   func with(prepared: [Entry]? = nil, prePrepared: [Entry]? = nil) -> Claims {
@@ -10,16 +12,17 @@ extension Claims {
       prePrepared: prePrepared ?? self.prePrepared)
   }
 
-  /// A copy that reports only the stable checkpoint, and hides all later checkpoints and all
-  /// entries of P and Q.
+  /// A copy that keeps the stable checkpoint, but omits later checkpoints and all prepared and
+  /// pre-prepared requests.
   var withOnlyStableCheckpoint: Claims {
     Claims(
       low: low, checkpoints: checkpoints.filter { $0.sequence == low }, prepared: [],
       prePrepared: [])
   }
 
-  /// Returns a copy that reports checkpoint `n` as stable, and omits the entries of P and Q up to
-  /// `n`.
+  /// Returns a copy whose only checkpoint is a stable one at `n`.
+  ///
+  /// The copy omits the prepared and pre-prepared requests up to `n`.
   func withStableCheckpoint(at n: SequenceNumber, _ digest: Digest) -> Claims {
     Claims(
       low: n, checkpoints: [Entry(n, digest)], prepared: prepared.filter { $0.sequence > n },
@@ -28,7 +31,8 @@ extension Claims {
 }
 
 extension ViewChange {
-  /// Returns a VIEW-CHANGE with the same view and sender that reports different sets C, P and Q.
+  /// Returns a copy of this VIEW-CHANGE that reports the checkpoints and requests in `claims`
+  /// instead of its own.
   func replacingClaims(_ claims: Claims, by signer: Signer) -> ViewChange {
     ViewChange(view: view, claims: claims, replica: replica, by: signer)
   }
@@ -37,10 +41,10 @@ extension ViewChange {
 extension Claims.Entry: ViewChangeElement {
   var entryID: ViewChangeSet.Entry { .number(sequence) }
 
-  /// Returns a copy of the entry with its view, sequence number or digest changed; other changes
-  /// have no effect.
+  /// Returns a copy of the entry with a new view, sequence number or digest, as `change` specifies.
   ///
-  /// The signing key is unused, because an entry has no MAC of its own.
+  /// Any other kind of `change` is ignored. The signing key is unused, because an entry has no MAC
+  /// of its own.
   func altered(_ change: Message.Change?, by key: Signer) -> Claims.Entry {
     switch change {
     case .view(let alteredView): Claims.Entry(sequence, digest, in: alteredView)

@@ -79,7 +79,8 @@ extension Replica {
     return nil
   }
 
-  /// The next view after the current one in which this replica is the primary.
+  /// The next view in which this replica will be the primary, not counting the current view; nil if
+  /// the replica is not a member.
   var nextViewAsPrimary: View? {
     firstViewAsPrimary(from: view.next)
   }
@@ -139,7 +140,8 @@ extension FaultSpecification {
 
   /// Returns an error if the fault cannot take effect in any of `views`.
   ///
-  /// The views may already be over, or the replica may not have the required role in any of them.
+  /// For example, the views are already over, or the fault needs a primary and the replica is a
+  /// backup in all of them.
   private func viewRangeError(_ replica: Replica, _ views: ClosedRange<View>) -> CommandError? {
     if kind == .askForView {
       guard case .view(let view) = parameter, !views.contains(view) else { return nil }

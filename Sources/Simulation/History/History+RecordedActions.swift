@@ -1,7 +1,6 @@
 public import PBFT
 
-/// An action on a history branch, as a saved session stores it: a number of steps, a wait, or a
-/// command.
+/// An entry in a saved session: a number of simulation steps, a wait, or a command.
 public enum RecordedAction: Hashable, Sendable {
   /// The given number of consecutive simulation steps, each of which processed one event.
   case steps(Int)
@@ -12,7 +11,7 @@ public enum RecordedAction: Hashable, Sendable {
   case skipped(Command)
 }
 
-/// A history as a list of recorded actions, for replay.
+/// Lists the actions recorded in a history, so that they can be replayed.
 extension History {
   /// Returns the actions recorded on a branch after step `first`, up to step `last`.
   ///

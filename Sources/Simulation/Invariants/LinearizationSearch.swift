@@ -28,7 +28,7 @@ struct LinearizationSearch: Equatable, Sendable {
     var isResultUnknowable: Bool { !isPending && result == nil }
   }
 
-  /// Whether some order of the calls produces the result that a client accepted.
+  /// The result of checking whether a completed call is linearizable.
   ///
   /// `tooManyStates` means that the search gave up.
   enum Outcome { case linearizable, notLinearizable, tooManyStates }
@@ -48,7 +48,7 @@ struct LinearizationSearch: Equatable, Sendable {
     }
   }
 
-  /// The approximate number of states after which the check of one call's result gives up.
+  /// The search gives up if it visits more than about this many states while checking one call.
   static let maxStates: Int = 1_000
   /// The search gives up if it has to track more than this many writes whose results will never be
   /// known.
@@ -118,8 +118,9 @@ struct LinearizationSearch: Equatable, Sendable {
     return .linearizable
   }
 
-  /// Returns the states reachable by applying one more write, followed by the reads that saw its
-  /// value.
+  /// Returns the states that can be reached by applying one more write.
+  ///
+  /// In each new state, the reads that returned the new value are marked as applied too.
   private func successors(of state: State) -> [State] {
     var triedCalls: [Call] = []
     var successors: [State] = []
@@ -139,9 +140,10 @@ struct LinearizationSearch: Equatable, Sendable {
     return successors
   }
 
-  /// Marks each read in progress as applied if it returned the value that the key has in `state`.
+  /// Finds the reads in progress whose result equals the value in `state`, and marks them as
+  /// applied.
   ///
-  /// A read changes nothing, so it is safe to apply it as early as possible.
+  /// A read changes nothing, so applying it as early as possible is safe.
   private func applyingReads(_ state: State) -> State {
     var state: State = state
     let value: String = state.store.entries.first?.value ?? KeyValueStore.missingKeyResult

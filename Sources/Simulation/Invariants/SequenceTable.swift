@@ -8,8 +8,8 @@ protocol SequenceRecord: Equatable, Sendable {
 
 /// A table with one record for each sequence number.
 ///
-/// It keeps the facts that invariants and conditions need, even after the replicas have discarded
-/// them.
+/// The records outlive the replicas' log entries, so that invariants and scenario conditions can
+/// still be checked.
 struct SequenceTable<Record: SequenceRecord>: Sendable {
   /// The storage position of a sequence number's record.
   struct Position: Sendable {
@@ -65,8 +65,9 @@ struct SequenceTable<Record: SequenceRecord>: Sendable {
 
   private func index(of n: Int) -> Int { isDiscardingOldRecords ? n % ringBuffer.count : n - 1 }
 
-  /// Returns the position of a sequence number's record, creating the record if needed; nil if it
-  /// has been discarded.
+  /// Returns the position of a sequence number's record, creating the record if needed.
+  ///
+  /// Returns nil if the record has been discarded.
   mutating func position(of n: Int) -> Position? {
     guard n > discardedUpTo else { return nil }
     if !outliers.isEmpty, let index = outliers.firstIndex(where: { $0.n >= n }),
@@ -92,8 +93,8 @@ struct SequenceTable<Record: SequenceRecord>: Sendable {
 
   /// The largest gap in sequence numbers that is filled with empty records.
   ///
-  /// It equals the largest allowed distance between the watermarks. A record further ahead is
-  /// stored in `outliers`.
+  /// A record that would leave a larger gap is stored in `outliers`. The limit equals the largest
+  /// allowed distance between the watermarks.
   private static var maxSequenceGap: Int { 4_000 }
 
   subscript(position: Position) -> Record {

@@ -109,7 +109,8 @@ package struct Links: Hashable, Sendable {
   /// Second copies of replicas (twins) are not counted, and their endpoint indices start at this
   /// value.
   var endpointCount: Int { replicaCount + clientCount }
-  /// The number of endpoints, including one reserved for a second copy of each replica.
+  /// The number of endpoints, counting each replica twice because a Byzantine replica can run as
+  /// two copies.
   private var endpointCapacity: Int { endpointCount + replicaCount }
 
   @inline(__always)
@@ -183,8 +184,8 @@ package struct Links: Hashable, Sendable {
 
   /// Adds a fault to the selected links.
   ///
-  /// On those links, it replaces an older fault of the same kind if it applies to all of that
-  /// fault's messages. For example, a delay of all messages replaces a delay of COMMITs.
+  /// On those links, the new fault replaces any older fault of the same kind that it fully covers.
+  /// For example, a delay of all messages replaces a delay of COMMITs.
   mutating func add(
     _ effect: LinkEffect, only: MessageFilter = .everything, by command: Command,
     where isSelected: (Link) -> Bool
@@ -196,8 +197,8 @@ package struct Links: Hashable, Sendable {
         faults[index].affectedLinks[linkIndex] = false
       }
     }
-    // Keep a zero-valued fault only if it overrides another. For example, 0% loss of COMMITs
-    // exempts them from a 50% loss of all messages.
+    // A fault such as 0% loss is worth keeping only if it overrides another fault. For example, 0%
+    // loss of COMMITs exempts them from a 50% loss of all messages.
     let overridesAnotherFault = faults.contains { fault in
       fault.effect.kindID == effect.kindID && fault.filter.overlaps(only)
         && affectedLinks.indices.contains { affectedLinks[$0] && fault.affectedLinks[$0] }
@@ -258,8 +259,9 @@ package struct Links: Hashable, Sendable {
     }
   }
 
-  /// The links of replicas' second copies whose entry in `states` differs from that of the original
-  /// replica's link.
+  /// The links on which a replica's second copy (its twin) has different faults from the original.
+  ///
+  /// Faults that are limited to certain messages are ignored.
   var secondCopyLinkOverrides: [(linkIndex: Int, state: LinkState)] {
     states.indices.compactMap { linkIndex in
       guard let link = link(at: linkIndex), link.fromTwin || link.toTwin else { return nil }
@@ -268,7 +270,7 @@ package struct Links: Hashable, Sendable {
     }
   }
 
-  /// The links with a fault that applies to all messages.
+  /// The faulty links, ignoring faults that are limited to certain messages.
   ///
   /// The links of twins (second copies of replicas) are excluded.
   var faultyLinks: [(from: Principal, to: Principal, state: LinkState)] {

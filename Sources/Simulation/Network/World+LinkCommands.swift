@@ -30,7 +30,8 @@ extension World {
     links.add(effect, only: pattern.filter, by: command) { pattern.matches($0) }
   }
 
-  /// Restores the matching links, and releases the messages that they held back.
+  /// Removes the link faults that match the pattern, and releases the messages that are no longer
+  /// held back.
   ///
   /// Without a pattern, it restores all links and resets every overridden view-change timeout.
   private mutating func heal(
@@ -83,8 +84,9 @@ extension World {
     }
   }
 
-  /// Sends a `reconnected` event to each twin (second copy of a replica) whose own link to a peer
-  /// has come back up.
+  /// Sends a `reconnected` event to each twin whose link to another replica has come back up.
+  ///
+  /// A twin is a second copy of a Byzantine replica, and has links of its own.
   private mutating func notifyReconnectedTwins(
     since oldLinks: Links, _ traceEvents: inout [TraceEvent]
   ) {

@@ -25,7 +25,8 @@ extension Bench {
 
   /// Measures the median time to draw a tab while key presses step the simulation forward.
   ///
-  /// The key presses are timed separately, because handling one may compute the tab's contents.
+  /// Handling a key press may compute the tab's contents, so that time is also measured and
+  /// reported separately.
   private func measureFrame(_ name: String, _ model: Model, _ tab: Tab) {
     var model = model
     let size = Size(columns: 200, rows: 60)

@@ -46,7 +46,7 @@ import Testing
   @Test(arguments: [
     "19-amnesia", "demos/19-amnesia.pbft", RepositoryFiles.path("demos/19-amnesia.pbft"),
   ])
-  func `a renamed demo can still be run, opened and loaded by its old name or path`(name: String)
+  func `commands still accept the old name or path of a renamed demo`(name: String)
     throws
   {
     #expect(try run("run '\(name)'") == run("run 19-lost-disk"))
@@ -71,7 +71,7 @@ import Testing
   }
 
   @Test(arguments: ["17-a-number-for-nobody", "17-force-a-null-request"])
-  func `grading an exercise simulates the same runs under its old and new names`(name: String)
+  func `a submission is graded the same way under an exercise's old and new names`(name: String)
     throws
   {
     _ = try scratch.file("lose PREPARE *>* v0 n1\n", "anna.txt")

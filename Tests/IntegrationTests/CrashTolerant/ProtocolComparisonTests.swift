@@ -17,7 +17,7 @@ import Testing
   }
 
   @Test(arguments: try scenarioFiles())
-  func `each scenario file passes under every protocol that it lists`(path: String) throws {
+  func `the assertions in the scenario files that compare the protocols all pass`(path: String) throws {
     var scenario = try Scenario(parsing: RepositoryFiles.text(of: path))
     scenario.configuration.scheme = .ideal
     var player = ScenarioPlayer(scenario)
@@ -33,11 +33,12 @@ import Testing
 
   /// Counts the messages of one request in a run without faults.
   ///
-  /// The last n - 1 messages are the leader's COMMITs to the followers.
+  /// The client has its reply after 2n messages. The other n - 1 are the leader's COMMITs to the
+  /// followers.
   @Test(arguments: [
     (ReplicationProtocol.vr, 3), (.vr, 5), (.vr, 7), (.paxos, 3), (.paxos, 5), (.paxos, 7),
   ])
-  func `a VR or Multi-Paxos request takes 2n messages up to the reply, and 3n - 1 in total`(
+  func `a VR or Multi-Paxos request takes 3n - 1 messages in a cluster of n replicas`(
     replicationProtocol: ReplicationProtocol, n: Int
   ) throws {
     var world = try Self.world(of: replicationProtocol, n)

@@ -28,8 +28,8 @@ struct RuleExampleSentences: Hashable, Sendable {
 
   /// Records example sentences for the result of checking a protocol rule.
   ///
-  /// One result can illustrate several rules. For example, counting a COMMIT also illustrates the
-  /// rules `committed` and `quorum`.
+  /// One result can provide sentences for several rules. For example, counting a COMMIT also
+  /// provides sentences for the rules `committed` and `quorum`.
   mutating func record(
     _ result: RuleResult, of kind: Message.Kind? = nil, _ formatter: EventFormatter
   ) {

@@ -9,10 +9,10 @@ import Testing
 /// The displayed text must not contradict the cluster's state, whichever rule is disabled.
 @Suite struct `Consistency of displayed text with the cluster's state` {
   static let shardCount = 4
-  /// Only one in this many combinations of scenario and rule is tested, because testing all of them
-  /// takes too long.
+  /// The test checks one in every `samplingInterval` pairs of scenario and rule, because checking
+  /// them all takes too long.
   ///
-  /// `PBFT_SEED` selects other combinations; the seeds 0 to 15 together cover them all.
+  /// `PBFT_SEED` selects other pairs; the seeds 0 to 15 together cover them all.
   static let samplingInterval = 16
   static let sampleOffset = Int(Seeds.fromEnvironment ?? 0)
 
@@ -36,8 +36,8 @@ import Testing
         configuration.settings.rulesOff.insert(rule)
         var output = RenderedOutput(History(configuration))
         let commands = scenario.commands
-        // Check the output at no more than two points of the scenario. Deriving them from the
-        // disabled rule makes different runs check different points.
+        // Check the output after at most two of the scenario's commands. The choice depends on the
+        // disabled rule, so that the runs cover different parts of the scenario.
         let checkedCommandIndices = [0, 1].map {
           (Int(rule.rawValue) / 2 + $0 * commands.count / 2) % commands.count
         }
@@ -126,8 +126,9 @@ private struct ConsistencyChecker {
     }
   }
 
-  /// Reports a line that wrongly says that a replica's view-change timer is off, or wrongly gives
-  /// "no request is waiting" as the reason.
+  /// Checks a line that says that a replica's view-change timer is off.
+  ///
+  /// The timer must really be off. If the line adds "no request is waiting", that must be true too.
   private func timerProblems(_ line: String) -> [String] {
     guard line.contains("timer"),
       let match = line.firstMatch(of: noTimerPattern) ?? line.firstMatch(of: stoppedTimerPattern),
@@ -150,8 +151,9 @@ private struct ConsistencyChecker {
     return problems
   }
 
-  /// Reports a line that calls an enabled rule disabled, or that describes a disabled rule as if it
-  /// still applied.
+  /// Checks that a line does not misstate whether a protocol rule is enabled.
+  ///
+  /// For example, "timeout doubled" must not appear while the `backOff` rule is disabled.
   private func disabledRuleProblems(_ line: String) -> [String] {
     var problems: [String] = []
     for match in line.contains(" is disabled") ? line.matches(of: disabledRulePattern) : [] {

@@ -120,7 +120,7 @@ private let validParticipantNames = Vocabulary(replicaCount: 13, clientCount: 12
   }
 
   @Test
-  func `short names for digests, such as A or AA, are parsed, but keywords such as "at" are not`() {
+  func `the parser accepts A or AA as a digest's short name, but rejects keywords such as "at"`() {
     for index in 0..<20_000 {
       #expect(DigestShortNames.index(of: DigestShortNames.name(of: index)) == index)
     }

@@ -8,8 +8,8 @@ import Testing
 
 /// Tests loading a session after the simulator's behaviour has changed.
 ///
-/// The tests imitate such a change by saving a run with different settings from those that produced
-/// it.
+/// To imitate a changed simulator, the tests run with one set of settings and write another to the
+/// session file.
 @Suite struct `Replaying a session after the simulator has changed` {
   private func play(_ scenario: String) throws -> History {
     var player = ScenarioPlayer(try Scenario(parsing: scenario))
@@ -32,7 +32,7 @@ import Testing
       }.joined()
   }
 
-  @Test func `a replay that differs from the saved run reports the step and any skipped commands`()
+  @Test func `a replay reports where it diverges from the saved run and which commands it skipped`()
     throws
   {
     let history = try play(
@@ -71,7 +71,7 @@ import Testing
   }
 
   @Test
-  func `a replay reports no difference if the state hash changes but the events stay the same`()
+  func `a replay matches the saved run if the events are equal, even if internal state differs`()
     throws
   {
     let history = try play("request alice get x\nrun 1s\n")

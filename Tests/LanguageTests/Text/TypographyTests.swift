@@ -32,7 +32,7 @@ import Testing
     ("```pbft\nheal\n```", "heal"), ("~~~\nheal\n~~~\n", "heal"), ("`heal`", "heal"),
     ("```heal```", "heal"), (": heal", "heal"), ("  :heal", "heal"), ("：heal", "heal"),
   ])
-  func `typographic punctuation and chat markup parse like the plain ASCII form`(
+  func `a command with typographic punctuation or chat markup parses as if typed in ASCII`(
     text: String, asciiText: String
   ) throws {
     #expect(try statements(text) == statements(asciiText))
@@ -59,7 +59,7 @@ import Testing
       scenario == (try Scenario(parsing: "title \"Crash\"\nworld n=7 latency=5ms..9ms\nheal")))
   }
 
-  @Test func `a session saved in format version 1 keeps curly quotes as part of a request's value`()
+  @Test func `in a version 1 session file, curly quotes are read as part of a request's value`()
     throws
   {
     let text = "session 1 \"0.1\"\nrequest alice put x “a”\u{a0}\ncrash\u{a0}R0\n"
@@ -88,7 +88,7 @@ import Testing
     ("step 1 # one", true), ("rule quorum off", true), ("crash R1", false), ("step 1", false),
     ("restart R2", false), ("request alice put x a", false), ("note \"my la", false),
   ])
-  func `a saved session's last line is ignored if it may have been cut short`(
+  func `the parser ignores a session file's last line if the line could be incomplete`(
     line: String, isRead: Bool
   ) throws {
     let session = try #require(Scenario(parsing: "world n=13\nsession 1 \"0.1\"\n" + line).session)

@@ -14,9 +14,10 @@ import Testing
     "", "K=2 L=4", "n=5", "n=7", "n=16", "spare=1 K=2 L=4", "protocol=vr", "protocol=paxos n=5",
   ]
 
-  /// Runs 80 random commands, such as crashes and rewinds, and calls `check` after each.
+  /// Runs 80 random commands, such as crashes and rewinds.
   ///
-  /// Each check happens a random number of steps later, at a random screen size.
+  /// After each command, it advances a random number of steps, resizes the screen randomly and
+  /// calls `check`.
   private func checkRandomRun(
     _ cluster: String, on tab: String, _ check: (ScreenDriver, String) throws -> Void
   )
@@ -183,7 +184,7 @@ import Testing
   }
 
   @Test(arguments: clusterSettings.filter { $0 != "n=16" })
-  func `stepping forward skips only events that leave the protocol state unchanged`(
+  func `the events that are skipped when the user steps forward change no protocol state`(
     _ cluster: String
   )
     throws

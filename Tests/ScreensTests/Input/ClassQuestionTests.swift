@@ -23,7 +23,7 @@ import Testing
   }
 
   @Test(arguments: [(0, 2), (2, 0), (0, 3), (3, 0), (2, 3), (3, 2)])
-  func `the new primary builds its NEW-VIEW from the first VIEW-CHANGEs that it receives`(
+  func `the new primary builds its NEW-VIEW from whichever VIEW-CHANGEs reach it earliest`(
     first: Int, second: Int
   ) throws {
     var driver = try ScreenDriver("")
@@ -100,7 +100,7 @@ import Testing
     Question(
       "What if quorums were smaller?", "R q u o enter C e ] ] ] } }", "RULE OFF", "VIOLATED"),
   ])
-  func `a lecturer can demonstrate each what-if question in at most 20 key presses`(
+  func `a lecturer can demonstrate a case such as a lost NEW-VIEW in at most 20 key presses`(
     _ question: Question
   )
     throws

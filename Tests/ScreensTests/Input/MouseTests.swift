@@ -47,7 +47,7 @@ import Testing
     #expect(driver.click(quitPosition) == .quit)
   }
 
-  @Test func `a click above the timeline neither changes the current step nor quits the program`()
+  @Test func `clicking above the timeline does not move the simulation to another step`()
     throws
   {
     for (columns, rows) in ScreenRenderingTests.sizes + [(10, 5), (59, 30), (60, 18)] {

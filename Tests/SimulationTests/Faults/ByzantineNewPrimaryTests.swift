@@ -24,7 +24,7 @@ import Testing
     return testCluster
   }
 
-  @Test func `a NEW-VIEW that omits a prepared request is rejected, and view 2 re-proposes it`()
+  @Test func `backups reject a NEW-VIEW that omits a prepared request`()
     throws
   {
     var testCluster = try clusterInViewChange(.omitInNewView)
@@ -91,7 +91,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a backup forwards the NEW-VIEW to replicas that the primary left out`() throws {
+  @Test func `a backup forwards the NEW-VIEW to replicas that did not get it from the primary`() throws {
     var testCluster = try clusterInViewChange(.withhold, .message(.newView), to: [r0, r3])
     try testCluster.run(500)
     #expect(testCluster.replicas(thatEnteredView: 1).filter { $0 != r1 } == [r2])
@@ -104,7 +104,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a backup that entered view 1 alone joins the other backups' change to view 2`()
+  @Test func `the only backup that entered view 1 still joins the view change to view 2`()
     throws
   {
     var testCluster = try clusterInViewChange(.withhold, .message(.newView), to: [r0, r3])
@@ -113,7 +113,7 @@ import Testing
     try testCluster.run(1_000)
     #expect(testCluster.replicas(thatEnteredView: 1).filter { $0 != r1 } == [r2])
     #expect(!testCluster.replica(r0).isActive && !testCluster.replica(r3).isActive)
-    // R0 and R3 time out shortly before R2 would.
+    // Make R0 and R3 time out before R2's own timer expires.
     for replica in [r0, r3] { try testCluster.forceTimeout(at: replica) }
     try testCluster.heal()
     // R2 is the primary of view 2, so it enters that view once it has VIEW-CHANGEs from R0, R3 and
@@ -147,7 +147,7 @@ import Testing
     return testCluster
   }
 
-  @Test func `at most one of two conflicting valid NEW-VIEWs leads to a commit`() throws {
+  @Test func `replicas still agree after the primary sends two valid but conflicting NEW-VIEWs`() throws {
     var testCluster = try clusterWithTwoNewViews(to: nil)
     // Both NEW-VIEWs are valid. R0 and R2 entered view 1 with alice's request re-proposed, and R3
     // without it.
@@ -175,8 +175,8 @@ import Testing
         testCluster.phase($0, 1, in: 1) != "committed alice/1"
       })
     try testCluster.run(until: .and(.executed(1), .accepted(alice)))
-    // R1 resent its proposal of alice's request after R2 and R3 reported having none for sequence
-    // number 1. No other request can gather a quorum for that sequence number.
+    // R2 and R3 reported that they had no proposal for sequence number 1, so R1 resent its proposal
+    // of alice's request. No other request can gather a quorum for that sequence number.
     #expect(
       testCluster.world.correctReplicas.allSatisfy {
         testCluster.phase($0, 1, in: 1) == "committed alice/1"

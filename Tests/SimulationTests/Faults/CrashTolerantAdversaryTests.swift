@@ -43,7 +43,7 @@ import Testing
   }
 
   @Test(arguments: protocolFaultPairs)
-  func `a Byzantine fault changes the messages that a replica sends`(
+  func `a replica with a Byzantine fault sends different messages than it would without it`(
     replicationProtocol: ReplicationProtocol, kind: FaultKind
   ) throws {
     // The `byHand` fault only lets the user alter a replica's messages manually, so it changes

@@ -3,8 +3,8 @@ import Simulation
 import Testing
 
 @Suite struct `A primary that omits proposals or exceeds the watermarks (§4.2, §4.4)` {
-  @Test func `a request proposed to only one backup executes only after a view change`() throws {
-    // A long client timeout keeps alice from resending the request to all replicas for 10 seconds.
+  @Test func `a request proposed to a single backup does not execute until the view changes`() throws {
+    // With this timeout, alice waits 10 seconds before she resends the request to all replicas.
     var testCluster = TestCluster(clientTimeout: .seconds(10))
     try testCluster.perform(
       .equivocate(r0, Equivocation(shares: [.init(requestName(alice), [r1])])))

@@ -40,9 +40,9 @@ package struct Display: Sendable {
 
   /// Whether the terminal is large enough to draw a tab at all.
   var meetsMinimumSize: Bool { fits(minimumBigModeSize) }
-  /// Whether the terminal is so small that only big mode fits.
+  /// Whether the terminal is too small for the normal layout, but large enough for big mode.
   ///
-  /// Big mode is the layout for projectors with large fonts, so it needs fewer rows and columns.
+  /// Big mode is designed for large fonts on a projector, so it needs fewer rows and columns.
   var isBigModeForced: Bool { meetsMinimumSize && !fits(minimumScreenSize) }
 
   /// Whether the Cluster tab has space to draw the network or the sequence diagram below the

@@ -31,10 +31,10 @@ package struct HistoryLookupCache: Sendable {
   /// The past values of the expressions listed in the Values window.
   private(set) var valuesWindowHistory: WatchHistory = WatchHistory()
 
-  /// Continues to scan the history for the data that `lookup` names.
+  /// Continues to scan the history for the given kind of data.
   ///
-  /// One call reads at most `chunkLimit` chunks of steps; nil means no limit. The scan for messages
-  /// ignores the limit.
+  /// One call reads at most `chunkLimit` chunks, each running from one stored snapshot to the next;
+  /// nil means no limit. The `.messages` lookup ignores the limit.
   mutating func continueScan(
     _ lookup: HistoryLookup, in history: History, atMost chunkLimit: Int? = historyChunksPerUpdate
   ) {

@@ -98,8 +98,8 @@ struct NetworkDrawing: Drawing {
     case .replica(let id):
       let width: Int = region.columns - 2
       let timerBarSpan: Span = scene.timerBar(id, width: width - (region.rows < 5 ? 8 : 6))
-      // In a short replica box, a running timer replaces the view label in the bottom border.
-      // During a view change, the view label stays.
+      // In a short replica box, a running timer replaces the view label in the bottom border, if
+      // the timer fits. During a view change, the view label stays.
       let timerFooterCandidates: [[Span]] =
         region.rows < 5 && !timerBarSpan.text.isEmpty && world.summary(of: id).isActive
         ? [["timer ", timerBarSpan]] : []
@@ -171,8 +171,8 @@ struct NetworkDrawing: Drawing {
   private func clickTarget(at position: Position, _ region: Region) -> ClickTarget? {
     let picture: NetworkPicture = networkPicture(region)
     if let label = picture.labels.first(where: { $0.region.contains(position) }) {
-      // A label may stand for several messages, and a click selects the first. The selected message
-      // is listed first, so it stays selected.
+      // A label may stand for several messages. If one of them is already selected, it is first in
+      // `label.messages`, so the click keeps it selected.
       return label.messages.first.map { .message($0.id) }
         ?? .selectableItem(.onTab(NetworkAction.chooseLink(label.pair)))
     }

@@ -6,7 +6,7 @@ internal import PBFT
 /// The false one has an empty prepared set P. The user can choose who receives it. By default, it
 /// goes to the replicas whose ID is above n / 2.
 struct ConflictingViewChanges: Adversary {
-  /// Whether the user listed the replicas to deceive.
+  /// Whether the user chose which replicas receive the false VIEW-CHANGE.
   ///
   /// If so, `intercept` is called only for messages to those replicas.
   let hasExplicitRecipients: Bool

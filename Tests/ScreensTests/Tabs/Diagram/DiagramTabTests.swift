@@ -27,7 +27,7 @@ import Testing
     ("", "view-change new-view"), ("protocol=vr", "start-view-change do-view-change start-view"),
     ("protocol=paxos", "prepare promise"),
   ])
-  func `the Up key shows the diagram of a view change that has already finished`(
+  func `pressing Up goes back from a request's diagram to that of the preceding view change`(
     _ cluster: String, _ headings: String
   ) throws {
     var driver = try ScreenDriver(cluster, "crash R0", "run 3200ms")

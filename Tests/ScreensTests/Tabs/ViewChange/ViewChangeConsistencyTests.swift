@@ -68,10 +68,10 @@ import Testing
       "\(comparisonCounts)")
   }
 
-  /// Checks that `record` agrees with the replica about which VIEW-CHANGEs it has collected.
+  /// Checks that `record` lists the VIEW-CHANGEs that the replica has collected.
   ///
-  /// The check applies only while the replica is changing to the record's view. It allows for a
-  /// VIEW-CHANGE being replaced by another from the same sender.
+  /// The check applies only while the replica is changing to the record's view. The replica may
+  /// have replaced a listed VIEW-CHANGE with another from the same sender.
   ///
   /// Returns the number of stored VIEW-CHANGEs from other replicas, or 0 if the check does not
   /// apply.
@@ -126,8 +126,8 @@ import Testing
             derivation.rows.contains(where: \.hasWrongProposal)
               == (sentPrePrepares != expectedPrePrepares), context)
           if derivation.isCorrect { correctCount += 1 } else { wrongCount += 1 }
-          // If there was only one NEW-VIEW, the replicas that entered the view must have used the
-          // derived set O.
+          // If the view had a single NEW-VIEW, each replica that entered the view must have used
+          // the re-proposals computed above.
           for entry in record.viewChangeCompletions.compactMap({ $0?.reproposals })
           where record.newViews.count == 1 {
             #expect(entry == derivation.expectedProposals, context)
@@ -197,8 +197,8 @@ import Testing
           #expect(record.viewChangeStarts[id.index]?.time == viewChangeStartEvent?.time, context)
           #expect(record.viewChangeCompletions[id.index]?.time == viewEntryEvent?.time, context)
           guard let viewChangeStartEvent else { continue }
-          // A replica that collected f + 1 VIEW-CHANGEs in the step in which it requested the view
-          // was joining the others. Otherwise its own timer expired.
+          // A replica starts a view change either because its timer expired or because it has f + 1
+          // VIEW-CHANGEs from other replicas (the `join` rule).
           let didJoinOthers = fuzzer.traceEvents.contains {
             guard case .observed(.replica(id), .held(let result)) = $0.kind else { return false }
             return $0.step == viewChangeStartEvent.step && result.rule == .join
