@@ -28,7 +28,7 @@ extension RandomWalk {
     }
   }
 
-  /// Returns the first other replica with a state transfer in progress, together with that
+  /// Finds another replica that has a state transfer in progress, and returns its ID and the
   /// transfer.
   private func replicaFetchingState(
     otherThan replica: ReplicaID
@@ -51,7 +51,7 @@ extension RandomWalk {
           content: .reply(world.summary(of: replica).view, name, result: "LIE"))))
   }
 
-  /// Returns a random view with a number from 0 to that of `current` plus 3.
+  /// Returns a random view that is at most three views ahead of `current`.
   ///
   /// If the membership has changed, the view may belong to an earlier membership (epoch).
   private mutating func randomView(near current: View) -> View {

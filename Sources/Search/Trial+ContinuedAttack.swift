@@ -12,9 +12,9 @@ extension Trial {
   /// Checks that a request executes within a bounded number of views, normally f + 1, while
   /// Byzantine replicas attack.
   ///
-  /// With round-robin primaries, at most f of these views have a faulty primary (§4.5.2), and a
-  /// view with a correct primary must succeed. The check is skipped if a rule is disabled or no
-  /// client is correct.
+  /// At most f of any f + 1 consecutive views have a faulty primary (§4.5.2), and a view with a
+  /// correct primary should make progress. The check is skipped if any protocol rule is disabled or
+  /// all clients are faulty.
   mutating func checkProgressUnderAttack(until isOver: () -> Bool) {
     guard let client = world.clients.first(where: { !world.isFaulty($0.id) })?.id,
       world.rulesOff.isEmpty
@@ -65,12 +65,10 @@ extension Trial {
 
   /// Returns the view by which a request must execute: normally f + 1 views after `first`.
   ///
-  /// The limit is extended until it includes a view that must succeed. A view may fail for two
-  /// reasons:
-  /// - Its primary is faulty. With a random order of primaries, this can happen more than f times
-  ///   in a row.
-  /// - A backup rejected a delayed PRE-PREPARE because its timestamp was too old. Resending does
-  ///   not update the timestamp.
+  /// More views are allowed if each of those has a valid reason to fail:
+  /// - The view's primary is faulty.
+  /// - A backup rejected a delayed PRE-PREPARE for having an old timestamp. Resending does not
+  ///   update the timestamp.
   private func lastViewAllowed(after first: View) -> View {
     var (view, viewCount, includesViewThatMustSucceed): (View, Int, Bool) = (first, 0, false)
     let members: Membership = world.members

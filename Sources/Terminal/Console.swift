@@ -4,8 +4,8 @@ package import Cells
 /// Full-screen control of the terminal: displays frames and reads input.
 ///
 /// The terminal is restored when the console is destroyed, and when the process exits or crashes.
-/// Output to standard error is held back until then. Only one console may exist at a time, and only
-/// the main thread may use it.
+/// Output to standard error is held back until the terminal is restored. Only one console may exist
+/// at a time, and only the main thread may use it.
 ///
 /// A typical loop calls ``present(_:theme:)`` and then handles the inputs that
 /// ``wait(milliseconds:)`` returns.
@@ -141,9 +141,9 @@ extension Console {
 extension Console {
   /// Blocks until there is input or the timeout passes, and returns the pending inputs.
   ///
-  /// Batching lets a burst of key repeats or resizes cost only one frame. A very large burst is
-  /// split over several calls, so that signals are handled in between. Ctrl-Z suspends the program
-  /// inside this call.
+  /// Inputs are returned together, so that a burst of key repeats or resizes needs only one redraw.
+  /// A very large burst is split over several calls, so that signals are handled in between. Ctrl-Z
+  /// suspends the program inside this call.
   ///
   /// - Parameter milliseconds: The timeout; nil waits indefinitely, without using the CPU.
   /// - Returns: The inputs in order, followed by ``Input/tick`` if the timeout has passed.

@@ -63,8 +63,8 @@ struct PBFTScope: ParsableCommand {
     } catch {
       let code = exitCode(for: error)
       let text = fullMessage(for: error)
-      // ArgumentParser delivers output such as `--help` and `--version` as an error with exit code
-      // 0. That output is not escaped, because a shell may read it.
+      // ArgumentParser delivers output such as `--help` and `--version` by throwing an error whose
+      // exit code is zero. Print that output verbatim, because a shell may read it.
       if code.isSuccess,
         let problem = StandardStreams.writeUnescaped(text + "\n", on: STDOUT_FILENO)
       {

@@ -4,15 +4,15 @@ import Simulation
 import Testing
 
 @Suite struct `Fault injection in random runs` {
-  @Test func `random runs cover every kind of Byzantine replica and every way to alter a message`()
+  @Test func `random runs cover every replica fault and message alteration that works without MACs`()
   {
     var replicaFaults: Set<FaultKind> = []
     var clientFaults: Set<String> = []
     var alterations: Set<String> = []
     var otherFaults: Set<String> = []
-    // Random runs rarely alter the PRE-PREPAREs inside a NEW-VIEW (the paper's set O), because few
-    // NEW-VIEWs contain any. So continue after seed 400 until one run does. Only every fifth seed
-    // can make such an alteration, so skip the others.
+    // One alteration is rare: changing a PRE-PREPARE in a NEW-VIEW's set O, which is usually empty.
+    // If 400 seeds do not produce it, keep going until it occurs. Only every fifth seed can produce
+    // it.
     for seed in Array(UInt64(1)...400) + stride(from: 404, to: 30_000, by: 5)
     where seed <= 400 || !alterations.contains("O") {
       var randomRun = RandomWalk(seed: seed)

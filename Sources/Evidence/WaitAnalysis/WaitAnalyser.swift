@@ -127,8 +127,11 @@ struct WaitAnalyser {
       : makeReason(.held, .release(.number(envelope.id)))
   }
 
-  /// Returns a `Reason` if the two nodes are not connected, or if their link is cut or lossy for
-  /// this message or kind.
+  /// Explains how the network blocks a message: the nodes are not connected, or their link is cut
+  /// or lossy.
+  ///
+  /// Returns nil if none of these applies. If `message` is nil, the link's faults are matched by
+  /// `kind` alone.
   func blockedByLinkFault(
     _ kind: Message.Kind, _ from: Principal, _ to: Principal, _ message: Message? = nil
   ) -> Reason? {
@@ -167,10 +170,10 @@ struct WaitAnalyser {
     return nil
   }
 
-  /// Returns the reason why the recipient would reject `message`; nil if it would not, or is not a
-  /// PBFT replica.
+  /// Returns the recipient's reason for rejecting `message`, found by delivering the message to a
+  /// scratch copy of the recipient.
   ///
-  /// The message is delivered to a scratch copy of the recipient.
+  /// Returns nil if the message is not rejected or the recipient is not a PBFT replica.
   private func rejection(of message: Message, _ from: Principal, _ to: Principal) -> RuleResult? {
     guard case .replica(let recipient) = to, var scratchReplica = world.pbft(recipient) else {
       return nil

@@ -10,7 +10,7 @@ package struct AttackExplanation: Sendable {
   /// The numbered sentences, such as `2. R1 and R2 time out.`, each with the simulation step that
   /// it describes.
   package let sentences: [BranchBuilder.StepNote]
-  /// A warning if the attack needs more faulty replicas than the cluster tolerates.
+  /// A warning if the run has more faulty replicas than the cluster tolerates.
   package let caveat: String?
 
   /// One command of the attack, with the events that replaying it produced.
@@ -19,8 +19,8 @@ package struct AttackExplanation: Sendable {
     /// The simulation's step number just before the command ran.
     let startStep: Int
     let events: [TraceEvent]
-    /// Whether a message was in flight when the command ran, not counting messages that were held
-    /// back or delayed for long.
+    /// Whether a message was due to arrive soon, within about one network latency, when the command
+    /// ran.
     let hadMessageInFlight: Bool
   }
 
@@ -83,9 +83,10 @@ package struct AttackExplanation: Sendable {
       + world.formatter.sentence(violation)
   }
 
-  /// Returns the opening words of the explanation's final sentence, "Now GOAL is true".
+  /// Returns the text to put before "GOAL is true" at the end of the explanation.
   ///
-  /// If `step` is a `run until` command, a description of its last event comes first.
+  /// The text is normally "now ". For a `run until` command, it also describes the event that ended
+  /// the run.
   private static func goalSentencePrefix(of step: ReplayedStep, in world: World) -> String {
     guard case .runUntil = step.command else { return "now " }
     return Narrator(world).clauses(step.events.filter { $0.step == world.step })[0] + ". Now "
@@ -102,10 +103,10 @@ package struct AttackExplanation: Sendable {
 
   package var lines: [String] { sentences.map(\.text) + [caveat].compactMap { $0 } }
 
-  /// Splits an attack's steps into ranges that are each described as a unit.
+  /// Groups an attack's steps so that each group can be described as a unit.
   ///
-  /// A range covers either one attacker action or the steps between two actions. If the attacker
-  /// acts, waits and then repeats the same action, all of this forms one range.
+  /// A group is one attacker action, or the wait between two actions. A repeated action forms a
+  /// single group, including the waits between repetitions.
   private static func groupedStepRanges(of steps: [Attack.Step]) -> [Range<Int>] {
     var ranges: [Range<Int>] = []
     for (index, step) in steps.enumerated() {
@@ -125,7 +126,9 @@ package struct AttackExplanation: Sendable {
 }
 
 extension Condition {
-  /// The sequence number whose progress this condition tests, such as 3 in `R1 prepared 3`, if any.
+  /// The sequence number in a condition such as `R1 prepared 3`; nil for other kinds of condition.
+  ///
+  /// For an `executed` condition, the value is nil unless the condition also names a request.
   fileprivate var sequence: SequenceNumber? {
     switch self {
     case .phase(_, let n, _, _), .tentative(let n, _, _), .rolledBack(let n, _, _): n
@@ -134,7 +137,7 @@ extension Condition {
     }
   }
 
-  /// Whether this condition, or one that it combines, tests for the given violation.
+  /// Whether this condition or one of its subconditions asks for the given violation.
   fileprivate func matches(_ violation: Violation) -> Bool {
     switch self {
     case .violated(let invariant): invariant == nil || invariant == violation.invariant

@@ -9,7 +9,7 @@ extension DeliveryFormatter {
   package struct MACEntry: Hashable, Sendable {
     package enum Status: String, Sendable {
       case valid, invalid
-      /// The MAC is correct, but its receiver has replaced the key.
+      /// The MAC was computed with a session key that the receiver has since replaced.
       case oldKey = "old key"
     }
 
@@ -139,8 +139,8 @@ extension DeliveryFormatter {
     guard case .replica = message.author, case .replica(let id) = receiver else { return false }
     let messageToReceiver: SentCopy? =
       receiver == messageCopy.to ? messageCopy : sentMessage.copies.first { $0.to == receiver }
-    // If the message has arrived, use the receiver's verdict from that time instead of its current
-    // key.
+    // For a delivered message, report what the receiver decided on arrival, because its key may
+    // have changed since.
     if case .judged(let result)? = messageToReceiver?.status {
       return result.rule == .keyCurrent && result.verdict == .refused
     }

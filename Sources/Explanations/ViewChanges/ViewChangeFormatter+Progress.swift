@@ -80,7 +80,7 @@ extension ViewChangeFormatter {
     world.firstActiveFault(of: id) == nil ? "" : " because it is faulty"
   }
 
-  /// Lists the replicas whose VIEW-CHANGE replica `id` still lacks, as in `R2 (lost)`.
+  /// Lists the senders from which replica `id` still lacks a VIEW-CHANGE, as in `R2 (lost)`.
   ///
   /// Senders whose message is in flight come first, in order of arrival. `count` is the number of
   /// additional VIEW-CHANGEs that the replica needs.

@@ -44,8 +44,9 @@ extension ViewChangeFormatter {
     replica.settings.viewChangeTimeout != world.settings.viewChangeTimeout
   }
 
-  /// Formats a replica's base timeout, as in `timeout T = 2 s`, prefixed with "its own" if the
-  /// timeout is overridden.
+  /// Formats a replica's base timeout, as in `timeout T = 2 s`.
+  ///
+  /// The text starts with "its own" if the timeout differs from the cluster's.
   private func baseTimeoutText(_ replica: Replica) -> String {
     "\(hasOverriddenTimeout(replica) ? "its own " : "")timeout T = \(secondsText(replica.settings.viewChangeTimeout))"
   }
@@ -54,16 +55,16 @@ extension ViewChangeFormatter {
   private func timerName(_ replica: Replica) -> String {
     if case .runs(.change) = replica.timerState { return "its timer for the reconfiguration" }
     guard case .runs(.request(let request)) = replica.timerState else { return "its timer" }
-    // Executing a request normally stops its timer (§4.4). The "already executed" case arises only
-    // if that rule, `timer-stops`, is disabled.
+    // A replica normally stops the timer when the request executes (§4.4), so "already executed"
+    // appears only if the rule `timer-stops` is disabled.
     return replica.waitingRequests.contains { $0.request == request }
       ? "its timer for \(request)" : "its timer for \(request) (already executed)"
   }
 
   private func stoppedTimerText(_ replica: Replica) -> String {
     guard case .rests(let reason) = replica.timerState else { return "timer off" }
-    // Omit the number of VIEW-CHANGEs received, because the sentence displayed before this text
-    // already gives it.
+    // Omit the number of VIEW-CHANGEs received, because the preceding sentence on screen already
+    // gives it.
     if case .fewViewChanges(_, let requirement) = reason {
       return "timer off until it has \(requirement.effectiveCount) VIEW-CHANGEs"
     }

@@ -36,7 +36,8 @@ struct Lexer {
     self.lineNumber = lineNumber
     self.usesOnlyASCIIDelimiters = usesOnlyASCIIDelimiters
     self.firstColumn = firstColumn + allScalars[..<command.startIndex].count
-    // A Markdown code fence counts as a comment, because both are lost when a parsed file is saved.
+    // Treat a Markdown code fence as a comment: like a comment, it is lost when the parsed file is
+    // saved.
     hasComment = command.isEmpty && allScalars.contains { $0 == "`" || $0 == "~" }
   }
 

@@ -181,8 +181,8 @@ extension Parser {
   /// The result is in Unicode's composed form unless `skipsNormalisation` is set.
   mutating func text(_ expected: String, maxBytes: Int) throws(LanguageError) -> String {
     guard let token = next, token.kind != .punctuation else { throw unexpectedTokenError(expected) }
-    // Reject a string over three times the limit without normalising it. NFC normalisation almost
-    // never shrinks a string to less than a third of its bytes.
+    // Skip normalisation for a string longer than `3 * maxBytes`, which would almost never shrink
+    // enough to fit.
     let usesRawText = skipsNormalisation || token.text.utf8.count > 3 * maxBytes
     let text = usesRawText ? token.text : normalisedToNFC(token.text)
     try checkLength(text, maxBytes: maxBytes, at: token)

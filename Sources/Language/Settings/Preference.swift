@@ -35,7 +35,8 @@ package enum Preference: Hashable, Sendable {
 ///
 /// Each line is parsed by itself, so an error in one does not affect the others.
 package struct PreferenceList: Sendable {
-  /// The valid names of themes, playback speeds and key actions, which the user interface defines.
+  /// The valid names of themes, playback speeds and keyboard actions, as defined by the user
+  /// interface.
   package struct ValidNames: Sendable {
     let themes, playbackSpeeds, actions: [String]
 
@@ -118,11 +119,11 @@ extension Parser {
     return name
   }
 
-  /// Parses the name of the action to bind to a keyboard key; its words may be joined by hyphens or
-  /// spaces.
+  /// Parses the name of a keyboard action, written with hyphens or spaces: `page-ladder` or `page
+  /// ladder`.
   ///
-  /// There are many actions, so an error lists at most six that resemble the unknown name, or a few
-  /// examples if none does.
+  /// There are many actions, so the error for an unknown name lists at most six similar names. If
+  /// none is similar, it gives a few examples.
   private mutating func keyActionName(among names: [String]) throws(LanguageError) -> String {
     let expectedInput = "a key action, such as step, drop or page-ladder"
     let token = try expectWord(expectedInput, among: names)

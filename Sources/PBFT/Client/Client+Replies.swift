@@ -51,7 +51,7 @@ extension Client {
 
   /// Stores a reply and returns nil, or returns the reason for not storing it.
   ///
-  /// A second reply from the same replica is not stored, unless the one-reply rule is disabled.
+  /// Only one reply per replica is stored, unless the user has disabled that check.
   mutating func store(_ reply: Reply, to request: Request) -> RuleResult? {
     if !isOff(.oneReply),
       let earlierReply = self[repliesTo: request].first(where: { $0.replica == reply.replica })

@@ -4,7 +4,7 @@
 /// The log rarely has gaps, so a slot is usually found by its offset from the low watermark. If the
 /// user disables the watermark check, sequence numbers outside the watermarks get slots too.
 public struct Log: Hashable, Sendable {
-  /// *h*, the last stable checkpoint.
+  /// *h*, the low watermark: normally the last stable checkpoint.
   public private(set) var lowWatermark = SequenceNumber.zero
   /// The distance from the low watermark h to the high watermark H: `Settings.logWindow`.
   var windowSize: Int
@@ -66,7 +66,9 @@ public struct Log: Hashable, Sendable {
     }
   }
 
-  /// Returns the index at which the slot for n is or belongs, searching from the end.
+  /// Returns the index of the slot for n, or the index at which to insert it.
+  ///
+  /// The search starts at the end of the log.
   @inline(never)
   private func insertionIndex(of n: SequenceNumber) -> Int {
     slots.lastIndex { $0.sequence < n }.map { $0 + 1 } ?? 0

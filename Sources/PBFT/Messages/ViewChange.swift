@@ -12,10 +12,12 @@ public struct ViewChange: Signed {
   /// The signature of a NEW-VIEW covers this digest in place of the whole VIEW-CHANGE.
   public let digest: Digest
 
-  /// The evidence that a VIEW-CHANGE gives for its sender's checkpoint and prepared batches.
+  /// What a VIEW-CHANGE reports about its sender's log, with or without proof.
   public enum Evidence: Hashable, Sendable {
-    /// Signed proofs: *C* for the last stable checkpoint, and *P*, the prepared certificates above
-    /// it in sequence order.
+    /// The proof *C* of the last stable checkpoint, and the prepared certificates *P* for later
+    /// sequence numbers.
+    ///
+    /// The certificates are sorted by sequence number.
     case proofs(StableProof, [PreparedProof])
     /// The sender's unproven claims, used with MACs because a MAC proves nothing to a third party.
     case claims(Claims)
@@ -33,16 +35,17 @@ public struct ViewChange: Signed {
     if case .proofs(_, let prepared) = evidence { prepared } else { [] }
   }
 
-  /// The sender's unproven prepared (*P*), pre-prepared (*Q*) and checkpoint (*C*) sets, or nil if
-  /// the message carries proofs.
+  /// The sets that the sender reports without proof when MACs are used; otherwise nil.
+  ///
+  /// They are *P* (prepared requests), *Q* (pre-prepared requests) and *C* (checkpoints).
   public var claims: Claims? {
     if case .claims(let claims) = evidence { claims } else { nil }
   }
 
-  /// *h*, the sender's last stable checkpoint, whether proved or claimed.
+  /// *h*, the sequence number that the sender reports for its last stable checkpoint.
   public var lowWatermark: SequenceNumber { claims?.low ?? stableProof.sequence }
 
-  /// Creates a VIEW-CHANGE for use with MACs, which describes the sender's log without proofs.
+  /// Creates a VIEW-CHANGE that describes the sender's log without proofs, for use with MACs.
   public init(view: View, claims: Claims, replica: ReplicaID, by signer: Signer) {
     self.init(view: view, on: .claims(claims), replica: replica, by: signer)
   }

@@ -23,31 +23,31 @@ package enum Release: String, Hashable, Sendable, CaseIterable {
 
 /// A behaviour of earlier releases that is emulated to replay their saved sessions.
 package enum EarlierBehaviour: Sendable {
-  /// The view-change timeout doubles for each view since the replica last executed a request.
+  /// The view-change timeout doubles with each new view, until the replica executes a request.
   case doublingTimeoutPerView
   /// A replica does not treat votes above its high watermark as a sign that it has fallen behind.
   case ignoringVotesAboveWindow
-  /// Firing the resend timer manually sends a STATUS (a request for missed messages) only if the
-  /// replica knows that it is missing messages.
+  /// When the user fires the resend timer, the replica sends a STATUS (a request for missed
+  /// messages) only if it knows that messages are missing.
   case statusOnlyIfMessagesMissing
 
-  /// Replicas and clients retry less after a reconfiguration.
+  /// Replicas and clients do not retry some exchanges that fail during a reconfiguration.
   ///
   /// For example, a client asks only one replica for proof of the new membership, even if that
   /// replica never answers.
   case noRecoveryAcrossEpochs
-  /// After a reconfiguration, a replica keeps the last log entries of the old epoch.
+  /// After a reconfiguration, a replica keeps its last log entries from the old configuration.
   ///
-  /// The replica also resumes processing messages before it has the new epoch's state.
+  /// The replica also resumes processing messages before it has the new configuration's state.
   case keepingSlotsAcrossEpochs
   /// A new view or a restart cancels the repair of a corrupt state.
   case cancellingStateRepair
   /// A replica validates the clock value in a proposal even if the proposal has already committed.
   case recheckingClockAfterCommit
-  /// A request starts the view-change timer even if it cannot execute until a missing request from
-  /// the same client arrives.
+  /// The view-change timer runs even for a request that is blocked by a missing request from the
+  /// same client.
   ///
-  /// The primary may also propose such a request again endlessly, or fail to propose it again when
+  /// The primary may also re-propose the blocked request endlessly, or fail to re-propose it when
   /// needed.
   case waitingOnUnexecutableRequests
   /// When a Byzantine replica runs as two instances, the second instance is not told about repaired

@@ -16,7 +16,7 @@ public struct Replica: Hashable, Sendable {
   /// The view, log, CHECKPOINTs and VIEW-CHANGEs (§4.2), grouped because a reconfiguration replaces
   /// them together.
   var epochState: EpochState
-  /// The highest sequence number executed or reached by state transfer.
+  /// The highest sequence number that the replica has reached, by execution or by state transfer.
   public internal(set) var lastExecuted = SequenceNumber.zero
   /// The service's state and the last-reply table after `lastExecuted`.
   public internal(set) var state = Snapshot()
@@ -40,15 +40,15 @@ public struct Replica: Hashable, Sendable {
   public internal(set) var bufferedMessages: [Message] = []
   /// The last view in which the replica executed a new request.
   ///
-  /// Under the legacy timeout policy (`doublingTimeoutPerView`), the view-change timeout doubles
-  /// for each later view.
+  /// When `doublingTimeoutPerView` is emulated, the view-change timeout doubles once for each view
+  /// after this one.
   var lastExecutionView: View = View(0)
 
   /// The state transfer in progress, if any.
   public internal(set) var transfer: Transfer?
   /// The view-change timer, while it runs.
   public internal(set) var viewChangeTimer: RunningTimer?
-  /// The proof of each reconfiguration up to the current epoch, oldest first.
+  /// The proof of each membership change that the replica has applied, oldest first.
   public internal(set) var epochProofs: [EpochProof] = []
   /// The last sequence number before a pending reconfiguration takes effect, or `Int.max` if none
   /// is pending.
@@ -58,9 +58,9 @@ public struct Replica: Hashable, Sendable {
   /// The simulation advances this clock only if the cluster is configured to put clock readings in
   /// proposals.
   public var clock = 0
-  /// The number that identifies the running resend timer, or nil if it is not running.
+  /// The identifier of the resend timer; nil while the timer is stopped.
   var resendTimerToken: Int?
-  /// The number that identifies the primary's running idle timer, or nil if it is not running.
+  /// The identifier of the primary's idle timer; nil while the timer is stopped.
   var idleTimerToken: Int?
   var progressAtResendTimerStart = ProgressMarker()
   /// Whether the replica has seen evidence that it missed messages, and so should ask for
@@ -104,9 +104,9 @@ public struct Replica: Hashable, Sendable {
 
     /// Returns the replicas to send FETCH to.
     ///
-    /// The first attempt asks one source. Unlike in the paper, a retry asks all sources, because
-    /// trying silent ones in turn could outlast the view-change timeout. With the legacy setting
-    /// `fetchingStateFromOneReplica`, every attempt asks one source.
+    /// The first attempt asks one replica. Unlike in the paper, a retry asks every replica in
+    /// `sources`, because trying silent replicas in turn could outlast the view-change timeout.
+    /// When `fetchingStateFromOneReplica` is emulated, every attempt asks one replica.
     package func sourcesToAsk(under settings: Settings) -> [ReplicaID] {
       attempt == 0 || settings.emulates(.fetchingStateFromOneReplica)
         ? [source] : [source] + sources.filter { $0 != source }
@@ -130,7 +130,7 @@ public struct Replica: Hashable, Sendable {
       case request(Request)
       /// The timer waits for the NEW-VIEW of the view that the replica is changing to.
       case newView
-      /// A reconfiguration is pending, and the timer waits for the next sequence number to execute.
+      /// The timer waits for the execution of the next batch while a reconfiguration is pending.
       case change
     }
     let token: Int

@@ -28,8 +28,9 @@ public struct ClientID: Hashable, Comparable, Sendable, CustomStringConvertible 
     self.number = UInt8(number)
   }
 
-  /// Returns the ID of `admin`, the client that may reconfigure the cluster, numbered after
-  /// `clientCount` ordinary clients.
+  /// Returns the ID of `admin`, the client that may reconfigure the cluster.
+  ///
+  /// Its index is `clientCount`, so it follows the ordinary clients.
   public static func administrator(after clientCount: Int) -> ClientID {
     ClientID(clientCount | 0x80)
   }

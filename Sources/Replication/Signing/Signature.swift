@@ -51,15 +51,16 @@ public struct Signature: Hashable, Sendable {
     storedAuthenticator = .none
   }
 
-  /// Creates an invalid signature, made with a key from a later membership epoch than the message.
+  /// Creates a signature that is invalid because its key is too new for the message.
   ///
-  /// `owner` and `epoch` identify that key.
+  /// `epoch` is the key's membership epoch, which is later than the message's.
   init(signedBy owner: Principal, inWrongEpoch epoch: Int) {
     packedBits = Int32(owner.encodedID) | 0x8000 | Int32(truncatingIfNeeded: epoch) << 16
     storedAuthenticator = .none
   }
 
-  /// The signing key if it belongs to a later epoch than the message, otherwise nil.
+  /// The signing key, if it dates from a later cluster membership (epoch) than the message does;
+  /// otherwise nil.
   package var keyOfWrongEpoch: KeyID? {
     packedBits == -1 || packedBits == bitsForComparison
       ? nil : KeyID(Principal(encodedID: Int(packedBits & 0x7FFF)), epoch: Int(packedBits >> 16))
@@ -81,7 +82,9 @@ public struct Signature: Hashable, Sendable {
     bitsForComparison == -1 ? nil : Principal(encodedID: Int(packedBits & 0xFFFF))
   }
 
-  /// Returns whether `replica` made the signature and, if MACs are used, none of them is wrong.
+  /// Returns whether `replica` made the signature.
+  ///
+  /// With MACs, the result is false if any receiver's MAC is wrong.
   @inlinable public func isSignedBy(_ replica: ReplicaID) -> Bool {
     packedBits == Int32(replica.number)
   }

@@ -16,7 +16,7 @@ struct ExportPlan {
 
   /// A point at which a lesson waits for the user.
   struct LessonStop {
-    /// The zero-based position of this stop in the lesson.
+    /// The zero-based index of this `LessonStop` within its lesson.
     let index: Int
     let step: Int
   }
@@ -25,8 +25,8 @@ struct ExportPlan {
   private(set) var parts: [Part]
   /// The names of the history branches that the export leaves out, wholly or in part.
   ///
-  /// A branch is not listed just because `--from` or `--to` shortens it. The list is meaningful
-  /// only without `--branch`.
+  /// The list is computed before `--from` and `--to` are applied. It is meaningful only without
+  /// `--branch`.
   private(set) var omittedBranches: [String] = []
 
   /// The range from the earliest to the latest exported step.
@@ -55,7 +55,7 @@ struct ExportPlan {
     try restrictToRequestedSteps(options, in: history)
   }
 
-  /// Plans an export that replays a lesson in the order of its stops, followed by the rest of the
+  /// Plans an export that shows a lesson as far as the user has played it, and then the rest of the
   /// current branch.
   ///
   /// If the options name a branch, only that branch is exported.
@@ -134,7 +134,8 @@ extension History {
 }
 
 extension Model {
-  /// The index and history position of each lesson stop reached so far.
+  /// The lesson stops (points where the lesson waits) reached so far, each with its index and its
+  /// position in the history.
   ///
   /// Stops on deleted history branches are omitted.
   fileprivate var lessonStopPositions: [(index: Int, moment: Moment)] {

@@ -18,7 +18,7 @@ struct RecordedDiagram {
   var lastShownStep: Int
   /// The protocol view that the diagram belongs to.
   ///
-  /// A diagram with no view of its own inherits the view of the diagram before it.
+  /// If the diagram's subject is not tied to a view, this is the view of the previous diagram.
   let view: View
 
   init(_ diagram: MessageDiagram, in log: MessageDiagramLog, view: View, emptyAt step: Int) {
@@ -44,10 +44,10 @@ struct RecordedDiagram {
         && view.epoch == requestedView.numberInEpoch
   }
 
-  /// The step at which the replicas begin to agree on the diagram's sequence number, usually with a
+  /// The simulation step at which agreement on the diagram's sequence number begins, usually with a
   /// PRE-PREPARE.
   ///
-  /// If the diagram shows no such agreement, this is its first step.
+  /// For a diagram that shows no agreement, the value is `steps.lowerBound`.
   var proposalStep: Int {
     guard case .sequence = diagram.depictedPart else { return steps.lowerBound }
     let firstAgreementArrow: ArrowHistory? = arrowHistories.first {

@@ -10,8 +10,8 @@ struct TextSequenceDiagram {
   enum Item {
     /// A message to one or more recipients.
     ///
-    /// If several batches compete for one sequence number, messages for the first batch have solid
-    /// arrows and messages for the others have dashed arrows.
+    /// If several batches compete for one sequence number, one batch gets solid arrows and its
+    /// rivals get dashed arrows.
     case message(from: Principal, deliveries: [Delivery], label: String, isDashed: Bool)
     /// A note on one node's lifeline, or across all lifelines if the node is nil.
     case note(String, at: Principal?)
@@ -80,8 +80,8 @@ struct TextSequenceDiagram {
         .compactMap {
           arrows[$0.id]
         }
-      // Give each variant of a broadcast its own item, because the message may have been altered in
-      // transit for some recipients.
+      // A broadcast may have been altered in transit for some recipients, so list each version of
+      // the message separately.
       for message in shownArrows.map(\.arrow.message).uniqued() {
         let matchingArrows: [(arrow: MessageDiagram.Arrow, isConflicting: Bool)] =
           shownArrows.filter {
@@ -149,8 +149,8 @@ struct TextSequenceDiagram {
   {
     let totalSize: Int = fragments.reduce(0) { $0 + $1.size }
     guard totalSize > limit else { return fragments.map(\.text).joined() }
-    // The error suggests a shorter range of steps that fits. Leave a 20% margin, because messages
-    // that arrive after that range get a longer label, ending in "(in flight)".
+    // Find a shorter range of steps for the error to suggest. Aim 20% below the limit, because
+    // ending the diagram earlier adds "(in flight)" to some labels.
     var remainingSize: Int = limit * 4 / 5
     let firstFragmentOverLimit: SourceFragment? = fragments.sorted { $0.step < $1.step }.first {
       remainingSize -= $0.size

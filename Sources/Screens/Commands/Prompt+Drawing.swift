@@ -103,8 +103,8 @@ struct PromptDrawing: Drawing {
     }
   }
 
-  /// Returns the text above the input line: an error, a preview of the typed membership change, or
-  /// key hints.
+  /// Returns the text above the input line: an error, a preview of a reconfiguration command, or
+  /// keyboard hints.
   private func statusMessage(_ itemCount: Int) -> Span {
     let pasteFailureSuffix = prompt.pasteFailureNote.map { " (\($0))" } ?? ""
     if let error = prompt.error {

@@ -61,12 +61,12 @@ extension CommentaryDrawing {
 
   /// Whether the "next event" row may end with a hint on which key to press.
   ///
-  /// This is allowed only in a lesson. Otherwise, the hint belongs in the "waiting for" row.
+  /// Outside a lesson, the hint belongs in the "waiting for" row instead.
   var allowsHintInNextEventRow: Bool { scene.lesson != nil && !isHintAlreadyShown }
 
-  /// Whether an error message or the start-up text already tells the user what to do next.
+  /// Whether the screen already tells the user what to do next.
   ///
-  /// The start-up text does not count during a lesson.
+  /// An error message does so. So does the start-up text, unless a lesson is in progress.
   private var isHintAlreadyShown: Bool {
     isShowingError || world.step == 0 && scene.lesson?.isOver != false
   }
@@ -114,10 +114,10 @@ extension CommentaryDrawing {
     ]
   }
 
-  /// Alternative texts, from longest to shortest, which announce that the next step replays a user
-  /// command.
+  /// Long and short versions of a notice that the next step replays one of the user's commands.
   ///
-  /// The array is empty unless the user has stepped back to just before such a command.
+  /// The longest comes first. The array is empty unless the user has stepped back to just before a
+  /// command.
   var upcomingCommandTexts: [String] {
     guard let command = scene.upcomingCommand else { return [] }
     if display.isPlainMode {

@@ -31,7 +31,7 @@ extension Model {
     }
   }
 
-  /// Opens a window, or closes it if one of its kind is open.
+  /// Opens `newWindow`; if a window of the same type is already open, closes that window instead.
   mutating func toggle<Kind: Window>(_ newWindow: Kind) {
     window = window is Kind ? nil : newWindow
   }
@@ -83,8 +83,8 @@ extension Model {
 
   /// The sequence number and phase that a newly opened `WhyWindow` explains.
   ///
-  /// The window starts at the selected sequence number, if that number is in range for the selected
-  /// replica.
+  /// The window starts at the selected sequence number if it can. In PBFT, that number must be
+  /// between the selected replica's watermarks.
   private var initialGridCell: PhaseGridCell {
     if let n = cursor.sequence, world.queryableSequences(at: replica).contains(n.number) {
       return PhaseGridCell(n, at: replica, in: world)
@@ -105,8 +105,8 @@ extension Model {
 
   /// Opens or closes a window that compares the current timeline branch with another branch.
   ///
-  /// The user can select the other branch on the Timeline tab. Without a selection, a branch is
-  /// compared with its parent, and the root branch with the last branch.
+  /// The user can select the other branch on the Timeline tab. The default is the current branch's
+  /// parent, or the newest branch if there is no parent.
   mutating func toggleBranchComparison() {
     if window is BranchComparisonWindow { return overlay = nil }
     guard history.branches.count > 1 else {

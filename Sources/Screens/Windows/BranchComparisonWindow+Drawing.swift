@@ -159,8 +159,8 @@ struct BranchComparisonDrawing: Drawing {
           "h\(left.lowWatermark.number)-\(left.highWatermark.number)",
           "h\(right.lowWatermark.number)-\(right.highWatermark.number)"))
     }
-    // If the stores match but the states do not, the difference is in data that this window omits,
-    // such as cached replies. Show the state digests to make it visible.
+    // Two states with equal key-value entries can still differ in data that this window omits, such
+    // as cached replies. Show their digests to reveal the difference.
     if left.stateDigest != right.stateDigest, left.lastExecuted == right.lastExecuted,
       left.storeEntries == right.storeEntries
     {
@@ -170,8 +170,8 @@ struct BranchComparisonDrawing: Drawing {
       comparedValues.append(
         ComparedValue(stateDigestText(left), stateDigestText(right), differs: true))
     }
-    // The stable checkpoint normally equals the low watermark, so show it only when the two differ.
-    // A disabled protocol rule can cause that.
+    // Show the stable checkpoint only if it differs from the low watermark, as it can when a
+    // protocol rule is disabled.
     if left.stableSequence != left.lowWatermark || right.stableSequence != right.lowWatermark {
       comparedValues.append(
         ComparedValue(

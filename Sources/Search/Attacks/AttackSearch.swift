@@ -63,7 +63,7 @@ package struct AttackSearch: SearchAccumulator {
 
   /// Stops trying new attack plans.
   ///
-  /// ``advanceSearch()`` still shortens the plans that have already reached the goal.
+  /// ``advanceSearch()`` still shortens the successful plans that have already been found.
   package mutating func stopTryingPlans() {
     if let batch { record(batch) }
     (batch, isOutOfTime) = (nil, true)

@@ -36,8 +36,8 @@ package struct SearchLimits: Hashable, Sendable {
 
   /// Returns `maxByzantine`, or a default if it is nil.
   ///
-  /// The default is the number of Byzantine replicas that the protocol tolerates. If more members
-  /// are already faulty, their number is used instead; a mere crash does not count.
+  /// The default is the number of Byzantine replicas that the protocol tolerates, or the number
+  /// already in the cluster if that is larger. A replica that has merely crashed does not count.
   package func maxByzantineCount(in world: World) -> Int {
     let toleratedCount: Int =
       world.settings.protocol.toleratesOnlyCrashes ? 0 : world.cluster.faultsTolerated

@@ -9,7 +9,7 @@ struct PositionIndex: Sendable {
   private var buckets = ChunkedList<UInt32>()
   private(set) var count = 0
 
-  /// Indexes the next element of the list, whose position is `count`.
+  /// Adds the list element at position `count` to the index.
   ///
   /// `key` returns the key for a position. It must also work for all earlier positions, because
   /// they are rehashed when the table grows.
@@ -36,9 +36,9 @@ struct PositionIndex: Sendable {
   }
   private func nextBucket(after bucket: Int) -> Int { (bucket + 1) & (buckets.count - 1) }
 
-  /// Looks up `key`, and returns the first candidate list position that `isWanted` accepts.
+  /// Looks up `key`, and returns the first position found for which `isWanted` is true.
   ///
-  /// Hash collisions can produce candidates with other keys, so `isWanted` must check the element.
+  /// Hash collisions can yield elements with other keys, so `isWanted` must check the element.
   @inline(__always)
   func firstPosition(_ key: UInt64, where isWanted: (Int) -> Bool) -> Int? {
     guard count > 0 else { return nil }

@@ -12,8 +12,8 @@ extension World {
 
   /// Adds a Byzantine fault to a replica.
   ///
-  /// Silencing a replica ends its other faults, and any other fault ends its silence. Most faults
-  /// also replace an earlier fault of the same kind.
+  /// The `silence` fault replaces all existing faults, and is itself replaced by any new fault.
+  /// Most faults also replace an earlier fault of the same kind.
   mutating func addFault(_ replica: ReplicaID, _ behaviour: ActiveFault.Behaviour) {
     let replicaIndex = replica.index
     byzantineMask |= 1 << UInt16(replicaIndex)
@@ -38,8 +38,8 @@ extension World {
 
   /// Applies a Byzantine replica's faults to an outgoing message, and sends any resulting messages.
   ///
-  /// A fault is not applied to a message that it created itself. `author` is the index of that
-  /// fault, or nil for an ordinary message.
+  /// If one of the faults created the message, `author` is that fault's index, and that fault is
+  /// skipped.
   mutating func sendThroughAdversaries(
     _ message: Message, of replica: ReplicaID, to: Principal, author: Int?,
     _ traceEvents: inout [TraceEvent]

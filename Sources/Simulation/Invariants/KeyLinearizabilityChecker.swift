@@ -10,8 +10,8 @@ internal import PBFT
 /// a few such pending operations at a time. When one of them gets its result, the checker repeats
 /// the search from that operation's invocation.
 ///
-/// Each part of the history is repeated at most once per operation that overlaps it, so the running
-/// time is linear in the length of the history.
+/// Each part of the history is searched again at most once per operation that overlaps it, so the
+/// running time is linear in the length of the history.
 struct KeyLinearizabilityChecker: Equatable, Sendable {
   enum Status: Equatable, Sendable {
     case checking
@@ -35,7 +35,9 @@ struct KeyLinearizabilityChecker: Equatable, Sendable {
   /// The maximum number of writes with pending results that the linearization search considers at
   /// once.
   static let maxPendingWrites: Int = 4
-  /// The number of concurrent calls at which the search stops adding calls that have no result yet.
+  /// The search's limit on concurrent calls.
+  ///
+  /// Once the limit is reached, the search waits for a call's result before considering that call.
   static let maxConcurrentCalls: Int = 16
 
   let key: String
@@ -47,10 +49,10 @@ struct KeyLinearizabilityChecker: Equatable, Sendable {
   private var firstEventPosition: Int = 0
   /// The position of each invocation whose result is awaited.
   private var pendingInvocationPositions: [RequestName: Int] = [:]
-  /// Snapshots of the search, one from just before each pending call that it has included, oldest
-  /// first.
+  /// Saved copies of `searchState`, oldest first.
   ///
-  /// When a call's result arrives, the search restarts from that call's snapshot.
+  /// A copy is saved whenever the search moves past a call that still awaits its result. When the
+  /// result arrives, the search restarts from that copy.
   private var savedSearchStates: [LinearizationSearch] = []
   private var searchState: LinearizationSearch = LinearizationSearch()
   /// The most recent call whose result a client accepted.
@@ -121,7 +123,7 @@ struct KeyLinearizabilityChecker: Equatable, Sendable {
     }
     guard let nonLinearizableCall = search() else { return nil }
     endSearch(as: .violated)
-    // If the history was linearizable until this result arrived, this call caused the violation.
+    // If all earlier results have passed the check, blame the call whose result has just arrived.
     return isOnlyUncheckedResult ? call : nonLinearizableCall
   }
 

@@ -1,8 +1,8 @@
 public import PBFT
 
 extension TraceEvent.Kind {
-  /// The result of the protocol check that this event records, such as the rejection of a message;
-  /// nil if there is none to report.
+  /// The verdict of the protocol rule that was applied in this event, such as the rejection of a
+  /// message; nil if there is none to report.
   ///
   /// `kind` is the kind of message that was checked, if any.
   public var ruleOutcome: (result: RuleResult, kind: Message.Kind?)? {
@@ -10,8 +10,7 @@ extension TraceEvent.Kind {
     case .receive(_, let message, _, _, let result): (result, message.kind)
     case .write(_, let record): record.ruleResult.map { ($0, nil) }
     case .timerStopped(let node, _):
-      // A stopped timer must not fire (§4.4), so stopping one counts as a use of the rule that
-      // ignores stale timers.
+      // Report this event under `timerCurrent`, the rule that a stopped timer must not fire (§4.4).
       (.nothingNew(.timerCurrent, Self.labelledID(of: node)), nil)
     case .observed(let node, let observation): observation.ruleOutcome(at: node)
     case .ofTwin(let kind): kind.ruleOutcome
@@ -29,8 +28,8 @@ extension TraceEvent.Kind {
 }
 
 extension Observation {
-  /// Returns the result of the protocol check behind this event at `node`; nil if there is none to
-  /// report.
+  /// Returns the verdict of the protocol rule that `node` applied in this event; nil if there is
+  /// none to report.
   ///
   /// `kind` is the kind of message that was checked, if any.
   fileprivate func ruleOutcome(at node: Principal) -> (result: RuleResult, kind: Message.Kind?)? {
@@ -72,7 +71,7 @@ extension World {
     runRecord.ruleCoverageByNode.dropFirst().reduce(runRecord.ruleCoverageByNode[0], Coverage.merge)
   }
 
-  /// Adds the result of an event's protocol check, if it has one, to the coverage statistics.
+  /// If a protocol rule was applied in the event, counts the rule's verdict in `coverage`.
   mutating func recordCoverage(_ kind: TraceEvent.Kind) {
     guard let (result, messageKind) = kind.ruleOutcome else { return }
     // Each replica has its own counters. Clients and twins (clones of Byzantine replicas) share the

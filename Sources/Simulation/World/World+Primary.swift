@@ -1,10 +1,10 @@
 package import PBFT
 
 extension World {
-  /// The primary that the status line shows and that the word `primary` means in commands.
+  /// The primary as shown in the status line, and as meant by the word `primary` in commands.
   ///
-  /// During a view change, this is normally the old primary until it crashes or leaves its view.
-  /// After that it is the primary of the highest requested view.
+  /// During a view change, the old primary normally keeps this title until it crashes or leaves its
+  /// view. The title then passes to the primary of the highest requested view.
   ///
   /// With a user-defined protocol, the value is nil unless exactly one running replica considers
   /// itself the leader.

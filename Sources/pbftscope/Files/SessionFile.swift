@@ -13,8 +13,7 @@ enum SessionFile {
     /// The scenario, which may consist of just a cluster configuration.
     let scenario: Scenario
     let lesson: Lesson?
-    /// The recorded user actions that follow the scenario in a session file; nil if the file holds
-    /// only a scenario.
+    /// The user's actions as recorded in the file; nil if the file holds only a scenario.
     let session: Session?
     /// Whether the session can be saved back to its file without losing anything, such as comments.
     let isSafeToOverwrite: Bool

@@ -3,7 +3,7 @@ internal import Platform
 internal import Scenarios
 internal import Screens
 
-/// Autosaves the running session, so that it can be resumed however the program ends.
+/// Autosaves the running session, so that it can be resumed even after a crash.
 ///
 /// A journal has the format of a saved session. New steps are appended in one write before the next
 /// frame is drawn, so everything shown on screen survives even `kill -9`, unless the write fails.

@@ -135,7 +135,7 @@ import Testing
   }
 
   @Test(arguments: ["pbft", "vr", "paxos"])
-  func `two history branches can be compared in every protocol`(name: String) throws {
+  func `two alternative runs of a cluster can be compared in PBFT, VR and Multi-Paxos`(name: String) throws {
     let history = try playFailoverScenario(name, then: "goto 0\nrequest bob append x b\nrun 2s\n")
       .history
     let (left, right) = Comparison.pointsToCompare(history, branches: 0, 1, after: nil)
@@ -150,16 +150,17 @@ import Testing
   }
 
   @Test(arguments: ["R1 h", "R1 H", "R1 O", "R1 has COMMIT 1", "R2 lacks PREPARE-OK 1"])
-  func `a quiz question about state that Viewstamped Replication lacks is reported as an error`(
+  func `with Viewstamped Replication, a quiz question about a PBFT-only value is an error`(
     question: String
   ) throws {
     let player = try playFailoverScenario("vr", then: "ask \"q\"\nanswer \(question)\nreveal\n")
     #expect(player.outcomes.contains { $0.failure?.contains("VR") == true }, "\(player.outcomes)")
   }
 
-  /// The history's snapshots share the storage of the replicas' logs.
+  /// The simulator keeps snapshots for stepping back, and they share the storage of the replicas'
+  /// logs.
   ///
-  /// A full copy in each snapshot would exceed the memory limit set below.
+  /// Copying the logs into each snapshot would exceed the memory limit.
   @Test(arguments: ["vr", "paxos"])
   func `a 100-minute simulation of a crash-fault-tolerant protocol fits in 250 MB of memory`(
     name: String

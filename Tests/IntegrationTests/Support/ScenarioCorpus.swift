@@ -8,8 +8,8 @@ import Simulation
 
 /// The test scenarios and demos that together exercise every protocol rule.
 ///
-/// Each test scenario targets a few rules, with messages that break them. The demos cover the
-/// remaining rules.
+/// Each test scenario sends messages that violate a few of the rules. The demos cover the remaining
+/// rules.
 enum ScenarioCorpus {
   /// The outcomes of protocol rule checks, collected from all the scenarios.
   struct Results: Sendable {

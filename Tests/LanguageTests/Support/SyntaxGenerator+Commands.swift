@@ -88,8 +88,8 @@ extension SyntaxGenerator {
     }
   }
 
-  /// Returns a random alteration that is valid both for a whole message and for one entry of a
-  /// view-change set (P, O, C or V).
+  /// Returns a random alteration that can apply to a whole message, or to one entry inside a
+  /// VIEW-CHANGE or NEW-VIEW.
   private mutating func messageOrEntryAlteration() -> Alteration {
     pick([.view(view()), .sequence(sequence()), .digest(digest()), .sender(replica()), .withheld])
   }

@@ -33,7 +33,7 @@ import Testing
   }
 
   @Test
-  func `the user can step and switch replicas while the Why window is open`() throws {
+  func `the user can advance the simulation or select a replica while the Why window is open`() throws {
     var driver = try ScreenshotState.request.driver()
     driver.press(.character("1"), .character("y"), .left)
     let step = driver.model.history.step
@@ -45,7 +45,7 @@ import Testing
     #expect(driver.model.overlay == nil)
   }
 
-  @Test func `the Why window names the protocol rule that was checked in the last step`() throws {
+  @Test func `the Why window names the protocol rule behind the most recent event`() throws {
     var driver = try ScreenshotState.request.driver()
     driver.press(.character("y"))
     let text = driver.render(120, 36).text
@@ -67,7 +67,7 @@ import Testing
   }
 
   @Test
-  func `if the selected replica has crashed, the Why window opens on a running replica`()
+  func `opening the Why window moves the selection from a crashed replica to a running one`()
     throws
   {
     var driver = try ScreenshotState.request.driver()
@@ -90,7 +90,7 @@ import Testing
   }
 
   @Test(arguments: ScreenshotState.allCases)
-  func `the Why window has an explanation for every replica, phase and sequence number`(
+  func `the Why window has an explanation for every replica and phase`(
     _ state: ScreenshotState
   )
     throws
@@ -118,7 +118,7 @@ import Testing
     }
   }
 
-  @Test func `if a request prepared in views 0 and 1, the Why window reports view 1`() throws {
+  @Test func `the Why window reports the highest view in which a request was prepared`() throws {
     var driver = try ScreenDriver()
     for line in ["lose COMMIT *>* v0", "request alice put x 1", "run until view = 1", "run 200ms"] {
       driver.command(line)
@@ -130,7 +130,7 @@ import Testing
 
 @Suite struct `The replica state window` {
   @Test
-  func `when a Byzantine replica runs as two instances, the state window shows the second too`()
+  func `the state window shows both copies of a Byzantine replica that runs as two copies`()
     throws
   {
     var driver = try ScreenshotState.request.driver()

@@ -176,7 +176,7 @@ import Testing
   }
 
   @Test
-  func `a client counts a Byzantine replica's reply to a read if it matches the other replies`()
+  func `a truthful reply from a Byzantine replica counts towards a read's quorum`()
     throws
   {
     try play(

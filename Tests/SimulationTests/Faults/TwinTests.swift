@@ -2,7 +2,7 @@ import PBFT
 @testable import Simulation
 import Testing
 
-@Suite struct `Twins: one replica running as two honest copies with the same key` {
+@Suite struct `Twins: a Byzantine replica simulated by two copies with the same identity` {
   private func twinCommand(
     _ replica: ReplicaID, _ firstCopyPeers: [Principal], _ secondCopyPeers: [Principal]
   ) -> Command { .twin(replica, [firstCopyPeers, secondCopyPeers]) }
@@ -33,7 +33,7 @@ import Testing
   }
 
   @Test
-  func `if the primary's two copies disagree, the request that reaches a quorum executes first`()
+  func `if two copies of the primary propose different requests, the one with a quorum wins`()
     throws
   {
     var testCluster = TestCluster()
@@ -114,7 +114,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `duplicating two of four replicas exceeds f and breaks agreement`() throws {
+  @Test func `with f = 1, agreement can be violated if two replicas each run as two copies`() throws {
     var testCluster = TestCluster(clients: 2)
     for replica in [r0, r3] {
       try testCluster.perform(

@@ -97,8 +97,8 @@ import Testing
               pendingCalls.remove(at: randomInteger(below: pendingCalls.count)), forgedResult)
             != nil
           isLinearizable = hasLinearization(run.calls)
-          // While calls are pending, the checker may postpone some checks and so report a violation
-          // late. Otherwise it must agree with the brute-force search.
+          // The checker must agree with the brute-force search, except that it may report a
+          // violation late while calls are pending.
           if !isViolated, run.checker.uncheckedResults.uncheckedResultCount > 0,
             !pendingCalls.isEmpty
           {
@@ -149,7 +149,7 @@ import Testing
   }
 
   @Test(arguments: [false, true])
-  mutating func `the checker leaves no result unchecked in a long run with little concurrency`(
+  mutating func `the checker verifies every result in a long run with little concurrency`(
     hasUnansweredCalls: Bool
   ) {
     let unansweredCalls =
@@ -169,7 +169,7 @@ import Testing
 
   @Test
   mutating func
-    `the checker gives up on a key with too many concurrent writes but checks other keys`()
+    `too many concurrent writes to one store entry do not stop the checking of other entries`()
   {
     for letter in "abcdefgh" { send(.append(key: "x", value: "\(letter)"), isFaulty: true) }
     #expect(accept(send(.get(key: "x")), "z") == nil)

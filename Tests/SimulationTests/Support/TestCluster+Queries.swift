@@ -94,7 +94,7 @@ extension TestCluster {
     return reproposalSets
   }
 
-  /// Returns the replicas that entered `view`, in order.
+  /// Returns the replicas that entered `view`, in the order in which they did so.
   func replicas(thatEnteredView view: Int) -> [ReplicaID] {
     traceEvents.compactMap {
       if case .observed(.replica(let replica), .view(View(view), true, _)) = $0.kind {
@@ -105,7 +105,7 @@ extension TestCluster {
     }
   }
 
-  /// Returns the replicas that started a view change to `view`, in order.
+  /// Returns the replicas that started a view change to `view`, in the order in which they did so.
   func replicas(thatAskedForView view: Int) -> [ReplicaID] {
     traceEvents.compactMap {
       if case .observed(.replica(let replica), .view(View(view), false, _)) = $0.kind {
@@ -116,7 +116,7 @@ extension TestCluster {
     }
   }
 
-  /// Returns the replicas that took the action that `rule` prescribes, such as a state transfer.
+  /// Returns the replicas that acted on a protocol rule, for example by starting a state transfer.
   ///
   /// A replica is listed each time that it did so, in the order of the trace.
   func replicas(thatTriggered rule: Rule) -> [ReplicaID] {

@@ -55,7 +55,8 @@ struct ReferenceAnswers {
 
   /// The size of the smallest intersection of two quorums, as text.
   ///
-  /// The two quorums are the first and the last 2f + 1 replicas.
+  /// One quorum is the 2f + 1 lowest-numbered replicas, and the other is the 2f + 1
+  /// highest-numbered.
   private var quorumOverlapText: String {
     let size = questionParameters.clusterSize ?? 4
     let quorum = 2 * ((size - 1) / 3) + 1

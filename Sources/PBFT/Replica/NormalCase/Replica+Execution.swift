@@ -48,7 +48,7 @@ extension Replica {
   /// Takes a checkpoint or completes a pending reconfiguration, if either is due after executing n.
   @inline(__always)
   mutating func didExecute(_ n: SequenceNumber, _ effects: inout [Effect]) {
-    // A checkpoint is produced when n is divisible by K (§4.3).
+    // A checkpoint is normally due when n is divisible by K (§4.3).
     if isCheckpoint(n) { takeCheckpoint(&effects) }
     if !pendingMembers.isNil { completeReconfiguration(&effects) }
   }

@@ -78,14 +78,14 @@ extension ClusterDrawing {
   /// Returns the lines for each sequence number that fits, in ascending order, and how many numbers
   /// were left out.
   ///
-  /// If space is short, votes are shown only for the most important sequence number.
+  /// If space is short, votes are shown for just one sequence number, normally the focused one.
   private func sequenceEntries(width: Int, rows: Int) -> (
     blocks: [ReplicaCard.SequenceEntry], hidden: Int
   ) {
     let (candidates, inUseCount): ([SequenceNumber], Int) = sequencesByImportance
     let faultyReplicas: [ReplicaID] = world.machines.filter(world.isFaulty)
     // Omit proposals that a faulty primary logged but never sent, because they would only distract.
-    // Always keep the first candidate, which has the highest priority.
+    // The highest-priority sequence number, `candidates[0]`, is shown regardless.
     let sequencesToShow: [SequenceNumber] = candidates.filter { n in
       n == candidates[0]
         || !faultyReplicas.contains { world.progress(of: n, at: $0).detail == .withheld }
@@ -149,8 +149,8 @@ extension ClusterDrawing {
 
   /// The sequence numbers that are worth showing even after garbage collection.
   ///
-  /// A sequence number qualifies if the current lesson highlights it, or if it is the site of a
-  /// detected conflict between requests.
+  /// These are the ones that the current lesson highlights, plus one that is assigned to
+  /// conflicting requests, if any.
   private var pinnedSequences: [SequenceNumber] {
     scene.lessonHighlightedSequences + [world.sequenceInConflict].compactMap { $0 }
   }
@@ -191,7 +191,6 @@ extension ClusterDrawing {
       scene.equivocatedRequests(
         at: n, by: id)
     let progress: SequenceProgress = world.progress(of: n, at: id)
-    // Show nothing for a garbage-collected sequence number, unless it is pinned.
     if progress.detail == .discarded, !pinnedSequences.contains(n) { return [] }
     if let equivocatorLabel = scene.equivocatorPhaseLabel(n, at: id, width: width) {
       return conflictingProposals.enumerated().map { index, proposal in
@@ -216,8 +215,8 @@ extension ClusterDrawing {
       let requestLabel: Span = scene.colouredLetter(progress, padded: padded)
       return requestLabel.columns > 0 ? [sequenceLabel, requestLabel, " "] : [sequenceLabel]
     }
-    // A request may have reached its phase in an earlier view. That view is named below the phase
-    // if there is room, and otherwise beside it.
+    // If the phase dates from an earlier view, name that view: below the phase if there is room,
+    // and otherwise beside it.
     let earlierViewLabel: Span? =
       hasDetail && progress.votes == nil
       ? progress.earlierView.map { Span(formatter.inViewPhrase($0), .muted) } : nil
@@ -236,9 +235,10 @@ extension ClusterDrawing {
     ]
   }
 
-  /// Returns the labels shown below a replica's sequence numbers; empty if the replica has crashed.
+  /// Returns the labels shown below a replica's sequence numbers, such as the vote count for a view
+  /// change.
   ///
-  /// For example, they count the votes for a view change or a checkpoint.
+  /// A crashed replica has no labels.
   func labelsBelowSequences(_ id: ReplicaID, width: Int) -> [Span] {
     guard !world.isCrashed(id) else { return [] }
     let viewChangeLabel: Span? = world.viewChangeVotes(at: id).map {

@@ -135,8 +135,9 @@ extension StartTab {
       (currentSectionIndex + direction + sectionStarts.count) % sectionStarts.count]
   }
 
-  /// Returns a row for each common student question that a lesson answers, linked to the first such
-  /// lesson.
+  /// Returns a row for each common student question that a lesson answers.
+  ///
+  /// If several lessons answer a question, the row opens the one listed first in the library.
   private func commonQuestionRows(in scene: Scene) -> [StartTabRow] {
     CourseTopic.allCases.compactMap { topic in
       scene.scenarioLibrary.demos.firstIndex { $0.kind == .lesson && $0.topics.contains(topic) }

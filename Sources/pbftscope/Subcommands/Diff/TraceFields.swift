@@ -31,7 +31,7 @@ struct TraceFields {
 
   /// Returns the names of the fields whose values differ.
   ///
-  /// The fields of `first` are listed in order, followed by the fields that only `second` has.
+  /// The names keep the order that they have in `first`. Fields that `first` lacks come last.
   static func differingNames(_ first: TraceFields, _ second: TraceFields) -> [String] {
     let names: [String] =
       first.orderedFields.filter { second[$0.name] != $0.value }.map(\.name)

@@ -101,7 +101,7 @@ import Testing
     Issue.record("no line was folded")
   }
 
-  @Test func `a replica's event list collapses STATUS messages but still shows PRE-PREPAREs`()
+  @Test func `a replica's event list merges STATUS messages into one line but keeps PRE-PREPAREs`()
     throws
   {
     var driver = try driver()
@@ -109,8 +109,8 @@ import Testing
     let text = driver.render(120, 120).text
     #expect(text.contains(#/\d+ STATUS/#), "\(text)")
     #expect(!text.contains("resend timer\n"))
-    // The PRE-PREPARE was resent in response to a STATUS. It is not collapsed, because R3 accepted
-    // it.
+    // A response to a STATUS keeps its own line if the replica accepted it, as R3 did with the
+    // resent PRE-PREPARE.
     #expect(text.contains("PRE-PREPARE"), "\(text)")
     driver.press(.character(";"))
     let expandedText = driver.render(120, 120).text
