@@ -34,7 +34,7 @@ package struct Region: Hashable, Sendable {
     (x..<endX).contains(position.x) && (y..<endY).contains(position.y)
   }
 
-  /// Returns the overlap of two regions, which may be empty.
+  /// Returns the overlap of two regions; it is empty if they do not overlap.
   package func intersection(_ other: Region) -> Region {
     let left = max(x, other.x)
     let top = max(y, other.y)

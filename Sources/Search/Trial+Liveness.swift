@@ -45,18 +45,18 @@ extension Trial {
 
   /// The step limit for runs that combine optional protocol features.
   ///
-  /// These runs use larger clusters, so detecting a stall takes more steps.
+  /// These runs use larger clusters, so it takes more steps to detect a lack of progress.
   package static let maxStepsWithOptionalFeatures: Int = 3_000_000
 
   var stepLimit: Int {
     combinesOptionalFeatures ? Self.maxStepsWithOptionalFeatures : Self.maxSteps
   }
 
-  /// Checks that each correct client's latest request is answered, and that the correct replicas
-  /// catch up with it.
+  /// Checks that each correct client's most recent request is answered, and that the correct
+  /// replicas catch up.
   ///
-  /// The clients keep sending new requests in the meantime. The check ends early, without a
-  /// failure, if the step limit is reached or `isOver` returns true.
+  /// The clients send further requests during the check. The check ends early, without a failure,
+  /// if the step limit is reached or `isOver` returns true.
   package mutating func checkLiveness(until isOver: () -> Bool = { false }) {
     guard livenessFailure == nil, world.violations.isEmpty else { return }
     if !world.supports(.certificates) { return checkVROrPaxosLiveness(until: isOver) }
@@ -118,7 +118,7 @@ extension Trial {
   /// The clients whose requests must be answered: those that have never misbehaved.
   private var correctClients: [Client] { world.clients.filter { !world.isFaulty($0.id) } }
 
-  /// The first unanswered request of a correct client, if any.
+  /// A request that a correct client is still waiting for; nil if there is none.
   private var unansweredRequest: RequestName? {
     for client in correctClients {
       if let request = client.outstandingRequest {
@@ -154,7 +154,7 @@ extension Trial {
     return nil
   }
 
-  /// Returns a failure for the first correct member that has not executed sequence number `n`.
+  /// Returns a failure if a correct replica has not executed sequence number `n`.
   private func laggingReplicaFailure(behind n: SequenceNumber, since startTime: Instant)
     -> LivenessFailure?
   {

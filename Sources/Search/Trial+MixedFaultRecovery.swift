@@ -8,8 +8,8 @@ extension Trial {
   ///
   /// - Requests must complete while Byzantine replicas attack.
   /// - A replica that missed a reconfiguration must catch up.
-  /// - Clients must reject forged replies that claim to predate a reconfiguration, because replicas
-  ///   erase their old keys.
+  /// - Clients must reject replies that are forged for an old membership. The replicas have erased
+  ///   the keys needed to sign those.
   mutating func checkRecoveryFromMixedFaults(until isOver: () -> Bool) {
     var trialUnderAttack: Trial = self
     trialUnderAttack.checkProgressUnderAttack(until: isOver)
@@ -17,8 +17,8 @@ extension Trial {
       return self = trialUnderAttack
     }
     checkConvergence(until: isOver)
-    // Forge replies before submitting more requests. The forgery targets a client that is unaware
-    // of any reconfiguration, and a real reply would inform it.
+    // Forge replies before submitting more requests. The forgery needs a client that knows only the
+    // original membership, and a real reply would tell the client about the new one.
     var forgedReplyTrial: Trial = self
     forgedReplyTrial.forgeRepliesFromInitialMembers()
     guard forgedReplyTrial.world.violations.isEmpty else { return self = forgedReplyTrial }
@@ -28,10 +28,10 @@ extension Trial {
     }
   }
 
-  /// Tries to deceive an idle client that is unaware of any reconfiguration, if there is one.
+  /// Tries to deceive an idle, correct client that knows only the original membership.
   ///
   /// The client sends a request. Each original member that has moved on to a later epoch answers
-  /// with a false result.
+  /// with a false result. Does nothing if there is no such client.
   private mutating func forgeRepliesFromInitialMembers() {
     guard
       let client = world.clients.first(where: {

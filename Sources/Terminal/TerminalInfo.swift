@@ -1,7 +1,7 @@
 internal import CTerminal
 package import Cells
 
-/// The terminal's apparent capabilities, detected without drawing on it.
+/// The terminal's capabilities, as far as they can be detected without drawing on it.
 package struct TerminalInfo: Sendable {
   /// The character encoding of the output to the terminal.
   package enum Encoding: String, Sendable {

@@ -8,14 +8,13 @@ import TmuxSupport
 extension ProgramInTerminal {
   @Suite struct `Stepping through the primary-crash demo` {
     @Test(arguments: [(80, 24), (100, 28), (160, 45)])
-    func `the replica panes match the simulation at every step of the primary-crash demo`(
+    func `the replica panes match the simulation while stepping through the primary-crash demo`(
       columns: Int, rows: Int
     ) async throws {
       var runningProgram = try await MirroredTerminal.launch(
         demo: "2-primary-crash.pbft", columns: columns, rows: rows)
 
-      // Each press of Space runs the simulation to the next lesson stop, where it waits for the
-      // user.
+      // Each press of Space runs the simulation until the lesson next waits for the user.
       while !runningProgram.hasExecuted(3, at: 2, in: 1) {
         try runningProgram.press(.character(" "), "Space")
         if runningProgram.model.tab != .cluster { try runningProgram.type("C") }

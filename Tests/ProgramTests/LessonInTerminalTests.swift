@@ -4,8 +4,8 @@ import TmuxSupport
 
 extension ProgramInTerminal {
   @Suite struct `Presenting a lesson in a terminal` {
-    /// Returns each lesson's name and number of pauses, as reported by the `demos` and `check`
-    /// commands.
+    /// Returns each lesson's name and number of stops (points where it waits), as reported by the
+    /// `demos` and `check` commands.
     private static func lessons() throws -> [(name: String, stops: Int)] {
       let program = "'\(builtProgramPath("pbftscope"))'"
       let names = try runShell("\(program) demos").output.split(separator: "\n")
@@ -16,7 +16,7 @@ extension ProgramInTerminal {
     }
 
     @Test(arguments: ["Space", "PageDown"])
-    func `every lesson can be played to its end with the Space key or the Page Down key alone`(
+    func `repeatedly pressing Space or Page Down plays each lesson to its end`(
       key: String
     ) async throws {
       let lessons = try Self.lessons()

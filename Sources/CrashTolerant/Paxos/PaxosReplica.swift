@@ -41,6 +41,8 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
   /// The sequence number that the leader assigns to the next request.
   public internal(set) var nextSequence = SequenceNumber(1)
   /// The highest sequence number that the leader has announced as chosen.
+  ///
+  /// Reconnecting resets it to zero, so that the leader repeats the announcement.
   var lastAnnouncedCommit = SequenceNumber.zero
   /// The number of times that the leader has resent its COMMIT to lagging replicas.
   ///
@@ -86,8 +88,8 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
       executor.execute(entry.batch, in: promisedBallot, isLeader: false, &discardedEffects)
     }
     // On the first start, R0 leads without an election, because no value can have been accepted
-    // yet. Once its disk holds any state, it needs a new ballot, because the others may have
-    // promised a higher one meanwhile (Paxos Made Simple §2.5).
+    // yet. After a restart it must be elected, because the others may have promised a higher ballot
+    // meanwhile (Paxos Made Simple §2.5).
     if disk == CrashTolerantDisk(), settings.primary(of: promisedBallot) == id { role = .leader }
   }
 

@@ -8,7 +8,7 @@ public enum VoteKind: Hashable, Sendable, CaseIterable {
   case commit
   case checkpoint
 
-  /// The kind of message that carries such a vote.
+  /// The kind of message that carries the vote.
   public var messageKind: Message.Kind {
     switch self {
     case .prePrepare: .prePrepare

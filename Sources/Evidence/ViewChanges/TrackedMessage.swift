@@ -11,8 +11,9 @@ package struct DeliveryRecord: Hashable, Sendable {
   /// The ID of the transmission that the status refers to; a message may be sent several times.
   package internal(set) var id: Int?
 
-  /// Whether the replica has accepted or rejected the message, so that an identical retransmission
-  /// would change nothing.
+  /// Whether the replica has accepted or rejected the message.
+  ///
+  /// An identical retransmission would then change nothing.
   var isFinal: Bool { status.category == .counted || status.category == .rejected }
 
   /// Whether the message arrived from another replica and was accepted.
@@ -22,7 +23,7 @@ package struct DeliveryRecord: Hashable, Sendable {
 /// A message with its delivery status at every replica.
 package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
   package let content: Content
-  /// The sender that the message claims to have.
+  /// The replica that the message names as its sender.
   package let sender: ReplicaID
   /// A number that distinguishes conflicting messages from one sender in one view: 0 for the first,
   /// 1 for the second, and so on.
@@ -39,8 +40,9 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
   /// transmission back.
   private var inFlightTransmissions: [[(id: Int, arrives: Instant?)]]
 
-  /// Whether the message can be resent with fresh MACs, so that a replica that rejected it once may
-  /// still accept it.
+  /// Whether the message can be resent with fresh MACs.
+  ///
+  /// If so, a replica that failed to authenticate one copy may still accept a later copy.
   private let canResendWithNewMACs: Bool
 
   init(
@@ -102,13 +104,13 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
 
   /// Records the new delivery status of one transmission.
   ///
-  /// If tampering has turned the transmission into a different message, pass `.gone` to stop
-  /// tracking it as in flight.
+  /// Pass `.gone` to stop tracking a transmission that was altered in flight and is now a different
+  /// message.
   mutating func record(_ status: DeliveryStatus, from event: DeliveryEvent, at to: ReplicaID) {
     if let id = event.idAndSender?.id {
       inFlightTransmissions[to.index].removeAll { $0.id == id }
-      // A faulty replica can run as two instances (twins). A delivery to the second instance does
-      // not count for the first.
+      // A faulty replica can run as two instances (twins). Only deliveries to the original instance
+      // are recorded.
       if status == .gone || event.isAtTwin { return }
       if !transmissions.contains(where: { $0.id == id }) { transmissions.append((id, to)) }
       if status.isPending { inFlightTransmissions[to.index].append((id, status.arrivalTime)) }

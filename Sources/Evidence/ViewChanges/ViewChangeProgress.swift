@@ -19,8 +19,9 @@ package enum ViewChangeProgress: Hashable, Sendable {
   ///
   /// This happens only with MACs.
   case cannotBuildNewView(NewViewObstacle)
-  /// With MACs: the replica has the NEW-VIEW, but cannot verify the included VIEW-CHANGEs of these
-  /// replicas.
+  /// With MACs: the replica has the NEW-VIEW, but cannot verify some of the VIEW-CHANGEs in it.
+  ///
+  /// The value lists the senders of those VIEW-CHANGEs.
   case verifyingViewChanges([ReplicaID])
   /// The replica has too few VIEW-CHANGEs to start its timer for the NEW-VIEW.
   case waitsForViewChanges(have: Int, need: VoteRequirement)
@@ -137,7 +138,7 @@ extension ViewChangeRecord {
       return Array(fromPrimary)
         + fromBackups.filter { acknowledgers(of: $0, in: world).count >= requiredAckCount }
     }
-    // V consists of the primary's own VIEW-CHANGE and the first ones to arrive from backups,
+    // The NEW-VIEW uses the primary's own VIEW-CHANGE and the first ones to arrive from backups,
     // normally 2f + 1 in total (§4.4).
     return Array(fromPrimary)
       + fromBackups.prefix(max(settings.voteThresholds.newView - fromPrimary.count, 0))
@@ -171,7 +172,7 @@ extension ViewChangeRecord {
   /// Whether a rejected NEW-VIEW has left replica `id` alone in this view.
   ///
   /// This means that no other replica has entered the view, at least one rejected the NEW-VIEW, and
-  /// no copy is still in flight.
+  /// no NEW-VIEW is still in flight to them.
   package func isAloneInView(_ id: ReplicaID, in world: World) -> Bool {
     let otherReplicas = world.settings(of: view).members.replicas.filter { $0 != id }
     let deliveryCategories = otherReplicas.flatMap { other in

@@ -65,8 +65,10 @@ extension EventFormatter {
     return countText + (guarantee.exceedsTolerance ? ": " + phrase(guarantee.status) : "")
   }
 
-  /// Returns a table cell such as `A prepared`, or an empty string if `n` has reached no phase at
-  /// the replica.
+  /// Returns a table cell with the request's letter and its phase at the replica, such as `A
+  /// prepared`.
+  ///
+  /// The cell is empty if `n` has reached no phase there.
   private func cell(_ n: SequenceNumber, _ replica: ReplicaID, in world: World) -> String {
     let progress: SequenceProgress = world.progress(of: n, at: replica)
     guard progress.phase != nil else { return "" }

@@ -54,8 +54,10 @@ package struct DeliveryFormatter: Sendable {
     }
   }
 
-  /// Descriptions of how the recipient handled the message: on arrival and, if it buffered the
-  /// message, again later.
+  /// Descriptions of how the recipient handled the message.
+  ///
+  /// There is one for the message's arrival, and a second if the message was buffered and processed
+  /// later.
   package var verdicts: [VerdictText] {
     guard case .judged(let result) = messageCopy.status else { return [] }
     let arrivalText = verdictText(
@@ -139,7 +141,7 @@ extension EventFormatter {
     }
   }
 
-  /// Explains how a rule decided on a message, without a leading verdict such as "rejected: ".
+  /// Returns the reason for a verdict on a message, without a prefix such as "rejected: ".
   fileprivate func verdictExplanation(of result: RuleResult) -> String {
     var reason: String = sentence(result)
     for word in [result.verdict.keyword, result.verdict.label] where reason.hasPrefix(word + ": ") {

@@ -133,7 +133,7 @@ extension QuorumFormatter {
       && voteStatus.digest != column.acceptedDigest
   }
 
-  /// Returns a short reason why a vote is not counted, to follow its sender's name; nil if there is
+  /// Returns a short reason why a vote is not counted, such as `arrived early`; nil if there is
   /// none to show.
   private func reason(_ voteStatus: VoteStatus, _ column: QuorumColumn) -> String? {
     if column.isInEarlierView(than: voteStatus) {

@@ -26,10 +26,10 @@ package enum ExportFormat: String, Hashable, Sendable, CaseIterable {
     }
   }
 
-  /// Whether an export in this format plays a lesson from start to finish.
+  /// Whether the format can play a lesson from start to finish.
   ///
-  /// A lesson may rewind and try another branch of the history. The other formats can show only one
-  /// branch.
+  /// A lesson may rewind and try another branch of the history, and a static diagram can show only
+  /// one branch.
   package var canReplayLesson: Bool { self == .html || self == .cast || self == .animation }
 
   /// The format that a file's extension selects.

@@ -40,8 +40,9 @@ package enum LessonLine: Hashable, Sendable {
   /// experimenting.
   case targetCondition(Condition, text: String? = nil)
   case goal(Goal)
-  /// `allow crash restart`: restricts the learner to these commands, in addition to `step` and
-  /// `run`.
+  /// `allow crash restart`: lists the commands that the learner may use.
+  ///
+  /// `step` and `run` are allowed even if they are not listed.
   case allowedCommands([String])
   case limit(Limit)
   case hint(String)
@@ -72,7 +73,10 @@ package enum LessonLine: Hashable, Sendable {
   /// An explanation of why a question's answer is correct.
   package enum AnswerExplanation: Hashable, Sendable {
     case text(String)
-    /// `because why R1 committed 1`: the explanation is the result of a `why` query.
+    /// An explanation that the program generates from the cluster's state.
+    ///
+    /// For example, `because why R1 committed 1` explains why R1 has, or has not, committed
+    /// sequence number 1.
     case query(Query)
   }
 

@@ -28,7 +28,7 @@ extension Configuration {
 extension Parser {
   /// Parses settings such as `n=7 seed=3` and applies them to `base`.
   ///
-  /// If an error cannot be traced to one setting, it points at the token `start`.
+  /// An error that belongs to no single setting is reported at the token `start`.
   mutating func settings(
     base: Configuration, at start: Token
   ) throws(LanguageError) -> Configuration {
@@ -39,7 +39,8 @@ extension Parser {
     }
     var settingTokens: [Token] = []
     while let token = next {
-      // The `compat` setting exists only for old files, so menus and completion do not offer it.
+      // `compat=` emulates an earlier release. Only old files need it, so menus and completion do
+      // not offer it.
       if consume("compat") {
         try expect(sign: "=", "= after compat")
         configuration.settings.emulatedRelease = try parseEmulatedRelease(
@@ -68,8 +69,8 @@ extension Parser {
       try expect(sign: "=", "= after \(setting.keyword)")
       try parseSettingValue(setting, into: &configuration)
     }
-    // `assignAhead` is how far the primary may propose ahead of execution. Limit it to the log
-    // size, unless the line sets it explicitly.
+    // Unless `W=` is given, cap the proposal window (how far the primary may propose ahead of
+    // execution) at the log size.
     if !settingTokens.contains(where: { Setting(named: $0.text) == .proposalWindow }) {
       let settings = configuration.settings
       configuration.settings.assignAhead = max(1, min(settings.assignAhead, settings.logSize))
@@ -243,8 +244,8 @@ extension Parser {
     let validRangeText =
       "\(`protocol`.supportedSizes.lowerBound) to \(`protocol`.supportedSizes.upperBound)"
     let token = try expectWord("\(validRangeText) replicas")
-    // Accept `n=3` for now, because a later setting on the line may disable the rule that requires
-    // 3f + 1 replicas.
+    // Do not reject `n=3` here, because a later setting on the line may disable the rule that
+    // requires 3f + 1 replicas.
     if naturalNumber(token.text) == 3, Rule.clusterSize.applies(to: `protocol`) { return .three }
     guard let number = naturalNumber(token.text),
       let cluster = Cluster(replicaCount: number, of: `protocol`)

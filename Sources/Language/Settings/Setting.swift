@@ -19,8 +19,10 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
   /// How many requests a client may have outstanding, and whether they execute in timestamp order.
   case outstanding, order
   case maxPrepareDelay = "vote-wait"
-  /// The largest clock difference that a backup accepts in a proposal, and how far ahead a
-  /// replica's clock may be.
+  /// The settings for the replicas' clocks.
+  ///
+  /// `clock` is the largest difference that a backup accepts between its own clock and the time in
+  /// a proposal. `skew` is how far a replica's clock may be ahead of the true time.
   case clock, skew
   case timerJitter = "timer-spread"
   case auth, requests
@@ -309,6 +311,8 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
   }
 
   /// Returns the setting's value in a configuration as text, even if it is the default value.
+  ///
+  /// A setting that does not apply to the protocol gives a placeholder, such as `none`.
   package func text(in configuration: Configuration) -> String {
     if let explicitValue = serialisedValue(in: configuration) { return explicitValue }
     let settings: Settings = configuration.settings

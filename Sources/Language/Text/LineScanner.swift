@@ -1,7 +1,7 @@
 /// Finds the end of one line of UTF-8, whose bytes may arrive in chunks.
 ///
-/// LF and CR always end a line. The rarer line breaks (VT, FF, NEL, U+2028 and U+2029) end it only
-/// outside straight quotation marks, because a quoted note or value may contain them.
+/// LF and CR always end a line. So do the rarer line breaks (VT, FF, NEL, U+2028 and U+2029),
+/// except inside a command's `"…"` string, because a note or value may contain them.
 struct LineScanner: Sendable {
   private enum Context: Sendable {
     case command, quoted, escaped, afterHash, comment

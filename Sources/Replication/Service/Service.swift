@@ -15,8 +15,8 @@ public enum Operation: Hashable, Sendable, CustomStringConvertible {
   case delete(key: String)
   /// Requests a change of membership.
   ///
-  /// The replica applies this operation directly, because the membership is not kept in the
-  /// key-value store.
+  /// The replica handles this operation itself, because the key-value store does not hold the
+  /// membership.
   case members(MembershipChange)
 
   public var key: String {
@@ -33,7 +33,7 @@ public enum Operation: Hashable, Sendable, CustomStringConvertible {
   /// The service determines this itself, and does not trust the client's claim (§5.1).
   public var isReadOnly: Bool { if case .get = self { true } else { false } }
 
-  /// The operation in scenario syntax: `append x a`.
+  /// The operation as text, such as `append x a`; keys and values are not quoted.
   public var description: String {
     switch self {
     case .put(let key, let value): "put \(key) \(value)"
@@ -62,7 +62,7 @@ public struct KeyValueStore: Hashable, Sendable {
 
   /// The maximum length of a stored value, in UTF-8 bytes.
   ///
-  /// If `append` exceeds this length, the start of the value is dropped.
+  /// If `append` makes a value longer than this, the start of the value is dropped.
   public static let maxValueLength = 256
 
   /// The result of reading a key that does not exist.
@@ -75,7 +75,7 @@ public struct KeyValueStore: Hashable, Sendable {
     return position.found ? entries[position.index].value : nil
   }
 
-  /// Executes an operation and returns its result.
+  /// Executes an operation and returns its result; a membership change has no effect on the store.
   public mutating func execute(_ operation: Operation) -> String {
     let (index, keyExists) = position(of: operation.key)
     let oldValue = keyExists ? entries[index].value : Self.missingKeyResult
@@ -177,7 +177,7 @@ public struct ReplyTable: Hashable, Sendable {
       && entries[index]?.hasExecuted(request.timestamp) == true
   }
 
-  /// Every entry with its client, in order of the clients.
+  /// Every entry with its client, sorted by client index.
   public var entriesByClient: [(client: ClientID, entry: Entry)] {
     entries.indices.compactMap { index in
       entries[index].map {
@@ -203,8 +203,8 @@ public struct Snapshot: Hashable, Sendable {
   /// Combines the digest of the service's state with the list of memberships, and returns the
   /// digest of the whole state.
   ///
-  /// A receiver can thus verify the memberships against a checkpoint without having the service's
-  /// state.
+  /// Hashing in two stages lets a receiver verify the memberships against a checkpoint without
+  /// having the service's state.
   public static func digest(of serviceDigest: Digest, _ memberships: [Membership]) -> Digest {
     if memberships.isEmpty { return serviceDigest }
     var encoder = Encoder(tag: "state with members")
@@ -232,8 +232,8 @@ public struct Snapshot: Hashable, Sendable {
       encoder.append(client.index)
       encoder.append(entry.timestamp.number)
       encoder.append(entry.result)
-      // This count is optional, so the next client's index could appear in its place. Negating the
-      // count keeps the encoding unambiguous.
+      // The count is omitted if it is zero. It is negated so that it cannot be mistaken for the
+      // next client's index.
       if !entry.otherReplies.isEmpty { encoder.append(-entry.otherReplies.count) }
       for reply in entry.otherReplies {
         encoder.append(reply.timestamp.number)

@@ -149,8 +149,8 @@ struct DiagramPanel {
 
   /// Returns an arrow's colour.
   ///
-  /// The colour normally shows the message's phase. In a diagram with conflicting requests, it
-  /// shows which request the message refers to. A rejected message always has the fault colour.
+  /// The colour normally shows the message's phase. If the message refers to one of several
+  /// conflicting requests, it shows which one. A rejected message always has the fault colour.
   private func colour(of arrow: MessageDiagram.Arrow) -> FigureColour {
     if arrow.status.category == .rejected { return .fault }
     guard let conflictingDigest = diagram.digestIfDisputed(of: arrow) else {
@@ -160,10 +160,10 @@ struct DiagramPanel {
       Role(request: clusterRecording.formatter.labelledDigests.firstIndex(of: conflictingDigest)))
   }
 
-  /// Returns the SVG for the circled letter (A, B, …) that identifies the request of a conflicting
-  /// proposal.
+  /// Returns the SVG for a circled letter (A, B, …) that shows which of several conflicting
+  /// requests an arrow proposes.
   ///
-  /// The result is empty while the proposal is in flight, and for any other arrow.
+  /// The result is empty if the arrow is not a conflicting proposal, or is still in flight.
   private func requestLabelMarkup(on arrow: MessageDiagram.Arrow, _ shape: ArrowShape) -> String {
     guard let conflictingDigest = diagram.digestIfDisputed(of: arrow),
       shape.deliveryOutcome != .inFlight,

@@ -30,7 +30,7 @@ package struct SessionReader: Sendable {
   }
 
   private var lines: TextLines
-  /// How many lines there are to read, for a progress report.
+  /// An estimate of how many lines there are to read, for a progress report.
   package let lineCount: Int
   /// Whether parsing stopped because it reached `endLine`.
   private var hasReachedEndLine: Bool = false

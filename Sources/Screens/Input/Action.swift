@@ -10,8 +10,8 @@ package enum Action: Hashable, Sendable {
   case stepToSignificantEvent(Int)
   /// Jumps to the start or the end of the history.
   ///
-  /// If the simulation was opened at step 40, for example, `goToStart` goes back to step 40 first,
-  /// and to step 0 when repeated.
+  /// A saved session may open partway through its history. From a later step, `goToStart` first
+  /// returns to that point, and goes to step 0 when repeated.
   case goToStart, goToEnd
   /// Goes to the next (1) or previous (-1) point at which the lesson waits; outside a lesson, steps
   /// by one event.
@@ -31,7 +31,7 @@ package enum Action: Hashable, Sendable {
   /// Replays the simulation without one of the user's commands.
   ///
   /// If the user has rewound to just before a command, that command is left out. Otherwise the user
-  /// picks an earlier fault to leave out.
+  /// picks one of the commands that injected a fault.
   case replayWithoutCommand
   /// Opens or closes the window that compares two branches side by side.
   case compareBranches

@@ -66,7 +66,7 @@ enum PlainModeCommand: String, CaseIterable {
     }
   }
 
-  /// Parses the words of an input line; returns nil if they are not a `--plain` mode command.
+  /// Parses the words of an input line; returns nil if they match none of these commands.
   ///
   /// An empty line means `next`.
   init?(_ words: [String]) {
@@ -76,7 +76,7 @@ enum PlainModeCommand: String, CaseIterable {
     }
     guard let command = Self.aliases[first] ?? Self(rawValue: first) else { return nil }
     switch command {
-    // These commands take no arguments here. A line such as `next view` is left to the general
+    // If one of these commands has an argument, as in `next view`, leave the line to the general
     // command parser.
     case .next, .previous, .forward, .backward, .phase, .event, .start, .end:
       guard words.count == 1 else { return nil }
@@ -145,7 +145,9 @@ extension Model {
     return perform(action)
   }
 
-  /// Advances to the next lesson stop, or by one event if no lesson is open, and prints the result.
+  /// Runs the lesson until it next waits for the user, and prints the result.
+  ///
+  /// If no lesson is open, advances by one event instead.
   private mutating func advanceAndPrint(_ printLine: (String) -> Void) -> UpdateEffect {
     guard lesson != nil else {
       return runAndPrintSteps(printLine) { $0.performAndRefresh(.forward) }
@@ -209,7 +211,8 @@ extension Model {
 
   // MARK: Help
 
-  /// All plain-mode commands and tab queries, in the order in which help lists them.
+  /// The help entry of each `PlainModeCommand` and `TabQuery`, in the order in which `help` lists
+  /// them.
   private var plainModeHelpEntries: [(name: String, pattern: String, explanation: String)] {
     let commandEntries = PlainModeCommand.allCases.map {
       ($0.rawValue, $0.usagePattern, $0.explanation)
@@ -241,8 +244,8 @@ extension Model {
     let name: String = PlainModeCommand([firstWord])?.rawValue ?? firstWord
     let summaryLines = plainModeHelpEntries.filter { $0.name == name }
       .map { "\($0.pattern): \($0.explanation)" }
-    // `next`, `rule` and the others below are also full-screen commands, so their full-screen help
-    // is shown too.
+    // The commands in this array also exist in the full-screen interface, so show their full-screen
+    // help too.
     let isPlainModeOnly: Bool =
       !summaryLines.isEmpty && !["next", "rule", "open", "help", "state", "log"].contains(name)
     let usageLines: [String] =

@@ -15,8 +15,8 @@ extension World {
   ///   - The command acts on a message that is already delivered, other than to duplicate it.
   ///   - The command is redundant: it crashes a crashed replica, holds a held message or disables a
   ///     disabled rule.
-  ///   - The command alters an honest replica's message, which can only be delayed, lost or
-  ///     corrupted.
+  ///   - The command rewrites a field of an honest replica's message. The network can only delay,
+  ///     lose or corrupt that message.
   ///   - A value is out of range, such as a delay of more than an hour.
   ///   - ``Command/step`` finds no pending event.
   ///   - The condition of ``Command/runUntil(_:within:)`` does not become true in time.

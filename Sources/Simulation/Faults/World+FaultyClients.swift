@@ -16,8 +16,9 @@ extension World {
     }
     guard case .replica(let replica) = to else { return }
     let client: Client = clients[id.index]
-    // A retry always counts as a broadcast. A first attempt can be a broadcast only with the
-    // optimisations of §5.1, for example if the request is read-only.
+    // A fault that redirects requests must know whether this one also goes to the other replicas. A
+    // retry does. A first attempt does so only with the optimisations of §5.1, for example if it is
+    // read-only.
     let originalRequest: ClientFault.OriginalRequest = ClientFault.OriginalRequest(
       request: request, to: replica,
       isBroadcast: client.retryCount > 0 || (isBroadcast && settings.hasOptimisations),
@@ -43,8 +44,8 @@ extension World {
 
   /// The primary of the highest view in which a correct replica is active.
   ///
-  /// Only views since the last reconfiguration count. If none is active, the first of those views
-  /// is used.
+  /// If no correct replica is active in the current membership epoch yet, this is the primary of
+  /// that epoch's view 0.
   private var latestPrimary: ReplicaID {
     let firstView: View = View(0, in: members.epoch)
     let views: [View] = correctReplicas.compactMap(viewStatus).filter(\.isActive).map(\.view)

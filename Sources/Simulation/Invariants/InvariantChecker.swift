@@ -11,12 +11,13 @@ struct InvariantChecker: Equatable, Sendable {
   var serviceChecker: ServiceInvariantChecker
   /// The checker for ``Invariant/linearizable``.
   ///
-  /// A simulation that discards old records has this checker only if its settings call for that
-  /// invariant.
+  /// It is nil if `discardsOldRecords` was set and the settings do not require that invariant to be
+  /// checked.
   var linearizabilityChecker: LinearizabilityChecker?
-  /// The first linearizability violation in a simulation that does not report such violations.
+  /// The first linearizability violation, if the protocol's optimisations are all off.
   ///
-  /// A scenario can still test for it with the condition `violated linearizable`.
+  /// Without optimisations, linearizability follows from other invariants, so it is not reported
+  /// separately. A scenario can still test for it with `violated linearizable`.
   var unreportedViolation: Violation?
   /// The phases that each replica has reached, by sequence number.
   var phaseRecords: SequenceTable<VoteRecord>
@@ -37,13 +38,14 @@ struct InvariantChecker: Equatable, Sendable {
     let view: View
     /// The paper's min-s: the latest stable checkpoint that the NEW-VIEW's VIEW-CHANGEs prove.
     ///
-    /// With MACs, VIEW-CHANGEs list checkpoints without proof, so the checker uses its own records
-    /// to rule out invented ones.
+    /// With MACs, a VIEW-CHANGE lists checkpoints without proof, so a faulty replica could invent
+    /// one. The checker therefore compares them with its own records.
     let minS: SequenceNumber
     let proposals: [PrePrepare]
 
-    /// Returns the digest in the NEW-VIEW's last PRE-PREPARE for this view and sequence number n,
-    /// if any.
+    /// Returns the digest that the NEW-VIEW proposes for sequence number `n`, if any.
+    ///
+    /// If it lists several proposals for `n`, the last one counts.
     func digest(at n: SequenceNumber) -> Digest? {
       proposals.last { $0.sequence == n && $0.view == view }?.digest
     }
@@ -128,7 +130,7 @@ struct InvariantChecker: Equatable, Sendable {
   /// Whether every quorum of the view's members includes a correct replica that has prepared the
   /// request.
   ///
-  /// With n = 3f + 1 this takes f + 1 correct replicas.
+  /// With 3f + 1 replicas, this is true once f + 1 correct replicas have prepared it.
   @inline(__always)
   private func isPreparedInEveryQuorum(_ agreement: VoteRecord.ProposalProgress) -> Bool {
     membershipHistory.members(of: agreement.view)
@@ -138,8 +140,8 @@ struct InvariantChecker: Equatable, Sendable {
   /// Whether the paper's committed(m, v, n) holds: enough correct replicas have prepared the
   /// request (§4.2).
   ///
-  /// With 3f + 1 replicas, f + 1 are enough; a larger cluster may need more. If the cluster has
-  /// been reconfigured, v and n must also belong to the same membership epoch.
+  /// In a cluster of exactly 3f + 1 replicas, "enough" means f + 1. After a reconfiguration, v and
+  /// n must also belong to the same membership epoch.
   @inline(__always)
   private func isCommitted(_ agreement: VoteRecord.ProposalProgress, at n: SequenceNumber) -> Bool {
     isPreparedInEveryQuorum(agreement)

@@ -13,7 +13,7 @@ struct DigestLabeller {
       labelledDigests: requestLabels, cluster: configuration.settings.cluster)
   }
 
-  /// Labels the digests that are proposed in these events, except that of the null request.
+  /// Labels each digest that is proposed in these events; the null request gets no label.
   ///
   /// Call this before printing any of the events, because an event can mention a digest before its
   /// proposal is sent.

@@ -33,7 +33,7 @@ import Testing
     }
   }
 
-  @Test func `a settings file with CR line endings is read in both UTF-8 and UTF-16`() throws {
+  @Test func `a settings file may have CR line endings, whether it is UTF-8 or UTF-16`() throws {
     try FileManager.default.createDirectory(
       atPath: "\(scratch.path)/pbftscope", withIntermediateDirectories: true)
     func settingsDiagnostics(_ text: String, _ encoding: String.Encoding) throws -> String {
@@ -106,7 +106,7 @@ import Testing
     #expect(lines.contains("note \"my last words\"") && lines.contains("crash R2"))
   }
 
-  @Test func `resuming does not modify a session file that is UTF-16 or has a damaged last line`()
+  @Test func `resuming a session leaves its file unchanged if it is UTF-16 or has a damaged last line`()
     throws
   {
     for (lastLine, encoding) in [

@@ -161,7 +161,7 @@ import Testing
   }
 
   @Test
-  func `commands such as "crash primary" are resolved using the cluster's current state`()
+  func `the effect of a command such as "crash primary" depends on the cluster's current state`()
     throws
   {
     let worldAfterViewChange = try clusterHistory(after: [
@@ -199,7 +199,7 @@ import Testing
     #expect(try canonicalCommands("crash leader", in: worldAfter) == "crash R1")
   }
 
-  @Test func `a line of a student's answer cannot hold two commands or an interface command`()
+  @Test func `each line of a student's answer must be one simulation command, not "quit" or "save"`()
     throws
   {
     let world = try clusterHistory().world

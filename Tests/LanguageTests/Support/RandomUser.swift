@@ -8,7 +8,8 @@ struct RandomUser {
   private var generator: SyntaxGenerator
   let scenario: Scenario
   private(set) var history: History
-  /// The branch ID and step at which the user reached each `stop` line of the scenario.
+  /// The branch ID and step at which the user reached each lesson stop (a point where the lesson
+  /// waits).
   private var lessonStopPositions: [(number: Int, branch: Int, step: Int)] = []
   /// A helper that runs each command in increments of random size.
   ///
@@ -35,8 +36,8 @@ struct RandomUser {
     history = History(scenario.configuration, limit: 1_500)
   }
 
-  /// The scenario's `stop` lines that the user has reached, except those reached on a branch that
-  /// is now deleted.
+  /// The lesson stops (points where the lesson waits) that the user has reached, on branches that
+  /// still exist.
   var reachedLessonStops: [ReachedLessonStop] {
     lessonStopPositions.compactMap { stop in
       history.branches.firstIndex { $0.id == stop.branch }.map {

@@ -24,7 +24,7 @@ struct `The highlighting of changes does not depend on how a step was reached` {
   }
 
   @Test(arguments: Demo.allCases)
-  func `a step looks the same after stepping forward, stepping back or jumping`(_ demo: Demo) throws
+  func `the screen is the same whether a step is reached by advancing, rewinding or jumping`(_ demo: Demo) throws
   {
     var driver = try demo.driverAfterPlaying()
     let lastStep = driver.model.history.end
@@ -52,8 +52,8 @@ struct `The highlighting of changes does not depend on how a step was reached` {
       for key in keys + keys + keys + keys {
         driver.press(key)
         let step = driver.model.history.step
-        // Stop if a notice has changed the screen, or if the jump went beyond the steps recorded
-        // above.
+        // There is no screen to compare with if a status message has appeared, or if the jump went
+        // beyond the steps recorded above.
         guard driver.model.notice == nil, driver.model.history.end == lastStep else { break }
         #expect(Self.screens(driver) == expectedScreensByStep[step], "step \(step) by \(key)")
       }
@@ -63,8 +63,8 @@ struct `The highlighting of changes does not depend on how a step was reached` {
   @Test
   func `returning to a step in a lesson highlights the same log lines as the first visit`() throws {
     for demo in Demo.allCases {
-      // This test needs real signatures, which are computed only on the first visit to a step. It
-      // therefore avoids `ScreenDriver`, which turns them off.
+      // Real signatures are computed only on the first visit to a step, which must not affect the
+      // highlighting. Avoid `ScreenDriver`, because it turns real signatures off.
       let lesson = try demo.lesson
       var model = Model(history: History(lesson.scenario.configuration), lesson: lesson)
       var firstVisits: [(step: Int, marks: [String])] = []

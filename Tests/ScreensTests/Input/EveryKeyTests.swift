@@ -30,7 +30,7 @@ import Testing
   }
 
   @Test(arguments: 0..<7)
-  func `every shortcut except Escape has an effect or shows a notice, on every tab`(_ index: Int)
+  func `every shortcut except Escape does something or shows a status message, on every tab`(_ index: Int)
     throws
   {
     let state = Self.states[index]
@@ -44,7 +44,7 @@ import Testing
       // Some keys start a slow operation that is the same on every tab. To save time, run it to
       // completion only on the Cluster tab.
       tabDriver.model.workQueue.runsWorkInSlices = tab != .cluster
-      // Clear any old notice, so that the key is not credited with showing or dismissing it.
+      // Clear the status message, so that an old one is not mistaken for a response to the key.
       tabDriver.model.notice = nil
       let screenBefore = tabDriver.render(120, 40)
       for entry in KeyTable.table {
@@ -52,7 +52,6 @@ import Testing
         for key in entry.keys where key != .escape {
           var driver = tabDriver
           let response = driver.press(key)
-          // An effect, a notice, an open window or a change on the screen counts as a response.
           let isScreenUnchanged = driver.render(120, 40) == screenBefore
           #expect(
             response != .none || driver.model.notice != nil || !isScreenUnchanged

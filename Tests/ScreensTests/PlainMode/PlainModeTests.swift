@@ -89,7 +89,7 @@ import Testing
 
   // MARK: Agreement with the full-screen interface
 
-  @Test func `with full output switched on, every event is printed once, in order`() throws {
+  @Test func `after the "full" command, --plain mode prints every event once, in order`() throws {
     var session = PlainModeSession(try ScreenDriver(lesson: Self.lesson("2-primary-crash.pbft")))
     var output: [String] = []
     session.enter("full")
@@ -106,7 +106,7 @@ import Testing
     #expect(output.count > 100)
   }
 
-  @Test func `--plain mode prints one line per step unless full output is on`() throws {
+  @Test func `--plain mode prints one line per step, and more detail after the "full" command`() throws {
     var session = PlainModeSession(try ScreenDriver())
     let output = session.enter("step 12").output
     #expect(output.count == 12)
@@ -143,7 +143,7 @@ import Testing
     )
   }
 
-  @Test func `rewinding prints one line that states the step reached`() throws {
+  @Test func `rewinding prints a single line with the new step number`() throws {
     var session = PlainModeSession(try ScreenDriver())
     session.enter("step 12")
     let output = session.enter("back 2").output
@@ -167,7 +167,7 @@ import Testing
     }
   }
 
-  @Test func `the save, load, open, picture and quit commands are passed on to the main program`()
+  @Test func `commands such as "save" and "quit" return an action for the event loop to perform`()
     throws
   {
     var session = PlainModeSession(try ScreenDriver())
@@ -191,7 +191,7 @@ import Testing
   }
 
   @Test
-  func `after a lesson's history branch is deleted, a hint says how to reopen the lesson`()
+  func `a hint says how to reopen a lesson after the user deletes the branch it was playing on`()
     throws
   {
     var session = PlainModeSession(try ScreenDriver(lesson: Self.lesson("2-primary-crash.pbft")))
@@ -232,7 +232,7 @@ import Testing
   }
 
   @Test(arguments: ["cluster", "ladder", "quorums", "view-change", "rules", "timeline", "start"])
-  func `--plain mode can print any tab of the full-screen interface as ASCII text`(name: String)
+  func `--plain mode can print a tab of the full-screen interface as ASCII text`(name: String)
     throws
   {
     var session = PlainModeSession(try ScreenshotState.changed.driver())
@@ -256,7 +256,7 @@ import Testing
   }
 
   @Test(arguments: ["80x3ox24", "80", "50x16", "401x24"])
-  func `printing a tab fails if the requested width and height are invalid`(size: String) throws {
+  func `the "tab" command rejects an invalid screen size`(size: String) throws {
     var session = PlainModeSession(try ScreenDriver())
     #expect(session.enter("tab cluster \(size)").output.joined().contains("expected a size from"))
   }

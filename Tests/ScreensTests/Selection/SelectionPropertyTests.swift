@@ -98,8 +98,8 @@ import Testing
 
   /// Checks that the screen shows which replica, link or message is selected.
   ///
-  /// For a link or message, clicking the highlight must keep the selection and either open the
-  /// actions menu or show a notice.
+  /// A click on the selected link or message must leave it selected. The click must also open the
+  /// actions menu or show a status message.
   private func expectHighlight(_ driver: ScreenDriver, _ context: Comment) {
     let (selection, screen) = (driver.model.selection, driver.render(80, 24))
     let highlightedPositions = (2..<19).flatMap { y in (0..<80).map { Position(x: $0, y: y) } }
@@ -146,8 +146,8 @@ import Testing
 
   /// Presses a key and returns whether it issued a command.
   ///
-  /// The command must act on the selected item. If there is no command, the screen must show an
-  /// error or have text in its filter field.
+  /// The command must act on the selected item. A key that issues no command must show an error,
+  /// unless it was typed into a search box.
   private func expectCommands(for key: Key, _ originalDriver: ScreenDriver, _ context: Comment)
     -> Bool
   {

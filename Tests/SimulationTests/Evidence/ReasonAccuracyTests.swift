@@ -8,15 +8,16 @@ import Testing
 
 /// Tests the explanations of why a request or replica is waiting.
 ///
-/// The kinds of fact listed in `isTrue` are checked against the simulation's state, independently
-/// of the code that builds the explanations.
+/// An explanation consists of claims, such as "R0 has crashed". `isTrue` checks many of them
+/// against the simulation's state, independently of the code that builds the explanations.
 @Suite struct `Explaining why requests wait, with reconfiguration, VR and Multi-Paxos` {
   @Test(arguments: FaultyClusterKind.allCases)
-  func `the reasons given for a waiting request agree with the state of the cluster`(
+  func `the explanation of why a request is waiting agrees with the state of the cluster`(
     cluster: FaultyClusterKind
   ) {
     var topics: Set<Reason.Topic> = []
-    // With seed 302 a faulty replica is the first to execute a request.
+    // Seed 302 is added to cover a run in which a faulty replica executes a request before any
+    // correct replica does.
     for seed in Seeds.shard(0, of: 1, seedCount: 120) + [302] {
       var world = cluster.world(seed: seed)
       for _ in 0..<4 {

@@ -50,7 +50,8 @@ import Testing
           }
         } else {
           noPredictionCount += 1
-          // If the request is blocked, the line may state the cause instead of predicting an event.
+          // If the request is blocked, the "Waiting for" line may state the cause instead of
+          // predicting an event.
           if let expectedSuffix, !line.contains("blocked by"), !line.contains("too few") {
             fail("\(line), but \(expectedSuffix) (\(awaitedCondition))", seed)
           }

@@ -61,7 +61,8 @@ import Testing
     #expect(
       clusterWithoutRule.world.violations.contains { $0.invariant == .committedMeansPrepared })
     #expect(clusterWithoutRule.world.violations.contains { $0.invariant == .agreement })
-    // Alice's append executes first at R3 and second elsewhere, so its results differ.
+    // R3 executes alice's append first, but the others execute it after bob's, so they get a
+    // different result.
     #expect(clusterWithoutRule.world.violations.contains { $0.invariant == .oneResult })
 
     let clusterWithRule = try runWithPreparesOnlyAtR3(without: [])

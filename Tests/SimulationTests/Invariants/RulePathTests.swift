@@ -5,7 +5,8 @@ import Testing
 
 @testable import PBFT
 
-/// Checks that `Rule.orderedChecks(for:)` lists the rules in the order in which the handlers apply them.
+/// Checks that `Rule.orderedChecks(for:)` lists the rules in the order in which the handlers apply
+/// them.
 @Suite struct `The order of rule checks on a message` {
   private static let runCount = 80
   private static let messagesPerRun = 400
@@ -14,7 +15,7 @@ import Testing
   ///
   /// The rules must reject the message in the order that `Rule.orderedChecks(for:)` lists.
   @Test
-  func `the protocol rules check a received message in the order listed for its message type`() {
+  func `the checks on a received message run in the order that Rule.orderedChecks lists`() {
     var rejectingRules: [Message.Kind: Set<Rule>] = [:]
     var wrongOrderDetectionCount = 0
     for seed in Seeds.shard(0, of: 1, seedCount: Self.runCount) {
@@ -104,8 +105,8 @@ private struct Recipient {
 
   /// Delivers `message` repeatedly, and returns the rejection from each attempt.
   ///
-  /// Each attempt disables the rule that rejected the previous one. The attempts end at a rule that
-  /// cannot be disabled.
+  /// Each attempt disables the rule that rejected the previous one. The attempts end when the
+  /// message is accepted, or when disabling the rule is impossible or does not help.
   func rejections(of message: Message) -> [RuleResult] {
     var settings = replica.settings
     var results: [RuleResult] = []
@@ -116,8 +117,8 @@ private struct Recipient {
       guard result.rule.reasonCannotBeDisabled == nil else { break }
       settings.rulesOff.insert(result.rule)
     }
-    // The `knownSender` rule cannot be disabled, so the loop never reaches the signature check that
-    // follows it. Add the result of that check here.
+    // The `knownSender` rule cannot be disabled, so a message that it rejects never reaches the
+    // signature check. Add the result of that check here.
     if results.last?.rule == .knownSender, !message.isFromClaimedSender {
       results.append(.refused(.authentic))
     }

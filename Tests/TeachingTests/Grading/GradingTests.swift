@@ -54,7 +54,7 @@ import Testing
       ),
       ("run 100000s\nrun 100000s\nrun 100000s", 0, "exceeds the limit of 20000 steps"),
     ] as [(String, Int, String?)])
-  func `grading awards points for goals reached and reports the first invalid line`(
+  func `grading scores a student's commands and reports the first invalid one`(
     text: String, points: Int, problem: String?
   ) throws {
     let grade = try grade(text)
@@ -88,7 +88,7 @@ import Testing
       "failed before the task started"
     ),
   ])
-  func `a scenario is rejected as an exercise if it has no task or fails before the task`(
+  func `an exercise is rejected if it sets no task or its setup commands fail`(
     text: String, problem: String
   ) throws {
     #expect { try Exercise(Scenario(parsing: text)) } throws: {

@@ -34,7 +34,7 @@ extension Replica {
   /// Returns whether a request can never execute because its timestamp is below 1.
   ///
   /// This check applies only if pipelined requests must execute in timestamp order, starting at 1.
-  /// It is skipped in compatibility mode for releases that lacked it.
+  /// It is skipped when emulating an older release that lacked it.
   @inline(__always)
   func hasTimestampBelowOne(_ request: Request) -> Bool {
     settings.maxOutstanding > 1 && settings.executesInTimestampOrder && request.timestamp.number < 1
@@ -75,9 +75,9 @@ extension Replica {
 
   /// Whether the replica should ask for retransmissions because requests are waiting to execute.
   ///
-  /// The replica asks even if a gap in a client's timestamps blocks every waiting request, because
-  /// other replicas may have executed the missing one. In that case, it gives up after three
-  /// timeouts without progress.
+  /// A request may be blocked because an earlier one from its client is missing. Asking can still
+  /// help, since other replicas may have executed the earlier request. If all waiting requests are
+  /// blocked, the replica gives up after three timeouts without progress.
   @inline(__always)
   var needsRetransmissionForRequests: Bool {
     !waitingRequests.isEmpty
@@ -103,8 +103,8 @@ extension Replica {
 
   /// Returns whether pipelining is enabled and the batch at sequence number `n` has been executed.
   ///
-  /// If a request of that batch is still waiting, it needs a new sequence number. The result is
-  /// false in compatibility mode for releases that lacked this check.
+  /// If a request of that batch is still waiting, it needs a new sequence number. Returns false
+  /// when emulating an older release that lacked this check.
   func hasExecutedPipelinedBatch(_ n: SequenceNumber) -> Bool {
     settings.maxOutstanding > 1 && n <= lastExecuted
       && !settings.emulates(.waitingOnUnexecutableRequests)
@@ -112,8 +112,8 @@ extension Replica {
 
   /// Queues a request again, so that it gets a new sequence number.
   ///
-  /// This is needed if the request committed before an earlier request from the same client. All
-  /// correct replicas postpone the same requests.
+  /// This is needed if a client's requests commit out of order, such as its request 2 before its
+  /// request 1. All correct replicas postpone the same requests.
   mutating func postpone(_ request: Request) {
     enqueue(request)
     for index in waitingRequests.indices where waitingRequests[index].request == request {
@@ -148,7 +148,7 @@ extension Settings {
   /// first.
   ///
   /// If timestamp order is enforced, each earlier request of the client must be executed or in
-  /// `waiting`. The result is true in compatibility mode for releases that lacked this check.
+  /// `waiting`. Returns true when emulating an older release that lacked this check.
   fileprivate func isExecutable(
     _ request: Request, after replies: ReplyTable, among waiting: [Replica.WaitingRequest]
   ) -> Bool {

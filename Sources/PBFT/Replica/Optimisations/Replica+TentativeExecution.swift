@@ -44,18 +44,18 @@ extension Replica {
       && !batch.requests.contains { if case .members = $0.operation { true } else { false } }
   }
 
-  /// If an earlier batch has not executed yet, reports that the batch at `n` must wait for it
-  /// (§5.1).
+  /// Reports that the batch at `n` cannot execute tentatively yet, if a lower sequence number has
+  /// still to execute (§5.1).
   func reportBlockedTentativeExecution(of n: SequenceNumber, _ effects: inout [Effect]) {
     guard n > lastExecuted.next else { return }
     let values: Values = Values(.n, n.number, .executed, lastExecuted.number)
     reportDetail(.notYet(.tentativePrepared, values), &effects)
   }
 
-  /// Keeps the result of a tentative execution now that its batch has committed, and returns true.
+  /// Makes the tentative execution of `batch` at `n` permanent, now that the batch has committed.
   ///
-  /// Returns false if `batch` was not executed tentatively at `n`. Any other tentative execution is
-  /// then rolled back.
+  /// Returns false if `batch` was not executed tentatively at `n`. If a different batch was
+  /// executed tentatively, that execution is rolled back.
   mutating func confirmTentativeExecution(
     _ batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]
   ) -> Bool {

@@ -27,26 +27,27 @@ extension Replica {
     epochProofs.count == view.epoch && holdsState(at: settings.members.since)
   }
 
-  /// Asks a message's sender for reconfiguration proofs if the message belongs to a later
-  /// membership epoch.
+  /// Asks the sender of a message from a later membership epoch for reconfiguration proofs.
   ///
-  /// The members that this replica knows may all have left the cluster, so it must be able to ask
-  /// other replicas. It sends no request here if it regards both itself and the sender as members.
+  /// This lets a replica catch up even if all the members that it knows have left the cluster. It
+  /// applies only if the sender or this replica is outside the membership that this replica knows.
   mutating func requestProofsIfLaterEpoch(_ message: Message, _ effects: inout [Effect]) {
     guard settings.isReconfigurable, !settings.emulates(.noRecoveryAcrossEpochs),
       let messageEpoch = message.keyEpoch, messageEpoch > view.epoch, message.isAuthentic(for: id),
       case .replica(let sender) = message.author, sender != id,
       !isMember || !settings.members.contains(sender)
     else { return }
-    // Ask each sender only once until the resend timer fires. Otherwise a Byzantine sender could
-    // trigger an unlimited number of requests for proofs.
+    // Wait for the resend timer before asking the same sender again. Otherwise a Byzantine sender
+    // could trigger an unlimited number of requests for proofs.
     guard !epochState.replicasAskedForProofs.contains(sender) else { return }
     epochState.replicasAskedForProofs.insert(sender)
     _ = sendEpochMessage(peerEpoch: messageEpoch, to: message.author, &effects)
   }
 
-  /// Records that the replica has asked for missed messages, so that it asks again after a
-  /// reconfiguration.
+  /// Records that the replica has asked for missed messages.
+  ///
+  /// The replica must ask again when it enters a new membership epoch, because a request from an
+  /// old epoch is answered only with reconfiguration proofs.
   mutating func recordCatchUpRequest() {
     if settings.isReconfigurable, !settings.emulates(.noRecoveryAcrossEpochs) {
       hasRequestedCatchUp = true

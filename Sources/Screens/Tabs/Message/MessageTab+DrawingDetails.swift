@@ -167,8 +167,9 @@ extension MessageDrawing {
 
   // MARK: Altering
 
-  /// Returns the section that explains how the user can alter the message or, if it cannot be
-  /// altered, what to do first.
+  /// Returns the section that tells the user how to alter the message.
+  ///
+  /// If the message is no longer in flight, the section tells the user to rewind first.
   private func alterationSection(_ copy: SentCopy, _ sentMessage: SentMessage)
     -> MessageDetailSection
   {
@@ -254,7 +255,7 @@ struct MessageDetailSection {
   }
 }
 
-/// Builds the sections on a message's fields and its authentication.
+/// Builds the sections that show a message's fields and its signature or MACs.
 extension MessageDrawing {
   /// Returns the section that lists the message's fields with their names in the paper, their
   /// values and their meanings.

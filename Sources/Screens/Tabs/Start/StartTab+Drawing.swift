@@ -194,7 +194,9 @@ extension StartTabDrawing {
     ]
   }
 
-  /// Returns the text of the row that starts the new cluster, listing as many settings as fit.
+  /// Returns the text of the row that starts the new cluster.
+  ///
+  /// The text lists the main settings, and fewer of them if `width` is small.
   private func newClusterRowText(_ width: Int) -> String {
     let draft = tab.draftConfiguration(in: scene)
     func rowText(_ settings: [Setting]) -> String {
