@@ -2,10 +2,10 @@ package import Language
 package import PBFT
 package import Simulation
 
-/// Produces the text for trace events, messages, rule checks and explanations of why a replica is
-/// waiting.
+/// Describes trace events, messages and the results of protocol checks as text.
 ///
-/// Digests appear under the same labels (A, B, …) as on screen.
+/// It also explains why a replica is waiting. Digests appear under the same labels (A, B, …) as on
+/// screen.
 package struct EventFormatter: Hashable, Sendable {
   /// The digests that are named A, B, …, in the order in which they were first proposed.
   package var labelledDigests: DigestList
@@ -64,7 +64,7 @@ package struct EventFormatter: Hashable, Sendable {
     return Self.name(ofUnlabelled: digest.firstWord)
   }
 
-  /// The name of a digest as a noun in a sentence: `A`, or `a made-up digest`.
+  /// Returns a phrase that refers to the digest in a sentence, such as `A` or `a made-up digest`.
   package func phrase(for digest: Digest) -> String {
     isUnproposedBogusDigest(digest) ? "a made-up digest" : name(of: digest)
   }
@@ -77,7 +77,7 @@ package struct EventFormatter: Hashable, Sendable {
     digest == Self.bogusDigest && labelledDigests.firstIndex(of: digest) == nil
   }
 
-  /// The digest that commands call `bogus`, which matches no request.
+  /// A fake digest that matches no request; in a command, the user writes it as `bogus`.
   private static let bogusDigest: Digest = Digest(of: Encoder(tag: "bogus"))
 
   /// Returns the display name of the digest whose first eight bytes equal `number`.

@@ -24,10 +24,9 @@ struct DeltaDebugger<Element: Sendable>: Sendable {
       : nil
   }
 
-  /// Records that the candidate passed the test.
+  /// Records that the candidate passed the test, and makes `usedElements` the new shortest list.
   ///
-  /// `usedElements` is the part of the candidate that the test actually used. It becomes the new
-  /// shortest list.
+  /// Pass the whole candidate, or only part of it if the test did not need the other elements.
   mutating func accept(_ usedElements: [Element]) {
     (shortestPassingList, hasShrunk) = (usedElements, true)
     startNextPassIfDue()

@@ -1,11 +1,12 @@
 internal import PBFT
 internal import Simulation
 
-/// Adds random test runs in which one replica suffers most of the faults.
+/// Random test runs in which one replica suffers most of the faults.
 ///
-/// The aim is to make that replica lag behind just as it takes on a new role, such as primary.
-/// Evenly spread faults rarely do that. `pbftscope soak --mixed` uses these runs, with a random mix
-/// of optional features.
+/// The aim is to make that replica lag behind just as it takes on a new role, such as primary. This
+/// situation is rare when faults are spread evenly.
+///
+/// `pbftscope soak --mixed` uses these runs, with randomly chosen protocol options.
 extension RandomWalk {
   private typealias TargetedAction =
     @Sendable (_ walk: inout RandomWalk, _ target: ReplicaID) -> Void

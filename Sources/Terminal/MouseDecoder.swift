@@ -13,8 +13,8 @@ struct MouseDecoder {
     guard numbers.count == 3, numbers.allSatisfy({ $0 >= 0 }), numbers[0] < 128 else { return nil }
     let position = Position(x: numbers[1] - 1, y: numbers[2] - 1)
     guard position.x >= 0, position.y >= 0 else { return nil }
-    // In the button code, the bits 4, 8 and 16 mean Shift, Alt and Ctrl, 32 means motion, and 64
-    // means the wheel.
+    // The button code includes these flags: 4 (Shift), 8 (Alt), 16 (Ctrl), 32 (motion) and 64
+    // (wheel).
     let button: MouseEvent.Button
     switch numbers[0] & 0b1100_0011 {
     case 0: button = .left

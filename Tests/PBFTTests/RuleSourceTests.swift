@@ -17,7 +17,7 @@ import Testing
     #expect(actualSections == expectedSections)
   }
 
-  @Test func `a rule that is not from a paper is labelled as an extension to the protocol`() {
+  @Test func `a protocol rule with no published source is labelled "extension"`() {
     let rules: [Rule] = [.bodyHeld, .tentativeSameView, .readAfterRollBack, .duelBackOff]
     for rule in rules { #expect(rule.section == "extension", "\(rule.name)") }
   }

@@ -33,7 +33,7 @@ import Testing
   }
 
   @Test
-  func `fault minimisation keeps a crash in its place among simultaneous message deliveries`()
+  func `fault minimisation preserves the order of a crash and deliveries at the same instant`()
     throws
   {
     let history = try playScenario(
@@ -46,7 +46,7 @@ import Testing
   }
 
   @Test
-  func `fault minimisation keeps a needed message drop although replays renumber the messages`()
+  func `fault minimisation drops the right message even if its ID changes in a replay`()
     throws
   {
     let history = try playScenario(

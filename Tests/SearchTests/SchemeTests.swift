@@ -33,7 +33,7 @@ import Testing
   /// - the message's author
   /// - another replica
   /// - a signer that produces corrupt signatures
-  /// - the author after a membership change, when it has erased its old key for signing votes
+  /// - the author after a membership change, which replaces the private key used for votes
   private func checkVerification(of message: Message) {
     let signedVariantsByScheme = Scheme.allCases.map { scheme in
       let authorSigner = Signer(owner: message.author, seed: 1, scheme: scheme)

@@ -14,7 +14,7 @@ public struct SentMessage: Hashable, Sendable {
   /// The last step up to which the delivery of this message has been tracked.
   public internal(set) var lastTrackedStep: Int
 
-  /// Returns the recipient's copy that has the given message ID, if there is one.
+  /// Returns the element of `copies` that has the given ID, if there is one.
   public func copy(_ id: Int) -> SentCopy? { copies.first { $0.id == id } }
 }
 
@@ -60,21 +60,22 @@ public struct SentCopy: Hashable, Sendable {
     return nil
   }
 
-  /// The view that the recipient must enter before it processes the copy; nil unless the copy is
-  /// buffered for a higher view.
+  /// The view that the recipient must enter before processing this message; nil unless the message
+  /// is buffered for a higher view.
   var viewToWaitFor: View? { state.bufferingReason?.rule == .higherViewKept ? message.view : nil }
 
-  /// Whether the recipient has buffered the message to check it again later.
+  /// Whether the recipient has buffered the message for a reason other than waiting for a higher
+  /// view.
   ///
-  /// An example is a PRE-PREPARE that cannot be verified yet. This is false for a message that is
-  /// waiting for a higher view.
+  /// An example is a PRE-PREPARE that cannot be verified yet.
   var isBufferedForRecheck: Bool {
     state.bufferingReason.map { $0.rule != .higherViewKept } ?? false
   }
 }
 
 extension TraceEvent.Kind {
-  /// The message that this event sends, duplicates or withholds; nil for other events.
+  /// The message, if this event records that it was sent, duplicated, or withheld by its sender;
+  /// otherwise nil.
   ///
   /// For a duplicate, the tuple's second element is the ID of the original message.
   var outgoingMessage: (id: Int, of: Int?, message: Message, from: Principal, to: Principal)? {

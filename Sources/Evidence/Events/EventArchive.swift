@@ -16,7 +16,7 @@ public struct EventArchive: Sendable {
     /// - A replica timing out, requesting a view or entering a view.
     /// - Crashes, restarts, FETCH messages and rollbacks.
     /// - A protocol rule being enabled or disabled.
-    /// - A VIEW-CHANGE being written to disk, since a Byzantine replica may never send it.
+    /// - The disk write of a VIEW-CHANGE, which reveals the message even if it is never sent.
     /// - In VR and Multi-Paxos, the messages of a view change or election, and a new leader's
     ///   re-proposals.
     case viewChanges
@@ -55,9 +55,9 @@ public struct EventArchive: Sendable {
 
   /// Brings the archive up to date by scanning the new steps of `history`.
   ///
-  /// To spread the work over several frames, pass `maxIntervals`. The call then scans at most
-  /// `maxIntervals * History.snapshotInterval` steps. Each interval takes about as long as seeking
-  /// to a step.
+  /// To keep the screen responsive, pass `maxIntervals`, which limits the work done in one call. An
+  /// interval is `History.snapshotInterval` steps, and costs about as much as one call of
+  /// `History.seek`.
   public mutating func follow(_ history: History, atMost maxIntervals: Int? = nil) {
     let lastCommonStep = cursor.lastCommonStep(with: history)
     while let last = traceEvents.last, last.step > lastCommonStep {

@@ -2,7 +2,8 @@ package import Evidence
 internal import PBFT
 package import Simulation
 
-/// Describes a quorum table: the status of each vote, and what each replica still needs.
+/// Describes in words which votes each replica has for one sequence number, and which it still
+/// needs.
 package struct QuorumFormatter: Sendable {
   let formatter: EventFormatter
   let world: World

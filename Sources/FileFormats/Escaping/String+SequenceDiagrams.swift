@@ -1,18 +1,18 @@
 internal import Language
 
 extension String {
-  /// The text as one line of a Mermaid title, label or note.
+  /// The text, escaped for use as one line of a Mermaid title, label or note.
   ///
-  /// Mermaid reads `;` and `#` as syntax, and also looks for HTML, directives, formulas and `wrap:`
-  /// in a label, so all but the plainest punctuation becomes an entity code such as `#59;`.
+  /// Mermaid gives special meaning to `;`, `#`, HTML, directives, formulas and `wrap:`. Most
+  /// punctuation is therefore escaped: for example, `;` becomes `#59;`.
   package var escapedForMermaid: String {
     escapingScalars(keeping: " .,-/()'!?=+", andNonASCII: true) { "#\($0.value);" }
   }
 
-  /// The text as one line of a PlantUML title, label or note.
+  /// The text, escaped for use as one line of a PlantUML title, label or note.
   ///
-  /// PlantUML reads doubled punctuation as markup and `%` as a function. Older versions read files in
-  /// the system's encoding, so only ASCII is written.
+  /// PlantUML reads doubled punctuation as markup and `%` as a function. Its older versions read
+  /// files in the system's encoding, so the result is pure ASCII.
   package var escapedForPlantUML: String {
     escapingScalars(keeping: " .,-/()", andNonASCII: false) {
       "<U+\(String($0.value, radix: 16, uppercase: true).leftPadded(4, with: "0"))>"

@@ -1,19 +1,19 @@
 internal import PBFT
 package import Simulation
 
-/// A prompt command that simulates alternative runs and may add one of them to the timeline as a
-/// new branch.
+/// An interactive command that simulates alternative runs and may add one of them to the timeline
+/// as a new branch.
 package enum SearchCommand: Hashable, Sendable {
   /// Searches for faults that make a condition true, as in `search view 3 --moves 4`.
   case search(Condition, [Option: Int])
   /// Finds which of the current run's injected faults are necessary to make a condition true.
   ///
-  /// The user types, for example, `needed violated agreement`.
+  /// The user types `needed` followed by the condition.
   case findNecessaryFaults(Condition)
   /// Replays the current run without the command that was given at `step`, as in `retract 12`.
   ///
-  /// `step` defaults to the next step if that is a command, and otherwise to the step of the latest
-  /// fault.
+  /// If `step` is nil, the replay omits the command recorded directly after the current step. If
+  /// there is none, the replay omits the most recent fault.
   case replayWithoutCommand(step: Int?)
 
   /// A numeric option of `search`, such as `--moves 4`; `explanation` describes each one.

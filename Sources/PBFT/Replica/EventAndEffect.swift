@@ -86,7 +86,7 @@ public struct ReportingOptions: OptionSet, Hashable, Sendable {
 
   public init(rawValue: UInt8) { self.rawValue = rawValue }
 
-  /// Reports the result of routine protocol checks, such as whether to start the view-change timer.
+  /// Reports a replica's routine decisions, such as whether to start the view-change timer.
   public static let details = ReportingOptions(rawValue: 1)
   /// Reports each phase that a sequence number reaches, and each executed batch.
   public static let phases = ReportingOptions(rawValue: 2)
@@ -112,8 +112,10 @@ public enum Effect: Hashable, Sendable {
   ///
   /// The write must finish before the messages that follow it in the list of effects are sent.
   case write(StableRecord)
-  /// Starts a timer that fires with `token` after the given delay, to which the simulation adds
-  /// random jitter.
+  /// Starts a timer that fires after the given delay, to which the simulation may add random
+  /// jitter.
+  ///
+  /// The resulting timer event carries `token`, so that the node can recognise an outdated timer.
   case setTimer(TimerName, token: Int, after: Duration)
   /// Cancels the named timer.
   case stopTimer(TimerName)
@@ -128,7 +130,7 @@ extension [Effect] {
     append(.observed(observation()))
   }
 
-  /// Tells observers the result of a protocol check, such as whether a timer is outdated.
+  /// Tells observers about a decision, such as ignoring an outdated timer.
   ///
   /// The decision to accept or reject a received message is reported separately.
   mutating func report(_ result: RuleResult) { appendObservation(.held(result)) }

@@ -1,7 +1,6 @@
 internal import Language
 
-/// Informal wordings of general commands, such as those that show help, save or open files, restart
-/// the scenario and quit.
+/// Alternative ways to type general commands, such as `exit` for `quit`.
 extension Phrasing {
   static let generalCommandPhrasings: [Phrasing] = helpPhrasings + fileAndLessonPhrasings
 
@@ -22,8 +21,8 @@ extension Phrasing {
 
   private static let exportExamples: String = "export \"run.html\";export \"figure.svg\""
 
-  /// Informal wordings of the commands that export, save, open or restart a scenario, and of those
-  /// for workloads and quizzes.
+  /// Alternative ways to type the commands for files, lessons, workloads and quizzes, such as
+  /// `screenshot` for `picture`.
   private static let fileAndLessonPhrasings: [Phrasing] = [
     Phrasing(
       "export", leading: "export",

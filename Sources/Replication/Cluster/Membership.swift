@@ -26,8 +26,9 @@ public struct ReplicaSet: Hashable, Sendable {
   }
 }
 
-/// The replicas of one epoch (the period between two reconfigurations), with their primary order
-/// and quorum sizes.
+/// The members of the cluster during one epoch (the period between two reconfigurations).
+///
+/// A membership also determines the quorum sizes and the primary of each view.
 public struct Membership: Hashable, Sendable {
   /// The epoch number, 0 for the initial membership.
   public let epoch: Int

@@ -27,8 +27,8 @@ struct ArrowShape {
     let dashes: String? =
       requestIndex == 0
       ? nil : Self.conflictDashPatterns[(requestIndex - 1) % Self.conflictDashPatterns.count]
-    // Several arrows may end at the same point. Place the symbol, such as the cross for a lost
-    // message, before the end to keep the symbols apart.
+    // Draw the symbol, such as the cross for a lost message, partway along the arrow. At the tip,
+    // the symbols of converging arrows would overlap.
     let symbolPosition: Point = start.moved(
       towards: end, by: max(min(1 - 24 / length, 0.74), 1 - 48 / max(abs(end.y - start.y), 1)))
     switch deliveryOutcome {

@@ -12,8 +12,7 @@ extension Question {
       && (containedNumbers.isEmpty || Set(containedNumbers).count < containedNumbers.count)
   }
 
-  /// The choices as displayed: after a list number, as in `2) Yes`, or else in brackets, as in
-  /// `[R1]`.
+  /// The choices as displayed: either numbered, as in `2) Yes`, or in brackets, as in `[R1]`.
   package var listedChoices: [String] {
     hasNumberedChoices ? choices.enumerated().map { "\($0 + 1)) \($1)" } : choices.map { "[\($0)]" }
   }
@@ -48,9 +47,10 @@ extension Question {
     return numbers.count { $0?.first == digit } == 1 ? numbers.firstIndex(of: String(digit)) : nil
   }
 
-  /// Returns whether pressing `character` should open the prompt to type an answer.
+  /// Returns whether `character` can start an answer, in which case typing it should open the
+  /// prompt.
   ///
-  /// `requestLabelCount` is the number of letters (A, B, …) that currently name requests.
+  /// Requests are labelled A, B, and so on. `requestLabelCount` is the number of labels in use.
   package func answerCanBegin(with character: Character, requestLabelCount: Int) -> Bool {
     switch answerKind {
     case nil where hasNumberedChoices:
@@ -71,8 +71,8 @@ extension Question {
 
   /// Parses a student's answer, which is either a choice or a value.
   ///
-  /// If `acceptsPosition` is true, `2` selects the second choice even in an unnumbered list. A
-  /// choice that contains the number, such as `R2`, takes precedence there.
+  /// If `acceptsPosition` is true, `2` also selects the second choice of an unnumbered list, unless
+  /// the list has a choice with that number, such as `R2`.
   ///
   /// - Throws: A `LanguageError` that describes the expected input if the answer is of the wrong
   ///   kind.

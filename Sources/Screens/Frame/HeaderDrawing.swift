@@ -32,8 +32,8 @@ struct HeaderDrawing: Drawing {
 
   /// Returns the labels for the left side of the header, such as the view and the time.
   ///
-  /// It picks the most detailed list that fits, or the shortest list if none fits. The timeline
-  /// row, not the header, shows the step, history branch and seed.
+  /// Labels are shortened or omitted if space is short. The step, history branch and seed are left
+  /// to the timeline row.
   private func leftItems(_ availableWidth: Int) -> [String] {
     let viewLabels = scene.currentViewLabels
     let playbackLabel =
@@ -121,8 +121,8 @@ struct HeaderDrawing: Drawing {
       statusTexts[0].columns + $0.columns + 2 + 2 * leftSideWidth <= columns
     }
     if let detailedLabel { return styledNetworkLabel(detailedLabel) + statusTexts[0] }
-    // The warning about disabled rules is long. If it is shown, use the shortest status text to
-    // leave room for the view and the leader.
+    // The warning about disabled rules is long, so always abbreviate the status text if it includes
+    // that warning. This leaves room for the view and the leader.
     let candidateStatusTexts: [[Span]] =
       scene.disabledRulesWarnings.isEmpty ? statusTexts : [statusTexts[3]]
     let networkAndStatusTexts = networkLabels.suffix(3).flatMap { networkLabel in
@@ -139,9 +139,10 @@ struct HeaderDrawing: Drawing {
 
   /// Returns the header's text on faults and safety.
   ///
-  /// `abbreviationLevel` ranges from 0 (full text) to 3 (shortest). Level 1 omits the name of a
-  /// violated invariant, because the violation is described lower on the screen. Level 2 also
-  /// shortens the warning about too many faults, and level 3 the warning about disabled rules.
+  /// `abbreviationLevel` 0 gives the full text, and each higher level shortens it further:
+  /// - Level 1 omits the name of a violated invariant, which appears lower on the screen.
+  /// - Level 2 shortens the warning about too many faults.
+  /// - Level 3 uses the shortest form of each warning.
   private func faultStatusSpans(abbreviationLevel: Int) -> [Span] {
     let headerStyle = Style(.header)
     let faultTolerance = world.guarantee

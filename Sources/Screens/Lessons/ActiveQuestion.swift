@@ -28,7 +28,8 @@ extension Lesson {
     stopLineIndices.indices.contains(lessonStopIndex) ? stopLineIndices[lessonStopIndex] : nil
   }
 
-  /// Returns the question that is asked or answered at the given lesson stop, if any.
+  /// Returns the question, if any, that is asked or answered at a lesson stop (a point where the
+  /// lesson waits for the user).
   func questionBlock(at lessonStopIndex: Int) -> Scenario.QuestionBlock? {
     lineIndex(ofStop: lessonStopIndex).flatMap {
       scenario.question(askedAt: $0) ?? scenario.question(revealedAt: $0)
@@ -50,7 +51,8 @@ extension Lesson {
 extension Model {
   /// Records the user's answer to the current quiz or lesson question.
   ///
-  /// A lesson then advances to its next stop. Shows an error if there is no question to answer.
+  /// In a lesson, playback then continues. Shows an error if there is no question, or if the lesson
+  /// has already revealed the answer.
   mutating func answer(_ guess: StudentAnswer) {
     if teachingAids.quizSession != nil {
       teachingAids.quizSession?.recordAnswer(guess)
@@ -69,7 +71,8 @@ extension Model {
     goToNextStop()
   }
 
-  /// Handles a key that picks a choice or starts a typed answer; returns false for any other key.
+  /// Handles a key press that picks a choice or starts a typed answer; returns whether the key was
+  /// handled.
   mutating func beginAnswer(with key: Key) -> Bool {
     guard case .character(let character) = key, let activeQuestion, !activeQuestion.isRevealed,
       keys.action(for: key, on: tab) != .quit

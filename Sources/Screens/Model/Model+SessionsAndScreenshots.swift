@@ -29,8 +29,8 @@ extension Model {
   ///
   /// - Parameters:
   ///   - text: The reason, in one line.
-  ///   - isQuoting: Whether `text` quotes the user's input and must be shown unchanged. Otherwise
-  ///     key names in it are adapted to the user's key bindings.
+  ///   - isQuoting: Whether `text` quotes the user's input and must be shown unchanged. If false,
+  ///     keyboard shortcuts mentioned in `text` are replaced by the user's own shortcuts.
   package mutating func showFileError(_ text: String, isQuoting: Bool = false) {
     if isPromptOpen {
       prompt.rejectionReason = text

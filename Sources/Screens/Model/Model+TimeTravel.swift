@@ -80,11 +80,10 @@ extension Model {
       : "no events are pending; \(hint(.request))"
   }
 
-  /// Goes back to the step at which the scenario or session was opened, because earlier steps are
-  /// seldom of interest.
+  /// Goes back to the step that was on screen when the scenario or session was opened.
   ///
-  /// Goes to step 0 instead if the user is already at or before that step, or on a branch that does
-  /// not contain it.
+  /// Earlier steps are seldom of interest. Goes to step 0 instead if the user is already at or
+  /// before that step, or on a branch that does not contain it.
   mutating func goToInitialPosition() {
     let (branch, step) = playback.initialPosition
     if history.step > step, history.branches[history.indexOfBranch(storing: step)].id == branch,
@@ -207,7 +206,8 @@ extension Model {
   /// Advances past routine events, such as STATUS messages, and returns the time of each event that
   /// ran.
   ///
-  /// It stops early at a breakpoint, at `eventSkippingLimit`, or where `mustStopSkipping` is true.
+  /// Skipping ends early at a breakpoint or at a step that must be shown (see `mustStopSkipping`).
+  /// `eventSkippingLimit` bounds the distance.
   mutating func advancePastRoutineEvents() -> [Instant] {
     let deadline: Instant = world.now + Self.eventSkippingLimit.time
     var eventTimes: [Instant] = []

@@ -27,7 +27,7 @@ extension Model {
 
   /// Plays the whole lesson and returns its error messages.
   ///
-  /// After an error, it resumes the lesson. It gives up if the lesson fails without reaching a new
+  /// Playback resumes after an error, unless the lesson is stuck: the failed attempt reached no new
   /// lesson stop (a point where the lesson waits for the user).
   package mutating func playWholeLesson() -> [String] {
     var problems: [String] = []
@@ -38,10 +38,9 @@ extension Model {
     return problems
   }
 
-  /// Moves to the given branch and step.
+  /// Moves to the given branch and step, without preparing the tabs for drawing.
   ///
-  /// To draw the screen at that step, use `screenshot` instead, which also brings the tabs up to
-  /// date.
+  /// To move and then draw the screen, call `screenshot`.
   package mutating func seek(_ moment: Moment) {
     if moment.branch == history.branch {
       history.seek(moment.step)
@@ -54,8 +53,8 @@ extension Model {
 
   /// Moves to a point in the history and draws the screen.
   ///
-  /// If `lessonStopIndex` is given, the screen shows the tab that the lesson selects at that lesson
-  /// stop.
+  /// `lessonStopIndex`, if given, identifies a point where the lesson waits for the user. The
+  /// screen then shows the tab that the lesson selects there.
   package mutating func screenshot(at moment: Moment, stopIndex lessonStopIndex: Int?, size: Size)
     -> CellBuffer
   {
@@ -75,7 +74,7 @@ extension Model {
     return draw(self, size)
   }
 
-  /// Draws the tab that the lesson shows at a lesson stop (a point where it waits for the user).
+  /// Draws the tab that is shown at a lesson stop (a point where the lesson waits for the user).
   ///
   /// Returns nil for the Cluster, Network, Diagram and Compare tabs, because the exporters have
   /// their own drawing code for that content.

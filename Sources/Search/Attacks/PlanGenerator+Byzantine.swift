@@ -3,8 +3,7 @@ internal import Simulation
 
 /// Generates the actions of Byzantine replicas.
 ///
-/// A `stage` is one view of the attack: stage 0 is the starting view, and each view change begins
-/// the next stage.
+/// In these methods, `stage` is the number of view changes since the attack began.
 extension PlanGenerator {
   /// Randomly chooses up to `limit` replicas to be Byzantine in an attack.
   ///
@@ -27,8 +26,9 @@ extension PlanGenerator {
     return chosenReplicas
   }
 
-  /// Randomly gives some of the Byzantine replicas faults that fit their roles (primary or backup)
-  /// in this attack plan.
+  /// Adds random faults to the attack plan for some of the Byzantine replicas.
+  ///
+  /// Each fault suits the replica's role (primary or backup).
   mutating func addByzantineFaults() {
     var random: RandomSource = seeds[.byzantineFaults]
     for replica in byzantineReplicas + byzantineReplicas.filter({ _ in random.chance(percent: 15) })
@@ -51,8 +51,8 @@ extension PlanGenerator {
       }
       let randomFault: FaultSpecification = random.faultSpecification(
         random.randomElement(of: kinds), in: startingState.runAfterSetup.world)
-      // The random recipients never include a client, so limiting the `lie-to-clients` fault to
-      // them would disable it.
+      // Ignore the randomly chosen recipients for `lie-to-clients`. They never include a client, so
+      // the fault would have no effect.
       let recipients: [Principal]? =
         randomFault.kind == .lieToClients
         ? nil : randomFault.target.recipients?.filter { $0 != .replica(replica) }
@@ -86,8 +86,8 @@ extension PlanGenerator {
           at: AttackPlan.Action.beforeTimeoutsTick)
       } else if !settings.protocol.hasCertificates {
         guard sendsProposals else { continue }
-        // Choose each request's recipients only in the starting view (stage 0), because the
-        // `equivocate` command accepts recipients only for the current primary.
+        // The `equivocate` command accepts a list of recipients only for the current primary, so
+        // omit the list for later views (stage > 0).
         let groupProposals: [Equivocation.GroupProposal] = (0..<(stage == 0 ? 2 : 0)).map {
           requestIndex in
           .init(
@@ -125,8 +125,7 @@ extension PlanGenerator {
     .map {
       ($0, isSplit ? random.integerBelow(2) : requestIndexForAllReplicas)
     }
-    // Send request 0 first, so that it appears on screen as request A. Requests get their letters
-    // in the order in which they are proposed.
+    // Propose the two requests in index order, so that the screen labels them A and B respectively.
     return assignments.sorted { $0.requestIndex < $1.requestIndex }
   }
 

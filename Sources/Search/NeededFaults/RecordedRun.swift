@@ -12,16 +12,16 @@ struct RecordedRun: Sendable {
   private var remainingActions: [RecordedAction]
   /// The number of replayed history steps that `world.step` does not count.
   ///
-  /// These are the steps that only advance the clock or skip a command.
+  /// In these steps, either time passed without an event, or a saved command was skipped as
+  /// invalid.
   private var uncountedStepCount: Int = 0
-  /// The number of events that have occurred at the current simulated time.
-  ///
-  /// The count restarts whenever an entry is recorded.
+  /// The number of events at the current simulated time since the last addition to `entries`.
   private var eventCountAtCurrentTime: Int = 0
 
   /// A command and the time at which it was given.
   ///
-  /// An entry without a command marks the end of an idle period or of the run.
+  /// An entry without a command records only a time: the end of the run, or the end of a period in
+  /// which no event occurred.
   struct Entry: Sendable {
     let time: Instant
     /// The number of events that occurred at `time`, after the previous entry and before this one.

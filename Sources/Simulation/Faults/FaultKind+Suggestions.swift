@@ -12,8 +12,8 @@ extension FaultKind {
     switch parameterForm {
     case .none: if self == .badMAC { target = FaultTarget(to: [lastPeer]) }
     case .message:
-      // Suggest that a primary withholds its proposals from one backup, and that a backup withholds
-      // its votes.
+      // By default, a primary withholds its proposals from one backup, and a backup withholds its
+      // commit votes from all replicas.
       let currentProtocol = world.settings.protocol
       parameter = .message(
         replicaState.isPrimary ? currentProtocol.proposalKind : currentProtocol.commitVoteKind)

@@ -89,7 +89,7 @@ extension World {
 extension Equivocation {
   /// Returns an error if `replica` cannot propose the conflicting requests that the user specified.
   ///
-  /// A replica cannot propose a request if it is a backup or has already executed that request.
+  /// The replica must be the primary, and must not have executed any of those requests.
   func validationError(for replica: Replica) -> CommandError? {
     for share in shares {
       guard replica.isPrimary else {

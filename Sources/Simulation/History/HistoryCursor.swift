@@ -16,34 +16,38 @@ public struct HistoryCursor: Sendable {
   ///
   /// This suits callers that fetch steps on demand.
   ///
-  /// - Returns: The last step up to which the caller's earlier results are still valid.
+  /// - Returns: The value of ``lastCommonStep(with:)`` before the call. Anything that the caller
+  ///   has cached about later steps is out of date.
   public mutating func markAllStepsProcessed(in history: History) -> Int {
     let currentRanges = stepRanges(of: history)
     defer { processedRanges = currentRanges }
     return lastCommonStep(with: currentRanges)
   }
 
-  /// Returns the last processed step that lies on the way from step 0 to the end of the current
-  /// branch.
+  /// Returns the last processed step that belongs to the current branch, counting the steps
+  /// inherited from parent branches.
   ///
-  /// The caller's results for later steps are out of date, for example after a switch of branch.
+  /// Anything that the caller has cached about later steps is out of date.
   package func lastCommonStep(with history: History) -> Int {
     lastCommonStep(with: stepRanges(of: history))
   }
 
   /// Passes the trace events of each unprocessed step, up to the current one, to `body`.
   ///
-  /// To limit the work per call, pass `chunkCount`; a chunk is `History.snapshotInterval` steps.
-  /// Callers must first discard their results for the steps after ``lastCommonStep(with:)``.
+  /// If `chunkCount` is given, one call handles at most `chunkCount * History.snapshotInterval`
+  /// steps.
+  ///
+  /// Before calling, discard anything cached about the steps after ``lastCommonStep(with:)``.
   package mutating func processNewSteps(
     of history: History, atMost chunkCount: Int?, _ body: ([TraceEvent]) -> Void
   ) {
     advance(along: history, atMost: chunkCount) { history.visit($0, body) }
   }
 
-  /// Calls `visit` with the range of unprocessed steps up to the current one, if there are any.
+  /// Calls `visit` with the range of unprocessed steps up to the current step, unless that range is
+  /// empty.
   ///
-  /// To limit the work per call, pass `chunkCount`; a chunk is `History.snapshotInterval` steps.
+  /// If `chunkCount` is given, the range has at most `chunkCount * History.snapshotInterval` steps.
   mutating func advance(
     along history: History, atMost chunkCount: Int?, _ visit: (ClosedRange<Int>) -> Void
   ) {

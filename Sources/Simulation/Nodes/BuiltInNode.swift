@@ -18,9 +18,10 @@ protocol BuiltInNode: Node {
   /// How long the replica currently waits for its leader before it tries to replace that leader.
   var electionTimeout: Duration { get }
 
-  /// Returns a rule violation for each Paxos promise or accepted entry that is not saved on `disk`.
+  /// Returns a rule violation for each Paxos promise or vote that a restart would lose, because it
+  /// is not saved on `disk`.
   ///
-  /// A restart would lose these items. The result is empty for a VR replica.
+  /// The result is empty for a Viewstamped Replication replica.
   func promisesAndVotes(missingFrom disk: StableStorage) -> [RuleResult]
 }
 

@@ -17,9 +17,10 @@ struct RunRecord: Equatable, Sendable {
   var acceptedResults: [ChunkedList<String?>]
   /// For each replica, the protocol rules that have caused it to refuse a message at least once.
   var rulesCausingRejection: [RuleSet]
-  /// Counts of the outcomes of each protocol rule, such as accepting or refusing a message.
+  /// How often each protocol rule led to each outcome, such as accepting or refusing a message.
   ///
-  /// There is one entry per replica. A final entry covers the remaining nodes, such as clients.
+  /// The array has one element per replica, and a last element for all other nodes, such as
+  /// clients.
   var ruleCoverageByNode: [Coverage]
   /// The log of sent messages, filled only if the recording option `.fullHistory` is on.
   var sentMessages = SentMessageLog()

@@ -52,7 +52,7 @@ extension World {
     }
   }
 
-  /// The size of the cluster in each earlier epoch.
+  /// The size that the cluster had before each reconfiguration, oldest first.
   public var earlierClusters: [Cluster] {
     !settings.isReconfigurable
       ? [] : invariantChecker.membershipHistory.epochs.dropLast().map(\.cluster)
@@ -66,8 +66,8 @@ extension World {
 
   /// Whether a replica was a member at `step`.
   ///
-  /// If the membership has not changed since that step, a removed member that is still transferring
-  /// its state also counts.
+  /// For steps since the last reconfiguration, this is the same as ``takesPart(_:)``, which also
+  /// counts removed members that are still transferring their state.
   public func tookPart(_ replica: ReplicaID, atStep step: Int) -> Bool {
     guard settings.isReconfigurable else { return true }
     let membersAtStep = invariantChecker.membershipHistory.members(atStep: step)

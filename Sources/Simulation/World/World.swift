@@ -3,8 +3,8 @@ public import PBFT
 /// The simulated cluster as one value: replicas, clients, links, stable storage, clocks and random
 /// number streams.
 ///
-/// It takes a ``Command`` and returns the trace events that follow. The same configuration and
-/// commands give the same events, byte for byte, in every process.
+/// Performing a ``Command`` returns the resulting trace events. The same configuration and commands
+/// give the same events, byte for byte, in every process.
 public struct World: Sendable {
   public let configuration: Configuration
   /// Virtual time.
@@ -36,12 +36,15 @@ public struct World: Sendable {
   var extraPrepareDelay = 0
   /// How far each replica's clock is ahead of simulated time, in milliseconds.
   ///
-  /// The array is empty unless proposals carry a clock reading (see `Settings.maxClockDifference`).
+  /// The array is empty unless the primary timestamps its proposals (see
+  /// `Settings.maxClockDifference`).
   private(set) var clockSkews: [Int] = []
   /// The copy-on-write storage behind the ``runRecord`` property.
   var runRecordStorage: CopyOnWrite<RunRecord>
-  /// For each replica, its twin if it has one: a second instance with the same identity, which
-  /// models a Byzantine fault.
+  /// Each replica's twin, or nil if it has none.
+  ///
+  /// A twin is a second instance with the same identity. Running both instances simulates a
+  /// Byzantine replica.
   var twins: [Twin?]
   /// Whether any replica has a second instance in `twins`.
   var hasTwins = false
@@ -56,7 +59,9 @@ public struct World: Sendable {
   /// The kinds of information that the simulation records in addition to the protocol state.
   var recordingOptions: Records
 
-  /// Options for what a simulation records; fewer options make it run faster.
+  /// Options for what a simulation records.
+  ///
+  /// The less it records, the faster it runs.
   public struct Records: OptionSet, Hashable, Sendable {
     public let rawValue: UInt8
 
@@ -78,8 +83,7 @@ public struct World: Sendable {
 
     public static let everything: Records = [.traceEvents, .invariants, .fullHistory, .storage]
 
-    /// The kinds of event that replicas must report so that the simulation can record what these
-    /// options ask for.
+    /// The kinds of event that replicas must report to support these recording options.
     var replicaReportingOptions: ReportingOptions {
       let diskWriteOption: ReportingOptions = contains(.storage) ? .writes : []
       if contains(.traceEvents) { return [.details, .phases, .executions, diskWriteOption] }
@@ -153,11 +157,10 @@ public struct World: Sendable {
     if settings.idleInterval != nil { startIdleTimers() }
   }
 
-  /// Starts the timers that run while no request is pending.
+  /// Starts the timers that must run before the first request arrives.
   ///
-  /// An idle primary periodically sends a null request or a heartbeat, so the first primary needs a
-  /// timer before any message arrives. In a protocol with heartbeats, the other replicas also start
-  /// waiting for the first heartbeat.
+  /// The primary needs a timer to send null requests or heartbeats while idle. In a protocol with
+  /// heartbeats, the backups also need timers to detect a missing heartbeat.
   private mutating func startIdleTimers() {
     var traceEvents: [TraceEvent] = []
     for index in nodes.indices {
@@ -191,7 +194,8 @@ public struct World: Sendable {
 
   /// Whether the replica is, or has ever been, Byzantine.
   ///
-  /// An unrecoverable loss of its disk also counts (see ``hasAmnesia(_:)``). A crash does not.
+  /// The result is also true if the replica has lost its stored state for good (see
+  /// ``hasAmnesia(_:)``). A crash alone does not count.
   public func isFaulty(_ replica: ReplicaID) -> Bool {
     invariantChecker.serviceChecker.isFaulty(replica)
   }
@@ -216,10 +220,11 @@ public struct World: Sendable {
     activeFaults[replica.index].first
   }
 
-  /// The members that are running and have never been Byzantine.
+  /// The members that are running, have their state and have never been Byzantine.
   ///
-  /// A crashed replica is correct again once it has restarted and recovered its state. The
-  /// invariant checker does not use this list, because it also checks what a replica did before it
+  /// A crashed replica is correct again once it has restarted and recovered its state.
+  ///
+  /// Invariant checks are not limited to this list: they also cover what a replica did before it
   /// failed.
   public var correctReplicas: [ReplicaID] {
     members.replicas.filter { !invariantChecker.serviceChecker.faultIntervals.isFaulty($0) }
@@ -235,7 +240,8 @@ public struct World: Sendable {
   /// The number of members that count against f: those that are not in ``correctReplicas``.
   public var faultCount: Int { cluster.replicaCount - correctReplicas.count }
 
-  /// The messages in flight in order of arrival, followed by the messages that are held back.
+  /// The messages in flight, sorted by scheduled arrival time, followed by the messages that are
+  /// held back.
   public var inFlight: [Envelope] {
     eventQueue.allEvents.compactMap {
       if case .delivery(let envelope) = $0.pending { envelope } else { nil }
@@ -253,8 +259,8 @@ public struct World: Sendable {
 
   /// The faulty links, each with its delay, loss rate and other faults.
   ///
-  /// See ``networkFaults`` for faults that affect only certain messages, or the second instance of
-  /// a Byzantine replica.
+  /// For narrower faults, such as the loss of just one kind of message, see ``networkFaults``. That
+  /// list also covers the extra links of a replica that runs as two copies.
   public var linkFaults: [(from: Principal, to: Principal, state: LinkState)] { links.faultyLinks }
 
   public var violations: [Violation] { invariantChecker.serviceChecker.violations }

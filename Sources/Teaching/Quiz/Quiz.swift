@@ -9,7 +9,9 @@ package struct Quiz: Sendable {
   private var randomSource: RandomSource
   /// The kinds of questions to generate.
   private let kinds: [QuizKind]
-  /// The kinds of the most recent questions, which are repeated only if no other kind applies.
+  /// The kinds of question that were asked recently.
+  ///
+  /// The quiz avoids these kinds unless no other kind applies.
   private var recentKinds: [QuizKind] = []
 
   package init(seed: UInt64, kinds: [QuizKind] = QuizKind.allCases) {
@@ -54,8 +56,8 @@ package struct Quiz: Sendable {
 
   /// Returns up to `count` distinct questions, each about a randomly chosen step of the history.
   ///
-  /// The search gives up after `retryLimit` attempts in a row find no new question. However, it
-  /// always allows at least `count + 20` failed attempts in total.
+  /// An attempt fails if it finds no new question. The search gives up once it has reached both of
+  /// two limits: `retryLimit` failures in a row, and `count + 20` failures in total.
   package mutating func generateQuestions(
     _ count: Int, about history: History, retryLimit: Int = Quiz.defaultRetryLimit
   ) -> [QuizItem] {

@@ -12,7 +12,7 @@ struct RecoveredSession {
   let warnings: [String]
   /// Whether new steps can be appended to the session's file.
   ///
-  /// If not, the file is left unchanged and the steps go into a new journal.
+  /// If not, that file is left unchanged and the steps go into a new autosave file.
   let isAppendable: Bool
 
   init(of file: JournalFile, limit: Int, by read: SessionReadFunction = readWithoutProgress)
@@ -29,8 +29,8 @@ struct RecoveredSession {
       var reader: SessionReader = SessionReader(decodedFile.text, stepLimit: limit)
       loadedSession = try read(&reader) ? reader.loadedSession : nil
     } catch {
-      // Tolerate a syntax error in the last line, because a power cut can corrupt that line yet
-      // leave its line break intact.
+      // Tolerate a syntax error in the last line. A power cut may have corrupted that line, even
+      // though it ends in a newline and so looks complete.
       guard let validPart = error.loadedPart, error.column != nil,
         error.line == decodedFile.text.utf8.count(where: { $0 == 0x0A })
       else {

@@ -52,7 +52,7 @@ import TmuxSupport
   }
 
   @Test(arguments: ["run no-such-file.pbft", "run demos", "demos/no-such-file.pbft"])
-  func `a scenario path that is missing or a folder gives a one-line error and exit code 2`(
+  func `opening a nonexistent file or a folder gives a one-line error and exit code 2`(
     arguments: String
   ) throws {
     let result = try Program.run(arguments)
@@ -79,7 +79,7 @@ import TmuxSupport
     #expect(unknownRuleResult.output.contains("did you mean \"prepared\"?"))
   }
 
-  @Test func `without a terminal, the program suggests the run command`() throws {
+  @Test func `opening a scenario without a terminal fails and suggests "pbftscope run"`() throws {
     let result = try Program.run("demos/1-normal-case.pbft")
     #expect(result.status == 2)
     #expect(result.output.contains("pbftscope run demos/1-normal-case.pbft --plain"))
@@ -139,7 +139,7 @@ final class ScratchDirectory {
 
   deinit { try? FileManager.default.removeItem(atPath: path) }
 
-  /// Writes the text to a file in this directory and returns its path.
+  /// Writes the text to a file in this directory and returns the file's path.
   func file(_ text: String, _ name: String = "page.pbft") throws -> String {
     try text.write(toFile: "\(path)/\(name)", atomically: true, encoding: .utf8)
     return "\(path)/\(name)"

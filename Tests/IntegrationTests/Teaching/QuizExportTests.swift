@@ -40,7 +40,7 @@ import Testing
   }
 
   @Test
-  func `a quiz exported in the QTI format has the same files in a zip archive as in a folder`()
+  func `exporting a quiz as QTI writes the same files to a zip archive as to a folder`()
     throws
   {
     for name in ["bank.zip", "AGAIN.ZIP", "folder"] {

@@ -100,7 +100,7 @@ private let largeClusterVocabulary = Vocabulary(replicaCount: 13, clientCount: 1
     #expect(suggestionCount > 1_000)
   }
 
-  @Test func `a "did you mean" suggestion fixes a mistyped navigation command, such as "goto"`() {
+  @Test func `a "did you mean" suggestion fixes a typo in a history navigation command`() {
     var generator = SyntaxGenerator(seed: 13)
     var suggestionCount = 0
     for round in 0..<2_000 {

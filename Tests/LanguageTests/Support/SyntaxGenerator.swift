@@ -67,10 +67,10 @@ struct SyntaxGenerator {
     }
   }
 
-  /// Returns a random link pattern.
+  /// Returns a random selection of network links, such as `R0>R1`.
   ///
-  /// The pattern may filter messages, and may name a twin (the second copy of a replica that runs
-  /// twice).
+  /// The selection may be limited to certain messages. Either end may be a twin: the second copy of
+  /// a replica that runs twice.
   mutating func link() -> LinkPattern { link(of: valueOrNil { $0.pick(Message.Kind.allCases) }) }
 
   mutating func link(of kind: Message.Kind?) -> LinkPattern {

@@ -5,7 +5,7 @@ import Simulation
 import Testing
 
 @Suite struct `Highlighting the changes of the last step` {
-  @Test func `when a replica receives a PREPARE, only the new line in its log is highlighted`()
+  @Test func `receiving a PREPARE highlights the replica's new log line and nothing else`()
     throws
   {
     let screen = try ScreenshotState.request.driver().render(80, 24)
@@ -58,7 +58,7 @@ import Testing
   }
 
   @Test
-  func `holding back a message highlights its status, and releasing it clears the highlight`()
+  func `a message's status is highlighted when the message is held back, but not on release`()
     throws
   {
     var driver = try ScreenDriver()
@@ -100,7 +100,7 @@ import Testing
     )
   }
 
-  @Test func `the list of protocol rules highlights each rule that was just applied or disabled`()
+  @Test func `the list of protocol rules highlights those that the last step applied or disabled`()
     throws
   {
     var driver = try ScreenshotState.request.driver()

@@ -25,7 +25,7 @@ import Testing
   }
 
   @Test
-  func `with the 2f + 1 quorum rule off, two crashes make the header say 'no guarantee'`()
+  func `with the quorum lowered to 2f, two crashes make the header say 'no guarantee'`()
     throws
   {
     try ScreenDriver("", "rule quorum off", "crash R0", "crash R1").expect("no guarantee")

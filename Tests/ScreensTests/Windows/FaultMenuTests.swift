@@ -16,7 +16,7 @@ import Testing
     #expect(driver.model.overlay == nil && driver.shows("R2 ✗ CRASHED"))
   }
 
-  @Test func `an unavailable fault shows why it is unavailable and cannot be applied`() throws {
+  @Test func `the fault menu refuses to apply an unavailable fault and gives the reason`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("b"), .down)
     #expect(driver.shows("✗ restart") && driver.shows("unavailable: R0 is running"))
@@ -49,7 +49,7 @@ import Testing
     #expect(driver.model.world.isCrashed(ReplicaID(2)))
   }
 
-  @Test func `the menu marks a fault as active until the replica is made honest again`() throws {
+  @Test func `the menu marks a replica's fault as active until the user turns the fault off`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("u"), .character("b"))
     #expect(driver.render(120, 50).text.contains("● silence"))
@@ -60,7 +60,7 @@ import Testing
   }
 
   @Test
-  func `every fault menu item can be selected and shows its command, at every screen size`() throws
+  func `at several screen sizes, selecting any menu item previews the command that it runs`() throws
   {
     for (columns, rows) in ScreenRenderingTests.sizes {
       var driver = try ScreenDriver()
@@ -87,7 +87,7 @@ import Testing
   }
 
   @Test(arguments: ScreenshotState.allCases)
-  func `every fault menu item responds to Enter by closing the menu or showing a notice`(
+  func `pressing Enter on any fault menu item closes the menu or shows a status message`(
     _ state: ScreenshotState
   ) throws {
     for replica in 0..<4 {

@@ -6,7 +6,7 @@ import Testing
 
 @Suite struct `Jumping to events, and playback in both directions` {
   @Test(arguments: [("]", "["), ("}", "{"), (")", "(")] as [(Character, Character)])
-  func `jumping backward through a run stops at the same steps as jumping forward`(
+  func `jumping from event to event visits the same steps backward as forward`(
     _ forwardKey: Character, _ backwardKey: Character
   ) throws {
     var driver = try ScreenshotState.changed.driver()
@@ -64,7 +64,7 @@ import Testing
   }
 
   @Test
-  func `the count for each kind of event equals the number found by jumping through the run`()
+  func `counting the events of one kind agrees with jumping through them one by one`()
     throws
   {
     let driver = try ScreenshotState.changed.driver()

@@ -137,7 +137,7 @@ import Testing
   }
 
   @Test
-  func `a replica does not prepare a request that arrives after it has moved to the next view`()
+  func `a replica that has moved to the next view does not prepare a late-arriving request`()
     throws
   {
     // In view 1, R2 votes for a batch of which it knows only the digest. The batch itself arrives
@@ -201,7 +201,8 @@ private struct RandomRestartRun {
 
   private(set) var world: World
   private(set) var restartCount = 0
-  /// The number of times that a restarted replica repeated an earlier vote.
+  /// The number of messages in which a restarted replica sent a vote that it had already sent to
+  /// some recipient.
   private(set) var repeatedVoteCount = 0
   private(set) var problem: String?
   private var randomSource: RandomSource

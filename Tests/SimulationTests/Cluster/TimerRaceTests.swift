@@ -16,7 +16,7 @@ import Testing
   }
 
   @Test(arguments: [4, 7])
-  func `synchronised view-change timers all fire at the latest of their deadlines`(
+  func `synchronising the view-change timers delays them all to match the one due last`(
     replicaCount: Int
   ) throws {
     let cluster = try #require(Cluster(replicaCount: replicaCount))
@@ -54,8 +54,8 @@ import Testing
 
     try testCluster.run(until: .accepted(alice))
     try testCluster.run(1_000)
-    // The first f + 1 backups time out. Their VIEW-CHANGEs reach the other backups before those
-    // time out.
+    // The first f + 1 backups time out. Their VIEW-CHANGEs make the remaining backups join the view
+    // change without waiting for a timeout.
     let timedOutBackupCount = cluster.faultsTolerated + 1
     #expect(
       testCluster.firedTimers.prefix(timedOutBackupCount).map(\.replica)
@@ -87,7 +87,7 @@ import Testing
   }
 
   @Test
-  func `staggering the timers gives both copies of a duplicated replica the same deadline`()
+  func `if a replica runs as two copies, staggering the timers gives both the same deadline`()
     throws
   {
     var testCluster = try clusterWithRunningTimers()
@@ -104,7 +104,7 @@ import Testing
     }
   }
 
-  @Test func `staggering view-change timers is rejected unless at least two are running`() throws {
+  @Test func `the command to stagger view-change timers needs at least two running timers`() throws {
     var testCluster = TestCluster(latency: 10...90)
     #expect(
       testCluster.rejection(of: .spreadTimers(by: .seconds(0)))?.reason

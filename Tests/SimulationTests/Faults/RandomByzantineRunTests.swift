@@ -65,8 +65,8 @@ private struct RandomByzantineRun {
     }
     self.faultyReplicas = faultyReplicas
     self.randomSource = randomSource
-    // Mark these replicas as faulty from the start, so that the invariant checker never counts
-    // their actions as correct.
+    // Mark these replicas as faulty from the start, so that the invariant checker never treats them
+    // as honest.
     for replica in faultyReplicas { attempt(.misbehave(replica, FaultSpecification(.byHand))) }
   }
 

@@ -81,7 +81,7 @@ import Testing
   }
 
   @Test(arguments: 0..<4)
-  func `crashed and silenced replicas are excluded from the list of correct replicas`(part: Int)
+  func `a replica that has crashed or been made silent no longer counts as correct`(part: Int)
     throws
   {
     for seed in Seeds.shard(part, of: 4, seedCount: 8) {

@@ -6,7 +6,7 @@ import Testing
 
 @Suite struct `Message commands made optional by the suffix "if any"` {
   @Test(arguments: ["deliver", "drop", "duplicate", "hold", "release", "alter"])
-  func `a command ending in "if any" runs normally, but does nothing if no message matches`(
+  func `a command ending in "if any" acts on a matching message, or does nothing if none exists`(
     verb: String
   )
     throws
@@ -30,7 +30,7 @@ import Testing
   }
 
   @Test
-  func `"hold ... if any" does not fail once all matching messages are already held back`()
+  func `"hold ... if any" succeeds even if all matching messages are already held back`()
     throws
   {
     var harness = try ScenarioHarness()
@@ -53,7 +53,7 @@ import Testing
   }
 
   @Test
-  func `once a "run until" has timed out, failing commands no longer abort the scenario`()
+  func `after "run until" times out, a scenario reports later errors instead of aborting`()
     throws
   {
     let scenario = try Scenario(
@@ -70,7 +70,7 @@ import Testing
     #expect(player.outcomes.map(\.passed) == [false, false, false, true] && !player.passed)
     #expect(player.outcomes.map(\.line) == [3, 4, 5, 6])
 
-    // If no `run until` has failed before it, the invalid `drop` stops the scenario with an error.
+    // Without the `run until` that times out, the invalid `drop` aborts the scenario.
     var scenarioWithoutRunUntil = scenario
     scenarioWithoutRunUntil.lines.remove(at: 1)
     var secondPlayer = ScenarioPlayer(scenarioWithoutRunUntil)

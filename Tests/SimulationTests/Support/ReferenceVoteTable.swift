@@ -2,8 +2,8 @@ import Evidence
 import PBFT
 import Simulation
 
-/// Recomputes the status of PRE-PREPAREs, PREPAREs and COMMITs from the trace alone: the messages
-/// sent, received and in flight, and the views entered.
+/// Works out the status of each PRE-PREPARE, PREPARE and COMMIT from trace events, without reading
+/// the replicas' logs.
 struct ReferenceVoteTable {
   /// A PRE-PREPARE, PREPARE or COMMIT in one replica's log.
   private struct LoggedVote {

@@ -92,7 +92,7 @@ import Testing
   }
 
   @Test
-  func `the quiz omits questions about the parts of PBFT that an enabled optimisation changes`() {
+  func `the quiz skips questions that do not apply when a PBFT optimisation is enabled`() {
     var askedKinds: Set<QuizKind> = []
     for seed in Seeds.shard(0, of: 1, seedCount: 200) {
       var walk = RandomWalk(seed: seed, mixed: true)
@@ -139,7 +139,8 @@ import Testing
       }
       return try #require(nil as QuizItem?, "\(kind) was never asked so")
     }
-    // "42 PREPAREs for n = 7" is wrong, because the primary sends no PREPARE.
+    // Seven replicas send 6 × 6 = 36 PREPAREs. The choice 7 × 6 = 42 is wrong, because the primary
+    // sends no PREPARE.
     let prepareCountQuizItem = try item(.messages) {
       $0.subject.clusterSize == 7 && $0.subject.messageKind == .prepare
     }

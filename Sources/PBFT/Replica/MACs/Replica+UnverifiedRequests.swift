@@ -86,9 +86,9 @@ extension Replica {
   /// Discards the buffered, unverified PRE-PREPAREs when this replica leaves a view.
   mutating func dropUnverifiedRequests() {
     macState.unverifiedProposals.removeAll()
-    // A request's MACs may be valid only at the primary. Waiting for such a request would make this
-    // replica time out in every later view. The primary therefore drops the requests that it
-    // proposed but could not prepare. A correct client sends its request again.
+    // The primary also drops the requests that it proposed but could not prepare, because their
+    // MACs may be invalid at every other replica. Waiting for those requests would make this
+    // replica time out in every later view. A correct client will resend its request.
     guard settings.requestsUseMACs, isActive, isPrimary else { return }
     let unpreparedRequests: [Request] = log.slots.filter { $0.handledPhase < .prepared }
       .flatMap { $0.batch?.requests ?? [] }

@@ -8,8 +8,7 @@ extension Replica {
     publishCheckpoint(checkpoint, state, &effects)
   }
 
-  /// Stores this replica's CHECKPOINT with its snapshot, and multicasts it unless it predates the
-  /// last reconfiguration.
+  /// Stores this replica's CHECKPOINT with its snapshot, and normally multicasts the CHECKPOINT.
   mutating func publishCheckpoint(
     _ checkpoint: Checkpoint, _ snapshot: Snapshot, _ effects: inout [Effect]
   ) {
@@ -104,8 +103,8 @@ extension Replica {
       reportDetail(
         .checkpointQuorumCheck(of: n, have: matchingCheckpoints.count, need: requiredCount),
         &effects)
-      // If a quorum agrees on another digest, this replica's state is corrupt and must be fetched
-      // (not in the paper).
+      // If a quorum agrees on another digest, this replica's state is corrupt. Fetch the agreed
+      // state from a peer (not in the paper).
       if let agreedDigest = quorumDigest(at: n), agreedDigest != ownCheckpoint.digest {
         repairState(at: n, agreedDigest, from: nil, &effects)
       }

@@ -24,7 +24,7 @@ struct EpochState: Hashable, Sendable {
   /// If the replica is still behind when its resend timer fires, it uses them to jump to the new
   /// membership.
   var pendingMembershipProofs: [EpochProof] = []
-  /// The replicas that this replica has asked to prove a membership change.
+  /// The peers from which this replica has requested the certificate of a membership change.
   ///
   /// The set is cleared when the resend timer fires.
   var replicasAskedForProofs: ReplicaSet = ReplicaSet()
@@ -107,11 +107,10 @@ extension Replica {
     @inline(__always) _modify { yield &epochState.consecutiveTimeouts }
   }
 
-  /// The new members that have confirmed that they hold the service state.
+  /// The new members that have confirmed having a copy of the service state.
   ///
-  /// A replica that was removed from the cluster keeps serving its state until a quorum of the new
-  /// members has confirmed. The value is nil unless this replica is waiting for those
-  /// confirmations.
+  /// After its removal from the cluster, a replica keeps answering requests for that state until a
+  /// quorum of the new members has confirmed. The value is nil at all other times.
   public internal(set) var newMembersWithState: ReplicaSet? {
     @inline(__always) get { epochState.newMembersWithState }
     @inline(__always) _modify { yield &epochState.newMembersWithState }

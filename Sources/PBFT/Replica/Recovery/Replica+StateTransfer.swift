@@ -1,7 +1,7 @@
 /// Fetching batches and checkpoint states that the replica knows only by digest (§4.3, §4.4).
 extension Replica {
-  /// The highest checkpoint ahead of this replica's state with enough matching CHECKPOINTs to start
-  /// a state transfer, or nil.
+  /// The sequence number of the highest checkpoint that this replica could fetch to catch up, or
+  /// nil if there is none.
   public var fetchableCheckpoint: SequenceNumber? { stateTransferCandidate?.0 }
 
   /// The highest checkpoint ahead of this replica's state that has enough matching CHECKPOINTs, or
@@ -22,9 +22,10 @@ extension Replica {
       // The 1999 paper requires 2f + 1 matching CHECKPOINTs. Fetching with f + 1 is also safe,
       // because at least one is from a correct replica (TOCS 2002, §4.4).
       let checkpointThresholds = thresholds(at: checkpoint.sequence)
-      // f + 1 also suffice when replicas forward executed batches to lagging peers, because the
-      // other ways to catch up can fail. A peer that fetched its own state has no batches to
-      // forward, and a peer that uses MACs cannot prove that its checkpoint is stable.
+      // With `forwardsDecisions`, peers forward executed batches to a lagging replica. However, a
+      // peer that caught up by state transfer has no batches to forward. If it uses MACs, it cannot
+      // prove that its checkpoint is stable either. So f + 1 CHECKPOINTs must suffice in this mode
+      // too.
       let requiredCount =
         exceedsHighWatermark(checkpoint.sequence) || settings.forwardsDecisions
         ? checkpointThresholds.stateTransfer : checkpointThresholds.stableCheckpoint
@@ -41,10 +42,11 @@ extension Replica {
     n > highWatermark && !settings.ignoresHighWatermark
   }
 
-  /// Starts a state transfer if f + 1 replicas vouch for a checkpoint above the high watermark
-  /// (TOCS 2002, §6.2.2).
+  /// Starts a state transfer if this replica has fallen too far behind.
   ///
-  /// The log ends at the high watermark, so this replica cannot catch up by executing requests.
+  /// Normally, f + 1 replicas must vouch for a checkpoint above the high watermark (TOCS 2002,
+  /// §6.2.2). The log ends at that watermark, so this replica cannot catch up by executing
+  /// requests.
   ///
   /// `checkpoint` is the message just received, and `voteCount` is the number of matching
   /// CHECKPOINTs.
@@ -58,8 +60,8 @@ extension Replica {
         highWatermark.number)
       reportDetail(.notYet(.checkpointVouched, resultDetails), &effects)
     }
-    // With MACs, replacing session keys loses messages even in a healthy cluster. So a replica that
-    // has been stuck for one resend timeout fetches a checkpoint even below its high watermark.
+    // With MACs, messages can be lost whenever session keys are replaced. After one resend timeout
+    // without progress, therefore, also fetch a checkpoint that lies between the watermarks.
     // Waiting for a second timeout would trigger a view change.
     let isStalledWithMACs: Bool = settings.usesMACs && resendTimeoutsWithoutProgress > 0
     guard let (n, digest) = stateTransferCandidate, exceedsHighWatermark(n) || isStalledWithMACs
@@ -85,8 +87,8 @@ extension Replica {
     let attempt: Int =
       settings.emulates(.fetchingStateFromOneReplica) ? 0 : transfer?.attempt ?? 0
     transfer = Transfer(sequence: n, digest: digest, sources: peersWithState, attempt: attempt)
-    // Stop the request timer during the transfer (not in the paper). A timer for the NEW-VIEW keeps
-    // running (§4.4).
+    // Stop the view-change timer during the transfer (not in the paper), unless the replica is
+    // waiting for a NEW-VIEW (§4.4).
     if isActive { stopViewChangeTimer(&effects) }
     effects.report(
       .accepted(
@@ -120,8 +122,8 @@ extension Replica {
 
   private func batchSources(for slot: Slot) -> [ReplicaID] {
     guard let digest = slot.prePrepare?.digest else { return [] }
-    // With MACs, VIEW-CHANGEs do not show which replica holds a re-proposed batch, so ask all
-    // members. The NEW-VIEW may not even include that replica's VIEW-CHANGE.
+    // With MACs, ask all members for a re-proposed batch. VIEW-CHANGEs do not show who holds the
+    // batch, and the holder's VIEW-CHANGE may be missing from the NEW-VIEW.
     if settings.usesMACs, isReproposed(slot) { return settings.members.replicas }
     var replicas: [ReplicaID] = []
     for viewChange in newView?.viewChanges ?? [] {
@@ -273,8 +275,8 @@ extension Replica {
       sequence: n, digest: digest, replica: id, in: members(at: n).epoch, by: checkpointSigner)
     publishCheckpoint(checkpoint, snapshot, &effects)
     if !epochProofs.isEmpty { announceEpoch(&effects) }
-    // The replica now has the state, so it can complete a pending reconfiguration if the old
-    // members' final checkpoint is stable.
+    // A reconfiguration may have been waiting for this state. It can complete once the last
+    // checkpoint of the old membership is stable.
     if epochEnd <= lowWatermark { completeReconfiguration(&effects) }
     execute(&effects)
     updateViewChangeTimer(&effects)
@@ -285,8 +287,8 @@ extension Replica {
     }
   }
 
-  /// Fetches the state at checkpoint n, unless this replica already has a trustworthy copy with
-  /// this digest (not in the paper).
+  /// Fetches the state at checkpoint n if the replica's own copy is missing or does not match
+  /// `digest` (not in the paper).
   mutating func repairState(
     at n: SequenceNumber, _ digest: Digest, from sources: [ReplicaID]?, _ effects: inout [Effect]
   ) {
@@ -306,7 +308,8 @@ extension Replica {
     guard settings.emulates(.cancellingStateRepair) else {
       return repairState(at: n, digest, from: sources, &effects)
     }
-    // To emulate earlier releases, cancel the state transfer instead of repairing the state.
+    // Reproduce the behaviour of older versions of this program: cancel the state transfer instead
+    // of repairing the state.
     if let transfer, transfer.sequence <= n { self.transfer = nil }
   }
 }

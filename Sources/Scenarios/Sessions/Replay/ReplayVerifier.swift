@@ -8,7 +8,7 @@ struct ReplayVerifier: Sendable {
   ///
   /// A branch that inherits a mismatch from an ancestor gets no entry of its own.
   private(set) var differences: [ReplayReport.Difference] = []
-  /// The last session line whose hash matched the replay.
+  /// The last line of the saved session that passed its comparison with the replay.
   private(set) var lastMatchingLine: Session.Line?
   /// Whether the session contained a state hash that was computed with the algorithm of release
   /// 0.1.
@@ -20,8 +20,8 @@ struct ReplayVerifier: Sendable {
 
   /// Checks the replay against the hash saved in `line`.
   ///
-  /// Returns nil if the hash matches or the line has none. Otherwise returns the current branch's
-  /// first mismatch, which an earlier call may have found.
+  /// Returns nil if the hash matches or the line has no hash. Otherwise returns the earliest
+  /// mismatch found so far on the current branch.
   mutating func compare(
     _ line: Session.Line, with history: History, _ stepMap: StepMap
   ) -> ReplayReport.Difference? {

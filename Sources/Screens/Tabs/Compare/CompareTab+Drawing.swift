@@ -5,9 +5,10 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Draws one column per protocol, with its replicas, its safety status and its message diagram.
+/// Draws one column per protocol, showing the replicas, the safety status and a message diagram.
 ///
-/// If the user has expanded a column, draws that protocol's cluster instead.
+/// If the user has expanded a column, that protocol fills the tab, in the layout of the Cluster
+/// tab.
 struct CompareDrawing: Drawing {
   let scene: Scene
   let tab: CompareTab
@@ -93,8 +94,8 @@ struct CompareDrawing: Drawing {
     var lines: [[Span]] = replicaLines(
       conflictingSequence ?? scene.bigModeSequence,
       Size(columns: innerRegion.columns, rows: innerRegion.rows - 1))
-    // The remark that says whether safety holds is always added. Other remarks are added only if
-    // they leave enough rows for the diagram.
+    // Always say whether safety holds. Add any other status text only if enough rows remain for the
+    // diagram.
     for (kind, remark) in column.remarks {
       let isWarning: Bool =
         kind == .safety && world.gravestViolation != nil
@@ -116,8 +117,8 @@ struct CompareDrawing: Drawing {
 
   /// Returns lines that show each replica's request and phase at sequence number `n`.
   ///
-  /// Details are omitted if space is short. A replica that has crashed or is changing view shows
-  /// its status instead.
+  /// For a replica that has crashed or is changing view, that status replaces the request and
+  /// phase. Details are omitted if space is short.
   private func replicaLines(_ n: SequenceNumber, _ size: Size) -> [[Span]] {
     let replicasPerRow: Int = (scene.totalReplicaCount + max(size.rows, 1) - 1) / max(size.rows, 1)
     let width: Int = size.columns / replicasPerRow

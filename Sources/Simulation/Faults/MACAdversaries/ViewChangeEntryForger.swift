@@ -4,8 +4,10 @@ internal import PBFT
 /// VIEW-CHANGE.
 ///
 /// It implements the faults `invent-prepared` and `invent-pre-prepared`, which apply to view
-/// changes with MACs (TOCS 2002, §4.5). The false entry names the previous view and sequence number
-/// h + 1, with a request other than the one that the replica prepared there.
+/// changes with MACs (TOCS 2002, §4.5).
+///
+/// The false entry is for sequence number h + 1 in the previous view. Its digest differs from the
+/// one that the replica really prepared.
 struct ViewChangeEntryForger: Adversary {
   /// Whether the false entry goes into the prepared set *P* as well as the pre-prepared set *Q*.
   let forgesPreparedEntry: Bool

@@ -35,7 +35,7 @@ struct DiffSide {
   init(_ name: String, _ path: String, _ limit: Int) throws {
     self.name = name
     self.path = path
-    // If `path` is the name of a built-in scenario, there is no file to open.
+    // The name of a built-in scenario selects that scenario, unless a file has the same name.
     let isBuiltIn: Bool = access(path, F_OK) != 0 && BuiltInScenario(named: path) != nil
     let input: (file: InputFile, isJSON: Bool)? = isBuiltIn ? nil : try Self.open(path)
     if let input, input.isJSON {
@@ -128,7 +128,7 @@ struct DiffSide {
   private static func stepNumber(atStartOf bytes: [UInt8]) -> Int? {
     guard bytes.starts(with: stepPrefix), bytes.last == UInt8(ascii: "}") else { return nil }
     var step: Int = 0
-    // Eighteen digits cannot overflow.
+    // Read at most 18 digits, so that `step` cannot overflow.
     for (index, byte) in bytes[stepPrefix.count...].prefix(18).enumerated() {
       guard (48...57).contains(byte) else {
         return index > 0 && byte == UInt8(ascii: ",") ? step : nil
