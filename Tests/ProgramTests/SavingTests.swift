@@ -115,7 +115,7 @@ extension ProgramInTerminal {
     }
 
     @Test
-    func `the error for a damaged file shows the whole recovery command on a small screen`()
+    func `the command suggested for recovering a damaged file is shown in full on a small screen`()
       async throws
     {
       var runningProgram = try await MirroredTerminal.launch()
@@ -142,7 +142,7 @@ extension ProgramInTerminal {
       try await runningProgram.terminal.waitForText("step 1/1")
     }
 
-    @Test func `saved lesson progress is discarded if it includes part 2 but not part 1`()
+    @Test func `a file's saved lesson progress is discarded if it skips the first part of the lesson`()
       async throws
     {
       let runningProgram = try await MirroredTerminal.launch()
@@ -184,7 +184,7 @@ extension ProgramInTerminal {
       #expect(remainingFiles.filter { $0 != "pbftscope" } == ["page.pbft"])
     }
 
-    @Test func `saving does not overwrite unrelated or externally modified files`() async throws {
+    @Test func `saving refuses to overwrite a file that was written or edited outside the program`() async throws {
       var runningProgram = try await MirroredTerminal.launch(columns: 160, rows: 30)
       try runningProgram.press(.right, "Right")
       let notesPath = try runningProgram.scratchFile("mine.txt")
@@ -227,7 +227,7 @@ extension ProgramInTerminal {
 }
 
 extension MirroredTerminal {
-  /// Returns the path of a temporary file that is deleted along with the terminal.
+  /// Returns the path for a temporary file, which is deleted when `terminal` is deinitialised.
   fileprivate func scratchFile(_ name: String) throws -> String {
     try FileManager.default.createDirectory(
       atPath: terminal.stateHome, withIntermediateDirectories: true)
@@ -245,7 +245,7 @@ extension MirroredTerminal {
 }
 
 extension Model {
-  /// Checks that the program's screen shows the history and lesson stored in `self`.
+  /// Checks that the running program displays this model's history and lesson.
   ///
   /// If `arguments` is not nil, the program is first restarted with those arguments. Use the
   /// returned terminal for further key presses and screen checks.

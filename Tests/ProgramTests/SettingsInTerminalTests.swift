@@ -48,7 +48,7 @@ extension ProgramInTerminal {
       #expect(!screen.contains("\"them\";"))
     }
 
-    @Test func `errors in the settings file are printed with --plain and when output is piped`()
+    @Test func `errors in the settings file are also printed when the full-screen interface is not used`()
       async throws
     {
       let terminal = try terminal("pace 3\ntheme blue\n", columns: 200)
@@ -63,8 +63,8 @@ extension ProgramInTerminal {
     /// Each test case has a shell command that makes the settings file unusable, and the text
     /// expected on screen.
     ///
-    /// Only one word of an error is matched, because the message may wrap. For the dangling link,
-    /// the test checks only that the program starts.
+    /// The expected text is a single word of the error message, because the message may wrap. The
+    /// dangling link's case expects just the normal footer, "q quit".
     @Test(arguments: [
       ("mkdir", "folder;"), ("head -c 30000 /dev/zero >", "long;"),
       ("mkfifo", "cannot"), ("printf '\\0\\377\\n' >", "U+0000"),

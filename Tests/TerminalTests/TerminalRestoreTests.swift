@@ -53,7 +53,7 @@ extension RealTerminalTests {
     }
 
     @Test(arguments: [("SEGV", 139), ("ABRT", 134)])
-    func `the terminal is restored after a crash signal with Swift backtraces enabled`(
+    func `with Swift backtraces enabled, the terminal is still restored after a crash`(
       signal: String, status: Int
     ) async throws {
       let backtraceSetting = "SWIFT_BACKTRACE=enable=yes,interactive=no"
@@ -126,12 +126,12 @@ extension RealTerminalTests {
       "PROF", "SYS", "SEGV", "ABRT",
     ]
 
-    /// The program is first suspended in one of two ways.
+    /// The test first suspends the program, with either Ctrl-Z or SIGSTOP.
     ///
-    /// Ctrl-Z lets it restore the terminal before it stops. SIGSTOP cannot be caught, so it does
-    /// not.
+    /// On Ctrl-Z, the program restores the terminal before it stops. SIGSTOP cannot be caught, so
+    /// it stops the program with the terminal still in full-screen mode.
     @Test(arguments: terminatingSignals, ["C-z", "STOP"])
-    func `the terminal is restored when the program is killed in the background`(
+    func `the terminal is restored if the program is moved to the background and then killed`(
       signal: String, suspendMethod: String
     ) async throws {
       let terminal = try Tmux()
@@ -207,7 +207,7 @@ extension RealTerminalTests {
       try await terminal.expectExit(status: 0)
     }
 
-    @Test func `key input works when the program inherits over a thousand open files`() async throws
+    @Test func `keyboard input works when the program inherits over a thousand open files`() async throws
     {
       let terminal = try Tmux()
       try terminal.run(

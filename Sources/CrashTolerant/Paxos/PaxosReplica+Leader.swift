@@ -5,7 +5,7 @@ public import PBFT
 /// The leader need not repeat phase 1 for each request, because its election covers all later
 /// sequence numbers (Paxos Made Simple §3).
 extension PaxosReplica {
-  /// Always nil, because a Multi-Paxos replica has no state in which it ignores all requests.
+  /// Always nil, because a Multi-Paxos replica is always ready to handle client requests.
   var reasonToIgnoreRequests: RuleResult? { nil }
 
   var knownLeader: ReplicaID? { role == .candidate || leader == id ? nil : leader }
@@ -23,8 +23,9 @@ extension PaxosReplica {
     return n
   }
 
-  /// Accepts a batch at n locally, unless a value is already chosen there, and asks all other
-  /// replicas to accept it.
+  /// Asks the other replicas to accept a batch at sequence number n.
+  ///
+  /// The leader also stores the batch in its own log, unless a value is already chosen at n.
   mutating func propose(_ batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]) {
     if self[n]?.isChosen != true { storeEntry(batch, at: n, in: promisedBallot, &effects) }
     var initialVotes = Votes(sequence: n)

@@ -71,10 +71,10 @@ extension PaxosReplica {
     }
   }
 
-  /// Resends the ACCEPTs of unexecuted entries or, if there are none, repeats the COMMIT to lagging
-  /// replicas.
+  /// Resends the ACCEPTs of unexecuted entries.
   ///
-  /// The resend timer limits the repeated COMMITs to `maxCommitResendCount`.
+  /// If every entry has executed, the leader resends its COMMIT to lagging replicas instead, up to
+  /// `maxCommitResendCount` times.
   private mutating func resendAsLeader(_ effects: inout [Effect]) {
     let pendingEntries = unexecutedEntries
     guard !pendingEntries.isEmpty else { return resendCommitToLagging(&effects) }

@@ -40,7 +40,7 @@ struct CostLedger: Sendable {
   private var entriesByRequest: [RequestName: [Entry]] = [:]
   /// The batches that a request was seen in.
   private var batchesByRequest: [RequestName: [Batch]] = [:]
-  /// The steps at which a replica entered a view through a NEW-VIEW.
+  /// The steps at which any replica entered a new view by sending or accepting a NEW-VIEW.
   private var newViewSteps: [Int] = []
   /// The last step that was added.
   private var lastStep: Int = 0
@@ -131,8 +131,8 @@ struct CostLedger: Sendable {
       let keptEntries: [Entry] = entries.filter { steps.contains(Int($0.step)) }
       return keptEntries.isEmpty ? nil : keptEntries
     }
-    // Each value is filtered separately, so the dictionaries' unspecified order cannot make a run
-    // nondeterministic.
+    // The result is deterministic, because it does not depend on the order in which the
+    // dictionaries are iterated.
     entriesByDigest = entriesByDigest.compactMapValues(entriesInRange)
     entriesByRequest = entriesByRequest.compactMapValues(entriesInRange)
     newViewSteps = newViewSteps.filter(steps.contains)
@@ -174,8 +174,8 @@ struct CostLedger: Sendable {
         if isSigned { cost.signatures.verified += 1 } else { cost.macs.verified += 1 }
       case .acceptResult:
         cost.isAccepted = true
-        // If a view change interrupted the request, its latency in message delays is not reported.
-        // This does not apply to a read that was answered without any REQUEST message.
+        // Report no latency if a view change interrupted the request. A read that bypasses the
+        // primary sends no REQUEST message, so it never counts as interrupted.
         let hasChangedView: Bool =
           cost.messages.requests > 0
           && newViewSteps.contains { entries[0].step <= $0 && $0 <= entry.step }

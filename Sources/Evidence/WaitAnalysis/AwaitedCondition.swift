@@ -7,7 +7,7 @@ package import Simulation
 package enum AwaitedCondition: Hashable, Sendable {
   /// A quorum of matching votes at a replica.
   ///
-  /// Unless the votes are CHECKPOINTs, the replica must be active in the given view.
+  /// The wait is abandoned if the replica leaves the given view, unless the votes are CHECKPOINTs.
   case votes(Message.Kind, SequenceNumber, View, at: ReplicaID)
   /// Enough matching DECIDED messages, in which other replicas report the sequence number as
   /// committed.
@@ -24,8 +24,8 @@ package enum AwaitedCondition: Hashable, Sendable {
   case timeout
   /// The expiry of a view-change timer while the primary is faulty.
   ///
-  /// Unlike `timeout`, this condition also tracks the PRE-PREPAREs and NEW-VIEWs that backups
-  /// accept in the meantime.
+  /// Unlike `timeout`, this condition reports progress whenever a backup accepts a PRE-PREPARE or
+  /// NEW-VIEW from that primary.
   case timeoutUnderFaultyPrimary(ReplicaID, View)
   /// Enough VIEW-CHANGEs (PBFT), DO-VIEW-CHANGEs (VR) or PROMISEs (Multi-Paxos) at a replica.
   case viewChanges(View, at: ReplicaID, need: Int)
@@ -129,7 +129,8 @@ extension World {
     -> AwaitedCondition.Status
   {
     guard let replica = pbft(id) else {
-      // A Multi-Paxos leader that steps down keeps its ballot, but stops counting votes.
+      // Checking the ballot is not enough: a Multi-Paxos leader that steps down keeps its ballot,
+      // but stops counting votes.
       guard isLeading(id) else { return .abandoned }
       let firstUnreachedPhase: NodeSummary.Cell? = logRow(at: n, of: id)?.cells.first {
         $0 != .reached

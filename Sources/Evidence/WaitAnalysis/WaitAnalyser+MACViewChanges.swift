@@ -10,7 +10,7 @@ extension WaitAnalyser {
     if case .missingBody(let n, _) = obstacle {
       return Reason(pendingNewView, [whyBatchMissing(n, for: primary)])
     }
-    // For every other obstacle, the primary is waiting for another acknowledged VIEW-CHANGE.
+    // No batch is missing, so the primary must be waiting for more acknowledged VIEW-CHANGEs.
     let usableViewChanges: [ViewChange] = primary.acknowledgedViewChanges
     var causes: [Reason] = []
     for viewChange in primary.viewChanges

@@ -130,10 +130,11 @@ extension EventFormatter {
     }
   }
 
-  /// Returns a suffix with the vote counts that keep a new primary from sending NEW-VIEW.
+  /// Describes the votes that a new primary lacks to choose a checkpoint or a request to
+  /// re-propose.
   ///
-  /// The suffix starts with a colon. It is empty unless the primary cannot choose a checkpoint, or
-  /// cannot choose which request to re-propose.
+  /// The text starts with a colon, so that it can follow the result of `describeObstacle`. It is
+  /// empty for other obstacles.
   func voteCountDetails(_ obstacle: NewViewObstacle) -> String {
     switch obstacle {
     case .checkpoint(let requiredReplicaCount, let quorum):

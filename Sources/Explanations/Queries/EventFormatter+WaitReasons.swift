@@ -10,7 +10,7 @@ extension EventFormatter {
     "\(waiting.request) is waiting: \(sentence(waiting.reason))"
   }
 
-  /// Formats a reason and all its causes as one line.
+  /// Formats a reason for waiting and its causes as one line.
   package func sentence(_ reason: Reason) -> String {
     Self.joinedAsSentences(clauses(of: reason, under: nil).map(\.text))
   }
@@ -75,8 +75,8 @@ extension EventFormatter {
   private func appendClauses(
     of reason: Reason, under parent: Reason.Fact?, depth: Int, to clauses: inout [Clause]
   ) {
-    // Omit a clause such as "R1 has not prepared seq 1" if its only cause is too few votes. The
-    // vote count already implies it.
+    // Omit a clause such as "R1 has not prepared seq 1" when the next clause, "R1 has 1 of 2
+    // required PREPAREs", says the same in more detail.
     if case .notYet(let replica, _, _) = reason.fact, reason.causes.count == 1,
       case .votes(_, _, replica, _, _) = reason.causes[0].fact
     {
@@ -86,8 +86,8 @@ extension EventFormatter {
     if let suggestedCommand = reason.remedy, Self.isWorthSuggesting(suggestedCommand) {
       text += " (try `\(suggestedCommand.text)`)"
     }
-    // Skip text that is already in the list, unless the earlier entry had no causes and this one
-    // has some.
+    // Do not repeat a clause, unless it was unexplained the first time and now comes with an
+    // explanation.
     guard !clauses.contains(where: { $0.text == text && ($0.isExplained || reason.causes.isEmpty) })
     else { return }
     clauses.append((text, depth, !reason.causes.isEmpty))
@@ -114,8 +114,8 @@ extension EventFormatter {
       (missingCount, recipient) = (requiredCount - receivedCount, replica)
     case .viewChanges(_, _, _, let receivedCount, let requiredCount):
       missingCount = requiredCount - receivedCount
-      // Leave out replicas that are already in a later view. Views never decrease, so they will not
-      // send the missing VIEW-CHANGE.
+      // Leave out replicas that are already in a later view. A replica never returns to an earlier
+      // view, so it will not send the missing VIEW-CHANGE.
       causes.removeAll { if case .elsewhere = $0.fact { true } else { false } }
     default: return ""
     }
@@ -133,7 +133,8 @@ extension EventFormatter {
   /// Returns nil for other causes, such as a vote for a different request.
   private static func missingVoter(_ cause: Reason, to recipient: ReplicaID?) -> ReplicaID? {
     switch cause.fact {
-    // The vote is missing because a message to the voter, such as the proposal, has not arrived.
+    // The voter has not voted, because it is still waiting for a message from `recipient`, such as
+    // the proposal.
     case .message(_, .replica(recipient), .replica(let voter), _): voter
     case .message(_, .replica(let replica), _, _), .down(let replica), .recovering(let replica),
       .misbehaves(let replica, _),

@@ -165,7 +165,7 @@ extension ViewChangeFormatter {
 
   /// Describes what the NEW-VIEW proposes at one sequence number, and why.
   ///
-  /// With MACs, further lines give the support for each candidate request.
+  /// With MACs, further lines list the replicas that vouch for each candidate request.
   private func lines(_ row: NewViewRow, _ derivation: NewViewDerivation) -> [String] {
     let label: String = row.sequence.label
     let prefix: String =

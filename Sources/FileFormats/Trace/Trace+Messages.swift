@@ -128,11 +128,11 @@ extension EpochProof {
 }
 
 extension ViewChange {
-  /// The VIEW-CHANGE's trace fields: its stable checkpoint, checkpoint proof (C) and prepared
+  /// The VIEW-CHANGE's trace fields: its view, stable checkpoint, checkpoint proof (C) and prepared
   /// certificates (P).
   ///
-  /// With MACs, a VIEW-CHANGE carries no proofs. The fields then hold the sender's unproven claims
-  /// about its state, and the message's digest, to which VIEW-CHANGE-ACKs refer.
+  /// With MACs, the sender's unproven claims replace the proofs. The message's digest is then
+  /// included too, because VIEW-CHANGE-ACKs refer to it.
   fileprivate var fields: [(String, JSON)] {
     if let claims {
       return [("view", .view(view)), ("digest", .digest(digest)), ("claims", claims.json)]
@@ -145,8 +145,9 @@ extension ViewChange {
     ]
   }
 
-  /// The trace fields of a VIEW-CHANGE inside a NEW-VIEW's set V, which include its author and
-  /// signer.
+  /// The trace fields of a VIEW-CHANGE that is embedded in a NEW-VIEW.
+  ///
+  /// Unlike `fields`, they include the author and the signer.
   fileprivate var fieldsInNewView: [(String, JSON)] {
     [("author", .name(replica)), ("signedBy", .signer(signature))]
       + Message.viewChange(self).macFields() + fields
@@ -218,8 +219,8 @@ extension RuleResult {
     let valueFields = values.namedNumbers.map { name, number -> (String, JSON) in
       switch name {
       case .held, .offered: (String(describing: name), .string(Self.hexadecimal(number)))
-      // The trace uses one key, `held`, for a value that the replica already had, whether that is a
-      // digest, a timestamp or a view.
+      // In the trace, the JSON key `held` names the digest, timestamp or view that the replica
+      // already had.
       case .heldTimestamp, .heldView: ("held", .number(number))
       case .client: (String(describing: name), .number(ClientID(number).index))
       case .view, .ownView: (String(describing: name), .view(View(number)))
@@ -241,8 +242,8 @@ extension RuleResult {
 extension Selection {
   /// The trace fields for the min-s, max-s and set O that a replica computed for a new view.
   ///
-  /// If the check of O is disabled, the replica may accept a different O from the primary. That set
-  /// is written under the key `believed`.
+  /// If backups do not verify O, the replica may accept a different O from the primary. The
+  /// primary's O is then written under the JSON key `believed`.
   var fields: [(String, JSON)] {
     let receivedProposals = unverifiedPrePrepares.map { proposals in
       JSON.array(

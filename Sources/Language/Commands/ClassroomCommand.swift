@@ -1,6 +1,7 @@
-/// A command that a teacher or student types during a lesson, such as `answer` or `hint`.
+/// A command that a teacher or student types at the prompt during a lesson, such as `answer` or
+/// `hint`.
 ///
-/// These commands cannot appear in a scenario file.
+/// Scenario files use some of the same keywords, but those lines are parsed as `LessonLine`.
 package enum ClassroomCommand: Hashable, Sendable {
   /// `ask`: poses a quiz question about the current step.
   case ask

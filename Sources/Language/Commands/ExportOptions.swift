@@ -16,8 +16,8 @@ package struct ExportOptions: Hashable, Sendable {
 
   package init() {}
 
-  /// Parses a view number such as `1` or `v1`, or a view with an epoch, such as `1.2`; nil if the
-  /// text is neither.
+  /// Parses a view such as `1`, `v1` or `1.2` (view 2 of membership epoch 1); nil if the text is
+  /// not a valid view.
   package static func view(named text: String) -> View? {
     let hasLetterPrefix: Bool = ["v", "b"].contains(text.first?.lowercased())
     return Parser.epochQualifiedView(text)
@@ -84,8 +84,9 @@ extension Parser {
     return options
   }
 
-  /// Consumes the option's name, with or without dashes, and any `=` after it; returns false if the
-  /// option is not next.
+  /// Consumes `--name` or `name`, followed by an optional `=`.
+  ///
+  /// Returns false if the next token is something else.
   mutating func consume(option name: String) -> Bool {
     guard consume("--\(name)") || consume(name) else { return false }
     _ = consume(sign: "=")

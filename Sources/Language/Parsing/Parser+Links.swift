@@ -123,7 +123,7 @@ extension Parser {
   /// Parses a reference to one message: its ID, such as `#31`, or a description such as `PREPARE
   /// R2>R3 v0 n1`.
   ///
-  /// A description selects the first matching message.
+  /// If several messages in flight match a description, the oldest is normally selected.
   mutating func messageReference(compactFiltersOnly: Bool = false) throws(LanguageError)
     -> MessageReference
   {

@@ -79,7 +79,7 @@ package struct Scenario: Hashable, Sendable {
 
   /// The number of lesson stops, the points at which a lesson waits for the user.
   ///
-  /// The end of the scenario counts as one, unless the scenario already ends with a lesson stop.
+  /// If the scenario does not end with a lesson stop, its end counts as an extra stop.
   package var lessonStopCount: Int {
     let endsWithLessonStop =
       statements.last { !$0.belongsToPreviousLessonStop }?.isLessonStop == true

@@ -2,7 +2,7 @@ internal import PBFT
 internal import Simulation
 
 extension Session {
-  /// A session file's last line that was skipped on loading, because it may have been cut off.
+  /// A possibly truncated line at the end of a session file, which was skipped on loading.
   ///
   /// For example, `step 1` may be what remains of `step 12`.
   package struct IgnoredLine: Hashable, Sendable {
@@ -38,8 +38,8 @@ extension Session.Entry {
   /// For example, the result is false for `step 1`, which could be a truncated `step 12`.
   package func isComplete(as line: String, in vocabulary: Vocabulary) -> Bool {
     switch self {
-    // An entry of these kinds parses only if it is complete. For example, a hash has a fixed
-    // length, and a note needs its closing quotation mark.
+    // The following entries would have failed to parse if truncated. For example, a hash has a
+    // fixed length, and a note needs its closing quotation mark.
     case .stateHash, .checksum, .historyCommand(.note), .command(.rule): return true
     case .command(.request): return line.trimmed.unicodeScalars.last == "\""
     case .command(.crash(let replica)), .command(.silence(let replica)),

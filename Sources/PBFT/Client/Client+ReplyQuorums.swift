@@ -1,7 +1,8 @@
 /// Reply counting with the optimisations of §5.1: tentative execution, read-only requests and
 /// digest replies.
 extension Client {
-  /// Returns the replies that count towards the same quorum as `reply`.
+  /// Returns a group of replies that have the same result as `reply` and count together towards a
+  /// quorum.
   ///
   /// The quorum size depends on whether the replies are committed, tentative or for a read-only
   /// request.
@@ -76,9 +77,10 @@ extension Client {
     return .matchingRepliesCounted(replyGroup)
   }
 
-  /// Returns the replies to accept, or nil if the full result has not arrived yet.
+  /// Returns the replies to accept, or nil if the full result is missing or does not match the
+  /// quorum's digest.
   ///
-  /// The first reply carries the full result. The others may carry only its digest.
+  /// The first reply in the array carries the full result. The others may carry only its digest.
   private func repliesToAccept(
     _ quorumGroup: ReplyGroup, to request: Request, _ effects: inout [Effect]
   )
@@ -102,7 +104,8 @@ extension Client {
     return nil
   }
 
-  /// Looks for a quorum for a result that some replica sent only as a digest (§5.1).
+  /// Returns a quorum of replies that match one of the digest replies (§5.1), or nil if there is no
+  /// such quorum.
   private func digestQuorum(among receivedReplies: [Reply]) -> ReplyGroup? {
     receivedReplies.filter(\.isDigest).map { replyGroup(of: $0, among: receivedReplies) }.first(
       where: \.isEnough)
@@ -126,8 +129,8 @@ extension Client {
   /// Turns a timed-out read-only request into an ordinary request (§5.1), and returns whether it
   /// did so.
   ///
-  /// On the first timeout, a quorum may already agree on the result's digest. The client then asks
-  /// all replicas for the full result instead.
+  /// The request stays read-only if this is its first timeout and a quorum already agrees on the
+  /// result's digest. In that case, the client asks all replicas for the full result.
   mutating func fallBackToOrderedRequest(_ request: Request, _ effects: inout [Effect]) -> Bool {
     if retryCount == 1, digestQuorum(among: replies) != nil {
       effects.append(.broadcast(retransmission(of: request)))
@@ -151,7 +154,8 @@ extension Reply {
   /// For example, a committed reply replaces a tentative one.
   fileprivate func supersedes(_ earlier: Reply) -> Bool {
     if earlier.kind == .tentative, kind == .committed || view > earlier.view { return true }
-    // A full result replaces a digest. Two tentative replies must also be from the same view.
+    // A reply with the full result replaces a digest reply of the same kind. If both are tentative,
+    // they must be from the same view.
     return earlier.isDigest && !isDigest && kind == earlier.kind
       && (kind != .tentative || view == earlier.view)
   }

@@ -29,10 +29,10 @@ public enum ReplicationProtocol: String, Hashable, Sendable, CaseIterable {
     (toleratesOnlyCrashes ? 2 : 3) * faults + 1
   }
 
-  /// How many replicas a cluster of this protocol can have.
+  /// The supported numbers of replicas, starting with the fewest that tolerate one fault.
   public var supportedSizes: ClosedRange<Int> { replicas(tolerating: 1)...16 }
 
-  /// The protocol's smallest cluster: 4 replicas for PBFT, otherwise 3.
+  /// The smallest cluster that tolerates one fault: 4 replicas for PBFT, otherwise 3.
   public var smallestCluster: Cluster {
     Cluster(replicaCount: supportedSizes.lowerBound, of: self) ?? .four
   }

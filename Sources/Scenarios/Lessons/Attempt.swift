@@ -26,7 +26,8 @@ package struct Attempt: Sendable {
   package private(set) var restrictionViolation: RestrictionViolation?
   /// Whether the student has reached all the goals, which makes the score final.
   ///
-  /// Only goals that need to become true once are counted, and there must be at least one.
+  /// Goals that must hold throughout the run are ignored here. The value stays false if the
+  /// assignment has no other goals.
   private var hasReachedGoals: Bool = false
   private var lastCommandTime: Instant
   private var cursor = HistoryCursor()
@@ -53,8 +54,8 @@ package struct Attempt: Sendable {
 
   /// Evaluates the steps taken since the last call.
   ///
-  /// After a rewind or a change of branch, evaluates the attempt again from its start. Evaluates
-  /// nothing if the history was rewound or branched before `startStep`.
+  /// After a rewind or a change of branch, the whole attempt is evaluated again. Nothing is
+  /// evaluated if the user has gone back to a step earlier than `startStep`.
   package mutating func updateProgress(from history: History) {
     let lastUnchangedStep = cursor.markAllStepsProcessed(in: history)
     guard history.step != lastEvaluatedStep || lastUnchangedStep < lastEvaluatedStep else { return }
@@ -100,8 +101,8 @@ package struct Attempt: Sendable {
     if case .command(let command)? = action, command.countsTowardsCommandLimit {
       record(command, world)
     }
-    // Reconfiguration can add an already faulty replica to the cluster. The fault limit can
-    // therefore be exceeded at a step without a command.
+    // Check the limit on faulty replicas after every step, not just after the student's commands. A
+    // reconfiguration can exceed the limit by adding an already faulty replica to the cluster.
     if world.settings.isReconfigurable, !commands.isEmpty { checkFaultLimit(in: world) }
     evaluateConditions(in: world)
   }
@@ -161,8 +162,8 @@ extension Attempt {
   /// Returns whether the goal at `index` is met.
   package func isGoalMet(at index: Int) -> Bool {
     guard assignment.goals[index].mustHoldThroughout else { return goalOutcomeSteps[index] != nil }
-    // Doing nothing could keep this goal true. So if the assignment also has goals to reach, the
-    // student must reach at least one.
+    // A student could satisfy a goal that must hold throughout just by staying idle. So if the
+    // assignment also has goals to reach, require at least one of those as well.
     let goalsToReach = assignment.goals.indices.filter { !assignment.goals[$0].mustHoldThroughout }
     return goalOutcomeSteps[index] == nil && (restrictionViolation == nil || hasReachedGoals)
       && (goalsToReach.isEmpty || goalsToReach.contains { goalOutcomeSteps[$0] != nil })

@@ -14,8 +14,8 @@ private let rulesWhereIgnoredCountsAsRefused: RuleSet = [
 extension World {
   /// Returns whether a scenario's `expect` line with this condition passes.
   ///
-  /// It passes if the condition holds. For compatibility with release 0.1, a message that certain
-  /// PBFT rules ignore also counts as rejected.
+  /// It passes if the condition holds. For some PBFT rules, `expect refused RULE` also passes if
+  /// the message was ignored rather than rejected. Scenarios written for release 0.1 rely on this.
   package func meets(expectation condition: Condition) -> Bool {
     if holds(condition) { return true }
     guard settings.protocol == .pbft else { return false }
@@ -27,8 +27,8 @@ extension World {
       return rulesWhereIgnoredCountsAsRefused.contains(rule) && holds(.nothingNew(rule, scope))
     case .and(let left, let right): return meets(expectation: left) && meets(expectation: right)
     case .or(let left, let right): return meets(expectation: left) || meets(expectation: right)
-    // Conditions inside `not` are evaluated strictly, because scenarios written for release 0.2
-    // rely on that.
+    // Inside `not`, an ignored message never counts as refused. Scenarios written for release 0.2
+    // rely on this.
     default: return false
     }
   }

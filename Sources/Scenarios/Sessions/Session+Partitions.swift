@@ -3,10 +3,9 @@ internal import Simulation
 
 /// Converts `partition` commands to and from their form in a saved session.
 ///
-/// The forms differ for a client that the command does not name. When the user types `partition R0
-/// R1 | R2 R3`, clients can reach both groups. In a session file, the same line puts them in the
-/// first group, and existing files rely on that. Saving therefore lists such clients in every
-/// group.
+/// When the user types `partition R0 R1 | R2 R3`, the unlisted clients can reach both groups. In a
+/// session file, the same line puts those clients in the first group, for compatibility with
+/// existing files. Saving therefore adds each unlisted client to every group.
 extension Command {
   /// Returns the command in the form that a session file stores, for a cluster with `count`
   /// clients.
@@ -18,7 +17,7 @@ extension Command {
     return .partition(groups.map { $0 + unassignedClients })
   }
 
-  /// Converts a command read from a session file back to its normal form, reversing
+  /// Converts a command from a session file to the form that the user would type, reversing
   /// `encodedForSession(clients:)`.
   func decodedFromSession(clients count: Int) -> Command {
     guard case .partition(var groups) = self, groups.count > 1 else { return self }

@@ -27,7 +27,10 @@ struct WatchDrawing: Drawing {
     }
   }
 
-  /// Formats up to 12 changes of a value, newest first, as in `1 since 13.67, 0 since 0.00`.
+  /// Formats up to 12 changes of a watched value, newest first.
+  ///
+  /// For example, a value that changed from 0 to 1 after 13.67 seconds gives `1 since 13.67, 0
+  /// since 0.00`.
   func formattedChanges(_ changes: [WatchHistory.Change]) -> [Span] {
     changes.prefix(12).enumerated().flatMap { index, change in
       let hasJustChanged = index == 0 && change.step == world.step && world.step > 0

@@ -13,7 +13,8 @@ package struct KeyBinding: Hashable, Sendable {
     case tab(Tab)
     case general
 
-    /// All groups, in the order of the help.
+    /// All groups in display order, except that the help window moves the current tab's group to
+    /// the top.
     package static let allCases: [Group] =
       [.playback, .replica, .message, .display] + Tab.allCases.map(Group.tab) + [.general]
 
@@ -48,16 +49,18 @@ package struct KeyBinding: Hashable, Sendable {
   /// Unlike `actionDescription`, it does not apply to the equivalent typed command.
   package let usageTip: String?
   package let group: Group
-  /// The equivalent command, in which `R0` and `#1` stand for the selected replica and message.
+  /// The typed command that has the same effect, such as `crash R0`.
+  ///
+  /// `R0` is a placeholder for the selected replica, and `#1` for the selected message.
   package let command: String?
   /// The binding's priority for the limited space in the footer; lower numbers come first.
   ///
   /// The value is nil if the footer does not normally show the binding.
   package let footerPriority: Int?
-  /// Whether the user may reassign this action's only key without getting an error.
+  /// Whether the settings file may leave this action without any key.
   ///
-  /// This keeps a settings file valid if it was written before the action existed and uses that key
-  /// for something else.
+  /// A settings file that is older than the action may already use the action's key for something
+  /// else. That file must stay valid.
   private(set) var mayBeUnbound: Bool = false
 
   /// The binding's name in the settings file, or nil to derive it from `action` or `shortTitle`.

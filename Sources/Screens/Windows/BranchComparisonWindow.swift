@@ -4,7 +4,7 @@ internal import Simulation
 /// The window that compares the current branch, on the left, with another branch.
 struct BranchComparisonWindow: Window {
   var otherBranch: Int
-  /// The number of steps after the fork at which the two branches are compared.
+  /// The step at which the two branches are compared, counted from their fork.
   ///
   /// If it is nil, the last step of each branch is used.
   var stepsAfterFork: Int?
@@ -50,8 +50,9 @@ struct BranchComparisonWindow: Window {
     return true
   }
 
-  /// Treats the mouse wheel as Page Up and Page Down, because the arrow keys select a branch
-  /// instead of scrolling.
+  /// Scrolls the window, as Page Up and Page Down do.
+  ///
+  /// The wheel must not act as the arrow keys here, because those select another branch.
   mutating func handleWheel(isUp: Bool, _ context: inout ActionContext) {
     _ = handle(isUp ? .pageUp : .pageDown, &context)
   }

@@ -16,8 +16,8 @@ extension FaultMenu {
       explanation:
         "The replica is correct, but its messages take longer than the others wait. A primary is replaced.",
       commands: { replica, world in
-        // Include the client's timeout: if the primary is slow, the backups start their view-change
-        // timers only when the client retransmits.
+        // The delay must also cover the client's timeout. If the primary is slow, the backups do
+        // not start their view-change timers until the client retransmits.
         let longestTimeout: Duration =
           world.machines.map(world.currentTimeout).max() ?? world.settings.viewChangeTimeout
         let delayMicroseconds: Int =
@@ -45,8 +45,8 @@ extension FaultMenu {
       }, appliesTo: { $0.hasCheckpoints }),
   ]
 
-  /// Returns the menu items that let one message type, such as COMMIT, reach only the replicas that
-  /// the user chooses.
+  /// Returns the menu items that restrict a message type, such as COMMIT, to recipients that the
+  /// user chooses.
   ///
   /// There is an item for each normal-case, view-change and checkpoint message type, except REPLY.
   static func selectiveDeliveryItems(in world: World) -> [FaultMenuTemplate] {

@@ -164,8 +164,8 @@ struct HelpTextBuilder: Drawing {
         "Replay from the start, or close the open window (the remote's start button; never quits)"
       ),
     ]
-    // Omit "." or F5 if the user has bound that key to another action. The list of key bindings
-    // shows its new meaning.
+    // The user may have bound the "." or F5 key to another action. If so, omit that key's line; the
+    // list of key bindings shows the new action.
     return lines.filter { $0.key.map(scene.keys.defaultKey) == $0.key }.map {
       ($0.name, $0.meaning)
     }

@@ -2,7 +2,7 @@ internal import Cells
 internal import Language
 internal import Simulation
 
-/// One entry of the "Jump to" window, which names a kind of step that the user can jump to.
+/// A destination listed in the "Jump to" window.
 enum JumpWindowItem: Hashable {
   /// A lesson stop (a point where the lesson waits for the user), by zero-based index.
   case lessonStop(Int)

@@ -1,4 +1,4 @@
-/// Stores a large value on the heap, where copies share it until one of them changes it.
+/// Stores a large value on the heap with copy-on-write semantics.
 ///
 /// Wrapping a struct's large fields makes the struct cheaper to copy. It also speeds up unoptimised
 /// builds, which generate field-by-field copying code in every file that uses the struct.

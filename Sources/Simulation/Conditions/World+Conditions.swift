@@ -162,7 +162,7 @@ extension World {
     }
   }
 
-  /// Returns the digest for a name such as `A` or `alice/1`, or nil if the letter or request is
+  /// Returns the digest that a name such as `A` or `alice/1` refers to, or nil if the name is
   /// unknown.
   package func digest(of name: DigestName) -> Digest? {
     try? resolve(name).digest
@@ -182,12 +182,12 @@ extension World {
 
 /// Evaluates conditions about the contents of view-change messages and of the replicas' disks.
 extension World {
-  /// Returns whether the set C, P, V or O of §4.4 contains `entry`.
+  /// Returns whether a set in a view-change message contains `entry` (§4.4).
   ///
-  /// Pass a nil `entry` to test whether the set is empty.
+  /// If `entry` is nil, returns whether the set is empty.
   ///
-  /// C and P come from the replica's last VIEW-CHANGE. V and O come from the NEW-VIEW that it
-  /// accepted. The result is false if that message does not exist.
+  /// The sets C and P come from the replica's last VIEW-CHANGE, and V and O from the NEW-VIEW that
+  /// the replica accepted. The result is false if the message does not exist.
   func viewChangeSetContains(
     _ set: ViewChangeSet, _ entry: ViewChangeSet.Entry?, _ digestName: DigestName?,
     _ replica: ReplicaID

@@ -36,7 +36,8 @@ extension Branch {
     }
   }
 
-  /// Whether the scalar is a combining mark, which many writing systems use for vowels.
+  /// Whether the scalar is a spacing or nonspacing combining mark; many writing systems use these
+  /// for vowels.
   private static func isCombiningMark(_ scalar: Unicode.Scalar) -> Bool {
     switch scalar.properties.generalCategory {
     case .nonspacingMark, .spacingMark: true
@@ -58,7 +59,7 @@ extension History.Action {
 }
 
 extension Command {
-  /// The default name of a branch that this command starts, such as `crash-R2`.
+  /// The default name, such as `crash-R2`, for a history branch that begins with this command.
   package var branchName: String {
     switch self {
     case .step: "step"

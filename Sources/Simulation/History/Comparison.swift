@@ -9,10 +9,9 @@ public struct Comparison: Hashable, Sendable {
   /// The last step that both branches have in common.
   public let lastCommonStep: Int
   public let summaries: Pair<BranchSummary>
-  /// The digests of each side's requests.
+  /// The request digests in the left and the right simulation.
   ///
-  /// A digest's position gives the letter that labels it on screen: the first is A, the second B,
-  /// and so on.
+  /// On screen, the first digest in each list is labelled A, the second B, and so on.
   public let requestLabels: Pair<DigestList>
   /// The state of each replica on both sides of the comparison, by replica index.
   public let replicas: [Pair<ReplicaFacts>]
@@ -84,8 +83,9 @@ public struct ReplicaFacts: Hashable, Sendable {
   public let highWatermark: SequenceNumber
   /// The sequence number of the stable checkpoint, or zero if there is none.
   public let stableSequence: SequenceNumber
-  /// The log slots that hold a proposal, in order; at most the last 200 in protocols other than
-  /// PBFT.
+  /// The log slots that hold a proposal, in order.
+  ///
+  /// For protocols other than PBFT, the list is limited to the last 200 slots.
   public let slots: [LogSlot]
   /// The contents of the replica's key-value store.
   public let storeEntries: [Entry]

@@ -9,7 +9,8 @@ struct RunOperation: Sendable {
   /// The condition of a `run until`, with its time limit.
   private let condition: (Condition, limit: Duration?)?
   private let maxStep: Int
-  /// Whether a run after a rewind skips the user's recorded commands instead of replaying them.
+  /// Whether the run skips the user commands recorded at later steps of the history, instead of
+  /// replaying them.
   ///
   /// Skipping a command starts a new branch of the history.
   private let ignoresRecordedCommands: Bool

@@ -9,7 +9,7 @@ struct LinearizabilityChecker: Equatable, Sendable {
   /// used.
   private var histories: ChunkedList<KeyLinearizabilityChecker> = ChunkedList()
   private var historyIndexByKey: [String: Int] = [:]
-  /// The index in `histories` for each recorded request whose result a client is awaiting.
+  /// Maps each pending request to the index in `histories` of the key that the request accesses.
   private var historyIndexByPendingRequest: [RequestName: Int] = [:]
   /// The digests of the faulty clients' requests recorded so far, so that a resent request is not
   /// recorded twice.
@@ -94,7 +94,8 @@ public struct LinearizabilityBacklog: Hashable, Sendable {
 }
 
 extension World {
-  /// The results that ``Invariant/linearizable`` leaves unchecked; nil if the invariant does not apply.
+  /// The client results that have not been checked for linearizability; nil if
+  /// ``Invariant/linearizable`` does not apply.
   public var linearizabilityBacklog: LinearizabilityBacklog? {
     invariants.contains(.linearizable)
       ? invariantChecker.linearizabilityChecker?.uncheckedResults : nil

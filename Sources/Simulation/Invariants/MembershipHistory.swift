@@ -21,7 +21,7 @@ struct MembershipHistory: Equatable, Sendable {
   /// Records the step at which the first correct replica began a new epoch.
   mutating func recordEpochStart(at step: Int) { epochStartSteps.append(step) }
 
-  /// Returns the membership of the latest epoch that had begun by a step.
+  /// Returns the membership that was in effect at the given step.
   func members(atStep step: Int) -> Membership {
     epochs[min(epochStartSteps.count { $0 <= step }, epochs.count - 1)]
   }

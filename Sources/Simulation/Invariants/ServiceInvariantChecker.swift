@@ -7,7 +7,8 @@ internal import PBFT
 struct ServiceInvariantChecker: Equatable, Sendable {
   /// The number of replicas, including spare ones that are not members of the cluster.
   private let totalReplicaCount: Int
-  /// The executed batches and checkpoint digests, by sequence number.
+  /// For each sequence number, the batches that replicas executed and the digests of their
+  /// checkpoints.
   private(set) var executionRecords: SequenceTable<ExecutionRecord>
   /// The requests of each client and their executions, by client index.
   var requestLogs: [ClientRequestLog]
@@ -133,8 +134,8 @@ struct ServiceInvariantChecker: Equatable, Sendable {
     return newViolations
   }
 
-  /// Records a violation, unless the same invariant was already reported for its sequence number
-  /// and request.
+  /// Records a violation, unless one with the same invariant, sequence number and request is
+  /// already recorded.
   mutating func report(_ violation: Violation, _ newViolations: inout [Violation]) {
     let isDuplicate = violations.contains {
       $0.invariant == violation.invariant && $0.sequence == violation.sequence
@@ -145,9 +146,11 @@ struct ServiceInvariantChecker: Equatable, Sendable {
     newViolations.append(violation)
   }
 
-  /// Labels a recorded violation with the view in which it was detected, and returns it.
+  /// Labels a recorded violation with the view in which it was detected, and returns the labelled
+  /// violation.
   ///
-  /// A violation that already has its own view is left unchanged.
+  /// This applies to violations that are not tied to a view, such as differing checkpoints. Others
+  /// are returned unchanged.
   mutating func assignView(to violation: Violation, detectedIn view: View) -> Violation {
     guard violation.isViewIndependent, let index = violations.lastIndex(of: violation)
     else {

@@ -1,7 +1,9 @@
 internal import PBFT
 
 extension SplitMix64 {
-  /// Returns a random number in `0..<bound`, uniform to within 2⁻³².
+  /// Returns a random number in `0..<bound`.
+  ///
+  /// Each number's probability differs from 1 / `bound` by less than 2⁻³².
   mutating func integer(below bound: Int) -> Int {
     Int((next() >> 32).multipliedFullWidth(by: UInt64(bound)).low >> 32)
   }

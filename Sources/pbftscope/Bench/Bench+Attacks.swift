@@ -73,10 +73,11 @@ extension Bench {
         + "\"memoryGrowth\":\((MemoryUsage.residentBytes ?? 0) - residentBytesBefore)")
   }
 
-  /// Reports whether the search can rediscover the invariant violation that each rule's demo shows.
+  /// Reports whether the attack search can rediscover known invariant violations.
   ///
-  /// The search starts from the demo's configuration, without its commands. The rules in
-  /// `rulesPreventingDivergence` have their own benchmark and are skipped.
+  /// Each violation comes from a demo that disables a protocol rule. The search starts from the
+  /// demo's configuration, without its commands. The rules in `rulesPreventingDivergence` have
+  /// their own benchmark and are skipped.
   private func measureSearchForKnownViolations(_ name: String) throws {
     guard isSelected(name) else { return }
     for rule in Rule.allCases where !Self.rulesPreventingDivergence.contains(rule) {

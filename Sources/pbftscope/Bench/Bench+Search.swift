@@ -5,11 +5,10 @@ internal import Simulation
 /// Benchmarks for generating successor states in a state-space search, and for running random
 /// simulations.
 extension Bench {
-  /// Measures the microseconds to copy a simulation and deliver one of its twelve in-flight
-  /// messages.
+  /// Measures the time, in microseconds, to copy a simulation and deliver one message in the copy.
   ///
-  /// It also measures the extra time to compute the `SearchKey` by which a search recognises states
-  /// that it has already visited.
+  /// It also measures the extra time to compute the `SearchKey`, the hash by which a search
+  /// recognises visited states.
   func measureSuccessorGeneration(_ name: String) throws {
     let (deliveryName, searchKeyName) = ("\(name)-deliver", "\(name)-situation")
     guard isSelected(deliveryName) || isSelected(searchKeyName) else { return }

@@ -41,10 +41,10 @@ struct Roster {
     disambiguateNames { $0.name = $0.submittedFileOrFolder.path }
   }
 
-  /// Returns the entries of a folder that may be submissions; nil if the folder cannot be read.
+  /// Lists the possible submissions in a folder; nil if the folder cannot be read.
   ///
-  /// If the folder merely wraps one subfolder that holds a Canvas or Moodle download, the entries
-  /// come from that subfolder.
+  /// If the folder merely wraps one subfolder that holds a Canvas or Moodle download, that
+  /// subfolder is listed instead.
   private mutating func submissionEntries(of folder: SubmittedFile) -> [SubmittedFile]? {
     guard let allEntries = folder.contents else { return nil }
     var contents: [SubmittedFile] = []
@@ -102,9 +102,9 @@ struct Roster {
   private mutating func groupByStudent(_ entries: [SubmittedFile], _ folderArguments: Set<[UInt8]>)
   {
     // The course platform Canvas puts a student name and an upload number in each file name.
-    // Ordinary names such as `week_10_2024_anna` and `week_10_2024_bob` match that pattern by
-    // accident, and would be merged into one student. So trust the pattern only if the pair of
-    // student name and upload number is unique.
+    // Ordinary names can match by accident: `week_10_2024_anna` and `week_10_2024_bob` both look
+    // like upload 2024 by a student named "week". So do not trust the pattern for files that appear
+    // to be the same upload.
     var uploadCounts: [[String]: Int] = [:]
     for case let upload? in entries.map(\.canvasLMSUpload) {
       uploadCounts[[upload.student, String(upload.number)], default: 0] += 1

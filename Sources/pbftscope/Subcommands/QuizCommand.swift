@@ -162,9 +162,9 @@ struct QuizCommand: ParsableCommand {
     }
   }
 
-  /// Asks the questions until they or the input run out, and then prints the score.
+  /// Asks each question and then prints the score.
   ///
-  /// Each answer is one line of stdin.
+  /// Each answer is one line of stdin. The quiz ends early at the end of the input.
   private func ask(_ items: [QuizItem]) throws {
     let isInteractive = isatty(STDIN_FILENO) == 1
     var output = LineWriter()

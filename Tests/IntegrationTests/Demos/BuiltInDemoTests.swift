@@ -41,7 +41,7 @@ import Testing
     #expect(localFileRun.output.contains("Mine"), "\(localFileRun.output)")
   }
 
-  @Test func `copying the demos overwrites no existing file`() throws {
+  @Test func `copying the built-in demos into a folder does not overwrite existing files`() throws {
     let scratch = try ScratchDirectory()
     _ = try scratch.file("mine", "2-primary-crash.pbft")
     let result = try Program.run("demos --copy '\(scratch.path)'")
@@ -101,7 +101,7 @@ import Testing
     ("zsh", ["_describe -V subcommand subcommands", #""_pbftscope_${words[1]}""#]),
     ("fish", [#"positional "pbftscope open" -eq 1"#]),
   ])
-  func `the shell completion scripts contain the lines that are patched during packaging`(
+  func `the shell completion scripts contain the text that the packaging script searches for`(
     _ shell: String, _ expectedTexts: [String]
   )
     throws
@@ -142,7 +142,7 @@ import Testing
 }
 
 @Suite struct `Version and diagnostic output` {
-  @Test func `the --version option prints the version, commit and file format versions`() throws {
+  @Test func `the --version option prints the versions of the program and of its file formats`() throws {
     let result = try Program.run("--version")
     #expect(
       result.output.contains(

@@ -22,7 +22,7 @@ import Testing
     """
 
   @Test(arguments: ["n=4", "n=5 requests=signed"])
-  func `event descriptions cover tentative execution, read-only requests and MACs`(
+  func `tentative executions, read-only requests and MACs are described in the expected words`(
     settings: String
   ) throws {
     let allOptimisations = "auth=macs tentative=on reads=fast digest-replies=on scheme=ideal"
@@ -85,7 +85,7 @@ import Testing
     #expect(EventFormatter().sentence(result).contains(expectedText))
   }
 
-  @Test func `the help for a protocol rule cites the paper and names the setting that enables it`()
+  @Test func `the help for a protocol rule cites the paper and says which setting the rule requires`()
   {
     let entry = RuleCatalogue.entry(of: .noConflict)
     #expect(entry[0].hasSuffix("(the journal version of the paper, TOCS 2002, section 4.5)"))

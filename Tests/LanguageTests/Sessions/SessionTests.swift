@@ -87,8 +87,8 @@ import Testing
     var writer = SessionWriter()
     #expect(writer.lines(history) == [])
     func expectedCheckCommand() -> String { "check \(history.step)" }
-    /// Returns the lines that the writer adds to the session, without hashes and the final
-    /// checksum.
+    /// Returns the lines that the writer adds to the session, with the hashes and the final
+    /// checksum line removed.
     func newLines(_ reachedStops: [ReachedLessonStop] = []) -> [String] {
       writer.lines(history, reached: reachedStops).dropLast().map {
         String($0.split(separator: " ~")[0])
@@ -139,7 +139,7 @@ import Testing
     history.world(at: history.step - 1).now.microseconds
   }
 
-  @Test func `swapping the names of two timeline branches survives saving and loading`() throws {
+  @Test func `two timeline branches that swap names keep their new names after saving and loading`() throws {
     var history = History(Configuration(seed: 1, scheme: .ideal))
     try history.perform(.request(ClientID(0), .get(key: "x")))
     for replica in [1, 2] {

@@ -8,7 +8,7 @@ import Testing
 
 @Suite struct `Consistent behaviour across tabs and windows` {
   @Test
-  func `a small terminal automatically switches to the layout that is used for large fonts`()
+  func `a small terminal automatically gets the same layout as the projector mode`()
     throws
   {
     var driver = try ScreenshotState.changed.driver()
@@ -71,7 +71,7 @@ import Testing
   }
 
   @Test(arguments: windowOpeningKeys.indices)
-  func `while a window is open, shortcut keys cannot switch tabs or inject faults`(_ index: Int)
+  func `while a pop-up window is open, shortcut keys cannot switch tabs or inject faults`(_ index: Int)
     throws
   {
     var baselineDriver = try ScreenDriver()

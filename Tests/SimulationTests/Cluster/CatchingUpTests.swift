@@ -155,8 +155,8 @@ import Testing
     for text in ["a", "b"] { try testCluster.request(alice, text) }
     try testCluster.run(until: .stable(SequenceNumber(2), .replica(r1)))
     try testCluster.run(until: .stable(SequenceNumber(2), .replica(r2)))
-    // With R0 silent, only R1 and R2 can vouch for the checkpoint, and they have discarded the log
-    // below it.
+    // Once R0 is silent, R3 must rely on R1 and R2 for checkpoint 2. Both have already discarded
+    // their log up to that checkpoint.
     try testCluster.perform(.silence(r0))
     try testCluster.heal()
     try testCluster.forge(r0, r3, .request(requestName(alice, 2)))
@@ -165,7 +165,7 @@ import Testing
     #expect(testCluster.replica(r3).state == testCluster.replica(r1).state)
   }
 
-  @Test func `a new primary fetches a re-proposed request that it knows only by digest`()
+  @Test func `a new primary fetches a request that the backups prepared but that it never received`()
     throws
   {
     var testCluster = TestCluster()

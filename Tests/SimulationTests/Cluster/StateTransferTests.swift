@@ -71,8 +71,10 @@ import Testing
     #expect(testCluster.replica(r2).state == testCluster.replica(r0).state)
   }
 
-  /// Returns a cluster in which R3 has just been reconnected after missing a stable checkpoint
-  /// above its high watermark.
+  /// Returns a cluster in which R3 has just been reconnected.
+  ///
+  /// While R3 was isolated, the other replicas reached a stable checkpoint above R3's high
+  /// watermark.
   private func clusterWithLaggingR3() throws -> TestCluster {
     var testCluster = TestCluster()
     try testCluster.isolate(r3)
@@ -151,7 +153,7 @@ import Testing
   }
 
   @Test
-  func `forging a state-transfer response fails if the recipient has not requested any state`()
+  func `the user cannot forge a state-transfer response to a replica that requested no state`()
     throws
   {
     var testCluster = TestCluster()

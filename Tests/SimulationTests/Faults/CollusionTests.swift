@@ -34,7 +34,7 @@ import Testing
     #expect(world.violations.isEmpty && world.clients.allSatisfy { $0.outstandingRequest == nil })
   }
 
-  @Test func `two colluding replicas out of four break agreement even if the backup joins late`()
+  @Test func `a primary and a backup break agreement even if the backup starts colluding late`()
     throws
   {
     var cluster = TestCluster()
@@ -48,7 +48,7 @@ import Testing
   }
 
   @Test(arguments: [Command.honest(ReplicaID(1)), .crash(ReplicaID(1))])
-  func `the primary equivocates alone once its accomplice crashes or turns honest`(
+  func `the primary still equivocates after the colluding backup crashes or turns honest`(
     _ commandEndingCollusion: Command
   )
     throws
@@ -70,7 +70,7 @@ import Testing
   }
 
   @Test
-  func `a command to collude is rejected if the named partner is honest or itself an accomplice`()
+  func `a replica cannot collude with an honest replica or with a backup that already colludes`()
     throws
   {
     var cluster = TestCluster()

@@ -47,9 +47,9 @@ import Testing
     return history
   }
 
-  // The forks lie at or next to the steps at which the history takes a snapshot.
+  // The history takes a snapshot every 1,024 steps, so each `forkStep` is at or next to a snapshot.
   @Test(arguments: [1_023, 1_024, 1_025, 2_048])
-  func `a backward search finds the first step at which the clock reached a given time`(
+  func `a backward search for a given time finds the earliest step that has that time`(
     forkStep: Int
   )
     throws
@@ -258,8 +258,10 @@ struct RandomHistoryWalk {
 
   // MARK: Comparing
 
-  /// Checks that the history and the reference agree on three things: whether the command
-  /// succeeded, the current step and branch, and the simulation state.
+  /// Checks that the history and the reference agree after a command.
+  ///
+  /// It compares the command's success, the current branch and step, the branch's length, the
+  /// number of branches and the simulation state.
   private func compareWithReference(_ succeeded: Bool, _ referenceSucceeded: Bool) {
     let position = (history.branch, history.step, history.end, history.branches.count)
     if succeeded != referenceSucceeded
@@ -287,8 +289,10 @@ struct RandomHistoryWalk {
     }
   }
 
-  /// Compares the branch tree with the reference: which branch stores each step, where each pair of
-  /// branches forks, and the total number of steps.
+  /// Checks that the history and the reference have the same tree of branches.
+  ///
+  /// It compares the branch that each step belongs to, the fork point of each pair of branches, and
+  /// the total number of steps.
   private func checkTree() {
     for branch in reference.nodeIndicesByBranch.indices {
       for (step, node) in reference.nodeIndicesByBranch[branch].enumerated()

@@ -9,7 +9,7 @@ import Testing
   }
 
   @Test(arguments: [true, false])
-  func `without the reply quorum, a client accepts a single forged reply`(isRuleOff: Bool) throws {
+  func `a client accepts a forged result if it does not wait for f + 1 matching replies`(isRuleOff: Bool) throws {
     var world = world(Settings(rulesOff: isRuleOff ? [.replyQuorum] : []))
     _ = try world.perform(.request(ClientID(0), .append(key: "x", value: "a")))
     let name = RequestName(ClientID(0), Timestamp(1))
@@ -24,7 +24,7 @@ import Testing
   }
 
   @Test(arguments: [true, false])
-  func `one faulty replica can force a view change if the others do not wait for f + 1 votes`(
+  func `one faulty replica can force a view change if others do not await f + 1 VIEW-CHANGEs`(
     isRuleOff: Bool
   )
     throws
@@ -52,7 +52,7 @@ import Testing
   }
 
   @Test(arguments: [true, false])
-  func `without the request timer, a silent primary is never replaced`(isRuleOff: Bool) throws {
+  func `a silent primary is never replaced if backups start no timer on receiving a request`(isRuleOff: Bool) throws {
     var world = world(Settings(rulesOff: isRuleOff ? [.timerOnRequest] : []))
     _ = try world.perform(.silence(ReplicaID(0)))
     _ = try world.perform(.request(ClientID(0), .append(key: "x", value: "a")))

@@ -14,7 +14,7 @@ import Testing
   @Test(
     arguments: ["drop", "hold", "deliver"],
     ["COMMIT", "COMMIT *>R2", "COMMIT R1>* v0 n1", "COMMIT n1"])
-  func `acting on all matching messages at once gives the same state as acting one by one`(
+  func `dropping, holding or delivering messages gives the same state in bulk as one by one`(
     verb: String, pattern: String
   )
     throws
@@ -49,7 +49,7 @@ import Testing
   }
 
   @Test
-  func `delivering all matching messages does not deliver the new messages that they trigger`()
+  func `a bulk delivery leaves in flight any new messages that are sent in response`()
     throws
   {
     var harness = try ScenarioHarness()
@@ -73,7 +73,7 @@ import Testing
   }
 
   @Test
-  func `a student with a limited number of commands cannot drop many messages with one command`()
+  func `an exercise that limits the number of commands forbids dropping messages in bulk`()
     throws
   {
     let scenario = try Scenario(parsing: "task \"Stop it.\"\ngoal view 1\nlimit 2 commands\n")

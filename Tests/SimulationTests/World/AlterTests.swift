@@ -60,7 +60,7 @@ import Testing
   }
 
   @Test
-  func `a COMMIT altered by its faulty sender has a valid signature; a corrupted one does not`()
+  func `a faulty sender's COMMIT is validly signed after a field is edited, but not if garbled`()
     throws
   {
     var testCluster = try clusterWithCommitsInFlight()
@@ -125,8 +125,8 @@ import Testing
     try testCluster.perform(.alter(prePrepareToR3, .digest(digestReference(bob))))
     let prePrepareToR2 = MessageReference.described(
       .prePrepare, from: .replica(r0), to: .replica(r2), view: nil, sequence: n1)
-    // This digest belongs to no request. The PRE-PREPARE therefore keeps its original request, and
-    // R2 detects the mismatch.
+    // A bogus digest replaces only the PRE-PREPARE's digest, not the attached request, so R2
+    // detects a mismatch.
     try testCluster.perform(.alter(prePrepareToR2, .digest(.bogus)))
     try testCluster.run(70)
     #expect(testCluster.discardCount(.digestMatches, by: r2) == 1)
@@ -147,7 +147,7 @@ import Testing
     #expect(testCluster.acceptedResults(of: alice).first?.hasPrefix("a from") == true)
   }
 
-  @Test func `the user can garble a correct replica's message, but cannot forge its fields`()
+  @Test func `the user can corrupt a non-faulty replica's message, but cannot edit its fields`()
     throws
   {
     var testCluster = try clusterWithCommitsInFlight()

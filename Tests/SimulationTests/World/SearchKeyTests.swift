@@ -33,9 +33,8 @@ import Testing
   {
     var (transitionCount, revisitCount) = (0, 0)
     for seed in Seeds.shard(part, of: 2, seedCount: 12) {
-      // Keep two copies of each state to detect a stale cache. The first copy computes its key
-      // after every delivery, which fills the cache. The second copy's key is always computed from
-      // scratch.
+      // Keep two copies of each state to detect a stale cache. The `cached` copy is hashed after
+      // every delivery, which fills its cache. The `uncached` copy is always hashed from scratch.
       let initialWorld = try worldUnderLoad(seed)
       var worlds = [(cached: initialWorld, uncached: initialWorld)]
       var hashesByFullState: [ReferenceSearchKey: SearchKey] = [:]
@@ -68,8 +67,8 @@ import Testing
         worldIndex += 1
       }
     }
-    // The hash exists to recognise states that were already visited, so require that over a fifth
-    // of the deliveries lead to such a state.
+    // The test is meaningful only if states recur, so require that over a fifth of the deliveries
+    // lead to an already visited state.
     if Seeds.fromEnvironment == nil {
       #expect(
         revisitCount * 5 > transitionCount && transitionCount > 1_000,
@@ -77,7 +76,7 @@ import Testing
     }
   }
 
-  @Test func `different commands lead to states with different hashes`() throws {
+  @Test func `applying different commands to the same state gives different hashes`() throws {
     let world = try worldUnderLoad(3)
     let firstMessageID = try #require(world.inFlight.first?.id)
     let link = LinkPattern(from: .replica(r1), to: .replica(r2))
@@ -99,7 +98,7 @@ import Testing
         "\(command)", forKey: changedWorld.searchKey())
       #expect(collidingCommand == nil, "\(command) leads where \(collidingCommand ?? "") does")
     }
-    // Advancing the clock without any event does not change the key.
+    // Advancing the clock without any event does not change the hash.
     _ = try unchangedWorld.perform(.run(.microseconds(1)))
     #expect(commandsByKey[unchangedWorld.searchKey()] == "nothing")
   }

@@ -1,10 +1,10 @@
 /// Checking MACs and replacing their keys (§5.2 of the PBFT paper; §5.2.2 of its 2002 journal
 /// version).
 extension Replica {
-  /// Checks that a MAC-authenticated message came directly from its author and uses the current
-  /// key.
+  /// Checks that a MAC-authenticated message came directly from its author and, if the author is a
+  /// replica, uses the current key.
   ///
-  /// Returns the reason for rejecting the message, or nil if it passes. Requests are exempt from
+  /// Returns the reason for rejecting the message, or nil if it passes. A REQUEST is exempt from
   /// both checks.
   mutating func checkMACs(
     of message: Message, link: Principal, _ effects: inout [Effect]
@@ -32,9 +32,9 @@ extension Replica {
     // The message is about to be rejected, so this replica will need it retransmitted.
     isBehind = true
     if consumeStatusRetry(to: sender) { resend(.status(statusMessage), to: sender, &effects) }
-    // Different epochs mean that the sender or this replica has missed a reconfiguration. Resolve
-    // that despite the outdated key, because no further STATUS may come. This is safe because the
-    // proof of a reconfiguration is signed.
+    // If the epochs differ, one of the two replicas has missed a reconfiguration. Help that replica
+    // catch up now, despite the outdated key, because no further STATUS may come. Doing so is safe,
+    // because the proof of a reconfiguration is signed.
     if case .status(let status) = message, status.view.epoch != view.epoch {
       _ = sendEpochMessage(peerEpoch: status.view.epoch, to: message.author, &effects)
     }
@@ -57,9 +57,9 @@ extension Replica {
   /// Only the arrival of a message starts the timer, so an idle cluster stops refreshing its keys.
   private mutating func startKeyTimer(_ effects: inout [Effect]) {
     guard let period = settings.keyRefresh, keyRefreshState.value.timerToken == nil else { return }
-    // If messages were missing at the last refresh, wait until another request executes (not in the
-    // paper). Each refresh invalidates the messages in flight, so on slow links repeated refreshes
-    // could prevent all progress.
+    // If this replica was missing messages at the last key refresh, postpone the next refresh until
+    // another request executes (not in the paper). Each refresh invalidates the messages in flight,
+    // so on slow links repeated refreshes could prevent all progress.
     guard keyRefreshState.value.lastExecutedAtKeyRefresh != lastExecuted else { return }
     let token: Int = nextTimerToken()
     keyRefreshState.value.timerToken = token
@@ -120,15 +120,15 @@ extension Replica {
     return .accepted(.keyCurrent, resultDetails)
   }
 
-  /// Allows the STATUS sent to `receivers` to be resent once to each of them, in case a MAC key
-  /// turns out to be outdated.
+  /// Allows this replica to resend its STATUS once to each of `receivers`, in case a MAC key turns
+  /// out to be outdated.
   mutating func allowStatusRetry(to receivers: [ReplicaID]) {
     guard settings.usesMACs, !settings.emulates(.recoveringOnlyByTimer) else { return }
     for receiver in receivers { keyRefreshState.value.pendingStatusRecipients.insert(receiver) }
   }
 
-  /// Returns whether the last STATUS may be resent to `receiver`, and if so, uses up that one
-  /// retry.
+  /// Uses up the single STATUS retry allowed for `receiver`; returns false if no retry is
+  /// available.
   private mutating func consumeStatusRetry(to receiver: ReplicaID) -> Bool {
     guard keyRefreshState.value.pendingStatusRecipients.contains(receiver) else { return false }
     keyRefreshState.value.pendingStatusRecipients = ReplicaSet(

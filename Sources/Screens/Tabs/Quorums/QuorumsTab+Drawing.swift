@@ -234,7 +234,8 @@ struct QuorumsDrawing: ClickableDrawing {
       let checkpointSuffix: String = kind == .checkpoint ? " \(table.checkpoint.number)" : ""
       let name: String = kind.messageKind.rawValue
       let longName: String = kind == .checkpoint ? "\(name) \(table.checkpoint.label)" : name
-      // If space is short, show `2f` instead of `2f=2`. The cells in this row also show the number.
+      // If space is short, show `2f` instead of `2f=2`. The cells in this row still show how many
+      // votes are needed.
       let formula: Substring = requirement.prefix { $0 != "=" }
       let labels: [String] = [
         "\(longName) \(requirement)", "\(name)\(checkpointSuffix) \(requirement)",

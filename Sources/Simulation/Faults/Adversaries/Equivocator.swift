@@ -32,7 +32,9 @@ struct Equivocator: Adversary {
     let digests: [Digest?]
     let requests: [Request]
 
-    /// Returns one COMMIT for each backup that was sent a proposal, matching that proposal.
+    /// Returns the COMMITs that `replica` sends for the conflicting proposals.
+    ///
+    /// Each COMMIT matches the proposal that its recipient was sent.
     func commits(from replica: Replica) -> [AddressedMessage] {
       votes(from: replica) {
         .commit(
@@ -112,8 +114,8 @@ struct Equivocator: Adversary {
       let assignments = requestAssignments(
         of: replica.waitingRequests.map(\.request), among: replica.otherMembers)
     else { return [] }
-    // To conflict, the proposals must share a sequence number. Reuse the first unexecuted one that
-    // is assigned to any of these requests.
+    // To conflict, the proposals must share a sequence number. Use the lowest unexecuted sequence
+    // number that the primary has already assigned to one of the requests.
     guard
       let slot = replica.log.slots.first(where: { slot in
         slot.sequence > replica.lastExecuted

@@ -17,8 +17,8 @@ struct InsufficientNewView: Adversary {
 
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard let original = replica.ownNewView(in: message) else { return nil }
-    // With MACs, the set V can hold more than a quorum of VIEW-CHANGEs, so trim it to a quorum
-    // first.
+    // With MACs, the set V can hold more than a quorum of VIEW-CHANGEs. Trim V to a quorum before
+    // introducing the flaw.
     var viewChanges: [ViewChange] =
       replica.settings.usesMACs
       ? Array(original.viewChanges.prefix(replica.settings.voteThresholds.newView))

@@ -5,8 +5,8 @@ import Testing
 
 @testable import Screens
 
-/// The screen must show the request that a replica executed, even if it later accepts another
-/// request at that sequence number.
+/// The screen must show the request that a replica executed, even if the replica later accepts
+/// another request at that sequence number.
 @Suite struct `An executed request that a later proposal replaces` {
   @Test
   func `the screen reports that a request was replaced in the log after the replica executed it`()

@@ -48,7 +48,7 @@ import Testing
   }
 
   @Test
-  func `the status line reports a request that only the second copy of the primary holds`()
+  func `the status line says so when a request is in the twin's log but not in the primary's`()
     throws
   {
     var secondCopyMentionCount = 0
@@ -91,7 +91,7 @@ import Testing
   }
 
   @Test
-  func `the Quorums tab explains that a missing vote went to the replica's other copy`() throws {
+  func `the Quorums tab explains that a missing vote went to the other copy of its recipient`() throws {
     var driver = try ScreenDriver()
     for line in ["twin R3 R1 alice | R0 R2 bob", "run 400ms"] { driver.command(line) }
     var reasonsSeen: Set<String> = []

@@ -298,7 +298,8 @@ extension ScreenDriver {
       .filter { $0.step <= model.history.step }
   }
 
-  /// The quorum table for the selected sequence number, built from the whole trace.
+  /// The quorum table for the displayed sequence number, built from the trace up to the current
+  /// step.
   var quorumTable: QuorumTable {
     QuorumTable(model.shownSequence, in: model.world, strays: traceEvents)
   }
