@@ -1,9 +1,9 @@
 internal import Cells
 
-/// Assembles characters from their bytes as these arrive.
+/// Decodes terminal input into characters, one byte at a time.
 ///
-/// Bytes that form no character are skipped: a terminal may use the wrong encoding, or send an Alt
-/// key as a byte with the highest bit set.
+/// Invalid bytes are skipped. They can occur if the terminal uses the wrong encoding, or signals
+/// the Alt key by setting a byte's highest bit.
 struct CharacterDecoder {
   /// Whether each byte is one Latin-1 character; otherwise input is decoded as UTF-8, whatever the
   /// locale.

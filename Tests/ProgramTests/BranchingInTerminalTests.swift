@@ -87,8 +87,8 @@ extension ProgramInTerminal {
 }
 
 extension MirroredTerminal {
-  /// Plays the whole lesson by pressing Space once for each `stop` line, and returns the number of
-  /// those lines.
+  /// Plays the whole lesson by pressing Space repeatedly, and returns the number of lesson stops
+  /// (points where the lesson waits).
   fileprivate mutating func playToTheEnd() async throws -> Int {
     let lessonStopCount = model.lesson?.scenario.lessonStopCount ?? 0
     for _ in 0..<lessonStopCount {
@@ -99,7 +99,7 @@ extension MirroredTerminal {
     return lessonStopCount
   }
 
-  /// Runs `line` in the command palette and waits for the screen to show the result.
+  /// Runs `line` at the command prompt and waits for the screen to show the result.
   fileprivate mutating func runCommand(_ line: String) async throws {
     try type(":" + line)
     try press(.enter, "Enter")

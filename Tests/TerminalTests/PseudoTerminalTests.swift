@@ -6,8 +6,8 @@
   @testable import pbftscope
 
   extension RealTerminalTests {
-    /// Tests cases that tmux cannot produce: invalid bytes, extreme window sizes and a terminal
-    /// that stops reading the program's output.
+    /// Covers situations that tmux cannot produce: invalid bytes, extreme window sizes and a
+    /// terminal that stops reading the program's output.
     @Suite struct `A raw pseudo-terminal` {
       /// The bytes that the `TerminalProbe` helper program or the terminal driver treats as
       /// commands, such as quit or suspend.

@@ -25,8 +25,8 @@ extension ViewstampedReplica {
 
   /// Submits this replica's DO-VIEW-CHANGE once a quorum has joined the view change.
   ///
-  /// By then a quorum knows the new view number, so a crash of this replica cannot erase it (VR
-  /// Revisited §4.2, §8.2). If the rule `two-exchanges` is disabled, the replica submits at once.
+  /// Waiting for a quorum ensures that the new view number survives a crash of this replica (VR
+  /// Revisited §4.2, §8.2). If the rule `two-exchanges` is disabled, the replica does not wait.
   mutating func submitDoViewChangeIfReady(_ effects: inout [Effect]) {
     guard status == .viewChange, !hasIssuedDoViewChange else { return }
     let quorumCheck = participantQuorumCheck
@@ -219,7 +219,8 @@ extension ViewstampedReplica {
 }
 
 extension ViewstampedReplica.DoViewChange {
-  /// The sender, last normal view and log length, by which the new primary ranks DO-VIEW-CHANGEs.
+  /// The values by which the new primary ranks DO-VIEW-CHANGEs: the last normal view, the log
+  /// length and, to break ties, the sender's ID.
   fileprivate var rankingCriteria: Values {
     Values(.replica, replica.index, .view, lastNormalView.number, .n, log.end.number)
   }

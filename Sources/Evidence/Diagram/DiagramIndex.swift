@@ -42,7 +42,7 @@ package struct DiagramIndex: Sendable {
       // Keep these routine messages out of the main diagrams:
       // - STATUS and NEW-KEY messages;
       // - resent requests;
-      // - other resent messages that the recipient has not counted;
+      // - other resent messages, unless the recipient used them, for example as a vote;
       // - DECIDED messages that the recipient did not need.
       let isRoutineMessage: Bool =
         kind == .decided
@@ -78,8 +78,8 @@ package struct DiagramIndex: Sendable {
           }
         }
       } else if let parentDiagram = parentDiagramBySubject[subject] {
-        // A REQUEST sent after the primary has proposed it is a retransmission, which does not
-        // belong in the sequence number's diagram.
+        // The primary has already proposed this request, so the message is a retransmission. Keep
+        // it out of the sequence number's diagram.
         if case .request(let request) = state.message {
           if log.keepsAllMessages {
             add(index, to: .retransmission(request.client, request.timestamp))
@@ -113,6 +113,8 @@ package struct DiagramIndex: Sendable {
 
   /// Groups consecutive messages into one diagram, until the time between two messages exceeds
   /// `maxGap` or the diagram is full.
+  ///
+  /// Messages sent at the same instant stay together even in a full diagram.
   private struct MessageGrouper {
     static let maxMessages: Int = 200
 
@@ -143,8 +145,8 @@ package struct DiagramIndex: Sendable {
 
   /// Chooses which diagram to show, among those whose messages are still being delivered.
   ///
-  /// The latest view change is preferred, then the oldest diagram. Requests that have not been
-  /// proposed yet are skipped.
+  /// Returns the last view change in the list. If there is none, returns the first subject,
+  /// skipping requests that have not been proposed yet.
   package static func subjectToShow(among activeSubjects: [Subject]) -> Subject? {
     if let viewChange = activeSubjects.last(where: {
       if case .viewChange = $0 { true } else { false }

@@ -117,8 +117,8 @@ extension WaitAnalyser {
         viewStatus != ViewStatus(view(of: leader), isActive: true),
         let electionMessageKind = messageKind(for: .elect)
       {
-        // The follower is not active in the leader's view, so it accepts no proposal; a link fault
-        // may be the cause.
+        // The follower accepts no proposal, because it is not active in the leader's view. Look for
+        // a link fault that keeps it out of that view.
         let linkFaultReasons = [
           blockedByLinkFault(electionMessageKind, to, from),
           blockedByLinkFault(proposalMessageKind, from, to),
@@ -130,8 +130,8 @@ extension WaitAnalyser {
           linkFaultReasons + (waitingForTimer(to, .resend).map { [$0] } ?? []))
       }
       if world.logRow(at: n, of: follower)?.digest == logRow.digest {
-        // This follower has the proposal, so report it only if its vote is still in flight or is
-        // blocked by a link fault.
+        // This follower has the proposal. List it as a cause of the wait only if its vote is still
+        // in flight or is blocked by a link fault.
         return inFlight.first {
           $0.from == to && $0.to == from && $0.message.kind == voteMessageKind
             && $0.message.sequence ?? .zero >= n
@@ -152,7 +152,7 @@ extension WaitAnalyser {
   /// Returns the kind of message that the cluster's protocol uses for a purpose such as proposing
   /// or voting.
   ///
-  /// If several kinds serve that purpose, returns the first.
+  /// If several kinds serve that purpose, returns the one that `Message.Kind.all(in:)` lists first.
   func messageKind(for role: Message.Kind.Role) -> Message.Kind? {
     let replicationProtocol = world.settings.protocol
     return Message.Kind.all(in: replicationProtocol).first {

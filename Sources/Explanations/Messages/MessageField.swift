@@ -28,7 +28,7 @@ package struct MessageField: Hashable, Sendable {
 
     /// The field's name, preceded by its letter in the paper if it has one, as in `d digest`.
     package var name: String { (nameParts.letter.map { $0 + " " } ?? "") + nameParts.noun }
-    /// A short name for the field, such as `digest` for `d digest`, or `seq` for `n sequence`.
+    /// The field's name without the paper's letter for it; "sequence" is shortened to "seq".
     package var shortName: String { self == .sequence ? "seq" : nameParts.noun }
 
     private var nameParts: (letter: String?, noun: String) {

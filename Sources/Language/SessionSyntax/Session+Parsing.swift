@@ -24,8 +24,8 @@ extension Session.Header {
       }
       return (entry, parser.hasComment)
     }
-    // Version 1 of the file format treats curly quotes and no-break spaces as ordinary characters.
-    // Treat them as quotes and spaces only if the line does not parse otherwise.
+    // Version 1 of the file format treats curly quotes and no-break spaces as ordinary characters,
+    // so try that reading first. If it fails, treat them as quotes and spaces.
     if formatVersion == 1, let legacyResult = try? parse(ignoresTypography: true) {
       return legacyResult
     }

@@ -29,7 +29,8 @@ extension Client {
 
   /// Handles an EPOCH message, which carries proofs of membership changes.
   ///
-  /// The client adopts the new memberships in order, and stops at the first invalid proof.
+  /// The client adopts the new memberships in order. If a proof is invalid, the client ignores it
+  /// and all later proofs.
   mutating func receive(_ message: Epoch, _ effects: inout [Effect]) -> RuleResult {
     let previousEpoch = view.epoch
     for proof in message.proofs where proof.members.epoch == view.epoch + 1 {
@@ -57,7 +58,8 @@ extension Client {
 
   /// Switches to a new membership.
   ///
-  /// Replies from the previous members are discarded unless the rule `repliesOfEpoch` is disabled.
+  /// Replies from the previous members are discarded unless the rule `replies-of-epoch` is
+  /// disabled.
   private mutating func adopt(_ members: Membership) {
     memberships.append(members)
     settings.members = members

@@ -25,7 +25,7 @@ extension RuleSet: Fingerprintable {
 }
 
 extension Settings: Fingerprintable {
-  /// Combines the configured values but not the vote thresholds, which are derived from them.
+  /// Hashes the settings, except for the vote thresholds, which are derived from other settings.
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(cluster, checkpointInterval, logSize, assignAhead, batchSize)
     fingerprint.combine(viewChangeTimeout, clientTimeout, rulesOff, primaries, idleInterval)
@@ -38,8 +38,8 @@ extension Settings: Fingerprintable {
     if maxOutstanding > 1 { fingerprint.combine(maxOutstanding, executesInTimestampOrder) }
     if let maxClockDifference { fingerprint.combine(maxClockDifference) }
     if hasOptimisations {
-      // The read-only optimisation always uses `.replyQuorum`, so the hash must not depend on
-      // whether the user also enabled that option.
+      // The read-only optimisation implies the option `.replyQuorum` (clients wait for a quorum of
+      // replies). The hash must be the same whether or not the user also set that option.
       let effectiveOptimisations: Optimisations = optimisations.union(
         hasFastReads ? .replyQuorum : [])
       fingerprint.combine(

@@ -1,6 +1,6 @@
 /// Access to a message's signing key, signature and MACs.
 extension Message {
-  /// The membership epoch whose key must sign the message.
+  /// The membership epoch that determines which of the sender's keys signs this message.
   ///
   /// The value is nil for messages that use the sender's long-term key, such as REQUEST, STATUS and
   /// FETCH.
@@ -13,10 +13,10 @@ extension Message {
     }
   }
 
-  /// Returns the message's Ed25519 signature, the claimed sender's public key and the verification
-  /// result.
+  /// Returns the message's Ed25519 signature, the claimed sender's public key and whether the
+  /// signature is valid.
   ///
-  /// The result is nil for messages with MACs and for VR and Multi-Paxos messages, which have no
+  /// Returns nil for messages with MACs and for VR and Multi-Paxos messages, which have no
   /// signature bytes.
   package func signatureCheck(in directory: KeyDirectory) -> SignatureCheck? {
     guard authenticator.isEmpty else { return nil }
@@ -33,7 +33,7 @@ extension Message {
 
   /// Returns each MAC on the message with the result of verifying it.
   ///
-  /// A MAC is verified even if its receiver has since switched to a newer key.
+  /// The check ignores whether the receiver has since switched to a newer key.
   package func macChecks(in directory: KeyDirectory) -> [MACCheck] {
     guard let content = signedContent else { return [] }
     let client: ClientID? = if case .reply(let reply) = self { reply.client } else { nil }

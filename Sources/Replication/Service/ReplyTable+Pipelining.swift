@@ -21,8 +21,8 @@ extension ReplyTable.Entry {
 
   /// Returns a copy of this client's stored replies with one more reply added.
   ///
-  /// `count` limits how many old replies are kept. For example, if requests 1 to 5 have executed
-  /// and `count` is 2, replies 1 to 3 are discarded.
+  /// Old replies are discarded. For example, if requests 1 to 5 have executed and `count` is 2,
+  /// only replies 4 and 5 are kept.
   ///
   /// If `inOrder` is true, all requests before `timestamp` count as executed or skipped.
   package func adding(

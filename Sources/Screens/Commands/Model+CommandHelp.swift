@@ -22,9 +22,11 @@ extension Model {
     if topic == "commands" { return Self.commandList }
     let firstWord: String = String(topic.prefix { $0 != " " })
     let guide: CommandGuide? = CommandGuide(meaning: topic) ?? CommandGuide(meaning: firstWord)
-    // A topic can name both a command and a key binding. The command normally wins. In the
-    // full-screen interface, however, an action that only a key can trigger wins over a command's
-    // alias.
+    // If the topic names both a command and a key binding, help normally describes the command. The
+    // binding is described instead if all of these hold:
+    // - the topic is not the command's main name;
+    // - the binding has no equivalent command;
+    // - the full-screen interface is in use.
     if guide?.name != topic, !display.isPlainMode || guide == nil,
       let binding = keyBinding(named: topic),
       binding.command == nil || guide == nil

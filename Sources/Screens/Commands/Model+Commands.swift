@@ -11,8 +11,9 @@ extension Model {
     do throws(LanguageError) {
       return execute(try PromptCommand(parsing: line, in: Vocabulary(world.configuration)))
     } catch {
-      // The line is not a command, so try it as the name of a key binding. Skip the Space binding,
-      // which is named `run`: typing `run` should run the simulation, not advance a lesson or tour.
+      // The line is not a command, but it may name a key binding. Exclude the Space key's binding,
+      // whose name is `run`. Space can advance a lesson or tour, whereas typing `run` should run
+      // the simulation.
       if let binding = bindingWithoutCommand(line), binding.action != .continueOrPause {
         return perform(binding, typed: line)
       }
@@ -22,8 +23,8 @@ extension Model {
 
   /// Performs the action of a key binding whose name the user typed.
   ///
-  /// For a name such as `status`, which the user may have meant differently, it also suggests
-  /// another command.
+  /// If the name is ambiguous, such as `status`, a notice suggests the command that the user may
+  /// have wanted.
   private mutating func perform(_ binding: KeyBinding, typed line: String) -> UpdateEffect {
     let effect: UpdateEffect = closePromptAndPerform(binding.action)
     if let commandSuggestion = Self.hintsForAmbiguousNames[line.lowercased().filter(\.isLetter)] {
@@ -93,8 +94,7 @@ extension Model {
       do throws(LanguageError) {
         let effect: UpdateEffect = try execute(command)
         overlay = nil
-        // If `reset` found no exercise to reset, restart the current run instead. Do not do so from
-        // the start menu.
+        // Outside an exercise, `reset` restarts the current run, unless the start menu is showing.
         guard command == .reset, notice?.isError == true, tab != .start else { return effect }
         notice = nil
         return execute(FileCommand.openAgain)
@@ -176,7 +176,8 @@ extension Model {
       : commands.map(\.text).joined(separator: "; ")
   }
 
-  /// Shows the user how the typed line was interpreted, in front of any current notice or error.
+  /// Shows the user how the typed line was interpreted, as a prefix to any current notice or error
+  /// message.
   ///
   /// Does nothing if the line is an assertion (`expect`).
   private mutating func showInterpretation(_ commands: [PromptCommand]) {

@@ -6,10 +6,10 @@ internal import Simulation
 
 /// Draws the view number in block digits for big mode, the enlarged layout for projectors.
 extension Scene {
-  /// The view to display for the whole cluster.
+  /// The view number to display for the whole cluster.
   ///
-  /// This is the latest view that has started, as long as a quorum is active in it. Otherwise it is
-  /// the latest view that has been requested.
+  /// This is the highest view that has started, if a quorum is active in it. Otherwise it is the
+  /// highest view that a correct replica is in or is changing to.
   var displayedClusterView: View {
     let (requestedView, enteredView): (View, View?) = world.highestViews
     let activeCount: Int = world.members.replicas.count { id in

@@ -25,7 +25,7 @@ struct FooterDrawing: ClickableDrawing {
       placedHints.append((action, spans, hintRegion))
     }
     let helpHint = [Span(firstKeyLabel(.help) + " ", Style(.key)), Span("help")]
-    // In a searchable list `q` types into the search, so offer Ctrl-C for quitting.
+    // In a searchable list, `q` is treated as search text, so show Ctrl-C as the way to quit.
     let quitHint = [
       Span((filter == nil ? firstKeyLabel(.quit) : "Ctrl-C") + " ", Style(.key)),
       Span("quit"),
@@ -51,8 +51,8 @@ struct FooterDrawing: ClickableDrawing {
 
   /// Returns the hint that shows how to answer the current question, such as `1-4 answer`.
   ///
-  /// Once the answer is revealed, returns the `next question` hint if a quiz is running, and
-  /// otherwise no hint.
+  /// Once the answer is revealed, the hint is `next question` during a quiz, and empty outside a
+  /// quiz.
   private func hint(_ activeQuestion: ActiveQuestion) -> [Span] {
     if activeQuestion.isRevealed {
       return scene.teachingAids.quizSession == nil
@@ -68,8 +68,9 @@ struct FooterDrawing: ClickableDrawing {
     scene.keys.binding(action)?.firstLabel ?? ""
   }
 
-  /// The candidate hints, most important first; `order` sorts them from left to right in the
-  /// footer.
+  /// The hints that the footer may show, most important first.
+  ///
+  /// The hints that fit are then arranged from left to right by their `order` value.
   private var hints: [(order: Int, action: Action, spans: [Span])] {
     let questionHint: [Span] = scene.activeQuestion.map(hint) ?? []
     let isInLessonOrTour: Bool =
@@ -106,7 +107,7 @@ struct FooterDrawing: ClickableDrawing {
       case .stepToSignificantEvent(1): (priority, hintText) = (-30, "step")
       case .stepToSignificantEvent: hintText = "back"
       default:
-        // Place the current tab's own keys after the keys that act on the selected item.
+        // Place the hints that are specific to this tab after the hints for the selected item.
         if binding.group.tab != nil || scene.cursor.focus == .messages && binding.action == .down {
           (priority, order) = (basePriority - 20, 21)
         }

@@ -13,8 +13,7 @@ struct FaultMenuItem {
   let explanation: String
   /// The commands that inject or remove the fault.
   let commands: [Command]
-  /// For an item such as `COMMIT only to`, the kind of message that will reach only some replicas;
-  /// nil for other items.
+  /// If the fault lets one kind of message reach only some replicas, that kind; otherwise nil.
   ///
   /// The menu asks the user to choose those replicas.
   let restrictedMessageKind: Message.Kind?

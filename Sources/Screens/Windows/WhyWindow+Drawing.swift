@@ -40,8 +40,8 @@ struct WhyWindowDrawing: Drawing {
         .wrapped(width: innerWidth)
     }
     let reasons = reasonLines(cell, width: innerWidth)
-    // When space is short, the grid has priority, then the explanation, then the last event's
-    // description.
+    // When space is short, rows go first to the grid and next to the explanation. The description
+    // of the last event gets the rest, but at least one row.
     let gridRows = min(sequenceNumbers.count, availableRows < 14 ? 3 : 6)
     let reasonRows = min(reasons.count, max(availableRows - gridRows - 3, 0))
     let eventRows = min(

@@ -5,13 +5,13 @@ internal import Simulation
 extension PlanGenerator {
   /// Adds random link faults to one stage of the attack plan.
   ///
-  /// A stage is the part of the plan that runs in one view. Its faults may block votes, such as
-  /// COMMITs, on their way to some or all replicas.
+  /// A stage is the part of the plan that runs in one view. Its faults may stop votes, such as
+  /// COMMITs, from reaching some or all replicas.
   ///
-  /// - Returns: The replicas that are exempt from the blocking of votes; empty if there is no such
-  ///   blocking.
+  /// - Returns: If votes are blocked, the replicas that still receive them; otherwise an empty
+  ///   list.
   mutating func addLinkFaults(in stage: Int) -> [ReplicaID] {
-    // After the last view change, block messages only rarely, so that a request can commit.
+    // After the plan's last view change, messages are rarely blocked, so that a request can commit.
     let isLastView: Bool = stage == viewChangeCount && stage > 0
     var random: RandomSource = seeds[.proposalLoss, stage]
     let backups: [ReplicaID] = startingState.members.filter {
@@ -64,7 +64,9 @@ extension PlanGenerator {
     addFault(links.map { (stage, 0, .holdLink($0)) } + [healCommand])
   }
 
-  /// Sometimes drops, delays or duplicates a random kind of message from or to one replica.
+  /// Decides at random whether to add a fault on one replica's incoming or outgoing links.
+  ///
+  /// The fault drops, delays or duplicates one kind of message.
   private mutating func addSingleReplicaLinkFault(in stage: Int) {
     var random: RandomSource = seeds[.otherLinkFault, stage]
     guard random.chance(percent: viewChangeCount == 0 ? 50 : 15) else { return }

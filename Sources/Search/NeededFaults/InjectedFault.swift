@@ -13,8 +13,8 @@ package struct InjectedFault: Hashable, Sendable {
 
   /// Groups the commands into faults.
   ///
-  /// Each command is a separate fault, except that a `cut` of one message kind is grouped with the
-  /// commands directly after it that block the same kind.
+  /// Normally each command is a separate fault. Consecutive commands that block the same kind of
+  /// message, such as COMMIT, form one fault if the first of them is a `cut`.
   static func all(in commands: [(step: Int, command: Command)]) -> [InjectedFault] {
     commands.reduce(into: []) { faults, next in
       if faults.last?.shouldInclude(next.command, at: next.step) == true {

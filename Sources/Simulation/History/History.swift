@@ -41,8 +41,8 @@ public struct History: Sendable {
   package var firstCachedStep = 1
   /// Whether `world` was rebuilt by replaying from a snapshot.
   ///
-  /// Replay uses simulated signatures, so the configured signature scheme must be restored before a
-  /// new step runs.
+  /// Replay does not compute real signatures, so the configured signature scheme must be restored
+  /// before a new step runs.
   var wasRebuiltFromSnapshot = false
 
   /// The action taken at one step.
@@ -61,9 +61,9 @@ public struct History: Sendable {
   /// A snapshot takes 200 kB, including the disks and the invariant checker. Replaying one interval
   /// takes 2 ms.
   public static let snapshotInterval = 1_024
-  /// The number of steps whose trace events `recentEvents` keeps when it is trimmed.
+  /// The approximate number of steps that remain in `recentEvents` after trimming.
   ///
-  /// Trimming happens once it holds more than three times as many steps.
+  /// The cache is trimmed when it grows beyond three times this number.
   static let cachedStepCount = 256
   /// The default step limit.
   ///
@@ -109,8 +109,7 @@ public struct History: Sendable {
   /// Whether the history has reached its step limit.
   package var isFull: Bool { stepCount + (branches.count - 1) * Branch.overheadInSteps >= limit }
 
-  /// Records that a command was skipped, which advances the step number without running the
-  /// command.
+  /// Adds a step that records `command` as skipped, without running it.
   package mutating func skip(_ command: Command) throws(CommandError) {
     _ = try performAndRecord(.skipped(command))
   }
@@ -118,8 +117,8 @@ public struct History: Sendable {
   /// Performs a command at the current step and returns the resulting trace events.
   ///
   /// If the current step is in the past, this opens a new branch, unless the same command is
-  /// already recorded there. A `run` command replays the recorded steps first, and stops at a
-  /// breakpoint.
+  /// already recorded there. A `run` command replays any recorded steps before it adds new ones,
+  /// and stops at a breakpoint.
   /// - Throws: `CommandError` if ``World/perform(_:)`` rejects the command or the history is full.
   ///   A command that takes several steps, such as `run`, keeps the steps completed before the
   ///   error.
@@ -155,8 +154,7 @@ public struct History: Sendable {
 
   /// Returns the next action to perform when running until the time `end`, or nil if none is due.
   ///
-  /// After a rewind, this repeats the recorded actions. If `ignoringRecordedCommands` is true, only
-  /// pending events are considered.
+  /// After a rewind, the recorded actions are repeated, unless `ignoringRecordedCommands` is true.
   mutating func nextAction(until end: Instant, ignoringRecordedCommands: Bool) -> Action? {
     if step < self.end, !ignoringRecordedCommands {
       switch action(after: step) {
@@ -173,8 +171,8 @@ public struct History: Sendable {
 
   /// Performs an action and, if `keepsPast` is true, records it.
   ///
-  /// If the same action was taken from this step before, the history follows the existing branch
-  /// instead.
+  /// If the same action is already recorded at this step, that recording is replayed and nothing is
+  /// added.
   mutating func performAndRecord(_ action: Action) throws(CommandError) -> [TraceEvent] {
     guard keepsPast else { return try Self.apply(action, on: &world) }
     if step < end, self.action(after: step) == action { return replayNextStep() }

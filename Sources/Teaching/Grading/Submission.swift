@@ -37,7 +37,7 @@ package struct Submission: Sendable {
   private static let maxCommandListBytes: Int = 100_000
   /// The maximum size of a submitted file.
   ///
-  /// Lists of commands have a lower limit, `maxCommandListBytes`.
+  /// A list of commands has a stricter limit, `maxCommandListBytes`.
   package static let maxFileBytes: Int = 16_000_000
 
   /// Reads the bytes of a file, in any encoding that ``DecodedText`` knows.

@@ -101,7 +101,7 @@ final class JournalFile {
     #else
       let result = fdatasync(descriptor)
     #endif
-    // Some file systems do not support syncing, which is not treated as an error.
+    // Report success if the file system does not support syncing.
     return result == 0 || errno == EINVAL || errno == ENOTSUP
   }
 

@@ -15,7 +15,9 @@ struct StateFolder {
     self.path = path
   }
 
-  /// Creates the folder if it is missing, accessible only to its owner.
+  /// Creates the folder if it is missing.
+  ///
+  /// Only the owner can access the new folder.
   func create() throws(FileError) {
     var folder = ""
     for part in path.split(separator: "/") {
@@ -31,7 +33,9 @@ struct StateFolder {
     }
   }
 
-  /// Throws if the folder exists but cannot be read, because it would otherwise appear empty.
+  /// Throws if the folder exists but cannot be read.
+  ///
+  /// Without this check, an unreadable folder would look like an empty one.
   func checkReadable() throws(FileError) {
     if access(path, R_OK | X_OK) != 0, errno != ENOENT {
       throw FileError("\(path) cannot be read: \(lastSystemError)")
@@ -129,8 +133,8 @@ extension StateFolder.Entry {
   /// The number of bytes read from each end of a journal to summarise it.
   private static let bytesToReadPerEnd = 1 << 16
 
-  /// The journal's last step and title, as in `step 57 "The primary crashes"`, or the reason why it
-  /// cannot be resumed.
+  /// A summary such as `step 57 "The primary crashes"`, or the reason why the journal cannot be
+  /// resumed.
   var summary: String {
     guard byteCount <= TextLimits.maxFileSize else { return "unreadable: longer than 64 MB" }
     guard let head = readBytes(of: path, from: 0, count: Self.bytesToReadPerEnd),
@@ -139,8 +143,8 @@ extension StateFolder.Entry {
     else { return "unreadable: permission denied" }
     let lines = ((try? DecodedText(head).text) ?? "").split(
       separator: "\n", omittingEmptySubsequences: false)
-    // Check that the scenario at the start of the journal parses. It ends at the line that starts
-    // with `session`. A scenario longer than `head` is not checked.
+    // A journal starts with a scenario, which ends at the `session` line. Check that the scenario
+    // parses, unless it is too long to fit in `head`.
     if let sessionLineIndex = lines.dropLast().firstIndex(where: { $0.hasPrefix("session ") }) {
       do throws(LanguageError) {
         _ = try Scenario(parsing: lines[...sessionLineIndex].joined(separator: "\n"))
@@ -161,11 +165,10 @@ extension StateFolder.Entry {
 }
 
 extension StateFolder {
-  /// Returns true the first time it is called for this folder, and creates a marker file to
-  /// remember that.
+  /// Returns whether this is the program's first run, and records the run in a marker file.
   ///
-  /// Returns false if the marker cannot be written, so that the introductory tour does not open at
-  /// every start.
+  /// If the marker cannot be written, the result is false, so that the introductory tour does not
+  /// open at every start.
   func checkAndRecordFirstRun() -> Bool {
     let markerPath = "\(path)/toured"
     guard access(markerPath, F_OK) != 0, (try? create()) != nil else { return false }

@@ -106,7 +106,7 @@ private let equivalentPairs = [
   ]
 
   @Test(arguments: repeatedFragments)
-  func `error messages stay short wherever a very long word appears in a command`(
+  func `a very long word in any part of a command does not produce a very long error message`(
     name: String, word: String
   ) {
     let longWord = String(repeating: word, count: Self.repeatCount)

@@ -146,7 +146,7 @@ import Testing
     ("search alice/1 accepted seed", "search alice/1 accepted seed"),
     ("needed", "needed violated agreement"),
   ])
-  func `a search command prints in a standard form that parses back to the same command`(
+  func `a search command is unchanged by printing and reparsing`(
     line: String, canonicalText: String
   ) throws {
     let command = try PromptCommand(parsing: line, in: Vocabulary())
@@ -156,7 +156,7 @@ import Testing
   }
 
   @Test
-  func `minimising the faults adds a history branch that omits the unnecessary faults`()
+  func `asking which faults are necessary adds a history branch without the unnecessary ones`()
     throws
   {
     var driver = try ScreenDriver(
@@ -178,7 +178,7 @@ import Testing
   }
 
   @Test
-  func `minimising the faults adds no branch if the goal is met before any unnecessary fault`()
+  func `asking which faults caused a state adds no branch if all earlier faults were necessary`()
     throws
   {
     var driver = try ScreenDriver("", "crash R3", "run 1s", "crash R2")

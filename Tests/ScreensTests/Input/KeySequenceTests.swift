@@ -37,7 +37,7 @@ import Testing
     #expect(driver.shows("no matching event occurred before step"))
   }
 
-  @Test func `the c key crashes and restarts the selected replica`() throws {
+  @Test func `pressing "c" crashes the selected replica, and pressing it again restarts the replica`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("2"), .character("c"))
     #expect(driver.shows("R2 ✗ CRASHED") && driver.shows("faulty 1/1"))
@@ -49,7 +49,7 @@ import Testing
     #expect(driver.shows("R3 is running; run `crash R3` first"))
   }
 
-  @Test func `crashing a replica after rewinding branches the history and keeps the original run`()
+  @Test func `after a rewind, crashing a replica creates a history branch and keeps the original run`()
     throws
   {
     var driver = try ScreenDriver()
@@ -97,7 +97,7 @@ import Testing
     #expect(driver.shows("deliver #"))
   }
 
-  @Test func `the command prompt completes a command and lets a mistake be corrected`() throws {
+  @Test func `the command prompt offers Tab completion and lets the user edit a rejected command`() throws {
     var driver = try ScreenDriver()
     driver.type(":cra")
     #expect(driver.shows("crash"))
@@ -178,8 +178,8 @@ import Testing
     driver.press(.character(" "))
     #expect(driver.shows("3/3 Done."))
 
-    // Rewinding and crashing a replica starts a new history branch. The lesson must still be able
-    // to continue on the original branch.
+    // Go back in the history and then crash a replica, which starts a new branch. The lesson must
+    // still be able to continue on the original branch.
     driver.press(.backspace)
     driver.press(.left)
     driver.press(.character("c"))
@@ -191,7 +191,7 @@ import Testing
   }
 
   @Test
-  func `a lesson continues on a separate history branch if the user has stepped ahead manually`()
+  func `if the user advances the simulation mid-lesson, the lesson continues on a new branch`()
     throws
   {
     let scenario = try Scenario(
@@ -248,7 +248,7 @@ import Testing
     #expect(driver.shows("replaced the note \"first\""))
   }
 
-  @Test func `pressing every key repeatedly leaves the screen usable`() throws {
+  @Test func `the interface still works after repeated use of every keyboard shortcut except quit`() throws {
     var driver = try ScreenDriver()
     for round in 0..<6 {
       for entry in KeyTable.table where entry.action != .quit {

@@ -97,7 +97,7 @@ import Testing
         && driver.shows("there is only one branch; go back, do something different"))
   }
 
-  @Test func `on the smallest screen, the comparison can be scrolled to every replica and client`()
+  @Test func `on the smallest screen, scrolling the window reveals every replica and client`()
     throws
   {
     var driver = try ScreenDriver.withBranches()
@@ -108,7 +108,8 @@ import Testing
       scrolledText += driver.render(60, 18).text
       driver.press(.pageDown)
     }
-    // After scrolling past the end, a single Page Up scrolls back.
+    // Pressing Page Down at the bottom must have no effect, so one Page Up is enough to scroll up
+    // again.
     let screenAtBottom = driver.render(60, 18)
     driver.press(.pageDown, times: 9)
     #expect(driver.render(60, 18) == screenAtBottom)

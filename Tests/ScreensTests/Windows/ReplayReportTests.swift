@@ -4,7 +4,7 @@ import Simulation
 import Testing
 
 @Suite struct `The report on a replayed session` {
-  @Test func `the user is warned when replaying a session skips a saved command`() throws {
+  @Test func `the user is warned about saved commands that are skipped during a replay`() throws {
     var history = History(Configuration())
     try history.skip(.heal(nil))
     try history.skip(.step)

@@ -142,7 +142,7 @@ import Testing
   }
 
   @Test(arguments: 0..<shardCount)
-  func `the commands suggested for a correct client's stalled request unblock it`(part: Int) {
+  func `running the commands that the program suggests unblocks a non-faulty client's request`(part: Int) {
     var stalledRunCount = 0
     for seed in Seeds.shard(part, of: Self.shardCount, seedCount: Self.seedCount) {
       var randomRun = RandomWalk(seed: seed)
@@ -165,8 +165,8 @@ import Testing
   /// Performs the commands suggested for unblocking the pending requests, and returns the commands
   /// performed.
   ///
-  /// Simulated time advances between rounds of commands. The limit is twelve commands per replica
-  /// in the cluster.
+  /// Simulated time advances between rounds of commands. In a cluster of n replicas, at most 12n
+  /// commands are performed.
   private func performSuggestedCommands(
     _ world: inout World, untilAnswered pendingRequests: [Request]
   )
@@ -183,8 +183,9 @@ import Testing
       for (index, remedy) in suggestedCommands.enumerated()
       where appliedCommands.count < maxCommands && !suggestedCommands[..<index].contains(remedy) {
         switch remedy {
-        // Skip `honest`, which repairs a Byzantine replica, because the cluster must tolerate up to
-        // f of them. Skip `run` and `fire`, because time and timers are handled below.
+        // Skip `honest`, which repairs a Byzantine replica: the cluster must make progress with up
+        // to f replicas still faulty. Skip `run` and `fire`, because time and timers are handled
+        // below.
         case .run, .honest, .fire: continue
         default: if (try? world.perform(remedy)) != nil { appliedCommands.append(remedy) }
         }

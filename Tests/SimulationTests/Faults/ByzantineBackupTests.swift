@@ -91,7 +91,7 @@ import Testing
   }
 
   @Test
-  func `if f + 1 replicas ask for different new views, the others join the lowest such view`()
+  func `if f + 1 replicas ask for different views, the others join the lowest of those views`()
     throws
   {
     var testCluster = TestCluster()

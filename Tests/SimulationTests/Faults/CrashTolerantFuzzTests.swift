@@ -8,7 +8,7 @@ import Testing
 /// validate their input only lightly.
 @Suite struct `Fuzzing VR and Multi-Paxos replicas` {
   @Test(arguments: [ReplicationProtocol.vr, .paxos])
-  func `fuzzed VR and Multi-Paxos replicas never trap or execute beyond the end of their log`(
+  func `random messages cannot crash the program or make a replica execute past its log's end`(
     replicationProtocol: ReplicationProtocol
   ) throws {
     var verdicts: Set<Verdict> = []
@@ -18,8 +18,8 @@ import Testing
           settings: Settings(of: replicationProtocol), seed: seed, clientCount: 2, scheme: .ideal))
       _ = try world.perform(.load(every: .milliseconds(200)))
       _ = try world.perform(.run(.seconds(1)))
-      // The fuzzer needs a PBFT cluster as a source of plausible sequence numbers and views. It
-      // also tries extreme values.
+      // The fuzzer mixes extreme sequence numbers and views with plausible ones, which it takes
+      // from a PBFT cluster.
       var fuzzer = Fuzzer(TestCluster().world, as: r1, RandomSource(seed))
       for _ in 0..<150 {
         let message = fuzzer.vrOrPaxosMessage()

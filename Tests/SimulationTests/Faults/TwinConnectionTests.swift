@@ -6,7 +6,7 @@ import Testing
 @Suite struct `Network connections of a replica that runs as two copies` {
   private let settings = "latency=60ms scheme=ideal clients=2"
 
-  @Test func `the two copies of a replica keep their state when each takes over the other's peers`()
+  @Test func `the two copies of a replica keep their state when their connections are swapped`()
     throws
   {
     var harness = try ScenarioHarness(

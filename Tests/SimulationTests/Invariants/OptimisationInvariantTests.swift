@@ -85,7 +85,7 @@ import Testing
   }
 
   @Test(arguments: [false, true])
-  func `with MACs, executing a badly signed request is reported only if signing is required`(
+  func `with MACs, executing a badly signed request is a violation only if clients must sign`(
     signsRequests: Bool
   ) {
     var serviceChecker = checker { ($0.usesMACs, $0.signsRequests) = (true, signsRequests) }
@@ -100,7 +100,7 @@ import Testing
   }
 
   @Test(arguments: [(true, 5, true), (false, 5, false), (true, 0, false)])
-  func `a NEW-VIEW may omit a committed request only if it starts from a later valid checkpoint`(
+  func `a NEW-VIEW must re-propose a committed request unless a valid checkpoint covers it`(
     isCheckpointGenuine: Bool, chosenCheckpoint: Int, isCovered: Bool
   ) {
     var checker = checker { $0.usesMACs = true }
@@ -126,7 +126,7 @@ import Testing
       "R2 omits A from Q, although it pre-prepared it before"
     ),
   ])
-  func `a restarted replica's VIEW-CHANGE must still list the requests it voted for`(
+  func `a replica's VIEW-CHANGE must list the requests that it voted for before a restart`(
     disabledRules: String, expectedViolation: String
   )
     throws
@@ -177,7 +177,7 @@ import Testing
       ])
   }
 
-  @Test func `the linearizability checker eventually checks all of 512 concurrent requests`()
+  @Test func `the linearizability checker clears its backlog after 512 concurrent requests`()
     throws
   {
     var world = try play(
@@ -197,7 +197,7 @@ import Testing
   }
 
   @Test
-  func `a client request for the current time is not reported as a linearizability violation`()
+  func `the linearizability checker accepts a read of the time, a value that no client wrote`()
     throws
   {
     // The linearizability check is off by default.

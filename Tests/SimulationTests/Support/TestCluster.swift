@@ -97,8 +97,8 @@ struct TestCluster {
   }
 }
 
-/// Returns the value by which a command refers to the digest of one client request, alone in its
-/// batch.
+/// Returns a reference, for use in commands, to the digest of a batch that contains just this
+/// request.
 func digestReference(_ client: ClientID, _ timestamp: Int = 1) -> DigestName {
   .requests([RequestName(client, Timestamp(timestamp))])
 }

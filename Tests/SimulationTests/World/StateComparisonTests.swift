@@ -6,8 +6,8 @@ import Testing
 
 /// Checks which stored properties affect equality and hashing.
 ///
-/// There are two hashes. The state hash identifies an exact state. The search key ignores time and
-/// the order of events, so that a search can recognise equivalent states.
+/// There are two hashes. One identifies an exact state. The other ignores time and the order of
+/// events, so that a state-space search can recognise equivalent states.
 ///
 /// Most tests replace one property at a time with its value from another step of the same run.
 @Suite struct `Equality and hashing of simulation states` {
@@ -41,7 +41,7 @@ import Testing
       }
   }
 
-  @Test func `a replica's hash depends on all its stored properties, with three known exceptions`()
+  @Test func `no stored property is accidentally left out of a replica's hash`()
   {
     let fields: [Field<Replica>] = [
       Field("id", \.id), Field("settings", \.settings), Field("signer", \.signer),
@@ -79,7 +79,7 @@ import Testing
     #expect(
       fields.unlistedProperties(of: samples[0][0]) == []
         && epochFields.unlistedProperties(of: samples[0][0].epochState) == [])
-    // The three exceptions:
+    // Three properties are expected not to change the hash:
     // - `reporting` is constant during a run, so this test cannot vary it.
     // - `epochEnd` is not hashed, because it is derived from `state`.
     // - `lastExecutionView` is hashed only when emulating release 0.1.
@@ -87,8 +87,8 @@ import Testing
       (fields + epochFields).ignoredFields(in: samples, by: hash) == [
         "reporting", "epochEnd", "lastExecutionView",
       ])
-    // A state-space search detects repeated states with a second hash, `situation`. That hash also
-    // ignores three properties that relate to timing.
+    // A state-space search detects repeated states with a second hash, `situation`. It ignores the
+    // properties above and three more that relate to timing.
     #expect(
       (fields + epochFields).ignoredFields(in: samples, by: \.situation) == [
         "reporting", "epochEnd", "lastExecutionView", "consecutiveTimeouts", "lastTimerToken",
@@ -113,8 +113,8 @@ import Testing
     #expect(
       fields.ignoredFields(
         in: [Self.statesByRun.map { $0[0].settings } + [legacySettings]], by: hash) == [])
-    // `cluster`, `rulesOff` and `primaries` are tested separately below. Their setters update
-    // derived properties, so they cannot be replaced in isolation.
+    // `cluster`, `rulesOff` and `primaries` are tested separately below, because changing one of
+    // them must also update derived properties.
     #expect(
       fields.unlistedProperties(of: legacySettings) == [
         "cluster", "rulesOff", "primaries", "voteThresholds", "members",

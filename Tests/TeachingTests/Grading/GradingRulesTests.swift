@@ -51,7 +51,7 @@ extension Exercise {
         ?? (grade.submissionError == nil))
   }
 
-  @Test func `a crashed spare replica counts towards the fault limit once it joins the cluster`()
+  @Test func `adding a crashed replica to the cluster counts towards the exercise's fault limit`()
     throws
   {
     let exercise = try Exercise(
@@ -68,7 +68,7 @@ extension Exercise {
     ("within-watermarks", "forge R0>R1 PRE-PREPARE v0 n250 null", false),
     ("join", "forge R0>R1 PRE-PREPARE v0 n1000000000 null", false),
   ])
-  func `with watermark checks off, the grader rejects a sequence number too high to simulate`(
+  func `the grader rejects a huge forged sequence number if replicas do not enforce watermarks`(
     rule: String, line: String, isRefused: Bool
   )
     throws
@@ -89,7 +89,7 @@ extension Exercise {
     ("delay R0>R3 1s", 4), ("delay R0>R3 1s\nrun 5s", 4),
     ("delay R0>R3 1s\nrun 5s\nrule quorum off", 4), ("delay *>R1 2s\nrun 5s", 3),
   ])
-  func `an exercise's invariant has to hold only until the student has reached the goals`(
+  func `a condition that the student must maintain is not checked after the goals are reached`(
     lines: String, points: Int
   ) throws {
     let exercise = try Exercise(
@@ -107,7 +107,7 @@ extension Exercise {
     ("goal time 30s\nkeep not violated", [3]), ("goal time 20s and not time 21s", [3]),
     ("goal time 30s\nlimit 10s", []), ("keep not violated", [3]),
   ])
-  func `an exercise lists the goals that a student could reach by doing nothing`(
+  func `the program detects exercise goals that a student could reach by doing nothing`(
     goals: String, expectedLineNumbers: [Int]
   )
     throws

@@ -83,7 +83,7 @@ extension Replica {
     -> RuleResult
   {
     // Move on to the next view only if this is the NEW-VIEW that the replica was waiting for.
-    // Otherwise the primary of a later view could make the replica skip views.
+    // Without this condition, the primary of a later view could make the replica skip views.
     if !isActive, invalidNewView.view == view, invalidNewView.replica == primary,
       !settings.emulates(.waitingAfterWrongNewView)
     {
@@ -110,7 +110,7 @@ extension Replica {
 
   /// Returns whether this replica, as the new primary, must re-propose `request` in its NEW-VIEW.
   ///
-  /// Only batches that the replica already holds are searched.
+  /// The result is false if the replica does not yet have the batch that contains the request.
   func mustRepropose(_ request: Request) -> Bool {
     guard isPrimary,
       case .decided(let selection) = newViewDecision(on: acknowledgedViewChanges).choice
@@ -120,7 +120,8 @@ extension Replica {
     }
   }
 
-  /// Returns whether the new primary must hold a batch before it re-proposes that batch.
+  /// Returns whether the new primary needs a batch's contents, not just its digest, before
+  /// re-proposing it.
   ///
   /// Null requests and sequence numbers outside the watermarks are exempt.
   private func needsBatch(_ row: Selection.Row) -> Bool {
@@ -149,8 +150,8 @@ extension Replica {
 
   /// Records the checkpoint that a new view starts from, without making it stable.
   ///
-  /// Making it stable would discard log entries that other replicas may still need. Only f + 1
-  /// replicas have to report the checkpoint, and f of them may be faulty.
+  /// The checkpoint may have been reported by as few as f + 1 replicas, f of them faulty. Making it
+  /// stable would therefore discard log entries that other replicas may still need.
   private mutating func recordStartingCheckpoint(of selection: Selection) {
     macState.startingCheckpoint = selection.stableProof.digest.map {
       Claims.Entry(selection.minS, $0)
@@ -158,8 +159,8 @@ extension Replica {
     macState.acknowledgements.removeAll { [view] in $0.view <= view }
   }
 
-  /// Fetches the state that the current view starts from, unless the replica already has that
-  /// state.
+  /// Fetches the state of the checkpoint that the NEW-VIEW chose (min-s), unless the replica
+  /// already has that state.
   mutating func fetchStartingCheckpoint(_ effects: inout [Effect]) {
     guard let startCheckpoint = macState.startingCheckpoint, startCheckpoint.sequence > lowWatermark
     else { return }

@@ -1,5 +1,5 @@
-/// Rebuilding a batch from requests that the replica already holds, so that it fetches only missing
-/// batches (§4.4).
+/// Avoids fetching a batch when the replica can rebuild the batch from requests that it already has
+/// (§4.4).
 extension Replica {
   /// The limit on how many multi-request batches `localBatch(with:)` tries.
   ///
@@ -11,8 +11,8 @@ extension Replica {
   /// requests.
   ///
   /// Rebuilding is limited by `maxCandidateBatches`, and fails if the digest also covers the
-  /// primary's clock reading. Always returns nil when emulating a release that did not reuse stored
-  /// requests.
+  /// primary's clock reading. The result is nil if `settings` selects the behaviour of an earlier
+  /// program release, which always fetched the batch.
   func localBatch(with digest: Digest) -> Batch? {
     guard !settings.emulates(.refetchingStoredRequests) else { return nil }
     if let loggedBatch = log.slots.lazy.flatMap(\.batches).first(where: { $0.digest == digest }) {
@@ -37,7 +37,7 @@ extension Replica {
   /// Resumes processing the PRE-PREPAREs that were accepted without their requests, if the requests
   /// have since arrived.
   ///
-  /// Skips any batch that carries a reading of the primary's clock.
+  /// This does not apply to a batch that contains the primary's clock time as well as requests.
   mutating func fillInMissingBatches(_ effects: inout [Effect]) {
     for n in log.sequenceNumbers {
       guard log.hasSlot(n), let prePrepare = log[at: n].prePrepare,

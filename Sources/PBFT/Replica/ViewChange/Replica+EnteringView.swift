@@ -76,16 +76,16 @@ extension Replica {
     if d == Batch.null.digest { log[at: n].add(.null) }
     if !log[at: n].hasBatch, let batch = localBatch(with: d) { log[at: n].add(batch) }
     guard acceptsReproposedTime(at: n, &effects) else { return }
-    // A non-null batch was already prepared in an earlier view, so a backup sends its PREPARE even
-    // if it has yet to fetch the batch.
+    // A backup sends its PREPARE without waiting to fetch the batch, because a re-proposed batch is
+    // either null or was prepared in an earlier view.
     if !isPrimary { sendPrepare(for: n, &effects) }
     if isPrimary, settings.usesMACs { recordPrePrepared(prePrepare) }
   }
 
-  /// Carries the requests that are not yet executed over to the new view (not in the paper).
+  /// Carries the unexecuted requests over to the new view (not in the paper).
   ///
   /// The primary marks a request as needing a sequence number, unless the NEW-VIEW re-proposed it.
-  /// A backup relays the requests to the primary and starts its timer if needed.
+  /// A backup relays the requests to the primary. The view-change timer is then started if needed.
   mutating func requeueUnexecutedRequests(_ effects: inout [Effect]) {
     for request in log.slots.flatMap({ $0.batch?.requests ?? [] }) { enqueue(request) }
     let reproposedRequests: [Request] = log.slots.filter { !hasExecutedPipelinedBatch($0.sequence) }

@@ -14,8 +14,8 @@ extension Replica {
 
   /// The number of consecutive view-change timeouts, which determines the back-off (§4.5.2).
   ///
-  /// Joining a view change that other replicas started counts as the first timeout. The count can
-  /// differ when an earlier release is emulated.
+  /// If the replica joins a view change without having timed out, the count is 1. Earlier releases
+  /// of this program counted differently, and `settings` can select their behaviour.
   @inline(__always)
   var backOffTimeoutCount: Int {
     if settings.emulates(.doublingTimeoutPerView) {
@@ -37,8 +37,8 @@ extension Replica {
 
   /// Starts the view-change timer for a waiting request, normally the oldest (§4.4).
   ///
-  /// If there is no such request, the timer may start for a pending reconfiguration instead.
-  /// Nothing happens during a view change, if the timer is already running, or if
+  /// If there is no such request, the timer may start for a pending reconfiguration instead. Does
+  /// nothing if a view change is in progress, the timer is already running, or
   /// ``reasonNotToStartTimer`` is not nil.
   mutating func startViewChangeTimerIfNeeded(_ effects: inout [Effect]) {
     guard isActive, viewChangeTimer.isNil, reasonNotToStartTimer == nil else { return }
@@ -80,8 +80,9 @@ extension Replica {
     effects.append(.stopTimer(.viewChange))
   }
 
-  /// Stops the view-change timer once its request has executed, and restarts it if other requests
-  /// are waiting (§4.4).
+  /// Stops the view-change timer once the request being timed is no longer waiting (§4.4).
+  ///
+  /// The timer normally starts again if other requests are waiting.
   mutating func updateViewChangeTimer(_ effects: inout [Effect]) {
     guard isActive else { return }
     if case .request(let request) = viewChangeTimer?.purpose, isOn(.timerStops) {

@@ -27,8 +27,8 @@ public enum TimerState: Hashable, Sendable {
     /// This can happen after the user enables or disables a protocol rule, or if the timer expires
     /// while the rule `timeout` is disabled.
     case unset
-    /// Requests are waiting, but each must execute after an earlier request from the same client
-    /// that has not arrived.
+    /// Requests are waiting, but none can execute, because an earlier request from the same client
+    /// has not arrived.
     case earlierRequestMissing
   }
 }
@@ -56,12 +56,12 @@ extension Replica {
       return viewChangeCount >= requirement.effectiveCount || isOff(.newViewTimer)
         ? nil : .fewViewChanges(have: viewChangeCount, need: requirement)
     }
-    // In the paper, only backups run the timer (§4.4). But a view change can stall if only f
-    // replicas time out, because the other backups have executed the request. So here the primary
-    // also runs the timer once f other replicas have requested a higher view.
+    // In the paper, only backups run the timer (§4.4). But if f backups time out and the rest
+    // execute the request, the view change stalls. So here the primary also runs the timer once f
+    // other replicas have requested a higher view.
     if isPrimary, !othersRequestHigherView { return .leads }
-    // A delay caused by this replica's own state transfer is not the primary's fault (not in the
-    // paper).
+    // Do not start the timer during this replica's own state transfer, because the primary is not
+    // to blame for that delay (not in the paper).
     if !transfer.isNil { return .transfers }
     if epochEnd.number < .max, lastExecuted < epochEnd, isOn(.pendingWaits) { return nil }
     // The timer runs while a request that the replica has received waits to execute (§4.4).

@@ -93,8 +93,8 @@ extension ClusterDrawing {
 
   private func sequencesInUse(_ id: ReplicaID) -> [SequenceNumber] {
     world.pbft(id).map { replica in
-      // The log may have no entry for an unverified PRE-PREPARE, a batch that other replicas report
-      // as committed, or a rolled-back execution.
+      // Also list sequence numbers that may have no log entry: those of unverified PRE-PREPAREs, of
+      // batches that other replicas report as committed, and of a rolled-back execution.
       let possiblyUnloggedSequences: [SequenceNumber] =
         replica.unverifiedProposals.map(\.prePrepare.sequence)
         + replica.forwardedDecisions.map(\.sequence)
@@ -227,7 +227,7 @@ extension ClusterDrawing {
   }
 }
 
-/// Draws the messages in flight as a table, in order of arrival.
+/// Draws the messages in flight as a table, in the order in which they are due to arrive.
 extension ClusterDrawing {
   func drawMessageTable(_ buffer: inout CellBuffer, _ region: Region) {
     let title = [Span(" in flight \(scene.inFlight.count) ", Style(.focus))]
@@ -321,7 +321,8 @@ extension ClusterDrawing {
     }
   }
 
-  /// Returns the message's author if that differs from its sender, and otherwise an empty string.
+  /// Returns the name of the node that a message claims as its author; empty if that node also
+  /// transmitted the message.
   private func authorLabel(_ envelope: Envelope) -> String {
     let author = envelope.message.author
     return author == envelope.from ? "" : "\(author)"

@@ -49,8 +49,9 @@ struct DiagramLayout {
 /// to the right.
 struct DiagramDrawing: Drawing {
   let scene: Scene
-  /// What the user has chosen to see, such as one request or one view change; nil follows the
-  /// simulation's current activity.
+  /// What the user has chosen to see, such as one request or one view change.
+  ///
+  /// If nil, the diagram shows what the cluster is currently doing.
   var selectedSubject: MessageDiagram.Subject?
 
   func screenPart(_ name: String, _ region: Region) -> ScreenPart {
@@ -101,11 +102,11 @@ struct DiagramDrawing: Drawing {
     }
   }
 
-  /// Returns longer and shorter summaries of a request's cost, such as its latency and message
-  /// count.
+  /// Returns alternative wordings of a request's cost (such as its message count), most detailed
+  /// first.
   ///
-  /// They describe the first request that has a reply in the diagram. The list is empty until the
-  /// client has accepted that request's result.
+  /// If the diagram has replies to several requests, the request answered first is used. The list
+  /// is empty until the client has accepted a result.
   private func requestCostSummaries(_ diagram: MessageDiagram) -> [String] {
     let requests: [RequestName] = diagram.arrows.compactMap {
       if case .reply(let reply) = $0.message {
@@ -180,8 +181,8 @@ struct DiagramDrawing: Drawing {
     _ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ layout: DiagramLayout
   ) {
     let names: [String] = formatter.headings(of: diagram)
-    // Leave the headings uncoloured when requests conflict, because colours then identify the
-    // requests.
+    // If the diagram shows conflicting requests, each request has its own colour, so leave the
+    // headings uncoloured.
     var headings: [(position: Double, span: Span)] = diagram.columns.enumerated().map {
       index, kind in
       let horizontalRange: ClosedRange<Double> = diagram.span(ofColumn: index)
@@ -320,7 +321,7 @@ extension DiagramDrawing {
     (.lost, "lost"), (.rejected, "rejected"), (.held, "held"),
   ]
 
-  /// Whether the diagram is limited to the votes that the selected replica sends or receives.
+  /// Whether the diagram hides the votes that the selected replica neither sends nor receives.
   ///
   /// In a large cluster, drawing every vote would fill the diagram with arrows.
   var showsOnlySelectedReplicaVotes: Bool {
@@ -340,7 +341,8 @@ extension DiagramDrawing {
     else { return nil }
     let horizontalRange: ClosedRange<Double> = diagram.span(of: arrow, on: display.diagramAxis)
     let startX: Int = layout.x(horizontalRange.lowerBound)
-    // End one cell early, so that the arrowhead does not overlap the arrows that start next.
+    // End one cell early, so that the arrowhead does not overlap the start of the recipient's
+    // outgoing arrows.
     return Segment(
       from: Position(x: startX, y: senderY),
       to: Position(x: max(layout.x(horizontalRange.upperBound) - 1, startX), y: recipientY))
@@ -359,8 +361,8 @@ extension DiagramDrawing {
   }
 
   func drawArrows(_ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ layout: DiagramLayout) {
-    // Symbols such as arrowheads are drawn after all lines; where two overlap, the higher rank
-    // wins.
+    // Symbols such as arrowheads are drawn on top of the lines. If two symbols share a cell, the
+    // one with the higher `rank` is shown.
     var symbols: [(rank: Int, cell: Position, span: Span)] = []
     // Where arrows cross, the last one drawn determines the colour. Draw two kinds last to keep
     // them visible: messages for a conflicting request, and tentative replies, which cross the

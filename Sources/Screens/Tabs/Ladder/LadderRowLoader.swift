@@ -18,8 +18,8 @@ struct LadderRowLoader: Sendable {
   private(set) var hasMoreRows = (before: false, after: false)
   /// The number of matching rows counted so far; nil without a filter.
   private(set) var matchCount: Int?
-  /// Whether the last update reached its limit on loading history, so that another update is
-  /// needed.
+  /// Whether `update` must be called again, because its last call could not load all the history
+  /// that it needed.
   private(set) var isScanningHistory = false
   private(set) var cache = SequenceDiagramCache()
   /// For each chunk of history steps, the last step examined and the number of rows that match the
@@ -39,13 +39,13 @@ struct LadderRowLoader: Sendable {
   static let maxRowsPerDirection = 120
   /// The maximum number of chunks (blocks of history steps) that one update loads.
   ///
-  /// The limit aims to keep the response to a key press under 1/60 of a second, including any time
-  /// spent moving through the history.
+  /// The aim is to respond within 1/60 of a second, even to a key press that also moves through the
+  /// history.
   static let maxChunkLoadsPerUpdate = 3
 
   /// Loads the rows around the selection, up to the history's current step.
   ///
-  /// STATUS messages are not collapsed while a filter is active.
+  /// If `foldsStatus` is true and no filter is active, consecutive STATUS messages share one row.
   mutating func update(_ history: History, inFlight: [Int: Envelope], foldsStatus: Bool) {
     collapsesStatusMessages = foldsStatus && !filter.isActive
     let lastCommonStep = cache.synchronise(with: history)
@@ -149,8 +149,8 @@ struct LadderRowLoader: Sendable {
     hasMoreRows = (
       earlierRows.count > Self.maxRowsPerDirection, laterRows.count > Self.maxRowsPerDirection
     )
-    // Collapse STATUS messages again after joining the two lists, because consecutive ones may lie
-    // on both sides of the selection.
+    // Merge consecutive STATUS rows again, because a series of them may span the boundary between
+    // the two lists.
     loadedRows = collapsingStatusRows(
       Array(
         earlierRows.suffix(Self.maxRowsPerDirection) + laterRows.prefix(Self.maxRowsPerDirection)))
@@ -164,14 +164,13 @@ struct LadderRowLoader: Sendable {
 
   /// Loads more history to find out whether each message in `loadedRows` arrived or was lost.
   ///
-  /// A message may arrive long after it was sent, so the search is limited to as much history as
-  /// fills half the cache.
+  /// A message may arrive long after it was sent, so the search for its outcome gives up after
+  /// about `SequenceDiagramCache.capacity / 2` chunks of history.
   private mutating func loadDeliveryOutcomes(
     _ history: History, _ inFlight: [Int: Envelope], _ remainingChunkLoads: inout Int
   ) {
     let lastChunkIndex = SequenceDiagramCache.chunkIndex(of: history.step)
-    // Each call can load only a small part of the history, so start with the rows nearest the
-    // selection.
+    // Start with the rows nearest the selection, because `remainingChunkLoads` may run out.
     for diagramRow in loadedRows.indices.sorted(by: {
       abs($0 - selectedIndex) < abs($1 - selectedIndex)
     }).map({

@@ -68,7 +68,7 @@ struct TimelineDrawing: ClickableDrawing {
     scene.drawDetails(&buffer, branchDetail(tab.selectedBranch), in: layout.detail, of: region)
   }
 
-  /// Returns the action for a mouse click, which selects the clicked branch.
+  /// Returns the action that selects the clicked branch; nil if the click is outside the list.
   ///
   /// A click on the branch's timeline bar also jumps to the step under the pointer.
   func target(at position: Position, _ region: Region) -> ClickTarget? {

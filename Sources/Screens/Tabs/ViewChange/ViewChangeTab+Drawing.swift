@@ -42,7 +42,7 @@ struct ViewChangeDrawing: Drawing {
     return (panel.isEmpty ? [] : [scene.viewPanel(table.view, panel)]) + [tablePart]
   }
 
-  /// Returns the table cell that shows the delivery status of the message with this ID; nil if it
+  /// Returns the region of the table cell that shows a message's delivery status; nil if the cell
   /// is not visible.
   func deliveryRegion(ofCopy id: Int, _ region: Region) -> Region? {
     visibleTextSegments(tab.table(in: scene), in: region).first { $0.segment.messageID == id }?
@@ -89,8 +89,8 @@ struct ViewChangeDrawing: Drawing {
     let stageLines: [ViewChangeLine] = reserveRows(
       text: stageLine(table, captions, width: size.columns))
     let footer: [ViewChangeLine] = reserveRows([grid.footer])
-    // If the table already highlights the selected replica, the "Selected:" caption adds little.
-    // Important notes then take priority over the caption.
+    // If the table already highlights the selected replica, the "Selected:" caption adds little, so
+    // important notes get screen rows before the caption does.
     let isSelectedReplicaInTable: Bool =
       item == nil && table.viewChangeRows.contains { $0.sender == scene.replica }
     var caption: [ViewChangeLine] =
@@ -188,7 +188,8 @@ struct ViewChangeDrawing: Drawing {
       [ViewChangeLine.TextSegment(columns: 0..<max(remainingWidth, 0), spans: spans)] + segments)
   }
 
-  /// Returns the line of the four view-change stages, with a tick on completed stages.
+  /// Returns a line that lists the four stages of a view change, with a tick after each completed
+  /// stage.
   ///
   /// The current stage has an arrow, or a cross if the view change was abandoned.
   private func stageLine(_ table: ViewChangeTable, _ captions: ViewChangeCaptions, width: Int)
@@ -220,7 +221,7 @@ struct ViewChangeDrawing: Drawing {
         })
   }
 
-  /// Returns the caption that names the selected item and the keys that apply to it.
+  /// Returns the caption that names the selected item and lists its keyboard shortcuts.
   private func selectionCaption(_ table: ViewChangeTable, width: Int) -> [Span] {
     let selection: SelectedItem = tab.selection(in: scene)
     var hints: [(Action, String)] = []
