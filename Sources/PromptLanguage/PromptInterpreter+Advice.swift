@@ -2,11 +2,12 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Suggestions of valid commands to add to a prompt error.
+/// Suggests valid commands when the prompt rejects the user's input.
 extension PromptInterpreter {
-  /// Adds suggested commands to the error for an informally worded line.
+  /// Adds suggestions to the error for an informally worded command.
   ///
-  /// The line and column come from `strictError`, the error from parsing the line exactly as typed.
+  /// The error's position is copied from `strictError`, which comes from parsing the input exactly
+  /// as typed.
   func addingSuggestions(to problem: LanguageError, at strictError: LanguageError) -> LanguageError
   {
     var error: LanguageError = problem
@@ -34,7 +35,7 @@ extension PromptInterpreter {
     }
     error.expected = nil
     let firstToken: Token = terms[0].token
-    // Prefer a known synonym of a command to a spelling correction.
+    // If the first word is a known command or alias, do not treat it as a typo.
     if let helpEntry = helpEntry(at: 0) {
       if terms.count > 1 {
         error.problem = "\(firstToken.quotedExcerpt) does not take these arguments"
@@ -116,8 +117,8 @@ extension PromptInterpreter {
     guard terms[start].startsToken else { return nil }
     for end in (start..<min(start + 3, terms.count)).reversed() {
       let word: String = terms[start...end].map(\.text).joined()
-      // A one-letter command must stand alone at the start of the line. Otherwise the `R` of `R0`
-      // would be mistaken for a command.
+      // A single letter counts as a command only if it is the whole first token. Otherwise the `R`
+      // of `R0` would be mistaken for a command.
       guard word.count > 1 || terms[start].token.text.count == 1 && start == 0 else { continue }
       if let helpEntry = CommandGuide(meaning: word) { return helpEntry }
     }

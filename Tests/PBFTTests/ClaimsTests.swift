@@ -4,8 +4,8 @@ import Testing
 
 /// Tests how the new primary chooses the requests to re-propose when replicas use MACs.
 ///
-/// A VIEW-CHANGE then only claims what its sender prepared, without proof. A wrong choice could let
-/// replicas execute different requests.
+/// With MACs, a VIEW-CHANGE states what its sender prepared but carries no proof. A wrong choice
+/// could let replicas execute different requests.
 @Suite struct `Choosing what to re-propose when VIEW-CHANGE messages carry no certificates` {
   private static let (digestA, digestB) = (Digest(of: [1]), Digest(of: [2]))
   private static let (initialStateDigest, laterStateDigest) = (Digest(of: [3]), Digest(of: [4]))
@@ -62,7 +62,7 @@ import Testing
   }
 
   @Test
-  func `a replica that has garbage-collected a request does not count as never preparing it`() {
+  func `the new primary does not treat a garbage-collected log entry as "nothing prepared"`() {
     // Of 7 replicas, R0 and R1 are Byzantine. R2, R3 and R4 executed request A, and the checkpoint
     // after A is stable only at R2.
     let claimsAfterExecuting = Self.claims(checkpoints: [0, 1], prepared: (Self.digestA, 0))
@@ -85,7 +85,7 @@ import Testing
   }
 
   @Test
-  func `the new primary waits for more VIEW-CHANGEs when two report conflicting requests`() {
+  func `if replicas claim conflicting requests, the new primary waits for more VIEW-CHANGEs`() {
     let byzantineClaims = Self.claims(prepared: (Self.digestB, 0))
     let claimsAfterPreparing = Self.claims(prepared: (Self.digestA, 0))
     let deceivedBackupClaims = Self.claims(prePrepared: [(Self.digestB, 0)])
@@ -106,7 +106,7 @@ import Testing
         == "from 0: 1:null")
   }
 
-  @Test func `a prepared request is re-proposed even if a later view pre-prepared a different one`()
+  @Test func `a prepared request wins over a request that was merely pre-prepared in a later view`()
   {
     // In view 0, only one replica prepared request A. In view 1, the replicas pre-prepared request
     // B, but none prepared it.

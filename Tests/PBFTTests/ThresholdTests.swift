@@ -12,7 +12,7 @@ import Testing
     #expect(Set(names).count == Rule.allCases.count)
   }
 
-  @Test func `the user can disable any rule of the PBFT protocol except the mandatory ones`() {
+  @Test func `the list of PBFT rules that cannot be disabled matches the expected list`() {
     let mandatoryRules = Rule.allCases.filter {
       $0.applies(to: .pbft) && $0.reasonCannotBeDisabled != nil
     }
@@ -58,7 +58,7 @@ import Testing
   }
 
   @Test(arguments: 0..<20)
-  func `with a shuffled primary order, the primary cycles through a permutation of the replicas`(
+  func `when the order of primaries is shuffled, each of four replicas leads every fourth view`(
     seed: UInt64
   ) {
     let settings = Settings(primaries: .permuted(seed: seed))

@@ -47,7 +47,8 @@ extension History {
 
   /// Returns whether a step resends a message that was lost in `earlierSteps`.
   ///
-  /// Futile resends, such as one that the network drops immediately, do not count.
+  /// A resend is ignored if it is unlikely to help, for example because the network drops it
+  /// immediately.
   private static func resendsLostMessage(
     _ stepEvents: [TraceEvent], after earlierSteps: ArraySlice<[TraceEvent]>
   )
@@ -70,7 +71,7 @@ extension History {
         continue
       }
       // If the message was lost because its recipient had crashed, the recipient may still be down.
-      // Count that resend only if the recipient asked for it.
+      // Ignore the resend unless the recipient asked for it.
       if case .drop(_, _, _, _, let dropReason) = traceEvent.kind,
         dropReason != .crashed
           || stepEvents[0].kind.messageWithID?.message.author == messageKey.recipient
@@ -111,9 +112,10 @@ extension TraceEvent.Kind {
   }
 }
 
-/// A key that matches a resent message with its earlier transmissions to the same recipient.
+/// Identifies a message and its recipient, so that a resend can be matched with earlier
+/// transmissions.
 ///
-/// It ignores who forwarded the message and how it was authenticated.
+/// It ignores who forwarded the message and how the message was authenticated.
 private struct TransmissionKey: Hashable {
   let kind: Message.Kind
   let author: Principal

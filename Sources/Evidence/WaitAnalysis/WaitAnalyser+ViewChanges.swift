@@ -8,7 +8,7 @@ extension WaitAnalyser {
   mutating func whyNoActiveView() -> Reason {
     let firstViewOfEpoch: View = View(0, in: world.members.epoch)
     let replicasInEpoch: [Replica] = runningMembers.filter { $0.view >= firstViewOfEpoch }
-    // Find the most common view among the correct replicas.
+    // Find the most common view among the correct replicas that are running.
     var mostCommon: (view: View, score: Int) = (firstViewOfEpoch, 0)
     for replica in replicasInEpoch where !world.isFaulty(replica.id) {
       let count = replicasInEpoch.count { $0.view == replica.view && !world.isFaulty($0.id) }
@@ -21,8 +21,8 @@ extension WaitAnalyser {
       }
     }
     let targetViews = replicasInEpoch.filter { !$0.isActive && !world.isFaulty($0.id) }.map(\.view)
-    // A view change in progress takes priority: the one to the most common view, or else the one to
-    // the highest view.
+    // Choose the view to explain. If replicas are changing views, use one of their target views:
+    // the most common view if it is a target, or else the highest target.
     let view =
       targetViews.contains(mostCommon.view)
       ? mostCommon.view : targetViews.max() ?? mostCommon.view
@@ -74,7 +74,8 @@ extension WaitAnalyser {
         need: isPrimary ? quorumSizes.newView : quorumSizes.quorum), causes)
   }
 
-  /// Explains why a replica has too few VIEW-CHANGEs to start its timer for the NEW-VIEW.
+  /// Explains why a replica lacks a quorum of VIEW-CHANGEs, without which it cannot time out
+  /// waiting for the NEW-VIEW.
   ///
   /// The result is empty if this has already been explained.
   mutating func whyTooFewViewChanges(_ replica: Replica) -> [Reason] {
@@ -85,7 +86,7 @@ extension WaitAnalyser {
     ]
   }
 
-  /// Explains why the replica lacks each of its missing VIEW-CHANGEs for `view`.
+  /// Returns one reason for each VIEW-CHANGE for `view` that the replica lacks.
   mutating func whyNoViewChanges(_ view: View, at replica: Replica) -> [Reason] {
     let isPrimary = replica.id == world.settings(of: view).primary(of: view)
     var causes: [Reason] = []
@@ -111,8 +112,8 @@ extension WaitAnalyser {
   private mutating func whyViewChangeNotSent(_ sender: Replica, _ view: View, at replica: Replica)
     -> Reason
   {
-    // The sender is already past this view change and will not go back, so `replica` must catch up
-    // with it (§4.5.2).
+    // A sender that is already past this view change will not go back, so `replica` must catch up
+    // with that sender (§4.5.2).
     if sender.view > view || (sender.view == view && sender.isActive) {
       return Reason(
         .elsewhere(sender.id, sender.view, isActive: sender.isActive),
@@ -151,7 +152,7 @@ extension WaitAnalyser {
 
   /// Explains why a replica is not active in the same view as the other replicas.
   ///
-  /// The replica has either left that view or not entered it yet.
+  /// The replica has crashed, has left that view or has not entered it yet.
   mutating func whyInOtherView(_ replica: Replica, from expectedView: View? = nil) -> Reason {
     if world.isCrashed(replica.id) { return blockedByCrash(replica.id) }
     if let reason = whyInEarlierEpoch(replica) { return reason }

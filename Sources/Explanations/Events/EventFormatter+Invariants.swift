@@ -102,10 +102,11 @@ extension EventFormatter {
       + (sequenceLabels.count == 1 ? "another batch has committed" : "other batches have committed")
   }
 
-  /// Describes the keys and results that have not been checked for linearizability; nil if there
-  /// are none.
+  /// Describes what the linearizability checker has left unchecked; nil if it has checked
+  /// everything.
   ///
-  /// An example is `2 results are not checked yet`.
+  /// Examples are `2 results are not checked yet` and, for an entry of the key-value store, `key x
+  /// is no longer checked`.
   package func backlogSummary(of backlog: LinearizabilityBacklog) -> String? {
     var parts: [String] = []
     if let key = backlog.abandonedKeys.first {

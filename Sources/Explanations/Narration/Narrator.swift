@@ -3,9 +3,9 @@ internal import Language
 package import PBFT
 package import Simulation
 
-/// Describes one simulation step in one sentence.
+/// Describes a simulation step in a sentence.
 ///
-/// Each description is a list of alternatives, most detailed first, so that the screen can pick one
+/// The sentence comes in several versions, most detailed first, so that the screen can pick one
 /// that fits.
 package struct Narrator {
   let world: World
@@ -96,7 +96,7 @@ package struct Narrator {
 
   /// Names a message, as in `PREPARE for A` or `VIEW-CHANGE for view 1`.
   ///
-  /// For a forwarded message, the text also names the original sender.
+  /// If the message's author is not `sender`, the text also names the author.
   package func name(_ message: Message, sentBy sender: Principal) -> String {
     let messageName: String =
       (message.author == sender ? "" : "\(message.author)'s ") + message.kind.rawValue

@@ -29,8 +29,7 @@ extension EventFormatter {
     }
   }
 
-  /// Answers a query with only its reasons, without indentation or the heading that repeats the
-  /// question.
+  /// Answers a query without indentation, and drops the first line if it is only a heading.
   package func reasons(_ query: Query, in world: World) -> [String] {
     let lines = answer(query, in: world)
     let reasons = lines.count > 1 && lines[0].hasSuffix(":") ? lines.dropFirst() : lines[...]

@@ -2,7 +2,9 @@ internal import PBFT
 
 /// A general explanation of view changes, which is shown before any view change has begun.
 extension ViewChangeFormatter {
-  /// The four steps of a view change, adjusted if one of the main view-change rules is disabled.
+  /// One explanation for each of the four stages of a view change.
+  ///
+  /// The text changes when certain rules, such as the timeout rule, are disabled.
   package var explanation: [String] {
     [
       "1. A backup's timer expires. "

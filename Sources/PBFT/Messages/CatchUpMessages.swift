@@ -1,6 +1,7 @@
 /// The part of a STATUS message that tells other replicas what to resend for one sequence number.
 ///
-/// The fields record the messages that the sender has. All others are missing.
+/// The fields record the messages that the sender already has, so a receiver can work out which
+/// ones are missing.
 public struct MissingMessages: Hashable, Sendable {
   public let sequence: SequenceNumber
   /// Whether the sender holds the PRE-PREPARE and its requests.

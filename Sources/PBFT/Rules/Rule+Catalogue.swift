@@ -45,8 +45,8 @@ extension Rule {
 
   /// Returns where the rule is specified for the given protocol.
   ///
-  /// A PBFT rule that is reused for VR or Multi-Paxos counts as this project's addition, unless its
-  /// definition cites a source for that protocol.
+  /// If VR or Multi-Paxos reuses a PBFT rule and cites no source of its own, the result is
+  /// `.addition`, which marks a rule that this project added.
   package func source(in protocol: ReplicationProtocol) -> Citation {
     definition.valueFromVariants(\.source, in: `protocol`)
       ?? (`protocol` != .pbft && applies(to: .pbft) ? .addition : definition.source)
@@ -65,8 +65,9 @@ extension Rule {
 
   /// The kinds of value that a check of this rule may report, such as a view or a vote count.
   ///
-  /// The list is empty if the rule's outcome is only inferred from the checks of other rules (see
-  /// ``RuleResult/forEachConclusion(of:_:)``).
+  /// The list is empty for a rule that reports no result of its own.
+  /// ``RuleResult/forEachConclusion(of:_:)`` infers that rule's outcome from the results of other
+  /// rules.
   public var quantities: [Quantity] { definition.reportedValueKinds }
 
   /// The guarantee that is lost if the rule is disabled.
@@ -84,7 +85,8 @@ extension Rule {
     if case .redundant(let reason) = definition.purpose { reason } else { nil }
   }
 
-  /// Why the rule cannot be disabled in any protocol; nil if at least one protocol allows it.
+  /// The reason why the rule can never be disabled; nil if it can be disabled in at least one
+  /// protocol.
   public var reasonCannotBeDisabled: String? {
     if case .forbidden(let reason) = definition.disablingPolicy { reason } else { nil }
   }
@@ -119,7 +121,7 @@ extension Rule {
         ? "redundant (no known failure without it)" : "protects \(rawValue)"
     }
 
-    /// A full sentence that names the property that the rule protects.
+    /// A full sentence that says which property the rule protects, or that the rule is redundant.
     public var sentence: String {
       self == .nothing
         ? "This rule is redundant, and no failure is known without it." : "This rule \(phrase)."

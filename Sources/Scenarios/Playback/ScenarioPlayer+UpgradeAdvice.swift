@@ -12,7 +12,7 @@ extension ScenarioPlayer {
     let uneditedScenario: EditedScenario = EditedScenario(scenario: scenario)
     let partitionEdit: EditedScenario? = uneditedScenario.withClientsListedInPartitions
     // Release 0.1 differs in three ways. It uses different timers. Its replicas send no STATUS
-    // message when a link recovers. A client that a `partition` command omits joins the first
+    // message when a link recovers. Its `partition` command puts unlisted clients in the first
     // group.
     let editsForOldestRelease: [EditedScenario?] = [
       uneditedScenario.withReconnectRuleDisabled, partitionEdit,

@@ -1,8 +1,7 @@
 internal import Cells
 internal import Simulation
 
-/// Tracks the simulation state one step earlier, so that the screen can show what the last step
-/// changed.
+/// Keeps a copy of the previous step's simulation state, so that the screen can show what changed.
 extension Model {
   /// Returns the position of `step` in the branching history.
   ///
@@ -40,7 +39,9 @@ extension Model {
     }
   }
 
-  /// Finishes the history scans that the current tab needs, unless the simulation is running.
+  /// Finishes collecting the data that the screen needs from the simulation history.
+  ///
+  /// Does nothing during playback.
   package mutating func finishHistoryScans() {
     while isScanningHistory, !isRunning { _ = update(.tick) }
   }

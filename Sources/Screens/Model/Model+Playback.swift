@@ -24,7 +24,7 @@ extension Model {
 
   /// Starts backward playback, or pauses it if it is already running.
   ///
-  /// Shows an error at step 0.
+  /// Shows an error if there is no earlier step to go back to.
   mutating func runBackOrPause() {
     if playback.direction == .backwards {
       playback.direction = nil
@@ -71,10 +71,10 @@ extension Model {
     showError("paused: \(violation.invariant.name) is violated")
   }
 
-  /// Shows the text note of a step that playback has just passed.
+  /// Shows the note attached to a step that playback has just passed.
   ///
-  /// If it passed several notes, the one nearest to `nextStep` is shown. The note stays on screen
-  /// while playback continues.
+  /// If playback passed several notes, the one nearest to `nextStep` is shown. The note stays on
+  /// screen while playback continues.
   private mutating func showNoteBetweenSteps(from step: Int, to nextStep: Int) {
     let notes = history.notes(along: history.path(of: history.branch))
     let noteToShow =

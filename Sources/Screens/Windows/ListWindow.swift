@@ -32,7 +32,9 @@ struct ListWindowLayout {
   let windowRegion, detailRegion: Region
   let list: ListViewport
 
-  /// Centres the window in `region`, sized to fit its lines unless it uses the full height.
+  /// Centres the window in `region`.
+  ///
+  /// The window is as tall as its content needs or, if `fillsHeight` is set, as tall as `region`.
   init(_ listContent: ListContent, in region: Region) {
     let maxLineWidth = listContent.lines.map(\.spans.columns).max() ?? 0
     let innerWidth = max(
@@ -95,7 +97,7 @@ extension ListWindow {
     if line == selectedItemIndex { _ = handle(.enter, &context) } else { selectedItemIndex = line }
   }
 
-  /// Moves the selection in a list of `count` lines; returns false if `key` is not a navigation
+  /// Moves the selection among `count` selectable items; returns false if `key` is not a navigation
   /// key.
   mutating func moveSelection(_ key: Key, among count: Int) -> Bool {
     switch key {

@@ -91,8 +91,8 @@ struct PhaseGridCell: Hashable, Sendable {
     self.milestone = milestone
   }
 
-  /// Creates the cell for what the replica is waiting for: the next phase of its next sequence
-  /// number to execute.
+  /// Creates the cell for the next sequence number that the replica must execute, at the first
+  /// phase not yet reached.
   ///
   /// The sequence number is capped at the last row of the grid.
   init(for replica: ReplicaID, in world: World) {

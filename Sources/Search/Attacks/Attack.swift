@@ -7,8 +7,8 @@ package struct Attack: Hashable, Sendable {
   package let steps: [Step]
   /// The size of the attack: the number of faults and view changes that the attacker causes.
   ///
-  /// Link cuts that only keep a request from the primary are not counted, but an attack with
-  /// nothing else has size 1.
+  /// A link cut is not counted if it merely stops a request from reaching the primary. An attack
+  /// that consists entirely of those cuts has size 1.
   package let attackerMoveCount: Int
   /// The number, counted from 1, of the search attempt that found this attack.
   package let attemptNumber: Int

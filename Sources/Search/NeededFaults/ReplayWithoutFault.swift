@@ -17,10 +17,10 @@ package struct ReplayWithoutFault: Sendable {
 
   /// Prepares a replay that leaves out the command given at `step`.
   ///
-  /// If `step` is nil, the replay leaves out `history.nextCommand` or, if there is none, the most
-  /// recent fault.
+  /// If `step` is nil, the replay leaves out the command recorded right after the current step. If
+  /// there is none, it leaves out the most recent fault.
   ///
-  /// - Throws: `CommandError` if the current branch has no such command.
+  /// - Throws: `CommandError` if the current branch has no command to leave out.
   package init(of step: Int?, in history: History) throws(CommandError) {
     let nextCommandStep: Int? = history.nextCommand == nil ? nil : history.step + 1
     guard let step = step ?? nextCommandStep ?? history.faults.last?.step else {

@@ -2,8 +2,8 @@ public import PBFT
 
 /// Twins: replicas that run as two copies with the same ID and key.
 extension World {
-  /// Returns the second instance (the twin) of a PBFT replica that runs twice; nil for any other
-  /// replica.
+  /// Returns the second copy (the twin) of a Byzantine PBFT replica that runs as two copies; nil
+  /// for any other replica.
   public func twin(of replica: ReplicaID) -> Replica? { twins[replica.index]?.replica }
 
   /// Whether a replica runs as two copies.
@@ -11,8 +11,8 @@ extension World {
 
   /// Returns whether a participant is connected to a replica, ignoring network faults.
   ///
-  /// The result can be false only for a Byzantine replica that runs as two instances, each with its
-  /// own peers. Pass true for `isTwin` to ask about the second instance.
+  /// An ordinary replica is connected to everyone. A Byzantine replica can run as two instances,
+  /// each with its own peers. Pass true for `isTwin` to ask about the second instance.
   public func isConnected(_ participant: Principal, to replica: ReplicaID, isTwin: Bool) -> Bool {
     twins[replica.index]?.isConnected(participant, toSecondCopy: isTwin) ?? true
   }
@@ -116,17 +116,18 @@ extension World {
 
   /// Returns whether the sender may send to the recipient, ignoring network faults.
   ///
-  /// A Byzantine sender can run as two instances, each limited to its own peers. This method checks
-  /// the instance that is handling the current event. Other senders have no such limit.
+  /// An ordinary sender may send to anyone. If a Byzantine sender runs as two instances, the
+  /// recipient must be a peer of the instance that is handling the current event.
   func currentInstanceCanSend(from: Principal, to: Principal) -> Bool {
     guard case .replica(let replica) = from, let twin = twins[replica.index] else { return true }
     return twin.isConnected(to, toSecondCopy: isApplyingTwinEffects)
   }
 
-  /// Returns the `Envelope.toTwin` flag for each copy of a message that the recipient should get.
+  /// Returns which instances of the recipient get a message: false stands for the original, and
+  /// true for its second instance (its twin).
   ///
-  /// The result is normally `[false]`. If the recipient also runs as a second instance (a twin),
-  /// each instance that is connected to the sender gets a copy.
+  /// Without a twin, the result is `[false]`. With one, each instance that is connected to the
+  /// sender gets a copy.
   func twinDeliveryFlags(to: Principal, from: Principal) -> [Bool] {
     guard case .replica(let replica) = to, let twin = twins[replica.index] else { return [false] }
     return [false, true].filter { twin.isConnected(from, toSecondCopy: $0) }

@@ -10,7 +10,8 @@ public indirect enum TimeCommand: Hashable, Sendable {
   /// `back 500ms`: moves to the latest step that is at least this much simulated time earlier; the
   /// reverse of `run 500ms`.
   case backFor(Duration)
-  /// `back until CONDITION`: moves to the latest earlier step at which the condition became true.
+  /// `back until CONDITION`: rewinds to the most recent step at which the condition became true,
+  /// not counting the current step.
   case backUntil(Condition)
   /// Moves to the next step that has an event of the given kind; for example, `next view` finds the
   /// next start of a view.

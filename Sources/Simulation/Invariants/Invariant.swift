@@ -18,9 +18,10 @@ public enum Invariant: UInt8, Hashable, Sendable, CaseIterable {
   case oneResult
   /// No correct replica executes a request twice.
   case exactlyOnce
-  /// Correct replicas execute only operations that a client has requested.
+  /// Every operation that a correct replica executes was requested by a client.
   case onlyRequested
-  /// Correct replicas take identical checkpoints at the same sequence number.
+  /// If two correct replicas take a checkpoint at the same sequence number, the checkpoints are
+  /// identical.
   case checkpointsEqual
   /// A checkpoint that is stable at a correct replica was taken by f + 1 correct replicas.
   case stableHeld
@@ -80,7 +81,7 @@ public enum Invariant: UInt8, Hashable, Sendable, CaseIterable {
   public func applies(to protocol: ReplicationProtocol?) -> Bool {
     switch self {
     case .agreement, .oneResult, .exactlyOnce, .onlyRequested, .clientAgrees: true
-    // Nil means a user-defined protocol, which might take checkpoints, so check it too.
+    // A custom protocol (nil) might take checkpoints, so this invariant applies to it.
     case .checkpointsEqual: `protocol`?.hasCheckpoints ?? true
     case .stableHeld, .withinWindow: `protocol`?.hasCheckpoints == true
     case .preparedUnique, .committedMeansPrepared, .committedSurvives, .restartConsistent:
@@ -89,7 +90,7 @@ public enum Invariant: UInt8, Hashable, Sendable, CaseIterable {
     // three invariants in place of PBFT's certificate invariants.
     case .heldOnce, .decidedMeansHeld, .decidedSurvives: `protocol`?.hasCertificates == false
     // Linearizability needs its own check only with optimisations such as read-only requests
-    // (§5.1). Only PBFT has those here.
+    // (§5.1), which the simulator implements for PBFT alone.
     case .linearizable: `protocol` == .pbft
     }
   }

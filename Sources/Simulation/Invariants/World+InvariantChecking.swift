@@ -96,8 +96,8 @@ extension World {
   /// Returns the violations of one invariant, or all reported violations if `invariant` is nil.
   package func violations(of invariant: Invariant?) -> [Violation] {
     guard let invariant else { return violations }
-    // With optimisations disabled, linearizability violations are left out of `violations`. The
-    // first one is stored separately.
+    // With optimisations disabled, linearizability is not reported as a separate invariant. Its
+    // earliest violation is kept in `unreportedViolation` instead of `violations`.
     if invariant == .linearizable, let violation = invariantChecker.unreportedViolation {
       return [violation]
     }
@@ -204,7 +204,7 @@ extension World {
       at: .replica(replica), &traceEvents)
   }
 
-  /// Reports the violations that an action of this replica or client has revealed.
+  /// Emits a trace event for each violation that an action of `owner` has revealed.
   @inline(__always)
   mutating func reportViolations(
     _ violations: [Violation], at owner: Principal, _ traceEvents: inout [TraceEvent]

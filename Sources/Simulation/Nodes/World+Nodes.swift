@@ -31,7 +31,7 @@ extension World {
     nodes[replica.index].node.portrait
   }
 
-  /// Returns the highest sequence number that a replica has executed, under any protocol.
+  /// Returns the highest sequence number that a replica has executed.
   public func lastExecuted(of replica: ReplicaID) -> SequenceNumber {
     allReplicas.lastExecuted(of: replica)
   }
@@ -39,7 +39,8 @@ extension World {
   /// Returns the state of the replicated service at a replica.
   public func state(of replica: ReplicaID) -> Snapshot { allReplicas.state(of: replica) }
 
-  /// A replica's view and whether it is active in it; nil if its protocol has no views.
+  /// Returns a replica's view and whether the replica is active in that view; nil if the protocol
+  /// has no views.
   public func viewStatus(of replica: ReplicaID) -> ViewStatus? {
     allReplicas.viewStatus(of: replica)
   }

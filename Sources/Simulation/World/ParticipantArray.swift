@@ -14,13 +14,12 @@ extension Client: Participant {}
 ///
 /// Copies of the array share every element that has not changed.
 public struct ParticipantArray<Member: Participant>: Sendable {
-  /// A replica or client with a cached hash of its state, which searches use to recognise repeated
-  /// states.
+  /// A replica or client, with a cached hash of its state.
   private struct Entry: Sendable {
     var member: Member
     var cachedStateHash: UInt64?
 
-    /// Mutable access to the member, which invalidates the cached hash of its state.
+    /// The replica or client; mutating it through this property clears the cached hash.
     var mutableMember: Member {
       get { member }
       _modify {
@@ -52,9 +51,10 @@ public struct ParticipantArray<Member: Participant>: Sendable {
   /// Returns the hash of a replica's or client's state, which is cached until the next write
   /// access.
   mutating func participantStateHash(at index: Int) -> UInt64 {
-    // Check the cache before calling the mutating method, which could trigger copy-on-write. A
-    // cache miss rarely causes a copy, because the entry has usually just been written to.
+    // Check the cache first, because calling the mutating method can trigger copy-on-write.
     if let cachedHash = entries[index][0].cachedStateHash { return cachedHash }
+    // This rarely makes a copy, because an entry without a cached hash has usually just been
+    // mutated.
     return entries[index][0].computeAndCacheStateHash()
   }
 }

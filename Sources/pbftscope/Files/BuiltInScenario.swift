@@ -96,7 +96,8 @@ func resolveRenamedDemoPath(_ path: String) -> String {
 /// number.
 ///
 /// A file takes precedence over a built-in scenario. The `.pbft` extension and a leading `demos/`
-/// can be omitted. A demo's former name also finds the file with its current name.
+/// can be omitted. A renamed demo can still be found by its old name. If nothing matches, `name` is
+/// returned unchanged.
 func resolveScenarioPath(_ name: String) -> String {
   let candidatePaths: [String] = [name, RenamedDemos.currentName(for: name)].flatMap {
     [$0, $0 + scenarioExtension, "demos/\($0)\(scenarioExtension)"]

@@ -6,9 +6,12 @@ internal import Screens
 /// Lists the scenarios that the app offers: those in the opened file's folder, followed by the
 /// demos.
 ///
-/// The demos come from a folder that contains the opened file, a `demos` folder beside that file,
-/// or `./demos`, in that order. A folder qualifies only if its `rules` subfolder has scenarios. If
-/// none qualifies, the built-in demos are used.
+/// The demos come from the first of these folders that has scenarios in a `rules` subfolder:
+/// - the opened file's folder (or its parent, for a file in a subfolder such as `rules`)
+/// - a `demos` folder beside the opened file
+/// - `./demos`
+///
+/// If none does, the built-in demos are used.
 func findDemos(beside file: String?) -> [DemoFile] {
   let openedFileFolder = file.map(folder(of:))
   var candidateFolders = ["demos"]
@@ -57,8 +60,8 @@ extension DemoFile {
   }
 }
 
-/// Returns the path of the demo that is the same file as `path`, or `path` itself if no demo
-/// matches.
+/// Returns the path under which `demos` lists the file at `path`, or `path` itself if the file is
+/// not listed.
 func demoPath(of path: String, among demos: [DemoFile]) -> String {
   let resolvedPath = SessionFile.absolutePath(of: path)
   return demos.first { SessionFile.absolutePath(of: $0.path) == resolvedPath }?.path ?? path
@@ -66,7 +69,7 @@ func demoPath(of path: String, among demos: [DemoFile]) -> String {
 
 /// The maximum number of scenario files listed from one folder.
 private let maxScenariosPerFolder = 200
-/// The size limit for reading a file to find its title.
+/// The size of the largest file that is read to find its title.
 ///
 /// Larger files are assumed to be saved sessions, and are listed without a title.
 private let maxDemoBytes = 100_000

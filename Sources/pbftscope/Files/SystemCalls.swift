@@ -1,6 +1,6 @@
 internal import Platform
 
-/// The description of the error of the last system call that failed.
+/// The system's error message for the current value of `errno`.
 var lastSystemError: String { String(cString: strerror(errno)) }
 
 /// Whether a path names a folder, or a link to one.

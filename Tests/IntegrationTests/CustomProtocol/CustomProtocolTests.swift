@@ -10,8 +10,8 @@ import Testing
 
 @testable import Screens
 
-/// Shows that the simulation, history, sessions, traces and the Cluster tab work with a protocol
-/// other than PBFT.
+/// Tests that the simulator's features, such as rewinding and saved sessions, work with a
+/// user-defined protocol.
 @Suite struct `A custom protocol in the simulator` {
   private static let (alice, bob) = (ClientID(0), ClientID(1))
 

@@ -8,7 +8,7 @@ import Testing
     ("20-batches --stop 6", "4 requests shared 24 messages"),
     ("24-five-replicas-two-faults --stop 9", "needs 4 of 5 VIEW-CHANGEs"),
   ])
-  func `lesson screens show the correct replica roles, message counts and quorum sizes`(
+  func `lesson screens show the expected labels for roles, message counts and quorum sizes`(
     arguments: String, label: String
   ) throws {
     let screen = try Program.run("shot \(arguments)").output

@@ -107,7 +107,7 @@ import Testing
     ),
     (1, "world n=17", "line 1, column 9: n = 17 is not a valid cluster size (expected 4 to 16)"),
   ])
-  func `a session error gives its location and says how much can be loaded`(
+  func `the error for a damaged session file names the line and says how much can be loaded`(
     line: Int, text: String, message: String
   ) throws {
     let problem = try loadingError(replacingLine: line, with: text)
@@ -214,7 +214,7 @@ import Testing
   }
 
   @Test
-  func `replaying a session with a wrong state hash reports where it differs from the saved run`()
+  func `if a saved hash is wrong, replaying the session reports the step of the mismatch`()
     throws
   {
     var lines = try Self.sampleLines()

@@ -6,7 +6,7 @@ import Testing
 
 @Suite struct `Scrolling stops at the end of a window` {
   @Test(arguments: ScreenRenderingTests.sizes)
-  func `pressing Down at the bottom of a window does nothing, and Up scrolls back at once`(
+  func `pressing Down at the bottom of a window does not scroll past the end`(
     _ columns: Int, _ rows: Int
   ) throws {
     var keysOfScrolledWindows: [String] = []
@@ -16,7 +16,7 @@ import Testing
       driver.resize(columns, rows)
       driver.type(openingKey)
       let screenAtTop = driver.render(columns, rows).text
-      // Page Down scrolls only the help window. In the other window, it advances the simulation.
+      // Do not press Page Down in the replica state window, where that key advances the simulation.
       if openingKey == "?" { driver.press(.pageDown, times: 70) }
       driver.press(.down, times: 100)
       let screenAtBottom = driver.render(columns, rows).text
@@ -27,8 +27,8 @@ import Testing
       driver.press(.up)
       #expect(driver.render(columns, rows).text != screenAtBottom, "\(openingKey)")
     }
-    // The help window needs scrolling at every tested screen size. The replica state window needs
-    // it at all but the tallest.
+    // The replica state window fits on a 45-row screen without scrolling. The help window fits on
+    // none of the tested screens.
     #expect(keysOfScrolledWindows == (rows < 45 ? ["?", "k"] : ["?"]))
   }
 }

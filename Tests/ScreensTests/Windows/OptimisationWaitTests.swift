@@ -82,7 +82,7 @@ extension ScreenDriver {
       "R0's VIEW-CHANGE-ACK is lost"
     ),
   ])
-  func `the report on pending requests says what a stalled request lacks, and why`(
+  func `the report on pending requests says what a stalled request is waiting for, and why`(
     _ scenarioName: String, _ expectedStatusText: String, _ expectedCauseText: String
   ) throws {
     let world = try ScreenDriver(waitScenario: scenarioName).model.world
@@ -117,7 +117,7 @@ extension ScreenDriver {
   }
 
   @Test
-  func `if the selected replica is up to date, the screen explains why the client is waiting`()
+  func `the screen explains a client's wait when the selected replica has no work pending`()
     throws
   {
     let textForWrite = try waitExplanation("crash R1", "run 500ms")
@@ -133,7 +133,7 @@ extension ScreenDriver {
     ("backups", "only the primary vouches for it; 2 PREPAREs from other backups are needed"),
     ("R1,R2,R3,R4,R5", "only the primary and 1 backup vouch for it; 1 more PREPARE from another"),
   ])
-  func `the explanation of a request with a bad MAC says how many backups must vouch for it`(
+  func `if a request has a bad MAC, the explanation says how many more PREPAREs are needed`(
     _ badMACRecipients: String, _ expectedText: String
   ) throws {
     let world = try ScreenDriver(
@@ -148,7 +148,7 @@ extension ScreenDriver {
   }
 
   @Test
-  func `with MACs, the explanation of a rejected message says that another replica forwarded it`()
+  func `a forwarded message is rejected with the reason that a MAC counts only from its author`()
     throws
   {
     let world = try ScreenDriver(waitScenario: "old-key").model.world

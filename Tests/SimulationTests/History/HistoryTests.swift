@@ -49,15 +49,15 @@ import Testing
     history.go(to: 0, step: 4)
     try history.perform(.crash(r1))
     #expect(branchNames(in: history) == ["main", "crash-R0", "crash-R1"])
-    // Repeat the crash command from the main branch, and from a sibling branch that forked at the
-    // same step.
+    // Crash R0 at step 4 again, first on `main` and then on `crash-R1`. Both times, the history
+    // must reuse the branch `crash-R0`.
     for branch in [0, 2] {
       history.go(to: branch, step: 4)
       try history.perform(.crash(r0))
       #expect(history.branch == 1 && history.step == 5 && history.end == end)
     }
-    // Branch 2 shares step 2 with the main branch, so a new command at that step forks from the
-    // main branch.
+    // The branch `crash-R1` still matches `main` at step 2, so a new command at that step forks
+    // from `main`.
     history.go(to: 2, step: 2)
     try history.perform(.crash(r3))
     #expect(history.branches[3].parent == 0 && history.branches[3].forkStep == 2)
@@ -66,7 +66,7 @@ import Testing
     #expect(history.branch == 2 && history.branches.count == 4)
   }
 
-  @Test func `the last common step of two branches is the step where they diverge`() throws {
+  @Test func `two branches have equal states at their last common step, and differ one step later`() throws {
     var history = try makeHistory()
     history.seek(6)
     try history.perform(.crash(r0))
@@ -174,7 +174,7 @@ import Testing
     #expect(history.step == step + World.defaultRunEventLimit)
   }
 
-  @Test func `a run that exceeds a 500 ms time limit reports the limit in milliseconds`()
+  @Test func `waiting 500 ms for a condition that stays false gives an error that states the limit`()
     throws
   {
     var history = try makeHistory()
@@ -215,7 +215,7 @@ import Testing
 
   // MARK: Breakpoints
 
-  @Test func `a breakpoint stops forward and backward runs at the same step`() throws {
+  @Test func `a breakpoint triggers at the same step whether the simulation runs forwards or backwards`() throws {
     var history = try makeHistory()
     let preparedCondition = Condition.phase(.prepared, n1, nil, .replica(r1))
     let executedCondition = Condition.executed(n1, nil, .anyCorrect)
@@ -302,7 +302,7 @@ import Testing
   }
 
   @Test
-  func `jumping to a replica's next or previous event stops at each delivery or timeout there`()
+  func `the user can jump to the next or previous message delivery or timeout at a given replica`()
     throws
   {
     var history = try makeHistory()

@@ -44,7 +44,7 @@ struct ScenarioHarness {
 }
 
 @Suite struct `Network faults filtered by message type, view and sequence number` {
-  @Test func `a fault that loses selected COMMITs drops no other messages`()
+  @Test func `dropping the COMMITs for one recipient and sequence range affects no other messages`()
     throws
   {
     var harness = try ScenarioHarness()
@@ -153,14 +153,14 @@ struct ScenarioHarness {
     #expect(harness.networkFaultCommands == [])
   }
 
-  @Test func `a view-change timeout set for one replica lasts until the network is healed`() throws
+  @Test func `a replica keeps its custom view-change timeout until the "heal" command resets it`() throws
   {
     var harness = try ScenarioHarness(
       "latency=60ms scheme=ideal T=2s",
       "timeout R2 300ms\ncut R0>*\nrequest alice append x a\nrun 60ms\nfire alice retry\nrun 400ms")
     #expect(harness.networkFaultCommands == ["cut R0>*", "timeout R2 300ms"])
     #expect(try harness.holds("R2 changing 1 and not R1 changing 1 and not R3 changing 1"))
-    // R2 keeps its custom timeout across a crash and a change of rules.
+    // R2 keeps its custom timeout after a crash, and after a protocol rule is switched off and on.
     try harness.play("crash R2\nrule join off\nrule join on\nrestart R2")
     #expect(harness.world.replicas[2].settings.viewChangeTimeout == .milliseconds(300))
     try harness.play("heal")
@@ -251,7 +251,7 @@ struct ScenarioHarness {
   }
 
   @Test
-  func `a client that is not listed in a partition can still reach every replica`()
+  func `if the "partition" command omits a client, that client can still reach every replica`()
     throws
   {
     var harness = try ScenarioHarness(

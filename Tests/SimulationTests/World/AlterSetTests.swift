@@ -57,8 +57,8 @@ import Testing
   ) throws {
     let result = try #require(try resultOfAltering(alteration, in: kind))
     #expect(result.rule == rule)
-    // Two alterations leave the VIEW-CHANGE valid: keeping the same view, and dropping a whole
-    // certificate.
+    // Two test cases leave the VIEW-CHANGE valid: `view 1` sets the view that it already has, and
+    // `P 3 drop` removes a whole certificate.
     let isStillValid = rule == .viewChangeCounts
     #expect((result.verdict == .accepted) == isStillValid)
   }

@@ -23,12 +23,12 @@ public struct ClaimDecision: Hashable, Sendable {
     /// prepared.
     public let entry: Claims.Entry
     public let claimants: [ReplicaID]
-    /// The replicas whose low watermark is below this sequence number and that report no
-    /// conflicting batch.
+    /// The replicas that report no conflict with this candidate, and whose low watermark is below
+    /// its sequence number.
     ///
-    /// A batch conflicts if it prepared at this sequence number in a later view, or in the same
-    /// view with a different digest. Choosing the candidate needs a quorum of these replicas
-    /// (condition A1 of TOCS 2002).
+    /// A conflict is a batch prepared at the same sequence number, either in a later view than the
+    /// candidate, or in the same view with a different digest. Choosing the candidate needs a
+    /// quorum of these replicas (condition A1 of TOCS 2002).
     public let nonConflictingReplicas: [ReplicaID]
     /// The replicas that pre-prepared this batch in the claimed view or later.
     ///
@@ -49,8 +49,8 @@ public struct ClaimDecision: Hashable, Sendable {
     public let sequence: SequenceNumber
     /// The batches reported as prepared, sorted by descending view and then by digest.
     ///
-    /// The first batch that meets conditions A1 and A2 of TOCS 2002 is chosen. If two batches meet
-    /// them, neither has committed, so either choice is safe.
+    /// The first batch that meets conditions A1 and A2 of TOCS 2002 is chosen. If two batches with
+    /// different digests meet them, neither has committed, so either choice is safe.
     public let candidates: [Candidate]
     /// The replicas that prepared nothing at this sequence number and whose low watermark is below
     /// it.
@@ -168,7 +168,8 @@ public struct ClaimDecision: Hashable, Sendable {
       })
   }
 
-  /// Returns whether a quorum of replicas reports no conflicting batch (condition A1 of TOCS 2002).
+  /// Returns whether the replicas that report no conflict with the candidate form a quorum
+  /// (condition A1 of TOCS 2002).
   ///
   /// Returns true if this check is disabled.
   private func hasNonConflictingQuorum(_ candidate: Candidate) -> Bool {

@@ -42,8 +42,9 @@ extension Replica {
     let longestHistory: [Membership] =
       state.memberships.count >= epochProofs.count ? state.memberships : epochProofs.map(\.members)
     guard longestHistory.count < view.epoch else { return longestHistory }
-    // Neither list reaches the current epoch, so merge them. This can happen when the user disables
-    // reconfiguration rules, because an epoch can then begin without an `EpochProof`.
+    // Both `epochProofs` and `state.memberships` are incomplete, so merge them. This can happen
+    // when the user disables reconfiguration rules, because an epoch can then begin without an
+    // `EpochProof`.
     let knownMemberships: [Membership] = epochProofs.map(\.members) + state.memberships
     return (1...view.epoch).map { epoch in
       knownMemberships.first { $0.epoch == epoch } ?? settings.members
@@ -86,9 +87,9 @@ extension Replica {
       reportDetail(result, &effects)
       return "refused: \(reason)"
     }
-    // All replicas switch members at the same point: normally after the first checkpoint at or
-    // above n. That checkpoint lies within the watermarks, because the log size is a multiple of
-    // the checkpoint interval.
+    // The new membership takes effect after the first checkpoint at or above n (unless that rule is
+    // disabled), so all replicas switch at the same point. The checkpoint lies within the
+    // watermarks, because the log size is a multiple of the checkpoint interval.
     let interval = settings.checkpointInterval
     let nextCheckpoint = SequenceNumber((n.number + interval - 1) / interval * interval)
     let nextMembers = members.applying(

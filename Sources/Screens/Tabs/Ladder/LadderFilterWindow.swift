@@ -63,7 +63,7 @@ struct LadderFilterWindow: ListWindow {
       + (replicas + activeClients).map(LadderFilterOption.node)
   }
 
-  /// Changes a filter option in response to a key.
+  /// Changes a filter option in response to a key press.
   ///
   /// `increment` is 1 for the right arrow and -1 for the left arrow. It is nil for Enter or Space,
   /// which toggle the option.
@@ -83,9 +83,8 @@ struct LadderFilterWindow: ListWindow {
         "no sequence number has been assigned", &context)
       if let newValue { filter.sequence = newValue.value.map { SequenceNumber($0) } }
     case .view:
-      // The arrow keys step through integers, so convert each view to one integer. A view has two
-      // parts: the membership epoch and a number within it. A Multi-Paxos ballot likewise has a
-      // round and a replica.
+      // A view is a pair: (membership epoch, view number), or (round, replica) in Multi-Paxos.
+      // Convert it to one integer that the arrow keys can increase and decrease.
       let viewsPerEpoch: Int =
         world.settings.protocol.hasBallots ? world.machines.count : View(0, in: 1).number
       func index(_ view: View) -> Int { view.epoch * viewsPerEpoch + view.numberInEpoch }
@@ -109,8 +108,8 @@ struct LadderFilterWindow: ListWindow {
 
   /// Returns the new value of the sequence number filter or the view filter.
   ///
-  /// A nil `increment` turns the filter on or off. Stepping below `minimum` also turns it off. If
-  /// no further step is possible, this method shows an error and returns nil.
+  /// A nil `increment` turns the filter on or off. Going below `minimum` also turns it off. If the
+  /// value cannot change as requested, this method shows an error and returns nil.
   private func adjustedFilterValue(
     _ current: Int?, _ increment: Int?, _ minimum: Int, _ maximum: Int, _ valuePrefix: String,
     _ missingValueText: String,

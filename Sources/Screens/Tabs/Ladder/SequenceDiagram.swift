@@ -235,8 +235,8 @@ extension LadderDrawing {
       }
       labels.append("\(message.kind.abbreviation) \(viewText)\(scene.compactSummary(message))")
     case .reply where !message.replySuffix.isEmpty:
-      // Prefer a label such as "REPLY tent." to abbreviating "REPLY", so that neighbouring replies
-      // show the same message name.
+      // Shorten the suffix ("tentative" to "tent.") before abbreviating "REPLY", so that
+      // neighbouring replies show the same message name.
       labels += ["REPLY \(scene.compactSummary(message))", "REPLY"].map { $0 + message.replySuffix }
       labels += [" digest", " dig."].map {
         "REPLY" + message.replySuffix(tentative: " tent.", digest: $0)

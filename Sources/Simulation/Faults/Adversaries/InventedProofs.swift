@@ -2,9 +2,10 @@ internal import PBFT
 
 /// An adversary that puts a forged prepared certificate into its VIEW-CHANGEs.
 ///
-/// The certificate claims that a pending request prepared in the previous view, in place of any
-/// request that really did. If there is no other pending request, it names a bogus digest. The
-/// adversary has to sign the certificate's PRE-PREPARE and PREPAREs with its own key.
+/// The forgery is for the first sequence number after the stable checkpoint, and replaces any
+/// genuine certificate there. It falsely claims that a pending request prepared in the previous
+/// view. If no pending request is suitable, it names a bogus digest. The adversary has to sign the
+/// forged PRE-PREPARE and PREPAREs with its own key.
 struct InventedProofs: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard let original = replica.ownViewChange(in: message), original.view > View(0) else {

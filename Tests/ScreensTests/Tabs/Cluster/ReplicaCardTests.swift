@@ -27,7 +27,7 @@ import Testing
     #expect(driver.words(of: "R4").contains("R4 backup"))
   }
 
-  @Test func `displayed vote counts are not cut off and never exceed the quorum size`() throws {
+  @Test func `a vote tally such as "10/11" never shows more votes than are needed`() throws {
     var driver = try ScreenDriver("n=16", "run until R12 prepared 1")
     for key in "CQCzy" {
       driver.press(.character(key))
@@ -44,7 +44,7 @@ import Testing
   }
 
   @Test
-  func `after the primary crashes, its pane is dimmed and a backup's pane shows VIEW-CHANGEs`()
+  func `a crashed primary's pane is dimmed while a backup's pane counts VIEW-CHANGE messages`()
     throws
   {
     let driver = try ScreenDriver("", "crash R0", "step 46")
@@ -69,7 +69,7 @@ import Testing
   }
 
   @Test
-  func `after an equivocation, the projector layout shows the request that each replica accepted`()
+  func `the enlarged layout shows which of two conflicting requests each backup accepted`()
     throws
   {
     var driver = try ScreenDriver(
@@ -88,13 +88,14 @@ import Testing
     }
   }
 
-  @Test func `a larger screen or the # key adds extra panes to the Cluster tab`()
+  @Test func `the Cluster tab adds network and diagram panes when the screen is large enough`()
     throws
   {
     var driver = try ScreenDriver("", "run 400ms", "request bob append x b", "step 9")
     #expect(
       !driver.shows("seed 1") && driver.lines(of: "next").isEmpty
         && driver.lines(of: "network").isEmpty)
+    // On a small screen, the # key shows more detail, such as the messages in flight.
     driver.type("#")
     #expect(
       driver.shows("seed 1") && driver.shows(" next ")

@@ -58,7 +58,7 @@ import Testing
     #expect(!driver.words(of: "R1").contains("got PREPARE B"))
   }
 
-  @Test func `the log gives the reason for a rejected message in words`() throws {
+  @Test func `a replica's log says why a message was rejected, for example "old view"`() throws {
     var driver = try ScreenDriver("", "crash R0", "cut NEW-VIEW *>*")
     driver.pressKeys(") ) )")
     #expect(driver.words(of: "R1").contains("old view"), "\(driver.text)")

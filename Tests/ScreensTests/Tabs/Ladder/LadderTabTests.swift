@@ -97,7 +97,7 @@ import Testing
   }
 
   @Test
-  func `the Ladder tab shows the correct messages after stepping, rewinding or jumping`() throws {
+  func `the Ladder tab's messages match the trace after stepping, rewinding or jumping`() throws {
     for seed in 4...5 as ClosedRange<UInt64> {
       var fuzzer = try SequenceDiagramFuzzer(seed: seed, steps: 250)
       var driver = try driver(fuzzer.history)
@@ -312,7 +312,7 @@ import Testing
     }
   }
 
-  @Test func `the Ladder tab's vertical lines never overlap, at any screen width or cluster size`()
+  @Test func `the Ladder tab's vertical lines do not overlap, for a range of widths and cluster sizes`()
     throws
   {
     for replicaCount in [4, 7, 13] {

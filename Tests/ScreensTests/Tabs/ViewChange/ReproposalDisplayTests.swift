@@ -45,7 +45,7 @@ import Testing
     #expect(checkedStepCount > 40)
   }
 
-  @Test func `turning off null requests does not change the explanation of a past NEW-VIEW`()
+  @Test func `disabling the rule that fills sequence gaps does not change how a past NEW-VIEW is shown`()
     throws
   {
     var driver = try ScreenDriver()
