@@ -28,7 +28,8 @@ package struct Cell: Hashable, Sendable {
   /// - Bits 48–63: `style`.
   private var highBits: UInt64
 
-  /// Creates a cell, substituting `?` for a glyph that is not one column wide on every terminal.
+  /// Creates a cell for a glyph that is one column wide on every terminal; any other glyph becomes
+  /// `?`.
   package init(_ glyph: Unicode.Scalar, _ style: Style = .plain) {
     self.init(whole: glyph.isOneColumnWide ? glyph : "?", style)
   }

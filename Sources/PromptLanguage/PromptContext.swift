@@ -29,8 +29,9 @@ package struct PromptContext: Sendable {
 
   /// Expands a command template, such as `crash $primary`, into command lines.
   ///
-  /// `$1`, `$2` and so on take their values from `arguments`. A line is repeated for each value of
-  /// a variable, and is omitted if the variable has no value in the current cluster.
+  /// A variable yields one line for each of its values. For example, `crash $backups` yields one
+  /// line per running backup, and no line if there are none. `$1`, `$2` and so on take their values
+  /// from `arguments`.
   func expand(_ template: String, _ arguments: [[String]] = []) -> [String] {
     template.split(separator: ";").flatMap { pattern -> [String] in
       let parts: [Substring] = pattern.split(separator: "$", omittingEmptySubsequences: false)
@@ -59,8 +60,8 @@ package struct PromptContext: Sendable {
     case "client": vocabulary.clients.prefix(1).map(\.description)
     case "next": (world?.inFlight ?? []).prefix(1).map { "#\($0.id)" }
     case "epoch": ["\(world?.members.epoch ?? 0)"]
-    // A spare is a replica that can be added to the cluster. If none is configured, name an
-    // ordinary replica, so that the command's error explains how to configure spares.
+    // A spare is a replica that can be added to the cluster. If none is configured, substitute an
+    // ordinary replica. The command then fails with an error that explains how to configure spares.
     case "spare" where !vocabulary.hasAdministrator: [exampleReplica]
     case "spare": names(vocabulary.replicas.filter { !members.contains($0) }.prefix(1))
     case "undo": ["\(undoSteps)"]
@@ -68,7 +69,7 @@ package struct PromptContext: Sendable {
     case "nexttab": [tab(after: 1)]
     case "previoustab": [tab(after: TabSelection.tabNames.count - 1)]
     // The remaining variables appear in example commands. Each has exactly one value, so that an
-    // example is neither omitted nor repeated.
+    // example expands to exactly one line.
     case "replica": [exampleReplica]
     case "other": [names(runningMembers + members).first { $0 != exampleReplica } ?? "R0"]
     case "down": [mentionedReplica ?? values(of: "crashed").first ?? exampleReplica]
@@ -106,10 +107,10 @@ package struct PromptContext: Sendable {
     return runningMembers.filter { $0 != primary }
   }
 
-  /// The correct backups that must time out to start a view change: f + 1 in PBFT, and otherwise
-  /// one.
+  /// The correct backups that must time out to start a view change.
   ///
-  /// The list is shorter if too few correct backups are running.
+  /// PBFT needs f + 1 backups; the other protocols need one. The list is shorter if too few correct
+  /// backups are running.
   private var viewChangeInitiators: [ReplicaID] {
     guard let world else { return [] }
     let requiredCount: Int =

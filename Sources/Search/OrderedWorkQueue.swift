@@ -2,7 +2,7 @@ internal import Dispatch
 
 /// The accumulated result of a search.
 ///
-/// The search is split into numbered units of work, and their outcomes are recorded in that order.
+/// The search is split into numbered units of work, whose outcomes are recorded in numerical order.
 protocol SearchAccumulator: Sendable {
   associatedtype Outcome: Sendable
 
@@ -37,7 +37,7 @@ extension SearchAccumulator {
 /// Hands out units of work to parallel jobs, and records their outcomes in the original order of
 /// the units.
 ///
-/// All state is accessed on one serial queue, so several jobs can share it.
+/// The class is thread-safe, because all its state is accessed on one serial queue.
 private final class OrderedWorkQueue<Accumulator: SearchAccumulator>: @unchecked Sendable {
   private let serialQueue: DispatchQueue = DispatchQueue(label: "ordered jobs")
   private var remainingWorkUnits: StrideToIterator<Int>

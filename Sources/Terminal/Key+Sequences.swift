@@ -2,8 +2,9 @@ internal import Cells
 
 /// Decodes keys from a terminal's input bytes and escape sequences.
 extension Key {
-  /// Creates the key for a typed character; most control codes map to a Ctrl combination, such as
-  /// code 1 to Ctrl-A.
+  /// Creates the key press for a typed character.
+  ///
+  /// Most control codes become Ctrl combinations: for example, code 1 is Ctrl-A.
   init(typed scalar: Unicode.Scalar) {
     switch scalar.value {
     case 8, 127: self = .backspace

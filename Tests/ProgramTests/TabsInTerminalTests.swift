@@ -4,7 +4,7 @@ import Testing
 import TmuxSupport
 
 extension ProgramInTerminal {
-  /// Checks that the terminal shows exactly what the model draws for each tab.
+  /// Checks that a real terminal shows exactly the expected screen for each tab.
   @Suite struct `Every tab at several terminal sizes` {
     /// Starts the demo in which the primary crashes, and advances it far enough for every tab to
     /// have content.
@@ -93,9 +93,9 @@ extension ProgramInTerminal {
             try await runningProgram.waitUntilScreenMatches()
           }
         }
-        // Press Esc only until the Cluster tab is back. An extra Esc would not change the screen,
-        // so the test could not wait for it. The program might then read it as part of the next
-        // click's escape sequence.
+        // Avoid pressing Esc more often than needed. An extra Esc changes nothing on screen, so the
+        // test cannot tell when the program has read the key. That Esc might then merge with the
+        // next click's escape sequence.
         while runningProgram.model.tab != .cluster || runningProgram.model.overlay != nil {
           try runningProgram.press(.escape, "Escape")
           try await runningProgram.waitUntilScreenMatches()

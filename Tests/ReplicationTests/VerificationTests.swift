@@ -3,11 +3,12 @@ import Testing
 @testable import Replication
 
 @Suite struct `Signature verification` {
-  /// Seed 1 gives the private key that matches the published key; seed 2 gives a different one.
+  /// The public key always comes from seed 1, and the private key from `keySeed`.
   ///
-  /// Nothing else differs, so only Ed25519 verification can tell the two signatures apart.
+  /// Nothing else differs between the two cases, so only Ed25519 verification can tell their
+  /// signatures apart.
   @Test(arguments: [(UInt64(1), true), (2, false)])
-  func `a signature is valid only if it matches the published key`(keySeed: UInt64, isValid: Bool) {
+  func `a signature is valid only if it matches the signer's public key`(keySeed: UInt64, isValid: Bool) {
     let owner = Principal.replica(ReplicaID(1))
     let keys = KeyRing(
       of: owner, in: 0, privateKeyDirectory: KeyDirectory(seed: keySeed),

@@ -7,7 +7,7 @@ import Testing
 
 @Suite struct `Random runs of VR and Multi-Paxos` {
   @Test(arguments: [ReplicationProtocol.vr, .paxos])
-  func `random VR and Multi-Paxos runs stay safe and answer every request after faults end`(
+  func `random VR and Multi-Paxos runs stay safe and, once faults end, answer every request`(
     replicationProtocol: ReplicationProtocol
   ) {
     var campaign = FuzzCampaign(of: replicationProtocol)
@@ -21,7 +21,8 @@ import Testing
 
   /// Tries up to 4,000 random runs for each disabled rule.
   ///
-  /// That many runs were enough to find each violation in a separate model of the two protocols.
+  /// The limit comes from experiments with a separate model of the two protocols, where 4,000 runs
+  /// found every violation.
   @Test(arguments: [
     (Rule.recoveringSilent, ReplicationProtocol.vr), (.latestNormalView, .vr),
     (.lastNormalOnNormal, .vr), (.transferKeepsLog, .vr), (.logInOrder, .vr),

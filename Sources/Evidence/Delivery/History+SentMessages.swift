@@ -5,10 +5,10 @@ public import Simulation
 ///
 /// To stay fast, they replay only the parts of the history that may affect the message.
 extension History {
-  /// The maximum number of snapshot intervals to replay when finding out what happened to a
-  /// message.
+  /// Limits how much history is replayed to find out what happened to a message.
   ///
-  /// This is about 10 ms of work. The interval in which the message was sent does not count.
+  /// The unit is the interval between two snapshots, and the limit is about 10 ms of work. The
+  /// interval in which the message was sent does not count.
   private static let maxSnapshotIntervalsToReplay = 4
 
   /// Returns the step at which the message with this ID was sent, or nil if the current history
@@ -47,8 +47,7 @@ extension History {
     let traceEvents: [TraceEvent]
     /// The trace events of the steps that directly follow `step`, one array per step.
     ///
-    /// They are a by-product of finding the message, and are kept to avoid replaying those steps
-    /// again.
+    /// `findSendingStep(of:)` already has these events, and keeping them avoids a second replay.
     var laterEvents: [[TraceEvent]] = []
 
     init?(_ id: Int, in traceEvents: [TraceEvent]) {
@@ -197,7 +196,7 @@ private struct DeliveryTracker {
 
   /// Returns whether two consecutively sent messages appear to belong to the same multicast.
   ///
-  /// A multicast sends one kind of message to its recipients in ascending order. The contents need
+  /// A multicast sends one kind of message, in ascending order of recipient ID. The contents need
   /// not be equal, because a faulty sender may equivocate.
   private static func areInSameMulticast(
     _ first: (message: Message, to: Principal), _ second: (message: Message, to: Principal)
@@ -254,7 +253,7 @@ private struct DeliveryTracker {
   /// Stops treating a message as buffered once its recipient has entered the message's view or a
   /// later one.
   ///
-  /// A replica processes such a message on entering the view, or never.
+  /// If the recipient has not processed the message by then, it never will.
   private mutating func removeEnteredViews(_ traceEvents: [TraceEvent]) {
     for traceEvent in traceEvents {
       guard

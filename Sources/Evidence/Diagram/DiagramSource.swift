@@ -23,7 +23,7 @@ package struct DiagramSource: Sendable {
 
   package private(set) var log: MessageDiagramLog = .emptyUnboundedLog
   package private(set) var sequenceDiagramRows: SequenceDiagramChunk
-  /// The highest view in which a replica was active when recording began.
+  /// The highest view in which a replica was active at the start of the range of steps.
   package let initialView: View
   private let nodes: [Principal]
   /// The changes to each node's fault status, indexed like `nodes`.
@@ -44,8 +44,8 @@ package struct DiagramSource: Sendable {
 
   /// Records the events that have occurred in `history` since the last call.
   ///
-  /// The diagrams show all of these events at step `step`, so that two simulations can be compared
-  /// step by step.
+  /// Each event's step number is replaced with `step`, so that the diagrams of two simulations line
+  /// up.
   package mutating func recordNewEvents(_ history: History, at step: Int) {
     guard lastRecordedStep < history.step else { return }
     let world: World = history.world

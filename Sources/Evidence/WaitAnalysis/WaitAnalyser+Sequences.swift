@@ -34,8 +34,8 @@ extension WaitAnalyser {
     if members.epoch > world.members.epoch, members.epoch > replica.view.epoch {
       return whyEpochHasNotEnded(at: members.since, seenFrom: id)
     }
-    // Do not blame a missed reconfiguration while messages for `n` are on their way to the replica.
-    // Those messages may still let it commit `n`.
+    // A replica that missed a reconfiguration may still commit `n` in its old epoch. While messages
+    // for `n` are on their way to the replica, do not report the old epoch as the cause.
     let mayCommitInOwnEpoch: Bool =
       replica.isMember && members.epoch == replica.view.epoch
       && inFlight.contains {
@@ -45,8 +45,7 @@ extension WaitAnalyser {
     guard replica.isMember else {
       return Reason(.hasLeft(id, epoch: replica.view.epoch), remedy: joinCommand(for: id))
     }
-    // A Byzantine replica that sends nothing cannot ask for missing messages. Other kinds of
-    // misbehaviour do not keep a replica from catching up.
+    // A Byzantine replica that sends nothing cannot ask for missing messages.
     if let faultBehaviour = world.firstActiveFault(of: id)?.behaviour, faultBehaviour == .silence,
       !replica.isActive || phase == .empty
     {
@@ -379,8 +378,8 @@ extension WaitAnalyser {
 extension WaitAnalyser {
   /// Explains why a lagging replica has not caught up to `n` by state transfer.
   ///
-  /// Returns nil if no other correct, running replica has a stable checkpoint that covers `n`, or
-  /// if votes for `n` are still in flight to the replica.
+  /// Returns nil if the replica may not need a transfer: for example, if votes for `n` are still in
+  /// flight to it, or if no other correct, running replica has a stable checkpoint that covers `n`.
   mutating func whyBehind(_ n: SequenceNumber, _ replica: Replica) -> Reason? {
     let checkpointHolders = runningMembers.filter {
       $0.id != replica.id && !world.isFaulty($0.id) && $0.lowWatermark >= n

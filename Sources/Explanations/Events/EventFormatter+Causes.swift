@@ -4,7 +4,7 @@ package import Simulation
 /// Explains which protocol rule caused an event, citing the paper and listing the values that the
 /// rule checked.
 extension EventFormatter {
-  /// Returns lines that state the rule that caused an event, or the invariant that it violates.
+  /// Returns lines that state which rule caused an event, or which invariant the event violates.
   ///
   /// The result is empty if neither is known.
   package func ruleExplanationLines(
@@ -129,7 +129,7 @@ extension EventFormatter {
     }
   }
 
-  /// Searches `rules` in order for one that has a result in `stepEvents`.
+  /// Returns the first rule in `rules` that was applied during `stepEvents`.
   ///
   /// Returns nil if there is none, or if `timerName` is not the view-change timer.
   private func firstAppliedRule(

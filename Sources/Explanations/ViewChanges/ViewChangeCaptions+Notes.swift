@@ -28,7 +28,7 @@ package struct ViewChangeNote: Hashable, Sendable {
 extension ViewChangeCaptions {
   /// Returns the notes in reading order.
   ///
-  /// The note about the selected sequence number has the highest priority.
+  /// The note about the `selected` sequence number gets the highest `importance`.
   package func notes(selecting selected: SequenceNumber?) -> [ViewChangeNote] {
     guard let pbftFormatter else { return vrOrPaxosNotes(selecting: selected) + timeoutNotes }
     let waitingReplicaNotes: [ViewChangeNote] =
@@ -97,8 +97,8 @@ extension ViewChangeCaptions {
       case .waitsForViewChanges(let voteCount, let requirement) where !isPrimaryCollecting:
         waitingBackups.append(
           (id, pluralised(requirement.effectiveCount - voteCount, "more VIEW-CHANGE")))
-      // A backup whose NEW-VIEW is in flight needs no note here, because the progress summary
-      // already mentions it.
+      // Skip a backup whose NEW-VIEW is in flight, because the progress summary already covers that
+      // case.
       case .waitsForNewView(let newViewDelivery)
       where newViewDelivery.map({ $0.status.arrivalTime == nil }) ?? !isPrimaryCollecting:
         waitingBackups.append((id, awaitedEventText(newViewDelivery, from: pbftFormatter.primary)))
@@ -147,10 +147,11 @@ extension ViewChangeCaptions {
     }
   }
 
-  /// A note that lists the replicas whose timeout has doubled after consecutive view changes
-  /// (§4.5.2).
+  /// A note that lists the running replicas whose timeout has doubled after consecutive view
+  /// changes (§4.5.2).
   ///
-  /// There is no note if no timeout has doubled, or if the table shows an earlier view change.
+  /// The note appears only if there are such replicas and the table shows the most recent view
+  /// change.
   private var timeoutNotes: [ViewChangeNote] {
     let baseTimeout: Duration = world.settings.viewChangeTimeout
     let backedOffReplicas: [ReplicaID] = table.members.filter { id in

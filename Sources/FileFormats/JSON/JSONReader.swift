@@ -10,7 +10,9 @@ struct JSONReader {
   private var offset: Int = 0
   private var valueCount: Int = 0
 
-  /// The maximum number of significant digits in an exponent, which prevents arithmetic overflow.
+  /// The maximum number of significant digits in an exponent.
+  ///
+  /// The limit prevents arithmetic overflow.
   private static let maxExponentDigits: Int = 9
 
   /// The maximum number of keys in an object; a line of a trace has a few dozen.

@@ -27,11 +27,11 @@ extension Completer {
     return viewAndSequenceCompletions(&rest) + (rest.isEmpty ? continuations : [])
   }
 
-  /// Offers a view filter (`v0`) and a sequence filter (`n1`), unless the user has already typed
-  /// them.
+  /// Offers whichever of the view filter (`v0`) and the sequence filter (`n1`) the user has not
+  /// typed yet.
   ///
-  /// The typed filters are removed from the start of `rest`. If other words follow them, nothing is
-  /// offered.
+  /// The typed filters are removed from the start of `rest`. If any words remain in `rest`, nothing
+  /// is offered.
   func viewAndSequenceCompletions(_ rest: inout ArraySlice<String>) -> [Completion] {
     var filters = [
       Completion("v0", "a view, or a range of views: v0..2"),

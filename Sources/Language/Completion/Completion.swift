@@ -18,7 +18,7 @@ package struct Completion: Hashable, Sendable {
 package struct CompletionContext: Hashable, Sendable {
   /// A message in flight to one recipient.
   package struct InFlightMessage: Hashable, Sendable {
-    /// The message's identifier, which the user writes as `#31`.
+    /// The message's ID, which the user writes with a `#` prefix, as in `#31`.
     package let messageID: Int
     /// A summary of the message, such as `PREPARE R2>R3 v0 n1 A`.
     package let description: String

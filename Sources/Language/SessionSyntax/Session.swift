@@ -1,10 +1,11 @@
 package import PBFT
 package import Simulation
 
-/// A saved session: the commands that a user entered, stored in a file after the scenario.
+/// A saved session: the commands that a user entered.
 ///
-/// Replaying the commands from the start rebuilds the timeline, including its branches and notes.
-/// The article *Sessions* describes the format.
+/// A session file holds the scenario, followed by these commands. Replaying the commands from the
+/// start rebuilds the timeline, including its branches and notes. The article *Sessions* describes
+/// the format.
 package struct Session: Hashable, Sendable {
   /// The version of the session format that this program writes.
   ///
@@ -63,8 +64,8 @@ package struct Session: Hashable, Sendable {
     /// A further `session` line, added when a different version of the program continues the
     /// session.
     ///
-    /// It gives the format version and engine revision of the lines below it. The lines above it
-    /// were verified before it was added.
+    /// This header gives the format version and engine revision of the following lines. The program
+    /// verifies the preceding lines before adding the header.
     case header(Header)
   }
 
@@ -86,7 +87,7 @@ package struct Session: Hashable, Sendable {
   package var lines: [Line] = []
   /// The checksum of the file's text, which reveals whether the file was edited.
   package internal(set) var checksum: TextChecksum = TextChecksum()
-  /// The file's last line, if it is not replayed because it may be truncated.
+  /// The file's last line, if that line may be truncated and is therefore ignored.
   package internal(set) var ignoredLastLine: IgnoredLine?
 
   package init(header: Header, headerLineNumber: Int) {

@@ -76,10 +76,9 @@ extension Replica {
       lastAssigned.next, executed: lastExecuted, window: settings.assignAhead, high: highWatermark)
   }
 
-  /// Reports that the committed batch at `n` is waiting for a lower sequence number to execute, if
-  /// that is so.
+  /// Reports when the committed batch at `n` has to wait for a lower sequence number to execute.
   ///
-  /// Nothing is reported during a state transfer.
+  /// Nothing is reported during a state transfer, or if in-order execution is disabled.
   @inline(__always)
   func reportBlockedExecution(of n: SequenceNumber, _ effects: inout [Effect]) {
     guard n > lastExecuted, transfer.isNil, isOn(.executeInOrder) else { return }

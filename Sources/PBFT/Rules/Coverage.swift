@@ -1,9 +1,11 @@
 /// Counts how often each protocol rule gave the verdict `accepted`, and how often it gave any other
 /// verdict.
 public struct Coverage: Hashable, Sendable {
-  /// Two counters per rule, ordered by the rule's raw value: accepted, then not accepted.
+  /// One pair of counters (accepted, not accepted) per rule.
+  ///
+  /// The pairs are ordered by the rule's raw value.
   private var counts = Array(repeating: Int32(0), count: 2 * Rule.allCases.count)
-  /// The rules that have ever reported that their condition is not met yet (the verdict `not yet`).
+  /// The rules that have reported an unmet condition (the verdict `not yet`) at least once.
   package private(set) var rulesWithUnmetCondition: RuleSet = []
   /// The rules that have ever ignored a message as a duplicate or obsolete (the verdict `nothing
   /// new`).
@@ -11,8 +13,8 @@ public struct Coverage: Hashable, Sendable {
 
   /// Creates the coverage counts for a new run.
   ///
-  /// All counts start at zero, with one exception: given PBFT `settings`, the check of the cluster
-  /// size is counted immediately. The settings need not be valid.
+  /// If `settings` are for PBFT, the result of checking their cluster size is counted immediately.
+  /// All other counts start at zero. The settings need not be valid.
   public init(of settings: Settings? = nil) {
     if let settings, settings.protocol == .pbft {
       count(settings.clusterSizeResult, without: settings.rulesOff)
@@ -27,8 +29,8 @@ public struct Coverage: Hashable, Sendable {
 
   /// Adds the result of a rule check to the counts.
   ///
-  /// If the check was of a message, pass the message's `kind`. The earlier checks that the message
-  /// passed are then counted too. Rules in `rulesOff` are not counted.
+  /// If the result is for a message, supply its `kind`, so that the checks that the message passed
+  /// earlier are counted too. The counters of rules in `rulesOff` do not change.
   public mutating func count(
     _ result: RuleResult, of kind: Message.Kind? = nil, without rulesOff: RuleSet = []
   ) {
@@ -37,9 +39,9 @@ public struct Coverage: Hashable, Sendable {
         incrementCount(for: rule, isAccepted: true, rulesOff: rulesOff)
       }
     }
-    // Also count what the result implies for other rules. For example, accepting the second of
-    // three required COMMITs implies that the rule `committed` is not satisfied yet. A buffered
-    // message counts as not accepted.
+    // Count the result and what it implies for other rules. For example, accepting the second of
+    // three required COMMITs implies that the rule `committed` is not satisfied yet. A verdict that
+    // buffers a message for later counts as not accepted.
     result.forEachConclusion(of: kind) { conclusion in
       incrementCount(
         for: conclusion.rule, isAccepted: conclusion.verdict == .accepted, rulesOff: rulesOff)
@@ -50,8 +52,8 @@ public struct Coverage: Hashable, Sendable {
 
   private mutating func incrementCount(for rule: Rule, isAccepted: Bool, rulesOff: RuleSet) {
     guard !rulesOff.contains(rule) else { return }
-    // The counters have only 32 bits, because a copy is saved with each simulation step. No run is
-    // long enough to overflow them.
+    // The counters have only 32 bits, because they are part of every saved simulation state. No run
+    // is long enough to overflow them.
     counts[2 * Int(rule.rawValue) + (isAccepted ? 0 : 1)] &+= 1
   }
 
@@ -66,14 +68,13 @@ public struct Coverage: Hashable, Sendable {
 }
 
 extension RuleResult {
-  /// Returns the rules that a message passed before it received this result.
+  /// Returns the rules that a message passed before the check that gave this result.
   ///
   /// `orderedChecks` lists the rules applied to that kind of message.
   func passedRules(in orderedChecks: [Rule], for kind: Message.Kind) -> ArraySlice<Rule> {
     let passedRuleCount: Int?
     switch rule {
-    // A client's first check is that the message is a reply, so any other message has passed no
-    // rules.
+    // A client rejects anything other than a REPLY before applying any other rule.
     case .replyCurrent where kind != .reply: passedRuleCount = orderedChecks.startIndex
     case .recoveringSilent: passedRuleCount = orderedChecks.startIndex
     // In a reconfigurable cluster, the epoch is checked first.

@@ -13,8 +13,8 @@ public struct Fingerprint: Hashable, Sendable {
 
   /// Mixes one 64-bit word into the hash.
   @inlinable public mutating func combine(_ word: UInt64) {
-    // Both steps are invertible, so from a given state different words always lead to different
-    // states.
+    // Both lines below are invertible, so from a given state different words always lead to
+    // different states.
     let product = (state ^ word) &* 0xD6E8_FEB8_6659_FD93
     state = product ^ (product >> 32)
   }

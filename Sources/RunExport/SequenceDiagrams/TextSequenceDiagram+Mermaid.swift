@@ -3,7 +3,7 @@ internal import Language
 internal import PBFT
 
 extension TextSequenceDiagram {
-  /// Mermaid's default `maxTextSize`; Mermaid shows an error message instead of a longer diagram.
+  /// The maximum length of diagram source that Mermaid renders by default (`maxTextSize`).
   private static let mermaidCharacterLimit: Int = 50_000
 
   /// Returns the source of a Mermaid `sequenceDiagram`, avoiding arrow types that only recent

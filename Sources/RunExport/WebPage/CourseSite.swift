@@ -43,7 +43,7 @@ package struct CourseSite {
     ).text
   }
 
-  /// The redirect pages that keep links to the former names of renamed lessons working.
+  /// One redirect page for each renamed lesson, so that old links keep working.
   package var redirects: [(file: String, text: String)] {
     entries.compactMap { entry in
       guard let formerFileName = RenamedDemos.formerName(for: entry.fileName) else { return nil }

@@ -70,8 +70,8 @@ extension Model {
     withContext { body(&$0.tabs[owner], &$1) }
   }
 
-  /// Runs `body` with a new `ActionContext`, then applies its changes and performs the actions that
-  /// it requested.
+  /// Runs `body` with a new `ActionContext`, then applies the changes and actions that `body`
+  /// requested.
   ///
   /// If `isPlain` is true, the context's `scene` has the display settings of `--plain` mode:
   /// line-based output and ASCII symbols.

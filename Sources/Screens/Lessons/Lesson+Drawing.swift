@@ -48,9 +48,9 @@ struct LessonDrawing: Drawing {
     }
   }
 
-  /// Returns the text to show where the lesson pauses for the user.
+  /// Returns the text for a lesson stop, a point at which the lesson waits for the user.
   ///
-  /// If the lesson has no narration there, the text is that of the current question.
+  /// If the stop has no narration, the text is that of the current question.
   private func narrationText(at stop: Int, of lesson: Lesson) -> String {
     let narration = lesson.reachedStops[stop].narration
     let displayedText = narration.isEmpty ? scene.activeQuestion?.question.text ?? "" : narration

@@ -41,8 +41,8 @@ extension Model {
 
   private var exercises: [DemoFile] { scenarioLibrary.demos.filter { $0.kind == .exercise } }
 
-  /// The exercise that the user is working on, whether opened directly or resumed from a saved
-  /// session.
+  /// The library's entry for the exercise that the user has opened or resumed; nil if the library
+  /// has no such entry.
   private var openExercise: DemoFile? {
     if let file = exercises.first(where: { $0.path == openFilePath }) { return file }
     guard let identity = lesson.flatMap({ ExerciseIdentity($0.scenario) }) else { return nil }
@@ -69,8 +69,7 @@ extension Model {
       ?? unsolvedExercises.first
   }
 
-  /// Records the user's solution to the open exercise, if there is one, and shows a success
-  /// message.
+  /// Shows a success message and, if an exercise is open, records the user's solution.
   ///
   /// Does nothing if the attempt is not graded.
   mutating func recordSolvedTask(_ attempt: Attempt) {

@@ -39,8 +39,9 @@ struct AttackPlanRunner: Sendable {
 
   /// Whether the attack has reached its goal without making too many replicas faulty.
   ///
-  /// The faulty replicas are counted again here, because a reconfiguration can add some to the
-  /// cluster. Their number may exceed `faultLimit` only as far as it did before the attack.
+  /// The limit is checked again here, because a reconfiguration can add faulty replicas to the
+  /// cluster. If the cluster started with more than `faultLimit` faulty replicas, that initial
+  /// number is the limit.
   var isSuccess: Bool { hasReachedGoal && world.faultCount <= max(faultLimit, initialFaultCount) }
 
   private var faultLimit: Int { max(maxFaulty, world.cluster.faultsTolerated) }

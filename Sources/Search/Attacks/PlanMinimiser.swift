@@ -13,8 +13,8 @@ struct PlanMinimiser: Sendable {
   private var shortestRun: AttackPlanRunner
   /// The minimisation passes that have not finished yet.
   ///
-  /// The last pass repeats the first, because removing single commands can make a whole fault
-  /// unnecessary.
+  /// `attackerMoves` runs twice, because the attack may need fewer faults after single commands
+  /// have been removed.
   private var passes: [Pass] = [.attackerMoves, .singleCommands, .attackerMoves]
   /// The delta-debugging search that chooses which actions to try removing next.
   private var deltaDebugger: DeltaDebugger<[AttackPlan.Action]> = DeltaDebugger([])
@@ -32,8 +32,8 @@ struct PlanMinimiser: Sendable {
   var attack: Attack {
     let attackerMoveCount: Int = shortestRun.performedActions.distinctMoves.count(
       where: \.countsTowardsLimit)
-    // Report at least one attacker move if the attack cuts a link. The count above could be zero,
-    // because it excludes cuts that only keep a request from reaching the primary.
+    // Report at least one attacker move if the attack cuts a link. `attackerMoveCount` could be
+    // zero, because it omits cuts whose sole purpose is to hide a request from the primary.
     let hasLinkCut: Bool = shortestRun.performedActions.contains {
       if case .cut = $0.command { true } else { false }
     }
@@ -78,8 +78,8 @@ struct PlanMinimiser: Sendable {
 }
 
 extension Command {
-  /// Whether the minimiser must keep this command as long as it keeps the fault that the command
-  /// belongs to.
+  /// Whether this command is an essential part of a fault, so that the minimiser must not remove it
+  /// separately.
   ///
   /// For example, forged votes would be hard to understand without the forged PRE-PREPARE that they
   /// vote for.

@@ -89,8 +89,8 @@ extension World {
 
   /// Validates a command that ends in `if any`, such as `drop COMMIT if any`.
   ///
-  /// Such a command is valid even if its pattern matches no message. The pattern is always checked;
-  /// the rest is checked only if a message matches.
+  /// The command's message pattern must be valid, but need not match any message. The rest of the
+  /// command is checked only if a message matches.
   func validateConditionalCommand(_ command: Command) throws(CommandError) {
     guard let reference = command.reference else {
       throw CommandError(

@@ -3,18 +3,20 @@ public import PBFT
 /// A message in flight to one recipient, with its routing and timing.
 public struct Envelope: Hashable, Sendable {
   public let message: Message
-  /// The message's ID, which counts from 1 within the simulation and is written as `#31`.
+  /// The message's ID, shown with a `#` prefix, as in `#31`.
+  ///
+  /// Each simulation numbers its messages from 1.
   public let id: Int
   /// The time at which the message was sent.
   public let sent: Instant
-  /// The arrival time; nil while the message is held.
+  /// The arrival time; nil while the network holds the message back indefinitely.
   public let due: Instant?
   /// The real sender, which may differ from the sender named in the message.
   public let from: Principal
   public let to: Principal
-  /// Whether the message was held back by a fault that holds messages on its link.
+  /// Whether the message was held back because of a `hold` fault on its link.
   ///
-  /// This is false if the user held back only this message.
+  /// This is false for a message that the user held back individually.
   package let isHeldByLinkFault: Bool
   /// Whether the message is addressed to the recipient's twin (a second copy of that replica).
   public internal(set) var toTwin = false
@@ -38,8 +40,7 @@ public struct PendingTimer: Hashable, Sendable {
   public let owner: Principal
   public let name: TimerName
   public let due: Instant
-  /// A number that lets the owner ignore this expiry if it has since restarted or stopped the
-  /// timer.
+  /// A number that lets `owner` recognise a stale expiry after restarting or stopping the timer.
   let token: Int
   /// Whether the timer belongs to the owner's twin (a second copy of that replica).
   public internal(set) var isTwin = false

@@ -86,8 +86,8 @@ extension FaultyNodeContext: CorruptibleReplica {
 extension World {
   /// Returns the state of `replica` for an adversary to read.
   ///
-  /// The `twin` command runs a replica as two copies. In that case, the result is the copy that is
-  /// handling the current event.
+  /// If the replica runs as two copies (the `twin` fault), the result is the copy that is handling
+  /// the current event.
   func corruptibleReplica(_ replica: ReplicaID) -> any CorruptibleReplica {
     guard usesNonPBFTProtocol else { return currentInstance(of: replica) }
     let twinNode: AnyNode? = isApplyingTwinEffects ? twins[replica.index]?.nonPBFTNode : nil

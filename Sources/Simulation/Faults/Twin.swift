@@ -10,16 +10,16 @@ struct Twin: Equatable, Sendable {
   var replica: Replica?
   /// The twin's state if the cluster runs a protocol other than PBFT; otherwise nil.
   var nonPBFTNode: AnyNode?
-  /// The nodes that can reach only one of the two copies of the replica.
+  /// The nodes that are connected to just one copy of the replica.
   ///
   /// The array is either empty or holds two groups: the original's peers, then the twin's peers.
-  /// Unlisted nodes can reach both copies.
+  /// Unlisted nodes are connected to both copies.
   var peerGroups: [[Principal]]
 
   var peersOfOriginalOnly: [Principal] { peerGroups.first ?? [] }
   var peersOfTwinOnly: [Principal] { peerGroups.last ?? [] }
 
-  /// Returns whether `participant` can exchange messages with one of the two copies of the replica.
+  /// Returns whether `participant` can exchange messages with the given copy of the replica.
   ///
   /// `isSecond` selects the copy: true for the twin, false for the original.
   func isConnected(_ participant: Principal, toSecondCopy isSecond: Bool) -> Bool {

@@ -1,6 +1,6 @@
 internal import PBFT
 
-/// Moving to any step of a history by replaying from the nearest snapshot.
+/// Moving to any step of a history by replaying from an earlier snapshot.
 extension History {
   /// Moves to a step of the current branch, clamped to the recorded range.
   public mutating func seek(_ target: Int) {
@@ -86,7 +86,8 @@ extension History {
     }
   }
 
-  /// Returns the simulation's state at a step of the current branch.
+  /// Returns the simulation's state at a step of the current branch; `step` is clamped to the
+  /// recorded range.
   public func world(at step: Int) -> World {
     let step = max(start, min(step, end))
     return step == self.step ? world : replay(to: step, keeping: 0).world
@@ -113,8 +114,9 @@ extension History {
     return (world, traceEvents)
   }
 
-  /// Replays from the snapshot at or before `start` up to `target`, calling `visit` after each
-  /// step.
+  /// Replays up to step `target`, calling `visit` after each step.
+  ///
+  /// The replay begins at the last snapshot taken at or before step `start`.
   func replaySteps(
     from start: Int, to target: Int, _ visit: (World, [TraceEvent]) -> Void
   ) -> World {
@@ -125,7 +127,8 @@ extension History {
     return world
   }
 
-  /// Replays the current branch in `world` up to step `target`, calling `visit` after each step.
+  /// Advances `world` to step `target` by replaying the current branch, calling `visit` after each
+  /// step.
   func replaySteps(_ world: inout World, to target: Int, _ visit: (World, [TraceEvent]) -> Void) {
     // Compute the branch's chain of ancestors once, instead of searching the branch tree again for
     // each step.

@@ -3,8 +3,8 @@ internal import PBFT
 /// The intervals of simulated time during which each replica was faulty.
 ///
 /// A crashed replica is faulty until it restarts. A Byzantine replica stays faulty for the rest of
-/// the run. Its messages are excluded from invariant checks, even those that it sent while it was
-/// correct.
+/// the run. Invariant checks ignore a Byzantine replica's messages, even those sent before it
+/// became Byzantine.
 struct FaultIntervals: Equatable, Sendable {
   struct Interval: Equatable, Sendable {
     let from: Instant

@@ -53,8 +53,8 @@ extension Exercise {
     return grade
   }
 
-  /// Returns a problem that tells the student that a command was not graded, because they rewound
-  /// past it before saving.
+  /// Returns an error about a command that was not graded because the student undid it before
+  /// saving; nil if there is none.
   private static func ungradedCommandProblem(
     in undone: [SubmittedSession.StudentMove], savedAt step: Int
   ) -> Grade.SubmissionError? {
@@ -88,8 +88,8 @@ extension Exercise {
 
   /// Replaces message IDs such as `#31` with descriptions such as `COMMIT R1>R2`.
   ///
-  /// This is done only if the session's random seed differs from the seed used for grading.
-  /// Keyboard actions are saved with message IDs, and the IDs depend on the seed.
+  /// Commands issued by keyboard shortcut are saved with message IDs, which depend on the random
+  /// seed. The IDs are replaced only if the session's seed differs from the seed used for grading.
   private func withMessageDescriptions(_ lines: [Submission.Line], recordedWith seed: UInt64)
     -> [Submission.Line]
   {

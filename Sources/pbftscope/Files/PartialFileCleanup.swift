@@ -33,7 +33,8 @@ enum PartialFileCleanup {
 
   /// Stores a file's path and installs the signal handlers that delete the file.
   ///
-  /// The caller must have blocked the signals, because existing handlers are briefly replaced.
+  /// The caller must block the signals first, because this method overwrites any existing handler
+  /// and then restores it.
   private static func scheduleDeletion(_ name: String) {
     cancelDeletion()
     path = strdup(name)

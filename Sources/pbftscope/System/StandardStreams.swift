@@ -34,8 +34,8 @@ enum StandardStreams {
       lines.map { abbreviated(String($0)).escapingControlCharacters + "\n" }.joined(), on: stream)
   }
 
-  /// Writes text without escaping, so it may contain terminal control sequences; returns the error
-  /// if that fails.
+  /// Writes text unchanged, including any terminal control sequences; returns the error if the
+  /// write fails.
   @discardableResult
   static func writeUnescaped(_ text: String, on stream: Int32 = STDERR_FILENO) -> String? {
     // Ignore SIGPIPE during the write, so that a closed pipe does not change the program's exit

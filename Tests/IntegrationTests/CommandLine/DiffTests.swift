@@ -81,7 +81,7 @@ import Testing
     #expect(result.status == 0, "\(result.output)")
   }
 
-  @Test func `diff reports when one run ends and the other continues`() throws {
+  @Test func `diff reports that one run is longer than the other`() throws {
     let pathA = try scratch.file(scenario, "one.pbft")
     let fileWithExtraCommand = try scratch.file(scenario + "\ncrash R0\n", "more.pbft")
     let fileWithLongerDuration = try scratch.file(scenario + "\nrun 1us\n", "later.pbft")
@@ -104,7 +104,7 @@ import Testing
       "\(durationDiff.output)")
   }
 
-  @Test func `diff reports differing cluster settings first`() throws {
+  @Test func `diff reports differences in cluster settings before differences in events`() throws {
     let pathA = try scratch.file(scenario, "one.pbft")
     let pathB = try scratch.file(scenario.replacing("seed=1 K=2", with: "seed=2 K=1"), "other.pbft")
     let result = try Program.run("diff \(pathA) \(pathB)")

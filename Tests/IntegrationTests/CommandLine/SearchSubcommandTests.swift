@@ -57,7 +57,7 @@ import Testing
     ("2-primary-crash", "committed"), ("4-equivocation", "proofs-in-view-change"),
     ("9-checkpoints", "highest-view"),
   ])
-  func `an attack search can break agreement once a safety check is disabled in mid-run`(
+  func `an attack search finds an agreement violation after a safety check is disabled mid-run`(
     lesson: String, rule: String
   ) throws {
     var scenario = try Scenario(parsing: RepositoryFiles.text(of: "demos/\(lesson).pbft"))
@@ -84,7 +84,7 @@ import Testing
   }
 
   @Test(arguments: [("search --plans 1100", "plans"), ("soak --simulations 9", "simulations")])
-  func `a search split into four shards takes the same total number of steps as a whole search`(
+  func `splitting a search into four shards does not change the total number of steps`(
     command: String, unit: String
   )
     throws
@@ -103,7 +103,7 @@ import Testing
     ("search --without committed", 0, "\"attack\":{\"plan\":"),
     ("soak --without committed --print", 1, "\"failure\":{\"seed\":"),
   ])
-  func `with --json, the search and soak subcommands print their result as one line of JSON`(
+  func `with --json, the "search" and "soak" subcommands print their result as one line of JSON`(
     command: String, status: Int32, expectedText: String
   ) throws {
     let result = try Program.run("\(command) --json")

@@ -156,7 +156,7 @@ import Testing
   }
 
   @Test(arguments: ["world n=7", "title \"x\""])
-  func `a scenario's title or settings line is rejected if it appears among the commands`(
+  func `a scenario header ("title" or "world") is rejected if it appears among the commands`(
     text: String
   ) {
     let error = #expect(throws: LanguageError.self) {
@@ -175,7 +175,7 @@ import Testing
     #expect(error?.message == "this text is too long at 65 bytes (expected at most 64)")
   }
 
-  @Test func `an extremely deep or long condition is rejected`() {
+  @Test func `an extremely long or deeply nested Boolean expression is rejected`() {
     let deepCondition = String(repeating: "(", count: 100_000)
     #expect(throws: LanguageError.self) { try Condition(parsing: deepCondition, in: Vocabulary()) }
     let longCondition = String(repeating: "idle and ", count: 5_000) + "idle"

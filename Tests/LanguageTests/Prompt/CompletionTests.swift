@@ -123,7 +123,7 @@ private let completionsAfterOpenParenthesis = completionTexts("expect ").map { "
     #expect(parsedCount > 1_000)
   }
 
-  @Test func `completion of garbage input never crashes and offers only non-empty, one-line words`()
+  @Test func `completion of garbage input never crashes or suggests empty or multi-line text`()
   {
     let inputFragments = [
       "run", "until", " ", "  ", "(", ")", "not", ">", "<>", ",", "R1", "as", "forge", "\"", "#",

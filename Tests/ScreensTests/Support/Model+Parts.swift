@@ -4,7 +4,7 @@ import Simulation
 
 @testable import Screens
 
-/// Short names for the parts of a model that tests inspect.
+/// Short names for the parts of the user interface's state that tests inspect.
 extension Model {
   func shownWindow<Kind: Window>(_ kind: Kind.Type) -> Kind? { window as? Kind }
 

@@ -91,7 +91,7 @@ import Testing
   }
 
   @Test
-  func `the wordingProblems test helper finds all three mistakes in a sample line`()
+  func `the wording check detects a raw digest, a truncated rule name and an empty description`()
     throws
   {
     let world: World = try ScreenDriver("", "run 1s").model.world

@@ -60,7 +60,7 @@ import Testing
     #expect(history.traceEvents(of: 3).isEmpty && history.traceEvents(in: 1...20).isEmpty)
   }
 
-  @Test func `the load generator reuses a single key, so the key-value store does not grow`() throws
+  @Test func `the load generator keeps updating one entry, so the key-value store does not grow`() throws
   {
     let store = try history(steps: 12_000).world.replicas[0].state.store
     #expect(store.entries.map(\.key) == ["count"])
@@ -108,7 +108,7 @@ import Testing
     #expect(history.branches[history.branch].name == "delay-5")
   }
 
-  @Test func `past states on a long branch of a forked run are restored exactly`()
+  @Test func `past states are restored exactly on a history branch with thousands of steps`()
     throws
   {
     var history = try history(steps: 2_000)

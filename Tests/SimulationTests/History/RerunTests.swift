@@ -38,7 +38,7 @@ import Testing
     #expect(history.branches.count == 1 && history.end > end)
   }
 
-  @Test func `a breakpoint at a time between two events stops both forward and backward runs`()
+  @Test func `a time breakpoint that falls between two events stops both forward and backward runs`()
     throws
   {
     var history = try historyWithTwoRuns()
@@ -86,7 +86,7 @@ import Testing
     #expect(history.step == expectedStep && history.stoppedAt == nil)
   }
 
-  @Test func `jumping to the next note or fault never simulates new steps to find one`()
+  @Test func `jumping to the next user note or injected fault searches only the recorded steps`()
     throws
   {
     var history = try historyWithOneRequest()
@@ -112,7 +112,7 @@ import Testing
     }
   }
 
-  @Test func `a backward search ignores steps before the given lower bound`() throws {
+  @Test func `searching the history backwards ignores matches before a given step`() throws {
     var history = try historyWithOneRequest()
     try history.perform(.load(every: .milliseconds(50)))
     try history.perform(.forward(2 * History.snapshotInterval + 100))
@@ -129,7 +129,7 @@ import Testing
   }
 
   @Test
-  func `comparing two history branches beyond their ends uses the last step of each`()
+  func `when two history branches are compared, too large a step is clamped to each branch's end`()
     throws
   {
     var history = try historyWithTwoRuns()

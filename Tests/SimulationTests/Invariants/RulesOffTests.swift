@@ -84,7 +84,7 @@ import Testing
   }
 
   @Test(arguments: UInt64(1)...4)
-  func `with garbage collection off, log size limits of 2 and 4,000 give the same run`(
+  func `with garbage collection off, the configured log size does not affect the run`(
     seed: UInt64
   ) throws {
     func run(_ logSize: Int) throws -> [TraceEvent] {
@@ -121,7 +121,7 @@ import Testing
   }
 
   @Test
-  func `with the watermark check off, a NEW-VIEW still has a limited number of PRE-PREPAREs`()
+  func `with the watermark check off, the number of PRE-PREPAREs in a NEW-VIEW is still capped`()
     throws
   {
     var world = world(Settings(rulesOff: [.withinWatermarks]))

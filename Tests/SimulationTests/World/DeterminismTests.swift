@@ -81,7 +81,7 @@ import Testing
   ]
 
   @Test(arguments: recordedRuns)
-  func `rerunning each reference scenario produces the stored trace hash`(
+  func `each reference scenario produces a trace with the expected hash`(
     _ recordedRun: RecordedRun
   ) throws {
     let cluster = try #require(Cluster(replicaCount: recordedRun.replicaCount))

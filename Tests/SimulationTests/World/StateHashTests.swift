@@ -15,7 +15,7 @@ import Testing
     let inFlight: [Envelope]
     let timers: [PendingTimer]
     let now: Instant
-    /// Whether each replica has crashed, followed by whether each replica is Byzantine.
+    /// The `isCrashed` flags of all replicas, followed by their `isFaulty` flags.
     let crashedAndFaultyFlags: [Bool]
     let links: [LinkState]
     let faultBehaviours: [[ActiveFault.Behaviour]]

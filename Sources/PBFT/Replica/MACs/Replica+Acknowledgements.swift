@@ -14,8 +14,9 @@ extension Replica {
       .accepted(.claimsInWindow, Values(.low, h.number, .high, (h + settings.logSize).number)),
       &effects)
     let newPrimary: ReplicaID = settings.primary(of: viewChange.view)
-    // Do not acknowledge a VIEW-CHANGE for a distant view yet. This replica might discard that
-    // message, and would then be unable to resend the acknowledgement to other backups.
+    // Postpone the acknowledgement if the VIEW-CHANGE is more than one view ahead. This replica may
+    // still discard that VIEW-CHANGE, and could then not resend the acknowledgement to other
+    // backups.
     if newPrimary != id,
       isUpcomingView(viewChange.view) || settings.emulates(.forgettingAcknowledgements)
     {
@@ -25,8 +26,8 @@ extension Replica {
 
   /// Returns whether `otherView` is the next view, or the target of a view change in progress.
   ///
-  /// The replica keeps superseded messages for these views; limiting them to two bounds memory use.
-  /// Returns false when emulating an older release that keeps no such messages.
+  /// To limit memory use, the replica keeps superseded VIEW-CHANGEs only for these two views.
+  /// Returns false when emulating an older release, which keeps none.
   private func isUpcomingView(_ otherView: View) -> Bool {
     canEnter(otherView) && otherView <= view.next
       && !settings.emulates(.forgettingAcknowledgements)
@@ -45,7 +46,8 @@ extension Replica {
     macState.replacedViewChanges.append(storedViewChange)
   }
 
-  /// Sends postponed VIEW-CHANGE-ACKs after this replica has moved to a higher view.
+  /// Sends the postponed VIEW-CHANGE-ACKs that are due now that this replica has moved to a higher
+  /// view.
   ///
   /// An acknowledgement is postponed while its view is too far ahead. This method also drops
   /// superseded VIEW-CHANGEs that are no longer needed.
@@ -182,7 +184,8 @@ extension Replica {
 
   private func canAuthenticate(_ viewChange: ViewChange, in newView: NewView) -> Bool {
     if viewChange.replica == newView.replica { return true }
-    // A replica can verify its own VIEW-CHANGE, because it holds the keys of all the MACs.
+    // A replica can verify its own VIEW-CHANGE, because it holds the key for each MAC in that
+    // message.
     if viewChange.replica == id, viewChange.isFromClaimedSender { return true }
     if verifiedViewChanges.contains(where: { $0.digest == viewChange.digest }) { return true }
     if viewChange.isAuthentic(for: id),

@@ -33,8 +33,8 @@ struct ReplayAdapter: Sendable {
     guard case .run = command, history.endTimeIfNoEvents(command) == nil else {
       return ResumableOperation(again: command)
     }
-    // This `run` started a new branch in the saved session, but now it would only repeat existing
-    // steps. Do nothing, so that the command is reported as skipped.
+    // In the saved session, this `run` started a new branch. In this replay it would follow the
+    // existing branch instead. Add no steps, so that the command is reported as skipped.
     if history.step < history.end { return ResumableOperation(.forward(0)) }
     return ResumableOperation(command, ignoring: history.breakpoints)
   }
@@ -55,9 +55,10 @@ struct ReplayAdapter: Sendable {
     stepCountBeforeCommand = history.stepCount
   }
 
-  /// Finishes replaying a command, which is expected to add one step, and records any extra steps.
+  /// Checks how many steps a replayed simulation command added to the history.
   ///
-  /// Throws if the command added no step at all.
+  /// One step is expected. Further steps are recorded in `extraStepsByBranchID`. Throws if the
+  /// command added none.
   mutating func finish(_ line: Session.Line, in history: inout History) throws(CommandError) {
     guard case .command = line.entry else { return }
     let addedStepCount: Int = history.stepCount - stepCountBeforeCommand
@@ -73,8 +74,8 @@ struct ReplayAdapter: Sendable {
 
   /// Skips a saved command that the simulation rejected, and adds it to `skippedCommands`.
   ///
-  /// A newer simulation engine may reject a command that an older one accepted. Rejections that
-  /// cannot arise this way, such as that of a `goto`, are rethrown.
+  /// A newer simulation engine may reject a command that an older one accepted. If an engine change
+  /// cannot explain the rejection, as for a `goto`, the error is rethrown.
   mutating func skipCommand(
     rejectedWith rejection: CommandError, _ line: Session.Line, in history: inout History
   ) throws(CommandError) {

@@ -3,8 +3,8 @@ internal import Simulation
 
 /// A cache of the sequence diagram, divided into chunks of consecutive simulation steps.
 ///
-/// Computing a chunk is as slow as jumping to another step, so chunks are computed on demand. They
-/// stay cached while the user moves along the same branch of the history.
+/// Computing a chunk is as slow as jumping to another step, so chunks are computed on demand. Up to
+/// `capacity` chunks stay cached while the user moves along the same branch of the history.
 struct SequenceDiagramCache: Sendable {
   /// The number of steps per chunk, chosen so that each chunk begins at a history snapshot.
   static let stepsPerChunk = History.snapshotInterval

@@ -83,7 +83,7 @@ struct ViewChangeFuzzer {
 }
 
 extension ViewChangeFuzzer {
-  /// Returns the result of each delivery of a VIEW-CHANGE to a replica.
+  /// Returns the result of each delivery of the given VIEW-CHANGE to `replica`.
   func results(for content: ViewChange, at replica: ReplicaID) -> [RuleResult] {
     traceEvents.compactMap {
       if case .receive(_, .viewChange(content), _, .replica(replica), let result) = $0.kind {
@@ -94,7 +94,8 @@ extension ViewChangeFuzzer {
     }
   }
 
-  /// Returns the latest delivery or loss of a VIEW-CHANGE addressed to a replica.
+  /// Returns the most recent event in which the given VIEW-CHANGE reached `replica` or was lost on
+  /// the way.
   func lastEvent(of content: ViewChange, at replica: ReplicaID) -> TraceEvent.Kind? {
     lastDeliveryEvents[.replica(replica)]?[content]
   }
