@@ -45,7 +45,8 @@ import Testing
     #expect(RGB(paletteIndex: 234).packed == 0x1C_1C1C)
   }
 
-  @Test func `the ASCII glyph set has no non-ASCII character, and the Unicode set has no wide one`() {
+  @Test func `the ASCII glyph set has no non-ASCII character, and the Unicode set has no wide one`()
+  {
     func allScalars(_ glyphs: Glyphs) -> [Unicode.Scalar] {
       ([glyphs, glyphs.lightLines, glyphs.heavyLines] as [Any]).flatMap {
         Mirror(reflecting: $0).children

@@ -74,7 +74,8 @@ import Testing
         .broadcast(.prepare(fixture.prepare(0, 1, fixture.batchA.digest, from: 1)))))
   }
 
-  @Test func `a replica that lacks a proposed batch asks every replica that voted for that batch`() {
+  @Test func `a replica that lacks a proposed batch asks every replica that voted for that batch`()
+  {
     let fixture = RejectedMessageCase.fixture
     var replica = fixture.replica(1)
     replica.deliver(.prePrepare(fixture.prePrepare(0, 1, fixture.batchA.digest), nil))

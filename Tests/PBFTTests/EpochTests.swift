@@ -47,7 +47,8 @@ import Testing
       restoring: disk, as: ReplicaID(1), settings: fixture.settings, signer: fixture.signingKey(1))
   }
 
-  @Test func `member lists that differ only by a trailing replica ID 0 give different state digests`() {
+  @Test
+  func `member lists that differ only by a trailing replica ID 0 give different state digests`() {
     func digest(_ members: [Int]) -> Digest {
       var state = Snapshot()
       state.memberships = [

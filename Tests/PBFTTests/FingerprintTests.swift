@@ -39,7 +39,8 @@ import Testing
     }
   }
 
-  @Test func `different inputs, such as ("ab", "c") and ("a", "bc"), have different fingerprints`() {
+  @Test func `different inputs, such as ("ab", "c") and ("a", "bc"), have different fingerprints`()
+  {
     // The fingerprints within each group must all differ. The groups are by type, because values of
     // different types may share a fingerprint.
     let groups = [

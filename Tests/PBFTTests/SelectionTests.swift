@@ -47,7 +47,8 @@ import Testing
     #expect(reproposalDescriptions(viewChanges) == ["1:A v0 R1", "2:null no proof", "3:D v0 R1"])
   }
 
-  @Test func `when certificates conflict, the request prepared in the highest view is re-proposed`() {
+  @Test func `when certificates conflict, the request prepared in the highest view is re-proposed`()
+  {
     let viewChanges = [
       fixture.viewChange(3, from: 1, [fixture.preparedProof(0, 1, fixture.batchA, from: [1, 2])]),
       fixture.viewChange(3, from: 2, [fixture.preparedProof(2, 1, fixture.batchB, from: [0, 1])]),

@@ -26,7 +26,8 @@ import Testing
     #expect(first["x"] == "ab" && second["x"] == "ba" && first != second)
   }
 
-  @Test func `"add" gives 0 on overflow, and "append" keeps the end of a value that grows too long`() {
+  @Test
+  func `"add" gives 0 on overflow, and "append" keeps the end of a value that grows too long`() {
     var store = KeyValueStore()
     _ = store.execute(.put(key: "n", value: String(Int.max)))
     #expect(store.execute(.add(key: "n", amount: 1)) == "0")

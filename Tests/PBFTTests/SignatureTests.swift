@@ -59,7 +59,8 @@ import Testing
     #expect(fixture.viewChange(1, from: 1).isFromClaimedSender)
   }
 
-  @Test func `a message with a real signature equals the same message with a simulated signature`() {
+  @Test func `a message with a real signature equals the same message with a simulated signature`()
+  {
     let simulatedSignatureFixture = ReplicaFixture(signatureScheme: .ideal)
     #expect(
       simulatedSignatureFixture.prepare(0, 1, digest, from: 1)

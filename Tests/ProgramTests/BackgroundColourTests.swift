@@ -41,7 +41,9 @@
         #expect(terminal.read(for: Tmux.timeout, until: backgroundCode))
       }
 
-      @Test func `a late reply to the colour query sets the theme and is not mistaken for key presses`() throws
+      @Test
+      func `a late reply to the colour query sets the theme and is not mistaken for key presses`()
+        throws
       {
         let (terminal, _) = try launch()
         #expect(terminal.read(for: Tmux.timeout, until: Self.darkBackgroundCode))
@@ -73,7 +75,10 @@
         #expect(configuredTerminal.read(for: Tmux.timeout, until: "theme high-contrast"))
       }
 
-      @Test func `a reply to the colour query does not leak to the shell if the user has just quit`() throws {
+      @Test
+      func `a reply to the colour query does not leak to the shell if the user has just quit`()
+        throws
+      {
         let stateFolder = try TemporaryFolder()
         let program = builtProgramPath("pbftscope")
         let shellCommand =

@@ -44,7 +44,9 @@ extension ProgramInTerminal {
       try await runningProgram.terminal.waitForText("step \(loadedSession.history.step + 1)/")
     }
 
-    @Test func `pressing Esc cancels a search for attacks and leaves the history unchanged`() async throws {
+    @Test func `pressing Esc cancels a search for attacks and leaves the history unchanged`()
+      async throws
+    {
       let runningProgram = try await MirroredTerminal.launch(columns: 100, rows: 28)
       try runningProgram.terminal.type(":search --seconds 9999")
       try runningProgram.terminal.press("Enter")
@@ -123,7 +125,9 @@ extension ProgramInTerminal {
       #expect(try MirroredTerminal.loadSession(at: autosavePath).history.step >= displayedStep)
     }
 
-    @Test func `pasted commands execute in order even if one of them takes a long time`() async throws {
+    @Test func `pasted commands execute in order even if one of them takes a long time`()
+      async throws
+    {
       let runningProgram = try await MirroredTerminal.launch(columns: 100, rows: 28)
       try runningProgram.terminal.type(":")
       try runningProgram.terminal.paste("load 300ms\nrun 60s\ncrash R0\n")

@@ -4,7 +4,10 @@ import TmuxSupport
 extension ProgramInTerminal {
   /// Tests the introductory tour, which starts by itself only on the first run.
   @Suite struct `The first run` {
-    @Test func `the tour starts automatically only on the first run, and pressing Esc ends the tour`() async throws {
+    @Test
+    func `the tour starts automatically only on the first run, and pressing Esc ends the tour`()
+      async throws
+    {
       let terminal = try Tmux()
       try terminal.runProgram(isFirstRun: true)
       try await terminal.waitForText("1/5 Press")

@@ -63,7 +63,9 @@ extension ProgramInTerminal {
       "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ", "crash R0 R1 ;;; \"'(", "\\\\\\((((",
       "request alice append é漢字", "forge ######", "run until not not (", "delay R0>R1 999999999s",
     ])
-    func `after an invalid command, the command palette stays open until Esc is pressed`(text: String)
+    func `after an invalid command, the command palette stays open until Esc is pressed`(
+      text: String
+    )
       async throws
     {
       var runningProgram = try await MirroredTerminal.launch()

@@ -37,7 +37,8 @@ extension ProgramInTerminal {
       #expect(try resumedTerminal.loadedJournal().report.lines == [])
     }
 
-    @Test func `a journal is written only if the simulation has changed and --no-journal is not given`()
+    @Test
+    func `a journal is written only if the simulation has changed and --no-journal is not given`()
       async throws
     {
       var runningProgram = try await MirroredTerminal.launch()

@@ -142,7 +142,8 @@ extension ProgramInTerminal {
       try await runningProgram.terminal.waitForText("step 1/1")
     }
 
-    @Test func `a file's saved lesson progress is discarded if it skips the first part of the lesson`()
+    @Test
+    func `a file's saved lesson progress is discarded if it skips the first part of the lesson`()
       async throws
     {
       let runningProgram = try await MirroredTerminal.launch()
@@ -184,7 +185,9 @@ extension ProgramInTerminal {
       #expect(remainingFiles.filter { $0 != "pbftscope" } == ["page.pbft"])
     }
 
-    @Test func `saving refuses to overwrite a file that was written or edited outside the program`() async throws {
+    @Test func `saving refuses to overwrite a file that was written or edited outside the program`()
+      async throws
+    {
       var runningProgram = try await MirroredTerminal.launch(columns: 160, rows: 30)
       try runningProgram.press(.right, "Right")
       let notesPath = try runningProgram.scratchFile("mine.txt")

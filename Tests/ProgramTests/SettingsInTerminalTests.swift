@@ -48,7 +48,8 @@ extension ProgramInTerminal {
       #expect(!screen.contains("\"them\";"))
     }
 
-    @Test func `errors in the settings file are also printed when the full-screen interface is not used`()
+    @Test
+    func `errors in the settings file are also printed when the full-screen interface is not used`()
       async throws
     {
       let terminal = try terminal("pace 3\ntheme blue\n", columns: 200)

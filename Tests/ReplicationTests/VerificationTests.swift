@@ -8,7 +8,9 @@ import Testing
   /// Nothing else differs between the two cases, so only Ed25519 verification can tell their
   /// signatures apart.
   @Test(arguments: [(UInt64(1), true), (2, false)])
-  func `a signature is valid only if it matches the signer's public key`(keySeed: UInt64, isValid: Bool) {
+  func `a signature is valid only if it matches the signer's public key`(
+    keySeed: UInt64, isValid: Bool
+  ) {
     let owner = Principal.replica(ReplicaID(1))
     let keys = KeyRing(
       of: owner, in: 0, privateKeyDirectory: KeyDirectory(seed: keySeed),

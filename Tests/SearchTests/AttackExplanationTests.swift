@@ -32,7 +32,9 @@ import Testing
       ])
   }
 
-  @Test func `an explanation warns if the attack uses more faults than the cluster tolerates`() throws {
+  @Test func `an explanation warns if the attack uses more faults than the cluster tolerates`()
+    throws
+  {
     #expect(
       try explanationLines("", byzantineCount: 2).last
         == "This run has 2 faulty replicas, but the cluster tolerates 1.")

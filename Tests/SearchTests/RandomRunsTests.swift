@@ -11,7 +11,9 @@ import Testing
   static let seedCount = 1000
 
   @Test(arguments: 0..<seedGroupCount)
-  func `random runs stay safe during faults and complete all requests once the network heals`(part: Int) {
+  func `random runs stay safe during faults and complete all requests once the network heals`(
+    part: Int
+  ) {
     var executionCount = 0
     var enteredViewCount = 0
     for seed in Seeds.shard(part, of: Self.seedGroupCount, seedCount: Self.seedCount) {

@@ -4,8 +4,8 @@ import Simulation
 import Testing
 
 @Suite struct `Fault injection in random runs` {
-  @Test func `random runs cover every replica fault and message alteration that works without MACs`()
-  {
+  @Test
+  func `random runs cover every replica fault and message alteration that works without MACs`() {
     var replicaFaults: Set<FaultKind> = []
     var clientFaults: Set<String> = []
     var alterations: Set<String> = []

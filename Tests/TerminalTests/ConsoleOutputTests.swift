@@ -92,7 +92,9 @@ extension RealTerminalTests {
         columns: 70, rows: 20, environment: "LINES=30 COLUMNS=90")
     }
 
-    @Test func `the screen is redrawn at its final size after rapid resizes, some as small as 1x1`() async throws {
+    @Test func `the screen is redrawn at its final size after rapid resizes, some as small as 1x1`()
+      async throws
+    {
       let terminal = try await ProbeProgram.startInTerminal()
 
       for step in 0..<12 {
@@ -120,7 +122,9 @@ extension RealTerminalTests {
     }
 
     #if os(Linux)
-      @Test func `a process that is waiting for terminal input does not wake up periodically`() async throws {
+      @Test func `a process that is waiting for terminal input does not wake up periodically`()
+        async throws
+      {
         let terminal = try await ProbeProgram.startInTerminal()
         let processID = try #require(try terminal.probeProcessID())
         func contextSwitches() throws -> String {

@@ -12,7 +12,9 @@ extension RealTerminalTests {
       ("Enter", "key enter"), ("Escape", "key escape"), ("C-l", #"key control("l")"#),
       ("C-a", #"key control("a")"#), (".", "key ."),
     ])
-    func `letters, arrows, function keys and control keys are decoded correctly`(key: String, input: String)
+    func `letters, arrows, function keys and control keys are decoded correctly`(
+      key: String, input: String
+    )
       async throws
     {
       let terminal = try await ProbeProgram.startInTerminal()

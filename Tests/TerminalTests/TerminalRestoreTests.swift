@@ -207,7 +207,8 @@ extension RealTerminalTests {
       try await terminal.expectExit(status: 0)
     }
 
-    @Test func `keyboard input works when the program inherits over a thousand open files`() async throws
+    @Test func `keyboard input works when the program inherits over a thousand open files`()
+      async throws
     {
       let terminal = try Tmux()
       try terminal.run(

@@ -52,7 +52,7 @@ extension World {
       }
   }
 
-  /// Each client's outstanding request or, for an idle client, its last completed request.
+  /// Each client's oldest outstanding request or, for an idle client, its last completed request.
   package var latestRequests: [RequestName] {
     clients.compactMap { client in
       client.outstandingRequest.map { RequestName($0) }

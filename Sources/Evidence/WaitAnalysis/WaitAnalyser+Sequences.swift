@@ -118,7 +118,7 @@ extension WaitAnalyser {
               .elsewhere(primary.id, primary.view, isActive: primary.isActive),
               [analyser.whyNotResent(.replica(replica.id), .replica(primary.id))])
       })
-    // If the primary is crashed or Byzantine, also report the next view-change timer to expire,
+    // If the cause is a crash or a Byzantine fault, look for a view-change timer to report too,
     // because a view change would end the wait.
     switch reason.fact {
     case .down, .misbehaves:

@@ -9,7 +9,7 @@ extension Replica {
     return (v == enteredView && !isActive) || (v >= View(0) && v < enteredView && isOff(.sameView))
   }
 
-  /// Executes the committed batches that are still waiting, regardless of order, and returns
+  /// Executes the current epoch's waiting committed batches, regardless of order, and returns
   /// whether it executed any.
   ///
   /// This is used when the rule `execute-in-order` is disabled.

@@ -65,7 +65,7 @@ extension Replica {
   /// Describes what the primary did with a newly received request: it proposed the request, or left
   /// it waiting.
   @inline(__always)
-  func resultOfProposing(_ request: Request) -> RuleResult {
+  func proposalStatus(of request: Request) -> RuleResult {
     guard isOn(.requestAtPrimary) else { return .requestNotProposed(lastAssigned: lastAssigned) }
     if waitingRequests.contains(where: { $0.request == request && $0.isAssigned }) {
       return .requestProposed(upTo: lastAssigned)

@@ -79,7 +79,8 @@ public indirect enum Command: Hashable, Sendable {
   case fire(Principal, TimerName)
   /// `timers spread 300ms`: reschedules the running view-change timers to expire this far apart.
   ///
-  /// `timers tie` (a gap of zero) makes them expire together.
+  /// `timers tie` (a gap of zero) makes them expire together. No gap is added between two copies
+  /// of the same replica.
   case spreadTimers(by: Duration)
 
   // Commands for network links. A pattern matches all traffic on a link, or only certain messages

@@ -61,11 +61,11 @@ public indirect enum Condition: Hashable, Sendable {
   /// `R1 not yet <rule>`: at least once, the replica checked the named protocol rule and had to
   /// keep waiting, for example for more votes.
   case notYet(Rule, Scope)
-  /// `R3 nothing new <rule>`: at least once, the named protocol rule made the replica ignore a
-  /// redundant input, such as a duplicate vote.
+  /// `R3 nothing new <rule>`: at least once, the replica recorded a no-change result under the named
+  /// protocol rule, for example for a duplicate vote.
   case nothingNew(Rule, Scope)
-  /// `R1 accepted <rule>`: at least once, the replica checked the named protocol rule and found it
-  /// satisfied.
+  /// `R1 accepted <rule>`: the named protocol rule has counted as passed at the replica at least
+  /// once; `Coverage` does the counting.
   case acceptedRule(Rule, Scope)
   /// `sent PREPARE <= 9`: at most 9 PREPAREs have been sent, including lost ones.
   ///

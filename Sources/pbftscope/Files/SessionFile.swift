@@ -65,7 +65,7 @@ enum SessionFile {
 
   /// Loads a scenario or session from a file.
   ///
-  /// If only the start of the file is valid, the error suggests a command that loads that part.
+  /// If a saved session can be loaded only in part, the error suggests a command to load that part.
   /// `partialLoadCommand` builds this command from the number of the first invalid line.
   static func load(
     _ path: String, text: String? = nil, limit: Int, toLine line: Int?,

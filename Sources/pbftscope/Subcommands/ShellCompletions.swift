@@ -23,8 +23,10 @@ extension CompletionKind {
   static var tab: CompletionKind { .list(Tab.allCases.map(\.hyphenatedTitle)) }
   static var rule: CompletionKind { .list(Rule.allCases.map(\.name)) }
 
-  /// Returns the paths that start with the typed text; hidden files are included only if the typed
-  /// name starts with a dot.
+  /// Returns the paths that start with the typed text.
+  ///
+  /// Names with control characters are omitted. So are hidden files, unless the typed name starts
+  /// with a dot.
   private static func matchingPaths(_ typedPrefix: String) -> [String] {
     let folder = typedPrefix.lastIndex(of: "/").map { String(typedPrefix[...$0]) } ?? ""
     let names =

@@ -19,7 +19,9 @@ import Testing
     }
   #endif
 
-  @Test func `each benchmark of the state-space search reports a duration greater than zero`() throws {
+  @Test func `each benchmark of the state-space search reports a duration greater than zero`()
+    throws
+  {
     let result = try Program.run("bench --only search-")
     #expect(result.status == 0)
     let searchMeasurements = try benchmarkResults(result.output)

@@ -14,7 +14,8 @@ import Testing
       result.output.contains(/violations +0\n/) && result.output.contains(/liveness failures +0\n/))
   }
 
-  @Test func `a failing soak test exits with status 1 and prints a scenario reproducing the failure`()
+  @Test
+  func `a failing soak test exits with status 1 and prints a scenario reproducing the failure`()
     throws
   {
     let result = try Program.run("soak --seconds 60 --without committed --print")

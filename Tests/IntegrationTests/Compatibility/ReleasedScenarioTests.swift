@@ -56,7 +56,8 @@ import Testing
     #expect(try run(text.replacing("\nworld ", with: "\nworld compat=93a83adb ")).status == 1)
   }
 
-  @Test func `a scenario that relies on release 0.3's behaviour fails with a hint to set compat=0.3`()
+  @Test
+  func `a scenario that relies on release 0.3's behaviour fails with a hint to set compat=0.3`()
     throws
   {
     let text = try RepositoryFiles.text(
@@ -125,7 +126,8 @@ import Testing
     #expect(result.status == (shouldPass ? 0 : 1), "\(result.output)")
   }
 
-  @Test func `a scenario that waits for a duplicate message to be rejected fails with a suggested fix`()
+  @Test
+  func `a scenario that waits for a duplicate message to be rejected fails with a suggested fix`()
     throws
   {
     let result = try run(duplicatePrePrepareScenario + "run until R1 refused one-pre-prepare\n")

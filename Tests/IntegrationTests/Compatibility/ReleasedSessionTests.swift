@@ -52,7 +52,8 @@ import Testing
       migratedSession.history.branches.map(\.notes) == oldSession.history.branches.map(\.notes))
   }
 
-  @Test func `an old session containing a network repair is loaded with its history and notes intact`()
+  @Test
+  func `an old session containing a network repair is loaded with its history and notes intact`()
     throws
   {
     let history = try read("4009fe6/sessions/heal-then-branch").history

@@ -46,7 +46,8 @@ import Testing
     )
   }
 
-  @Test func `the trace omits the fields for MACs and optimisations unless those features are enabled`()
+  @Test
+  func `the trace omits the fields for MACs and optimisations unless those features are enabled`()
     throws
   {
     let commands = """

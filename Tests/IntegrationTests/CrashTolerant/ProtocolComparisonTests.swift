@@ -17,7 +17,9 @@ import Testing
   }
 
   @Test(arguments: try scenarioFiles())
-  func `the assertions in the scenario files that compare the protocols all pass`(path: String) throws {
+  func `the assertions in the scenario files that compare the protocols all pass`(path: String)
+    throws
+  {
     var scenario = try Scenario(parsing: RepositoryFiles.text(of: path))
     scenario.configuration.scheme = .ideal
     var player = ScenarioPlayer(scenario)

@@ -142,7 +142,9 @@ import Testing
 }
 
 @Suite struct `Version and diagnostic output` {
-  @Test func `the --version option prints the versions of the program and of its file formats`() throws {
+  @Test func `the --version option prints the versions of the program and of its file formats`()
+    throws
+  {
     let result = try Program.run("--version")
     #expect(
       result.output.contains(

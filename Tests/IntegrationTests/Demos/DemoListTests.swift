@@ -26,7 +26,8 @@ import Testing
     #expect(topicByName["rules/majority"] == "Viewstamped Replication and Multi-Paxos")
   }
 
-  @Test func `the start screen lists the core lessons first, and pressing Tab jumps between topics`()
+  @Test
+  func `the start screen lists the core lessons first, and pressing Tab jumps between topics`()
     throws
   {
     func screen(_ keys: String) throws -> String {

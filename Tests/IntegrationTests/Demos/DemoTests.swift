@@ -30,7 +30,9 @@ import Testing
   }
 
   @Test(arguments: try RepositoryFiles.demos())
-  func `each demo has a title, narration and at least four points where it waits for the user`(demo: String) throws {
+  func `each demo has a title, narration and at least four points where it waits for the user`(
+    demo: String
+  ) throws {
     let scenario = try Scenario(parsing: RepositoryFiles.text(of: demo))
     #expect(scenario.title != nil)
     var narrationCount = 0

@@ -22,7 +22,8 @@ import Testing
     path.split(separator: "/").last?.split(separator: ".").first.flatMap { Rule(name: String($0)) }
   }
 
-  @Test func `a protocol rule has a demo if the user can disable it and doing so loses a guarantee`()
+  @Test
+  func `a protocol rule has a demo if the user can disable it and doing so loses a guarantee`()
     throws
   {
     let rulesWithDemo = try RepositoryFiles.disabledRuleDemos().compactMap(Self.rule)
@@ -96,7 +97,9 @@ import Testing
   }
 
   @Test(arguments: try RepositoryFiles.disabledRuleDemos())
-  func `each demo behaves as the protocol intends when it is rerun with all rules enabled`(path: String)
+  func `each demo behaves as the protocol intends when it is rerun with all rules enabled`(
+    path: String
+  )
     throws
   {
     let scenario = try Self.scenario(path)

@@ -17,7 +17,9 @@ import Testing
 /// Separately, `make check-exports` validates exports with third-party tools for each format.
 @Suite struct `Exported runs` {
   @Test(arguments: Seeds.shard(0, of: 1, seedCount: 12))
-  func `the export of a random run draws an arrow to each recipient of each message`(seed: UInt64) throws {
+  func `the export of a random run draws an arrow to each recipient of each message`(seed: UInt64)
+    throws
+  {
     let randomRun = RandomWalk.outcome(of: seed, mixed: true)
     let replicationProtocol = ReplicationProtocol.allCases[
       seed % 4 == 0 ? 1 : seed % 4 == 1 ? 2 : 0]
@@ -332,7 +334,8 @@ import Testing
     #expect(try run.text(.html).utf8.count < 1_000_000)
   }
 
-  @Test func `special characters are escaped in Mermaid, in PlantUML and in JSON embedded in HTML`() {
+  @Test func `special characters are escaped in Mermaid, in PlantUML and in JSON embedded in HTML`()
+  {
     #expect("a; #1 <b> end: 值\n".escapedForMermaid == "a#59; #35;1 #60;b#62; end#58; 值#92;n")
     #expect("-- a//b %x 值".escapedForPlantUML == "<U+002D><U+002D> a/<U+002F>b <U+0025>x <U+503C>")
     #expect(JSON.string("</script><!--").textForScriptElement == #""\u003c/script>\u003c!--""#)

@@ -106,7 +106,8 @@ import Testing
     #expect(lines.contains("note \"my last words\"") && lines.contains("crash R2"))
   }
 
-  @Test func `resuming a session leaves its file unchanged if it is UTF-16 or has a damaged last line`()
+  @Test
+  func `resuming a session leaves its file unchanged if it is UTF-16 or has a damaged last line`()
     throws
   {
     for (lastLine, encoding) in [

@@ -68,7 +68,8 @@ import Testing
 
   /// Reproduces a case that the fuzzer found: a replica accepts the proof of a membership change
   /// without having the proof of the previous change.
-  @Test func `the program does not trap when a replica skips a membership change and accepts the next`()
+  @Test
+  func `the program does not trap when a replica skips a membership change and accepts the next`()
     throws
   {
     let demo = try RepositoryFiles.text(of: "demos/rules/change-at-checkpoint.pbft")

@@ -170,7 +170,9 @@ import Testing
     }
   }
 
-  @Test func `the program prints no error if its output is piped to a command that exits early`() throws {
+  @Test func `the program prints no error if its output is piped to a command that exits early`()
+    throws
+  {
     let result = try Program.shell(
       "( '\(Program.path)' run demos/2-primary-crash.pbft --plain | head -n 1 )")
     #expect(result.output.split(separator: "\n").count == 1, "\(result.output)")

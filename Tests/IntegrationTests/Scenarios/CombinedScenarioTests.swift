@@ -135,7 +135,9 @@ import Testing
   }
 
   @Test(arguments: ["pbft", "vr", "paxos"])
-  func `two alternative runs of a cluster can be compared in PBFT, VR and Multi-Paxos`(name: String) throws {
+  func `two alternative runs of a cluster can be compared in PBFT, VR and Multi-Paxos`(name: String)
+    throws
+  {
     let history = try playFailoverScenario(name, then: "goto 0\nrequest bob append x b\nrun 2s\n")
       .history
     let (left, right) = Comparison.pointsToCompare(history, branches: 0, 1, after: nil)

@@ -162,7 +162,10 @@ import Testing
     #expect(!result.output.contains("0 of 0"), "\(result.output)")
   }
 
-  @Test func `the diff command lists history branches that are in one session but not in the other`() throws {
+  @Test
+  func `the diff command lists history branches that are in one session but not in the other`()
+    throws
+  {
     var lines = try Self.sessionLines()
     let pathA = try scratch.file(lines.joined(separator: "\n") + "\n", "one.pbft")
     lines.append("name other")

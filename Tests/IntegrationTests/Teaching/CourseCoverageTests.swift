@@ -169,7 +169,9 @@ import TmuxSupport
     #expect(try Program.run(gradeCommand).output.contains("a name that is not UTF-8"))
   }
 
-  @Test func `standard parsers accept the grading reports in the TAP, JSON and CTRF formats`() throws {
+  @Test func `standard parsers accept the grading reports in the TAP, JSON and CTRF formats`()
+    throws
+  {
     let scratch = try ScratchDirectory()
     for (name, text) in [
       ("right", "heal\n"), ("wrong", "heal R0<>R1\n"), ("cheat", "rule quorum off\n"),

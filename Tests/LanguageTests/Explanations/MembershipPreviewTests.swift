@@ -4,7 +4,8 @@ import Simulation
 import Testing
 
 @Suite struct `The predicted effect of a membership change` {
-  @Test func `shrinking a cluster to three replicas is rejected unless the minimum-size check is off`()
+  @Test
+  func `shrinking a cluster to three replicas is rejected unless the minimum-size check is off`()
     throws
   {
     var world = World(Configuration(scheme: .ideal))

@@ -85,8 +85,8 @@ import Testing
     #expect(EventFormatter().sentence(result).contains(expectedText))
   }
 
-  @Test func `the help for a protocol rule cites the paper and says which setting the rule requires`()
-  {
+  @Test
+  func `the help for a protocol rule cites the paper and says which setting the rule requires`() {
     let entry = RuleCatalogue.entry(of: .noConflict)
     #expect(entry[0].hasSuffix("(the journal version of the paper, TOCS 2002, section 4.5)"))
     #expect(entry.contains("It is used only with auth=macs."))

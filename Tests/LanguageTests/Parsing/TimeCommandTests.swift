@@ -114,7 +114,9 @@ private let largeClusterVocabulary = Vocabulary(replicaCount: 13, clientCount: 1
     #expect(branchCount > 200)
   }
 
-  @Test func `automatic branch names stay unique when they are truncated to the maximum length`() throws {
+  @Test func `automatic branch names stay unique when they are truncated to the maximum length`()
+    throws
+  {
     var history = History(Configuration(scheme: .ideal))
     try history.perform(.request(ClientID(0), .get(key: "x")))
     try history.perform(.step)

@@ -123,8 +123,7 @@ private let completionsAfterOpenParenthesis = completionTexts("expect ").map { "
     #expect(parsedCount > 1_000)
   }
 
-  @Test func `completion of garbage input never crashes or suggests empty or multi-line text`()
-  {
+  @Test func `completion of garbage input never crashes or suggests empty or multi-line text`() {
     let inputFragments = [
       "run", "until", " ", "  ", "(", ")", "not", ">", "<>", ",", "R1", "as", "forge", "\"", "#",
       "within", "at", "é\u{301}", "\u{0}", "equivocate", "|",

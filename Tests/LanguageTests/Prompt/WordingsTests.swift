@@ -199,7 +199,8 @@ import Testing
     #expect(try canonicalCommands("crash leader", in: worldAfter) == "crash R1")
   }
 
-  @Test func `each line of a student's answer must be one simulation command, not "quit" or "save"`()
+  @Test
+  func `each line of a student's answer must be one simulation command, not "quit" or "save"`()
     throws
   {
     let world = try clusterHistory().world

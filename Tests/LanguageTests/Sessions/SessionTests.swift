@@ -139,7 +139,9 @@ import Testing
     history.world(at: history.step - 1).now.microseconds
   }
 
-  @Test func `two timeline branches that swap names keep their new names after saving and loading`() throws {
+  @Test func `two timeline branches that swap names keep their new names after saving and loading`()
+    throws
+  {
     var history = History(Configuration(seed: 1, scheme: .ideal))
     try history.perform(.request(ClientID(0), .get(key: "x")))
     for replica in [1, 2] {

@@ -60,7 +60,9 @@ import Testing
     #expect(try read(Self.utf16(line, bigEndian: false), chunkSize: 3) == [line])
   }
 
-  @Test func `undecodable bytes in a trailing comment do not affect the text before the comment`() throws {
+  @Test func `undecodable bytes in a trailing comment do not affect the text before the comment`()
+    throws
+  {
     let bytes =
       Array("title \"é\" # ".utf8) + [0xff, 0x81, 0xc3] + Array("\nheal\n#".utf8) + [0x90]
     #expect(try Scenario(parsing: DecodedText(bytes).text).title == "é")

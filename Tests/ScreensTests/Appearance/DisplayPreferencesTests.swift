@@ -102,7 +102,9 @@ import Testing
     return driver
   }
 
-  @Test func `a custom key binding works and appears in the footer, help and command palette`() throws {
+  @Test func `a custom key binding works and appears in the footer, help and command palette`()
+    throws
+  {
     var driver = try driver("key F6 forward")
     #expect(driver.shows("F6 step") && !driver.shows("→ step"))
     let step = driver.model.history.step

@@ -150,7 +150,9 @@ import Testing
     #expect((driver.press(.enter) == .quit) == isAutosaved)
   }
 
-  @Test func `the info command does not give away the answer to an unanswered quiz question`() throws {
+  @Test func `the info command does not give away the answer to an unanswered quiz question`()
+    throws
+  {
     var driver = try ScreenDriver()
     driver.command("info")
     #expect(driver.shows("waiting: "))

@@ -84,7 +84,9 @@ import Testing
     #expect(distinctFrames.count > 25)
   }
 
-  @Test func `the time shown during an animation never decreases and never passes the next event`() throws {
+  @Test func `the time shown during an animation never decreases and never passes the next event`()
+    throws
+  {
     var driver = try runningDriver()
     var flightTimeByMessageID: [Int: Int] = [:]
     for _ in 0..<40 {

@@ -24,8 +24,9 @@ struct `The highlighting of changes does not depend on how a step was reached` {
   }
 
   @Test(arguments: Demo.allCases)
-  func `the screen is the same whether a step is reached by advancing, rewinding or jumping`(_ demo: Demo) throws
-  {
+  func `the screen is the same whether a step is reached by advancing, rewinding or jumping`(
+    _ demo: Demo
+  ) throws {
     var driver = try demo.driverAfterPlaying()
     let lastStep = driver.model.history.end
     driver.press(.home)

@@ -71,7 +71,9 @@ import Testing
   }
 
   @Test(arguments: windowOpeningKeys.indices)
-  func `while a pop-up window is open, shortcut keys cannot switch tabs or inject faults`(_ index: Int)
+  func `while a pop-up window is open, shortcut keys cannot switch tabs or inject faults`(
+    _ index: Int
+  )
     throws
   {
     var baselineDriver = try ScreenDriver()

@@ -99,7 +99,8 @@ import Testing
   }
 
   @Test(arguments: [4, 7])
-  func `the network summary lists all faulty links and no healthy links`(_ replicaCount: Int) throws {
+  func `the network summary lists all faulty links and no healthy links`(_ replicaCount: Int) throws
+  {
     var randomSource = SeededRandom(seed: UInt64(90 + replicaCount))
     var driver = try ScreenDriver(replicas: replicaCount)
     var partitionCount = 0
@@ -197,7 +198,9 @@ import Testing
     }
   }
 
-  @Test func `the header describes a network partition in the syntax of the partition command`() throws {
+  @Test func `the header describes a network partition in the syntax of the partition command`()
+    throws
+  {
     var driver = try ScreenDriver()
     driver.command("partition R0 R1 alice bob | R2 R3")
     #expect(driver.render(100, 28).text.contains("partition R0 R1 alice bob | R2 R3  faulty 0/1"))

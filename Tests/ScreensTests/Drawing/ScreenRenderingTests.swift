@@ -57,7 +57,9 @@ import Testing
     try expectGolden(driver.render(80, 24), "ladder-80x24-ascii")
   }
 
-  @Test func `the help window, the State window and the command palette match their golden files`() throws {
+  @Test func `the help window, the State window and the command palette match their golden files`()
+    throws
+  {
     var driver = try ScreenshotState.request.driver()
     driver.press(.character("?"))
     try expectGolden(driver.render(100, 28), "help-100x28")

@@ -61,7 +61,8 @@ import Testing
     #expect(asciiRow.firstMatch(of: #/@-*x[-V]*V[-V]*1[-V]*\+/#) != nil, "\(asciiRow)")
   }
 
-  @Test func `on the timeline bar, the symbol for a user's note hides a branch symbol in its column`()
+  @Test
+  func `on the timeline bar, the symbol for a user's note hides a branch symbol in its column`()
     throws
   {
     var driver = try ScreenDriver()

@@ -30,7 +30,9 @@ import Testing
   }
 
   @Test(arguments: 0..<7)
-  func `every shortcut except Escape does something or shows a status message, on every tab`(_ index: Int)
+  func `every shortcut except Escape does something or shows a status message, on every tab`(
+    _ index: Int
+  )
     throws
   {
     let state = Self.states[index]

@@ -7,7 +7,8 @@ import Testing
 @testable import Screens
 
 @Suite struct `The keyboard shortcuts that inject crashes, delays and equivocation` {
-  @Test func `the equivocation shortcut makes the primary assign one sequence number to two requests`()
+  @Test
+  func `the equivocation shortcut makes the primary assign one sequence number to two requests`()
     throws
   {
     var driver = try ScreenDriver("")
@@ -101,7 +102,8 @@ import Testing
     #expect(driver.shows(phase) && driver.shows("too few correct replicas agree"))
   }
 
-  @Test func `stepping forward does not skip the COMMIT that makes a Paxos leader give up leadership`()
+  @Test
+  func `stepping forward does not skip the COMMIT that makes a Paxos leader give up leadership`()
     throws
   {
     var driver = try ScreenDriver(

@@ -37,7 +37,10 @@ import Testing
     #expect(driver.shows("no matching event occurred before step"))
   }
 
-  @Test func `pressing "c" crashes the selected replica, and pressing it again restarts the replica`() throws {
+  @Test
+  func `pressing "c" crashes the selected replica, and pressing it again restarts the replica`()
+    throws
+  {
     var driver = try ScreenDriver()
     driver.press(.character("2"), .character("c"))
     #expect(driver.shows("R2 ✗ CRASHED") && driver.shows("faulty 1/1"))
@@ -49,7 +52,8 @@ import Testing
     #expect(driver.shows("R3 is running; run `crash R3` first"))
   }
 
-  @Test func `after a rewind, crashing a replica creates a history branch and keeps the original run`()
+  @Test
+  func `after a rewind, crashing a replica creates a history branch and keeps the original run`()
     throws
   {
     var driver = try ScreenDriver()
@@ -97,7 +101,9 @@ import Testing
     #expect(driver.shows("deliver #"))
   }
 
-  @Test func `the command prompt offers Tab completion and lets the user edit a rejected command`() throws {
+  @Test func `the command prompt offers Tab completion and lets the user edit a rejected command`()
+    throws
+  {
     var driver = try ScreenDriver()
     driver.type(":cra")
     #expect(driver.shows("crash"))
@@ -248,7 +254,9 @@ import Testing
     #expect(driver.shows("replaced the note \"first\""))
   }
 
-  @Test func `the interface still works after repeated use of every keyboard shortcut except quit`() throws {
+  @Test func `the interface still works after repeated use of every keyboard shortcut except quit`()
+    throws
+  {
     var driver = try ScreenDriver()
     for round in 0..<6 {
       for entry in KeyTable.table where entry.action != .quit {

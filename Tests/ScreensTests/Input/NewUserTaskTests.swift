@@ -135,7 +135,9 @@ import Testing
     #expect(driver.shows("view 1  primary R1"))
   }
 
-  @Test func `the fault menu can make R0 propose one request to R1 and R2, and another to R3`() throws {
+  @Test func `the fault menu can make R0 propose one request to R1 and R2, and another to R3`()
+    throws
+  {
     var driver = try ScreenDriver()
     #expect(driver.render(120, 36).text.contains("b faults"))
     driver.press(.character("b"))
@@ -190,7 +192,8 @@ import Testing
     #expect(plan.shares.map(\.replicas) == [backups.dropLast(), [backups[replicas - 2]]])
   }
 
-  @Test func `if the user rewinds and drops a message, the original run is kept as a separate branch`()
+  @Test
+  func `if the user rewinds and drops a message, the original run is kept as a separate branch`()
     throws
   {
     var driver = try ScreenDriver()

@@ -21,7 +21,9 @@ import Testing
   }
 
   @Test(arguments: ["b", "?", "R", "S"])
-  func `while a searchable list is open, letter keys type search text and trigger no shortcuts`(_ key: String)
+  func `while a searchable list is open, letter keys type search text and trigger no shortcuts`(
+    _ key: String
+  )
     throws
   {
     var driver = try ScreenDriver("")
@@ -70,7 +72,9 @@ import Testing
     driver.expect("h H")
   }
 
-  @Test func `on the Rules tab, the user can search for a protocol rule and disable it with Enter`() throws {
+  @Test func `on the Rules tab, the user can search for a protocol rule and disable it with Enter`()
+    throws
+  {
     var driver = try ScreenDriver("")
     driver.type("Rjoin")
     driver.pressKeys("enter esc")
@@ -158,7 +162,8 @@ import Testing
 }
 
 @Suite struct `The Rules tab in a lesson` {
-  @Test func `when a lesson opens the Rules tab, letter keys stay shortcuts until R starts a search`()
+  @Test
+  func `when a lesson opens the Rules tab, letter keys stay shortcuts until R starts a search`()
     throws
   {
     let scenario = try Scenario(parsing: "world n=4\nshow rules join\nstop \"The rule.\"")

@@ -26,7 +26,8 @@ import Testing
   }
 
   @Test
-  func `scrolling the replica log under the pointer does not scroll another replica's log`() throws {
+  func `scrolling the replica log under the pointer does not scroll another replica's log`() throws
+  {
     var driver = try driver(100, 28)
     driver.press(.character("1"))
     for replica in [2, 3] {

@@ -93,7 +93,9 @@ import Testing
     #expect(driver.shows("These.") && driver.shows("✓ Answer: R1 R2 R3"))
   }
 
-  @Test func `a teacher can enter a show of hands for each answer and see the counts as a bar chart`() throws
+  @Test
+  func `a teacher can enter a show of hands for each answer and see the counts as a bar chart`()
+    throws
   {
     var driver = try driver()
     driver.press(.character(" "))
@@ -126,8 +128,9 @@ import Testing
   }
 
   @Test(arguments: 0...4)
-  func `a lesson ends in the same state even if the user adds crashes and requests midway`(stop: Int) throws
-  {
+  func `a lesson ends in the same state even if the user adds crashes and requests midway`(
+    stop: Int
+  ) throws {
     var (driverWithoutInput, driverWithInput) = (try driver(), try driver())
     for stopIndex in 0..<6 {
       // These keys crash replicas, including R3, and send a request.
@@ -172,7 +175,10 @@ import Testing
     #expect(!driver.model.isRunning)
   }
 
-  @Test func `pressing F5 starts a lesson, but restarting the lesson takes a second press to confirm`() throws {
+  @Test
+  func `pressing F5 starts a lesson, but restarting the lesson takes a second press to confirm`()
+    throws
+  {
     var driver = try driver()
     driver.press(.function(5))
     #expect(driver.shows("1/6"))
@@ -184,7 +190,10 @@ import Testing
     #expect(driver.shows("1/6"))
   }
 
-  @Test func `pressing p lists the points at which a lesson waits, and Enter jumps to the chosen one`() throws {
+  @Test
+  func `pressing p lists the points at which a lesson waits, and Enter jumps to the chosen one`()
+    throws
+  {
     var driver = try driver()
     driver.press(.character("p"))
     #expect(driver.shows("How many PREPAREs does R1 still need?"))

@@ -104,7 +104,10 @@ import Testing
     "break executed 70 at R2", "run 40s", "back 9s", "crash R0", "run 25s", "goto 0",
   ]
 
-  @Test func `a slow command gives the same result whether it runs a little at a time or all at once`() throws {
+  @Test
+  func `a slow command gives the same result whether it runs a little at a time or all at once`()
+    throws
+  {
     var incrementalDriver = try driver()
     var blockingDriver = incrementalDriver
     blockingDriver.model.workQueue.runsWorkInSlices = false

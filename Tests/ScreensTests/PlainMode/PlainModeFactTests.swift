@@ -110,7 +110,9 @@ import Testing
       ])
   }
 
-  @Test func `after many view changes, the "view-change" query describes the most recent one`() throws {
+  @Test func `after many view changes, the "view-change" query describes the most recent one`()
+    throws
+  {
     var session = try makeSession("rules/back-off.pbft", stops: 2)
     let view = try #require(session.driver.model.world.replicas.map(\.view.number).max())
     #expect(view >= 20)

@@ -106,7 +106,9 @@ import Testing
     #expect(output.count > 100)
   }
 
-  @Test func `--plain mode prints one line per step, and more detail after the "full" command`() throws {
+  @Test func `--plain mode prints one line per step, and more detail after the "full" command`()
+    throws
+  {
     var session = PlainModeSession(try ScreenDriver())
     let output = session.enter("step 12").output
     #expect(output.count == 12)

@@ -44,7 +44,8 @@ import Testing
     #expect(driver.model.selection == .replica(ReplicaID(replica)))
   }
 
-  @Test func `a command that names a message type from another protocol fails and lists valid types`()
+  @Test
+  func `a command that names a message type from another protocol fails and lists valid types`()
     throws
   {
     var driver = try ScreenDriver("protocol=vr")
@@ -89,7 +90,8 @@ import Testing
     #expect(driver.commands.suffix(2) == ["cut NEW-VIEW *>* v1", "drop each NEW-VIEW R1>* v1"])
   }
 
-  @Test func `dropping a NEW-VIEW once is harmless, but dropping its resends too forces another view`()
+  @Test
+  func `dropping a NEW-VIEW once is harmless, but dropping its resends too forces another view`()
     throws
   {
     for (key, view) in [("X", 1), ("^x", 2)] {

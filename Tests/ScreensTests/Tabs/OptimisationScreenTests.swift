@@ -36,7 +36,8 @@ import Testing
     ).id
   }
 
-  @Test func `the screen follows a request through tentative execution, rollback and final execution`()
+  @Test
+  func `the screen follows a request through tentative execution, rollback and final execution`()
     throws
   {
     var driver = try ScreenDriver("tentative=on reads=fast", "cut COMMIT *>*", "run 500ms")
@@ -116,7 +117,8 @@ import Testing
     #expect(!text.contains("signature"), "\(text)")
   }
 
-  @Test func `the Message tab marks each MAC as valid, invalid or made with an expired session key`()
+  @Test
+  func `the Message tab marks each MAC as valid, invalid or made with an expired session key`()
     throws
   {
     var driver = try ScreenDriver(

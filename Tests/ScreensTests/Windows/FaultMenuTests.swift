@@ -49,7 +49,9 @@ import Testing
     #expect(driver.model.world.isCrashed(ReplicaID(2)))
   }
 
-  @Test func `the menu marks a replica's fault as active until the user turns the fault off`() throws {
+  @Test func `the menu marks a replica's fault as active until the user turns the fault off`()
+    throws
+  {
     var driver = try ScreenDriver()
     driver.press(.character("u"), .character("b"))
     #expect(driver.render(120, 50).text.contains("● silence"))

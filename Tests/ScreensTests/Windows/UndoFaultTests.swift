@@ -30,7 +30,9 @@ import Testing
   }
 
   @Test(arguments: ["", "auth=macs", "protocol=vr", "protocol=paxos", "n=16", "spare=1"])
-  func `undoing a crash also removes the restart, but keeps an unrelated later fault`(_ settings: String)
+  func `undoing a crash also removes the restart, but keeps an unrelated later fault`(
+    _ settings: String
+  )
     throws
   {
     var driver = try ScreenDriver(
@@ -131,7 +133,9 @@ import Testing
       "\(output)")
   }
 
-  @Test func `the screen does not say "as you did before" about a crash that a lesson injected`() throws {
+  @Test func `the screen does not say "as you did before" about a crash that a lesson injected`()
+    throws
+  {
     var driver = try ScreenDriver(lesson: Demo.crash.lesson)
     driver.press(.character(" "), times: 4)
     driver.press(.stepBack)

@@ -33,7 +33,9 @@ import Testing
   }
 
   @Test
-  func `the user can advance the simulation or select a replica while the Why window is open`() throws {
+  func `the user can advance the simulation or select a replica while the Why window is open`()
+    throws
+  {
     var driver = try ScreenshotState.request.driver()
     driver.press(.character("1"), .character("y"), .left)
     let step = driver.model.history.step

@@ -165,7 +165,8 @@ import Testing
     #expect(testCluster.replica(r3).state == testCluster.replica(r1).state)
   }
 
-  @Test func `a new primary fetches a request that the backups prepared but that it never received`()
+  @Test
+  func `a new primary fetches a request that the backups prepared but that it never received`()
     throws
   {
     var testCluster = TestCluster()

@@ -156,7 +156,8 @@ extension Message {
     #expect(explorer.stateCount > 150)
   }
 
-  @Test func `a backup executes a request in whatever order the PRE-PREPARE and the votes arrive`() {
+  @Test func `a backup executes a request in whatever order the PRE-PREPARE and the votes arrive`()
+  {
     var explorer = DeliveryOrderExplorer(faultyReplicas: [r0, r1, r2])
     var state = initialState
     let batch = Batch([request(alice, "a")])

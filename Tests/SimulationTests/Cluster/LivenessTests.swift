@@ -92,7 +92,8 @@ import Testing
     #expect(testCluster.replicas(thatTriggered: .timeout).count == 2)
   }
 
-  @Test func `the timeout doubles with consecutive view changes and resets once a request executes`()
+  @Test
+  func `the timeout doubles with consecutive view changes and resets once a request executes`()
     throws
   {
     var testCluster = TestCluster()

@@ -104,7 +104,8 @@ import Testing
     }
   }
 
-  @Test func `the command to stagger view-change timers needs at least two running timers`() throws {
+  @Test func `the command to stagger view-change timers needs at least two running timers`() throws
+  {
     var testCluster = TestCluster(latency: 10...90)
     #expect(
       testCluster.rejection(of: .spreadTimers(by: .seconds(0)))?.reason

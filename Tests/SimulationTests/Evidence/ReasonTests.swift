@@ -142,7 +142,9 @@ import Testing
   }
 
   @Test(arguments: 0..<shardCount)
-  func `running the commands that the program suggests unblocks a non-faulty client's request`(part: Int) {
+  func `running the commands that the program suggests unblocks a non-faulty client's request`(
+    part: Int
+  ) {
     var stalledRunCount = 0
     for seed in Seeds.shard(part, of: Self.shardCount, seedCount: Self.seedCount) {
       var randomRun = RandomWalk(seed: seed)

@@ -19,7 +19,9 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a replica that receives too few matching CHECKPOINTs stalls and later catches up`() throws {
+  @Test func `a replica that receives too few matching CHECKPOINTs stalls and later catches up`()
+    throws
+  {
     var testCluster = TestCluster()
     try testCluster.makeByzantine(r3, .wrongCheckpoints)
     for round in 0..<2 {
@@ -78,7 +80,9 @@ import Testing
     return testCluster
   }
 
-  @Test func `a replica rejects a state with the wrong digest and fetches from another replica`() throws {
+  @Test func `a replica rejects a state with the wrong digest and fetches from another replica`()
+    throws
+  {
     // Use a fault-free run to find the replica that R2 asks first.
     var faultFreeCluster = try clusterWithLaggingR2(nil, at: r0)
     try faultFreeCluster.run(until: .executed(8, by: r2))

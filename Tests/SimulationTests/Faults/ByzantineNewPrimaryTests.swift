@@ -91,7 +91,9 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a backup forwards the NEW-VIEW to replicas that did not get it from the primary`() throws {
+  @Test func `a backup forwards the NEW-VIEW to replicas that did not get it from the primary`()
+    throws
+  {
     var testCluster = try clusterInViewChange(.withhold, .message(.newView), to: [r0, r3])
     try testCluster.run(500)
     #expect(testCluster.replicas(thatEnteredView: 1).filter { $0 != r1 } == [r2])
@@ -147,7 +149,9 @@ import Testing
     return testCluster
   }
 
-  @Test func `replicas still agree after the primary sends two valid but conflicting NEW-VIEWs`() throws {
+  @Test func `replicas still agree after the primary sends two valid but conflicting NEW-VIEWs`()
+    throws
+  {
     var testCluster = try clusterWithTwoNewViews(to: nil)
     // Both NEW-VIEWs are valid. R0 and R2 entered view 1 with alice's request re-proposed, and R3
     // without it.

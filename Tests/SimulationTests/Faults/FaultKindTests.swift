@@ -170,7 +170,8 @@ import Testing
     }
   }
 
-  @Test func `the user is told in which view a primary-only fault given to a backup will take effect`() {
+  @Test
+  func `the user is told in which view a primary-only fault given to a backup will take effect`() {
     let world = TestCluster().world
     #expect(
       FaultKind.skipNumber.deferralReason(for: r2, in: world)

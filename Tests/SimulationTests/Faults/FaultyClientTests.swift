@@ -109,7 +109,8 @@ import Testing
       }.first)
   }
 
-  @Test func `if a client sends two operations with the same timestamp, only one executes`() throws {
+  @Test func `if a client sends two operations with the same timestamp, only one executes`() throws
+  {
     var testCluster = try testCluster(.twoOperations)
     try testCluster.request(alice, "a")
     try testCluster.run(until: .executed(1))

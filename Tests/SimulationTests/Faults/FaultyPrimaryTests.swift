@@ -3,7 +3,9 @@ import Simulation
 import Testing
 
 @Suite struct `A primary that omits proposals or exceeds the watermarks (§4.2, §4.4)` {
-  @Test func `a request proposed to a single backup does not execute until the view changes`() throws {
+  @Test func `a request proposed to a single backup does not execute until the view changes`()
+    throws
+  {
     // With this timeout, alice waits 10 seconds before she resends the request to all replicas.
     var testCluster = TestCluster(clientTimeout: .seconds(10))
     try testCluster.perform(

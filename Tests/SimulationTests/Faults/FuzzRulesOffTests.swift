@@ -16,7 +16,9 @@ import Testing
   }
 
   @Test(arguments: 0..<shardCount)
-  func `fuzzed messages do not crash the program when a random set of rules is disabled`(part: Int) throws {
+  func `fuzzed messages do not crash the program when a random set of rules is disabled`(part: Int)
+    throws
+  {
     for seed in Seeds.shard(part, of: Self.shardCount, seedCount: Self.runCount) {
       var randomSource = RandomSource(seed ^ 0xF0F0)
       var rulesOff: RuleSet = []

@@ -115,7 +115,8 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a primary that delays each request by slightly less than the timeout is not replaced`()
+  @Test
+  func `a primary that delays each request by slightly less than the timeout is not replaced`()
     throws
   {
     var testCluster = TestCluster(checkpointInterval: 5, logSize: 10)

@@ -114,7 +114,8 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `with f = 1, agreement can be violated if two replicas each run as two copies`() throws {
+  @Test func `with f = 1, agreement can be violated if two replicas each run as two copies`() throws
+  {
     var testCluster = TestCluster(clients: 2)
     for replica in [r0, r3] {
       try testCluster.perform(

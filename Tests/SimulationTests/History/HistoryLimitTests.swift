@@ -60,7 +60,8 @@ import Testing
     #expect(history.traceEvents(of: 3).isEmpty && history.traceEvents(in: 1...20).isEmpty)
   }
 
-  @Test func `the load generator keeps updating one entry, so the key-value store does not grow`() throws
+  @Test func `the load generator keeps updating one entry, so the key-value store does not grow`()
+    throws
   {
     let store = try history(steps: 12_000).world.replicas[0].state.store
     #expect(store.entries.map(\.key) == ["count"])

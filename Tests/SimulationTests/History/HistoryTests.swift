@@ -66,7 +66,9 @@ import Testing
     #expect(history.branch == 2 && history.branches.count == 4)
   }
 
-  @Test func `two branches have equal states at their last common step, and differ one step later`() throws {
+  @Test func `two branches have equal states at their last common step, and differ one step later`()
+    throws
+  {
     var history = try makeHistory()
     history.seek(6)
     try history.perform(.crash(r0))
@@ -174,7 +176,8 @@ import Testing
     #expect(history.step == step + World.defaultRunEventLimit)
   }
 
-  @Test func `waiting 500 ms for a condition that stays false gives an error that states the limit`()
+  @Test
+  func `waiting 500 ms for a condition that stays false gives an error that states the limit`()
     throws
   {
     var history = try makeHistory()
@@ -215,7 +218,10 @@ import Testing
 
   // MARK: Breakpoints
 
-  @Test func `a breakpoint triggers at the same step whether the simulation runs forwards or backwards`() throws {
+  @Test
+  func `a breakpoint triggers at the same step whether the simulation runs forwards or backwards`()
+    throws
+  {
     var history = try makeHistory()
     let preparedCondition = Condition.phase(.prepared, n1, nil, .replica(r1))
     let executedCondition = Condition.executed(n1, nil, .anyCorrect)

@@ -38,7 +38,8 @@ import Testing
     #expect(history.branches.count == 1 && history.end > end)
   }
 
-  @Test func `a time breakpoint that falls between two events stops both forward and backward runs`()
+  @Test
+  func `a time breakpoint that falls between two events stops both forward and backward runs`()
     throws
   {
     var history = try historyWithTwoRuns()

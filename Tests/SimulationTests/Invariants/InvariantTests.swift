@@ -60,7 +60,8 @@ import Testing
     return testCluster
   }
 
-  @Test func `with f = 1, it takes two Byzantine replicas to make a client accept a false result`() throws
+  @Test func `with f = 1, it takes two Byzantine replicas to make a client accept a false result`()
+    throws
   {
     let unsafeRun = try clusterWithFalseReplies(from: [r2, r3])
     #expect(unsafeRun.acceptedResults(of: alice) == ["LIE from R2 R3"])

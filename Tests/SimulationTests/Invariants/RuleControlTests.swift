@@ -9,7 +9,9 @@ import Testing
   }
 
   @Test(arguments: [true, false])
-  func `a client accepts a forged result if it does not wait for f + 1 matching replies`(isRuleOff: Bool) throws {
+  func `a client accepts a forged result if it does not wait for f + 1 matching replies`(
+    isRuleOff: Bool
+  ) throws {
     var world = world(Settings(rulesOff: isRuleOff ? [.replyQuorum] : []))
     _ = try world.perform(.request(ClientID(0), .append(key: "x", value: "a")))
     let name = RequestName(ClientID(0), Timestamp(1))
@@ -52,7 +54,9 @@ import Testing
   }
 
   @Test(arguments: [true, false])
-  func `a silent primary is never replaced if backups start no timer on receiving a request`(isRuleOff: Bool) throws {
+  func `a silent primary is never replaced if backups start no timer on receiving a request`(
+    isRuleOff: Bool
+  ) throws {
     var world = world(Settings(rulesOff: isRuleOff ? [.timerOnRequest] : []))
     _ = try world.perform(.silence(ReplicaID(0)))
     _ = try world.perform(.request(ClientID(0), .append(key: "x", value: "a")))

@@ -106,7 +106,10 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `replicas reject corrupted COMMITs and still execute the request without a view change`() throws {
+  @Test
+  func `replicas reject corrupted COMMITs and still execute the request without a view change`()
+    throws
+  {
     var testCluster = TestCluster()
     try testCluster.request(alice, "a")
     try testCluster.run(until: .phase(.prepared, n1, nil, .allCorrect))
@@ -153,7 +156,8 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `on a slow network, the view-change timeout keeps doubling until a request can commit`()
+  @Test
+  func `on a slow network, the view-change timeout keeps doubling until a request can commit`()
     throws
   {
     var testCluster = TestCluster(clientTimeout: .seconds(60))
@@ -189,7 +193,8 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `requests stall until the next view if one backup leaves the view and another crashes`()
+  @Test
+  func `requests stall until the next view if one backup leaves the view and another crashes`()
     throws
   {
     var testCluster = TestCluster()
@@ -207,7 +212,8 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `with an equivocating primary and a crashed backup, the cluster stalls but stays safe`()
+  @Test
+  func `with an equivocating primary and a crashed backup, the cluster stalls but stays safe`()
     throws
   {
     var testCluster = TestCluster()

@@ -153,7 +153,8 @@ struct ScenarioHarness {
     #expect(harness.networkFaultCommands == [])
   }
 
-  @Test func `a replica keeps its custom view-change timeout until the "heal" command resets it`() throws
+  @Test func `a replica keeps its custom view-change timeout until the "heal" command resets it`()
+    throws
   {
     var harness = try ScenarioHarness(
       "latency=60ms scheme=ideal T=2s",

@@ -78,7 +78,8 @@ import Testing
     #expect(rejectedCount > 100 && trueCount > 100)
   }
 
-  @Test func `without the check for f + 1 replies, the attack search finds a linearizability violation`()
+  @Test
+  func `without the check for f + 1 replies, the attack search finds a linearizability violation`()
     throws
   {
     let world = World(Configuration(settings: Settings(rulesOff: [.replyQuorum]), scheme: .ideal))

@@ -41,8 +41,7 @@ import Testing
       }
   }
 
-  @Test func `no stored property is accidentally left out of a replica's hash`()
-  {
+  @Test func `no stored property is accidentally left out of a replica's hash`() {
     let fields: [Field<Replica>] = [
       Field("id", \.id), Field("settings", \.settings), Field("signer", \.signer),
       Field("reporting", \.reporting), Field("lastExecuted", \.lastExecuted),

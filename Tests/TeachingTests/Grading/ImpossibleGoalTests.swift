@@ -3,7 +3,8 @@ import Teaching
 import Testing
 
 @Suite struct `An exercise with a condition that can never hold` {
-  @Test func `an exercise with a "rolled-back" condition fails to load if tentative execution is off`()
+  @Test
+  func `an exercise with a "rolled-back" condition fails to load if tentative execution is off`()
     throws
   {
     let scenario = try Scenario(

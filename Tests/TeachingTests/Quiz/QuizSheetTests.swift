@@ -102,7 +102,8 @@ import Testing
   }
 
   @Test(arguments: [QuizSheet.Format.markdown, .html])
-  func `a printable sheet can be exported with or without the answer key`(format: QuizSheet.Format) {
+  func `a printable sheet can be exported with or without the answer key`(format: QuizSheet.Format)
+  {
     let (textWithKey, textWithoutKey) = (
       sheet().files(format)[0].text, sheet(hasAnswerKey: false).files(format)[0].text
     )

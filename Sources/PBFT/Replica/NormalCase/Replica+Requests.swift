@@ -44,7 +44,7 @@ extension Replica {
     propose(&effects)
     startViewChangeTimerIfNeeded(&effects)
     if viewChangeTimer.isNil { reportDetail(.primaryHasNoTimer(on: request), &effects) }
-    return resultOfProposing(request)
+    return proposalStatus(of: request)
   }
 
   /// Queues a request that arrives during a view change, so that the new view can handle it (not in

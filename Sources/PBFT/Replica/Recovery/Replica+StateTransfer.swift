@@ -234,7 +234,7 @@ extension Replica {
   }
 
   /// Stores a batch that arrived after its PRE-PREPARE was accepted, and resumes agreement on that
-  /// slot.
+  /// slot unless a view change is in progress.
   mutating func installBatch(
     _ batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]
   ) -> RuleResult {

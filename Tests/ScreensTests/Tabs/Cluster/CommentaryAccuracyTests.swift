@@ -35,7 +35,8 @@ import Testing
       stepAndCollectCommentary(&driver, 45).contains { $0.contains("R3 reported another state") })
   }
 
-  @Test func `if the primary equivocates, the "Waiting for" line names a PREPARE that will count`() throws
+  @Test func `if the primary equivocates, the "Waiting for" line names a PREPARE that will count`()
+    throws
   {
     var driver = try ScreenDriver()
     driver.pressKeys("e right right right right")
@@ -80,7 +81,9 @@ import Testing
   }
 
   @Test(arguments: ["protocol=pbft", "auth=macs", "protocol=vr"])
-  func `during a view change, the right arrow key skips the messages that replicas ignore`(settings: String)
+  func `during a view change, the right arrow key skips the messages that replicas ignore`(
+    settings: String
+  )
     throws
   {
     var driver = try ScreenDriver(settings, "request alice append x a", "crash R0")

@@ -83,7 +83,8 @@ import Testing
     #expect(driver.model.history.step == step)
   }
 
-  @Test func `clicking a message in a replica's pane selects the replica; clicking again shows details`()
+  @Test
+  func `clicking a message in a replica's pane selects the replica; clicking again shows details`()
     throws
   {
     var driver = try ScreenshotState.request.driver()

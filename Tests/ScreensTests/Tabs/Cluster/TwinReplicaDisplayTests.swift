@@ -91,7 +91,9 @@ import Testing
   }
 
   @Test
-  func `the Quorums tab explains that a missing vote went to the other copy of its recipient`() throws {
+  func `the Quorums tab explains that a missing vote went to the other copy of its recipient`()
+    throws
+  {
     var driver = try ScreenDriver()
     for line in ["twin R3 R1 alice | R0 R2 bob", "run 400ms"] { driver.command(line) }
     var reasonsSeen: Set<String> = []

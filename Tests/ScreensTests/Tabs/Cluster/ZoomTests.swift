@@ -7,7 +7,9 @@ import Testing
 
 @Suite struct `Zooming in on one pane` {
   @Test
-  func `pressing z shows the selected replica in full detail, and Esc returns to the overview`() throws {
+  func `pressing z shows the selected replica in full detail, and Esc returns to the overview`()
+    throws
+  {
     var driver = try ScreenshotState.changed.driver()
     driver.press(.character("z"), .function(12))
     #expect(driver.model.display.isZoomed)

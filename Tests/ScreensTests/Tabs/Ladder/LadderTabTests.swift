@@ -312,7 +312,8 @@ import Testing
     }
   }
 
-  @Test func `the Ladder tab's vertical lines do not overlap, for a range of widths and cluster sizes`()
+  @Test
+  func `the Ladder tab's vertical lines do not overlap, for a range of widths and cluster sizes`()
     throws
   {
     for replicaCount in [4, 7, 13] {

@@ -45,7 +45,8 @@ import Testing
     #expect(checkedStepCount > 40)
   }
 
-  @Test func `disabling the rule that fills sequence gaps does not change how a past NEW-VIEW is shown`()
+  @Test
+  func `disabling the rule that fills sequence gaps does not change how a past NEW-VIEW is shown`()
     throws
   {
     var driver = try ScreenDriver()

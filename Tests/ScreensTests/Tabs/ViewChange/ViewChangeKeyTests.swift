@@ -31,7 +31,9 @@ extension ViewChangeTabTests {
     #expect(driver.model.selection == .replica(ReplicaID(3)))
   }
 
-  @Test func `the View change tab can show the details of the selected replica or sequence number`() throws {
+  @Test func `the View change tab can show the details of the selected replica or sequence number`()
+    throws
+  {
     var driver = try Self.crashLessonDriver(stop: 6)
     driver.resize(120, 36)
     driver.pressKeys("2 enter enter")
