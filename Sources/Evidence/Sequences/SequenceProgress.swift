@@ -41,6 +41,7 @@ package struct SequenceProgress: Hashable, Sendable {
   package var phase: Milestone?
   /// The votes collected towards the next phase; nil if this replica is not counting votes.
   package var votes: VoteCount?
+  /// A special status that `phase` does not express; nil in the normal case.
   package var detail: Detail?
   /// The view or Paxos ballot in which the replica reached `phase`.
   ///

@@ -46,8 +46,9 @@ extension EventFormatter {
     ///
     /// Multi-Paxos adds the ballot: `A in 1.1` is request A, accepted in ballot 1.1.
     var valueText: String = ""
-    /// The votes received and the votes needed, such as `1 of 2`; the table shows them only for the
-    /// leader.
+    /// How many of the required votes have arrived, such as `1 of 2`; surplus votes are not counted.
+    ///
+    /// The table shows this text only for the leader.
     var votesText: String = ""
     var isDecided: Bool
   }

@@ -133,7 +133,7 @@ extension EventFormatter {
   /// Returns nil for other causes, such as a vote for a different request.
   private static func missingVoter(_ cause: Reason, to recipient: ReplicaID?) -> ReplicaID? {
     switch cause.fact {
-    // The voter has not voted, because it is still waiting for a message from `recipient`, such as
+    // `recipient` waits for a vote, while the voter waits for a message from `recipient`, such as
     // the proposal.
     case .message(_, .replica(recipient), .replica(let voter), _): voter
     case .message(_, .replica(let replica), _, _), .down(let replica), .recovering(let replica),

@@ -102,6 +102,8 @@ extension ViewChangeFormatter {
 
   /// Returns a note that lists the running replicas that have already executed the request in
   /// `row`; nil if there are none.
+  ///
+  /// A replica that passed the sequence number by state transfer is listed too.
   package func alreadyExecutedNote(_ row: NewViewRow) -> String? {
     let digest = row.proposedDigest ?? row.expectedProposal?.digest
     let replicasThatExecuted = world.pbftReplicas.filter { replica in

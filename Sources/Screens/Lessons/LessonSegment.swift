@@ -102,8 +102,8 @@ extension Model {
 
   /// The last step of the current branch that belongs to the lesson.
   ///
-  /// This is usually the end of the branch. If the lesson has not advanced since it last waited for
-  /// the user, any steps that the user added are excluded.
+  /// This is usually the end of the branch. While the lesson is waiting for the user, it is where
+  /// the branch ended before the user added any steps.
   private var lastLessonStep: Int {
     guard let previousLessonStop = lesson?.reachedStops.last else {
       return history.step == 0 ? 0 : history.end

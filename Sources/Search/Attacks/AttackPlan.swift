@@ -73,6 +73,8 @@ struct AttackPlan: Hashable, Sendable {
 
 extension [AttackPlan.Action] {
   /// The attacker's moves that these actions belong to, in order and without duplicates.
+  ///
+  /// An action is one command. A move, such as forcing a view change, can take several actions.
   var distinctMoves: [AttackPlan.Move] {
     var moves: [AttackPlan.Move] = []
     for action in self where !moves.contains(action.move) { moves.append(action.move) }

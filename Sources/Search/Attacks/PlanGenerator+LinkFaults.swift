@@ -11,7 +11,8 @@ extension PlanGenerator {
   /// - Returns: If votes are blocked, the replicas that still receive them; otherwise an empty
   ///   list.
   mutating func addLinkFaults(in stage: Int) -> [ReplicaID] {
-    // After the plan's last view change, messages are rarely blocked, so that a request can commit.
+    // Lower the probability of blocking messages after the plan's last view change, to give a
+    // request the chance to commit.
     let isLastView: Bool = stage == viewChangeCount && stage > 0
     var random: RandomSource = seeds[.proposalLoss, stage]
     let backups: [ReplicaID] = startingState.members.filter {

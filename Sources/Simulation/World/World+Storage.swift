@@ -48,8 +48,10 @@ extension World {
       && disks[replica.index].crashTolerant?.hasLostData == true
   }
 
-  /// Rebuilds a replica from its disk, and reports any state that should have been saved but was
-  /// lost, such as a vote.
+  /// Rebuilds a replica from its disk.
+  ///
+  /// Under PBFT and Multi-Paxos, state that should have been saved but was lost, such as a vote, is
+  /// reported as a violation.
   ///
   /// Under PBFT the invariant checker also records what the replica sent before the crash, to
   /// detect later contradictions.

@@ -59,7 +59,7 @@ extension EventLoop {
     // Autosave before printing, so that a command is already saved by the time the user sees its
     // response.
     writeJournal()
-    // Print a short response in full even if the user pressed Ctrl-C to interrupt the command.
+    // If Ctrl-C interrupted the command, shorten its output only if it exceeds 100 lines.
     let printsDespiteInterrupt =
       model.workQueue.isInterruptRequested() && responseLines.count <= 100
     for line in responseLines {

@@ -194,8 +194,8 @@ struct EventLoop {
       switch try SessionLoadingScreen.read(&reader, of: path, on: &console, like: model) {
       case .finished: return true
       case .cancelled, .quit(.interrupt): return false
-      case .quit(let signal):
-        reason = signal
+      case .quit(let newReason):
+        reason = newReason
         return false
       }
     }

@@ -101,7 +101,7 @@ import Testing
     ("zsh", ["_describe -V subcommand subcommands", #""_pbftscope_${words[1]}""#]),
     ("fish", [#"positional "pbftscope open" -eq 1"#]),
   ])
-  func `the shell completion scripts contain the text that the packaging script searches for`(
+  func `each shell completion script contains the strings on which packaging depends`(
     _ shell: String, _ expectedTexts: [String]
   )
     throws

@@ -163,7 +163,7 @@ import Testing
 
 @Suite struct `The Rules tab in a lesson` {
   @Test
-  func `when a lesson opens the Rules tab, letter keys stay shortcuts until R starts a search`()
+  func `keyboard shortcuts still work after a lesson opens the Rules tab`()
     throws
   {
     let scenario = try Scenario(parsing: "world n=4\nshow rules join\nstop \"The rule.\"")

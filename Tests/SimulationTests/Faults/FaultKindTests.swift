@@ -232,7 +232,7 @@ import Testing
   }
 
   @Test
-  func `the user is told when a faulty backup will be primary, even if primaries are shuffled`()
+  func `a notice gives the view that a faulty backup will lead, for a random order of primaries`()
     throws
   {
     for seed in UInt64(1)...8 {

@@ -36,7 +36,7 @@ import Testing
 }
 
 @Suite struct `Searching backwards through a history with several snapshots` {
-  /// Returns a history of 2,300 steps with a second branch that forks at `forkStep`.
+  /// Returns a history with a first branch of 2,300 steps, and a second that forks at `forkStep`.
   private func history(forkingAt forkStep: Int) throws -> History {
     var history = History(Configuration(seed: 3, scheme: .ideal))
     try history.perform(.load(every: .milliseconds(50)))

@@ -55,7 +55,8 @@ package struct ReplayReport: Sendable {
       return updatedDifference
     }
     lines = differences.map(\.text)
-    // An incomplete last line has its own warning, so avoid reporting the truncation twice.
+    // Passing `isPartial` suppresses the warning about a truncated file. Pass it for an incomplete
+    // last line too, which has its own warning.
     let isFilePartlyRead: Bool = isPartial || session.ignoredLastLine != nil
     if !matchesSavedRun {
       lines.append(session.causeOfDifference(isPartial: isFilePartlyRead))

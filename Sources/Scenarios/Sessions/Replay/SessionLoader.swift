@@ -131,8 +131,8 @@ struct SessionLoader: Sendable {
         || (legacyReplay.failedOnHashOnly && !bestReplay.failedOnHashOnly)
     }
     if legacyReplay.verifier.sawLegacyStateHash { return true }
-    // Prefer the replay in which only a hash differs. Even a faithful replay of release 0.1 can
-    // have different hashes, because that release checks some invariants differently.
+    // Prefer the replay in which only a hash differs. Release 0.1 checks some invariants
+    // differently, so its saved hashes can differ even when the replicas behave the same.
     if legacyReplay.failedOnHashOnly != bestReplay.failedOnHashOnly {
       return legacyReplay.failedOnHashOnly
     }

@@ -7,9 +7,9 @@ internal import Simulation
 extension QuorumsDrawing {
   /// Describes the cost of a PBFT request in message delays, messages and cryptographic operations.
   ///
-  /// - Parameter words: The name of a request, such as `alice/1`. If empty, each client's latest
-  ///   request is described.
-  /// - Returns: The cost or the reason why it is unavailable; nil if `words` is invalid.
+  /// - Parameter words: The name of a request, such as `alice/1`. If empty, the requests in
+  ///   `World.latestRequests` are described.
+  /// - Returns: The cost or the reason why it is unavailable. Under PBFT, invalid `words` give nil.
   func costLines(_ words: [String]) -> [String]? {
     guard world.supports(.certificates) else {
       return ["the cost of a request is counted only in PBFT; `diagram` lists its messages"]
