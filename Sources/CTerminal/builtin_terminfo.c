@@ -1,5 +1,6 @@
-// Terminfo entries for systems that have none: those of ncurses without the keys, which are decoded in Swift.
-// Each is in the format that the TERMINFO variable accepts, and was generated like this:
+// Terminfo entries for systems that have none. These are the ncurses entries without the key
+// definitions, because keys are decoded in Swift. Each entry is in the format that the TERMINFO
+// variable accepts, and was generated like this:
 //
 //     infocmp -1 linux | grep -Ev '^\s(k[^m]|kmov|K)' | tic -o made - && infocmp -A made -Q2 linux
 

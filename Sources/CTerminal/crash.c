@@ -1,6 +1,6 @@
 // Restores the terminal when the program crashes.
 //
-// endwin is not async-signal-safe, so the sequence that it would send is prepared at the start.
+// endwin is not async-signal-safe, so crash_begin prepares an equivalent reset sequence in advance.
 
 #include "internal.h"
 
@@ -15,8 +15,9 @@ static size_t reset_length;
 static char spare_stack[64 * 1024];
 static stack_t stack_before;
 
-// Whether SWIFT_BACKTRACE is set. Only then is Swift's own crash handler called, because after its backtrace it prompts
-// for input and keeps the shell waiting for half a minute.
+// Whether SWIFT_BACKTRACE is set and not empty. Swift's crash handler is called only in that case,
+// because the handler prompts for input after the backtrace and keeps the shell waiting for half a
+// minute.
 static bool wants_backtrace;
 
 typedef struct {
@@ -62,8 +63,8 @@ void crash_restore(void) {
 static void on_crash(int number, siginfo_t *info, void *context) {
   (void)context;
   crash_restore();
-  // A signal sent with kill does not recur when its handler returns, as a real fault does. Swift's backtrace handler
-  // would therefore let the program continue.
+  // A real fault recurs when its handler returns, but a signal sent with kill does not. Passing a
+  // signal from kill to Swift's backtrace handler would therefore let the program continue.
   bool is_fault = info->si_code != SI_USER;
   for (int i = 0; i < fatal_signal_count; i++) {
     if (fatal_signals[i].number != number || !wants_backtrace || !is_fault) continue;

@@ -36,7 +36,8 @@ CTEvents ct_take_events(void) {
     if (pending_signals.stopped && !terminal.suspended) suspend(); else resume();
     signals_drain();
     pending_signals.stopped = false;
-    // If a signal woke the process in the background and it does not quit, the next call waits for the terminal again.
+    // If a signal woke the process in the background and the program does not quit, the next call
+    // waits again until the process is in the foreground.
     pending_signals.continued = !is_in_foreground();
     // The window may have been resized while the process was stopped.
     pending_signals.resized = true;

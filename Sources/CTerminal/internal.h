@@ -20,7 +20,7 @@
 #include <stddef.h>
 #include <termios.h>
 
-// Pairs beyond 32767 and colours beyond 255 came with ncurses 6.1.
+// ncurses 6.1 added colour pair numbers and colour numbers above 32767.
 #if defined(NCURSES_VERSION_PATCH) && NCURSES_VERSION_PATCH >= 20180127
 #define HAVE_EXTENDED_PAIRS 1
 #endif
@@ -59,9 +59,10 @@ extern const BuiltinTerminfo builtin_terminfo[];
 
 // MARK: terminfo.c
 
-// Checks that TERM is usable. An unknown TERM is replaced by a similar one if possible.
+// Checks that TERM names a usable terminal. If the name is unknown, sets TERM to the name of a
+// similar terminal if possible.
 CTStart terminfo_probe(int fd);
-// Whether the current entry has a string capability.
+// Whether the current terminfo entry has a non-empty value for the string capability.
 bool terminfo_has(const char *capability);
 // Fills in the fields that come from the terminfo entry.
 void terminfo_describe(int fd, CTCapabilities *capabilities);
@@ -92,8 +93,8 @@ bool signals_are_pending(void);
 void signals_acknowledge_quit(void);
 // Stops the process as an uncaught SIGTSTP would, and returns when it is continued.
 void stop_by_default(void);
-// Stops the process like stop_by_default, unless `may_continue` returns true. A SIGCONT that arrives during the check
-// is not lost.
+// Stops the process like stop_by_default, unless `may_continue` returns true. A SIGCONT that
+// arrives while `may_continue` runs also cancels the stop.
 void stop_unless(bool (*may_continue)(void));
 // Raises a signal with its default action. Signal handlers call this.
 void raise_by_default(int signal);
@@ -102,8 +103,9 @@ void raise_by_default(int signal);
 
 enum { READABLE = 1, WRITABLE = 2, SIGNALLED = 4 };
 
-// Waits until the terminal is ready as `wanted` or a signal arrives, and returns which, or 0 on timeout. A negative
-// timeout means no limit. Signal handlers call this.
+// Waits for a signal, or for the terminal to meet a condition in `wanted` (READABLE, WRITABLE or
+// both). Returns the flags of the conditions met, plus SIGNALLED if a signal arrived, or 0 on
+// timeout or error. A negative timeout means no limit. Signal handlers call this.
 int poll_terminal(int wanted, int milliseconds);
 
 // MARK: write.c
@@ -121,7 +123,8 @@ bool spool_send(void);
 bool is_stalled(void);
 // Writes to the terminal directly, bypassing ncurses. Signal handlers call this.
 bool write_bytes(const char *bytes, size_t length);
-// Writes an xterm control sequence directly. False if the terminal may not understand it, or stalls.
+// Writes an xterm control sequence directly. Returns false if the write fails or stalls. Also
+// returns false, without writing, if the terminal might not understand the sequence.
 bool write_control_sequence(const char *sequence);
 
 // MARK: stderr_capture.c
@@ -145,7 +148,7 @@ void reset_colour_pairs(void);
 
 // MARK: query.c
 
-// Scans input for the reply that ends the last query.
+// Scans input for the device attributes reply, which shows that no more replies are outstanding.
 void scan_for_reply(const uint8_t *bytes, ssize_t count);
 // Reads and discards outstanding replies, which would otherwise be typed into the shell.
 void discard_pending_replies(void);
@@ -154,7 +157,8 @@ void discard_pending_replies(void);
 
 // Handles Ctrl-Z: restores the terminal, stops the process and resumes.
 void suspend(void);
-// Waits until the process is in the foreground, then sets the terminal up again.
+// Waits until the process is in the foreground, then sets the terminal up again. Returns early if a
+// signal asks the program to quit during the wait.
 void resume(void);
 // Passes the terminal's current size to ncurses.
 void update_size(void);

@@ -26,8 +26,9 @@ static void release(void) {
 
 // MARK: Line settings
 
-// SIGTTOU stops a background process that writes to its terminal or changes the line settings. It is blocked
-// while the terminal is in use, or the program could neither restore the terminal nor exit from the background.
+// SIGTTOU stops a background process that changes the line settings or, if TOSTOP is set, writes to
+// its terminal. The program blocks SIGTTOU from ct_start to ct_stop. Otherwise the program could
+// neither restore the terminal nor exit while in the background.
 static void block_sigttou(bool blocked) {
   sigset_t set;
   sigemptyset(&set);
@@ -61,9 +62,9 @@ static bool owns_line_settings(void) {
 
 // MARK: Mouse reporting and bracketed paste
 
-// These sequences switch on and off the reports of mouse presses, releases and drags, in SGR encoding because the
-// default one ends at column 223. Bracketed paste keeps a pasted `q` from quitting. Terminals ignore the modes that
-// they do not support.
+// The mouse sequences turn reports of presses, releases and drags on and off. The reports use SGR
+// encoding, because the default encoding ends at column 223. Bracketed paste keeps a pasted `q`
+// from quitting the program. Terminals ignore the modes that they do not support.
 static const char mouse_on[] = "\033[?1000h\033[?1002h\033[?1006h";
 static const char mouse_off[] = "\033[?1006l\033[?1002l\033[?1000l";
 static const char paste_on[] = "\033[?2004h", paste_off[] = "\033[?2004l";
@@ -77,7 +78,8 @@ void ct_set_mouse(bool on) {
 // MARK: Starting and stopping
 
 void update_size(void) {
-  // A terminal can report any size, and frames are allocated for it. These limits exceed every real screen.
+  // Limit the size, because a terminal can report any size and memory is allocated for frames that
+  // large. These limits exceed every real screen.
   enum { max_columns = 1000, max_rows = 500 };
   struct winsize size;
   if (ioctl(terminal.fd, TIOCGWINSZ, &size) != 0 || size.ws_row == 0 || size.ws_col == 0) return;
@@ -98,7 +100,8 @@ static void enter_screen(void) {
 static void leave_screen(void) {
   if (terminal.mouse) write_control_sequence(mouse_off);
   write_control_sequence(paste_off);
-  // If the window has grown, some terminals would otherwise leave parts of the last frame on the shell's screen.
+  // Clear the screen first. Otherwise, if the window has grown, some terminals leave parts of the
+  // last frame on the shell's screen.
   ct_clear();
   endwin();
   spool_collect();
@@ -137,8 +140,8 @@ CTStart ct_start(bool mouse, bool colour) {
   }
   choose_encoding();
   FILE *spool = spool_begin();
-  // In the background, tcflow stops the process until it is in the foreground. No signal handlers are installed yet, so
-  // it can be killed as usual meanwhile.
+  // tcflow stops a background process until the process is in the foreground. No signal handlers
+  // are installed yet, so the waiting process can be killed as usual.
   if (spool == NULL || tcflow(terminal.fd, TCOON) != 0 ||
       tcgetattr(terminal.fd, &terminal.saved) != 0 || !signals_begin(crash_restore)) {
     int saved_errno = errno;

@@ -1,7 +1,8 @@
 // Queries the terminal's background colour.
 //
-// The query is followed by one for the device attributes, which every terminal answers. Replies come in order, so
-// after that reply no other is outstanding, whether or not the terminal understood the first query.
+// A second query asks for the device attributes, which every terminal reports. Replies come in
+// order, so no reply is outstanding once the attributes arrive, whether or not the terminal
+// understood the colour query.
 
 #include "internal.h"
 
@@ -34,7 +35,8 @@ void ct_query_background(void) {
 }
 
 void scan_for_reply(const uint8_t *bytes, ssize_t count) {
-  // The reply is ESC [ ?, then numbers, then c. This counts how many of its first three bytes have arrived.
+  // The reply is ESC [ ?, then numbers, then c. `matched_bytes` counts how many of the reply's
+  // first three bytes have arrived.
   static int matched_bytes;
   for (ssize_t i = 0; i < count; i++) {
     uint8_t byte = bytes[i];

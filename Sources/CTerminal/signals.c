@@ -1,6 +1,7 @@
 // Signals are turned into bytes in a pipe, so that they are handled between frames and not within one.
 //
-// ncurses would handle three of these signals itself, but it does not replace a handler that is already installed.
+// ncurses has its own handlers for SIGINT, SIGTERM, SIGTSTP and SIGWINCH, but does not replace a
+// handler that is already installed.
 
 #include "internal.h"
 
@@ -16,10 +17,12 @@ static int pipe_fds[2] = {-1, -1};
 // Requests to quit since the last call of signals_acknowledge_quit.
 static volatile sig_atomic_t unacknowledged;
 
-// After this many unacknowledged requests to quit, the program is taken to hang and the handler ends it.
+// After this many unacknowledged requests to quit, on_signal assumes that the program has hung and
+// ends the process.
 enum { max_unacknowledged = 3 };
 
-// Called by the handler before it ends the process. Set before the handler is installed, and unchanged while it is.
+// on_signal calls this function before ending the process. The pointer is set before on_signal is
+// installed, and does not change until on_signal has been removed.
 static void (*volatile restore_terminal)(void);
 
 typedef struct {
@@ -29,8 +32,8 @@ typedef struct {
 
 static SignalHandler handlers[NSIG];
 
-// Whether a signal is written to the pipe. That holds for resizing, job control and all signals that end a process by
-// default, except those that crash.c handles and those that cannot be caught.
+// Whether a signal is written to the pipe. True for SIGWINCH, SIGTSTP, SIGCONT and all signals that
+// end a process by default, except those that crash.c handles or that cannot be caught.
 static bool is_handled(int number) {
   switch (number) {
   case SIGKILL: case SIGSTOP: return false;
@@ -72,8 +75,8 @@ bool signals_begin(void (*restore)(void)) {
   sigemptyset(&action.sa_mask);
   for (int number = 1; number < NSIG; number++) {
     handlers[number].installed = false;
-    // Signals that the parent set to be ignored (nohup, a shell without job control) stay ignored. sigaction fails for
-    // the signals that the C library reserves.
+    // Except for SIGWINCH, signals that the parent set to be ignored (nohup, a shell without job
+    // control) stay ignored. sigaction fails for the signals that the C library reserves.
     if (!is_handled(number) || sigaction(number, NULL, &handlers[number].previous) != 0) continue;
     if (handlers[number].previous.sa_handler == SIG_IGN && number != SIGWINCH) continue;
     handlers[number].installed = sigaction(number, &action, NULL) == 0;
@@ -117,7 +120,8 @@ void signals_drain(void) {
       case SIGTSTP: pending_signals.stopped = true; break;
       case SIGCONT: pending_signals.continued = true; break;
       default:
-        // SIGINT may only cancel the current operation, so it must not overwrite a signal that ends the program.
+        // SIGINT might cancel just the current operation, so SIGINT must not overwrite a signal
+        // that ends the program.
         if (pending_signals.quit == 0 || pending_signals.quit == SIGINT) pending_signals.quit = bytes[i];
       }
     }
@@ -134,8 +138,9 @@ void stop_by_default(void) {
 
 // Stops the process unless `may_continue` returns true, and returns when the process is continued.
 //
-// SIGTSTP is blocked and raised before the check, to avoid a race. A shell sends SIGCONT after it hands over the
-// terminal or sends a signal to quit. SIGCONT discards a pending SIGTSTP, so the process cannot stop too late.
+// To avoid a race, SIGTSTP is blocked and raised before `may_continue` is called. A shell sends
+// SIGCONT after handing over the terminal or sending a signal to quit. SIGCONT discards the pending
+// SIGTSTP, so the process cannot stop after the SIGCONT that was meant to wake it.
 void stop_unless(bool (*may_continue)(void)) {
   struct sigaction previous, default_action = {.sa_handler = SIG_DFL};
   sigset_t stop;

@@ -16,7 +16,8 @@ void set_termios(const struct termios *modes) {
   while (tcsetattr(terminal.fd, TCSANOW, modes) != 0 && errno == EINTR) continue;
 }
 
-// A terminal that has hung up counts as foreground: the hang-up is detected by reading from it.
+// Also returns true if the terminal has hung up, so that ct_read goes on to read from the terminal
+// and detects the hang-up.
 bool is_in_foreground(void) {
   pid_t group = tcgetpgrp(terminal.fd);
   return group < 0 || group == getpgrp();

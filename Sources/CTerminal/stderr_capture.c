@@ -1,6 +1,7 @@
 // Buffers stderr until the terminal has been restored.
 //
-// Otherwise its output, such as the message of a crash, would be drawn over the screen and vanish with it.
+// Otherwise text on stderr, such as a crash message, would be drawn over the program's screen and
+// vanish when the terminal is restored.
 
 #include "internal.h"
 

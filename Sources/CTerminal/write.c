@@ -1,7 +1,8 @@
 // Writes to the terminal with a timeout. ncurses writes into a pipe, the spool, which is sent a frame at a time.
 //
-// ncurses itself blocks until everything is written, whatever signals arrive, so a stopped line or a dead connection
-// would hang the program. The spool is not a file because the size of files may be limited.
+// ncurses blocks until everything is written, even if signals arrive, so paused terminal output or
+// a dead connection would hang the program. The spool is a pipe rather than a file because the
+// process may have a file size limit.
 
 #include "internal.h"
 
@@ -11,7 +12,7 @@
 #include <string.h>
 #include <unistd.h>
 
-// How long the terminal may accept no output before the rest of a frame is discarded.
+// How long to wait for the terminal to accept more output before discarding the rest of a frame.
 enum { stall_timeout_ms = 500 };
 
 static int pipe_fds[2] = {-1, -1};

@@ -1,8 +1,8 @@
 // The C interface to the terminal.
 //
-// Everything Swift may know about the terminal is declared here. The header includes no curses header,
-// so that none of its macros, globals and short names reach Swift. There is one terminal, and all
-// functions are for the main thread.
+// Swift reaches the terminal only through these declarations. This header does not include curses,
+// which keeps the macros, globals and short names of curses out of Swift. There is one terminal,
+// and every function must be called on the main thread.
 
 #pragma once
 
@@ -38,7 +38,8 @@ typedef struct {
 // A cell to draw. A colour is a palette index, 0xRRGGBB on a terminal with more than 256 colours, or -1 for the
 // default. The bits of `emphasis` are 1 for bold, 2 for reverse and 4 for underline.
 //
-// `glyph` is 0 in the second cell of a wide character. `marks` holds its combining marks, up to the first 0.
+// `glyph` is 0 in the second cell of a wide character. `marks` holds the glyph's combining marks,
+// up to the first 0.
 typedef struct {
   uint32_t glyph;
   uint32_t marks[4];
@@ -70,7 +71,7 @@ typedef struct {
 
 CTCapabilities ct_capabilities(void);
 
-// Takes the terminal over. It is given back by ct_stop, at exit, and when the program crashes.
+// Takes control of the terminal. The terminal is restored by ct_stop, at exit or on a crash.
 CTStart ct_start(bool mouse, bool colour);
 // Returns the value of TERM, or an empty string if it is unset.
 const char *_Nonnull ct_term(void);
@@ -81,7 +82,8 @@ void ct_query_background(void);
 // Whether the reply to ct_query_background may still arrive.
 bool ct_awaits_reply(void);
 
-// Gives the terminal back as it was, then prints what went to stderr meanwhile. Harmless if not started.
+// Restores the terminal, then prints the stderr output buffered since ct_start. Does nothing if
+// ncurses is not running.
 void ct_stop(void);
 
 // Restores the terminal, then ends the process with the signal, so that the parent sees that signal as the cause.
@@ -91,10 +93,11 @@ _Noreturn void ct_die(int32_t signal);
 bool ct_accepts_output(void);
 // Clears the whole screen, including text that ncurses did not draw.
 void ct_clear(void);
-// Draws cells from the left of a row. Nothing is sent before ct_flush.
+// Draws cells in row `y`, starting at the left edge. The output is buffered until ct_flush, unless
+// memory runs out.
 void ct_put_row(int32_t y, const CTCell *_Nullable cells, int32_t count);
-// Sends what has changed since the last time. False if the terminal does not accept it: the screen's contents are
-// then unknown, and ct_take_events reports when to redraw.
+// Sends the changes drawn since the last flush. Returns false if the terminal does not accept them.
+// The screen's contents are then unknown, and ct_take_events reports when to redraw.
 bool ct_flush(void);
 
 // Waits for input or a signal, for at most `milliseconds`, or without a limit if that is negative.
