@@ -19,7 +19,7 @@ extension World {
 
   /// Returns the digest in a replica's log at sequence number `n`, under any protocol.
   package func digest(at n: SequenceNumber, of replica: ReplicaID) -> Digest? {
-    pbft(replica).flatMap { slotSummary(of: n, at: $0).digest }
+    pbftReplica(replica).flatMap { slotSummary(of: n, at: $0).digest }
       ?? logRow(at: n, of: replica)?.digest
   }
 

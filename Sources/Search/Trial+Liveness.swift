@@ -113,7 +113,7 @@ extension Trial {
   }
 
   /// The state of each correct PBFT replica.
-  var correctReplicas: [Replica] { world.correctReplicas.compactMap(world.pbft) }
+  var correctReplicas: [Replica] { world.correctReplicas.compactMap(world.pbftReplica) }
 
   /// The clients whose requests must be answered: those that have never misbehaved.
   private var correctClients: [Client] { world.clients.filter { !world.isFaulty($0.id) } }

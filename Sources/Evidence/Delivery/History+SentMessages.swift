@@ -7,8 +7,8 @@ public import Simulation
 extension History {
   /// Limits how much history is replayed to find out what happened to a message.
   ///
-  /// The unit is the interval between two snapshots, and the limit is about 10 ms of work. The
-  /// interval in which the message was sent does not count.
+  /// The unit is the interval between two snapshots; replaying four takes about 10 ms. The interval
+  /// in which the message was sent does not count.
   private static let maxSnapshotIntervalsToReplay = 4
 
   /// Returns the step at which the message with this ID was sent, or nil if the current history

@@ -37,7 +37,7 @@ extension World {
   ///
   /// If a Byzantine replica runs as two copies, the second copy (its twin) has its own column.
   package func replicaState(of column: QuorumColumn) -> Replica? {
-    let original: Replica? = pbft(column.replica)
+    let original: Replica? = pbftReplica(column.replica)
     return column.isTwin ? twin(of: column.replica) ?? original : original
   }
 

@@ -32,7 +32,7 @@ extension World {
   /// has a stable checkpoint.
   package func checkpointProgress(at id: ReplicaID) -> CheckpointProgress? {
     let checkpoint: SequenceNumber = latestStableCheckpoint
-    guard checkpoint > .zero, let replica = pbft(id) else { return nil }
+    guard checkpoint > .zero, let replica = pbftReplica(id) else { return nil }
     if replica.lastExecuted < checkpoint {
       return CheckpointProgress(
         sequences: replica.lastExecuted.next...checkpoint, state: .notExecuted)

@@ -53,7 +53,7 @@ package struct SequenceProgress: Hashable, Sendable {
 extension World {
   package func progress(of n: SequenceNumber, at id: ReplicaID) -> SequenceProgress {
     var progress: SequenceProgress =
-      pbft(id).map { self.progress(of: n, at: $0) } ?? nonPBFTProgress(of: n, at: id)
+      pbftReplica(id).map { self.progress(of: n, at: $0) } ?? nonPBFTProgress(of: n, at: id)
     if let executedDigest = executedDigest(at: n, by: id) {
       if let loggedDigest = progress.digest, loggedDigest != executedDigest {
         progress.detail = .replacedBy(loggedDigest)
@@ -171,7 +171,8 @@ extension World {
   ///
   /// The check relies on `requestLabels`, which lists the digests of the batches sent so far.
   private func hasUnsentProposal(at n: SequenceNumber, _ id: ReplicaID) -> Bool {
-    guard isFaulty(id), let prePrepare = pbft(id)?.log[n]?.prePrepare, prePrepare.replica == id
+    guard isFaulty(id), let prePrepare = pbftReplica(id)?.log[n]?.prePrepare,
+      prePrepare.replica == id
     else {
       return false
     }

@@ -26,7 +26,9 @@ extension World {
   /// Returns nil if the replica is not collecting view-change votes.
   package func viewChangeVotes(at id: ReplicaID) -> VoteCount? {
     guard viewStatus(of: id)?.isActive == false else { return nil }
-    if let replica = pbft(id) { return VoteCount(.viewChange, viewChangeTally(with: replica)) }
+    if let replica = pbftReplica(id) {
+      return VoteCount(.viewChange, viewChangeTally(with: replica))
+    }
     if let replica = paxosReplica(id) {
       return VoteCount(
         .promise, receivedCount: replica.promises.count,

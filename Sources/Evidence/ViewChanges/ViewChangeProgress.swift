@@ -34,7 +34,7 @@ package enum ViewChangeProgress: Hashable, Sendable {
 extension ViewChangeRecord {
   /// Returns a replica's progress in this view change.
   package func progress(of id: ReplicaID, in world: World) -> ViewChangeProgress {
-    guard let replica = world.pbft(id) else { return .waitsForNewView(nil) }
+    guard let replica = world.pbftReplica(id) else { return .waitsForNewView(nil) }
     let settings = world.settings(of: view)
     if world.isCrashed(id) { return .crashed(since: crashTimes[id.index]) }
     if replica.view > view { return .inHigherView(replica.view, isActive: replica.isActive) }
@@ -83,7 +83,7 @@ extension ViewChangeRecord {
   package func missingViewChanges(_ id: ReplicaID, in world: World) -> [(
     sender: ReplicaID, arrival: DeliveryRecord?
   )] {
-    guard let replica = world.pbft(id) else { return [] }
+    guard let replica = world.pbftReplica(id) else { return [] }
     let isPrimary = world.settings(of: view).primary(of: view) == id
     return world.settings(of: view).members.replicas.compactMap { sender in
       if sender == id { return nil }
@@ -101,7 +101,7 @@ extension ViewChangeRecord {
 
   /// The primary of this view.
   func newPrimary(in world: World) -> Replica? {
-    world.pbft(world.settings(of: view).primary(of: view))
+    world.pbftReplica(world.settings(of: view).primary(of: view))
   }
 
   /// Returns the replicas that acknowledged `viewChange` to the new primary, excluding the

@@ -181,7 +181,7 @@ package struct ViewChangeTable: Sendable {
   }
 
   private func voteCount(at id: ReplicaID, in world: World) -> VoteCount? {
-    if let replica = world.pbft(id), replica.view < view {
+    if let replica = world.pbftReplica(id), replica.view < view {
       return VoteCount(
         .viewChange, receivedCount: replica.viewChanges.count { $0.view == view },
         requiredCount: world.settings(of: view).voteThresholds.quorum)

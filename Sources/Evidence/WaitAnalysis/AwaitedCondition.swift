@@ -65,7 +65,7 @@ package enum AwaitedCondition: Hashable, Sendable {
       return world.isActive(id, in: view) ? world.voteWaitStatus(kind, n, at: id) : .abandoned
     case .decidedMessages(let n, let id):
       let decisions: [Decided] =
-        world.pbft(id)?.forwardedDecisions.filter { $0.sequence == n } ?? []
+        world.pbftReplica(id)?.forwardedDecisions.filter { $0.sequence == n } ?? []
       let matchingCount: Int =
         decisions.map { decision in decisions.count { $0.digest == decision.digest } }.max() ?? 0
       return world.lastExecuted(of: id) >= n ? .done : .pending(matchingCount)
@@ -75,7 +75,8 @@ package enum AwaitedCondition: Hashable, Sendable {
     case .proposal(let n, let view, let id):
       guard world.isActive(id, in: view) else { return .abandoned }
       let isProposed: Bool =
-        world.pbft(id).map { $0.log[n]?.prePrepare != nil } ?? (world.logRow(at: n, of: id) != nil)
+        world.pbftReplica(id).map { $0.log[n]?.prePrepare != nil }
+        ?? (world.logRow(at: n, of: id) != nil)
       return isProposed || world.lastExecuted(of: id) >= n ? .done : .pending(0)
     case .request(let name, let view, let id):
       guard world.isActive(id, in: view) else { return .abandoned }
@@ -96,13 +97,14 @@ package enum AwaitedCondition: Hashable, Sendable {
       return viewChangeCount >= requiredCount
         ? .done : world.status(entering: view, at: id, have: viewChangeCount)
     case .acknowledgements(let view, let viewChangeSender, let id):
-      let acks: [ViewChangeAck] = world.pbft(id)?.acknowledgements ?? []
+      let acks: [ViewChangeAck] = world.pbftReplica(id)?.acknowledgements ?? []
       let ackCount: Int = acks.count {
         $0.view == view && $0.subject == viewChangeSender ?? $0.subject
       }
       return world.status(entering: view, at: id, have: ackCount)
     case .newView(let view, let id):
-      let bufferedCount: Int = world.pbft(id)?.unconfirmedNewViews.count { $0.view == view } ?? 0
+      let bufferedCount: Int =
+        world.pbftReplica(id)?.unconfirmedNewViews.count { $0.view == view } ?? 0
       return world.status(entering: view, at: id, have: bufferedCount)
     case .replicasInView(let view, let requiredCount):
       let activeCount: Int = world.members.replicas.count {
@@ -128,7 +130,7 @@ extension World {
   fileprivate func voteWaitStatus(_ kind: Message.Kind, _ n: SequenceNumber, at id: ReplicaID)
     -> AwaitedCondition.Status
   {
-    guard let replica = pbft(id) else {
+    guard let replica = pbftReplica(id) else {
       // Checking the ballot is not enough: a Multi-Paxos leader that steps down keeps its ballot,
       // but stops counting votes.
       guard isLeading(id) else { return .abandoned }
@@ -150,13 +152,13 @@ extension World {
   fileprivate func checkpointWaitStatus(_ n: SequenceNumber, at id: ReplicaID)
     -> AwaitedCondition.Status
   {
-    guard let replica = pbft(id), replica.lowWatermark < n else { return .done }
+    guard let replica = pbftReplica(id), replica.lowWatermark < n else { return .done }
     let digest: Digest? = replica.ownCheckpoints.first { $0.sequence == n }?.digest
     return .pending(replica.checkpoints.count { $0.sequence == n && $0.digest == digest })
   }
 
   fileprivate func viewChangeCount(for view: View, at id: ReplicaID) -> Int {
-    guard let replica = pbft(id) else {
+    guard let replica = pbftReplica(id) else {
       guard viewStatus(of: id)?.view == view else { return 0 }
       return viewstampedReplica(id)?.doViewChanges.count ?? paxosReplica(id)?.promises.count ?? 0
     }
@@ -169,7 +171,7 @@ extension World {
   fileprivate func hasReceived(_ name: RequestName, at id: ReplicaID, by event: PendingEvent?)
     -> Bool
   {
-    if let replica = pbft(id) {
+    if let replica = pbftReplica(id) {
       return replica.waitingRequests.contains { RequestName($0.request) == name }
         || replica.state.replies[name.client]?.hasExecuted(name.timestamp) == true
     }
@@ -190,9 +192,10 @@ extension World {
   /// Returns a number that grows whenever a backup enters the primary's view or accepts one of its
   /// proposals.
   fileprivate func backupActivityCount(under primary: ReplicaID, in view: View) -> Int {
-    members.replicas.filter { $0 != primary && isActive($0, in: view) }.compactMap(pbft).reduce(0) {
-      sum, replica in
-      sum + 1 + replica.lowWatermark.number + replica.log.slots.count { $0.prePrepare != nil }
-    }
+    members.replicas.filter { $0 != primary && isActive($0, in: view) }.compactMap(pbftReplica)
+      .reduce(0) {
+        sum, replica in
+        sum + 1 + replica.lowWatermark.number + replica.log.slots.count { $0.prePrepare != nil }
+      }
   }
 }

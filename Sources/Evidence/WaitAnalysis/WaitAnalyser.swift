@@ -44,7 +44,9 @@ struct WaitAnalyser {
   /// Traps if the cluster runs another protocol. `World.waitingRequests` and `World.whyNot`, which
   /// start the analysis, check the protocol first.
   func pbftReplica(_ id: ReplicaID) -> Replica {
-    guard let replica = world.pbft(id) else { preconditionFailure("\(id) is not a PBFT replica") }
+    guard let replica = world.pbftReplica(id) else {
+      preconditionFailure("\(id) is not a PBFT replica")
+    }
     return replica
   }
 
@@ -175,7 +177,8 @@ struct WaitAnalyser {
   ///
   /// Returns nil if the message is not rejected or the recipient is not a PBFT replica.
   private func rejection(of message: Message, _ from: Principal, _ to: Principal) -> RuleResult? {
-    guard case .replica(let recipient) = to, var scratchReplica = world.pbft(recipient) else {
+    guard case .replica(let recipient) = to, var scratchReplica = world.pbftReplica(recipient)
+    else {
       return nil
     }
     var effects: [Effect] = []

@@ -144,6 +144,6 @@ extension DeliveryFormatter {
     if case .judged(let result)? = messageToReceiver?.status {
       return result.rule == .keyCurrent && result.verdict == .refused
     }
-    return world.pbft(id).map { $0.currentKeyNumber != key } ?? false
+    return world.pbftReplica(id).map { $0.currentKeyNumber != key } ?? false
   }
 }

@@ -68,7 +68,7 @@ extension Narrator {
         "\(conflictingReply.replica) said \(quoted(conflictingReply.result)) and \(reply.replica) says "
         + "\(quoted(reply.result)), \(consequenceText)"
     case (.checkpoint(let checkpoint), .replica(let id)):
-      let conflictingCheckpoint: Checkpoint? = world.pbft(id)?.checkpoints.first {
+      let conflictingCheckpoint: Checkpoint? = world.pbftReplica(id)?.checkpoints.first {
         $0.sequence == checkpoint.sequence && $0.digest != checkpoint.digest
       }
       return conflictingCheckpoint.map {

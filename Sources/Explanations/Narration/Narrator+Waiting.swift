@@ -116,7 +116,7 @@ extension Narrator {
       )
     }
     for id in replicas {
-      guard let nextCheckpoint = world.pbft(id).flatMap(world.nextCheckpointTally),
+      guard let nextCheckpoint = world.pbftReplica(id).flatMap(world.nextCheckpointTally),
         !nextCheckpoint.tally.isReached
       else {
         continue

@@ -42,7 +42,7 @@ extension EventFormatter {
       return ["\(replica) \(viewStatusText)\(colon)"] + reasonLines.map { "  " + $0 }
     case .stable(_, let scope):
       guard let replica = replicaToExplain(condition, scope, in: world),
-        let replicaState = world.pbft(replica)
+        let replicaState = world.pbftReplica(replica)
       else {
         return []
       }

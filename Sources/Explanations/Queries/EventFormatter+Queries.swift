@@ -19,7 +19,7 @@ extension EventFormatter {
       guard replica.index < world.machines.count else { return ["there is no replica \(replica)"] }
       guard let reason = world.whyNot(phase, n, at: replica) else {
         return [
-          world.pbft(replica).map { explainReachedPhase(phase, n, $0) }
+          world.pbftReplica(replica).map { explainReachedPhase(phase, n, $0) }
             ?? "\(replica) has \(phase.name) \(n.label)\(digestSuffix(n, at: replica, in: world))"
         ]
       }

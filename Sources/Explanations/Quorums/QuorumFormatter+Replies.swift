@@ -38,7 +38,7 @@ extension QuorumFormatter {
           : "the committed replies are enough"
       return "\(client) has the \(reply) but does not count it, because \(reason)"
     case .absent where row.isReadOnlyRequest:
-      let replica: Replica? = world.pbft(status.sender)
+      let replica: Replica? = world.pbftReplica(status.sender)
       guard replica?.hasPendingRead(named: row.request) == true,
         let deferralReason = replica?.reasonToDeferReads
       else { return "\(client) has no \(reply): \(status.sender) has not answered the READ" }

@@ -9,7 +9,7 @@ extension ViewChangeFormatter {
 
   /// Returns the replica's state; nil if it has crashed or does not run PBFT.
   private func runningReplica(_ id: ReplicaID) -> Replica? {
-    world.isCrashed(id) ? nil : world.pbft(id)
+    world.isCrashed(id) ? nil : world.pbftReplica(id)
   }
 
   /// Describes a replica's view-change timer: its deadline, its duration and the effect of its
@@ -73,7 +73,7 @@ extension ViewChangeFormatter {
 
   /// Describes a replica's timeout, its back-off and its pending requests.
   package func timerDetails(_ id: ReplicaID) -> [String] {
-    guard let replica = world.pbft(id) else { return [] }
+    guard let replica = world.pbftReplica(id) else { return [] }
     let backOffText: String =
       isOff(.backOff)
       ? "the timeout never grows, because rule back-off is disabled"

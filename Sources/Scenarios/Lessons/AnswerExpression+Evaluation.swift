@@ -33,7 +33,7 @@ extension AnswerExpression {
       return .digest(digest.map(world.formatter.name) ?? "none")
     case .proposals(let replica):
       try world.require(.certificates)
-      let prePrepares = world.pbft(replica)?.newView?.prePrepares ?? []
+      let prePrepares = world.pbftReplica(replica)?.newView?.prePrepares ?? []
       return .proposals(
         prePrepares.map { AnswerValue.Proposal($0.sequence, world.formatter.name(of: $0.digest)) })
     case .size(.n): return .number(world.cluster.replicaCount)
@@ -59,7 +59,7 @@ extension World {
   fileprivate func tally(
     of kind: Message.Kind, _ n: SequenceNumber, at replica: ReplicaID
   ) throws(CommandError) -> (have: Int, need: Int) {
-    guard let replicaState = pbft(replica) else {
+    guard let replicaState = pbftReplica(replica) else {
       return try voteTallyAtLeader(of: kind, n, at: replica)
     }
     let slot = slotSummary(of: n, at: replicaState)

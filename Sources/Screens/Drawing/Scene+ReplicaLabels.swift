@@ -82,7 +82,7 @@ extension Scene {
     }
     if world.isFaulty(id) { return ["counts as faulty", "faulty"] }
     let role: String = world.summary(of: id).role
-    guard let replica = world.pbft(id) else { return [role] }
+    guard let replica = world.pbftReplica(id) else { return [role] }
     if let membershipTexts = membershipStatusTexts(replica) { return membershipTexts }
     if !replica.isActive { return replica.isPrimary ? ["next primary", "changing"] : ["backup"] }
     if replica.transfer != nil { return ["catching up", "behind"] }

@@ -156,7 +156,7 @@ extension Scene {
   /// Returns the vote count for a replica's next checkpoint, or a note that its checkpoint has just
   /// become stable (§4.3); nil if neither applies.
   func checkpointLabel(_ id: ReplicaID, width: Int) -> Span? {
-    guard let state = world.pbft(id) else { return nil }
+    guard let state = world.pbftReplica(id) else { return nil }
     guard let checkpointVotes = world.nextCheckpointTally(at: state) else {
       // Keep showing a stable checkpoint until the replica executes another request.
       guard state.lowWatermark > .zero, state.lowWatermark == state.lastExecuted else { return nil }
@@ -195,7 +195,7 @@ extension Scene {
   /// Returns a label with the number of read-only requests that the replica cannot answer yet
   /// (§5.1); nil if there are none.
   func pendingReadsLabel(_ id: ReplicaID, width: Int) -> Span? {
-    guard let count = world.pbft(id)?.pendingReads.count, count > 0 else { return nil }
+    guard let count = world.pbftReplica(id)?.pendingReads.count, count > 0 else { return nil }
     let readCountText: String = pluralised(count, "read")
     return Span(
       firstFitting(width, ["\(readCountText) waiting", readCountText, "read"]), Style(.notice))

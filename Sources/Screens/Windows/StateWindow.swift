@@ -110,7 +110,7 @@ struct StateDrawing: Drawing {
   /// The sections come in the same order at every step, so two steps can be compared section by
   /// section.
   private func stateSections(_ world: World) -> [StateSection] {
-    guard let replica = world.pbft(id) else { return crashTolerantSections(world) }
+    guard let replica = world.pbftReplica(id) else { return crashTolerantSections(world) }
     let (stable, low, high) = (
       replica.stableProof.sequence, replica.lowWatermark, replica.highWatermark
     )

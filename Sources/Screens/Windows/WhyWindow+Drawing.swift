@@ -129,7 +129,7 @@ struct WhyWindowDrawing: Drawing {
   private static func voteCounts(
     _ n: SequenceNumber, _ milestone: Milestone, _ id: ReplicaID, in world: World
   ) -> (have: Int, need: Int)? {
-    guard let replica = world.pbft(id) else {
+    guard let replica = world.pbftReplica(id) else {
       let cells = world.logRow(at: n, of: id)?.cells
       let index = Milestone.all(in: world.settings.protocol).firstIndex(of: milestone)
       guard case .tally(let receivedCount, let requiredCount)? = index.flatMap({ cells?[$0] })

@@ -285,6 +285,9 @@ extension World {
     viewstampedReplica(replica)
   }
 
+  @available(*, deprecated, renamed: "pbftReplica(_:)")
+  public func pbft(_ replica: ReplicaID) -> Replica? { pbftReplica(replica) }
+
   @available(*, deprecated, renamed: "paxosReplica(_:)")
   public func paxos(_ replica: ReplicaID) -> PaxosReplica? { paxosReplica(replica) }
 

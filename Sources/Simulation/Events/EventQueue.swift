@@ -217,8 +217,7 @@ struct EventQueue: Sendable {
 }
 
 extension EventQueue: Equatable {
-  /// Two queues are equal if they hold the same events in the same order, regardless of slots and
-  /// stale heap keys.
+  /// Two queues are equal if they hold the same events in the same order, however they are stored.
   static func == (lhs: EventQueue, rhs: EventQueue) -> Bool {
     guard lhs.count == rhs.count else { return false }
     return zip(lhs.keys, rhs.keys).allSatisfy {

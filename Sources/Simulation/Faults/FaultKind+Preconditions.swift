@@ -31,7 +31,7 @@ extension FaultKind {
   ///
   /// Returns nil if the fault can start immediately, or if the replica does not run PBFT.
   public func deferralReason(for replica: ReplicaID, in world: World) -> String? {
-    world.pbft(replica).flatMap(deferralReason(for:))
+    world.pbftReplica(replica).flatMap(deferralReason(for:))
   }
 
   /// Explains why the fault cannot start yet, for example because the replica is not the primary.

@@ -18,8 +18,8 @@ package struct BranchBuilder: Sendable {
 
   /// The simulated duration of a placeholder step, in which nothing happens.
   ///
-  /// A branch cannot be forked at its last step, so the builder appends a placeholder if the
-  /// cluster is idle.
+  /// A branch cannot be forked at its last step. If the cluster has no event left to supply one
+  /// more step, the builder appends a placeholder.
   package static let placeholderWaitDuration: Duration = .milliseconds(1)
 
   /// A note to attach to a step of the new branch.

@@ -60,7 +60,7 @@ extension World {
     case .executed: return .number(replica.lastExecuted.number)
     case .status: return .status(status(of: replica))
     case .phase(let n):
-      if let pbftReplica = pbft(replica.id) {
+      if let pbftReplica = pbftReplica(replica.id) {
         if pbftReplica.tentativeExecution?.sequence == n { return .text("tentative") }
         if pbftReplica.rolledBackExecution(at: n) != nil { return .text("rolled-back") }
       }
@@ -72,7 +72,7 @@ extension World {
 
   private func status(of replica: ReplicaSummary) -> WatchExpression.Status {
     if isCrashed(replica.id) { return .crashed }
-    if replica.isActive, pbft(replica.id)?.transfer != nil { return .catchesUp }
+    if replica.isActive, pbftReplica(replica.id)?.transfer != nil { return .catchesUp }
     return WatchExpression.Status(rawValue: replica.role) ?? (replica.isLeader ? .primary : .backup)
   }
 }

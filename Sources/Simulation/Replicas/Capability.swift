@@ -5,7 +5,7 @@ public enum Capability: Hashable, Sendable, CaseIterable {
   /// Support for PBFT's quorum certificates, which replicas build from votes and send in view
   /// changes.
   ///
-  /// To read a replica's certificates, get its state from ``World/pbft(_:)``.
+  /// To read a replica's certificates, get its state from ``World/pbftReplica(_:)``.
   case certificates
   /// Checkpoints, watermarks and the repair of a corrupt state.
   case checkpoints

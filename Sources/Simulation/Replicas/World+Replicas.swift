@@ -17,7 +17,7 @@ extension World {
 
   /// Returns the full state of a PBFT replica; nil under another protocol, or if there is no such
   /// replica.
-  public func pbft(_ replica: ReplicaID) -> Replica? {
+  public func pbftReplica(_ replica: ReplicaID) -> Replica? {
     replicas.indices.contains(replica.index) ? replicas[replica.index] : nil
   }
 

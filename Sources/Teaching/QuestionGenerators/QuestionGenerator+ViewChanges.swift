@@ -255,7 +255,7 @@ extension QuestionGenerator {
       // an outdated key.
       guard
         !settings.usesMACs
-          || worldCopy.pbft(recipient)?.viewChanges.contains(where: { $0.replica == sender })
+          || worldCopy.pbftReplica(recipient)?.viewChanges.contains(where: { $0.replica == sender })
             == true
       else { return nil }
       senders.append(sender)

@@ -19,7 +19,7 @@ struct QuestionGenerator {
   var settings: Settings { world.settings }
 
   /// The non-faulty replicas, which are the ones that questions ask about.
-  var correctReplicas: [Replica] { world.correctReplicas.compactMap(world.pbft) }
+  var correctReplicas: [Replica] { world.correctReplicas.compactMap(world.pbftReplica) }
 
   /// Picks a random log slot that satisfies `isWanted`, together with its replica.
   ///

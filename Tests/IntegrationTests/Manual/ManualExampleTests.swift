@@ -147,7 +147,7 @@ import Testing
     try history.perform(.request(ClientID(0), .put(key: "x", value: "1")))
     try history.perform(.run(.seconds(8)))
 
-    let view = history.world.pbft(ReplicaID(1))?.view  // view 1
+    let view = history.world.pbftReplica(ReplicaID(1))?.view  // view 1
     let isSafe = history.world.violations.isEmpty  // true
 
     history.seek(0)

@@ -170,8 +170,7 @@ import Testing
   }
 
   @Test
-  func `the error for "crash R5" suggests a larger cluster, but the error for "show R5" does not`()
-  {
+  func `the error for crashing a nonexistent replica advises a larger cluster`() {
     func parseErrorText(_ line: String) -> String? {
       #expect(throws: LanguageError.self) {
         try Scenario(parsing: line, advice: LanguageError.suggestionProvider)

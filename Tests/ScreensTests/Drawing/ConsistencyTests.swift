@@ -8,7 +8,7 @@ import Testing
 
 @Suite struct `Consistent behaviour across tabs and windows` {
   @Test
-  func `a small terminal automatically gets the same layout as the projector mode`()
+  func `a small terminal automatically uses big mode, the simplified layout for projectors`()
     throws
   {
     var driver = try ScreenshotState.changed.driver()

@@ -138,7 +138,7 @@ import Testing
     switch (awaitedCondition, message) {
     case (.votes(.checkpoint, let n, _, let id), .checkpoint(let vote)):
       return isValidAndNew && vote.sequence == n
-        && worldBefore.pbft(id)?.ownCheckpoints.contains { $0.digest == vote.digest } == true
+        && worldBefore.pbftReplica(id)?.ownCheckpoints.contains { $0.digest == vote.digest } == true
     case (.votes(.prepareOk, let n, _, let id), .benign(let vote)):
       // A PREPARE-OK also acknowledges all lower sequence numbers.
       return message.kind == .prepareOk && isValidAndNew && message.sequence ?? .zero >= n
@@ -163,7 +163,7 @@ import Testing
       return result.verdict == .accepted && proposal.view == view
     case (.viewChanges(let view, let id, _), .viewChange(let viewChange)):
       let isPrimary = id == worldBefore.settings(of: view).primary(of: view)
-      let wasCounted = worldBefore.pbft(id)?.viewChanges.contains {
+      let wasCounted = worldBefore.pbftReplica(id)?.viewChanges.contains {
         $0.replica == viewChange.replica && $0.view >= view
       }
       return isValidAndNew && wasCounted == false

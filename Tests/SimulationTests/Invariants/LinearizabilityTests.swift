@@ -169,7 +169,7 @@ import Testing
 
   @Test
   mutating func
-    `too many concurrent writes to one store entry do not stop the checking of other entries`()
+    `after the checker gives up on one store entry, it still checks the other entries`()
   {
     for letter in "abcdefgh" { send(.append(key: "x", value: "\(letter)"), isFaulty: true) }
     #expect(accept(send(.get(key: "x")), "z") == nil)

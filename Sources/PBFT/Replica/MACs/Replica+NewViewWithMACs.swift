@@ -120,10 +120,10 @@ extension Replica {
     }
   }
 
-  /// Returns whether the new primary needs a batch's contents, not just its digest, before
-  /// re-proposing it.
+  /// Returns whether the new primary is required to hold a batch, not just its digest, in order to
+  /// re-propose it.
   ///
-  /// Null requests and sequence numbers outside the watermarks are exempt.
+  /// It never needs to hold the null request, or a batch outside its watermarks.
   private func needsBatch(_ row: Selection.Row) -> Bool {
     isOn(.bodyHeld) && row.digest != Batch.null.digest && isWithinWatermarks(row.sequence)
   }

@@ -92,7 +92,7 @@ extension ClusterDrawing {
   }
 
   private func sequencesInUse(_ id: ReplicaID) -> [SequenceNumber] {
-    world.pbft(id).map { replica in
+    world.pbftReplica(id).map { replica in
       // Also list sequence numbers that may have no log entry: those of unverified PRE-PREPAREs, of
       // batches that other replicas report as committed, and of a rolled-back execution.
       let possiblyUnloggedSequences: [SequenceNumber] =
@@ -118,7 +118,7 @@ extension ClusterDrawing {
       ownTimers(scene.pendingTimers).map(\.due) != ownTimers(scene.previousPendingTimers).map(\.due)
     let entries = world.state(of: id).store.entries.map { "\($0.key) = \($0.value)" }
     func waitingRequests(in world: World) -> [Request]? {
-      world.pbft(id)?.waitingRequests.map(\.request)
+      world.pbftReplica(id)?.waitingRequests.map(\.request)
     }
     let waitingRequestTexts: [String]? = waitingRequests(in: world)?.map {
       "\($0) \($0.operation.text)"
@@ -134,7 +134,7 @@ extension ClusterDrawing {
     ]
       + (waitingRequestTexts.map { [line("waiting", $0, isNew: scene.hasChanged(waitingRequests))] }
         ?? [])
-      + (world.pbft(id).map(scene.optimisationStateRows) ?? []).map {
+      + (world.pbftReplica(id).map(scene.optimisationStateRows) ?? []).map {
         [Span(($0.name + " ").leftAligned(9), .label), Span($0.value)]
       }
   }
@@ -160,7 +160,7 @@ extension ClusterDrawing {
                 $0.detail == .reportedCommitted ? formatter.phaseDetailText($0) ?? "" : "", .muted)
             })
         ] : [])
-      + (world.pbft(id).map { pbftColumns($0, sequences) } ?? [
+      + (world.pbftReplica(id).map { pbftColumns($0, sequences) } ?? [
         Table.Column(heading: "votes", cells: voteLabels)
       ])
   }
@@ -168,7 +168,7 @@ extension ClusterDrawing {
   /// Returns the PBFT-only columns: the requests, the prepared certificate, and the votes with
   /// their senders.
   private func pbftColumns(_ replica: Replica, _ sequences: [SequenceNumber]) -> [Table.Column] {
-    let previousReplicaState = scene.previousWorld.pbft(replica.id) ?? replica
+    let previousReplicaState = scene.previousWorld.pbftReplica(replica.id) ?? replica
     let rows = sequences.map {
       (
         current: world.slotSummary(of: $0, at: replica),

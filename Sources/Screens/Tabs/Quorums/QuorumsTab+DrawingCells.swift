@@ -149,7 +149,8 @@ extension QuorumsDrawing {
     let voteStatus = row.statuses[index]
     let mark = text(glyph(voteStatus))
     switch voteStatus.state {
-    case .absent where world.pbft(voteStatus.sender)?.hasPendingRead(named: row.request) == true:
+    case .absent
+    where world.pbftReplica(voteStatus.sender)?.hasPendingRead(named: row.request) == true:
       return Span(firstFitting(width, ["\(mark) waiting", mark]), Style(.notice))
     case .absent: return Span(mark, .muted)
     case .counts, .otherDigest:
