@@ -146,7 +146,7 @@ struct ViewChangeGrid {
   }
 
   /// Returns the table line for one replica: its name and status, its VIEW-CHANGE's contents, and
-  /// who received that message.
+  /// the replicas that received that message.
   func viewChangeLine(for row: ViewChangeTable.Row) -> ViewChangeLine {
     let name: String = drawing.rowName(row, in: table)
     let isCrashedOrFaulty: Bool =

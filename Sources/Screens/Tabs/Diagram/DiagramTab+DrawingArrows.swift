@@ -1,0 +1,117 @@
+internal import Cells
+internal import Evidence
+internal import Explanations
+internal import PBFT
+internal import Simulation
+
+/// Draws the arrows of a diagram.
+extension DiagramDrawing {
+  /// The delivery statuses that have their own symbol, each with its word in the legend.
+  static let statusesWithSymbols: [(mark: DeliveryStatus.Category, word: String)] = [
+    (.lost, "lost"), (.rejected, "rejected"), (.held, "held"),
+  ]
+
+  /// Whether the diagram hides the votes that the selected replica neither sends nor receives.
+  ///
+  /// In a large cluster, drawing every vote would fill the diagram with arrows.
+  var showsOnlySelectedReplicaVotes: Bool {
+    scene.totalReplicaCount > 5 && world.supports(.certificates)
+  }
+
+  /// Returns the full line segment of an arrow; nil if the arrow is not drawn.
+  private func segment(
+    of arrow: MessageDiagram.Arrow, _ diagram: MessageDiagram, _ layout: DiagramLayout
+  ) -> Segment? {
+    let selectedNode: Principal = .replica(scene.replica)
+    let isHidden: Bool =
+      showsOnlySelectedReplicaVotes && arrow.from != selectedNode && arrow.to != selectedNode
+      && [.prepare, .commit, .checkpoint, .viewChange].contains(arrow.message.kind)
+    guard arrow.sendTime <= scene.now, !isHidden, let senderY = layout.y(arrow.from),
+      let recipientY = layout.y(arrow.to)
+    else { return nil }
+    let horizontalRange: ClosedRange<Double> = diagram.span(of: arrow, on: display.diagramAxis)
+    let startX: Int = layout.x(horizontalRange.lowerBound)
+    // End one cell early, so that the arrowhead does not overlap the start of the recipient's
+    // outgoing arrows.
+    return Segment(
+      from: Position(x: startX, y: senderY),
+      to: Position(x: max(layout.x(horizontalRange.upperBound) - 1, startX), y: recipientY))
+  }
+
+  /// Returns the fraction of an arrow to draw, with a minimum so that a message just sent is
+  /// visible.
+  private func drawnFraction(of arrow: MessageDiagram.Arrow) -> Double {
+    max(arrow.drawnFraction(at: scene.now), 0.15)
+  }
+
+  func arrowheadPosition(
+    of arrow: MessageDiagram.Arrow, _ diagram: MessageDiagram, _ layout: DiagramLayout
+  ) -> Position? {
+    segment(of: arrow, diagram, layout)?.cell(at: drawnFraction(of: arrow))
+  }
+
+  func drawArrows(_ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ layout: DiagramLayout) {
+    // Symbols such as arrowheads are drawn on top of the lines. If two symbols share a cell, the
+    // one with the higher `rank` is shown.
+    var symbols: [(rank: Int, cell: Position, span: Span)] = []
+    // Where arrows cross, the last one drawn determines the colour. Draw two kinds last to keep
+    // them visible: messages for a conflicting request, and tentative replies, which cross the
+    // COMMITs.
+    func isDrawnLast(_ arrow: MessageDiagram.Arrow) -> Bool {
+      diagram.isConflicting(arrow) || arrow.message.replyKind == .tentative
+    }
+    let selectedMessageID: Int? = scene.tab == .compare ? nil : scene.selectedInFlightMessage?.id
+    for arrow in diagram.arrows.filter({ !isDrawnLast($0) }) + diagram.arrows.filter(isDrawnLast) {
+      guard let segment = segment(of: arrow, diagram, layout) else { continue }
+      let conflictingDigest: Digest? = diagram.digestIfDisputed(of: arrow)
+      let (status, extent): (DeliveryStatus.Category, Double) = (
+        arrow.status.category, drawnFraction(of: arrow)
+      )
+      let arrowStyle: Style =
+        conflictingDigest.map { Style(scene.requestColour(of: $0)) } ?? scene.style(arrow.message)
+      let pattern: Segment.Pattern =
+        status == .lost ? .dotted : diagram.isConflicting(arrow) ? .dashed : .solid
+      buffer.draw(
+        segment, part: 0...extent, pattern, style: status == .rejected ? .fault : arrowStyle,
+        isASCII: glyphs.isASCII)
+      symbols.append((1, segment.start, Span(text(glyphs.received), arrowStyle)))
+      if case .reply(let reply) = arrow.message, reply.isDigest {
+        symbols.append((3, segment.start, Span(Scene.digestReplyMark, arrowStyle.bold)))
+      }
+      if status == .lost || status == .held || status == .rejected {
+        // Draw the rejection symbol slightly before the end of the arrow, because accepted messages
+        // may end in the same cell.
+        symbols.append(
+          (
+            4, segment.cell(at: status == .rejected ? 0.85 * extent : extent),
+            Span(text(scene.glyph(of: status)), scene.style(of: status, arrowStyle))
+          ))
+      } else if extent == 1, arrow.status.hasArrived {
+        let isForOtherRequest: Bool = arrow.isVoteForOtherRequest
+        symbols.append(
+          (
+            isForOtherRequest ? 1 : 2, segment.end,
+            Span(text(isForOtherRequest ? glyphs.notEqualSign : glyphs.arrowRight), arrowStyle)
+          ))
+      } else {
+        symbols.append(
+          (0, segment.cell(at: extent), Span(text(glyphs.delivery.inFlightMarker), arrowStyle)))
+      }
+      if arrow.id == selectedMessageID {
+        symbols.append(
+          (
+            5, segment.cell(at: extent),
+            Span(text(glyphs.delivery.inFlightMarker), Style(.focus, .reverse))
+          ))
+      }
+      if let conflictingDigest, arrow.message.kind.role(in: settings.protocol) == .propose {
+        symbols.append(
+          (3, segment.cell(at: extent), scene.colouredLetter(conflictingDigest, padded: false)))
+      }
+    }
+    for symbol in symbols.sorted(by: { $0.rank < $1.rank })
+    where symbol.cell.x + symbol.span.columns <= layout.plotRegion.endX {
+      buffer.put([symbol.span], at: symbol.cell)
+    }
+  }
+}
