@@ -11,18 +11,19 @@ extension LanguageError {
     $0.suggestingCanonicalCommand(for: $1, in: $2)
   }
 
-  /// Returns this error with a suggested correction for the scenario line `text`, if one is found.
+  /// Returns this error with a suggested correction for a scenario line, if one is found.
   ///
   /// The interactive prompt accepts informal wording, but scenario files do not. For such wording,
   /// the standard command is suggested.
-  func suggestingCanonicalCommand(for text: String, in configuration: Configuration)
+  func suggestingCanonicalCommand(for scenarioLine: String, in configuration: Configuration)
     -> LanguageError
   {
     let context: PromptContext = PromptContext(configuration)
+    let text: String = ListItem(scenarioLine, in: context)?.text ?? scenarioLine
     // Suggest nothing for a line that already has the standard syntax of a prompt command. Its
     // wording is not the cause of the error.
     guard let interpreter = PromptInterpreter(text, in: context),
-      (try? PromptCommand(parsing: text, in: context.vocabulary)) == nil
+      (try? PromptCommand(parsing: scenarioLine, in: context.vocabulary)) == nil
     else { return self }
     var error: LanguageError = addingSettingHint(in: text, context)
     if case .commands(let commands) = interpreter.outcome, commands[0].isAllowedInScenario {

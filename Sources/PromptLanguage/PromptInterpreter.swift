@@ -59,7 +59,7 @@ struct PromptInterpreter {
         return .problem(error.addingSettingHint(in: line, context))
       }
     }
-    return .commands(commands)
+    return ambiguity(of: commands).map(Outcome.problem) ?? .commands(commands)
   }
 
   /// The maximum number of rewrites, such as `primary` to `R0`, in one line.
@@ -117,6 +117,30 @@ extension PromptCommand {
   /// - Throws: An error, with any suggested corrections, if the line is ambiguous or not
   ///   understood.
   package static func interpretInformalLine(
+    _ line: String, rejectedWith error: LanguageError, in context: PromptContext
+  ) throws(LanguageError) -> [PromptCommand] {
+    guard let item = ListItem(line, in: context) else {
+      return try interpretWords(line, rejectedWith: error, in: context)
+    }
+    do throws(LanguageError) {
+      return try interpret(item.text, in: context)
+    } catch {
+      var error: LanguageError = error
+      error.column += item.marker.unicodeScalars.count
+      throw error
+    }
+  }
+
+  /// Returns the commands of a canonical or informal line that has no list marker.
+  static func interpret(_ line: String, in context: PromptContext) throws(LanguageError)
+    -> [PromptCommand]
+  {
+    do throws(LanguageError) {
+      return [try PromptCommand(parsing: line, in: context.vocabulary)]
+    } catch { return try interpretWords(line, rejectedWith: error, in: context) }
+  }
+
+  private static func interpretWords(
     _ line: String, rejectedWith error: LanguageError, in context: PromptContext
   ) throws(LanguageError) -> [PromptCommand] {
     guard let interpreter = PromptInterpreter(line, in: context) else {

@@ -73,6 +73,7 @@ extension Phrasing {
       "partition", verbs: "partition split separate isolate netsplit split-brain divide",
       ignoring: "network cluster into create replicas nodes",
       [
+        "NODE from NODE": "cut $1<>$2",
         "GROUPS": "partition $1",
         "in-half|in-two|halves": "partition $halves",
         "NODE from|vs|versus OTHERS": "cut $1<>*",

@@ -21,11 +21,11 @@ enum PlaceholderPatterns {
   private static let namePhrases: Table = [
     // Unambiguous ways to name a replica, such as `R2` or `primary`. A bare `2` is excluded,
     // because it could be a count.
-    "NAMED": [
+    "NAMED": ["SPECIFIC": "$1", "a|any|one backup|follower": "$backup"],
+    "SPECIFIC": [
       "r INDEX": "R$1",
       "replica|node|server|machine|process|backup [number|#] [r] INDEX": "R$1",
       "[current] primary|leader|master [replica|node]": "$primary",
-      "a|any|one backup|follower": "$backup",
     ],
     "REPLICA": ["NAMED": "$1", "INDEX": "R$1"],
     "REPLICAS": [
@@ -33,11 +33,15 @@ enum PlaceholderPatterns {
       "[replicas|nodes|servers] LIST": "$1",
       "[all] backups|followers": "$backups",
     ],
+    // Without a separator, the items of a list must have the same form. Otherwise `crash R0 2`
+    // and `crash R1 (a backup)` would each crash two replicas.
     "LIST": [
-      "REPLICA": "$1",
-      "REPLICA and|,|&|+ LIST": "$1;$2",
-      "[r] INDEX LIST": "R$1;$2",
+      "REPLICA|COMMALIST": "$1",
+      "REPLICA|COMMALIST and|&|+ LIST": "$1;$2",
     ],
+    "COMMALIST": ["SPECIFIC|NAMES|INDICES": "$1", "SPECIFIC|NAMES|INDICES , COMMALIST": "$1;$2"],
+    "NAMES": ["r INDEX": "R$1", "r INDEX NAMES": "R$1;$2"],
+    "INDICES": ["INDEX": "R$1", "INDEX INDICES": "R$1;$2"],
     "CLIENT": ["[client] CLIENTNAME": "$1", "client": "$client"],
     "NODE": ["REPLICA|CLIENT": "$1"],
     "EVERYONE": ["all|everyone|everybody|everything|* [replicas|nodes]": "*"],
