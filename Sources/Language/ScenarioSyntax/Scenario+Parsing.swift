@@ -3,7 +3,7 @@ internal import Simulation
 
 extension Scenario {
   /// The longest text of a title, a narration or a caption, in bytes of UTF-8.
-  package static let maxTextLength = 1_000
+  package static let maxTextLength = Note.maxTextLength
 
   /// Parses a scenario file, including the recorded user session at its end, if there is one.
   ///

@@ -46,7 +46,7 @@ public enum Operation: Hashable, Sendable, CustomStringConvertible {
   }
 
   /// The maximum length of a key or value given in one operation, in UTF-8 bytes.
-  public static let maxTextLength = 64
+  public static let maxTextLength = KeyValueStore.maxValueLength
 }
 
 /// The replicated service: a small, deterministic key-value store.

@@ -66,7 +66,7 @@ extension TimeCommand {
 /// A text annotation attached to a step of a history.
 public struct Note: Hashable, Sendable {
   /// The maximum length of a note, in UTF-8 bytes.
-  public static let maxTextLength = 1_000
+  public static let maxTextLength = 4_000
 
   public let step: Int
   public let text: String

@@ -167,12 +167,12 @@ import Testing
       error?.description == "line 1, column 1: `\(keyword)` belongs at the top of a scenario file")
   }
 
-  @Test func `a request with a key longer than 64 bytes is rejected`() {
+  @Test func `a request with a key longer than 256 bytes is rejected`() {
     let error = #expect(throws: LanguageError.self) {
       try Command(
-        parsing: "request alice get " + String(repeating: "k", count: 65), in: Vocabulary())
+        parsing: "request alice get " + String(repeating: "k", count: 257), in: Vocabulary())
     }
-    #expect(error?.message == "this text is too long at 65 bytes (expected at most 64)")
+    #expect(error?.message == "this text is too long at 257 bytes (expected at most 256)")
   }
 
   @Test func `an extremely long or deeply nested Boolean expression is rejected`() {

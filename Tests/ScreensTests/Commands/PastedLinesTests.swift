@@ -74,7 +74,8 @@ import Testing
 
   @Test func `a long pasted line is run whole or rejected, never truncated`() throws {
     var driver = try driver(inSlices: true)
-    let conditions = (1...80).map { "R1 prepared \(100_000 + $0)" }.joined(separator: " or ")
+    let conditions = (1...80).map { "alice/\($0) accepted " + String(repeating: "v", count: 40) }
+      .joined(separator: " or ")
     driver.type(":")
     _ = driver.model.update(.paste("break \(conditions)\nstep\n"))
     driver.finishPendingWork()

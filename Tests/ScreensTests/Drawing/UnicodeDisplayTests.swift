@@ -57,8 +57,8 @@ import Testing
     driver.press(.character("e"))
     _ = driver.model.update(.paste("x" + String(repeating: "\u{301}", count: 500_000)))
     #expect(driver.model.prompt.text == "e")
-    _ = driver.model.update(.paste(String(repeating: "\u{301}", count: 600)))
-    #expect(driver.model.prompt.text.utf8.count <= 1_100)
+    _ = driver.model.update(.paste(String(repeating: "\u{301}", count: 2_100)))
+    #expect(driver.model.prompt.text.utf8.count <= 4_008)
     _ = driver.text
   }
 }
