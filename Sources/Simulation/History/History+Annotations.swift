@@ -59,7 +59,9 @@ extension History {
 
   /// Returns the note attached to a step of the current branch.
   public func note(at step: Int) -> String? {
-    branches[indexOfBranch(storing: step)].notes.first { $0.step == step }?.text
+    let notes: [Note] = branches[indexOfBranch(storing: step)].notes
+    let index: Int = notes.partitionPoint { $0.step >= step }
+    return index < notes.count && notes[index].step == step ? notes[index].text : nil
   }
 
   mutating func setNote(_ text: String) throws(CommandError) {
@@ -70,12 +72,10 @@ extension History {
     }
     let owningBranch = indexOfBranch(storing: step)
     let step = step
-    branches[owningBranch].notes.removeAll { $0.step == step }
-    guard !text.isEmpty else { return }
-    let nextNoteIndex = branches[owningBranch].notes.firstIndex { $0.step > step }
-    let note = Note(step: step, text: text)
-    branches[owningBranch].notes.insert(
-      note, at: nextNoteIndex ?? branches[owningBranch].notes.endIndex)
+    let start: Int = branches[owningBranch].notes.partitionPoint { $0.step >= step }
+    let end: Int = branches[owningBranch].notes.partitionPoint { $0.step > step }
+    branches[owningBranch].notes.replaceSubrange(
+      start..<end, with: text.isEmpty ? [] : [Note(step: step, text: text)])
   }
 
   // MARK: Breakpoints

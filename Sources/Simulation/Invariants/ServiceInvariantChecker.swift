@@ -16,6 +16,15 @@ struct ServiceInvariantChecker: Equatable, Sendable {
   private(set) var faultyClientMask: UInt64 = 0
   private(set) var faultIntervals: FaultIntervals
   private(set) var violations: [Violation] = []
+  /// The subjects of `violations`, of which a run with a disabled rule can have thousands.
+  private var reportedSubjects: Set<ViolationSubject> = []
+
+  private struct ViolationSubject: Hashable {
+    let invariant: Invariant
+    let sequence: SequenceNumber
+    let request: RequestName?
+  }
+
   /// The results that replicas have sent for tentative executions and read-only requests; nil if
   /// both optimisations are off.
   var uncommittedResults: UncommittedResults?
@@ -137,11 +146,9 @@ struct ServiceInvariantChecker: Equatable, Sendable {
   /// Records a violation, unless one with the same invariant, sequence number and request is
   /// already recorded.
   mutating func report(_ violation: Violation, _ newViolations: inout [Violation]) {
-    let isDuplicate = violations.contains {
-      $0.invariant == violation.invariant && $0.sequence == violation.sequence
-        && $0.request == violation.request
-    }
-    guard !isDuplicate else { return }
+    let subject: ViolationSubject = ViolationSubject(
+      invariant: violation.invariant, sequence: violation.sequence, request: violation.request)
+    guard reportedSubjects.insert(subject).inserted else { return }
     violations.append(violation)
     newViolations.append(violation)
   }
