@@ -7,10 +7,9 @@ extension History {
   /// event at `node`, and returns that step's index.
   package func lastRecentEventIndex(at node: Principal, before end: Int) -> Int? {
     recentEvents[..<end].lastIndex { stepEvents in
-      guard let triggeringEvent = stepEvents.first?.kind else { return false }
-      return if case .command = triggeringEvent { true } else {
-        triggeringEvent.participant == node
-      }
+      guard !stepEvents.isEmpty else { return false }
+      if let participant = stepEvents[0].kind.participant { return participant == node }
+      return if case .command = stepEvents[0].kind { true } else { false }
     }
   }
 

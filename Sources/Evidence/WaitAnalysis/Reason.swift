@@ -242,14 +242,31 @@ public struct WaitingRequest: Hashable, Sendable {
 extension World {
   /// Returns each client's outstanding request, with the reason why it has not completed.
   public func waitingRequests() -> [WaitingRequest] {
-    clients.compactMap { client in
-      guard let request = client.outstandingRequest else { return nil }
-      var analyser = WaitAnalyser(self)
-      return WaitingRequest(
-        request: request,
-        reason: supports(.certificates)
-          ? analyser.whyRequestIsPending(request, client) : analyser.whyUnanswered(request))
+    let waitingClients: [Client] = clients.filter { $0.outstandingRequest != nil }
+    return waitingClients.isEmpty
+      ? [] : waitingClients.compactMap(WaitAnalyser(self).waitingRequest)
+  }
+
+  /// Returns up to `count` unanswered requests, roughly in the order in which they will complete.
+  ///
+  /// Requests that lack only replies come first. Next come the requests still being agreed or
+  /// executed, in order of sequence number.
+  package func firstWaitingRequests(_ count: Int) -> [WaitingRequest] {
+    func sortKey(_ waiting: WaitingRequest) -> Int {
+      switch waiting.reason.fact {
+      case .replies, .fullResult: 0
+      case .votes(_, let n, _, _, _), .notYet(_, _, let n): n.number
+      default: .max
+      }
     }
+    guard clients.count(where: { $0.outstandingRequest != nil }) > count else {
+      return waitingRequests().sorted { sortKey($0) < sortKey($1) }
+    }
+    let analyser: WaitAnalyser = WaitAnalyser(self)
+    var briefAnalyser: WaitAnalyser = analyser
+    briefAnalyser.explainsMissingVotes = false
+    return clients.compactMap(briefAnalyser.waitingRequest).sorted { sortKey($0) < sortKey($1) }
+      .prefix(count).compactMap { analyser.waitingRequest(of: clients[$0.request.client.index]) }
   }
 
   /// Explains why sequence number `n` has not reached a milestone (phase) at a replica.

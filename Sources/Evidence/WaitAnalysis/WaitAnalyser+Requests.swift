@@ -3,6 +3,16 @@ internal import Simulation
 
 /// Explains why a client's request has not completed.
 extension WaitAnalyser {
+  /// Returns a client's outstanding request, if it has one, with the reason why it waits.
+  func waitingRequest(of client: Client) -> WaitingRequest? {
+    guard let request = client.outstandingRequest else { return nil }
+    var analyser: WaitAnalyser = self
+    return WaitingRequest(
+      request: request,
+      reason: world.supports(.certificates)
+        ? analyser.whyRequestIsPending(request, client) : analyser.whyUnanswered(request))
+  }
+
   mutating func whyRequestIsPending(_ request: Request, _ client: Client) -> Reason {
     self.request = request
     // A request sent with the read-only optimisation skips the agreement protocol, so it is

@@ -238,7 +238,7 @@ extension WaitAnalyser {
     let requiredCount =
       isPrepare ? settings.voteThresholds.prepares : settings.voteThresholds.quorum
     var causes: [Reason] = []
-    for sender in settings.members.replicas where sender != replica.id {
+    for sender in settings.members.replicas where explainsMissingVotes && sender != replica.id {
       if isPrepare, sender == replica.primary { continue }
       if let digest = vote(of: sender, kind, in: slot)?.digest {
         if digest != prePrepare.digest { causes.append(Reason(.votedOtherwise(sender, n))) }

@@ -19,6 +19,8 @@ struct WaitAnalyser {
   /// The stalled request that is being explained; nil if a sequence number is being explained
   /// instead.
   var request: Request?
+  /// Whether to find the cause of each missing vote, which is most of the work in a large cluster.
+  var explainsMissingVotes: Bool = true
 
   /// A question of the form "why is this stalled?".
   ///

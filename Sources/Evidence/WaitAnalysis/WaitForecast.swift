@@ -26,6 +26,7 @@ package struct WaitForecast: Sendable {
       return
     }
     var futureWorld: World = world.copyForTrialRun(for: .idle)
+    futureWorld.stopCheckingLinearizability()
     let node: Principal? = awaited.node
     for _ in 0..<Self.eventLimit(in: world) {
       guard let event = futureWorld.processOneEvent() else { return }

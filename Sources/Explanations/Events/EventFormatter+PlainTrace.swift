@@ -15,8 +15,9 @@ extension EventFormatter {
       time.leftPadded(decimalPlaces + 5) + "".padded(6 - decimalPlaces),
       kind.padded(9), nodes.padded(11),
     ]
-    let text = (fixedColumns + details).joined(separator: "  ")
-    return String(text.reversed().drop { $0 == " " }.reversed())
+    var text = (fixedColumns + details).joined(separator: "  ")
+    while text.last == " " { text.removeLast() }
+    return text
   }
 
   /// The trace's name for this kind of event.

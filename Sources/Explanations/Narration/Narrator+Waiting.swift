@@ -22,26 +22,11 @@ extension Narrator {
         "a reply to \($0.client)"
       }
     }
-    let textsByRequest: [[String]] = waitingRequests.prefix(2).map(descriptionVariants)
+    let textsByRequest: [[String]] = world.firstWaitingRequests(2).map(descriptionVariants)
     guard let firstRequestTexts = textsByRequest.first else { return replicaWaitDescriptions }
     return textsByRequest.dropFirst().filter { $0 != firstRequestTexts }.map {
       "\(firstRequestTexts[0]). Also for \($0[0])"
     } + firstRequestTexts
-  }
-
-  /// The unanswered requests, roughly in the order in which they will complete.
-  ///
-  /// Requests that lack only replies come first. Next come the requests still being agreed or
-  /// executed, in order of sequence number.
-  package var waitingRequests: [WaitingRequest] {
-    func sortKey(_ waiting: WaitingRequest) -> Int {
-      switch waiting.reason.fact {
-      case .replies, .fullResult: 0
-      case .votes(_, let n, _, _, _), .notYet(_, _, let n): n.number
-      default: .max
-      }
-    }
-    return world.waitingRequests().sorted { sortKey($0) < sortKey($1) }
   }
 
   private func descriptionVariants(_ waiting: WaitingRequest) -> [String] {

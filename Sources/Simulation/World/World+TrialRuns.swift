@@ -24,6 +24,11 @@ extension World {
     return copy
   }
 
+  /// Turns off the one invariant check whose cost grows with the number of concurrent requests.
+  package mutating func stopCheckingLinearizability() {
+    invariantChecker.linearizabilityChecker = nil
+  }
+
   /// Processes events until `goal` is true, no event is due by `end`, or `maxEvents` is reached.
   ///
   /// The goal is checked after each event. The clock stays at the time of the last event.

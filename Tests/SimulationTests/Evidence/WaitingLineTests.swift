@@ -34,7 +34,7 @@ import Testing
         if round == 4 { _ = try? world.perform(.heal(nil)) }
         _ = try? world.perform(.run(.milliseconds(70 * round)))
         let narrator = Narrator(world)
-        guard let waitingRequest = narrator.waitingRequests.first,
+        guard let waitingRequest = world.firstWaitingRequests(1).first,
           world.twinProgress(with: waitingRequest.request).isEmpty,
           let line = narrator.waitingLineTexts.first(where: { !$0.contains(". Also for ") })
         else { continue }
