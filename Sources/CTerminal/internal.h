@@ -163,6 +163,10 @@ void resume(void);
 // Passes the terminal's current size to ncurses.
 void update_size(void);
 
+// MARK: symbol_width.c
+
+// Defines only functions of CTerminal.h.
+
 // MARK: input.c
 
 // Defines only functions of CTerminal.h.

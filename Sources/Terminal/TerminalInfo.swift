@@ -26,6 +26,14 @@ package struct TerminalInfo: Sendable {
   /// Whether the terminal supports mouse reporting.
   package let supportsMouse: Bool
 
+  /// Draws and erases `●`, and returns how many cells it took; nil if the terminal does not say.
+  package func measureSymbolWidth() -> Int? {
+    guard error == nil, encoding == .utf8, case let width = ct_symbol_width(), width > 0 else {
+      return nil
+    }
+    return Int(width)
+  }
+
   /// Inspects the process's controlling terminal.
   package init() {
     let name = String(cString: ct_term())

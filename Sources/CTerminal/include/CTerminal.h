@@ -70,6 +70,8 @@ typedef struct {
 } CTCapabilities;
 
 CTCapabilities ct_capabilities(void);
+// Asks a UTF-8 terminal how many cells a black circle takes. Returns 0 if the terminal does not say.
+int32_t ct_symbol_width(void);
 
 // Takes control of the terminal. The terminal is restored by ct_stop, at exit or on a crash.
 CTStart ct_start(bool mouse, bool colour);

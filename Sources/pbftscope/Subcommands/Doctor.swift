@@ -104,7 +104,19 @@ struct Doctor: ParsableCommand {
       Diagnostic("characters", "\(terminalInfo.encoding.rawValue); \(localeText)"),
       Diagnostic(
         "mouse", terminalInfo.supportsMouse ? "supported" : "not supported by this terminal"),
-    ]
+    ] + (terminalInfo.encoding == .utf8 ? [symbolDiagnostic(terminalInfo)] : [])
+  }
+
+  private static func symbolDiagnostic(_ terminalInfo: TerminalInfo) -> Diagnostic {
+    switch terminalInfo.measureSymbolWidth() {
+    case nil: Diagnostic("symbols", "width not measured; if boxes overlap, use `pbftscope --ascii`")
+    case 1: Diagnostic("symbols", "one cell wide")
+    case let width?:
+      Diagnostic(
+        "symbols",
+        "\(width) cells wide, so boxes overlap; use `pbftscope --ascii`, or set the terminal's ambiguous-width characters to narrow",
+        isProblem: true)
+    }
   }
 
   private static func settingsDiagnostics(_ environment: [String: String]) -> [Diagnostic] {
