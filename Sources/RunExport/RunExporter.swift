@@ -4,7 +4,7 @@ package import Screens
 package import Simulation
 
 /// Exports a simulation run as a web page, a screen recording or diagrams.
-package struct RunExporter {
+package struct RunExporter: Sendable {
   /// The text of the exported file, with a summary and an optional warning for the user.
   package struct Output: Sendable {
     package let text: String
@@ -20,6 +20,8 @@ package struct RunExporter {
   let model: Model
   let options: ExportOptions
   let title: String
+  /// Receives the progress at each step, and returns false to cancel the export.
+  package var shouldContinue: @Sendable (ExportProgress) -> Bool = { _ in true }
 
   /// Creates an exporter for a history and an optional lesson.
   ///
@@ -84,8 +86,9 @@ package struct RunExporter {
   func collectMessages(_ plan: ExportPlan, keepingContext: Bool) throws(ExportError)
     -> [[ClusterRecording]]
   {
-    let recordingsByStepRange: [[ClusterRecording]] = plan.parts.map {
-      ClusterRecording.recordClusters(in: $0, of: model, options, keepingContext: keepingContext)
+    let recordingsByStepRange: [[ClusterRecording]] = try plan.parts.map {
+      part throws(ExportError) in
+      try ClusterRecording.recordClusters(in: part, for: self, keepingContext: keepingContext)
     }
     if options.filtersMessages, recordingsByStepRange.joined().allSatisfy(\.diagrams.isEmpty) {
       throw ExportError(noMessagesIn: plan.steps, options)

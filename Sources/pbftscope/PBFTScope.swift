@@ -55,23 +55,37 @@ struct PBFTScope: ParsableCommand {
   /// On an error, the program exits with the right code even if it cannot print the error message.
   static func main() {
     StandardStreams.setUp()
+    var status: ExitCode = .success
     do {
-      var command = try parseAsRoot()
-      try command.run()
-    } catch let fileError as FileError {
-      Platform.exit(fail(fileError.message).rawValue)
-    } catch {
-      let code = exitCode(for: error)
-      let text = fullMessage(for: error)
-      // ArgumentParser delivers output such as `--help` and `--version` by throwing an error whose
-      // exit code is zero. Print that output verbatim, because a shell may read it.
-      if code.isSuccess,
-        let problem = StandardStreams.writeUnescaped(text + "\n", on: STDOUT_FILENO)
-      {
-        Platform.exit(fail("stdout: the output is incomplete: \(problem)").rawValue)
+      var command: any ParsableCommand = try parseAsRoot()
+      // The interactive subcommands show progress in their own way.
+      if command is OpenCommand || command is Resume {
+        try command.run()
+      } else {
+        try ProgressLine.showing(.inPlace) { try command.run() }
       }
-      if !code.isSuccess { StandardStreams.writeMessage(text) }
-      Platform.exit(code.rawValue)
+    } catch { status = report(error) }
+    DeferredTermination.finish()
+    Platform.exit(status.rawValue)
+  }
+
+  /// Prints an error, with a hint if the command line is a common guess, and returns the exit code.
+  private static func report(_ error: any Error) -> ExitCode {
+    if let fileError = error as? FileError { return fail(fileError.message) }
+    let (code, text): (ExitCode, String) = (exitCode(for: error), fullMessage(for: error))
+    // ArgumentParser delivers output such as `--help` and `--version` by throwing an error whose
+    // exit code is zero. Print that output verbatim, because a shell may read it.
+    if code.isSuccess {
+      return StandardStreams.writeUnescaped(text + "\n", on: STDOUT_FILENO)
+        .map { fail("stdout: the output is incomplete: \($0)") } ?? code
     }
+    StandardStreams.writeMessage(text)
+    let suggestions: [String] = CommandLineSuggestions.commands(
+      for: Array(CommandLine.arguments.dropFirst()))
+    if !suggestions.isEmpty {
+      StandardStreams.writeMessage(
+        "Try " + suggestions.map { "`pbftscope \($0)`" }.joined(separator: " or "))
+    }
+    return code
   }
 }

@@ -128,6 +128,8 @@ package enum TimeLiteral {
 extension String {
   /// The string without leading and trailing spaces.
   package var trimmed: String {
-    String(drop { $0 == " " }.reversed().drop { $0 == " " }.reversed())
+    var text: Substring = drop { $0 == " " }
+    while text.last == " " { text.removeLast() }
+    return String(text)
   }
 }

@@ -165,9 +165,9 @@ package struct ScenarioParser: Sendable {
     return protocols
   }
 
-  /// Returns the parsed scenario, or throws if it has neither statements nor a saved session.
+  /// Returns the parsed scenario, or throws if it has no `world` line, statement or saved session.
   package func finish() throws(LanguageError) -> Scenario {
-    if scenario.lines.isEmpty, scenario.session == nil {
+    if scenario.lines.isEmpty, scenario.session == nil, !hasClusterSettingsLine {
       throw LanguageError(
         line: 1, column: 1, problem: "the scenario has no commands",
         expected: "a line such as `request alice append x 1`")

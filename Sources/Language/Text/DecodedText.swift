@@ -6,8 +6,13 @@ package struct DecodedText: Sendable {
   package let text: String
   /// Whether the file is valid UTF-8, so that more UTF-8 can be appended to it.
   package let isUTF8: Bool
+  /// A warning that the encoding was guessed; nil if it is certain.
+  package let encodingWarning: LineWarning?
 
   private static let chunkLength: Int = 1 << 16
+
+  /// Wraps a text that needs no decoding.
+  package init(text: String) { (self.text, isUTF8, encodingWarning) = (text, true, nil) }
 
   package init(_ bytes: [UInt8]) throws(TextProblem) {
     var reader: TextReader = TextReader()
@@ -27,5 +32,6 @@ package struct DecodedText: Sendable {
     }
     text = String(decoding: output, as: UTF8.self)
     isUTF8 = reader.isUTF8
+    encodingWarning = reader.encodingWarning
   }
 }

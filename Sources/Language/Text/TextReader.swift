@@ -11,6 +11,8 @@ package struct TextReader: Sendable {
   private(set) var hadLineEnding: Bool = true
   /// Whether the input is valid UTF-8, judging by the lines returned so far.
   private(set) var isUTF8: Bool = true
+  /// The warning about the first line that had to be read as Windows-1252, ignoring comments.
+  package private(set) var encodingWarning: LineWarning?
 
   private let maxLineLength: Int
   private var encoding: TextEncoding?
@@ -70,7 +72,7 @@ package struct TextReader: Sendable {
     if line.count > maxLineLength { throw .lineTooLong(line: lineNumber + 1, limit: maxLineLength) }
     guard lineEndingLength != nil || (isFinished && !line.isEmpty) else { return nil }
     if !scanner.isASCII, !Windows1252.isUTF8(line) {
-      line = Windows1252.convertToUTF8(line, commandLength: scanner.commentStart ?? line.count)[...]
+      line = convertToUTF8(line)
       isUTF8 = false
     }
     lineStart += scanner.scannedByteCount
@@ -79,6 +81,18 @@ package struct TextReader: Sendable {
     lineNumber += 1
     scanner = LineScanner()
     return line
+  }
+
+  private mutating func convertToUTF8(_ line: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
+    let command: ArraySlice<UInt8> = line.prefix(scanner.commentStart ?? line.count)
+    if encodingWarning == nil, !Windows1252.isUTF8(command),
+      Windows1252.looksLikeWindows1252(command)
+    {
+      encodingWarning = LineWarning(
+        line: lineNumber + 1,
+        text: "assumed Windows-1252; if letters look wrong, save the file as UTF-8")
+    }
+    return Windows1252.convertToUTF8(line, commandLength: command.count)[...]
   }
 
   private mutating func scanToLineEnding() -> Int? {

@@ -45,7 +45,7 @@ enum Windows1252 {
   }
 
   /// Whether the bytes look like Windows-1252, rather than damaged UTF-8 or another code page.
-  private static func looksLikeWindows1252(_ bytes: ArraySlice<UInt8>) -> Bool {
+  static func looksLikeWindows1252(_ bytes: ArraySlice<UInt8>) -> Bool {
     var nonASCIIRunLength: Int = 0
     var previousByte: UInt8 = 0
     for byte in bytes {

@@ -45,7 +45,9 @@ extension RunExporter {
     var screenModel: Model = lessonStops.isEmpty ? Model(history: model.history) : model
     var recording: Recording = Recording(
       title: title, size: size, theme: screenModel.preferences.theme)
+    let lastStep: Int = plan.steps.upperBound
     for (frame, milliseconds) in schedule {
+      try report(.drawing, step: frame.moment.step, of: lastStep)
       let chapterTitleParts: [String] = [
         frame.lessonStopIndex.map { Self.chapterTitle(for: lessonStops[$0], number: $0 + 1) },
         frame.note,

@@ -21,6 +21,9 @@ struct ClusterRecording {
   let options: ExportOptions
   /// The selected diagrams, in the order in which they begin.
   let diagrams: [RecordedDiagram]
+  /// The indices of the diagrams that overlap each block of `stepsPerBlock` steps.
+  private var diagramIndicesByBlock: [Int: [Int]] = [:]
+  private static let stepsPerBlock: Int = 64
   /// A placeholder diagram without arrows, shown when there are no messages.
   let emptyDiagram: RecordedDiagram
 
@@ -29,22 +32,23 @@ struct ClusterRecording {
   /// There are several clusters when protocols are compared. If `keepingContext` is true, the
   /// diagrams may also show messages from before the range.
   static func recordClusters(
-    in part: ExportPlan.Part, of model: Model, _ options: ExportOptions, keepingContext: Bool
-  ) -> [ClusterRecording] {
-    var model: Model = model
+    in part: ExportPlan.Part, for exporter: RunExporter, keepingContext: Bool
+  ) throws(ExportError) -> [ClusterRecording] {
+    var model: Model = exporter.model
     let firstScannedStep: Int = max(part.steps.lowerBound - lookBackStepCount, 0)
     model.seek(Moment(branch: part.branch, step: firstScannedStep))
     var sources: [DiagramSource] = model.comparedHistories.map {
       DiagramSource($0, at: firstScannedStep)
     }
     for step in stride(from: firstScannedStep + 1, through: part.steps.upperBound, by: 1) {
+      try exporter.report(.reading, step: step, of: part.steps.upperBound)
       model.seek(Moment(branch: part.branch, step: step))
       for (index, history) in model.comparedHistories.enumerated() {
         sources[index].recordNewEvents(history, at: step)
       }
     }
     return zip(sources, zip(model.comparedHistories, model.formattersPerProtocol)).map {
-      ClusterRecording($0, steps: part.steps, $1.0.world, $1.1, options, keepingContext)
+      ClusterRecording($0, steps: part.steps, $1.0.world, $1.1, exporter.options, keepingContext)
     }
   }
 
@@ -85,6 +89,13 @@ struct ClusterRecording {
       in: source.log, view: view, emptyAt: steps.lowerBound)
     placeholderDiagram.lastShownStep = steps.upperBound
     emptyDiagram = placeholderDiagram
+    for (index, diagram) in diagrams.enumerated() {
+      for block in diagram.steps.lowerBound / Self.stepsPerBlock...diagram.steps.upperBound
+        / Self.stepsPerBlock
+      {
+        diagramIndicesByBlock[block, default: []].append(index)
+      }
+    }
   }
 
   /// The part of the exported step range that the selected diagrams cover.
@@ -128,11 +139,13 @@ struct ClusterRecording {
     {
       return index
     }
-    let activeDiagrams: [(index: Int, kinds: [Message.Kind])] = diagrams.indices
-      .filter { diagrams[$0].steps.contains(step) }
-      .map { ($0, diagrams[$0].activeMessageKinds(at: step, excluding: isDown)) }.filter {
-        !$0.1.isEmpty
-      }
+    let activeDiagrams: [(index: Int, kinds: [Message.Kind])] = diagramIndicesByBlock[
+      step / Self.stepsPerBlock, default: []
+    ]
+    .filter { diagrams[$0].steps.contains(step) }
+    .map { ($0, diagrams[$0].activeMessageKinds(at: step, excluding: isDown)) }.filter {
+      !$0.1.isEmpty
+    }
     let activeDiagramSubjects: [MessageDiagram.Subject] = activeDiagrams.filter { index, kinds in
       diagrams[index].proposalStep <= step && kinds.contains { $0 != .reply }
     }.map { diagrams[$0.index].diagram.depictedPart }.filter { !$0.isBackgroundTraffic }

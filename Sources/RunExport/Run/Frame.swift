@@ -28,7 +28,8 @@ extension RunExporter {
     var frames: [Frame] = []
     let clusterRecordings: [[ClusterRecording]] =
       options.filtersMessages ? try collectMessages(plan, keepingContext: true) : []
-    visitFrames(of: plan, clusterRecordings, includingStops: includingStops) { frame, _ in
+    try visitFrames(of: plan, clusterRecordings, includingStops: includingStops, pass: .reading) {
+      frame, _ in
       frames.append(frame)
     }
     return frames
@@ -40,8 +41,8 @@ extension RunExporter {
   /// they are when the user steps with the arrow keys.
   func visitFrames(
     of plan: ExportPlan, _ clusterRecordings: [[ClusterRecording]], includingStops: Bool,
-    _ body: (Frame, Model) -> Void
-  ) {
+    pass: ExportProgress.Pass, _ body: (Frame, Model) -> Void
+  ) throws(ExportError) {
     var model: Model = model
     for (partIndex, part) in plan.parts.enumerated() {
       let ranges: [ClosedRange<Int>] =
@@ -51,12 +52,15 @@ extension RunExporter {
       else { continue }
       let selectedSteps: Set<Int>? =
         options.filtersMessages ? messageSteps(in: clusterRecordings[partIndex]) : nil
+      let stopsByStep: [Int: [ExportPlan.LessonStop]] = Dictionary(
+        grouping: part.lessonStops, by: \.step)
       for step in first...last {
+        try report(pass, step: step, of: last)
         let moment: Moment = Moment(branch: part.branch, step: step)
         model.seek(moment)
         let note: String? = model.history.note(at: step)
         var lessonStopIndices: [Int?] =
-          includingStops ? part.lessonStops.filter { $0.step == step }.map(\.index) : []
+          includingStops ? stopsByStep[step, default: []].map(\.index) : []
         // The first and last steps of the exported range always get a frame, as does any step
         // between them that has a note.
         if lessonStopIndices.isEmpty,

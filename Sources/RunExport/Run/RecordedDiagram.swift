@@ -20,6 +20,11 @@ struct RecordedDiagram {
   ///
   /// If the diagram's subject is not tied to a view, this is the view of the previous diagram.
   let view: View
+  /// The simulation step at which agreement on the diagram's sequence number begins, usually with a
+  /// PRE-PREPARE.
+  ///
+  /// For a diagram that shows no agreement, the value is `steps.lowerBound`.
+  let proposalStep: Int
 
   init(_ diagram: MessageDiagram, in log: MessageDiagramLog, view: View, emptyAt step: Int) {
     (self.diagram, self.view) = (diagram, view)
@@ -27,6 +32,14 @@ struct RecordedDiagram {
     let arrowUpdateSteps: [Int] = arrowHistories.joined().map(\.step)
     steps = (arrowUpdateSteps.min() ?? step)...(arrowUpdateSteps.max() ?? step)
     lastShownStep = steps.upperBound
+    let firstAgreementArrow: ArrowHistory? = arrowHistories.first {
+      ![.request, .read].contains($0[0].arrow.message.kind)
+        && $0[0].arrow.message.replyKind != .read
+    }
+    proposalStep =
+      if case .sequence = diagram.depictedPart, let firstAgreementArrow {
+        firstAgreementArrow[0].step
+      } else { steps.lowerBound }
   }
 
   func involvesSequence(_ n: SequenceNumber) -> Bool {
@@ -42,19 +55,6 @@ struct RecordedDiagram {
     view == requestedView
       || replicationProtocol == .paxos && requestedView.epoch == 0
         && view.epoch == requestedView.numberInEpoch
-  }
-
-  /// The simulation step at which agreement on the diagram's sequence number begins, usually with a
-  /// PRE-PREPARE.
-  ///
-  /// For a diagram that shows no agreement, the value is `steps.lowerBound`.
-  var proposalStep: Int {
-    guard case .sequence = diagram.depictedPart else { return steps.lowerBound }
-    let firstAgreementArrow: ArrowHistory? = arrowHistories.first {
-      ![.request, .read].contains($0[0].arrow.message.kind)
-        && $0[0].arrow.message.replyKind != .read
-    }
-    return firstAgreementArrow?[0].step ?? steps.lowerBound
   }
 
   /// Returns the kinds of the messages that are in flight at a step, or whose status changes at

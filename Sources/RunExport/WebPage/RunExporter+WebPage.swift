@@ -37,10 +37,14 @@ extension RunExporter {
     for index in recordingsByPart[0].indices {
       templates += Self.diagramTemplates(ofCluster: index, recordingsByPart.map { $0[index] })
     }
-    visitFrames(of: plan, recordingsByPart, includingStops: !lessonStops.isEmpty) { frame, model in
+    var screenshotModel: Model = model
+    try visitFrames(
+      of: plan, recordingsByPart, includingStops: !lessonStops.isEmpty, pass: .drawing
+    ) { frame, model in
       data.add(frame, of: model, recordingsByPart[frame.stepRangeIndex])
       if let lessonStopIndex = frame.lessonStopIndex,
-        let screenshot = model.tabScreenshot(atStop: lessonStopIndex, size: Self.tabScreenshotSize)
+        let screenshot = screenshotModel.tabScreenshot(
+          at: frame.moment, stopIndex: lessonStopIndex, size: Self.tabScreenshotSize)
       {
         let name: String = "The \(screenshot.title) tab"
         templates.append(

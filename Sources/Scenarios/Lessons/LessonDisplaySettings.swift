@@ -29,17 +29,17 @@ extension Scenario {
     lines.indices.filter { lines[$0].statement.isLessonStop }
   }
 
-  /// Returns the display settings in effect at the line with index `lineIndex`.
-  ///
-  /// An index past the last line gives the settings at the end of the scenario.
-  package func displaySettings(at lineIndex: Int) -> LessonDisplaySettings {
-    var display = LessonDisplaySettings()
-    for (index, line) in lines.enumerated().prefix(lineIndex + 1) {
-      if index > 0, lines[index - 1].statement.isLessonStop {
-        display.apply(.lesson(.highlight(nil)))
-      }
+  /// The display settings in effect at each lesson stop, followed by those at the scenario's end.
+  package var displaySettingsByStop: [LessonDisplaySettings] {
+    var (settingsByStop, display): ([LessonDisplaySettings], LessonDisplaySettings) = (
+      [], LessonDisplaySettings()
+    )
+    for line in lines {
       display.apply(line.statement)
+      guard line.statement.isLessonStop else { continue }
+      settingsByStop.append(display)
+      display.apply(.lesson(.highlight(nil)))
     }
-    return display
+    return settingsByStop + [display]
   }
 }

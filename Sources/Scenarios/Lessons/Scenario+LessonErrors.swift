@@ -15,6 +15,7 @@ extension Scenario {
     /// Each is nil while no such block is open.
     var (questionLineIndex, assignmentLineIndex): (Int?, Int?)
     var lastLessonStopIndex: Int?
+    let taskLineIndex: Int? = exercise?.line
     for (index, line) in lines.enumerated() {
       if case .lesson(let lessonStatement) = line.statement {
         switch lessonStatement {
@@ -53,7 +54,7 @@ extension Scenario {
       if !line.statement.belongsToPreviousLessonStop, assignmentLineIndex != index {
         assignmentLineIndex = nil
       }
-      if let taskLineIndex = exercise?.line, index > taskLineIndex,
+      if let taskLineIndex, index > taskLineIndex,
         !line.statement.belongsToPreviousLessonStop
       {
         addError(

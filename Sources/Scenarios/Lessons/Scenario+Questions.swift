@@ -28,7 +28,7 @@ extension Scenario {
     var answer: AnswerExpression?
     var explanations: [LessonLine.AnswerExplanation] = []
     var revealLineIndex: Int?
-    search: for index in lines.indices where index > questionLineIndex {
+    search: for index in lines.indices.dropFirst(questionLineIndex + 1) {
       switch lines[index].statement {
       case .lesson(.choice(let choice)): choices.append(choice)
       case .lesson(.answer(let expression)): answer = expression

@@ -33,6 +33,8 @@ package struct ScenarioPlayer: Sendable {
   ///
   /// The player skips commands only if `keepsRulesEnabled` is true.
   package internal(set) var skippedCommands: [Outcome] = []
+  /// The warnings about the lines played so far.
+  package private(set) var warnings: [LineWarning] = []
   /// Whether an earlier `run until` command failed to reach its condition.
   var hasFailedRunUntilCommand = false
   /// The replay options, used if the scenario file contains a recorded session.
@@ -111,6 +113,9 @@ package struct ScenarioPlayer: Sendable {
   ) throws(LanguageError) {
     if let session = scenario.session { return try play(session, onEvents) }
     for (index, line) in scenario.lines.enumerated() {
+      if let text = history.warning(before: line.statement) {
+        warnings.append(LineWarning(line: line.number, text: text))
+      }
       if line.statement.isLessonStop, !keepsRulesEnabled { checkHighlights() }
       switch line.statement {
       case .say, .lessonStop: onEvents(line, [])

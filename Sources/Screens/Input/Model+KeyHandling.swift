@@ -73,7 +73,7 @@ extension Model {
     if isHandled { return effect }
     guard let action = keys.action(for: key, on: tab) else {
       if case .character(let character) = key {
-        showError("\"\(character)\" does nothing here; press ? for help")
+        showError(Self.unboundKeyMessage(character))
       }
       return .none
     }
@@ -87,6 +87,16 @@ extension Model {
       return .none
     }
     return perform(action)
+  }
+
+  /// Names the script of a letter that is not Latin, because the Cyrillic `с` looks like `c`.
+  private static func unboundKeyMessage(_ character: Character) -> String {
+    guard character.isLetter, let name = character.unicodeScalars.first?.properties.name,
+      name.contains(#/LETTER|SYLLABLE|IDEOGRAPH|CHARACTER/#),
+      let script = name.split(separator: " ").first, script != "LATIN"
+    else { return "\"\(character)\" does nothing here; press ? for help" }
+    let scriptName: String = script == "CJK" ? "CJK" : script.lowercased().sentenceCased
+    return "\"\(character)\" is \(scriptName); switch the keyboard to a Latin layout"
   }
 
   /// Performs the action of a key or click, or shows why the action is unavailable.

@@ -67,6 +67,12 @@ extension Model {
     }
   }
 
+  /// Whether the lesson's next stop is its graded task, so that a command now would not count.
+  var isJustBeforeTask: Bool {
+    guard let lesson, let taskStopIndex = lesson.taskStopIndex else { return false }
+    return taskStopIndex == (lesson.latestStopIndex(in: history).map { $0 + 1 } ?? 0)
+  }
+
   /// Shows the next hint for the current assignment, repeating the last hint once all are used.
   mutating func giveHint() {
     guard let attempt = lesson?.assignmentProgress?.attempt, !attempt.assignment.hints.isEmpty

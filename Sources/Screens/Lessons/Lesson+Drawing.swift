@@ -8,8 +8,8 @@ struct Narration {
   /// The counter shown before the text, such as `3/12`: the progress of a lesson or tour, or the
   /// score of a quiz.
   let progressLabel: String
-  /// The texts of the whole lesson or tour, used to choose a panel height that fits the longest.
-  let allTexts: [String]
+  /// The longest texts of the lesson or tour, which decide the height of the panel.
+  let longestTexts: [String]
   /// Returns the lines below the text (choices, answers or goals), wrapped to the given width.
   var detailLines: (Int) -> [[Span]] = { _ in [] }
 }
@@ -23,7 +23,7 @@ struct LessonDrawing: Drawing {
       let text = quizSession.activeQuestion.question.text
       return Narration(
         text: text, progressLabel: "\(quizSession.correctCount)/\(quizSession.answeredCount)",
-        allTexts: [text],
+        longestTexts: [text],
         detailLines: questionOrAssignmentLines)
     }
     if let lesson = scene.lesson {
@@ -36,7 +36,7 @@ struct LessonDrawing: Drawing {
       let lessonStopNumber = lessonStopIndex.map { min($0 + 1, lesson.stopCount) } ?? 0
       return Narration(
         text: text, progressLabel: "\(lessonStopNumber)/\(lesson.stopCount)",
-        allTexts: lesson.narrations,
+        longestTexts: lesson.longestNarrations,
         detailLines: questionOrAssignmentLines)
     }
     return scene.teachingAids.tour.map { tour in
@@ -44,7 +44,8 @@ struct LessonDrawing: Drawing {
         scene.asciiIfNeeded(scene.keys.replacingKeyNames($0)) + " Esc leaves the tour."
       }
       return Narration(
-        text: texts[tour.step], progressLabel: "\(tour.step + 1)/\(texts.count)", allTexts: texts)
+        text: texts[tour.step], progressLabel: "\(tour.step + 1)/\(texts.count)",
+        longestTexts: texts)
     }
   }
 
@@ -107,7 +108,9 @@ struct LessonDrawing: Drawing {
     guard let narration else { return 0 }
     // Size the panel for the lesson's longest text, so that the layout does not jump as the lesson
     // advances.
-    let lineCounts = narration.allTexts.map { [Span($0)].wrapped(width: max(width - 8, 1)).count }
+    let lineCounts = narration.longestTexts.map {
+      [Span($0)].wrapped(width: max(width - 8, 1)).count
+    }
     let narrationRows = min(max(lineCounts.max() ?? 0, 2), narrationLimit)
     let availableWidth = max(width - 3 - narration.progressLabel.columns - 1, 1)
     let detailLines = narration.detailLines(availableWidth)

@@ -1,3 +1,4 @@
+internal import Cells
 package import Language
 internal import PBFT
 internal import Scenarios
@@ -35,6 +36,17 @@ package struct Lesson: Sendable {
     self.scenario = scenario
     narrations = Self.narrations(scenario)
     stopLineIndices = scenario.lessonStopLineIndices
+    longestNarrations = narrations.map { ($0, $0.columns) }.sorted { $0.1 > $1.1 }.prefix(20).map(
+      \.0)
+    stopCount = scenario.lessonStopCount
+    taskStopIndex = (scenario.exercise?.line).flatMap(stopLineIndices.firstIndex)
+    displaySettingsByStop = scenario.displaySettingsByStop
+    breakpointLineIndices = scenario.lines.indices.filter {
+      switch scenario.lines[$0].statement {
+      case .historyCommand(.breakAt), .historyCommand(.breakOff): true
+      default: false
+      }
+    }
     let restoredStopPositions = reachedStops.prefix(narrations.count)
     self.reachedStops = zip(restoredStopPositions, narrations).map { moment, narration in
       Stop(step: moment.step, branch: moment.branch, narration: narration)
@@ -86,7 +98,15 @@ package struct Lesson: Sendable {
   }
 
   /// The number of points at which the lesson waits for the user, including its end.
-  package var stopCount: Int { scenario.lessonStopCount }
+  package let stopCount: Int
+  /// The index of the lesson stop that sets the graded task; nil if the lesson is not an exercise.
+  let taskStopIndex: Int?
+  let displaySettingsByStop: [LessonDisplaySettings]
+  /// The warnings about the lines played so far.
+  package internal(set) var warnings: [LineWarning] = []
+  /// The errors of the commands that the simulation rejected, apart from `run until`.
+  package internal(set) var commandErrors: [String] = []
+  private let breakpointLineIndices: [Int]
 
   /// The indices of the scenario lines at which the lesson pauses.
   let stopLineIndices: [Int]
@@ -105,6 +125,8 @@ package struct Lesson: Sendable {
 
   /// The text shown at each point where the lesson waits for the user.
   let narrations: [String]
+  /// The narrations that can decide the height of the lesson panel.
+  let longestNarrations: [String]
 
   private static func narrations(_ scenario: Scenario) -> [String] {
     var narrations = [""]
@@ -125,8 +147,8 @@ package struct Lesson: Sendable {
 
   /// Returns the breakpoints that the first `position` scenario lines set and do not remove.
   func breakpoints(upTo position: Int) -> [Condition] {
-    scenario.lines.prefix(position).reduce(into: []) { breakpoints, line in
-      switch line.statement {
+    breakpointLineIndices.prefix { $0 < position }.reduce(into: []) { breakpoints, index in
+      switch scenario.lines[index].statement {
       case .historyCommand(.breakAt(let condition)): breakpoints.append(condition)
       case .historyCommand(.breakOff(let condition)):
         breakpoints.removeAll { condition == nil || $0 == condition }
@@ -336,8 +358,7 @@ extension Model {
   /// may change them afterwards.
   mutating func applyLessonDisplaySettings() {
     guard let lesson, let stopIndex = lesson.latestStopIndex(in: history) else { return }
-    let requestedDisplay = lesson.scenario.displaySettings(
-      at: lesson.lineIndex(ofStop: stopIndex) ?? lesson.scenario.lines.count - 1)
+    let requestedDisplay = lesson.displaySettingsByStop[stopIndex]
     if let replica = requestedDisplay.selectedReplica { cursor.select(replica) }
     if let isBigMode = requestedDisplay.isBigMode { display.wantsBigMode = isBigMode }
     if let tabSelection = requestedDisplay.tabSelection { show(tabSelection) }

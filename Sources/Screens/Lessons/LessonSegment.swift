@@ -30,6 +30,7 @@ struct LessonSegment: Sendable {
   fileprivate var narrationParts: [String] = []
   /// The first error or failed expectation since the lesson last waited for the user.
   fileprivate var firstProblem: String?
+  fileprivate var warnings: [LineWarning] = []
 }
 
 extension Model {
@@ -54,10 +55,13 @@ extension Model {
   ///
   /// A command may take a long time, so it is queued to run later.
   mutating func continuePlayingLesson(_ segment: LessonSegment) {
-    guard let lesson else { return }
+    guard let lines = lesson?.scenario.lines else { return }
     var segment = segment
-    while segment.nextLineIndex < lesson.scenario.lines.count {
-      let statement = lesson.scenario.lines[segment.nextLineIndex].statement
+    while segment.nextLineIndex < lines.count {
+      let statement = lines[segment.nextLineIndex].statement
+      if let text = history.warning(before: statement) {
+        segment.warnings.append(LineWarning(line: lines[segment.nextLineIndex].number, text: text))
+      }
       segment.nextLineIndex += 1
       let resumableOperation: ResumableOperation
       switch statement {
@@ -93,11 +97,15 @@ extension Model {
 
   /// Records a problem to show when the lesson next waits for the user.
   ///
-  /// If `segment` already has a problem, the new one is ignored.
+  /// If `segment` already has a problem, the new one is not shown.
   mutating func recordProblem(_ text: String, on segment: inout LessonSegment) {
-    guard segment.firstProblem == nil, let lesson else { return }
-    segment.firstProblem =
-      "line \(lesson.scenario.lines[segment.nextLineIndex - 1].number): \(text)"
+    guard let line = lesson?.scenario.lines[segment.nextLineIndex - 1] else { return }
+    let problem: String = "line \(line.number): \(text)"
+    segment.firstProblem = segment.firstProblem ?? problem
+    switch line.statement {
+    case .expect, .command(.runUntil): break
+    default: lesson?.commandErrors.append(problem)
+    }
   }
 
   /// The last step of the current branch that belongs to the lesson.
@@ -140,6 +148,7 @@ extension Model {
   /// may be replayed, to animate them or to check the user's breakpoints.
   private mutating func arriveAtLessonStop(_ segment: LessonSegment) {
     if let firstProblem = segment.firstProblem { showError(firstProblem) }
+    lesson?.warnings += segment.warnings
     let end = lastLessonStep
     teachingAids.lesson?.recordReachedStop(
       Lesson.Stop(
@@ -154,6 +163,7 @@ extension Model {
       }
       lesson?.targetStopIndex = nil
     }
+    defer { notice = notice ?? segment.warnings.first.map { Notice($0.description) } }
     let reachedStep = history.step
     if segment.isAnimated, notice == nil {
       if reachedStep > segment.start.step,

@@ -35,7 +35,7 @@ extension Model {
 
   /// Whether the open scenario is an exercise that the user has not solved, either now or earlier.
   var isExerciseUnsolved: Bool {
-    lesson?.scenario.exercise != nil && !hasSolvedTask
+    lesson?.taskStopIndex != nil && !hasSolvedTask
       && openExercise.flatMap { scenarioLibrary.solvedExercises.fewestCommands(for: $0) } == nil
   }
 

@@ -10,6 +10,12 @@ extension Model {
     notice = Notice(text)
   }
 
+  /// Says that the user stopped a file operation, and discards the rest of a paste.
+  package mutating func showInterruption(_ text: String) {
+    showNotice(text)
+    cancelPastedLines()
+  }
+
   mutating func showError(_ reason: String) { notice = Notice(error: reason) }
 
   /// Shows the report from loading a saved session.
@@ -48,7 +54,7 @@ extension Model {
     model.scenarioLibrary.openFilePath = nil
     model.workQueue = WorkQueue(
       runsWorkInSlices: workQueue.runsWorkInSlices,
-      isInterruptRequested: workQueue.isInterruptRequested,
+      isInterruptRequested: workQueue.isInterruptRequested, reportStep: workQueue.reportStep,
       pastedLines: workQueue.pastedLines, completedStepCount: workQueue.completedStepCount)
     self = model
   }

@@ -36,6 +36,10 @@ extension Model {
     _ commandsText: String, _ explanation: String?, _ work: PendingWork
   ) {
     var text: String = commandsText
+    if isJustBeforeTask {
+      text +=
+        " (does not count yet; press \(display.isPlainMode ? "Enter" : "space") to start the task)"
+    }
     if history.branches.count > work.initialBranchCount {
       text += " (on a new branch, keeping the old one; \(otherBranchesHint))"
     } else if work.startedInPast, history.stepCount == work.initialStepCount {

@@ -1,6 +1,7 @@
 internal import Cells
 internal import Language
 package import PBFT
+internal import Scenarios
 internal import Simulation
 
 /// A possibly long operation, such as a `run` command, that is executed a few simulation steps at a
@@ -45,7 +46,9 @@ struct PendingWork: Sendable {
   }
 
   init(_ command: Command, explaining explanation: String? = nil, in history: History) {
-    let remark: String? = explanation ?? history.world.remarkOnOtherMatchingMessages(command)
+    let remark: String? =
+      history.warning(before: .command(command)) ?? explanation
+      ?? history.world.remarkOnOtherMatchingMessages(command)
     self.init(.command(command, explanation: remark), ResumableOperation(command), in: history)
   }
 
@@ -91,6 +94,7 @@ extension Model {
     repeat {
       if !continueWork(for: Self.initialStepBudget) { return false }
       if workQueue.runsWorkInSlices { return true }
+      workQueue.reportStep(history.step)
       if workQueue.currentWork != nil, workQueue.isInterruptRequested() { stopWorking() }
     } while workQueue.currentWork != nil
     return true

@@ -73,9 +73,9 @@ extension SharedState {
   /// The items that the lesson highlights at the point that the user has reached.
   var highlightTargets: [HighlightTarget] {
     guard let lesson, let lessonStopIndex = lesson.latestStopIndex(in: history),
-      let line = lesson.lineIndex(ofStop: lessonStopIndex)
+      lesson.lineIndex(ofStop: lessonStopIndex) != nil
     else { return [] }
-    return lesson.scenario.displaySettings(at: line).highlights
+    return lesson.displaySettingsByStop[lessonStopIndex].highlights
   }
 
   /// An event formatter that does not round times.

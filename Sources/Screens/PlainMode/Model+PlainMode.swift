@@ -2,6 +2,7 @@ internal import Cells
 internal import Explanations
 internal import Language
 internal import PBFT
+internal import PromptLanguage
 internal import Scenarios
 internal import Simulation
 
@@ -28,6 +29,7 @@ extension Model {
     var line = TextNormalizer.normalized(line).replacing("\t", with: " ").escapingControlCharacters
       .trimmed
     if isAnswerWithoutKeyword(line) { line = "answer \(line)" }
+    if startsTask(line) { _ = perform(.next, [], printLine) }
     let startPosition: Moment = positionInHistory(ofStep: history.step)
     let effect: UpdateEffect = respond(to: line, printLine)
     overlay = nil
@@ -36,6 +38,15 @@ extension Model {
       plainModeModel.commentary.upcomingCommandTexts.forEach(printLine)
     }
     return effect
+  }
+
+  /// Returns whether the line is the first command for an exercise whose task is yet to be shown.
+  private func startsTask(_ line: String) -> Bool {
+    guard isJustBeforeTask, lesson?.reachedStops.isEmpty == true,
+      TabQuery(line.split(separator: " ").map { $0.lowercased() }) == nil,
+      case .statement(.command)? = commands(fromInformalLine: line)?.first
+    else { return false }
+    return true
   }
 
   /// Executes one input line.

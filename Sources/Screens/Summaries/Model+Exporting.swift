@@ -1,5 +1,7 @@
 package import Cells
 package import Explanations
+internal import Language
+internal import Scenarios
 package import Simulation
 
 /// Lets exporters move through a finished run and capture the screen.
@@ -78,19 +80,22 @@ extension Model {
   ///
   /// Returns nil for the Cluster, Network, Diagram and Compare tabs, because the exporters have
   /// their own drawing code for that content.
-  package func tabScreenshot(atStop lessonStopIndex: Int, size: Size) -> (
+  /// Use one model for all stops, so that each continues the history scans of the one before.
+  package mutating func tabScreenshot(at moment: Moment, stopIndex: Int, size: Size) -> (
     title: String, cells: CellBuffer
   )? {
-    var model: Model = self
-    model.lesson?.lastVisitedStopIndex = lessonStopIndex
-    model.applyLessonDisplaySettings()
-    guard ![.cluster, .network, .diagram, .compare].contains(model.tab) else { return nil }
-    _ = model.update(.resize(size))
-    model.finishHistoryScans()
-    let screen: CellBuffer = draw(model, size)
-    let body: Region = BodyLayout(Scene(model)).tabContent
+    switch lesson?.displaySettingsByStop[stopIndex].tabSelection {
+    case nil, .cluster, .network, .diagram, .compare: return nil
+    default: seek(moment)
+    }
+    lesson?.lastVisitedStopIndex = stopIndex
+    applyLessonDisplaySettings()
+    _ = update(.resize(size))
+    finishHistoryScans()
+    let screen: CellBuffer = draw(self, size)
+    let body: Region = BodyLayout(Scene(self)).tabContent
     let lastUsedRow: Int =
       (body.y..<body.endY).last { !screen.row($0).allSatisfy(\.isBlank) } ?? body.y
-    return (model.tab.title, screen.rows(body.y..<lastUsedRow + 1))
+    return (tab.title, screen.rows(body.y..<lastUsedRow + 1))
   }
 }

@@ -9,10 +9,6 @@ extension EventLoop {
   /// The default screen size for a tab that is printed as text.
   private static let defaultScreenSize = Size(columns: 80, rows: 24)
 
-  /// The interval between progress reports, which is long enough for a screen reader to speak each
-  /// report.
-  private static let secondsBetweenReports: Double = 4
-
   /// Reads and answers input lines one at a time, until the user quits, the input ends or printing
   /// fails.
   ///
@@ -26,6 +22,7 @@ extension EventLoop {
     _ = model.update(.resize(Self.defaultScreenSize))
     let isInteractive = isatty(STDIN_FILENO) == 1
     if isInteractive { model.workQueue.isInterruptRequested = InterruptHandler.isInterruptPending }
+    model.workQueue.reportStep = ProgressLine.report(step:)
     var output = LineWriter()
     for problem in problems { output.write(problem) }
     model.printNotice { output.write($0) }
@@ -41,11 +38,12 @@ extension EventLoop {
         if isInteractive { output.write("") }
         break
       }
-      guard
+      let continues: Bool = ProgressLine.showing(.spoken) {
         isInteractive
           ? InterruptHandler.withInterruptBlocked({ respond(line, &output) })
           : respond(line, &output)
-      else { break }
+      }
+      if !continues { break }
     }
     autosaveBeforeExit()
     try output.finish()
@@ -78,26 +76,21 @@ extension EventLoop {
     return true
   }
 
-  /// Completes the search that the last command started, if any, and periodically prints progress
-  /// if stdin is a terminal.
+  /// Completes the search that the last command started, if any.
   private mutating func finishSearch(report: (String) -> Void) {
     guard model.isWorking else { return }
     let start: ContinuousClock.Instant = ContinuousClock.now
-    var nextReportSeconds: Double = isatty(STDIN_FILENO) == 1 ? 1 : .infinity
     model.finishSearch(
       clock: { Duration(microseconds: Int(Bench.seconds(since: start) * 1e6)) },
-      showProgress: { progress in
-        guard Bench.seconds(since: start) >= nextReportSeconds else { return }
-        nextReportSeconds += Self.secondsBetweenReports
-        StandardStreams.writeUnescaped("\(progress); Ctrl-C stops\n", on: STDOUT_FILENO)
-      }, output: report)
+      showProgress: { ProgressLine.report($0) }, output: report)
   }
 
   /// Performs the side effect of an input line, such as saving or opening a file.
   private mutating func perform(_ effect: UpdateEffect) {
     switch effect {
     case .save(let path): save(path)
-    case .export(let path, let options): export(to: path, options)
+    case .export(let path, let options):
+      export(to: path, options) { try $0.waitWithoutScreen(for: $1) }
     case .load(let path, let line): load(path, toLine: line, by: InterruptHandler.read)
     case .open(let path): open(path, by: InterruptHandler.read)
     case .startCluster(let configuration): startCluster(configuration)

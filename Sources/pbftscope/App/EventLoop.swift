@@ -27,8 +27,10 @@ struct EventLoop {
   private var commandStartTime = ContinuousClock.now
   /// The time at which the last command finished, if it ran long enough to show progress.
   private var longCommandEndTime: ContinuousClock.Instant?
-  /// The signal that asked the program to end while it was reading a file.
-  private var quitReason: QuitReason?
+  /// The signal that asked the program to end while it was reading or exporting a file.
+  var quitReason: QuitReason?
+  /// The inputs that arrived during an export, to be handled after it.
+  var deferredInputs: [Input] = []
   private var overwritableFiles: OverwritableFiles
   private let autosaveFolder: StateFolder?
   private var solvedExercisesFile: SolvedExercisesFile?
@@ -110,7 +112,10 @@ struct EventLoop {
         ?? retryInterval
       // Handle all pending input before drawing, so that a burst of key repeats costs only one
       // frame.
-      for input in console.wait(milliseconds: waitMilliseconds) {
+      let inputs: [Input] =
+        deferredInputs.isEmpty ? console.wait(milliseconds: waitMilliseconds) : deferredInputs
+      deferredInputs = []
+      for input in inputs {
         // Ctrl-C cancels a running command; it quits the program only if no command is running.
         if case .quit(let reason) = input, reason != .interrupt || !model.isWorking {
           if reason == .interrupt, ignoreInterruptIfLate() { continue }
@@ -165,7 +170,8 @@ struct EventLoop {
     case .none: break
     case .redraw: console.setNeedsFullRedraw()
     case .save(let path): save(path)
-    case .export(let path, let options): export(to: path, options)
+    case .export(let path, let options):
+      export(to: path, options) { try $0.wait(for: $1, on: &console) }
     case .load(let path, let line):
       loadWithProgress(path, on: &console) { eventLoop, read in
         eventLoop.load(path, toLine: line, by: read)
@@ -249,7 +255,7 @@ struct EventLoop {
   }
 
   mutating func load(
-    _ path: String, toLine line: Int?, by read: SessionReadFunction = readWithoutProgress
+    _ path: String, toLine line: Int?, by read: SessionReadFunction = readWithoutScreen
   ) {
     guard let (autosaveNote, report) = replaceSession(path, toLine: line, by: read) else { return }
     model.showNotice(
@@ -258,7 +264,7 @@ struct EventLoop {
   }
 
   /// Replaces the current session with a demo, scenario or saved session, given by name or path.
-  mutating func open(_ name: String, by read: SessionReadFunction = readWithoutProgress) {
+  mutating func open(_ name: String, by read: SessionReadFunction = readWithoutScreen) {
     let path = resolveScenarioPath(name)
     guard
       access(SessionFile.absolutePath(of: path), F_OK) == 0 || BuiltInScenario(named: path) != nil

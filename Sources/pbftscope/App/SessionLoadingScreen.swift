@@ -16,10 +16,19 @@ let workSliceMilliseconds = 25
 /// A function that reads a session to its end; it returns false if the user has cancelled.
 typealias SessionReadFunction = (inout SessionReader) throws(SessionProblem) -> Bool
 
-/// Reads a whole session without showing progress or checking for input.
-func readWithoutProgress(_ reader: inout SessionReader) throws(SessionProblem) -> Bool {
-  while !(try reader.continueLoading(steps: .max)) {}
+/// Reads a whole session without using the screen or checking for input.
+func readWithoutScreen(_ reader: inout SessionReader) throws(SessionProblem) -> Bool {
+  while !(try reader.continueLoading(steps: 10_000)) {
+    ProgressLine.report(
+      "reading line \(reader.currentLineNumber.withThousandsSeparators) of \(reader.lineCount.withThousandsSeparators)"
+    )
+  }
   return true
+}
+
+/// Reads a whole session before plain mode starts, and reports progress as that mode does.
+func readInPlainMode(_ reader: inout SessionReader) throws(SessionProblem) -> Bool {
+  try ProgressLine.showing(.spoken) { () throws(SessionProblem) in try readWithoutScreen(&reader) }
 }
 
 /// Shows progress while a long session file is loading, and lets the user cancel the load.
@@ -87,7 +96,7 @@ extension ResolvedPreferences {
   func read(_ reader: inout SessionReader, of path: String) throws(SessionProblem) -> Bool {
     if try SessionLoadingScreen.read(&reader, for: progressDelayMilliseconds) { return true }
     guard isatty(STDIN_FILENO) == 1, isatty(STDOUT_FILENO) == 1, var console = try? makeConsole()
-    else { return try readWithoutProgress(&reader) }
+    else { return try readWithoutScreen(&reader) }
     var model = Model(history: reader.history, theme: theme, glyphs: glyphs(of: console))
     model.applyPreferences(displayPreferences)
     let outcome = try SessionLoadingScreen.read(&reader, of: path, on: &console, like: model)

@@ -74,6 +74,6 @@ extension Bench {
   #endif
 
   private func reportNotMeasured(_ name: String, _ reason: String) {
-    Swift.print("{\"figure\":\"\(name)\",\"unit\":\"not measured: \(reason)\"}")
+    try? LineWriter.print(text: "{\"figure\":\"\(name)\",\"unit\":\"not measured: \(reason)\"}")
   }
 }

@@ -1,4 +1,5 @@
 internal import Cells
+internal import Language
 internal import PBFT
 internal import Platform
 internal import Screens
@@ -34,7 +35,8 @@ extension Bench {
       if case .failed(let problem) = journal.record(model) { throw fail(problem) }
       microsecondsPerWrite.append(Self.seconds(since: start) * 1_000_000)
     }
-    let journalByteCount = folder.journals.first.flatMap { try? readText($0.path).utf8.count } ?? 0
+    let journalByteCount =
+      folder.journals.first.flatMap { try? readText($0.path).text.utf8.count } ?? 0
     Self.print(
       name, medianOf: microsecondsPerWrite, "us/command",
       extraFields: "\"bytes\":\(journalByteCount)")
@@ -52,7 +54,7 @@ extension Bench {
       try SessionFile.save(
         model, on: SessionFile.LoadedRun(history).scenario, to: path, mayReplace: false)
       let saveMilliseconds = Self.seconds(since: start) * 1_000
-      let fileByteCount = try readText(path).utf8.count
+      let fileByteCount = try readText(path).text.utf8.count
       Self.print(
         "\(name)-save", saveMilliseconds, "ms",
         extraFields: "\"steps\":\(history.step),\"bytes\":\(fileByteCount)")

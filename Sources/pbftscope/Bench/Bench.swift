@@ -56,6 +56,7 @@ struct Bench: ParsableCommand {
     measureRandomSimulations("soak")
     try measureAttackSearch("attack")
     try measureExport("export")
+    try measureScaling("scaling")
   }
 
   func isSelected(_ name: String) -> Bool { only.isEmpty || name.contains(only) }
@@ -196,8 +197,9 @@ struct Bench: ParsableCommand {
 
   static func print(_ name: String, _ value: Double, _ unit: String, extraFields: String = "") {
     let extraFieldsSuffix = extraFields.isEmpty ? "" : ",\(extraFields)"
-    Swift.print(
-      "{\"figure\":\"\(name)\",\"value\":\(rounded(value)),\"unit\":\"\(unit)\"\(extraFieldsSuffix)}"
+    try? LineWriter.print(
+      text:
+        "{\"figure\":\"\(name)\",\"value\":\(rounded(value)),\"unit\":\"\(unit)\"\(extraFieldsSuffix)}"
     )
   }
 

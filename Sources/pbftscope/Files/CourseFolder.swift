@@ -21,7 +21,8 @@ struct CourseFolder {
       site.entries.map(\.fileName) + [CourseSite.indexFile] + site.redirects.map(\.file)
     for name in names { try OutputFile.requireSafeToOverwrite(joinPath(path, name)) }
     let pages: [String] = try site.entries.enumerated().map { index, entry in
-      try site.page(
+      ProgressLine.report("exporting lesson \(index + 1) of \(site.entries.count)")
+      return try site.page(
         at: index, RunExporter(playing: entry.scenario, name: entry.name, options: options))
     }
     try makeFolder(path)

@@ -100,7 +100,7 @@ private func readDemoFiles(_ folder: String, _ kind: DemoFile.Kind) -> [DemoFile
     let isSmallEnoughToRead = stat(path, &status) == 0 && status.st_size <= maxDemoBytes
     let text =
       isSmallEnoughToRead && (try? SessionFile.rejectSpecialFile(path)) != nil
-      ? try? readText(path) : nil
+      ? try? readText(path).text : nil
     return DemoFile(name: String(name.dropLast(5)), path: path, kind: kind, text: text)
   }
 }

@@ -11,9 +11,9 @@ struct FileError: Error {
 }
 
 /// Reads the text of a file or, if there is no such file, of the built-in scenario with that name.
-func readText(_ path: String) throws(FileError) -> String {
+func readText(_ path: String) throws(FileError) -> DecodedText {
   if access(path, F_OK) != 0 {
-    if let scenario = BuiltInScenario(named: path) { return scenario.text }
+    if let scenario = BuiltInScenario(named: path) { return DecodedText(text: scenario.text) }
     throw FileError(
       "\(path): there is no such file or demo; `pbftscope demos` lists the demos")
   }
@@ -42,8 +42,12 @@ func makeFolder(_ path: String) throws {
 /// If `file` is given, the text comes from `file`, and `path` just labels errors and warnings.
 func readScenario(_ path: String, from file: InputFile? = nil) throws -> Scenario {
   do {
+    let contents: DecodedText = try file?.text() ?? readText(path)
+    if let warning = contents.encodingWarning {
+      StandardStreams.writeWarnings([warning], about: path)
+    }
     let scenario: Scenario = try Scenario(
-      parsing: try file?.text() ?? readText(path), advice: LanguageError.suggestionProvider)
+      parsing: contents.text, advice: LanguageError.suggestionProvider)
     if let ignoredLine = scenario.session?.ignoredLastLine {
       StandardStreams.writeMessage("pbftscope: \(path): \(ignoredLine.warning)")
     }

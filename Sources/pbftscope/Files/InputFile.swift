@@ -56,7 +56,7 @@ final class InputFile {
   }
 
   /// Reads and decodes the whole file, which must be a scenario or a saved session.
-  func text() throws(FileError) -> String {
+  func text() throws(FileError) -> DecodedText {
     if let kind = FileKind(try peekFirstBytes()) {
       throw kind.wrongKindError(name, expected: "a scenario")
     }
@@ -68,7 +68,7 @@ final class InputFile {
       guard bytes.count + chunk.count <= TextLimits.maxFileSize else { throw tooLongError }
       bytes += chunk
     }
-    return try DecodedText(bytes, of: name).text
+    return try DecodedText(bytes, of: name)
   }
 
   private func readChunk() throws(FileError) -> [UInt8] {

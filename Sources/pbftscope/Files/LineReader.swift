@@ -42,7 +42,12 @@ final class LineReader {
   private func nextLine() throws -> ArraySlice<UInt8>? {
     do {
       while true {
-        if let line = try reader.nextLine() { return line }
+        if let line = try reader.nextLine() {
+          if let warning = reader.encodingWarning, warning.line == reader.lineNumber {
+            StandardStreams.writeWarnings([warning], about: path)
+          }
+          return line
+        }
         if reader.isFinished { return nil }
         let chunk: [UInt8] = try file.nextChunk()
         if chunk.isEmpty { try reader.finish() } else { try reader.append(chunk) }

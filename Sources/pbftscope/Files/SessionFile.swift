@@ -24,20 +24,20 @@ enum SessionFile {
     init(_ history: History, _ scenario: Scenario? = nil) {
       self.history = history
       self.scenario = scenario ?? Scenario(configuration: history.world.configuration, lines: [])
-      lesson = scenario.map { Lesson($0) }
+      lesson = scenario.flatMap { $0.lines.isEmpty ? nil : Lesson($0) }
       session = nil
       isSafeToOverwrite = false
       report = ReplayReport()
     }
 
-    init(_ loaded: SessionReader.LoadedSession) {
+    init(_ loaded: SessionReader.LoadedSession, from file: DecodedText) {
       history = loaded.history
       session = loaded.scenario.session
       scenario = loaded.scenario
       isSafeToOverwrite =
         session != nil && session?.ignoredLastLine == nil && !loaded.hasComments
-        && loaded.report.matchesSavedRun
-      report = loaded.report
+        && loaded.report.matchesSavedRun && file.encodingWarning == nil
+      report = loaded.report.adding(file.encodingWarning)
       // The file lists the lesson stops (points where the lesson waits) that the user has reached.
       // Ignore those after a gap: given stops 1, 2 and 4, the lesson resumes from stop 2.
       let consecutiveLessonStops = loaded.reachedLessonStops.enumerated().prefix {
@@ -52,12 +52,9 @@ enum SessionFile {
   }
 
   /// Loads a whole scenario or session; an error ends the program with exit code 2.
-  ///
-  /// A caller that has read the file already passes its `text`, because a pipe can be read only
-  /// once.
-  static func loadOrExit(_ path: String, text: String? = nil) throws -> LoadedRun {
+  static func loadOrExit(_ path: String) throws -> LoadedRun {
     do throws(FileError) {
-      return try load(path, text: text, limit: History.defaultLimit, toLine: nil) {
+      return try load(path, limit: History.defaultLimit, toLine: nil) {
         "`pbftscope \(shellQuoted(path)) --to-line \($0)`"
       }
     } catch { throw fail(error.message) }
@@ -68,14 +65,14 @@ enum SessionFile {
   /// If a saved session can be loaded only in part, the error suggests a command to load that part.
   /// `partialLoadCommand` builds this command from the number of the first invalid line.
   static func load(
-    _ path: String, text: String? = nil, limit: Int, toLine line: Int?,
-    by read: SessionReadFunction = readWithoutProgress,
+    _ path: String, limit: Int, toLine line: Int?,
+    by read: SessionReadFunction = readWithoutScreen,
     partialLoadCommand: (Int) -> String
   ) throws(FileError) -> LoadedRun {
-    let contents: String = if let text { text } else { try readText(path) }
-    var reader = SessionReader(contents, stepLimit: limit, upTo: line)
+    let contents: DecodedText = try readText(path)
+    var reader = SessionReader(contents.text, stepLimit: limit, upTo: line)
     do throws(SessionProblem) {
-      if try read(&reader) { return LoadedRun(reader.loadedSession) }
+      if try read(&reader) { return LoadedRun(reader.loadedSession, from: contents) }
     } catch {
       throw fileError(path, error, partialLoadCommand)
     }

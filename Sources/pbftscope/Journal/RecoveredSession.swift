@@ -15,7 +15,7 @@ struct RecoveredSession {
   /// If not, that file is left unchanged and the steps go into a new autosave file.
   let isAppendable: Bool
 
-  init(of file: JournalFile, limit: Int, by read: SessionReadFunction = readWithoutProgress)
+  init(of file: JournalFile, limit: Int, by read: SessionReadFunction = readWithoutScreen)
     throws(FileError)
   {
     guard file.length <= TextLimits.maxFileSize else {
@@ -42,7 +42,7 @@ struct RecoveredSession {
       damageWarnings = ["line \(error.line): ignored the last line: \(error.problem)"]
     }
     guard let loadedSession else { throw SessionFile.cancelledError(file.path) }
-    loadedRun = SessionFile.LoadedRun(loadedSession)
+    loadedRun = SessionFile.LoadedRun(loadedSession, from: decodedFile)
     warnings = damageWarnings + loadedRun.report.lines
     // New steps can be appended only if replaying the file reproduced the saved run. Otherwise the
     // step numbers in the file would not match those in memory.

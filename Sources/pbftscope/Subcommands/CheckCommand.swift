@@ -18,7 +18,8 @@ struct CheckCommand: ParsableCommand {
       reported as FILE:LINE:COLUMN. The exit code is 0 if there are no problems, 1 if there are, and 2 if a file \
       cannot be read.
 
-      An exercise that gives points for only waiting gets a warning, which does not change the exit code.
+      A replaced note, or an exercise that gives points for only waiting, gets a warning, which does not change \
+      the exit code.
 
       EXAMPLE:
         pbftscope check my-lesson.pbft
@@ -37,13 +38,15 @@ struct CheckCommand: ParsableCommand {
         areAllFilesReadable = false
         continue
       }
-      let problems = Self.problems(scenario)
+      var player: ScenarioPlayer = ScenarioPlayer(scenario)
+      let problems = Self.problems(playing: &player)
       for problem in problems {
         output.write("\(file):\(problem.line):\(problem.column): \(problem.message)")
         for reason in problem.reasons { output.write("  \(reason)") }
       }
       problemCount += problems.count
-      let warnings: [Problem] = Self.warnings(scenario)
+      let warnings: [Problem] =
+        player.warnings.map { Problem(line: $0.line, message: $0.text) } + Self.warnings(scenario)
       for warning in warnings {
         output.write("\(file):\(warning.line):\(warning.column): warning: \(warning.message)")
       }
@@ -68,7 +71,8 @@ struct CheckCommand: ParsableCommand {
     var reasons: [String] = []
   }
 
-  static func problems(_ scenario: Scenario) -> [Problem] {
+  private static func problems(playing player: inout ScenarioPlayer) -> [Problem] {
+    let scenario: Scenario = player.scenario
     var problems = scenario.lessonErrors.map {
       Problem(line: $0.line, column: $0.column, message: $0.message)
     }
@@ -80,16 +84,15 @@ struct CheckCommand: ParsableCommand {
       problems.append(
         Problem(line: 1, message: "`needs` names the lesson \(name), which does not exist"))
     }
-    var player = ScenarioPlayer(scenario)
     do throws(LanguageError) {
-      try player.play()
+      try player.play(onEvents: ProgressLine.report)
       problems += player.outcomes.filter { !$0.passed }.map {
         Problem(line: $0.line, message: "`\($0.text)`: \($0.failure ?? "")", reasons: $0.reasons)
       }
       if !player.passed, let lastProblemIndex = problems.indices.last {
         problems[lastProblemIndex].reasons += player.report.lines + player.upgradeAdvice()
       }
-      if problems.isEmpty { problems += onScreenProblems(scenario) }
+      if problems.isEmpty, !scenario.lines.isEmpty { problems += onScreenProblems(scenario) }
     } catch {
       problems.append(
         Problem(
@@ -113,6 +116,7 @@ struct CheckCommand: ParsableCommand {
     let lesson = Lesson(scenario)
     var model = Model(history: History(scenario.configuration), lesson: lesson)
     _ = model.update(.resize(Size(columns: 80, rows: 24)))
+    model.workQueue.reportStep = ProgressLine.report(step:)
     return model.dryRunLesson().map { Problem(line: $0.line, message: $0.text) }
   }
 }

@@ -36,6 +36,10 @@ struct DigestLabeller {
     }
   }
 
+  mutating func trackMembership(in world: World) {
+    formatter.updateClusterSize(from: world.members)
+  }
+
   /// Updates the formatter if the event changes the cluster's membership.
   mutating func trackMembership(_ traceEvent: TraceEvent) {
     if case .observed(.replica, .epoch(let members)) = traceEvent.kind {

@@ -22,6 +22,8 @@ struct ExportCommand: ParsableCommand {
         .puml   A PlantUML sequence diagram
         .cast   A recording of the screen for asciinema
 
+      If a command of the scenario is impossible, the run is exported without it and the exit code is 2.
+
       EXAMPLES:
         pbftscope export 4-equivocation -o lesson.html
         pbftscope export 1-normal-case --seq 1 -o figure.svg
@@ -86,8 +88,12 @@ struct ExportCommand: ParsableCommand {
       try OutputFile(exportingTo: $0, sparing: [file])
     }
     let model: Model = try loadModel(from: file, for: format)
-    let exporter: RunExporter = RunExporter(
+    var exporter: RunExporter = RunExporter(
       model.history, lesson: model.lesson, name: defaultExportTitle(of: file), options: options)
+    exporter.shouldContinue = {
+      ProgressLine.report($0.description)
+      return true
+    }
     let result: RunExporter.Output
     do throws(ExportError) { result = try exporter.export(as: format) } catch {
       throw fail("\(file): \(error)")
@@ -101,6 +107,7 @@ struct ExportCommand: ParsableCommand {
     if let warning = result.warning {
       StandardStreams.writeMessage("pbftscope: \(file): \(warning)")
     }
+    if model.lesson?.commandErrors.isEmpty == false { throw ExitCode(2) }
   }
 
   private func makeOptions() throws -> ExportOptions {
@@ -147,9 +154,12 @@ struct ExportCommand: ParsableCommand {
   private func loadModel(from file: String, for format: ExportFormat) throws -> Model {
     let loadedRun: SessionFile.LoadedRun = try SessionFile.loadOrExit(file)
     var model: Model = Model(history: loadedRun.history, lesson: loadedRun.lesson)
-    let problems: [String] =
-      loadedRun.session == nil ? model.playWholeLesson() : loadedRun.report.lines
-    for line in problems { StandardStreams.writeMessage("pbftscope: \(file): \(line)") }
+    model.workQueue.reportStep = ProgressLine.report(step:)
+    var errors: [String] = loadedRun.session == nil ? model.playWholeLesson() : []
+    errors = (errors + (model.lesson?.commandErrors ?? [])).uniqued()
+    StandardStreams.writeWarnings(
+      loadedRun.report.lines + (model.lesson?.warnings ?? []).map(\.description) + errors,
+      about: file)
     // A lesson may rewind and try alternatives, each on its own branch of the history. If the
     // format can show only one branch, select branch 0, the main run.
     if loadedRun.session == nil, !loadedRun.scenario.lessonStopLineIndices.isEmpty,

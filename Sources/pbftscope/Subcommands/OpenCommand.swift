@@ -111,7 +111,7 @@ struct OpenCommand: ParsableCommand {
       do throws(FileError) {
         return try SessionFile.load(file, limit: maxSteps, toLine: toLine) {
           reader throws(SessionProblem) in
-          try plain ? readWithoutProgress(&reader) : preferences.read(&reader, of: file)
+          try plain ? readInPlainMode(&reader) : preferences.read(&reader, of: file)
         } partialLoadCommand: {
           "`pbftscope \(shellQuoted(file)) --to-line \($0)`"
         }

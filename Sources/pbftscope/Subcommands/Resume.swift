@@ -105,7 +105,7 @@ struct Resume: ParsableCommand {
     do throws(FileError) {
       let recoveredSession = try RecoveredSession(of: journal, limit: limit) {
         reader throws(SessionProblem) in
-        try plain ? readWithoutProgress(&reader) : preferences.read(&reader, of: journal.path)
+        try plain ? readInPlainMode(&reader) : preferences.read(&reader, of: journal.path)
       }
       return (journal, recoveredSession)
     } catch {

@@ -89,6 +89,7 @@ struct Run: ParsableCommand {
     var previousLineNumber = 0
     let result = Result {
       try player.play { line, traceEvents in
+        ProgressLine.report(line, traceEvents)
         if plain, line.number != previousLineNumber,
           let text = Self.commentText(for: line.statement)
         {
@@ -114,6 +115,7 @@ struct Run: ParsableCommand {
       }
       try traceFile.finishAndReport()
     }
+    StandardStreams.writeWarnings(player.warnings, about: file)
     for skippedLine in player.skippedCommands {
       output.write(
         StandardStreams.abbreviated(

@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import Cells
+internal import Language
 internal import Platform
 internal import Scenarios
 internal import Screens
@@ -118,9 +119,7 @@ struct Shot: ParsableCommand {
   /// scenario plays to its end, and a saved session stays at its saved step.
   private func makeModel(_ theme: Theme) throws -> Model {
     let loadedRun = try SessionFile.loadOrExit(file)
-    for line in loadedRun.report.lines {
-      StandardStreams.writeMessage("pbftscope: \(file): \(line)")
-    }
+    StandardStreams.writeWarnings(loadedRun.report.lines, about: file)
     var model = Model(
       history: loadedRun.history, lesson: loadedRun.lesson, theme: theme,
       glyphs: ascii ? .ascii : .unicode)
@@ -135,7 +134,9 @@ struct Shot: ParsableCommand {
       }
     }
     guard stop != nil || loadedRun.session == nil else { return model }
+    model.workQueue.reportStep = ProgressLine.report(step:)
     if let problem = model.playLesson(to: stop) { throw fail("\(file): \(problem)") }
+    StandardStreams.writeWarnings(model.lesson?.warnings ?? [], about: file)
     return model
   }
 

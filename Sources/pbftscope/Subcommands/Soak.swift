@@ -24,7 +24,7 @@ struct Soak: ParsableCommand {
       \(Trial.maxSteps) steps (\(Trial.maxStepsWithOptionalFeatures) with --mixed).
 
       The exit code is 0 if all invariants held and all requests were executed, 1 if not, and 2 for an invalid \
-      argument.
+      argument. On SIGTERM, the result so far is printed first.
 
       EXAMPLE:
         pbftscope soak --seconds 10 --without committed
@@ -91,18 +91,17 @@ struct Soak: ParsableCommand {
     let start = ContinuousClock.now
     var faultSearch = FuzzCampaign(
       of: replicationProtocol, rulesOff: rulesOff, changingMembers: members, mixed: mixed)
-    var progress: ProgressLine = ProgressLine()
+    DeferredTermination.begin()
     faultSearch.search(from: seed, count: simulations ?? .max, shard: shard, jobs: jobs) {
       faultSearch in
       let (elapsedSeconds, statistics): (Double, RandomWalkStatistics) = (
         Bench.seconds(since: start), faultSearch.statistics
       )
-      progress.show(
-        "\(Int(elapsedSeconds)) of \(seconds) s: \(statistics.runCount) simulations, \(statistics.stepCount) steps",
-        atSecond: Int(elapsedSeconds))
-      return elapsedSeconds >= Double(seconds)
+      ProgressLine.report(
+        "searching for \(seconds) s: \(statistics.runCount) simulations, \(statistics.stepCount) steps"
+      )
+      return elapsedSeconds >= Double(seconds) || DeferredTermination.isRequested
     }
-    progress.clear()
     var report: SoakReport = SoakReport(
       faultSearch, firstSeed: seed, shard: shard, elapsedSeconds: Bench.seconds(since: start),
       rulesOff: configuration.settings.rulesDisabledByUser)
@@ -110,12 +109,12 @@ struct Soak: ParsableCommand {
     if !parallel.json { for line in report.statisticsLines { output.write(line) } }
     var saveError: (any Error)?
     if let failure = faultSearch.failure {
-      progress.show("a simulation failed; reducing it to a short scenario")
       let minimisationStartTime: ContinuousClock.Instant = ContinuousClock.now
       let minimisedFailure: RandomWalkOutcome = Minimiser.minimised(failure) {
-        Bench.seconds(since: minimisationStartTime) >= Double(seconds)
+        ProgressLine.report("a simulation failed; reducing it to a short scenario")
+        return Bench.seconds(since: minimisationStartTime) >= Double(seconds)
+          || DeferredTermination.isRequested
       }
-      progress.clear()
       report.minimisedFailure = minimisedFailure
       // Save the scenario before printing, in case printing fails. If saving fails, throw that
       // error only after the report is printed.
@@ -123,6 +122,7 @@ struct Soak: ParsableCommand {
         saveError = error
       }
     }
+    report.wasInterrupted = DeferredTermination.isRequested
     if parallel.json {
       output.write(report.json.text)
     } else {

@@ -19,6 +19,8 @@ struct SoakReport {
   var minimisedFailure: RandomWalkOutcome?
   /// The path of the file in which the minimised failure was saved.
   var savedScenarioPath: String?
+  /// Whether SIGTERM cut the search or the minimisation short.
+  var wasInterrupted: Bool = false
 
   init(
     _ campaign: FuzzCampaign, firstSeed: UInt64, shard: Shard, elapsedSeconds: Double,
@@ -88,7 +90,7 @@ struct SoakReport {
       ("simulations", .number(totals.runCount)), ("steps", .number(totals.stepCount)),
       ("abandoned", .number(totals.abandonedRunCount)),
       ("milliseconds", .number(Int(elapsedSeconds * 1_000))),
-      ("failure", failureJSON ?? .null),
+      ("failure", failureJSON ?? .null), ("interrupted", .bool(wasInterrupted)),
     ])
   }
 }

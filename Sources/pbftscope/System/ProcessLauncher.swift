@@ -28,6 +28,22 @@ struct ProcessLauncher {
     typealias Attributes = posix_spawnattr_t?
   #endif
 
+  /// Runs the process to its end, and returns whether it succeeded.
+  func runDiscardingOutput() -> Bool {
+    let actions: UnsafeMutablePointer<FileActions> = .allocate(capacity: 1)
+    posix_spawn_file_actions_init(actions)
+    defer {
+      posix_spawn_file_actions_destroy(actions)
+      actions.deallocate()
+    }
+    for stream in [STDOUT_FILENO, STDERR_FILENO] {
+      posix_spawn_file_actions_addopen(actions, stream, "/dev/null", O_WRONLY, 0)
+    }
+    var status: Int32 = 0
+    guard let processID = start(actions) else { return false }
+    return waitpid(processID, &status, 0) == processID && status == 0
+  }
+
   /// Starts the process and returns its ID, or nil if it cannot be started.
   func start(
     _ actions: UnsafePointer<FileActions>? = nil,

@@ -34,6 +34,11 @@ enum StandardStreams {
       lines.map { abbreviated(String($0)).escapingControlCharacters + "\n" }.joined(), on: stream)
   }
 
+  /// Writes each warning about a file on its own line of stderr.
+  static func writeWarnings(_ warnings: [some CustomStringConvertible], about file: String) {
+    for warning in warnings { writeMessage("pbftscope: \(file): \(warning)") }
+  }
+
   /// Writes text unchanged, including any terminal control sequences; returns the error if the
   /// write fails.
   @discardableResult
@@ -58,6 +63,10 @@ enum StandardStreams {
 
   /// Writes all bytes to a descriptor, and returns the error message if that fails.
   static func write(_ bytes: [UInt8], to descriptor: Int32) -> String? {
+    ProgressLine.hiding(whileWritingTo: descriptor) { writeAll(bytes, to: descriptor) }
+  }
+
+  private static func writeAll(_ bytes: [UInt8], to descriptor: Int32) -> String? {
     bytes.withUnsafeBytes { bytes in
       var bytesWritten = 0
       while bytesWritten < bytes.count {

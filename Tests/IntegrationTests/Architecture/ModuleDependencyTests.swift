@@ -41,7 +41,7 @@ import Testing
       "PBFT", "Simulation", "Evidence", "Language", "PromptLanguage", "Explanations", "Scenarios",
       "Search",
       "Teaching", "FileFormats", "Cells",
-      "Screens", "RunExport", "Terminal", "Platform", "ArgumentParser",
+      "Screens", "RunExport", "Terminal", "Platform", "ArgumentParser", "Dispatch",
     ],
     // A build plugin.
     "EmbedFiles": ["Foundation", "PackagePlugin"],

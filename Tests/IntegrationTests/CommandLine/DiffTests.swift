@@ -32,6 +32,24 @@ import Testing
     #expect(outputs.count == 1, "\(outputs)")
   }
 
+  /// The lengths lie around a snapshot of the history, from which the comparison starts.
+  @Test(arguments: [1_022, 1_023, 1_024, 1_030, 2_500])
+  func `diff finds a difference after a long common start, with the same context as for traces`(
+    steps: Int
+  ) throws {
+    let paths = try [1, 2].map {
+      try scratch.file(
+        "world scheme=ideal\nload 50ms\nstep \(steps)\ncrash R\($0)\nstep 5\n", "\($0).pbft")
+    }
+    let output = try Program.run("diff \(paths[0]) \(paths[1])").output
+    let contextSteps = output.matches(of: #/\n +(\d+) /#).map(\.output.1)
+    let traceOutput = try Program.run("diff \(paths[0]) \(trace(of: paths[1], "b.jsonl"))").output
+    #expect(
+      output.hasPrefix("first difference at step \(steps + 2) (A line 4, B line 4)"), "\(output)")
+    #expect(contextSteps.count == 3)
+    #expect(contextSteps == traceOutput.matches(of: #/\n +step (\d+),/#).map(\.output.1))
+  }
+
   @Test func `diff shows the first difference between two scenarios and the events before it`()
     throws
   {

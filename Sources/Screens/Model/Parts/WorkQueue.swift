@@ -9,6 +9,8 @@ package struct WorkQueue: Sendable {
   ///
   /// Operations that block the user interface poll this closure so that they can stop early.
   package var isInterruptRequested: @Sendable () -> Bool = { false }
+  /// Receives the current step now and then, while an operation runs all at once.
+  package var reportStep: @Sendable (Int) -> Void = { _ in }
   /// The pasted lines being executed; nil once all are done.
   var pastedLines: PastedLines?
   /// The number of simulation steps completed since the current operation, or batch of pasted

@@ -29,9 +29,9 @@ struct Diff: ParsableCommand {
 
   func run() throws {
     let limit = try validatedHistoryLimit(historyLimit)
-    var (sideA, sideB) = (try DiffSide("A", a, limit), try DiffSide("B", b, limit))
+    let (sideA, sideB) = (try DiffSide("A", a, limit), try DiffSide("B", b, limit))
     var lines = DiffReport.settingsDifference(sideA, sideB).map { [$0] } ?? []
-    let firstDifference = try FirstDifference(&sideA, &sideB)
+    let firstDifference = try FirstDifference(sideA, sideB)
     let report = DiffReport(sideA, sideB, firstDifference)
     let difference = report.differenceLines ?? report.branchDifferenceLines
     if let difference {
@@ -55,15 +55,16 @@ struct FirstDifference {
   var lastCommonStep: Int { commonEntries.last?.step ?? 0 }
 
   /// The number of shared entries that are kept as context.
-  private static let contextLength = 3
+  static let contextLength = 3
 
   /// Reads both runs until their entries differ or either run ends.
-  init(_ sideA: inout DiffSide, _ sideB: inout DiffSide) throws {
+  init(_ sideA: DiffSide, _ sideB: DiffSide) throws {
+    sideA.skipSteps(sharedWith: sideB)
     while true {
       (self.entryA, self.entryB) = (try sideA.next(), try sideB.next())
       guard let nextA = self.entryA, let nextB = self.entryB else { return }
       // Identical lines need no parsing.
-      if nextA.bytes != nextB.bytes,
+      if !nextA.hasSameLine(as: nextB),
         !TraceFields.differingNames(try sideA.fields(of: nextA), try sideB.fields(of: nextB))
           .isEmpty
       {

@@ -1,3 +1,4 @@
+internal import Explanations
 internal import FileFormats
 internal import Language
 internal import Platform
@@ -11,7 +12,7 @@ struct DiffSide {
   let path: String
   /// The fields of the first line of the trace.
   let header: TraceFields
-  private var source: Source
+  private let source: Source
 
   private enum Source {
     case trace(LineReader)
@@ -20,16 +21,42 @@ struct DiffSide {
 
   /// One line of the trace, and where it comes from.
   struct Entry {
-    let bytes: [UInt8]
+    enum Content {
+      case line([UInt8])
+      /// An event, which is formatted only when needed because that is slower than simulating it.
+      case event(TraceEvent, EventFormatter)
+    }
+
+    let content: Content
     let step: Int
     /// The line of the input file that this entry comes from.
     ///
     /// For a scenario, it is the line that caused the event.
     let lineNumber: Int?
-    /// The event as `run --plain` prints it; nil for an entry from a trace file.
-    let plainText: String?
+
     /// The line's JSON fields, if they have already been parsed.
     var parsedFields: TraceFields?
+
+    var bytes: [UInt8] {
+      switch content {
+      case .line(let bytes): bytes
+      case .event(let event, _): Array(Trace.line(event).utf8)
+      }
+    }
+
+    /// The event as `run --plain` prints it; nil for an entry from a trace file.
+    var plainText: String? {
+      if case .event(let event, let formatter) = content { formatter.traceLine(event) } else { nil }
+    }
+
+    func hasSameLine(as other: Entry) -> Bool {
+      if case (.event(let event, _), .event(let otherEvent, _)) = (content, other.content),
+        event == otherEvent
+      {
+        return true
+      }
+      return bytes == other.bytes
+    }
   }
 
   init(_ name: String, _ path: String, _ limit: Int) throws {
@@ -78,13 +105,20 @@ struct DiffSide {
     return fields
   }
 
+  /// Skips the first steps that cannot differ, if both sides are scenarios.
+  func skipSteps(sharedWith other: DiffSide) {
+    guard case (.scenario(let playback), .scenario(let otherPlayback)) = (source, other.source)
+    else { return }
+    playback.skipSteps(sharedWith: otherPlayback)
+  }
+
   /// Returns the next entry, or nil at the end of the run.
-  mutating func next() throws -> Entry? {
+  func next() throws -> Entry? {
     switch source {
     case .trace(let reader):
       guard let bytes = try reader.nextTraceLine() else { return nil }
       if let step: Int = Self.stepNumber(atStartOf: bytes) {
-        return Entry(bytes: bytes, step: step, lineNumber: reader.lineNumber, plainText: nil)
+        return Entry(content: .line(bytes), step: step, lineNumber: reader.lineNumber)
       }
       let fields: TraceFields = try parse(bytes, line: reader.lineNumber)
       guard let step: Int = fields.number("step") else {
@@ -93,15 +127,13 @@ struct DiffSide {
         )
       }
       return Entry(
-        bytes: bytes, step: step, lineNumber: reader.lineNumber, plainText: nil,
+        content: .line(bytes), step: step, lineNumber: reader.lineNumber,
         parsedFields: fields)
-    case .scenario(var playback):
-      let traceEvent = playback.next()
-      source = .scenario(playback)
-      return traceEvent.map {
+    case .scenario(let playback):
+      return playback.next().map {
         Entry(
-          bytes: Array(Trace.line($0).utf8), step: $0.step, lineNumber: playback.line(of: $0.step),
-          plainText: playback.plainText($0))
+          content: .event($0, playback.formatter), step: $0.step,
+          lineNumber: playback.line(of: $0.step))
       }
     }
   }

@@ -9,7 +9,7 @@ internal import Simulation
 ///
 /// If the scenario branches the history, the events come from the branch that is current at the
 /// end.
-struct ScenarioPlayback {
+final class ScenarioPlayback {
   let configuration: Configuration
   /// All branches of the run, in order of creation.
   let branches: [ComparedBranch]
@@ -26,7 +26,10 @@ struct ScenarioPlayback {
     let hash: StateHash
   }
 
-  private var replay: Replay
+  private let history: History
+  /// The replayed events that `next()` has not returned yet.
+  private var pendingEvents: ArraySlice<TraceEvent> = []
+  private var lastReplayedStep: Int = 0
   private var labeller: DigestLabeller
   /// The last step that each scenario line produced, in order.
   ///
@@ -39,6 +42,7 @@ struct ScenarioPlayback {
     var lastStepByLine: [(last: Int, line: Int)] = []
     do throws(LanguageError) {
       try player.play { line, traceEvents in
+        ProgressLine.report(line, traceEvents)
         guard let lastStep = traceEvents.last?.step else { return }
         if lastStepByLine.last?.line == line.number { lastStepByLine.removeLast() }
         lastStepByLine.append((lastStep, line.number))
@@ -66,21 +70,55 @@ struct ScenarioPlayback {
     self.lastStepByLine = runsOnlyForwards ? lastStepByLine : []
     labeller = DigestLabeller(
       configuration, requestLabels: history.world(at: history.end).requestLabels)
-    replay = Replay(history)
+    self.history = history
   }
 
   var traceHeader: String { Trace.header(configuration, program: PBFTScope.version) }
 
+  /// Skips nearly all the first steps in which two runs take the same actions on the same cluster.
+  ///
+  /// The simulation is deterministic, so their events are equal. A few remain as context.
+  func skipSteps(sharedWith other: ScenarioPlayback) {
+    guard history.world(at: 0).configuration == other.history.world(at: 0).configuration else {
+      return
+    }
+    var (step, stepsWithEvents): (Int, [Int]) = (0, [])
+    while let action = history.recordedAction(after: step),
+      action == other.history.recordedAction(after: step)
+    {
+      if case .steps = action { stepsWithEvents.append(step) }
+      step += 1
+    }
+    let start: Int = stepsWithEvents.dropLast(FirstDifference.contextLength).last ?? 0
+    for playback in [self, other] {
+      playback.lastReplayedStep = start - start % History.snapshotInterval
+      playback.labeller.trackMembership(in: history.world(at: playback.lastReplayedStep))
+    }
+  }
+
   /// Returns the next event, or nil at the end of the branch.
-  mutating func next() -> TraceEvent? {
-    guard let traceEvent = replay.next() else { return nil }
+  func next() -> TraceEvent? {
+    while pendingEvents.isEmpty, lastReplayedStep < stepCount {
+      ProgressLine.report(
+        "comparing step \(lastReplayedStep.withThousandsSeparators) of \(stepCount.withThousandsSeparators)"
+      )
+      var events: [TraceEvent] = []
+      history.visit(lastReplayedStep + 1...lastReplayedStep + History.snapshotInterval) {
+        events += $0
+      }
+      pendingEvents = events[...]
+      lastReplayedStep += History.snapshotInterval
+    }
+    guard let traceEvent = pendingEvents.popFirst() else { return nil }
     labeller.trackMembership(traceEvent)
     return traceEvent
   }
 
-  /// Formats an event as `run --plain` prints it.
-  func plainText(_ traceEvent: TraceEvent) -> String { labeller.formatter.traceLine(traceEvent) }
+  /// The formatter for the event that was returned last.
+  var formatter: EventFormatter { labeller.formatter }
 
   /// Returns the number of the scenario line that produced a step, or nil if that is unknown.
-  func line(of step: Int) -> Int? { lastStepByLine.first { step <= $0.last }?.line }
+  func line(of step: Int) -> Int? {
+    lastStepByLine[lastStepByLine.partitionPoint { step <= $0.last }...].first?.line
+  }
 }

@@ -25,23 +25,10 @@ struct InitialSearchState {
     guard settings == nil else {
       throw fail("--world: \(file) sets up its own cluster; edit its `world` line instead")
     }
-    let text: String = try readText(file)
-    // A search can start from a file that only configures the cluster. The parser requires at least
-    // one statement, so append a dummy `stop` statement.
-    if let configurationOnlyScenario = try? Scenario(parsing: text + "\nstop\n"),
-      configurationOnlyScenario.lines.count == 1,
-      !text.allSatisfy(\.isWhitespace)
-    {
-      world = World(configurationOnlyScenario.configuration)
-      try disableRules(rulesOff)
-      return
-    }
-    let loadedRun: SessionFile.LoadedRun = try SessionFile.loadOrExit(file, text: text)
+    let loadedRun: SessionFile.LoadedRun = try SessionFile.loadOrExit(file)
     let history: History =
       loadedRun.session == nil ? try Self.play(loadedRun.scenario, of: file) : loadedRun.history
-    for line in loadedRun.report.lines {
-      StandardStreams.writeMessage("pbftscope: \(file): \(line)")
-    }
+    StandardStreams.writeWarnings(loadedRun.report.lines, about: file)
     world = history.world
     statements = Self.statements(leadingTo: history, of: loadedRun.scenario)
     try disableRules(rulesOff)
@@ -53,7 +40,7 @@ struct InitialSearchState {
   /// failing scenario, such as one saved by the random tester `pbftscope soak`.
   private static func play(_ scenario: Scenario, of file: String) throws -> History {
     var player: ScenarioPlayer = ScenarioPlayer(scenario)
-    do throws(LanguageError) { try player.play() } catch {
+    do throws(LanguageError) { try player.play(onEvents: ProgressLine.report) } catch {
       throw fail("\(file): line \(error.line): \(error.message)")
     }
     for outcome in player.outcomes {

@@ -17,7 +17,8 @@ struct SearchSubcommand: ParsableCommand {
       behaviour. It minimises the result, explains it, and can save it as a scenario. The same seed and \
       number of plans give the same result with any number of jobs.
 
-      The exit code is 0 if an attack was found, 1 if not, and 2 for an invalid file or argument.
+      The exit code is 0 if an attack was found, 1 if not, and 2 for an invalid file or argument. On SIGTERM, the \
+      result so far is printed first.
 
       EXAMPLES:
         pbftscope search --without committed -o found.pbft
@@ -109,7 +110,7 @@ struct SearchSubcommand: ParsableCommand {
         ("shard", .string(shard.description)), ("plans", .number(search.planCount)),
         ("steps", .number(search.stepCount)),
         ("milliseconds", .number(Int(elapsedSeconds * 1_000))),
-        ("attack", attackJSON ?? .null),
+        ("attack", attackJSON ?? .null), ("interrupted", .bool(DeferredTermination.isRequested)),
       ])
       lines = [result.text]
     }
@@ -140,15 +141,12 @@ struct SearchSubcommand: ParsableCommand {
     -> Double
   {
     let startTime: ContinuousClock.Instant = ContinuousClock.now
-    var progress: ProgressLine = ProgressLine()
+    DeferredTermination.begin()
     search.runToCompletion(shard: shard, jobs: jobs) { search in
       let elapsedSeconds: Int = Int(Bench.seconds(since: startTime))
-      progress.show(
-        "searching: \(search.planCount.withThousandsSeparators) plans tried, \(elapsedSeconds) s",
-        atSecond: elapsedSeconds)
-      return elapsedSeconds >= limit ?? .max
+      ProgressLine.report("searching: \(search.planCount.withThousandsSeparators) plans tried")
+      return elapsedSeconds >= limit ?? .max || DeferredTermination.isRequested
     }
-    progress.clear()
     return Bench.seconds(since: startTime)
   }
 }

@@ -1,12 +1,12 @@
-internal import PBFT
-internal import Simulation
+package import PBFT
+package import Simulation
 
 extension Command {
   /// The highest sequence number that the command specifies for a forged or altered message.
   ///
   /// It is nil if the command specifies none, and for a forged REQUEST, REPLY, NEW-VIEW, STATUS or
   /// EPOCH.
-  var highestForgedSequence: SequenceNumber? {
+  package var highestForgedSequence: SequenceNumber? {
     switch self {
     case .among(_, let inner), .ifAny(let inner): inner.highestForgedSequence
     case .alter(_, let alteration): alteration.sequence

@@ -1,0 +1,37 @@
+internal import Dispatch
+internal import Language
+internal import RunExport
+
+/// An export that is computed on another thread, so that the event loop can go on reading input.
+final class BackgroundExport: @unchecked Sendable {
+  private let completion: DispatchGroup = DispatchGroup()
+  /// The serial queue that guards the properties below.
+  private let queue: DispatchQueue = DispatchQueue(label: "export")
+  private var progress: ExportProgress?
+  private var result: Result<RunExporter.Output, any Error>?
+  private var isCancelled: Bool = false
+
+  init(_ exporter: RunExporter, format: ExportFormat) {
+    DispatchQueue.global().async(group: completion) {
+      var exporter: RunExporter = exporter
+      exporter.shouldContinue = { progress in
+        self.queue.sync {
+          self.progress = progress
+          return !self.isCancelled
+        }
+      }
+      let result: Result<RunExporter.Output, any Error> = Result { try exporter.export(as: format) }
+      self.queue.sync { self.result = result }
+    }
+  }
+
+  var progressText: String { queue.sync { progress?.description ?? "exporting" } }
+
+  /// Waits for the output; nil if it is not ready in time.
+  func output(withinMilliseconds milliseconds: Int) throws -> RunExporter.Output? {
+    _ = completion.wait(timeout: .now() + .milliseconds(milliseconds))
+    return try queue.sync { result }?.get()
+  }
+
+  func cancel() { queue.sync { isCancelled = true } }
+}
