@@ -6,18 +6,26 @@ internal import Simulation
 extension Exercise {
   /// Runs a student's submission in a fresh copy of the exercise's cluster, and returns its grade.
   package func grade(_ submission: Submission) -> Grade {
-    switch submission.content {
-    case .lines(let lines): return grade(lines, named: submission.name)
-    case .session(let session): return grade(session, named: submission.name)
-    case .unreadable(let problem): return gradeForInvalidSubmission(submission.name, problem)
-    }
+    var result: Grade =
+      switch submission.content {
+      case .lines(let lines): grade(lines, named: submission.name)
+      case .session(let session): grade(session, named: submission.name)
+      case .unreadable(let problem): gradeForInvalidSubmission(submission.name, problem)
+      }
+    if let warning = submission.encodingWarning { result.warnings.insert(warning, at: 0) }
+    return result
   }
 
   private func grade(_ lines: [Submission.Line], named name: String) -> Grade {
     var run: SubmissionRun = SubmissionRun(self)
     run.play(lines)
     run.runUntilScoreIsFinal()
-    return run.grade(named: name)
+    var grade: Grade = run.grade(named: name)
+    if grade.submissionError == nil, !run.reader.hasReadCommand {
+      grade.submissionError = Grade.SubmissionError(
+        line: 1, text: "the file has no commands; expected one command on each line")
+    }
+    return grade
   }
 
   /// Returns the grade for a submission that cannot be run.
@@ -35,9 +43,10 @@ extension Exercise {
   /// among several files.
   package enum SubmissionKind: Comparable, Sendable {
     case unreadable
-    /// A readable file that does not begin with a simulator command, or a session saved from
-    /// another exercise.
+    /// A readable file without commands, or a session saved from another exercise.
     case unrelated
+    /// A file with an error before its first valid command.
+    case invalidAnswer
     case answer
   }
 
@@ -45,10 +54,24 @@ extension Exercise {
     switch submission.content {
     case .unreadable: .unreadable
     case .session(let session): matchesScenario(of: session) ? .answer : .unrelated
-    case .lines(let lines):
-      (try? lines.first?.action.parsed(in: history.world)) == nil ? .unrelated : .answer
+    case .lines(let lines): submissionKind(of: lines)
     }
   }
+
+  private func submissionKind(of lines: [Submission.Line]) -> SubmissionKind {
+    var reader: AnswerReader = AnswerReader()
+    var hasError: Bool = false
+    for line in lines.prefix(Self.maxLinesBeforeAnswer) where !reader.hasReadCommand {
+      guard case .unparsed(let text) = line.action else { continue }
+      do { _ = try reader.read(text, number: line.number, in: history.world) } catch {
+        hasError = true
+      }
+    }
+    return !reader.hasReadCommand ? .unrelated : hasError ? .invalidAnswer : .answer
+  }
+
+  /// How many lines of a file are searched for a command, to tell an answer from an attachment.
+  private static let maxLinesBeforeAnswer: Int = 100
 
   /// The goals that a student could reach just by letting time pass, with their line numbers.
   ///

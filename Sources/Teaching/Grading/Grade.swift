@@ -1,3 +1,5 @@
+package import Language
+
 /// The points that a submission earned, with the reasons for each missed goal.
 package struct Grade: Hashable, Sendable {
   /// The name of the file that was graded.
@@ -12,6 +14,8 @@ package struct Grade: Hashable, Sendable {
   package internal(set) var submissionError: SubmissionError?
   /// The number of commands that the submission used.
   package let commandCount: Int
+  /// Remarks on text that was skipped, and on an encoding that was guessed.
+  package internal(set) var warnings: [LineWarning]
 
   package struct Goal: Hashable, Sendable {
     package let text: String

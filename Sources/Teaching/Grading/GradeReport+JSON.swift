@@ -34,6 +34,14 @@ extension GradeReport {
                       ])
                     })
                 ),
+                ("student", grade.student.map(JSON.string) ?? .null),
+                (
+                  "warnings",
+                  .array(
+                    grade.warnings.map {
+                      .object([("line", .number($0.line)), ("text", .string($0.text))])
+                    })
+                ),
               ])
           })
       ),
@@ -43,12 +51,13 @@ extension GradeReport {
   /// Returns a Gradescope result, as specified at
   /// gradescope-autograders.readthedocs.io/en/latest/specs.
   func gradescopeReport(for grade: Grade) -> JSON {
-    let problemText = grade.submissionError.map { "line \($0.line): \($0.text)" } ?? ""
+    let problemLines: [String] = grade.submissionError.map { ["line \($0.line): \($0.text)"] } ?? []
+    let output: String = (problemLines + grade.warnings.map(\.description)).joined(separator: "\n")
     // Request plain-text output. Gradescope renders HTML by default, and the output quotes the
     // student's submission.
     let plainTextFormat: JSON = .string("text")
     return .object([
-      ("score", .number(grade.points)), ("output", .string(problemText)),
+      ("score", .number(grade.points)), ("output", .string(output)),
       ("output_format", plainTextFormat), ("test_output_format", plainTextFormat),
       ("test_name_format", plainTextFormat),
       ("visibility", .string("visible")),

@@ -20,6 +20,9 @@ package struct GradeReport: Sendable {
     /// Whether the format describes a single submission, so that each submission needs its own
     /// file.
     package var isSingleSubmission: Bool { [.gradescope, .classroom50, .exercism].contains(self) }
+
+    /// Whether the format has a place for ``Grade/warnings``.
+    package var includesWarnings: Bool { [.text, .json, .gradescope].contains(self) }
   }
 
   /// The key-value pairs that the Classroom 50 grading platform supplies about a submission and
@@ -47,6 +50,7 @@ package struct GradeReport: Sendable {
       if let problem = grade.submissionError {
         lines.append("  line \(problem.line): \(problem.text)")
       }
+      lines += grade.warnings.map { "  " + $0.description }
       for goal in grade.goals {
         let stepSuffix = goal.reachedOrViolatedStep.map { " (step \($0))" } ?? ""
         lines.append("  \(goal.isReached ? "+" : "-")\(goal.points) \(goal.text)\(stepSuffix)")

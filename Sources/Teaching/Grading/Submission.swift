@@ -30,6 +30,8 @@ package struct Submission: Sendable {
 
   package let name: String
   let content: Content
+  /// A warning about the file's encoding, if it had to be guessed.
+  private(set) var encodingWarning: LineWarning?
 
   /// The maximum number of commands that are run for one submission.
   static let maxCommands: Int = 1_000
@@ -43,7 +45,9 @@ package struct Submission: Sendable {
   /// Reads the bytes of a file, in any encoding that ``DecodedText`` knows.
   package init(_ name: String, bytes: [UInt8], in world: World) {
     do throws(TextProblem) {
-      self.init(name, parsing: try DecodedText(bytes).text, in: world)
+      let file: DecodedText = try DecodedText(bytes)
+      self.init(name, parsing: file.text, in: world)
+      encodingWarning = file.encodingWarning
     } catch { self.init(name, unreadable: error.description) }
   }
 
@@ -71,6 +75,11 @@ package struct Submission: Sendable {
       return .unreadable(
         Grade.SubmissionError(line: 1, text: "the file is too long; expected \(limitText)"))
     }
+    guard !text.allSatisfy(\.isWhitespace) else {
+      return .unreadable(
+        Grade.SubmissionError(line: 1, text: "the file is empty; expected one command on each line")
+      )
+    }
     return .lines(
       TextLines(text).enumerated().filter { !TextLines.isBlankOrComment($0.element) }
         .map { Line(number: $0.offset + 1, action: .unparsed($0.element)) })
@@ -78,14 +87,11 @@ package struct Submission: Sendable {
 }
 
 extension Submission.Action {
-  /// Returns the action, parsing it first if it is still text.
-  ///
-  /// Throws unless the text is a simulation command or `step`.
-  func parsed(in world: World) throws(LanguageError) -> Submission.Action {
-    guard case .unparsed(let text) = self else { return self }
+  /// Parses a line; throws unless it is a simulation command or `step`.
+  init(parsing text: String, in world: World) throws(LanguageError) {
     switch try Scenario.Statement(typed: text, in: world) {
-    case .command(let command): return .command(command)
-    case .historyCommand(.forward(let count)): return .steps(count)
+    case .command(let command): self = .command(command)
+    case .historyCommand(.forward(let count)): self = .steps(count)
     case let statement:
       throw LanguageError(
         line: 1, column: 1, problem: "`\(statement.text)` is not allowed in a submission",

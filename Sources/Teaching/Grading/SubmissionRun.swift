@@ -12,6 +12,7 @@ struct SubmissionRun {
   private(set) var problem: Grade.SubmissionError?
   /// Whether the submission is a saved session.
   private let isSavedSession: Bool
+  private(set) var reader: AnswerReader = AnswerReader()
   private var stepsLeft: Int = Exercise.maxSteps
   private var commandsLeft: Int = Submission.maxCommands
 
@@ -29,7 +30,9 @@ struct SubmissionRun {
       if problem != nil || (isSavedSession && attempt.isSolved && !attempt.commands.isEmpty) {
         return
       }
-      problem = play(line.action).map { Grade.SubmissionError(line: line.number, text: $0) }
+      problem = play(line.action, onLine: line.number).map {
+        Grade.SubmissionError(line: line.number, text: $0)
+      }
     }
   }
 
@@ -39,14 +42,16 @@ struct SubmissionRun {
   }
 
   /// Performs the action, and returns an error message if it fails.
-  private mutating func play(_ action: Submission.Action) -> String? {
+  private mutating func play(_ action: Submission.Action, onLine number: Int) -> String? {
     switch action {
-    case .unparsed:
+    case .unparsed(let text):
       guard commandsLeft > 0 else { return Self.tooLongMessage }
       let commandsLeftAfterLine: Int = commandsLeft - 1
       defer { commandsLeft = commandsLeftAfterLine }
       do throws(LanguageError) {
-        return play(try action.parsed(in: history.world))
+        return try reader.read(text, number: number, in: history.world).flatMap {
+          play($0, onLine: number)
+        }
       } catch { return error.message }
     case .steps(let count):
       let failure: String? = runStepByStep(ResumableOperation(.forward(count)), "step \(count)")
@@ -126,7 +131,7 @@ struct SubmissionRun {
     }
     return Grade(
       submissionName: name, goals: goals, submissionError: problem,
-      commandCount: attempt.commands.count)
+      commandCount: attempt.commands.count, warnings: reader.warnings)
   }
 
   private func failureReasons(for goal: LessonLine.Goal, at index: Int) -> [String] {

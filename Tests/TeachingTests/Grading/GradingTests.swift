@@ -30,14 +30,11 @@ import Testing
   @Test(
     arguments: [
       ("heal", 4, nil), ("# a remark\n\nHEAL\n", 4, nil), ("run 10s\nheal", 4, nil),
-      ("", 0, nil), ("heal R0<>R2", 0, nil), ("\u{feff}heal\r\n", 4, nil),
+      ("", 0, "line 1: the file is empty"), ("heal R0<>R2", 0, nil), ("\u{feff}heal\r\n", 4, nil),
       (String(repeating: "step\n", count: 1_001), 0, "line 1001: the submission is too long"),
       // A line that could be used to cheat is rejected, and the lines before it still earn points.
       ("rule quorum off\nheal", 0, "line 1: `rule quorum off`: rule is not allowed here"),
-      (
-        "expect alice/1 accepted", 0,
-        "line 1: `expect alice/1 accepted` is not allowed in a submission"
-      ),
+      ("expect alice/1 accepted", 0, "line 1: the file has no commands"),
       ("step 3\nheal", 4, nil),
       ("save \"x\"", 0, "line 1: unknown command \"save\""),
       ("load \"x.pbft\"", 0, "line 1: "),
