@@ -1,49 +1,109 @@
+internal import Language
+internal import Teaching
+
 /// The students whose submissions are in the files and folders passed to the `grade` command.
 struct Roster {
   private(set) var students: [Student] = []
   /// Warnings about skipped or oddly named files, one line each.
   private(set) var warnings: [String] = []
+  /// Why the files cannot be assigned to students with confidence, one line each.
+  private(set) var ambiguities: [String] = []
+  private var studentCounts: [DownloadLayout: Int] = [:]
+  private let exercise: Exercise
   /// The files to skip when listing a folder of submissions: the exercise itself and the grader's
   /// output.
   private let ignoredFiles: Set<FileIdentity>
 
-  init(_ arguments: [String], ignoring ignoredPaths: [String]) throws {
+  init(
+    _ arguments: [String], ignoring ignoredPaths: [String], layout: DownloadLayout?,
+    for exercise: Exercise
+  ) throws {
     ignoredFiles = Set(ignoredPaths.compactMap(FileIdentity.init(of:)))
-    var entries: [SubmittedFile] = []
-    var folderArguments: Set<[UInt8]> = []
-    for argument in arguments {
-      let matches: [SubmittedFile] = SubmittedFile.files(namedBy: argument)
-      guard !matches.isEmpty else {
-        throw fail("\(argument): there is no such file; expected a submission, or a folder of them")
-      }
-      for file in matches {
-        if file.kind != .folder {
-          entries.append(file)
-        } else if file.moodleStudent != nil {
-          entries.append(file)
-          folderArguments.insert(file.pathBytes)
-        } else if let contents = submissionEntries(of: file),
-          !contents.isEmpty || arguments.count == 1
-        {
-          entries += contents
-        } else if arguments.count > 1 {
-          entries.append(file)
-        } else {
-          throw fail("\(argument): this folder cannot be read; check its permissions")
-        }
-      }
-    }
+    self.exercise = exercise
     var seenPaths: Set<[UInt8]> = []
-    groupByStudent(
-      removingNonSubmissions(entries.filter { seenPaths.insert($0.pathBytes).inserted }),
-      folderArguments)
+    let entries: [SubmittedFile] = removingNonSubmissions(
+      try entries(namedBy: arguments).filter { seenPaths.insert($0.pathBytes).inserted })
+    if entries.count == 1, entries[0].fileExtension == "zip" {
+      warnings.append("\(entries[0].path): if this is a download, unpack it and grade its folder")
+    }
+    for entry in entries where !entry.hasUTF8Name {
+      warnings.append("\(entry.path): this is a name that is not UTF-8; it is shown as Latin-1")
+    }
+    var entriesByFolder: [[UInt8]: [SubmittedFile]] = Dictionary(
+      grouping: entries, by: \.parentPathBytes)
+    for entry in entries {
+      guard let siblings = entriesByFolder.removeValue(forKey: entry.parentPathBytes) else {
+        continue
+      }
+      let download: Download = Download(siblings, layout: layout, for: exercise)
+      students += download.students
+      warnings += download.warnings
+      ambiguities += download.ambiguities
+      studentCounts[download.layout, default: 0] += download.students.count
+    }
+    // Keep the order of the arguments, even if they alternate between folders.
+    let positions: [[UInt8]: Int] = Dictionary(
+      uniqueKeysWithValues: zip(entries.map(\.pathBytes), 0...))
+    students.sort {
+      positions[$0.submittedFileOrFolder.pathBytes, default: 0]
+        < positions[$1.submittedFileOrFolder.pathBytes, default: 0]
+    }
     disambiguateNames { $0.name = $0.submittedFileOrFolder.name }
     disambiguateNames { $0.name = $0.submittedFileOrFolder.path }
   }
 
+  /// One line for each layout, such as `Canvas layout: 31 students`.
+  var summaryLines: [String] {
+    DownloadLayout.allCases.compactMap { layout in
+      studentCounts[layout].map { "\(layout.title) layout: \(pluralised($0, "student"))" }
+    }
+  }
+
+  /// Returns the arguments, with each folder of a whole class replaced by its contents.
+  private mutating func entries(namedBy arguments: [String]) throws -> [SubmittedFile] {
+    let files: [SubmittedFile] = try arguments.flatMap { argument in
+      let matches: [SubmittedFile] = SubmittedFile.files(namedBy: argument)
+      guard !matches.isEmpty else {
+        throw fail("\(argument): there is no such file; expected a submission, or a folder of them")
+      }
+      return matches
+    }
+    if areFoldersOfStudents(files.filter { $0.kind == .folder }) { return files }
+    return try files.flatMap { file -> [SubmittedFile] in
+      guard file.kind == .folder, Download.likeliestLayout(of: [file]) == .plain else {
+        return [file]
+      }
+      if let contents = submissionEntries(of: file), !contents.isEmpty || files.count == 1 {
+        return contents
+      }
+      guard files.count > 1 else {
+        throw fail("\(file.path): this folder cannot be read; check its permissions")
+      }
+      return [file]
+    }
+  }
+
+  /// Returns whether several folders are students, as in `class/*`, rather than groups of students.
+  ///
+  /// That matters only if a folder has several files, and is so if most have at most one answer.
+  private func areFoldersOfStudents(_ folders: [SubmittedFile]) -> Bool {
+    guard folders.count > 1, !folders.contains(where: Self.isLMSDownload) else { return false }
+    let students: [Student] = folders.map { Student($0.name, at: $0) }
+    return students.contains { $0.files.count { !$0.isAuxiliary } > 1 }
+      && 2 * students.count { $0.filesWithCommands(for: exercise).count <= 1 } > students.count
+  }
+
+  private static func isLMSDownload(_ folder: SubmittedFile) -> Bool {
+    let contents: [SubmittedFile] = (folder.contents ?? []).filter {
+      !$0.isHiddenOrSystemFile && !$0.isAuxiliaryFile
+    }
+    return Download.likeliestLayout(of: [folder]) == .plain
+      && Download.likeliestLayout(of: contents) != .plain
+  }
+
   /// Lists the possible submissions in a folder; nil if the folder cannot be read.
   ///
-  /// If the folder merely wraps one subfolder that holds a Canvas or Moodle download, that
+  /// If the folder merely wraps one subfolder that holds an LMS download, that
   /// subfolder is listed instead.
   private mutating func submissionEntries(of folder: SubmittedFile) -> [SubmittedFile]? {
     guard let allEntries = folder.contents else { return nil }
@@ -59,9 +119,7 @@ struct Roster {
     }
     let candidates: [SubmittedFile] = contents.filter { !$0.isNonPlainText }
     guard candidates.count == 1, let subfolder = candidates.first, subfolder.kind == .folder,
-      subfolder.moodleStudent == nil,
-      subfolder.contents?.contains(where: { $0.moodleStudent != nil || $0.canvasLMSUpload != nil })
-        == true
+      Self.isLMSDownload(subfolder)
     else { return contents }
     for entry in contents where entry.isNonPlainText { skip(entry, "it is beside the download") }
     return submissionEntries(of: subfolder)
@@ -80,6 +138,10 @@ struct Roster {
     let foldersWithSubmissions: Set<[UInt8]> = Set(submissions.map(\.parentPathBytes))
     let gradablePathsWithoutExtension: Set<[UInt8]> = Set(
       submissions.filter { !$0.isNonPlainText }.map(folderAndStem))
+    let ownersOfAnswers: Set<[UInt8]> = gradablePathsWithoutExtension.union(
+      submissions.compactMap { entry in
+        entry.stem(without: ["answer", "solution"]).map { entry.parentPathBytes + [0] + $0.utf8 }
+      })
     var keptEntries: [SubmittedFile] = []
     for entry in entries {
       if let reason = entry.reasonToSkip {
@@ -88,46 +150,16 @@ struct Roster {
         skip(entry, "it is not a submission")
       } else if entry.isNonPlainText, gradablePathsWithoutExtension.contains(folderAndStem(entry)) {
         skip(entry, "another file or folder of this name is graded")
+      } else if let owner = entry.stem(without: SubmittedFile.attachmentWords),
+        ownersOfAnswers.contains(entry.parentPathBytes + [0] + owner.utf8),
+        Student(owner, at: entry).filesWithCommands(for: exercise).isEmpty
+      {
+        skip(entry, "it is an attachment of \(owner)")
       } else {
         keptEntries.append(entry)
       }
     }
     return keptEntries
-  }
-
-  /// Groups the submitted files and folders by student.
-  ///
-  /// Entries in one folder are grouped together if their Canvas or Moodle file names identify the
-  /// same person. Every other entry counts as a separate student.
-  private mutating func groupByStudent(_ entries: [SubmittedFile], _ folderArguments: Set<[UInt8]>)
-  {
-    // The course platform Canvas puts a student name and an upload number in each file name.
-    // Ordinary names can match by accident: `week_10_2024_anna` and `week_10_2024_bob` both look
-    // like upload 2024 by a student named "week". So do not trust the pattern for files that appear
-    // to be the same upload.
-    var uploadCounts: [[String]: Int] = [:]
-    for case let upload? in entries.map(\.canvasLMSUpload) {
-      uploadCounts[[upload.student, String(upload.number)], default: 0] += 1
-    }
-    var studentIndices: [[UInt8]: Int] = [:]
-    for entry in entries {
-      if !entry.hasUTF8Name {
-        warnings.append("\(entry.path): this is a name that is not UTF-8; it is shown as Latin-1")
-      }
-      let moodleOrCanvasStudent: String? =
-        entry.moodleStudent
-        ?? entry.canvasLMSUpload.flatMap {
-          uploadCounts[[$0.student, String($0.number)]] == 1 ? $0.student : nil
-        }
-      let key: [UInt8] =
-        moodleOrCanvasStudent.map { entry.parentPathBytes + [0] + $0.utf8 } ?? entry.pathBytes
-      let index: Int = studentIndices[key] ?? students.count
-      if index == students.count {
-        students.append(Student(moodleOrCanvasStudent ?? entry.stem, at: entry))
-      }
-      studentIndices[key] = index
-      students[index].add(entry, namingFolder: !folderArguments.contains(entry.pathBytes))
-    }
   }
 
   /// Calls `qualify` to rename each student whose name is not unique.
@@ -148,6 +180,7 @@ struct Roster {
     guard var first = students.first else { return }
     for other in students.dropFirst() { first.add(filesOf: other) }
     students = [first]
+    (ambiguities, studentCounts) = ([], [:])
   }
 }
 

@@ -12,6 +12,10 @@ struct Student: Sendable {
     /// The result file is given this name. With `--seed-from file`, the name also determines the
     /// student's random seed.
     let flattenedPath: String
+    let upload: Upload?
+
+    /// Whether the file is a README or a receipt, which is graded only if it holds an answer.
+    var isAuxiliary: Bool { entry.isAuxiliaryFile || upload?.isReceipt == true }
   }
 
   /// The file chosen for grading, with notes on the student's other files.
@@ -26,7 +30,7 @@ struct Student: Sendable {
   var name: String
   /// The file or folder from which the student's name is taken.
   let submittedFileOrFolder: SubmittedFile
-  private var files: [File] = []
+  private(set) var files: [File] = []
   private var notes: [String] = []
   /// The number of further files and folders that may be examined for this student.
   private var entriesLeft: Int = Student.maxEntries
@@ -34,19 +38,22 @@ struct Student: Sendable {
 
   private static let maxEntries: Int = 100
 
-  init(_ name: String, at submittedFileOrFolder: SubmittedFile) {
+  init(_ name: String, at submittedFileOrFolder: SubmittedFile, _ upload: Upload? = nil) {
     (self.name, self.submittedFileOrFolder) = (name, submittedFileOrFolder)
+    add(submittedFileOrFolder, upload)
   }
 
   /// Adds a file, or the files in a folder and its subfolders.
   ///
   /// Within a folder, hidden and system files are skipped, and reading stops at the limit
   /// `maxEntries`.
-  mutating func add(_ entry: SubmittedFile, in folders: [String] = [], namingFolder: Bool = true) {
+  mutating func add(_ entry: SubmittedFile, _ upload: Upload?, in folders: [String] = []) {
     entriesLeft -= 1
     guard entry.kind == .folder else {
       return files.append(
-        File(entry: entry, flattenedPath: (folders + [entry.stem]).joined(separator: "-")))
+        File(
+          entry: entry, flattenedPath: (folders + [entry.stem]).joined(separator: "-"),
+          upload: upload))
     }
     guard let contents = entry.contents else {
       hasUnreadableFolder = true
@@ -64,7 +71,7 @@ struct Student: Sendable {
         entriesLeft -= 1
         skip(child, reason)
       } else {
-        add(child, in: folders + (namingFolder ? [entry.name] : []))
+        add(child, upload, in: folders + (entry.isArgument ? [] : [entry.name]))
       }
     }
   }
@@ -78,20 +85,30 @@ struct Student: Sendable {
     notes.append("\(entry.path): not graded, because \(reason)")
   }
 
-  /// Chooses the one file to grade.
-  ///
-  /// Files are tried in the order in which they were added, except that files such as a README come
-  /// last. The first that looks like an answer is chosen, so submitting many attempts gains
-  /// nothing.
+  /// Returns the files that contain a command or a session of the exercise, apart from a README.
+  func filesWithCommands(for exercise: Exercise) -> [File] {
+    files.filter {
+      !$0.entry.isAuxiliaryFile
+        && exercise.submissionKind(of: Self.read($0, for: exercise)) >= .invalidAnswer
+    }
+  }
+
+  /// The files from the latest attempt to the earliest; in each, a README or a receipt comes last.
+  private var filesByPreference: [File] {
+    (files.filter { !$0.isAuxiliary } + files.filter(\.isAuxiliary)).sorted {
+      ($1.upload?.attempt?.time ?? []).lexicographicallyPrecedes($0.upload?.attempt?.time ?? [])
+    }
+  }
+
+  /// Chooses the one file to grade: the first that looks like an answer, whatever its points.
   func chooseSubmission(for exercise: Exercise) -> ChosenSubmission {
     var bestCandidate: (file: File, submission: Submission, kind: Exercise.SubmissionKind)?
-    for file in files.filter({ !$0.entry.isAuxiliaryFile }) + files.filter(\.entry.isAuxiliaryFile)
-    {
-      let submission: Submission = Self.read(file.entry, for: exercise)
+    for file in filesByPreference {
+      let submission: Submission = Self.read(file, for: exercise)
       var submissionKind: Exercise.SubmissionKind = exercise.submissionKind(of: submission)
-      // A README that contains no answer must not be chosen over an unreadable attempt such as
+      // A README or a receipt that contains no answer must not be chosen over an unreadable attempt such as
       // `answer.docx`, so give it the lowest rank.
-      if file.entry.isAuxiliaryFile, submissionKind != .answer { submissionKind = .unreadable }
+      if file.isAuxiliary, submissionKind != .answer { submissionKind = .unreadable }
       if bestCandidate.map({ submissionKind > $0.kind }) ?? true {
         bestCandidate = (file, submission, submissionKind)
       }
@@ -107,7 +124,7 @@ struct Student: Sendable {
         resultName: name, notes: notes)
     }
     let skippedFileNotes: [String] = files.filter {
-      $0.entry.pathBytes != bestCandidate.file.entry.pathBytes
+      $0.entry.pathBytes != bestCandidate.file.entry.pathBytes && $0.upload?.isReceipt != true
     }.map {
       "\($0.entry.path): not graded, because \(bestCandidate.file.entry.path) is graded for this student"
     }
@@ -117,7 +134,16 @@ struct Student: Sendable {
       notes: notes + skippedFileNotes)
   }
 
-  private static func read(_ file: SubmittedFile, for exercise: Exercise) -> Submission {
+  private static func read(_ studentFile: File, for exercise: Exercise) -> Submission {
+    let file: SubmittedFile = studentFile.entry
+    if studentFile.upload?.isReceipt == true {
+      let answer: Submission = Submission(
+        file.path, parsing: BlackboardName.typedAnswer(inReceipt: file), in: exercise.history.world)
+      return exercise.submissionKind(of: answer) >= .invalidAnswer
+        ? answer
+        : Submission(
+          file.path, unreadable: "this is a receipt without commands; hand in a plain text file")
+    }
     guard !file.isWebPage else {
       return Submission(file.path, unreadable: "this is a web page; hand in a plain text file")
     }

@@ -21,14 +21,17 @@ struct SubmittedFile: Sendable {
   let stem: String
   /// The file's extension in lower case; empty for a folder.
   let fileExtension: String
+  /// Whether the command line names this entry itself, rather than a folder above it.
+  let isArgument: Bool
 
   private static let slash: UInt8 = UInt8(ascii: "/")
 
-  init(_ pathBytes: [UInt8], followingLink: Bool = false) {
-    self.pathBytes = pathBytes
+  /// Examines a path; a link is followed only if it is an argument.
+  init(_ pathBytes: [UInt8], isArgument: Bool = false) {
+    (self.pathBytes, self.isArgument) = (pathBytes, isArgument)
     var status: stat = stat()
     let exists: Bool = Self.withPath(pathBytes) {
-      (followingLink && stat($0, &status) == 0) || lstat($0, &status) == 0
+      (isArgument && stat($0, &status) == 0) || lstat($0, &status) == 0
     }
     identity = exists ? FileIdentity(status) : nil
     kind =
@@ -51,11 +54,11 @@ struct SubmittedFile: Sendable {
   /// not found, the method therefore tries the original bytes from the command line. Several paths
   /// may convert to the same string, so there may be several results.
   static func files(namedBy argument: String) -> [SubmittedFile] {
-    let file: SubmittedFile = SubmittedFile(Array(argument.utf8), followingLink: true)
+    let file: SubmittedFile = SubmittedFile(Array(argument.utf8), isArgument: true)
     guard file.identity == nil else { return [file] }
     return (1..<Int(CommandLine.argc)).compactMap { CommandLine.unsafeArgv[$0] }
       .filter { String(cString: $0) == argument }
-      .map { SubmittedFile(Self.bytes(of: $0), followingLink: true) }.filter { $0.identity != nil }
+      .map { SubmittedFile(Self.bytes(of: $0), isArgument: true) }.filter { $0.identity != nil }
   }
 
   /// The path of the containing folder, without a leading slash.
@@ -129,7 +132,7 @@ struct FileIdentity: Hashable, Sendable {
   }
 }
 
-/// Uses a file's name to infer what the file is for and which student submitted it.
+/// Uses a file's name to infer what the file is for.
 extension SubmittedFile {
   /// Splits a file name into its stem and extension; an unknown long suffix, as in `anna.meier`, is
   /// not an extension.
@@ -160,7 +163,8 @@ extension SubmittedFile {
   /// student's answer.
   var isAuxiliaryFile: Bool {
     kind == .file
-      && (["readme", "license", "licence", "makefile"].contains(stem.lowercased())
+      && (["readme", "license", "licence", "makefile", "grades", "roster"].contains(
+        stem.lowercased())
         || ["index.html", "submissions.zip", "submission_metadata.json", "submission_metadata.yml"]
           .contains(name.lowercased()))
   }
@@ -177,35 +181,15 @@ extension SubmittedFile {
     "rtf", "svg", "tar", "tgz", "xlsx", "zip",
   ]
 
-  /// The student, parsed from the name of a file that the learning platform Moodle exported.
-  ///
-  /// For `Anna Meier_123_assignsubmission_file_` it is `Anna Meier_123`.
-  var moodleStudent: String? {
-    guard name.utf8.count > 18, name.utf8.contains(UInt8(ascii: "_")) else { return nil }
-    return name.firstRange(of: "_assignsubmission_").map { String(name[..<$0.lowerBound]) }
+  /// Returns the stem without its last word, if that is one of `words`: `anna` for `anna_notes.pdf`.
+  func stem(without words: Set<String>) -> String? {
+    guard let separator = stem.lastIndex(where: "_- .".contains),
+      words.contains(stem[separator...].dropFirst().lowercased())
+    else { return nil }
+    return String(stem[..<separator])
   }
 
-  /// The student and the upload number, parsed from the name of a file that the learning platform
-  /// Canvas exported.
-  ///
-  /// For `meieranna_LATE_123_456_answer.txt` they are `meieranna_123` and `456`.
-  var canvasLMSUpload: (student: String, number: Substring)? {
-    func isNumber(_ part: Substring) -> Bool {
-      part.utf8.count > 1 && part.utf8.allSatisfy { (0x30...0x39).contains($0) }
-    }
-    let parts: [Substring] = name.split(separator: "_", omittingEmptySubsequences: false)
-    guard kind == .file, let studentIDIndex = parts.firstIndex(where: isNumber), studentIDIndex > 0,
-      studentIDIndex + 1 < parts.count
-    else { return nil }
-    let uploadNumber: Substring = parts[studentIDIndex + 1]
-    let isTextOrLinkSubmission: Bool = uploadNumber == "text.html" || uploadNumber == "link.html"
-    var studentNameParts: ArraySlice<Substring> = parts[..<studentIDIndex]
-    if studentNameParts.count > 1, studentNameParts.last?.lowercased() == "late" {
-      studentNameParts.removeLast()
-    }
-    guard isTextOrLinkSubmission || (isNumber(uploadNumber) && studentIDIndex + 2 < parts.count),
-      !studentNameParts.joined().contains(where: \.isNumber)
-    else { return nil }
-    return ((studentNameParts + [parts[studentIDIndex]]).joined(separator: "_"), uploadNumber)
-  }
+  static let attachmentWords: Set<String> = [
+    "diagram", "explanation", "figure", "notes", "receipt", "report", "screenshot",
+  ]
 }

@@ -13,12 +13,12 @@ struct GradeCommand: ParsableCommand {
       submission runs in its own simulation, in parallel with the others. It can use only the commands that the \
       exercise allows, and cannot read or write files.
 
-      Each student gets one result. A subfolder is one student, and so are files that Canvas or Moodle named after \
-      the same person. Of several files, the first by name that looks like an answer is graded. Files that are not \
-      graded are listed on stderr.
+      Each student gets one result. An unpacked download from Canvas, Moodle, Blackboard or Brightspace is \
+      recognised by its names; otherwise each file or subfolder is one student. The layout, the number of students \
+      and the files that are not graded are listed on stderr. If it is unclear who submitted what, nothing is graded.
 
       The exit code is 0 if every submission reached every goal, 1 if not (0 with --format exercism), and 2 for \
-      an error in the exercise or the arguments.
+      an error in the exercise or the arguments, or an ambiguous layout.
 
       EXAMPLE:
         pbftscope grade exercises/02-two-two-partition submissions/
@@ -37,6 +37,9 @@ struct GradeCommand: ParsableCommand {
   @Option(help: "The format of the report.")
   var format = GradeReport.Format.text
 
+  @Option(help: "How the files are named. Default: recognised from the names.")
+  var layout: DownloadLayout?
+
   @Option(
     help: "Derive the seed from this name. Pass `file` to use each file's name.")
   var seedFrom: String?
@@ -49,29 +52,46 @@ struct GradeCommand: ParsableCommand {
 
   func run() throws {
     let scenario: Scenario = try readScenario(exercise)
-    var roster: Roster = try Roster(submissions, ignoring: [exercise, output].compactMap { $0 })
-    printNotes(roster.warnings)
-    guard !roster.students.isEmpty else {
-      throw fail("\(submissions.joined(separator: ", ")): no submissions found")
-    }
     let startMilliseconds: Int = Self.unixTimeMilliseconds
     let baseExercise: Exercise
     do throws(LanguageError) {
       baseExercise = try Exercise(
         scenario, seed: seedFrom.flatMap { $0 == "file" ? nil : Seed.derivedFromName($0) })
     } catch { throw fail("\(exercise): \(error)") }
-    if try mustGradeAsOneStudent(roster.students, baseExercise) { roster.mergeIntoOneStudent() }
-    let students: [Student] = roster.students
+    let students: [Student] = try students(of: baseExercise)
     let scenarioToReseed: Scenario? = seedFrom == "file" ? scenario : nil
     let results: [StudentResult] = [Int].concurrently(students.count) {
-      Self.grade(students[$0], baseExercise, seeding: scenarioToReseed)
+      index in
+      ProgressLine.report("grading student \(index + 1) of \(students.count)")
+      return Self.grade(students[index], baseExercise, seeding: scenarioToReseed)
     }
     printNotes(results.flatMap(\.notes))
+    for grade in results.map(\.grade) where !format.includesWarnings {
+      printNotes(grade.warnings.map { "\(grade.submissionName): \($0)" })
+    }
     let report: GradeReport = GradeReport(
       exerciseTitle: baseExercise.title, grades: results.map(\.grade), startTime: startMilliseconds,
       endTime: Self.unixTimeMilliseconds)
     try write(report, fileStems: results.map(\.resultFileStem))
     if format != .exercism, !report.grades.allSatisfy(\.hasFullMarks) { throw ExitCode(1) }
+  }
+
+  /// Assigns the submitted files to students, and says how; throws if that is ambiguous.
+  private func students(of baseExercise: Exercise) throws -> [Student] {
+    var roster: Roster = try Roster(
+      submissions, ignoring: [exercise, output].compactMap { $0 }, layout: layout, for: baseExercise
+    )
+    printNotes(roster.warnings)
+    if try mustGradeAsOneStudent(roster.students, baseExercise) { roster.mergeIntoOneStudent() }
+    guard roster.ambiguities.isEmpty else {
+      printNotes(roster.ambiguities)
+      throw fail("nothing was graded")
+    }
+    guard !roster.students.isEmpty else {
+      throw fail("\(submissions.joined(separator: ", ")): no submissions found")
+    }
+    if submissions.count > 1 || isFolder(submissions[0]) { printNotes(roster.summaryLines) }
+    return roster.students
   }
 
   private static var unixTimeMilliseconds: Int { Int(Date().timeIntervalSince1970 * 1_000) }
@@ -87,11 +107,14 @@ struct GradeCommand: ParsableCommand {
   ///
   /// - Throws: If the single result would go to stdout, but several students submitted answers.
   private func mustGradeAsOneStudent(_ students: [Student], _ exercise: Exercise) throws -> Bool {
-    guard format.isSingleSubmission, students.count > 1 else { return false }
+    guard format.isSingleSubmission else { return false }
     if let output {
       let isFile: Bool = output.lowercased().hasSuffix(".json") || FileIdentity(of: output) != nil
       guard isFile, !Self.isFolderPath(output) else { return false }
-      printNotes(["\(output) holds one result; to grade several students, give --output a folder"])
+      if students.count > 1 {
+        printNotes(["\(output) holds one result; to grade several students, give --output a folder"]
+        )
+      }
     } else if students.count(where: {
       $0.chooseSubmission(for: exercise).submissionKind == .answer
     }) > 1 {

@@ -133,7 +133,7 @@ import TmuxSupport
     ("quiz --kind sideways", "there is no such kind"), ("quiz --count 0", "1 to 1000"),
     ("quiz --export qti", "--output FOLDER"),
     ("quiz demos/rules/committed.pbft", "a rule is disabled"),
-    ("grade 1-normal-case x", "there is no such file"),
+    ("grade exercises/2 x", "there is no such file"),
     ("grade demos/1-normal-case.pbft README.md", "no task"),
     ("outline --html", "expected a lesson"),
   ])
@@ -192,7 +192,7 @@ import TmuxSupport
       tapParserResult.output.contains("Failed") && !tapParserResult.output.contains("Parse errors"),
       "\(tapParserResult.output)")
     for format in ["json", "ctrf"] {
-      let text = try Program.run("\(gradeCommand) --format \(format)").output
+      let text = try Program.run("\(gradeCommand) --format \(format) 2>/dev/null").output
       let parsedReport = try JSONSerialization.jsonObject(with: Data(text.utf8)) as? [String: Any]
       #expect(parsedReport?[format == "ctrf" ? "results" : "grades"] != nil)
     }

@@ -7,23 +7,9 @@ import Testing
 
   init() throws { scratch = try ScratchDirectory() }
 
-  private func createFiles(_ files: [String: String]) throws {
-    for (name, text) in files {
-      let path = "\(scratch.path)/\(name)"
-      try FileManager.default.createDirectory(
-        atPath: name.hasSuffix("/") ? path : (path as NSString).deletingLastPathComponent,
-        withIntermediateDirectories: true)
-      if !name.hasSuffix("/") { try Data(text.utf8).write(to: URL(fileURLWithPath: path)) }
-    }
-  }
-
-  private func run(_ line: String) throws -> (status: Int32, output: String) {
-    try Program.shell("cd '\(scratch.path)' && '\(Program.path)' \(line)")
-  }
-
   /// Grades the submissions and returns `student,points` for each row of the CSV report.
   private func pointsPerStudent(_ arguments: String) throws -> [String] {
-    let csv = try run("grade \(Self.exercise) \(arguments) --format csv 2>notes").output
+    let csv = try scratch.run("grade \(Self.exercise) \(arguments) --format csv 2>notes").output
     return csv.components(separatedBy: "\r\n").dropFirst().dropLast().map {
       $0.split(separator: ",").prefix(2).joined(separator: ",")
     }
@@ -44,13 +30,14 @@ import Testing
     throws
   {
     let longName = String(repeating: "x", count: 250)
-    try createFiles([
+    try scratch.createFiles([
       "all/anna.meier.txt": "heal", "all/anna.schmidt.txt": "crash R0", "all/anna-2.txt": "heal",
       "all/eva/maria-answer.txt": "crash R0", "all/eva-maria/answer.txt": "heal",
       "all/\(longName)1.txt": "heal", "all/\(longName)2.txt": "crash R0",
       "nested-in.txt": String(repeating: "in pbft ", count: 6_000) + "heal\n",
     ])
-    let result = try run("grade \(Self.exercise) nested-in.txt all --format gradescope -o out")
+    let result = try scratch.run(
+      "grade \(Self.exercise) nested-in.txt all --format gradescope -o out")
     #expect(result.status == 1, "\(result.output)")
     #expect(
       try scores(in: "out") == [
@@ -61,7 +48,7 @@ import Testing
   }
 
   @Test func `grading understands the file names of a Canvas download`() throws {
-    try createFiles([
+    try scratch.createFiles([
       "all/meieranna_101_901_about.pdf": "%PDF-1.7", "all/meieranna_101_902_answer.txt": "heal",
       "all/libo_LATE_102_903_a.txt": "crash R0", "all/libo_LATE_102_904_b.txt": "heal",
       "all/libo_103_905_answer.docx": "PK\u{3}\u{4}..", "all/roeeva_104_text.html": "<p>heal</p>",
@@ -81,7 +68,7 @@ import Testing
 
   @Test(arguments: ["all", "all/course", "all/course/*"])
   func `grading understands the folder layout of a Moodle download`(argument: String) throws {
-    try createFiles([
+    try scratch.createFiles([
       "all/course/Anna Meier_11_assignsubmission_file_/README.md": "Run it with pbftscope.",
       "all/course/Anna Meier_11_assignsubmission_file_/work/answer.txt": "heal",
       "all/course/Anna Meier_11_assignsubmission_onlinetext_/onlinetext.html": "<p>Hi</p>",
@@ -95,7 +82,9 @@ import Testing
     @Test(arguments: ["all", "all/*"])
     func `grading copes with odd file names, broken links and named pipes`(argument: String) throws
     {
-      try createFiles(["all/Anna.txt": "heal", "all/anna.txt": "", "all/anna.pdf": "%PDF-1.7"])
+      try scratch.createFiles([
+        "all/Anna.txt": "heal", "all/anna.txt": "", "all/anna.pdf": "%PDF-1.7",
+      ])
       let setupResult = try Program.shell(
         "cd '\(scratch.path)/all' && echo heal > \"$(printf 'M\\374ller.txt')\" && mkfifo pipe && ln -s gone link"
       )
@@ -112,10 +101,10 @@ import Testing
   )
     throws
   {
-    try createFiles([
+    try scratch.createFiles([
       "upload/README.md": "Hello", "upload/about.txt": "Me", "upload/answer.txt": "heal",
     ])
-    let result = try run("grade \(Self.exercise) --format gradescope \(arguments)")
+    let result = try scratch.run("grade \(Self.exercise) --format gradescope \(arguments)")
     #expect(result.status == 0, "\(result.output)")
     #expect(try score("results.json") == 5)
   }
@@ -123,16 +112,16 @@ import Testing
   @Test func `grading can derive each student's random seed from the submission's file name`()
     throws
   {
-    try createFiles([
+    try scratch.createFiles([
       "all/anna.txt": "heal", "all/anna.meier.txt": "heal", "all/bob/answer.txt": "heal",
     ])
-    let classReport = try run("grade \(Self.exercise) all --seed-from file").output
+    let classReport = try scratch.run("grade \(Self.exercise) all --seed-from file").output
     for (file, name) in [
       ("anna", "anna"), ("anna.meier", "anna.meier"), ("bob/answer", "bob-answer"),
     ] {
       #expect(
         classReport.contains(
-          try run("grade \(Self.exercise) all/\(file).txt --seed-from \(name)").output))
+          try scratch.run("grade \(Self.exercise) all/\(file).txt --seed-from \(name)").output))
     }
   }
 
@@ -141,8 +130,8 @@ import Testing
   {
     // The grader must reject `rule quorum off` even after the prefix `in pbft`, which limits a
     // command to one protocol.
-    try createFiles(["rule-by-in.txt": "in pbft rule quorum off\n"])
-    let output = try run("grade exercises/19-stuck-at-high-watermark rule-by-in.txt").output
+    try scratch.createFiles(["rule-by-in.txt": "in pbft rule quorum off\n"])
+    let output = try scratch.run("grade exercises/19-stuck-at-high-watermark rule-by-in.txt").output
     #expect(output.contains("0 of 4") && output.contains("rules cannot be changed here"))
   }
 
@@ -156,7 +145,7 @@ import Testing
   }
 
   @Test func `both a saved session and an autosave file can be graded`() throws {
-    try createFiles(["typed": "continue\ncrash R0\nback\nheal\nsave \"anna.pbft\"\n"])
+    try scratch.createFiles(["typed": "continue\ncrash R0\nback\nheal\nsave \"anna.pbft\"\n"])
     let sessionResult = try Program.shell(
       "cd '\(scratch.path)' && XDG_STATE_HOME=\"$PWD\" '\(Program.path)' --plain \(Self.exercise) < typed"
     )
@@ -168,8 +157,10 @@ import Testing
   @Test func `the check command warns about an exercise that awards points for doing nothing`()
     throws
   {
-    try createFiles(["wait.pbft": "request alice get x\ntask \"Wait.\"\ngoal R1 prepared 1\n"])
-    let result = try run("check wait.pbft")
+    try scratch.createFiles([
+      "wait.pbft": "request alice get x\ntask \"Wait.\"\ngoal R1 prepared 1\n"
+    ])
+    let result = try scratch.run("check wait.pbft")
     #expect(result.status == 0)
     #expect(result.output.contains("wait.pbft:3:1: warning: a student who only waits"))
   }
