@@ -61,7 +61,7 @@ extension Model {
     for lookup in requiredHistoryData { historyCache.continueScan(lookup, in: history) }
   }
 
-  private mutating func handle(_ key: Key) -> UpdateEffect {
+  mutating func handle(_ key: Key) -> UpdateEffect {
     (notice, playback.skippedEventCount) = (nil, 0)
     if key != .function(5) { lesson?.awaitsRestartConfirmation = false }
     if overlay == nil, beginAnswer(with: key) { return .none }

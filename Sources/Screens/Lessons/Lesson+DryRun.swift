@@ -12,7 +12,9 @@ extension Model {
     var problems: [(line: Int, text: String)] = []
     let lessonStopCount = lesson?.stopCount ?? 0
     for stopIndex in 0..<lessonStopCount {
-      _ = update(.key(.character(" ")))
+      // Only the lesson panel is measured, so the tabs are not prepared for drawing.
+      _ = handle(Key.character(" "))
+      refreshLesson()
       guard let lesson, lesson.reachedStops.count == stopIndex + 1 else {
         let line =
           lesson?.lineIndex(ofStop: stopIndex).map { lesson?.scenario.lines[$0].number ?? 1 } ?? 1

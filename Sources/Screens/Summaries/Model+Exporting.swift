@@ -88,6 +88,8 @@ extension Model {
     case nil, .cluster, .network, .diagram, .compare: return nil
     default: seek(moment)
     }
+    // The selection of an earlier stop must not decide what this one shows.
+    (cursor, tabs[MessageTab.self]) = (ScreenSelection(), MessageTab())
     lesson?.lastVisitedStopIndex = stopIndex
     applyLessonDisplaySettings()
     _ = update(.resize(size))

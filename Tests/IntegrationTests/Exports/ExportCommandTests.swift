@@ -16,6 +16,13 @@ import Testing
     get throws { try FileManager.default.contentsOfDirectory(atPath: scratch.path).sorted() }
   }
 
+  @Test func `a web page shows each stop's own message, not that of an earlier stop`() throws {
+    let page = try Program.run("export 35-why-macs --format html").output
+    for message in ["PRE-PREPARE v0 seq 1", "REQUEST bob/1"] {
+      #expect(page.contains("<desc id=\"desc\"> \(message)"))
+    }
+  }
+
   @Test(arguments: [
     ("a.SVG", "<svg "), ("a.html", "<!DOCTYPE html>"), ("a.mmd", "sequenceDiagram"),
     ("a.md", "```mermaid"),
