@@ -125,7 +125,7 @@ package struct Lesson: Sendable {
 
   /// The text shown at each point where the lesson waits for the user.
   let narrations: [String]
-  /// The narrations that can decide the height of the lesson panel.
+  /// The 20 longest narrations, from which the height of the lesson panel is chosen.
   let longestNarrations: [String]
 
   private static func narrations(_ scenario: Scenario) -> [String] {

@@ -85,7 +85,7 @@ struct Roster {
 
   /// Returns whether several folders are students, as in `class/*`, rather than groups of students.
   ///
-  /// That matters only if a folder has several files, and is so if most have at most one answer.
+  /// They are if most hold at most one answer. If none has several files, each file is a student.
   private func areFoldersOfStudents(_ folders: [SubmittedFile]) -> Bool {
     guard folders.count > 1, !folders.contains(where: Self.isLMSDownload) else { return false }
     let students: [Student] = folders.map { Student($0.name, at: $0) }
@@ -103,8 +103,8 @@ struct Roster {
 
   /// Lists the possible submissions in a folder; nil if the folder cannot be read.
   ///
-  /// If the folder merely wraps one subfolder that holds an LMS download, that
-  /// subfolder is listed instead.
+  /// If the folder merely wraps one subfolder that holds an LMS download, that subfolder is
+  /// listed instead.
   private mutating func submissionEntries(of folder: SubmittedFile) -> [SubmittedFile]? {
     guard let allEntries = folder.contents else { return nil }
     var contents: [SubmittedFile] = []
