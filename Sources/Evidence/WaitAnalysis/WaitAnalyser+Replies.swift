@@ -188,7 +188,7 @@ extension WaitAnalyser {
     let hasSameResult: Bool = reply.hasSameResult(as: referenceReply)
     // A mismatch in a tentative reply is normally temporary, because the replica replies again when
     // it re-executes the request. The exception is a different result from a faulty replica.
-    if reply.kind == .tentative, hasSameResult || firstFault(of: id, affecting: .reply) == nil {
+    if reply.kind == .tentative, hasSameResult || !world.isFaulty(id) {
       return nil
     }
     return Reason(

@@ -157,7 +157,8 @@ extension WaitAnalyser {
     }
     guard let view = highestViewWithQuorum else { return whyNoActiveView() }
     let primary = pbftReplica(world.settings(of: view).primary(of: view))
-    if let (n, id) = mostAdvancedSlot(of: request, in: view),
+    let correctReplicas: [Replica] = runningMembers.filter { !world.isFaulty($0.id) }
+    if let (n, id) = mostAdvancedSlot(of: request, in: view, among: correctReplicas),
       let reason = whyNotReached(.executed, n, id)
     {
       return reason
@@ -174,6 +175,7 @@ extension WaitAnalyser {
         .primary(primary.id, view, problem), remedy: remedy,
         whyNoViewChangeStarts(in: view, request))
     }
+    if let reason = whyPending(request, afterProposalBy: primary) { return reason }
     guard primary.waitingRequests.contains(where: { isSameRequest($0.request, request) }) else {
       let missingRequestCauses = whyPrimaryLacksRequest(request, at: primary.id)
       let isProgressing = missingRequestCauses.contains(where: awaitsMessageOrTimer)
@@ -183,6 +185,23 @@ extension WaitAnalyser {
           ? missingRequestCauses : missingRequestCauses + whyNoViewChangeStarts(in: view, request))
     }
     return whyNotProposed(primary)
+  }
+
+  /// Explains a request that only faulty replicas have logged, such as ones with a corrupt state.
+  ///
+  /// Returns nil if the primary has not proposed it.
+  private mutating func whyPending(_ request: Request, afterProposalBy primary: Replica) -> Reason?
+  {
+    let executors: [ReplicaID] = members.filter {
+      $0.state.replies[request.client]?.hasExecuted(request.timestamp) == true
+    }.map(\.id)
+    if executors.contains(primary.id), world.isFaulty(primary.id) {
+      return whyNoResult(request, world.clients[request.client.index], finalExecutors: executors)
+    }
+    guard let (n, id) = mostAdvancedSlot(of: request, in: primary.view, among: [primary]) else {
+      return nil
+    }
+    return whyNotReached(.executed, n, id)
   }
 
   func primaryProblem(of primary: Replica, in view: View) -> Reason.PrimaryProblem? {
@@ -199,14 +218,12 @@ extension WaitAnalyser {
   /// Finds the replica that is closest to executing the request in `view`, and the request's
   /// sequence number there.
   ///
-  /// Only correct, running replicas that have logged the request but not executed it are
-  /// considered.
+  /// Only replicas that have logged the request but not executed it are considered.
   private func mostAdvancedSlot(
-    of request: Request, in view: View
+    of request: Request, in view: View, among replicas: [Replica]
   ) -> (n: SequenceNumber, replica: ReplicaID)? {
     var mostAdvanced: (phase: Phase, n: SequenceNumber, replica: ReplicaID)?
-    for replica in runningMembers
-    where replica.view == view && replica.isActive && !world.isFaulty(replica.id) {
+    for replica in replicas where replica.view == view && replica.isActive {
       for slot in replica.log.slots
       where slot.batch?.requests.contains(where: { isSameRequest($0, request) }) == true
         && slot.prePrepare != nil

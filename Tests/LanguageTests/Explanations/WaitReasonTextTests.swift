@@ -145,4 +145,28 @@ import Testing
       #expect(!waitingRequest.reason.remedies.isEmpty)
     }
   }
+
+  @Test(
+    arguments: ["n=4", "tentative=on"],
+    [
+      (["corrupt R0", "request alice get x", "run 70ms"], "required PREPAREs for seq 2"),
+      (
+        [0, 1, 1, 2, 2, 2, 3, 3, 3, 3].map { "corrupt R\($0)" } + [
+          "request alice get x", "run 500ms",
+        ],
+        "has replied with a different result"
+      ),
+    ])
+  func `a request that only corrupt replicas have logged counts as proposed`(
+    settings: String, run: (commands: [String], expectedText: String)
+  ) throws {
+    let configuration = try Configuration(
+      parsing: "\(settings) latency=60ms scheme=ideal", base: Configuration())
+    var world = World(configuration)
+    for line in ["request alice put x 1", "run 500ms"] + run.commands {
+      _ = try world.perform(Command(parsing: line, in: Vocabulary(configuration)))
+    }
+    let sentence = world.formatter.sentence(try #require(world.waitingRequests().first))
+    #expect(sentence.contains(run.expectedText), "\(sentence)")
+  }
 }
