@@ -75,6 +75,23 @@ extension HighlightTarget {
     }
   }
 
+  /// The item in words, for a display that cannot highlight it.
+  package var phrase: String {
+    switch self {
+    case .sent(let pattern):
+      [
+        "each \(pattern.filter.kind?.rawValue ?? "message")",
+        pattern.filter.sequences.map {
+          "for \($0.lowerBound.label)"
+            + ($0.upperBound > $0.lowerBound ? " to \($0.upperBound.number)" : "")
+        },
+        pattern.from.map { "from \($0)" }, pattern.to.map { "to \($0)" },
+      ].compactMap(\.self).joined(separator: " ")
+    case .inProtocol(let name, let target): "\(target.phrase) in \(name.name)"
+    default: text
+    }
+  }
+
   /// One target for each replica that this target lists, or else the target itself.
   package var individualTargets: [HighlightTarget] {
     switch self {

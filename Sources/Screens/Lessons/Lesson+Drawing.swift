@@ -158,6 +158,6 @@ struct LessonDrawing: Drawing {
   private var highlightDescription: String {
     let highlights = scene.lessonDisplay.highlights
     return highlights.isEmpty
-      ? "" : " (look at \(highlights.map(\.text).joined(separator: ", and at ")))"
+      ? "" : " (look at \(highlights.map(\.phrase).joined(separator: ", and at ")))"
   }
 }
