@@ -81,7 +81,9 @@ extension QuestionGenerator {
     let slotDescriptions = slots.map { slot in
       let latestPhase = Milestone.allCases.last { $0.isReached(slot.sequence, at: replica) }
       let certificateNote =
-        slot.certificate.map { " (certificate from view \($0.view.name))" } ?? ""
+        slot.certificate.map {
+          $0.view == replica.view ? "" : " (certificate from view \($0.view.name))"
+        } ?? ""
       return "\(slot.sequence.label) is \(latestPhase?.name ?? "not proposed")\(certificateNote)"
     }
     var draft = QuestionDraft(
