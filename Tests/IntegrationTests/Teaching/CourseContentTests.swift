@@ -43,6 +43,7 @@ import Testing
 
   @Test(arguments: [
     ("04-wrong-result", "misbehave R3 lie-to-clients", "alice accepted \"a\""),
+    ("04-wrong-result", "forge R3>alice REPLY v0 alice/1 a", "alice accepted \"a\""),
     (
       "21-unchecked-new-view", "misbehave R1 omit-in-new-view",
       "the correct replicas do not conflict"
