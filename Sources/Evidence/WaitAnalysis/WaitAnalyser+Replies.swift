@@ -17,14 +17,19 @@ extension WaitAnalyser {
       == true
   }
 
-  private func hasExecuted(_ request: Request, _ replica: Replica) -> Bool {
+  func hasCommittedAndExecuted(_ request: Request, _ replica: Replica) -> Bool {
     replica.state.replies[request.client]?.hasExecuted(request.timestamp) == true
+  }
+
+  private func hasExecuted(_ request: Request, _ replica: Replica) -> Bool {
+    hasCommittedAndExecuted(request, replica)
       || hasExecutedTentatively(request, replica)
   }
 
   /// Explains why a client has no result for a request that goes through the three-phase protocol.
   ///
-  /// `finalExecutors` are the correct replicas that have both committed and executed the request.
+  /// `finalExecutors` are the replicas that have both committed and executed the request: the
+  /// correct ones, or the faulty ones if only they have.
   mutating func whyNoResult(_ request: Request, _ client: Client, finalExecutors: [ReplicaID])
     -> Reason
   {

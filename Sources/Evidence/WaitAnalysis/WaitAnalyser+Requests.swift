@@ -20,7 +20,7 @@ extension WaitAnalyser {
     if client.isReading { return whyReadWaits(request, client) }
     let replicasThatExecuted = members.filter {
       !world.isFaulty($0.id)
-        && $0.state.replies[request.client]?.hasExecuted(request.timestamp) == true
+        && hasCommittedAndExecuted(request, $0)
     }
     let reason: Reason =
       world.settings.hasOptimisations
@@ -83,7 +83,7 @@ extension WaitAnalyser {
     }
   }
 
-  // MARK: Requests that some replica has executed
+  // MARK: Requests that a correct replica has executed
 
   /// Explains why the client lacks f + 1 matching replies to an executed request (§4.1).
   private mutating func whyNotAnswered(
@@ -99,9 +99,7 @@ extension WaitAnalyser {
     for id in world.members.replicas where !client.replies.contains(where: { $0.replica == id }) {
       if let reason = whyInEarlierEpoch(pbftReplica(id)) {
         causes.append(reason)
-      } else if pbftReplica(id).state.replies[request.client]?.hasExecuted(request.timestamp)
-        == true
-      {
+      } else if hasCommittedAndExecuted(request, pbftReplica(id)) {
         causes.append(
           whyMissing(
             .reply, from: .replica(id), to: .client(client.id), isSent: true,
@@ -129,7 +127,7 @@ extension WaitAnalyser {
     }
   }
 
-  // MARK: Requests that no replica has executed
+  // MARK: Requests that no correct replica has executed
 
   /// The highest view in which a quorum of the current members is active.
   ///
@@ -193,7 +191,7 @@ extension WaitAnalyser {
   private mutating func whyPending(_ request: Request, afterProposalBy primary: Replica) -> Reason?
   {
     let executors: [ReplicaID] = members.filter {
-      $0.state.replies[request.client]?.hasExecuted(request.timestamp) == true
+      hasCommittedAndExecuted(request, $0)
     }.map(\.id)
     if executors.contains(primary.id), world.isFaulty(primary.id) {
       return whyNoResult(request, world.clients[request.client.index], finalExecutors: executors)
