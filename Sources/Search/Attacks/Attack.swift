@@ -10,8 +10,12 @@ package struct Attack: Hashable, Sendable {
   /// A link cut is not counted if it merely stops a request from reaching the primary. An attack
   /// that consists entirely of those cuts has size 1.
   package let attackerMoveCount: Int
-  /// The number, counted from 1, of the search attempt that found this attack.
+  /// The number, counted from 1, of the first plan that reached the goal.
   package let attemptNumber: Int
+  /// The number of other latency seeds with which the attack was tested.
+  package let otherSeedCount: Int
+  /// The number of those seeds with which it misses the goal.
+  package let failedSeedCount: Int
 
   /// One command of an attack.
   package struct Step: Hashable, Sendable {
@@ -28,4 +32,15 @@ package struct Attack: Hashable, Sendable {
   }
 
   package var commands: [Command] { steps.map(\.command) }
+}
+
+extension Command {
+  /// The links that this command affects, if it is one of the link faults that attacks use.
+  package var faultyLinks: LinkPattern? {
+    switch self {
+    case .cut(let links), .holdLink(let links), .delay(let links, _), .duplicateLink(let links, _):
+      links
+    default: nil
+    }
+  }
 }

@@ -7,6 +7,11 @@ internal import Simulation
 /// any latency.
 struct AttackPlan: Hashable, Sendable {
   var stages: [Stage] = []
+  /// How much longer to wait once the network is idle, to leave time for slower messages when the
+  /// attack is repeated with other latencies.
+  var spareTicks: Int = 0
+
+  var lastMoveID: Int { stages.reduce(0) { $1.actions.reduce($0) { max($0, $1.move.id) } } }
 
   /// One part of a plan, usually the actions for one view.
   ///
@@ -37,7 +42,7 @@ struct AttackPlan: Hashable, Sendable {
     /// The attacker's move, such as a fault or a view change, that this command is part of.
     let move: Move
     /// The time since the start of the stage, in units of half the maximum network latency.
-    let tick: Int
+    var tick: Int
     let command: Command
     /// The view that a forced timeout should move its replica to.
     ///
@@ -67,7 +72,7 @@ struct AttackPlan: Hashable, Sendable {
     AttackPlan(
       stages: stages.map {
         Stage(actions: $0.actions.filter(isKept), endCondition: $0.endCondition)
-      })
+      }, spareTicks: spareTicks)
   }
 }
 
@@ -81,3 +86,6 @@ extension [AttackPlan.Action] {
     return moves
   }
 }
+
+/// An attack plan with its position, counted from 1, among the plans of a search.
+typealias NumberedPlan = (number: Int, plan: AttackPlan)

@@ -15,7 +15,10 @@ struct AttackPlanBatch: Sendable {
   private(set) var triedPlanCount: Int = 0
   /// The number of simulation steps run so far, summed over the attack plans tried.
   private(set) var stepCount: Int = 0
-  private(set) var successfulPlans: [(number: Int, plan: AttackPlan)] = []
+  private(set) var successfulPlans: [NumberedPlan] = []
+  private(set) var coverage: SearchCoverage = SearchCoverage()
+  /// How many more plans with too many moves the batch may minimise, which is slow.
+  private var minimisationsLeft: Int = 4
 
   private let planNumbers: Range<Int>
   private var random: RandomSource
@@ -39,6 +42,7 @@ struct AttackPlanBatch: Sendable {
 
   var isOver: Bool {
     triedPlanCount == planNumbers.count || successfulPlans.count == Self.maxSuccessfulPlans
+      || successfulPlans.contains { $0.number <= SearchSpace.faultFreePlanCount }
   }
 
   mutating func tryNextPlan(in space: SearchSpace) {
@@ -46,7 +50,16 @@ struct AttackPlanBatch: Sendable {
     let (plan, run): (AttackPlan, AttackPlanRunner) = simulatePlan(planIndex, in: space)
     triedPlanCount += 1
     stepCount += run.world.step - space.initialRunner.world.step
-    if run.isSuccess { successfulPlans.append((planIndex + 1, plan)) }
+    if run.moveCount <= space.maxMoves {
+      if run.isSuccess { successfulPlans.append((planIndex + 1, plan)) }
+      if run.isWithinFaultLimit { coverage.record((planIndex + 1, plan), run, in: space) }
+    } else if run.isSuccess, minimisationsLeft > 0 {
+      minimisationsLeft -= 1
+      let shortest: TestedPlan = PlanMinimiser.minimise(plan, in: space)
+      if shortest.run.moveCount <= space.maxMoves {
+        successfulPlans.append((planIndex + 1, shortest.plan))
+      }
+    }
   }
 
   private mutating func simulatePlan(_ planIndex: Int, in space: SearchSpace) -> (
@@ -60,26 +73,13 @@ struct AttackPlanBatch: Sendable {
       random.chance(percent: 50)
       ? bestNearMiss?.seeds.mutated(&random) ?? AttackPlanSeeds(&random) : AttackPlanSeeds(&random)
     let (plan, run): (AttackPlan, AttackPlanRunner) = space.runRandomPlan(seeds)
-    let violations: ArraySlice<Violation> = run.world.violations.dropFirst(
-      space.initialRunner.world.violations.count)
-    if let score = violations.map(\.invariant.nearMissScore).max(),
+    // Variations of a successful plan would give the same attack again.
+    if !run.isSuccess || run.moveCount > space.maxMoves,
+      let score = space.newlyViolatedInvariants(in: run).map(\.nearMissScore).max(),
       score >= bestNearMiss?.score ?? 0
     {
       bestNearMiss = (seeds, score)
     }
     return (plan, run)
-  }
-}
-
-extension Invariant {
-  /// A score for an attack plan that violates this invariant; a higher score means a more promising
-  /// plan.
-  ///
-  /// The invariants on which agreement directly depends score 2, and the others score 1.
-  fileprivate var nearMissScore: Int {
-    switch self {
-    case .preparedUnique, .committedSurvives, .heldOnce, .decidedSurvives: 2
-    default: 1
-    }
   }
 }

@@ -34,6 +34,12 @@ struct AttackPlanRunner: Sendable {
 
   init(from world: World, goal: Condition, maxFaulty: Int) {
     self.world = world.copyForTrialRun(for: goal)
+    // Without optimisations, only a goal that names linearizability can observe it.
+    if !Invariant.linearizable.isChecked(under: world.settings),
+      !goal.atoms.contains(.violated(.linearizable))
+    {
+      self.world.stopCheckingLinearizability()
+    }
     (self.goal, self.maxFaulty, initialFaultCount) = (goal, maxFaulty, world.faultCount)
   }
 
@@ -42,18 +48,23 @@ struct AttackPlanRunner: Sendable {
   /// The limit is checked again here, because a reconfiguration can add faulty replicas to the
   /// cluster. If the cluster started with more than `faultLimit` faulty replicas, that initial
   /// number is the limit.
-  var isSuccess: Bool { hasReachedGoal && world.faultCount <= max(faultLimit, initialFaultCount) }
+  var isSuccess: Bool { hasReachedGoal && isWithinFaultLimit }
+  var isWithinFaultLimit: Bool { world.faultCount <= max(faultLimit, initialFaultCount) }
+
+  /// The number of faults and view changes so far.
+  var moveCount: Int { performedActions.distinctMoves.count(where: \.countsTowardsLimit) }
 
   private var faultLimit: Int { max(maxFaulty, world.cluster.faultsTolerated) }
-  private var isOver: Bool { hasReachedGoal || hasReachedStepLimit }
-  private var tickMicroseconds: Int { (world.configuration.mostLatency.microseconds + 1) / 2 }
+  var isOver: Bool { hasReachedGoal || hasReachedStepLimit }
+  var tickMicroseconds: Int { (world.configuration.mostLatency.microseconds + 1) / 2 }
 
   /// Runs the stages of `plan`, starting from the current state.
   mutating func play(_ plan: AttackPlan) {
-    for stage in plan.stages where !isOver { play(stage) }
+    for stage in plan.stages where !isOver { play(stage, spareTicks: plan.spareTicks) }
   }
 
-  private mutating func play(_ stage: AttackPlan.Stage) {
+  mutating func play(_ stage: AttackPlan.Stage, spareTicks: Int = 0) {
+    let firstStep: Int = world.step
     let replicaCount: Int = world.cluster.replicaCount
     stepLimit = world.step + max(1_000, 50 * replicaCount * replicaCount)
     var tick: Int = 0
@@ -64,7 +75,10 @@ struct AttackPlanRunner: Sendable {
     }
     let timeoutMicroseconds: Int = world.settings.viewChangeTimeout.microseconds
     switch stage.endCondition {
-    case .whenNetworkIdle: runUntilNetworkIdle()
+    case .whenNetworkIdle:
+      let start: Instant = world.now
+      runUntilNetworkIdle()
+      if world.now > start { run(microseconds: spareTicks * tickMicroseconds) }
     case .atTick(let lastTick): run(microseconds: (lastTick - tick) * tickMicroseconds)
     case .afterTimeouts(let count): run(microseconds: count * timeoutMicroseconds)
     case .whenRequestsComplete:
@@ -73,6 +87,7 @@ struct AttackPlanRunner: Sendable {
         run(microseconds: timeoutMicroseconds / 2)
         runUntilNetworkIdle()
       }
+      if world.step > firstStep { run(microseconds: spareTicks * tickMicroseconds) }
     }
   }
 
@@ -88,6 +103,7 @@ struct AttackPlanRunner: Sendable {
       return world.viewStatus(of: replica).map { $0.view < view } ?? false
     }
     guard let replica = action.command.faultyReplica else { return true }
+    guard world.members.replicas.contains(replica) else { return false }
     let correctReplicas: [ReplicaID] = world.correctReplicas
     return !correctReplicas.contains(replica)
       || world.cluster.replicaCount - correctReplicas.count < faultLimit

@@ -6,41 +6,50 @@ package import Simulation
 /// incrementally, with ``advanceSearch()``, or run on several processors. Both give the same result
 /// for the same seed and number of plans.
 package struct AttackSearch: SearchAccumulator {
-  /// The shortest attack so far; it is final once ``isOver`` is true.
-  package private(set) var attack: Attack?
+  /// The attack that was found; it is nil until ``isOver`` is true.
+  package var attack: Attack? { refiner?.attack }
+  package private(set) var coverage: SearchCoverage = SearchCoverage()
 
-  private let space: SearchSpace
+  let space: SearchSpace
   private let maxPlans: Int
   private var finishedBatchTotals: (plans: Int, steps: Int) = (0, 0)
   /// The batch of plans that ``advanceSearch()`` is working through, if any.
   private var batch: AttackPlanBatch?
-  /// The attack plans that reached the goal and have yet to be shortened.
-  private var successfulPlans: [(number: Int, plan: AttackPlan)] = []
-  private var minimiser: PlanMinimiser?
+  /// The attack plans that reached the goal.
+  private(set) var successfulPlans: [NumberedPlan] = []
+  private var refiner: AttackRefiner?
   private var isOutOfTime: Bool = false
 
   /// Creates a search without starting it.
   ///
+  /// If `commands` lead from a new cluster to `world`, the attack is also tested with other latencies
+  /// in that part of the run.
+  ///
   /// - Throws: `CommandError` if the protocol does not support fault injection, the goal or a limit
   ///   is invalid, or the goal is already true.
-  package init(for goal: Condition, from world: World, limits: SearchLimits) throws(CommandError) {
+  package init(
+    for goal: Condition, from world: World, after commands: [Command]? = nil, limits: SearchLimits
+  ) throws(CommandError) {
     try world.require(.faultInjection)
     try world.validate(goal)
     try limits.validate(in: world)
     guard !world.holds(goal) else {
       throw CommandError("the goal is already true at this step, so there is nothing to search for")
     }
-    space = SearchSpace(for: goal, from: world, limits: limits)
-    maxPlans = limits.maxPlans ?? .max
+    self.init(SearchSpace(for: goal, from: world, after: commands, limits: limits))
   }
+
+  init(_ space: SearchSpace) { (self.space, maxPlans) = (space, space.limits.maxPlans ?? .max) }
 
   package static let batchSize: Int = AttackPlanBatch.size
 
   package var goal: Condition { space.goal }
+  package var start: World { space.start }
+  package var limits: SearchLimits { space.limits }
   package var planCount: Int { finishedBatchTotals.plans + (batch?.triedPlanCount ?? 0) }
   /// The number of events and commands simulated in all attack plans so far.
   package var stepCount: Int { finishedBatchTotals.steps + (batch?.stepCount ?? 0) }
-  package var isMinimising: Bool { minimiser != nil || !successfulPlans.isEmpty }
+  package var isMinimising: Bool { attack == nil && !successfulPlans.isEmpty }
   package var isOver: Bool {
     !isMinimising && (attack != nil || finishedBatchTotals.plans >= maxPlans || isOutOfTime)
   }
@@ -51,7 +60,7 @@ package struct AttackSearch: SearchAccumulator {
   /// Does nothing once the search is over.
   package mutating func advanceSearch() {
     guard !isOver else { return }
-    guard !isMinimising else { return minimise() }
+    guard !isMinimising else { return refine() }
     var currentBatch: AttackPlanBatch =
       batch
       ?? AttackPlanBatch(
@@ -98,24 +107,11 @@ package struct AttackSearch: SearchAccumulator {
       finishedBatchTotals.plans + batch.triedPlanCount, finishedBatchTotals.steps + batch.stepCount
     )
     successfulPlans += batch.successfulPlans
+    coverage.merge(batch.coverage)
   }
 
-  private mutating func minimise() {
-    guard var currentMinimiser = minimiser else {
-      let (planNumber, plan): (Int, AttackPlan) = successfulPlans.removeFirst()
-      minimiser = PlanMinimiser(plan, planNumber: planNumber, in: space)
-      return
-    }
-    currentMinimiser.tryShorterPlan(in: space)
-    minimiser = currentMinimiser.isFinished ? nil : currentMinimiser
-    guard currentMinimiser.isFinished else { return }
-    let minimisedAttack: Attack = currentMinimiser.attack
-    if attack.map({
-      (minimisedAttack.attackerMoveCount, minimisedAttack.steps.count) < (
-        $0.attackerMoveCount, $0.steps.count
-      )
-    }) ?? true {
-      attack = minimisedAttack
-    }
+  private mutating func refine() {
+    if refiner == nil { refiner = AttackRefiner(successfulPlans, in: space) }
+    refiner?.advance(in: space)
   }
 }

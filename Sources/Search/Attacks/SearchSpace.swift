@@ -5,20 +5,35 @@ internal import Simulation
 /// start from.
 struct SearchSpace: Sendable {
   let goal: Condition
-  /// A runner that holds the simulation as it was when the search began.
+  /// The simulation as it was when the search began.
+  let start: World
+  /// The commands that lead from a new cluster to `start`, if they are known.
+  let earlierCommands: [Command]?
+  let limits: SearchLimits
+  /// A runner that has not left `start` yet.
   let initialRunner: AttackPlanRunner
-  let seed: UInt64
-  /// The maximum number of faults and view changes in one attack plan.
-  private let maxFaultsAndViewChanges: Int
-  private let maxByzantine: Int
+  let maxByzantine: Int
+  /// The conditions that count as a near miss, with the nearest first.
+  let lesserGoals: [Condition]
   private let startingStates: [RandomSource.WeightedChoice<StartingState>]
+  private let strategies: [RandomSource.WeightedChoice<Strategy>]
 
-  init(for goal: Condition, from world: World, limits: SearchLimits) {
-    (self.goal, seed, maxFaultsAndViewChanges) = (goal, limits.seed, limits.maxMovesPerPlan)
+  init(for goal: Condition, from world: World, after commands: [Command]?, limits: SearchLimits) {
+    (self.goal, start, earlierCommands, self.limits) = (goal, world, commands, limits)
     maxByzantine = limits.maxByzantineCount(in: world)
     initialRunner = AttackPlanRunner(from: world, goal: goal, maxFaulty: maxByzantine)
-    startingStates = StartingState.all(after: initialRunner, maxMoves: maxFaultsAndViewChanges)
+    startingStates = StartingState.all(after: initialRunner, maxMoves: limits.maxMovesPerPlan)
+    strategies = Strategy.allCases.map { [maxByzantine] in
+      .init($0.weight(for: goal, under: world.settings, hasByzantine: maxByzantine > 0), $0)
+    }
+    lesserGoals = goal.lesserGoals(from: startingStates[0].value).filter {
+      $0 != goal && (try? world.validate($0)) != nil && !world.holds($0)
+    }
   }
+
+  /// The maximum number of faults and view changes in an attack.
+  var maxMoves: Int { limits.maxMovesPerPlan }
+  var seed: UInt64 { limits.seed }
 
   static let faultFreePlanCount: Int = 2
 
@@ -39,12 +54,40 @@ struct SearchSpace: Sendable {
   func runRandomPlan(_ seeds: AttackPlanSeeds) -> (plan: AttackPlan, run: AttackPlanRunner) {
     var random: RandomSource = seeds[.startingState]
     let startingState: StartingState = random.weightedElement(from: startingStates)
-    let plan: AttackPlan = PlanGenerator.plan(
-      from: seeds, after: startingState, maxMoves: maxFaultsAndViewChanges,
-      maxByzantine: maxByzantine)
-    var run: AttackPlanRunner = startingState.runAfterSetup
-    run.play(plan)
-    return (AttackPlan(stages: startingState.setupPlan.stages + plan.stages), run)
+    random = seeds[.strategy]
+    let strategy: Strategy = random.weightedElement(from: strategies)
+    var attacker: Attacker = Attacker(from: startingState, seeds: seeds, in: self)
+    switch strategy {
+    case .competingViews:
+      attacker.play(
+        PlanGenerator.plan(
+          from: seeds, after: startingState, maxMoves: maxMoves, maxByzantine: maxByzantine))
+    case .lastingFault: attacker.playLastingFault()
+    case .twoBehaviours: attacker.playTwoBehaviours()
+    case .forgedProposals: attacker.playForgedProposals()
+    case .loneDecision: attacker.playLoneDecision()
+    case .forgedNewView: attacker.playForgedNewView()
+    case .misledClients: attacker.playMisledClients()
+    case .lateMessages: attacker.playLateMessages()
+    case .interruptedViewChange: attacker.playInterruptedViewChange()
+    case .membershipChange: attacker.playMembershipChange()
+    }
+    if !newlyViolatedInvariants(in: attacker.run).isEmpty { attacker.replaceLatestRequest() }
+    return (attacker.plan, attacker.run)
+  }
+
+  /// Returns the invariants that a run has violated since the search began.
+  func newlyViolatedInvariants(in run: AttackPlanRunner) -> [Invariant] {
+    run.world.violations.dropFirst(start.violations.count).map(\.invariant).uniqued()
+  }
+
+  /// Returns the step and the time at which each stage of a plan ends.
+  func stageEnds(of plan: AttackPlan) -> [(step: Int, time: Instant)] {
+    var run: AttackPlanRunner = initialRunner
+    return plan.stages.map {
+      run.play($0, spareTicks: plan.spareTicks)
+      return (run.world.step, run.world.now)
+    }
   }
 
   func runPlan(_ plan: AttackPlan) -> AttackPlanRunner {

@@ -24,6 +24,21 @@ extension World {
     return copy
   }
 
+  /// Performs a command and numbers its steps as a `History` does, where a wait is a step too.
+  package mutating func performCountingWaits(_ command: Command) throws(CommandError)
+    -> [TraceEvent]
+  {
+    guard case .run(let duration) = command else { return try perform(command) }
+    let end: Instant = now + duration
+    var traceEvents: [TraceEvent] = []
+    while let due = nextDueTime, due <= end { _ = processNextEvent(&traceEvents) }
+    if now < end { (step, now) = (step + 1, end) }
+    return traceEvents
+  }
+
+  /// Draws all later latencies, losses and timer jitter from another seed.
+  package mutating func reseed(_ seed: UInt64) { randomStreams = RandomStreams(seed: seed) }
+
   /// Turns off the one invariant check whose cost grows with the number of concurrent requests.
   package mutating func stopCheckingLinearizability() {
     invariantChecker.linearizabilityChecker = nil

@@ -13,8 +13,25 @@ extension Bench {
     .preparedProofs, .oneVote,
   ]
 
+  /// The runs after which forks are searched for, each with the suffix of its figure's name.
+  private static var openings: [(suffix: String, commands: [Command])] {
+    let request: [Command] = [.request(ClientID(0), .put(key: "y", value: "1")), .run(.seconds(1))]
+    let viewChange: [Command] =
+      [1, 2].map { .fire(.replica(ReplicaID($0)), .viewChange) } + [.run(.seconds(1))]
+    return [
+      ("", []), ("-after-request", request),
+      (
+        "-after-checkpoint",
+        Array(repeatElement(request, count: Settings().checkpointInterval).joined())
+      ),
+      ("-after-view-change", request + viewChange),
+    ]
+  }
+
   func measureAttackSearch(_ name: String) throws {
-    try measureDivergenceSearch("\(name)-fork")
+    for (suffix, commands) in Self.openings {
+      try measureDivergenceSearch("\(name)-fork\(suffix)", after: commands)
+    }
     try measureSearchThroughput("\(name)-plans")
     try measureSearchForKnownViolations("\(name)-rules")
   }
@@ -22,25 +39,39 @@ extension Bench {
   /// Measures the time to find and minimise an attack that makes correct replicas diverge.
   ///
   /// Each search disables one rule, and each rule is tried with five seeds.
-  private func measureDivergenceSearch(_ name: String) throws {
+  private func measureDivergenceSearch(_ name: String, after commands: [Command]) throws {
     guard isSelected(name) else { return }
-    var (times, moveCounts): ([Double], [Int]) = ([], [])
+    var (times, moveCounts, replayCounts): ([Double], [Int], [Int]) = ([], [], [])
     for rule in Self.rulesPreventingDivergence {
       var configuration: Configuration = Configuration()
       configuration.settings.rulesOff.insert(rule)
       for seed: UInt64 in 1...5 {
         let (search, seconds): (AttackSearch, Double) = try Self.search(
           for: SearchCommand.defaultGoal, configuration,
-          SearchLimits(maxPlans: 200_000, seed: seed))
+          SearchLimits(maxPlans: 200_000, seed: seed), after: commands)
         times.append(seconds)
-        if let attack = search.attack { moveCounts.append(attack.attackerMoveCount) }
+        guard let attack = search.attack else { continue }
+        moveCounts.append(attack.attackerMoveCount)
+        replayCounts.append(Self.replayCount(of: commands + attack.commands, configuration))
       }
     }
     Self.print(
       name, medianOf: times, "s",
       extraFields:
-        "\"searches\":\(times.count),\"found\":\(moveCounts.count),\"mostMoves\":\(moveCounts.max() ?? 0)"
+        "\"searches\":\(times.count),\"found\":\(moveCounts.count),\"mostMoves\":\(moveCounts.max() ?? 0),"
+        + "\"fewestReplays\":\(replayCounts.min() ?? 0)"
     )
+  }
+
+  /// Returns with how many of ten seeds, none of which the search has used, the commands give a fork.
+  private static func replayCount(of commands: [Command], _ configuration: Configuration) -> Int {
+    (101...110).count { seed in
+      var reseeded: Configuration = configuration
+      (reseeded.seed, reseeded.scheme) = (UInt64(seed), .ideal)
+      var world: World = World(reseeded)
+      return commands.allSatisfy { (try? world.perform($0)) != nil }
+        && world.holds(SearchCommand.defaultGoal)
+    }
   }
 
   /// Measures how many candidate attacks the search tries per second with all rules enabled, with
@@ -95,11 +126,14 @@ extension Bench {
   }
 
   private static func search(
-    for goal: Condition, _ configuration: Configuration, _ limits: SearchLimits, jobs: Int = 2
+    for goal: Condition, _ configuration: Configuration, _ limits: SearchLimits,
+    after commands: [Command] = [], jobs: Int = 2
   ) throws -> (search: AttackSearch, seconds: Double) {
+    var world: World = World(configuration)
+    for command in commands { _ = try world.perform(command) }
     let start: ContinuousClock.Instant = ContinuousClock.now
     var search: AttackSearch = try AttackSearch(
-      for: goal, from: World(configuration), limits: limits)
+      for: goal, from: world, after: commands, limits: limits)
     search.runToCompletion(jobs: jobs)
     return (search, seconds(since: start))
   }

@@ -49,7 +49,7 @@ extension PlanGenerator {
         case .replica: true
         }
       }
-      let randomFault: FaultSpecification = random.faultSpecification(
+      let randomFault: FaultSpecification = random.currentFault(
         random.randomElement(of: kinds), in: startingState.runAfterSetup.world)
       // Ignore the randomly chosen recipients for `lie-to-clients`. They never include a client, so
       // the fault would have no effect.
@@ -61,6 +61,30 @@ extension PlanGenerator {
         target: FaultTarget(to: recipients?.isEmpty == true ? nil : recipients))
       addFault(
         [.misbehave(replica, fault)], in: faultStartStage, at: AttackPlan.Action.beforeTimeoutsTick)
+    }
+  }
+
+  /// Sometimes makes the Byzantine replicas tell the new primary that they have prepared a request.
+  mutating func addForgedViewChanges(in stage: Int) {
+    var random: RandomSource = seeds[.forgedViewChange, stage]
+    guard settings.protocol.hasCertificates, random.chance(percent: 25) else { return }
+    let primary: ReplicaID = startingState.primary(afterViewChanges: stage)
+    let claim: Forgery.ClaimedProof = Forgery.ClaimedProof(
+      random.randomElement(of: startingState.targetSequenceNumbers),
+      startingState.view(afterViewChanges: stage - 1),
+      random.chance(percent: 30) ? .null : .requests([startingState.competingRequests[1].name]))
+    let content: Forgery.Content = .viewChange(
+      startingState.view(afterViewChanges: stage), prepared: [claim])
+    for replica in byzantineReplicas where replica != primary {
+      addFault(
+        [
+          .forge(Forgery(from: replica, to: .replica(primary), content: content)),
+          .deliver(
+            .described(
+              .viewChange, from: .replica(replica), to: .replica(primary), view: nil, sequence: nil)
+          ),
+        ],
+        in: stage, at: AttackPlan.Action.beforeTimeoutsTick)
     }
   }
 
@@ -141,13 +165,12 @@ extension PlanGenerator {
     let kinds: [Message.Kind] =
       random.chance(percent: 50) ? [.prePrepare, .prepare, .commit] : [.prePrepare, .commit]
     let view: View = startingState.view(afterViewChanges: stage)
-    let withholdPrePrepares: Command = .misbehave(
-      replica,
-      FaultSpecification(.withhold, .message(.prePrepare), target: FaultTarget(views: view...view)))
+
     let forgeries: [Command] = messageForgingCommands(
       kinds, by: replica, to: assignments, at: sequence, in: stage)
     addFault(
-      (replica == startingState.primary(afterViewChanges: stage) ? [withholdPrePrepares] : [])
+      (replica == startingState.primary(afterViewChanges: stage)
+        ? [.withholding(.prePrepare, of: replica, in: view)] : [])
         + forgeries,
       in: stage,
       at: 0)
@@ -203,7 +226,7 @@ extension PlanGenerator {
 
 extension FaultKind {
   /// Whether the fault affects the messages of a view change.
-  fileprivate var affectsViewChange: Bool {
+  var affectsViewChange: Bool {
     switch self {
     case .hideProofs, .inventProofs, .inventCheckpoint, .twoFaced, .hideLog, .inventLog,
       .inventPrepared, .inventPrePrepared, .privateViewChange:

@@ -1,7 +1,7 @@
 internal import PBFT
 internal import Simulation
 
-/// Generates one random attack plan, which consists of client requests, view changes and faults.
+/// Generates a random attack plan in which successive primaries get competing requests.
 ///
 /// Breaking agreement can take a long series of lost messages, which is unlikely if each loss is
 /// chosen separately. One random choice therefore affects many messages of a view.
@@ -44,6 +44,7 @@ struct PlanGenerator {
     var replicasReceivingAllVotes: [ReplicaID] = []
     for stage in 0...generator.viewChangeCount {
       if stage > 0 {
+        generator.addForgedViewChanges(in: stage)
         generator.addViewChange(to: stage, replicasReceivingAllVotes: replicasReceivingAllVotes)
       }
       replicasReceivingAllVotes = generator.addLinkFaults(in: stage)
@@ -178,8 +179,13 @@ struct PlanGenerator {
       stage == 0 || random.chance(percent: 20)
       ? randomTick(in: stage, &random)
       : random.randomElement(of: [AttackPlan.Action.beforeTimeoutsTick, 0])
-    for replica in random.sample(random.randomElement(of: [1, 2, 2, 3]), of: startingState.members)
-    {
+    // A replica that has just timed out has the most to forget.
+    let timedOut: [ReplicaID] = stages[stage].actions.compactMap {
+      if case .fire(.replica(let replica), _) = $0.command { replica } else { nil }
+    }
+    let candidates: [ReplicaID] =
+      !timedOut.isEmpty && random.chance(percent: 60) ? timedOut : startingState.members
+    for replica in random.sample(random.randomElement(of: [1, 2, 2, 3]), of: candidates) {
       // Erase the disk only if the protocol has a recovery procedure, because other protocols
       // cannot tolerate that loss.
       let losesDisk: Bool = settings.protocol.hasRecovery && random.chance(percent: 50)

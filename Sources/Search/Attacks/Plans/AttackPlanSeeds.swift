@@ -9,7 +9,7 @@ struct AttackPlanSeeds: Hashable, Sendable {
   enum RandomChoice: Int, CaseIterable {
     case startingState, viewChangeCount, requests, byzantineReplicas, byzantineFaults, droppedFaults
     case proposalLoss, voteLoss, otherLinkFault, excludedReplica, timeouts, restarts,
-      requestAssignments, forgery
+      requestAssignments, forgery, forgedViewChange, strategy
   }
 
   private var seeds: [UInt64]
@@ -19,9 +19,13 @@ struct AttackPlanSeeds: Hashable, Sendable {
   /// Successive views of a plan use these seeds in rotation. The view's index is added to the seed,
   /// so that two views with the same seed get different random numbers.
   private static let seedsPerChoice: Int = 4
+  /// The number of further seeds, which the decisions of an ``Attacker`` use in rotation.
+  private static let decisionSeedCount: Int = 16
 
   init(_ random: inout RandomSource) {
-    seeds = (0..<RandomChoice.allCases.count * Self.seedsPerChoice).map { _ in random.nextSeed() }
+    seeds = (0..<RandomChoice.allCases.count * Self.seedsPerChoice + Self.decisionSeedCount).map {
+      _ in random.nextSeed()
+    }
   }
 
   /// The random number generator for one choice in the attack plan.
@@ -30,6 +34,11 @@ struct AttackPlanSeeds: Hashable, Sendable {
   subscript(decision: RandomChoice, stage: Int = 0) -> RandomSource {
     let index: Int = decision.rawValue * Self.seedsPerChoice + stage % Self.seedsPerChoice
     return RandomSource(seeds[index] &+ UInt64(stage))
+  }
+
+  /// The random number generator for the decision of an ``Attacker`` with this index.
+  subscript(decision index: Int) -> RandomSource {
+    RandomSource(seeds[seeds.count - 1 - index % Self.decisionSeedCount] &+ UInt64(index))
   }
 
   /// Returns a copy in which about a quarter of the seeds are replaced.

@@ -5,7 +5,7 @@ internal import Simulation
 ///
 /// The current state is one starting state. Some attacks need an unused sequence number, a
 /// checkpoint, or a request that has already been answered. The search therefore prepares more
-/// starting states by repairing faults, finishing pending requests or executing new ones.
+/// starting states by repairing faults, executing requests or changing the membership.
 struct StartingState: Sendable {
   let setupPlan: AttackPlan
   /// The simulation after `setupPlan` has run; each attack starts from a copy of it.
@@ -25,6 +25,9 @@ struct StartingState: Sendable {
   let targetSequenceNumbers: [SequenceNumber]
   private let view: View
 
+  /// The operation of requests that only use up sequence numbers.
+  static let fillerOperation: Operation = .add(key: "count", amount: 1)
+
   /// A client's pending request, or a request that the client has yet to send.
   struct CompetingRequest: Sendable {
     let name: RequestName
@@ -38,24 +41,17 @@ struct StartingState: Sendable {
     (self.setupPlan, self.runAfterSetup, members) = (
       setupPlan, run, world.members.replicas
     )
-    spentMoveCount = run.performedActions.distinctMoves.count(where: \.countsTowardsLimit)
-    view = world.highestViews.entered ?? world.highestViews.requested
+    spentMoveCount = run.moveCount
+    view = world.view(afterViewChanges: 0)
     competingRequests = Self.competingRequests(in: world)
-    let summaries: [ReplicaSummary] = world.correctReplicas.map(world.summary)
     targetSequenceNumbers = [
-      summaries.map(\.lastExecuted).min(),
-      summaries.map { max($0.lastLoggedSequence, $0.lastExecuted) }.max(),
-    ].map { ($0 ?? .zero).next }
+      (world.correctReplicas.map(world.lastExecuted).min() ?? .zero).next, world.nextFreeSequence,
+    ]
   }
 
   /// Returns the view that the cluster would reach after `count` more view changes.
   func view(afterViewChanges count: Int) -> View {
-    guard runAfterSetup.world.settings.protocol.hasBallots else {
-      return View(view.numberInEpoch + count, in: view.epoch)
-    }
-    // A Multi-Paxos ballot consists of a round and a leader. Each leader change moves to the next
-    // round and the next replica.
-    return View((view.numberInEpoch + count) % members.count, in: view.epoch + count)
+    runAfterSetup.world.settings.view(count, after: view)
   }
 
   func primary(afterViewChanges count: Int) -> ReplicaID {
@@ -115,6 +111,7 @@ extension StartingState {
         choices.append((2, [repairStage] + makeRequestStages(requestCount, in: world)))
       }
     }
+    choices += makeMembershipStages(in: world).map { (3, [repairStage, $0]) }
     return choices.compactMap { weight, stages in
       let startingState: StartingState = StartingState(
         AttackPlan(stages: stages), after: initialRun)
@@ -129,10 +126,27 @@ extension StartingState {
   static func makeRequestStages(_ count: Int, in world: World) -> [AttackPlan.Stage] {
     let request: AttackPlan.Action = AttackPlan.Action(
       move: AttackPlan.Move(id: -1, countsTowardsLimit: false), tick: 0,
-      command: .request(world.clients[0].id, .add(key: "count", amount: 1)))
+      command: .request(world.clients[0].id, fillerOperation))
     return Array(
       repeating: AttackPlan.Stage(actions: [request], endCondition: .whenRequestsComplete),
       count: count)
+  }
+
+  /// Returns alternative stages, in which the cluster gains or loses a member.
+  private static func makeMembershipStages(in world: World) -> [AttackPlan.Stage] {
+    // A smaller cluster must still tolerate the attacker, unless it is too small to be allowed.
+    let mayShrink: Bool = !world.cluster.hasMinimumSize || world.cluster.faultsTolerated == 1
+    let commands: [Command] =
+      world.membershipCommands(joining: Array(world.spareMachines.prefix(1)), leaving: [])
+      + world.membershipCommands(
+        joining: [], leaving: world.members.replicas.suffix(mayShrink ? 1 : 0))
+    return commands.map {
+      AttackPlan.Stage(
+        actions: [
+          AttackPlan.Action(
+            move: AttackPlan.Move(id: 0, countsTowardsLimit: true), tick: 0, command: $0)
+        ], endCondition: .whenRequestsComplete)
+    }
   }
 
   /// Returns the stage of an attack plan that repairs the cluster.
