@@ -7,11 +7,7 @@ import Testing
 @testable import Search
 
 @Suite struct `The automatic search for attacks on the protocol` {
-  @Test(arguments: [
-    "proofs-in-view-change", "committed", "active", "highest-view", "durable-prepared",
-    "durable-pre-prepared", "durable-view", "one-pre-prepare", "prepared", "new-view-quorum",
-    "new-view-computed", "not-from-primary", "prepared-proofs", "one-vote",
-  ])
+  @Test(arguments: forkRules)
   func `the attack search finds an agreement violation when a safety rule is disabled`(
     rule: String
   )
@@ -22,6 +18,7 @@ import Testing
       let attack = try #require(world.search(seed: seed).attack, "seed \(seed)")
       #expect((1...6).contains(attack.attackerMoveCount))
       #expect(try world.replayAndVerify(attack) <= 1)
+      #expect(try Opening("without=\(rule)").replayCount(of: attack) >= 9, "seed \(seed)")
       var worldWithAllRules = try playScenario("").world
       for command in attack.commands.dropLast() + [.run(.seconds(10))] {
         _ = try? worldWithAllRules.perform(command)
@@ -60,7 +57,7 @@ import Testing
 
   @Test(arguments: [
     "", "n=7 K=2 L=4", "auth=macs", "tentative=on reads=fast", "clients=3 W=1 batch=2 latency=60ms",
-    "protocol=vr", "protocol=paxos",
+    "protocol=vr", "protocol=paxos", "spare=3 K=2 L=4 reads=fast", "n=7 spare=1",
   ])
   func `the attack search finds no violation when all protocol rules are enabled`(settings: String)
     throws
@@ -137,7 +134,7 @@ import Testing
   @Test func `running the attack search in parallel or incrementally does not change its result`()
     throws
   {
-    let world = try playScenario("without=durable-view").world
+    let world = try playScenario("without=highest-view").world
     let singleJobSearch = try world.search()
     let attack = try #require(singleJobSearch.attack)
     #expect(attack.attemptNumber > 2 * AttackPlanBatch.size)

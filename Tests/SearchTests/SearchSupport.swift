@@ -48,3 +48,45 @@ extension World {
     return peakFaultCount
   }
 }
+
+/// A cluster and the commands, separated by semicolons, that run before a search.
+struct Opening {
+  let configuration: Configuration
+  let commands: [Command]
+
+  init(_ settings: String, _ lines: String = "") throws {
+    let configuration = try playScenario(settings).world.configuration
+    self.configuration = configuration
+    commands = try lines.split(separator: ";").map {
+      try Command(parsing: String($0), in: Vocabulary(configuration))
+    }
+  }
+
+  func world(seed: UInt64? = nil, then laterCommands: [Command] = []) throws -> World {
+    var configuration = configuration
+    configuration.seed = seed ?? configuration.seed
+    var world = World(configuration)
+    for command in commands + laterCommands { _ = try world.perform(command) }
+    return world
+  }
+
+  func attack(_ goal: String = "violated agreement", byzantine: Int? = nil) throws -> Attack {
+    var search = try AttackSearch(
+      for: world().condition(goal), from: world(), after: commands,
+      limits: SearchLimits(maxByzantine: byzantine, maxPlans: 20_000))
+    search.runToCompletion()
+    return try #require(search.attack)
+  }
+
+  /// Returns with how many of ten other seeds the attack reaches its goal.
+  func replayCount(of attack: Attack) -> Int {
+    (101...110).count { (try? world(seed: $0, then: attack.commands))?.holds(attack.goal) == true }
+  }
+}
+
+/// The rules without which a cluster of the default settings can fork.
+let forkRules = [
+  "proofs-in-view-change", "committed", "active", "highest-view", "durable-prepared",
+  "durable-pre-prepared", "durable-view", "one-pre-prepare", "prepared", "new-view-quorum",
+  "new-view-computed", "not-from-primary", "prepared-proofs", "one-vote",
+]

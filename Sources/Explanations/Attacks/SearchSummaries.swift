@@ -1,7 +1,7 @@
 package import Language
 internal import PBFT
 package import Search
-package import Simulation
+internal import Simulation
 
 extension SearchLimits {
   /// Creates the limits from the options of a `search` command.
@@ -18,7 +18,7 @@ extension AttackSearch {
   ///
   /// If no attack was found, the sentence says only how much was tried, because an attack may still
   /// exist.
-  package func summary(from world: World, limits: SearchLimits) -> String {
+  package var summary: String {
     let planCountText: String =
       "\(planCount.withThousandsSeparators) plan\(planCount == 1 ? "" : "s")"
     guard planCount > 0 else {
@@ -26,7 +26,7 @@ extension AttackSearch {
     }
     guard let attack else {
       let byzantineCountText: String = pluralised(
-        limits.maxByzantineCount(in: world), "Byzantine replica")
+        limits.maxByzantineCount(in: start), "Byzantine replica")
       return "none among \(planCountText) reaches `\(goal.text)` "
         + "(at most \(pluralised(limits.maxMovesPerPlan, "move")) and \(byzantineCountText))"
     }

@@ -1,3 +1,4 @@
+internal import Search
 internal import Language
 internal import Simulation
 
@@ -52,7 +53,7 @@ enum DeferredAction {
   case applyAndClose([Command], explanation: String? = nil)
   case historyCommand(TimeCommand)
   case beginLongRunningCommand(PendingWork)
-  case search(SearchCommand)
+  case search(SearchCommand), recordNearestMiss(Attack)
   case goToBranch(Int), goToLessonStop(Int), goToPreviousLessonStop
   case pause, setSpeed(Speed)
   case open(any Window), closeWindow
@@ -103,6 +104,7 @@ extension Model {
     case .historyCommand(let command): performHistoryCommand(command)
     case .beginLongRunningCommand(let pendingWork): begin(pendingWork)
     case .search(let command): beginSearch(command)
+    case .recordNearestMiss(let miss): recordNearestMiss(miss)
     case .goToBranch(let branch): goToBranch(at: branch)
     case .goToLessonStop(let stopIndex): goTo(stop: stopIndex)
     case .goToPreviousLessonStop: goToPreviousStop()

@@ -114,8 +114,12 @@ extension Model {
         "there is only one branch; go back, do something different, then press v to compare")
     }
     let selectedBranch: Int = (tabs[tab] as? TimelineTab)?.selectedBranch ?? history.branch
+    // An attack is followed by a branch with the same moves and the rule enabled.
+    let controlBranch: Int? = history.branches.indices.first {
+      $0 == history.branch + 1 && history.enabledRuleCount(on: $0, afterLeaving: history.branch) > 0
+    }
     let fallbackBranch: Int =
-      history.branches[history.branch].parent ?? history.branches.count - 1
+      controlBranch ?? history.branches[history.branch].parent ?? history.branches.count - 1
     (window, isRunning) = (
       BranchComparisonWindow(
         otherBranch: selectedBranch == history.branch ? fallbackBranch : selectedBranch), false

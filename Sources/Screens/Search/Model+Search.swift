@@ -1,3 +1,4 @@
+internal import Search
 internal import Language
 package import PBFT
 internal import Simulation
@@ -21,6 +22,16 @@ extension Model {
       if isPromptOpen { prompt.rejectionReason = error.description }
       return showError(error.description)
     }
+    runSearch()
+  }
+
+  /// Adds the run that came closest to the goal of a search to the history.
+  mutating func recordNearestMiss(_ miss: Attack) {
+    workQueue.search = SearchCommandRunner(recording: miss, in: history)
+    runSearch()
+  }
+
+  private mutating func runSearch() {
     (overlay, notice, isRunning) = (nil, nil, false)
     guard !workQueue.runsWorkInSlices, !display.isPlainMode else { return showSearchProgress() }
     // No real clock is available here (when taking a screenshot, for example), so assume that each
@@ -72,9 +83,6 @@ extension Model {
       if report.describesAttack {
         playback.undoLog.record(from: startStep, in: history)
         cursor.tab = .diagram
-        lines += [
-          "This is \(locationText). To step through the attack, type `goto \(startStep)` and then `next note`."
-        ]
       } else {
         let isNewBranch: Bool = history.branches.count > previousBranchCount
         lines += [
@@ -82,7 +90,9 @@ extension Model {
         ]
       }
     }
-    if !lines.isEmpty { window = TextWindow(title: command.text, lines: lines) }
+    if !lines.isEmpty {
+      window = SearchResultWindow(title: command.text, lines: lines, offer: report.offer)
+    }
   }
 
   /// Shows the result of `retract`: a new history branch that replays the run with one command left
@@ -115,7 +125,13 @@ extension Model {
       if workQueue.isInterruptRequested() { stopSearch() } else { continueSearch(at: clock()) }
     }
     printNotice(output)
-    for line in (window as? TextWindow)?.lines ?? [] { output(line.escapingControlCharacters) }
+    let result: SearchResultWindow? = window as? SearchResultWindow
+    for line in result?.lines ?? [] { output(line.escapingControlCharacters) }
+    if case .nearestMiss(let miss)? = result?.offer {
+      output(
+        "To make it a branch, type `search \(miss.goal.text)` with the same options."
+          .escapingControlCharacters)
+    }
     (overlay, workQueue.progress, cursor.tab) = (nil, nil, originalTab)
     refreshDerivedState(previousState)
     printNotice(output)

@@ -15,7 +15,9 @@ struct SearchCommandRunner: Sendable {
   /// The enum is indirect because its payloads are large, and storing them inline would enlarge
   /// every copy of `Model`.
   private indirect enum Stage: Sendable {
-    case searching(AttackSearch, SearchLimits)
+    case searching(AttackSearch)
+    case analysingMiss(MissAnalysis)
+    case recordingAttack(AttackRecorder)
     case minimisingFaults(NeededFaultsSearch)
     case replayingWithoutCommand(ReplayWithoutFault)
     case buildingBranch(BranchBuilder, Report)
@@ -27,6 +29,7 @@ struct SearchCommandRunner: Sendable {
     var lines: [String] = []
     /// Whether `lines` describe an attack that the search found.
     var describesAttack: Bool = false
+    var offer: SearchResultWindow.Offer?
     /// For `retract`, the step at which the new history branch forks: just before the retracted
     /// command.
     var forkStep: Int?
@@ -48,13 +51,22 @@ struct SearchCommandRunner: Sendable {
     self.command = command
     switch command {
     case .search(let goal, let options):
-      let limits: SearchLimits = SearchLimits(options)
-      stage = .searching(try AttackSearch(for: goal, from: history.world, limits: limits), limits)
+      stage = .searching(
+        try AttackSearch(for: goal, from: history.world, limits: SearchLimits(options)))
     case .findNecessaryFaults(let condition):
       stage = .minimisingFaults(try NeededFaultsSearch(for: condition, in: history))
     case .replayWithoutCommand(let step):
       stage = .replayingWithoutCommand(try ReplayWithoutFault(of: step, in: history))
     }
+  }
+
+  /// Creates a runner that adds the nearest miss of an earlier search to the history.
+  init(recording miss: Attack, in history: History) {
+    command = .search(miss.goal, [:])
+    stage = .recordingAttack(
+      AttackRecorder(
+        miss, named: "nearest-miss", summary: "the nearest miss reaches `\(miss.goal.text)`",
+        in: history))
   }
 
   /// Does a small part of the work, and returns nil if more remains.
@@ -69,18 +81,33 @@ struct SearchCommandRunner: Sendable {
       time, Duration(microseconds: elapsed.microseconds + max(deltaMicroseconds, 0))
     )
     switch stage {
-    case .searching(var search, let limits):
-      if let seconds = limits.maxSeconds, elapsed >= .seconds(seconds) { search.stopTryingPlans() }
+    case .searching(var search):
+      if let seconds = search.limits.maxSeconds, elapsed >= .seconds(seconds) {
+        search.stopTryingPlans()
+      }
       search.advanceSearch()
-      stage = .searching(search, limits)
-      guard search.isOver else { return nil }
-      let summary: String = search.summary(from: history.world, limits: limits)
-      guard let attack = search.attack else { return (Report(summary: summary), nil) }
-      let explanation: AttackExplanation = AttackExplanation(attack, from: history.world)
-      stage = .buildingBranch(
-        BranchBuilder(
-          attack.commands, notes: explanation.sentences, named: "attack", from: history.step,
-          of: history), Report(summary: summary, lines: explanation.lines, describesAttack: true))
+      if let attack = search.attack {
+        stage = .recordingAttack(
+          AttackRecorder(attack, named: "attack", summary: search.summary, in: history))
+      } else {
+        stage = search.isOver ? .analysingMiss(MissAnalysis(of: search)) : .searching(search)
+      }
+    case .analysingMiss(var analysis):
+      analysis.advance()
+      stage = .analysingMiss(analysis)
+      guard analysis.isFinished else { return nil }
+      return (
+        Report(
+          summary: analysis.search.summary, lines: analysis.lines,
+          offer: analysis.nearestMiss.map { .nearestMiss($0) }), nil
+      )
+    case .recordingAttack(var recorder):
+      do throws(CommandError) {
+        if let (report, history) = try recorder.record(maxSteps: Self.recordedStepsPerCall) {
+          return (report, history)
+        }
+      } catch { throw Self.branchError(error, after: recorder.summary) }
+      stage = .recordingAttack(recorder)
     case .minimisingFaults(var faultSearch):
       try faultSearch.advance(bySteps: Self.replayStepsPerCall)
       stage = .minimisingFaults(faultSearch)
@@ -111,22 +138,28 @@ struct SearchCommandRunner: Sendable {
           return (report, builder.history)
         }
       } catch {
-        throw CommandError(
-          "\(report.summary), but the branch does not fit: \(error.reason)", help: error.help)
+        throw Self.branchError(error, after: report.summary)
       }
       stage = .buildingBranch(builder, report)
     }
     return nil
   }
 
+  private static func branchError(_ error: CommandError, after summary: String) -> CommandError {
+    CommandError("\(summary), but the branch does not fit: \(error.reason)", help: error.help)
+  }
+
   /// The progress message, such as `searching: 12,400 plans tried, 3 of 10 s`.
   var progressText: String {
     switch stage {
-    case .searching(let search, _) where search.isMinimising:
+    case .searching(let search) where search.isMinimising:
       "found an attack after \(search.planCount.withThousandsSeparators) plans; shortening it"
-    case .searching(let search, let limits):
-      "searching: \(search.planCount.withThousandsSeparators)\(limits.maxPlans.map { " of \($0.withThousandsSeparators)" } ?? "") "
-        + "plans tried, \(elapsed.microseconds / 1_000_000)\(limits.maxSeconds.map { " of \($0)" } ?? "") s"
+    case .searching(let search):
+      "searching: \(search.planCount.withThousandsSeparators)\(search.limits.maxPlans.map { " of \($0.withThousandsSeparators)" } ?? "") "
+        + "plans tried, \(elapsed.microseconds / 1_000_000)\(search.limits.maxSeconds.map { " of \($0)" } ?? "") s"
+    case .analysingMiss: "found no attack; looking for the nearest miss"
+    case .recordingAttack(let recorder):
+      "recording the branch: step \(recorder.step.withThousandsSeparators)"
     case .minimisingFaults(let faultSearch):
       "replaying the branch with fewer faults: \(pluralised(faultSearch.replayCount, "replay")) so far"
     case .replayingWithoutCommand(let replay):

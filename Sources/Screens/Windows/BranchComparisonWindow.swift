@@ -1,3 +1,4 @@
+internal import PBFT
 internal import Cells
 internal import Simulation
 
@@ -82,11 +83,34 @@ struct BranchComparisonWindow: Window {
   }
 
   private func comparison(in history: History) -> Comparison {
-    let comparedPoints = Comparison.pointsToCompare(
-      history, branches: history.branch, otherBranch, after: stepsAfterFork)
+    // A branch that begins by enabling rules is that many steps behind the other.
+    func points(of branch: Int, _ other: Int) -> (left: Moment, right: Moment) {
+      Comparison.pointsToCompare(
+        history, branches: branch, other,
+        after: stepsAfterFork.map {
+          $0 == 0 ? 0 : $0 + history.enabledRuleCount(on: branch, afterLeaving: other)
+        })
+    }
+    let comparedPoints: (left: Moment, right: Moment) = (
+      points(of: history.branch, otherBranch).left, points(of: otherBranch, history.branch).left
+    )
     if let cachedComparison, (cachedComparison.left, cachedComparison.right) == comparedPoints {
       return cachedComparison
     }
     return Comparison(history, comparedPoints.left, comparedPoints.right)
+  }
+}
+
+extension History {
+  /// Returns how many rules a branch enables directly after it leaves another branch.
+  func enabledRuleCount(on branch: Int, afterLeaving other: Int) -> Int {
+    (lastCommonStep(branch, other)..<branches[branch].end).prefix { step in
+      let owner: Int = indexOfBranch(storing: Moment(branch: branch, step: step + 1))
+      guard
+        case .command(.rule(_, let isOn))? = recordedActions(of: owner, after: step, upTo: step + 1)
+          .first
+      else { return false }
+      return isOn
+    }.count
   }
 }

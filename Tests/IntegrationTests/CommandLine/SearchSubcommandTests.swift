@@ -81,6 +81,7 @@ import Testing
     let result = try Program.run("search --plans 200 -o '\(file)'")
     #expect(result.status == 1 && result.output.hasPrefix("none among 200 plans"))
     #expect(try scratch.text(of: "page.pbft") == "# mine\n")
+    #expect(result.output.contains("With `--byzantine 2`, the search reaches the goal."))
   }
 
   @Test(arguments: [("search --plans 1100", "plans"), ("soak --simulations 9", "simulations")])

@@ -20,12 +20,13 @@ import Testing
     var driver = try ScreenDriver("", "rule committed off", "break R1 view 1")
     driver.press(.character("F"))
     #expect(
-      branchNames(driver) == ["main", "attack"] && driver.model.history.branches[1].forkStep == 2)
+      branchNames(driver) == ["main", "attack", "with-rule"]
+        && driver.model.history.branches[1].forkStep == 2)
     #expect(driver.model.world.holds(.violated(.agreement)) && driver.model.tab == .diagram)
     #expect(
       driver.text.containsWords("found `violated agreement` in") && driver.text.containsWords("1. ")
     )
-    guard let lines = driver.model.shownWindow(TextWindow.self)?.lines else {
+    guard let lines = driver.model.shownWindow(SearchResultWindow.self)?.lines else {
       throw CommandError("no window")
     }
     driver.press(.escape)
@@ -40,7 +41,7 @@ import Testing
     #expect(notes.count > 2 && notes.joined(separator: " ") == numberedLines.joined(separator: " "))
   }
 
-  @Test func `running the same attack search twice adds only one history branch`() throws {
+  @Test func `running the same attack search twice adds its branches only once`() throws {
     var driver = try ScreenDriver("without=committed", "run 100ms", "crash R3", "run 2s")
     let originalEndStep = driver.model.history.end
     for _ in 0..<2 {
@@ -48,7 +49,7 @@ import Testing
       driver.command("search")
       driver.press(.escape)
       #expect(
-        branchNames(driver) == ["main", "attack"]
+        branchNames(driver) == ["main", "attack", "with-rule"]
           && driver.model.history.branches[0].end == originalEndStep)
       #expect(driver.model.world.holds(.violated(.agreement)))
     }
@@ -84,6 +85,45 @@ import Testing
     #expect(branchNames(driver) == ["main"] && driver.model.history.end == 1)
   }
 
+  @Test func `Enter makes the nearest miss a branch`() throws {
+    var driver = try ScreenDriver("without=reply-quorum")
+    driver.command("search --plans 500")
+    #expect(
+      driver.text.containsWords("Enter: open the nearest miss") && branchNames(driver) == ["main"])
+    driver.press(.enter)
+    #expect(branchNames(driver) == ["main", "nearest-miss", "with-rule"])
+    #expect(driver.model.world.holds(.violated(.clientAgrees)))
+  }
+
+  @Test(arguments: ["committed", "highest-view", "new-view-quorum"])
+  func `the result of a search leads to the step at which the rule matters, on both branches`(
+    rule: String
+  ) throws {
+    var driver = try ScreenDriver("", "run 1s", "rule \(rule) off")
+    driver.command("search --plans 9000")
+    guard case .cause(let cause)? = driver.model.shownWindow(SearchResultWindow.self)?.offer,
+      case .replica(let replica)? = cause.node
+    else { throw CommandError("no cause") }
+    var comparing = driver
+    comparing.press(.character("v"))
+    let comparison = try #require(
+      comparing.model.shownWindow(BranchComparisonWindow.self)?.cachedComparison)
+    #expect(
+      comparison.left.step == cause.step
+        && comparison.summaries.left.time == comparison.summaries.right.time)
+    #expect(comparison.replicas.filter { $0.left != $0.right }.map(\.left.id) == [replica])
+    comparing.press(.left)
+    let earlier = try #require(
+      comparing.model.shownWindow(BranchComparisonWindow.self)?.cachedComparison)
+    #expect(earlier.replicas.allSatisfy { $0.left == $0.right })
+    driver.press(.enter)
+    #expect(driver.model.history.step == cause.step && driver.model.replica == replica)
+    #expect(
+      driver.model.history.note(at: cause.step)?.contains("at step \(cause.step), when") == true)
+    driver.press(.character("v"))
+    #expect(driver.text.containsWords("attack and with-rule"))
+  }
+
   @Test func `a search shows its progress until its time limit expires`() throws {
     var driver = try ScreenDriver("")
     driver.model.workQueue.runsWorkInSlices = true
@@ -114,7 +154,7 @@ import Testing
       driver.runPendingWork(milliseconds: line == "search" ? 30 : 1)
       timeSliceCount += 1
     }
-    #expect(timeSliceCount > 3 && branchNames(driver).count == 2)
+    #expect(timeSliceCount > 3 && branchNames(driver).count == (line == "search" ? 3 : 2))
   }
 
   @Test(arguments: [
@@ -213,7 +253,7 @@ import Testing
     }
   }
 
-  @Test func `the attack search finds the same attack that the attack-finding lesson demonstrates`()
+  @Test func `the attack search needs only timeouts, as the attack-finding lesson says`()
     throws
   {
     let scenario = try Scenario(parsing: Checkout.text(of: "demos/38-find-the-attack.pbft"))
@@ -223,15 +263,15 @@ import Testing
     }
     driver.press(.character("F"), .escape)
     #expect(driver.model.lesson?.assignmentProgress?.attempt.isSolved == true)
-    func commands() -> [RecordedAction] {
-      driver.model.history.recordedActions(upTo: driver.model.history.step).filter {
-        if case .command = $0 { true } else { false }
+    for (_, command) in driver.model.history.recordedCommands(upTo: driver.model.history.step) {
+      switch command {
+      case .rule, .request, .fire: break
+      default: Issue.record("the attack uses `\(command.text)`")
       }
     }
-    let attackCommands = commands()
     driver.press(.character(" "))
     #expect(driver.model.notice?.text.contains("your changes") != true)
     driver.press(.character(" "), times: 7)
-    #expect(commands() == attackCommands && driver.model.world.holds(.violated(.agreement)))
+    #expect(driver.model.world.holds(.violated(.agreement)))
   }
 }

@@ -12,12 +12,14 @@ extension InitialSearchState {
   ///
   /// The scenario pauses along the way to show `explanation`, sentence by sentence.
   func scenario(with attack: Attack, _ explanation: AttackExplanation) -> Scenario {
-    var scenarioStatements: [Scenario.Statement] = statements + [.lesson(.show(.diagram))]
+    var scenarioStatements: [Scenario.Statement] =
+      statements + [.lesson(.show(.diagram))] + explanation.introduction.flatMap(Self.stops)
     var replayWorld: World = world
     for (index, command) in attack.commands.enumerated() {
       scenarioStatements += Self.narratedStatements(
         for: command, explanation.sentences.filter { $0.commandIndex == index }, in: &replayWorld)
     }
+    scenarioStatements += explanation.conclusion.flatMap(Self.stops)
     func scenario(checking checks: [Scenario.Statement]) -> Scenario {
       Scenario(
         title: "An attack that reaches: \(attack.goal.text)", configuration: world.configuration,
@@ -60,14 +62,23 @@ extension InitialSearchState {
       if stopTimeMicroseconds > now {
         lines.append(.command(.run(Duration(microseconds: stopTimeMicroseconds - now))))
       }
-      lines.append(.lessonStop(sentence.text))
+      lines += stops(showing: sentence.text)
       now = stopTimeMicroseconds
     }
     let restOfCommand: Command =
       if case .run = command { .run(Duration(microseconds: endTimeMicroseconds - now)) } else {
         command
       }
-    return lines + [.command(restOfCommand)] + sentencesAfterCommand.dropLast().map { .say($0) }
-      + sentencesAfterCommand.suffix(1).map { .lessonStop($0) }
+    return lines + [.command(restOfCommand)] + sentencesAfterCommand.flatMap(stops)
+  }
+
+  /// Returns as many stops as a text needs at 80x24, divided between sentences where possible.
+  private static func stops(showing text: String) -> [Scenario.Statement] {
+    let head: Substring = text.prefix(200)
+    let spaces: [String.Index] = head.indices.dropFirst(40).filter { text[$0] == " " }
+    guard head.endIndex < text.endIndex,
+      let end = spaces.last(where: { ".:;".contains(text[text.index(before: $0)]) }) ?? spaces.last
+    else { return [.lessonStop(text)] }
+    return [.lessonStop(String(text[..<end]))] + stops(showing: String(text[end...].dropFirst()))
   }
 }

@@ -9,6 +9,17 @@ struct InitialSearchState {
   private(set) var world: World
   private(set) var statements: [Scenario.Statement] = []
 
+  /// The commands that lead from a new cluster to this state.
+  var commands: [Command] {
+    statements.flatMap { statement -> [Command] in
+      switch statement {
+      case .command(let command): [command]
+      case .historyCommand(.forward(let count)): Array(repeating: .step, count: count)
+      default: []
+      }
+    }
+  }
+
   /// Starts from the final state of `file`, or from a new cluster if no file is given.
   init(file: String?, settings: String?, rulesOff: [String]) throws {
     guard let file else {

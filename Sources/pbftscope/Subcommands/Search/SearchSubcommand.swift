@@ -75,18 +75,21 @@ struct SearchSubcommand: ParsableCommand {
     let limits: SearchLimits = SearchLimits(
       maxByzantine: byzantine, maxMovesPerPlan: moves, maxPlans: plans, maxSeconds: seconds,
       seed: seed)
-    var search: AttackSearch = try makeSearch(from: startingState.world, limits)
+    var search: AttackSearch = try makeSearch(from: startingState, limits)
     let elapsedSeconds: Double = runToCompletion(
       &search, shard: shard, jobs: jobs, seconds: limits.maxSeconds)
     let explanation: AttackExplanation? = search.attack.map {
-      AttackExplanation($0, from: startingState.world)
+      AttackExplanation($0, from: startingState.world, namesSteps: false)
     }
     var scenarioText: String?
     if let attack = search.attack, let explanation {
       scenarioText = startingState.scenario(with: attack, explanation).text
     }
-    var lines: [String] =
-      [search.summary(from: startingState.world, limits: limits)] + (explanation?.lines ?? [])
+    let analysis: MissAnalysis? = analyseMiss(of: search)
+    var lines: [String] = [search.summary] + (explanation?.lines ?? analysis?.lines ?? [])
+    if let miss = analysis?.nearestMiss {
+      lines.append("To see it, repeat the search with --goal \(shellQuoted(miss.goal.text))")
+    }
     var savedPath: String?
     if let scenarioFile, let scenarioText {
       scenarioFile.write(scenarioText)
@@ -100,6 +103,8 @@ struct SearchSubcommand: ParsableCommand {
       let attackJSON: JSON? = search.attack.map { attack in
         .object([
           ("plan", .number(attack.attemptNumber)), ("moves", .number(attack.attackerMoveCount)),
+          ("otherSeeds", .number(attack.otherSeedCount)),
+          ("failedSeeds", .number(attack.failedSeedCount)),
           ("explanation", .array((explanation?.lines ?? []).map(JSON.string))),
           ("file", savedPath.map(JSON.string) ?? .null),
           ("scenario", scenarioText.map(JSON.string) ?? .null),
@@ -111,6 +116,7 @@ struct SearchSubcommand: ParsableCommand {
         ("steps", .number(search.stepCount)),
         ("milliseconds", .number(Int(elapsedSeconds * 1_000))),
         ("attack", attackJSON ?? .null), ("interrupted", .bool(DeferredTermination.isRequested)),
+        ("miss", analysis.map(json) ?? .null),
       ])
       lines = [result.text]
     }
@@ -120,17 +126,38 @@ struct SearchSubcommand: ParsableCommand {
     guard search.attack != nil else { throw ExitCode(1) }
   }
 
+  /// Returns nil if the search has found an attack, had no plans to try, or was interrupted.
+  private func analyseMiss(of search: AttackSearch) -> MissAnalysis? {
+    guard search.attack == nil, search.planCount > 0 else { return nil }
+    var analysis: MissAnalysis = MissAnalysis(of: search)
+    while !analysis.isFinished {
+      if DeferredTermination.isRequested { return nil }
+      analysis.advance()
+    }
+    return analysis
+  }
+
+  private func json(_ analysis: MissAnalysis) -> JSON {
+    .object([
+      ("explanation", .array(analysis.lines.map(JSON.string))),
+      ("nearestGoal", analysis.nearestMiss.map { .string($0.goal.text) } ?? .null),
+    ])
+  }
+
   private func outputFile(_ path: String) throws -> OutputFile {
     try OutputFile(path, isSession: true, sparing: [file].compactMap { $0 })
   }
 
-  private func makeSearch(from start: World, _ limits: SearchLimits) throws -> AttackSearch {
+  private func makeSearch(from start: InitialSearchState, _ limits: SearchLimits) throws
+    -> AttackSearch
+  {
     let condition: Condition
     do throws(LanguageError) {
-      condition = try Condition(parsing: goal, in: Vocabulary(start.configuration))
+      condition = try Condition(parsing: goal, in: Vocabulary(start.world.configuration))
     } catch { throw fail("--goal: \(error.message)") }
     do throws(CommandError) {
-      return try AttackSearch(for: condition, from: start, limits: limits)
+      return try AttackSearch(
+        for: condition, from: start.world, after: start.commands, limits: limits)
     } catch { throw fail(error.description) }
   }
 
