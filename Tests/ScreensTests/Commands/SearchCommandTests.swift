@@ -253,7 +253,7 @@ import Testing
     }
   }
 
-  @Test func `the attack search needs only timeouts, as the attack-finding lesson says`()
+  @Test func `the attack search finds the same attack that the attack-finding lesson demonstrates`()
     throws
   {
     let scenario = try Scenario(parsing: Checkout.text(of: "demos/38-find-the-attack.pbft"))
@@ -263,15 +263,15 @@ import Testing
     }
     driver.press(.character("F"), .escape)
     #expect(driver.model.lesson?.assignmentProgress?.attempt.isSolved == true)
-    for (_, command) in driver.model.history.recordedCommands(upTo: driver.model.history.step) {
-      switch command {
-      case .rule, .request, .fire: break
-      default: Issue.record("the attack uses `\(command.text)`")
+    func commands() -> [RecordedAction] {
+      driver.model.history.recordedActions(upTo: driver.model.history.step).filter {
+        if case .command = $0 { true } else { false }
       }
     }
+    let attackCommands = commands()
     driver.press(.character(" "))
     #expect(driver.model.notice?.text.contains("your changes") != true)
     driver.press(.character(" "), times: 7)
-    #expect(driver.model.world.holds(.violated(.agreement)))
+    #expect(commands() == attackCommands && driver.model.world.holds(.violated(.agreement)))
   }
 }
