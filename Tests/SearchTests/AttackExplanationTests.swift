@@ -17,10 +17,13 @@ import Testing
   }
 
   /// Explains a given attack, in which a bar separates the moves.
-  private func explain(_ settings: String, _ moves: String, goal: String = "violated agreement")
+  private func explain(
+    _ settings: String, _ moves: String, after lines: String = "",
+    goal: String = "violated agreement"
+  )
     throws -> AttackExplanation
   {
-    let world = try playScenario("latency=50ms \(settings)").world
+    let world = try Opening("latency=50ms \(settings)", lines).world()
     let steps = try (moves + "|run until \(goal)").split(separator: "|").enumerated().flatMap {
       index, move in
       try Opening(settings, String(move)).commands.map {
@@ -110,6 +113,16 @@ import Testing
   ) throws {
     let text = try explanationLines("latency=60ms \(settings)").joined(separator: " ")
     #expect(text.contains(reason))
+  }
+
+  @Test func `a VIEW-CHANGE from before the attack is not called unsent`() throws {
+    let earlier =
+      onlyR3Prepares.split(separator: "|").joined(separator: ";")
+      + ";cut VIEW-CHANGE R3>*;fire R3 view-change"
+    let text = try explain(
+      "without=committed", "fire R0 view-change;fire R2 view-change", after: earlier
+    ).lines.joined()
+    #expect(text.contains("R3 prepared it, but its VIEW-CHANGE is not used"))
   }
 
   @Test func `an explanation says whose replies a client accepted, or why it still waits`() throws {

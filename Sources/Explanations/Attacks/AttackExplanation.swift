@@ -41,7 +41,7 @@ package struct AttackExplanation: Sendable {
     }
     let control: ControlRun? = ControlRun.preventing(
       writer.replay, on: attack.goal, at: writer.attackedSequence, with: rules)
-    var clauses: [AttackSentences.EffectDescription] = writer.story(of: attack)
+    var clauses: [AttackSentences.EffectDescription] = writer.movesAndEffects(of: attack)
     if let control, let difference = control.difference {
       let index: Int = clauses.partitionPoint { $0.step > difference.step }
       clauses.insert(

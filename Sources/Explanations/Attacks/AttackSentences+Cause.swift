@@ -106,10 +106,12 @@ extension AttackSentences {
       if case .enter = action { state.viewChangeVotes(at: id) } else {
         action.sequence.flatMap { state.progress(of: $0, at: id).votes }
       }
-    return votes.map {
-      "it has only \($0.receivedCount) of the \($0.requiredCount) \($0.kind.pluralName) that it needs"
-        + ($0.kind == .prepare && state.summary(of: id).isLeader || $0.kind == .prepareOk
-          || $0.receivedCount == 0 ? "" : ", counting its own")
-    }
+    guard let votes else { return nil }
+    guard votes.receivedCount > 0 else { return "it has no \(votes.kind.rawValue) yet" }
+    let lacksOwnVote: Bool =
+      votes.kind == .prepareOk || votes.kind == .prepare && state.summary(of: id).isLeader
+    return
+      "it has only \(votes.receivedCount) of the \(votes.requiredCount) \(votes.kind.pluralName) that it needs"
+      + (lacksOwnVote ? "" : ", counting its own")
   }
 }

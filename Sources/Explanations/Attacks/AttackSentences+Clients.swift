@@ -49,8 +49,7 @@ extension AttackSentences {
         })
       else { return nil }
       let executors: [ReplicaID] = world.correctReplicas.filter {
-        world.summary(of: $0).state.replies[client.id].map { $0.timestamp >= name.timestamp }
-          ?? false
+        world.summary(of: $0).state.replies[client.id]?.hasExecuted(name.timestamp) == true
       }
       return "\(client.id) has sent \(name) \(pluralised(client.retryCount + 1, "time")) and has "
         + (client.replies.isEmpty

@@ -101,7 +101,7 @@ extension AttackSentences {
 
   /// Describes the forged messages among the commands, if there are any.
   ///
-  /// An example is `Byzantine R0 sends a PRE-PREPARE for A to R1 and for B to R2 and R3 (view 0,
+  /// An example is `Byzantine R0 sends an extra PRE-PREPARE for A to R1 and for B to R2 (view 0,
   /// seq 1)`.
   private func forgeryClause(_ commands: [Command]) -> String? {
     let forgeries: [Forgery] = commands.compactMap {

@@ -217,7 +217,10 @@ extension AttackSentences {
     switch events.last(where: { $0.kind.recipient == .replica(start.author) })?.kind {
     case .drop?: return .lost
     case .receive?: return .unused
-    case nil: return entry.replica == start.author ? .unused : .unsent
+    case nil:
+      // The replay does not show a message that was sent before the attack.
+      let hadAsked: Bool = replay.start.summary(of: entry.replica).view >= start.view
+      return hadAsked || entry.replica == start.author ? .unused : .unsent
     default: return .late
     }
   }

@@ -78,7 +78,7 @@ extension AttackSentences {
   func phrase(_ action: NodeAction) -> String {
     switch action {
     case .decline(.refused): "reject it"
-    case .decline(.kept): "set it aside"
+    case .decline(.kept): "buffer it"
     case .decline: "ignore it"
     case .forget: "forget what it has done"
     case .accept(let result): "accept the result \(quoted(result))"

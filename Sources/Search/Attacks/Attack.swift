@@ -7,8 +7,8 @@ package struct Attack: Hashable, Sendable {
   package let steps: [Step]
   /// The size of the attack: the number of faults and view changes that the attacker causes.
   ///
-  /// A link cut is not counted if it merely stops a request from reaching the primary. An attack
-  /// that consists entirely of those cuts has size 1.
+  /// A link fault is not counted if it merely decides where or when a request arrives. An attack
+  /// that consists entirely of such faults has size 1.
   package let attackerMoveCount: Int
   /// The number, counted from 1, of the first plan that reached the goal.
   package let attemptNumber: Int

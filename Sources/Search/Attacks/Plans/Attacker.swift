@@ -12,7 +12,7 @@ struct Attacker {
   let maxByzantine: Int
   /// The members that the attacker controls, whether or not they have misbehaved yet.
   var byzantine: [ReplicaID]
-  /// The requests that the attacker has made clients send.
+  /// The requests that the attack uses, in order; one that is sent again appears twice.
   var requests: [RequestName] = []
   /// For each Byzantine replica, the move to which its forged proposals and votes belong.
   var forgeryMoves: [ReplicaID: AttackPlan.Move] = [:]

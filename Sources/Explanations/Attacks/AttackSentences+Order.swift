@@ -20,7 +20,7 @@ extension AttackSentences {
   }
 
   /// Describes the moves and their effects in chronological order.
-  func story(of attack: Attack) -> [EffectDescription] {
+  func movesAndEffects(of attack: Attack) -> [EffectDescription] {
     let clauses: [EffectDescription] = Self.groupedStepRanges(of: attack.steps).flatMap {
       range -> [EffectDescription] in
       let moveSteps: [Step] = range.filter { attack.steps[$0].attackerMoveID != nil }.map {
