@@ -18,11 +18,11 @@ struct ProcessLauncher {
 
   #if os(Linux)
     /// The path of the running executable, which stays valid even if its file is replaced.
-    private static let ownExecutablePath = "/proc/self/exe"
+    static let ownExecutablePath: String = "/proc/self/exe"
     typealias FileActions = posix_spawn_file_actions_t
     typealias Attributes = posix_spawnattr_t
   #else
-    private static let ownExecutablePath = Bundle.main.executablePath ?? ""
+    static let ownExecutablePath: String = Bundle.main.executablePath ?? ""
     // On Darwin these are pointers, which Swift imports as optionals.
     typealias FileActions = posix_spawn_file_actions_t?
     typealias Attributes = posix_spawnattr_t?
