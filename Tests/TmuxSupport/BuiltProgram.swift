@@ -3,13 +3,13 @@ internal import Foundation
 /// Returns the path of one of the package's executables, searching upwards from the test binary so
 /// that any build folder works.
 public func builtProgramPath(_ name: String) -> String {
-  for argument in CommandLine.arguments where argument.contains("/") {
-    var folder = URL(fileURLWithPath: argument).deletingLastPathComponent()
-    while folder.path != "/" {
-      let candidate = folder.appendingPathComponent(name)
-      if isProgram(candidate) { return candidate.path }
-      folder.deleteLastPathComponent()
-    }
+  // On macOS, a helper in the toolchain runs the tests, and gets their bundle as an argument.
+  let testBinary =
+    CommandLine.arguments.first { $0.contains(".xctest") } ?? CommandLine.arguments[0]
+  var folders = URL(fileURLWithPath: testBinary).path.split(separator: "/")
+  while folders.popLast() != nil {
+    let candidate = URL(fileURLWithPath: "/" + (folders + [name[...]]).joined(separator: "/"))
+    if isProgram(candidate) { return candidate.path }
   }
   return repositoryRoot.appendingPathComponent(".build/debug/\(name)").path
 }

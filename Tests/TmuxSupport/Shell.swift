@@ -1,51 +1,97 @@
-import Foundation
+internal import Foundation
 
 /// Runs a shell command and returns its exit status and its combined standard output and error.
 ///
+/// With `inNewSession`, the command has no controlling terminal.
+///
 /// Foundation's `Process` is unsuitable here. On Linux it treats a program as running until the
 /// program's children exit too, and tmux leaves a server process behind.
-public func runShell(_ line: String) throws -> (status: Int32, output: String) {
-  guard let pipe = openPipe(line) else { throw POSIXError(.EAGAIN) }
+public func runShell(_ line: String, inNewSession: Bool = false) throws -> (
+  status: Int32, output: String
+) {
+  let shell = try startShell(line, inNewSession: inNewSession)
+  defer { close(shell.output) }
   var output: [UInt8] = []
   var buffer = [UInt8](repeating: 0, count: 4_096)
   while true {
-    let count = fread(&buffer, 1, buffer.count, pipe)
-    if count == 0 { break }
+    let count = read(shell.output, &buffer, buffer.count)
+    if count < 0, errno == EINTR { continue }
+    if count <= 0 { break }
     output += buffer[..<count]
   }
-  let status = pclose(pipe)
-  return ((status >> 8) & 0xff, String(decoding: output, as: UTF8.self))
+  var status: Int32 = 0
+  while waitpid(shell.processID, &status, 0) < 0 {
+    guard errno == EINTR else { throw SystemCallError("waitpid", errno) }
+  }
+  let signalNumber = status & 0x7f
+  return (
+    signalNumber == 0 ? (status >> 8) & 0xff : 128 + signalNumber,
+    String(decoding: output, as: UTF8.self)
+  )
 }
 
-/// Starts a shell command with all signals unblocked, and returns a pipe for its output.
+/// Keeps other shells from starting while a new pipe is not yet marked close-on-exec.
 ///
-/// Test threads block signals, and child processes inherit that mask. A shell with SIGCHLD blocked
-/// would wait forever for its children.
-private func openPipe(_ line: String) -> UnsafeMutablePointer<FILE>? {
-  catchIgnoredSignals()
-  var (emptyMask, previousMask) = (sigset_t(), sigset_t())
-  sigemptyset(&emptyMask)
-  pthread_sigmask(SIG_SETMASK, &emptyMask, &previousMask)
-  defer { pthread_sigmask(SIG_SETMASK, &previousMask, nil) }
-  return popen("{ \(line)\n} 2>&1 < /dev/null", "r")
+/// A tmux server that inherited the pipe would keep it open, and its reader would wait forever.
+private let spawnLock = NSLock()
+
+/// Starts a shell command, and returns its process ID and a pipe for its output.
+private func startShell(_ line: String, inNewSession: Bool) throws -> (
+  processID: pid_t, output: Int32
+) {
+  #if canImport(Darwin)
+    var actions: posix_spawn_file_actions_t?
+    var attributes: posix_spawnattr_t?
+    let flags = POSIX_SPAWN_CLOEXEC_DEFAULT | (inNewSession ? POSIX_SPAWN_SETSID : 0)
+  #else
+    var actions = posix_spawn_file_actions_t()
+    var attributes = posix_spawnattr_t()
+    // The value of POSIX_SPAWN_SETSID, which Glibc does not export to Swift.
+    let flags: Int32 = inNewSession ? 0x80 : 0
+  #endif
+  posix_spawn_file_actions_init(&actions)
+  defer { posix_spawn_file_actions_destroy(&actions) }
+  posix_spawnattr_init(&attributes)
+  defer { posix_spawnattr_destroy(&attributes) }
+
+  // Test threads block signals, and `nohup` ignores SIGHUP. The shell must inherit neither, or it
+  // would wait forever for SIGCHLD, or survive a signal that a test sends.
+  var signals = sigset_t()
+  sigemptyset(&signals)
+  posix_spawnattr_setsigmask(&attributes, &signals)
+  sigfillset(&signals)
+  posix_spawnattr_setsigdefault(&attributes, &signals)
+  posix_spawnattr_setflags(
+    &attributes, Int16(flags | POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF))
+
+  let words: [String] = ["sh", "-c", "{ \(line)\n}"]
+  let arguments = words.map { strdup($0) }
+  let environment = ProcessInfo.processInfo.environment.map { strdup("\($0.key)=\($0.value)") }
+  defer { for string in arguments + environment { free(string) } }
+
+  spawnLock.lock()
+  defer { spawnLock.unlock() }
+  var pipeEnds: [Int32] = [-1, -1]
+  guard pipe(&pipeEnds) == 0 else { throw SystemCallError("pipe", errno) }
+  defer { close(pipeEnds[1]) }
+  for end in pipeEnds { _ = fcntl(end, F_SETFD, FD_CLOEXEC) }
+  posix_spawn_file_actions_adddup2(&actions, pipeEnds[1], STDOUT_FILENO)
+  posix_spawn_file_actions_adddup2(&actions, pipeEnds[1], STDERR_FILENO)
+  posix_spawn_file_actions_addopen(&actions, STDIN_FILENO, "/dev/null", O_RDONLY, 0)
+  var processID = pid_t()
+  let errorCode = posix_spawn(
+    &processID, "/bin/sh", &actions, &attributes, arguments + [nil], environment + [nil])
+  guard errorCode == 0 else {
+    close(pipeEnds[0])
+    throw SystemCallError("posix_spawn", errorCode)
+  }
+  return (processID, pipeEnds[0])
 }
 
-/// Installs an empty handler for each standard signal that this process ignores, such as SIGHUP
-/// under `nohup`.
-///
-/// Child processes inherit ignored signals but not handlers. A test that sent an ignored signal to
-/// a child would wait forever.
-private func catchIgnoredSignals() {
-  for signalNumber in 1..<(32 as Int32) {
-    var action = sigaction()
-    guard sigaction(signalNumber, nil, &action) == 0 else { continue }
-    #if os(Linux)
-      let handler = action.__sigaction_handler.sa_handler
-    #else
-      let handler = action.__sigaction_u.__sa_handler
-    #endif
-    if unsafeBitCast(handler, to: Int.self) == unsafeBitCast(SIG_IGN, to: Int.self) {
-      signal(signalNumber) { _ in }
-    }
+private struct SystemCallError: Error, CustomStringConvertible {
+  let description: String
+
+  init(_ call: String, _ code: Int32) {
+    description = "\(call) failed: \(String(cString: strerror(code)))"
   }
 }

@@ -10,10 +10,15 @@ public final class Tmux: Sendable {
   /// A passing test never waits this long.
   public static let timeout = Duration.seconds(20)
 
-  public static let isInstalled = (try? shell("command -v tmux")) != nil
+  public static let isInstalled = HostSystem.hasCommand("tmux")
 
-  private let socketPath = FileManager.default.temporaryDirectory
-    .appendingPathComponent("pbftscope-\(UUID().uuidString.prefix(8))").path
+  /// A shell without line editing, which would change the terminal's settings at each prompt.
+  ///
+  /// dash is preferred, because bash repairs the settings that a crashed program leaves behind.
+  private static let interactiveShell =
+    HostSystem.hasCommand("dash") ? "dash" : "bash --posix --norc --noediting +o history +H"
+
+  private let socketPath = "\(HostSystem.temporaryFolder)/pbftscope-\(UUID().uuidString.prefix(8))"
 
   /// This terminal's `XDG_STATE_HOME`, a private folder that is deleted with the terminal.
   public var stateHome: String { socketPath + "-state" }
@@ -25,12 +30,16 @@ public final class Tmux: Sendable {
   ///
   /// `environment` holds extra arguments for `env`, such as `TERM=vt100`.
   public init(columns: Int = 80, rows: Int = 24, environment: String = "") throws {
-    let shellCommand =
-      "env -u LC_ALL -u LC_CTYPE -u NO_COLOR -u COLORFGBG -u SWIFT_BACKTRACE LANG=C.UTF-8 TERM=xterm-256color PS1='$ ' XDG_STATE_HOME=\(stateHome.shellQuoted) XDG_CONFIG_HOME=\(configHome.shellQuoted) env \(environment) sh"
+    let shellCommand = """
+      exec env -u LC_ALL -u LC_CTYPE -u NO_COLOR -u COLORFGBG -u SWIFT_BACKTRACE \
+      -u ENV -u PROMPT_COMMAND HISTFILE= LANG=C.UTF-8 TERM=xterm-256color PS1='$ ' \
+      XDG_STATE_HOME=\(stateHome.shellQuoted) XDG_CONFIG_HOME=\(configHome.shellQuoted) \
+      env \(environment) \(Self.interactiveShell)
+      """
     // Without `escape-time 0`, tmux delays each Esc to see whether it starts an escape sequence.
     try Self.shell(
       """
-      tmux -u -S \(socketPath.shellQuoted) -f /dev/null set -g escape-time 0 \\; \
+      SHELL=/bin/sh tmux -u -S \(socketPath.shellQuoted) -f /dev/null set -g escape-time 0 \\; \
       new-session -d -x \(columns) -y \(rows) \(shellCommand.shellQuoted) > /dev/null 2>&1
       """)
   }
@@ -105,9 +114,12 @@ public final class Tmux: Sendable {
   }
 
   /// Returns the terminal's `stty` settings.
+  ///
+  /// The `pendin` flag is left out, because macOS sets and clears it by itself.
   public func sttySettings() throws -> String {
     try Self.shell("stty -a < \(expandFormat("#{pane_tty}"))").replacing(
-      #/[0-9]+ (rows|columns);/#, with: "")
+      #/[0-9]+ (rows|columns);|-?pendin/#, with: ""
+    ).split(whereSeparator: \.isWhitespace).joined(separator: " ")
   }
 
   /// Waits until `text` appears, and returns the whole screen.
