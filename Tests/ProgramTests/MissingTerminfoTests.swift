@@ -15,7 +15,7 @@ private enum SystemWithoutTerminfo {
 }
 
 extension ProgramInTerminal {
-  @Suite(.enabled(if: SystemWithoutTerminfo.isAvailable))
+  @Suite(.enabled(if: SystemWithoutTerminfo.isAvailable, "needs root and a Linux mount namespace"))
   struct `Running without a terminfo database` {
     @Test(arguments: [
       "xterm", "xterm-256color", "screen", "screen-256color", "tmux-256color", "linux", "vt100",

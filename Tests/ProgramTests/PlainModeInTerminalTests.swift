@@ -40,11 +40,15 @@ extension ProgramInTerminal {
       try terminal.run("load 300ms")
       try await terminal.waitForText("step 2 main>")
       try terminal.run("run 99999s")
-      let processID = try #require(try terminal.processID(of: "pbftscope"))
-      // Wait until the run has started. The signal mask shows this, because SIGINT is masked only
-      // while a command runs.
-      try await terminal.eventually("it is at work", { try Self.blockedSignals(processID) }) {
-        $0 & 1 << (SIGINT - 1) != 0
+      // Wait until the run has started.
+      if HostSystem.isLinux {
+        // SIGINT is masked only while a command runs, which shows sooner than the progress line.
+        let processID = try #require(try terminal.processID(of: "pbftscope"))
+        try await terminal.eventually("it is at work", { try Self.blockedSignals(processID) }) {
+          $0 & 1 << (SIGINT - 1) != 0
+        }
+      } else {
+        try await terminal.waitForText("; Ctrl-C stops\n")
       }
       try terminal.press("C-c")
       let screen = try await terminal.waitForText("s` to continue")

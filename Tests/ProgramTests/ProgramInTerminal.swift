@@ -5,7 +5,7 @@ import TmuxSupport
 /// Tests of the built program in a real terminal.
 ///
 /// Each test has its own tmux, and the tests run one at a time.
-@Suite(.serialized, .enabled(if: Tmux.isInstalled)) struct ProgramInTerminal {}
+@Suite(.serialized, .enabled(if: Tmux.isInstalled, "needs tmux")) struct ProgramInTerminal {}
 
 extension Tmux {
   /// Types a command line that starts the program.

@@ -22,13 +22,19 @@ extension RealTerminalTests {
       #expect(try terminal.terminalModes() == modes)
     }
 
-    @Test(.enabled(if: (try? Tmux.shell("command -v setsid")) != nil))
-    func `starting without a controlling terminal gives an error`() async throws {
+    @Test func `starting without a controlling terminal gives an error`() async throws {
       let terminal = try Tmux()
+      try await terminal.waitForText("$")
+      let device = try terminal.expandFormat("#{pane_tty}")
 
-      try terminal.runProbe(prefix: "setsid -w")
+      let result = try runShell(
+        "( echo; TERM=xterm-256color '\(ProbeProgram.path)' ) <> \(device) >&0 2>&0",
+        inNewSession: true)
 
-      try await terminal.waitForText("probe: \(ConsoleError.noTerminal)\n$")
+      #expect(result.status == 1)
+      try await terminal.eventually("the error is the last line", terminal.screen) {
+        $0.hasSuffix("probe: \(ConsoleError.noTerminal)\n")
+      }
     }
 
     @Test func `an unknown xterm variant is treated as a 256-colour xterm`() async throws {

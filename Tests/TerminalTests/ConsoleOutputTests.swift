@@ -46,7 +46,7 @@ extension RealTerminalTests {
       #expect(screen.contains(escapeSequence))
     }
 
-    @Test(.enabled(if: Tmux.canCompileTerminfo))
+    @Test(.enabled(if: Tmux.canCompileTerminfo, "needs tic from ncurses 6.1 or later"))
     func `a true-colour terminal receives palette colours as RGB values`() async throws {
       let folder = FileManager.default.temporaryDirectory.appendingPathComponent(UUID().uuidString)
       try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
@@ -62,7 +62,7 @@ extension RealTerminalTests {
 
       let terminal = try await ProbeProgram.startInTerminal(
         environment:
-          "TERM=probe-direct TERMINFO_DIRS=\(folder.path):/usr/share/terminfo:/lib/terminfo")
+          "TERM=probe-direct TERMINFO_DIRS='\(folder.path)':/usr/share/terminfo:/lib/terminfo")
 
       #expect(try terminal.colouredScreen().contains("38;2;95;175;255"))
     }
@@ -121,26 +121,26 @@ extension RealTerminalTests {
       try await terminal.waitForText("probe 80x24")
     }
 
-    #if os(Linux)
-      @Test func `a process that is waiting for terminal input does not wake up periodically`()
-        async throws
-      {
-        let terminal = try await ProbeProgram.startInTerminal()
-        let processID = try #require(try terminal.probeProcessID())
-        func contextSwitches() throws -> String {
-          try Tmux.shell("grep ctxt_switches /proc/\(processID)/status")
-        }
-
-        let contextSwitchesBefore = try contextSwitches()
-        try await Task.sleep(for: .milliseconds(500))
-
-        #expect(try contextSwitches() == contextSwitchesBefore)
+    @Test(.enabled(if: HostSystem.isLinux, "needs /proc to count context switches"))
+    func `a process that is waiting for terminal input does not wake up periodically`()
+      async throws
+    {
+      let terminal = try await ProbeProgram.startInTerminal()
+      let processID = try #require(try terminal.probeProcessID())
+      func contextSwitches() throws -> String {
+        try Tmux.shell("grep ctxt_switches /proc/\(processID)/status")
       }
-    #endif
+
+      let contextSwitchesBefore = try contextSwitches()
+      try await Task.sleep(for: .milliseconds(500))
+
+      #expect(try contextSwitches() == contextSwitchesBefore)
+    }
   }
 }
 
 extension Tmux {
-  /// Whether `tic` is installed, so that a test can compile its own terminfo entry.
-  static let canCompileTerminfo = (try? shell("command -v tic")) != nil
+  /// Whether `tic` can compile a terminfo entry with 24-bit colours, which that of macOS cannot.
+  static let canCompileTerminfo =
+    (try? shell(#"tic -V | grep -E 'ncurses (6\.[1-9]|[7-9])'"#)) != nil
 }

@@ -1,3 +1,4 @@
+import Foundation
 import Testing
 import TmuxSupport
 
@@ -34,19 +35,20 @@ extension RealTerminalTests {
     }
 
     @Test(arguments: [
-      ("INT", 130, "saved on interrupt"), ("TERM", 143, "saved on terminate"),
-      ("HUP", 129, "saved on hangUp"), ("QUIT", 131, "saved on quit"),
-      ("USR1", 138, "saved on signal"), ("USR2", 140, "saved on signal"),
-      ("PIPE", 141, "saved on signal"), ("ALRM", 142, "saved on signal"),
-      ("XCPU", 152, "saved on signal"), ("XFSZ", 153, "saved on signal"),
-      ("VTALRM", 154, "saved on signal"), ("PROF", 155, "saved on signal"),
-      ("SYS", 159, "saved on signal"),
-      ("SEGV", 139, ""), ("BUS", 135, ""), ("ABRT", 134, ""), ("FPE", 136, ""), ("ILL", 132, ""),
+      ("INT", SIGINT, "saved on interrupt"), ("TERM", SIGTERM, "saved on terminate"),
+      ("HUP", SIGHUP, "saved on hangUp"), ("QUIT", SIGQUIT, "saved on quit"),
+      ("USR1", SIGUSR1, "saved on signal"), ("USR2", SIGUSR2, "saved on signal"),
+      ("PIPE", SIGPIPE, "saved on signal"), ("ALRM", SIGALRM, "saved on signal"),
+      ("XCPU", SIGXCPU, "saved on signal"), ("XFSZ", SIGXFSZ, "saved on signal"),
+      ("VTALRM", SIGVTALRM, "saved on signal"), ("PROF", SIGPROF, "saved on signal"),
+      ("SYS", SIGSYS, "saved on signal"),
+      ("SEGV", SIGSEGV, ""), ("BUS", SIGBUS, ""), ("ABRT", SIGABRT, ""), ("FPE", SIGFPE, ""),
+      ("ILL", SIGILL, ""),
     ])
     func `the terminal is restored after a signal ends the program`(
-      signal: String, status: Int, message: String
+      signal: String, number: Int32, message: String
     ) async throws {
-      try await expectRestored(status: status, message: message) { terminal in
+      try await expectRestored(status: 128 + Int(number), message: message) { terminal in
         let processID = try #require(try terminal.probeProcessID())
         try Tmux.shell("kill -\(signal) \(processID)")
       }
@@ -152,9 +154,10 @@ extension RealTerminalTests {
         !$0.hasSuffix("TerminalProbe")
       }
       try terminal.run("bg")
-      try Tmux.shell("kill -\(signal) \(processID); kill -CONT \(processID)")
+      // bash reaps the process at once, so it may be gone before SIGCONT is sent.
+      try Tmux.shell("kill -\(signal) \(processID) && { kill -CONT \(processID) || true; }")
 
-      // The shell reaps the process at its next prompt.
+      // dash reaps the process at its next prompt.
       try await terminal.eventually(
         "it has ended",
         {
@@ -192,7 +195,7 @@ extension RealTerminalTests {
       try await terminal.waitForText("key a")
     }
 
-    @Test(arguments: ["2>&-", "<&- 2>&-", "2>/dev/full"])
+    @Test(arguments: ["2>&-", "<&- 2>&-", HostSystem.failingStandardError])
     func `the program runs normally when it cannot write to standard error`(redirections: String)
       async throws
     {
@@ -213,7 +216,7 @@ extension RealTerminalTests {
       let terminal = try Tmux()
       try terminal.run(
         "clear; bash -c 'ulimit -n 2048; for i in {10..1100}; do eval \"exec $i< /dev/null\"; done; "
-          + "exec \(ProbeProgram.path)'")
+          + "exec \"$0\"' '\(ProbeProgram.path)'")
       try await terminal.waitForText("probe 80x24")
       try terminal.press("a")
       try await terminal.waitForText("key a")
