@@ -15,8 +15,8 @@ import TmuxSupport
     sigaction(SIGTRAP, nil, &previousAction)
     defer { sigaction(SIGTRAP, &previousAction, nil) }
     signal(SIGTRAP, SIG_IGN)
-    let output = try Program.shell("( sh -c 'kill -TRAP $$; echo ignored' )").output
-    #expect(!output.contains("ignored"), "\(output)")
+    let result = try Program.shell("ulimit -c 0; sh -c 'kill -TRAP $$'")
+    #expect(result.status == 128 + SIGTRAP, "\(result.output)")
   }
 
   @Test func `the "run" command plays a demo and exits with code 0`() throws {
@@ -115,25 +115,27 @@ enum Program {
   /// The output combines stdout and stderr.
   ///
   /// Temporary state and configuration directories keep the developer's own sessions and settings
-  /// from being read or changed.
-  static func shell(_ line: String) throws -> (status: Int32, output: String) {
+  /// from being read or changed. With `inNewSession`, the command has no controlling terminal.
+  static func shell(_ line: String, inNewSession: Bool = false) throws -> (
+    status: Int32, output: String
+  ) {
     let scratch = try ScratchDirectory()
     return try withExtendedLifetime(scratch) {
       try runShell(
-        "export XDG_STATE_HOME='\(scratch.path)' XDG_CONFIG_HOME='\(scratch.path)'; cd '\(Checkout.root)' && \(line)"
-      )
+        "export XDG_STATE_HOME='\(scratch.path)' XDG_CONFIG_HOME='\(scratch.path)'; cd '\(Checkout.root)' && \(line)",
+        inNewSession: inNewSession)
     }
   }
 }
 
 /// A temporary directory for the files of a test, deleted with this object.
+///
+/// Its path needs no quoting in a shell command.
 final class ScratchDirectory {
   let path: String
 
   init() throws {
-    path =
-      FileManager.default.temporaryDirectory
-      .appendingPathComponent("pbftscope-\(UUID().uuidString)").path
+    path = "\(HostSystem.temporaryFolder)/pbftscope-\(UUID().uuidString)"
     try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: true)
   }
 

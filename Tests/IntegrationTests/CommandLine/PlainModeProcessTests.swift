@@ -1,5 +1,6 @@
 import Foundation
 import Testing
+import TmuxSupport
 
 /// Runs the line-based `--plain` mode in a separate process, without a terminal.
 @Suite struct `The line-based --plain mode in a separate process` {
@@ -71,7 +72,8 @@ import Testing
     let scenarioPath = try scratch.file("request alice append x a\n")
     try #require(mkfifo("\(scratch.path)/pipe.pbft", 0o600) == 0)
     let result = try Program.shell(
-      "( echo quit | timeout 30 '\(Program.path)' --plain '\(scenarioPath)' )")
+      "( echo quit | \(HostSystem.timeLimit(seconds: 30)) '\(Program.path)' --plain '\(scenarioPath)' )"
+    )
     #expect(result.status == 0, "\(result.output)")
   }
 
@@ -104,8 +106,9 @@ import Testing
 
   @Test func `a screenshot that cannot be written is reported with the reason`() throws {
     let scratch = try ScratchDirectory()
+    // Not even root can create a file in /dev/fd.
     let result = try Program.shell(
-      "( cd /proc && printf 'picture\\n' | XDG_STATE_HOME='\(scratch.path)' '\(Program.path)' --plain )"
+      "( cd /dev/fd && printf 'picture\\n' | XDG_STATE_HOME='\(scratch.path)' '\(Program.path)' --plain )"
     )
     #expect(result.status == 0)
     #expect(
@@ -117,7 +120,7 @@ import Testing
     let scratch = try ScratchDirectory()
     let result = try Program.shell(
       "( ( printf 'R0 crashed\\n'; sleep 8 ) | XDG_STATE_HOME='\(scratch.path)' '\(Program.path)' --plain"
-        + " | timeout 7 grep -m1 'no: R0 crashed' )")
+        + " | \(HostSystem.timeLimit(seconds: 7)) grep -m1 'no: R0 crashed' )")
     #expect(result.status == 0, "\(result.output)")
   }
 

@@ -155,12 +155,12 @@ import Testing
   @Test func `the doctor command reports a missing terminal and a missing home directory`() throws {
     let scratch = try ScratchDirectory()
     let result = try Program.shell(
-      "HOME='\(scratch.path)' XDG_STATE_HOME= setsid '\(Program.path)' doctor < /dev/null")
+      "HOME='\(scratch.path)' XDG_STATE_HOME= '\(Program.path)' doctor", inNewSession: true)
     #expect(result.status == 1)
     #expect(result.output.contains("! terminal   there is no terminal to draw on"))
     #expect(result.output.contains("0 saved in ~/.local/state/pbftscope"))
     let resultWithoutHome = try Program.shell(
-      "env -u HOME -u XDG_STATE_HOME '\(Program.path)' doctor")
+      "env -u HOME -u XDG_STATE_HOME '\(Program.path)' doctor", inNewSession: true)
     #expect(
       resultWithoutHome.output.contains("! sessions   not saved: neither XDG_STATE_HOME nor HOME"))
   }

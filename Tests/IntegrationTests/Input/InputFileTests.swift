@@ -39,7 +39,8 @@ import Testing
     func settingsDiagnostics(_ text: String, _ encoding: String.Encoding) throws -> String {
       _ = try writeFile(text, encoding, "pbftscope/config")
       return try Program.shell(
-        "XDG_CONFIG_HOME=\(scratch.path) '\(Program.path)' doctor | grep -i 'settings\\|theme'"
+        "XDG_CONFIG_HOME=\(scratch.path) '\(Program.path)' doctor | grep -iE 'settings|theme'",
+        inNewSession: true
       ).output
     }
     #expect(try !settingsDiagnostics("# mine\rtheme\u{a0}light\r", .utf8).contains("line "))

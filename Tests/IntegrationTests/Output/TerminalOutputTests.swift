@@ -1,5 +1,6 @@
 import Foundation
 import Testing
+import TmuxSupport
 
 /// Control characters in file contents, file names and arguments must never reach the terminal
 /// unescaped.
@@ -160,7 +161,7 @@ import Testing
     arguments: String, status: Int
   ) throws {
     let scratch = try ScratchDirectory()
-    for stream in ["2> /dev/full", "2>&-", "2>&- >&- <&-", "2> >(true)"] {
+    for stream in [HostSystem.failingStandardError, "2>&-", "2>&- >&- <&-", "2> >(true)"] {
       let result = try Program.shell(
         "XDG_STATE_HOME='\(scratch.path)' bash -c \"'\(Program.path)' \(arguments) \(stream); exit \\$?\""
       )
@@ -182,7 +183,8 @@ import Testing
     #expect(resultIgnoringSIGPIPE.output == result.output)
   }
 
-  @Test func `the program reports an error and exits with code 2 if stdout is on a full disk`()
+  @Test(.enabled(if: HostSystem.hasFullDevice, "needs /dev/full"))
+  func `the program reports an error and exits with code 2 if stdout is on a full disk`()
     throws
   {
     let result = try Program.shell("( '\(Program.path)' rules > /dev/full )")

@@ -5,6 +5,7 @@ import PBFT
 import Scenarios
 import Simulation
 import Testing
+import TmuxSupport
 
 /// Tests the scenarios in `ScenarioFiles/Combined` for properties that a scenario's `expect` lines
 /// cannot express.
@@ -163,7 +164,9 @@ import Testing
   /// logs.
   ///
   /// Copying the logs into each snapshot would exceed the memory limit.
-  @Test(arguments: ["vr", "paxos"])
+  @Test(
+    .enabled(if: HostSystem.isLinux, "needs Linux, where `ulimit -d` limits all allocations"),
+    arguments: ["vr", "paxos"])
   func `a 100-minute simulation of a crash-fault-tolerant protocol fits in 250 MB of memory`(
     name: String
   ) throws {

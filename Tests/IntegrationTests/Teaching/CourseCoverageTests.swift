@@ -162,34 +162,47 @@ import TmuxSupport
     #expect(gradescopeResult.status == 0, "\(gradescopeResult.output)")
     let reports = try FileManager.default.contentsOfDirectory(atPath: "\(scratch.path)/out")
     #expect(reports.count == 4 && reports.contains("carol-answer.json"), "\(reports)")
-    let nonUTF8FileCreationResult = try Program.shell(
-      "cd \(folder) && : > \"$(printf 'M\\374.txt')\"")
-    #expect(nonUTF8FileCreationResult.status == 0)
-    #expect(try Program.run(gradeCommand).output.contains("a name that is not UTF-8"))
   }
 
-  @Test func `standard parsers accept the grading reports in the TAP, JSON and CTRF formats`()
-    throws
-  {
+  @Test(.enabled(if: HostSystem.allowsAnyFileName, "needs a file system that allows any name"))
+  func `grading a folder reports a file name that is not UTF-8`() throws {
+    let scratch = try ScratchDirectory()
+    try scratch.createFiles([
+      "all/anna.txt": "heal\n", "all/anna.md": "heal\n", "all/bob.txt": "heal\n",
+      "all/x\nok 9": "heal\n", "all/carol/answer.txt": "heal\n",
+    ])
+    #expect(
+      try Program.shell("cd '\(scratch.path)/all' && : > \"$(printf 'M\\374.txt')\"").status == 0)
+    let report = try scratch.run("grade exercises/02-two-two-partition all").output
+    #expect(report.contains("a name that is not UTF-8"), "\(report)")
+  }
+
+  /// Returns a folder with a right, a wrong and a cheating submission.
+  private func mixedSubmissions() throws -> ScratchDirectory {
     let scratch = try ScratchDirectory()
     for (name, text) in [
       ("right", "heal\n"), ("wrong", "heal R0<>R1\n"), ("cheat", "rule quorum off\n"),
     ] {
       try text.write(toFile: "\(scratch.path)/\(name).txt", atomically: true, encoding: .utf8)
     }
+    return scratch
+  }
+
+  @Test(.enabled(if: HostSystem.hasCommand("prove"), "needs prove, the TAP parser of Perl"))
+  func `a standard parser accepts the grading report in the TAP format`() throws {
+    let result = try mixedSubmissions().run(
+      "grade exercises/02-two-two-partition \"$PWD\" --format tap > all.tap; prove -e cat all.tap")
+    #expect(
+      result.output.contains("Failed") && !result.output.contains("Parse errors"),
+      "\(result.output)")
+  }
+
+  @Test func `a standard parser accepts the grading reports in the JSON and CTRF formats`() throws {
+    let scratch = try mixedSubmissions()
     let gradeCommand = "grade demos/exercises/02-two-two-partition.pbft \(scratch.path)"
     #expect(try Program.run(gradeCommand).status == 1)
     #expect(try Program.run("\(gradeCommand)/right.txt").status == 0)
     #expect(try Program.run("\(gradeCommand)/wrong.txt --format exercism").status == 0)
-    // `prove` is Perl's TAP parser. It is usually available, because Perl is installed alongside
-    // Git.
-    let program = builtProgramPath("pbftscope")
-    let tapParserResult = try Program.shell(
-      "'\(program)' \(gradeCommand) --format tap > \(scratch.path)/all.tap; prove -e cat \(scratch.path)/all.tap"
-    )
-    #expect(
-      tapParserResult.output.contains("Failed") && !tapParserResult.output.contains("Parse errors"),
-      "\(tapParserResult.output)")
     for format in ["json", "ctrf"] {
       let text = try Program.run("\(gradeCommand) --format \(format) 2>/dev/null").output
       let parsedReport = try JSONSerialization.jsonObject(with: Data(text.utf8)) as? [String: Any]

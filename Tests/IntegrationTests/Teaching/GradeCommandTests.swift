@@ -1,5 +1,6 @@
 import Foundation
 import Testing
+import TmuxSupport
 
 @Suite struct `Grading the submissions of a class of students` {
   private let scratch: ScratchDirectory
@@ -78,20 +79,19 @@ import Testing
     #expect(try pointsPerStudent(argument) == ["Anna Meier_11,5", "Bo Li_12,0", "Eva Roe_13,0"])
   }
 
-  #if os(Linux)
-    @Test(arguments: ["all", "all/*"])
-    func `grading copes with odd file names, broken links and named pipes`(argument: String) throws
-    {
-      try scratch.createFiles([
-        "all/Anna.txt": "heal", "all/anna.txt": "", "all/anna.pdf": "%PDF-1.7",
-      ])
-      let setupResult = try Program.shell(
-        "cd '\(scratch.path)/all' && echo heal > \"$(printf 'M\\374ller.txt')\" && mkfifo pipe && ln -s gone link"
-      )
-      #expect(setupResult.status == 0)
-      #expect(try pointsPerStudent(argument).sorted() == ["Anna,5", "Müller,5", "anna,0"])
-    }
-  #endif
+  @Test(
+    .enabled(if: HostSystem.allowsAnyFileName, "needs a file system that allows any name"),
+    arguments: ["all", "all/*"])
+  func `grading copes with odd file names, broken links and named pipes`(argument: String) throws {
+    try scratch.createFiles([
+      "all/Anna.txt": "heal", "all/anna.txt": "", "all/anna.pdf": "%PDF-1.7",
+    ])
+    let setupResult = try Program.shell(
+      "cd '\(scratch.path)/all' && echo heal > \"$(printf 'M\\374ller.txt')\" && mkfifo pipe && ln -s gone link"
+    )
+    #expect(setupResult.status == 0)
+    #expect(try pointsPerStudent(argument).sorted() == ["Anna,5", "Müller,5", "anna,0"])
+  }
 
   @Test(arguments: [
     "upload -o results.json", "upload/* -o results.json", "upload > results.json",

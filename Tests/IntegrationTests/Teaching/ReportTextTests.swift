@@ -1,5 +1,6 @@
 import Foundation
 import Testing
+import TmuxSupport
 
 #if canImport(FoundationXML)
   import FoundationXML
@@ -36,6 +37,11 @@ import Testing
   @Test func `a crafted file name cannot turn failures into passes in a TAP test report`() throws {
     let tapReport = try report("tap", of: "run 30s\n", named: ##"a\# TODO.txt"##)
     #expect(tapReport.contains(##"a\\\# TODO"##), "\(tapReport)")
+  }
+
+  @Test(.enabled(if: HostSystem.hasCommand("prove"), "needs prove, the TAP parser of Perl"))
+  func `a TAP parser sees the failures of a submission with a crafted file name`() throws {
+    let tapReport = try report("tap", of: "run 30s\n", named: ##"a\# TODO.txt"##)
     let tapHarnessResult = try Program.shell(
       "prove -e cat '\(try scratch.file(tapReport, "all.tap"))'")
     #expect(
