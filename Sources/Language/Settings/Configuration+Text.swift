@@ -185,7 +185,9 @@ extension Parser {
   private mutating func parseEmulatedRelease(supporting replicationProtocol: ReplicationProtocol)
     throws(LanguageError) -> Release?
   {
-    let releases: [Release] = replicationProtocol == .pbft ? Release.allCases : [.second, .third]
+    let releases: [Release] = Release.allCases.filter {
+      replicationProtocol == .pbft || $0 > .first
+    }
     for release in releases where consume(release.rawValue) || consume(release.commitHash) {
       return release
     }

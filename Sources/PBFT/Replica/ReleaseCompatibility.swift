@@ -3,10 +3,25 @@
 /// The setting `compat=` emulates a release, so that sessions saved by it replay unchanged.
 /// ``EarlierBehaviour`` lists the differences, which mostly concern timers and how lagging replicas
 /// catch up. The emulation never restores a safety defect.
-package enum Release: String, Hashable, Sendable, CaseIterable {
+package enum Release: String, Hashable, Comparable, Sendable, CaseIterable {
   case first = "0.1"
   case second = "0.2"
   case third = "0.3"
+  case fourth = "0.4"
+
+  /// Orders releases from the oldest to the newest.
+  package static func < (lhs: Release, rhs: Release) -> Bool {
+    lhs != rhs && allCases.first { $0 == lhs || $0 == rhs } == lhs
+  }
+
+  /// The engine revision that the release writes in the header of a session; nil for format 1.
+  package var engineRevision: Int? {
+    switch self {
+    case .first, .second: nil
+    case .third: 2
+    case .fourth: 3
+    }
+  }
 
   /// The release's Git commit hash.
   ///
@@ -17,12 +32,13 @@ package enum Release: String, Hashable, Sendable, CaseIterable {
     case .first: "4009fe6"
     case .second: "07f9d94"
     case .third: "93a83adb"
+    case .fourth: "3de9497f"
     }
   }
 }
 
 /// A behaviour of earlier releases that is emulated to replay their saved sessions.
-package enum EarlierBehaviour: Sendable {
+package enum EarlierBehaviour: Sendable, CaseIterable {
   /// The view-change timeout doubles with each new view, until the replica executes a request.
   case doublingTimeoutPerView
   /// A replica does not treat votes above its high watermark as a sign that it has fallen behind.
@@ -100,12 +116,8 @@ extension Settings {
   /// Returns whether the settings emulate an earlier release that had this behaviour.
   @inline(__always)
   package func emulates(_ behaviour: EarlierBehaviour) -> Bool {
-    switch emulatedRelease {
-    case nil: false
-    case .first: true
-    case .second: behaviour.lastAffectedRelease != .first
-    case .third: behaviour.lastAffectedRelease == .third
-    }
+    guard let emulatedRelease else { return false }
+    return emulatedRelease <= behaviour.lastAffectedRelease
   }
 
   /// Whether release 0.1 had all the features that these settings use.

@@ -112,7 +112,7 @@ extension Settings {
     }
     // Versions 0.1 and 0.2 of this program had no optimisations, so reject them when emulating
     // those versions.
-    if let emulatedRelease, emulatedRelease != .third {
+    if let emulatedRelease, emulatedRelease < .third {
       return "\(setting): release \(emulatedRelease.rawValue) did not have it (add compat=off)"
     }
     if hasFastReads, maxOutstanding > 1 {

@@ -22,10 +22,7 @@ extension ScenarioPlayer {
         .withCompatibilityMode(for: .first),
     ]
     let edits: [EditedScenario?] =
-      [
-        uneditedScenario.withCompatibilityMode(for: .third),
-        uneditedScenario.withCompatibilityMode(for: .second),
-      ]
+      Release.allCases.filter { $0 > .first }.reversed().map(uneditedScenario.withCompatibilityMode)
       + (scenario.configuration.settings.isSupportedByFirstRelease ? editsForOldestRelease : [])
     for case let edit? in edits {
       var player: ScenarioPlayer = ScenarioPlayer(

@@ -54,6 +54,16 @@ import Testing
   ) throws {
     let text = try RepositoryFiles.text(of: "Tests/IntegrationTests/ScenarioFiles/\(name).pbft")
     #expect(try run(text.replacing("\nworld ", with: "\nworld compat=93a83adb ")).status == 1)
+    #expect(try run(text.replacing("\nworld ", with: "\nworld compat=0.4 ")).status == 0)
+  }
+
+  @Test func `each release is emulated with fewer of the earlier behaviours than the one before`() {
+    let counts = Release.allCases.reversed().sorted().map { release in
+      var settings = Settings()
+      settings.emulatedRelease = release
+      return EarlierBehaviour.allCases.count(where: settings.emulates)
+    }
+    #expect(counts == [18, 15, 8, 0])
   }
 
   @Test
@@ -66,7 +76,9 @@ import Testing
     #expect(try run(text).output.contains("add `compat=0.3`"))
   }
 
-  @Test(arguments: [("0.1", "4009fe6"), ("0.2", "07f9d94"), ("0.3", "93a83adb")])
+  @Test(arguments: [
+    ("0.1", "4009fe6"), ("0.2", "07f9d94"), ("0.3", "93a83adb"), ("0.4", "3de9497f"),
+  ])
   func `the compatibility setting accepts either a version number or a Git commit`(
     version: String, commit: String
   )
@@ -83,8 +95,8 @@ import Testing
   }
 
   @Test(arguments: [
-    ("compat=0.4", "0.1, 0.2, 0.3 or off"), ("compat=0.10", "0.1, 0.2, 0.3 or off"),
-    ("protocol=vr compat=0.1", "0.2, 0.3 or off"),
+    ("compat=0.5", "0.1, 0.2, 0.3, 0.4 or off"), ("compat=0.10", "0.1, 0.2, 0.3, 0.4 or off"),
+    ("protocol=vr compat=0.1", "0.2, 0.3, 0.4 or off"),
   ])
   func `the compatibility setting rejects an unsupported release and lists the valid ones`(
     settings: String, expected: String
@@ -134,7 +146,7 @@ import Testing
     #expect(result.status == 1 && result.output.contains("write `R1 nothing new one-pre-prepare`"))
   }
 
-  @Test(arguments: ["07f9d94", "93a83adb"])
+  @Test(arguments: ["07f9d94", "93a83adb", "3de9497f"])
   func `every rule name of earlier releases is still valid`(release: String) throws {
     let names = try RepositoryFiles.text(of: "Tests/Released/\(release)/rules.txt").split(
       separator: "\n")

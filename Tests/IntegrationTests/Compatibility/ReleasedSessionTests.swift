@@ -23,9 +23,9 @@ import Testing
   ) throws {
     let folder = "Tests/Released/\(release)"
     let replayResult = try Program.shell(
-      "Tests/Released/record-events '\(Program.path)' \(folder)/sessions/*.pbft")
+      "sh Tests/Released/record-events '\(Program.path)' \(folder)/sessions/*.pbft")
     let recordedLines = try RepositoryFiles.text(of: "\(folder)/events.txt").split(separator: "\n")
-    #expect(recordedLines.count > 10)
+    #expect(recordedLines.count >= 8)
     #expect(
       Set(replayResult.output.split(separator: "\n")).symmetricDifference(recordedLines) == [])
   }

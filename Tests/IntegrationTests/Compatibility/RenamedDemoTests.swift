@@ -17,13 +17,16 @@ import Testing
     return result.output
   }
 
-  private func linesFromEarlierRelease(of file: String) throws -> [String] {
-    try RepositoryFiles.text(of: "Tests/Released/93a83adb/\(file)").split(separator: "\n").map(
+  private func linesFromEarlierRelease(_ release: String = "93a83adb", of file: String) throws
+    -> [String]
+  {
+    try RepositoryFiles.text(of: "Tests/Released/\(release)/\(file)").split(separator: "\n").map(
       String.init)
   }
 
-  @Test func `a renamed demo keeps the number at the start of its name`() throws {
-    let names = try linesFromEarlierRelease(of: "demos.txt")
+  @Test(arguments: ["93a83adb", "3de9497f"])
+  func `a renamed demo keeps the number at the start of its name`(release: String) throws {
+    let names = try linesFromEarlierRelease(release, of: "demos.txt")
     #expect(names.count > 150)
     for name in names {
       let currentName = RenamedDemos.currentName(for: name)

@@ -23,9 +23,6 @@ struct SessionLoader: Sendable {
     var failedOnHashOnly: Bool { if case .hashMismatch = cause { true } else { false } }
   }
 
-  /// The simulator version that release 0.3 writes in the header of a session file.
-  private static let legacyEngineRevision: Int = 2
-
   let scenario: Scenario
   private let session: Session
   /// Whether only part of the file was read, in which case the checksum at its end may be missing.
@@ -120,9 +117,9 @@ struct SessionLoader: Sendable {
     if legacyReplay.errorToReport.line != bestReplay.errorToReport.line {
       return legacyReplay.errorToReport.line > bestReplay.errorToReport.line
     }
-    // A file from release 0.3 can be recognised by the simulator version in its header.
-    if legacyReplay.plan.emulatedRelease == .third {
-      return session.header.recordedEngineRevision == Self.legacyEngineRevision
+    // From release 0.3 on, a file can be recognised by the engine revision in its header.
+    if let revision = legacyReplay.plan.emulatedRelease?.engineRevision {
+      return session.header.recordedEngineRevision == revision
     }
     if legacyReplay.plan.emulatedRelease == .second {
       // Releases 0.1 and 0.2 use the same file format, but 0.1 has no standby replicas (`spare`).
@@ -169,11 +166,12 @@ struct SessionLoader: Sendable {
         session.header.formatVersion == 1 && settings.isSupportedByFirstRelease
           && !settings.rulesOff.contains(.reconnect)
       case .second: session.header.formatVersion == 1
-      case .third:
+      default:
         // A file can have several headers. If the last has a newer format version than the first,
-        // release 0.3 may have appended to an older autosave file.
-        settings.emulatedRelease == nil
-          && (session.header.recordedEngineRevision == Self.legacyEngineRevision
+        // the release may have appended to an older autosave file. A release with the current engine
+        // needs no emulation.
+        settings.emulatedRelease == nil && $0.engineRevision != engineRevision
+          && (session.header.recordedEngineRevision == $0.engineRevision
             || session.header.formatVersion < session.lastHeader.formatVersion)
       }
     }
