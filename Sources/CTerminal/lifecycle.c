@@ -152,11 +152,9 @@ CTStart ct_start(bool mouse, bool colour) {
   if (!registered) registered = atexit(ct_stop) == 0;
 
   // Ignore the variables LINES and COLUMNS, because update_size asks the terminal for its size.
-  use_env(FALSE);
-#if defined(NCURSES_VERSION_PATCH) && NCURSES_VERSION_PATCH >= 20120421
-  // Without this call, ncurses rejects a terminfo entry that gives no size.
-  use_tioctl(TRUE);
-#endif
+  // Apple's ncurses 5.7 has no use_tioctl, without which use_env(FALSE) rejects an entry that gives no size.
+  unsetenv("LINES");
+  unsetenv("COLUMNS");
   if (!capture_begin() || (terminal.screen = newterm(NULL, spool, spool)) == NULL) {
     int saved_errno = errno;
     capture_end();

@@ -6,22 +6,24 @@
 
 #if defined(__APPLE__)
 
+#include <string.h>
 #include <sys/select.h>
 
 // This uses select, because poll does not work with terminals on macOS.
 int poll_terminal(int wanted, int milliseconds) {
   int pipe = signals_fd(), highest = pipe > terminal.fd ? pipe : terminal.fd;
-  fd_set in, out;
-  FD_ZERO(&in);
-  FD_ZERO(&out);
-  if (pipe >= 0) FD_SET(pipe, &in);
-  if (wanted & READABLE) FD_SET(terminal.fd, &in);
-  if (wanted & WRITABLE) FD_SET(terminal.fd, &out);
+  // With _DARWIN_UNLIMITED_SELECT, a set may be longer than one fd_set, which ends at descriptor 1023.
+  fd_set in[highest / FD_SETSIZE + 1], out[highest / FD_SETSIZE + 1];
+  memset(in, 0, sizeof in);
+  memset(out, 0, sizeof out);
+  if (pipe >= 0) FD_SET(pipe, in);
+  if (wanted & READABLE) FD_SET(terminal.fd, in);
+  if (wanted & WRITABLE) FD_SET(terminal.fd, out);
   struct timeval time = {milliseconds / 1000, milliseconds % 1000 * 1000};
-  int ready = select(highest + 1, &in, &out, NULL, milliseconds < 0 ? NULL : &time);
+  int ready = select(highest + 1, in, out, NULL, milliseconds < 0 ? NULL : &time);
   if (ready < 0) return errno == EINTR ? SIGNALLED : 0;
-  return (pipe >= 0 && FD_ISSET(pipe, &in) ? SIGNALLED : 0) |
-         (FD_ISSET(terminal.fd, &in) ? READABLE : 0) | (FD_ISSET(terminal.fd, &out) ? WRITABLE : 0);
+  return (pipe >= 0 && FD_ISSET(pipe, in) ? SIGNALLED : 0) |
+         (FD_ISSET(terminal.fd, in) ? READABLE : 0) | (FD_ISSET(terminal.fd, out) ? WRITABLE : 0);
 }
 
 #else

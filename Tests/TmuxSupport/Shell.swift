@@ -9,7 +9,7 @@ internal import Foundation
 public func runShell(_ line: String, inNewSession: Bool = false) throws -> (
   status: Int32, output: String
 ) {
-  let shell = try startShell(line, inNewSession: inNewSession)
+  let shell = try spawnQueue.sync { try startShell(line, inNewSession: inNewSession) }
   defer { close(shell.output) }
   var output: [UInt8] = []
   var buffer = [UInt8](repeating: 0, count: 4_096)
@@ -33,7 +33,7 @@ public func runShell(_ line: String, inNewSession: Bool = false) throws -> (
 /// Keeps other shells from starting while a new pipe is not yet marked close-on-exec.
 ///
 /// A tmux server that inherited the pipe would keep it open, and its reader would wait forever.
-private let spawnLock = NSLock()
+private let spawnQueue: DispatchQueue = DispatchQueue(label: "spawn")
 
 /// Starts a shell command, and returns its process ID and a pipe for its output.
 private func startShell(_ line: String, inNewSession: Bool) throws -> (
@@ -69,8 +69,6 @@ private func startShell(_ line: String, inNewSession: Bool) throws -> (
   let environment = ProcessInfo.processInfo.environment.map { strdup("\($0.key)=\($0.value)") }
   defer { for string in arguments + environment { free(string) } }
 
-  spawnLock.lock()
-  defer { spawnLock.unlock() }
   var pipeEnds: [Int32] = [-1, -1]
   guard pipe(&pipeEnds) == 0 else { throw SystemCallError("pipe", errno) }
   defer { close(pipeEnds[1]) }

@@ -52,14 +52,19 @@ struct EventQueueHeap: Sendable {
   mutating func insert(_ key: EventQueueKey) {
     let vacantIndex = keys.count
     keys.append(key)
-    var span = keys.mutableSpan
-    Self.siftUp(key, from: vacantIndex, &span)
+    keys.withUnsafeMutableBufferPointer { Self.siftUp(key, from: vacantIndex, $0) }
   }
 
   mutating func removeFirst() {
     guard let lastKey = keys.popLast(), !keys.isEmpty else { return }
-    var span = keys.mutableSpan
-    let count = span.count
+    keys.withUnsafeMutableBufferPointer { Self.replaceRoot(with: lastKey, $0) }
+  }
+
+  @inline(__always)
+  private static func replaceRoot(
+    with lastKey: EventQueueKey, _ keys: UnsafeMutableBufferPointer<EventQueueKey>
+  ) {
+    let count = keys.count
     // Move the vacant position down to a leaf, always following the smallest child, then sift the
     // last key up from there. The CPU cannot predict which child is smallest, so its index is
     // computed without branches.
@@ -67,41 +72,41 @@ struct EventQueueHeap: Sendable {
     var child = 1
     while child &+ 3 < count {
       let smallerOfFirstPair =
-        child &+ span[unchecked: child &+ 1].isLessAsInt(span[unchecked: child])
+        child &+ keys[child &+ 1].isLessAsInt(keys[child])
       let smallerOfSecondPair =
-        child &+ 2 &+ span[unchecked: child &+ 3].isLessAsInt(span[unchecked: child &+ 2])
+        child &+ 2 &+ keys[child &+ 3].isLessAsInt(keys[child &+ 2])
       let smallestChild =
         smallerOfFirstPair &+ (smallerOfSecondPair &- smallerOfFirstPair)
-        &* span[unchecked: smallerOfSecondPair].isLessAsInt(span[unchecked: smallerOfFirstPair])
-      span[unchecked: vacantIndex] = span[unchecked: smallestChild]
+        &* keys[smallerOfSecondPair].isLessAsInt(keys[smallerOfFirstPair])
+      keys[vacantIndex] = keys[smallestChild]
       vacantIndex = smallestChild
       child = 4 &* vacantIndex &+ 1
     }
     if child < count {
       var smallestChild = child
       for sibling in child &+ 1..<count
-      where span[unchecked: sibling] < span[unchecked: smallestChild] {
+      where keys[sibling] < keys[smallestChild] {
         smallestChild = sibling
       }
-      span[unchecked: vacantIndex] = span[unchecked: smallestChild]
+      keys[vacantIndex] = keys[smallestChild]
       vacantIndex = smallestChild
     }
-    Self.siftUp(lastKey, from: vacantIndex, &span)
+    siftUp(lastKey, from: vacantIndex, keys)
   }
 
   /// Moves the vacant index `hole` towards the root until `key` can be stored there in heap order.
   @inline(__always)
   private static func siftUp(
-    _ key: EventQueueKey, from hole: Int, _ span: inout MutableSpan<EventQueueKey>
+    _ key: EventQueueKey, from hole: Int, _ keys: UnsafeMutableBufferPointer<EventQueueKey>
   ) {
     var hole = hole
     while hole > 0 {
       let parent = (hole - 1) >> 2
-      let parentKey = span[unchecked: parent]
+      let parentKey = keys[parent]
       guard key < parentKey else { break }
-      span[unchecked: hole] = parentKey
+      keys[hole] = parentKey
       hole = parent
     }
-    span[unchecked: hole] = key
+    keys[hole] = key
   }
 }

@@ -226,7 +226,8 @@ extension [Effect] {
   /// Reverses the array by swapping elements in place, which avoids the copy and release of each
   /// element that `reverse()` performs.
   fileprivate mutating func reverseWithoutCopying() {
-    var span: MutableSpan<Effect> = mutableSpan
-    for index in 0..<span.count / 2 { span.swapAt(index, span.count - 1 - index) }
+    withUnsafeMutableBufferPointer { effects in
+      for index in 0..<effects.count / 2 { effects.swapAt(index, effects.count - 1 - index) }
+    }
   }
 }

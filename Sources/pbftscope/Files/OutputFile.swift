@@ -31,7 +31,7 @@ final class OutputFile {
     guard !path.isEmpty else { throw FileError("the file name is empty; give a name") }
     var existingStatus = stat()
     let hasScenarioExtension = Self.linkTarget(of: path).lowercased().hasSuffix(".pbft")
-    guard stat(path, &existingStatus) == 0 else {
+    guard Self.readStatus(of: path, into: &existingStatus) else {
       guard isSession || !hasScenarioExtension else { throw Self.reservedExtensionError(path) }
       replacedFileDescription = nil
       var destinationStatus = stat()
@@ -72,6 +72,16 @@ final class OutputFile {
       existingStatus.st_size == 0
       ? nil : FileKind(at: path)?.name ?? "\(existingStatus.st_size) bytes"
     (writer, pendingRename) = try Self.createTemporary(path, existingStatus)
+  }
+
+  /// Asks the descriptor itself for a path such as `/dev/stdout`, which only Linux links to the open file.
+  private static func readStatus(of path: String, into status: inout stat) -> Bool {
+    let descriptor: Int32? =
+      path.hasPrefix("/dev/fd/")
+      ? Int32(path.trimmingPrefix("/dev/fd/"))
+      : ["/dev/stdout": STDOUT_FILENO, "/dev/stderr": STDERR_FILENO][path]
+    if let descriptor { return fstat(descriptor, &status) == 0 }
+    return stat(path, &status) == 0
   }
 
   private static func reservedExtensionError(_ path: String) -> FileError {

@@ -20,7 +20,9 @@ enum CommandLineSuggestions {
   /// Returns up to three command lines, without the program's name.
   static func commands(for arguments: [String]) -> [String] {
     guard let first = arguments.first else { return [] }
-    let subcommands: [String] = PBFTScope.configuration.subcommands.map { $0._commandName }
+    let subcommands: [String] = PBFTScope.configuration.subcommands.map {
+      $0.configuration.commandName ?? "\($0)".lowercased()
+    }
     if first == "open" { return commands(for: Array(arguments.dropFirst())) }
     guard !subcommands.contains(first), !exists(first) else { return [] }
     if let replacement = replacements[first] { return [replacement] }

@@ -29,7 +29,7 @@ final class PseudoTerminal {
       var attributes = posix_spawnattr_t()
     #endif
     var size = winsize(ws_row: rows, ws_col: columns, ws_xpixel: 0, ws_ypixel: 0)
-    _ = ioctl(master, UInt(TIOCSWINSZ), &size)
+    _ = ioctl(master, Self.setWindowSize, &size)
     posix_spawn_file_actions_init(&actions)
     defer { posix_spawn_file_actions_destroy(&actions) }
     // The first terminal that a session leader opens becomes its controlling terminal.
@@ -72,6 +72,8 @@ final class PseudoTerminal {
   #if canImport(Darwin)
     private static let utf8Locale: String = "en_US.UTF-8"
     private static let spawnFlags: Int32 = POSIX_SPAWN_SETSID | POSIX_SPAWN_CLOEXEC_DEFAULT
+    /// TIOCSWINSZ, which is `_IOW('t', 103, struct winsize)` in sys/ttycom.h.
+    private static let setWindowSize: UInt = 0x8008_7467
 
     /// Unlocks the terminal that belongs to `master`, and returns its path.
     private static func unlockTerminal(of master: Int32) -> String? {
@@ -82,6 +84,7 @@ final class PseudoTerminal {
     }
   #else
     private static let utf8Locale: String = "C.UTF-8"
+    private static let setWindowSize: UInt = UInt(TIOCSWINSZ)
     // The values of POSIX_SPAWN_SETSID, TIOCSPTLCK and TIOCGPTN, which Swift does not import.
     private static let spawnFlags: Int32 = 0x80
     private static let setTerminalLock: UInt = 0x4004_5431
@@ -118,9 +121,8 @@ final class PseudoTerminal {
   @discardableResult
   func read(for limit: Duration, until expectedText: String? = nil) -> Bool {
     let readStart = ContinuousClock.now
-    let expectedBytes = expectedText.map { Array($0.utf8) }
-    var recentBytes: [UInt8] = []
-    var buffer = [UInt8](repeating: 0, count: 1 << 16)
+    var recentBytes: [CChar] = []
+    var buffer = [CChar](repeating: 0, count: 1 << 16)
     while true {
       let remainingTime = limit - readStart.duration(to: .now)
       guard remainingTime > .zero else { return false }
@@ -129,10 +131,11 @@ final class PseudoTerminal {
       guard Platform.poll(&poll, 1, Int32(milliseconds.rounded(.up))) > 0 else { continue }
       let count = Platform.read(masterDescriptor, &buffer, buffer.count)
       guard count > 0 else { return false }
-      guard let expectedBytes else { continue }
+      guard let expectedText else { continue }
       recentBytes += buffer[..<count]
-      if recentBytes.firstRange(of: expectedBytes) != nil { return true }
-      recentBytes = recentBytes.suffix(expectedBytes.count)
+      // Unoptimised, `firstRange(of:)` would add milliseconds to the measured times.
+      if strstr(recentBytes + [0], expectedText) != nil { return true }
+      recentBytes = recentBytes.suffix(expectedText.utf8.count)
     }
   }
 
