@@ -2,11 +2,17 @@
 
 import PackageDescription
 
-/// The kind of debug build that `.ci/build` asks for: `run` or `test`.
+/// The purpose of the build, which decides what is optimised: `run`, `test`, `package` or `none`.
 ///
-/// It is nil in every other build, so installed programs and dependent packages get SwiftPM's
-/// normal optimisation and no unsafe flags.
-let buildKind: String? = Context.environment["PBFTSCOPE_BUILD"]
+/// The scripts in `.ci` set it. `swift run` and `swift test` share a build, and most tests are too slow
+/// without optimisation. A checkout that another package depends on gets no unsafe flags.
+let buildKind: String =
+  Context.environment["PBFTSCOPE_BUILD"]
+  ?? (Context.packageDirectory.split(separator: "/").dropLast().last == "checkouts"
+    ? "none" : "test")
+
+/// Whether `.ci/swiftpm.sh` has chosen the faster build, which only the tested toolchain gets.
+let usesIntegratedDriver: Bool = Context.environment["PBFTSCOPE_DRIVER"] == "integrated"
 
 /// Set by `.ci/run` only, so that a new compiler's warnings break no user's or dependent's build.
 let warningsAreErrors: Bool = Context.environment["PBFTSCOPE_WARNINGS"] == "error"
@@ -20,8 +26,11 @@ let common: [SwiftSetting] =
   ]
 
 /// Compiler flags that apply to only one kind of build.
+///
+/// Swift Build fails if they turn on whole-module optimisation in a debug build.
 func flags(_ flags: [String], in kind: String) -> [SwiftSetting] {
-  buildKind == kind ? [.unsafeFlags(flags)] : []
+  buildKind == kind
+    ? [.unsafeFlags(flags, .when(configuration: kind == "package" ? .release : .debug))] : []
 }
 
 /// Settings for the modules that handle every simulated message or every cell of a frame.
@@ -29,14 +38,25 @@ func flags(_ flags: [String], in kind: String) -> [SwiftSetting] {
 /// `-Osize` compiles faster than `-O`. The tests run long enough to need `-O`.
 let hot: [SwiftSetting] = common + flags(["-Osize"], in: "run") + flags(["-O"], in: "test")
 
+/// Lets the modules that import this one start before it is optimised, without inlining its code.
+let earlyInterface: [SwiftSetting] =
+  usesIntegratedDriver ? flags(["-disable-cmo"], in: "package") : []
+
+/// Settings for the modules that compute every frame or write every line of a trace.
+let warm: [SwiftSetting] = common + earlyInterface + flags(["-Osize"], in: "test")
+
+/// Settings for sentences, parsers and subcommands, which compile five times as fast unoptimised.
+let cold: [SwiftSetting] = common + earlyInterface + flags(["-Onone"], in: "package")
+
 /// Settings for the modules that only the tests use enough to need optimisation.
-let hotInTests: [SwiftSetting] = common + flags(["-Osize"], in: "test")
+let hotInTests: [SwiftSetting] = cold + flags(["-Osize"], in: "test")
 
 /// Keeps `assert` and the bounds checks of unsafe buffers in the tests of an optimised module.
 let checks: [SwiftSetting] = flags(["-assert-config", "Debug"], in: "test")
 
 /// Settings for the test targets, with which the compiler expands each test macro only once.
-let tests: [SwiftSetting] = common + flags(["-no-emit-module-separately-wmo"], in: "test")
+let tests: [SwiftSetting] =
+  common + (usesIntegratedDriver ? flags(["-no-emit-module-separately-wmo"], in: "test") : [])
 
 let argumentParser: Target.Dependency = .product(
   name: "ArgumentParser", package: "swift-argument-parser")
@@ -56,7 +76,7 @@ let package = Package(
   targets: [
     .systemLibrary(
       name: "CSodium", pkgConfig: "libsodium",
-      providers: [.apt(["libsodium-dev"]), .brew(["libsodium"])]),
+      providers: [.apt(["libsodium-dev"]), .yum(["libsodium-devel"]), .brew(["libsodium"])]),
     .target(name: "Replication", dependencies: ["CSodium"], swiftSettings: hot + checks),
     .target(name: "PBFT", dependencies: ["Replication"], swiftSettings: hot + checks),
     .target(name: "CrashTolerant", dependencies: ["PBFT"], swiftSettings: hot),
@@ -66,7 +86,7 @@ let package = Package(
       name: "Simulation", dependencies: ["PBFT", "CrashTolerant"], swiftSettings: hot),
     .target(
       name: "Evidence", dependencies: ["PBFT", "CrashTolerant", "Simulation"],
-      swiftSettings: hotInTests),
+      swiftSettings: warm),
     .target(
       name: "Language", dependencies: ["PBFT", "Simulation"], swiftSettings: hotInTests),
     .target(
@@ -75,26 +95,26 @@ let package = Package(
     .target(
       name: "Explanations",
       dependencies: ["PBFT", "CrashTolerant", "Simulation", "Evidence", "Language", "Search"],
-      swiftSettings: common),
+      swiftSettings: cold),
     .target(
       name: "Scenarios",
       dependencies: [
         "PBFT", "CrashTolerant", "Simulation", "Evidence", "Language", "PromptLanguage",
         "Explanations",
       ],
-      swiftSettings: common),
+      swiftSettings: cold),
     .target(
       name: "FileFormats", dependencies: ["PBFT", "Simulation", "Language", "Cells"],
-      swiftSettings: hotInTests),
+      swiftSettings: warm),
     .target(
-      name: "Search", dependencies: ["PBFT", "Simulation"], swiftSettings: hot),
+      name: "Search", dependencies: ["PBFT", "Simulation"], swiftSettings: hot + earlyInterface),
     .target(
       name: "Teaching",
       dependencies: [
         "PBFT", "Simulation", "Evidence", "Language", "PromptLanguage", "Explanations", "Scenarios",
         "Search", "FileFormats",
       ],
-      swiftSettings: common),
+      swiftSettings: cold),
     .target(name: "Cells", swiftSettings: hot),
     .target(
       name: "Screens",
@@ -102,21 +122,26 @@ let package = Package(
         "PBFT", "Simulation", "Evidence", "Language", "PromptLanguage", "Explanations", "Scenarios",
         "Search", "Teaching", "Cells",
       ],
-      swiftSettings: hotInTests),
+      swiftSettings: warm),
     .target(
       name: "RunExport",
       dependencies: [
         "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "FileFormats",
         "Cells", "Screens",
       ],
-      exclude: ["Assets"], swiftSettings: common, plugins: ["EmbedFiles"]),
-    // Homebrew keeps its ncurses off the default search path; pkg-config locates it.
-    .systemLibrary(name: "CNcurses", pkgConfig: "ncursesw", providers: [.brew(["ncurses"])]),
+      exclude: ["Assets"], swiftSettings: cold, plugins: ["EmbedFiles"]),
+    // macOS uses its own ncurses, because Homebrew's headers clash with those in the Darwin module.
+    // Only macros on the command line reach the headers of a module.
     .target(
       name: "CTerminal",
-      dependencies: [.target(name: "CNcurses", condition: .when(platforms: [.macOS]))],
+      cSettings: [
+        .define("NCURSES_WIDECHAR", to: "1"),
+        .define("_XOPEN_SOURCE_EXTENDED", .when(platforms: [.macOS])),
+        .define("_DARWIN_UNLIMITED_SELECT", .when(platforms: [.macOS])),
+      ],
       linkerSettings: [
-        .linkedLibrary("ncursesw"),
+        .linkedLibrary("ncurses", .when(platforms: [.macOS])),
+        .linkedLibrary("ncursesw", .when(platforms: [.linux])),
         .linkedLibrary("tinfo", .when(platforms: [.linux])),
       ]),
     .target(name: "Terminal", dependencies: ["Cells", "CTerminal"], swiftSettings: common),
@@ -131,7 +156,7 @@ let package = Package(
       ],
       // SwiftPM plans a build again only if a target's folder changes. With this link in the folder,
       // it notices a new or removed demo.
-      exclude: ["demos"], swiftSettings: common, plugins: ["EmbedFiles"]),
+      exclude: ["demos"], swiftSettings: cold, plugins: ["EmbedFiles"]),
     // Embeds the demos and the files of the exported web page.
     .plugin(name: "EmbedFiles", capability: .buildTool(), path: "Sources/EmbedFiles"),
     .testTarget(
@@ -217,7 +242,7 @@ if let selected = Context.environment["PBFTSCOPE_TEST_TARGET"] {
 
 // IntegrationTests runs the program without importing it. `make test` builds the program anyway, so
 // this large target need not wait for it.
-if buildKind == "test" {
+if usesIntegratedDriver {
   package.targets.first { $0.name == "IntegrationTests" }?.dependencies.removeAll {
     if case .byNameItem("pbftscope", _) = $0 { true } else { false }
   }
@@ -234,9 +259,9 @@ func allDependencies(of name: String, in targets: [Target]) -> Set<String> {
   return names
 }
 
-// The driver that `.ci/build` uses rebuilds a target only for a change in a direct dependency, but
+// The integrated driver rebuilds a target only for a change in a direct dependency, but
 // the layout of a type can also change with an indirect one.
-if buildKind != nil {
+if usesIntegratedDriver {
   for target in package.targets {
     var indirect = allDependencies(of: target.name, in: package.targets)
     for case .byNameItem(let direct, _) in target.dependencies { indirect.remove(direct) }

@@ -14,10 +14,10 @@ package struct AttackSearch: SearchAccumulator {
   private let maxPlans: Int
   private var finishedBatchTotals: (plans: Int, steps: Int) = (0, 0)
   /// The batch of plans that ``advanceSearch()`` is working through, if any.
-  private var batch: AttackPlanBatch?
+  @CopyOnWrite private var batch: AttackPlanBatch?
   /// The attack plans that reached the goal.
   private(set) var successfulPlans: [NumberedPlan] = []
-  private var refiner: AttackRefiner?
+  @CopyOnWrite private var refiner: AttackRefiner?
   private var isOutOfTime: Bool = false
 
   /// Creates a search without starting it.
@@ -112,6 +112,7 @@ package struct AttackSearch: SearchAccumulator {
 
   private mutating func refine() {
     if refiner == nil { refiner = AttackRefiner(successfulPlans, in: space) }
+    let space: SearchSpace = space
     refiner?.advance(in: space)
   }
 }

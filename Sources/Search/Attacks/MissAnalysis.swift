@@ -1,5 +1,5 @@
 internal import PBFT
-internal import Simulation
+package import Simulation
 
 /// Examines a search that found no attack: what came closest, and which limits were in the way.
 package struct MissAnalysis: Sendable {
@@ -8,17 +8,17 @@ package struct MissAnalysis: Sendable {
     case moves(Int), byzantine(Int)
   }
 
-  package let search: AttackSearch
+  @CopyOnWrite package private(set) var search: AttackSearch
   /// The first limit with which a short further search has reached the goal.
   package private(set) var sufficientLimit: RaisedLimit?
   /// An attack on the closest condition to the goal that a plan has made true.
   package private(set) var nearestMiss: Attack?
 
   /// The plan of the nearest miss, while it is being shortened.
-  private var shortening: (minimiser: PlanMinimiser, number: Int, space: SearchSpace)?
+  @CopyOnWrite private var shortening: (minimiser: PlanMinimiser, number: Int, space: SearchSpace)?
   private var untriedLimits: [RaisedLimit]
   /// The search with the first of `untriedLimits`.
-  private var trial: AttackSearch?
+  @CopyOnWrite private var trial: AttackSearch?
 
   /// The number of plans, and of simulated steps, after which a further search gives up.
   private static let (maxPlans, maxSteps): (Int, Int) = (2_000, 200_000)

@@ -44,3 +44,34 @@ extension World {
     .add(key: index % 2 == 0 ? "even" : "odd", amount: 1)
   }
 }
+
+/// The inner loops of benchmarks are in this module because the executable is not optimised.
+extension World {
+  /// Delivers each message in its own copy of the simulation, `rounds` times over.
+  ///
+  /// - Returns: The number of different search keys of the copies; 0 unless `computingKeys` is set.
+  package func deliverInCopies(_ messageIDs: [Int], rounds: Int, computingKeys: Bool)
+    throws(CommandError) -> Int
+  {
+    var searchKeys: Set<SearchKey> = []
+    for _ in 0..<rounds {
+      for id in messageIDs {
+        var copy: World = self
+        _ = try copy.perform(.deliver(.number(id)))
+        if computingKeys { searchKeys.insert(copy.searchKey()) }
+      }
+    }
+    return searchKeys.count
+  }
+}
+
+extension History {
+  /// Steps forward to `lastStep`, and returns the number of messages delivered.
+  package mutating func countDeliveries(steppingTo lastStep: Int) throws -> Int {
+    var deliveryCount: Int = 0
+    while step < lastStep {
+      if case .receive = try perform(.step).first?.kind { deliveryCount += 1 }
+    }
+    return deliveryCount
+  }
+}

@@ -16,17 +16,11 @@ extension Bench {
     let messageIDs = world.inFlight.map(\.id)
     func run(computingKeys: Bool) throws -> Double {
       if computingKeys { _ = world.searchKey() }
-      var searchKeys: Set<SearchKey> = []
       let start = ContinuousClock.now
-      for _ in 0..<1_000 {
-        for id in messageIDs {
-          var copy = world
-          _ = try copy.perform(.deliver(.number(id)))
-          if computingKeys { searchKeys.insert(copy.searchKey()) }
-        }
-      }
+      let keyCount: Int = try world.deliverInCopies(
+        messageIDs, rounds: 1_000, computingKeys: computingKeys)
       precondition(
-        !computingKeys || searchKeys.count == messageIDs.count,
+        !computingKeys || keyCount == messageIDs.count,
         "two deliveries gave the same search key")
       return Self.seconds(since: start) / Double(1_000 * messageIDs.count) * 1e6
     }

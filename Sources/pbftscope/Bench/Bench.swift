@@ -178,11 +178,7 @@ struct Bench: ParsableCommand {
   ) throws -> (history: History, deliveries: Int) {
     var history = History(Configuration(scheme: scheme))
     try history.perform(.load(every: .milliseconds(300)))
-    var deliveryCount = 0
-    while history.step < steps {
-      let traceEvents = try history.perform(.step)
-      if case .receive = traceEvents.first?.kind { deliveryCount += 1 }
-    }
+    let deliveryCount: Int = try history.countDeliveries(steppingTo: steps)
     return (history, deliveryCount)
   }
 

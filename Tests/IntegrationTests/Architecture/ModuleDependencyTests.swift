@@ -29,7 +29,7 @@ import Testing
     "Screens": [
       "PBFT", "Simulation", "Evidence", "Language", "PromptLanguage", "Explanations", "Scenarios",
       "Search",
-      "Teaching", "Cells",
+      "Teaching", "Cells", "Dispatch",
     ],
     "RunExport": [
       "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "FileFormats",
@@ -68,7 +68,7 @@ import Testing
 
   @Test func `every Swift module has a list of allowed imports`() throws {
     let modules = try RepositoryFiles.entryNames(in: "Sources").filter {
-      !["CNcurses", "CSodium", "CTerminal"].contains($0)
+      !["CSodium", "CTerminal"].contains($0)
     }
     #expect(modules == Self.allowedImports.keys.sorted())
   }

@@ -92,23 +92,24 @@ import Testing
     #expect(!script.contains("…"))
   }
 
-  /// The script `.packaging/package` patches ArgumentParser's completion scripts to make `open` the
-  /// default command.
-  ///
-  /// The patch relies on finding the strings below.
   @Test(arguments: [
-    ("bash", ["compgen -W 'open resume "]),
-    ("zsh", ["_describe -V subcommand subcommands", #""_pbftscope_${words[1]}""#]),
-    ("fish", [#"positional "pbftscope open" -eq 1"#]),
+    ("bash", "compgen -W .open resume "), ("zsh", "_describe -V subcommand"),
+    ("zsh", "_pbftscope_..words"), ("fish", "pbftscope open"),
   ])
-  func `each shell completion script contains the strings on which packaging depends`(
-    _ shell: String, _ expectedTexts: [String]
-  )
-    throws
-  {
+  func `packaging patches the shell completions, and stops if a pattern no longer matches`(
+    _ shell: String, _ pattern: String
+  ) throws {
     let script = try Program.run("--generate-completion-script \(shell)").output
-    for expectedText in expectedTexts {
-      #expect(script.contains(expectedText), "\(shell): \(expectedText)")
+    let patched = try Program.shell("sh .packaging/completions '\(Program.path)' \(shell)")
+    #expect(patched.status == 0 && patched.output.count > script.count)
+
+    let scratch = try ScratchDirectory()
+    let changed = try scratch.file(
+      "#!/bin/sh\n'\(Program.path)' \"$@\" | grep -v '\(pattern)'\n", "changed")
+    let result = try Program.shell(
+      "chmod +x \(changed) && sh .packaging/completions \(changed) \(shell) > /dev/null")
+    withExtendedLifetime(scratch) {
+      #expect(result.status == 1 && result.output.contains("have changed"))
     }
   }
 

@@ -31,7 +31,7 @@ import Testing
 
   @Test func `links still work after the manual is copied into a release package`() throws {
     let scratch = try ScratchDirectory()
-    let result = try Program.shell(".packaging/manual '\(scratch.path)'")
+    let result = try Program.shell("sh .packaging/manual '\(scratch.path)'")
     #expect(result.status == 0, "\(result.output)")
     #expect(try scratch.text(of: "README.md").contains("](manual/Tutorial.md)"))
     #expect(try scratch.text(of: "manual/Tutorial.md").contains("](../pictures/tutorial-step.svg)"))

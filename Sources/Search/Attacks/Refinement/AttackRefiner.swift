@@ -20,7 +20,7 @@ struct AttackRefiner: Sendable {
   private var untouchedPlans: [AttackPlan]
   /// The minimised plans that have not been repaired.
   private var shortlist: [TestedPlan] = []
-  private var work: Work?
+  @CopyOnWrite private var work: Work?
   private var best: TestedPlan?
   private var batchIndex: Int
   /// How many more plans may be repaired, and how many steps may be spent on finding them.

@@ -1,0 +1,39 @@
+name: CI
+on: [push, pull_request]
+permissions:
+  contents: read
+
+jobs:
+  ubuntu:
+    runs-on: ubuntu-24.04
+    container:
+      image: swift:6.3.1-jammy
+      options: --init
+    steps:
+      - uses: actions/checkout@v5
+      - run: apt-get update && apt-get install -y make
+      - run: make test
+
+  macos:
+    runs-on: macos-26
+    steps:
+      - uses: actions/checkout@v5
+      - run: make test
+
+  release:
+    if: github.ref_type == 'tag'
+    needs: ubuntu
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/checkout@v5
+      # The image sets the newest glibc that the archive can need: 2.35.
+      - run: >
+          docker run --rm -v "$PWD:/pbftscope" -w /pbftscope swift:6.3.1-jammy sh -ec
+          'git config --global safe.directory /pbftscope; apt-get update; apt-get install -y make; make dist'
+      - env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          gh release view "$GITHUB_REF_NAME" || gh release create "$GITHUB_REF_NAME" --verify-tag --notes ''
+          gh release upload "$GITHUB_REF_NAME" .build/package/*.tar.gz --clobber

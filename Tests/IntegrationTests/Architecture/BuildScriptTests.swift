@@ -1,0 +1,132 @@
+import Foundation
+import Testing
+import TmuxSupport
+
+/// Runs a copy of the scripts, without execute bits and in a path with a space, against mock tools.
+@Suite(.enabled(if: HostSystem.hasCommand("make"), "needs make"))
+struct `The build scripts on other systems` {
+  private let scratch: ScratchDirectory
+
+  init() throws {
+    scratch = try ScratchDirectory()
+    let result = try Program.shell(
+      """
+      copy='\(scratch.path)/a copy' && mkdir -p "$copy/Sources/A" "$copy/Tests" \(scratch.path)/bin &&
+      cp -R Makefile .gitattributes .ci .packaging "$copy" && cd "$copy" && touch Sources/A/A.swift &&
+      chmod a-x .ci/* .packaging/* &&
+      for tool in awk cat comm cut date dirname find grep head ln make mkdir mktemp paste rm sed sh sleep sort touch wc
+      do ln -s "$(command -v $tool)" ../bin/$tool; done
+      """)
+    try #require(result.status == 0, "\(result.output)")
+    try mock("id", "echo 0")
+    try mock("uname", "echo Linux")
+    try mock("pbftscope", "echo started")
+  }
+
+  private func mock(_ name: String, _ script: String = "") throws {
+    let path = try scratch.file(
+      "#!/bin/sh\necho \(name) \"$@\" >> \(scratch.path)/calls\n\(script)\n", "bin/\(name)")
+    try FileManager.default.setAttributes([.posixPermissions: 0o755], ofItemAtPath: path)
+  }
+
+  private func mockSwift(_ version: String, target: String = "x86_64-unknown-linux-gnu") throws {
+    try mock("pkg-config")
+    try mock(
+      "swift",
+      """
+      case $* in
+        --version) echo 'Swift version \(version) (swift-\(version)-RELEASE)'; echo 'Target: \(target)' ;;
+        *--show-bin-path*) echo \(scratch.path)/bin ;;
+        *--help-hidden*) echo native ;;
+        *) echo "build kind $PBFTSCOPE_BUILD" >> \(scratch.path)/calls ;;
+      esac
+      """)
+  }
+
+  private func run(_ line: String) throws -> (status: Int32, output: String, calls: String) {
+    let result = try Program.shell(
+      "cd '\(scratch.path)/a copy' && env -i PATH=\(scratch.path)/bin \(line)")
+    return (result.status, result.output, try scratch.text(of: "calls"))
+  }
+
+  @Test(arguments: [
+    ("6.3.1", "x86_64-unknown-linux-gnu", true), ("6.4", "x86_64-unknown-linux-gnu", false),
+    ("6.2.1", "x86_64-unknown-linux-gnu", false), ("6.3.1", "arm64-apple-macosx26.0", false),
+  ])
+  func
+    `make run starts the program where SwiftPM put it, and uses internal flags only where tested`(
+      version: String, target: String, isTested: Bool
+    ) throws
+  {
+    try mockSwift(version, target: target)
+    let result = try run("make run")
+    #expect(result.status == 0 && result.output.hasSuffix("started\n"), "\(result.output)")
+    #expect(result.calls.contains("build kind run") && !result.calls.contains("--build-system"))
+    #expect(result.calls.contains("--use-integrated-swift-driver") == isTested)
+    #expect(result.calls.contains("-Xswiftc") == isTested)
+  }
+
+  @Test(arguments: [
+    ("apt-get", "install -y procps\n"), ("dnf", "dnf install -y procps-ng\n"),
+    ("pacman", "pacman -S --needed --noconfirm procps-ng\n"),
+  ])
+  func `a missing package is installed under its name on that system`(manager: String, call: String)
+    throws
+  {
+    try mock(manager)
+    let result = try run("sh .ci/set-up tmux")
+    #expect(result.status == 0 && result.calls.contains(call), "\(result)")
+  }
+
+  @Test func `a Mac needs only libsodium, and is pointed to Homebrew for it`() throws {
+    try mock("uname", "echo Darwin")
+    let line = "sh .ci/set-up ncurses binutils sodium"
+    let failure = try run(line)
+    #expect(
+      failure.status == 1
+        && failure.output.hasSuffix("(https://brew.sh), and then: brew install libsodium\n"))
+    try mock("brew")
+    let result = try run(line)
+    #expect(result.status == 0)
+    #expect(
+      result.calls.split(separator: "\n").filter { $0.contains("install") } == [
+        "brew install -q libsodium"
+      ])
+  }
+
+  @Test(arguments: [
+    ("/Library/Developer/CommandLineTools", true), ("/Applications/Xcode.app", false),
+  ])
+  func `a Mac without Xcode gets the search paths for Swift Testing`(
+    folder: String, needsPaths: Bool
+  ) throws {
+    try mockSwift("6.3.1", target: "arm64-apple-macosx26.0")
+    try mock("xcode-select", "echo \(folder)")
+    let result = try run("sh .ci/test")
+    #expect(result.status == 0 && result.calls.contains("swift test --skip-build"))
+    #expect(result.calls.contains("Library/Developer/Frameworks") == needsPaths)
+  }
+
+  @Test func `without static libraries, installing links dynamically and packing stops`() throws {
+    try mockSwift("6.4")
+    try mock("swiftc", #"mkdir -p swift_static; echo '"runtimeResourcePath": "swift"'"#)
+    try mock("clang", "echo missing.a")
+    let packing = try run("sh .packaging/build --portable")
+    #expect(packing.status == 1 && packing.output.contains("an archive needs libncursesw.a"))
+    let result = try run("sh .packaging/build")
+    #expect(result.status == 0 && result.output.contains("linking dynamically"), "\(result)")
+    #expect(
+      result.calls.contains("--static-swift-stdlib --build-system native")
+        && !result.calls.contains("defsym"))
+  }
+
+  @Test func `a checkout keeps LF line endings even if Git is set to convert them`() throws {
+    let result = try Program.shell(
+      """
+      cd '\(scratch.path)/a copy' && git init -q && git add -A &&
+      git -c core.autocrlf=true checkout-index -a --prefix=../clone/ &&
+      cmp Makefile ../clone/Makefile && cmp .ci/build ../clone/.ci/build
+      """)
+    #expect(result.status == 0, "\(result.output)")
+  }
+}
