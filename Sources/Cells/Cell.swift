@@ -107,6 +107,7 @@ package struct Cell: Hashable, Sendable {
 
   /// Appends the cell's text as UTF-8 bytes.
   func write(to bytes: inout [UInt8]) {
+    if isASCII { return bytes.append(UInt8(lowBits)) }
     for index in 0..<Self.maxScalars {
       guard let scalar = self[index] else { return }
       UTF8.encode(scalar) { bytes.append($0) }

@@ -34,6 +34,12 @@ extension CellBuffer {
     let availableWidth = min(max(maxWidth, 0), max(size.columns - position.x, 0))
     var usedColumns = 0
     for span in spans {
+      if usedColumns + span.text.utf8.count <= availableWidth,
+        writeASCII(span, position.x + usedColumns, position.y)
+      {
+        usedColumns += span.text.utf8.count
+        continue
+      }
       for grapheme in Graphemes(span.text, span.style) {
         guard usedColumns + grapheme.columns <= availableWidth else {
           // If a two-column character did not fit, blank the one column that remains.

@@ -59,6 +59,23 @@ package struct CellBuffer: Hashable, Sendable {
     cells[y * size.columns + x + 1] = rightHalfCell
   }
 
+  /// Writes a span at once if it is printable ASCII and lies inside the buffer; otherwise returns false.
+  mutating func writeASCII(_ span: Span, _ x: Int, _ y: Int) -> Bool {
+    var text: String = span.text
+    let count: Int = text.utf8.count
+    guard count > 0, contains(x, y), contains(x + count - 1, y), text.isPrintableASCII else {
+      return false
+    }
+    blankStraddlingCharacters(x..<x + count, y)
+    let start: Int = y * size.columns + x
+    text.withUTF8 { bytes in
+      for offset in 0..<count {
+        cells[start + offset] = Cell(whole: Unicode.Scalar(bytes[offset]), span.style)
+      }
+    }
+    return true
+  }
+
   /// Prepares `columns` for overwriting by blanking any two-column character that lies only half
   /// inside the range.
   private mutating func blankStraddlingCharacters(_ columns: Range<Int>, _ y: Int) {

@@ -109,9 +109,15 @@ struct Graphemes: Sequence, IteratorProtocol {
 }
 
 extension String {
+  /// Whether each byte of the text is a character that takes one cell.
+  var isPrintableASCII: Bool {
+    var text: String = self
+    return text.withUTF8 { $0.allSatisfy { Unicode.Scalar($0).isPrintableASCII } }
+  }
+
   /// The number of terminal columns that the text occupies.
   package var columns: Int {
-    if utf8.allSatisfy({ $0 < 0x80 }) { return utf8.count }
+    if isPrintableASCII { return utf8.count }
     return Graphemes(self).reduce(0) { $0 + $1.columns }
   }
 

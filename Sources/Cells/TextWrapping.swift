@@ -8,6 +8,9 @@ extension [Span] {
   /// - Returns: The lines from top to bottom; empty if the text is empty or `width` is less than 1.
   package func wrapped(width: Int) -> [[Span]] {
     guard width > 0 else { return [] }
+    if count == 1, (1...width).contains(self[0].text.utf8.count), self[0].text.isPrintableASCII {
+      return [self]
+    }
     var lines: [[Span]] = []
     var rest = flatMap { span in Graphemes(span.text, span.style) }[...]
     while !rest.isEmpty {

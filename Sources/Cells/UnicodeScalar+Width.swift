@@ -16,9 +16,14 @@ extension Unicode.Scalar {
     case unprintable
   }
 
-  var width: Width {
+  @inline(__always)
+  var width: Width { isPrintableASCII ? .one : widthFromRanges }
+
+  var isPrintableASCII: Bool { value >= 0x20 && value < 0x7F }
+
+  private var widthFromRanges: Width {
     switch value {
-    case 0x20..<0x7F, 0xA0..<0xAD, 0xAE..<0x300, 0x2500..<0x25FD, Braille.codePoints: return .one
+    case 0xA0..<0xAD, 0xAE..<0x300, 0x2500..<0x25FD, Braille.codePoints: return .one
     // Dashes, dots, arrows, stars and ticks; the ranges leave out the emoji that lie between them.
     case 0x2010..<0x2028, 0x2190..<0x231A, 0x2605..<0x2614, 0x270C..<0x2728: return .one
     case 0x3041..<0x3097, 0x30A0..<0x3100, 0x3400..<0x4DC0, 0x4E00..<0xA000, 0xAC00..<0xD7A4:
@@ -69,8 +74,9 @@ extension Unicode.Scalar {
   ///
   /// It does not cover all such scalars, so false means "unknown".
   var isKnownNonCombining: Bool {
-    switch value {
-    case 0x20..<0x7F, 0xA0..<0xAD, 0xAE..<0x300, 0x370..<0x483, 0x2010..<0x2028: true
+    if isPrintableASCII { return true }
+    return switch value {
+    case 0xA0..<0xAD, 0xAE..<0x300, 0x370..<0x483, 0x2010..<0x2028: true
     case 0x2100..<0x2C00, 0x3001..<0x302A, 0x3041..<0x3097, 0x30A0..<0x3100: true
     case 0x4E00..<0xA000, 0xAC00..<0xD7A4, 0xFF01..<0xFF9E: true
     default: false

@@ -108,9 +108,11 @@ extension DeliveryFormatter {
   /// Formats bytes as hexadecimal in groups of eight bytes, so that a line can break between
   /// groups.
   static func hexadecimal(_ bytes: [UInt8]) -> String {
-    bytes.enumerated().map { index, byte in
-      (index > 0 && index % 8 == 0 ? " " : "") + (byte < 16 ? "0" : "") + String(byte, radix: 16)
-    }.joined()
+    EventFormatter.groupedDigits(bytes.reduce(into: "") { $0 += hexadecimalBytes[Int($1)] })
+  }
+
+  private static let hexadecimalBytes: [String] = (0..<256).map {
+    ($0 < 16 ? "0" : "") + String($0, radix: 16)
   }
 
   /// A description of the signatures on the messages inside a PRE-PREPARE, DECIDED, VIEW-CHANGE or

@@ -195,8 +195,10 @@ extension EventFormatter {
 
   /// Separates the digits into groups of sixteen.
   static func groupedDigits(_ digits: String) -> String {
-    stride(from: 0, to: digits.count, by: 16).map { digits.dropFirst($0).prefix(16) }
-      .joined(separator: " ")
+    guard let end = digits.index(digits.startIndex, offsetBy: 16, limitedBy: digits.endIndex),
+      end < digits.endIndex
+    else { return digits }
+    return String(digits[..<end]) + " " + groupedDigits(String(digits[end...]))
   }
 
   func label(_ n: SequenceNumber) -> String { usesTraceNotation ? n.description : n.label }

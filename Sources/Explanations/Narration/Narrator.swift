@@ -6,8 +6,8 @@ package import Simulation
 /// Describes a simulation step in a sentence.
 ///
 /// The sentence comes in several versions, most detailed first, so that the screen can pick one
-/// that fits.
-package struct Narrator {
+/// that fits. This is a class so that unoptimised closures do not copy the simulation.
+package final class Narrator {
   let world: World
   let formatter: EventFormatter
   /// Whether an explanation of why the cluster is waiting may suggest a fix, such as `restart R0`.
@@ -69,8 +69,11 @@ package struct Narrator {
     let resendSentences: [String] =
       stepEvents.contains { $0.kind.isResend(after: cause.kind) }
       ? [sentence(sendClauses) + reason, sentence(sendClauses)] : []
-    return [fullSentence + reason] + resendSentences.prefix(1) + [fullSentence]
-      + resendSentences.dropFirst()
+    let longSentences: [String] =
+      resendSentences.isEmpty
+      ? [fullSentence + reason, fullSentence]
+      : [fullSentence + reason, resendSentences[0], fullSentence, resendSentences[1]]
+    return longSentences
       + (outcomeClauses.isEmpty ? [] : [sentence(outcomeClauses + sendClauses)]) + shortestSentences
   }
 
@@ -204,6 +207,7 @@ package struct Narrator {
     let allSends: [TraceEvent.Kind] = stepEvents.map(\.kind).filter {
       if case .send = $0 { true } else { false }
     }
+    guard !allSends.isEmpty else { return [] }
     return [true, false].compactMap { isResend in
       let sends: [TraceEvent.Kind] = allSends.filter { $0.isResend(after: cause) == isResend }
       let kinds: [Message.Kind] = sends.compactMap(\.messageWithID?.message.kind).uniqued()

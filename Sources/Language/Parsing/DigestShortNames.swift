@@ -13,20 +13,23 @@ package enum DigestShortNames {
   static let maxLength = 4
 
   private static let reservedOrdinals = reservedWords.compactMap(alphabeticOrdinal).sorted()
+  private static let letters: [String] = "ABCDEFGHIJKLMNOPQRSTUVWXYZ".map(String.init)
 
   /// Returns the short name at a position in the sequence of names: `A` for 0, `B` for 1, and so
   /// on.
   package static func name(of index: Int) -> String {
     var ordinal = max(0, min(index, Int.max / 2))
-    for reservedOrdinal in reservedOrdinals where reservedOrdinal <= ordinal { ordinal += 1 }
-    var bytes: [UInt8] = []
-    var rest = ordinal + 1
-    while rest > 0 {
-      bytes.append(UInt8(65 + (rest - 1) % 26))
-      rest = (rest - 1) / 26
+    // Every frame asks for many names, and unoptimised `while` loops are much faster than `for` loops.
+    var skippedCount: Int = 0
+    while skippedCount < reservedOrdinals.count, reservedOrdinals[skippedCount] <= ordinal {
+      (ordinal, skippedCount) = (ordinal + 1, skippedCount + 1)
     }
-    bytes.reverse()
-    return String(decoding: bytes, as: UTF8.self)
+    var name: String = ""
+    while ordinal >= 0 {
+      name = letters[ordinal % 26] + name
+      ordinal = ordinal / 26 - 1
+    }
+    return name
   }
 
   /// Returns the position of a short name, such as 0 for `A`; nil if the word is not a valid name.

@@ -73,9 +73,9 @@ package enum TimeLiteral {
   package static func fractionDigits(_ number: Int, places: Int, atLeast minimumDigits: Int)
     -> String
   {
-    var digits = (number == 0 ? "" : String(number)).leftPadded(places, with: "0")
-    while digits.count > minimumDigits, digits.hasSuffix("0") { digits.removeLast() }
-    return digits
+    var (number, places): (Int, Int) = (number, places)
+    while places > minimumDigits, number % 10 == 0 { (number, places) = (number / 10, places - 1) }
+    return (number == 0 ? "" : String(number)).leftPadded(places, with: "0")
   }
 
   /// Parses a duration such as `1.5s` into microseconds; nil if it is malformed or exceeds

@@ -44,6 +44,10 @@ extension CommentaryDrawing {
       ]
     }
     var nextWorld: World = world
+    // Simulated signatures give the same events, and are much faster.
+    if command == .step, world.configuration.scheme != .ideal {
+      nextWorld.useSignatureScheme(.ideal)
+    }
     guard let events = try? nextWorld.perform(command) else { return ["nothing"] }
     return Narrator(nextWorld).sentences(events).map {
       "\(nextWorld.now.roundedSecondsText) s  \($0)"

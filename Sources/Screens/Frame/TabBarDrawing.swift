@@ -28,16 +28,15 @@ struct TabBarDrawing: ClickableDrawing {
       $0 != .compare || scene.tab == .compare || scene.comparesProtocols
     }
     let moreLabel: Span = Span(" more" + text(glyphs.ellipsis), .muted)
-    var width: Int = listedTabs.reduce(0) { $0 + titleSpans(of: $1).columns }
+    var titles: [(tab: Tab, spans: [Span])] = listedTabs.map { ($0, titleSpans(of: $0)) }
+    var width: Int = titles.reduce(0) { $0 + $1.spans.columns }
     var hiddenTabs: [Tab] = []
     for tab in Self.tabHidingOrder where listedTabs.contains(tab) && tab != scene.tab {
       guard width + (hiddenTabs.isEmpty ? 0 : moreLabel.columns) > region.columns else { break }
       hiddenTabs.append(tab)
       width -= titleSpans(of: tab).columns
     }
-    var titles: [(tab: Tab, spans: [Span])] = listedTabs.filter { !hiddenTabs.contains($0) }.map {
-      ($0, titleSpans(of: $0))
-    }
+    titles.removeAll { hiddenTabs.contains($0.tab) }
     if let nextHiddenTab = (listedTabs.drop { $0 != scene.tab } + listedTabs).first(
       where: hiddenTabs.contains)
     {

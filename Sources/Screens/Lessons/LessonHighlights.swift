@@ -106,7 +106,7 @@ extension Style {
   func highlighted(if condition: Bool) -> Style { condition ? reverse.underline : self }
 
   /// Whether this is the style of an item that a lesson points at.
-  package var isHighlighted: Bool { emphasis.isSuperset(of: [.reverse, .underline]) }
+  package var isHighlighted: Bool { emphasis.contains(.reverse) && emphasis.contains(.underline) }
 }
 
 extension Span {

@@ -97,7 +97,7 @@ struct LadderDrawing: ClickableDrawing {
     let startX = lanes.region.x + SequenceDiagramLanes.timeWidth
     var visibleGlyphs: Set<Unicode.Scalar> = []
     for y in lanes.region.y..<lanes.region.endY {
-      for x in startX..<max(lanes.labelsRegion.x, startX) {
+      for x in startX..<max(lanes.labelsRegion.x, startX) where !buffer[x, y].isBlank {
         visibleGlyphs.insert(buffer[x, y].glyph)
       }
     }
