@@ -8,10 +8,6 @@
 #if defined(__linux__) && !defined(_GNU_SOURCE)
 #define _GNU_SOURCE 1
 #endif
-#define NCURSES_WIDECHAR 1
-#if defined(__APPLE__)
-#define _XOPEN_SOURCE_EXTENDED 1
-#endif
 
 #include "CTerminal.h"
 
@@ -148,6 +144,8 @@ void reset_colour_pairs(void);
 
 // MARK: query.c
 
+// Draws U+25CF BLACK CIRCLE at the start of the line, asks for the cursor's position, and erases the line.
+extern const char symbol_width_query[];
 // Scans input for the device attributes reply, which shows that no more replies are outstanding.
 void scan_for_reply(const uint8_t *bytes, ssize_t count);
 // Reads and discards outstanding replies, which would otherwise be typed into the shell.

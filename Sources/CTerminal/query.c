@@ -1,8 +1,8 @@
-// Queries the terminal's background colour.
+// Queries the terminal's background colour and the width of its symbols.
 //
-// A second query asks for the device attributes, which every terminal reports. Replies come in
+// A last query asks for the device attributes, which every terminal reports. Replies come in
 // order, so no reply is outstanding once the attributes arrive, whether or not the terminal
-// understood the colour query.
+// understood the other queries.
 
 #include "internal.h"
 
@@ -11,12 +11,13 @@
 #include <time.h>
 #include <unistd.h>
 
-static const char queries[] = "\033]11;?\033\\\033[c";
+const char symbol_width_query[] = "\r\xe2\x97\x8f\033[6n\r\033[K";
+static const char background_query[] = "\033]11;?\033\\", attributes_query[] = "\033[c";
 
 // How long to wait for a reply.
 enum { reply_timeout_ms = 1000 };
 
-// Whether the reply to the second query is outstanding, and when the query was sent.
+// Whether the reply to the last query is outstanding, and when the query was sent.
 static bool reply_pending;
 static int64_t query_time_ms;
 
@@ -26,10 +27,13 @@ static int64_t now(void) {
   return (int64_t)time.tv_sec * 1000 + time.tv_nsec / 1000000;
 }
 
-void ct_query_background(void) {
+void ct_query(bool background, bool symbol_width) {
+  if (!background && !symbol_width) return;
   // The Linux console is dark, and some versions would print the query as text.
   if (!terminal.running || terminal.suspended || strcmp(ct_term(), "linux") == 0) return;
-  if (!write_control_sequence(queries)) return;
+  if (symbol_width && !write_control_sequence(symbol_width_query)) return;
+  if (background && !write_control_sequence(background_query)) return;
+  if (!write_control_sequence(attributes_query)) return;
   reply_pending = true;
   query_time_ms = now();
 }

@@ -9,9 +9,6 @@
 #include <termios.h>
 #include <unistd.h>
 
-// Draws U+25CF BLACK CIRCLE at the start of the line, asks for the cursor's position, and erases the line.
-static const char query[] = "\r\xe2\x97\x8f\033[6n\r\033[K";
-
 // Reads the reply, ESC [ ROW ; COLUMN R, and returns the column, or 0 if there is no such reply.
 static int read_cursor_column(int fd) {
   char reply[64] = {0};
@@ -37,7 +34,9 @@ int32_t ct_symbol_width(void) {
     tcsetattr(fd, TCSANOW, &raw);
     // Reading the reply would discard whatever the user has typed ahead.
     ioctl(fd, FIONREAD, &typed_bytes);
-    if (typed_bytes == 0 && write(fd, query, sizeof query - 1) > 0) column = read_cursor_column(fd);
+    if (typed_bytes == 0 && write(fd, symbol_width_query, strlen(symbol_width_query)) > 0) {
+      column = read_cursor_column(fd);
+    }
     tcsetattr(fd, TCSANOW, &original);
   }
   close(fd);

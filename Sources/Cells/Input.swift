@@ -9,6 +9,8 @@ package enum Input: Hashable, Sendable {
   case paste(String)
   /// The terminal has reported its background colour: a light one, or a dark one.
   case backgroundColour(isLight: Bool)
+  /// The terminal has reported that it draws symbols such as `●` two cells wide.
+  case wideSymbols
   /// A clock tick, sent when the wait for input times out.
   case tick
   /// A signal asks the program to quit; the program may still save first.
@@ -28,6 +30,10 @@ package enum Key: Hashable, Sendable {
   case enter, escape, tab, backTab, backspace, delete
   case up, down, left, right
   case home, end, pageUp, pageDown
+  /// Alt-B and Alt-F, or an arrow with Alt or Ctrl.
+  case wordLeft, wordRight
+  /// Alt-Backspace and Alt-D.
+  case deleteWordLeft, deleteWordRight
 }
 
 /// A mouse event: a button press, release or drag, or one notch of the wheel.

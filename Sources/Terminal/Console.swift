@@ -31,13 +31,16 @@ package struct Console: ~Copyable {
   /// - Parameters:
   ///   - mouse: Whether to capture the mouse. The user then holds Shift to select text.
   ///   - colour: Whether to use colour. If false, only bold, reverse and underline are used.
+  ///   - escapeDelay: The value of the variable `ESCDELAY`, if it is set.
   /// - Throws: `ConsoleError` if there is no usable terminal, before anything is written to it.
-  package init(mouse: Bool = true, colour: Bool = true) throws(ConsoleError) {
+  package init(mouse: Bool = true, colour: Bool = true, escapeDelay: String? = nil)
+    throws(ConsoleError)
+  {
     if let error = ConsoleError(ct_start(mouse, colour)) { throw error }
     let info = ct_info()
     attributeTable = AttributeTable(colourCount: Int(info.colours))
     depth = attributeTable.depth
-    decoder = InputDecoder(isLatin1: info.latin1)
+    decoder = InputDecoder(isLatin1: info.latin1, escapeDelay: escapeDelay)
     glyphs = info.utf8 && String(cString: ct_term()) != "linux" ? .unicode : .ascii
   }
 
@@ -51,14 +54,17 @@ package struct Console: ~Copyable {
 
   package func setMouseEnabled(_ on: Bool) { ct_set_mouse(on) }
 
-  /// Asks the terminal for its background colour, without waiting for the reply.
+  /// Asks the terminal about itself before the first frame, without waiting for the replies.
   ///
-  /// The reply, if any, arrives as an ``Input/backgroundColour(isLight:)``. Terminals with fewer than 256
-  /// colours are not asked.
-  package func requestBackgroundColour() { if depth == .indexed256 { ct_query_background() } }
+  /// They arrive as ``Input/backgroundColour(isLight:)`` and ``Input/wideSymbols``. Only a terminal
+  /// with 256 colours is asked for the colour, and only one that can show symbols for their width.
+  package mutating func request(backgroundColour: Bool, symbolWidth: Bool) {
+    let asksForWidth: Bool = symbolWidth && !glyphs.isASCII
+    ct_query(backgroundColour && depth == .indexed256, asksForWidth)
+    decoder.awaitsSymbolWidth = asksForWidth && ct_awaits_reply()
+  }
 
-  /// Returns the reply to `requestBackgroundColour()` if it has arrived, leaving other inputs
-  /// queued.
+  /// Returns the background colour if its report has arrived, leaving other inputs queued.
   package mutating func takeBackgroundColourReply() -> Input? {
     if readAvailableBytes() {
       escapeSequenceDeadline = decoder.nextByteTimeout.map { ContinuousClock.now + $0 }
@@ -193,6 +199,7 @@ extension Console {
   ///
   /// It reads at most 64 KiB, so that endless input cannot prevent frames from being drawn.
   private mutating func readAvailableBytes() -> Bool {
+    decoder.awaitsReply = ct_awaits_reply()
     for chunkIndex in 0..<16 {
       var count = 0
       let bytes = [UInt8](unsafeUninitializedCapacity: 4_096) { buffer, initialisedCount in

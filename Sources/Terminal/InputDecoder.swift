@@ -11,7 +11,7 @@ struct InputDecoder {
   private var inputs: [Input] = []
   private var state = State.text
   private var characterDecoder: CharacterDecoder
-  /// Whether the next character is part of an Alt key combination, which is ignored.
+  /// Whether the next character is part of an Alt key combination.
   private var isAltKey = false
   /// The text received so far in a bracketed paste; nil outside a paste.
   private var pastedText: String?
@@ -23,11 +23,19 @@ struct InputDecoder {
   ///
   /// If so, an ESC byte is more likely to be the start of the reply than the Escape key.
   var awaitsReply = false
+  /// Whether the next report of the cursor's position gives the width of a symbol.
+  var awaitsSymbolWidth: Bool = false
+  /// How long a lone ESC waits before it counts as the Escape key.
+  private let escapeDelay: Duration
 
   private enum State {
     case text
     /// The last byte was ESC.
     case escape
+    /// A lone ESC has counted as the Escape key, but the rest of a sequence may still arrive.
+    case afterEscapeKey
+    /// `[` or `O` came next, and the byte after it decides whether it was a key.
+    case possibleSequence(UInt8)
     /// Inside a control sequence (`ESC [`), with the parameter bytes received so far.
     case controlSequence([UInt8])
     /// After `ESC O`, which is followed by one byte that names a key.
@@ -47,7 +55,11 @@ struct InputDecoder {
   /// shorter.
   private static let maxReplyLength = 64
 
-  init(isLatin1: Bool = false) { characterDecoder = CharacterDecoder(isLatin1: isLatin1) }
+  /// Creates a decoder. `escapeDelay` is the value of `ESCDELAY`, in milliseconds as for ncurses.
+  init(isLatin1: Bool = false, escapeDelay: String? = nil) {
+    characterDecoder = CharacterDecoder(isLatin1: isLatin1)
+    self.escapeDelay = .milliseconds(escapeDelay.flatMap { UInt32($0) } ?? 50)
+  }
 
   /// Removes and returns the oldest decoded inputs, up to a limit.
   mutating func takeInputs(limit: Int = .max) -> [Input] {
@@ -72,15 +84,18 @@ struct InputDecoder {
     if pastedText != nil { return .seconds(10) }
     // The Escape key sends a lone ESC byte. If the ESC starts an escape sequence instead, the
     // remaining bytes follow at once or after a short network delay.
-    if mayBeEscapeKey { return .milliseconds(awaitsReply ? 500 : 50) }
-    if case .text = state { return nil }
-    return awaitsReply ? .seconds(3) : .milliseconds(500)
+    if mayBeEscapeKey { return max(escapeDelay, awaitsReply ? .milliseconds(500) : .zero) }
+    return switch state {
+    case .text, .afterEscapeKey: nil
+    case .possibleSequence: max(escapeDelay, .milliseconds(200))
+    default: max(escapeDelay, awaitsReply ? .seconds(3) : .milliseconds(500))
+    }
   }
 
   /// Ends any unfinished sequence or paste, after no byte has arrived for `nextByteTimeout`.
   mutating func handleTimeout() {
-    if mayBeEscapeKey { queueKey(.escape) }
-    state = .text
+    queueUndecidedKey()
+    state = mayBeEscapeKey ? .afterEscapeKey : .text
     replyBytes = []
     isAltKey = false
     endPaste()
@@ -90,7 +105,7 @@ struct InputDecoder {
 
   private mutating func feed(_ byte: UInt8) {
     if byte == Self.escapeByte {
-      if mayBeEscapeKey { queueKey(.escape) }
+      queueUndecidedKey()
       if case .escape = state { replyBytes = [] }
       characterDecoder.reset()
       isAltKey = false
@@ -100,6 +115,14 @@ struct InputDecoder {
     switch state {
     case .text: handleTextByte(byte)
     case .escape: beginEscapeSequence(byte)
+    case .afterEscapeKey where "[O".utf8.contains(byte): state = .possibleSequence(byte)
+    case .possibleSequence(let introducer) where Self.startsSequence(introducer, byte):
+      beginEscapeSequence(introducer)
+      feed(byte)
+    case .afterEscapeKey, .possibleSequence:
+      queueUndecidedKey()
+      state = .text
+      handleTextByte(byte)
     case .controlSequence(let parameters): handleControlSequenceByte(byte, parameters)
     case .awaitingKeyCode:
       state = .text
@@ -119,12 +142,25 @@ struct InputDecoder {
   /// An ESC inside a terminal reply does not count, because replies can end with `ESC \`.
   private var mayBeEscapeKey: Bool { if case .escape = state { replyBytes.isEmpty } else { false } }
 
+  /// Queues the last byte as a key, if it was held back because it might have started a sequence.
+  private mutating func queueUndecidedKey() {
+    if mayBeEscapeKey { queueKey(.escape) }
+    if case .possibleSequence(let byte) = state { handleTextByte(byte) }
+  }
+
+  /// Returns whether a terminal sends these two bytes after ESC for a key, the mouse or a reply.
+  private static func startsSequence(_ introducer: UInt8, _ byte: UInt8) -> Bool {
+    introducer == UInt8(ascii: "O")
+      ? Key(afterSingleShift: byte) != nil
+      : Key(control: byte, []) != nil || "123456789<?M".utf8.contains(byte)
+  }
+
   // MARK: Text
 
   private mutating func handleTextByte(_ byte: UInt8) {
     guard let scalar = characterDecoder.decode(byte) else { return }
     defer { isAltKey = false }
-    if isAltKey { return }
+    if isAltKey { return queueKey(Key(withAlt: scalar)) }
     guard pastedText == nil else {
       if let pastedText, pastedText.utf8.count < Input.maxPasteBytes {
         self.pastedText?.unicodeScalars.append(scalar == "\r" ? "\n" : scalar)
@@ -162,10 +198,10 @@ struct InputDecoder {
       state = .controlString(0)
       replyBytes = [byte]
     default:
-      // A terminal sends Alt-x as ESC followed by x. Ignore the combination, so that it does not
-      // act as two key presses.
+      // A terminal sends Alt-x as ESC followed by x, which must not act as two key presses. At
+      // start-up, however, keys queue up and ESC waits longer, so there they are two.
       state = .text
-      isAltKey = true
+      if awaitsReply { queueKey(.escape) } else { isAltKey = true }
       handleTextByte(byte)
     }
   }
@@ -224,6 +260,10 @@ struct InputDecoder {
     switch (finalByte, numbers.first) {
     case (UInt8(ascii: "~"), 200): pastedText = pastedText ?? ""
     case (UInt8(ascii: "~"), 201): endPaste()
+    case (UInt8(ascii: "R"), _) where awaitsSymbolWidth && numbers.count == 2:
+      awaitsSymbolWidth = false
+      // The symbol was drawn in column 1.
+      if numbers[1] > 2 { inputs.append(.wideSymbols) }
     default: queueKey(Key(control: finalByte, numbers))
     }
   }

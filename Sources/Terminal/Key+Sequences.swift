@@ -17,6 +17,17 @@ extension Key {
     }
   }
 
+  /// Creates the key for a character that is typed with Alt; nil unless it edits text.
+  init?(withAlt scalar: Unicode.Scalar) {
+    switch Key(typed: scalar) {
+    case .character("b"): self = .wordLeft
+    case .character("f"): self = .wordRight
+    case .backspace: self = .deleteWordLeft
+    case .character("d"): self = .deleteWordRight
+    default: return nil
+    }
+  }
+
   /// Creates the key for the byte that follows `ESC O`; nil for an unsupported key.
   init?(afterSingleShift byte: UInt8) {
     switch byte {
@@ -30,8 +41,14 @@ extension Key {
   /// unsupported.
   ///
   /// The sequence's second parameter is 1 plus the sum of the modifiers (Shift 1, Alt 2, Ctrl 4).
-  /// Shift is ignored, and any other modifier gives nil.
+  /// Shift is ignored. Any other modifier gives nil, except with the left and right arrows.
   init?(control finalByte: UInt8, _ parameters: [Int]) {
+    if parameters == [1, 3] || parameters == [1, 5], let arrow = Key(letter: finalByte),
+      arrow == .left || arrow == .right
+    {
+      self = arrow == .left ? .wordLeft : .wordRight
+      return
+    }
     guard parameters.count < 3, parameters.count < 2 || parameters[1] == 1 || parameters[1] == 2
     else {
       return nil

@@ -63,9 +63,9 @@ struct MirroredTerminal {
       .sorted { $0.compare($1, options: .numeric) == .orderedAscending }
       .map { name in
         let path = "\(folder)/\(name)"
-        let scenario = try Scenario(parsing: String(contentsOfFile: path, encoding: .utf8))
+        let text = try String(contentsOfFile: path, encoding: .utf8)
         return DemoFile(
-          name: String(name.dropLast(5)), path: path, kind: kind, scenario: scenario)
+          name: String(name.dropLast(5)), path: path, kind: kind, read: { text })
       }
   }
 

@@ -34,6 +34,7 @@ func describe(_ input: Input) -> String {
     "mouse \(mouse.button) \(mouse.action) at \(mouse.position.x),\(mouse.position.y)"
   case .resize(let size): "resize \(size.columns)x\(size.rows)"
   case .paste(let text): "paste \(text.split(separator: "\n").joined(separator: "/"))"
+  case .wideSymbols: "wide symbols"
   case .backgroundColour(let isLight): "background \(isLight ? "light" : "dark")"
   case .tick: "tick"
   case .quit(let reason): "quit \(reason)"

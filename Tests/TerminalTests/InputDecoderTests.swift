@@ -41,6 +41,54 @@ import Testing
     }
   }
 
+  @Test(arguments: [
+    "[C", "OC", "[D", "[6~", "[15~", "[1;5D", "[<0;3;4M", "[?62;1c", "[200~q\u{1B}[201~",
+  ])
+  func `the rest of a sequence that arrives late is not read as separate keys`(tail: String) {
+    let bytes = Array(tail.utf8)
+    #expect(inputs([27], bytes) == [.key(.escape)] + inputs([27] + bytes))
+  }
+
+  @Test(arguments: ["[", "O", "[[[", "[c", "c", "c[C"])
+  func `keys that are typed after Esc still arrive`(keys: String) {
+    let expected: [Input] = [.key(.escape)] + keys.map { .key(.character($0)) }
+    #expect(inputs([27], Array(keys.utf8)) == expected)
+    #expect(inputs([27], Array(keys.utf8) + Self.rightArrow) == expected + [.key(.right)])
+  }
+
+  @Test(arguments: [("1000", 1_000), ("0", 0), ("", 50), ("-5", 50), ("soon", 50)])
+  func `ESCDELAY sets how long a lone ESC waits`(value: String, milliseconds: Int) {
+    var decoder = InputDecoder(escapeDelay: value)
+    decoder.feed([27])
+    #expect(decoder.nextByteTimeout == .milliseconds(milliseconds))
+  }
+
+  @Test func `the word keys of Linux and Mac terminals are decoded`() {
+    let bytes = ["b", "[1;3D", "[1;5D", "f", "[1;5C", "\u{7F}", "d", "c"].flatMap {
+      [27] + Array($0.utf8)
+    }
+    let keys: [Key] = [
+      .wordLeft, .wordLeft, .wordLeft, .wordRight, .wordRight, .deleteWordLeft, .deleteWordRight,
+    ]
+    #expect(inputs(bytes) == keys.map(Input.key))
+  }
+
+  @Test(arguments: [2, 3])
+  func `only the first cursor report gives the width of a symbol`(column: Int) {
+    var decoder = InputDecoder()
+    decoder.awaitsSymbolWidth = true
+    // Alt-F3 sends the same bytes as the second report.
+    decoder.feed("\u{1B}[1;\(column)R\u{1B}[1;3R".utf8)
+    #expect(decoder.takeInputs() == (column == 3 ? [.wideSymbols] : []))
+  }
+
+  @Test func `Esc and a letter that queue up at start-up are two keys`() {
+    var decoder = InputDecoder()
+    decoder.awaitsReply = true
+    decoder.feed("\u{1B}c".utf8)
+    #expect(decoder.takeInputs() == [.key(.escape), .key(.character("c"))])
+  }
+
   @Test(arguments: ["é", "节", "😀", "R"])
   func `a UTF-8 character is decoded even if its bytes arrive in two chunks`(letter: Character) {
     let bytes = Array(String(letter).utf8)

@@ -79,9 +79,10 @@ CTStart ct_start(bool mouse, bool colour);
 const char *_Nonnull ct_term(void);
 CTInfo ct_info(void);
 void ct_set_mouse(bool on);
-// Queries the background colour. The reply, if any, arrives among the input bytes.
-void ct_query_background(void);
-// Whether the reply to ct_query_background may still arrive.
+// Queries the background colour, the width of a black circle, or both. The replies, if any, arrive
+// among the input bytes. The screen must be empty.
+void ct_query(bool background, bool symbol_width);
+// Whether a reply to ct_query may still arrive.
 bool ct_awaits_reply(void);
 
 // Restores the terminal, then prints the stderr output buffered since ct_start. Does nothing if

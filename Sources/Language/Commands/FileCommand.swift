@@ -131,7 +131,7 @@ extension Completer {
     switch (keyword, arguments.last?.lowercased()) {
     case ("open", nil):
       let openAgainCompletion = Completion("again", "restart the current scenario or session")
-      return context.scenarios + [openAgainCompletion, fileNameCompletion]
+      return context.scenarios() + [openAgainCompletion, fileNameCompletion]
     case ("open", _): return []
     case ("save", nil), ("export", nil): return [fileNameCompletion]
     case ("export", "--format"):

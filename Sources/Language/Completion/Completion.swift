@@ -15,7 +15,7 @@ package struct Completion: Hashable, Sendable {
 }
 
 /// The names that completion can offer in the simulation's current state.
-package struct CompletionContext: Hashable, Sendable {
+package struct CompletionContext: Sendable {
   /// A message in flight to one recipient.
   package struct InFlightMessage: Hashable, Sendable {
     /// The message's ID, which the user writes with a `#` prefix, as in `#31`.
@@ -37,7 +37,9 @@ package struct CompletionContext: Hashable, Sendable {
   /// The names of the timeline's branches.
   package var branchNames: [String]
   /// The scenarios that can be opened by name, each with its title.
-  package var scenarios: [Completion]
+  ///
+  /// This is a function because the titles have to be read from files.
+  package var scenarios: @Sendable () -> [Completion]
   /// The extra message types that the cluster's settings enable, beyond those of the basic
   /// protocol.
   package var optionalMessageKinds: [Message.Kind]
@@ -45,7 +47,8 @@ package struct CompletionContext: Hashable, Sendable {
   package init(
     vocabulary: Vocabulary = Vocabulary(), messages: [InFlightMessage] = [],
     requests: [RequestName] = [], requestLabelCount: Int = 0, branchNames: [String] = [],
-    scenarios: [Completion] = [], optionalMessageKinds: [Message.Kind] = []
+    scenarios: @autoclosure @escaping @Sendable () -> [Completion] = [],
+    optionalMessageKinds: [Message.Kind] = []
   ) {
     self.vocabulary = vocabulary
     self.messages = messages

@@ -29,11 +29,12 @@ extension Model {
         "the pasted text is too long; paste less than 1 MB, or open it as a file"
       return .none
     }
-    guard text.contains(where: \.isNewline), !Self.isQuotationOpen(prompt.text) else {
+    guard text.contains(where: \.isNewline), !Self.isQuotationOpen(prompt.editor.textBeforeCursor)
+    else {
       prompt.insert(pasted: text)
       return .none
     }
-    let lines = PastedLines(prompt.text + text)
+    let lines = PastedLines(prompt.editor.textBeforeCursor + text + prompt.editor.textAfterCursor)
     guard lines.totalLineCount > 0 else { return .none }
     (workQueue.pastedLines, workQueue.completedStepCount, notice) = (lines, 0, nil)
     return workQueue.runsWorkInSlices ? .none : runPastedLines()

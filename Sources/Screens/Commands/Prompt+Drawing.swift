@@ -38,12 +38,8 @@ struct PromptDrawing: Drawing {
       buffer.put(line, at: Position(x: innerRegion.x + 1, y: innerRegion.y + listRowCount + row))
     }
     let availableWidth = max(innerRegion.columns - 4, 1)
-    let visibleText = prompt.text.suffix(columns: availableWidth - 1)
     buffer.put(
-      [
-        Span(": ", Style(.label, .bold)), Span(visibleText),
-        Span(text(glyphs.cursor), Style(.focus)),
-      ],
+      [Span(": ", Style(.label, .bold))] + prompt.editor.spans(columns: availableWidth, glyphs),
       at: Position(x: innerRegion.x + 1, y: innerRegion.y + listRowCount + messageLines.count),
       maxWidth: innerRegion.columns - 1)
   }
@@ -118,7 +114,8 @@ struct PromptDrawing: Drawing {
     if let preview = reconfigurationPreview { return Span(scene.asciiIfNeeded(preview)) }
     return Span(
       itemCount == 0
-        ? "Enter: run  Esc: close" : "arrows: select  Tab: complete  Enter: run  Esc: close",
+        ? "Enter: run  Esc: close"
+        : scene.asciiIfNeeded("↑ ↓: select  Tab: complete  Enter: run  Esc: close"),
       .muted)
   }
 }

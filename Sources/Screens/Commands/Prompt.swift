@@ -6,7 +6,8 @@ internal import Simulation
 
 /// The state of the `:` prompt: the typed text, the selected suggestion and the last error.
 package struct Prompt: Hashable, Sendable {
-  package internal(set) var text = ""
+  private(set) var editor: LineEditor = LineEditor()
+  package var text: String { editor.text }
   /// The index of the suggestion that is selected with the arrow keys; nil while the user is
   /// typing.
   package internal(set) var selectedIndex: Int?
@@ -29,7 +30,7 @@ package struct Prompt: Hashable, Sendable {
   mutating func insert(_ text: String) {
     for character in text {
       guard self.text.utf8.count + character.utf8.count <= Self.maxBytes else { break }
-      if !character.isNewline { self.text.append(character) }
+      if !character.isNewline { editor.insert(character) }
     }
     clearSelectionAndErrors()
   }
@@ -48,13 +49,24 @@ package struct Prompt: Hashable, Sendable {
     insert(text)
   }
 
-  mutating func deleteLast() {
-    if !text.isEmpty { text.removeLast() }
+  /// Applies an editing key. An error stays while the cursor moves towards its cause.
+  mutating func edit(with key: Key) {
+    let oldText: String = text
+    if editor.edit(with: key) { selectedIndex = nil }
+    if text != oldText { clearSelectionAndErrors() }
+  }
+
+  /// Replaces the unfinished word at the cursor with a completion.
+  mutating func complete(with completion: Completion) {
+    // Add no space after a completion such as `seed=`, because a value must follow directly, as in
+    // `seed=7`.
+    let expectsValue = completion.text.hasSuffix(">") || completion.text.hasSuffix("=")
+    editor.replaceWord(with: completion.text + (expectsValue ? "" : " "))
     clearSelectionAndErrors()
   }
 
   mutating func replace(with text: String) {
-    self.text = text
+    editor = LineEditor(text)
     clearSelectionAndErrors()
   }
 
@@ -73,9 +85,10 @@ enum PaletteItem: Hashable, Sendable {
 }
 
 extension Model {
-  /// The completions for the text at the prompt.
+  /// The completions for the text before the prompt's cursor.
   var promptCompletions: [Completion] {
     let formatter = EventFormatter(world)
+    let demos: [DemoFile] = scenarioLibrary.demos
     let context = CompletionContext(
       vocabulary: Vocabulary(world.configuration),
       messages: world.inFlight.map {
@@ -83,10 +96,10 @@ extension Model {
       },
       requests: world.clients.compactMap { $0.outstandingRequest.map { RequestName($0) } },
       requestLabelCount: world.requestLabels.count, branchNames: history.branches.map(\.name),
-      scenarios: scenarioLibrary.demos.map { Completion($0.name, $0.title) },
+      scenarios: demos.map { Completion($0.name, $0.title) },
       optionalMessageKinds: Message.Kind.all(under: world.settings).filter(
         Message.Kind.optionalPBFTKinds.contains))
-    return completions(for: prompt.text, in: context)
+    return completions(for: prompt.editor.textBeforeCursor, in: context)
   }
 
   /// The items in the command palette: the matching key bindings, followed by the completions.
@@ -137,15 +150,6 @@ extension Model {
     return world.describeEffect(of: change)
   }
 
-  /// Replaces the unfinished last word with a completion.
-  private mutating func complete(with completion: Completion) {
-    let precedingText = prompt.text.lastIndex(of: " ").map { prompt.text[...$0] } ?? ""
-    // Add no space after a completion such as `seed=`, because a value must follow directly, as in
-    // `seed=7`.
-    let expectsValue = completion.text.hasSuffix(">") || completion.text.hasSuffix("=")
-    prompt.replace(with: precedingText + completion.text + (expectsValue ? "" : " "))
-  }
-
   mutating func handlePaletteKey(_ key: Key) -> UpdateEffect {
     switch key {
     case .escape: overlay = nil
@@ -153,18 +157,12 @@ extension Model {
     case .tab: complete()
     case .up: movePaletteSelection(-1)
     case .down: movePaletteSelection(1)
-    case .left: selectPaletteColumn(ofKeyBindings: true)
-    case .right: selectPaletteColumn(ofKeyBindings: false)
-    // Keep the prompt open even if the line is empty, so that holding Backspace down does not close
-    // the prompt by accident.
-    case .backspace: if !prompt.text.isEmpty { prompt.deleteLast() }
-    case .control("u"): prompt.replace(with: "")
-    case .control("w"):
-      var words = prompt.text.split(separator: " ")
-      if !words.isEmpty { words.removeLast() }
-      prompt.replace(with: words.map { $0 + " " }.joined())
+    case .left where prompt.selectedIndex != nil || prompt.text.isEmpty:
+      selectPaletteColumn(ofKeyBindings: true)
+    case .right where prompt.selectedIndex != nil || prompt.text.isEmpty:
+      selectPaletteColumn(ofKeyBindings: false)
     case .character(let character): prompt.insert(String(character))
-    default: break
+    default: prompt.edit(with: key)
     }
     return .none
   }
@@ -178,7 +176,7 @@ extension Model {
       choices.first { if case .completion = $0 { true } else { false } } ?? choices.first
     let selectedItem = prompt.selectedIndex.flatMap { $0 < choices.count ? choices[$0] : nil }
     switch selectedItem ?? defaultItem {
-    case .completion(let completion): complete(with: completion)
+    case .completion(let completion): prompt.complete(with: completion)
     case .key(let binding):
       guard let command = command(of: binding) else {
         prompt.rejectionReason =
@@ -191,10 +189,12 @@ extension Model {
   }
 
   /// Selects the first item in the column of key bindings, or in the column of completions.
+  ///
+  /// If that column is empty, nothing is selected, and the arrows move the cursor again.
   private mutating func selectPaletteColumn(ofKeyBindings isKeyColumn: Bool) {
     let choices = paletteItems
     let index = choices.firstIndex { if case .key = $0 { isKeyColumn } else { !isKeyColumn } }
-    if let index { prompt.selectedIndex = index }
+    prompt.selectedIndex = index
   }
 
   private mutating func movePaletteSelection(_ distance: Int) {
@@ -228,7 +228,7 @@ extension Model {
       let choices = paletteItems
       guard selectedItemIndex < choices.count else { return .none }
       switch choices[selectedItemIndex] {
-      case .completion(let completion): complete(with: completion)
+      case .completion(let completion): prompt.complete(with: completion)
       case .key(let binding): return closePromptAndPerform(binding.action)
       }
       return .none

@@ -78,18 +78,21 @@ struct FooterDrawing: ClickableDrawing {
     var candidates: [(priority: Int, order: Int, action: Action, spans: [Span])] =
       questionHint.isEmpty ? [] : [(-50, -1, .quiz, questionHint)]
     let isReplicaSelected: Bool = selection == .replica(scene.replica)
-    for binding in scene.keys.table where (binding.group.tab ?? scene.tab) == scene.tab {
-      let offeredAction: OfferedAction? = offeredActions.first { $0.action == binding.action }
+    let actions: [Action] = offeredActions.map(\.action)
+    for binding in scene.keys.footerBindings(on: scene.tab, including: actions) {
+      let offeredAction: OfferedAction? = actions.firstIndex(of: binding.action).map {
+        offeredActions[$0]
+      }
       // Skip a binding whose key has a different action on the current tab.
       guard let basePriority = binding.footerPriority ?? offeredAction?.hint.map({ _ in 15 }),
         let key = binding.keys.first,
         world.isAvailable(binding.action),
         scene.keys.action(for: key, on: scene.tab) == binding.action
       else { continue }
-      if let filter, case .character(let character) = key,
-        filter.applying(key) != nil, !character.isUppercase || isOverlayOpen
-      {
-        continue
+      if filter?.applying(key) != nil {
+        guard case .character(let character) = key, character.isUppercase, !isOverlayOpen else {
+          continue
+        }
       }
       var (priority, order, hintText): (Int, Int, String) = (
         basePriority, 10 * basePriority, offeredAction?.hint ?? binding.shortTitle

@@ -9,11 +9,17 @@ package struct KeyMap: Sendable {
   package private(set) var table: [KeyBinding]
   private var globalActions: [Key: Action] = [:]
   private var tabActions: [Tab: [Key: Action]] = [:]
+  /// The positions in `table` of each action's bindings, which rebinding does not change.
+  private let indicesByAction: [Action: [Int]]
+  /// The positions in `table` of the bindings that have a priority for the footer.
+  private let footerIndices: [Int]
   /// Maps each key that the user has bound to the default key with the same action.
   private var defaultKeysByCustomKey: [Key: Key] = [:]
 
   init(_ table: [KeyBinding]) {
     self.table = table
+    indicesByAction = Dictionary(grouping: table.indices) { table[$0].action }
+    footerIndices = table.indices.filter { table[$0].footerPriority != nil }
     rebuildLookupTables()
   }
 
@@ -32,20 +38,39 @@ package struct KeyMap: Sendable {
 
   /// Returns the action of a key on a tab.
   package func action(for key: Key, on tab: Tab = .cluster) -> Action? {
-    if case .character(let digit) = key, digit.isASCII, let number = digit.wholeNumberValue {
+    if case .character(let digit) = key, "0" <= digit, digit <= "9",
+      let number = digit.wholeNumberValue
+    {
       return .selectReplica(number)
     }
     return tabActions[tab]?[key] ?? globalActions[key]
   }
 
   /// Returns the first binding in `table` that performs `action`.
-  func binding(_ action: Action) -> KeyBinding? { table.first { $0.action == action } }
+  func binding(_ action: Action) -> KeyBinding? { indicesByAction[action].map { table[$0[0]] } }
 
-  /// Translates a key that the user has bound into the default key for the same action, and returns
-  /// any other key unchanged.
+  /// Returns the bindings on a tab that have a priority for the footer or perform one of `actions`,
+  /// in the order of the table.
+  func footerBindings(on tab: Tab, including actions: [Action]) -> [KeyBinding] {
+    var indices: [Int] = footerIndices
+    for index in actions.flatMap({ indicesByAction[$0] ?? [] }) where !indices.contains(index) {
+      indices.append(index)
+    }
+    return indices.sorted().filter { (table[$0].group.tab ?? tab) == tab }.map { table[$0] }
+  }
+
+  /// Translates a key that the user has bound, or one that replaces a key that laptops lack, into
+  /// the default key for the same action. Returns any other key unchanged.
   ///
   /// Pop-up windows need this translation because they recognise only the default keys.
-  func defaultKey(_ key: Key) -> Key { defaultKeysByCustomKey[key] ?? key }
+  func defaultKey(_ key: Key) -> Key { defaultKeysByCustomKey[key] ?? Self.laptopKeys[key] ?? key }
+
+  private static let laptopKeys: [Key: Key] = [
+    .control("a"): .home, .control("e"): .end, .control("p"): .pageUp, .control("n"): .pageDown,
+  ]
+
+  /// Returns whether the settings file gives the key another action.
+  func isRebound(_ key: Key) -> Bool { defaultKeysByCustomKey[key] != nil }
 
   /// Whether all keys still have their default bindings.
   var isStandard: Bool { defaultKeysByCustomKey.isEmpty }
@@ -130,7 +155,9 @@ extension KeyBinding {
   }
 
   /// The label of the binding's first key, for places that show only one key.
-  var firstLabel: String { label.split(separator: " ").first.map(String.init) ?? "" }
+  var firstLabel: String {
+    label.utf8.firstIndex(of: UInt8(ascii: " ")).map { String(label[..<$0]) } ?? label
+  }
 
   /// Inserts `key` at the front of the binding's keys and updates the label.
   fileprivate mutating func add(_ key: Key) {

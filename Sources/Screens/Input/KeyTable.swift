@@ -280,10 +280,11 @@ package enum KeyTable {
       [.character("?"), .function(1)], "? F1", .help, "help", "show this help", "type to search it",
       in: .general),
     KeyBinding(
-      [.function(3)], "F3", .legend, "legend", "show the legend of symbols and abbreviations",
+      [.function(3), .character("K")], "K F3", .legend, "legend",
+      "show the legend of symbols and abbreviations",
       in: .general),
     KeyBinding(
-      [.function(2)], "F2", .tour, "tour", "start the five-step tour",
+      [.function(2), .character("I")], "I F2", .tour, "tour", "start the five-step tour",
       "press again or Esc to leave it",
       in: .general),
     KeyBinding(
@@ -306,7 +307,7 @@ extension KeyTable {
       in: .playback, footerPriority: 1),
     KeyBinding(
       [.backspace], "Bksp", .goBackInLesson, "stop back",
-      "go back to the lesson's previous stop",
+      "go back to the lesson's previous stop", "outside a lesson, take a fault back",
       in: .playback),
     KeyBinding(
       [.right], "→", .stepToSignificantEvent(1), "forward",
@@ -324,11 +325,11 @@ extension KeyTable {
     KeyBinding("h", .back, "back", "step back exactly one event", in: .playback, command: "back")
       .allowedToBeUnbound,
     KeyBinding(
-      [.pageDown], "PgDn", .pageUpOrDown(1), "next page",
+      [.pageDown, .control("n")], "PgDn Ctrl-N", .pageUpOrDown(1), "next page",
       "step forward one event", "in a lesson, go to the next stop",
       in: .playback),
     KeyBinding(
-      [.pageUp], "PgUp", .pageUpOrDown(-1), "page back",
+      [.pageUp, .control("p")], "PgUp Ctrl-P", .pageUpOrDown(-1), "page back",
       "step back one event", "in a lesson, go to the previous stop", in: .playback),
     KeyBinding(
       "]", .next(.phase), "phase", "jump to the next phase of a request", in: .playback,
@@ -366,11 +367,12 @@ extension KeyTable {
       "list the selected replica's variables, such as its view, to watch one or find its changes",
       in: .playback, command: "watch R1 view", footerPriority: 22),
     KeyBinding(
-      [.home], "Home", .goToStart, "start",
+      [.home, .control("a")], "Home Ctrl-A", .goToStart, "start",
       "go to the step at which the scenario opened", "press again for step 0", in: .playback,
       command: "goto 0"),
     KeyBinding(
-      [.end], "End", .goToEnd, "end", "go to the last step simulated so far", in: .playback,
+      [.end, .control("e")], "End Ctrl-E", .goToEnd, "end", "go to the last step simulated so far",
+      in: .playback,
       command: "goto end"
     ),
     KeyBinding(
@@ -380,13 +382,14 @@ extension KeyTable {
       ",", .runBackOrPause, "run back", "run backwards or pause",
       "a breakpoint set with :break stops a run in either direction", in: .playback),
     KeyBinding(
-      [.function(5)], "F5", .runFromStart, "replay", "replay from the start, or start the lesson",
+      [.function(5), .character("P")], "P F5", .runFromStart, "replay",
+      "replay from the start, or start the lesson",
       "press twice to restart a lesson", in: .playback),
     KeyBinding("*", .faster, "faster", "run faster", in: .playback),
     KeyBinding("_", .slower, "slower", "run slower", in: .playback),
     KeyBinding("\"", .addNote, "note", "add a note to the current step", in: .playback),
     KeyBinding(
-      [.character("U"), .delete], "Del U", .replayWithoutCommand, "take back",
+      [.character("U"), .delete], "U Del", .replayWithoutCommand, "take back",
       "go on without the command that comes next, or choose an earlier fault to take back",
       "the other commands are replayed on a new branch", in: .playback, command: "retract"
     ).allowedToBeUnbound,

@@ -24,6 +24,10 @@ extension Model {
         preferences.theme = isLight ? Themes.light : Themes.dark
       }
       return .none
+    case .wideSymbols:
+      preferences.glyphs = .ascii
+      appendNotice("drawing in ASCII, because this terminal's symbols are two cells wide")
+      return .redraw
     case .quit: return .quit
     case .mouse(let mouse):
       return handle(mouse)
@@ -62,8 +66,8 @@ extension Model {
   }
 
   mutating func handle(_ key: Key) -> UpdateEffect {
+    if continuesLessonRestart(key) { return .none }
     (notice, playback.skippedEventCount) = (nil, 0)
-    if key != .function(5) { lesson?.awaitsRestartConfirmation = false }
     if overlay == nil, beginAnswer(with: key) { return .none }
     if typeIntoFilter(key) { return .none }
     var isHandled: Bool = false
@@ -71,7 +75,7 @@ extension Model {
       isHandled = $0.handle($0.receivesRawKeys ? key : $1.scene.keys.defaultKey(key), &$1)
     }
     if isHandled { return effect }
-    guard let action = keys.action(for: key, on: tab) else {
+    guard let action = action(for: key) else {
       if case .character(let character) = key {
         showError(Self.unboundKeyMessage(character))
       }
@@ -87,6 +91,14 @@ extension Model {
       return .none
     }
     return perform(action)
+  }
+
+  /// Returns the key's action in the current state.
+  ///
+  /// A Mac's delete key sends Backspace, so that key acts as Del wherever it has no other use.
+  private func action(for key: Key) -> Action? {
+    key == .backspace && lesson == nil && teachingAids.tour == nil && activeFilter == nil
+      ? .replayWithoutCommand : keys.action(for: key, on: tab)
   }
 
   /// Names the script of a letter that is not Latin, because the Cyrillic `с` looks like `c`.
@@ -131,6 +143,9 @@ extension Model {
     case .goBackInLesson where teachingAids.tour != nil: moveTour(by: -1)
     // Space pauses playback, whether it is running forwards or backwards.
     case .continueOrPause: if isRunning { isRunning = false } else { runOrPause() }
+    case .goBackInLesson
+    where lesson == nil && activeFilter?.isEmpty == true && !display.isPlainMode:
+      showError("the search is empty")
     case .goBackInLesson: goToPreviousStop()
     case .compareBranches: toggleBranchComparison()
     case .toggleJumpMenu: toggle(JumpWindow())

@@ -23,6 +23,7 @@ extension Model {
   /// Handles a left click at a screen position.
   mutating func click(_ position: Position) -> UpdateEffect {
     notice = nil
+    lesson?.restartConfirmation = nil
     let clickedPart = parts(of: self, display.size).last { $0.region.contains(position) }
     switch clickedPart?.target(at: position) {
     case .replica(let id): selectOrOpenMenu { $0.selectReplica(id) }

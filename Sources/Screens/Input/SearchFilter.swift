@@ -3,32 +3,33 @@ internal import Language
 
 /// The search text that filters a list as the user types.
 package struct SearchFilter: Hashable, Sendable {
-  private(set) var text: String = ""
+  private var editor: LineEditor
+  var text: String { editor.text }
 
   /// Whether the text may be a whole question, with capitals and punctuation.
-  let acceptsSentences: Bool
+  var acceptsSentences: Bool
   private var maxLength: Int { acceptsSentences ? 200 : 40 }
 
   init(_ text: String = "", acceptsSentences: Bool = false) {
-    (self.text, self.acceptsSentences) = (text, acceptsSentences)
+    (editor, self.acceptsSentences) = (LineEditor(text), acceptsSentences)
   }
 
-  var isEmpty: Bool { text.isEmpty }
+  var isEmpty: Bool { editor.isEmpty }
 
   /// Returns the filter as edited by a key press, or nil if that key does not edit the filter.
   ///
-  /// While the filter is empty, Space, punctuation and Backspace remain shortcuts and do not edit
-  /// it.
+  /// While the filter is empty, Space, punctuation and the editing keys remain shortcuts.
   func applying(_ key: Key) -> SearchFilter? {
-    switch key {
-    case .backspace where !isEmpty: SearchFilter(String(text.dropLast()))
-    case .control("u") where !isEmpty: SearchFilter()
-    case .character(let character)
-    where character.isLetter || character.isNumber
-      || !isEmpty && (acceptsSentences ? " -.,+=?'’()/" : " -.").contains(character):
-      SearchFilter(String((text + String(character)).prefix(maxLength)))
-    default: nil
+    var filter: SearchFilter = self
+    guard case .character(let character) = key else {
+      return !isEmpty && filter.editor.edit(with: key) ? filter : nil
     }
+    guard
+      character.isLetter || character.isNumber
+        || !isEmpty && (acceptsSentences ? " -.,+=?'’()/" : " -.").contains(character)
+    else { return nil }
+    if text.count < maxLength { filter.editor.insert(character) }
+    return filter
   }
 
   /// Returns whether every typed word is a prefix of some word in `candidate`.
@@ -61,7 +62,9 @@ package struct SearchFilter: Hashable, Sendable {
 
   /// Returns a colon, the search text and a cursor symbol, for appending to a title.
   func titleSuffix(_ glyphs: Glyphs) -> String {
-    ": \(text.escapingControlCharacters.suffix(columns: 60))\(Character(glyphs.cursor))"
+    let (before, after): (String, String) = editor.visibleText(columns: 60)
+    let cursor: Unicode.Scalar = after.isEmpty ? glyphs.cursor : glyphs.marginBar
+    return ": \(before)\(Character(cursor))\(after)".escapingControlCharacters
   }
 
   /// The message shown when no item matches the filter.
@@ -97,6 +100,8 @@ extension Model {
     // If the user has rebound a letter key to Up or Down, that key moves the selection instead of
     // starting a search.
     if activeFilter?.isEmpty == true, [.up, .down].contains(keys.defaultKey(key)) { return false }
+    // The user's own binding of a Ctrl key comes before its use for editing.
+    if case .control = key, key != .control("u"), keys.isRebound(key) { return false }
     if window != nil { return window?.setSearchFilter(filter, after: key) == true }
     if case .character(let character) = key, character.isUppercase, !typesCapital(key) {
       return false

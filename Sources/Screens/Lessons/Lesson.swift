@@ -114,8 +114,8 @@ package struct Lesson: Sendable {
   /// The index of the lesson stop that the user is skipping ahead to; nil if no skip is in
   /// progress.
   var targetStopIndex: Int?
-  /// Whether the restart key was just pressed, so that a second press restarts the lesson.
-  var awaitsRestartConfirmation = false
+  /// Set if the restart key was just pressed, so that a second press restarts the lesson.
+  var restartConfirmation: RestartConfirmation?
   /// The number of hints shown for the current assignment.
   var shownHintCount = 0
 
@@ -309,24 +309,5 @@ extension Model {
   var isAtLessonStop: Bool {
     lesson?.reachedStops.contains { $0.step == history.step && $0.isOnCurrentBranch(of: history) }
       == true
-  }
-
-  /// Starts the lesson.
-  ///
-  /// If the lesson is already in progress, the first call asks the user to confirm, and a second
-  /// call restarts the lesson.
-  mutating func beginLesson() {
-    guard let lesson, let currentStopIndex = lesson.latestStopIndex(in: history) else {
-      return goToNextStop()
-    }
-    guard lesson.awaitsRestartConfirmation else {
-      self.lesson?.awaitsRestartConfirmation = true
-      notice = Notice(
-        "this is stop \(currentStopIndex + 1) of \(lesson.stopCount); press again to restart the lesson"
-      )
-      return
-    }
-    performHistoryCommand(.goTo(step: 0, branch: nil))
-    goToNextStop()
   }
 }

@@ -56,7 +56,20 @@ extension Model {
 
   mutating func leaveTour() {
     teachingAids.tour = nil
-    notice = Notice("you left the tour; press F2 to restart it, ? for help, S for the demos")
+    notice = Notice("you left the tour; type :tour to restart it, ? for help, S for the demos")
+  }
+
+  /// Leaves the tour if the user has changed the cluster in a way that the tour did not ask for.
+  mutating func leaveTour(unlessItExpects command: Command) {
+    guard let step = teachingAids.tour?.step else { return }
+    let isExpected: Bool =
+      switch command {
+      case .step, .run, .runUntil: true
+      case .crash, .request: step >= 3
+      case .fire: step == 4
+      default: false
+      }
+    if !isExpected { teachingAids.tour = nil }
   }
 
   /// Moves the tour forwards or backwards by `distance` steps, whether or not the current step is

@@ -16,6 +16,15 @@ extension Model {
     cancelPastedLines()
   }
 
+  /// Adds text to the notice that is showing, so that an error from start-up is not lost.
+  mutating func appendNotice(_ text: String) {
+    guard let notice else { return self.notice = Notice(text) }
+    self.notice =
+      notice.isError
+      ? Notice(error: "\(notice.text); \(text)", quotesUserInput: notice.quotesUserInput)
+      : Notice("\(text); \(notice.text)")
+  }
+
   mutating func showError(_ reason: String) { notice = Notice(error: reason) }
 
   /// Shows the report from loading a saved session.
@@ -66,7 +75,7 @@ extension Model {
     get { scenarioLibrary.openFilePath }
     set {
       scenarioLibrary.openFilePath = newValue
-      update(StartTab.self) { $0.select(demoAt: newValue, in: $1.scene) }
+      update(StartTab.self) { $0.selectOpenFile(&$1) }
     }
   }
 

@@ -153,7 +153,9 @@ extension Model {
     default: break
     }
     switch work.origin {
-    case .command(let command, let explanation): showCommandNotice(command.text, explanation, work)
+    case .command(let command, let explanation):
+      showCommandNotice(command.text, explanation, work)
+      leaveTour(unlessItExpects: command)
     case .historyNavigation(let command): reportHistoryCommand(command, work)
     case .runToBreakpoint: reportBreakpoint()
     case .lesson(let lessonSegment):
@@ -230,7 +232,7 @@ extension Model {
     switch input {
     // A terminal delivers Ctrl-C as an interrupt signal.
     case .key(.escape), .key(.control("c")), .quit(.interrupt): stopWorking()
-    case .resize, .backgroundColour, .quit, .key(.control("l")): return nil
+    case .resize, .backgroundColour, .wideSymbols, .quit, .key(.control("l")): return nil
     case .key, .mouse, .paste, .tick: break
     }
     return UpdateEffect.none

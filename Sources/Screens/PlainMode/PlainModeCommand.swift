@@ -104,7 +104,7 @@ extension Model {
     switch command {
     case .next: return advanceAndPrint(printLine)
     case .previous:
-      let effect = runAndPrintSteps(printLine) { $0.update(.key(.backspace)) }
+      let effect = runAndPrintSteps(printLine) { $0.performAndRefresh(.goBackInLesson) }
       if notice == nil { printNarration(printLine) }
       return effect
     case .forward, .backward:

@@ -50,7 +50,8 @@ struct ActionsMenu: ListWindow {
     if let newFilter = filter?.applying(key)
       ?? (filter == nil && key == .character("/") ? SearchFilter() : nil)
     {
-      (selectedItemIndex, filter) = (0, newFilter)
+      if newFilter.text != filter?.text { selectedItemIndex = 0 }
+      filter = newFilter
     } else if keys.defaultKey(key) == .enter {
       click(line: selectedItemIndex, &context)
     } else if !moveSelection(keys.defaultKey(key), among: availableActions(in: context.world).count)

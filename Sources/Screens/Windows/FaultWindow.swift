@@ -22,7 +22,8 @@ struct FaultWindow: ListWindow {
     if case .character(let character) = key, character.isNumber, !filter.text.contains(" ") {
       return false
     }
-    self = FaultWindow(filter: filter)
+    if filter.text != self.filter.text { selectedItemIndex = 0 }
+    self.filter = filter
     return true
   }
 

@@ -18,7 +18,8 @@ struct HelpWindow: ScrollingWindow {
   }
 
   mutating func setSearchFilter(_ filter: SearchFilter, after key: Key) -> Bool {
-    self = HelpWindow(filter: filter)
+    if filter.text != self.filter.text { scrollOffset = 0 }
+    self.filter = filter
     return true
   }
 

@@ -11,6 +11,8 @@ struct UndoFaultWindow: ListWindow {
   /// The index of the selected fault in `matchingFaults`.
   var selectedItemIndex: Int = 0
   var filter: SearchFilter = SearchFilter()
+  /// Whether the user has typed. If so, one Backspace too many must not take a fault back.
+  var hasSearched: Bool = false
 
   /// The search text that the user has typed; never nil, because this window is always searchable.
   var search: SearchFilter? { filter }
@@ -20,13 +22,18 @@ struct UndoFaultWindow: ListWindow {
   }
 
   mutating func setSearchFilter(_ filter: SearchFilter, after key: Key) -> Bool {
-    self = UndoFaultWindow(faults: faults, filter: filter)
+    if filter.text != self.filter.text { selectedItemIndex = 0 }
+    (self.filter, hasSearched) = (filter, true)
     return true
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
     if moveSelection(key, among: matchingFaults.count) { return true }
-    guard key == .enter || context.scene.keys.action(for: key) == .replayWithoutCommand else {
+    if key == .backspace, hasSearched { return true }
+    guard
+      key == .enter || key == .backspace
+        || context.scene.keys.action(for: key) == .replayWithoutCommand
+    else {
       return false
     }
     if matchingFaults.indices.contains(selectedItemIndex) {

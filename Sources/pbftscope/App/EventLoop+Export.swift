@@ -54,7 +54,7 @@ extension EventLoop {
         case .quit(let reason):
           quitReason = reason
           return nil
-        case .resize, .key(.control("l")), .backgroundColour:
+        case .resize, .key(.control("l")), .backgroundColour, .wideSymbols:
           _ = model.update(input)
           console.setNeedsFullRedraw()
         case .key, .paste: deferredInputs.append(input)

@@ -79,10 +79,7 @@ struct EventLoop {
     }
   }
 
-  /// Loads the list of demos.
-  ///
-  /// Loading is slow, so the full-screen interface draws its first frame before calling this
-  /// method.
+  /// Lists the demos, without reading them.
   mutating func loadDemoList() {
     model.scenarioLibrary.demos = findDemos(beside: launchFile)
     model.openFilePath = launchFile.map { demoPath(of: $0, among: model.scenarioLibrary.demos) }
@@ -92,13 +89,13 @@ struct EventLoop {
   ///
   /// Returns the signal that should end the process, if one arrived.
   private mutating func runUntilQuit(_ console: inout Console) -> QuitReason? {
+    loadDemoList()
     _ = model.update(.resize(console.size))
     let firstFrame = draw(model, console.size)
     // The theme depends on the terminal's background colour, which was requested earlier. A local
     // terminal has usually replied by now, in time for the first frame.
     if let background = console.takeBackgroundColourReply() { _ = model.update(background) }
     console.present(firstFrame, theme: model.preferences.theme)
-    loadDemoList()
     while true {
       let frameStart: ContinuousClock.Instant = ContinuousClock.now
       console.present(draw(model, console.size), theme: model.preferences.theme)

@@ -20,8 +20,12 @@ struct ResolvedPreferences {
   func makeConsole() throws(ConsoleError) -> Console {
     let environment = ProcessInfo.processInfo.environment
     let wantsColour = environment["NO_COLOR", default: ""].isEmpty && theme.name != "mono"
-    let console = try Console(mouse: displayPreferences.capturesMouse ?? true, colour: wantsColour)
-    if displayPreferences.theme == nil { console.requestBackgroundColour() }
+    var console = try Console(
+      mouse: displayPreferences.capturesMouse ?? true, colour: wantsColour,
+      escapeDelay: environment["ESCDELAY"])
+    console.request(
+      backgroundColour: displayPreferences.theme == nil,
+      symbolWidth: displayPreferences.isASCIIOnly == nil)
     return console
   }
 

@@ -67,7 +67,7 @@ enum SessionLoadingScreen {
         case .quit(let reason): return .quit(reason)
         case .key(.escape), .key(.control("c")): return .cancelled
         case .resize, .key(.control("l")): console.setNeedsFullRedraw()
-        case .backgroundColour: _ = model.update(input)
+        case .backgroundColour, .wideSymbols: _ = model.update(input)
         case .key, .mouse, .paste, .tick: break
         }
       }

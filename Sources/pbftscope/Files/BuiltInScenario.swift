@@ -13,7 +13,7 @@ struct BuiltInScenario {
   /// All built-in scenarios, grouped by kind, with the lessons first.
   static let all: [BuiltInScenario] = {
     let scenarios = Embedded.files.map { BuiltInScenario(relativePath: $0.path, text: $0.text) }
-      .sorted { sortsBefore($0.relativePath, $1.relativePath) }
+      .sortedByNumber { $0.relativePath }
     return DemoFile.Kind.allCases.flatMap { kind in scenarios.filter { $0.kind == kind } }
   }()
 
@@ -22,18 +22,15 @@ struct BuiltInScenario {
   static var exercises: [BuiltInScenario] { all.filter { $0.kind == .exercise } }
 
   /// The name that opens the scenario, such as `2-primary-crash` or `rules/committed`.
-  var qualifiedName: String { String(relativePath.dropLast(scenarioExtension.count)) }
+  let qualifiedName: String
   /// The file name without its folder and extension.
-  var name: String { qualifiedName.split(separator: "/").last.map(String.init) ?? qualifiedName }
+  let name: String
   /// The scenario's path in the repository.
   ///
   /// Users can also open the scenario by this path.
   var path: String { "demos/\(relativePath)" }
   /// The kind of scenario, determined by its folder.
-  var kind: DemoFile.Kind {
-    DemoFile.Kind.allCases.first { !$0.folder.isEmpty && relativePath.hasPrefix("\($0.folder)/") }
-      ?? .lesson
-  }
+  let kind: DemoFile.Kind
 
   /// Looks up a built-in scenario by a name such as `committed`, `rules/committed` or
   /// `demos/rules/committed.pbft`.
@@ -66,16 +63,23 @@ struct BuiltInScenario {
   private init(relativePath: String, text: String) {
     self.relativePath = relativePath
     self.text = text
+    qualifiedName = String(relativePath.dropLast(scenarioExtension.count))
+    kind =
+      [DemoFile.Kind.exercise, .rule].first { relativePath.hasPrefix($0.folder + "/") } ?? .lesson
+    name = kind == .lesson ? qualifiedName : String(qualifiedName.dropFirst(kind.folder.count + 1))
   }
 }
 
 private let scenarioExtension = ".pbft"
 
-/// Orders file names by their leading number and then alphabetically, so that `2-x` sorts before
-/// `10-y`.
-func sortsBefore(_ lhs: String, _ rhs: String) -> Bool {
-  let leadingNumbers = [lhs, rhs].map { Int($0.prefix { $0.isNumber }) ?? 0 }
-  return leadingNumbers[0] == leadingNumbers[1] ? lhs < rhs : leadingNumbers[0] < leadingNumbers[1]
+extension Array {
+  /// Orders files by the leading number of their name and then alphabetically, so that `2-x` sorts
+  /// before `10-y`.
+  func sortedByNumber(_ name: (Element) -> String) -> [Element] {
+    map { (number: Int(name($0).prefix { $0.isNumber }) ?? 0, file: $0) }
+      .sorted { $0.number == $1.number ? name($0.file) < name($1.file) : $0.number < $1.number }
+      .map { $0.file }
+  }
 }
 
 extension String {

@@ -44,14 +44,7 @@ private func isDemoSubfolder(_ folder: String) -> Bool {
 
 extension DemoFile {
   init(_ scenario: BuiltInScenario) {
-    self.init(name: scenario.name, path: scenario.path, kind: scenario.kind, text: scenario.text)
-  }
-
-  /// Creates an entry from the metadata in a scenario's text; `text` is nil if the file was not
-  /// read.
-  fileprivate init(name: String, path: String, kind: Kind, text: String?) {
-    self.init(
-      name: name, path: path, kind: kind, scenario: text.flatMap { try? Scenario(parsing: $0) })
+    self.init(name: scenario.name, path: scenario.path, kind: scenario.kind) { scenario.text }
   }
 }
 
@@ -84,18 +77,18 @@ func joinPath(_ folder: String, _ name: String) -> String {
 private func scenarioFileNames(in folder: String) -> [String] {
   let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
   return Array(
-    names.filter { $0.hasSuffix(".pbft") && !$0.hasPrefix(".") }.sorted(by: sortsBefore)
+    names.filter { $0.hasSuffix(".pbft") && !$0.hasPrefix(".") }.sortedByNumber { $0 }
       .prefix(maxScenariosPerFolder))
 }
 
 private func readDemoFiles(_ folder: String, _ kind: DemoFile.Kind) -> [DemoFile] {
   scenarioFileNames(in: folder).map { name in
     let path = joinPath(folder, name)
-    var status = stat()
-    let isSmallEnoughToRead = stat(path, &status) == 0 && status.st_size <= maxDemoBytes
-    let text =
-      isSmallEnoughToRead && (try? SessionFile.rejectSpecialFile(path)) != nil
-      ? try? readText(path).text : nil
-    return DemoFile(name: String(name.dropLast(5)), path: path, kind: kind, text: text)
+    return DemoFile(name: String(name.dropLast(5)), path: path, kind: kind) {
+      var status = stat()
+      let isSmallEnoughToRead = stat(path, &status) == 0 && status.st_size <= maxDemoBytes
+      return isSmallEnoughToRead && (try? SessionFile.rejectSpecialFile(path)) != nil
+        ? try? readText(path).text : nil
+    }
   }
 }

@@ -114,7 +114,7 @@ struct Doctor: ParsableCommand {
     case let width?:
       Diagnostic(
         "symbols",
-        "\(width) cells wide, so boxes overlap; use `pbftscope --ascii`, or set the terminal's ambiguous-width characters to narrow",
+        "\(width) cells wide, so the screen uses ASCII by default; for symbols, set the terminal's ambiguous-width characters to narrow",
         isProblem: true)
     }
   }

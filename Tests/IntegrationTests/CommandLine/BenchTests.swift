@@ -6,18 +6,17 @@ import Testing
 ///
 /// Speed itself is not tested.
 @Suite struct `The benchmarks` {
-  #if os(Linux)
-    @Test func `the start-up benchmark measures the time to the first frame`() throws {
-      let result = try Program.run("bench --only start-up")
-      #expect(result.status == 0)
-      let resultMatch = try #require(
-        result.output.firstMatch(of: #/"figure":"start-up","value":([0-9.]+),"unit":"ms"/#))
-      let milliseconds = try #require(Double(resultMatch.output.1))
-      #expect(milliseconds > 1 && milliseconds < 10_000)
-      // The benchmark launches a child process, whose output must not appear in the report.
-      #expect(result.output.split(separator: "\n").count == 1)
-    }
-  #endif
+  @Test func `the start-up benchmark measures the time until the first key has acted`() throws {
+    let result = try Program.run("bench --only start-up")
+    #expect(result.status == 0)
+    let resultMatch = try #require(
+      result.output.firstMatch(of: #/"figure":"start-up","value":([0-9.]+),"unit":"ms"/#))
+    let milliseconds = try #require(Double(resultMatch.output.1))
+    #expect(milliseconds > 1 && milliseconds < 10_000)
+    #expect(try #require(benchmarkResults(result.output).first?.firstFrame) < milliseconds)
+    // The benchmark launches a child process, whose output must not appear in the report.
+    #expect(result.output.split(separator: "\n").count == 1)
+  }
 
   @Test func `each benchmark of the state-space search reports a duration greater than zero`()
     throws
@@ -65,6 +64,7 @@ import Testing
     let value: Double
     /// The slowest time measured.
     let worst: Double?
+    let firstFrame: Double?
     /// The numbers of screen cells drawn, requests executed and messages delivered.
     let cells, executed, deliveries: Int?
   }

@@ -10,7 +10,7 @@ import Testing
     try RepositoryFiles.demos().map { path in
       DemoFile(
         name: String(path.dropFirst(6).dropLast(5)), path: path, kind: .lesson,
-        scenario: try Scenario(parsing: RepositoryFiles.text(of: path)))
+        read: { try? RepositoryFiles.text(of: path) })
     }
   }
 

@@ -48,6 +48,13 @@ import Testing
     #expect(driver.model.teachingAids.tour == nil)
   }
 
+  @Test(arguments: ["3 c", "e", "d", "n", "down x", "b enter", "space space space e"])
+  func `acting on the cluster leaves the tour, and Space then runs`(keys: String) throws {
+    var driver = try startTour()
+    driver.pressKeys(keys + " space")
+    #expect(driver.model.teachingAids.tour == nil && driver.model.isRunning)
+  }
+
   @Test(arguments: 0..<5)
   func `the user can quit the tour at any point and restart it`(_ step: Int) throws {
     var driver = try startTour()

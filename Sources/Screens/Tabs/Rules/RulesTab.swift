@@ -27,8 +27,11 @@ struct RulesTab: TabDefinition {
   static let keys: [KeyBinding] = [
     keyBinding([.up], "↑", RulesAction.move(-1), "rule", "select the previous rule"),
     keyBinding([.down], "↓", RulesAction.move(1), "rule", "select the next rule", rank: 1),
-    keyBinding([.pageUp], "PgUp", RulesAction.move(-10), "rules", "move up ten rules"),
-    keyBinding([.pageDown], "PgDn", RulesAction.move(10), "rules", "move down ten rules"),
+    keyBinding(
+      [.pageUp, .control("p")], "PgUp Ctrl-P", RulesAction.move(-10), "rules", "move up ten rules"),
+    keyBinding(
+      [.pageDown, .control("n")], "PgDn Ctrl-N", RulesAction.move(10), "rules",
+      "move down ten rules"),
     keyBinding(
       [.enter], "Enter", RulesAction.toggle, "off/on",
       "disable or enable the selected rule from this step on",
@@ -40,7 +43,8 @@ struct RulesTab: TabDefinition {
   var searchFilter: SearchFilter? { isSearchable ? filter : nil }
 
   mutating func setSearchFilter(_ filter: SearchFilter, in scene: Scene) {
-    let ruleToKeepSelected: Rule? = filter.isEmpty ? selectedRule(in: scene) : nil
+    let ruleToKeepSelected: Rule? =
+      filter.isEmpty || filter.text == self.filter.text ? selectedRule(in: scene) : nil
     let settings: Settings = scene.settings
     self.filter = filter
     matchingRules = filter.rankedMatches(Rule.allCases, name: \.name) {

@@ -2,28 +2,42 @@ package import Language
 package import Scenarios
 
 /// A scenario file that can be opened from within the program.
-package struct DemoFile: Hashable, Sendable {
+///
+/// The file is read and parsed only as far as needed, because parsing all demos would delay a key.
+package struct DemoFile: Equatable, Sendable {
   /// The file name without its extension.
   package let name: String
   /// The file's path as it is shown to the user.
   package let path: String
   /// The scenario's title.
-  package let title: String
+  package var title: String { heading.value.title }
   /// The number of lesson stops, the points at which the lesson waits for the user.
   ///
   /// The value is nil if the file is a saved session, or could not be read or parsed.
-  package let lessonStopCount: Int?
+  package var lessonStopCount: Int? { contents.value.lessonStopCount }
   package let kind: Kind
   /// The course topics that the scenario covers.
-  package let topics: [CourseTopic]
+  package var topics: [CourseTopic] { heading.value.topics }
   /// The heading under which the scenario is listed.
-  package let group: DemoGroup
+  package var group: DemoGroup { lazyGroup.value }
   /// Identifies the scenario's exercise, so that saved sessions can be matched to it; nil if the
   /// scenario has no exercise.
-  let exercise: ExerciseIdentity?
+  var exercise: ExerciseIdentity? { contents.value.exercise }
   /// The narration and the explanations of answers, for searching.
-  private(set) var texts: [String] = []
-  private(set) var keywords: [String] = []
+  var texts: [String] { contents.value.texts }
+  var keywords: [String] { contents.value.keywords }
+
+  private let heading: Lazy<ScenarioHeading>
+  private let lazyGroup: Lazy<DemoGroup>
+  private let contents: Lazy<Contents>
+
+  /// What is known only after parsing the whole file.
+  private struct Contents {
+    var lessonStopCount: Int?
+    var exercise: ExerciseIdentity?
+    var texts: [String] = []
+    var keywords: [String] = []
+  }
 
   /// The purpose of a scenario.
   ///
@@ -50,23 +64,38 @@ package struct DemoFile: Hashable, Sendable {
     topics: [CourseTopic] = [],
     exercise: ExerciseIdentity? = nil
   ) {
-    self.name = name
-    self.path = path
-    self.title = title
-    self.lessonStopCount = lessonStopCount
-    self.kind = kind
-    self.topics = topics
-    self.exercise = exercise
-    group = DemoGroup(name: name, kind: kind, topics: topics)
+    self.init(
+      name, path, kind, Lazy { ScenarioHeading(title: title, topics: topics) },
+      Lazy { Contents(lessonStopCount: lessonStopCount, exercise: exercise) })
   }
 
-  /// Describes a file by its scenario, which is nil if the file could not be read.
-  package init(name: String, path: String, kind: Kind, scenario: Scenario?) {
+  /// Describes a file by its text. `read` is called at most once, and returns nil if it fails.
+  package init(name: String, path: String, kind: Kind, read: @escaping @Sendable () -> String?) {
+    let text: Lazy<String?> = Lazy(read)
     self.init(
-      name: name, path: path, title: scenario?.title ?? "",
-      lessonStopCount: scenario?.session == nil ? scenario?.lessonStopCount : nil, kind: kind,
-      topics: scenario?.metadata.topics ?? [], exercise: scenario.flatMap(ExerciseIdentity.init))
-    (texts, keywords) = (scenario?.searchableTexts ?? [], scenario?.metadata.keywords ?? [])
+      name, path, kind, Lazy { ScenarioHeading(reading: text.value ?? "") },
+      Lazy {
+        guard let scenario = try? text.value.map({ try Scenario(parsing: $0) }) else {
+          return Contents()
+        }
+        return Contents(
+          lessonStopCount: scenario.session == nil ? scenario.lessonStopCount : nil,
+          exercise: ExerciseIdentity(scenario), texts: scenario.searchableTexts,
+          keywords: scenario.metadata.keywords)
+      })
+  }
+
+  private init(
+    _ name: String, _ path: String, _ kind: Kind, _ heading: Lazy<ScenarioHeading>,
+    _ contents: Lazy<Contents>
+  ) {
+    (self.name, self.path, self.kind) = (name, path, kind)
+    (self.heading, self.contents) = (heading, contents)
+    lazyGroup = Lazy { DemoGroup(name: name, kind: kind, topics: heading.value.topics) }
+  }
+
+  package static func == (lhs: DemoFile, rhs: DemoFile) -> Bool {
+    lhs.name == rhs.name && lhs.path == rhs.path && lhs.kind == rhs.kind
   }
 }
 

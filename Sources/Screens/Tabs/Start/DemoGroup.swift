@@ -49,13 +49,13 @@ package enum DemoGroup: Hashable, Sendable, CaseIterable {
   /// The introductory lessons have their own group. The demo of a protocol rule is grouped by that
   /// rule's topic. Other scenarios are grouped by their first topic, or go under `other` if they
   /// have none.
-  init(name: String, kind: DemoFile.Kind, topics: [CourseTopic]) {
+  init(name: String, kind: DemoFile.Kind, topics: @autoclosure () -> [CourseTopic]) {
     if kind == .lesson, Self.introductoryLessons.contains(name) {
       self = .introduction
     } else if kind == .rule, let rule = Rule(name: name) {
       self = .topic(rule.definition.topic)
     } else {
-      self = topics.first.map(DemoGroup.init) ?? .other
+      self = topics().first.map(DemoGroup.init) ?? .other
     }
   }
 

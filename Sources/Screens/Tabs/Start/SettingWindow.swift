@@ -20,7 +20,7 @@ struct SettingWindow: ListWindow {
   let receivesRawKeys: Bool = true
   /// The index of the selected line; the line after the suggested values holds the typed value.
   var selectedItemIndex: Int
-  var typedValue = ""
+  var typedValue: LineEditor = LineEditor()
 
   /// The maximum length of a typed value.
   static let maxTypedLength = 40
@@ -67,7 +67,7 @@ struct SettingWindow: ListWindow {
   /// Returns the suggested or typed value on the given line; nil if the user has yet to type it.
   func value(onLine line: Int) -> String? {
     if suggestedValues.indices.contains(line) { return suggestedValues[line].text }
-    return typedValue.isEmpty ? nil : typedValue
+    return typedValue.isEmpty ? nil : typedValue.text
   }
 
   /// Returns the draft configuration with the setting changed, or the error if the value is
@@ -105,6 +105,8 @@ struct SettingWindow: ListWindow {
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
     let lastLineIndex = suggestedValues.count - (acceptsTypedValue ? 0 : 1)
+    let isTyping: Bool = selectedItemIndex == lastLineIndex || key == .backspace
+    if isTyping, !typedValue.isEmpty, typedValue.edit(with: key) { return true }
     switch key {
     case .up: selectedItemIndex = max(selectedItemIndex - 1, 0)
     case .down: selectedItemIndex = min(selectedItemIndex + 1, lastLineIndex)
@@ -113,10 +115,10 @@ struct SettingWindow: ListWindow {
     case .enter:
       applySelectedValue(&context)
     case .backspace where acceptsTypedValue:
-      if typedValue.isEmpty { selectedItemIndex = 0 } else { typedValue.removeLast() }
+      selectedItemIndex = 0
     case .character(let character) where isValueCharacter(character):
-      guard typedValue.count < SettingWindow.maxTypedLength else { return true }
-      typedValue.append(character)
+      guard typedValue.text.count < SettingWindow.maxTypedLength else { return true }
+      typedValue.insert(character)
       selectedItemIndex = lastLineIndex
     default: return false
     }
@@ -163,10 +165,11 @@ struct SettingWindow: ListWindow {
       lines.append(.init(spans: line(value, width, in: scene), itemIndex: index))
     }
     if acceptsTypedValue {
-      let typedTextWithCursor = typedValue + text(scene.glyphs.cursor)
+      let typedSpans: [Span] = typedValue.spans(
+        columns: Self.maxTypedLength + 1, scene.glyphs, style: Style(.key))
       lines.append(
         .init(
-          spans: [Span("  other value: ", .label), Span(typedTextWithCursor, Style(.key))],
+          spans: [Span("  other value: ", .label)] + typedSpans,
           itemIndex: suggestedValues.count))
     }
     return ListContent(

@@ -128,6 +128,7 @@ extension StartTab {
   mutating func select(demoAt path: String?, in scene: Scene) {
     let index: Int? = scene.scenarioLibrary.demos.firstIndex { $0.path == path }
     selectedIndex = index.flatMap { rows(in: scene).lastIndex(of: .demo($0)) } ?? 0
+    selectsOpenFile = false
   }
 
   /// The first row of the next or previous section, wrapping around at both ends.
@@ -148,8 +149,11 @@ extension StartTab {
   ///
   /// If several lessons answer a question, the row opens the one listed first in the library.
   private func commonQuestionRows(in scene: Scene) -> [StartTabRow] {
-    CourseTopic.allCases.compactMap { topic in
-      scene.scenarioLibrary.demos.firstIndex { $0.kind == .lesson && $0.topics.contains(topic) }
+    let topics: [[CourseTopic]] = scene.scenarioLibrary.demos.map {
+      $0.kind == .lesson ? $0.topics : []
+    }
+    return CourseTopic.allCases.compactMap { topic in
+      topics.firstIndex { $0.contains(topic) }
         .map { .commonQuestion(topic, $0) }
     }
   }

@@ -5,6 +5,8 @@ internal import Simulation
 struct StartTab: TabDefinition {
   /// The index of the selected row among the selectable rows.
   var selectedIndex: Int = 0
+  /// Whether the row of the open file is still to be selected.
+  var selectsOpenFile: Bool = false
   /// The settings for a new cluster; nil until the user changes a setting.
   var changedConfiguration: Configuration?
   private(set) var filter: SearchFilter = SearchFilter(acceptsSentences: true)
@@ -21,8 +23,11 @@ struct StartTab: TabDefinition {
     keyBinding(
       [.down], "↓", StartTabAction.move(1), "choose", "select the next row",
       rank: 1),
-    keyBinding([.pageUp], "PgUp", StartTabAction.move(-10), "up", "move up ten rows"),
-    keyBinding([.pageDown], "PgDn", StartTabAction.move(10), "down", "move down ten rows"),
+    keyBinding(
+      [.pageUp, .control("p")], "PgUp Ctrl-P", StartTabAction.move(-10), "up", "move up ten rows"),
+    keyBinding(
+      [.pageDown, .control("n")], "PgDn Ctrl-N", StartTabAction.move(10), "down",
+      "move down ten rows"),
     keyBinding(
       [.tab], "Tab", StartTabAction.jumpToSection(1), "next topic", "jump to the next section",
       rank: 1
@@ -65,8 +70,10 @@ struct StartTab: TabDefinition {
   var searchFilter: SearchFilter? { filter }
 
   mutating func setSearchFilter(_ filter: SearchFilter, in scene: Scene) {
-    let rowToKeepSelected: StartTabRow? = filter.isEmpty ? selectedRow(in: scene) : nil
-    self.filter = SearchFilter(filter.text, acceptsSentences: true)
+    let rowToKeepSelected: StartTabRow? =
+      filter.isEmpty || filter.text == self.filter.text ? selectedRow(in: scene) : nil
+    self.filter = filter
+    self.filter.acceptsSentences = true
     if !filter.isEmpty { courseSearch = courseSearch ?? CourseSearch(scene.scenarioLibrary.demos) }
     matchingDemos = courseSearch?.matches(filter.text) ?? []
     selectedIndex = rowToKeepSelected.flatMap(rows(in: scene).firstIndex) ?? 0
@@ -77,11 +84,20 @@ struct StartTab: TabDefinition {
     [StartTabDrawing(scene: scene, tab: self).screenPart(bodyLayout.tabArea)]
   }
 
+  /// Selects the row of the open file once the tab is shown, because listing the rows reads the demos.
+  mutating func selectOpenFile(_ context: inout ActionContext) {
+    selectsOpenFile = true
+    refresh(&context)
+  }
+
   mutating func refresh(_ context: inout ActionContext) {
+    if context.cursor.tab == .start, selectsOpenFile {
+      select(demoAt: context.scene.scenarioLibrary.openFilePath, in: context.scene)
+    }
     if context.cursor.tab != .start, !filter.isEmpty {
       setSearchFilter(SearchFilter(), in: context.scene)
     }
-    if selectedIndex > 0 {
+    if context.cursor.tab == .start, selectedIndex > 0 {
       selectedIndex = max(min(selectedIndex, rows(in: context.scene).count - 1), 0)
     }
   }
