@@ -55,7 +55,9 @@ struct InputDecoder {
   /// shorter.
   private static let maxReplyLength = 64
 
-  /// Creates a decoder. `escapeDelay` is the value of `ESCDELAY`, in milliseconds as for ncurses.
+  /// Creates a decoder.
+  ///
+  /// `escapeDelay` is the value of `ESCDELAY`, in milliseconds as for ncurses.
   init(isLatin1: Bool = false, escapeDelay: String? = nil) {
     characterDecoder = CharacterDecoder(isLatin1: isLatin1)
     self.escapeDelay = .milliseconds(escapeDelay.flatMap { UInt32($0) } ?? 50)

@@ -64,8 +64,8 @@ import Testing
   }
 
   @Test func `the word keys of Linux and Mac terminals are decoded`() {
-    let bytes = ["b", "[1;3D", "[1;5D", "f", "[1;5C", "\u{7F}", "d", "c"].flatMap {
-      [27] + Array($0.utf8)
+    let bytes: [UInt8] = ["b", "[1;3D", "[1;5D", "f", "[1;5C", "\u{7F}", "d", "c"].flatMap {
+      Array("\u{1B}\($0)".utf8)
     }
     let keys: [Key] = [
       .wordLeft, .wordLeft, .wordLeft, .wordRight, .wordRight, .deleteWordLeft, .deleteWordRight,

@@ -5,7 +5,9 @@ package struct ScenarioHeading: Hashable, Sendable {
 
   package init(title: String, topics: [CourseTopic]) { (self.title, self.topics) = (title, topics) }
 
-  /// Reads the lines at the top of a scenario. If they have an error, the heading is empty.
+  /// Reads the lines at the top of a scenario.
+  ///
+  /// If they have an error, the heading is empty.
   package init(reading text: String) {
     let otherKeywords: [String] = ["world", "compare", "beside"] + metadataKeywords
     var lines: [String] = []

@@ -49,7 +49,9 @@ package struct Prompt: Hashable, Sendable {
     insert(text)
   }
 
-  /// Applies an editing key. An error stays while the cursor moves towards its cause.
+  /// Applies an editing key.
+  ///
+  /// An error stays while the cursor moves towards its cause.
   mutating func edit(with key: Key) {
     let oldText: String = text
     if editor.edit(with: key) { selectedIndex = nil }

@@ -60,7 +60,9 @@ package struct KeyMap: Sendable {
   }
 
   /// Translates a key that the user has bound, or one that replaces a key that laptops lack, into
-  /// the default key for the same action. Returns any other key unchanged.
+  /// the default key for the same action.
+  ///
+  /// Returns any other key unchanged.
   ///
   /// Pop-up windows need this translation because they recognise only the default keys.
   func defaultKey(_ key: Key) -> Key { defaultKeysByCustomKey[key] ?? Self.laptopKeys[key] ?? key }

@@ -46,7 +46,9 @@ struct LineEditor: Hashable, Sendable {
     textBeforeCursor += replacement
   }
 
-  /// Counts the characters up to the end of the first word. Only spaces separate words.
+  /// Counts the characters up to the end of the first word.
+  ///
+  /// Only spaces separate words.
   private static func wordLength(_ characters: some Collection<Character>) -> Int {
     characters.count - characters.drop { $0 == " " }.drop { $0 != " " }.count
   }

@@ -11,7 +11,9 @@ struct UndoFaultWindow: ListWindow {
   /// The index of the selected fault in `matchingFaults`.
   var selectedItemIndex: Int = 0
   var filter: SearchFilter = SearchFilter()
-  /// Whether the user has typed. If so, one Backspace too many must not take a fault back.
+  /// Whether the user has typed.
+  ///
+  /// If so, one Backspace too many must not take a fault back.
   var hasSearched: Bool = false
 
   /// The search text that the user has typed; never nil, because this window is always searchable.

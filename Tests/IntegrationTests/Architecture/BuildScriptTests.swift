@@ -1,4 +1,3 @@
-import Foundation
 import Testing
 import TmuxSupport
 
@@ -24,9 +23,7 @@ struct `The build scripts on other systems` {
   }
 
   private func mock(_ name: String, _ script: String = "") throws {
-    let path = try scratch.file(
-      "#!/bin/sh\necho \(name) \"$@\" >> \(scratch.path)/calls\n\(script)\n", "bin/\(name)")
-    try FileManager.default.setAttributes([.posixPermissions: 0o755], ofItemAtPath: path)
+    _ = try scratch.script("echo \(name) \"$@\" >> \(scratch.path)/calls\n\(script)", "bin/\(name)")
   }
 
   private func mockSwift(_ version: String, target: String = "x86_64-unknown-linux-gnu") throws {
@@ -103,7 +100,7 @@ struct `The build scripts on other systems` {
     try mockSwift("6.3.1", target: "arm64-apple-macosx26.0")
     try mock("xcode-select", "echo \(folder)")
     let result = try run("sh .ci/test")
-    #expect(result.status == 0 && result.calls.contains("swift test --skip-build"))
+    #expect(result.status == 0 && result.calls.contains("swift test --skip-build"), "\(result)")
     #expect(result.calls.contains("Library/Developer/Frameworks") == needsPaths)
   }
 

@@ -147,6 +147,15 @@ final class ScratchDirectory {
     return "\(path)/\(name)"
   }
 
+  /// Writes an executable shell script to this directory and returns its path.
+  func script(_ text: String, _ name: String) throws -> String {
+    // Another test's child can inherit a file that this process is writing, and Linux refuses to run
+    // a file that is open for writing. So a separate process makes the executable copy.
+    let source = try file("#!/bin/sh\n\(text)\n", "script.txt")
+    try Tmux.shell("cp \(source) \(path)/\(name) && chmod +x \(path)/\(name)")
+    return "\(path)/\(name)"
+  }
+
   /// Returns the current contents of a file in this directory.
   func text(of name: String) throws -> String {
     try String(contentsOfFile: "\(path)/\(name)", encoding: .utf8)

@@ -104,10 +104,9 @@ import Testing
     #expect(patched.status == 0 && patched.output.count > script.count)
 
     let scratch = try ScratchDirectory()
-    let changed = try scratch.file(
-      "#!/bin/sh\n'\(Program.path)' \"$@\" | grep -v '\(pattern)'\n", "changed")
+    let changed = try scratch.script("'\(Program.path)' \"$@\" | grep -v '\(pattern)'", "changed")
     let result = try Program.shell(
-      "chmod +x \(changed) && sh .packaging/completions \(changed) \(shell) > /dev/null")
+      "sh .packaging/completions \(changed) \(shell) > /dev/null")
     withExtendedLifetime(scratch) {
       #expect(result.status == 1 && result.output.contains("have changed"))
     }

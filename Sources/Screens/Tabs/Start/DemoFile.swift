@@ -69,7 +69,9 @@ package struct DemoFile: Equatable, Sendable {
       Lazy { Contents(lessonStopCount: lessonStopCount, exercise: exercise) })
   }
 
-  /// Describes a file by its text. `read` is called at most once, and returns nil if it fails.
+  /// Describes a file by its text.
+  ///
+  /// `read` is called at most once, and returns nil if it fails.
   package init(name: String, path: String, kind: Kind, read: @escaping @Sendable () -> String?) {
     let text: Lazy<String?> = Lazy(read)
     self.init(

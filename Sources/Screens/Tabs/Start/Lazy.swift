@@ -1,6 +1,8 @@
 internal import Dispatch
 
-/// A constant that is computed when it is first read. Copies share the result.
+/// A constant that is computed when it is first read.
+///
+/// Copies share the result.
 final class Lazy<Value: Sendable>: @unchecked Sendable {
   /// Guards `result`, because an export reads a copy of the model on another thread.
   private let queue: DispatchQueue = DispatchQueue(label: "Lazy")
