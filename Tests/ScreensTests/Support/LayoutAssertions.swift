@@ -45,8 +45,11 @@ func expectValidLayout(
     case .messageCopy, .message: model.selectedEnvelopes.isEmpty || isSearching ? " step" : "x drop"
     default: " step"
     }
+  // In a search text, the arrows move the cursor, so the footer must not offer them for stepping.
+  let hasSearchText = model.activeFilter?.isEmpty == false
   #expect(
-    footer.contains(expectedHints), "\(failureContext): \(footer)",
+    hasSearchText ? !footer.contains("→ step") : footer.contains(expectedHints),
+    "\(failureContext): \(footer)",
     sourceLocation: sourceLocation)
   if model.tab == .cluster, !model.display.isZoomed {
     let visiblePartNames = screenParts.filter { !$0.region.isEmpty }.map(\.name)
