@@ -3,20 +3,22 @@ package struct ScenarioHeading: Hashable, Sendable {
   package let title: String
   package let topics: [CourseTopic]
 
+  /// The keywords of the lines that describe a scenario and are not statements.
+  static let keywords: Set<String> = Set(
+    ["title", "world", "compare", "beside"] + metadataKeywords)
+
   package init(title: String, topics: [CourseTopic]) { (self.title, self.topics) = (title, topics) }
 
   /// Reads the lines at the top of a scenario.
   ///
   /// If they have an error, the heading is empty.
   package init(reading text: String) {
-    let otherKeywords: [String] = ["world", "compare", "beside"] + metadataKeywords
     var lines: [String] = []
     for line in TextLines(text) where !TextLines.isBlankOrComment(line) {
-      let keyword: String = Substring(TextNormalizer.command(in: line)).prefix(while: \.isLetter)
-        .lowercased()
+      let keyword: String = TextLines.keyword(of: line)
       if keyword == "title" || keyword == "topic" {
         lines.append(line)
-      } else if !otherKeywords.contains(keyword) {
+      } else if !Self.keywords.contains(keyword) {
         break
       }
     }

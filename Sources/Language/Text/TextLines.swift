@@ -18,6 +18,16 @@ package struct TextLines: Sequence, IteratorProtocol, Sendable {
     (try? reader.nextLine()).map { String(decoding: $0, as: UTF8.self) }
   }
 
+  /// Returns the ASCII letters with which a line's command starts, in lower case.
+  static func keyword(of line: String) -> String {
+    var letters: String.UnicodeScalarView = String.UnicodeScalarView()
+    for scalar in TextNormalizer.command(in: line) {
+      guard scalar.isASCII, scalar.properties.isAlphabetic else { break }
+      letters.append(scalar)
+    }
+    return String(letters).lowercased()
+  }
+
   /// Whether a line holds no command: it is empty, a comment or a Markdown fence.
   package static func isBlankOrComment(_ line: String) -> Bool {
     let command: Substring.UnicodeScalarView = TextNormalizer.command(in: line)

@@ -6,7 +6,7 @@ extension Bench {
   ///
   /// The key is pressed as soon as the first frame is complete. Where the system reports it, the CPU
   /// time from then until the key has acted is printed too.
-  func measureStartUp(_ name: String) throws {
+  func measureStartUp(_ name: String, key: String, until response: String) throws {
     guard isSelected(name) else { return }
     var (frameTimes, keyTimes, cpuTimes): ([Double], [Double], [Double]) = ([], [], [])
     for _ in 0..<11 {
@@ -17,8 +17,8 @@ extension Bench {
       else { return reportNotMeasured(name, "no frame came") }
       frameTimes.append(Self.seconds(since: terminal.launchTime) * 1_000)
       let cpuTimeBefore: Duration = terminal.processorTime ?? .zero
-      terminal.type("c")
-      guard terminal.read(for: .seconds(10), until: "CRASHED") else {
+      terminal.type(key)
+      guard terminal.read(for: .seconds(10), until: response) else {
         return reportNotMeasured(name, "the key did not act")
       }
       keyTimes.append(Self.seconds(since: terminal.launchTime) * 1_000)

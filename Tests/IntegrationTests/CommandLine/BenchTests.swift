@@ -15,7 +15,7 @@ import Testing
     #expect(milliseconds > 1 && milliseconds < 10_000)
     #expect(try #require(benchmarkResults(result.output).first?.firstFrame) < milliseconds)
     // The benchmark launches a child process, whose output must not appear in the report.
-    #expect(result.output.split(separator: "\n").count == 1)
+    #expect(try benchmarkResults(result.output).map(\.figure) == ["start-up", "start-up-demos"])
   }
 
   @Test func `each benchmark of the state-space search reports a duration greater than zero`()

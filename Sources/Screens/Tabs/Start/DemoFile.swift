@@ -13,8 +13,8 @@ package struct DemoFile: Equatable, Sendable {
   package var title: String { heading.value.title }
   /// The number of lesson stops, the points at which the lesson waits for the user.
   ///
-  /// The value is nil if the file is a saved session, or could not be read or parsed.
-  package var lessonStopCount: Int? { contents.value.lessonStopCount }
+  /// The value is nil if the file is a saved session, or could not be read.
+  package var lessonStopCount: Int? { lazyStopCount.value }
   package let kind: Kind
   /// The course topics that the scenario covers.
   package var topics: [CourseTopic] { heading.value.topics }
@@ -22,22 +22,16 @@ package struct DemoFile: Equatable, Sendable {
   package var group: DemoGroup { lazyGroup.value }
   /// Identifies the scenario's exercise, so that saved sessions can be matched to it; nil if the
   /// scenario has no exercise.
-  var exercise: ExerciseIdentity? { contents.value.exercise }
+  var exercise: ExerciseIdentity? { lazyExercise.value }
   /// The narration and the explanations of answers, for searching.
-  var texts: [String] { contents.value.texts }
-  var keywords: [String] { contents.value.keywords }
+  var texts: [String] { prose.value?.searchableTexts ?? [] }
+  var keywords: [String] { prose.value?.metadata.keywords ?? [] }
 
   private let heading: Lazy<ScenarioHeading>
   private let lazyGroup: Lazy<DemoGroup>
-  private let contents: Lazy<Contents>
-
-  /// What is known only after parsing the whole file.
-  private struct Contents {
-    var lessonStopCount: Int?
-    var exercise: ExerciseIdentity?
-    var texts: [String] = []
-    var keywords: [String] = []
-  }
+  private let lazyStopCount: Lazy<Int?>
+  private let prose: Lazy<Scenario?>
+  private let lazyExercise: Lazy<ExerciseIdentity?>
 
   /// The purpose of a scenario.
   ///
@@ -66,7 +60,7 @@ package struct DemoFile: Equatable, Sendable {
   ) {
     self.init(
       name, path, kind, Lazy { ScenarioHeading(title: title, topics: topics) },
-      Lazy { Contents(lessonStopCount: lessonStopCount, exercise: exercise) })
+      stopCount: Lazy { lessonStopCount }, prose: Lazy { nil }, exercise: Lazy { exercise })
   }
 
   /// Describes a file by its text.
@@ -74,25 +68,21 @@ package struct DemoFile: Equatable, Sendable {
   /// `read` is called at most once, and returns nil if it fails.
   package init(name: String, path: String, kind: Kind, read: @escaping @Sendable () -> String?) {
     let text: Lazy<String?> = Lazy(read)
+    let preview: Lazy<ScenarioPreview?> = Lazy { text.value.map(ScenarioPreview.init(reading:)) }
     self.init(
       name, path, kind, Lazy { ScenarioHeading(reading: text.value ?? "") },
-      Lazy {
-        guard let scenario = try? text.value.map({ try Scenario(parsing: $0) }) else {
-          return Contents()
-        }
-        return Contents(
-          lessonStopCount: scenario.session == nil ? scenario.lessonStopCount : nil,
-          exercise: ExerciseIdentity(scenario), texts: scenario.searchableTexts,
-          keywords: scenario.metadata.keywords)
-      })
+      stopCount: Lazy { preview.value?.lessonStopCount },
+      prose: Lazy { preview.value?.parseProse() },
+      exercise: Lazy { text.value.flatMap { try? ExerciseIdentity(Scenario(parsing: $0)) } })
   }
 
   private init(
     _ name: String, _ path: String, _ kind: Kind, _ heading: Lazy<ScenarioHeading>,
-    _ contents: Lazy<Contents>
+    stopCount: Lazy<Int?>, prose: Lazy<Scenario?>, exercise: Lazy<ExerciseIdentity?>
   ) {
     (self.name, self.path, self.kind) = (name, path, kind)
-    (self.heading, self.contents) = (heading, contents)
+    (self.heading, self.prose) = (heading, prose)
+    (lazyStopCount, lazyExercise) = (stopCount, exercise)
     lazyGroup = Lazy { DemoGroup(name: name, kind: kind, topics: heading.value.topics) }
   }
 

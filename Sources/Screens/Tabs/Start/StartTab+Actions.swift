@@ -53,13 +53,11 @@ extension StartTab {
     guard !filter.isEmpty else { return allSections(in: scene) }
     // Omit the "common questions" rows, because searching for a question already finds the lesson
     // that answers it.
-    let rows: [StartTabRow] = allSections(in: scene).flatMap(\.rows).uniqued().filter {
-      if case .commonQuestion = $0 { false } else { true }
-    }
-    let literalMatches: [StartTabRow] = filter.rankedMatches(
-      rows, name: { searchTerms($0, in: scene).name }
-    ) {
-      searchTerms($0, in: scene).description
+    let otherRows: [StartTabRow] = allSections(in: scene).flatMap(\.rows).filter {
+      switch $0 {
+      case .demo, .commonQuestion: false
+      default: true
+      }
     }
     // Settings come straight after the lessons, and the order within each kind is kept.
     func rank(_ row: StartTabRow) -> Int {
@@ -67,15 +65,21 @@ extension StartTab {
       let demo: DemoFile = scene.scenarioLibrary.demos[index]
       return demo.kind == .lesson || demo.isNamed(by: filter.text) ? 0 : 2
     }
-    let matches: [StartTabRow] = (matchingDemos.map(StartTabRow.demo) + literalMatches).sorted {
-      rank($0) < rank($1)
-    }
+    let matches: [StartTabRow] = (matchingDemos + literalMatches(among: otherRows, in: scene))
+      .map { (row: $0, rank: rank($0)) }.sorted { $0.rank < $1.rank }.map { $0.row }
     // If a setting matches the search, also list the row that starts a new cluster, because the
     // user needs that row after changing the setting.
     let hasMatchingSetting: Bool = matches.contains {
       if case .setting = $0 { true } else { false }
     }
     return [("Matches", (matches + (hasMatchingSetting ? [.startCluster] : [])).uniqued())]
+  }
+
+  /// Returns the rows whose name or description has the typed words, the best first.
+  func literalMatches(among rows: [StartTabRow], in scene: Scene) -> [StartTabRow] {
+    filter.rankedMatches(rows, name: { searchTerms($0, in: scene).name }) {
+      searchTerms($0, in: scene).description
+    }
   }
 
   private func searchTerms(_ row: StartTabRow, in scene: Scene) -> (

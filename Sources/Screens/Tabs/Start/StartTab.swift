@@ -12,8 +12,8 @@ struct StartTab: TabDefinition {
   private(set) var filter: SearchFilter = SearchFilter(acceptsSentences: true)
   /// The index of the demos, which is built for the first search.
   private var courseSearch: CourseSearch?
-  /// The indices of the demos that match the search, the best first.
-  private(set) var matchingDemos: [Int] = []
+  /// The rows of the demos that match the search, the best first.
+  private(set) var matchingDemos: [StartTabRow] = []
 
   static let title = "Start"
   static let shortDescription = "lessons, exercises and settings for a new cluster"
@@ -74,9 +74,19 @@ struct StartTab: TabDefinition {
       filter.isEmpty || filter.text == self.filter.text ? selectedRow(in: scene) : nil
     self.filter = filter
     self.filter.acceptsSentences = true
-    if !filter.isEmpty { courseSearch = courseSearch ?? CourseSearch(scene.scenarioLibrary.demos) }
-    matchingDemos = courseSearch?.matches(filter.text) ?? []
+    matchingDemos = filter.isEmpty ? [] : searchDemos(in: scene)
     selectedIndex = rowToKeepSelected.flatMap(rows(in: scene).firstIndex) ?? 0
+  }
+
+  private mutating func searchDemos(in scene: Scene) -> [StartTabRow] {
+    let demos: [DemoFile] = scene.scenarioLibrary.demos
+    let search: CourseSearch = courseSearch ?? CourseSearch(demos)
+    courseSearch = search
+    let listedRows: [StartTabRow] = DemoGroup.nonEmptyGroups(of: demos).flatMap {
+      $0.indices.map(StartTabRow.demo)
+    }
+    return search.matches(filter.text).map(StartTabRow.demo)
+      + literalMatches(among: listedRows, in: scene)
   }
 
   /// Returns the areas of the screen that this tab draws.
