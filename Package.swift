@@ -33,20 +33,30 @@ func flags(_ flags: [String], in kind: String) -> [SwiftSetting] {
     ? [.unsafeFlags(flags, .when(configuration: kind == "package" ? .release : .debug))] : []
 }
 
+/// Optimises a module of the packaged program.
+///
+/// The faster build passes `-Onone` after these flags, and only a frontend flag overrides that.
+func packaged(with level: String) -> [SwiftSetting] {
+  flags(usesIntegratedDriver ? ["-Xfrontend", level] : [level], in: "package")
+}
+
 /// Settings for the modules that handle every simulated message or every cell of a frame.
 ///
 /// `-Osize` compiles faster than `-O`. The tests run long enough to need `-O`.
-let hot: [SwiftSetting] = common + flags(["-Osize"], in: "run") + flags(["-O"], in: "test")
+let hot: [SwiftSetting] =
+  common + flags(["-Osize"], in: "run") + flags(["-O"], in: "test") + packaged(with: "-O")
 
-/// Lets the modules that import this one start before it is optimised, without inlining its code.
-let earlyInterface: [SwiftSetting] =
-  usesIntegratedDriver ? flags(["-disable-cmo"], in: "package") : []
+/// Lets other modules inline a small module's code, for which they wait until it is optimised.
+let inlined: [SwiftSetting] =
+  usesIntegratedDriver
+  ? flags(["-no-emit-module-separately-wmo", "-Xfrontend", "-enable-default-cmo"], in: "package")
+  : []
 
 /// Settings for the modules that compute every frame or write every line of a trace.
-let warm: [SwiftSetting] = common + earlyInterface + flags(["-Osize"], in: "test")
+let warm: [SwiftSetting] = common + flags(["-Osize"], in: "test") + packaged(with: "-Osize")
 
 /// Settings for sentences, parsers and subcommands, which compile five times as fast unoptimised.
-let cold: [SwiftSetting] = common + earlyInterface + flags(["-Onone"], in: "package")
+let cold: [SwiftSetting] = common + flags(["-Onone"], in: "package")
 
 /// Settings for the modules that only the tests use enough to need optimisation.
 let hotInTests: [SwiftSetting] = cold + flags(["-Osize"], in: "test")
@@ -77,7 +87,7 @@ let package = Package(
     .systemLibrary(
       name: "CSodium", pkgConfig: "libsodium",
       providers: [.apt(["libsodium-dev"]), .yum(["libsodium-devel"]), .brew(["libsodium"])]),
-    .target(name: "Replication", dependencies: ["CSodium"], swiftSettings: hot + checks),
+    .target(name: "Replication", dependencies: ["CSodium"], swiftSettings: hot + checks + inlined),
     .target(name: "PBFT", dependencies: ["Replication"], swiftSettings: hot + checks),
     .target(name: "CrashTolerant", dependencies: ["PBFT"], swiftSettings: hot),
     // The former name of CrashTolerant, for dependents that import it.
@@ -107,7 +117,7 @@ let package = Package(
       name: "FileFormats", dependencies: ["PBFT", "Simulation", "Language", "Cells"],
       swiftSettings: warm),
     .target(
-      name: "Search", dependencies: ["PBFT", "Simulation"], swiftSettings: hot + earlyInterface),
+      name: "Search", dependencies: ["PBFT", "Simulation"], swiftSettings: hot),
     .target(
       name: "Teaching",
       dependencies: [
@@ -115,7 +125,7 @@ let package = Package(
         "Search", "FileFormats",
       ],
       swiftSettings: cold),
-    .target(name: "Cells", swiftSettings: hot),
+    .target(name: "Cells", swiftSettings: hot + inlined),
     .target(
       name: "Screens",
       dependencies: [
@@ -144,7 +154,9 @@ let package = Package(
         .linkedLibrary("ncursesw", .when(platforms: [.linux])),
         .linkedLibrary("tinfo", .when(platforms: [.linux])),
       ]),
-    .target(name: "Terminal", dependencies: ["Cells", "CTerminal"], swiftSettings: common),
+    .target(
+      name: "Terminal", dependencies: ["Cells", "CTerminal"],
+      swiftSettings: common + packaged(with: "-O")),
     .target(name: "Platform", swiftSettings: common),
     .executableTarget(
       name: "pbftscope",

@@ -43,8 +43,9 @@ swiftpm() {
     # With this deprecated driver, a module waits only for the interfaces of its dependencies, so all cores stay busy.
     # It cannot use file lists.
     set -- "$@" --use-integrated-swift-driver -Xswiftc -driver-filelist-threshold=1000000
-    # With -disable-cmo, a module's interface does not wait for the optimiser, but the engine is a tenth slower.
-    if [ "$PBFTSCOPE_BUILD" != package ]; then set -- "$@" -Xswiftc -disable-cmo; fi
+    # With either flag, a module's interface does not wait for the optimiser. Only a flag for all modules can leave the
+    # argument parser unoptimised, and Package.swift overrides it where speed matters.
+    if [ "$PBFTSCOPE_BUILD" = package ]; then set -- "$@" -Xswiftc -Onone; else set -- "$@" -Xswiftc -disable-cmo; fi
     # One process for each module takes the least processor time. The compiler's checks of its own intermediate code
     # take about 5% of its time, and do not change its output.
     for flag in -whole-module-optimization -disable-batch-mode -num-threads 4 \
