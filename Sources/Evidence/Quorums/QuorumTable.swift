@@ -147,7 +147,7 @@ public struct QuorumTable: Hashable, Sendable {
   /// a certificate.
   public static func sequenceNumbers(in world: World) -> [SequenceNumber] {
     var usedSequences: [SequenceNumber] = []
-    for replica in world.pbftReplicas + world.pbftReplicas.compactMap({ world.twin(of: $0.id) }) {
+    func addSequences(of replica: Replica) {
       usedSequences.append(max(replica.lowWatermark, SequenceNumber(1)))
       for slot in replica.log.slots
       where slot.prePrepare != nil || !slot.prepares.isEmpty || !slot.commits.isEmpty
@@ -155,6 +155,10 @@ public struct QuorumTable: Hashable, Sendable {
       {
         usedSequences.append(slot.sequence)
       }
+    }
+    for replica in world.pbftReplicas {
+      addSequences(of: replica)
+      if let twin = world.twin(of: replica.id) { addSequences(of: twin) }
     }
     usedSequences.sort()
     let firstSequence = usedSequences[0].number

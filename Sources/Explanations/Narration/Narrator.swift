@@ -210,9 +210,9 @@ package final class Narrator {
     guard !allSends.isEmpty else { return [] }
     return [true, false].compactMap { isResend in
       let sends: [TraceEvent.Kind] = allSends.filter { $0.isResend(after: cause) == isResend }
-      let kinds: [Message.Kind] = sends.compactMap(\.messageWithID?.message.kind).uniqued()
-      let recipients: [Principal] = sends.compactMap(\.recipient).uniqued()
+      let recipients: [Principal] = sends.compactMap { $0.recipient }.uniqued()
       guard let first = recipients.first else { return nil }
+      let kinds: [Message.Kind] = sends.compactMap { $0.messageWithID?.message.kind }.uniqued()
       let recipientSuffix: String =
         recipients.count == 1
         ? " to \(first)" : kinds == [.request] || kinds == [.read] ? " to all replicas" : ""

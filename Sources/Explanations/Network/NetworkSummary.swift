@@ -34,6 +34,11 @@ package struct NetworkSummary: Equatable, Sendable {
     findPartitionSides(replicas, clients)
   }
 
+  /// Returns whether a summary would have nothing to report, without making one.
+  package static func isEmpty(for world: World) -> Bool {
+    world.activeLinkFaults.isEmpty && world.timeoutOverrides.isEmpty
+  }
+
   private mutating func findPartitionSides(_ replicas: [LinkEndpoint], _ clients: [LinkEndpoint]) {
     var unreachableNodesBySender: [LinkEndpoint: Set<LinkEndpoint>] = [:]
     for fault in faults where fault.isCut {

@@ -13,7 +13,10 @@ extension [String] {
 
 extension String {
   /// The text with its first character in upper case.
-  package var sentenceCased: String { prefix(1).uppercased() + String(dropFirst()) }
+  package var sentenceCased: String {
+    var rest: String = self
+    return isEmpty ? "" : rest.remove(at: startIndex).uppercased() + rest
+  }
 
   /// The text with a space in place of each line feed.
   package var onOneLine: String {

@@ -36,7 +36,7 @@ public struct RuleSet: Hashable, Sendable, ExpressibleByArrayLiteral {
   }
 
   /// The rules in the set, in declaration order.
-  public var rules: [Rule] { Rule.allCases.filter(contains) }
+  public var rules: [Rule] { isEmpty ? [] : Rule.allCases.filter(contains) }
 
   public static func == (lhs: Self, rhs: Self) -> Bool { lhs.bits == rhs.bits }
   public func hash(into hasher: inout Hasher) {

@@ -79,7 +79,8 @@ struct FooterDrawing: ClickableDrawing {
       questionHint.isEmpty ? [] : [(-50, -1, .quiz, questionHint)]
     let isReplicaSelected: Bool = selection == .replica(scene.replica)
     let actions: [Action] = offeredActions.map(\.action)
-    for binding in scene.keys.footerBindings(on: scene.tab, including: actions) {
+    let (keys, tab): (KeyMap, Tab) = (scene.keys, scene.tab)
+    for binding in keys.footerBindings(on: tab, including: actions) {
       let offeredAction: OfferedAction? = actions.firstIndex(of: binding.action).map {
         offeredActions[$0]
       }
@@ -87,7 +88,7 @@ struct FooterDrawing: ClickableDrawing {
       guard let basePriority = binding.footerPriority ?? offeredAction?.hint.map({ _ in 15 }),
         let key = binding.keys.first,
         world.isAvailable(binding.action),
-        scene.keys.action(for: key, on: scene.tab) == binding.action
+        keys.action(for: key, on: tab) == binding.action
       else { continue }
       if filter?.applying(key) != nil {
         guard case .character(let character) = key, character.isUppercase, !isOverlayOpen else {

@@ -136,8 +136,11 @@ struct HeaderDrawing: Drawing {
   /// necessary, but never omitted.
   func faultStatusSpans(_ columns: Int) -> [Span] {
     let leftSideWidth = 19
-    let statusTexts = [0, 1, 2, 3].map(faultStatusSpans(abbreviationLevel:))
-    let networkLabels = scene.network.faultLabels
+    let fullStatus: [Span] = faultStatusSpans(abbreviationLevel: 0)
+    let networkLabels: [String] =
+      NetworkSummary.isEmpty(for: world) ? [] : scene.network.faultLabels
+    if networkLabels.isEmpty, fullStatus.columns + leftSideWidth <= columns { return fullStatus }
+    let statusTexts = [fullStatus] + [1, 2, 3].map(faultStatusSpans(abbreviationLevel:))
     guard let shortestLabel = networkLabels.last else {
       return statusTexts.first { $0.columns + leftSideWidth <= columns } ?? statusTexts[3]
     }

@@ -136,10 +136,11 @@ package struct AnyTabAction: Sendable {
 
 extension AnyTabAction: Hashable {
   package static func == (lhs: AnyTabAction, rhs: AnyTabAction) -> Bool {
-    AnyHashable(lhs.action) == AnyHashable(rhs.action)
+    func equalsRight<Left: TabAction>(_ left: Left) -> Bool { left == rhs.action as? Left }
+    return equalsRight(lhs.action)
   }
 
-  package func hash(into hasher: inout Hasher) { hasher.combine(AnyHashable(action)) }
+  package func hash(into hasher: inout Hasher) { action.hash(into: &hasher) }
 }
 
 extension Action {

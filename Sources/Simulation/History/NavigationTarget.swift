@@ -59,7 +59,7 @@ public enum NavigationTarget: Hashable, Sendable {
 public struct StepMarks: OptionSet, Hashable, Sendable {
   public let rawValue: UInt32
 
-  public init(rawValue: UInt32) { self.rawValue = rawValue }
+  @inlinable public init(rawValue: UInt32) { self.rawValue = rawValue }
 
   public static let phase = StepMarks(rawValue: 1)
   /// A replica enters a view.

@@ -15,8 +15,8 @@ extension Client: Participant {}
 /// Copies of the array share every element that has not changed.
 public struct ParticipantArray<Member: Participant>: Sendable {
   /// A replica or client, with a cached hash of its state.
-  private struct Entry: Sendable {
-    var member: Member
+  @usableFromInline struct Entry: Sendable {
+    @usableFromInline var member: Member
     var cachedStateHash: UInt64?
 
     /// The replica or client; mutating it through this property clears the cached hash.
@@ -39,7 +39,7 @@ public struct ParticipantArray<Member: Participant>: Sendable {
   }
 
   /// The entries, each wrapped in a one-element array so that it is copied on write separately.
-  private var entries: [[Entry]]
+  @usableFromInline private(set) var entries: [[Entry]]
 
   public let count: Int
 
@@ -60,14 +60,14 @@ public struct ParticipantArray<Member: Participant>: Sendable {
 }
 
 extension ParticipantArray: RandomAccessCollection {
-  public var startIndex: Int { 0 }
-  public var endIndex: Int { count }
+  @inlinable public var startIndex: Int { 0 }
+  @inlinable public var endIndex: Int { count }
 
-  // The default implementation is slow in other modules, which cannot specialise it.
-  public func index(after index: Int) -> Int { index + 1 }
+  // The default implementation is slow in unoptimised modules.
+  @inlinable public func index(after index: Int) -> Int { index + 1 }
 
   public internal(set) subscript(index: Int) -> Member {
-    _read { yield entries[index][0].member }
+    @inlinable _read { yield entries[index][0].member }
     _modify { yield &entries[index][0].mutableMember }
   }
 }
