@@ -11,18 +11,17 @@ package struct ScenarioHeading: Hashable, Sendable {
 
   /// Reads the lines at the top of a scenario.
   ///
-  /// If they have an error, the heading is empty.
+  /// A line with an error is skipped.
   package init(reading text: String) {
-    var lines: [String] = []
-    for line in TextLines(text) where !TextLines.isBlankOrComment(line) {
+    var parser: ScenarioParser = ScenarioParser { error, _, _ in error }
+    for line in TextLines(text) {
       let keyword: String = TextLines.keyword(of: line)
       if keyword == "title" || keyword == "topic" {
-        lines.append(line)
-      } else if !Self.keywords.contains(keyword) {
+        try? parser.read(line, number: 1, hasEnding: true)
+      } else if !keyword.isEmpty, !Self.keywords.contains(keyword) {
         break
       }
     }
-    let scenario: Scenario? = try? Scenario(parsing: (lines + ["step\n"]).joined(separator: "\n"))
-    self.init(title: scenario?.title ?? "", topics: scenario?.metadata.topics ?? [])
+    self.init(title: parser.scenario.title ?? "", topics: parser.scenario.metadata.topics)
   }
 }

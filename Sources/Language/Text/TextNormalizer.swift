@@ -51,6 +51,10 @@ package enum TextNormalizer {
   /// Returns the command in a line, after removing indentation, Markdown code fences and a leading
   /// `:`.
   static func command(in line: String) -> Substring.UnicodeScalarView {
+    // Most lines start with a lower-case letter, and have nothing to remove.
+    if let first = line.utf8.first, first >= 0x61, first <= 0x7A {
+      return Substring(line).unicodeScalars
+    }
     func isPadding(_ scalar: Unicode.Scalar) -> Bool { isSpace(scalar) || isInvisible(scalar) }
     var rest: Substring.UnicodeScalarView = line[...].unicodeScalars.drop(while: isPadding)
     if let fenceCharacter = rest.first, fenceCharacter == "`" || fenceCharacter == "~" {

@@ -21,6 +21,10 @@ package enum SearchTerms {
     "e", "s", "y",
   ]
 
+  private static let endingsByLastByte: [UInt8?: [String]] = Dictionary(grouping: endings) {
+    $0.utf8.last
+  }
+
   /// Prefixes that belong to the next word, as in "pre-prepare".
   package static let prefixes: [String] = ["pre", "non"]
 
@@ -65,8 +69,10 @@ package enum SearchTerms {
   }
 
   private static func stem(_ word: String) -> String {
-    let ending: String? = endings.first { word.hasSuffix($0) && word.count - $0.count >= 3 }
-    return String(word.dropLast(ending?.count ?? 0))
+    let ending: String? = endingsByLastByte[word.utf8.last]?.first {
+      word.hasSuffix($0) && word.count - $0.count >= 3
+    }
+    return ending.map { String(word.dropLast($0.count)) } ?? word
   }
 
   private static func isPartOfWord(_ scalar: Unicode.Scalar) -> Bool {

@@ -39,9 +39,8 @@ package enum DemoGroup: Hashable, Sendable, CaseIterable {
 
   /// The groups that are not empty, each with the indices of its demos in their original order.
   package static func nonEmptyGroups(of demos: [DemoFile]) -> [(group: DemoGroup, indices: [Int])] {
-    let groups: [DemoGroup] = demos.map(\.group)
-    return allCases.map { group in (group, demos.indices.filter { groups[$0] == group }) }
-      .filter { !$0.indices.isEmpty }
+    let indices: [DemoGroup: [Int]] = Dictionary(grouping: demos.indices) { demos[$0].group }
+    return allCases.compactMap { group in indices[group].map { (group, $0) } }
   }
 
   /// Chooses the group under which a scenario is listed.
