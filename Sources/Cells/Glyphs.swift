@@ -113,8 +113,6 @@ package struct Glyphs: Hashable, Sendable {
   package var barFilled: Unicode.Scalar
   /// The part of a bar that is not filled yet.
   package var barUnfilled: Unicode.Scalar
-  /// One segment of a bar that shows a count, as in `▐▐▐··`.
-  package var tallyMark: Unicode.Scalar
 }
 
 extension Glyphs {
@@ -127,7 +125,7 @@ extension Glyphs {
     held: "■", dashedHorizontal: "╌", dashedVertical: "┆",
     running: "►", paused: "■", currentPosition: "●", bullet: "•",
     notEqualSign: "≠",
-    ellipsis: "…", cursor: "█", marginBar: "▌", barFilled: "█", barUnfilled: "░", tallyMark: "▐")
+    ellipsis: "…", cursor: "█", marginBar: "▌", barFilled: "█", barUnfilled: "░")
 
   /// The glyphs for terminals that cannot show Unicode reliably.
   package static let ascii = Glyphs(
@@ -138,5 +136,5 @@ extension Glyphs {
     held: "%", dashedHorizontal: "~", dashedVertical: ":",
     running: ">", paused: "#", currentPosition: "@", bullet: ",",
     notEqualSign: "!",
-    ellipsis: "~", cursor: "_", marginBar: "|", barFilled: "#", barUnfilled: ".", tallyMark: "#")
+    ellipsis: "~", cursor: "_", marginBar: "|", barFilled: "#", barUnfilled: ".")
 }

@@ -26,6 +26,39 @@ extension World {
     return max(min(lastFinishedSequence.next, lastSequence), SequenceNumber(1))
   }
 
+  /// The highest checkpoint that is stable at any replica; zero if there is none.
+  package var latestStableCheckpoint: SequenceNumber {
+    pbftReplicas.map(\.lowWatermark).max() ?? .zero
+  }
+
+  /// The highest sequence number that a quorum, or every correct replica, has executed.
+  var lastExecutedByCluster: SequenceNumber {
+    let descending: [SequenceNumber] = members.replicas.map(lastExecuted).sorted(by: >)
+    return max(
+      descending.prefix(settings.voteThresholds.quorum).last ?? .zero,
+      correctReplicas.map(lastExecuted).min() ?? .zero, latestStableCheckpoint)
+  }
+
+  /// The sequence numbers at which correct replicas executed different requests, as they were found.
+  package var forkedSequences: [SequenceNumber] {
+    violations.filter { $0.invariant == .agreement }.map(\.sequence)
+  }
+
+  /// The sequence number of the gravest violation, if it concerns one.
+  package var sequenceInViolation: SequenceNumber? {
+    gravestViolation.flatMap { $0.sequence > .zero ? $0.sequence : nil }
+  }
+
+  /// The sequence number that is shown unless the user or a lesson chooses another.
+  ///
+  /// A violation comes first, then a conflict, then the cluster's work, then a lagging replica's.
+  package var followedSequence: SequenceNumber {
+    if let n = sequenceInViolation ?? sequenceInConflict { return n }
+    let next: SequenceNumber = lastExecutedByCluster.next
+    return correctReplicas.contains { summary(of: $0).lastLoggedSequence >= next }
+      ? next : sequenceInProgress
+  }
+
   /// A sequence number that is assigned to conflicting requests; nil if none is found.
   ///
   /// If agreement has been violated, this is the sequence number of that violation. Otherwise, the

@@ -23,7 +23,7 @@ extension EventFormatter {
     case .earlyVotes(let count): pluralised(count, "early vote")
     case .preparedIn(let view): "in view \(view.name)"
     case .fetching: "fetching"
-    case .discarded: "checkpointed"
+    case .discarded: progress.digest == nil ? "state fetched" : "checkpointed"
     case .waitsFor(let n): "after seq \(n.number)"
     case .replacedBy(let digest): "now holds \(name(of: digest))"
     case .rolledBack(let view): "from view \(view.name)"

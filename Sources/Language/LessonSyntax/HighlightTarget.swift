@@ -24,13 +24,13 @@ package enum HighlightTarget: Hashable, Sendable {
   /// Something that the screen shows about each replica.
   package enum ReplicaPart: Hashable, Sendable {
     case name, view, watermarks, timers, timeout, values, checkpoint, viewChanges, reads, links,
-      event
+      event, log
     case sequence(SequenceNumber)
 
     /// The parts that are written as one word.
     package static let withoutArgument: [ReplicaPart] = [
       .name, .view, .watermarks, .timers, .timeout, .values, .checkpoint, .viewChanges, .reads,
-      .links, .event,
+      .links, .event, .log,
     ]
 
     var text: String {
@@ -46,6 +46,7 @@ package enum HighlightTarget: Hashable, Sendable {
       case .reads: "reads"
       case .links: "links"
       case .event: "event"
+      case .log: "log"
       case .sequence(let n): "seq \(n.number)"
       }
     }

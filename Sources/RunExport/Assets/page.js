@@ -1,13 +1,14 @@
 // Shows the frames that PageData.swift has computed. It knows nothing about any protocol.
 //
-// In the data, a text, line, card or content is an index into the list of that name:
+// In the data, a text, line, card, gridRow or content is an index into the list of that name:
 //   line     [[string, CSS classes], ...]
 //   card     [title line, is crashed, status lines, sequence lines, log lines]
 //   content  [name text, [[field text, value text, meaning text], ...]]
 //   part     {branch, clusters: [{id: message}]}; a new part begins where a lesson goes back
 //   message  [sender text, recipient text, [[step, content, verdict text], ...]]
 //   frame    [part, step, milliseconds, stop, event text, awaited text, note text, [state of each cluster], network]
-//   state    [diagram, heading line, cards, client lines, violation text, highlighted messages]
+//   state    [diagram, heading line, cards, client lines, violation text, highlighted messages, gridRows, legend line]
+//   gridRow  [line, ...]: one row of the log grid
 //   network  [[[is client, lines], ...], [[node, node], ...], [[from, to, line, sent, due], ...], caption lines, is alone]
 //   tables   {stop: [title lines, note lines, [[heading rows, rows], ...]]}; a cell is [line, columns]
 // An element of a diagram with data-steps="FIRST END" is shown from the step FIRST until before END.
@@ -73,17 +74,25 @@ const views = data.parts[0].clusters.map((_, index) => {
 });
 
 function showCluster(view) {
-  const [diagram, heading, cards, clients, violation] = frames[position].states[view.index];
+  const [diagram, heading, cards, clients, violation, , logs, legend] =
+    frames[position].states[view.index];
+  view.root.querySelector(".logs table").replaceChildren(...logs.map(gridRow));
+  view.root.querySelector(".logs p").replaceChildren(...spans(legend));
   view.root.querySelector(".heading").replaceChildren(...spans(heading));
   view.root.querySelector(".violation").textContent = text(violation);
   view.root.querySelector(".cards").replaceChildren(...cards.map(card));
   view.root.querySelector(".clients").replaceChildren(...rows(clients));
   // An item is highlighted in one place only.
   if (hasPanel())
-    for (const node of view.root.querySelectorAll(".replicas .pointed"))
+    for (const node of view.root.querySelectorAll(":is(.replicas, .logs) .pointed"))
       node.classList.remove("pointed");
   listDiagrams(view, diagram);
   showDiagram(view, diagram);
+}
+
+function gridRow(index, row) {
+  const cell = (line, column) => element(row && column ? "td" : "th", "", ...spans(line));
+  return element("tr", "", ...data.gridRows[index].map(cell));
 }
 
 function card(index) {

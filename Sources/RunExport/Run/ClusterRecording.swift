@@ -23,6 +23,7 @@ struct ClusterRecording {
   let diagrams: [RecordedDiagram]
   /// The indices of the diagrams that overlap each block of `stepsPerBlock` steps.
   private var diagramIndicesByBlock: [Int: [Int]] = [:]
+  private var diagramIndicesBySequence: [SequenceNumber: [Int]] = [:]
   private static let stepsPerBlock: Int = 64
   /// A placeholder diagram without arrows, shown when there are no messages.
   let emptyDiagram: RecordedDiagram
@@ -90,6 +91,9 @@ struct ClusterRecording {
     placeholderDiagram.lastShownStep = steps.upperBound
     emptyDiagram = placeholderDiagram
     for (index, diagram) in diagrams.enumerated() {
+      if case .sequence(let n, _) = diagram.diagram.depictedPart {
+        diagramIndicesBySequence[n, default: []].append(index)
+      }
       for block in diagram.steps.lowerBound / Self.stepsPerBlock...diagram.steps.upperBound
         / Self.stepsPerBlock
       {
@@ -128,7 +132,17 @@ struct ClusterRecording {
 
   /// Returns the index of the diagram that the Diagram tab would show at a step, or nil if there
   /// are no diagrams.
-  func shownDiagramIndex(at step: Int) -> Int? {
+  func shownDiagramIndex(at step: Int, for summary: ClusterSummary) -> Int? {
+    guard let active = activeDiagramIndex(at: step) else { return nil }
+    let isOrdering: Bool =
+      if case .sequence = diagrams[active].diagram.depictedPart { true } else { false }
+    guard summary.isFocusOnViolation || isOrdering else { return active }
+    return diagramIndicesBySequence[summary.focusedSequence]?.last {
+      diagrams[$0].proposalStep <= step
+    } ?? active
+  }
+
+  private func activeDiagramIndex(at step: Int) -> Int? {
     func isDown(_ node: Principal) -> Bool {
       source.health(of: node, at: step)?.isCrashed == true
     }

@@ -16,6 +16,7 @@ struct PageData {
   private var texts: InterningTable<String> = InterningTable()
   private var lines: InterningTable<[Span]> = InterningTable()
   private var replicaSummaries: InterningTable<ClusterSummary.ReplicaSummary> = InterningTable()
+  private var gridRows: InterningTable<[[Span]]> = InterningTable()
   private var namedMessages: InterningTable<NamedMessage> = InterningTable()
   private var frames: [JSON] = []
   private var tablesByStop: [(String, JSON)] = []
@@ -36,7 +37,7 @@ struct PageData {
     .object([
       ("texts", texts.json), ("lines", lines.json), ("cards", replicaSummaries.json),
       ("contents", namedMessages.json), ("parts", .array(stepRanges)), ("stops", .array(stops)),
-      ("frames", .array(frames)), ("tables", .object(tablesByStop)),
+      ("gridRows", gridRows.json), ("frames", .array(frames)), ("tables", .object(tablesByStop)),
     ])
   }
 
@@ -61,11 +62,12 @@ struct PageData {
       let pointed: (index: Int, messageIDs: [Int])? = cluster.pointedDiagram(
         summary.highlights, at: step)
       return .array([
-        .number(pointed?.index ?? cluster.shownDiagramIndex(at: step) ?? 0),
+        .number(pointed?.index ?? cluster.shownDiagramIndex(at: step, for: summary) ?? 0),
         internLine(summary.heading),
         .array(summary.replicaSummaries.map { internReplicaSummary($0) }),
         .array(summary.clientLines.map { internLine($0) }),
         internText(summary.violationText), .array((pointed?.messageIDs ?? []).map(JSON.number)),
+        .array(summary.logGridRows.map { internGridRow($0) }), internLine(summary.logLegend),
       ])
     }
     frames.append(
@@ -156,6 +158,12 @@ struct PageData {
     }
     let title: JSON = internLine([card.title])
     return replicaSummaries.add(card, as: .array([title, .bool(card.isCrashed)] + encodedSections))
+  }
+
+  private mutating func internGridRow(_ cells: [[Span]]) -> JSON {
+    if let existing = gridRows[cells] { return existing }
+    let encodedCells: [JSON] = cells.map { internLine($0) }
+    return gridRows.add(cells, as: .array(encodedCells))
   }
 
   private mutating func internLine(_ spans: [Span]) -> JSON {

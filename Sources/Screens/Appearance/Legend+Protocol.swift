@@ -98,11 +98,6 @@ extension LegendDrawing {
         "the low watermark (the last stable checkpoint) and the high watermark; "
           + "a replica accepts only sequence numbers above h and up to H"
       ),
-      (
-        Span.symbol(word: text(glyphs.tallyMark) + text(glyphs.empty)),
-        "executed and unexecuted sequence numbers between the watermarks, "
-          + "which advance when a checkpoint becomes stable"
-      ),
     ]
   }
 

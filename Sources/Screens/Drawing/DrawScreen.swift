@@ -30,8 +30,7 @@ package func parts(of model: Model, _ size: Size) -> [ScreenPart] {
   let (screen, body): (ScreenLayout, BodyLayout) = (ScreenLayout(size), BodyLayout(scene))
   let footer = FooterDrawing(
     scene: scene, selection: selection, offeredActions: model.offeredActions,
-    filter: model.activeFilter,
-    isOverlayOpen: model.overlay != nil)
+    model: model)
   let headerAndFooterParts: [ScreenPart] = [
     HeaderDrawing(
       scene: displayedScene, protocolsWithViolations: compareTab?.protocolsWithViolations ?? []

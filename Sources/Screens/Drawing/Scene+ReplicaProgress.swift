@@ -7,29 +7,6 @@ internal import Simulation
 
 /// Builds the labels that the tabs share for phases, votes, timers and watermarks.
 extension Scene {
-  /// The sequence number whose progress the tabs show.
-  ///
-  /// In order of preference, it is a sequence number that:
-  /// - the lesson highlights
-  /// - was proposed or voted on in the last step
-  /// - has conflicting requests
-  /// - is in progress
-  var focusedSequence: SequenceNumber {
-    pointedItems.sequences.first ?? sequenceNumberInLastStep ?? world.sequenceInConflict
-      ?? world.sequenceInProgress
-  }
-
-  private var sequenceNumberInLastStep: SequenceNumber? {
-    for traceEvent in history.recentEvents.last ?? [] {
-      if case .drop = traceEvent.kind { continue }
-      guard let message = traceEvent.kind.messageWithID?.message, let n = message.sequence,
-        [.propose, .vote].contains(message.kind.role(in: settings.protocol))
-      else { continue }
-      return n > .zero && n <= world.lastSequence ? n : nil
-    }
-    return nil
-  }
-
   /// Returns the name of the request's phase as coloured text.
   ///
   /// A tentative execution does not get the colour for success, because the request has not
@@ -38,6 +15,8 @@ extension Scene {
     let phaseName: String = formatter.shortPhaseName(progress)
     guard progress.earlierView == nil else { return Span(phaseName, .muted) }
     return switch (progress.phase, progress.detail) {
+    case (.executed, _) where forkedSequences.contains(progress.sequence):
+      Span("\(phaseName) \(text(glyphs.rejected))", .fault)
     case (_, .withheld), (_, .replacedBy): Span(phaseName, .fault)
     case (_, .rolledBack), (_, .unverified): Span(phaseName, Style(.notice, .bold))
     case (_, .tentative): Span(phaseName, Style(.client, .bold))
@@ -236,22 +215,13 @@ extension Scene {
 
   /// Returns a label with a replica's low and high watermarks (§4.3); empty if the protocol has
   /// none.
-  ///
-  /// If there is space, a bar shows where the last executed sequence number lies between them.
-  func watermarkLine(_ id: ReplicaID, width: Int) -> [Span] {
-    guard let watermarks = world.summary(of: id).watermarks else { return [] }
+  func watermarkLabel(_ id: ReplicaID, width: Int) -> Span {
+    guard let watermarks = world.summary(of: id).watermarks else { return "" }
     let (low, high): (Int, Int) = (watermarks.lowerBound.number, watermarks.upperBound.number)
-    let label: String = firstFitting(
-      width, ["watermarks \(low)-\(high)", "h \(low) H \(high)", "\(low)-\(high)"])
-    let style: Style = Style.plain.highlighted(if: highlights.includes(.watermarks, of: id))
-    let barWidth: Int = min(high - low, 10)
-    guard barWidth > 0, label.columns + 1 + barWidth <= width else { return [Span(label, style)] }
-    let filledCells: Int =
-      min(max(world.lastExecuted(of: id).number - low, 0), high - low) * barWidth / (high - low)
-    return [
-      Span(label, style), " ",
-      Span(bar(filledCells, of: barWidth, glyphs.tallyMark, glyphs.empty), .muted),
-    ]
+    return Span(
+      firstFitting(width, ["watermarks \(low)-\(high)", "h=\(low) H=\(high)", "\(low)-\(high)"])
+    )
+    .highlighted(if: highlights.includes(.watermarks, of: id))
   }
 
   private func bar(_ filled: Int, of count: Int, _ full: Unicode.Scalar, _ empty: Unicode.Scalar)
@@ -259,10 +229,5 @@ extension Scene {
   {
     String(repeating: text(full), count: filled)
       + String(repeating: text(empty), count: count - filled)
-  }
-
-  /// The sequence number shown in big mode, the enlarged layout for projectors.
-  var bigModeSequence: SequenceNumber {
-    pointedItems.sequences.first ?? world.sequenceInConflict ?? world.sequenceInProgress
   }
 }

@@ -50,6 +50,12 @@ final class Scene: SharedState {
   private(set) lazy var highlights: LessonHighlights =
     teachingAids.checkedHighlight.map { LessonHighlights([$0], in: world) } ?? pointedItems
 
+  private(set) lazy var logGrid: LogGrid = LogGrid(world)
+  private(set) lazy var forkedSequences: [SequenceNumber] = world.forkedSequences
+  /// The sequence number whose progress every tab shows.
+  private(set) lazy var focusedSequence: SequenceNumber =
+    cursor.sequence ?? pointedItems.sequences.first ?? world.followedSequence
+
   /// A simulation that runs a different protocol for comparison.
   ///
   /// A scene can draw it in place of the main simulation.

@@ -28,7 +28,7 @@ enum ClickTarget: Hashable, Sendable {
   ///
   /// The associated action selects the item.
   case selectableItem(Action)
-  /// A sequence number in the box that shows one replica's state.
+  /// A sequence number in one replica's log or card.
   case sequence(SequenceNumber, at: ReplicaID)
   /// A step on the timeline of the current branch.
   case timelineStep(Int)

@@ -11,15 +11,19 @@ struct Table {
     /// The order in which columns are dropped if the table is too wide: the highest value goes
     /// first, and 0 is never dropped.
     var dropPriority = 0
+    /// A width that does not depend on the contents; such a column is kept even when it is empty.
+    var fixedWidth: Int?
   }
 
   private let columns: [Column]
   /// The number of spaces between two columns.
   private let gap: Int
 
-  init(_ columns: [Column], width: Int) {
-    var columns = columns.filter { column in column.cells.contains { !$0.text.isEmpty } }
-    var gap = 2
+  init(_ columns: [Column], width: Int, gap preferredGap: Int = 2) {
+    var columns = columns.filter { column in
+      column.fixedWidth != nil || column.cells.contains { !$0.text.isEmpty }
+    }
+    var gap = preferredGap
     func isTooWide() -> Bool { columns.reduce(-gap) { $0 + $1.width + gap } > width }
     while isTooWide(), let maxDropPriority = columns.map(\.dropPriority).max(), maxDropPriority > 0,
       let columnIndex = columns.lastIndex(where: { $0.dropPriority == maxDropPriority })
@@ -43,7 +47,10 @@ struct Table {
   /// Returns one row, with each cell padded by unstyled spaces.
   func row(_ index: Int) -> [Span] {
     columns.indices.flatMap { columnIndex in
-      let cell = columns[columnIndex].cells[index]
+      var cell = columns[columnIndex].cells[index]
+      if let width = columns[columnIndex].fixedWidth {
+        cell.text = cell.text.truncated(toColumns: width, ellipsis: ".")
+      }
       return [cell, Span("".leftAligned(paddedWidth(columnIndex) - cell.columns))]
     }
   }
@@ -55,5 +62,5 @@ struct Table {
 }
 
 extension Table.Column {
-  var width: Int { max(heading.columns, cells.map(\.columns).max() ?? 0) }
+  var width: Int { fixedWidth ?? max(heading.columns, cells.map(\.columns).max() ?? 0) }
 }

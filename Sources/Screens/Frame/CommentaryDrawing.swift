@@ -100,8 +100,10 @@ struct CommentaryDrawing: Drawing {
     return [Span(errorPrefix + noticeText, notice.isError ? .fault : Style(.notice))]
   }
 
-  private var noteSpans: [Span] {
-    history.note(at: history.step).map {
+  private var noteSpans: [Span] { spans(ofNote: history.note(at: history.step)) }
+
+  private func spans(ofNote note: String?) -> [Span] {
+    note.map {
       [Span("note  ", .label), Span("\"\($0.onOneLine)\"", Style(.lesson))]
     } ?? []
   }
@@ -110,9 +112,19 @@ struct CommentaryDrawing: Drawing {
     world.gravestViolation.map { [Span(formatter.sentence($0), .fault)] } ?? []
   }
 
-  /// Returns the number of rows needed to show any invariant violation and any user note at the
-  /// current step.
+  /// Returns the number of rows to keep for an invariant violation and the user's note.
+  ///
+  /// Outside lessons it is the same at every step, so that the tab above stays in place.
   func violationAndNoteRowCount(_ columns: Int) -> Int {
-    violationSpans.wrapped(width: columns - 2).count + noteSpans.wrapped(width: columns - 2).count
+    guard scene.isInLesson else {
+      let longestNote: String? = history.branches.lazy.flatMap(\.notes).map(\.text).max {
+        $0.utf8.count < $1.utf8.count
+      }
+      return max(
+        spans(ofNote: longestNote).wrapped(width: columns - 2).count,
+        display.size.rows >= 40 ? 2 : 0)
+    }
+    return violationSpans.wrapped(width: columns - 2).count
+      + noteSpans.wrapped(width: columns - 2).count
   }
 }

@@ -6,8 +6,10 @@ struct FooterDrawing: ClickableDrawing {
   let scene: Scene
   let selection: SelectedItem
   let offeredActions: [OfferedAction]
-  let filter: SearchFilter?
-  let isOverlayOpen: Bool
+  let model: Model
+
+  /// A wide screen gets no more hints than can be read at a glance.
+  private static let maxHintCount: Int = 10
 
   func target(at position: Position, _ region: Region) -> ClickTarget? {
     hintLayout(region).first { $0.region.contains(position) }.map { .action($0.action) }
@@ -24,20 +26,15 @@ struct FooterDrawing: ClickableDrawing {
       let hintRegion = Region(x: x, y: region.y, columns: spans.columns, rows: region.rows)
       placedHints.append((action, spans, hintRegion))
     }
-    let helpHint = [Span(firstKeyLabel(.help) + " ", Style(.key)), Span("help")]
-    // In a searchable list, `q` is treated as search text, so show Ctrl-C as the way to quit.
-    let quitHint = [
-      Span((filter == nil ? firstKeyLabel(.quit) : "Ctrl-C") + " ", Style(.key)),
-      Span("quit"),
-    ]
-    // On the narrowest screens, drop the quit hint to make room for the keys that inject faults.
-    let quitHintX: Int =
-      region.endX - (region.columns < minimumScreenSize.columns ? -1 : quitHint.columns + 1)
-    if quitHintX < region.endX { place(.quit, quitHint, at: quitHintX) }
-    place(.help, helpHint, at: quitHintX - helpHint.columns - 2)
-    var availableWidth: Int = quitHintX - helpHint.columns - 3 - region.x
+    var endX: Int = region.endX + 1
+    for (action, spans) in closingHints(width: region.columns).reversed() {
+      endX -= spans.columns + 2
+      place(action, spans, at: endX)
+    }
+    var availableWidth: Int = endX - 1 - region.x
     var fittingHints: [(order: Int, action: Action, spans: [Span])] = []
-    for hint in hints where hint.spans.columns + 2 <= availableWidth {
+    for hint in hints
+    where hint.spans.columns + 2 <= availableWidth && fittingHints.count < Self.maxHintCount {
       fittingHints.append(hint)
       availableWidth -= hint.spans.columns + 2
     }
@@ -47,6 +44,25 @@ struct FooterDrawing: ClickableDrawing {
       x += hint.spans.columns + 2
     }
     return placedHints
+  }
+
+  private func hint(_ key: String, _ title: String) -> [Span] {
+    [Span(key + " ", Style(.key)), Span(title)]
+  }
+
+  /// Returns the hints at the right edge, which lead to the help and out of the present state.
+  private func closingHints(width: Int) -> [(action: Action, spans: [Span])] {
+    if model.isWorking { return [(.close, hint("Esc", "stop"))] }
+    let helpKey: Key? = scene.keys.binding(.help)?.keys.first {
+      model.performs(.help, on: $0, scene)
+    }
+    let help: [(Action, [Span])] = helpKey.map { [(.help, hint($0.label, "help"))] } ?? []
+    if model.overlay != nil { return help + [(.close, hint("Esc", "close"))] }
+    // On the narrowest screens, drop the quit hint to make room for the keys that inject faults.
+    guard width >= minimumScreenSize.columns else { return help }
+    return help + [
+      (.quit, hint(model.activeFilter == nil ? firstKeyLabel(.quit) : "Ctrl-C", "quit"))
+    ]
   }
 
   /// Returns the hint that shows how to answer the current question, such as `1-4 answer`.
@@ -72,7 +88,14 @@ struct FooterDrawing: ClickableDrawing {
   ///
   /// The hints that fit are then arranged from left to right by their `order` value.
   private var hints: [(order: Int, action: Action, spans: [Span])] {
-    let questionHint: [Span] = scene.activeQuestion.map(hint) ?? []
+    if model.isWorking { return [] }
+    if model.isPromptOpen {
+      return [
+        (0, .openCommandPrompt, hint("Enter", "run")),
+        (1, .openCommandPrompt, hint("Tab", "complete")),
+      ]
+    }
+    let questionHint: [Span] = model.overlay == nil ? scene.activeQuestion.map(hint) ?? [] : []
     let isInLessonOrTour: Bool =
       (scene.lesson != nil || scene.teachingAids.tour != nil) && !scene.isSolvingExercise
     var candidates: [(priority: Int, order: Int, action: Action, spans: [Span])] =
@@ -84,17 +107,10 @@ struct FooterDrawing: ClickableDrawing {
       let offeredAction: OfferedAction? = actions.firstIndex(of: binding.action).map {
         offeredActions[$0]
       }
-      // Skip a binding whose key has a different action on the current tab.
       guard let basePriority = binding.footerPriority ?? offeredAction?.hint.map({ _ in 15 }),
         let key = binding.keys.first,
-        world.isAvailable(binding.action),
-        keys.action(for: key, on: tab) == binding.action
+        model.performs(binding.action, on: key, scene)
       else { continue }
-      if filter?.applying(key) != nil {
-        guard case .character(let character) = key, character.isUppercase, !isOverlayOpen else {
-          continue
-        }
-      }
       var (priority, order, hintText): (Int, Int, String) = (
         basePriority, 10 * basePriority, offeredAction?.hint ?? binding.shortTitle
       )
@@ -102,6 +118,9 @@ struct FooterDrawing: ClickableDrawing {
       case _ where scene.omitsDetails && binding.action != .continueOrPause: continue
       case _ where binding.action.needsSelection && offeredAction?.hint == nil: continue
       case .actionsMenu where offeredActions.isEmpty: continue
+      case .runOrPause where !model.isPastLastStop: continue
+      case .onTab(ClusterAction.moveInLog(1)): break
+      case .runOrPause: hintText = scene.isRunning ? "pause" : "run"
       case .actionsMenu where !isReplicaSelected: (priority, order) = (-45, 22)
       case _ where binding.action.needsSelection && !isReplicaSelected:
         (priority, order) = (binding.action == .dropAllCopies ? -25 : -60, 20)

@@ -32,7 +32,7 @@ struct TimelineRowDrawing: ClickableDrawing {
       Span(" "),
     ]
     let right: [Span] =
-      !(display.wantsDetails ?? (region.columns >= 100 || display.showsDetails))
+      !(display.wantsDetails ?? (region.columns >= 100))
       ? [" "]
       : [
         Span(" \(stateHash)", .muted), Span(seed.columns > 8 ? " s" : " seed ", .muted),

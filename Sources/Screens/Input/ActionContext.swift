@@ -45,6 +45,11 @@ struct ActionContext {
   }
 }
 
+extension ActionContext {
+  /// Creates a context for trying a handler, whose changes are then discarded.
+  init(_ scene: Scene) { self.init(scene: scene, cursor: scene.cursor, display: scene.display) }
+}
+
 /// A change that an input handler requests, and that is performed after the handler returns.
 enum DeferredAction {
   case action(Action)

@@ -377,7 +377,8 @@ extension KeyTable {
     ),
     KeyBinding(
       ".", .runOrPause, "run/pause", "run the simulation",
-      "press again to pause; a lesson pauses at its next stop", in: .playback, command: "run 1s"),
+      "press again to pause; a lesson pauses at its next stop", in: .playback, command: "run 1s",
+      footerPriority: 1),
     KeyBinding(
       ",", .runBackOrPause, "run back", "run backwards or pause",
       "a breakpoint set with :break stops a run in either direction", in: .playback),

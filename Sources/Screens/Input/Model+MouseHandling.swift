@@ -33,11 +33,11 @@ extension Model {
       playback.isScrubbing = true
       performHistoryCommand(.goTo(step: step, branch: nil))
     case .window: return updateWindow { $0.click(at: position, &$1) }
+    case .sequence(cursor.sequence, replica) where cursor.focus == .replicas:
+      return perform(.explainProgress)
     case .sequence(let n, let id):
-      cursor.select(id)
-      cursor.sequence = n
       tabs[.quorums].clearSelection()
-      notice = Notice("\(n.label) selected; Q shows its votes, y explains its phase")
+      withContext { $1.selectCell(n, at: id) }
     case .phaseCell(let id, let cell):
       cursor.select(id)
       (cursor.sequence, window) = (cell.sequence, WhyWindow(cell: cell))

@@ -116,7 +116,7 @@ extension Model {
   ///
   /// A question cannot start with a capital that switches tabs. `M`, as in `MAC`, is an exception,
   /// because a list of demos has no message to inspect.
-  private func typesCapital(_ key: Key) -> Bool {
+  func typesCapital(_ key: Key) -> Bool {
     guard let filter = activeFilter, filter.acceptsSentences else { return false }
     return switch keys.action(for: key, on: tab) {
     case .showTab(let tab): !filter.isEmpty || tab == .message

@@ -26,7 +26,10 @@ struct LessonDrawing: Drawing {
         longestTexts: [text],
         detailLines: questionOrAssignmentLines)
     }
-    if let lesson = scene.lesson {
+    if let lesson = scene.lesson,
+      lesson.hasText || lesson.reachedStops.isEmpty || lesson.assignmentProgress != nil
+        || scene.activeQuestion != nil
+    {
       let lessonStopIndex = lesson.latestStopIndex(in: history)
       let text =
         lessonStopIndex.map {

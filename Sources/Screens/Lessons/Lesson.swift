@@ -33,6 +33,7 @@ package struct Lesson: Sendable {
   package init(_ scenario: Scenario, reachedStops: [Moment] = []) {
     self.scenario = scenario
     narrations = scenario.narrations(isForTerminal: true)
+    hasText = narrations.contains { !$0.isEmpty }
     stopLineIndices = scenario.lessonStopLineIndices
     longestNarrations = narrations.map { ($0, $0.columns) }.sorted { $0.1 > $1.1 }.prefix(20).map(
       \.0)
@@ -121,6 +122,7 @@ package struct Lesson: Sendable {
 
   /// The text shown at each point where the lesson waits for the user.
   let narrations: [String]
+  let hasText: Bool
   /// The 20 longest narrations, from which the height of the lesson panel is chosen.
   let longestNarrations: [String]
 

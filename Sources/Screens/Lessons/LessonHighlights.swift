@@ -52,6 +52,27 @@ package struct LessonHighlights: Sendable {
     targets.contains { if case .replicas(_, part) = $0 { true } else { false } }
   }
 
+  /// Whether the lesson points at an event, or at the rule by which a message was rejected.
+  var includesEvent: Bool {
+    includesAtAnyReplica(.event) || targets.contains { if case .rule = $0 { true } else { false } }
+  }
+
+  /// Whether the lesson points at something for which a table of the replicas has no column.
+  var includesCardOnlyItem: Bool {
+    includesEvent || includesAtAnyReplica(.reads) || includesAtAnyReplica(.links)
+  }
+
+  /// Whether the lesson points at a fact about a replica that the log grid does not show.
+  var includesItemOutsideGrid: Bool {
+    targets.contains {
+      switch $0 {
+      case .replicas(_, .name), .replicas(_, .log), .replicas(_, .sequence): false
+      case .replicas, .timer: true
+      default: false
+      }
+    }
+  }
+
   /// Returns whether the lesson points at this phase, or at the sequence number as a whole.
   func includes(_ phase: Milestone, _ n: SequenceNumber, of id: ReplicaID) -> Bool {
     targets.contains { target in

@@ -10,6 +10,7 @@ extension Model {
   mutating func applyLessonDisplaySettings() {
     guard let lesson, let stopIndex = lesson.latestStopIndex(in: history) else { return }
     let requestedDisplay = lesson.displaySettingsByStop[stopIndex]
+    cursor.sequence = nil
     if let replica = requestedDisplay.selectedReplica { cursor.select(replica) }
     // A highlighted name looks selected, so the keys act on it unless this stop has its own `focus`.
     let pointedItems: LessonHighlights = LessonHighlights(requestedDisplay.highlights, in: world)

@@ -6,6 +6,9 @@ internal import Simulation
 
 /// What a lesson adds to the screen, and what it leaves out.
 extension Scene {
+  /// Whether a scenario with text is open, whose layout may change from stop to stop.
+  var isInLesson: Bool { lesson?.hasText == true || !pointedItems.isEmpty }
+
   func omits(_ part: OmittedPart) -> Bool { lessonDisplay.omittedParts.contains(part) }
 
   /// Whether the screen shows only the picture of the network and the lesson's text.

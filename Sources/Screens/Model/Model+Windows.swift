@@ -72,7 +72,7 @@ extension Model {
   /// there is one. The user can select the crashed replica again by pressing its number.
   mutating func toggleWhyWindow() {
     if window is WhyWindow { return overlay = nil }
-    if world.isCrashed(replica),
+    if world.isCrashed(replica), cursor.sequence == nil,
       let runningReplica = world.machines.first(where: { !world.isCrashed($0) })
     {
       notice = Notice("\(replica) has crashed, so the window shows \(runningReplica)")
@@ -83,10 +83,11 @@ extension Model {
 
   /// The sequence number and phase that a newly opened `WhyWindow` explains.
   ///
-  /// The window starts at the selected sequence number if it can. In PBFT, that number must be
-  /// between the selected replica's watermarks.
+  /// If the replica has finished the sequence number in progress, it explains the next one.
   private var initialGridCell: PhaseGridCell {
-    if let n = cursor.sequence, world.queryableSequences(at: replica).contains(n.number) {
+    let n: SequenceNumber = Scene(self).focusedSequence
+    if n == cursor.sequence || n == world.sequenceInViolation || n > world.lastExecuted(of: replica)
+    {
       return PhaseGridCell(n, at: replica, in: world)
     }
     return PhaseGridCell(for: replica, in: world)

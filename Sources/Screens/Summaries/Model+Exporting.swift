@@ -21,7 +21,7 @@ extension Model {
   /// The data needed to draw each protocol's simulation, in the order of ``comparedHistories``.
   var scenesPerProtocol: [Scene] {
     var model: Model = self
-    model.cursor.tab = .cluster
+    (model.cursor.tab, model.cursor.sequence) = (.cluster, nil)
     return comparesProtocols
       ? CompareDrawing(scene: Scene(model), tab: tabs[CompareTab.self]).comparedScenes
       : [Scene(model)]

@@ -1,8 +1,9 @@
 internal import Scenarios
 internal import Language
 package import Cells
+internal import Evidence
 internal import Explanations
-internal import PBFT
+package import PBFT
 internal import Simulation
 
 /// The text that the Cluster tab shows at one step, for export to a web page.
@@ -21,6 +22,11 @@ package struct ClusterSummary: Sendable {
   /// The heading line, which gives the protocol, the cluster size, the view, the faults and whether
   /// the cluster is safe.
   package let heading: [Span]
+  /// The log grid as rows of cells, starting with its heading.
+  package let logGridRows: [[[Span]]]
+  package let logLegend: [Span]
+  package let focusedSequence: SequenceNumber
+  package let isFocusOnViolation: Bool
   package let replicaSummaries: [ReplicaSummary]
   /// A line for each client that has sent a request.
   package let clientLines: [[Span]]
@@ -29,25 +35,23 @@ package struct ClusterSummary: Sendable {
 }
 
 extension ClusterDrawing {
-  private static let summaryCardSize: Size = Size(columns: 30, rows: 14)
-  private static let summaryCardSizeAtLessonStop: Size = Size(columns: 30, rows: 16)
+  private static let summaryCardWidth: Int = 28
+  private static let summaryGridWidth: Int = 78
   private static let maxSummaryLogLines: Int = 3
 
   fileprivate var clusterSummary: ClusterSummary {
-    let size: Size =
-      scene.pointedItems.isEmpty ? Self.summaryCardSize : Self.summaryCardSizeAtLessonStop
-    let width: Int = size.columns - 2
-    let regions: [Region] = world.machines.map { _ in Region(size: size) }
-    let cards: [ClusterSummary.ReplicaSummary] = cards(in: regions).map { card in
-      let linkLabel: [Span] = scene.linkLabel(card.id, width: width)
-      let log: [LogLine] = logLines(
-        of: .replica(card.id), width: width, atMost: Self.maxSummaryLogLines)
+    let width: Int = Self.summaryCardWidth
+    let cards: [ClusterSummary.ReplicaSummary] = world.machines.map { id in
+      let linkLabel: [Span] = scene.linkLabel(id, width: width)
+      let log: [LogLine] = logLines(of: .replica(id), width: width, atMost: Self.maxSummaryLogLines)
       return ClusterSummary.ReplicaSummary(
-        title: scene.title(card.id, width: width), isCrashed: world.isCrashed(card.id),
-        statusLines: statusLines(card.id, width: width - 10)
+        title: scene.title(id, width: width), isCrashed: world.isCrashed(id),
+        statusLines: statusLines(id, width: width - 10, showsWatermarks: false)
           + (linkLabel.isEmpty ? [] : [linkLabel]),
-        sequenceProgressLines: card.lines.map(\.spans), logLines: log.reversed().map(\.spans))
+        sequenceProgressLines: progressLines(id, width: width),
+        logLines: log.reversed().map(\.spans))
     }
+    let grid: LogGridDrawing = LogGridDrawing(scene, width: Self.summaryGridWidth)
     let header: HeaderDrawing = HeaderDrawing(scene: scene)
     let labels: ViewLabels = world.viewLabels(arrow: text(glyphs.arrowRight), namesProtocol: false)
     return ClusterSummary(
@@ -56,6 +60,8 @@ extension ClusterDrawing {
         header.item(header.clusterSizeLabels[0], .members, .plain),
         Span(", \(labels.viewLabel), \(labels.primaryLabel), "),
       ] + header.faultStatusSpans(100) + pointedFacts,
+      logGridRows: grid.tableRows, logLegend: grid.legendLine(width: 2 * Self.summaryGridWidth),
+      focusedSequence: scene.focusedSequence, isFocusOnViolation: world.sequenceInViolation != nil,
       replicaSummaries: cards,
       clientLines: world.clients.filter {
         $0.outstandingRequest != nil || $0.lastAcceptedReply != nil

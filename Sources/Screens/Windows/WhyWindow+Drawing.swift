@@ -34,7 +34,9 @@ struct WhyWindowDrawing: Drawing {
   func windowLayout(_ region: Region, _ cell: PhaseGridCell) -> WhyWindowLayout {
     let innerWidth = min(max(region.columns - 6, 1), 104)
     let availableRows = max(region.rows - 2, 0)
-    let sequenceNumbers = Array(world.queryableSequences(at: scene.replica))
+    let sequenceNumbers = Set(world.queryableSequences(at: scene.replica)).union([
+      cell.sequence.number
+    ]).sorted()
     let eventLines = lastStepRuleDescriptions.enumerated().flatMap { index, line in
       [Span(index == 0 ? "Last event: " : "", Style(.label, .bold)), Span(line, .muted)]
         .wrapped(width: innerWidth)

@@ -70,7 +70,10 @@ struct WhyWindow: Window {
 
   private mutating func move(down: Int = 0, right: Int = 0, in scene: Scene) {
     let sequences: ClosedRange<Int> = scene.world.queryableSequences(at: scene.replica)
-    let n: Int = min(max(cell.sequence.number + down, sequences.lowerBound), sequences.upperBound)
+    let n: Int =
+      down == 0
+      ? cell.sequence.number
+      : min(max((cell.sequence + down).number, sequences.lowerBound), sequences.upperBound)
     let phases: [Milestone] = Milestone.all(in: scene.settings.protocol)
     let column: Int = (phases.firstIndex(of: cell.milestone) ?? 0) + right
     cell = PhaseGridCell(SequenceNumber(n), phases[min(max(column, 0), phases.count - 1)])

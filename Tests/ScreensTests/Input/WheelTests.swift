@@ -19,7 +19,7 @@ import Testing
     let scene = Scene(driver.model)
     let bodyLayout = BodyLayout(scene)
     let region = ClusterDrawing(scene: scene).cards(
-      in: ClusterDrawing(scene: scene).clusterLayout(bodyLayout.tabContent).cardRegions)[replica]
+      in: ClusterDrawing(scene: scene).clusterLayout(bodyLayout.tabContent))[replica]
       .logRegion
     let screen = draw(driver.model, driver.model.display.size)
     return (region, screen.lines(of: region))

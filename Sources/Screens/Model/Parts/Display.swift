@@ -11,7 +11,7 @@ package struct Display: Sendable {
   package internal(set) var wantsBigMode: Bool = false
   /// Whether the user wants extra details, such as the state hash and the seed.
   ///
-  /// If nil, the screen's size and layout decide.
+  /// If nil, only a wide timeline shows those two.
   var wantsDetails: Bool?
   /// Whether the user wants to see each replica's stored values; nil leaves that to the lesson.
   var wantsValues: Bool?
@@ -38,7 +38,7 @@ package struct Display: Sendable {
   /// the normal layout does not fit.
   package var isBigMode: Bool { wantsBigMode || isBigModeForced }
 
-  var showsDetails: Bool { wantsDetails ?? (size.rows >= 44 && !isBigMode) }
+  var showsDetails: Bool { wantsDetails == true }
 
   /// Whether the terminal is large enough to draw a tab at all.
   var meetsMinimumSize: Bool { fits(minimumBigModeSize) }

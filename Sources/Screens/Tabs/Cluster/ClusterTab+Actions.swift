@@ -13,9 +13,12 @@ enum ClusterAction: TabAction {
   /// The click opens the message if the replica already has the focus, and otherwise selects the
   /// replica.
   case clickLogLine(ReplicaID, message: Int)
+  /// Selects the next (1) or previous (-1) sequence number in the log grid.
+  case moveInLog(Int)
 
   func perform(on tab: inout ClusterTab, _ context: inout ActionContext) {
     switch self {
+    case .moveInLog(let direction): Self.moveInLog(direction, &context)
     case .swapNetworkAndDiagram
     where context.display.fitsNetworkOrDiagram && !context.display.fitsNetworkAndDiagram:
       context.display.prefersDiagram.toggle()
@@ -32,17 +35,41 @@ enum ClusterAction: TabAction {
       context.notice = Notice("\(id) selected; click again to open message #\(messageID)")
     }
   }
+
+  /// The first press selects the sequence number that is shown.
+  private static func moveInLog(_ direction: Int, _ context: inout ActionContext) {
+    let grid: LogGrid = context.scene.logGrid
+    var n: SequenceNumber = context.scene.focusedSequence
+    if context.cursor.sequence != nil {
+      guard direction > 0 ? n < grid.end : n.number > 1 else {
+        return context.showError("\(n.label) is the \(direction > 0 ? "end" : "start") of the logs")
+      }
+      // Cross a long run in which no log holds a request in one move.
+      let run: ClosedRange<SequenceNumber> =
+        grid.runs().first { $0.sequences.contains(n) }?.sequences ?? n...n
+      let farEnd: SequenceNumber = direction > 0 ? run.upperBound : run.lowerBound
+      let isEmpty: Bool = grid.column(n).cells.allSatisfy { $0.digest == nil }
+      n = isEmpty && abs(farEnd.number - n.number) > 10 ? farEnd : n + direction
+    }
+    context.selectCell(n, at: context.cursor.replica)
+  }
+}
+
+extension ActionContext {
+  mutating func selectCell(_ n: SequenceNumber, at id: ReplicaID) {
+    cursor.select(id)
+    cursor.sequence = n
+    notice = Notice("\(n.label) selected; y explains it, Q shows its votes, Esc follows the run")
+  }
 }
 
 /// Maps a click inside a replica's box to a sequence number, a phase, a log line or the replica
 /// itself.
 extension ClusterDrawing {
   func target(at position: Position, in card: ReplicaCard) -> ClickTarget {
-    let row: Int = position.y - card.sequencesRegion.y
-    if card.sequencesRegion.contains(position), row < card.lines.count,
-      let n = card.lines[row].sequence
-    {
-      guard position.x > card.sequencesRegion.x + "\(n.number)".columns,
+    let n: SequenceNumber = scene.focusedSequence
+    if card.progressRegion.split(top: 2).top.contains(position), world.lastSequence > .zero {
+      guard position.x > card.progressRegion.x + "\(n.number)".columns,
         world.supports(.inspection),
         world.queryableSequences(at: card.id).contains(n.number)
       else { return .sequence(n, at: card.id) }
@@ -81,6 +108,11 @@ extension ClusterTab {
       || display.isZoomed && context.cursor.focus == .messages
     {
       context.request(.action(distance < 0 ? .up : .down))
+    } else if !display.isZoomed,
+      drawing.clusterLayout(layout.tabContent).gridRegions.contains(where: { $0.contains(position) }
+      )
+    {
+      context.request(.action(.onTab(ClusterAction.moveInLog(distance))))
     } else if display.isBigMode {
       context.showError("large panes list no events; - returns to the normal size")
     } else if display.isZoomed {
@@ -88,7 +120,7 @@ extension ClusterTab {
         of: replica, drawing.zoomLayout(layout.tabContent.inset(by: 1), replica).logRegion,
         by: distance,
         &context)
-    } else if let card = drawing.cards(in: drawing.clusterLayout(layout.tabContent).cardRegions)
+    } else if let card = drawing.cards(in: drawing.clusterLayout(layout.tabContent))
       .first(
         where: {
           $0.region.contains(position)

@@ -12,29 +12,49 @@ extension ClusterDrawing {
   /// The box has a border and three lines of text, and is wide enough for the longest phase name.
   private static let minimumReplicaBoxSize: Size = Size(columns: 16, rows: 5)
 
+  /// The height of a box with a block letter.
+  private static let letterBoxHeight: Int = minimumReplicaBoxSize.rows + BlockLetters.height
+
+  private var boxedReplicas: [ReplicaID] { display.isZoomed ? [scene.replica] : world.machines }
+
+  private func boxRowCount(_ columns: Int) -> Int {
+    let boxesPerRow: Int = max(columns / Self.minimumReplicaBoxSize.columns, 1)
+    return (boxedReplicas.count + boxesPerRow - 1) / boxesPerRow
+  }
+
+  func bigModeCards(_ region: Region) -> ClusterLayout.Cards {
+    let rowCount: Int = boxRowCount(region.columns)
+    let fitsLetters: Bool = rowCount * Self.letterBoxHeight < region.rows - scene.totalReplicaCount
+    return ClusterLayout.Cards(
+      rowCount: rowCount, minimumHeight: Self.minimumReplicaBoxSize.rows,
+      usefulHeight: (fitsLetters ? Self.letterBoxHeight : Self.minimumReplicaBoxSize.rows) + 1)
+  }
+
   /// Returns the parts of the Cluster tab in big mode (the layout for projectors).
   func bigModeParts(_ region: Region) -> [ScreenPart] {
-    let n: SequenceNumber = scene.bigModeSequence
-    let (heading, body): (Region, Region) = region.split(top: 1)
-    let ids: [ReplicaID] = display.isZoomed ? [scene.replica] : world.machines
-    func rowCount(_ columns: Int) -> Int {
-      let boxesPerRow: Int = max(columns / Self.minimumReplicaBoxSize.columns, 1)
-      return (ids.count + boxesPerRow - 1) / boxesPerRow
-    }
-    let boxRowCount: Int = rowCount(body.columns)
+    if display.isZoomed { return boxParts(region) }
+    let layout: ClusterLayout = clusterLayout(region)
+    if layout.hasCards { return logGridParts(layout) + boxParts(layout.replicasRegion) }
     let view: View = scene.displayedClusterView
-    guard boxRowCount * Self.minimumReplicaBoxSize.rows <= body.rows else {
-      let (panel, table): (Region, Region) = region.split(
-        left: region.columns >= 80 ? scene.viewPanelWidths(view)[1] : 0)
-      return [scene.viewPanel(view, panel)] + replicaRowParts(table, n)
+    let (panel, table): (Region, Region) = layout.replicasRegion.split(
+      left: layout.replicasRegion.columns >= 80 ? scene.viewPanelWidths(view)[1] : 0)
+    return logGridParts(layout) + [scene.viewPanel(view, panel)] + replicaRowParts(table, layout)
+  }
+
+  private func boxParts(_ region: Region) -> [ScreenPart] {
+    let (n, view, ids): (SequenceNumber, View, [ReplicaID]) = (
+      scene.focusedSequence, scene.displayedClusterView, boxedReplicas
+    )
+    let rowCount: Int = boxRowCount(region.columns)
+    let needsEveryRow: Bool = [Self.minimumReplicaBoxSize.rows, Self.letterBoxHeight].contains {
+      $0 * rowCount == region.rows
     }
+    let (heading, body): (Region, Region) = region.split(top: needsEveryRow ? 0 : 1)
     // The view number is drawn to the left of the replica boxes. Keep it narrow enough that the
     // boxes need no extra row.
     let (panel, boxArea): (Region, Region) = body.split(
-      left: scene.viewPanelWidths(view).first { rowCount(body.columns - $0) == boxRowCount } ?? 0)
-    let replicaBoxes: [Region] = boxArea.rows(boxRowCount).flatMap {
-      $0.columns((ids.count + boxRowCount - 1) / boxRowCount)
-    }
+      left: scene.viewPanelWidths(view).first { boxRowCount(body.columns - $0) == rowCount } ?? 0)
+    let replicaBoxes: [Region] = boxArea.boxes(ids.count, rowCount: rowCount)
     // All replica boxes use the content size of the smallest box, so that they are easy to compare.
     let contentSize: Size = replicaBoxes[replicaBoxes.count - 1].inset(by: 1).size
     return [
@@ -65,7 +85,11 @@ extension ClusterDrawing {
     }.uniqued()
     let batches: [Batch] = world.pbftReplicas.compactMap { world.slotSummary(of: n, at: $0).batch }
     let prefix: [Span] = [
-      Span(" seq \(n.number)", Style(.focus)), Span(digests.count > 1 ? "  CONFLICT" : "", .fault),
+      Span(" seq \(n.number)", Style(.focus)),
+      Span(
+        scene.logGrid.column(n).disagreement.map { $0 == .fork ? "  FORK" : "  CONFLICT" } ?? "",
+        .fault
+      ),
     ]
     return firstFitting(
       width,
@@ -91,7 +115,7 @@ extension ClusterDrawing {
     func valuesOrWatermarks(width watermarkWidth: Int) -> [Span] {
       scene.showsValues
         ? [scene.valuesLabel(id, width: width)]
-        : scene.watermarkLine(id, width: min(width, watermarkWidth))
+        : [scene.watermarkLabel(id, width: min(width, watermarkWidth))]
     }
     let viewLine: [Span] = [scene.viewLabel(id, width: width)]
     let timerBar: Span = scene.timerBar(id, width: min(width, 22))

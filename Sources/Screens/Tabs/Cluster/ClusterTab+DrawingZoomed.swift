@@ -57,13 +57,15 @@ extension ClusterDrawing {
     let isWide = inside.columns >= 100
     let (left, right) = inside.split(left: isWide ? inside.columns * 3 / 5 : inside.columns)
     let details = detailLines(replica)
-    let summary = Array(statusLines(replica, width: 18).joined(separator: ["   "]))
+    let summary = Array(
+      statusLines(replica, width: 18, showsWatermarks: true).joined(separator: ["   "]))
     let linkLines = scene.network.faultLabels(of: replica).prefix(1).map {
       [Span("links".leftAligned(9), .label), Span($0, Style(.notice))]
     }
-    var allStatusLines: [[Span]] =
-      [summary] + labelsBelowSequences(replica, width: left.columns).map { [$0] }
-    allStatusLines += linkLines
+    // What comes and goes shares one line, so that the table below stays in place.
+    let labels: [[Span]] =
+      labelsBelowSequences(replica, width: left.columns).map { [$0] } + linkLines
+    var allStatusLines: [[Span]] = [summary, Array(labels.joined(separator: ["   "]))]
     allStatusLines += isWide ? details.prefix(1) : details[...]
     let minimumLogRows = isWide ? 0 : min(6, left.rows / 3)
     let visibleStatusLines = Array(allStatusLines.prefix(max(left.rows - minimumLogRows - 2, 1)))

@@ -11,13 +11,21 @@ struct ClusterTab: TabDefinition {
   var logScroll: LogScrollPosition?
 
   static let title = "Cluster"
-  static let shortDescription = "each replica's phases, timer and events"
+  static let shortDescription = "each replica's log, votes, timer and events"
 
   static let keys: [KeyBinding] = [
     keyBinding(
       [.character("/")], "/", ClusterAction.swapNetworkAndDiagram, "swap",
       "switch between the diagram and the network below the replicas (large screens only)"
-    ).allowedToBeUnbound
+    ).allowedToBeUnbound,
+    keyBinding(
+      [.character("\\"), .wordRight], "\\ Alt-→", ClusterAction.moveInLog(1), "seq",
+      "select the next sequence number in the logs; Esc follows the run again", rank: 3
+    ).allowedToBeUnbound,
+    keyBinding(
+      [.character("|"), .wordLeft], "| Alt-←", ClusterAction.moveInLog(-1), "seq back",
+      "select the previous sequence number in the logs"
+    ).allowedToBeUnbound,
   ]
 
   static let listsMessages: Bool = true
@@ -40,6 +48,10 @@ struct ClusterTab: TabDefinition {
     return display.isZoomed ? [.costs] : showsDiagram ? [.messages] : []
   }
 
+  mutating func handleEscape(_ context: inout ActionContext) -> Bool {
+    context.cursor.focus == .replicas && context.cursor.sequence.take() != nil
+  }
+
   mutating func refresh(_ context: inout ActionContext) {
     guard let scroll = logScroll else { return }
     let history: History = context.history
@@ -49,6 +61,9 @@ struct ClusterTab: TabDefinition {
   }
 
   static let plainModeCommands: [TabQuery] = [
+    query("logs", "list each replica's log entries, watermarks and checkpoints") { _, context, _ in
+      context.scene.formatter.lines(of: context.scene.logGrid)
+    },
     query(
       "replicas", requiresPBFT: true,
       "list each replica's view, watermarks, last executed request and timer"
@@ -182,6 +197,7 @@ extension TraceEvent.Kind {
 extension ClusterDrawing {
   var legend: [LegendSection] {
     [
+      LogColumnDrawing(scene: scene).legendSection,
       LegendSection(
         title: "Phase symbols",
         lines: [
@@ -190,7 +206,6 @@ extension ClusterDrawing {
           (Span.symbol(glyphs.empty), "nothing yet"),
           (Span.symbol(glyphs.done, .success), "done: executed, accepted, or true"),
           (Span.symbol(word: "v1"), "after a phase: reached in view 1, which the replica has left"),
-          (Span.symbol(word: "1-10"), "the sequence numbers up to the latest stable checkpoint"),
           (
             Span("text", .plain.underline),
             "underlined, or coloured under events: changed by the last step"

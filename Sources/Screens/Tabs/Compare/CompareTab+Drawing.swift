@@ -21,7 +21,9 @@ struct CompareDrawing: Drawing {
     let scenes: [Scene] = comparedScenes
     // If any protocol has assigned one sequence number to conflicting requests, show that sequence
     // number in all columns.
-    let conflictingSequence: SequenceNumber? = scenes.lazy.compactMap(\.world.sequenceInConflict)
+    let conflictingSequence: SequenceNumber? =
+      scene.cursor.sequence
+      ?? scenes.lazy.compactMap(\.world.sequenceInConflict)
       .first
     return zip(bodyLayout.tabArea.columns(scenes.count), scenes.indices).map { region, index in
       ScreenPart(
@@ -96,8 +98,11 @@ struct CompareDrawing: Drawing {
       in: region.split(bottom: 1).bottom.inset(horizontally: 1))
 
     var lines: [[Span]] = replicaLines(
-      conflictingSequence ?? scene.bigModeSequence,
+      conflictingSequence ?? scene.focusedSequence,
       Size(columns: innerRegion.columns, rows: innerRegion.rows - 1))
+    // Outside lessons, the diagram starts at a fixed row.
+    let fixedTop: Int? =
+      scene.isInLesson ? nil : lines.count + max((innerRegion.rows - lines.count) / 3, 2)
     // Always say whether safety holds. Add any other status text only if enough rows remain for the
     // diagram.
     for (kind, remark) in column.remarks {
@@ -113,15 +118,22 @@ struct CompareDrawing: Drawing {
           width: innerRegion.columns)
       let minDiagramHeight: Int =
         (isWarning || kind == .inapplicableCommand ? 1 : 2) * diagram.nodes.count
-      if kind == .safety || lines.count + remarkLines.count + minDiagramHeight <= innerRegion.rows {
+      if kind == .safety
+        || lines.count + remarkLines.count
+          <= (isWarning || kind == .inapplicableCommand ? nil : fixedTop) ?? innerRegion.rows
+          - minDiagramHeight
+      {
         lines += remarkLines
       }
     }
     scene.putLines(&buffer, lines, in: innerRegion)
-    let diagramArea: Region = innerRegion.inset(top: lines.count)
-    guard diagramArea.rows >= 3 else { return }
+    let diagramArea: Region = innerRegion.inset(top: fixedTop ?? lines.count)
+    guard lines.count <= fixedTop ?? .max, diagramArea.rows >= 3 else { return }
     drawing.drawDiagram(
-      &buffer, diagram, DiagramLayout(diagramArea, diagram, nameWidth: 6, selected: ReplicaID(0)))
+      &buffer, diagram,
+      DiagramLayout(
+        diagramArea, diagram, clientRows: drawing.clientRowCount(diagram), nameWidth: 6,
+        selected: ReplicaID(0)))
   }
 
   /// Returns lines that show each replica's request and phase at sequence number `n`.

@@ -20,7 +20,7 @@ enum DiagramAction: TabAction {
       if diagramCatalogue.diagramSubjects.indices.contains(newIndex) {
         tab.selectedSubject = diagramCatalogue.diagramSubjects[newIndex]
       } else if distance > 0 {
-        tab.selectedSubject = nil
+        (tab.selectedSubject, context.cursor.sequence) = (nil, nil)
         context.notice = Notice("this is the latest diagram; now following the run")
       } else {
         context.showError("there is no earlier diagram near this step; step back to see older ones")
@@ -50,19 +50,30 @@ extension DiagramDrawing {
   var shownDiagram: MessageDiagram {
     let catalogue: DiagramIndex = diagramCatalogue
     let subjectToShow: MessageDiagram.Subject? =
-      catalogue.diagramSubjects.first { $0 == selectedSubject } ?? pointedSubject(in: catalogue)
-      ?? catalogue.currentSubject
+      catalogue.diagramSubjects.first { $0 == selectedSubject } ?? focusedSubject(in: catalogue)
     return catalogue.diagram(
       of: subjectToShow
-        ?? .sequence(world.sequenceInProgress, world.summary(of: scene.replica).view),
+        ?? .sequence(scene.focusedSequence, world.summary(of: scene.replica).view),
       in: world
     )
   }
 }
 
 extension DiagramDrawing {
+  /// Returns the diagram of the focused sequence number, unless something without one is under way.
+  fileprivate func focusedSubject(in catalogue: DiagramIndex) -> MessageDiagram.Subject? {
+    let focused: MessageDiagram.Subject? = catalogue.diagramSubjects.last {
+      if case .sequence(scene.focusedSequence, _) = $0 { true } else { false }
+    }
+    if scene.cursor.sequence != nil { return focused }
+    if let pointed = pointedSubject(in: catalogue) { return pointed }
+    let isOrdering: Bool = if case .sequence = catalogue.currentSubject { true } else { false }
+    return (isOrdering || world.sequenceInViolation != nil ? focused : nil)
+      ?? catalogue.currentSubject
+  }
+
   /// Returns the latest diagram with a message, or else a sequence number, that the lesson points at.
-  fileprivate func pointedSubject(in catalogue: DiagramIndex) -> MessageDiagram.Subject? {
+  private func pointedSubject(in catalogue: DiagramIndex) -> MessageDiagram.Subject? {
     let items: LessonHighlights = scene.pointedItems
     guard !items.isEmpty else { return nil }
     return catalogue.diagramSubjects.last {

@@ -17,9 +17,10 @@ struct DiagramDrawing: Drawing {
   func screenPart(_ name: String, _ region: Region) -> ScreenPart {
     let (caption, area): (Region, Region) = region.inset(horizontally: 1).split(bottom: 1)
     func makeLayout(_ diagram: MessageDiagram) -> DiagramLayout {
-      let isShortOfRows: Bool = 2 * diagram.nodes.count >= area.rows
+      let isShortOfRows: Bool = 2 * (clientRowCount(diagram) + scene.totalReplicaCount) >= area.rows
       return DiagramLayout(
-        area, diagram, nameWidth: area.columns < 70 ? 7 : isShortOfRows ? 21 : 17,
+        area, diagram, clientRows: clientRowCount(diagram),
+        nameWidth: area.columns < 70 ? 7 : isShortOfRows ? 21 : 17,
         selected: scene.replica
       )
     }
@@ -229,10 +230,15 @@ struct DiagramDrawing: Drawing {
     if showsOnlySelectedReplicaVotes {
       captionParts.append([Span("only votes to or from \(scene.replica)", .muted)])
     }
-    if layout.nodes.count < diagram.nodes.count {
+    let hiddenClientCount: Int = diagram.clients.count { layout.y($0) == nil }
+    let hiddenReplicaCount: Int = diagram.nodes.count - layout.nodes.count - hiddenClientCount
+    if hiddenClientCount > 0 {
+      captionParts.append([Span(pluralised(hiddenClientCount, "more client"), .muted)])
+    }
+    if hiddenReplicaCount > 0 {
       captionParts.append([
         Span(
-          "\(diagram.nodes.count - layout.nodes.count) more replicas: \(scene.keyLabel(.nextPane)) selects",
+          "\(hiddenReplicaCount) more replicas: \(scene.keyLabel(.nextPane)) selects",
           .muted)
       ])
     }

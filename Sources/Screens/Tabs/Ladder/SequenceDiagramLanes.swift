@@ -62,7 +62,9 @@ struct SequenceDiagramLanes {
 
 extension LadderDrawing {
   func laneLayout(_ region: Region, _ diagramRows: [SequenceDiagramRow]) -> SequenceDiagramLanes {
-    var clients = Set(world.clients.filter { $0.lastTimestamp.number > 0 }.map(\.id))
+    // Outside lessons, every client has a lane from the start, so that no lane moves.
+    var clients = Set(
+      world.clients.filter { !scene.isInLesson || $0.lastTimestamp.number > 0 }.map(\.id))
     for diagramRow in diagramRows {
       for case .client(let client) in [diagramRow.from].compactMap({ $0 })
         + diagramRow.recipientCopies.map(\.to)

@@ -34,16 +34,25 @@ struct QuorumsContent {
   ///
   /// - The PRE-PREPAREs and the section headers.
   /// - The replies, if one of them is selected.
+  /// - With `keepsFirstSection`, the PREPAREs if two sections fit, so that the COMMITs do not move.
   /// - The votes of one section, preferably the selected one or one that lacks a quorum.
   /// - The replies, if none is selected.
   /// - The votes of each other section that fits completely.
-  func lines(_ maxLineCount: Int, selected: VoteRow?) -> [QuorumLine] {
+  func lines(_ maxLineCount: Int, selected: VoteRow?, keepsFirstSection: Bool = false)
+    -> [QuorumLine]
+  {
     var freeLineCount = maxLineCount - prePrepareRows.count - sections.count
     var replies = selected.map(replyRows.contains) == true ? replyRows : []
     replies = Array(replies.prefix(max(freeLineCount, 0)))
     freeLineCount -= replies.count
     var visibleRows = sections.map { _ in [VoteRow]() }
     let preferredSection = preferredSectionIndex(selected)
+    if keepsFirstSection, preferredSection != 0, 2 * sections[0].rows.count + 4 <= maxLineCount,
+      sections[0].rows.count < freeLineCount
+    {
+      visibleRows[0] = sections[0].rows
+      freeLineCount -= sections[0].rows.count
+    }
     if let preferredSection {
       let rows = sections[preferredSection].rows
       let selectedIndex = selected.flatMap { rows.firstIndex(of: $0) } ?? 0
@@ -58,7 +67,7 @@ struct QuorumsContent {
       freeLineCount -= replies.count
     }
     for index in sections.indices
-    where index != preferredSection && sections[index].rows.count <= freeLineCount {
+    where visibleRows[index].isEmpty && sections[index].rows.count <= freeLineCount {
       visibleRows[index] = sections[index].rows
       freeLineCount -= sections[index].rows.count
     }

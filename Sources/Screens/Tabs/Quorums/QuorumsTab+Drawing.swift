@@ -11,7 +11,7 @@ struct QuorumsDrawing: ClickableDrawing {
   /// The sequence number that the user selected; nil to show a default one.
   let sequence: SequenceNumber?
 
-  var shownSequence: SequenceNumber { sequence ?? QuorumTable.defaultSequence(in: world) }
+  var shownSequence: SequenceNumber { sequence ?? scene.focusedSequence }
 
   func draw(_ buffer: inout CellBuffer, _ region: Region) {
     let content = quorumsContent
@@ -40,8 +40,7 @@ struct QuorumsDrawing: ClickableDrawing {
   /// The regions of the Quorums tab, shared by drawing and hit testing.
   struct QuorumsLayout {
     let title: [[Span]]
-    /// The row of replica names, plus a row of view numbers if the views differ or a replica is
-    /// changing view.
+    /// The row of replica names, and a row of views, which a lesson omits if they are the same.
     let heading: Region
     let tableBody: Region
     let lines: [QuorumLine]
@@ -58,9 +57,12 @@ struct QuorumsDrawing: ClickableDrawing {
 
   func quorumsLayout(_ region: Region, _ content: QuorumsContent) -> QuorumsLayout {
     let width = max(region.columns - 2, 0)
-    let title = titleLines(content, width: width, atMost: region.rows < 12 ? 1 : 2)
-    var remainingRegion = region.split(top: title.count).rest.inset(horizontally: 1)
-    let viewNumberRowCount = content.table.areAllActiveInSameView ? 0 : 1
+    // Outside lessons, each part has a fixed height, so that a step moves no heading.
+    let isFixed: Bool = !scene.isInLesson
+    let titleRows: Int = region.rows < (isFixed ? 20 : 12) ? 1 : 2
+    let title = titleLines(content, width: width, atMost: titleRows)
+    var remainingRegion = region.inset(left: 1, top: isFixed ? titleRows : title.count, right: 1)
+    let viewNumberRowCount = !isFixed && content.table.areAllActiveInSameView ? 0 : 1
     let (heading, below) = remainingRegion.split(top: 1 + viewNumberRowCount)
     remainingRegion = below
     let (messageCountArea, regionAboveCounts) = remainingRegion.split(
@@ -73,7 +75,8 @@ struct QuorumsDrawing: ClickableDrawing {
     // Leave room for the explanation below the table, even if that hides part of the table.
     let maxExplanationHeight = max(regionAboveCounts.rows - tableHeight, region.rows < 10 ? 1 : 2)
     let (missingVotesArea, list) = regionAboveCounts.split(
-      bottom: min(explanationHeight, maxExplanationHeight, 3))
+      bottom: isFixed
+        ? min(region.rows / 10 + 1, 3) : min(explanationHeight, maxExplanationHeight, 3))
     let columnCount = content.table.columns.count
     let labelWidth =
       (width - 21) / columnCount >= 20 ? 21 : (width - 18) / columnCount >= 8 ? 18 : 12
@@ -87,7 +90,8 @@ struct QuorumsDrawing: ClickableDrawing {
     }
     return QuorumsLayout(
       title: title, heading: heading, tableBody: list,
-      lines: content.lines(list.rows, selected: tab.selectedVoteRow), labelWidth: labelWidth,
+      lines: content.lines(list.rows, selected: tab.selectedVoteRow, keepsFirstSection: isFixed),
+      labelWidth: labelWidth,
       cellWidth: cellWidth,
       visibleColumns: firstVisibleColumn..<firstVisibleColumn + visibleColumnCount,
       missingVotesArea: widened(missingVotesArea),

@@ -37,6 +37,6 @@ extension QuorumsDrawing {
   }
 
   var tallyTables: [TextTable] {
-    formatter.voteTables(of: sequence ?? world.sequenceInProgress, in: world)
+    formatter.voteTables(of: shownSequence, in: world)
   }
 }

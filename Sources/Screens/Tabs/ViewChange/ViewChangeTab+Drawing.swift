@@ -74,8 +74,8 @@ struct ViewChangeDrawing: Drawing {
     func reserveRows(text spans: [Span]?) -> [ViewChangeLine] {
       reserveRows(spans.map { [ViewChangeLine(text: $0, width: size.columns)] } ?? [])
     }
-    let newViewLines: [ViewChangeLine] = reserveRows(
-      table.newViewRows.indices.prefix(3).map(grid.newViewLine(at:)))
+    // The rows down to the NEW-VIEW are reserved first, so that they stay in place.
+    var newViewLines: [ViewChangeLine] = reserveRows([grid.newViewLine(at: 0)])
     var replicaRowCount: Int = min(table.viewChangeRows.count, 4, max(freeRows - 2, 1))
     freeRows -= replicaRowCount + 2
     let heading: [ViewChangeLine] = reserveRows([grid.headings[0]]) + [grid.headings[1]]
@@ -90,12 +90,17 @@ struct ViewChangeDrawing: Drawing {
       isSelectedReplicaInTable
       ? [] : reserveRows(text: selectionCaption(table, width: size.columns))
     let title: [ViewChangeLine] = reserveRows([titleLine(table, captions, width: size.columns)])
-    let legend: [ViewChangeLine] = reserveRows(text: grid.legend)
+    let gapAbove: [ViewChangeLine] =
+      size.rows >= table.members.count + 16 ? reserveRows([ViewChangeLine()]) : []
     let extraReplicaRowCount: Int = min(
-      table.viewChangeRows.count - replicaRowCount, max(freeRows - 2, 0))
+      table.viewChangeRows.count - replicaRowCount, max(freeRows - 3, 0))
     (replicaRowCount, freeRows) = (
       replicaRowCount + extraReplicaRowCount, freeRows - extraReplicaRowCount
     )
+    newViewLines += table.newViewRows.indices.prefix(3).dropFirst().flatMap {
+      reserveRows([grid.newViewLine(at: $0)])
+    }
+    let legend: [ViewChangeLine] = reserveRows(text: grid.legend)
     let selectedSequence: SequenceNumber? = if case .sequence(let n) = item { n } else { nil }
     var notes: NoteLayout = NoteLayout(
       captions.notes(selecting: selectedSequence), width: size.columns)
@@ -105,7 +110,6 @@ struct ViewChangeDrawing: Drawing {
     }
     let gapBelow: [ViewChangeLine] = reserveRows([ViewChangeLine()])
     if !display.isBigMode { notes.addNotes(upTo: .background, rows: &freeRows) }
-    let gapAbove: [ViewChangeLine] = reserveRows([ViewChangeLine()])
     if !display.isBigMode, size.rows >= 24 { notes.addNotes(upTo: .detail, rows: &freeRows) }
     let firstVisibleIndex: Int = ListViewport.startIndex(
       centring: selectedRowIndex(in: table, item), of: table.viewChangeRows.count,

@@ -36,21 +36,9 @@ import Testing
       driver.model.goTo(step: step)
       let (world, scene) = (driver.model.world, Scene(driver.model))
       for replica in world.replicas {
-        let watermarkText = scene.watermarkLine(replica.id, width: 40).text
-        let windowSize = replica.highWatermark.number - replica.lowWatermark.number
-        let executedCount = max(replica.lastExecuted.number - replica.lowWatermark.number, 0)
-        let filledCellCount = watermarkText.count { $0 == "▐" }
-        let cellCount = filledCellCount + watermarkText.count { $0 == "·" }
-        #expect(cellCount >= min(windowSize, 4) && cellCount <= windowSize, "\(watermarkText)")
-        if cellCount == windowSize {
-          #expect(filledCellCount == executedCount, "step \(step): \(watermarkText)")
-        }
         #expect(
-          (filledCellCount == cellCount) == (executedCount == windowSize),
-          "step \(step): \(watermarkText)")
-        #expect(
-          watermarkText.hasPrefix(
-            "watermarks \(replica.lowWatermark.number)-\(replica.highWatermark.number) "))
+          scene.watermarkLabel(replica.id, width: 40).text
+            == "watermarks \(replica.lowWatermark.number)-\(replica.highWatermark.number)")
         // Independently count the matching CHECKPOINTs for the next checkpoint.
         let unstableCheckpoints = replica.checkpoints.filter { $0.sequence > replica.lowWatermark }
         let nextCheckpointSequence = unstableCheckpoints.map(\.sequence).min()

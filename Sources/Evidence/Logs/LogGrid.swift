@@ -1,0 +1,101 @@
+package import PBFT
+package import Simulation
+
+/// Every replica's log on one axis of sequence numbers.
+///
+/// The axis starts at 1 and can be of any length, so the grid is read as runs of like columns.
+package final class LogGrid: Sendable {
+  /// One sequence number, or a run of them in which each replica has the same state throughout.
+  package struct Column: Hashable, Sendable {
+    package let sequences: ClosedRange<SequenceNumber>
+    /// One cell for each replica; those of a run have only a state.
+    package let cells: [LogCell]
+    package let disagreement: Disagreement?
+    package let isInProgress: Bool
+
+    package var isRun: Bool { sequences.lowerBound < sequences.upperBound }
+
+    /// Returns a run whose sequence numbers are all like this column.
+    package func repeated(over range: ClosedRange<SequenceNumber>) -> Column {
+      Column(
+        sequences: range, cells: cells.map { LogCell(state: $0.state) }, disagreement: nil,
+        isInProgress: isInProgress)
+    }
+  }
+
+  package enum Disagreement: Hashable, Sendable {
+    /// Different requests were proposed for one sequence number.
+    case conflict
+    /// Correct replicas executed different requests.
+    case fork
+  }
+
+  package let logs: [ReplicaLog]
+  private let forks: Set<SequenceNumber>
+  private let world: World
+
+  package init(_ world: World) {
+    let executed: SequenceNumber = world.lastExecutedByCluster
+    self.world = world
+    logs = world.machines.map { ReplicaLog($0, in: world, executedByCluster: executed) }
+    // Of the forks that have left every log, the first is kept.
+    let discarded: SequenceNumber = logs.compactMap(\.watermarks?.lowerBound).min() ?? .zero
+    let allForks: [SequenceNumber] = world.forkedSequences
+    forks = Set(allForks.prefix(1) + allForks.filter { $0 > discarded })
+  }
+
+  /// The highest watermark or, without watermarks, the first unused sequence number.
+  package var end: SequenceNumber {
+    logs.map { max($0.watermarks?.upperBound ?? $0.lastExpected.next, $0.lastExpected) }.max()
+      ?? .zero
+  }
+
+  package func column(_ n: SequenceNumber) -> Column {
+    let isFork: Bool = forks.contains(n)
+    let cells: [LogCell] = logs.map { $0.cell(at: n, in: world, recallsExecution: isFork) }
+    var (firstDigest, isConflict, isInProgress): (Digest?, Bool, Bool) = (nil, false, false)
+    for index in cells.indices where logs[index].status != .crashed {
+      isInProgress = isInProgress || cells[index].isInProgress
+      guard let digest = cells[index].currentDigest else { continue }
+      firstDigest = firstDigest ?? digest
+      isConflict = isConflict || digest != firstDigest || !cells[index].otherDigests.isEmpty
+    }
+    return Column(
+      sequences: n...n, cells: cells, disagreement: isFork ? .fork : isConflict ? .conflict : nil,
+      isInProgress: isInProgress)
+  }
+
+  /// Divides the axis, up to at least `minimumEnd`, into as few columns as possible.
+  ///
+  /// No run crosses a watermark or checkpoint, or includes a disagreement or one of `singles`. A
+  /// run counts as fetched if its end does, because a state covers all earlier sequence numbers.
+  package func runs(through minimumEnd: SequenceNumber = .zero, singles: [SequenceNumber] = [])
+    -> [Column]
+  {
+    func edges(of numbers: some Sequence<SequenceNumber>) -> [SequenceNumber] {
+      numbers.flatMap { [$0 + -1, $0] }
+    }
+    var fixedEnds: Set<SequenceNumber> = Set(edges(of: singles + forks))
+    var ends: Set<SequenceNumber> = [max(end, minimumEnd)]
+    for log in logs {
+      fixedEnds.formUnion(log.unstableCheckpoints)
+      fixedEnds.formUnion(
+        [log.watermarks?.lowerBound, log.watermarks?.upperBound, log.stableCheckpoint].compactMap(
+          \.self))
+      ends.formUnion([log.lastExecuted, log.lastExpected] + edges(of: log.entries.keys))
+    }
+    var runs: [Column] = []
+    for last in ends.union(fixedEnds).sorted() where last > .zero {
+      let lastColumn: Column = column(last)
+      var first: SequenceNumber = (runs.last?.sequences.upperBound ?? .zero).next
+      if let previous = runs.last, !fixedEnds.contains(previous.sequences.upperBound),
+        previous.disagreement == nil, lastColumn.disagreement == nil,
+        previous.cells.elementsEqual(lastColumn.cells, by: { $0.state == $1.state })
+      {
+        first = runs.removeLast().sequences.lowerBound
+      }
+      runs.append(first == last ? lastColumn : lastColumn.repeated(over: first...last))
+    }
+    return runs
+  }
+}

@@ -1,0 +1,48 @@
+internal import Cells
+internal import Scenarios
+internal import Simulation
+
+/// Predicts what a key would do, so that the footer offers only the keys that work.
+extension Model {
+  /// Returns whether pressing `key` now would perform `action`.
+  func performs(_ action: Action, on key: Key, _ scene: Scene) -> Bool {
+    guard !isPromptOpen, keys.action(for: key, on: tab) == action, hasEffect(action, scene) else {
+      return false
+    }
+    if activeFilter?.applying(key) != nil {
+      guard case .character(let character) = key, character.isUppercase, overlay == nil,
+        !typesCapital(key)
+      else { return false }
+    }
+    guard var copy = window else { return !beginsAnswer(key) }
+    var context: ActionContext = ActionContext(scene)
+    return copy.allows(action)
+      && !copy.handle(copy.receivesRawKeys ? key : keys.defaultKey(key), &context)
+  }
+
+  /// Whether the open scenario has no stop left to go to.
+  var isPastLastStop: Bool {
+    guard let lesson, lesson.isOver, !hasSolvedTask, !isSolvingExercise else { return false }
+    return lesson.latestStopIndex(in: history) == lesson.reachedStops.count - 1
+  }
+
+  private func hasEffect(_ action: Action, _ scene: Scene) -> Bool {
+    switch action {
+    case .continueOrPause: !isPastLastStop
+    case .stepToSignificantEvent(-1), .previous: history.step > 0
+    case .down: !scene.inFlight.isEmpty
+    case .compareBranches where history.branches.count == 1: false
+    case .enterBigMode: !display.wantsBigMode
+    case .showTab(tab): false
+    default: scene.world.isAvailable(action) && tabs[tab].rejectionReason(of: action) == nil
+    }
+  }
+
+  private func beginsAnswer(_ key: Key) -> Bool {
+    guard case .character(let character) = key, let activeQuestion, !activeQuestion.isRevealed
+    else { return false }
+    return activeQuestion.question.choice(for: character) != nil
+      || activeQuestion.question.answerCanBegin(
+        with: character, requestLabelCount: world.requestLabels.count)
+  }
+}

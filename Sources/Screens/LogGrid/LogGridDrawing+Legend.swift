@@ -1,0 +1,104 @@
+internal import Cells
+internal import Evidence
+internal import Explanations
+internal import Language
+internal import PBFT
+internal import Simulation
+
+extension LogGridDrawing {
+  private typealias Entry = (mark: Span, meaning: String)
+
+  /// Returns a line that explains the symbols on the screen, leaving out the common ones if it must.
+  func legendLine(width: Int) -> [Span] {
+    var line: [Span] = []
+    var freeWidth: Int = width + 2
+    for (mark, meaning) in visibleEntries where mark.columns + meaning.columns + 3 <= freeWidth {
+      line += [mark, Span(" \(meaning)  ", .muted)]
+      freeWidth -= mark.columns + meaning.columns + 3
+    }
+    if !line.isEmpty { line[line.count - 1].text.removeLast(2) }
+    return line
+  }
+
+  private var visibleEntries: [Entry] {
+    var states: [LogCell.State] = []
+    var (hasEarlierView, hasBatch): (Bool, Bool) = (false, false)
+    for cell in axis.columns.lazy.flatMap(\.column.cells) {
+      var state: LogCell.State = cell.state
+      if case .reachedInEarlierView(let phase) = state {
+        (state, hasEarlierView) = (.reached(phase), true)
+      }
+      if !states.contains(state) { states.append(state) }
+      hasBatch = hasBatch || cell.batchSize != nil
+    }
+    var entries: [Entry] = []
+    func add(_ mark: Span, _ meaning: String, if isVisible: Bool) {
+      if isVisible { entries.append((mark, meaning)) }
+    }
+    func add(_ candidates: [LogCell.State]) {
+      entries += candidates.filter(states.contains).map {
+        (symbols.symbol(of: $0), formatter.name(of: $0))
+      }
+    }
+    let logs: [ReplicaLog] = scene.logGrid.logs
+    let disagreements: [LogGrid.Disagreement] = axis.columns.compactMap(\.column.disagreement)
+    add(
+      .symbol(glyphs.rejected, Style(.alert)), "executed different requests",
+      if: disagreements.contains(.fork))
+    add(
+      .symbol(glyphs.notEqualSign, Style(.alert)), "conflict", if: disagreements.contains(.conflict)
+    )
+    add(Milestone.all(in: settings.protocol).dropLast().map { .reached($0) })
+    add(
+      Span(LogColumnDrawing.earlierViewMark, Style(.viewChange, .bold)),
+      "old \(formatter.terms.view)", if: hasEarlierView)
+    add([.tentative, .rolledBack, .incomplete, .gap, .fetched, .withheld])
+    add(Span(text(glyphs.log.times) + "n"), "batch of n", if: hasBatch)
+    add(
+      symbols.checkpointSymbol(isStable: false), "checkpoint not stable",
+      if: logs.contains { !$0.unstableCheckpoints.isEmpty })
+    let discardedText: String = states.contains(.checkpointed) ? text(glyphs.log.checkpointed) : ""
+    add(
+      Span(discardedText + text(glyphs.log.stableCheckpoint), Style(.maintenanceMessage)),
+      "stable checkpoint", if: logs.contains { $0.stableCheckpoint != nil })
+    add([.reached(.executed)])
+    add(Span("[ ]", Style(.focus)), "window", if: logs[0].watermarks != nil)
+    add([.unused])
+    return entries
+  }
+}
+
+extension LogColumnDrawing {
+  /// The section of the help that explains every symbol of the log grid.
+  var legendSection: LegendSection {
+    var lines: [(mark: Span, meaning: String)] = Milestone.all(in: settings.protocol).map {
+      (symbol(of: .reached($0)), "after a request's letter: \($0.name)")
+    }
+    lines += [
+      (
+        .symbol(word: Self.earlierViewMark),
+        "the phase was reached in an earlier \(formatter.terms.view)"
+      ),
+      (symbol(of: .unused), "unused so far"),
+      (symbol(of: .gap), "a gap: the replica has missed this proposal"),
+      (symbol(of: .withheld), "logged by a faulty \(formatter.terms.primary), but not sent"),
+      (.symbol(word: "A\(text(glyphs.log.times))3"), "a batch of three requests"),
+      (.symbol(glyphs.notEqualSign), "different requests were proposed for this sequence number"),
+      (.symbol(glyphs.rejected, .fault), "a fork: correct replicas executed different requests"),
+      (.symbol(word: "1-10"), "ten columns that are alike, folded into one"),
+    ]
+    if world.supports(.checkpoints) {
+      lines += [
+        (.symbol(word: "[ ]"), "the window between the watermarks"),
+        (checkpointSymbol(isStable: true), "the replica's stable checkpoint"),
+        (checkpointSymbol(isStable: false), "a checkpoint that is not stable yet"),
+        (symbol(of: .checkpointed), "executed, then discarded at a stable checkpoint"),
+        (symbol(of: .fetched), "not executed, but part of a fetched state"),
+        (symbol(of: .incomplete), "the proposal's request is missing or cannot be verified"),
+        (symbol(of: .tentative), "executed before it committed"),
+        (symbol(of: .rolledBack), "such an execution was undone"),
+      ]
+    }
+    return LegendSection(title: "Symbols in the logs", lines: lines)
+  }
+}

@@ -1,0 +1,164 @@
+internal import Cells
+internal import Evidence
+internal import Explanations
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// Draws the log grid: for each replica, its name, its cells, a status and its watermarks.
+struct LogGridDrawing: Drawing {
+  let scene: Scene
+  let axis: LogAxis
+  private let nameWidth, statusWidth, watermarkWidth: Int
+  private let watermarkTexts: [String]
+
+  var symbols: LogColumnDrawing { LogColumnDrawing(scene: scene) }
+
+  init(_ scene: Scene, width: Int, showsNames: Bool = true) {
+    self.scene = scene
+    let isWide: Bool = width >= 68
+    watermarkTexts = scene.logGrid.logs.map { log in
+      guard let watermarks = log.watermarks, width >= 36 else { return "" }
+      let (low, high): (Int, Int) = (watermarks.lowerBound.number, watermarks.upperBound.number)
+      return isWide ? "h=\(low) H=\(high)" : "\(low)-\(high)"
+    }
+    nameWidth = showsNames ? 5 : 0
+    watermarkWidth =
+      watermarkTexts[0].isEmpty
+      ? 0 : watermarkTexts.map { $0.columns + 1 }.reduce(isWide ? 11 : 6, max)
+    let axisWidth: Int = width - nameWidth - 1 - watermarkWidth
+    let preferredStatusWidth: Int = isWide ? (width >= 100 ? 13 : 10) : 0
+    let preferred: LogAxis = LogAxis(
+      scene, width: axisWidth - preferredStatusWidth, isCompact: false)
+    (axis, statusWidth) =
+      preferred.isScrolled
+      ? (LogAxis(scene, width: axisWidth, isCompact: true), 0) : (preferred, preferredStatusWidth)
+  }
+
+  /// Returns the heading and the given rows; a row that is two lines high also shows the votes.
+  func screenPart(_ region: Region, logs: [ReplicaLog], rowHeight: Int = 1) -> ScreenPart {
+    ScreenPart(
+      "logs", region,
+      hitTest: { position in
+        let row: Int = (position.y - region.y - 1) / rowHeight
+        guard row < logs.count else { return nil }
+        let id: ReplicaID = position.y == region.y ? scene.replica : logs[row].id
+        return sequence(at: position.x - region.x).map { .sequence($0, at: id) }
+          ?? (position.y == region.y ? nil : .replica(id))
+      }
+    ) { buffer in
+      drawHeading(&buffer, region.row(0))
+      for (index, log) in logs.enumerated() {
+        draw(&buffer, log, region.inset(top: 1 + index * rowHeight).split(top: rowHeight).top)
+      }
+    }
+  }
+
+  /// Returns the sequence number at a distance from the left edge; within a run, in proportion.
+  private func sequence(at distance: Int) -> SequenceNumber? {
+    var offset: Int = distance - nameWidth - 1
+    for drawn in axis.columns where offset >= 0 {
+      let range: ClosedRange<SequenceNumber> = drawn.column.sequences
+      if offset < drawn.width {
+        let stride: Int = (range.upperBound.number - range.lowerBound.number) / drawn.cellWidth + 1
+        return min(range.lowerBound + stride * min(offset, drawn.cellWidth - 1), range.upperBound)
+      }
+      offset -= drawn.width
+    }
+    return nil
+  }
+
+  private func put(_ buffer: inout CellBuffer, _ spans: [Span], at offset: Int, in row: Region) {
+    guard !spans.isEmpty else { return }
+    buffer.put(spans, at: row.origin.moved(right: offset), maxWidth: row.columns - offset)
+  }
+
+  private func drawHeading(_ buffer: inout CellBuffer, _ row: Region) {
+    if nameWidth > 0 { put(&buffer, [Span("seq", Style(.label, .bold))], at: 0, in: row) }
+    if axis.hasMoreBefore { put(&buffer, [.symbol(glyphs.arrowLeft)], at: nameWidth, in: row) }
+    var x: Int = nameWidth + 1
+    for column in axis.columns {
+      put(&buffer, [column.heading], at: x, in: row)
+      x += column.width
+    }
+    if axis.hasMoreAfter { put(&buffer, [.symbol(glyphs.arrowRight)], at: x - 1, in: row) }
+    buffer.put([watermarkHeading], endingAt: row.endX, y: row.y, maxWidth: row.columns)
+  }
+
+  private func draw(_ buffer: inout CellBuffer, _ log: ReplicaLog, _ region: Region) {
+    let row: Region = region.row(0)
+    if nameWidth > 0 { put(&buffer, [name(of: log)], at: 0, in: row) }
+    put(&buffer, leadingMark(in: log), at: nameWidth, in: row)
+    var x: Int = nameWidth + 1
+    for drawn in axis.columns {
+      put(&buffer, drawn.cells[log.id.index], at: x, in: row)
+      if region.rows > 1, log.status != .crashed, let votes = drawn.column.cells[log.id.index].votes
+      {
+        let count: String = firstFitting(
+          drawn.cellWidth, [scene.voteLabel(votes, width: 0).text, ""])
+        put(&buffer, [Span(count, .muted)], at: x, in: region.row(1))
+      }
+      let n: SequenceNumber = drawn.column.sequences.upperBound
+      put(&buffer, symbols.checkpointMark(at: n, in: log), at: x + drawn.cellWidth, in: row)
+      x += drawn.width
+      put(&buffer, symbols.bracket(at: n, in: log), at: x - 1, in: row)
+    }
+    put(&buffer, [status(of: log)], at: row.columns - watermarkWidth - statusWidth + 1, in: row)
+    buffer.put([watermarks(of: log)], endingAt: row.endX, y: row.y, maxWidth: row.columns)
+  }
+
+  private func name(of log: ReplicaLog) -> Span {
+    let title: Span = scene.title(log.id, width: nameWidth)
+    return Span(title.text, scene.isSelected(log.id) ? title.style.reverse : title.style)
+      .highlighted(if: scene.highlights.includes(.log, of: log.id))
+  }
+
+  /// Returns the bracket of a window that starts at the first column.
+  private func leadingMark(in log: ReplicaLog) -> [Span] {
+    symbols.bracket(at: axis.columns[0].column.sequences.lowerBound + -1, in: log)
+  }
+
+  private func status(of log: ReplicaLog) -> Span {
+    guard let status = log.status, statusWidth > 0 else { return "" }
+    let shortText: String = if case .gap = status { "gap" } else { "behind" }
+    return Span(
+      firstFitting(statusWidth - 1, [formatter.name(of: status), shortText]),
+      status == .crashed ? .fault : Style(.notice, .bold)
+    ).highlighted(
+      if: log.stableCheckpoint == nil && scene.highlights.includes(.checkpoint, of: log.id))
+  }
+
+  private var watermarkHeading: Span {
+    Span(firstFitting(watermarkWidth, ["watermarks", "h-H", ""]), Style(.label, .bold))
+  }
+
+  private func watermarks(of log: ReplicaLog) -> Span {
+    Span(watermarkTexts[log.id.index]).highlighted(
+      if: scene.highlights.includes(.watermarks, of: log.id))
+  }
+
+  /// The heading and the rows as the cells of a table, for a web page.
+  var tableRows: [[[Span]]] {
+    var heading: [[Span]] = [
+      [Span("seq", .label)], axis.hasMoreBefore ? [.symbol(glyphs.arrowLeft)] : [],
+    ]
+    heading += axis.columns.flatMap { [[$0.heading], []] }
+    heading += [axis.hasMoreAfter ? [.symbol(glyphs.arrowRight)] : [], [watermarkHeading]]
+    return [heading]
+      + scene.logGrid.logs.map { log in
+        let title: Span = scene.title(log.id, width: nameWidth)
+        var row: [[Span]] = [
+          [title.highlighted(if: scene.highlights.includes(.log, of: log.id))],
+          leadingMark(in: log),
+        ]
+        for drawn in axis.columns {
+          let n: SequenceNumber = drawn.column.sequences.upperBound
+          row += [
+            drawn.cells[log.id.index],
+            symbols.checkpointMark(at: n, in: log) + symbols.bracket(at: n, in: log),
+          ]
+        }
+        return row + [[status(of: log)], [watermarks(of: log)]]
+      }
+  }
+}

@@ -1,0 +1,83 @@
+internal import Cells
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// The screen regions of the Cluster tab; the region of a hidden part is empty.
+///
+/// Outside lessons, they depend only on the screen and the number of replicas.
+struct ClusterLayout {
+  /// The log grid, split into several only if there are more replicas than rows.
+  private(set) var gridRegions: [Region] = []
+  private(set) var gridRowHeight: Int = 1
+  private(set) var isGridBesideTable: Bool = false
+  private(set) var legendRegion: Region = Region(size: .zero)
+  /// The region of the cards or, if they do not fit, of a table of the replicas.
+  private(set) var replicasRegion: Region = Region(size: .zero)
+  private(set) var hasCards: Bool = false
+  private(set) var clientsRegion: Region = Region(size: .zero)
+  /// The region for the network drawing, the sequence diagram, or both.
+  private(set) var diagramsRegion: Region = Region(size: .zero)
+
+  /// How the cards are arranged, and the heights of one card.
+  struct Cards {
+    let rowCount: Int
+    let minimumHeight: Int
+    /// The height that the cards get before the grid gets its legend.
+    let usefulHeight: Int
+  }
+
+  private static let minimumDiagramRows: Int = 10
+
+  init(_ region: Region, _ scene: Scene, cards: Cards) {
+    let count: Int = scene.totalReplicaCount
+    let clientRows: Int = scene.display.isBigMode ? 0 : 1
+    let (listRows, cardRows): (Int, Int) = (count + 1, cards.rowCount * cards.minimumHeight)
+    let freeRows: Int = region.rows - clientRows - listRows
+    var rest: Region = region
+    func take(_ rows: Int) -> Region {
+      defer { rest = rest.inset(top: rows) }
+      return rest.split(top: rows).top
+    }
+    let pointed: LessonHighlights = scene.pointedItems
+    let needsCards: Bool = pointed.includesCardOnlyItem && cardRows <= region.rows - clientRows
+    hasCards = cardRows <= freeRows || needsCards
+    if hasCards ? cardRows > freeRows : listRows > region.rows && pointed.includesItemOutsideGrid {
+      replicasRegion = take(region.rows - clientRows)
+    } else if hasCards || listRows <= freeRows {
+      let fullRows: Int = hasCards ? cards.rowCount * max(cards.usefulHeight, 10) : listRows
+      let diagramRows: Int = scene.display.fitsNetworkOrDiagram ? Self.minimumDiagramRows : 0
+      if freeRows - fullRows - diagramRows > count + 2 { gridRowHeight = 2 }
+      gridRegions = [take(1 + count * gridRowHeight)]
+      legendRegion = take(
+        freeRows > (hasCards ? cards.rowCount * cards.usefulHeight : listRows) ? 1 : 0)
+      let spareRows: Int = rest.rows - clientRows - fullRows - diagramRows
+      let hasDiagrams: Bool =
+        diagramRows > 0
+        && fullRows + spareRows >= (hasCards ? max(cardRows, fullRows - 2) : listRows)
+      replicasRegion = take(
+        hasDiagrams
+          ? fullRows + min(spareRows, hasCards ? spareRows / 3 : 0) : rest.rows - clientRows)
+    } else if listRows <= region.rows {
+      let tableWidth: Int =
+        region.columns < 60 ? 0 : min(max(region.columns - 44, 20), region.columns / 2)
+      let (table, grid): (Region, Region) = take(listRows).split(left: tableWidth)
+      (replicasRegion, gridRegions, isGridBesideTable) = (table, [grid], tableWidth > 0)
+      legendRegion = take(freeRows > 0 ? 1 : 0)
+    } else {
+      let perGrid: Int = max(region.rows - clientRows - 1, 1)
+      gridRegions = take(perGrid + 1).columns((count + perGrid - 1) / perGrid)
+    }
+    clientsRegion = take(clientRows)
+    if scene.display.fitsNetworkOrDiagram, rest.rows >= Self.minimumDiagramRows {
+      diagramsRegion = rest
+    }
+  }
+}
+
+extension Region {
+  /// Divides the region into `count` boxes of about equal size, in `rowCount` rows.
+  func boxes(_ count: Int, rowCount: Int) -> [Region] {
+    Array(rows(rowCount).flatMap { $0.columns((count + rowCount - 1) / rowCount) }.prefix(count))
+  }
+}

@@ -1,0 +1,143 @@
+import Cells
+import Evidence
+import Explanations
+import Language
+import PBFT
+import Simulation
+import Testing
+
+@testable import Screens
+
+struct LogGridTests {
+  /// R3 restarts after missing seven requests, while two more are in progress.
+  private func lagging() throws -> ScreenDriver {
+    var driver = try ScreenDriver("latency=60ms", "crash R3")
+    for _ in 2...7 { driver.command("request alice append x a") }
+    for line in [
+      "run until alice/7 accepted", "restart R3", "request bob put y 1", "request alice put y 2",
+      "run 130ms",
+    ] {
+      driver.command(line)
+    }
+    return driver
+  }
+
+  @Test func theFirstFrameShowsEveryWindow() throws {
+    for row in try ScreenDriver("").logGrid.rows {
+      #expect(row.opensAtStart && row[10]?.marks == "]" && row.line.hasSuffix("h=0 H=10"))
+      #expect(row.entries.map(\.sequences) == (1...15).map { $0...$0 })
+    }
+  }
+
+  @Test func aLaggingReplicaHasItsOwnWindowAndThenAFetchedState() throws {
+    var driver = try lagging()
+    #expect(driver.logGrid[5] == ["░", "░", "░", "□"])
+    #expect(driver.logGrid[9] == ["I▂", "I▂", "I▂", "I▂"])
+    driver.expect("7 behind h=0 H=10", "h=5 H=15", "8 H pre-prepared")
+    driver.command("run until R3 executed 9")
+    #expect(driver.logGrid[5] == ["░", "░", "░", "↓"])
+  }
+
+  @Test func aFullLogHasTwoCheckpointsThatAreNotStable() throws {
+    let driver = try ScreenDriver(
+      "", "lose CHECKPOINT *>*", "load 100ms", "run until executed 10 at all correct")
+    for row in driver.logGrid.rows {
+      #expect(row[5]?.marks == "○" && row[10]?.marks == "○]" && row.line.contains("log full"))
+    }
+  }
+
+  @Test func aGapBecomesANullRequest() throws {
+    var driver = try ScreenDriver(
+      "latency=60ms", "lose PRE-PREPARE R0>* n1", "request bob put y 1", "run 400ms")
+    #expect(driver.logGrid[1] == ["A▂", "□", "□", "□"])
+    #expect(driver.logGrid[2] == ["B▇", "B▇", "B▇", "B▇"])
+    driver.expect("gap at 1")
+    driver.command("crash R0")
+    driver.command("run until executed 2 at all correct")
+    #expect(driver.logGrid[1] == ["A▂", "null✓", "null✓", "null✓"])
+    #expect(!driver.logGrid.heading.contains("≠"))
+  }
+
+  @Test func aConflictBecomesAForkThatOutlastsTheLog() throws {
+    var driver = try ScreenDriver(
+      "latency=60ms", "rule quorum off", "equivocate R0 alice/1>R1 bob/1>R2,R3 votes",
+      "request bob put y 1", "run 130ms")
+    #expect(driver.logGrid.heading.contains("1≠"))
+    #expect(driver.logGrid[1][0].hasSuffix("≠B"))
+    for line in ["run 400ms", "honest R0", "load 100ms", "run 20s"] {
+      driver.command(line)
+      driver.finishPendingWork()
+      #expect(driver.logGrid[1].dropFirst() == ["A✗", "B✗", "B✗"], "\(driver.text)")
+      #expect(driver.shows("1 FORK") && !driver.shows("executed ✓"))
+    }
+    #expect(driver.model.world.latestStableCheckpoint.number > 1)
+  }
+
+  @Test func aLongWindowIsFoldedAroundWhatIsInProgress() throws {
+    let driver = try ScreenDriver(
+      "K=100 L=200", "crash R3", "load 100ms", "run until R1 prepared 150")
+    let row = driver.logGrid.rows[1]
+    #expect(
+      row[1]?.sequences == 1...100 && row[150]?.sequences == 150...150 && row[300]?.marks == "]")
+  }
+
+  @Test func theLargestSequenceNumberGetsAColumn() throws {
+    var driver = try ScreenDriver(
+      "", "rule within-watermarks off", "misbehave R0 by-hand",
+      "forge R0>R1 PRE-PREPARE v0 n1000000000 alice/1", "run 500ms")
+    #expect(driver.logGrid[1_000_000_000][1] == "A▂", "\(driver.text)")
+    driver.press(.character("\\"), times: 20)
+    #expect(driver.model.cursor.sequence?.number == 1_000_000_000)
+  }
+
+  @Test(arguments: [("", 8), ("\\ \\", 9), ("| | |", 6), ("| | esc", 8)])
+  func everyTabOpensOnTheSameSequenceNumber(keys: String, n: Int) throws {
+    var driver = try lagging()
+    driver.pressKeys("1 " + keys)
+    #expect(driver.words(of: "R1").contains("┃\(n) "))
+    for (key, text) in [
+      ("Q", "seq \(n) view 0"), ("D", "Seq \(n) in view 0"), ("+", "seq \(n) "), ("N", "seq \(n) "),
+    ] {
+      var other = driver
+      other.type(key)
+      other.expect(text)
+    }
+    driver.type("y")
+    #expect(driver.model.shownWindow(WhyWindow.self)?.cell.sequence.number == n)
+  }
+
+  @Test func aClickSelectsACellAndASecondOneExplainsIt() throws {
+    var driver = try lagging()
+    try driver.click(on: "□")
+    #expect(driver.model.replica == ReplicaID(3) && driver.model.cursor.sequence?.number == 1)
+    try driver.click(on: "□")
+    driver.expect("Why R3 has not pre-prepared seq 1")
+    driver.pressKeys("esc 0 y")
+    driver.expect("Why R0 has executed seq 1")
+  }
+
+  @Test func aUsersBindingWinsOverTheNewKeys() {
+    var keys = KeyMap.standard
+    keys.bind(.character("\\"), to: "crash")
+    #expect(keys.action(for: .character("\\")) == .crash)
+    #expect(keys.bindingsLeftWithoutKey(of: .character("\\")).isEmpty)
+  }
+
+  @Test func plainModeListsTheSameLogs() throws {
+    var model = try lagging().model
+    let lines = try #require(TabQuery(["logs"])?.outputLines(&model, []))
+    #expect(lines[0] == "R0: last executed seq 7, watermarks 5 to 15, checkpoint 5 stable")
+    #expect(
+      lines[1].hasPrefix(
+        "  seq 1 to 5 checkpointed; seq 6 F executed; seq 7 G executed; seq 8 H pre-prepared"))
+    #expect(lines[6] == "R3: 7 behind, last executed seq 0, watermarks 0 to 10")
+  }
+
+  @Test func theSymbolsDifferWithoutColourAndInASCII() throws {
+    let driver = try ScreenDriver("")
+    for scene in [driver.scene, driver.withASCIIGlyphs.scene] {
+      let symbols = LogColumnDrawing(scene: scene).legendSection.lines.map(\.mark.text)
+      #expect(symbols.uniqued() == symbols)
+    }
+  }
+}
