@@ -50,19 +50,23 @@ extension MirroredTerminal {
     let rows = screen.split(separator: "\n", omittingEmptySubsequences: false).dropFirst()
     let paneWidth = size.columns / 4
     for (index, replica) in model.world.replicas.enumerated() {
-      let pane = rows.map { String($0.dropFirst(index * paneWidth).prefix(paneWidth)) }
-        .prefix { !$0.hasPrefix("└") && !$0.hasPrefix("┗") }.joined(separator: "\n")
+      let pane = rows.drop { !$0.hasPrefix("┌") && !$0.hasPrefix("┏") }.map {
+        String($0.dropFirst(index * paneWidth).prefix(paneWidth))
+      }
+      .prefix { !$0.hasPrefix("└") && !$0.hasPrefix("┗") }.joined(separator: "\n")
       let context = "R\(index) at step \(model.history.step) of \(size.columns)x\(size.rows)"
 
       let viewMatch = pane.firstMatch(of: #/view (\d+)/#)
       #expect(viewMatch.flatMap { Int($0.output.1) } == replica.view.number, "view of \(context)")
+      let log = rows.first { $0.hasPrefix(" R\(index) ") } ?? ""
       #expect(
-        pane.contains("watermarks \(replica.lowWatermark.number)-\(replica.highWatermark.number)"),
+        log.contains("h=\(replica.lowWatermark.number) H=\(replica.highWatermark.number)"),
         "\(context)")
       let slotRows = pane.matches(of: #/(\d+) +[A-Z] +(pre-prepared|prepared|committed|executed)/#)
       let expectsSlotRows =
         replica.lastExecuted > .zero || replica.log.slots.contains { $0.prePrepare != nil }
-      #expect(slotRows.isEmpty != expectsSlotRows, "\(context): \(pane)")
+      #expect(log.contains(#/[A-Z] ?[▂▄▇✓]/#) == expectsSlotRows, "\(context): \(log)")
+      #expect(!slotRows.isEmpty || pane.contains(#/no proposal|pre-prep\./#), "\(context): \(pane)")
       for match in slotRows {
         let n = SequenceNumber(Int(match.output.1) ?? 0)
         #expect(

@@ -6,7 +6,7 @@ extension ViewChangeTable {
   mutating func fillForPBFT(in world: World) {
     deliveryColumns = recipients(in: world).map { Column(kind: .viewChange, recipient: $0) }
     derivations = record.derivations(in: world)
-    let rowsBySender: [[Row]] = (members + record.viewChanges.map(\.sender)).uniqued().map { id in
+    viewChangeRows = (members + record.viewChanges.map(\.sender)).uniqued().flatMap { id -> [Row] in
       let messageRows: [Row] = record.viewChanges.filter { $0.sender == id }.map {
         row(for: $0, in: world)
       }
@@ -14,8 +14,6 @@ extension ViewChangeTable {
         ? [Row(id: .viewChange(id, version: 0), sender: id, status: status(of: id, in: world))]
         : messageRows
     }
-    // A sender's further VIEW-CHANGEs come last, so that they move no other replica's row.
-    viewChangeRows = rowsBySender.map { $0[0] } + rowsBySender.flatMap { $0.dropFirst() }
     newViewRows = derivations.indices.map { newViewRow($0, in: world) }
     let hasQuorum: Bool =
       derivations[0].areProposalsDetermined

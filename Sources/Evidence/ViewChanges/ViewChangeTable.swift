@@ -227,3 +227,14 @@ extension ViewChangeTable.Status {
     }
   }
 }
+
+extension ViewChangeTable {
+  /// Moves each sender's further VIEW-CHANGEs to the end, where they displace no replica's row.
+  package mutating func moveRepeatedSendersToEnd() {
+    var senders: Set<ReplicaID> = []
+    let isFirst: [Bool] = viewChangeRows.map { senders.insert($0.sender).inserted }
+    viewChangeRows = [true, false].flatMap { wanted in
+      zip(viewChangeRows, isFirst).filter { $1 == wanted }.map(\.0)
+    }
+  }
+}

@@ -16,7 +16,7 @@ extension Scene {
     guard progress.earlierView == nil else { return Span(phaseName, .muted) }
     return switch (progress.phase, progress.detail) {
     case (.executed, _) where forkedSequences.contains(progress.sequence):
-      Span("\(phaseName) \(text(glyphs.rejected))", .fault)
+      Span("\(phaseName) \(text(glyphs.notEqualSign))", .fault)
     case (_, .withheld), (_, .replacedBy): Span(phaseName, .fault)
     case (_, .rolledBack), (_, .unverified): Span(phaseName, Style(.notice, .bold))
     case (_, .tentative): Span(phaseName, Style(.client, .bold))
@@ -128,7 +128,12 @@ extension Scene {
   /// If no votes are being collected, the label gives another detail, such as `fetching`. It is nil
   /// if there is nothing to show.
   func progressDetailLabel(_ progress: SequenceProgress, width: Int) -> Span? {
-    progress.votes.map { voteLabel($0, width: width) }
+    if progress.phase == .executed, progress.detail == nil,
+      forkedSequences.contains(progress.sequence)
+    {
+      return Span("FORK", Style(.alert))
+    }
+    return progress.votes.map { voteLabel($0, width: width) }
       ?? formatter.phaseDetailText(progress).map { Span($0, .muted) }
   }
 
@@ -151,11 +156,18 @@ extension Scene {
     let labels: [String] = ["checkpoint \(checkpointVotes.sequence.number)", "checkpoint"].map {
       voteLabel(VoteCount(.checkpoint, checkpointVotes.tally), width: .max, name: $0).text
     }
+    // A quorum of CHECKPOINTs moves no watermark until the replica has that state itself.
+    let aheadLabels: [String] =
+      checkpointVotes.tally.isReached && state.lastExecuted < checkpointVotes.sequence
+      ? [
+        labels[0] + " not reached", labels[0] + " ahead",
+        "checkpoint \(checkpointVotes.sequence.number) ahead", "checkpoint ahead",
+      ] : []
     let labelsWithMismatches: [String] =
       checkpointVotes.conflictingCount > 0
       ? labels.map { "\($0) \(text(glyphs.notEqualSign))\(checkpointVotes.conflictingCount)" } : []
     return Span(
-      firstFitting(width, labelsWithMismatches + labels + ["checkpoint", ""]),
+      firstFitting(width, labelsWithMismatches + aheadLabels + labels + ["checkpoint", ""]),
       Style(.maintenanceMessage)
     ).highlighted(if: highlights.includes(.checkpoint, of: id))
   }

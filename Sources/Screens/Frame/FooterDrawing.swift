@@ -9,7 +9,7 @@ struct FooterDrawing: ClickableDrawing {
   let model: Model
 
   /// A wide screen gets no more hints than can be read at a glance.
-  private static let maxHintCount: Int = 10
+  private static let maxHintCount: Int = 12
 
   func target(at position: Position, _ region: Region) -> ClickTarget? {
     hintLayout(region).first { $0.region.contains(position) }.map { .action($0.action) }

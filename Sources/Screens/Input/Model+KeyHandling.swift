@@ -78,6 +78,8 @@ extension Model {
     guard let action = action(for: key) else {
       if case .character(let character) = key {
         showError(Self.unboundKeyMessage(character))
+      } else if key == .wordLeft || key == .wordRight {
+        showError("this key selects a sequence number on the Cluster tab")
       }
       return .none
     }

@@ -7,15 +7,23 @@ internal import Simulation
 /// The columns of the log grid that fit into a width.
 ///
 /// It starts with every run of like columns folded, and unfolds the most important ones as far as
-/// the width allows. It scrolls only if even the folded columns are too wide.
+/// the width allows. If even the folded columns are too wide, it omits idle ones, and then scrolls.
 struct LogAxis {
   private(set) var columns: [DrawnLogColumn]
-  private(set) var hasMoreBefore: Bool = false
-  private(set) var hasMoreAfter: Bool = false
+  /// Whether some columns are left out.
+  private(set) var isCut: Bool = false
+  private let end: SequenceNumber
   private var freeWidth: Int
   private let drawing: LogColumnDrawing
 
-  var isScrolled: Bool { hasMoreBefore || hasMoreAfter }
+  var hasMoreBefore: Bool { columns[0].column.sequences.lowerBound.number > 1 }
+
+  /// Returns whether the sequence number that follows a column is left out.
+  func isCut(after index: Int) -> Bool {
+    let n: SequenceNumber = columns[index].column.sequences.upperBound
+    return index + 1 < columns.count
+      ? columns[index + 1].column.sequences.lowerBound > n.next : n < end
+  }
 
   /// Lays out the axis, with the narrowest cells if `isCompact` is true.
   init(_ scene: Scene, width: Int, isCompact: Bool) {
@@ -27,13 +35,17 @@ struct LogAxis {
       scene: scene,
       minimumCellWidth: isCompact ? 2 : max(min((width - 10) / usualCount - 1, 9), labelWidth + 1),
       abbreviatesNull: isCompact)
+    // Without watermarks, the axis grows by five columns at a time, so that it seldom moves.
+    let roundedEnd: Int =
+      scene.world.supports(.checkpoints) ? 0 : (scene.logGrid.end + 4).number / 5 * 5
     columns = scene.logGrid.runs(
-      through: SequenceNumber(isCompact ? 0 : usualCount),
+      through: SequenceNumber(isCompact ? 0 : max(usualCount, roundedEnd)),
       singles: [scene.focusedSequence] + scene.pointedItems.sequences
     ).map(drawing.drawn)
+    end = columns[columns.count - 1].column.sequences.upperBound
     freeWidth = columns.reduce(width) { $0 - $1.width }
     guard freeWidth >= 0 else {
-      scroll(to: scene.focusedSequence)
+      cut(around: scene.focusedSequence)
       return
     }
     for content in Content.allCases {
@@ -86,23 +98,23 @@ struct LogAxis {
     }
   }
 
-  /// Removes columns from both ends: first the idle ones, then those furthest from `n`.
-  private mutating func scroll(to n: SequenceNumber) {
+  /// Removes idle columns, and then others, each time the one that is furthest from `n`.
+  private mutating func cut(around n: SequenceNumber) {
     let pointed: [SequenceNumber] = drawing.scene.pointedItems.sequences
     let focus: Int = columns.firstIndex { $0.column.sequences.contains(n) } ?? 0
-    let wanted: [Int] = columns.indices.filter {
-      $0 == focus || columns[$0].column.isInProgress
-        || pointed.contains(columns[$0].column.sequences.upperBound)
+    let ranks: [(Int, Int)] = columns.map(\.column).enumerated().map { index, column in
+      (
+        pointed.contains(column.sequences.upperBound) ? 2 : column.isInProgress ? 1 : 0,
+        -abs(index - focus)
+      )
     }
-    var (first, last): (Int, Int) = (0, columns.count - 1)
-    while freeWidth < 0, first < last {
-      if first < wanted[0] || last <= wanted[wanted.count - 1] && focus - first >= last - focus {
-        (freeWidth, first) = (freeWidth + columns[first].width, first + 1)
-      } else {
-        (freeWidth, last) = (freeWidth + columns[last].width, last - 1)
-      }
+    var removed: Set<Int> = []
+    for index in ranks.indices.sorted(by: { ranks[$0] < ranks[$1] })
+    where freeWidth < 0 && index != focus {
+      removed.insert(index)
+      freeWidth += columns[index].width
     }
-    (hasMoreBefore, hasMoreAfter) = (first > 0, last < columns.count - 1)
-    columns = Array(columns[first...last])
+    columns = columns.indices.filter { !removed.contains($0) }.map { columns[$0] }
+    isCut = true
   }
 }

@@ -9,10 +9,15 @@ extension LogGridDrawing {
   private typealias Entry = (mark: Span, meaning: String)
 
   /// Returns a line that explains the symbols on the screen, leaving out the common ones if it must.
-  func legendLine(width: Int) -> [Span] {
+  func legendLine(width: Int, namesKey: Bool = false) -> [Span] {
+    let action: Action = .onTab(ClusterAction.moveInLog(1))
+    let keyEntries: [Entry] =
+      namesKey && scene.keys.binding(action)?.keys.isEmpty == false
+      ? [(.symbol(word: scene.keyLabel(action)), "key: select a cell")] : []
     var line: [Span] = []
     var freeWidth: Int = width + 2
-    for (mark, meaning) in visibleEntries where mark.columns + meaning.columns + 3 <= freeWidth {
+    for (mark, meaning) in visibleEntries + keyEntries
+    where mark.columns + meaning.columns + 3 <= freeWidth {
       line += [mark, Span(" \(meaning)  ", .muted)]
       freeWidth -= mark.columns + meaning.columns + 3
     }

@@ -31,7 +31,7 @@ struct LogGridDrawing: Drawing {
     let preferred: LogAxis = LogAxis(
       scene, width: axisWidth - preferredStatusWidth, isCompact: false)
     (axis, statusWidth) =
-      preferred.isScrolled
+      preferred.isCut
       ? (LogAxis(scene, width: axisWidth, isCompact: true), 0) : (preferred, preferredStatusWidth)
   }
 
@@ -75,19 +75,21 @@ struct LogGridDrawing: Drawing {
 
   private func drawHeading(_ buffer: inout CellBuffer, _ row: Region) {
     if nameWidth > 0 { put(&buffer, [Span("seq", Style(.label, .bold))], at: 0, in: row) }
-    if axis.hasMoreBefore { put(&buffer, [.symbol(glyphs.arrowLeft)], at: nameWidth, in: row) }
+    put(&buffer, cutMark(if: axis.hasMoreBefore), at: nameWidth, in: row)
     var x: Int = nameWidth + 1
-    for column in axis.columns {
+    for (index, column) in axis.columns.enumerated() {
       put(&buffer, [column.heading], at: x, in: row)
       x += column.width
+      put(&buffer, cutMark(if: axis.isCut(after: index)), at: x - 1, in: row)
     }
-    if axis.hasMoreAfter { put(&buffer, [.symbol(glyphs.arrowRight)], at: x - 1, in: row) }
     buffer.put([watermarkHeading], endingAt: row.endX, y: row.y, maxWidth: row.columns)
   }
 
   private func draw(_ buffer: inout CellBuffer, _ log: ReplicaLog, _ region: Region) {
     let row: Region = region.row(0)
-    if nameWidth > 0 { put(&buffer, [name(of: log)], at: 0, in: row) }
+    var name: Span = title(of: log)
+    if scene.isSelected(log.id) { name.style = name.style.reverse }
+    if nameWidth > 0 { put(&buffer, [name], at: 0, in: row) }
     put(&buffer, leadingMark(in: log), at: nameWidth, in: row)
     var x: Int = nameWidth + 1
     for drawn in axis.columns {
@@ -107,10 +109,11 @@ struct LogGridDrawing: Drawing {
     buffer.put([watermarks(of: log)], endingAt: row.endX, y: row.y, maxWidth: row.columns)
   }
 
-  private func name(of log: ReplicaLog) -> Span {
-    let title: Span = scene.title(log.id, width: nameWidth)
-    return Span(title.text, scene.isSelected(log.id) ? title.style.reverse : title.style)
-      .highlighted(if: scene.highlights.includes(.log, of: log.id))
+  private func cutMark(if isCut: Bool) -> [Span] { isCut ? [.symbol(glyphs.ellipsis)] : [] }
+
+  private func title(of log: ReplicaLog) -> Span {
+    scene.title(log.id, width: nameWidth).highlighted(
+      if: scene.highlights.includes(.log, of: log.id))
   }
 
   /// Returns the bracket of a window that starts at the first column.
@@ -139,26 +142,25 @@ struct LogGridDrawing: Drawing {
 
   /// The heading and the rows as the cells of a table, for a web page.
   var tableRows: [[[Span]]] {
-    var heading: [[Span]] = [
-      [Span("seq", .label)], axis.hasMoreBefore ? [.symbol(glyphs.arrowLeft)] : [],
-    ]
-    heading += axis.columns.flatMap { [[$0.heading], []] }
-    heading += [axis.hasMoreAfter ? [.symbol(glyphs.arrowRight)] : [], [watermarkHeading]]
-    return [heading]
-      + scene.logGrid.logs.map { log in
-        let title: Span = scene.title(log.id, width: nameWidth)
-        var row: [[Span]] = [
-          [title.highlighted(if: scene.highlights.includes(.log, of: log.id))],
-          leadingMark(in: log),
-        ]
-        for drawn in axis.columns {
-          let n: SequenceNumber = drawn.column.sequences.upperBound
-          row += [
-            drawn.cells[log.id.index],
-            symbols.checkpointMark(at: n, in: log) + symbols.bracket(at: n, in: log),
-          ]
-        }
-        return row + [[status(of: log)], [watermarks(of: log)]]
+    let logs: [ReplicaLog] = scene.logGrid.logs
+    var rows: [[[Span]]] = Array(repeating: [], count: logs.count + 1)
+    func addColumn(_ heading: [Span], _ cells: [[Span]]) {
+      for (index, cell) in ([heading] + cells).enumerated() { rows[index].append(cell) }
+    }
+    addColumn([Span("seq", .label)], logs.map { [title(of: $0)] })
+    addColumn(cutMark(if: axis.hasMoreBefore), logs.map(leadingMark))
+    for (index, drawn) in axis.columns.enumerated() {
+      let n: SequenceNumber = drawn.column.sequences.upperBound
+      let marks: [[Span]] = logs.map {
+        symbols.checkpointMark(at: n, in: $0) + symbols.bracket(at: n, in: $0)
       }
+      addColumn([drawn.heading], drawn.cells)
+      if drawn.width > drawn.cellWidth + 1 || axis.isCut(after: index) || !marks.joined().isEmpty {
+        addColumn(cutMark(if: axis.isCut(after: index)), marks)
+      }
+    }
+    addColumn([], logs.map { [status(of: $0)] })
+    addColumn([watermarkHeading], logs.map { [watermarks(of: $0)] })
+    return rows
   }
 }

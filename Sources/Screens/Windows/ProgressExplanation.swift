@@ -21,6 +21,7 @@ extension WhyWindowDrawing {
   ///
   /// This can be slow, because it tests suggested commands on copies of the simulation.
   func explainProgress(_ cell: PhaseGridCell) -> ProgressExplanation {
+    if let explanation = explainCheckpointed(cell.sequence) { return explanation }
     if world.hasReached(cell.milestone, cell.sequence, at: scene.replica) {
       return explainReachedPhase(cell)
     }
@@ -35,6 +36,20 @@ extension WhyWindowDrawing {
       lines: formatter.lines(reason, remedies),
       suggestedCommands: Self.removingExtraRunCommands(remedies.commands),
       isFirstSuggestionSufficient: remedies.firstCommandEndsStall)
+  }
+
+  /// Explains a sequence number that has left the selected replica's log; nil for any other.
+  private func explainCheckpointed(_ n: SequenceNumber) -> ProgressExplanation? {
+    let id: ReplicaID = scene.replica
+    let progress: SequenceProgress = world.progress(of: n, at: id)
+    guard progress.detail == .discarded, let low = world.summary(of: id).watermarks?.lowerBound
+    else { return nil }
+    return ProgressExplanation(
+      lines: [
+        progress.digest.map { "\(id) executed \(scene.requestLabel($0)) at \(n.label)." }
+          ?? "\(id) did not execute \(n.label), but fetched a state that includes it.",
+        "Checkpoint \(low.number) is stable, so \(id) keeps no messages up to \(low.label) (section 4.3).",
+      ], heading: "Why \(n.label) is not in the log of \(id)")
   }
 
   /// Explains why clients are still waiting although the selected replica is up to date.

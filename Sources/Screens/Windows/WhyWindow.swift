@@ -108,10 +108,11 @@ struct PhaseGridCell: Hashable, Sendable {
 
   /// Creates the cell for the first phase that `sequence` has not reached at the replica.
   ///
-  /// If it has reached every phase, the cell is the one for `executed`.
+  /// If it has reached every phase or left the log, the cell is the one for `executed`.
   init(_ sequence: SequenceNumber, at replica: ReplicaID, in world: World) {
     let phases = Milestone.all(in: world.settings.protocol)
     let firstUnreachedPhase = phases.first { !world.hasReached($0, sequence, at: replica) }
-    self.init(sequence, firstUnreachedPhase ?? .executed)
+    let isDiscarded: Bool = world.progress(of: sequence, at: replica).detail == .discarded
+    self.init(sequence, isDiscarded ? .executed : firstUnreachedPhase ?? .executed)
   }
 }

@@ -42,7 +42,7 @@ import Testing
     throws
   {
     var driver = try ScreenshotState.changed.driver()
-    driver.press(.home)
+    driver.press(.character("#"), .home)
     var maxMessagesPerStep = 0
     while driver.model.history.step < driver.model.history.end {
       driver.press(.step)

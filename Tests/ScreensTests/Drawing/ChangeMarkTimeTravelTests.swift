@@ -117,7 +117,7 @@ struct `The highlighting of changes does not depend on how a step was reached` {
     var (uninvolvedCount, highlightedCount) = (0, 0)
     while driver.model.history.step < driver.model.history.end {
       driver.press(.step)
-      let screen = driver.render(80, 24)
+      let screen = driver.render(80, 30)
       let traceEvents = driver.model.history.recentEvents.last ?? []
       for (pane, id) in zip(screen.replicaPaneRegions(4), driver.model.cluster.replicas) {
         let highlightedLines = screen.newLogLines(in: pane)

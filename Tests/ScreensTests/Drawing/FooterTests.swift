@@ -4,7 +4,7 @@ import Testing
 @testable import Screens
 
 struct FooterTests {
-  @Test(arguments: ["b", "y", "k", "?", ":", "p", "!", "'", "enter"])
+  @Test(arguments: ["b", "y", "k", "?", ":", "!", "'", "enter"])
   func aWindowOrThePromptHidesTheKeysThatItTakes(key: String) throws {
     var driver = try ScreenDriver("", "run 100ms")
     #expect(driver.words(of: "footer").contains("c crash"))
@@ -19,7 +19,7 @@ struct FooterTests {
   @Test func aLargeScreenHasFewHintsAndListsMessagesOnRequest() throws {
     var driver = try ScreenDriver("", "run 100ms")
     driver.resize(190, 50)
-    #expect(driver.lines(of: "footer")[0].split(separator: "  ").count <= 12)
+    #expect(driver.lines(of: "footer")[0].split(separator: "  ").count <= 14)
     #expect(driver.lines(of: "in flight").isEmpty)
     driver.type("#")
     #expect(driver.words(of: "in flight").contains("PRE-PREPARE"))

@@ -140,7 +140,7 @@ import Testing
     }
   }
 
-  /// Returns the status symbols and log sequence numbers that are missing from the replica's pane.
+  /// Returns the status symbols and log sequence numbers that are missing for a replica.
   private func missingItems(
     _ replica: Replica, _ model: Model, _ size: Size, _ screen: CellBuffer
   ) -> [String] {
@@ -157,13 +157,11 @@ import Testing
       expectedSymbols.append(model.world.isLeading(id) ? "★" : "◆")
     }
     let missingSymbols = expectedSymbols.filter { !lines[0].contains($0) }
-    // The first word of each row, after the pane's border.
-    let firstWords = lines.map { line in String(line.dropFirst().split { $0 == " " }.first ?? "") }
-    let expectedSequenceNumbers = model.world.slotsInUse(at: replica).filter {
-      model.world.progress(of: $0.sequence, at: id).detail != .withheld
-        && $0.sequence > min(model.world.latestStableCheckpoint, replica.lastExecuted)
-    }.map { "\($0.sequence.number)" }
-    return (missingSymbols + expectedSequenceNumbers.filter { !firstWords.contains($0) }).map {
+    let row = ParsedLogGrid(model, size).rows[id.index]
+    let missingNumbers = model.world.slotsInUse(at: replica).map(\.sequence.number).filter {
+      row[$0]?.sequences != $0...$0
+    }
+    return (missingSymbols + missingNumbers.map(String.init)).map {
       "\(id) \($0)"
     }
   }

@@ -64,9 +64,9 @@ import Testing
       for id in world.machines where !world.isFaulty(id) && world.lastSequence > .zero {
         var rows = screen.lines(of: try #require(panes.first { $0.name == "\(id)" }).region)
         if rows.count > 1 {
-          // A replica's pane merges all sequence numbers up to the stable checkpoint into one row.
-          guard n > world.latestStableCheckpoint else { continue }
-          let rowsFromFocusedSequence = rows.map { String($0.dropFirst().dropLast()) }.prefix {
+          let rowsFromFocusedSequence = rows.map {
+            String($0.dropFirst().dropLast().trimmingPrefix("seq "))
+          }.prefix {
             !$0.hasPrefix(" events ")
           }.drop { !$0.hasPrefix("\(n.number) ") }
           try #require(

@@ -52,8 +52,8 @@ struct StillScreenTests {
   private func landmarks(_ driver: ScreenDriver, _ screen: CellBuffer) -> [(String, String)] {
     let patterns: [Tab: String] = [
       .cluster: #"(?:^ ?|[┌┏] )(R\d+) |(events) ─|(watermarks)$|^┃(seq) +phase"#,
-      .network: #"(?:[┌┏] |  )(R\d+) (?:[★✗◆]|backup|follower)"#, .diagram: #"^ (R\d+) "#,
-      .ladder: #"R0.* (R1)\b.* R2"#,
+      .network: #"(?:[┌┏]| |[⠀-⣿]) (R\d+)(?: [★✗◆a-z]|  )"#, .diagram: #"^ (R\d+) "#,
+      .ladder: #"^ +a\w* .*R0.*?(R1)\b.*R2"#,
       .quorums: #"^ (▲▼|now|cost) |^ +(R\d+) .*(?:primary|backup|leader|follower)"#,
       .viewChange: #"^[ █a-z]*(R\d+|from \(V\)) .*│|(1 time out)"#,
       .compare: #"^.(R\d+) .*[─╌]{2}"#,
@@ -62,7 +62,9 @@ struct StillScreenTests {
     let pattern = patterns[driver.model.tab].flatMap { try? Regex($0) }
     return parts(of: driver.model, driver.size).filter { !$0.region.isEmpty }.flatMap { part in
       var found = [(part.name, "\(part.region.y)+\(part.region.rows)")]
-      guard let pattern, part.name != "commentary" else { return found }
+      guard let pattern, !["header", "commentary", "in flight"].contains(part.name) else {
+        return found
+      }
       for (y, line) in screen.lines(of: part.region).enumerated() {
         for word in line.matches(of: pattern).compactMap({
           $0.output.dropFirst().compactMap(\.substring).first

@@ -64,7 +64,7 @@ import Testing
     Question(
       "Can two Byzantine replicas together cause a fork?", within: 10, "e 1 e } } }",
       "R1 ◆ COLLUDES", "VIOLATED agreement",
-      "1 A executed ✓ 1 B executed ✓"),
+      "1 A executed ≠ 1 B executed ≠"),
     Question(
       "What does a 2–2 partition do?", within: 4, "b p enter }", "side 1: R0 R1", "side 2: R2 R3",
       "blocked by the partition"),

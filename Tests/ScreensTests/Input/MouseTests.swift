@@ -20,7 +20,7 @@ import Testing
   func `a click selects a message in flight`(_ columns: Int, _ rows: Int) throws {
     var driver = try ScreenshotState.request.driver()
     driver.resize(columns, rows)
-    if rows < 44 { driver.type("#") }
+    driver.type("#")
     for envelope in driver.model.world.inFlight.prefix(3).reversed() {
       guard let position = driver.firstPosition(of: "#\(envelope.id) ") else { continue }
       driver.click(position)
@@ -42,8 +42,8 @@ import Testing
     let helpPosition = try #require(driver.firstPosition(of: "help", row: 23))
     driver.click(helpPosition)
     #expect(driver.model.shownWindow(HelpWindow.self)?.scrollOffset == 0)
+    #expect(driver.click(try #require(driver.firstPosition(of: "close", row: 23))) == .none)
     let quitPosition = try #require(driver.firstPosition(of: "quit", row: 23))
-    #expect(driver.click(quitPosition) == .none)
     #expect(driver.click(quitPosition) == .quit)
   }
 

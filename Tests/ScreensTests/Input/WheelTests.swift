@@ -109,6 +109,7 @@ import Testing
   {
     var driver = try ScreenshotState.request.driver()
     driver.resize(160, 45)
+    driver.type("#")
     let scene = Scene(driver.model)
     let bodyLayout = BodyLayout(scene)
     let firstMessageID = driver.model.world.inFlight.first?.id

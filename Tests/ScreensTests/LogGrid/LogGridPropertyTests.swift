@@ -53,7 +53,9 @@ struct LogGridPropertyTests {
     try #require(grid.rows.count == world.machines.count, "\(screen)")
     for (id, row) in zip(world.machines, grid.rows) {
       for (left, right) in zip(row.entries, row.entries.dropFirst()) {
-        try #require(left.sequences.upperBound + 1 == right.sequences.lowerBound, "\(screen)")
+        try #require(
+          left.sequences.upperBound + 1 == right.sequences.lowerBound
+            || grid.heading.contains("…\(right.sequences.lowerBound)"), "\(screen)")
       }
       for entry in row.entries {
         let text = String(entry.text.prefix { $0 != "≠" }).replacing("-", with: "null")

@@ -36,6 +36,9 @@ struct LogGridTests {
     driver.expect("7 behind h=0 H=10", "h=5 H=15", "8 H pre-prepared")
     driver.command("run until R3 executed 9")
     #expect(driver.logGrid[5] == ["░", "░", "░", "↓"])
+    try driver.click(on: "↓")
+    driver.type("y")
+    driver.expect("R3 did not execute seq 1, but fetched a state")
   }
 
   @Test func aFullLogHasTwoCheckpointsThatAreNotStable() throws {
@@ -61,7 +64,7 @@ struct LogGridTests {
   @Test func aConflictBecomesAForkThatOutlastsTheLog() throws {
     var driver = try ScreenDriver(
       "latency=60ms", "rule quorum off", "equivocate R0 alice/1>R1 bob/1>R2,R3 votes",
-      "request bob put y 1", "run 130ms")
+      "request bob put y 1", "run until R1 pre-prepared 1")
     #expect(driver.logGrid.heading.contains("1≠"))
     #expect(driver.logGrid[1][0].hasSuffix("≠B"))
     for line in ["run 400ms", "honest R0", "load 100ms", "run 20s"] {
@@ -113,7 +116,7 @@ struct LogGridTests {
     try driver.click(on: "□")
     driver.expect("Why R3 has not pre-prepared seq 1")
     driver.pressKeys("esc 0 y")
-    driver.expect("Why R0 has executed seq 1")
+    driver.expect("R0 executed A at seq 1. Checkpoint 5 is stable")
   }
 
   @Test func aUsersBindingWinsOverTheNewKeys() {

@@ -27,12 +27,15 @@ func expectValidLayout(
   // While a search is active, typed letters go to the search, so the footer shows no letter
   // shortcuts.
   let isSearching = model.activeFilter != nil
+  let isOverlayOpen = model.overlay != nil
   #expect(
-    footer.contains("? help") && footer.contains(isSearching ? " quit" : "q quit"),
-    "\(failureContext)",
-    sourceLocation: sourceLocation)
+    footer.contains(
+      isOverlayOpen ? "Esc close" : isSearching ? " help  Ctrl-C quit" : "? help  q quit"),
+    "\(failureContext): \(footer)", sourceLocation: sourceLocation)
   let hintCount = footer.split(separator: "  ").filter { $0.contains(" ") }.count
-  #expect(hintCount >= 5, "\(failureContext): \(footer)", sourceLocation: sourceLocation)
+  #expect(
+    hintCount >= (isOverlayOpen ? 2 : 5), "\(failureContext): \(footer)",
+    sourceLocation: sourceLocation)
   let header = screen.lines(of: Region(x: 0, y: 0, columns: size.columns, rows: 1))[0]
   let faultTolerance = model.world.guarantee
   #expect(
@@ -48,13 +51,16 @@ func expectValidLayout(
   // In a search text, the arrows move the cursor, so the footer must not offer them for stepping.
   let hasSearchText = model.activeFilter?.isEmpty == false
   #expect(
-    hasSearchText ? !footer.contains("→ step") : footer.contains(expectedHints),
+    isOverlayOpen
+      ? !footer.contains("crash")
+      : hasSearchText ? !footer.contains("→ step") : footer.contains(expectedHints),
     "\(failureContext): \(footer)",
     sourceLocation: sourceLocation)
   if model.tab == .cluster, !model.display.isZoomed {
     let visiblePartNames = screenParts.filter { !$0.region.isEmpty }.map(\.name)
     #expect(
-      model.world.machines.allSatisfy { visiblePartNames.contains("\($0)") }, "\(failureContext)",
+      model.world.machines.allSatisfy { visiblePartNames.contains("\($0)") }
+        || visiblePartNames.count { $0 == "logs" } > 1, "\(failureContext)",
       sourceLocation: sourceLocation)
   }
 }

@@ -24,10 +24,10 @@ struct ParsedLogGrid {
   private(set) var rows: [Row] = []
   private(set) var heading = ""
 
-  init(_ driver: ScreenDriver) {
-    let screen = draw(driver.model, driver.size)
-    let count = driver.model.totalReplicaCount
-    for part in parts(of: driver.model, driver.size) where part.name == "logs" {
+  init(_ model: Model, _ size: Size) {
+    let screen = draw(model, size)
+    let count = model.totalReplicaCount
+    for part in parts(of: model, size) where part.name == "logs" {
       let lines = screen.lines(of: part.region).map { $0.leftAligned(part.region.columns) }
       heading = lines[0]
       let columns = heading.matches(of: #/(\d+)(?:-(\d+))?/#).map {
@@ -60,5 +60,5 @@ struct ParsedLogGrid {
 }
 
 extension ScreenDriver {
-  var logGrid: ParsedLogGrid { ParsedLogGrid(self) }
+  var logGrid: ParsedLogGrid { ParsedLogGrid(model, size) }
 }

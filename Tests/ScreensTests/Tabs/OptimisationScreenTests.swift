@@ -75,7 +75,7 @@ import Testing
     driver.command("heal")
     driver.command("run until executed 1")
     #expect(
-      driver.text.containsWords("1 A executed") && !driver.text.containsWords("A rolled back"))
+      driver.logGrid[1] == ["A✓", "A✓", "A✓", "A✓"] && !driver.text.containsWords("A rolled back"))
     #expect(driver.plainTextOutput("R1 rolled-back 1") == ["yes: R1 rolled-back 1"])
   }
 
@@ -244,7 +244,7 @@ import Testing
   {
     let text = screenText(
       afterTyping: "L", try ScreenDriver(Self.allOptimisations, "run until alice/1 accepted"))
-    #expect(text.contains("REPLY tent. digest") && !text.contains("RE tent"), "\(text)")
+    #expect(text.contains("REPLY tentative digest") && !text.contains("RE tent"), "\(text)")
   }
 
   @Test func `a link that blocks only one message type is labelled with that type`() throws {

@@ -9,7 +9,9 @@ import Testing
     try history.skip(.heal(nil))
     try history.skip(.step)
     history.seek(1)
-    let text = draw(Model(history: history), Size(columns: 120, rows: 45)).text
+    var model = Model(history: history)
+    _ = model.update(.key(.character("#")))
+    let text = draw(model, Size(columns: 120, rows: 45)).text
     #expect(text.contains("`heal` was skipped") && text.contains("`step` will be skipped"))
   }
 

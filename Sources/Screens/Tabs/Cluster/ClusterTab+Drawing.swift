@@ -67,7 +67,12 @@ struct ClusterDrawing: Drawing {
         rowHeight: layout.gridRowHeight)
     } + [
       ScreenPart("log legend", legend) {
-        scene.putLines(&$0, [grid.legendLine(width: legend.columns)], in: legend)
+        scene.putLines(
+          &$0,
+          [
+            grid.legendLine(
+              width: legend.columns, namesKey: scene.tab == .cluster && !display.isForRecording)
+          ], in: legend)
       }
     ]
   }

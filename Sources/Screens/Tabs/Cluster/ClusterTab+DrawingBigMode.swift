@@ -77,7 +77,10 @@ extension ClusterDrawing {
   /// Returns the heading, which shows the sequence number and the requests that the replicas hold
   /// for it.
   private func sequenceHeading(_ n: SequenceNumber, width: Int) -> [Span] {
-    let digests: [Digest] = world.machines.flatMap { id -> [Digest] in
+    let ids: [ReplicaID] = world.machines.filter {
+      !world.isCrashed($0) || n <= world.lastExecuted(of: $0)
+    }
+    let digests: [Digest] = ids.flatMap { id -> [Digest] in
       let progress: SequenceProgress = world.progress(of: n, at: id)
       let loggedDigests: [Digest] =
         progress.detail == .withheld ? [] : [progress.digest].compactMap { $0 }

@@ -78,11 +78,17 @@ extension ClusterDrawing {
       },
       column(
         "links", min(max(width - 70, 6), 20),
-        dropPriority: scene.partitionSide(of: ReplicaID(0)) == nil ? 5 : 3, .links
+        dropPriority: 5, .links
       ) {
         scene.linkLabel($0, width: $1).first ?? ""
       },
     ]
+    if !isWide, world.machines.contains(where: { scene.partitionSide(of: $0) != nil }) {
+      columns.append(
+        column("side", 4, dropPriority: 0) { id, _ in
+          scene.partitionSide(of: id).map { Span("\($0 + 1)", scene.style(ofSide: $0)) } ?? ""
+        })
+    }
     if scene.pointedItems.includesAtAnyReplica(.timeout) {
       columns.append(
         column("timeout", 7, dropPriority: 0) { id, _ in scene.timeoutLabel(id) ?? "" })

@@ -20,7 +20,7 @@ struct ClusterTab: TabDefinition {
     ).allowedToBeUnbound,
     keyBinding(
       [.character("\\"), .wordRight], "\\ Alt-→", ClusterAction.moveInLog(1), "seq",
-      "select the next sequence number in the logs; Esc follows the run again", rank: 3
+      "select the next sequence number in the logs; Esc follows the run again", rank: 8
     ).allowedToBeUnbound,
     keyBinding(
       [.character("|"), .wordLeft], "| Alt-←", ClusterAction.moveInLog(-1), "seq back",

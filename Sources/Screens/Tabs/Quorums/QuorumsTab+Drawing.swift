@@ -40,7 +40,7 @@ struct QuorumsDrawing: ClickableDrawing {
   /// The regions of the Quorums tab, shared by drawing and hit testing.
   struct QuorumsLayout {
     let title: [[Span]]
-    /// The row of replica names, and a row of views, which a lesson omits if they are the same.
+    /// The row of replica names, and perhaps a row of their views.
     let heading: Region
     let tableBody: Region
     let lines: [QuorumLine]
@@ -62,7 +62,9 @@ struct QuorumsDrawing: ClickableDrawing {
     let titleRows: Int = region.rows < (isFixed ? 20 : 12) ? 1 : 2
     let title = titleLines(content, width: width, atMost: titleRows)
     var remainingRegion = region.inset(left: 1, top: isFixed ? titleRows : title.count, right: 1)
-    let viewNumberRowCount = !isFixed && content.table.areAllActiveInSameView ? 0 : 1
+    let fitsViewBesideName: Bool = (width - 18) / scene.totalReplicaCount >= 15
+    let viewNumberRowCount =
+      (isFixed ? fitsViewBesideName : content.table.areAllActiveInSameView) ? 0 : 1
     let (heading, below) = remainingRegion.split(top: 1 + viewNumberRowCount)
     remainingRegion = below
     let (messageCountArea, regionAboveCounts) = remainingRegion.split(
@@ -115,13 +117,16 @@ struct QuorumsDrawing: ClickableDrawing {
       at: layout.heading.origin, style: .label)
     for index in layout.visibleColumns {
       let column = table.columns[index]
-      buffer.put(
+      let nameWidth: Int = buffer.put(
         columnHeading(column, width: layout.cellWidth - 1),
         at: Position(x: layout.columnStartX(index), y: y), maxWidth: layout.cellWidth)
-      guard layout.heading.rows > 1, let replica = world.replicaState(of: column) else { continue }
+      let indent: Int = layout.heading.rows > 1 ? 0 : nameWidth + 1
+      guard indent == 0 || !table.areAllActiveInSameView,
+        let replica = world.replicaState(of: column)
+      else { continue }
       let viewDescription = column.isActive ? "\(column.view)" : "\(column.view) to \(replica.view)"
       let viewText = Screens.firstFitting(
-        layout.cellWidth - 1, ["in \(viewDescription)", viewDescription, "\(column.view)"])
+        layout.cellWidth - 1 - indent, ["in \(viewDescription)", viewDescription, "\(column.view)"])
       let hasViewChanged = scene.hasChanged { $0.views(of: column) }
       buffer.put(
         [
@@ -129,7 +134,8 @@ struct QuorumsDrawing: ClickableDrawing {
             viewText,
             Style(column.isActive ? .label : .viewChange).markedAsChanged(if: hasViewChanged))
         ],
-        at: Position(x: layout.columnStartX(index), y: y + 1), maxWidth: layout.cellWidth)
+        at: Position(x: layout.columnStartX(index) + indent, y: layout.heading.endY - 1),
+        maxWidth: layout.cellWidth - indent)
     }
     let columnCount = table.columns.count
     if layout.visibleColumns.count < columnCount {

@@ -61,8 +61,9 @@ extension ViewChangeTab {
   ///
   /// While a lesson asks the user to predict the NEW-VIEW's proposals, the table hides them.
   func table(in scene: Scene) -> ViewChangeTable {
-    let table: ViewChangeTable = ViewChangeTable(
+    var table: ViewChangeTable = ViewChangeTable(
       of: view, viewChangeEvents.pastEvents(of: scene.history), in: scene.world)
+    if !scene.isInLesson { table.moveRepeatedSendersToEnd() }
     let hidesProposals: Bool =
       scene.activeQuestion.map { !$0.isRevealed && $0.question.answerKind == .proposals } ?? false
     return hidesProposals ? table.withoutProposals : table

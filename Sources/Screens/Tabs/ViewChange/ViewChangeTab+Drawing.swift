@@ -93,7 +93,8 @@ struct ViewChangeDrawing: Drawing {
     let gapAbove: [ViewChangeLine] =
       size.rows >= table.members.count + 16 ? reserveRows([ViewChangeLine()]) : []
     let extraReplicaRowCount: Int = min(
-      table.viewChangeRows.count - replicaRowCount, max(freeRows - 3, 0))
+      table.viewChangeRows.count - replicaRowCount,
+      max(freeRows - (table.members.count > 4 ? 3 : 2), 0))
     (replicaRowCount, freeRows) = (
       replicaRowCount + extraReplicaRowCount, freeRows - extraReplicaRowCount
     )

@@ -111,10 +111,11 @@ import Testing
     driver.press(.character("+"))
     for _ in 0..<replicaCount {
       for (columns, rows) in Self.sizes {
-        let pane = try #require(driver.pane(of: driver.model.replica, columns, rows))
-        #expect(
-          driver.render(columns, rows).lines(of: pane)[0].contains("\(driver.model.replica) "),
-          "\(columns)x\(rows)")
+        driver.resize(columns, rows)
+        let name = "\(driver.model.replica)"
+        let line =
+          driver.lines(of: name).first ?? driver.logGrid.rows[driver.model.replica.index].line
+        #expect(line.contains(name + " "), "\(columns)x\(rows)")
       }
       driver.press(.tab)
     }

@@ -52,7 +52,7 @@ import Testing
       #expect(
         cell.milestone == .committed && cell.sequence == SequenceNumber(1)
           && driver.model.replica == id)
-      driver.press(.escape)
+      driver.press(.escape, .escape)
       driver.click(Position(x: paneRegion.x + 1, y: y))
       #expect(
         driver.model.overlay == nil && driver.model.notice?.text.contains("seq 1 selected") == true)

@@ -13,7 +13,9 @@ import Testing
     var driver = try ScreenDriver("n=\(replicaCount)", "run until pre-prepared 1 at all correct")
     for (columns, rows) in [(60, 18), (80, 24), (120, 36), (200, 60)] {
       driver.resize(columns, rows)
-      for id in driver.model.world.machines {
+      #expect(driver.logGrid[1].count { $0 == "A▂" || $0 == "A▄" } == replicaCount)
+      // The smallest screen has room only for the logs of a large cluster.
+      for id in driver.model.world.machines where rows > 18 || replicaCount < 12 {
         let paneText = driver.words(of: "\(id)")
         #expect(
           paneText.contains("\(id) ") && paneText.contains("prepared") && !paneText.contains("…"),
@@ -52,7 +54,7 @@ import Testing
       driver.words(of: "R2").contains("VIEW-CHANGE v1 R1")
         && driver.words(of: "R2").contains("view-changes ●●○"))
     let screen = driver.render(80, 24)
-    #expect((3..<17).allSatisfy { screen[1, $0].style == Style(.frame) })
+    #expect((9..<17).allSatisfy { screen[1, $0].style == Style(.frame) })
   }
 
   @Test func `a request has the same colour on every tab`() throws {
@@ -78,13 +80,17 @@ import Testing
     driver.type("+")
     for (columns, rows) in BigModeTests.sizes {
       driver.resize(columns, rows)
+      #expect(
+        driver.logGrid.heading.contains("1≠")
+          && driver.logGrid[1].dropFirst() == ["A▄", "A▄", "B▂"])
+      guard rows >= 24 else { continue }
       #expect(driver.words(of: "number").hasPrefix("seq 1 CONFLICT"))
       #expect(
         driver.words(of: "R1").contains("A prepared")
           && driver.words(of: "R3").contains("B pre-prepared"))
       // The smallest replica panes show the running timer in place of the watermarks.
       #expect(driver.words(of: "R1").contains(#/■·* 1.7s/#))
-      #expect(driver.words(of: "R0").contains(#/0-4|h 0 H 4/#))
+      #expect(driver.words(of: "R0").contains(#/0-4|h=0 H=4/#))
     }
   }
 
