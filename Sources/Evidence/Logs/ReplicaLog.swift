@@ -80,7 +80,7 @@ package final class ReplicaLog: Sendable {
       return LogCell(state: n <= lastExpected ? .gap : .unused)
     }
     let digest: Digest? = world.executedDigest(at: n, by: id)
-    if let stableCheckpoint, n <= stableCheckpoint, digest == nil {
+    if digest == nil, pbftLog != nil {
       return LogCell(state: .fetched)
     }
     if let watermarks, n <= watermarks.lowerBound, !recallsExecution {

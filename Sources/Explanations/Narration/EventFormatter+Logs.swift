@@ -10,7 +10,7 @@ extension EventFormatter {
     case .aboveHighWatermark: "above the high watermark"
     case .unused: "unused"
     case .gap: "missing"
-    case .withheld: "not sent"
+    case .withheld: "own entry not sent"
     case .incomplete: "request missing or unverified"
     case .reached(let phase): phase.name
     case .reachedInEarlierView(let phase): "\(phase.name) in an old \(terms.view)"

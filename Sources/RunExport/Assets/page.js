@@ -1,14 +1,14 @@
 // Shows the frames that PageData.swift has computed. It knows nothing about any protocol.
 //
-// In the data, a text, line, card, gridRow or content is an index into the list of that name:
-//   line     [[string, CSS classes], ...]
+// In the data, a text, style, line, card, gridRow, gridPiece or content is an index into the list of that name:
+//   line     [[string, style], ...]; a style is a string of CSS classes
 //   card     [title line, is crashed, status lines, sequence lines, log lines]
 //   content  [name text, [[field text, value text, meaning text], ...]]
 //   part     {branch, clusters: [{id: message}]}; a new part begins where a lesson goes back
 //   message  [sender text, recipient text, [[step, content, verdict text], ...]]
 //   frame    [part, step, milliseconds, stop, event text, awaited text, note text, [state of each cluster], network]
 //   state    [diagram, heading line, cards, client lines, violation text, highlighted messages, gridRows, legend line]
-//   gridRow  [line, ...]: one row of the log grid
+//   gridRow  [gridPiece, ...]: one row of the log grid; a piece has a line for each of a few cells
 //   network  [[[is client, lines], ...], [[node, node], ...], [[from, to, line, sent, due], ...], caption lines, is alone]
 //   tables   {stop: [title lines, note lines, [[heading rows, rows], ...]]}; a cell is [line, columns]
 // An element of a diagram with data-steps="FIRST END" is shown from the step FIRST until before END.
@@ -50,7 +50,8 @@ function button(label, action) {
   return node;
 }
 
-const spans = (line) => data.lines[line].map(([words, classes]) => element("span", classes, words));
+const spans = (line) =>
+  data.lines[line].map(([words, style]) => element("span", data.styles[style], words));
 const rows = (lines) => lines.map((line) => element("div", "", ...spans(line)));
 
 // Clusters
@@ -92,7 +93,8 @@ function showCluster(view) {
 
 function gridRow(index, row) {
   const cell = (line, column) => element(row && column ? "td" : "th", "", ...spans(line));
-  return element("tr", "", ...data.gridRows[index].map(cell));
+  const lines = data.gridRows[index].flatMap((piece) => data.gridPieces[piece]);
+  return element("tr", "", ...lines.map(cell));
 }
 
 function card(index) {

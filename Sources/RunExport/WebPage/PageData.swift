@@ -16,7 +16,9 @@ struct PageData {
   private var texts: InterningTable<String> = InterningTable()
   private var lines: InterningTable<[Span]> = InterningTable()
   private var replicaSummaries: InterningTable<ClusterSummary.ReplicaSummary> = InterningTable()
+  private var styles: InterningTable<Style> = InterningTable()
   private var gridRows: InterningTable<[[Span]]> = InterningTable()
+  private var gridPieces: InterningTable<[[Span]]> = InterningTable()
   private var namedMessages: InterningTable<NamedMessage> = InterningTable()
   private var frames: [JSON] = []
   private var tablesByStop: [(String, JSON)] = []
@@ -37,7 +39,8 @@ struct PageData {
     .object([
       ("texts", texts.json), ("lines", lines.json), ("cards", replicaSummaries.json),
       ("contents", namedMessages.json), ("parts", .array(stepRanges)), ("stops", .array(stops)),
-      ("gridRows", gridRows.json), ("frames", .array(frames)), ("tables", .object(tablesByStop)),
+      ("styles", styles.json), ("gridRows", gridRows.json), ("gridPieces", gridPieces.json),
+      ("frames", .array(frames)), ("tables", .object(tablesByStop)),
     ])
   }
 
@@ -160,16 +163,26 @@ struct PageData {
     return replicaSummaries.add(card, as: .array([title, .bool(card.isCrashed)] + encodedSections))
   }
 
+  /// Stores a row in pieces, because a step changes few of its cells.
   private mutating func internGridRow(_ cells: [[Span]]) -> JSON {
     if let existing = gridRows[cells] { return existing }
-    let encodedCells: [JSON] = cells.map { internLine($0) }
-    return gridRows.add(cells, as: .array(encodedCells))
+    let pieceLength: Int = 5
+    let pieces: [JSON] = stride(from: 0, to: cells.count, by: pieceLength).map { start in
+      let piece: [[Span]] = Array(cells[start...].prefix(pieceLength))
+      if let existing = gridPieces[piece] { return existing }
+      let encodedCells: [JSON] = piece.map { internLine($0) }
+      return gridPieces.add(piece, as: .array(encodedCells))
+    }
+    return gridRows.add(cells, as: .array(pieces))
   }
 
   private mutating func internLine(_ spans: [Span]) -> JSON {
     if let existing = lines[spans] { return existing }
     let encodedSpans: [JSON] = spans.filter { !$0.text.isEmpty }.map {
-      .array([.string($0.text), .string(Self.cssClasses(of: $0.style))])
+      .array([
+        .string($0.text),
+        styles[$0.style] ?? styles.add($0.style, as: .string(Self.cssClasses(of: $0.style))),
+      ])
     }
     return lines.add(spans, as: .array(encodedSpans))
   }

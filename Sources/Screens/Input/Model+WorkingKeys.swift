@@ -32,6 +32,7 @@ extension Model {
     case .stepToSignificantEvent(-1), .previous: history.step > 0
     case .down: !scene.inFlight.isEmpty
     case .compareBranches where history.branches.count == 1: false
+    case .onTab(QuorumsAction.selectNextVote): scene.world.supports(.certificates)
     case .enterBigMode: !display.wantsBigMode
     case .showTab(tab): false
     default: scene.world.isAvailable(action) && tabs[tab].rejectionReason(of: action) == nil

@@ -27,13 +27,14 @@ extension LogGridDrawing {
 
   private var visibleEntries: [Entry] {
     var states: [LogCell.State] = []
-    var (hasEarlierView, hasBatch): (Bool, Bool) = (false, false)
+    var (hasEarlierView, hasBatch, hasOtherRequest): (Bool, Bool, Bool) = (false, false, false)
     for cell in axis.columns.lazy.flatMap(\.column.cells) {
       var state: LogCell.State = cell.state
       if case .reachedInEarlierView(let phase) = state {
         (state, hasEarlierView) = (.reached(phase), true)
       }
       if !states.contains(state) { states.append(state) }
+      hasOtherRequest = hasOtherRequest || !cell.otherDigests.isEmpty
       hasBatch = hasBatch || cell.batchSize != nil
     }
     var entries: [Entry] = []
@@ -51,7 +52,8 @@ extension LogGridDrawing {
       .symbol(glyphs.rejected, Style(.alert)), "executed different requests",
       if: disagreements.contains(.fork))
     add(
-      .symbol(glyphs.notEqualSign, Style(.alert)), "conflict", if: disagreements.contains(.conflict)
+      .symbol(glyphs.notEqualSign, Style(.alert)), "conflict",
+      if: disagreements.contains(.conflict) || hasOtherRequest
     )
     add(Milestone.all(in: settings.protocol).dropLast().map { .reached($0) })
     add(
@@ -67,7 +69,7 @@ extension LogGridDrawing {
       Span(discardedText + text(glyphs.log.stableCheckpoint), Style(.maintenanceMessage)),
       "stable checkpoint", if: logs.contains { $0.stableCheckpoint != nil })
     add([.reached(.executed)])
-    add(Span("[ ]", Style(.focus)), "window", if: logs[0].watermarks != nil)
+    add(Span("[ ]", Style(.focus)), "watermarks", if: logs[0].watermarks != nil)
     add([.unused])
     return entries
   }

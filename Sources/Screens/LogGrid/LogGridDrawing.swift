@@ -92,6 +92,7 @@ struct LogGridDrawing: Drawing {
     if nameWidth > 0 { put(&buffer, [name], at: 0, in: row) }
     put(&buffer, leadingMark(in: log), at: nameWidth, in: row)
     var x: Int = nameWidth + 1
+    var blankStart: Int = x
     for drawn in axis.columns {
       put(&buffer, drawn.cells[log.id.index], at: x, in: row)
       if region.rows > 1, log.status != .crashed, let votes = drawn.column.cells[log.id.index].votes
@@ -103,9 +104,13 @@ struct LogGridDrawing: Drawing {
       let n: SequenceNumber = drawn.column.sequences.upperBound
       put(&buffer, symbols.checkpointMark(at: n, in: log), at: x + drawn.cellWidth, in: row)
       x += drawn.width
+      if drawn.column.cells[log.id.index].state != .aboveHighWatermark { blankStart = x }
       put(&buffer, symbols.bracket(at: n, in: log), at: x - 1, in: row)
     }
-    put(&buffer, [status(of: log)], at: row.columns - watermarkWidth - statusWidth + 1, in: row)
+    // Without a column of its own, the status goes into the blank end of a lagging replica's row.
+    let statusEnd: Int = row.columns - watermarkWidth
+    let statusX: Int = (statusWidth > 0 ? statusEnd - statusWidth : blankStart) + 1
+    put(&buffer, [status(of: log, width: statusEnd - statusX)], at: statusX, in: row)
     buffer.put([watermarks(of: log)], endingAt: row.endX, y: row.y, maxWidth: row.columns)
   }
 
@@ -121,11 +126,11 @@ struct LogGridDrawing: Drawing {
     symbols.bracket(at: axis.columns[0].column.sequences.lowerBound + -1, in: log)
   }
 
-  private func status(of log: ReplicaLog) -> Span {
-    guard let status = log.status, statusWidth > 0 else { return "" }
+  private func status(of log: ReplicaLog, width: Int) -> Span {
+    guard let status = log.status, width >= 8 else { return "" }
     let shortText: String = if case .gap = status { "gap" } else { "behind" }
     return Span(
-      firstFitting(statusWidth - 1, [formatter.name(of: status), shortText]),
+      firstFitting(width, [formatter.name(of: status), shortText]),
       status == .crashed ? .fault : Style(.notice, .bold)
     ).highlighted(
       if: log.stableCheckpoint == nil && scene.highlights.includes(.checkpoint, of: log.id))
@@ -159,7 +164,7 @@ struct LogGridDrawing: Drawing {
         addColumn(cutMark(if: axis.isCut(after: index)), marks)
       }
     }
-    addColumn([], logs.map { [status(of: $0)] })
+    addColumn([], logs.map { [status(of: $0, width: .max)] })
     addColumn([watermarkHeading], logs.map { [watermarks(of: $0)] })
     return rows
   }

@@ -15,8 +15,9 @@ struct WhyWindowDrawing: Drawing {
   func drawWindow(_ buffer: inout CellBuffer, _ region: Region, _ cell: PhaseGridCell) {
     let replica = scene.replica
     let layout = windowLayout(region, cell)
+    let runHint: String = cachedExplanation?.suggestedCommands.isEmpty == true ? "" : "  Enter: run"
     let keyHintText =
-      "arrows: select  Enter: run\(layout.isTruncated ? "  PgDn: more" : "")  Esc: close"
+      "arrows: select\(runHint)\(layout.isTruncated ? "  PgDn: more" : "")  Esc: close"
     _ = scene.drawFrame(
       &buffer, layout.area, "Why: progress at \(scene.replica)", keys: keyHintText)
     scene.drawLines(&buffer, layout.eventRegion, layout.eventLines)
@@ -82,7 +83,8 @@ struct WhyWindowDrawing: Drawing {
       let n = SequenceNumber(number)
       let y = region.y + 1 + row
       let requestLabel =
-        world.digest(at: n, of: replica).map(scene.shortRequestLabel) ?? text(glyphs.empty)
+        (world.digest(at: n, of: replica) ?? world.executedDigest(at: n, by: replica)).map(
+          scene.shortRequestLabel) ?? text(glyphs.empty)
       let digestChanged = scene.hasChanged { $0.digest(at: n, of: replica) }
       buffer.put(
         [
@@ -113,6 +115,9 @@ struct WhyWindowDrawing: Drawing {
   /// if there is one.
   private func phaseSpan(_ n: SequenceNumber, _ milestone: Milestone, _ id: ReplicaID) -> Span {
     let isReached = world.hasReached(milestone, n, at: id)
+    if !isReached, world.progress(of: n, at: id).detail == .discarded {
+      return Span("discarded", .muted)
+    }
     let votes = Self.voteCounts(n, milestone, id, in: world)
     let hasCellChanged = scene.hasChanged {
       [

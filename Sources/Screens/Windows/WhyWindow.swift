@@ -112,7 +112,8 @@ struct PhaseGridCell: Hashable, Sendable {
   init(_ sequence: SequenceNumber, at replica: ReplicaID, in world: World) {
     let phases = Milestone.all(in: world.settings.protocol)
     let firstUnreachedPhase = phases.first { !world.hasReached($0, sequence, at: replica) }
-    let isDiscarded: Bool = world.progress(of: sequence, at: replica).detail == .discarded
-    self.init(sequence, isDiscarded ? .executed : firstUnreachedPhase ?? .executed)
+    let hasLeftLog: Bool =
+      sequence <= world.lastExecuted(of: replica) && world.digest(at: sequence, of: replica) == nil
+    self.init(sequence, hasLeftLog ? .executed : firstUnreachedPhase ?? .executed)
   }
 }

@@ -53,7 +53,7 @@ struct StillScreenTests {
     let patterns: [Tab: String] = [
       .cluster: #"(?:^ ?|[┌┏] )(R\d+) |(events) ─|(watermarks)$|^┃(seq) +phase"#,
       .network: #"(?:[┌┏]| |[⠀-⣿]) (R\d+)(?: [★✗◆a-z]|  )"#, .diagram: #"^ (R\d+) "#,
-      .ladder: #"^ +a\w* .*R0.*?(R1)\b.*R2"#,
+      .ladder: #"^ {7,}\S.*0\D+(R?1)\D+2"#,
       .quorums: #"^ (▲▼|now|cost) |^ +(R\d+) .*(?:primary|backup|leader|follower)"#,
       .viewChange: #"^[ █a-z]*(R\d+|from \(V\)) .*│|(1 time out)"#,
       .compare: #"^.(R\d+) .*[─╌]{2}"#,
@@ -69,7 +69,7 @@ struct StillScreenTests {
         for word in line.matches(of: pattern).compactMap({
           $0.output.dropFirst().compactMap(\.substring).first
         }) {
-          let name = "\(part.name) \(word)"
+          let name = "\(part.name) \(word == "1" ? "R1" : word)"
           let x = driver.model.tab == .ladder ? line[..<word.startIndex].count / 3 : 0
           if !found.contains(where: { $0.0 == name }) { found.append((name, "\(x),\(y)")) }
         }

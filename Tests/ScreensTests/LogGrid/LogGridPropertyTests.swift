@@ -95,10 +95,11 @@ struct LogGridPropertyTests {
     }
     if n <= world.lastExecuted(of: id) {
       let executed = world.executedDigest(at: n, by: id)
+      if replica != nil, executed == nil, !isFolded { return ["↓"] }
       let isFork = world.violations.contains { $0.invariant == .agreement && $0.sequence == n }
       guard n <= replica?.lowWatermark ?? .zero else { return cell(executed, isFork ? "✗" : "✓") }
       return isFolded
-        ? ["░", "↓"] : executed == nil ? ["↓"] : ["░"] + (isFork ? cell(executed, "✗") : [])
+        ? ["░", "↓"] : ["░"] + (isFork ? cell(executed, "✗") : [])
     }
     let unsent = world.isFaulty(id) ? ["◇"] : []
     guard let replica else {

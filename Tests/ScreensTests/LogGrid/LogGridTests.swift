@@ -1,6 +1,7 @@
 import Cells
 import Evidence
 import Explanations
+import GoldenSupport
 import Language
 import PBFT
 import Simulation
@@ -84,7 +85,22 @@ struct LogGridTests {
       row[1]?.sequences == 1...100 && row[150]?.sequences == 150...150 && row[300]?.marks == "]")
   }
 
-  @Test func theLargestSequenceNumberGetsAColumn() throws {
+  @Test func aLaggingReplicaKeepsItsStatusOnANarrowScreen() throws {
+    var driver = try lagging()
+    driver.resize(64, 24)
+    #expect(driver.logGrid.rows[3].line.contains("] 7 behind"))
+  }
+
+  @Test(arguments: [("19-lost-disk", 10, "✗≠B"), ("rules/checkpoint-vouched", 4, "↓")])
+  func aBrokenRunShowsWhatWasReallyExecuted(demo: String, stop: Int, text: String) throws {
+    var driver = try ScreenDriver(
+      lesson: Lesson(Scenario(parsing: Checkout.text(of: "demos/\(demo).pbft"))))
+    driver.press(.character(" "), times: stop)
+    driver.type("C")
+    #expect(driver.logGrid[1].contains { $0.hasSuffix(text) }, "\(driver.text)")
+  }
+
+  @Test func aHugeSequenceNumberGetsAColumn() throws {
     var driver = try ScreenDriver(
       "", "rule within-watermarks off", "misbehave R0 by-hand",
       "forge R0>R1 PRE-PREPARE v0 n1000000000 alice/1", "run 500ms")
@@ -93,7 +109,7 @@ struct LogGridTests {
     #expect(driver.model.cursor.sequence?.number == 1_000_000_000)
   }
 
-  @Test(arguments: [("", 8), ("\\ \\", 9), ("| | |", 6), ("| | esc", 8)])
+  @Test(arguments: [("", 8), ("\\ \\", 9), ("| | |", 6), ("| | esc", 8), ("D up C", 7)])
   func everyTabOpensOnTheSameSequenceNumber(keys: String, n: Int) throws {
     var driver = try lagging()
     driver.pressKeys("1 " + keys)

@@ -19,6 +19,7 @@ enum DiagramAction: TabAction {
         + distance
       if diagramCatalogue.diagramSubjects.indices.contains(newIndex) {
         tab.selectedSubject = diagramCatalogue.diagramSubjects[newIndex]
+        context.cursor.sequence = tab.selectedSubject?.sequence
       } else if distance > 0 {
         (tab.selectedSubject, context.cursor.sequence) = (nil, nil)
         context.notice = Notice("this is the latest diagram; now following the run")

@@ -198,6 +198,11 @@ struct DiagramDrawing: Drawing {
     -> [Span]
   {
     var captionParts: [[Span]] = [[Span(formatter.title(of: diagram), .plain.bold)]]
+    if diagram.arrows.isEmpty, scene.cursor.sequence != nil {
+      captionParts.append([
+        Span("no message about it in the last few hundred steps", Style(.notice))
+      ])
+    }
     if diagram.digests.count > 1 {
       captionParts.append([
         Span("conflict: ", .fault), scene.colouredLetter(diagram.digests[0]), " against ",

@@ -59,7 +59,8 @@ struct DiagramTab: TabDefinition {
   }
 
   mutating func handleEscape(_ context: inout ActionContext) -> Bool {
-    selectedSubject.take() != nil
+    defer { (selectedSubject, context.cursor.sequence) = (nil, nil) }
+    return selectedSubject != nil || context.cursor.sequence != nil
   }
 
   mutating func refresh(_ context: inout ActionContext) {
