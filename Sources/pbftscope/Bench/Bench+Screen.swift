@@ -23,13 +23,30 @@ extension Bench {
     }
   }
 
+  /// Measures a frame of the Cluster tab under load, with the default log and with L = 200.
+  func measureLogFrames(_ name: String) throws {
+    let longLog: Settings = Self.configuration(.ideal, clients: 10).settings
+    for settings in [Settings(), longLog] {
+      for size in [Size(columns: 80, rows: 24), Size(columns: 200, rows: 60)] {
+        let fullName: String = "\(name)-L\(settings.logSize)-\(size.columns)x\(size.rows)"
+        guard isSelected(fullName) else { continue }
+        var history: History = History(
+          Configuration(settings: settings, clientCount: 10, scheme: .ideal))
+        try history.perform(.load(every: .milliseconds(50)))
+        try history.perform(.run(.seconds(9)))
+        measureFrame(fullName, Model(history: history), .cluster, size: size)
+      }
+    }
+  }
+
   /// Measures the median time to draw a tab while key presses step the simulation forward.
   ///
   /// Handling a key press may compute the tab's contents, so that time is also measured and
   /// reported separately.
-  private func measureFrame(_ name: String, _ model: Model, _ tab: Tab) {
+  private func measureFrame(
+    _ name: String, _ model: Model, _ tab: Tab, size: Size = Size(columns: 200, rows: 60)
+  ) {
     var model = model
-    let size = Size(columns: 200, rows: 60)
     model.show(tab, at: size)
     model.finishHistoryScans()
     var (drawTimes, updateTimes): ([Double], [Double]) = ([], [])

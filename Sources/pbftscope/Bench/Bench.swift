@@ -45,6 +45,7 @@ struct Bench: ParsableCommand {
     try measureHistory("engine-history-ed25519", .ed25519, max(1_000, steps / 10))
     try measureHistoryQueries("look-back")
     try measureFrames("frame-200x60")
+    try measureLogFrames("logs")
     try measureStartUp("start-up", key: "c", until: "CRASHED")
     try measureStartUp("start-up-demos", key: "S", until: "Lesson")
     try measureCPUUse("idle-cpu")
