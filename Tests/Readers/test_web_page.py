@@ -92,6 +92,13 @@ class WebPageTest(BrowserTest):
                         self.assertEqual((arrow["from"], arrow["to"]), (event["from"], event["to"] if has_arrived else None))
                         self.assertEqual(arrow["label"].split()[0], event["type"])
 
+    def test_the_logs_show_each_replicas_own_window(self):
+        self.open(export("9-checkpoints", "9-checkpoints.html"), "#stop-7")
+        rows = ["".join(row.split()) for row in self.find(".logs table").text.splitlines()]
+        self.assertRegex(rows[1], r"^R0★░+●\[C✓D✓○··\]h=2H=6$")
+        self.assertRegex(rows[2], r"^R1░+●\[····\]h=4H=8$")
+        self.save_picture("page-logs")
+
     def test_a_click_shows_the_fields_and_the_verdict(self):
         self.open(export("4-equivocation", "4-equivocation.html"), "#stop-10")
         self.assertFalse(self.find("#message").is_displayed())

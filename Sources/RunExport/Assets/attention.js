@@ -23,17 +23,25 @@ function pointedBounds() {
   };
 }
 
+function pointedItemsFit() {
+  const { top, bottom } = pointedBounds();
+  return bottom - top + 4 <= stage.clientHeight;
+}
+
 /** Scrolls to the highlighted items. If they do not fit together, hides what lies between them. */
 function bringIntoView() {
   showEverything();
   if (frames[position].stop !== null) stage.scrollTop = 0;
   if (!stage.querySelector(".pointed")) return;
   for (const layout of compactLayouts) {
-    const { top, bottom } = pointedBounds();
-    if (bottom - top + 4 <= stage.clientHeight) break;
+    if (pointedItemsFit()) break;
     stage.classList.add(layout);
     byId("everything").hidden = false;
   }
+  // As a last resort, the cards stand for the logs.
+  if (!pointedItemsFit())
+    for (const node of stage.querySelectorAll(".cluster:has(.card .pointed) .logs .pointed"))
+      node.classList.remove("pointed");
   stage.scrollTop += pointedBounds().bottom + 2 - stage.getBoundingClientRect().bottom;
 }
 

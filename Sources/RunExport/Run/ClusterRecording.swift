@@ -136,8 +136,10 @@ struct ClusterRecording {
     guard let active = activeDiagramIndex(at: step) else { return nil }
     let isOrdering: Bool =
       if case .sequence = diagrams[active].diagram.depictedPart { true } else { false }
-    guard summary.isFocusOnViolation || isOrdering else { return active }
-    return diagramIndicesBySequence[summary.focusedSequence]?.last {
+    guard let n = summary.unsettledSequence, summary.isFocusOnViolation || isOrdering else {
+      return active
+    }
+    return diagramIndicesBySequence[n]?.last {
       diagrams[$0].proposalStep <= step
     } ?? active
   }

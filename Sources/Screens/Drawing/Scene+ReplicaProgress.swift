@@ -7,6 +7,12 @@ internal import Simulation
 
 /// Builds the labels that the tabs share for phases, votes, timers and watermarks.
 extension Scene {
+  /// Whether there is a violation, or a correct replica has yet to execute `focusedSequence`.
+  var isFocusUnsettled: Bool {
+    world.sequenceInViolation != nil
+      || world.correctReplicas.contains { world.lastExecuted(of: $0) < focusedSequence }
+  }
+
   /// Returns the name of the request's phase as coloured text.
   ///
   /// A tentative execution does not get the colour for success, because the request has not

@@ -100,14 +100,16 @@ struct BodyLayout {
       min(
         scene.history.watchExpressions.count, isShort || isBigModeOrZoomed ? 1 : isTall ? .max : 2))
     tabArea = remainingRegion
+    let isListOpen: Bool =
+      scene.cursor.focus == .messages || scene.cursor.hasOpenedMessageList && !scene.isInLesson
     let normallyShowsMessageList: Bool =
       scene.display.showsDetails || scene.tab == .ladder
       || scene.tab != .network
-        && (scene.cursor.focus == .messages || !scene.pointedItems.messageIDs.isEmpty)
+        && (isListOpen || !scene.pointedItems.messageIDs.isEmpty)
     // The Network tab and the zoomed Cluster tab draw the selected message themselves. Other tabs
     // need the list of messages in flight to show it.
     let selectedMessageNeedsList: Bool =
-      scene.cursor.focus == .messages && scene.tab != .network
+      isListOpen && scene.tab != .network
       && !(scene.tab == .cluster && scene.display.isZoomed)
     inFlightList = takeBottomRows(
       !normallyShowsMessageList || scene.omitsDetails

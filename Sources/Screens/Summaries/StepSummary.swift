@@ -25,7 +25,8 @@ package struct ClusterSummary: Sendable {
   /// The log grid as rows of cells, starting with its heading.
   package let logGridRows: [[[Span]]]
   package let logLegend: [Span]
-  package let focusedSequence: SequenceNumber
+  /// The sequence number on the cards; nil if it is finished and violates nothing.
+  package let unsettledSequence: SequenceNumber?
   package let isFocusOnViolation: Bool
   package let replicaSummaries: [ReplicaSummary]
   /// A line for each client that has sent a request.
@@ -61,7 +62,8 @@ extension ClusterDrawing {
         Span(", \(labels.viewLabel), \(labels.primaryLabel), "),
       ] + header.faultStatusSpans(100) + pointedFacts,
       logGridRows: grid.tableRows, logLegend: grid.legendLine(width: 2 * Self.summaryGridWidth),
-      focusedSequence: scene.focusedSequence, isFocusOnViolation: world.sequenceInViolation != nil,
+      unsettledSequence: scene.isFocusUnsettled ? scene.focusedSequence : nil,
+      isFocusOnViolation: world.sequenceInViolation != nil,
       replicaSummaries: cards,
       clientLines: world.clients.filter {
         $0.outstandingRequest != nil || $0.lastAcceptedReply != nil

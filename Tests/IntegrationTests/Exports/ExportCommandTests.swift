@@ -19,10 +19,10 @@ import Testing
   @Test func `a web page shows each stop's own message, not that of an earlier stop`() throws {
     let page = try Program.run("export 35-why-macs --format html").output
     let data = try ExportedRun.webPageContent(in: page).data
-    let (tables, lines) = (data["tables"] as? [String: [[Any]]], data["lines"] as? [[[String]]])
+    let (tables, lines) = (data["tables"] as? [String: [[Any]]], data["lines"] as? [[[Any]]])
     for (stop, message) in [("1", "PRE-PREPARE v0 seq 1"), ("3", "REQUEST bob/1")] {
       let title = try #require(tables?[stop]?[0][0] as? Int)
-      #expect(lines?[title].map { $0[0] }.joined().hasPrefix(message) == true)
+      #expect(lines?[title].compactMap { $0[0] as? String }.joined().hasPrefix(message) == true)
     }
   }
 

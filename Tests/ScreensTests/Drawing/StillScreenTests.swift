@@ -78,6 +78,15 @@ struct StillScreenTests {
     }
   }
 
+  @Test func theListOfMessagesStaysWhenTheLastOneArrives() throws {
+    var driver = try ScreenDriver("")
+    driver.press(.down)
+    driver.command("run 1s")
+    #expect(driver.words(of: "in flight") == "in flight 0")
+    driver.press(.escape)
+    #expect(driver.lines(of: "in flight").isEmpty)
+  }
+
   @Test func aScenarioWithoutTextHasNoCaption() throws {
     var driver = try ScreenDriver(
       lesson: Lesson(try Scenario(parsing: "request alice get x\nrun 100ms")))

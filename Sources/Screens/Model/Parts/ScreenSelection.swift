@@ -12,8 +12,15 @@ package struct ScreenSelection: Sendable {
   /// The selected sequence number; nil means the one currently in progress.
   package internal(set) var sequence: SequenceNumber?
 
-  mutating func select(_ id: ReplicaID) { (replica, focus) = (id, .replicas) }
-  mutating func select(messageID id: Int?) { (selectedMessageID, focus) = (id, .messages) }
+  /// Whether the user has opened the list of messages, which stays when a step empties it.
+  private(set) var hasOpenedMessageList: Bool = false
+
+  mutating func select(_ id: ReplicaID) {
+    (replica, focus, hasOpenedMessageList) = (id, .replicas, false)
+  }
+  mutating func select(messageID id: Int?) {
+    (selectedMessageID, focus, hasOpenedMessageList) = (id, .messages, true)
+  }
 }
 
 /// The kind of item that has the keyboard focus.

@@ -66,7 +66,9 @@ struct ClusterLayout {
       legendRegion = take(freeRows > 0 ? 1 : 0)
     } else {
       let perGrid: Int = max(region.rows - clientRows - 1, 1)
-      gridRegions = take(perGrid + 1).columns((count + perGrid - 1) / perGrid)
+      let gridCount: Int = (count + perGrid - 1) / perGrid
+      gridRegions = take(1 + (count + gridCount - 1) / gridCount).columns(gridCount)
+      legendRegion = take(rest.rows > clientRows ? 1 : 0)
     }
     clientsRegion = take(clientRows)
     if scene.display.fitsNetworkOrDiagram, rest.rows >= Self.minimumDiagramRows {

@@ -71,7 +71,7 @@ struct ClusterDrawing: Drawing {
           &$0,
           [
             grid.legendLine(
-              width: legend.columns, namesKey: scene.tab == .cluster && !display.isForRecording)
+              width: legend.columns, namesKey: scene.tab == .cluster)
           ], in: legend)
       }
     ]

@@ -61,7 +61,9 @@ extension ClusterDrawing {
       column(
         "", world.supports(.checkpoints) ? (hasEpochs ? 11 : 10) : 13, dropPriority: 2, .view,
         cell: scene.viewLabel),
-      column(n.label, isWide ? 16 : 12, dropPriority: 1) { phaseCell(n, at: $0, width: $1) },
+      column(n.label, isWide ? 16 : 12, dropPriority: 1) {
+        phaseCell(n, at: $0, width: $1, namesRequest: isWide || layout.gridRegions.isEmpty)
+      },
     ]
     if scene.showsValues {
       columns.append(column("values", 16, dropPriority: 0, cell: scene.valuesLabel))
@@ -100,11 +102,15 @@ extension ClusterDrawing {
     return Table(columns, width: width, gap: width >= 90 ? 2 : 1)
   }
 
-  private func phaseCell(_ n: SequenceNumber, at id: ReplicaID, width: Int) -> Span {
-    let line: [Span] = scene.phaseLine(n, at: id, width: width)
+  private func phaseCell(_ n: SequenceNumber, at id: ReplicaID, width: Int, namesRequest: Bool)
+    -> Span
+  {
+    let isEquivocated: Bool = !scene.equivocatedRequests(at: n, by: id).isEmpty
+    let line: [Span] = scene.phaseLine(n, at: id, width: width).suffix(
+      namesRequest || isEquivocated ? .max : 1)
     let text: String = line.text.split(separator: " ").joined(separator: " ")
     return Span(
-      text, scene.equivocatedRequests(at: n, by: id).isEmpty ? line[line.count - 1].style : .fault
+      text, isEquivocated ? .fault : line[line.count - 1].style
     )
     .highlighted(if: scene.highlights.includes(.sequence(n), of: id))
   }

@@ -68,6 +68,7 @@ extension DiagramDrawing {
     }
     if scene.cursor.sequence != nil { return focused }
     if let pointed = pointedSubject(in: catalogue) { return pointed }
+    guard scene.isFocusUnsettled else { return catalogue.currentSubject }
     let isOrdering: Bool = if case .sequence = catalogue.currentSubject { true } else { false }
     return (isOrdering || world.sequenceInViolation != nil ? focused : nil)
       ?? catalogue.currentSubject
