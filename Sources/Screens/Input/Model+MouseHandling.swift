@@ -41,7 +41,6 @@ extension Model {
     case .phaseCell(let id, let cell):
       cursor.select(id)
       (cursor.sequence, window) = (cell.sequence, WhyWindow(cell: cell))
-    case .action(.quit) where overlay != nil: overlay = nil
     case .action(let action): return perform(action)
     case nil: break
     }

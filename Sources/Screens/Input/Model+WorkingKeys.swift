@@ -33,7 +33,7 @@ extension Model {
     case .down: !scene.inFlight.isEmpty
     case .compareBranches where history.branches.count == 1: false
     case .onTab(QuorumsAction.selectNextVote): scene.world.supports(.certificates)
-    case .enterBigMode: !display.wantsBigMode
+    case .enterBigMode where display.wantsBigMode: false
     case .showTab(tab): false
     default: scene.world.isAvailable(action) && tabs[tab].rejectionReason(of: action) == nil
     }

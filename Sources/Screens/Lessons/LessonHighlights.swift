@@ -57,7 +57,7 @@ package struct LessonHighlights: Sendable {
     includesAtAnyReplica(.event) || targets.contains { if case .rule = $0 { true } else { false } }
   }
 
-  /// Whether the lesson points at something for which a table of the replicas has no column.
+  /// Whether the lesson points at something that a table of the replicas omits or abbreviates.
   var includesCardOnlyItem: Bool {
     includesEvent || includesAtAnyReplica(.reads) || includesAtAnyReplica(.links)
   }

@@ -43,8 +43,10 @@ struct ClusterLayout {
     let needsCards: Bool = pointed.includesCardOnlyItem && cardRows <= region.rows - clientRows
     hasCards = cardRows <= freeRows || needsCards
     if hasCards ? cardRows > freeRows : listRows > region.rows && pointed.includesItemOutsideGrid {
+      // What the lesson points at leaves no room for the grid.
       replicasRegion = take(region.rows - clientRows)
     } else if hasCards || listRows <= freeRows {
+      // The grid goes above the cards or the table.
       let fullRows: Int = hasCards ? cards.rowCount * max(cards.usefulHeight, 10) : listRows
       let diagramRows: Int = scene.display.fitsNetworkOrDiagram ? Self.minimumDiagramRows : 0
       if freeRows - fullRows - diagramRows > count + 2 { gridRowHeight = 2 }
@@ -59,12 +61,14 @@ struct ClusterLayout {
         hasDiagrams
           ? fullRows + min(spareRows, hasCards ? spareRows / 3 : 0) : rest.rows - clientRows)
     } else if listRows <= region.rows {
+      // The table and the grid share their rows.
       let tableWidth: Int =
         region.columns < 60 ? 0 : min(max(region.columns - 44, 20), region.columns / 2)
       let (table, grid): (Region, Region) = take(listRows).split(left: tableWidth)
       (replicasRegion, gridRegions, isGridBesideTable) = (table, [grid], tableWidth > 0)
       legendRegion = take(freeRows > 0 ? 1 : 0)
     } else {
+      // Only the logs fit, in several grids side by side.
       let perGrid: Int = max(region.rows - clientRows - 1, 1)
       let gridCount: Int = (count + perGrid - 1) / perGrid
       gridRegions = take(1 + (count + gridCount - 1) / gridCount).columns(gridCount)

@@ -69,7 +69,9 @@ extension ClusterDrawing {
   func target(at position: Position, in card: ReplicaCard) -> ClickTarget {
     let n: SequenceNumber = scene.focusedSequence
     if card.progressRegion.split(top: 2).top.contains(position), world.lastSequence > .zero {
-      guard position.x > card.progressRegion.x + "\(n.number)".columns,
+      guard
+        position.x >= card.progressRegion.x
+          + sequencePrefix(n, width: card.progressRegion.columns).columns,
         world.supports(.inspection),
         world.queryableSequences(at: card.id).contains(n.number)
       else { return .sequence(n, at: card.id) }

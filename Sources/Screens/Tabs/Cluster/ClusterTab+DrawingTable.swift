@@ -38,17 +38,14 @@ extension ClusterDrawing {
       _ parts: HighlightTarget.ReplicaPart...,
       cell: (ReplicaID, Int) -> Span
     ) -> Table.Column {
-      let isPointedAt: Bool = parts.contains { part in
-        world.machines.contains { scene.pointedItems.includes(part, of: $0) }
-      }
-      return Table.Column(
+      Table.Column(
         heading: heading,
         cells: world.machines.map {
           let span: Span = cell($0, columnWidth)
           return world.isCrashed($0)
             ? Span(span.text, Style(.frame).highlighted(if: span.style.isHighlighted)) : span
         },
-        dropPriority: isPointedAt ? 0 : dropPriority,
+        dropPriority: parts.contains(where: isPointedAt) ? 0 : dropPriority,
         fixedWidth: scene.isInLesson ? nil : columnWidth)
     }
     let hasEpochs: Bool = settings.spare > 0 || world.members.epoch > 0

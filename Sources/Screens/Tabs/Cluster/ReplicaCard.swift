@@ -43,7 +43,7 @@ extension ClusterDrawing {
       + progressRowCount(width: width) + eventRows
   }
 
-  private func isPointedAt(_ part: HighlightTarget.ReplicaPart) -> Bool {
+  func isPointedAt(_ part: HighlightTarget.ReplicaPart) -> Bool {
     world.machines.contains { scene.pointedItems.includes(part, of: $0) }
   }
 
@@ -62,9 +62,13 @@ extension ClusterDrawing {
     } + labelsBelowSequences(id, width: width).map { [$0] }
   }
 
+  func sequencePrefix(_ n: SequenceNumber, width: Int) -> String {
+    (width >= 26 ? "seq " : "") + "\(n.number) "
+  }
+
   private func sequenceLines(_ n: SequenceNumber, at id: ReplicaID, width: Int) -> [[Span]] {
     let sequenceLabel: Span = Span(
-      (width >= 26 ? "seq " : "") + "\(n.number) ",
+      sequencePrefix(n, width: width),
       n == scene.cursor.sequence ? Style(.focus) : .plain)
     let conflictingProposals: [(digest: Digest, recipients: [ReplicaID])] =
       scene.equivocatedRequests(
@@ -124,7 +128,9 @@ extension ClusterDrawing {
     }
     // A Byzantine replica can run as two instances with the same identity.
     let secondInstanceLabel: Span? = world.twin(of: id).map { twin in
-      let progress: SequenceProgress = world.progress(of: scene.focusedSequence, at: twin)
+      var progress: SequenceProgress = world.progress(of: scene.focusedSequence, at: twin)
+      // A twin's progress has no executed digest, so a discarded entry would read as fetched.
+      if progress.detail == .discarded { progress.detail = nil }
       let (phaseText, requestText): (String, String) = (
         formatter.shortPhaseName(progress),
         progress.digest.map { scene.requestLabel($0) + " " } ?? ""

@@ -19,9 +19,8 @@ struct CompareDrawing: Drawing {
       return tab.selectedIndex == 0 ? parts : parts.map(\.withoutClicks)
     }
     let scenes: [Scene] = comparedScenes
-    // If any protocol has assigned one sequence number to conflicting requests, show that sequence
-    // number in all columns.
-    let conflictingSequence: SequenceNumber? =
+    // All columns show the selected sequence number, or else one with a conflict in any protocol.
+    let sharedSequence: SequenceNumber? =
       scene.cursor.sequence
       ?? scenes.lazy.compactMap(\.world.sequenceInConflict)
       .first
@@ -31,7 +30,7 @@ struct CompareDrawing: Drawing {
         hitTest: { _ in .action(.onTab(CompareAction.selectProtocol(index))) }
       ) {
         CompareDrawing(scene: scenes[index], tab: tab).drawColumn(
-          &$0, region, protocolColumn(scenes[index], index, rows: 0), conflictingSequence,
+          &$0, region, protocolColumn(scenes[index], index, rows: 0), sharedSequence,
           isChosen: index == tab.selectedIndex)
       }
     }
@@ -68,7 +67,7 @@ struct CompareDrawing: Drawing {
 
   private func drawColumn(
     _ buffer: inout CellBuffer, _ region: Region, _ column: ComparisonColumn,
-    _ conflictingSequence: SequenceNumber?,
+    _ sharedSequence: SequenceNumber?,
     isChosen: Bool
   ) {
     let messageCountText: String = pluralised(world.copiesSent, "message")
@@ -90,7 +89,7 @@ struct CompareDrawing: Drawing {
       ellipsis: glyphs.ellipsis)
     let drawing: DiagramDrawing = DiagramDrawing(scene: scene)
     let diagram: MessageDiagram =
-      conflictingSequence.flatMap(drawing.diagram(of:)) ?? drawing.shownDiagram
+      sharedSequence.flatMap(drawing.diagram(of:)) ?? drawing.shownDiagram
     let diagramTitle: String = formatter.title(of: diagram.depictedPart)
 
     scene.putLines(
@@ -98,7 +97,7 @@ struct CompareDrawing: Drawing {
       in: region.split(bottom: 1).bottom.inset(horizontally: 1))
 
     var lines: [[Span]] = replicaLines(
-      conflictingSequence ?? scene.focusedSequence,
+      sharedSequence ?? scene.focusedSequence,
       Size(columns: innerRegion.columns, rows: innerRegion.rows - 1))
     // Outside lessons, the diagram starts at a fixed row.
     let fixedTop: Int? =

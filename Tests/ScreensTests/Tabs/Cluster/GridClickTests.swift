@@ -53,7 +53,7 @@ import Testing
         cell.milestone == .committed && cell.sequence == SequenceNumber(1)
           && driver.model.replica == id)
       driver.press(.escape, .escape)
-      driver.click(Position(x: paneRegion.x + 1, y: y))
+      driver.click(Position(x: paneRegion.x + (paneRegion.columns >= 28 ? 5 : 1), y: y))
       #expect(
         driver.model.overlay == nil && driver.model.notice?.text.contains("seq 1 selected") == true)
       driver.press(.character("Q"))
