@@ -10,7 +10,7 @@ extension Client {
     if settings.protocol.toleratesOnlyCrashes || isOff(.repliesOfEpoch) { return nil }
     if reply.view.epoch == view.epoch, settings.members.contains(reply.replica) { return nil }
     requestEpochProofs(of: reply, &effects)
-    return .refused(.repliesOfEpoch, Values(.view, reply.view.number, .ownView, view.number))
+    return .replyNotFromCurrentMembers(reply.view, ownView: view)
   }
 
   /// Asks the sender of a reply for proof of the new membership if the reply comes from a later
@@ -36,24 +36,22 @@ extension Client {
     for proof in message.proofs where proof.members.epoch == view.epoch + 1 {
       let signerCount = proof.signerCount(among: settings.members, after: memberships)
       guard signerCount >= settings.voteThresholds.stableCheckpoint else {
-        return .refused(
-          .epochProof,
-          Values(
-            .n, proof.members.since.number, .view, View(0, in: proof.members.epoch).number, .have,
-            signerCount, .need, settings.voteThresholds.stableCheckpoint))
+        return .invalidEpochProof(
+          of: proof.members, have: signerCount, need: settings.voteThresholds.stableCheckpoint)
       }
       adopt(proof.members)
     }
-    let resultDetails = Values(.n, settings.members.since.number, .view, view.number)
-    guard view.epoch > previousEpoch else { return .nothingNew(.epochProof, resultDetails) }
-    effects.report(.accepted(.repliesOfEpoch, Values(.view, view.number)))
+    let result: RuleResult = .epochProofsApplied(
+      since: settings.members.since, reaching: view, isRedundant: view.epoch == previousEpoch)
+    guard view.epoch > previousEpoch else { return result }
+    effects.report(.membersAdopted(in: view))
     effects.appendObservation(.epoch(settings.members))
     // Resend the outstanding requests and count replies afresh. No request can execute twice,
     // because the new members inherit the table of each client's last reply.
     for request in [outstandingRequest].compactMap(\.self) + pipelinedRequests.map(\.request) {
       effects.append(.broadcast(retransmission(of: request)))
     }
-    return .accepted(.epochProof, resultDetails)
+    return result
   }
 
   /// Switches to a new membership.

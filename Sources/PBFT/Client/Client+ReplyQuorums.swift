@@ -49,7 +49,7 @@ extension Client {
     // A read-only request keeps its timestamp when it is retried as an ordinary request. Accept
     // only the kind of reply that matches the current attempt.
     guard (reply.kind == .read) == isReading else {
-      return .nothingNew(.readQuorum, Values(.timestamp, reply.timestamp.number))
+      return .replyToOtherAttempt(reply.timestamp)
     }
     let hasRequestedFullReplies: Bool = needsFullReplies(for: request, self[repliesTo: request])
     self[repliesTo: request].removeAll { $0.replica == reply.replica && reply.supersedes($0) }
@@ -61,8 +61,7 @@ extension Client {
         $0.kind == .tentative && $0.view != reply.view && $0.hasSameResult(as: reply)
       }
       if hasMixedViews || replyGroup.isEnough {
-        let verdict: Verdict = replyGroup.isEnough ? .accepted : .notYet
-        effects.report(RuleResult(.tentativeSameView, verdict, Values(.view, reply.view.number)))
+        effects.report(.tentativeRepliesCounted(in: reply.view, isEnough: replyGroup.isEnough))
       }
     }
     guard let quorumGroup = replyGroup.isEnough ? replyGroup : digestQuorum(among: receivedReplies)
@@ -88,19 +87,20 @@ extension Client {
   {
     let receivedReplies: [Reply] = self[repliesTo: request]
     let designatedReplier: ReplicaID = settings.replier(for: request.timestamp, of: id)
-    let resultDetails: Values = Values(
-      .timestamp, request.timestamp.number, .replica, designatedReplier.index)
     // The client checks the single full result against the other replicas' digests (§5.1).
     if let fullReply = receivedReplies.first(where: {
       !$0.isDigest && ($0.hasSameResult(as: quorumGroup.replies[0]) || isOff(.digestReply))
     }) {
       guard quorumGroup.replies.contains(where: \.isDigest) else { return quorumGroup.replies }
-      if !isOff(.digestReply) { effects.report(.accepted(.digestReply, resultDetails)) }
+      if !isOff(.digestReply) {
+        effects.report(.fullResultMatches(request.timestamp, replier: designatedReplier))
+      }
       return [fullReply] + quorumGroup.replies.filter { $0 != fullReply }
     }
     let replierSentWrongResult: Bool = receivedReplies.contains { $0.replica == designatedReplier }
     effects.report(
-      RuleResult(.digestReply, replierSentWrongResult ? .refused : .notYet, resultDetails))
+      .fullResultMissing(
+        request.timestamp, replier: designatedReplier, sentWrongResult: replierSentWrongResult))
     return nil
   }
 
@@ -138,10 +138,9 @@ extension Client {
     }
     let largestGroupSize: Int =
       replies.map { replyGroup(of: $0, among: replies).replies.count }.max() ?? 0
-    let resultDetails: Values = Values(
-      .timestamp, request.timestamp.number, .have, largestGroupSize, .need,
-      settings.voteThresholds.quorum)
-    effects.report(.refused(.readQuorum, resultDetails))
+    effects.report(
+      .readTimedOut(request.timestamp, have: largestGroupSize, need: settings.voteThresholds.quorum)
+    )
     isReading = false
     replies.removeAll()
     return true

@@ -47,12 +47,7 @@ public indirect enum StableRecord: Hashable, Sendable {
   ///
   /// The result includes the record's sequence number and view, if any.
   public var ruleResult: RuleResult? {
-    guard let rule else { return nil }
-    if let sequence, let view {
-      return .accepted(rule, Values(.n, sequence.number, .view, view.number))
-    }
-    if let sequence { return .accepted(rule, Values(.n, sequence.number)) }
-    return .accepted(rule, view.map { Values(.view, $0.number) } ?? .none)
+    rule.map { .recordSaved(by: $0, sequence, in: view) }
   }
 
   /// The sequence number that the record refers to; nil if it has none, as for a VIEW-CHANGE or

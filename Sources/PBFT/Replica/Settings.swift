@@ -167,11 +167,7 @@ public struct Settings: Hashable, Sendable {
 
   /// The result of checking that there are enough replicas: 3f + 1 for PBFT (§3), or 2f + 1 for VR
   /// and Multi-Paxos.
-  public var clusterSizeResult: RuleResult {
-    let replicaCounts = Values(.have, cluster.replicaCount, .need, cluster.minimumReplicaCount)
-    return cluster.hasEnoughReplicas
-      ? .accepted(.clusterSize, replicaCounts) : .refused(.clusterSize, replicaCounts)
-  }
+  public var clusterSizeResult: RuleResult { .clusterSizeCheck(of: cluster) }
 
   /// An error message for the first invalid setting, or nil if all settings are valid.
   public var problem: String? {

@@ -261,7 +261,9 @@ public struct ClaimDecision: Hashable, Sendable {
         hasEnoughHolders && candidate != chosenCheckpoint
         ? (candidate.replicasNotPastCheckpoint.count, quorum)
         : (candidate.holders.count, weakQuorum)
-      results.append(result(.checkpointChoice, candidate.entry.sequence, voteCount, requiredCount))
+      results.append(
+        .claimsCounted(
+          for: .checkpointChoice, candidate.entry.sequence, have: voteCount, need: requiredCount))
       if candidate == chosenCheckpoint { break }
     }
     for row in rows { results += self.results(for: row) }
@@ -274,28 +276,24 @@ public struct ClaimDecision: Hashable, Sendable {
     for candidate in row.candidates {
       let view: View = candidate.entry.view
       results.append(
-        result(.noConflict, n, candidate.nonConflictingReplicas.count, quorum, in: view))
+        .claimsCounted(
+          for: .noConflict, n, in: view, have: candidate.nonConflictingReplicas.count, need: quorum)
+      )
       results.append(
-        result(.vouchedPrepared, n, candidate.prePreparedReplicas.count, weakQuorum, in: view))
+        .claimsCounted(
+          for: .vouchedPrepared, n, in: view, have: candidate.prePreparedReplicas.count,
+          need: weakQuorum))
       guard row.outcome == .chosen(candidate.entry) else { continue }
       if candidate.entry.digest == Batch.null.digest {
-        results.append(.accepted(.preparedNullKept, Values(.n, n.number)))
+        results.append(.preparedNullRequestKept(n))
       }
       return results
     }
-    results.append(result(.nullBelow, n, row.unpreparedReplicas.count, quorum))
+    results.append(
+      .claimsCounted(for: .nullBelow, n, have: row.unpreparedReplicas.count, need: quorum))
     if row.outcome == .null, n > decisionsToPropose.last?.sequence ?? .zero {
-      results.append(.notYet(.preparedNullKept, Values(.n, n.number)))
+      results.append(.trailingNullRequestOmitted(n))
     }
     return results
-  }
-
-  private func result(
-    _ rule: Rule, _ n: SequenceNumber, _ voteCount: Int, _ requiredCount: Int, in view: View? = nil
-  ) -> RuleResult {
-    RuleResult(
-      rule, voteCount >= requiredCount ? .accepted : .notYet,
-      view.map { Values(.n, n.number, .view, $0.number, .have, voteCount, .need, requiredCount) }
-        ?? Values(.n, n.number, .have, voteCount, .need, requiredCount))
   }
 }

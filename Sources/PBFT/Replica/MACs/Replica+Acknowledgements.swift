@@ -10,9 +10,7 @@ extension Replica {
   mutating func acknowledge(_ viewChange: ViewChange, _ effects: inout [Effect]) {
     keepAcknowledgedViewChange(of: viewChange.replica)
     let h: SequenceNumber = viewChange.lowWatermark
-    reportDetail(
-      .accepted(.claimsInWindow, Values(.low, h.number, .high, (h + settings.logSize).number)),
-      &effects)
+    reportDetail(.claimsWellFormed(low: h, high: h + settings.logSize), &effects)
     let newPrimary: ReplicaID = settings.primary(of: viewChange.view)
     // Postpone the acknowledgement if the VIEW-CHANGE is more than one view ahead. This replica may
     // still discard that VIEW-CHANGE, and could then not resend the acknowledgement to other
@@ -94,23 +92,20 @@ extension Replica {
   }
 
   mutating func receive(_ ack: ViewChangeAck, _ effects: inout [Effect]) -> RuleResult {
-    let values: Values = Values(.replica, ack.subject.index, .view, ack.view.number)
     guard ack.view.epoch == view.epoch else {
       return .epochMismatch(ack.view, ownView: view)
     }
     guard settings.usesMACs, settings.members.contains(ack.subject) else {
-      return .refused(.viewChangeAck, values)
+      return .acknowledgementNotCounted(ack, isRedundant: false)
     }
-    guard canEnter(ack.view), store(ack) else { return .nothingNew(.viewChangeAck, values) }
+    guard canEnter(ack.view), store(ack) else {
+      return .acknowledgementNotCounted(ack, isRedundant: true)
+    }
     let ackCount: Int = acknowledgers(of: ack.subject, ack.view, ack.digest).count
     let requiredAckCount: Int =
       settings.primary(of: ack.view) == id ? acknowledgementsNeeded : voteThresholds.weakQuorum - 1
     sendNewView(&effects)
-    return .accepted(
-      .viewChangeAck,
-      Values(
-        .replica, ack.subject.index, .view, ack.view.number, .have, ackCount, .need,
-        requiredAckCount))
+    return .acknowledgementCounted(ack, have: ackCount, need: requiredAckCount)
   }
 
   /// Stores an acknowledgement unless it is a duplicate or obsolete, and returns whether it was
@@ -212,9 +207,9 @@ extension Replica {
     let unconfirmedMessages: [ViewChange] = unconfirmedViewChanges(in: newView)
     let viewChangeCount: Int = newView.viewChanges.count
     guard let firstUnconfirmed = unconfirmedMessages.first else {
-      let values: Values = Values(
-        .view, newView.view.number, .have, viewChangeCount, .need, viewChangeCount)
-      if isOn(.ownWords) { reportDetail(.accepted(.ownWords, values), &effects) }
+      if isOn(.ownWords) {
+        reportDetail(.viewChangesConfirmed(viewChangeCount, for: newView.view), &effects)
+      }
       return nil
     }
     // Process the primary's own VIEW-CHANGE now, because the primary will not resend it. This
@@ -229,12 +224,9 @@ extension Replica {
     }
     macState.unconfirmedNewViews.removeAll { $0.replica == newView.replica }
     macState.unconfirmedNewViews.append(newView)
-    return .kept(
-      .ownWords,
-      Values(
-        .replica, firstUnconfirmed.replica.index, .view, newView.view.number, .have,
-        viewChangeCount - unconfirmedMessages.count,
-        .need, viewChangeCount))
+    return .viewChangeUnconfirmed(
+      from: firstUnconfirmed.replica, for: newView.view,
+      have: viewChangeCount - unconfirmedMessages.count, need: viewChangeCount)
   }
 
   /// Processes each buffered NEW-VIEW whose VIEW-CHANGEs have all been authenticated, and drops

@@ -49,10 +49,8 @@ extension Replica {
     // VIEW-CHANGE with MACs carries no certificates.
     _ = preparedCertificates(&effects)
     let claims: Claims = claims
-    let resultDetails: Values = Values(.have, claims.prePrepared.count, .view, view.number)
     if isOn(.prePreparedSet) {
-      let verdict: Verdict = claims.prePrepared.isEmpty ? .notYet : .accepted
-      reportDetail(RuleResult(.prePreparedSet, verdict, resultDetails), &effects)
+      reportDetail(.prePreparedSetSent(claims.prePrepared.count, for: view), &effects)
     }
     multicast(ViewChange(view: view, claims: claims, replica: id, by: signer), &effects)
     updateAcknowledgements(after: previousView, &effects)
@@ -66,9 +64,7 @@ extension Replica {
   func rejectionIfClaimsMalformed(in viewChange: ViewChange) -> RuleResult? {
     let h: SequenceNumber = viewChange.lowWatermark
     func rejection(_ n: SequenceNumber) -> RuleResult {
-      .refused(
-        .claimsInWindow,
-        Values(.n, n.number, .low, h.number, .high, (h + settings.logSize).number))
+      .malformedClaim(n, low: h, high: h + settings.logSize)
     }
     guard let claims = viewChange.claims, h >= .zero,
       claims.checkpoints.contains(where: { $0.sequence == h }),

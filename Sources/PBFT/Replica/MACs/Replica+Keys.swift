@@ -14,10 +14,7 @@ extension Replica {
     }
     // With MACs, only requests may be forwarded (§5.2). Reject other forwarded messages, because
     // the forwarder cannot check the MAC meant for this replica.
-    if link != message.author, isOn(.ownWords) {
-      guard case .replica(let forwarder) = link else { return .refused(.ownWords) }
-      return .refused(.ownWords, Values(.replica, forwarder.index))
-    }
+    if link != message.author, isOn(.ownWords) { return .forwardedWithMACs(by: link) }
     guard case .replica(let sender) = message.author,
       let keyNumber = message.authenticator.keyNumber(for: id)
     else { return nil }
@@ -38,8 +35,7 @@ extension Replica {
     if case .status(let status) = message, status.view.epoch != view.epoch {
       _ = sendEpochMessage(peerEpoch: status.view.epoch, to: message.author, &effects)
     }
-    return .refused(
-      .keyCurrent, Values(.replica, sender.index, .have, keyNumber, .need, signer.currentKeyNumber))
+    return .oldKey(keyNumber, from: sender, current: signer.currentKeyNumber)
   }
 
   /// Returns whether `key` is the number of the current MAC key; always true if the rule
@@ -93,19 +89,17 @@ extension Replica {
       keyRefreshState.value.lastExecutedAtKeyRefresh = isMissingMessages ? lastExecuted : nil
     }
     signer.keyRefreshCount += 1
-    effects.report(.accepted(.keyCurrent, Values(.need, signer.currentKeyNumber)))
+    effects.report(.keysRefreshed(to: signer.currentKeyNumber))
     effects.append(.broadcast(newKeyMessage))
   }
 
   mutating func receive(_ newKey: NewKey, _ effects: inout [Effect]) -> RuleResult {
     let sender: ReplicaID = newKey.replica
-    let resultDetails: Values = Values(
-      .replica, sender.index, .have, newKey.counter % Authenticator.keyCount)
     var keyCountersByReplica: [Int] = keyRefreshState.value.newKeyCounters
     while keyCountersByReplica.count <= sender.index { keyCountersByReplica.append(0) }
     guard settings.usesMACs, sender != id, newKey.counter > keyCountersByReplica[sender.index]
     else {
-      return .nothingNew(.keyCurrent, resultDetails)
+      return .newKeyReceived(newKey, isRedundant: true)
     }
     keyCountersByReplica[sender.index] = newKey.counter
     keyRefreshState.value.newKeyCounters = keyCountersByReplica
@@ -117,7 +111,7 @@ extension Replica {
       resend(.status(statusMessage), to: sender, &effects)
     }
     if !settings.emulates(.recoveringOnlyByTimer) { fetchState(onlyFrom: sender, &effects) }
-    return .accepted(.keyCurrent, resultDetails)
+    return .newKeyReceived(newKey, isRedundant: false)
   }
 
   /// Allows this replica to resend its STATUS once to each of `receivers`, in case a MAC key turns

@@ -15,9 +15,9 @@ extension Replica {
   mutating func sendNewViewWithMACs(_ effects: inout [Effect]) {
     let usableViewChanges: [ViewChange] = acknowledgedViewChanges
     guard usableViewChanges.count >= voteThresholds.newView else {
-      let traceDetails: Values = Values(
-        .view, view.number, .have, usableViewChanges.count, .need, voteThresholds.newView)
-      reportDetail(.notYet(.viewChangeAck, traceDetails), &effects)
+      reportDetail(
+        .tooFewAcknowledgedViewChanges(
+          for: view, have: usableViewChanges.count, need: voteThresholds.newView), &effects)
       return
     }
     let decision: ClaimDecision = newViewDecision(on: usableViewChanges)
@@ -32,13 +32,13 @@ extension Replica {
     // batches it lacks.
     let batchesToFetch: [Selection.Row] = missingBatches(of: selection)
     for row in batchesToFetch {
-      reportDetail(.notYet(.bodyHeld, Values(.n, row.sequence.number)), &effects)
+      reportDetail(.batchToRepropose(row.sequence, isHeld: false), &effects)
       let fetch: Fetch = Fetch(.batch(row.sequence, row.digest), replica: id, by: signer)
       effects.append(.broadcast(.fetch(fetch)))
     }
     guard batchesToFetch.isEmpty else { return }
     for row in selection.rows where needsBatch(row) {
-      reportDetail(.accepted(.bodyHeld, Values(.n, row.sequence.number)), &effects)
+      reportDetail(.batchToRepropose(row.sequence, isHeld: true), &effects)
     }
     multicastNewView(usableViewChanges, selection, &effects)
   }

@@ -20,7 +20,7 @@ extension Replica {
     // Add a log slot for n, because an uncommitted slot makes this replica ask the others for the
     // missing votes.
     log.addSlotIfMissing(n)
-    return .kept(.requestVouched, vouchingDetails(for: request, in: batch, at: n))
+    return vouchingResult(for: request, in: batch, at: n)
   }
 
   /// Returns whether some correct replica is known to have verified a request that this replica
@@ -40,8 +40,7 @@ extension Replica {
     else {
       return false
     }
-    reportDetail(
-      .accepted(.requestVouched, vouchingDetails(for: request, in: batch, at: n)), &effects)
+    reportDetail(vouchingResult(for: request, in: batch, at: n), &effects)
     return true
   }
 
@@ -53,14 +52,12 @@ extension Replica {
     1 + (log[n]?.prepareVotes.count { $0.digest == batch.digest && $0.replica != primary } ?? 0)
   }
 
-  private func vouchingDetails(for request: Request, in batch: Batch, at n: SequenceNumber)
-    -> Values
+  private func vouchingResult(for request: Request, in batch: Batch, at n: SequenceNumber)
+    -> RuleResult
   {
-    Values(
-      .client, Int(request.client.number), .n, n.number, .have,
-      vouchingReplicaCount(for: batch, at: n),
-      .need,
-      voteThresholds.weakQuorum)
+    .unverifiedRequest(
+      request, at: n, have: vouchingReplicaCount(for: batch, at: n), need: voteThresholds.weakQuorum
+    )
   }
 
   /// Processes each buffered PRE-PREPARE that now has f matching PREPAREs, and drops obsolete

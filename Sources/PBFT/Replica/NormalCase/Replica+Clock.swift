@@ -22,7 +22,7 @@ extension Replica {
       return nil
     }
     if let result = checkClockSkew(in: batch) { return result }
-    reportDetail(.accepted(.clockNear, Values(.clock, proposedClock, .ownClock, clock)), &effects)
+    reportDetail(.clockCheck(proposed: proposedClock, own: clock, isNear: true), &effects)
     return nil
   }
 
@@ -34,7 +34,7 @@ extension Replica {
     }
     let (distance, didOverflow) = proposedClock.subtractingReportingOverflow(clock)
     guard didOverflow || distance.magnitude > maxClockSkew.microseconds / 1_000 else { return nil }
-    return .refused(.clockNear, Values(.clock, proposedClock, .ownClock, clock))
+    return .clockCheck(proposed: proposedClock, own: clock, isNear: false)
   }
 
   /// Stores the batch's clock reading in the service state, keeping time monotonic: *time(n) =
@@ -81,8 +81,7 @@ extension Replica {
       effects.report(rejection)
       return false
     }
-    reportDetail(
-      RuleResult(.clockOnce, rejection.isNil ? .notYet : .accepted, Values(.n, n.number)), &effects)
+    reportDetail(.clockNotRechecked(n, wouldPass: rejection.isNil), &effects)
     return true
   }
 }

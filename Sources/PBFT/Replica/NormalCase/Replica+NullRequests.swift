@@ -23,14 +23,11 @@ extension Replica {
     idleTimerToken = nil
     guard isActive, isPrimary, transfer == nil, isOn(.idleNull) else { return }
     let n = nextSequence
-    let reportedValues = Values(
-      .n, n.number, .executed, lastExecuted.number, .high, highWatermark.number)
     // Like any other proposal, the null request must wait until the primary may assign the next
     // sequence number (§4.2).
-    guard mayAssign(n), !isBatchMissing else {
-      return effects.report(.notYet(.idleNull, reportedValues))
-    }
-    effects.report(.accepted(.idleNull, reportedValues))
-    assign(n, to: .null, &effects)
+    let mayPropose: Bool = mayAssign(n) && !isBatchMissing
+    effects.report(
+      .idleTimerExpired(n, executed: lastExecuted, high: highWatermark, mayPropose: mayPropose))
+    if mayPropose { assign(n, to: .null, &effects) }
   }
 }

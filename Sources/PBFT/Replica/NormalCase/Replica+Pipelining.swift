@@ -20,14 +20,13 @@ extension Replica {
   func checkTimestampRange(_ request: Request, _ effects: inout [Effect]) -> RuleResult? {
     let lastTimestamp: Timestamp = state.replies.lastTimestamp(of: request.client) ?? Timestamp(0)
     assert(settings.maxOutstanding > 1)
-    let resultDetails = Values(
-      .timestamp, request.timestamp.number, .lastTimestamp, lastTimestamp.number, .need,
-      settings.maxOutstanding)
     if hasTimestampBelowOne(request) { return .oldRequest(request.timestamp, last: lastTimestamp) }
-    guard settings.isWithinClientWindow(request.timestamp, of: lastTimestamp) else {
-      return .refused(.clientWindow, resultDetails)
-    }
-    reportDetail(.accepted(.clientWindow, resultDetails), &effects)
+    let isWithinWindow: Bool = settings.isWithinClientWindow(request.timestamp, of: lastTimestamp)
+    let result: RuleResult = .clientWindowCheck(
+      request.timestamp, last: lastTimestamp, window: settings.maxOutstanding,
+      isWithin: isWithinWindow)
+    guard isWithinWindow else { return result }
+    reportDetail(result, &effects)
     return nil
   }
 
@@ -50,14 +49,9 @@ extension Replica {
       return settings.isWithinClientWindow(request.timestamp, of: lastTimestamp)
     }
     if isOff(.clientOrder) { return true }
-    let resultDetails = Values(
-      .client, Int(request.client.number), .timestamp, request.timestamp.number,
-      .lastTimestamp, lastTimestamp.number)
     let hasNextTimestamp = request.timestamp == lastTimestamp.next
     reportDetail(
-      hasNextTimestamp
-        ? .accepted(.clientOrder, resultDetails) : .notYet(.clientOrder, resultDetails),
-      &effects)
+      .clientOrderCheck(of: request, last: lastTimestamp, isNext: hasNextTimestamp), &effects)
     return hasNextTimestamp
   }
 

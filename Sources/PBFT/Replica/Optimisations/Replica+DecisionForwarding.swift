@@ -31,14 +31,14 @@ extension Replica {
   mutating func receive(_ decision: Decided, _ effects: inout [Effect]) -> RuleResult {
     let n: SequenceNumber = decision.sequence
     guard settings.forwardsDecisions, isOn(.decisionVouched) else {
-      return .refused(.decisionVouched, Values(.n, n.number))
+      return .decisionNotCounted(n, isRedundant: false)
     }
     guard decision.epoch == view.epoch, n <= epochEnd else {
       return .epochMismatch(View(0, in: decision.epoch), ownView: view)
     }
     guard n > lastExecuted,
       !forwardedDecisions.contains(where: { $0.sequence == n && $0.replica == decision.replica })
-    else { return .nothingNew(.decisionVouched, Values(.n, n.number)) }
+    else { return .decisionNotCounted(n, isRedundant: true) }
     guard isWithinWatermarks(n) else {
       return .outsideWatermarks(n, low: lowWatermark, high: highWatermark)
     }
@@ -52,9 +52,7 @@ extension Replica {
     optimisations.forwardedDecisions.append(decision)
     let matchingCount: Int = decisionCount(agreeingWith: decision)
     execute(&effects)
-    return RuleResult(
-      .decisionVouched, matchingCount >= voteThresholds.weakQuorum ? .accepted : .kept,
-      Values(.n, n.number, .have, matchingCount, .need, voteThresholds.weakQuorum))
+    return .decisionCounted(n, have: matchingCount, need: voteThresholds.weakQuorum)
   }
 
   private func decisionCount(agreeingWith decision: Decided) -> Int {

@@ -2,11 +2,9 @@
 extension Replica {
   mutating func receive(_ read: ReadRequest, _ effects: inout [Effect]) -> RuleResult {
     let request: Request = read.request
-    let traceDetails: Values = Values(
-      .client, Int(request.client.number), .timestamp, request.timestamp.number)
     // Check that the operation really is read-only, instead of trusting the client (§5.1).
     guard settings.hasFastReads, request.operation.isReadOnly || isOff(.onlyReads) else {
-      return .refused(.onlyReads, traceDetails)
+      return .notReadOnly(request)
     }
     if let pendingRequest = pendingReads.first(where: { $0.request.client == request.client })?
       .request,
@@ -20,7 +18,7 @@ extension Replica {
       return reason
     }
     answer(read, &effects)
-    return .accepted(.readCommitted, Values(.executed, lastExecuted.number))
+    return .readAnswered(executed: lastExecuted)
   }
 
   /// The reason why this replica must defer read-only requests, or nil if it can answer them.
@@ -30,30 +28,26 @@ extension Replica {
     if let lastSequenceOfEpoch = pendingMembers?.since, lastExecuted >= lastSequenceOfEpoch,
       isOn(.noReadsAtChange)
     {
-      return .kept(.noReadsAtChange, Values(.n, lastSequenceOfEpoch.number))
+      return .readAwaitsReconfiguration(after: lastSequenceOfEpoch)
     }
     // A read-only request must be answered from committed state (§5.1), unless that rule is
     // disabled.
     if let tentativeExecution, isOn(.readCommitted) {
-      return .kept(
-        .readCommitted,
-        Values(.n, tentativeExecution.sequence.number, .executed, lastExecuted.number))
+      return .readAwaitsCommit(of: tentativeExecution.sequence, executed: lastExecuted)
     }
     if let awaitedCheckpoint = transfer?.sequence
       ?? (lastExecuted < lowWatermark ? lowWatermark : nil)
     {
-      return .kept(
-        .stateTransfer, Values(.n, awaitedCheckpoint.number, .executed, lastExecuted.number))
+      return .readAwaitsState(at: awaitedCheckpoint, executed: lastExecuted)
     }
     guard isOn(.readAfterRollBack) else { return nil }
     // A client may have accepted a tentative result that this replica has since rolled back, so
     // wait until that sequence number is executed again.
     let requiredSequence: SequenceNumber = optimisations.minSequenceForReads
     if requiredSequence > tentativeExecution?.sequence ?? lastExecuted {
-      return .kept(
-        .readAfterRollBack, Values(.n, requiredSequence.number, .executed, lastExecuted.number))
+      return .readAwaitsReexecution(of: requiredSequence, executed: lastExecuted)
     }
-    return isActive ? nil : .kept(.readAfterRollBack, Values(.ownView, view.number))
+    return isActive ? nil : .readAwaitsNewView(view)
   }
 
   mutating func answerPendingReads(_ effects: inout [Effect]) {
@@ -61,11 +55,10 @@ extension Replica {
     guard !reads.isEmpty, !isMember || reasonToDeferReads == nil else { return }
     optimisations.pendingReads.removeAll()
     guard isMember else { return }
-    let traceDetails: Values = Values(.executed, lastExecuted.number)
     for read in reads {
       processDeferred(.read(read), &effects) { replica, effects in
         replica.answer(read, &effects)
-        return .accepted(.readCommitted, traceDetails)
+        return .readAnswered(executed: replica.lastExecuted)
       }
     }
   }

@@ -33,7 +33,7 @@ extension Replica {
     optimisations.rolledBackExecution = nil
     state = committedState
     effects.appendObservation(.executedTentatively(execution))
-    reportDetail(.accepted(.tentativePrepared, Values(.n, n.number)), &effects)
+    reportDetail(.executedTentatively(n), &effects)
     for outcome in outcomes where !outcome.isSkipped {
       guard let result = outcome.result else { continue }
       reply(.tentative, to: outcome.request, result, mayDigest: true, &effects)
@@ -53,8 +53,7 @@ extension Replica {
   /// still to execute (§5.1).
   func reportBlockedTentativeExecution(of n: SequenceNumber, _ effects: inout [Effect]) {
     guard n > lastExecuted.next else { return }
-    let values: Values = Values(.n, n.number, .executed, lastExecuted.number)
-    reportDetail(.notYet(.tentativePrepared, values), &effects)
+    reportDetail(.tentativeExecutionWaits(n, executed: lastExecuted), &effects)
   }
 
   /// Makes the tentative execution of `batch` at `n` permanent, now that the batch has committed.
@@ -74,7 +73,7 @@ extension Replica {
     state = tentativeState
     optimisations.tentativeExecution = nil
     optimisations.tentativeState = nil
-    reportDetail(.notYet(.rollBack, Values(.n, n.number)), &effects)
+    reportDetail(.tentativeExecutionCommitted(n), &effects)
     for (index, outcome) in tentativeExecution.outcomes.enumerated() {
       guard let result = outcome.result else {
         postpone(outcome.request)
@@ -105,9 +104,7 @@ extension Replica {
     optimisations.minSequenceForReads = max(
       optimisations.minSequenceForReads, tentativeExecution.sequence)
     effects.appendObservation(.rolledBack(tentativeExecution))
-    let values: Values = Values(
-      .n, tentativeExecution.sequence.number, .view, tentativeExecution.view.number)
-    reportDetail(.accepted(.rollBack, values), &effects)
+    reportDetail(.rolledBack(tentativeExecution.sequence, of: tentativeExecution.view), &effects)
   }
 
   /// Resends the tentative reply to a retransmitted request, if the request has executed

@@ -7,7 +7,7 @@ extension Replica {
       return nil
     }
     return sender.index < settings.machineCount
-      ? .refused(.sameEpoch, Values(.replica, sender.index)) : .unknownSender(sender)
+      ? .senderNotMember(sender) : .unknownSender(sender)
   }
 
   /// Returns whether `sender` may send this message.
@@ -45,8 +45,7 @@ extension Replica {
     switch message {
     case .checkpoint(let checkpoint) where checkpoint.epoch > view.epoch:
       isBehind = true
-      return .kept(
-        .sameEpoch, Values(.view, View(0, in: checkpoint.epoch).number, .ownView, view.number))
+      return .checkpointOfLaterEpoch(checkpoint.epoch, ownView: view)
     case .viewChange(let viewChange): (v, sender) = (viewChange.view, viewChange.replica)
     case .newView(let newView): (v, sender) = (newView.view, newView.replica)
     default: return nil
@@ -69,6 +68,6 @@ extension Replica {
   /// Only the next epoch's members may order requests from that point on.
   @inline(__always)
   func checkEndOfEpoch(_ n: SequenceNumber) -> RuleResult? {
-    n <= epochEnd ? nil : .refused(.oldVotesVoid, Values(.n, n.number, .high, epochEnd.number))
+    n <= epochEnd ? nil : .beyondEndOfEpoch(n, end: epochEnd)
   }
 }

@@ -73,14 +73,13 @@ extension Replica {
   mutating func receive(_ message: Epoch, _ effects: inout [Effect]) -> RuleResult {
     if message.number < view.epoch {
       let sentCount = sendEpochMessage(peerEpoch: message.number, to: message.sender, &effects)
-      return .accepted(.statusHelps, Values(.have, sentCount))
+      return .earlierEpochAnswered(messageCount: sentCount)
     }
     let previousEpoch = view.epoch
     if let result = applyEpochProofs(message.proofs, &effects) { return result }
     if message.number == view.epoch { recordHandoverConfirmation(message.sender, &effects) }
-    let resultDetails = Values(.n, settings.members.since.number, .view, view.number)
-    return view.epoch > previousEpoch
-      ? .accepted(.epochProof, resultDetails) : .nothingNew(.epochProof, resultDetails)
+    return .epochProofsApplied(
+      since: settings.members.since, reaching: view, isRedundant: view.epoch == previousEpoch)
   }
 
   /// Applies, in order, the proofs of reconfigurations that the replica has missed.
@@ -106,19 +105,16 @@ extension Replica {
   {
     let earlierMemberships = membershipHistory.prefix(view.epoch)
     let signerCount = proof.signerCount(among: settings.members, after: earlierMemberships)
-    let resultDetails = Values(
-      .n, proof.members.since.number, .view, View(0, in: proof.members.epoch).number, .have,
-      signerCount,
-      .need, voteThresholds.stableCheckpoint)
-    guard signerCount >= voteThresholds.stableCheckpoint else {
-      return .refused(.epochProof, resultDetails)
+    let requiredCount: Int = voteThresholds.stableCheckpoint
+    guard signerCount >= requiredCount else {
+      return .invalidEpochProof(of: proof.members, have: signerCount, need: requiredCount)
     }
     // A lagging member may still catch up by executing requests. It therefore postpones applying
     // the proof until its resend timer fires with no progress made.
     guard lastExecuted >= proof.members.since || !isMember || resendTimeoutsWithoutProgress > 0
     else {
       isBehind = true
-      return .kept(.epochProof, resultDetails)
+      return .epochProofPostponed(of: proof.members, have: signerCount, need: requiredCount)
     }
     let startingCheckpoint = proof.startingCheckpoint(after: earlierMemberships)
     storeEpochProof(proof, &effects)

@@ -9,23 +9,25 @@ extension Replica {
   mutating func completeReconfiguration(_ effects: inout [Effect]) {
     if let nextMembers = pendingMembers {
       let skipsCheckpointWait = isOff(.stableHandOver) || isOff(.changeAtCheckpoint)
-      let resultDetails = Values(.n, nextMembers.since.number, .executed, lastExecuted.number)
       // The replica may still be fetching the checkpoint's state, which it needs to prove the new
       // membership to others.
       if nextMembers.since <= lastExecuted,
         skipsCheckpointWait
           || (nextMembers.since <= lowWatermark && holdsState(at: nextMembers.since))
       {
-        effects.report(.accepted(.stableHandOver, resultDetails))
+        effects.report(
+          .epochEndReached(nextMembers.since, executed: lastExecuted, mayBeginNext: true))
         // Write the proof of the new membership to disk before sending any message in the new
         // epoch.
         buildEpochProof(nextMembers, &effects)
         beginEpoch(nextMembers, from: nil, &effects)
         announceEpoch(&effects)
       } else if lastExecuted >= nextMembers.since {
-        reportDetail(.notYet(.stableHandOver, resultDetails), &effects)
+        reportDetail(
+          .epochEndReached(nextMembers.since, executed: lastExecuted, mayBeginNext: false), &effects
+        )
       } else {
-        reportDetail(.notYet(.changeAtCheckpoint, Values(.n, nextMembers.since.number)), &effects)
+        reportDetail(.epochEndNotReached(nextMembers.since), &effects)
       }
     }
     // If the user has disabled the wait for a stable checkpoint, an epoch can begin before the
@@ -53,8 +55,8 @@ extension Replica {
     signer = signer.advanced(toEpoch: nextMembers.epoch)
     updateMembership()
     if settings.hasOptimisations { trimOptimisationState() }
-    effects.report(.accepted(.oldKeysErased, Values(.view, view.number)))
-    effects.report(.accepted(.sameEpoch, Values(.view, view.number)))
+    effects.report(.oldEpochKeyErased(entering: view))
+    effects.report(.epochEntered(view))
     effects.appendObservation(.epoch(nextMembers))
     guard isMember else {
       for entry in waitingRequests { relay(entry.request, &effects) }
@@ -114,8 +116,7 @@ extension Replica {
     for slot in slotsAfterEpochEnd {
       for request in slot.batch?.requests ?? [] { enqueue(request) }
     }
-    effects.report(
-      .accepted(.oldVotesVoid, Values(.n, lastSequence.number, .have, slotsAfterEpochEnd.count)))
+    effects.report(.slotsDiscarded(slotsAfterEpochEnd.count, after: lastSequence))
   }
 
   /// Returns whether the replica has executed up to sequence number `n` and is not fetching a
@@ -158,7 +159,7 @@ extension Replica {
   @inline(__always)
   func nullRequestToFillEpoch(_ effects: inout [Effect]) -> Batch? {
     guard mustProposeNullRequests else { return nil }
-    reportDetail(.accepted(.fillToCheckpoint, Values(.n, nextSequence.number)), &effects)
+    reportDetail(.epochFilledWithNull(nextSequence), &effects)
     return .null
   }
 
@@ -167,10 +168,7 @@ extension Replica {
   /// If the primary stalls the reconfiguration, the timeout replaces the primary. The timer
   /// restarts after each execution.
   mutating func startReconfigurationTimer(_ effects: inout [Effect]) {
-    startViewChangeTimer(
-      .change,
-      .accepted(
-        .pendingWaits, Values(.n, epochEnd.number, .duration, timeout.microseconds)), &effects)
+    startViewChangeTimer(.change, .timerStarted(untilEpochEnd: epochEnd, for: timeout), &effects)
   }
 
   /// The signer for the next CHECKPOINT.

@@ -18,11 +18,11 @@ extension Replica {
     }
     if settings.members.contains(replica) { confirmedMembers.insert(replica) }
     newMembersWithState = confirmedMembers
-    let quorumProgress = Values(.have, confirmedMembers.count, .need, voteThresholds.quorum)
-    guard settings.members.isQuorum(confirmedMembers) else {
-      return reportDetail(.notYet(.stayUntilTakenOver, quorumProgress), &effects)
-    }
-    effects.report(.accepted(.stayUntilTakenOver, quorumProgress))
+    let isComplete: Bool = settings.members.isQuorum(confirmedMembers)
+    let result: RuleResult = .handoverConfirmed(
+      have: confirmedMembers.count, need: voteThresholds.quorum, isComplete: isComplete)
+    guard isComplete else { return reportDetail(result, &effects) }
+    effects.report(result)
     endStateHandover()
   }
 
@@ -67,6 +67,6 @@ extension Replica {
       if view.epoch > 0 { _ = sendEpochMessage(peerEpoch: 0, to: message.author, &effects) }
     default: break
     }
-    return .refused(.sameEpoch, Values(.replica, id.index, .view, view.number))
+    return .receiverNotMember(id, in: view)
   }
 }

@@ -96,13 +96,13 @@ extension Replica {
       change, since: isOff(.changeAtCheckpoint) ? n : nextCheckpoint)
     state.memberships.append(nextMembers)
     updateMembership()
-    reportDetail(
-      .accepted(.changeAtCheckpoint, Values(.n, nextMembers.since.number, .interval, interval)),
-      &effects)
-    reportDetail(.notYet(.oldKeysErased, Values(.view, view.number)), &effects)
+    reportDetail(.changeScheduled(after: nextMembers.since, interval: interval), &effects)
+    reportDetail(.epochKeyKept(in: view), &effects)
     if isPrimary {
-      let rule = nextMembers.since == n ? Rule.fillToCheckpoint : .pendingWaits
-      reportDetail(.notYet(rule, Values(.n, nextMembers.since.number)), &effects)
+      reportDetail(
+        nextMembers.since == n
+          ? .noNullRequestsNeeded(end: n) : .primaryHasNoTimer(untilEpochEnd: nextMembers.since),
+        &effects)
     }
     return "epoch \(nextMembers.epoch) after n = \(nextMembers.since.number)"
   }
@@ -112,41 +112,34 @@ extension Replica {
   private func rejection(
     of change: MembershipChange, by client: ClientID, at n: SequenceNumber, _ members: Membership
   ) -> (RuleResult, String)? {
-    let requestedAndCurrentEpochs = Values(.have, change.epoch, .need, members.epoch)
+    let inapplicable: RuleResult = .inapplicableChange(change, to: members)
     if !client.isAdministrator {
-      return (
-        .refused(.administratorAsks, Values(.client, Int(client.number))),
-        "only admin may change the members"
-      )
+      return (.notAdministrator(client), "only admin may change the members")
     }
     if members.since >= n {
-      return (
-        .refused(.oneChange, Values(.n, members.since.number)), "epoch \(members.epoch) is pending"
-      )
+      return (.otherChangePending(until: members.since), "epoch \(members.epoch) is pending")
     }
     if change.epoch != members.epoch {
       return (
-        .refused(.changeForEpoch, requestedAndCurrentEpochs),
+        inapplicable,
         "it is made for epoch \(change.epoch), and this is epoch \(members.epoch)"
       )
     }
     for replica in change.joining {
       if members.contains(replica) {
-        return (
-          .refused(.changeForEpoch, requestedAndCurrentEpochs), "\(replica) is a member already"
-        )
+        return (inapplicable, "\(replica) is a member already")
       }
       if replica.index >= settings.machineCount {
-        return (.refused(.changeForEpoch, requestedAndCurrentEpochs), "there is no \(replica)")
+        return (inapplicable, "there is no \(replica)")
       }
     }
     if let nonMember = change.leaving.first(where: { !members.contains($0) }) {
-      return (.refused(.changeForEpoch, requestedAndCurrentEpochs), "\(nonMember) is no member")
+      return (inapplicable, "\(nonMember) is no member")
     }
     let newMemberCount = members.cluster.replicaCount + change.joining.count - change.leaving.count
     guard newMemberCount >= (isOff(.leastMembers) ? 1 : 4) else {
       return (
-        .refused(.leastMembers, Values(.have, newMemberCount, .need, 4)),
+        .tooFewMembers(have: newMemberCount, need: 4),
         "\(newMemberCount) members would tolerate no fault"
       )
     }

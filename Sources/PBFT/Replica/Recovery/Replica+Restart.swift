@@ -143,12 +143,11 @@ extension StableStorage {
   public func durabilityViolations(of replica: Replica) -> [RuleResult] {
     var violations: [RuleResult] = []
     if view < replica.view || (view == replica.view && isActive != replica.isActive) {
-      let rule: Rule = replica.isActive ? .durableNewView : .durableView
-      violations.append(.refused(rule, Values(.view, replica.view.number, .ownView, view.number)))
+      violations.append(.viewNotSaved(replica.view, wasEntered: replica.isActive, savedView: view))
     }
     for slot in replica.log.slots { violations += durabilityViolations(in: slot, of: replica) }
     for checkpoint in replica.ownCheckpoints where !checkpoints.contains(checkpoint) {
-      violations.append(.refused(.durableCheckpoint, Values(.n, checkpoint.sequence.number)))
+      violations.append(.checkpointNotSaved(checkpoint.sequence))
     }
     var lastExecutedOnDisk = checkpoints.last?.sequence ?? .zero
     while self[lastExecutedOnDisk.next]?.executedBatch != nil,
@@ -158,9 +157,7 @@ extension StableStorage {
     }
     if lastExecutedOnDisk < replica.lastExecuted {
       violations.append(
-        .refused(
-          .durableExecuted,
-          Values(.n, lastExecutedOnDisk.number, .executed, replica.lastExecuted.number)))
+        .executionNotSaved(after: lastExecutedOnDisk, executed: replica.lastExecuted))
     }
     return violations
   }
@@ -168,22 +165,19 @@ extension StableStorage {
   private func durabilityViolations(in slot: Slot, of replica: Replica) -> [RuleResult] {
     var violations: [RuleResult] = []
     let entry = self[slot.sequence]
-    let violationDetails = Values(.n, slot.sequence.number, .view, replica.view.number)
     if let prePrepare = slot.prePrepare,
       prePrepare.replica == replica.id
         || slot.prepares.contains(where: { $0.replica == replica.id }),
       entry?.acceptedPrePrepare != prePrepare
     {
-      violations.append(.refused(.durablePrePrepared, violationDetails))
+      violations.append(.prePrepareNotSaved(slot.sequence, in: replica.view))
     }
     if let commit = slot.commits.first(where: { $0.replica == replica.id }),
       entry?.preparedProof?.view != commit.view || entry?.preparedProof?.digest != commit.digest
     {
-      violations.append(.refused(.durablePrepared, violationDetails))
+      violations.append(.certificateNotSaved(slot.sequence, in: replica.view))
     } else if let proof = slot.certificate, entry?.preparedProof?.view ?? View(-1) < proof.view {
-      violations.append(
-        .refused(
-          .durablePrepared, Values(.n, slot.sequence.number, .view, proof.view.number)))
+      violations.append(.certificateNotSaved(slot.sequence, in: proof.view))
     }
     return violations
   }

@@ -73,10 +73,10 @@ extension Replica {
     }
     resendTimerToken = nil
     guard isOn(.resend) else { return }
-    let resultDetails = Values(
-      .executed, lastExecuted.number, .low, lowWatermark.number, .view, view.number)
+    effects.report(
+      .resendTimerExpired(
+        executed: lastExecuted, low: lowWatermark, in: view, isMissingMessages: isMissingMessages))
     guard isMissingMessages else {
-      effects.report(.notYet(.resend, resultDetails))
       // If the user fired the timer manually, send a STATUS anyway, because other replicas may be
       // further ahead.
       if token == Self.forcedToken, !settings.emulates(.statusOnlyIfMessagesMissing) {
@@ -85,7 +85,6 @@ extension Replica {
       }
       return
     }
-    effects.report(.accepted(.resend, resultDetails))
     requestMissingMessages(&effects)
   }
 
@@ -132,9 +131,8 @@ extension Replica {
     _ peer: ReplicaID, isBidirectional: Bool, _ effects: inout [Effect]
   ) {
     guard isOn(.reconnect) else { return }
-    let resultDetails = Values(.replica, peer.index)
-    guard isBidirectional else { return effects.report(.notYet(.reconnect, resultDetails)) }
-    effects.report(.accepted(.reconnect, resultDetails))
+    effects.report(.linkRestored(to: peer, isBidirectional: isBidirectional))
+    guard isBidirectional else { return }
     recordCatchUpRequest()
     allowStatusRetry(to: [peer])
     effects.append(.send(.status(statusMessage), to: .replica(peer)))
@@ -171,7 +169,7 @@ extension Replica {
     guard isOn(.statusHelps) else { return .kept(.statusHelps) }
     if status.view.epoch != view.epoch {
       let sentCount = sendEpochMessage(peerEpoch: status.view.epoch, to: recipient, &effects)
-      return .accepted(.statusHelps, Values(.replica, status.replica.index, .have, sentCount))
+      return .statusAnswered(from: status.replica, messageCount: sentCount)
     }
     let initialEffectCount = effects.count
     if !settings.members.contains(status.replica), view.epoch > 0,
@@ -180,9 +178,7 @@ extension Replica {
       // The sender is not a member of the cluster, so it needs no votes. A replica that was removed
       // uses STATUS to learn whether the current members have received the service state.
       if hasEpochProofsAndState { effects.append(.send(epochMessage, to: recipient)) }
-      return .accepted(
-        .statusHelps,
-        Values(.replica, status.replica.index, .have, effects.count - initialEffectCount))
+      return .statusAnswered(from: status.replica, messageCount: effects.count - initialEffectCount)
     }
     if status.view < view || (status.view == view && !status.isActive) {
       if settings.usesMACs { resendAcknowledgements(to: status.replica, &effects) }
@@ -220,9 +216,7 @@ extension Replica {
     {
       isBehind = true
     }
-    return .accepted(
-      .statusHelps,
-      Values(.replica, status.replica.index, .have, effects.count - initialEffectCount))
+    return .statusAnswered(from: status.replica, messageCount: effects.count - initialEffectCount)
   }
 
   /// Resends the PRE-PREPAREs and votes that the sender of a STATUS is missing.
@@ -323,10 +317,7 @@ extension Replica {
     if !isActive, let ownViewChange = viewChangeToResend {
       effects.append(.broadcast(ownViewChange))
       if reasonNotToStartTimer == nil {
-        startViewChangeTimer(
-          .newView,
-          .accepted(.newViewTimer, Values(.view, view.number, .duration, timeout.microseconds)),
-          &effects)
+        startViewChangeTimer(.newView, .newViewTimerRestarted(view, for: timeout), &effects)
       }
     }
     effects.append(.broadcast(.status(statusMessage)))

@@ -54,11 +54,10 @@ extension Replica {
     _ checkpoint: Checkpoint, votes voteCount: Int, _ effects: inout [Effect]
   ) {
     if exceedsHighWatermark(checkpoint.sequence), voteCount < voteThresholds.stateTransfer {
-      let resultDetails = Values(
-        .have, voteCount, .need, voteThresholds.stateTransfer, .n, checkpoint.sequence.number,
-        .high,
-        highWatermark.number)
-      reportDetail(.notYet(.checkpointVouched, resultDetails), &effects)
+      reportDetail(
+        .tooFewCheckpointsToFetch(
+          checkpoint.sequence, have: voteCount, need: voteThresholds.stateTransfer,
+          high: highWatermark), &effects)
     }
     // With MACs, messages can be lost whenever session keys are replaced. After one resend timeout
     // without progress, therefore, also fetch a checkpoint that lies between the watermarks.
@@ -91,11 +90,8 @@ extension Replica {
     // waiting for a NEW-VIEW (§4.4).
     if isActive { stopViewChangeTimer(&effects) }
     effects.report(
-      .accepted(
-        .stateTransfer,
-        Values(
-          .n, n.number, .executed, lastExecuted.number, .have, peersWithState.count, .high,
-          highWatermark.number)))
+      .stateTransferStarted(
+        to: n, executed: lastExecuted, sourceCount: peersWithState.count, high: highWatermark))
     fetchState(&effects)
   }
 
@@ -143,9 +139,7 @@ extension Replica {
   func fetchBatch(at n: SequenceNumber, from sources: [ReplicaID], _ effects: inout [Effect]) {
     guard let prePrepare = log[at: n].prePrepare else { return }
     // The slot is not pre-prepared until its batch m is in the log (§4.2).
-    reportDetail(
-      .notYet(.prePrepared, Values(.n, prePrepare.sequence.number, .view, prePrepare.view.number)),
-      &effects)
+    reportDetail(.batchMissing(prePrepare.sequence, in: prePrepare.view), &effects)
     let fetch = Fetch(.batch(prePrepare.sequence, prePrepare.digest), replica: id, by: signer)
     for source in sources where source != id {
       effects.append(.send(.fetch(fetch), to: .replica(source)))
@@ -154,7 +148,6 @@ extension Replica {
 
   mutating func receive(_ fetch: Fetch, _ effects: inout [Effect]) -> RuleResult {
     let recipient = Principal.replica(fetch.replica)
-    let resultDetails = Values(.n, fetch.item.sequence.number, .replica, fetch.replica.index)
     let content: DataMessage.Content?
     switch fetch.item {
     case .batch(let n, let digest):
@@ -169,12 +162,12 @@ extension Replica {
       if let ownCheckpoint = ownCheckpoints.first, ownCheckpoint.sequence >= fetch.item.sequence {
         resend(.checkpoint(ownCheckpoint.message), to: fetch.replica, &effects)
       }
-      return .refused(.dataHeld, resultDetails)
+      return .fetchReceived(fetch, hasItem: false)
     }
     let data: DataMessage = DataMessage(
       fetch.item, content, replica: id, by: signer.usingSingleMAC(for: fetch.replica))
     effects.append(.send(.data(data), to: recipient))
-    return .accepted(.dataHeld, resultDetails)
+    return .fetchReceived(fetch, hasItem: true)
   }
 
   mutating func receive(_ data: DataMessage, _ effects: inout [Effect]) -> RuleResult {
@@ -182,15 +175,15 @@ extension Replica {
     switch (data.item, data.content) {
     case (.batch(_, let digest), .batch(let batch)):
       if settings.usesMACs, storeAwaitedBatch(batch, at: n, &effects) {
-        return .accepted(.dataDigest, Values(.n, n.number, .held, batch.digest.integerPrefix))
+        return .dataAccepted(n, batch.digest)
       }
       guard log.hasSlot(n), log[at: n].prePrepare?.digest == digest,
         !log[at: n].hasBatch
       else {
-        return unrequestedDataResult(
-          n, isDuplicate: log[n]?.batches.contains(batch) ?? (n <= lowWatermark))
+        return .unrequestedData(
+          n, isRedundant: log[n]?.batches.contains(batch) ?? (n <= lowWatermark))
       }
-      guard batch.digest == digest || isOff(.dataDigest) else { return wrongDigestResult(data) }
+      guard batch.digest == digest || isOff(.dataDigest) else { return .dataDigestMismatch(data) }
       // Fetched requests must be authentic, like all other requests (§4.2). With MACs, it is enough
       // that some correct replica is known to have verified the request.
       for request in batch.requests
@@ -209,28 +202,16 @@ extension Replica {
       return installBatch(batch, at: n, &effects)
     case (.state(_, let digest), .state(let snapshot)):
       guard let transfer, transfer.sequence == n, transfer.digest == digest else {
-        return unrequestedDataResult(n, isDuplicate: n <= lastExecuted)
+        return .unrequestedData(n, isRedundant: n <= lastExecuted)
       }
-      guard snapshot.digest == digest || isOff(.dataDigest) else { return wrongDigestResult(data) }
+      guard snapshot.digest == digest || isOff(.dataDigest) else {
+        return .dataDigestMismatch(data)
+      }
       install(snapshot, n, digest, &effects)
-      return .accepted(.dataDigest, Values(.n, n.number, .held, digest.integerPrefix))
+      return .dataAccepted(n, digest)
     default:
-      return .refused(.dataWanted, Values(.n, n.number))
+      return .unrequestedData(n, isRedundant: false)
     }
-  }
-
-  /// Returns the verdict on a DATA message that the replica is not waiting for: ignored if
-  /// `isDuplicate` is true, and otherwise rejected.
-  private func unrequestedDataResult(_ n: SequenceNumber, isDuplicate: Bool) -> RuleResult {
-    RuleResult(.dataWanted, isDuplicate ? .nothingNew : .refused, Values(.n, n.number))
-  }
-
-  private func wrongDigestResult(_ data: DataMessage) -> RuleResult {
-    .refused(
-      .dataDigest,
-      Values(
-        .n, data.item.sequence.number, .held, data.item.digest.integerPrefix, .offered,
-        data.content.digest.integerPrefix))
   }
 
   /// Stores a batch that arrived after its PRE-PREPARE was accepted, and resumes agreement on that
@@ -254,7 +235,7 @@ extension Replica {
     }
     startViewChangeTimerIfNeeded(&effects)
     propose(&effects)
-    return .accepted(.dataDigest, Values(.n, n.number, .held, batch.digest.integerPrefix))
+    return .dataAccepted(n, batch.digest)
   }
 
   /// Installs a fetched checkpoint state and resumes execution, without ending any view change in
