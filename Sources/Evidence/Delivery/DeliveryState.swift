@@ -44,9 +44,13 @@ package struct DeliveryState: Hashable, Sendable {
     resultAfterBuffering.map(DeliveryStatus.judged) ?? status
   }
 
-  /// The reason why the recipient buffered the message; nil unless the message is still buffered.
+  /// The result with which the recipient put the message aside; nil unless it may check it again.
   var bufferingReason: RuleResult? {
-    if case .judged(let result) = latestStatus, result.isDeferred { result } else { nil }
+    if case .judged(let result) = latestStatus, result.isDeferred || result.mayBeEarly {
+      result
+    } else {
+      nil
+    }
   }
 
   /// Whether the outcome of the delivery can no longer change.

@@ -117,6 +117,17 @@ extension History {
     tracker.sentMessage.lastTrackedStep = max(nextStep - 1, tracker.sentMessage.step)
   }
 
+  private func mayBeRechecked(_ copy: SentCopy, in steps: ClosedRange<Int>) -> Bool {
+    guard copy.state.bufferingReason?.mayBeEarly == true, !copy.state.recipientIsTwin,
+      case .replica(let id) = copy.to
+    else { return copy.isBufferedForRecheck }
+    // Many rejected messages are never checked again, so look at the recipient instead of replaying.
+    func isHeld(at step: Int) -> Bool {
+      world(at: step).pbftReplica(id)?.holdsEarlyCopy(of: copy.message) == true
+    }
+    return isHeld(at: steps.lowerBound - 1) && !isHeld(at: steps.upperBound)
+  }
+
   /// Returns whether the tracked message may be delivered, dropped or otherwise affected during
   /// `steps`.
   ///
@@ -129,7 +140,7 @@ extension History {
     {
       return true
     }
-    if copies.contains(where: \.isBufferedForRecheck) { return true }
+    if copies.contains(where: { mayBeRechecked($0, in: steps) }) { return true }
     let pendingCopies = copies.filter(\.status.isPending)
     if !pendingCopies.isEmpty {
       let lastStep = steps.upperBound

@@ -141,13 +141,6 @@ public struct EventArchive: Sendable {
   }
 }
 
-extension Message.Kind {
-  /// Whether this kind is a proposal or a vote of the normal case (§4.2).
-  fileprivate var isProposalOrVote: Bool {
-    self == .prePrepare || self == .prepare || self == .commit
-  }
-}
-
 extension CrashTolerantMessage {
   /// Whether the message belongs to a view change of VR or to phase 1 of Multi-Paxos.
   var isViewChangeMessage: Bool {

@@ -144,6 +144,7 @@ extension DeliveryFormatter {
     if case .judged(let result)? = messageToReceiver?.status {
       return result.rule == .keyCurrent && result.verdict == .refused
     }
-    return world.pbftReplica(id).map { $0.currentKeyNumber != key } ?? false
+    return world.pbftReplica(id).map { $0.currentKeyNumber != key && $0.checksKey(of: message) }
+      ?? false
   }
 }

@@ -45,6 +45,8 @@ package struct DeliveryFormatter: Sendable {
     case .lost(let lossReason):
       "\(recipient) never receives the message, which was lost at \(messageCopy.finalStatusTime?.roundedSecondsText ?? "") s "
         + "(\(formatter.lossExplanation(lossReason, sentMessage.from, messageCopy.to)))."
+    case .judged where isHeldAsEarly:
+      "\(recipient) keeps a copy, in case it can use it later (not in the paper)."
     case .judged(let result):
       result.rule == .higherViewKept && messageCopy.deferredResult == nil
         ? messageCopy.message.view.map {
@@ -52,6 +54,11 @@ package struct DeliveryFormatter: Sendable {
         } : nil
     case .unsent, .own, .gone, .unknown: nil
     }
+  }
+
+  private var isHeldAsEarly: Bool {
+    guard case .replica(let id) = messageCopy.to, !world.isCrashed(id) else { return false }
+    return world.pbftReplica(id)?.holdsEarlyCopy(of: messageCopy.message) == true
   }
 
   /// Descriptions of how the recipient handled the message.

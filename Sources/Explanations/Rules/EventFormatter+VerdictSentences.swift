@@ -660,7 +660,7 @@ extension EventFormatter {
       return VerdictSentences(
         accepted: "the primary's clock is close to the receiver's clock",
         refused:
-          "the primary's clock shows \(clock) ms, but the receiver's clock shows \(receiverClock) ms",
+          "the primary's clock shows \(clock) ms, but the receiver's clock showed \(receiverClock) ms",
         shortRejectionReasons: ["clock too far off", "wrong clock"])
     case .clockOnce:
       return VerdictSentences(

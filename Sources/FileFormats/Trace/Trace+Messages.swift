@@ -183,7 +183,7 @@ extension Status {
             ])
           })
       ),
-    ]
+    ] + (skippedUpTo.map { [("skipped", .number($0.number))] } ?? [])
   }
 }
 

@@ -69,6 +69,7 @@ extension Status: Fingerprintable {
     fingerprint.combine(
       view, isActive, lowWatermark, lastExecuted, missing, timeoutsWithoutProgress, replica,
       signature)
+    if let skippedUpTo { fingerprint.combine(skippedUpTo) }
   }
 }
 

@@ -19,6 +19,7 @@ extension Replica: Fingerprintable {
     if !epochState.pendingMembershipProofs.isEmpty {
       fingerprint.combine(epochState.pendingMembershipProofs)
     }
+    if !arrivalState.isEmpty { fingerprint.combine(arrivals) }
     if clock != 0 { fingerprint.combine(clock) }
     if !epochProofs.isEmpty { fingerprint.combine(epochProofs, newMembersWithState) }
     if settings.usesMACs {
@@ -27,8 +28,18 @@ extension Replica: Fingerprintable {
         keyRefreshState.value.timerToken, keyRefreshState.value.newKeyCounters,
         keyRefreshState.value.lastExecutedAtKeyRefresh,
         keyRefreshState.value.pendingStatusRecipients)
+      let answered: ReplicaSet = keyRefreshState.value.repeatedNewKeysAnswered
+      if answered.mask != 0 { fingerprint.combine(answered) }
     }
     if settings.hasOptimisations { fingerprint.combine(optimisationState.value) }
+  }
+}
+
+extension Arrivals: Fingerprintable {
+  func combine(into fingerprint: inout Fingerprint) {
+    fingerprint.combine(lastIncomplete, earlyMessages.count, proposalTimes.count)
+    for copy in earlyMessages { fingerprint.combine(copy.message, copy.link) }
+    for time in proposalTimes { fingerprint.combine(time.prePrepare, time.clock) }
   }
 }
 

@@ -24,6 +24,7 @@ extension Replica {
       fingerprint.combine(
         proofAwaitingGarbageCollection.sequence, proofAwaitingGarbageCollection.digest)
     }
+    if !arrivalState.isEmpty { fingerprint.combine(arrivals) }
     if let transfer { fingerprint.combine(transfer) }
     if let newView { fingerprint.combine(newView.searchStateHash) }
     if !epochProofs.isEmpty { fingerprint.combine(epochProofs.count, newMembersWithState) }
@@ -37,6 +38,8 @@ extension Replica {
         keyRefreshState.value.timerToken != nil, keyRefreshState.value.newKeyCounters,
         keyRefreshState.value.lastExecutedAtKeyRefresh,
         keyRefreshState.value.pendingStatusRecipients)
+      let answered: ReplicaSet = keyRefreshState.value.repeatedNewKeysAnswered
+      if answered.mask != 0 { fingerprint.combine(answered) }
     }
     if settings.hasOptimisations { fingerprint.combine(optimisationState.value) }
     // The search hashes the state after every step, so speed matters. Summing independent hashes

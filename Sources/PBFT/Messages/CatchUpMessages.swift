@@ -37,6 +37,8 @@ public struct Status: Signed {
   /// The number of times that the sender has timed out waiting for missing messages since it last
   /// made progress.
   public let timeoutsWithoutProgress: Int
+  /// A checkpoint that the sender has just reached without voting on all sequence numbers up to it.
+  package let skippedUpTo: SequenceNumber?
   public let replica: ReplicaID
   public let signature: Signature
 
@@ -44,7 +46,18 @@ public struct Status: Signed {
     view: View, isActive: Bool, lowWatermark: SequenceNumber, lastExecuted: SequenceNumber,
     lacks: [MissingMessages], periods: Int, replica: ReplicaID, by signer: Signer
   ) {
+    self.init(
+      view: view, isActive: isActive, lowWatermark: lowWatermark, lastExecuted: lastExecuted,
+      lacks: lacks, periods: periods, skippedUpTo: nil, replica: replica, by: signer)
+  }
+
+  init(
+    view: View, isActive: Bool, lowWatermark: SequenceNumber, lastExecuted: SequenceNumber,
+    lacks: [MissingMessages], periods: Int, skippedUpTo: SequenceNumber?, replica: ReplicaID,
+    by signer: Signer
+  ) {
     self.timeoutsWithoutProgress = periods
+    self.skippedUpTo = skippedUpTo
     self.view = view
     self.isActive = isActive
     self.lowWatermark = lowWatermark
@@ -52,7 +65,7 @@ public struct Status: Signed {
     self.missing = lacks
     self.replica = replica
     signature = signer.sign(as: .replica(replica), in: nil) {
-      .status(view, isActive, lowWatermark, lastExecuted, lacks, periods, replica)
+      .status(view, isActive, lowWatermark, lastExecuted, lacks, periods, skippedUpTo, replica)
     }
   }
 }

@@ -50,7 +50,8 @@ extension Encoder {
 
   static func status(
     _ view: View, _ isActive: Bool, _ lowWatermark: SequenceNumber, _ lastExecuted: SequenceNumber,
-    _ missing: [MissingMessages], _ periodsWithoutProgress: Int, _ replica: ReplicaID
+    _ missing: [MissingMessages], _ periodsWithoutProgress: Int, _ skippedUpTo: SequenceNumber?,
+    _ replica: ReplicaID
   ) -> Encoder {
     var encoder: Encoder = Encoder(tag: "STATUS")
     encoder.append(
@@ -61,6 +62,7 @@ extension Encoder {
         Int(entry.commits))
     }
     encoder.append(each: periodsWithoutProgress, replica.index)
+    if let skippedUpTo { encoder.append(each: skippedUpTo.number) }
     return encoder
   }
 

@@ -63,7 +63,7 @@ extension Message {
           view: change?.view ?? original.view, isActive: original.isActive,
           lowWatermark: original.lowWatermark,
           lastExecuted: original.lastExecuted, lacks: original.missing,
-          periods: original.timeoutsWithoutProgress,
+          periods: original.timeoutsWithoutProgress, skippedUpTo: original.skippedUpTo,
           replica: change?.sender ?? original.replica, by: signer))
     case .fetch(let original):
       .fetch(

@@ -103,3 +103,10 @@ extension Message.Kind {
     role(in: `protocol`) != role(in: .pbft)
   }
 }
+
+extension Message.Kind {
+  /// Whether this kind is a proposal or a vote of the normal case (§4.2).
+  package var isProposalOrVote: Bool {
+    self == .prePrepare || self == .prepare || self == .commit
+  }
+}

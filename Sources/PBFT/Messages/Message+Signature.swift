@@ -65,8 +65,7 @@ extension Message {
     case .status(let message):
       .status(
         message.view, message.isActive, message.lowWatermark, message.lastExecuted, message.missing,
-        message.timeoutsWithoutProgress,
-        message.replica)
+        message.timeoutsWithoutProgress, message.skippedUpTo, message.replica)
     case .fetch(let message): .fetchOrDataMessage("FETCH", message.item, message.replica)
     case .data(let message): .fetchOrDataMessage("DATA", message.item, message.replica)
     case .epoch(let message): .epoch(message.number, message.proofs, message.sender)

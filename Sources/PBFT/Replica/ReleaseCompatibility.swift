@@ -96,6 +96,41 @@ package enum EarlierBehaviour: Sendable, CaseIterable {
   /// causing an error.
   case acceptingImpossibleConditions
 
+  /// A replica forgets a proposal or vote above its high watermark.
+  case discardingMessagesAboveWindow
+  /// A replica forgets a message that it cannot use until the next epoch, unless it is a vote or
+  /// view-change message between two current members.
+  case discardingMessagesOfLaterEpoch
+  /// A replica forgets a request that is ahead of its client's window.
+  case discardingRequestsAboveWindow
+  /// A backup compares the time in a proposal with its clock when it processes the proposal.
+  case checkingClockWhenProcessed
+  /// A buffered message is rejected if the MAC keys have changed since it arrived.
+  case recheckingKeysWhenProcessed
+  /// A replica resends nothing when a repeated NEW-KEY shows that its message was rejected.
+  case ignoringRepeatedNewKey
+  /// A DATA message is rejected if its MAC has an old key.
+  case rejectingDataWithOldKey
+  /// A replica that has discarded messages waits for its resend timer before it fetches a
+  /// checkpoint within its watermarks.
+  case forgettingDiscardedVotes
+  /// A replica keeps waiting for the votes of one that has reached a checkpoint without them.
+  case waitingForSkippedVotes
+  /// A replica first asks only one other for a state, even if its votes may be needed.
+  case fetchingFromOneUnderLoad
+  /// A replica whose buffer was full does not ask for the rejected messages when it enters the view.
+  case notAskingAfterFullBuffer
+  /// A state transfer does not move on to a later checkpoint within the watermarks.
+  case waitingForDiscardedState
+  /// A backup runs its timer for a request that another replica sent, but does not relay it.
+  case relayingOnlyFromClients
+  /// A PRE-PREPARE with an unverified request stays buffered when a valid copy of the request arrives.
+  case waitingDespiteValidRequest
+  /// A replica keeps waiting for a state from a former member, which may have discarded it.
+  case waitingForFormerMember
+  /// A member that needs a state transfer anyway still postpones the proof of a new epoch.
+  case postponingProofDuringTransfer
+
   /// The last release that had this behaviour.
   fileprivate var lastAffectedRelease: Release {
     switch self {
@@ -108,6 +143,13 @@ package enum EarlierBehaviour: Sendable, CaseIterable {
       .forgettingAcknowledgements, .refreshingKeysWhileStalled, .recoveringOnlyByTimer,
       .fetchingStateFromOneReplica, .acceptingImpossibleConditions:
       .third
+    case .discardingMessagesAboveWindow, .discardingMessagesOfLaterEpoch,
+      .discardingRequestsAboveWindow, .checkingClockWhenProcessed, .recheckingKeysWhenProcessed,
+      .ignoringRepeatedNewKey, .rejectingDataWithOldKey, .forgettingDiscardedVotes,
+      .waitingForSkippedVotes, .fetchingFromOneUnderLoad, .notAskingAfterFullBuffer,
+      .waitingForDiscardedState, .relayingOnlyFromClients, .waitingDespiteValidRequest,
+      .waitingForFormerMember, .postponingProofDuringTransfer:
+      .fourth
     }
   }
 }

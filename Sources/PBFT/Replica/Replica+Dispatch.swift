@@ -32,7 +32,9 @@ extension Replica {
   public mutating func receive(
     _ message: Message, over link: Principal, into effects: inout [Effect]
   ) -> RuleResult {
-    let result = receive(message, link: link, &effects)
+    if settings.maxClockDifference != nil { recordArrivalTime(of: message) }
+    let result = receive(message, link: link, checksMACs: true, &effects)
+    if result.mayBeEarly { keepIfEarly(message, link: link, rejectedBy: result.rule) }
     finishEvent(&effects)
     return result
   }
@@ -42,6 +44,11 @@ extension Replica {
   @inline(__always)
   mutating func finishEvent(_ effects: inout [Effect]) {
     if settings.hasOptimisations { retryDeferredWork(&effects) }
+    if !epochState.pendingMembershipProofs.isEmpty { retryPostponedEpochProofs(&effects) }
+    if !arrivalState.isEmpty {
+      receiveEarlyMessages(&effects)
+      fetchStateIfVotesMissed(&effects)
+    }
     updateResendTimer(&effects)
     if settings.idleInterval != nil { updateIdleTimer(&effects) }
     // These two invariants must hold even if the user disables parts of the protocol, because the
@@ -53,11 +60,11 @@ extension Replica {
   /// Checks a message's sender and, if the check passes, calls the handler for the message's type.
   @inline(__always)
   private mutating func receive(
-    _ message: Message, link: Principal, _ effects: inout [Effect]
+    _ message: Message, link: Principal, checksMACs: Bool, _ effects: inout [Effect]
   ) -> RuleResult {
     // Messages must be properly authenticated (§4.2).
     if !isVoteSignedByMember(message) || !isMember,
-      let result = checkSender(of: message, link: link, &effects)
+      let result = checkSender(of: message, link: link, checksMACs: checksMACs, &effects)
     {
       return result
     }
@@ -107,24 +114,37 @@ extension Replica {
   ///
   /// Returns nil if the message may go to its handler, and otherwise the reason why not.
   @inline(never)
-  private mutating func checkSender(of message: Message, link: Principal, _ effects: inout [Effect])
-    -> RuleResult?
-  {
-    var rejection: RuleResult? = checkMembership(ofSenderOf: message)
+  private mutating func checkSender(
+    of message: Message, link: Principal, checksMACs: Bool, _ effects: inout [Effect]
+  ) -> RuleResult? {
+    let membershipRejection: RuleResult? = checkMembership(ofSenderOf: message)
+    // A message of a later epoch may count later, so it is authenticated even if its sender is not
+    // a member yet.
+    var rejection: RuleResult? =
+      membershipRejection?.rule == .sameEpoch && laterEpoch(of: message) != nil
+      ? nil : membershipRejection
     // Reject a message that was not authenticated by its claimed sender (§4).
     if rejection.isNil, !satisfies(.authentic, message.isAuthentic(for: id)) {
       rejection = .refused(.authentic)
     }
-    if rejection.isNil, settings.usesMACs {
+    if rejection.isNil, settings.usesMACs, checksMACs {
       rejection = checkMACs(of: message, link: link, &effects)
     }
-    return checkEpoch(of: message, rejectedWith: rejection, &effects)
+    return checkEpoch(of: message, rejectedWith: rejection ?? membershipRejection, &effects)
   }
 
-  /// Processes a message that was buffered for the view just entered.
-  mutating func receiveBuffered(_ message: Message, _ effects: inout [Effect]) {
+  /// Processes a message that the replica could not use when it arrived.
+  ///
+  /// Its MACs were checked on arrival, and the keys may have changed since.
+  mutating func receiveBuffered(
+    _ message: Message, link: Principal, _ effects: inout [Effect]
+  ) {
+    let checksMACs: Bool = settings.emulates(.recheckingKeysWhenProcessed)
     processDeferred(message, &effects) { replica, effects in
-      replica.receive(message, link: message.author, &effects)
+      let result: RuleResult = replica.receive(
+        message, link: link, checksMACs: checksMACs, &effects)
+      if result.mayBeEarly { replica.keepIfEarly(message, link: link, rejectedBy: result.rule) }
+      return result
     }
   }
 

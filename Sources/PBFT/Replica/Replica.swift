@@ -38,6 +38,7 @@ public struct Replica: Hashable, Sendable {
 
   /// Messages of views not yet entered, in order of arrival.
   public internal(set) var bufferedMessages: [Message] = []
+  var arrivalState: Boxed<Arrivals> = .empty
   /// The last view in which the replica executed a new request.
   ///
   /// When `doublingTimeoutPerView` is emulated, the view-change timeout doubles once for each view
@@ -98,7 +99,7 @@ public struct Replica: Hashable, Sendable {
     public let digest: Digest
     /// The replicas that may be asked for the state; initially those that vouch for the digest.
     public private(set) var sources: [ReplicaID]
-    /// The zero-based number of the current fetch attempt.
+    /// The number of the current fetch attempt: from 0, or from 1 if all sources are asked at once.
     public internal(set) var attempt: Int
     public var source: ReplicaID { sources[attempt % sources.count] }
 
@@ -110,6 +111,12 @@ public struct Replica: Hashable, Sendable {
     package func sourcesToAsk(under settings: Settings) -> [ReplicaID] {
       attempt == 0 || settings.emulates(.fetchingStateFromOneReplica)
         ? [source] : [source] + sources.filter { $0 != source }
+    }
+
+    /// Makes `replica` the source of the current attempt.
+    mutating func prefer(_ replica: ReplicaID) {
+      sources.removeAll { $0 == replica }
+      sources.insert(replica, at: attempt % (sources.count + 1))
     }
 
     /// Picks the next replica to ask for the state, and adds the cluster's current `members` to the

@@ -158,7 +158,7 @@ extension RuleDefinition {
     case .flowControl:
       RuleDefinition(
         name: "flow-control", title: "Flow control", source: .pbftJournalPaper("6.1"),
-        "The primary keeps at most W sequence numbers in progress beyond the last one it executed, and assigns none above the high watermark (H). Further requests wait.",
+        "The primary keeps at most W sequence numbers in progress beyond the last one it executed, and assigns none above the high watermark (H). Further requests wait. A backup can therefore take a message above its own H as early, and checks it again when H moves.",
         protocols: [.pbft], topic: .normalCase, purpose: .liveness,
         reportedValueKinds: [.n, .executed, .window, .high])
     case .assignNumber:
@@ -804,7 +804,7 @@ extension RuleDefinition {
     case .clockNear:
       RuleDefinition(
         name: "clock-near", title: "Check the primary's clock", source: .addition,
-        "A backup accepts a PRE-PREPARE only if the primary's clock reading in the message is close to its own clock.",
+        "A backup accepts a PRE-PREPARE only if the primary's clock reading in the message was close to its own clock when the message first arrived.",
         protocols: [.pbft], topic: .normalCase, purpose: .liveness,
         reportedValueKinds: [.clock, .ownClock], feature: .clockAgreement)
     case .clockOnce:

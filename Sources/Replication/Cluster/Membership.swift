@@ -21,6 +21,8 @@ public struct ReplicaSet: Hashable, Sendable {
 
   public mutating func insert(_ replica: ReplicaID) { mask |= 1 << UInt16(replica.number) }
 
+  package mutating func remove(_ replica: ReplicaID) { mask &= ~(1 << UInt16(replica.number)) }
+
   @inlinable public func contains(_ replica: ReplicaID) -> Bool {
     replica.number < 16 && mask & (1 &<< UInt16(replica.number)) != 0
   }

@@ -63,7 +63,7 @@ import Testing
       settings.emulatedRelease = release
       return EarlierBehaviour.allCases.count(where: settings.emulates)
     }
-    #expect(counts == [18, 15, 8, 0])
+    #expect(counts == [34, 31, 24, 16])
   }
 
   @Test

@@ -24,16 +24,10 @@ enum ScenarioCorpus {
   static func files() throws -> [String] {
     let folder = "Tests/IntegrationTests/ScenarioFiles"
     let pbftScenarios = try RepositoryFiles.entryNames(in: folder).filter { $0.hasSuffix(".pbft") }
-    let crashTolerantScenarios = try RepositoryFiles.entryNames(in: "\(folder)/CrashTolerant").map {
-      "CrashTolerant/\($0)"
+    let nestedScenarios = try ["CrashTolerant", "Combined", "Timely"].flatMap { subfolder in
+      try RepositoryFiles.entryNames(in: "\(folder)/\(subfolder)").map { "\(subfolder)/\($0)" }
     }
-    let multiFeatureScenarios = try RepositoryFiles.entryNames(in: "\(folder)/Combined").map {
-      "Combined/\($0)"
-    }
-    return try (pbftScenarios + crashTolerantScenarios + multiFeatureScenarios).map {
-      "\(folder)/\($0)"
-    }
-      + RepositoryFiles.demos()
+    return try (pbftScenarios + nestedScenarios).map { "\(folder)/\($0)" } + RepositoryFiles.demos()
   }
 
   /// The results of all the scenarios, computed once and shared between tests.

@@ -38,6 +38,8 @@ struct KeyRefreshState: EmptyByDefault {
   ///
   /// The STATUS is resent if a MAC key turns out to be outdated, but at most once per recipient.
   var pendingStatusRecipients: ReplicaSet = ReplicaSet()
+  /// The replicas whose repetition of their latest NEW-KEY this replica has answered.
+  var repeatedNewKeysAnswered: ReplicaSet = ReplicaSet()
 }
 
 /// A PRE-PREPARE with a request whose MAC is invalid at this replica.

@@ -24,10 +24,12 @@ extension Replica {
       if message.kind != .status { startKeyTimer(&effects) }
       return nil
     }
+    guard checksKey(of: message) else { return nil }
     // The sender used an outdated key, so send it the current one.
     effects.append(.send(newKeyMessage, to: .replica(sender)))
     // The message is about to be rejected, so this replica will need it retransmitted.
     isBehind = true
+    recordDiscarded(message)
     if consumeStatusRetry(to: sender) { resend(.status(statusMessage), to: sender, &effects) }
     // If the epochs differ, one of the two replicas has missed a reconfiguration. Help that replica
     // catch up now, despite the outdated key, because no further STATUS may come. Doing so is safe,
@@ -36,6 +38,11 @@ extension Replica {
       _ = sendEpochMessage(peerEpoch: status.view.epoch, to: message.author, &effects)
     }
     return .oldKey(keyNumber, from: sender, current: signer.currentKeyNumber)
+  }
+
+  /// Returns false for DATA, which is verified by its digest (TOCS 2002, §6.2.2).
+  package func checksKey(of message: Message) -> Bool {
+    message.kind != .data || settings.emulates(.rejectingDataWithOldKey)
   }
 
   /// Returns whether `key` is the number of the current MAC key; always true if the rule
@@ -99,10 +106,14 @@ extension Replica {
     while keyCountersByReplica.count <= sender.index { keyCountersByReplica.append(0) }
     guard settings.usesMACs, sender != id, newKey.counter > keyCountersByReplica[sender.index]
     else {
+      if newKey.counter == keyCountersByReplica[sender.index] {
+        answerRepeatedNewKey(from: sender, &effects)
+      }
       return .newKeyReceived(newKey, isRedundant: true)
     }
     keyCountersByReplica[sender.index] = newKey.counter
     keyRefreshState.value.newKeyCounters = keyCountersByReplica
+    keyRefreshState.value.repeatedNewKeysAnswered.remove(sender)
     signer.useKey(newKey.counter, for: sender)
     // Messages in flight to `sender` use the old key and will be rejected, so resend those that it
     // still needs.
@@ -112,6 +123,32 @@ extension Replica {
     }
     if !settings.emulates(.recoveringOnlyByTimer) { fetchState(onlyFrom: sender, &effects) }
     return .newKeyReceived(newKey, isRedundant: false)
+  }
+
+  /// Resends, once for each key, what the answer to the first NEW-KEY left out.
+  ///
+  /// A replica repeats its NEW-KEY when it rejects a message. That message may concern a step that
+  /// this replica has already completed.
+  private mutating func answerRepeatedNewKey(from peer: ReplicaID, _ effects: inout [Effect]) {
+    guard settings.usesMACs, peer != id, !settings.emulates(.ignoringRepeatedNewKey),
+      !keyRefreshState.value.repeatedNewKeysAnswered.contains(peer)
+    else { return }
+    keyRefreshState.value.repeatedNewKeysAnswered.insert(peer)
+    if view.epoch > 0, hasEpochProofsAndState {
+      effects.append(.send(epochMessage, to: .replica(peer)))
+    }
+    guard isMember else { return }
+    if !isActive || !log.slots.contains(where: { $0.hasVote(from: peer, in: .commit) }) {
+      if isActive, let newView { resend(.newView(newView), to: peer, &effects) }
+      resendAcknowledgements(to: peer, &effects)
+    }
+    for slot in log.slots where isActive && slot.sequence <= lastExecuted {
+      resendOwnMessages(
+        in: slot, to: peer, onlyCommit: slot.hasVote(from: peer, in: .commit), &effects)
+    }
+    for checkpoint in ownCheckpoints { resend(.checkpoint(checkpoint.message), to: peer, &effects) }
+    if !unconfirmedNewViews.isEmpty { resend(.status(statusMessage), to: peer, &effects) }
+    if isActive { fetchMissingBatches(&effects) } else { sendNewView(&effects) }
   }
 
   /// Allows this replica to resend its STATUS once to each of `receivers`, in case a MAC key turns
@@ -125,8 +162,7 @@ extension Replica {
   /// available.
   private mutating func consumeStatusRetry(to receiver: ReplicaID) -> Bool {
     guard keyRefreshState.value.pendingStatusRecipients.contains(receiver) else { return false }
-    keyRefreshState.value.pendingStatusRecipients = ReplicaSet(
-      keyRefreshState.value.pendingStatusRecipients.replicas.filter { $0 != receiver })
+    keyRefreshState.value.pendingStatusRecipients.remove(receiver)
     return true
   }
 

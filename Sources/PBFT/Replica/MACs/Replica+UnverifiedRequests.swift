@@ -29,7 +29,7 @@ extension Replica {
     _ request: Request, in batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]
   ) -> Bool {
     guard settings.requestsUseMACs else { return false }
-    if waitingRequests.contains(where: { $0.request.digest == request.digest }) { return true }
+    if holdsValidCopy(of: request) { return true }
     // Trust a batch that a NEW-VIEW re-proposes: f + 1 replicas pre-prepared it, so at least one
     // correct replica accepted its requests.
     if let slot = log[n], slot.prePrepare?.digest == batch.digest, isReproposed(slot) {
@@ -60,17 +60,13 @@ extension Replica {
     )
   }
 
-  /// Processes each buffered PRE-PREPARE that now has f matching PREPAREs, and drops obsolete
+  /// Processes each buffered PRE-PREPARE whose requests are now vouched for, and drops obsolete
   /// PRE-PREPAREs.
   mutating func retryUnverifiedProposals(_ effects: inout [Effect]) {
     for proposal in unverifiedProposals {
       let n: SequenceNumber = proposal.prePrepare.sequence
       let isObsolete: Bool = n <= lowWatermark || log[n]?.prePrepare != nil
-      guard
-        isObsolete || vouchingReplicaCount(for: proposal.batch, at: n) >= voteThresholds.weakQuorum
-      else {
-        continue
-      }
+      guard isObsolete || canVerify(proposal) else { continue }
       macState.unverifiedProposals.removeAll { $0 == proposal }
       guard !isObsolete else { continue }
       processDeferred(.prePrepare(proposal.prePrepare, proposal.batch), &effects) {
@@ -78,6 +74,18 @@ extension Replica {
         replica.receive(proposal.prePrepare, proposal.batch, &effects)
       }
     }
+  }
+
+  private func canVerify(_ proposal: UnverifiedProposal) -> Bool {
+    let vouchingCount: Int = vouchingReplicaCount(
+      for: proposal.batch, at: proposal.prePrepare.sequence)
+    if vouchingCount >= voteThresholds.weakQuorum { return true }
+    return !settings.emulates(.waitingDespiteValidRequest)
+      && proposal.batch.requests.allSatisfy { $0.isAuthentic(for: id) || holdsValidCopy(of: $0) }
+  }
+
+  private func holdsValidCopy(of request: Request) -> Bool {
+    waitingRequests.contains { $0.request.digest == request.digest }
   }
 
   /// Discards the buffered, unverified PRE-PREPAREs when this replica leaves a view.

@@ -135,6 +135,8 @@ extension Replica {
     guard isOn(.garbageCollection) else { return deferGarbageCollection(for: proof, &effects) }
     proofAwaitingGarbageCollection = nil
     stableProof = proof
+    let skipsVotes: Bool =
+      (!newView.isNil || settings.forwardsDecisions) && hasUnsentVotes(upTo: proof.sequence)
     // Move the watermarks to h = n and H = h + L. Discard all messages up to n and all earlier
     // checkpoints.
     log.advanceWatermarks(to: proof.sequence)
@@ -144,6 +146,7 @@ extension Replica {
     if lastAssigned < proof.sequence { lastAssigned = proof.sequence }
     if reporting.contains(.writes) { effects.append(.write(.stable(proof))) }
     effects.appendObservation(.stable(proof, low: lowWatermark, high: highWatermark))
+    if skipsVotes { announceSkippedVotes(&effects) }
     if settings.hasOptimisations { trimOptimisationState() }
     if !state.memberships.isEmpty { completeReconfiguration(&effects) }
     if settings.usesMACs { handleNewWatermarksWithMACs(&effects) }

@@ -10,31 +10,61 @@ extension Replica {
   /// agree on the time.
   var clockToPropose: Int? { settings.maxClockDifference == nil ? nil : clock }
 
+  /// Remembers when a PRE-PREPARE first arrived, whether or not the replica can use it yet.
+  @inline(never)
+  mutating func recordArrivalTime(of message: Message) {
+    guard case .prePrepare(let prePrepare, _) = message, prePrepare.isAuthentic(for: id),
+      !settings.emulates(.checkingClockWhenProcessed), arrivalTime(of: prePrepare) == nil
+    else { return }
+    var times: [Arrivals.ProposalTime] = arrivals.proposalTimes
+    times.append(Arrivals.ProposalTime(prePrepare: prePrepare, clock: clock))
+    times.removeAll { $0.prePrepare.sequence <= lowWatermark || $0.prePrepare.view < view }
+    let senderIndices: [Int] = times.indices.filter {
+      times[$0].prePrepare.replica == prePrepare.replica
+    }
+    if senderIndices.count > maxBufferedCount { times.remove(at: senderIndices[0]) }
+    arrivals.proposalTimes = times
+  }
+
+  private func arrivalTime(of proposal: PrePrepare) -> Int? {
+    // A resent PRE-PREPARE has other MACs.
+    arrivals.proposalTimes.first {
+      let first: PrePrepare = $0.prePrepare
+      return (first.sequence, first.view, first.digest, first.replica)
+        == (proposal.sequence, proposal.view, proposal.digest, proposal.replica)
+    }?.clock
+  }
+
   /// Returns a rejection if a proposal's clock reading is too far from this replica's clock,
   /// otherwise nil.
   ///
   /// The check is skipped if the rule `clock-near` is disabled, or if correct replicas have already
   /// accepted the reading.
-  func checkClock(in batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]) -> RuleResult? {
-    guard isOn(.clockNear), !isClockAlreadyAccepted(of: batch, at: n),
+  func checkClock(in batch: Batch, of prePrepare: PrePrepare, _ effects: inout [Effect])
+    -> RuleResult?
+  {
+    guard isOn(.clockNear), !isClockAlreadyAccepted(of: batch, at: prePrepare.sequence),
       let proposedClock = batch.clock
     else {
       return nil
     }
-    if let result = checkClockSkew(in: batch) { return result }
-    reportDetail(.clockCheck(proposed: proposedClock, own: clock, isNear: true), &effects)
+    if let result = checkClockSkew(in: batch, of: prePrepare) { return result }
+    reportDetail(
+      .clockCheck(proposed: proposedClock, own: arrivalTime(of: prePrepare) ?? clock, isNear: true),
+      &effects)
     return nil
   }
 
-  /// Returns a rejection if the batch's clock reading is too far from this replica's clock,
-  /// otherwise nil.
-  func checkClockSkew(in batch: Batch) -> RuleResult? {
+  /// Returns a rejection if the batch's clock reading is too far from the time at which its
+  /// PRE-PREPARE first arrived, otherwise nil.
+  func checkClockSkew(in batch: Batch, of prePrepare: PrePrepare?) -> RuleResult? {
     guard let maxClockSkew = settings.maxClockDifference, let proposedClock = batch.clock else {
       return nil
     }
-    let (distance, didOverflow) = proposedClock.subtractingReportingOverflow(clock)
+    let ownClock: Int = prePrepare.flatMap(arrivalTime) ?? clock
+    let (distance, didOverflow) = proposedClock.subtractingReportingOverflow(ownClock)
     guard didOverflow || distance.magnitude > maxClockSkew.microseconds / 1_000 else { return nil }
-    return .clockCheck(proposed: proposedClock, own: clock, isNear: false)
+    return .clockCheck(proposed: proposedClock, own: ownClock, isNear: false)
   }
 
   /// Stores the batch's clock reading in the service state, keeping time monotonic: *time(n) =
@@ -76,7 +106,7 @@ extension Replica {
   /// is disabled.
   func acceptsReproposedTime(at n: SequenceNumber, _ effects: inout [Effect]) -> Bool {
     guard let batch = log[at: n].batch, batch.clock != nil else { return true }
-    let rejection: RuleResult? = checkClockSkew(in: batch)
+    let rejection: RuleResult? = checkClockSkew(in: batch, of: log[at: n].prePrepare)
     if let rejection, isOff(.clockOnce) {
       effects.report(rejection)
       return false

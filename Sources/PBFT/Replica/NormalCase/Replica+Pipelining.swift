@@ -132,8 +132,7 @@ extension Settings {
   /// Returns whether `timestamp` is at most `lastTimestamp + maxOutstanding`.
   ///
   /// A Byzantine client may use any timestamp, so the addition is checked for overflow.
-  fileprivate func isWithinClientWindow(_ timestamp: Timestamp, of lastTimestamp: Timestamp) -> Bool
-  {
+  func isWithinClientWindow(_ timestamp: Timestamp, of lastTimestamp: Timestamp) -> Bool {
     let (maxTimestamp, didOverflow) = lastTimestamp.number.addingReportingOverflow(maxOutstanding)
     return didOverflow || timestamp.number <= maxTimestamp
   }

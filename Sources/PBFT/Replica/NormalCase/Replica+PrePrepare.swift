@@ -53,7 +53,7 @@ extension Replica {
         return result
       }
     }
-    return batch.clock == nil ? nil : checkClock(in: batch, at: prePrepare.sequence, &effects)
+    return batch.clock == nil ? nil : checkClock(in: batch, of: prePrepare, &effects)
   }
 
   /// The backup logs the PRE-PREPARE and enters the prepare phase (§4.2).

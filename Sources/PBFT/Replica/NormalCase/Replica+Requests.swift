@@ -33,10 +33,14 @@ extension Replica {
     enqueue(request, evenIfExecuted: isOff(.requestFresh))
     if isFetchingReproposals { fillInMissingBatches(&effects) }
     guard isPrimary else {
-      // A backup relays the request to the primary only if it came directly from a client. The
-      // backup also starts its timer if needed (§4.4).
+      // A backup relays the request to the primary (§4.1), and starts its timer if needed (§4.4).
+      // A faulty replica may have sent it to this backup alone. Without `request-newest`, replicas
+      // in different views would relay it back and forth.
+      let relaysForReplicas: Bool =
+        isOn(.requestNewest) && !settings.emulates(.relayingOnlyFromClients)
       let result: RuleResult =
-        isFromClient ? relay(request, &effects) : .requestNotRelayed(to: primary)
+        isFromClient || relaysForReplicas
+        ? relay(request, &effects) : .requestNotRelayed(to: primary)
       startViewChangeTimerIfNeeded(&effects)
       return result
     }

@@ -34,15 +34,17 @@ extension Replica {
   @inline(__always)
   var primaryOfLastEnteredView: ReplicaID { settings.primary(of: isActive ? view : enteredView) }
 
+  /// The most messages to keep from one sender: what a correct replica sends for two full logs.
+  var maxBufferedCount: Int { 4 * settings.logSize }
+
   /// Buffers a message that arrived before its view's NEW-VIEW, up to a limit per sender (not in
   /// the paper).
   mutating func buffer(_ message: Message, for v: View, from i: ReplicaID) -> RuleResult {
     assert(canEnter(v))
     guard isOn(.higherViewKept) else { return .laterViewMessageDropped(v, ownView: view) }
-    let (bufferedCount, maxBufferedCount) = (
-      bufferedMessages.count { $0.author == .replica(i) }, 4 * settings.logSize
-    )
+    let bufferedCount: Int = bufferedMessages.count { $0.author == .replica(i) }
     guard satisfies(.bufferBound, bufferedCount < maxBufferedCount) else {
+      recordDiscarded(message)
       return .bufferFull(for: i, have: bufferedCount, limit: maxBufferedCount)
     }
     guard satisfies(.oneVote, !bufferedMessages.contains(message)) else {
@@ -61,8 +63,12 @@ extension Replica {
       if messageView > view {
         bufferedMessages.append(message)
       } else {
-        receiveBuffered(message, &effects)
+        receiveBuffered(message, link: message.author, &effects)
       }
+    }
+    // Ask for the messages that did not fit into the buffer.
+    if hasMissedVotes, !settings.emulates(.notAskingAfterFullBuffer) {
+      effects.append(.broadcast(.status(statusMessage)))
     }
   }
 }

@@ -77,9 +77,27 @@ extension Replica {
     }
     let previousEpoch = view.epoch
     if let result = applyEpochProofs(message.proofs, &effects) { return result }
-    if message.number == view.epoch { recordHandoverConfirmation(message.sender, &effects) }
+    if message.number == view.epoch {
+      recordHandoverConfirmation(message.sender, &effects)
+      if case .replica(let sender) = message.sender {
+        fetchStateInsteadOfFormerMember(from: sender, &effects)
+      }
+    }
     return .epochProofsApplied(
       since: settings.members.since, reaching: view, isRedundant: view.epoch == previousEpoch)
+  }
+
+  /// Turns to a member that has announced the epoch, if the state was requested from a former member.
+  ///
+  /// A former member discards the state once a quorum of the new members holds it.
+  private mutating func fetchStateInsteadOfFormerMember(
+    from sender: ReplicaID, _ effects: inout [Effect]
+  ) {
+    guard let source = transfer?.source, !settings.members.contains(source), sender != id,
+      settings.members.contains(sender), !settings.emulates(.waitingForFormerMember)
+    else { return }
+    transfer?.prefer(sender)
+    fetchState(onlyFrom: sender, &effects)
   }
 
   /// Applies, in order, the proofs of reconfigurations that the replica has missed.
@@ -111,15 +129,35 @@ extension Replica {
     }
     // A lagging member may still catch up by executing requests. It therefore postpones applying
     // the proof until its resend timer fires with no progress made.
-    guard lastExecuted >= proof.members.since || !isMember || resendTimeoutsWithoutProgress > 0
+    guard
+      lastExecuted >= proof.members.since || !isMember || resendTimeoutsWithoutProgress > 0
+        || cannotFinishEpoch
     else {
       isBehind = true
       return .epochProofPostponed(of: proof.members, have: signerCount, need: requiredCount)
     }
     let startingCheckpoint = proof.startingCheckpoint(after: earlierMemberships)
+    let wasMember: Bool = isMember
     storeEpochProof(proof, &effects)
     beginEpoch(proof.members, from: startingCheckpoint, &effects)
     announceEpoch(&effects)
+    // A member that gets here late asks all the new members, because the former ones may have
+    // discarded the state.
+    if wasMember, isMember, !settings.emulates(.waitingForFormerMember) {
+      transfer?.advanceSource(adding: proof.members.replicas.filter { [id] in $0 != id })
+      fetchState(&effects)
+    }
     return nil
+  }
+
+  /// Whether the replica cannot expect to reach the end of its epoch by executing requests.
+  private var cannotFinishEpoch: Bool {
+    (!transfer.isNil || hasMissedVotes) && !settings.emulates(.postponingProofDuringTransfer)
+  }
+
+  /// Applies the postponed proofs if waiting has become pointless.
+  @inline(never)
+  mutating func retryPostponedEpochProofs(_ effects: inout [Effect]) {
+    if cannotFinishEpoch { _ = applyEpochProofs(epochState.pendingMembershipProofs, &effects) }
   }
 }

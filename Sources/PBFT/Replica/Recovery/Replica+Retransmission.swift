@@ -150,7 +150,9 @@ extension Replica {
   }
 
   /// A STATUS message with this replica's progress and missing messages.
-  var statusMessage: Status {
+  var statusMessage: Status { statusMessage(skippedUpTo: nil) }
+
+  func statusMessage(skippedUpTo: SequenceNumber?) -> Status {
     let missing: [MissingMessages] = log.slots.filter {
       $0.sequence > lowWatermark && $0.handledPhase < .committed
     }.map {
@@ -160,7 +162,8 @@ extension Replica {
     }
     return Status(
       view: view, isActive: isActive, lowWatermark: lowWatermark, lastExecuted: lastExecuted,
-      lacks: missing, periods: resendTimeoutsWithoutProgress, replica: id, by: signer)
+      lacks: missing, periods: resendTimeoutsWithoutProgress, skippedUpTo: skippedUpTo, replica: id,
+      by: signer)
   }
 
   /// Sends the missing messages to a replica that is behind.
@@ -216,6 +219,7 @@ extension Replica {
     {
       isBehind = true
     }
+    recordMissedVotes(upTo: status.skippedUpTo)
     return .statusAnswered(from: status.replica, messageCount: effects.count - initialEffectCount)
   }
 
@@ -274,12 +278,20 @@ extension Replica {
     }
     if let newView, mayLackNewView(receiver) { resend(.newView(newView), to: receiver, &effects) }
     for slot in log.slots where slot.sequence > lastExecuted {
+      resendOwnMessages(in: slot, to: receiver, onlyCommit: false, &effects)
+    }
+  }
+
+  func resendOwnMessages(
+    in slot: Slot, to receiver: ReplicaID, onlyCommit: Bool, _ effects: inout [Effect]
+  ) {
+    if !onlyCommit {
       if let prePrepare = slot.prePrepare, let batch = slot.batch {
         resend(.prePrepare(prePrepare, batch), to: receiver, &effects)
       }
       for prepare in slot.prepares { resend(.prepare(prepare), to: receiver, &effects) }
-      for commit in slot.commits { resend(.commit(commit), to: receiver, &effects) }
     }
+    for commit in slot.commits { resend(.commit(commit), to: receiver, &effects) }
   }
 
   /// Returns whether `backup` may have missed the NEW-VIEW.
@@ -294,6 +306,7 @@ extension Replica {
   /// Resumes work after a crash, and broadcasts a STATUS to learn what the replica has missed.
   mutating func restart(_ effects: inout [Effect]) {
     recordCatchUpRequest()
+    arrivalState = .empty
     if settings.hasOptimisations {
       rollBack(&effects)
       optimisations.pendingReads.removeAll()

@@ -7,8 +7,8 @@ extension Replica {
   /// The highest checkpoint ahead of this replica's state that has enough matching CHECKPOINTs, or
   /// nil.
   ///
-  /// Normally 2f + 1 are required. f + 1 suffice if the checkpoint is above the high watermark, or
-  /// if `settings.forwardsDecisions` is true.
+  /// Normally 2f + 1 are required. f + 1 suffice if the checkpoint is above the high watermark, if
+  /// `settings.forwardsDecisions` is true, or if the replica has missed votes.
   @inline(__always)
   var stateTransferCandidate: (SequenceNumber, Digest)? {
     var highestCheckpoint: (SequenceNumber, Digest)?
@@ -27,7 +27,7 @@ extension Replica {
       // prove that its checkpoint is stable either. So f + 1 CHECKPOINTs must suffice in this mode
       // too.
       let requiredCount =
-        exceedsHighWatermark(checkpoint.sequence) || settings.forwardsDecisions
+        exceedsHighWatermark(checkpoint.sequence) || settings.forwardsDecisions || hasMissedVotes
         ? checkpointThresholds.stateTransfer : checkpointThresholds.stableCheckpoint
       if checkpointVoteCount(for: checkpoint.sequence, checkpoint.digest) >= requiredCount {
         highestCheckpoint = (checkpoint.sequence, checkpoint.digest)
@@ -63,7 +63,10 @@ extension Replica {
     // without progress, therefore, also fetch a checkpoint that lies between the watermarks.
     // Waiting for a second timeout would trigger a view change.
     let isStalledWithMACs: Bool = settings.usesMACs && resendTimeoutsWithoutProgress > 0
-    guard let (n, digest) = stateTransferCandidate, exceedsHighWatermark(n) || isStalledWithMACs
+    // The sources of a transfer discard its state when a later checkpoint becomes stable.
+    let isReplacingTransfer: Bool = !transfer.isNil && !settings.emulates(.waitingForDiscardedState)
+    guard let (n, digest) = stateTransferCandidate,
+      exceedsHighWatermark(n) || isStalledWithMACs || isReplacingTransfer
     else {
       return
     }
@@ -83,8 +86,15 @@ extension Replica {
     if settings.executesTentatively { rollBack(&effects) }
     // Keep the attempt count of any transfer that this one replaces. A first attempt asks only one
     // replica, so resetting the count could mean asking the same faulty replica forever.
-    let attempt: Int =
+    var attempt: Int =
       settings.emulates(.fetchingStateFromOneReplica) ? 0 : transfer?.attempt ?? 0
+    // A replica that is only slower than the others asks all sources at once. A faulty source could
+    // otherwise delay it by T / 2 just when its votes are needed.
+    if hasMissedVotes || !arrivals.earlyMessages.isEmpty,
+      !settings.emulates(.fetchingFromOneUnderLoad)
+    {
+      attempt = max(attempt, 1)
+    }
     transfer = Transfer(sequence: n, digest: digest, sources: peersWithState, attempt: attempt)
     // Stop the view-change timer during the transfer (not in the paper), unless the replica is
     // waiting for a NEW-VIEW (§4.4).
@@ -195,7 +205,7 @@ extension Replica {
       // The primary's timestamp in the batch must be close to this replica's clock. That could not
       // be checked earlier, because the PRE-PREPARE arrived without its batch.
       if isOn(.clockNear), !isReproposed(log[at: n]), !isClockAlreadyAccepted(of: batch, at: n),
-        let result = checkClockSkew(in: batch)
+        let result = checkClockSkew(in: batch, of: log[at: n].prePrepare)
       {
         return result
       }
@@ -247,6 +257,7 @@ extension Replica {
     state = snapshot
     updateMembership()
     lastExecuted = n
+    trimMissedVotes()
     if settings.hasOptimisations { trimOptimisationState() }
     // A state transfer counts as progress, so reset the timeout back-off.
     consecutiveTimeouts = 0
@@ -262,9 +273,10 @@ extension Replica {
     execute(&effects)
     updateViewChangeTimer(&effects)
     propose(&effects)
-    // Ask peers to resend any messages that this replica rejected as above its old high watermark.
+    // Ask for the messages after the checkpoint, and tell the others which votes not to wait for.
     if isMember, !settings.emulates(.recoveringOnlyByTimer) {
-      effects.append(.broadcast(.status(statusMessage)))
+      let skipped: SequenceNumber? = settings.emulates(.waitingForSkippedVotes) ? nil : n
+      effects.append(.broadcast(.status(statusMessage(skippedUpTo: skipped))))
     }
   }
 

@@ -19,6 +19,7 @@ extension Replica {
     where prePrepare.view == view && isWithinWatermarks(prePrepare.sequence) {
       acceptReproposal(prePrepare, &effects)
     }
+    if lowWatermark > selection.minS { announceSkippedVotes(&effects) }
     // O has only digests. A replica that lacks a batch gets it from another replica.
     fetchMissingBatches(&effects)
     // Requests that were already executed go through the phases again, but `lastExecuted` and the
