@@ -28,17 +28,26 @@ package struct FuzzCampaign: SearchAccumulator {
   }
 
   /// Performs one random run with the given seed and the options of `campaign`.
+  ///
+  /// If it passes in PBFT with every rule on, a ``TimelyWalk`` with the same seed follows.
   static func outcome(
     of seed: UInt64, like campaign: FuzzCampaign, until isOver: () -> Bool
   ) -> RandomWalkOutcome {
     let (rulesOff, replicationProtocol) = (campaign.rulesOff, campaign.protocol)
-    return replicationProtocol.toleratesOnlyCrashes
-      ? CrashTolerantWalk.outcome(
+    if replicationProtocol.toleratesOnlyCrashes {
+      return CrashTolerantWalk.outcome(
         of: seed, in: replicationProtocol, rulesOff: rulesOff, until: isOver)
-      : RandomWalk.outcome(
-        of: seed, rulesOff: rulesOff, changingMembers: campaign.reconfiguresCluster,
-        mixed: campaign.combinesOptionalFeatures,
-        until: isOver)
+    }
+    let (changesMembers, isMixed) = (
+      campaign.reconfiguresCluster, campaign.combinesOptionalFeatures
+    )
+    let firstRun: RandomWalkOutcome = RandomWalk.outcome(
+      of: seed, rulesOff: rulesOff, changingMembers: changesMembers, mixed: isMixed, until: isOver)
+    guard firstRun.isSuccess, rulesOff.isEmpty, !isOver() else { return firstRun }
+    var timelyRun: RandomWalkOutcome = TimelyWalk.outcome(
+      of: seed, changingMembers: changesMembers, mixed: isMixed)
+    timelyRun.statistics.add(firstRun.statistics)
+    return timelyRun
   }
 
   /// Performs random runs in parallel until one fails, `count` seeds are used or `isOver` returns

@@ -35,8 +35,9 @@ package struct Minimiser: Sendable {
     let rewrittenCommands = Self.replacingMessageIDs(
       in: faultCommands, configuration: originalRun.configuration)
     guard
-      var shortestTrial = replay(rewrittenCommands, until: isOver)
-        ?? replay(faultCommands, until: isOver)
+      var shortestTrial = replay(
+        rewrittenCommands.dropFirst(originalRun.setupCommandCount), until: isOver)
+        ?? replay(faultCommands.dropFirst(originalRun.setupCommandCount), until: isOver)
     else {
       return originalRun
     }
@@ -55,15 +56,22 @@ package struct Minimiser: Sendable {
   /// Returns the commands that minimisation may remove: those of the fault-injection phase, which
   /// precedes the recovery phase.
   private func removableCommands(of trial: Trial) -> [Command] {
-    Array(trial.commands.prefix(trial.commandCountWhenFaultsStopped ?? trial.commands.count))
+    Array(
+      trial.commands.prefix(trial.commandCountWhenFaultsStopped ?? trial.commands.count).dropFirst(
+        trial.setupCommandCount))
   }
 
-  /// Replays the commands in a new simulation; returns nil if the failure does not recur.
-  private mutating func replay(_ commands: [Command], until isOver: () -> Bool) -> Trial? {
+  /// Replays the setup and then `commands`; returns nil if the failure does not recur.
+  private mutating func replay(_ commands: some Sequence<Command>, until isOver: () -> Bool)
+    -> Trial?
+  {
     replayCount += 1
-    var trial = Trial(originalRun.configuration, mixed: originalRun.combinesOptionalFeatures)
+    var trial = Trial(
+      originalRun.configuration, mixed: originalRun.combinesOptionalFeatures,
+      onTimelyLinks: originalRun.hasTimelyLinks)
+    trial.setupCommandCount = originalRun.setupCommandCount
     let invariant = originalRun.violations.first?.invariant
-    for command in commands {
+    for command in Array(originalRun.commands.prefix(trial.setupCommandCount)) + commands {
       trial.attempt(command)
       if trial.world.violations.contains(where: { $0.invariant == invariant }) { return trial }
     }

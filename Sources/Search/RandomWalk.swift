@@ -76,17 +76,24 @@ package struct RandomWalk: Sendable {
     }
   }
 
-  /// Creates a randomised run that continues the simulation in `trial`.
+  /// Creates a randomised run with correct clients that continues the simulation in `trial`.
+  init(continuing trial: Trial, byzantineReplicas: [ReplicaID], randomSource: RandomSource) {
+    (self.trial, self.byzantineReplicas, self.randomSource) = (
+      trial, byzantineReplicas, randomSource
+    )
+    (seed, faultyClient, changesMembers) = (trial.world.configuration.seed, nil, false)
+  }
+
+  /// Creates a randomised run that attacks the simulation in `trial`.
   ///
   /// Replicas that are already Byzantine stay so. If there are none, the primary becomes Byzantine.
   init(attacking trial: Trial) {
-    self.trial = trial
-    seed = trial.world.configuration.seed
-    randomSource = RandomSource(~seed &+ 1)
     let alreadyFaulty: [ReplicaID] = trial.world.machines.filter(trial.world.isFaulty)
-    byzantineReplicas =
-      alreadyFaulty.isEmpty ? [trial.world.members.primary(of: trial.highestView)] : alreadyFaulty
-    (faultyClient, changesMembers) = (nil, false)
+    self.init(
+      continuing: trial,
+      byzantineReplicas: alreadyFaulty.isEmpty
+        ? [trial.world.members.primary(of: trial.highestView)] : alreadyFaulty,
+      randomSource: RandomSource(~trial.world.configuration.seed &+ 1))
     for replica in byzantineReplicas { attempt(.misbehave(replica, FaultSpecification(.byHand))) }
   }
 

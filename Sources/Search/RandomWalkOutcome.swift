@@ -8,15 +8,18 @@ package struct RandomWalkOutcome: Sendable {
   package let configuration: Configuration
   /// Whether the run tested several optional protocol features together (`pbftscope soak --mixed`).
   let combinesOptionalFeatures: Bool
+  /// Whether the run was a ``TimelyWalk``.
+  package let hasTimelyLinks: Bool
+  /// The number of initial commands that minimisation must keep.
+  let setupCommandCount: Int
   /// All commands that the run performed.
   package let commands: [Command]
   /// The number of commands performed before fault injection stopped.
   package let commandCountWhenFaultsStopped: Int
-  package let statistics: RandomWalkStatistics
+  package internal(set) var statistics: RandomWalkStatistics
   /// The invariants that did not hold.
   package let violations: [Violation]
-  /// A description of how the cluster failed to make progress after the faults stopped; nil if it
-  /// did not fail.
+  /// A description of how the cluster failed to make progress in time; nil if it did not fail.
   package let livenessFailure: String?
   /// The condition that a replay of the commands must satisfy to pass.
   ///
@@ -29,6 +32,7 @@ package struct RandomWalkOutcome: Sendable {
   init(_ trial: Trial, seed: UInt64) {
     self.seed = seed
     combinesOptionalFeatures = trial.combinesOptionalFeatures
+    (hasTimelyLinks, setupCommandCount) = (trial.hasTimelyLinks, trial.setupCommandCount)
     let world = trial.world
     configuration = world.configuration
     commands = trial.commands

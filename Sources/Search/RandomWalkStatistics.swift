@@ -4,6 +4,8 @@ internal import Simulation
 /// Event counts for one or more randomised runs.
 package struct RandomWalkStatistics: Hashable, Sendable {
   package internal(set) var runCount = 0
+  /// The number of runs on timely links, which `runCount` does not include.
+  package internal(set) var timelyRunCount: Int = 0
   package internal(set) var stepCount = 0
   /// The total number of messages delivered.
   package private(set) var deliveryCount = 0
@@ -14,7 +16,7 @@ package struct RandomWalkStatistics: Hashable, Sendable {
   /// The highest view that any replica was active in.
   package private(set) var highestView = View(0)
   package internal(set) var violationCount = 0
-  /// The number of runs in which the cluster failed to make progress after the faults stopped.
+  /// The number of runs in which the cluster failed to make progress in time.
   package internal(set) var livenessFailureCount = 0
   /// The number of runs that were stopped before the liveness check reached a verdict.
   package internal(set) var abandonedRunCount = 0
@@ -53,6 +55,7 @@ package struct RandomWalkStatistics: Hashable, Sendable {
   /// Adds the counts of other runs.
   package mutating func add(_ other: RandomWalkStatistics) {
     runCount += other.runCount
+    timelyRunCount += other.timelyRunCount
     stepCount += other.stepCount
     deliveryCount += other.deliveryCount
     executionCount += other.executionCount

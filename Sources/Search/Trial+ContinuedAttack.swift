@@ -61,20 +61,20 @@ extension Trial {
   }
 
   var highestView: View { correctReplicas.map(\.view).max() ?? View(0) }
-  private var highestExecuted: SequenceNumber { correctReplicas.map(\.lastExecuted).max() ?? .zero }
+  var highestExecuted: SequenceNumber { correctReplicas.map(\.lastExecuted).max() ?? .zero }
 
   /// Returns the view by which a request must execute: normally f + 1 views after `first`.
   ///
   /// More views are allowed if each of those has a valid reason to fail:
   /// - The view's primary is faulty.
-  /// - A backup rejected a delayed PRE-PREPARE for having an old timestamp. Resending does not
-  ///   update the timestamp.
+  /// - A PRE-PREPARE first reached a backup too late for the `clock` bound. Resending does not
+  ///   update its time.
   private func lastViewAllowed(after first: View) -> View {
     var (view, viewCount, includesViewThatMustSucceed): (View, Int, Bool) = (first, 0, false)
     let members: Membership = world.members
     while viewCount <= members.cluster.faultsTolerated || !includesViewThatMustSucceed {
       (view, viewCount) = (view.next, viewCount + 1)
-      if !world.isFaulty(members.primary(of: view)), !viewsWithLateProposals.contains(view) {
+      if !world.isFaulty(members.primary(of: view)), !lateProposals.views.contains(view) {
         includesViewThatMustSucceed = true
       }
     }

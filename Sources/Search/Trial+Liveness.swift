@@ -12,7 +12,10 @@ extension Trial {
   }
 
   /// Stops the faults, and checks that lagging replicas catch up and pending requests complete.
+  ///
+  /// On timely links the faults continue, and only timeouts are checked.
   mutating func checkRecovery(until isOver: () -> Bool = { false }) {
+    if hasTimelyLinks { return waitForTimeouts() }
     stopFaults()
     if !world.supports(.certificates) { return checkVROrPaxosLiveness(until: isOver) }
     if combinesOptionalFeatures { return checkRecoveryFromMixedFaults(until: isOver) }

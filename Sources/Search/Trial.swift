@@ -16,36 +16,40 @@ package struct Trial: Sendable {
   /// The trace events so far; empty unless `keepsTraceEvents` is true.
   package private(set) var traceEvents: [TraceEvent] = []
   private let keepsTraceEvents: Bool
-  /// A failure to make progress after fault injection ended; nil if none was found.
+  /// A failure to make progress in time; nil if none was found.
   var livenessFailure: LivenessFailure?
   /// The legitimate reasons, such as a lost message, why correct replicas ended this run in
   /// different states.
   var divergenceCauses: Set<DivergenceCause> = []
   /// The replicas affected by message loss, as one bit per replica; see `hasLostMessage(_:)`.
   var messageLossMask: UInt16 = 0
-  /// The views in which a correct backup rejected a correct primary's proposal because the
-  /// proposal's timestamp was too far from the backup's clock.
-  ///
-  /// The set stays empty unless `combinesOptionalFeatures` is true.
-  private(set) var viewsWithLateProposals: Set<View> = []
+  private(set) var lateProposals: LateProposals = LateProposals()
   /// Whether the run was stopped before the liveness check reached a verdict.
   var wasStoppedEarly = false
   /// Whether the run enables several optional protocol features at once, as `pbftscope soak
   /// --mixed` does.
   let combinesOptionalFeatures: Bool
+  /// Whether a timeout on a correct primary is a failure; see ``TimelyWalk``.
+  let hasTimelyLinks: Bool
+  /// The number of initial commands that the check depends on, and that minimisation must keep.
+  var setupCommandCount: Int = 0
 
   package init(
-    _ configuration: Configuration, mixed: Bool = false, keepingTraceEvents: Bool = false
+    _ configuration: Configuration, mixed: Bool = false, onTimelyLinks: Bool = false,
+    keepingTraceEvents: Bool = false
   ) {
     combinesOptionalFeatures = mixed
+    hasTimelyLinks = onTimelyLinks
     world = World(configuration)
     keepsTraceEvents = keepingTraceEvents
   }
 
+  var hasFailed: Bool { livenessFailure != nil || !world.violations.isEmpty }
+
   /// The statistics of this run so far.
   package var statistics: RandomWalkStatistics {
     var statistics = eventCounts
-    statistics.runCount = 1
+    if hasTimelyLinks { statistics.timelyRunCount = 1 } else { statistics.runCount = 1 }
     statistics.stepCount = world.step
     statistics.violationCount = world.violations.count
     statistics.livenessFailureCount = livenessFailure == nil ? 0 : 1
@@ -61,23 +65,12 @@ package struct Trial: Sendable {
     record(command)
     for traceEvent in traceEvents {
       eventCounts.record(traceEvent)
-      if combinesOptionalFeatures { recordLateProposal(traceEvent.kind) }
+      if combinesOptionalFeatures { lateProposals.record(traceEvent, in: world) }
+      if hasTimelyLinks, livenessFailure == nil { livenessFailure = unjustifiedTimeout(traceEvent) }
       if case .drop(_, _, let from, let to, .lossy) = traceEvent.kind { recordLoss(from, to) }
       if case .drop(_, _, let from, let to, .dropped) = traceEvent.kind { recordLoss(from, to) }
     }
     if keepsTraceEvents { self.traceEvents += traceEvents }
-  }
-
-  private mutating func recordLateProposal(_ event: TraceEvent.Kind) {
-    switch event {
-    case .receive(_, .prePrepare(let proposal, _), _, .replica(let backup), let result),
-      .observed(.replica(let backup), .judgedLater(.prePrepare(let proposal, _), let result)):
-      guard result.rule == .clockNear, result.verdict == .refused, !world.isFaulty(backup),
-        !world.isFaulty(proposal.replica)
-      else { return }
-      viewsWithLateProposals.insert(proposal.view)
-    default: break
-    }
   }
 
   private mutating func recordLoss(_ endpoints: Principal...) {

@@ -1,4 +1,4 @@
-internal import PBFT
+package import PBFT
 
 /// Processing pending events and applying their effects.
 extension World {
@@ -173,10 +173,17 @@ extension World {
     invariantChecker.serviceChecker.recordRestart(of: replica, at: now)
   }
 
-  /// Sets a replica's local clock to the simulated time plus its skew, in milliseconds.
+  /// Returns the reading of a replica's clock in milliseconds: the simulated time plus its skew.
+  ///
+  /// The cluster must have the setting `clock`.
+  @inline(__always)
+  package func clock(of replica: ReplicaID, at time: Instant) -> Int {
+    time.microseconds / 1_000 + clockSkews[replica.index]
+  }
+
   @inline(__always)
   mutating func updateClock(of replica: ReplicaID) {
-    let clock = now.microseconds / 1_000 + clockSkews[replica.index]
+    let clock: Int = clock(of: replica, at: now)
     replicas[replica.index].clock = clock
     twins[replica.index]?.replica?.clock = clock
   }

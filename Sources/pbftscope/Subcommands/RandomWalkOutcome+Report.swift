@@ -15,9 +15,11 @@ extension RandomWalkOutcome {
   ///
   /// If the run violated an invariant or stalled, the scenario's final `expect` line fails.
   var scenario: Scenario {
+    let livenessText: String =
+      hasTimelyLinks ? "stalls on timely links" : "stalls after the faults stop"
     let outcomeText: String =
       violations.first.map { "violates \($0.invariant.name)" }
-      ?? (livenessFailure == nil ? "passes" : "stalls after the faults stop")
+      ?? (livenessFailure == nil ? "passes" : livenessText)
     var statements: [Scenario.Statement] = problemDescriptions.map { .say($0) }
     statements += commands.map { .command($0) }
     statements.append(.expect(successCondition))

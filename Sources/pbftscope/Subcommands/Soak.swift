@@ -17,13 +17,16 @@ struct Soak: ParsableCommand {
       may be too. Then the faults stop, and every waiting request must be executed. With --mixed, Byzantine replicas \
       also keep attacking after the network heals, and a request must execute within f + 1 further views.
 
+      In PBFT with every rule on, each seed also gets a simulation on timely links, in which no correct replica may \
+      time out on a correct primary.
+
       The first failing simulation is reduced to the commands that matter and saved as a new scenario file. \
       The reduction has the same time limit as the search.
 
       A simulation counts as abandoned, not failed, if it is still running when the time is up, or if it takes more than \
       \(Trial.maxSteps) steps (\(Trial.maxStepsWithOptionalFeatures) with --mixed).
 
-      The exit code is 0 if all invariants held and all requests were executed, 1 if not, and 2 for an invalid \
+      The exit code is 0 if no simulation failed, 1 if one did, and 2 for an invalid \
       argument. On SIGTERM, the result so far is printed first.
 
       EXAMPLE:

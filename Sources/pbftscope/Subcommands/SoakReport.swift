@@ -49,6 +49,9 @@ struct SoakReport {
       ("replica behind after an unnoticed loss", "\(totals.runsWithLagAfterMessageLoss)"),
       ("replica behind, alone in a view change", "\(totals.runsWithUnilateralViewChange)"),
     ]
+    if totals.timelyRunCount > 0 {
+      labelledValues.append(("further simulations on timely links", "\(totals.timelyRunCount)"))
+    }
     if totals.abandonedRunCount > 0 {
       labelledValues.append(("abandoned", "\(totals.abandonedRunCount)"))
     }

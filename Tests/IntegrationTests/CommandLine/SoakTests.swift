@@ -7,7 +7,10 @@ import Testing
   {
     let result = try Program.run("soak --seconds 1 --seed 5")
     #expect(result.status == 0, "\(result.output)")
-    for word in ["simulations", "steps", "deliveries", "views entered", "rejections", "same-view"] {
+    for word in [
+      "simulations", "steps", "deliveries", "views entered", "rejections", "same-view",
+      "on timely links",
+    ] {
       #expect(result.output.contains(word), "\(result.output)")
     }
     #expect(
