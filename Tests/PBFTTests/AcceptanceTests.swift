@@ -14,9 +14,13 @@ import Testing
     let effects = replica.step(.receive(testCase.message, link: testCase.message.author))
 
     #expect(effects == [.observed(.judged(testCase.expectedResult))])
-    // Exclude one field from the comparison. A replica remembers who sent it messages above its
+    // Exclude two fields from the comparison. A replica remembers who sent it messages above its
     // high watermark, because f + 1 such senders show that it has fallen behind.
     replica.epochState.votersAboveHighWatermark = replicaBefore.epochState.votersAboveHighWatermark
+    // It also remembers a message that was only early.
+    if [.withinWatermarks, .bufferBound].contains(testCase.expectedResult.rule) {
+      replica.arrivalState = replicaBefore.arrivalState
+    }
     #expect(replica == replicaBefore)
   }
 

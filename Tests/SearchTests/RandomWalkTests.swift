@@ -10,11 +10,10 @@ import Testing
     var clientFaults: Set<String> = []
     var alterations: Set<String> = []
     var otherFaults: Set<String> = []
-    // One alteration is rare: changing a PRE-PREPARE in a NEW-VIEW's set O, which is usually empty.
-    // If 400 seeds do not produce it, keep going until it occurs. Only every fifth seed can produce
-    // it.
+    // Alterations of a NEW-VIEW's sets V and O are rare. If 400 seeds do not produce them, keep
+    // going until they occur. Only every fifth seed can produce them.
     for seed in Array(UInt64(1)...400) + stride(from: 404, to: 30_000, by: 5)
-    where seed <= 400 || !alterations.contains("O") {
+    where seed <= 400 || !alterations.isSuperset(of: ["V", "O"]) {
       var randomRun = RandomWalk(seed: seed)
       randomRun.injectFaults()
       // The same seed must produce the same commands.

@@ -62,6 +62,7 @@ extension Replica.OwnCheckpoint: Fingerprintable {
 extension Replica.Transfer: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(sequence, digest, sources, attempt)
+    if isUrgent { fingerprint.combine(isUrgent) }
   }
 }
 

@@ -99,17 +99,19 @@ public struct Replica: Hashable, Sendable {
     public let digest: Digest
     /// The replicas that may be asked for the state; initially those that vouch for the digest.
     public private(set) var sources: [ReplicaID]
-    /// The number of the current fetch attempt: from 0, or from 1 if all sources are asked at once.
+    /// The zero-based number of the current fetch attempt.
     public internal(set) var attempt: Int
+    /// Whether even the first attempt asks every source.
+    var isUrgent: Bool = false
     public var source: ReplicaID { sources[attempt % sources.count] }
 
     /// Returns the replicas to send FETCH to.
     ///
-    /// The first attempt asks one replica. Unlike in the paper, a retry asks every replica in
+    /// The first attempt normally asks one replica. Unlike in the paper, a retry asks all of
     /// `sources`, because trying silent replicas in turn could outlast the view-change timeout.
     /// When `fetchingStateFromOneReplica` is emulated, every attempt asks one replica.
     package func sourcesToAsk(under settings: Settings) -> [ReplicaID] {
-      attempt == 0 || settings.emulates(.fetchingStateFromOneReplica)
+      (attempt == 0 && !isUrgent) || settings.emulates(.fetchingStateFromOneReplica)
         ? [source] : [source] + sources.filter { $0 != source }
     }
 

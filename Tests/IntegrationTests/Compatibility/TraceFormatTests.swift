@@ -165,7 +165,8 @@ import Testing
   /// `engineRevision`.
   @Test(arguments: [
     ("world protocol=vr", "3939950711 34383"), ("world protocol=paxos", "88808417 33817"),
-    ("world spare=2\nrequest admin members 0: +R4 -R3\nrun 3s", "2592712820 334039"),
+    ("world spare=2\nrequest admin members 0: +R4 -R3\nrun 3s", "3651937890 334111"),
+    ("world spare=2 compat=0.4\nrequest admin members 0: +R4 -R3\nrun 3s", "2592712820 334039"),
     (
       "world spare=2 compat=93a83adb\nrequest admin members 0: +R4 -R3\nrun 3s", "3699977611 334637"
     ),

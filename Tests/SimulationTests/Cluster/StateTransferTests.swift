@@ -51,7 +51,7 @@ import Testing
         try testCluster.perform(.release(.number(envelope.id)))
       }
       try testCluster.run(300)
-      #expect(testCluster.replica(r2).transfer?.sequence == SequenceNumber(2))
+      #expect(testCluster.replica(r2).transfer?.sequence == SequenceNumber(n))
     }
     // All other replicas have discarded checkpoint 2.
     #expect([r0, r1, r3].allSatisfy { testCluster.replica($0).lowWatermark == SequenceNumber(4) })
@@ -107,8 +107,8 @@ import Testing
     #expect(testCluster.discardCount(.dataDigest, by: r3) == 1)
     #expect(testCluster.replica(r3).lastExecuted == .zero)
 
-    try testCluster.run(until: .executed(n.number, by: r3))
     let honestReplica = try #require([r0, r1, r2].first { $0 != byzantineReplica })
+    for replica in [r3, honestReplica] { try testCluster.run(until: .executed(8, by: replica)) }
     #expect(testCluster.replica(r3).state == testCluster.replica(honestReplica).state)
     #expect(testCluster.stateTransferSources(of: r3).count >= 2)
     #expect(

@@ -59,7 +59,7 @@ import Testing
       Field("resendTimeoutsWithoutProgress", \.resendTimeoutsWithoutProgress),
       Field("lastTimerToken", \.lastTimerToken),
       Field("keyRefreshState", \.keyRefreshState), Field("optimisationState", \.optimisationState),
-      Field("epochState", \.epochState),
+      Field("epochState", \.epochState), Field("arrivalState", \.arrivalState),
     ]
     let epochFields: [Field<Replica>] = [
       Field("view", \.epochState.view), Field("isActive", \.epochState.isActive),

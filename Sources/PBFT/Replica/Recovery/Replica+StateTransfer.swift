@@ -86,16 +86,15 @@ extension Replica {
     if settings.executesTentatively { rollBack(&effects) }
     // Keep the attempt count of any transfer that this one replaces. A first attempt asks only one
     // replica, so resetting the count could mean asking the same faulty replica forever.
-    var attempt: Int =
+    let attempt: Int =
       settings.emulates(.fetchingStateFromOneReplica) ? 0 : transfer?.attempt ?? 0
     // A replica that is only slower than the others asks all sources at once. A faulty source could
     // otherwise delay it by T / 2 just when its votes are needed.
-    if hasMissedVotes || !arrivals.earlyMessages.isEmpty,
-      !settings.emulates(.fetchingFromOneUnderLoad)
-    {
-      attempt = max(attempt, 1)
-    }
-    transfer = Transfer(sequence: n, digest: digest, sources: peersWithState, attempt: attempt)
+    let isUrgent: Bool =
+      (transfer?.isUrgent == true || hasMissedVotes || !arrivals.earlyMessages.isEmpty)
+      && !settings.emulates(.fetchingFromOneUnderLoad)
+    transfer = Transfer(
+      sequence: n, digest: digest, sources: peersWithState, attempt: attempt, isUrgent: isUrgent)
     // Stop the view-change timer during the transfer (not in the paper), unless the replica is
     // waiting for a NEW-VIEW (§4.4).
     if isActive { stopViewChangeTimer(&effects) }
