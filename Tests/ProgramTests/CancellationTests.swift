@@ -98,6 +98,8 @@ extension ProgramInTerminal {
       ) {
         !$0.hasSuffix("pbftscope")
       }
+      // The program handles SIGTSTP between frames, and tmux misnames it if its path has a space.
+      if signal == "TSTP" { try await runningProgram.terminal.waitForText("Stopped") }
       try Tmux.shell("kill -INT \(processID); kill -CONT \(processID)")
       // Submit `fg` with Ctrl-J. Enter would not work, because SIGSTOP leaves the terminal in raw
       // mode.
