@@ -2,7 +2,7 @@ internal import Language
 internal import PBFT
 package import Simulation
 
-/// Labels that say which view the correct replicas are in, which view they ask for, and who is
+/// Labels that say which view the correct replicas are in, which view they change to, and who is
 /// primary.
 package struct ViewLabels: Hashable, Sendable {
   /// The current view, as in `view 0`, or `view 0 ► 1` during a change from view 0 to view 1.
@@ -23,7 +23,8 @@ extension World {
   /// leaves its view when it sends VIEW-CHANGE, but enters the next only with the NEW-VIEW (§4.4).
   package func viewLabels(arrow: String, namesProtocol: Bool = true) -> ViewLabels {
     guard let builtInProtocol = `protocol` else { return customProtocolLabels }
-    let (requestedView, enteredView) = highestViews
+    let clusterView: ClusterView = clusterView
+    let (requestedView, enteredView): (View, View?) = (clusterView.view, clusterView.enteredView)
     let primary = settings.primary(of: requestedView)
     // Multi-Paxos has no shared views, so its labels show the highest ballot that a correct replica
     // has promised.

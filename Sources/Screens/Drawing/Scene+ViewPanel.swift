@@ -6,20 +6,6 @@ internal import Simulation
 
 /// Draws the view number in block digits for big mode, the enlarged layout for projectors.
 extension Scene {
-  /// The view number to display for the whole cluster.
-  ///
-  /// This is the highest view that has started, if a quorum is active in it. Otherwise it is the
-  /// highest view that a correct replica is in or is changing to.
-  var displayedClusterView: View {
-    let (requestedView, enteredView): (View, View?) = world.highestViews
-    let activeCount: Int = world.members.replicas.count { id in
-      !world.isCrashed(id)
-        && world.viewStatus(of: id).map { $0.isActive && $0.view == enteredView } == true
-    }
-    return activeCount >= settings.voteThresholds.quorum
-      ? enteredView ?? requestedView : requestedView
-  }
-
   /// Returns the two possible widths of the panel that shows the view number: with wide digits,
   /// then with narrow digits.
   func viewPanelWidths(_ view: View) -> [Int] {
@@ -38,7 +24,7 @@ extension Scene {
         let scale = BlockLetters.scale(
           in: digitsRegion.inset(horizontally: 1).size, width: max(digits.width, 4))
       else { return }
-      let hasViewStarted: Bool = world.highestViews.entered.map { $0 >= view } ?? false
+      let hasViewStarted: Bool = world.clusterView.enteredView.map { $0 >= view } ?? false
       let style: Style = hasViewStarted ? .plain.bold : Style(.viewChange, .bold)
       let caption: String = firstFitting(
         region.columns,

@@ -19,6 +19,8 @@ struct ForwardSearch: Sendable {
   private(set) var history: History
   /// The step at which the search gives up.
   private let stepLimit: Int
+  /// Each correct replica that was behind when a search for an event began, with its next number.
+  private var laggingReplicas: [(id: ReplicaID, next: SequenceNumber)] = []
 
   /// Creates a search for a kind of event, starting after the last recorded step.
   init(for target: NavigationTarget, from history: History) {
@@ -26,6 +28,11 @@ struct ForwardSearch: Sendable {
     self.history = history
     self.history.seek(history.end)
     stepLimit = history.end + TimeCommand.forwardSearchLimit
+    let world: World = history.world
+    let highestExecuted: SequenceNumber =
+      world.correctReplicas.map(world.lastExecuted).max() ?? .zero
+    laggingReplicas = world.correctReplicas.map { ($0, world.lastExecuted(of: $0).next) }
+      .filter { $0.next <= highestExecuted }
   }
 
   /// Creates a search for the first step after the current one at which a condition becomes true.
@@ -56,7 +63,7 @@ struct ForwardSearch: Sendable {
         guard history.world.nextDueTime != nil else {
           throw CommandError(
             "no matching event occurs before the cluster goes idle at step \(history.step)",
-            help: "send a request to continue")
+            help: adviceWhenIdle)
         }
         _ = try history.performAndRecord(.step)
       }
@@ -64,6 +71,12 @@ struct ForwardSearch: Sendable {
     }
     throw CommandError(
       "no matching event occurs within the next \(TimeCommand.forwardSearchLimit) events")
+  }
+
+  private var adviceWhenIdle: String {
+    guard let (id, n) = laggingReplicas.first(where: { history.world.lastExecuted(of: $0) >= $1 })
+    else { return "send a request to continue" }
+    return "\(id) has yet to execute seq \(n.number), so step or run to see it catch up"
   }
 
   private var currentStepMatches: Bool {

@@ -10,9 +10,7 @@ public enum NavigationTarget: Hashable, Sendable {
   /// Any notable event: a view change, refused message, invariant violation, stable checkpoint,
   /// completed state transfer, fault or view-change timeout.
   case event
-  /// A replica enters a view.
-  ///
-  /// In PBFT, only the first replica to enter the view counts.
+  /// The first replica enters a view, or a Multi-Paxos candidate becomes the leader.
   case view
   /// A message is refused because it fails a protocol check.
   case refusal
@@ -62,9 +60,7 @@ public struct StepMarks: OptionSet, Hashable, Sendable {
   @inlinable public init(rawValue: UInt32) { self.rawValue = rawValue }
 
   public static let phase = StepMarks(rawValue: 1)
-  /// A replica enters a view.
-  ///
-  /// In PBFT, only the first replica to enter the view counts.
+  /// The first replica enters a view, or a Multi-Paxos candidate becomes the leader.
   public static let view = StepMarks(rawValue: 2)
   /// A replica enters a view, or begins to change to one.
   public static let viewChange = StepMarks(rawValue: 4)
@@ -171,13 +167,15 @@ extension World {
     return !executions.contains { $0.digest == digest && $0.replicaMask & otherReplicasMask != 0 }
   }
 
-  /// Whether `replica` is the first to enter `view`; always true for protocols other than PBFT.
-  ///
-  /// It is not the first if another replica is already active in `view` or has a higher view
-  /// number.
+  /// Whether `view` starts now that `replica` has entered it.
   fileprivate func isFirst(_ replica: ReplicaID, in view: View) -> Bool {
-    !replicas.contains {
-      $0.id != replica && ($0.view > view || ($0.view == view && $0.isActive))
+    // An acceptor adopts a ballot before its owner is elected.
+    if settings.protocol.toleratesOnlyCrashes { return isRunningLeader(replica, of: view) }
+    return !machines.contains { other in
+      let enteredView: View? =
+        pbftReplica(other)?.enteredView
+        ?? viewStatus(of: other).flatMap { $0.isActive ? $0.view : nil }
+      return other != replica && enteredView.map { $0 >= view } == true
     }
   }
 }

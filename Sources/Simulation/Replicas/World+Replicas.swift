@@ -27,16 +27,21 @@ extension World {
   /// views in which a replica is now active. If there are no correct replicas, the faulty ones are
   /// used.
   package var highestViews: (requested: View, entered: View?) {
-    var statuses: [ViewStatus] = (correctReplicas.isEmpty ? machines : correctReplicas).compactMap(
-      viewStatus)
-    // Ignore views that belong to a different membership (epoch) than the current one.
-    if settings.protocol.hasReconfiguration {
-      statuses.removeAll { $0.view.epoch != members.epoch }
-    }
+    let statuses: [ViewStatus] = representativeViewStatuses.map(\.status)
     return (
       statuses.map(\.view).max() ?? View(0, in: members.epoch),
       statuses.filter(\.isActive).map(\.view).max()
     )
+  }
+
+  /// The views of the correct replicas in the current epoch, or of all if none is correct.
+  var representativeViewStatuses: [(id: ReplicaID, status: ViewStatus)] {
+    (correctReplicas.isEmpty ? machines : correctReplicas).compactMap { id in
+      guard let status = viewStatus(of: id),
+        !settings.protocol.hasReconfiguration || status.view.epoch == members.epoch
+      else { return nil }
+      return (id, status)
+    }
   }
 
   /// All PBFT replicas; empty under another protocol.

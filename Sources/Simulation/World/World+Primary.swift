@@ -4,17 +4,19 @@ extension World {
   /// The primary as shown in the status line, and as meant by the word `primary` in commands.
   ///
   /// During a view change, the old primary normally keeps this title until it crashes or leaves its
-  /// view. The title then passes to the primary of the highest requested view.
+  /// view. The title then passes to the primary of the view that the cluster is changing to.
   ///
   /// With a user-defined protocol, the value is nil unless exactly one running replica considers
   /// itself the leader.
   package var currentPrimary: ReplicaID? {
     guard `protocol` != nil else { return runningLeaders.count == 1 ? runningLeaders[0] : nil }
-    let (requestedView, enteredView): (View, View?) = highestViews
-    if let enteredView, isRunningLeader(settings.primary(of: enteredView), of: enteredView) {
+    let clusterView: ClusterView = clusterView
+    if let enteredView = clusterView.enteredView,
+      isRunningLeader(settings.primary(of: enteredView), of: enteredView)
+    {
       return settings.primary(of: enteredView)
     }
-    return settings.primary(of: requestedView)
+    return settings.primary(of: clusterView.view)
   }
 
   /// The replicas that consider themselves the leader and have not crashed.

@@ -35,7 +35,7 @@ extension ClusterDrawing {
     if display.isZoomed { return boxParts(region) }
     let layout: ClusterLayout = clusterLayout(region)
     if layout.hasCards { return logGridParts(layout) + boxParts(layout.replicasRegion) }
-    let view: View = scene.displayedClusterView
+    let view: View = scene.world.clusterView.view
     let (panel, table): (Region, Region) = layout.replicasRegion.split(
       left: layout.replicasRegion.columns >= 80 ? scene.viewPanelWidths(view)[1] : 0)
     return logGridParts(layout) + [scene.viewPanel(view, panel)] + replicaRowParts(table, layout)
@@ -43,7 +43,7 @@ extension ClusterDrawing {
 
   private func boxParts(_ region: Region) -> [ScreenPart] {
     let (n, view, ids): (SequenceNumber, View, [ReplicaID]) = (
-      scene.focusedSequence, scene.displayedClusterView, boxedReplicas
+      scene.focusedSequence, scene.world.clusterView.view, boxedReplicas
     )
     let rowCount: Int = boxRowCount(region.columns)
     let needsEveryRow: Bool = [Self.minimumReplicaBoxSize.rows, Self.letterBoxHeight].contains {
