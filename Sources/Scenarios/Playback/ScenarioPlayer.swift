@@ -178,12 +178,12 @@ package struct ScenarioPlayer: Sendable {
     if isSkipped, keepsRulesEnabled { return }
     do throws(CommandError) {
       // Validate the condition before skipping it, so that a mistake in it is still reported.
-      try history.world.validate(condition)
+      let isMet: Bool = try history.world.check(expectation: condition)
       if isSkipped { return }
       outcomes.append(
         Outcome(
           line: line.number, text: line.statement.text,
-          failure: history.world.meets(expectation: condition)
+          failure: isMet
             ? nil
             : "not true at step \(history.step), \(EventFormatter.secondsText(history.world.now))",
           because: failureReasons(condition)))
@@ -201,7 +201,7 @@ package struct ScenarioPlayer: Sendable {
   private mutating func check(_ condition: Condition, _ line: Scenario.Line, in index: Int) {
     comparedSimulations[index].follow(history)
     let world = comparedSimulations[index].world
-    guard (try? world.validate(condition)) != nil, !world.meets(expectation: condition) else {
+    guard (try? world.check(expectation: condition)) == false else {
       return
     }
     outcomes.append(

@@ -16,7 +16,14 @@ extension World {
   ///
   /// It passes if the condition holds. For some PBFT rules, `expect refused RULE` also passes if
   /// the message was ignored rather than rejected. Scenarios written for release 0.1 rely on this.
-  package func meets(expectation condition: Condition) -> Bool {
+  ///
+  /// - Throws: `CommandError` if the condition can never hold in this cluster.
+  package func check(expectation condition: Condition) throws(CommandError) -> Bool {
+    try validate(condition)
+    return meets(expectation: condition)
+  }
+
+  private func meets(expectation condition: Condition) -> Bool {
     if holds(condition) { return true }
     guard settings.protocol == .pbft else { return false }
     switch condition {

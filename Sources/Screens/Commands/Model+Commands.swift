@@ -126,9 +126,8 @@ extension Model {
     case .expect(let condition), .expectWithAllRules(let condition):
       overlay = nil
       do throws(CommandError) {
-        try world.validate(condition)
         notice =
-          world.holds(condition)
+          try world.check(expectation: condition)
           ? Notice("\(hint(.conditionHolds)): \(condition.text)")
           : Notice(error: "\(hint(.conditionFails)): \(condition.text)")
       } catch {

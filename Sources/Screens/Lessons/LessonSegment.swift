@@ -67,12 +67,14 @@ extension Model {
       case .say, .lessonStop, .lesson:
         guard statement.isLessonStop else { continue }
         return arriveAtLessonStop(segment)
-      // This expectation applies to a separate run with all protocol rules enabled, so lesson
-      // playback skips it.
-      case .expectWithAllRules: continue
-      case .expect(let condition):
-        if !world.meets(expectation: condition) {
-          recordProblem("expected \(condition.text)", on: &segment)
+      case .expect(let condition), .expectWithAllRules(let condition):
+        do throws(CommandError) {
+          // A `control` line must be valid, but it holds only in a run with all rules enabled.
+          if try !world.check(expectation: condition), case .expect = statement {
+            recordProblem("expected \(condition.text)", on: &segment)
+          }
+        } catch {
+          recordProblem(error.description, on: &segment)
         }
         continue
       case .command(let command):
@@ -95,7 +97,7 @@ extension Model {
     let problem: String = "line \(line.number): \(text)"
     segment.firstProblem = segment.firstProblem ?? problem
     switch line.statement {
-    case .expect, .command(.runUntil): break
+    case .expect, .expectWithAllRules, .command(.runUntil): break
     default: lesson?.commandErrors.append(problem)
     }
   }

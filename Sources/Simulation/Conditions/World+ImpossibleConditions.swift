@@ -9,6 +9,11 @@ extension World {
   /// Nested conditions are not checked. Nothing is checked for a custom protocol, or when the
   /// simulator emulates an older release that allowed impossible conditions.
   func checkClusterSupports(_ condition: Condition) throws(CommandError) {
+    if case .sent(let pattern, _, _) = condition, let views = pattern.filter.views,
+      settings.emulatedRelease == nil
+    {
+      try checkClusterSupports(.view(views.lowerBound, .anyCorrect))
+    }
     guard let currentProtocol = `protocol`, !settings.emulates(.acceptingImpossibleConditions),
       let requiredSettings = RequiredSettings(of: condition)
     else { return }
@@ -19,6 +24,11 @@ extension World {
         help:
           "it needs protocol=\(requiredProtocolName); in a scenario for several protocols, write `in \(requiredProtocolName)` before it"
       )
+    }
+    if let view = requiredSettings.view, currentProtocol == .vr, settings.emulatedRelease == nil {
+      throw CommandError(
+        "\(currentProtocol.name) has no view \(view.name)",
+        help: "its views have no epoch; write a whole number, as in `view 1`")
     }
     guard currentProtocol == .pbft, let feature = requiredSettings.feature,
       !feature.isOn(in: settings)
@@ -37,6 +47,8 @@ private struct RequiredSettings {
   let displayName: String
   var protocols: [ReplicationProtocol] = ReplicationProtocol.allCases
   var feature: OptionalFeature?
+  /// The view of a later epoch that the condition names; in Multi-Paxos it is a ballot.
+  var view: View?
 }
 
 extension RequiredSettings {
@@ -59,7 +71,7 @@ extension RequiredSettings {
       self.init(displayName: "\(kind.rawValue) messages", protocols: protocols, feature: feature)
     case .view(let view, _), .changing(let view, _):
       guard view.epoch > 0 else { return nil }
-      self.init(displayName: "view \(view.name)", feature: .reconfiguration)
+      self.init(displayName: "view \(view.name)", feature: .reconfiguration, view: view)
     case .measure(let quantity, let relation, let threshold, let scope):
       guard quantity == .view || quantity == .changing, relation != .atMost else { return nil }
       self.init(of: .view(View(threshold), scope))
