@@ -30,6 +30,7 @@ extension Model {
       return .redraw
     case .quit: return .quit
     case .mouse(let mouse):
+      interruptedSearch = nil
       return handle(mouse)
     case .paste(let text):
       // Pasted text is never interpreted as key presses.

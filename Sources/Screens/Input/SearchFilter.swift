@@ -96,6 +96,7 @@ extension Model {
   ///
   /// Returns false if the key is not search input and must be handled as a shortcut.
   mutating func typeIntoFilter(_ key: Key) -> Bool {
+    if resumeSearch(with: key) { return true }
     guard let filter = activeFilter?.applying(key) else { return false }
     // If the user has rebound a letter key to Up or Down, that key moves the selection instead of
     // starting a search.
@@ -104,6 +105,7 @@ extension Model {
     if case .control = key, key != .control("u"), keys.isRebound(key) { return false }
     if window != nil { return window?.setSearchFilter(filter, after: key) == true }
     if case .character(let character) = key, character.isUppercase, !typesCapital(key) {
+      interruptedSearch = InterruptedSearch(tab: tab, filter: filter)
       return false
     }
     withContext { $0.tabs[$0.tab].setSearchFilter(filter, in: $1.scene) }

@@ -23,6 +23,8 @@ package struct Model: SharedState, Sendable {
   package var workQueue: WorkQueue = WorkQueue()
   var tabs: Tabs = Tabs()
   var overlay: Overlay?
+  /// Set while the last key was a capital that acted as a shortcut in a searchable list.
+  var interruptedSearch: InterruptedSearch?
   package internal(set) var prompt: Prompt = Prompt()
   /// The status or error message that is shown until the next key press.
   package internal(set) var notice: Notice?

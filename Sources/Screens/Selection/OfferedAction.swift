@@ -55,22 +55,7 @@ extension Model {
           explanation: "\(id) sends and receives nothing (press c to restart it)"),
       restart, delayAction(for: id),
     ]
-    if world.firstActiveFault(of: id) == nil {
-      let plan: EquivocationPlan = EquivocationPlan(
-        for: id, in: world, countsCommands: isInGradedExercise, hint(.request))
-      actions += [
-        OfferedAction(
-          action: .equivocate, title: "Equivocate", hint: "equivocate", commands: plan.commands,
-          explanation: plan.explanation),
-        OfferedAction(
-          action: .silence, title: "Send nothing", hint: "silence", commands: [.silence(id)],
-          explanation: "\(id) receives but sends nothing (press u to stop)"),
-      ]
-    } else {
-      actions += [(Action.equivocate, "equivocate"), (.silence, "silence")].map {
-        OfferedAction(action: $0, title: "Stop misbehaving", hint: $1, commands: [.honest(id)])
-      }
-    }
+    actions += [equivocationAction(for: id), silenceAction(for: id)]
     actions.append(
       OfferedAction(
         action: .fireTimer, title: "Time out now", commands: [.fire(.replica(id), .viewChange)]))
@@ -88,15 +73,48 @@ extension Model {
     ]
   }
 
+  private func equivocationAction(for id: ReplicaID) -> OfferedAction {
+    guard world.equivocation(of: id) == nil else {
+      // `honest` ends all faults, so the others are injected again.
+      let otherFaults: [Command] = world.activeFaults(of: id).compactMap {
+        if case .misconduct(let fault) = $0.behaviour { .misbehave(id, fault) } else { nil }
+      }
+      return OfferedAction(
+        action: .equivocate, title: "Stop equivocating", hint: "equivocate",
+        commands: [.honest(id)] + otherFaults)
+    }
+    let plan: EquivocationPlan = EquivocationPlan(
+      for: id, in: world, countsCommands: isInGradedExercise, hint(.request))
+    return OfferedAction(
+      action: .equivocate, title: "Equivocate", hint: "equivocate", commands: plan.commands,
+      explanation: plan.explanation)
+  }
+
+  private func silenceAction(for id: ReplicaID) -> OfferedAction {
+    world.firstActiveFault(of: id)?.behaviour == .silence
+      ? OfferedAction(
+        action: .silence, title: "Send again", hint: "silence", commands: [.honest(id)])
+      : OfferedAction(
+        action: .silence, title: "Send nothing", hint: "silence", commands: [.silence(id)],
+        explanation: "\(id) receives but sends nothing (press u to stop)")
+  }
+
+  /// Returns a command that ends a delay and leaves the links' other faults in force.
+  private func commandToEndDelay(on links: LinkPattern) -> Command {
+    world.linkConditions.contains { $0.kind != .slow && $0.links.contains(where: links.matches) }
+      ? .delay(links, by: .seconds(0)) : .heal(links)
+  }
+
   private func delayAction(for id: ReplicaID) -> OfferedAction {
     let links: LinkPattern = LinkPattern(from: .replica(id), to: nil)
     let isDelayed: Bool = world.linkFaults.contains {
       $0.from == .replica(id) && $0.state.delay > .seconds(0)
     }
     return OfferedAction(
-      action: .delay, title: isDelayed ? "Restore its links" : "Delay its messages by 500 ms",
+      action: .delay,
+      title: isDelayed ? "Stop delaying its messages" : "Delay its messages by 500 ms",
       hint: "delay",
-      commands: [isDelayed ? .heal(links) : .delay(links, by: .milliseconds(500))])
+      commands: [isDelayed ? commandToEndDelay(on: links) : .delay(links, by: .milliseconds(500))])
   }
 
   // MARK: Link actions
