@@ -163,11 +163,11 @@ package struct DiagramIndex: Sendable {
   package func diagram(of subject: Subject, in world: World, since firstStep: Int = 0)
     -> MessageDiagram
   {
-    let arrows: [MessageDiagram.Arrow] = (recordIndices[subject] ?? []).sorted().compactMap {
-      index in
-      let state: MessageDiagramLog.Record.State = records[index].state(at: step)
-      return state.step < firstStep ? nil : records[index].arrow(in: state)
+    let shownRecords: [MessageDiagramLog.Record] = (recordIndices[subject] ?? []).sorted().map {
+      records[$0]
     }
+    .filter { $0.state(at: step).step >= firstStep }
+    let arrows: [MessageDiagram.Arrow] = shownRecords.map { $0.arrow(in: $0.state(at: step)) }
     var columns: [Message.Kind] = subject.columns(for: arrows.map(\.message), under: world.settings)
     var digests: [Digest] = []
     for message in arrows.map(\.message) {
@@ -197,7 +197,7 @@ package struct DiagramIndex: Sendable {
     let end: Instant = arrows.reduce(faultFreeEndTime) {
       max($0, $1.arrivalTime ?? $1.sendTime + latency)
     }
-    return MessageDiagram(
+    var diagram: MessageDiagram = MessageDiagram(
       depictedPart: subject, nodes: clients + world.machines.map(Principal.replica),
       columns: columns,
       arrows: arrows, digests: digests, timeRange: start...end, assumedLatency: latency,
@@ -205,5 +205,12 @@ package struct DiagramIndex: Sendable {
         && (!columns.suffix(from: columns.firstIndex(of: .commit) ?? 0).contains(.reply)
           || arrows.contains { $0.message.replyKind == .tentative })
     )
+    let recordsByColumn: [Int?: [MessageDiagramLog.Record]] = Dictionary(grouping: shownRecords) {
+      diagram.column(of: $0.states[0].message)
+    }
+    for column in columns.indices {
+      diagram.columnParts.merge(ColumnOrder(recordsByColumn[column] ?? [], at: step).parts) { $1 }
+    }
+    return diagram
   }
 }

@@ -109,6 +109,13 @@ package struct MessageDiagram: Hashable, Sendable {
   ///
   /// Like COMMITs, they are sent right after the prepare phase (§5.1).
   package let hasRepliesInCommitColumn: Bool
+  /// The parts of their columns that arrows take, by message ID; see `ColumnOrder`.
+  var columnParts: [Int: ClosedRange<Double>] = [:]
+
+  /// Returns the part of its column, from 0 to 1, that an arrow takes.
+  package func partOfColumn(for arrow: Arrow) -> ClosedRange<Double> {
+    columnParts[arrow.id] ?? 0...1
+  }
 
   /// Whether the diagram shows a read-only request that the client has not resent as a regular
   /// request.
@@ -128,7 +135,11 @@ package struct MessageDiagram: Hashable, Sendable {
   /// length.
   package func span(of arrow: Arrow, on axis: Axis) -> ClosedRange<Double> {
     guard axis == .time else {
-      return span(ofColumn: column(of: arrow.message) ?? 0)
+      let (start, count): (Double, Double) = (
+        Double(column(of: arrow.message) ?? 0), Double(columns.count)
+      )
+      let part: ClosedRange<Double> = partOfColumn(for: arrow)
+      return (start + part.lowerBound) / count...(start + part.upperBound) / count
     }
     return position(
       of: arrow.sendTime)...position(of: arrow.arrivalTime ?? arrow.sendTime + assumedLatency)

@@ -18,6 +18,8 @@ struct HorizontalLayout {
   struct Flight {
     let arrow: MessageDiagram.Arrow
     let column: Int
+    /// The part of the column that the arrow takes, from 0 to 1.
+    let part: ClosedRange<Double>
     let sendStep: Int
     /// The step at which it reached its recipient, running or crashed; nil if it never did.
     let arrivalStep: Int?
@@ -25,6 +27,11 @@ struct HorizontalLayout {
     let offset: Double
     var startX: Double = 0
     var endX: Double = 0
+
+    /// Returns the distance of the arrow's start from the left edge of its column.
+    func start(inColumnOfWidth width: Double) -> Double {
+      width * part.lowerBound + offset * (part.upperBound - part.lowerBound)
+    }
   }
 
   static let lifelineStartX: Double = 84
@@ -74,7 +81,8 @@ struct HorizontalLayout {
       )
       defer { countsByColumn[column, default: [:]][link, default: 0] += 1 }
       return Flight(
-        arrow: arrow, column: column, sendStep: states[0].step,
+        arrow: arrow, column: column, part: recorded.diagram.partOfColumn(for: arrow),
+        sendStep: states[0].step,
         arrivalStep: states.first {
           $0.arrow.status.hasArrived || $0.arrow.status == .lost(.crashed)
         }?.step,
@@ -90,8 +98,8 @@ struct HorizontalLayout {
     columns = (0..<count).map { (Self.plotStartX + columnWidth * Double($0), $0) }
     plotEndX = Self.plotStartX + columnWidth * Double(count)
     for (index, flight) in flights.enumerated() {
-      flights[index].startX = columns[flight.column].x + flight.offset
-      flights[index].endX = columns[flight.column].x + columnWidth
+      flights[index].startX = columns[flight.column].x + flight.start(inColumnOfWidth: columnWidth)
+      flights[index].endX = columns[flight.column].x + columnWidth * flight.part.upperBound
     }
     return marks.indices.allSatisfy { placeMark(at: $0) }
   }
@@ -147,8 +155,12 @@ struct HorizontalLayout {
       for column in Set(indices.map { flights[$0].column }).sorted() {
         columns.append((plotEndX, column))
         for index in indices where flights[index].column == column {
-          if runs[index].start == run { flights[index].startX = plotEndX + flights[index].offset }
-          if runs[index].end == run { flights[index].endX = plotEndX + columnWidth }
+          if runs[index].start == run {
+            flights[index].startX = plotEndX + flights[index].start(inColumnOfWidth: columnWidth)
+          }
+          if runs[index].end == run {
+            flights[index].endX = plotEndX + columnWidth * flights[index].part.upperBound
+          }
         }
         plotEndX += columnWidth
       }
