@@ -5,7 +5,7 @@ package import Simulation
 /// a delivery to a crashed replica.
 extension History {
   /// The number of earlier steps that are searched for a previous transmission of a message.
-  private static let maxLookbackSteps: Int = 255
+  package static let maxLookbackSteps: Int = 255
 
   /// Whether the current step was housekeeping, such as a STATUS exchange that changed no protocol
   /// state.
@@ -29,8 +29,12 @@ extension History {
   ///
   /// `events` holds one array of trace events per step, and ends with the array for `step`.
   private func isHousekeeping(_ step: Int, _ events: ArraySlice<[TraceEvent]>) -> Bool {
-    guard let stepEvents = events.last else { return false }
-    guard let triggeringEvent = stepEvents.first else { return skippedCommand(at: step) == nil }
+    events.last?.isEmpty == true ? skippedCommand(at: step) == nil : Self.isHousekeeping(events)
+  }
+
+  /// Returns whether the last step in `events` had events, but no effect on the protocol.
+  static func isHousekeeping(_ events: ArraySlice<[TraceEvent]>) -> Bool {
+    guard let stepEvents = events.last, let triggeringEvent = stepEvents.first else { return false }
     if stepEvents.contains(where: \.kind.changesState) { return false }
     switch triggeringEvent.kind.unwrappingTwin {
     case .drop: return true

@@ -1,9 +1,25 @@
+internal import Evidence
+internal import Language
 internal import PBFT
 package import Simulation
 
 /// Explains which protocol rule caused an event, citing the paper and listing the values that the
 /// rule checked.
 extension EventFormatter {
+  /// Returns the rules behind the last of consecutive steps, without duplicates.
+  package func ruleExplanationLines(behindLastOf steps: ArraySlice<[TraceEvent]>, in world: World)
+    -> [String]
+  {
+    if ProtocolAddition(inLastOf: steps, of: world) == .primaryTimeout {
+      return [
+        "an addition to the paper: Section 4.4 gives the timer to backups only. Here the primary runs it too, "
+          + "once f other replicas have asked for a later view."
+      ]
+    }
+    let events: [TraceEvent] = steps.last ?? []
+    return events.flatMap { ruleExplanationLines(behind: $0, among: events) }.uniqued()
+  }
+
   /// Returns lines that state which rule caused an event, or which invariant the event violates.
   ///
   /// The result is empty if neither is known.
@@ -17,6 +33,13 @@ extension EventFormatter {
         "invariant \(invariant.name) (\(invariant.source.inlineText)): "
           + "\(cluster.replacingFormulas(in: invariant.statement))"
       )
+    }
+    if case .observed(_, .requested(let request)) = traceEvent.kind,
+      !(settings.hasFastReads && request.operation.isReadOnly)
+    {
+      lines.append(
+        "the first send (\(Rule.rebroadcast.source(in: `protocol`).inlineText)): A client sends a new request "
+          + "to the replica that it believes to be the \(terms.primary).")
     }
     let result = ruleResult(of: traceEvent.kind)
     let inferredRule = rule(behind: traceEvent.kind, among: stepEvents)
@@ -52,6 +75,8 @@ extension EventFormatter {
   /// Infers which protocol rule caused an event that does not record a rule itself.
   private func rule(behind kind: TraceEvent.Kind, among stepEvents: [TraceEvent]) -> Rule? {
     switch kind {
+    // The rule for a resent message is that of the STATUS or timer which caused it.
+    case .send where stepEvents.first.map { kind.isResend(after: $0.kind) } == true: nil
     case .send(_, .reply(let reply), _, _, _) where reply.kind != .committed:
       reply.kind == .read ? .readCommitted : .tentativePrepared
     case .send(_, let message, _, _, _): ruleForSending(message.kind, among: stepEvents)
@@ -74,20 +99,20 @@ extension EventFormatter {
         ? firstAppliedRule([.newViewQuorum, .newViewComputed], among: stepEvents)
           ?? .newViewComputed
         : firstAppliedRule([.join, .timeout], among: stepEvents) ?? .timeout
-    case .timerSet(_, let name, _):
-      firstAppliedRule(
-        [.newViewTimer, .timerOnRequest, .pendingWaits], among: stepEvents, for: name)
-        ?? defaultRule(for: name)
+    // The rules of the other timers say what happens when they expire.
+    case .timerSet(_, .viewChange, _):
+      firstAppliedRule([.newViewTimer, .timerOnRequest, .pendingWaits], among: stepEvents)
+        ?? .timerOnRequest
     case .timerFired(_, let name):
-      name == .viewChange ? .timeout : defaultRule(for: name)
+      rule(forExpiryOf: name)
     case .timerStopped(_, let name): name == .viewChange ? .timerStops : nil
     default: nil
     }
   }
 
-  private func defaultRule(for name: TimerName) -> Rule {
+  private func rule(forExpiryOf name: TimerName) -> Rule {
     switch name {
-    case .viewChange: .timerOnRequest
+    case .viewChange: .timeout
     case .resend: .resend
     case .retry: .rebroadcast
     case .idle: .idleNull
@@ -130,15 +155,8 @@ extension EventFormatter {
   }
 
   /// Returns the first rule in `rules` that was applied during `stepEvents`.
-  ///
-  /// Returns nil if there is none, or if `timerName` is not the view-change timer.
-  private func firstAppliedRule(
-    _ rules: [Rule], among stepEvents: [TraceEvent], for timerName: TimerName = .viewChange
-  ) -> Rule? {
-    // Timers other than the view-change timer each have one fixed rule, given by
-    // `defaultRule(for:)`.
-    guard timerName == .viewChange else { return nil }
-    return rules.first { rule in
+  private func firstAppliedRule(_ rules: [Rule], among stepEvents: [TraceEvent]) -> Rule? {
+    rules.first { rule in
       stepEvents.contains { ruleResult(of: $0.kind)?.rule == rule }
     }
   }

@@ -23,6 +23,23 @@ package final class Narrator {
     clauses(stepEvents).map(world.asSentence)
   }
 
+  /// Describes the last of consecutive steps, and marks what section 4 of the paper does not have.
+  package func sentences(forLastOf steps: ArraySlice<[TraceEvent]>) -> [String] {
+    let clauses: [String] = clauses(steps.last ?? [])
+    let subject: String
+    switch ProtocolAddition(inLastOf: steps, of: world) {
+    case nil: return clauses.map(world.asSentence)
+    case .retransmission: subject = "retransmission"
+    case .resentMessage: subject = "resent message"
+    case .primaryTimeout: subject = "a primary's timer"
+    }
+    let marks: [String] = [
+      " (\(subject): not in the paper's section 4)", " (\(subject): not in section 4)",
+    ]
+    return (clauses.flatMap { clause in marks.map { clause + $0 } } + clauses.suffix(1)).map(
+      world.asSentence)
+  }
+
   func clauses(_ stepEvents: [TraceEvent]) -> [String] {
     guard var cause = stepEvents.first else { return ["time passes"] }
     if case .command = cause.kind,
@@ -35,7 +52,8 @@ package final class Narrator {
     if let descriptions = equivocationDescriptions(in: stepEvents) { return descriptions }
     guard let actor = cause.kind.participant else { return describeExternalEvent(cause) }
     let isFaulty: Bool = world.isFaultySender(actor)
-    let outcomeClauses: [String] = describeOutcomes(of: stepEvents, at: actor, isFaulty: isFaulty)
+    let (outcomeClauses, furtherClauses): ([String], [String]) = describeOutcomes(
+      of: stepEvents, at: actor, isFaulty: isFaulty)
     guard
       let triggerText = triggerClause(
         cause.kind.unwrappingTwin, hasOutcome: !outcomeClauses.isEmpty)
@@ -45,8 +63,10 @@ package final class Narrator {
     let actorName: String =
       if case .ofTwin = cause.kind { "\(actor)'s second copy" } else { "\(actor)" }
     func sentence(_ parts: [String]) -> String { "\(actorName) \(EventFormatter.list(parts))" }
-    let sendClauses: [String] = describeSentMessages(
-      in: stepEvents, after: cause.kind.unwrappingTwin)
+    let sendClauses: [String] =
+      furtherClauses
+      + describeSentMessages(
+        in: stepEvents, after: cause.kind.unwrappingTwin)
     let reason: String =
       (conflictDescription(in: cause) ?? reasonForResending(in: stepEvents)
       ?? reason(for: cause.kind.unwrappingTwin, hasOutcome: !outcomeClauses.isEmpty)).map {
@@ -124,11 +144,12 @@ package final class Narrator {
   /// Joining a view change and rolling back an execution each get a clause. Of the other state
   /// changes, only the most important is described.
   private func describeOutcomes(of stepEvents: [TraceEvent], at actor: Principal, isFaulty: Bool)
-    -> [String]
+    -> (main: [String], further: [String])
   {
     var topRankedOutcome: (rank: Int, text: String)?
     var viewChangeClauses: [String] = []
     var rollbackClauses: [String] = []
+    var (executedNumbers, recheckedNumbers): ([Int], [Int]) = ([], [])
     let isProposing: Bool = stepEvents.contains {
       $0.kind.messageWithID?.message.author == actor
         && $0.kind.messageWithID?.message.kind.role(in: formatter.protocol) == .propose
@@ -147,6 +168,12 @@ package final class Narrator {
       case .observed(actor, .executedBatch(let n, _))
       where stepEvents.contains(where: { Self.commitsTentativeExecution(n, $0) }):
         candidate = (3, "commits its tentative execution of seq \(n.number)")
+      case .observed(actor, .executedBatch(let n, _)):
+        executedNumbers.append(n.number)
+        candidate = (3, "executes \(Self.label(ofConsecutive: executedNumbers))")
+      case .observed(actor, .judgedLater(.prePrepare(let proposal, _), let result))
+      where result.verdict == .accepted:
+        recheckedNumbers.append(proposal.sequence.number)
       case .observed(actor, .phase(_, _, let n, let digest, _)) where isProposing:
         // A faulty primary may log one proposal and send another, so describe the logged proposal
         // only for a correct primary.
@@ -163,7 +190,24 @@ package final class Narrator {
         topRankedOutcome = candidate
       }
     }
-    return viewChangeClauses + rollbackClauses + (topRankedOutcome.map { [$0.text] } ?? [])
+    // An early proposal explains why a step that is about something else ends with a PREPARE.
+    let recheckClauses: [String] =
+      recheckedNumbers.isEmpty || topRankedOutcome?.rank ?? 0 <= 2
+      ? []
+      : [
+        "accepts the early PRE-PREPARE for seq \(recheckedNumbers.map(String.init).joinedAsList())"
+      ]
+    return (
+      viewChangeClauses + rollbackClauses + (topRankedOutcome.map { [$0.text] } ?? []),
+      recheckClauses
+    )
+  }
+
+  private static func label(ofConsecutive numbers: [Int]) -> String {
+    "seq "
+      + (numbers.count > 2
+        ? "\(numbers[0]) to \(numbers[numbers.count - 1])"
+        : numbers.map(String.init).joinedAsList())
   }
 
   /// Whether an event reports that a tentative execution has become final.
@@ -176,7 +220,6 @@ package final class Narrator {
     switch observation {
     case .phase(.prePrepared, _, let n, _, _): (2, "pre-prepares seq \(n.number)")
     case .phase(let phase, _, let n, _, _): (2, "has \(phase.name) seq \(n.number)")
-    case .executedBatch(let n, _): (3, "executes seq \(n.number)")
     case .stable(let proof, _, _): (4, "makes checkpoint \(proof.sequence.number) stable")
     case .transferred(let n, _): (5, "installs the state of checkpoint \(n.number)")
     case .view(let view, let isActive, _):
@@ -190,7 +233,7 @@ package final class Narrator {
     case .held(let ruleResult)
     where ruleResult.rule == .stepDown && ruleResult.verdict == .accepted:
       (5, "steps down")
-    case .judged, .judgedLater, .held, .executed, .requested: nil
+    case .judged, .judgedLater, .held, .executed, .executedBatch, .requested: nil
     case .executedTentatively(let execution):
       (3, "tentatively executes seq \(execution.sequence.number)")
     case .answeredRead(let request, let result, _):
@@ -310,13 +353,14 @@ package final class Narrator {
   }
 
   private func describeTraffic(_ links: LinkPattern) -> String {
-    guard links.filter == .everything, !links.fromTwin, !links.toTwin else {
+    let noun: String = links.filter.kind?.pluralName ?? "messages"
+    guard links.filter == MessageFilter(links.filter.kind), !links.fromTwin, !links.toTwin else {
       return "messages \(links.text)"
     }
     let endpointNames: [String] = [links.from, links.to].map { $0?.description ?? "any node" }
     return links.bothWays
-      ? "messages between \(endpointNames[0]) and \(endpointNames[1])"
-      : "messages from \(endpointNames[0]) to \(endpointNames[1])"
+      ? "\(noun) between \(endpointNames[0]) and \(endpointNames[1])"
+      : "\(noun) from \(endpointNames[0]) to \(endpointNames[1])"
   }
 }
 

@@ -22,7 +22,9 @@ extension CommentaryDrawing {
       return (isShowingError ? [] : [appendingHint("Nothing has happened yet; ", .begin)])
         + ["Nothing has happened yet."]
     }
-    return Narrator(world).sentences(history.traceEvents(of: step))
+    let steps: ArraySlice<[TraceEvent]> = history.recentEvents.dropLast(world.step - step)
+    return Narrator(world).sentences(
+      forLastOf: steps.isEmpty ? [history.traceEvents(of: step)] : steps)
   }
 
   /// Returns alternative texts for the next event, from longest to shortest.

@@ -1,4 +1,5 @@
 internal import Cells
+internal import Evidence
 internal import Explanations
 internal import Language
 internal import PBFT
@@ -195,6 +196,8 @@ extension Model {
   private func printSteps(_ steps: ClosedRange<Int>, _ printLine: (String) -> Void) {
     let formatter: EventFormatter = exactTimeFormatter
     var nextStep = steps.lowerBound
+    var recentSteps: [[TraceEvent]] = history.traceEvents(
+      in: (nextStep - History.maxLookbackSteps)...(nextStep - 1))
     while nextStep <= steps.upperBound {
       if workQueue.isInterruptRequested() {
         printLine("steps \(nextStep) to \(steps.upperBound) were not printed")
@@ -208,8 +211,10 @@ extension Model {
         if !preferences.printsStepSummaries {
           for traceEvent in events { printLine(formatter.traceLine(traceEvent)) }
         } else if let first = events.first {
+          if recentSteps.count > History.maxLookbackSteps { recentSteps.removeFirst() }
+          recentSteps.append(events)
           printLine(
-            "step \(first.step), \(first.time.roundedSecondsText) s: \(Narrator(world).sentences(events)[0])"
+            "step \(first.step), \(first.time.roundedSecondsText) s: \(Narrator(world).sentences(forLastOf: recentSteps[...])[0])"
           )
         }
       }

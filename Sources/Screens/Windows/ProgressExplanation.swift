@@ -136,8 +136,6 @@ extension WhyWindowDrawing {
 
   /// Descriptions of the rules that applied in the last step, without duplicates.
   var lastStepRuleDescriptions: [String] {
-    let lastEvents = history.recentEvents.last ?? []
-    return lastEvents.flatMap { formatter.ruleExplanationLines(behind: $0, among: lastEvents) }
-      .uniqued()
+    formatter.ruleExplanationLines(behindLastOf: history.recentEvents[...], in: world)
   }
 }
