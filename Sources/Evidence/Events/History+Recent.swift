@@ -6,7 +6,10 @@ extension History {
   /// Searches `recentEvents[..<end]` backwards for a step triggered by a user command or by an
   /// event at `node`, and returns that step's index.
   package func lastRecentEventIndex(at node: Principal, before end: Int) -> Int? {
-    recentEvents[..<end].lastIndex { stepEvents in
+    // A colluding backup also sends in the steps of its primary.
+    let isFaulty: Bool = world.isFaultySender(node)
+    return recentEvents[..<end].lastIndex { stepEvents in
+      if isFaulty, stepEvents.contains(where: { $0.kind.participant == node }) { return true }
       guard !stepEvents.isEmpty else { return false }
       if let participant = stepEvents[0].kind.participant { return participant == node }
       return if case .command = stepEvents[0].kind { true } else { false }

@@ -66,8 +66,11 @@ extension World {
   /// How many VIEW-CHANGEs a replica holds for the view that it is changing to, and how many it
   /// needs.
   package func viewChangeTally(with replica: Replica) -> QuorumTally {
+    // With MACs, the new primary can use only acknowledged VIEW-CHANGEs (TOCS 2002, §4.5).
     QuorumTally(
-      have: replica.viewChanges.count { $0.view == replica.view },
+      have: settings.usesMACs && replica.isPrimary
+        ? replica.acknowledgedViewChanges.count
+        : replica.viewChanges.count { $0.view == replica.view },
       need: settings(of: replica.view).voteThresholds.quorum
     )
   }

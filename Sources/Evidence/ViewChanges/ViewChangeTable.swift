@@ -183,7 +183,10 @@ package struct ViewChangeTable: Sendable {
   private func voteCount(at id: ReplicaID, in world: World) -> VoteCount? {
     if let replica = world.pbftReplica(id), replica.view < view {
       return VoteCount(
-        .viewChange, receivedCount: replica.viewChanges.count { $0.view == view },
+        .viewChange,
+        receivedCount: world.settings.usesMACs && id == primary
+          ? record.viewChangesForNewView(in: world).count
+          : replica.viewChanges.count { $0.view == view },
         requiredCount: world.settings(of: view).voteThresholds.quorum)
     }
     return world.summary(of: id).view == view ? world.viewChangeVotes(at: id) : nil

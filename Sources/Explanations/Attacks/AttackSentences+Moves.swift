@@ -18,9 +18,14 @@ extension AttackSentences {
     case .fire(.replica, _):
       timeoutDescriptions(in: steps.flatMap(\.events)).map(\.text).joined(separator: ", and ")
         + (steps[0].before.hasImminentMessage ? " while messages are still in flight" : "")
-    case .cut(let cutLinks) where cutLinks.bothWays: isolationClause(links)
-    case .cut: "from now on, \(messagesPhrase(links)) are lost"
-    case .holdLink: "from now on, \(messagesPhrase(links)) are held back"
+    case .cut(let cutLinks) where cutLinks.bothWays:
+      isolationClause(links) + inFlightException(to: links, in: steps[0].before)
+    case .cut:
+      "from now on, \(messagesPhrase(links)) are lost"
+        + inFlightException(to: links, in: steps[0].before)
+    case .holdLink:
+      "from now on, \(messagesPhrase(links)) are held back"
+        + inFlightException(to: links, in: steps[0].before)
     case .heal(let link?): "the held \(messagesPhrase([link])) are released"
     case .delay(_, let delay): "from now on, \(messagesPhrase(links)) take \(delay.text) longer"
     case .duplicateLink: "from now on, \(messagesPhrase(links)) arrive twice"
@@ -176,6 +181,16 @@ extension AttackSentences {
   }
 
   // MARK: Link faults
+
+  /// Returns a suffix about the messages that a new link fault spares because they are in flight.
+  private func inFlightException(to links: [LinkPattern], in world: World) -> String {
+    let messages: [Message] = links.flatMap { world.inFlightMessages(matching: $0, for: .hold) }
+      .map(\.message).uniqued()
+    if messages.count == 1, case .request(let request) = messages[0] {
+      return ", but \(label(of: request)) is already in flight"
+    }
+    return messages.isEmpty ? "" : ", but messages already in flight still arrive"
+  }
 
   private func isolationClause(_ links: [LinkPattern]) -> String {
     grouped(links, by: \.from).map { replica, links in

@@ -1,3 +1,4 @@
+internal import Language
 internal import PBFT
 package import Simulation
 
@@ -28,18 +29,27 @@ package struct LinkCondition: Hashable, Sendable {
   /// A plural noun for the affected messages, such as `COMMITs`; `links` if all messages are
   /// affected.
   var affectedMessagesNoun: String {
-    messageFilter.kind?.pluralName ?? (messageFilter == .everything ? "links" : "some messages")
+    guard let kind = messageFilter.kind else {
+      return messageFilter == .everything ? "links" : "some messages"
+    }
+    switch (messageFilter.views, messageFilter.sequences) {
+    case (nil, nil): return kind.pluralName
+    case (let views?, nil) where views.lowerBound == views.upperBound:
+      return "v\(views.lowerBound.name) \(kind.pluralName)"
+    case (nil, let numbers?) where numbers.lowerBound == numbers.upperBound:
+      return "seq \(numbers.lowerBound.number) \(kind.pluralName)"
+    default: return "some \(kind.pluralName)"
+    }
   }
 
-  /// Returns whether both faults have the same outcome for the same kind of message.
+  /// Returns whether both faults have the same outcome for the same messages.
   func hasSameOutcome(as other: LinkCondition) -> Bool {
-    outcome == other.outcome && messageFilter.kind == other.messageFilter.kind
-      && (messageFilter == .everything) == (other.messageFilter == .everything)
+    outcome == other.outcome && messageFilter == other.messageFilter
   }
 }
 
 extension [LinkCondition] {
-  /// The most severe fault, merged with the faults that have the same `kind` and `effect`.
+  /// The most severe fault, with the links of all faults that have the same `kind` and `effect`.
   ///
   /// The array must be sorted with the most severe fault first. The result is nil if the array is
   /// empty.
@@ -50,15 +60,22 @@ extension [LinkCondition] {
     return merged
   }
 
-  /// One label that describes all the faults, such as `COMMITs cut`.
+  /// Labels for faults of one kind, such as `COMMITs cut`, the longest first.
   ///
-  /// The value is nil unless they all affect the same single message type in the same way.
-  package var commonFaultLabel: String? {
-    guard let first, first.messageFilter.kind != nil, allSatisfy(first.hasSameOutcome) else {
-      return nil
+  /// The array is empty if one of the faults affects all messages.
+  package var messageLabels: [String] {
+    guard let first, !contains(where: { $0.messageFilter == .everything }) else { return [] }
+    let kinds: [Message.Kind] = compactMap {
+      $0.messageFilter == MessageFilter($0.messageFilter.kind) ? $0.messageFilter.kind : nil
     }
-    return "\(first.affectedMessagesNoun) \(first.outcome.rawValue)"
+    let nouns: [String] =
+      [map(\.affectedMessagesNoun).uniqued().joinedAsList()]
+      + (kinds.count == count ? [kinds.uniqued().map(\.rawValue).joined(separator: "+")] : [])
+    return (nouns + ["some messages", "some"]).map { "\($0) \(first.outcome.rawValue)" }
   }
+
+  /// Whether all the faults affect the same messages in the same way.
+  package var areAlike: Bool { allSatisfy { $0.hasSameOutcome(as: self[0]) } }
 }
 
 extension World {

@@ -142,8 +142,7 @@ package struct Attempt: Sendable {
       feedbackTriggerSteps[index] = world.step
     }
     if hasReachedGoals { return }
-    let isPastTimeLimit =
-      world.now.microseconds - lastCommandTime.microseconds > assignment.timeLimit.microseconds
+    let isPastTimeLimit: Bool = isPastTimeLimit(in: world)
     for (index, goal) in assignment.goals.enumerated() where goalOutcomeSteps[index] == nil {
       if goal.mustHoldThroughout {
         if !world.holds(goal.condition) { goalOutcomeSteps[index] = world.step }
@@ -167,6 +166,11 @@ extension Attempt {
     let goalsToReach = assignment.goals.indices.filter { !assignment.goals[$0].mustHoldThroughout }
     return goalOutcomeSteps[index] == nil && (restrictionViolation == nil || hasReachedGoals)
       && (goalsToReach.isEmpty || goalsToReach.contains { goalOutcomeSteps[$0] != nil })
+  }
+
+  /// Returns whether so much time has passed since the last command that a goal no longer counts.
+  package func isPastTimeLimit(in world: World) -> Bool {
+    world.now > lastCommandTime + assignment.timeLimit
   }
 
   /// Returns whether the student's last command has had five simulated seconds to take effect.

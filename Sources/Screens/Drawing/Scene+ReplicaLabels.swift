@@ -199,18 +199,22 @@ extension Scene {
     let names: String = affectsAllPeers ? "all" : peers.map(\.description).joined(separator: " ")
     let directionText: String = "\(isOutgoing ? "to" : "from") \(names)"
     let conditionName: String = condition.kind == .partitioned ? "cut off" : condition.kindName
-    let messageKindsLabel: String? = conditions.filter { $0.kind == condition.kind }
-      .commonFaultLabel
-    let messageKindTexts: [String] =
-      messageKindsLabel.map { affectsAllPeers ? [$0] : ["\($0) \(directionText)", $0] } ?? []
+    let similarFaults: [LinkCondition] = conditions.filter { $0.kind == condition.kind }
+    let namesDirection: Bool =
+      similarFaults.areAlike || similarFaults.allSatisfy { $0.links == similarFaults[0].links }
+    let messageTexts: [String] = similarFaults.messageLabels.flatMap {
+      namesDirection ? ["\($0) \(directionText)", $0] : [$0]
+    }
+    let linkTexts: [String] = [
+      "\(conditionName) link \(directionText)", "\(conditionName) \(directionText)",
+      "\(conditionName) links",
+    ]
+    let exactTexts: [String] =
+      similarFaults.areAlike || messageTexts.isEmpty ? ["\(condition.text) \(directionText)"] : []
     let texts: [String] =
       condition.kind == .partitioned
       ? ["\(conditionName) \(directionText)", condition.kindName, conditionName]
-      : ["\(condition.text) \(directionText)"] + messageKindTexts + [
-        "\(conditionName) link \(directionText)", "\(conditionName) \(directionText)",
-        "\(conditionName) links", conditionName,
-        "links",
-      ]
+      : exactTexts + (messageTexts.isEmpty ? linkTexts : messageTexts) + [conditionName, "links"]
     return [
       Span(
         firstFitting(width, appendingTimeout(timeout, to: texts)),

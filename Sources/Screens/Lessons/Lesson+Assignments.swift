@@ -146,9 +146,15 @@ extension LessonDrawing {
         Span(applyingKeyBindings("\(assignmentViolation.text); \(scene.hint(.goBack))"), .fault)
       ]
     }
-    guard history.step == history.end, !attempt.commands.isEmpty else { return [] }
     let unreachedGoals = attempt.assignment.goals.indices.filter { !attempt.isGoalMet(at: $0) }
       .map { attempt.assignment.goals[$0] }.filter { !$0.mustHoldThroughout }
+    if attempt.isPastTimeLimit(in: world),
+      unreachedGoals.contains(where: { world.holds($0.condition) })
+    {
+      let limitText: String = "too late: the limit is \(attempt.assignment.timeLimit.text)"
+      return [Span(applyingKeyBindings("\(limitText); \(scene.hint(.goBack))"), .fault)]
+    }
+    guard history.step == history.end, !attempt.commands.isEmpty else { return [] }
     return obstacle(to: unreachedGoals.map(\.condition)).map {
       [Span(applyingKeyBindings($0), .fault)]
     }

@@ -87,6 +87,7 @@ extension QuorumsDrawing {
   private func remarks(_ status: DeliveryStatus, _ id: Int?) -> [String] {
     let idText = id.map { "#\($0)" } ?? ""
     switch status.category {
+    case .inFlight where !display.showsDetails: return [idText]
     case .inFlight:
       return ["\(idText) \(status.arrivalTime.map(\.roundedSecondsText) ?? "")", idText]
     case .held: return ["\(idText) held", idText]

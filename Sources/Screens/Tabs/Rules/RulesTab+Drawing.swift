@@ -115,11 +115,28 @@ struct RulesDrawing: ClickableDrawing {
       ? nil : matches.map { "demos/rules/\($0).pbft" }.joined(separator: ", ")
   }
 
+  /// Returns a suffix that says how many votes are needed once the rule is toggled, if that changes.
+  private func thresholdChangeText(toggling rule: Rule) -> String {
+    var toggled: Settings = settings
+    if toggled.rulesOff.contains(rule) {
+      toggled.rulesOff.remove(rule)
+    } else {
+      toggled.rulesOff.insert(rule)
+    }
+    for step in [VoteRequirement.Step.quorum] + VoteRequirement.Step.allCases {
+      let counts: [Int] = [settings, toggled].map { $0.voteRequirement(for: step).effectiveCount }
+      if counts[0] != counts[1] { return ": \(counts[1]) needed instead of \(counts[0])" }
+    }
+    return ""
+  }
+
   private func ruleDetail(_ rule: Rule) -> [[Span]] {
     var lines = [
       [
         Span(rule.title(under: settings), Style(.plain, .bold)),
-        Span("  \(rule.section(in: settings.protocol)), \(rule.protectedProperty.phrase)", .label),
+        Span(
+          "  \(rule.source(in: settings.protocol).inlineText), \(rule.protectedProperty.phrase)",
+          .label),
         Span(rule.requiredSettingsText.map { "; only with \($0)" } ?? "", .label),
       ],
       [Span(scene.cluster.replacingFormulas(in: rule.sentence(under: settings)))],
@@ -131,6 +148,7 @@ struct RulesDrawing: ClickableDrawing {
       lines.append([
         Span("Enter ", Style(.key)),
         Span("\(verb) this rule (:\(tab.toggleCommand(in: scene)?.text ?? ""))", .label),
+        Span(thresholdChangeText(toggling: rule), .label),
       ])
     }
     if let redundancyReason = rule.redundancyReason {
