@@ -25,7 +25,7 @@ extension World {
 
   /// Returns the sequence numbers for which the user can query a replica's progress.
   ///
-  /// In PBFT, the range stays within the replica's watermarks.
+  /// In PBFT, the range stays within the replica's watermarks, unless its log is full.
   package func queryableSequences(at id: ReplicaID) -> ClosedRange<Int> {
     let replica: ReplicaSummary = summary(of: id)
     // Look at the logs of all replicas, because this replica may have missed messages.
@@ -36,7 +36,7 @@ extension World {
     let firstSequence: Int = watermarks.lowerBound.next.number
     return
       firstSequence...max(
-        firstSequence,
+        replica.lastExecuted.next.number, firstSequence,
         min(max(lastSequence, replica.lastLoggedSequence.next.number), watermarks.upperBound.number)
       )
   }

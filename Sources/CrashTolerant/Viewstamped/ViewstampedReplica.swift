@@ -33,7 +33,7 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
 
   // State of the primary
   /// The highest sequence number that each backup has acknowledged, by replica index.
-  var highestAcknowledged: [SequenceNumber]
+  package internal(set) var highestAcknowledged: [SequenceNumber]
   /// The highest sequence number that the primary has announced as committed.
   var lastAnnouncedCommit = SequenceNumber.zero
   /// The number of times that the primary has resent COMMIT to lagging backups since it last

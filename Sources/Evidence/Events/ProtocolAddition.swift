@@ -36,7 +36,7 @@ package enum ProtocolAddition: Hashable, Sendable {
   /// Returns the first event of the step in which a message was sent.
   private static func trigger(ofMessage id: Int, in steps: ArraySlice<[TraceEvent]>) -> TraceEvent?
   {
-    steps.last { events in
+    steps.suffix(History.maxLookbackSteps).last { events in
       events.count > 1
         && events.contains { if case .send(id, _, _, _, _) = $0.kind { true } else { false } }
     }?.first

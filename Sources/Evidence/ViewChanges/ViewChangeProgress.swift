@@ -78,25 +78,12 @@ extension ViewChangeRecord {
     return .waitsForNewView(newViewDelivery)
   }
 
-  /// Returns the senders whose VIEW-CHANGEs a replica lacks, each with a delivery record if the
-  /// message was sent.
-  package func missingViewChanges(_ id: ReplicaID, in world: World) -> [(
-    sender: ReplicaID, arrival: DeliveryRecord?
-  )] {
-    guard let replica = world.pbftReplica(id) else { return [] }
-    let isPrimary = world.settings(of: view).primary(of: view) == id
-    return world.settings(of: view).members.replicas.compactMap { sender in
-      if sender == id { return nil }
-      let loggedView = replica.viewChanges.first { $0.replica == sender }?.view
-      // The new primary needs VIEW-CHANGEs for exactly this view; backups also count those for
-      // higher views (§4.5.2).
-      if let loggedView, isPrimary ? loggedView == view : loggedView >= view { return nil }
-      let deliveryRecords = viewChanges.filter { $0.sender == sender }.map {
-        $0.deliveryRecord(at: id)
-      }
-      let inFlightDelivery = deliveryRecords.first { $0.status.arrivalTime != nil }
-      return (sender, inFlightDelivery ?? deliveryRecords.last { $0.status != .unsent })
+  /// Returns what last happened to a sender's VIEW-CHANGE for a replica; nil if it sent none.
+  package func deliveryStatus(from sender: ReplicaID, to id: ReplicaID) -> DeliveryStatus? {
+    let statuses: [DeliveryStatus] = viewChanges.filter { $0.sender == sender }.map {
+      $0.deliveryRecord(at: id).status
     }
+    return statuses.first { $0.arrivalTime != nil } ?? statuses.last { $0 != .unsent }
   }
 
   /// The primary of this view.

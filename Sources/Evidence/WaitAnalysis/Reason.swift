@@ -6,7 +6,8 @@ public struct Reason: Hashable, Sendable {
   public let fact: Fact
   /// A command that would remove this obstacle, if any.
   ///
-  /// If the user only has to wait, this is the `run` command.
+  /// If the user only has to wait, this is the `run` command. It has not been tried, and other
+  /// obstacles may remain.
   public let remedy: Command?
   /// The underlying causes of `fact`, such as a cut link; empty if `fact` is itself a root cause.
   public let causes: [Reason]
@@ -41,7 +42,7 @@ public struct Reason: Hashable, Sendable {
     return healCommands + otherCommands
   }
 
-  private func visit(_ body: (Reason) -> Void) {
+  func visit(_ body: (Reason) -> Void) {
     body(self)
     for cause in causes { cause.visit(body) }
   }
@@ -251,7 +252,7 @@ extension World {
   ///
   /// Requests that lack only replies come first. Next come the requests still being agreed or
   /// executed, in order of sequence number.
-  package func firstWaitingRequests(_ count: Int) -> [WaitingRequest] {
+  func firstWaitingRequests(_ count: Int) -> [WaitingRequest] {
     func sortKey(_ waiting: WaitingRequest) -> Int {
       switch waiting.reason.fact {
       case .replies, .fullResult: 0
@@ -282,16 +283,5 @@ extension World {
     guard let reason = analyser.whyNotReached(milestone, n, replica) else { return nil }
     let partitionReason = milestone == .prePrepared ? nil : analyser.addingPartitionCause(reason)
     return analyser.withDefaultSuggestion(partitionReason ?? reason)
-  }
-}
-
-extension Reason.Fact {
-  /// The time at which this fact's timer fires or its message arrives; nil if neither is scheduled.
-  package var dueTime: Instant? {
-    switch self {
-    case .timer(_, _, let due): due
-    case .message(_, _, _, .copy(let status, _)): status.arrivalTime
-    default: nil
-    }
   }
 }

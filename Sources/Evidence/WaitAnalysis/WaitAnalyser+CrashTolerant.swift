@@ -32,6 +32,13 @@ extension WaitAnalyser {
       of: leader,
       last: max(0, leaderSummary.lastLoggedSequence.number - leaderSummary.lastExecuted.number))
     guard let n = unexecutedLog?.logRows.last(where: { $0.digest == digest })?.sequence else {
+      if world.nonPBFTWaitingRequests(at: leader).contains(request),
+        leaderSummary.lastExecuted < leaderSummary.lastLoggedSequence
+      {
+        return Reason(
+          .notProposed(leader, view(of: leader), leaderSummary.lastLoggedSequence.next),
+          [whyUndecided(leaderSummary.lastExecuted.next, leader)])
+      }
       return withDefaultSuggestion(
         Reason(
           .requestMissing(RequestName(request), leader, view(of: leader)),
@@ -69,9 +76,13 @@ extension WaitAnalyser {
         || ($0.from == to && $0.to == from && $0.message.kind == fetchKind)
     }
     if let envelope { return waitingForDelivery(envelope) }
-    if let faultBehaviour = world.firstActiveFault(of: leader)?.behaviour {
-      return Reason(.misbehaves(leader, faultBehaviour), remedy: .honest(leader))
+    if world.logRow(at: n, of: id) == nil, let kind = messageKind(for: .propose),
+      let reason = blockedByFault(of: leader, kind, for: n, to: to)
+        ?? blockedByLinkFault(kind, from, to)
+    {
+      return reason
     }
+    if let reason = blockedByFault(of: leader, .commit, for: n, to: to) { return reason }
     // A follower that lacks the log entry must fetch it after the COMMIT arrives, so a link fault
     // can also block that fetch.
     let faultBlockingFetch: Reason? =
@@ -109,8 +120,18 @@ extension WaitAnalyser {
           .waitsForLower(leader, n, lower: nextToExecute), [whyUndecided(nextToExecute, leader)])
         : withDefaultSuggestion(Reason(.notYet(leader, .executed, n)))
     }
-    let causes = world.cluster.replicas.filter { $0 != leader }.compactMap { follower -> Reason? in
+    let voters: [ReplicaID] = world.voters(voteMessageKind, n, in: nil, at: leader) + [leader]
+    let causes = world.cluster.replicas.filter { !voters.contains($0) }.map { follower -> Reason in
       let (from, to) = (Principal.replica(leader), Principal.replica(follower))
+      let vote: Envelope? = inFlight.first {
+        ($0.from, $0.to, $0.message.kind, $0.message.view) == (
+          to, from, voteMessageKind, view(of: leader)
+        )
+          // A PREPARE-OK also acknowledges all lower sequence numbers.
+          && ($0.message.sequence == n
+            || voteMessageKind == .prepareOk && $0.message.sequence ?? .zero > n)
+      }
+      if let vote { return waitingForDelivery(vote) }
       if world.isCrashed(follower) { return blockedByCrash(follower) }
       if let reason = whyRecovering(follower) { return reason }
       if let viewStatus = world.viewStatus(of: follower),
@@ -123,26 +144,35 @@ extension WaitAnalyser {
           blockedByLinkFault(electionMessageKind, to, from),
           blockedByLinkFault(proposalMessageKind, from, to),
         ]
-        .compactMap(
-          \.self)
+        .compactMap(\.self)
+        let news: Envelope? = inFlight.first {
+          $0.from == from && $0.to == to && viewStatus.view <= view(of: leader)
+        }
         return Reason(
           .elsewhere(follower, viewStatus.view, isActive: viewStatus.isActive),
-          linkFaultReasons + (waitingForTimer(to, .resend).map { [$0] } ?? []))
+          linkFaultReasons
+            + [news.map(waitingForDelivery) ?? waitingForTimer(to, .resend)].compactMap(\.self))
       }
-      if world.logRow(at: n, of: follower)?.digest == logRow.digest {
-        // This follower has the proposal. List it as a cause of the wait only if its vote is still
-        // in flight or is blocked by a link fault.
-        return inFlight.first {
-          $0.from == to && $0.to == from && $0.message.kind == voteMessageKind
-            && $0.message.sequence ?? .zero >= n
-        }
-        .map(waitingForDelivery) ?? blockedByLinkFault(voteMessageKind, to, from)
+      let proposal: Envelope? = inFlight.first {
+        ($0.from, $0.to, $0.message.kind, $0.message.sequence) == (from, to, proposalMessageKind, n)
       }
-      return whyMissing(
-        proposalMessageKind, from: from, to: to, isSent: false, where: { $0.sequence == n }
-      ) {
-        $0.blockedByLinkFault(proposalMessageKind, from, to) ?? $0.whyNotResent(from, to)
+      if let proposal { return waitingForDelivery(proposal) }
+      let hasProposal: Bool = world.logRow(at: n, of: follower)?.digest == logRow.digest
+      let (kind, sender, receiver): (Message.Kind, ReplicaID, Principal) =
+        hasProposal ? (voteMessageKind, follower, from) : (proposalMessageKind, leader, to)
+      if let fault = blockedByFault(of: sender, kind, for: n, to: receiver)
+        ?? blockedByLinkFault(kind, .replica(sender), receiver)
+      {
+        return fault
       }
+      // A VR backup that lacks earlier entries fetches them first (VR Revisited §4.1).
+      if voteMessageKind == .prepareOk, world.summary(of: follower).lastLoggedSequence.next < n {
+        return Reason(
+          .notYet(follower, .logged, n), [whyDecisionNotLearned(follower, of: n, by: leader)])
+      }
+      return Reason(
+        .message(kind, from: .replica(sender), to: receiver, .copy(.gone, id: nil)),
+        [whyNotResent(from, to)])
     }
     return withDefaultSuggestion(
       Reason(
@@ -161,7 +191,7 @@ extension WaitAnalyser {
   }
 
   /// The leader with the highest view; the leader of an older view may not have stepped down yet.
-  private var leader: ReplicaID? {
+  var leader: ReplicaID? {
     world.machines.filter(world.isLeading).max { view(of: $0) < view(of: $1) }
   }
 

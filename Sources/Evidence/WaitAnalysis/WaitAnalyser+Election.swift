@@ -57,6 +57,25 @@ extension WaitAnalyser {
         (nextMessage.map { [waitingForDelivery($0)] } ?? []) + obstacles + pendingTimerReasons))
   }
 
+  /// Explains why a replica that is changing views, or any such replica, has no leader to follow.
+  func whyNotFollowing(_ id: ReplicaID?) -> Reason {
+    guard let id, let leader, case let view = world.summary(of: id).view,
+      view <= world.summary(of: leader).view || world.clusterView.replicasAhead.contains(id)
+    else { return whyNoLeader(for: []) }
+    let node: Principal = .replica(id)
+    let message: Envelope? = inFlight.first { $0.to == node && $0.from == .replica(leader) }
+    let linkFaults: [Reason] = world.settings.protocol.viewChangeKinds.flatMap {
+      [
+        blockedByLinkFault($0, .replica(leader), node),
+        blockedByLinkFault($0, node, .replica(leader)),
+      ].compactMap(\.self)
+    }
+    return withDefaultSuggestion(
+      Reason(
+        .elsewhere(id, view, isActive: false),
+        message.map { [waitingForDelivery($0)] } ?? linkFaults))
+  }
+
   /// Explains what a VR replica that lost its disk is waiting for (VR Revisited §4.3); nil if the
   /// replica is not recovering.
   func whyRecovering(_ id: ReplicaID) -> Reason? {
@@ -104,5 +123,12 @@ extension WaitAnalyser {
           ?? blockedByLinkFault(electionVoteKind, .replica(from), .replica(to))
       }
     }
+  }
+}
+
+extension World {
+  /// Returns the requests that a VR or Multi-Paxos replica has received but not executed.
+  func nonPBFTWaitingRequests(at id: ReplicaID) -> [Request] {
+    viewstampedReplica(id)?.waiting ?? paxosReplica(id)?.waiting ?? []
   }
 }

@@ -47,7 +47,8 @@ extension WaitAnalyser {
   func whyNoEpochProof(at laggingNode: Principal, in knownMembers: Membership) -> Reason {
     let unknownEpochFact: Reason.Fact = .epochUnknown(laggingNode, epoch: knownMembers.epoch + 1)
     let replicasWithProof: [ReplicaID] = world.summaries.filter {
-      $0.view.epoch > knownMembers.epoch && world.firstActiveFault(of: $0.id) == nil
+      $0.view.epoch > knownMembers.epoch
+        && blockedByFault(of: $0.id, .epoch, to: laggingNode) == nil
     }.map(\.id)
     let runningReplicasWithProof: [Principal] = replicasWithProof.filter { !world.isCrashed($0) }
       .map { .replica($0) }
@@ -97,7 +98,7 @@ extension WaitAnalyser {
       return blockedByLinkFault(.reply, replicasWithProof[0], laggingNode)
         ?? whyNotResent(laggingNode, replicasWithProof[0])
     }
-    if firstFault(of: id, affecting: .status) != nil {
+    if blockedByFault(of: id, .status) != nil {
       return whyNotRetried(by: pbftReplica(id))
     }
     if let knownMemberWithProof = knownMembers.replicas.map(Principal.replica).first(

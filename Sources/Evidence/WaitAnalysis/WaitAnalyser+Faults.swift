@@ -1,43 +1,25 @@
 internal import PBFT
 internal import Simulation
 
-/// Finds which Byzantine fault can explain a missing or wrong message.
 extension WaitAnalyser {
-  /// Returns a fault of replica `id` that can affect any of the given message kinds, or nil if
-  /// there is none.
-  func firstFault(of id: ReplicaID, affecting kinds: Message.Kind..., to receiver: Principal? = nil)
-    -> ActiveFault.Behaviour?
-  {
-    world.activeFaults(of: id).map(\.behaviour).first { behaviour in
-      kinds.contains { behaviour.canAffect($0, to: receiver) }
-    }
+  /// Names the Byzantine fault of replica `id` that blocks a message; nil if none does.
+  func blockedByFault(
+    of id: ReplicaID, _ kind: Message.Kind, for n: SequenceNumber? = nil, _ message: Message? = nil,
+    to receiver: Principal? = nil
+  ) -> Reason? {
+    let behaviour: ActiveFault.Behaviour? =
+      if let message, let receiver {
+        world.fault(of: id, blocking: message, to: receiver)
+      } else {
+        world.fault(of: id, blocking: kind, for: n, to: receiver)
+      }
+    return behaviour.map { Reason(.misbehaves(id, $0), remedy: .honest(id)) }
   }
 
-  /// Explains a missing or wrong message of `kind` by a Byzantine fault of replica `id`.
-  ///
-  /// The result holds one reason, or is empty if none of the replica's faults can affect the
-  /// message.
+  /// Returns the result of `blockedByFault` as a list of causes.
   func byzantineFaultReasons(_ id: ReplicaID, in kind: Message.Kind, to receiver: Principal? = nil)
     -> [Reason]
   {
-    firstFault(of: id, affecting: kind, to: receiver).map {
-      [Reason(.misbehaves(id, $0), remedy: .honest(id))]
-    } ?? []
-  }
-}
-
-extension ActiveFault.Behaviour {
-  /// Whether this fault may alter or withhold a message of `kind` to `receiver`.
-  ///
-  /// The answer is conservative: a fault that is not listed below is assumed to affect every
-  /// message.
-  fileprivate func canAffect(_ kind: Message.Kind, to receiver: Principal?) -> Bool {
-    guard case .misconduct(let fault) = self else { return true }
-    switch fault.kind {
-    case .inventPrepared, .inventPrePrepared, .privateViewChange: return kind == .viewChange
-    case .inventViewChanges: return kind == .newView
-    case .badMAC: return receiver.flatMap { fault.target.recipients?.contains($0) } ?? true
-    default: return true
-    }
+    blockedByFault(of: id, kind, to: receiver).map { [$0] } ?? []
   }
 }

@@ -78,8 +78,8 @@ extension WaitAnalyser {
       $0.to == recipient && Self.acknowledges($0.message, unverifiedViewChange)
     }
     var causes: [Reason] =
-      byzantineFaultReasons(unverifiedViewChange.replica, in: .viewChange)
-      + byzantineFaultReasons(primary, in: .newView)
+      byzantineFaultReasons(unverifiedViewChange.replica, in: .viewChange, to: recipient)
+      + byzantineFaultReasons(primary, in: .newView, to: recipient)
     causes +=
       acksInFlight.isEmpty
       ? runningMembers.filter { $0.id != replica.id && $0.id != primary }.map {

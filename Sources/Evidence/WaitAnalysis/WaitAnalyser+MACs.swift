@@ -80,11 +80,12 @@ extension WaitAnalyser {
       invalidMACReason(request, at: backups.filter { !request.isAuthentic(for: $0) })
     ]
     for id in backups where request.isAuthentic(for: id) && !vouchingBackups.contains(id) {
-      causes.append(whyNoVote(.prepare, n, proposal.prePrepare, of: pbftReplica(id), at: replica))
+      causes.append(
+        whyNoVote(.prepare, n, proposal.prePrepare.digest, of: pbftReplica(id), at: replica))
     }
     if !causes.contains(where: hasMessageInFlight) {
       causes +=
-        byzantineFaultReasons(replica.primary, in: .prePrepare) + [
+        byzantineFaultReasons(replica.primary, in: .prePrepare, to: .replica(replica.id)) + [
           earliestViewChangeTimerReason ?? whyNoViewChangeTimeout(of: replica.id)
         ]
     }

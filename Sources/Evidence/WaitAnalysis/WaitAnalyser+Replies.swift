@@ -197,7 +197,8 @@ extension WaitAnalyser {
       return nil
     }
     return Reason(
-      .otherResult(id, isOtherVersion: hasSameResult), byzantineFaultReasons(id, in: .reply))
+      .otherResult(id, isOtherVersion: hasSameResult),
+      byzantineFaultReasons(id, in: .reply, to: .client(client.id)))
   }
 
   private mutating func whyReplyMissing(to request: Request, from id: ReplicaID, isRead: Bool)
@@ -228,7 +229,7 @@ extension WaitAnalyser {
     let replierSentWrongResult: Bool = client.replies.contains { $0.replica == replier }
     let fact: Reason.Fact = .fullResult(client.id, from: replier, isWrong: replierSentWrongResult)
     let faultCauses: [Reason] =
-      replierSentWrongResult ? byzantineFaultReasons(replier, in: .reply) : []
+      replierSentWrongResult ? byzantineFaultReasons(replier, in: .reply, to: clientNode) : []
     let fullReply: Envelope? = replyInFlight(to: request) {
       !$0.isDigest && ($0.kind == .read) == client.isReading
     }
@@ -306,7 +307,7 @@ extension WaitAnalyser {
     // replicas do not record which READs they have answered.
     return readInFlight.map(waitingForDelivery) ?? invalidMACCauses(of: request, at: [replica.id])
       .first
-      ?? byzantineFaultReasons(replica.id, in: .reply, to: client).first ?? blockedByLinkFault(
+      ?? blockedByFault(of: replica.id, .reply, to: client) ?? blockedByLinkFault(
         .read, client, to)
       ?? blockedByLinkFault(
         .reply, to, client)

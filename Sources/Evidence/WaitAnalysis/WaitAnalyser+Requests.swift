@@ -41,11 +41,8 @@ extension WaitAnalyser {
     // view-change timer out of the explanation.
     if reason.hasLinkFault, case .epochEnds = reason.fact { return reason }
     var extraCauses: [Reason] = []
-    // Progress is not guaranteed without 2f + 1 running, non-Byzantine replicas, so list the
-    // crashed ones.
-    if runningMembers.count(where: { world.firstActiveFault(of: $0.id) == nil })
-      < world.settings.voteThresholds.quorum
-    {
+    // No request can commit without 2f + 1 running replicas, so list the crashed ones.
+    if !haveEnoughExecuted, runningMembers.count < quorumSizes.quorum {
       extraCauses = members.map(\.id).filter(world.isCrashed).map(blockedByCrash)
     }
     // If none of the missing messages is in flight, mention the view-change timer, whose expiry may
@@ -95,7 +92,9 @@ extension WaitAnalyser {
     let fact: Reason.Fact = .replies(
       client.id, have: maxMatchingReplyCount ?? 0, need: client.settings.voteThresholds.replies)
     if let reason = whyOutdatedClientWaits(client, request) { return Reason(fact, [reason]) }
-    var causes: [Reason] = []
+    var causes: [Reason] = client.replies.compactMap {
+      blockedByFault(of: $0.replica, .reply, to: .client(client.id))
+    }
     for id in world.members.replicas where !client.replies.contains(where: { $0.replica == id }) {
       if let reason = whyInEarlierEpoch(pbftReplica(id)) {
         causes.append(reason)
@@ -162,7 +161,14 @@ extension WaitAnalyser {
       return reason
     }
     if !world.isCrashed(primary.id), let reason = whyInEarlierEpoch(primary) { return reason }
-    if let problem = primaryProblem(of: primary, in: view) {
+    let proposalFault: ActiveFault.Behaviour? = faultBlockingProposal(of: request, by: primary)
+    if proposalFault == nil,
+      let reason = whyProposalIsInFlight(of: request, in: view, to: correctReplicas)
+    {
+      return reason
+    }
+    if let problem = primaryProblem(of: primary, in: view) ?? proposalFault.map({ .misbehaves($0) })
+    {
       let remedy: Command? =
         switch problem {
         case .crashed: .restart(primary.id)
@@ -185,6 +191,38 @@ extension WaitAnalyser {
     return whyNotProposed(primary)
   }
 
+  /// Returns the fault that keeps the primary's proposal of a request from a backup.
+  private func faultBlockingProposal(of request: Request, by primary: Replica) -> ActiveFault
+    .Behaviour?
+  {
+    guard
+      let slot = primary.log.slots.last(where: {
+        $0.batch?.requests.contains { isSameRequest($0, request) } == true
+      }),
+      let proposal = slot.prePrepare
+    else { return nil }
+    return members.filter { $0.id != primary.id }.compactMap {
+      world.fault(of: primary.id, blocking: .prePrepare(proposal, slot.batch), to: .replica($0.id))
+    }.first
+  }
+
+  /// Finds a PRE-PREPARE in flight, which counts whatever has happened to its sender since.
+  private func whyProposalIsInFlight(of request: Request, in view: View, to backups: [Replica])
+    -> Reason?
+  {
+    for envelope in inFlight {
+      guard case .prePrepare(let proposal, let batch?) = envelope.message, proposal.view == view,
+        proposal.replica == world.settings(of: view).primary(of: view),
+        batch.requests.contains(request),
+        let backup = backups.first(where: { envelope.to == .replica($0.id) }), backup.view == view,
+        proposal.sequence > backup.lastExecuted, backup.phase(of: proposal.sequence) == .empty
+      else { continue }
+      return Reason(
+        .notYet(backup.id, .prePrepared, proposal.sequence), [waitingForDelivery(envelope)])
+    }
+    return nil
+  }
+
   /// Explains a request that only faulty replicas have logged, such as ones with a corrupt state.
   ///
   /// Returns nil if the primary has not proposed it.
@@ -204,9 +242,6 @@ extension WaitAnalyser {
 
   func primaryProblem(of primary: Replica, in view: View) -> Reason.PrimaryProblem? {
     if world.isCrashed(primary.id) { return .crashed }
-    if let faultBehaviour = firstFault(of: primary.id, affecting: .prePrepare, .newView) {
-      return .misbehaves(faultBehaviour)
-    }
     if primary.view != view || !primary.isActive {
       return .elsewhere(primary.view, isActive: primary.isActive)
     }
@@ -243,10 +278,7 @@ extension WaitAnalyser {
     if let envelope = inFlightMessage(of: request, to: primary) {
       return [waitingForDelivery(envelope)]
     }
-    var causes: [Reason] = invalidMACCauses(of: request, at: [primary])
-    if let linkFaultCause = blockedByLinkFault(.request, .client(request.client), to) {
-      causes.append(linkFaultCause)
-    }
+    var causes: [Reason] = whyLost(request, to: primary)
     for replica in runningMembers where replica.id != primary {
       guard replica.waitingRequests.contains(where: { isSameRequest($0.request, request) }) else {
         continue

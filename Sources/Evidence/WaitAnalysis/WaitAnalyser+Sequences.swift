@@ -45,12 +45,6 @@ extension WaitAnalyser {
     guard replica.isMember else {
       return Reason(.hasLeft(id, epoch: replica.view.epoch), remedy: joinCommand(for: id))
     }
-    // A Byzantine replica that sends nothing cannot ask for missing messages.
-    if let faultBehaviour = world.firstActiveFault(of: id)?.behaviour, faultBehaviour == .silence,
-      !replica.isActive || phase == .empty
-    {
-      return Reason(.misbehaves(id, faultBehaviour), remedy: .honest(id))
-    }
     if let transfer = replica.transfer, milestone == .executed || n <= transfer.sequence {
       return whyStateTransferIncomplete(replica)
     }
@@ -103,6 +97,11 @@ extension WaitAnalyser {
       return whyOnlyDigestKnown(slot, at: replica)
     }
     if let reason = whyUnverified(n, replica) { return reason }
+    return whyNoPrePrepare(n, at: replica)
+  }
+
+  /// Explains why a replica has no PRE-PREPARE for `n` from its primary.
+  mutating func whyNoPrePrepare(_ n: SequenceNumber, at replica: Replica) -> Reason {
     let primary = pbftReplica(replica.primary)
     if primary.id == replica.id { return whyNothingProposed(n, primary) }
     let proposal = primary.view == replica.view ? primary.log[n]?.prePrepare : nil
@@ -190,10 +189,8 @@ extension WaitAnalyser {
   /// Byzantine.
   func whyNotRetried(by replica: Replica) -> Reason {
     // A Byzantine replica may never send its STATUS or FETCH.
-    if let faultBehaviour = firstFault(of: replica.id, affecting: .status, .fetch) {
-      return Reason(.misbehaves(replica.id, faultBehaviour), remedy: .honest(replica.id))
-    }
-    return waitingForTimer(.replica(replica.id), .resend)
+    blockedByFault(of: replica.id, replica.transfer == nil ? .status : .fetch) ?? waitingForTimer(
+      .replica(replica.id), .resend)
       ?? Reason(
         .noTimer(.replica(replica.id), .resend, .unaware),
         remedy: .fire(.replica(replica.id), .resend))
@@ -241,10 +238,17 @@ extension WaitAnalyser {
     for sender in settings.members.replicas where explainsMissingVotes && sender != replica.id {
       if isPrepare, sender == replica.primary { continue }
       if let digest = vote(of: sender, kind, in: slot)?.digest {
-        if digest != prePrepare.digest { causes.append(Reason(.votedOtherwise(sender, n))) }
+        if digest != prePrepare.digest {
+          let trueVote: Message? = pbftReplica(sender).log[n].flatMap {
+            vote(of: sender, kind, in: $0)?.message
+          }
+          causes.append(
+            blockedByFault(of: sender, kind, for: n, trueVote, to: .replica(replica.id))
+              ?? Reason(.votedOtherwise(sender, n)))
+        }
         continue
       }
-      causes.append(whyNoVote(kind, n, prePrepare, of: pbftReplica(sender), at: replica))
+      causes.append(whyNoVote(kind, n, prePrepare.digest, of: pbftReplica(sender), at: replica))
     }
     return Reason(.votes(kind, n, at: replica.id, have: voteCount, need: requiredCount), causes)
   }
@@ -258,29 +262,36 @@ extension WaitAnalyser {
   }
 
   mutating func whyNoVote(
-    _ kind: Message.Kind, _ n: SequenceNumber, _ prePrepare: PrePrepare, of sender: Replica,
+    _ kind: Message.Kind, _ n: SequenceNumber, _ digest: Digest?, of sender: Replica,
     at replica: Replica
   ) -> Reason {
     // Until the sender has entered this view, its log holds the votes of an earlier view.
-    let isInSameView = sender.view == replica.view && sender.isActive
+    let view: View = replica.enteredView
+    let isInSameView = sender.view == view && sender.isActive
     let sentVote = isInSameView ? sender.log[n].flatMap { vote(of: sender.id, kind, in: $0) } : nil
     // If the sender has garbage-collected `n` (§4.3), its log cannot show whether it voted. Assume
     // that it did.
-    let isDiscarded = n <= sender.lowWatermark
+    let isDiscarded = n <= sender.lowWatermark && sender.view <= view
+    let senderDigest: Digest? = isInSameView ? sender.log[n]?.prePrepare?.digest : nil
+    let hasOtherProposal: Bool = senderDigest != nil && digest != nil && senderDigest != digest
     return whyMissing(
-      kind, from: .replica(sender.id), to: .replica(replica.id),
-      isSent: sentVote?.digest == prePrepare.digest || isDiscarded, sentVote?.message,
-      where: { $0.sequence == n && $0.view == replica.view },
+      kind, for: n, from: .replica(sender.id), to: .replica(replica.id),
+      isSent: sentVote != nil && !hasOtherProposal || isDiscarded, sentVote?.message,
+      where: { $0.sequence == n && $0.view == view && $0.digest == digest ?? $0.digest },
       unsent: { analyser in
-        if sentVote != nil
-          || (isInSameView
-            && sender.log[n]?.prePrepare.map(\.digest) ?? prePrepare.digest != prePrepare.digest)
+        // A replica never returns to a view that it has left.
+        if sender.view > view {
+          return Reason(.elsewhere(sender.id, sender.view, isActive: sender.isActive))
+        }
+        if !isInSameView { return analyser.whyInOtherView(sender, from: view) }
+        if sender.isPrimary, let proposal = sender.log[n]?.prePrepare,
+          let reason = analyser.blockedByFault(
+            of: sender.id, .prePrepare, .prePrepare(proposal, sender.log[n]?.batch),
+            to: .replica(replica.id)), hasOtherProposal
         {
-          return Reason(.votedOtherwise(sender.id, n))
+          return reason
         }
-        if !isInSameView {
-          return analyser.whyInOtherView(sender)
-        }
+        if hasOtherProposal { return Reason(.votedOtherwise(sender.id, n)) }
         let milestone: Milestone = kind == .prepare ? .prePrepared : .prepared
         let cause = analyser.whyNotReached(milestone, n, sender.id)
         return Reason(.notYet(sender.id, milestone, n), cause.map { [$0] } ?? [])
@@ -305,21 +316,15 @@ extension WaitAnalyser {
     }
     let receivedCheckpoints = replica.checkpoints.filter { $0.sequence == ownCheckpoint.sequence }
     let matchingCount = receivedCheckpoints.count { $0.digest == ownCheckpoint.digest }
-    var causes: [Reason] = []
+    var causes: [Reason] = receivedCheckpoints.filter { $0.digest != ownCheckpoint.digest }
+      .compactMap {
+        blockedByFault(of: $0.replica, .checkpoint, for: $0.sequence, to: .replica(replica.id))
+      }
     for sender in replica.members(at: ownCheckpoint.sequence).replicas.map(pbftReplica)
     where sender.id != replica.id
       && !receivedCheckpoints.contains(where: { $0.replica == sender.id })
     {
-      causes.append(
-        whyMissing(
-          .checkpoint, from: .replica(sender.id), to: .replica(replica.id),
-          isSent: sender.lastExecuted >= ownCheckpoint.sequence,
-          where: { $0.sequence == ownCheckpoint.sequence },
-          unsent: { analyser in
-            let nextToExecute = sender.lastExecuted.next
-            let reason = analyser.whyNotReached(.executed, nextToExecute, sender.id)
-            return Reason(.notYet(sender.id, .executed, nextToExecute), reason.map { [$0] } ?? [])
-          }))
+      causes.append(whyNoCheckpoint(ownCheckpoint.sequence, of: sender, at: replica))
     }
     return [
       Reason(
@@ -330,44 +335,45 @@ extension WaitAnalyser {
     ]
   }
 
+  mutating func whyNoCheckpoint(_ n: SequenceNumber, of sender: Replica, at replica: Replica)
+    -> Reason
+  {
+    whyMissing(
+      .checkpoint, for: n, from: .replica(sender.id), to: .replica(replica.id),
+      isSent: sender.lastExecuted >= n,
+      where: { $0.sequence == n },
+      unsent: { analyser in
+        let nextToExecute = sender.lastExecuted.next
+        let reason = analyser.whyNotReached(.executed, nextToExecute, sender.id)
+        return Reason(.notYet(sender.id, .executed, nextToExecute), reason.map { [$0] } ?? [])
+      })
+  }
+
   /// Explains what a replica's state transfer is waiting for, such as its FETCH or the DATA in
   /// response.
   mutating func whyStateTransferIncomplete(_ replica: Replica) -> Reason {
     guard let transfer = replica.transfer else {
       return Reason(.notYet(replica.id, .executed, replica.lowWatermark))
     }
-    let (source, requester) = (Principal.replica(transfer.source), Principal.replica(replica.id))
+    let requester: Principal = .replica(replica.id)
     let inFlightData = inFlight.first {
       $0.to == requester && $0.message.kind == .data && $0.message.sequence == transfer.sequence
     }
-    let transferSources: [Principal] = transfer.sourcesToAsk(under: replica.settings).map(
-      Principal.replica)
-    let inFlightFetch = inFlight.first {
-      $0.from == requester && transferSources.contains($0.to) && $0.message.kind == .fetch
+    let causes: [Reason] = transfer.sourcesToAsk(under: replica.settings).compactMap { id in
+      let source: Principal = .replica(id)
+      if world.isCrashed(id) { return blockedByCrash(id) }
+      return inFlight.first { $0.from == requester && $0.to == source && $0.message.kind == .fetch }
+        .map(waitingForDelivery)
+        ?? blockedByLinkFault(.fetch, requester, source) ?? blockedByFault(
+          of: id, .data, for: transfer.sequence, to: requester)
+        ?? blockedByLinkFault(.data, source, requester)
     }
-    let notRetriedReason = whyNotRetried(by: replica)
-    let causes: [Reason]
-    if let envelope = inFlightData ?? inFlightFetch {
-      causes = [waitingForDelivery(envelope)]
-    } else if world.isCrashed(transfer.source) {
-      causes = [blockedByCrash(transfer.source), notRetriedReason]
-    } else if let faultBehaviour = firstFault(of: transfer.source, affecting: .data, to: requester)
-    {
-      causes = [
-        Reason(.misbehaves(transfer.source, faultBehaviour), remedy: .honest(transfer.source)),
-        notRetriedReason,
-      ]
-    } else if let brokenLinkReason = blockedByLinkFault(.fetch, requester, source)
-      ?? blockedByLinkFault(.data, source, requester)
-    {
-      causes = [brokenLinkReason, notRetriedReason]
-    } else {
-      causes = [notRetriedReason]
-    }
+    let retryReasons: [Reason] =
+      causes.contains(where: hasMessageInFlight) ? [] : [whyNotRetried(by: replica)]
     return Reason(
       .transfer(
         replica.id, transfer.sequence, source: transfer.source, attempt: transfer.attempt + 1),
-      causes)
+      inFlightData.map { [waitingForDelivery($0)] } ?? causes + retryReasons)
   }
 }
 
@@ -427,8 +433,8 @@ extension WaitAnalyser {
     }
     if let envelope { return [waitingForDelivery(envelope)] }
     let brokenLinkReasons = checkpointHolders.compactMap { holder in
-      blockedByLinkFault(.status, principal, .replica(holder.id))
-        ?? blockedByLinkFault(.checkpoint, .replica(holder.id), principal)
+      blockedByLinkFault(.checkpoint, .replica(holder.id), principal)
+        ?? blockedByLinkFault(.status, principal, .replica(holder.id))
     }
     return brokenLinkReasons + [whyNotRetried(by: replica)]
   }

@@ -7,27 +7,17 @@ extension WaitAnalyser {
   /// Explains why no quorum of replicas is working in the same view.
   mutating func whyNoActiveView() -> Reason {
     let firstViewOfEpoch: View = View(0, in: world.members.epoch)
-    let replicasInEpoch: [Replica] = runningMembers.filter { $0.view >= firstViewOfEpoch }
-    // Find the most common view among the correct replicas that are running.
-    var mostCommon: (view: View, score: Int) = (firstViewOfEpoch, 0)
-    for replica in replicasInEpoch where !world.isFaulty(replica.id) {
-      let count = replicasInEpoch.count { $0.view == replica.view && !world.isFaulty($0.id) }
-      // On a tie, prefer a view that some replica is still changing to.
-      let popularityScore = 2 * count + (replica.isActive ? 0 : 1)
-      if popularityScore > mostCommon.score
-        || (popularityScore == mostCommon.score && replica.view > mostCommon.view)
-      {
-        mostCommon = (replica.view, popularityScore)
-      }
-    }
-    let targetViews = replicasInEpoch.filter { !$0.isActive && !world.isFaulty($0.id) }.map(\.view)
-    // Choose the view to explain. If replicas are changing views, use one of their target views:
-    // the most common view if it is a target, or else the highest target.
-    let view =
-      targetViews.contains(mostCommon.view)
-      ? mostCommon.view : targetViews.max() ?? mostCommon.view
+    let clusterView: ClusterView = world.clusterView
+    // If the cluster's view has lost its quorum for good, the next requested view is the one needed.
+    let canHaveQuorum: Bool =
+      members.count { $0.view <= clusterView.view } >= world.settings.voteThresholds.quorum
+    let nextView: View? = members.map(\.view).filter {
+      $0 > clusterView.view && $0.epoch == firstViewOfEpoch.epoch
+    }.min()
+    let view: View =
+      clusterView.isChanging || canHaveQuorum ? clusterView.view : nextView ?? clusterView.view
     // The first view after a membership change starts without a view change.
-    return view == firstViewOfEpoch && firstViewOfEpoch.epoch > 0
+    return view == firstViewOfEpoch
       ? whyTooFewActiveReplicas(in: view) : whyViewChangeIsIncomplete(to: view)
   }
 
@@ -40,19 +30,16 @@ extension WaitAnalyser {
         ?? tooFewViewChangesReason(at: primary, view, [])
     }
     if primary.view == view, primary.isActive { return whyTooFewActiveReplicas(in: view) }
-    if let problem = primaryProblem(of: primary, in: view) {
-      switch problem {
-      case .crashed, .misbehaves:
-        let suggestedCommand: Command =
-          problem == .crashed ? .restart(primary.id) : .honest(primary.id)
-        return Reason(
-          .primary(primary.id, view, problem), remedy: suggestedCommand,
-          [whyBackupsHaveNotTimedOut(for: view)])
-      case .elsewhere, .recovering, .steppedDown:
-        if let reason = whyInEarlierEpoch(primary) {
-          return Reason(reason.fact, reason.causes + [whyBackupsHaveNotTimedOut(for: view)])
-        }
-      }
+    if let problem = primaryProblem(of: primary, in: view),
+      problem == .crashed || primary.view > view
+    {
+      return Reason(
+        .primary(primary.id, view, problem),
+        remedy: problem == .crashed ? .restart(primary.id) : nil,
+        [whyBackupsHaveNotTimedOut(for: view)])
+    }
+    if let reason = whyInEarlierEpoch(primary) {
+      return Reason(reason.fact, reason.causes + [whyBackupsHaveNotTimedOut(for: view)])
     }
     if let obstacle { return whyNoNewView(obstacle, at: primary) }
     return tooFewViewChangesReason(at: primary, view, whyNoViewChanges(view, at: primary))
@@ -88,23 +75,29 @@ extension WaitAnalyser {
 
   /// Returns one reason for each VIEW-CHANGE for `view` that the replica lacks.
   mutating func whyNoViewChanges(_ view: View, at replica: Replica) -> [Reason] {
+    missingViewChanges(view, at: replica).map(\.reason)
+  }
+
+  mutating func missingViewChanges(_ view: View, at replica: Replica) -> [(
+    sender: ReplicaID, reason: Reason
+  )] {
     let isPrimary = replica.id == world.settings(of: view).primary(of: view)
-    var causes: [Reason] = []
+    var causes: [(sender: ReplicaID, reason: Reason)] = []
     for sender in members {
       let viewRequestedBySender =
         replica.viewChanges.first { $0.replica == sender.id }?.view ?? View(-1)
       if isPrimary ? viewRequestedBySender == view : viewRequestedBySender >= view { continue }
       if sender.id == replica.id || viewRequestedBySender > view {
-        causes.append(whyViewChangeNotSent(sender, view, at: replica))
+        causes.append((sender.id, whyViewChangeNotSent(sender, view, at: replica)))
         continue
       }
       let sentViewChange = sender.viewChanges.first { $0.replica == sender.id && $0.view >= view }
-      causes.append(
-        whyMissing(
-          .viewChange, from: .replica(sender.id), to: .replica(replica.id),
-          isSent: sentViewChange != nil,
-          sentViewChange.map { .viewChange($0) }, where: { $0.view ?? View(0) >= view },
-          unsent: { $0.whyViewChangeNotSent(sender, view, at: replica) }))
+      let reason: Reason = whyMissing(
+        .viewChange, from: .replica(sender.id), to: .replica(replica.id),
+        isSent: sentViewChange != nil,
+        sentViewChange.map { .viewChange($0) }, where: { $0.view ?? View(0) >= view },
+        unsent: { $0.whyViewChangeNotSent(sender, view, at: replica) })
+      causes.append((sender.id, reason))
     }
     return causes
   }

@@ -9,6 +9,7 @@ internal import Simulation
 /// reasons terminates.
 struct WaitAnalyser {
   let world: World
+  private let secondCopies: [ReplicaID]
   let inFlight: [Envelope]
   let pendingTimers: [PendingTimer]
   /// The PBFT replicas in the cluster's current configuration.
@@ -33,9 +34,12 @@ struct WaitAnalyser {
     case whyTooFewViewChanges(ReplicaID)
   }
 
-  init(_ world: World) {
-    self.world = world
-    inFlight = world.inFlight
+  /// Creates an analyser; for the replicas in `secondCopies` it examines the twin.
+  init(_ world: World, secondCopies: [ReplicaID] = []) {
+    (self.world, self.secondCopies) = (world, secondCopies)
+    inFlight = world.inFlight.filter {
+      if case .replica(let id) = $0.to { $0.toTwin == secondCopies.contains(id) } else { true }
+    }
     pendingTimers = world.pendingTimers
     members = world.pbftReplicas.filter { world.members.contains($0.id) }
     runningMembers = members.filter { !world.isCrashed($0.id) }
@@ -46,7 +50,8 @@ struct WaitAnalyser {
   /// Traps if the cluster runs another protocol. `World.waitingRequests` and `World.whyNot`, which
   /// start the analysis, check the protocol first.
   func pbftReplica(_ id: ReplicaID) -> Replica {
-    guard let replica = world.pbftReplica(id) else {
+    guard let replica = secondCopies.contains(id) ? world.twin(of: id) : world.pbftReplica(id)
+    else {
       preconditionFailure("\(id) is not a PBFT replica")
     }
     return replica
@@ -56,30 +61,32 @@ struct WaitAnalyser {
 
   /// Explains why an expected message has not arrived.
   ///
-  /// The closure `unsent` explains why the message was never sent. It is not called if a crash or a
-  /// Byzantine fault of the sender is the cause.
+  /// The closure `unsent` explains why the message was never sent. It is not called if the sender
+  /// has crashed.
   mutating func whyMissing(
-    _ kind: Message.Kind, from: Principal, to: Principal, isSent: Bool, _ message: Message? = nil,
+    _ kind: Message.Kind, for n: SequenceNumber? = nil, from: Principal, to: Principal,
+    isSent: Bool, _ message: Message? = nil,
     where matches: (Message) -> Bool, unsent: (inout Self) -> Reason
   ) -> Reason {
+    var byzantineCause: Reason?
+    if isSent, case .replica(let sender) = from {
+      byzantineCause = blockedByFault(of: sender, kind, for: n, message, to: to)
+    }
     var firstMACFailure: Reason?
     for envelope in inFlight
     where envelope.to == to && envelope.message.kind == kind && envelope.message.author == from
       && matches(envelope.message)
     {
       guard let reason = whyMACRejected(envelope.message, from: envelope.from, to: to) else {
-        return waitingForDelivery(envelope)
+        let isAltered: Bool = message.map { $0 != envelope.message } ?? false
+        return (isAltered ? byzantineCause : nil) ?? waitingForDelivery(envelope)
       }
       firstMACFailure = firstMACFailure ?? reason
     }
     if let firstMACFailure { return firstMACFailure }
-    if case .replica(let sender) = from {
-      if world.isCrashed(sender) { return blockedByCrash(sender) }
-      if let byzantineCause = byzantineFaultReasons(sender, in: kind, to: to).first {
-        return byzantineCause
-      }
-    }
+    if case .replica(let sender) = from, world.isCrashed(sender) { return blockedByCrash(sender) }
     guard isSent else { return unsent(&self) }
+    if let byzantineCause { return byzantineCause }
     if let reason = blockedByLinkFault(kind, from, to, message) { return reason }
     if let message, let reason = whyMACRejected(message, from: from, to: to) { return reason }
     if let message, let result = rejection(of: message, from, to) {
@@ -161,11 +168,11 @@ struct WaitAnalyser {
   /// Explains why two nodes are not connected; nil if they are.
   ///
   /// A Byzantine replica can run as two copies, each with its own peers. Only connections to the
-  /// original copy count here.
+  /// examined copy count here.
   private func whyDisconnected(_ first: Principal, _ second: Principal) -> Reason? {
     for (endpoint, peer) in [(first, second), (second, first)] {
       guard case .replica(let replica) = endpoint,
-        !world.isConnected(peer, to: replica, isTwin: false)
+        !world.isConnected(peer, to: replica, isTwin: secondCopies.contains(replica))
       else {
         continue
       }
@@ -197,6 +204,11 @@ struct WaitAnalyser {
     let kind: Message.Kind = if case .client = requester { .request } else { .status }
     if case .replica(let replica) = requester, world.isCrashed(replica) {
       return blockedByCrash(replica)
+    }
+    if case .replica(let id) = requester, world.supports(.certificates),
+      let reason = blockedByFault(of: id, .status, to: responder)
+    {
+      return reason
     }
     // A link fault may block the client's retry or the replica's STATUS. Only PBFT has STATUS
     // messages.
@@ -265,13 +277,29 @@ struct WaitAnalyser {
   /// Explains why a replica lacks a request: it is in flight, blocked by a fault, or not yet
   /// broadcast by the client (§4.1).
   func whyNotReceived(_ request: Request, at id: ReplicaID) -> [Reason] {
-    let (client, to) = (Principal.client(request.client), Principal.replica(id))
+    let client: Principal = .client(request.client)
     if let envelope = inFlightMessage(of: request, to: id) { return [waitingForDelivery(envelope)] }
     let waitingForRetry =
       canReachAnyMember(client) ? waitingForTimer(client, .retry).map { [$0] } ?? [] : []
-    return (blockedByLinkFault(.request, client, to).map { [$0] } ?? [])
+    return whyLost(request, to: id) + waitingForRetry
+  }
+
+  /// Explains why a request that is not in flight has not come straight from its client.
+  ///
+  /// The result is empty if the client has not sent it to this replica, and nothing would stop it.
+  func whyLost(_ request: Request, to id: ReplicaID) -> [Reason] {
+    let client: Client = world.clients[request.client.index]
+    let (from, to): (Principal, Principal) = (.client(client.id), .replica(id))
+    let faults: [Reason] =
+      (blockedByLinkFault(.request, from, to).map { [$0] } ?? [])
       + invalidMACCauses(of: request, at: [id])
-      + waitingForRetry
+    // The first copy goes only to the replica that the client believes to be the primary (§4.1).
+    guard faults.isEmpty, client.retryCount == 0, !world.isFaulty(client.id),
+      client.view == world.summary(of: id).view,
+      client.settings.primary(of: client.view) == id,
+      world.nonPBFTWaitingRequests(at: id).allSatisfy({ $0 != request })
+    else { return faults }
+    return [Reason(.message(.request, from: from, to: to, .copy(.gone, id: nil)))]
   }
 
   /// Returns `reason`, adding a suggested command if it has none.

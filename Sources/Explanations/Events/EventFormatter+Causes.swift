@@ -49,18 +49,21 @@ extension EventFormatter {
         result
         ?? stepEvents.lazy.filter { node == nil || $0.kind.participant == node }
         .compactMap { self.ruleResult(of: $0.kind) }.first { $0.rule == rule }
-      let section: String = rule.source(in: `protocol`).inlineText
-      let ruleStatement: String =
-        settings.usesMACs ? rule.sentence(under: settings) : rule.sentence(in: `protocol`)
-      lines.append(
-        "rule \(rule.name) (\(section)): \(cluster.replacingFormulas(in: ruleStatement)) \(rule.protectedProperty.sentence)"
-      )
+      lines.append("\(statement(of: rule)) \(rule.protectedProperty.sentence)")
       // Do not repeat a reason that the event's description already gives.
       if let reason = matchingResult.map(reason), !self.sentence(traceEvent).contains(reason) {
         lines.append("\(node.map { "at \($0)" } ?? "in this case"): \(reason)")
       }
     }
     return lines
+  }
+
+  /// States a rule with its name and section.
+  func statement(of rule: Rule) -> String {
+    let text: String =
+      settings.usesMACs ? rule.sentence(under: settings) : rule.sentence(in: `protocol`)
+    return
+      "rule \(rule.name) (\(rule.source(in: `protocol`).inlineText)): \(cluster.replacingFormulas(in: text))"
   }
 
   private func ruleResult(of kind: TraceEvent.Kind) -> RuleResult? {

@@ -10,13 +10,10 @@ package import Simulation
 package final class Narrator {
   let world: World
   let formatter: EventFormatter
-  /// Whether an explanation of why the cluster is waiting may suggest a fix, such as `restart R0`.
-  let suggestsCommands: Bool
 
   /// Creates a narrator that can describe the simulation's current step and earlier steps.
-  package init(_ world: World, suggestsCommands: Bool = true) {
+  package init(_ world: World) {
     (self.world, formatter) = (world, EventFormatter(world, usesRoundedTimes: true))
-    self.suggestsCommands = suggestsCommands
   }
 
   package func sentences(_ stepEvents: [TraceEvent]) -> [String] {

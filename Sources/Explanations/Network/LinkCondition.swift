@@ -70,7 +70,9 @@ extension [LinkCondition] {
     }
     let nouns: [String] =
       [map(\.affectedMessagesNoun).uniqued().joinedAsList()]
-      + (kinds.count == count ? [kinds.uniqued().map(\.rawValue).joined(separator: "+")] : [])
+      + (kinds.count == count && !areAlike
+        ? [kinds.uniqued().map(\.rawValue).joined(separator: "+"), "\(Set(kinds).count) kinds"]
+        : [])
     return (nouns + ["some messages", "some"]).map { "\($0) \(first.outcome.rawValue)" }
   }
 

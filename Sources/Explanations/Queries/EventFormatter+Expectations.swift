@@ -179,15 +179,7 @@ extension EventFormatter {
   ///
   /// The line is empty if no reason is known.
   package func briefReason(whyNot condition: Condition, in world: World) -> String {
-    whyNot(condition, in: world).withoutSuggestedCommands.prefix(2).map(\.trimmed).joined(
+    whyNot(condition, in: world).prefix(2).map(\.trimmed).joined(
       separator: " ")
-  }
-}
-
-extension [String] {
-  /// The explanation lines without their suggested commands, so that a student has to find the fix
-  /// unaided.
-  package var withoutSuggestedCommands: [String] {
-    map { $0.replacing(#/ \((try |start with )?`[^`]*`\)/#, with: "") }
   }
 }

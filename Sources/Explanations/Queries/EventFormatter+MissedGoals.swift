@@ -49,7 +49,7 @@ extension EventFormatter {
       return [viewOutcomes(in: world)]
     case .view where world.waitingRequests().isEmpty: return [viewOutcomes(in: world)]
     default:
-      let reasons: [String] = whyNot(goal, in: world).withoutSuggestedCommands
+      let reasons: [String] = whyNot(goal, in: world)
       return reasons.isEmpty
         ? ["instead, " + executionOutcomes(in: world), clientOutcomes(in: world)] : reasons
     }

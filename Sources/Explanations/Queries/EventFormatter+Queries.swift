@@ -6,58 +6,34 @@ package import Simulation
 /// Answers to `why` queries about the simulation.
 extension EventFormatter {
   /// Answers a query with one reason per line, indenting each cause below its effect.
-  package func answer(_ query: Query, in world: World) -> [String] {
+  ///
+  /// Without a `diagnosis` of the query's goals, the answer has present facts only.
+  package func answer(_ query: Query, in world: World, from diagnosis: Diagnosis? = nil) -> [String]
+  {
     guard world.supports(.inspection) else { return [world.pbftOnlyMessage] }
+    let diagnosis: Diagnosis = diagnosis ?? Diagnosis(query.subject(in: world), of: world)
+    let formatter: DiagnosisFormatter = DiagnosisFormatter(diagnosis, in: world, self)
+    guard diagnosis.waits.isEmpty else {
+      return diagnosis.waits.flatMap {
+        ["\(formatter.subject(of: $0)):"] + formatter.lines(for: $0).map { "  " + $0 }
+      }
+    }
     switch query {
-    case .pendingRequests:
-      let lines = world.waitingRequests().flatMap(lines)
-      return lines.isEmpty ? ["no client is waiting for a result"] : lines
-    case .client(let client):
-      let lines = world.waitingRequests().filter { $0.request.client == client }.flatMap(lines)
-      return lines.isEmpty ? ["\(client) has no outstanding request"] : lines
+    case .pendingRequests: return ["no client is waiting for a result"]
+    case .client(let client): return ["\(client) has no outstanding request"]
     case .replicaPhase(let replica, let phase, let n):
       guard replica.index < world.machines.count else { return ["there is no replica \(replica)"] }
-      guard let reason = world.whyNot(phase, n, at: replica) else {
-        return [
-          world.pbftReplica(replica).map { explainReachedPhase(phase, n, $0) }
-            ?? "\(replica) has \(phase.name) \(n.label)\(digestSuffix(n, at: replica, in: world))"
-        ]
-      }
-      let remedies = world.remedies(for: reason, phase, n, at: replica)
-      return ["\(replica) has not \(phase.name) \(n.label)\(Self.suggestion(remedies)):"]
-        + lines(reason, remedies).map { "  " + $0 }
+      return [
+        world.pbftReplica(replica).map { explainReachedPhase(phase, n, $0) }
+          ?? "\(replica) has \(phase.name) \(n.label)\(digestSuffix(n, at: replica, in: world))"
+      ]
     }
   }
 
-  /// Answers a query without indentation, and drops the first line if it is only a heading.
+  /// Answers a query without indentation, and drops the heading of a wait.
   package func reasons(_ query: Query, in world: World) -> [String] {
-    let lines = answer(query, in: world)
-    let reasons = lines.count > 1 && lines[0].hasSuffix(":") ? lines.dropFirst() : lines[...]
-    return reasons.map(\.trimmed)
-  }
-
-  /// Returns a suffix in parentheses that suggests the most promising command; empty if there is no
-  /// suggestion.
-  private static func suggestion(_ remedies: Remedies) -> String {
-    remedies.commands.first.map {
-      " (\(remedies.firstCommandEndsStall ? "try " : "start with ")`\($0.text)`)"
-    } ?? ""
-  }
-
-  /// Formats a reason and its underlying causes, one per line.
-  ///
-  /// If the first suggested fix is to re-enable a protocol rule, the output also says that the rule
-  /// is disabled.
-  package func lines(_ reason: Reason, _ remedies: Remedies) -> [String] {
-    let lines = lines(reason)
-    guard case .rule(let rule, isOn: true)? = remedies.commands.first else { return lines }
-    let disabledRuleLine = self.lines(Reason(.ruleOff(rule), remedy: remedies.commands.first))[0]
-    return lines.contains { $0.hasSuffix(disabledRuleLine) }
-      ? lines : lines + ["  " + disabledRuleLine]
-  }
-
-  private func lines(_ waiting: WaitingRequest) -> [String] {
-    ["\(waiting.request) is waiting:"] + lines(waiting.reason).map { "  " + $0 }
+    let lines: [String] = answer(query, in: world)
+    return lines.dropFirst(lines.count > 1 ? 1 : 0).map(\.trimmed)
   }
 
   /// Names the digest that a replica holds at sequence number `n`, as a suffix such as ` (A)`.
@@ -130,5 +106,18 @@ extension EventFormatter {
     let executedText: String =
       branch.lastExecuted > .zero ? "executed \(branch.lastExecuted.label)" : "nothing executed"
     return "\(viewText)\(executedText), \(violationsText)"
+  }
+}
+
+extension Query {
+  /// Returns the waits that the query asks about.
+  package func subject(in world: World) -> Diagnosis.Subject {
+    if case .replicaPhase(let id, let phase, let n) = self {
+      return .goals(id.index < world.machines.count ? [.phase(phase, n, at: id)] : [])
+    }
+    let clients: [Client] = world.clients.filter {
+      self == .pendingRequests || self == .client($0.id)
+    }
+    return .goals(clients.compactMap(\.outstandingRequest).map { .result(RequestName($0)) })
   }
 }

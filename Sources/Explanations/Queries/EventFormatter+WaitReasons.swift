@@ -5,7 +5,7 @@ internal import Simulation
 
 /// Sentences that explain why a request is waiting or a sequence number has not advanced.
 extension EventFormatter {
-  /// Explains in one line why a request is waiting, and suggests commands that would help.
+  /// Explains in one line why a request is waiting.
   package func sentence(_ waiting: WaitingRequest) -> String {
     "\(waiting.request) is waiting: \(sentence(waiting.reason))"
   }
@@ -15,13 +15,30 @@ extension EventFormatter {
     Self.joinedAsSentences(clauses(of: reason, under: nil).map(\.text))
   }
 
-  /// Describes a reason for waiting, without its underlying causes.
-  ///
-  /// The text ends with a hint such as "try `heal`" if the user can do more than wait.
-  package func topLevelDescription(_ reason: Reason) -> String {
-    let factText = clauses(of: Reason(reason.fact), under: nil).map(\.text).joined()
-    let suggestedCommand = reason.remedies.first(where: Self.isWorthSuggesting)
-    return factText + (suggestedCommand.map { " (try `\($0.text)`)" } ?? "")
+  /// Says in a few words why the vote of `sender` is missing, as in `crashed`.
+  func label(_ reason: Reason, ofVoteFrom sender: ReplicaID) -> String {
+    switch reason.fact {
+    case .down(sender): "crashed"
+    case .misbehaves: "faulty"
+    case .votedOtherwise: "accepted another request"
+    case .elsewhere(sender, let view, let isActive):
+      "\(isActive ? "in" : "changing to") \(label(view))"
+    case .awaitsNewView(sender, let view, _), .unconfirmed(sender, let view, _, _, _):
+      "not yet in \(label(view))"
+    case .notAsked: "not sent yet"
+    case .notProposed: "nothing proposed yet"
+    case .notYet where reason.causes.first?.fact.topic == .requestsUnknown: "only the digest known"
+    case .notYet(_, .prePrepared, _): "no PRE-PREPARE yet"
+    case .notYet(_, .executed, let n): "\(n.label) not executed yet"
+    case .notYet(_, let phase, _): "not \(phase.name)"
+    case .apart(let replica, _): "connected to the other copy of \(replica)"
+    case .unusableMAC: "unusable MAC"
+    case .message(_, _, _, .copy(.onItsWay, _)): "in flight"
+    case .message(_, _, _, .copy(.held, _)), .message(_, _, _, .heldOnLink): "held back"
+    case .message(.checkpoint, _, _, _): "past this checkpoint, but its CHECKPOINT is not here"
+    case .message: "sent, but not stored here"
+    default: briefDescription(reason.fact)
+    }
   }
 
   /// Briefly describes one reason for waiting, writing `primary R0` instead of `R0, the primary of
@@ -31,7 +48,7 @@ extension EventFormatter {
     case .requestMissing(let request, let primary, _):
       "\(terms.primary) \(primary) has not received \(request)"
     case .primary(let primary, _, let problem):
-      "\(terms.primary) \(primary) \(self.describe(problem))"
+      "the \(terms.primary) \(primary) \(self.describe(problem))"
     case .notProposed(let primary, _, let n):
       "\(terms.primary) \(primary) has not proposed \(n.label)"
     case .viewChanges(let replica, _, isPrimary: true, let receivedCount, let requiredCount):
@@ -82,10 +99,7 @@ extension EventFormatter {
     {
       return appendClauses(of: reason.causes[0], under: parent, depth: depth, to: &clauses)
     }
-    var text = clause(reason.fact, under: parent) + possibleVotersHint(reason)
-    if let suggestedCommand = reason.remedy, Self.isWorthSuggesting(suggestedCommand) {
-      text += " (try `\(suggestedCommand.text)`)"
-    }
+    let text: String = clause(reason.fact, under: parent)
     // Do not repeat a clause, unless it was unexplained the first time and now comes with an
     // explanation.
     guard !clauses.contains(where: { $0.text == text && ($0.isExplained || reason.causes.isEmpty) })
@@ -101,54 +115,6 @@ extension EventFormatter {
     -> String
   {
     "\(receivedCount) of \(requiredCount) required \(requiredCount == 1 ? kind.rawValue : kind.pluralName)"
-  }
-
-  /// Returns a suffix such as `; any 2 of R0, R1 and R3 would be enough` if only some of the
-  /// missing votes are needed.
-  private func possibleVotersHint(_ reason: Reason) -> String {
-    let missingCount: Int
-    var recipient: ReplicaID?
-    var causes = reason.causes
-    switch reason.fact {
-    case .votes(_, _, let replica, let receivedCount, let requiredCount):
-      (missingCount, recipient) = (requiredCount - receivedCount, replica)
-    case .viewChanges(_, _, _, let receivedCount, let requiredCount):
-      missingCount = requiredCount - receivedCount
-      // Leave out replicas that are already in a later view. A replica never returns to an earlier
-      // view, so it will not send the missing VIEW-CHANGE.
-      causes.removeAll { if case .elsewhere = $0.fact { true } else { false } }
-    default: return ""
-    }
-    // Use a set, because two messages from the same sender may be in flight.
-    let senders = Set(causes.compactMap { Self.missingVoter($0, to: recipient) })
-    guard missingCount > 0, senders.count > missingCount else { return "" }
-    let senderList = Self.list(senders.sorted())
-    return missingCount == 1
-      ? "; any one of \(senderList) would be enough"
-      : "; any \(missingCount) of \(senderList) would be enough"
-  }
-
-  /// If `cause` explains why a replica's vote is missing, returns that replica.
-  ///
-  /// Returns nil for other causes, such as a vote for a different request.
-  private static func missingVoter(_ cause: Reason, to recipient: ReplicaID?) -> ReplicaID? {
-    switch cause.fact {
-    // `recipient` waits for a vote, while the voter waits for a message from `recipient`, such as
-    // the proposal.
-    case .message(_, .replica(recipient), .replica(let voter), _): voter
-    case .message(_, .replica(let replica), _, _), .down(let replica), .recovering(let replica),
-      .misbehaves(let replica, _),
-      .notYet(let replica, _, _), .elsewhere(let replica, _, _), .notAsked(let replica, _),
-      .awaitsNewView(let replica, _, _), .unusableMAC(_, let replica, _, _),
-      .unconfirmed(let replica, _, _, _, _):
-      replica
-    default: nil
-    }
-  }
-
-  /// Whether a command is worth suggesting to the user; false for `run`, which only lets time pass.
-  private static func isWorthSuggesting(_ suggestedCommand: Command) -> Bool {
-    if case .run = suggestedCommand { false } else { true }
   }
 
   private func clause(_ fact: Reason.Fact, under parent: Reason.Fact?) -> String {
@@ -168,7 +134,7 @@ extension EventFormatter {
     case .recovering(let replica): "\(replica) is recovering its state"
     case .misbehaves(let replica, let fault): "\(replica) \(misbehaviourPhrase(fault))"
     case .timer(let owner, let name, let expiryTime):
-      "\(owner)'s \(name.keyword) timer expires at \(secondsText(expiryTime))"
+      "\(owner)'s \(name.keyword) timer is set for \(secondsText(expiryTime))"
     case .noTimer(let owner, let name, let idleReason): inactiveTimerClause(owner, name, idleReason)
     case .nothingRequested: "no client has sent another request"
     case .ruleOff(let rule): "the rule \(rule.name) is disabled"
@@ -212,11 +178,8 @@ extension EventFormatter {
     case .flowControl(let primary, let n, let lastExecutedSequence, let windowSize):
       "\(primary) cannot propose \(n.label) yet, because its window (W = \(windowSize)) ends at "
         + "seq \(lastExecutedSequence.number + windowSize)"
-    case .transfer(let replica, let n, let source, let attempt):
-      "\(replica) is fetching the state at \(n.label) from \(source)"
-        + (attempt == 1 || settings.emulates(.fetchingStateFromOneReplica)
-          ? "" : " or any other holder")
-        + " (attempt \(attempt))"
+    case .transfer(let replica, let n, _, let attempt):
+      "\(replica) is fetching the state at \(n.label) (attempt \(attempt))"
     case .outdated(let replica, let n, let checkpoint, let checkpointHolder, let isCheckpointKnown):
       "\(checkpointHolder) has discarded \(n.label), so \(replica) needs the state of \(checkpointHolder)'s stable "
         + "checkpoint at \(checkpoint.label) or later"
@@ -277,10 +240,9 @@ extension EventFormatter {
   /// Explains why a view-change timer is not running, as in `no request is waiting`.
   package func inactiveTimerExplanation(_ reason: TimerState.InactiveReason) -> String {
     let f = cluster.faultsTolerated
-    let tooFewReplicasText =
-      f == 1 ? "no other replica has" : "fewer than f = \(f) other replicas have"
+    let requestsText: String = f == 1 ? "a request" : "f = \(f) requests"
     return switch reason {
-    case .leads: "it is the primary, and \(tooFewReplicasText) requested a later view"
+    case .leads: "it is the primary, and has not received \(requestsText) for a later view"
     case .nothingWaits: "no request is waiting"
     case .earlierRequestMissing: "an earlier request from the same client has not arrived"
     case .nothingProposed:
@@ -307,14 +269,14 @@ extension EventFormatter {
     case .copy(.onItsWay(let arrivalTime), let id):
       "\(message) (#\(id ?? 0)) arrives at \(secondsText(arrivalTime))"
     case .copy(.held, let id): "\(message) (#\(id ?? 0)) is held back"
-    case .copy(.judged(let result), _): "\(message) was rejected: \(sentence(result))"
+    case .copy(.judged(let result), _): "\(message) is rejected: \(sentence(result))"
     case .copy: "\(message) is lost"
     case .heldOnLink: "\(message) is held back on link \(from)>\(to)"
     case .cut(let affectsOnlySomeMessages):
       "\(message) is lost, because link \(from)>\(to) is cut"
         + (affectsOnlySomeMessages ? " for such messages" : "")
     case .lossy(let percent, let affectsOnlySomeMessages):
-      "\(message) is lost on link \(from)>\(to), which loses \(percent)%"
+      "\(message) is lost; link \(from)>\(to) loses \(percent)%"
         + (affectsOnlySomeMessages ? " of such messages" : " of its messages")
     }
   }

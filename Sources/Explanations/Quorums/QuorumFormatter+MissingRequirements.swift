@@ -1,4 +1,5 @@
 internal import Evidence
+internal import Language
 package import PBFT
 internal import Simulation
 
@@ -10,82 +11,77 @@ extension QuorumFormatter {
   package func missingRequirements(at id: ReplicaID, for n: SequenceNumber) -> String {
     table.columns.indices.filter { table.columns[$0].replica == id }.map { columnIndex in
       let column = table.columns[columnIndex]
-      let isDown = world.isCrashed(column.replica)
-      return "\(column.name)\(isDown ? " (crashed)" : "") \(missingRequirement(of: n, columnIndex))"
+      let reason: Reason? = world.whyNotExecuted(n, in: column)
+      return reason.map { describe($0.fact, n, columnIndex) }
+        ?? "\(column.name) \(describeFinished(n, columnIndex))"
     }.joined(separator: ". ")
   }
 
-  private func missingRequirement(of n: SequenceNumber, _ columnIndex: Int) -> String {
-    let column = table.columns[columnIndex]
-    let acceptedRequestLabel = column.acceptedDigest.map(requestLabel) ?? "nothing"
-    func requirement(_ step: VoteRequirement.Step) -> VoteRequirement {
-      world.settings(at: n).voteRequirement(for: step)
-    }
-    let progress: SequenceProgress? = world.replicaState(of: column).map {
-      world.progress(of: n, at: $0)
-    }
-    let tentativePrefix: String =
-      switch progress?.detail {
-      case .tentative: "has executed \(n.label) tentatively and "
-      case .rolledBack: "has rolled back \(n.label) and "
-      default: ""
+  private func progress(of n: SequenceNumber, in column: QuorumColumn) -> SequenceProgress? {
+    world.replicaState(of: column).map { world.progress(of: n, at: $0) }
+  }
+
+  /// Describes a sequence number that a replica has executed, or that its checkpoint covers.
+  private func describeFinished(_ n: SequenceNumber, _ columnIndex: Int) -> String {
+    let column: QuorumColumn = table.columns[columnIndex]
+    if let replica = world.replicaState(of: column), n <= replica.lowWatermark {
+      if n > replica.lastExecuted, let transfer = replica.transfer {
+        return "is fetching the state at checkpoint \(transfer.sequence.number)"
       }
+      let signers: [String] = replica.stableProof.checkpoints.map(\.replica).sorted().map(
+        \.description)
+      let isFetched: Bool = !column.isTwin && progress(of: n, in: column)?.digest == nil
+      return
+        "\(isFetched ? "keeps no" : "has discarded its") messages for \(n.label), because checkpoint \(replica.lowWatermark.number) is stable, "
+        + "with CHECKPOINTs from \(signers.joined(separator: ", ")) (section 4.3)"
+    }
+    if !column.isTwin,
+      let digest = world.executedDigest(insteadOf: column.acceptedDigest, at: n, by: column.replica)
+    {
+      return "executed \(requestLabel(digest)) at \(n.label), although it has now accepted "
+        + (column.acceptedDigest.map(requestLabel) ?? "nothing")
+    }
     let executedText: String =
       "has executed \(n.label)"
-      + (progress?.detail == .reportedCommitted ? " after f + 1 matching DECIDED messages" : "")
-    switch world.missingRequirement(of: n, in: column) {
-    case .notMember(let members):
-      return "is not a member of epoch \(members.epoch), the membership that orders \(n.label)"
-    case .checkpointState(let checkpoint):
-      return
-        "is fetching the state at checkpoint \(checkpoint.number), because the other replicas have discarded the messages up to it"
-    case .coveredByCheckpoint(let proof):
-      let signers = proof.checkpoints.map(\.replica).sorted().map(\.description)
-      return
-        "has discarded its messages for \(n.label), because checkpoint \(proof.sequence.number) is stable, "
-        + "with CHECKPOINTs from \(signers.joined(separator: ", ")) (section 4.3)"
-    case .executedDifferentBatch(let executedDigest):
-      return
-        "executed \(requestLabel(executedDigest)) at \(n.label), although it has now accepted \(acceptedRequestLabel)"
-    case .nothing: return executedText
-    case .checkpointVotes:
-      return
-        "\(executedText) and has \(column.checkpoints.have) of \(requirement(.stable).effectiveCount) "
-        + "CHECKPOINTs for \(table.checkpoint.label)"
-        + missingVotesSuffix(table.checkpoints, columnIndex)
-    case .proposal:
-      if progress?.detail == .unverified, let votes = progress?.votes {
-        return
-          "cannot verify the client's MAC in the PRE-PREPARE, and has \(votes.receivedCount) of "
-          + "\(votes.requiredCount) PREPAREs (f) that would vouch for the request"
+      + (progress(of: n, in: column)?.detail == .reportedCommitted
+        ? " after f + 1 matching DECIDED messages" : "")
+    if column.isStable || column.checkpoints.have == 0 || world.isCrashed(column.replica) {
+      return executedText
+    }
+    return "\(executedText) and has \(column.checkpoints.have) of \(column.checkpoints.need) "
+      + "CHECKPOINTs for \(table.checkpoint.label)"
+      + missingVotesSuffix(table.checkpoints, columnIndex)
+  }
+
+  /// Describes the fact that keeps a replica from executing `n`, with the table's missing votes.
+  private func describe(_ fact: Reason.Fact, _ n: SequenceNumber, _ columnIndex: Int) -> String {
+    let column: QuorumColumn = table.columns[columnIndex]
+    let request: String = column.acceptedDigest.map(requestLabel) ?? "nothing"
+    let subject: String =
+      switch progress(of: n, in: column)?.detail {
+      case .tentative: "\(column.name) has executed \(n.label) tentatively and"
+      case .rolledBack: "\(column.name) has rolled back \(n.label) and"
+      default: column.name
       }
-      return tentativePrefix + "needs the view \(column.view.name) PRE-PREPARE"
+    switch fact {
+    case .votes(let kind, _, _, let have, let need):
+      let quorum: VoteRequirement = world.settings(at: n).voteRequirement(
+        for: kind == .prepare ? .prepares : .quorum)
+      return "\(subject) needs \(pluralised(need - have, "more \(kind.rawValue)")) for \(request)"
+        + (quorum.isStandard ? "" : " (the quorum is \(quorum.thresholdText))")
+        + missingVotesSuffix(kind == .prepare ? table.prepares : table.commits, columnIndex)
+    case .elsewhere(column.replica, let view, false):
+      return "\(subject) is changing to view \(view.name), so it accepts no votes (section 4.4)"
+    case .unverifiedRequest(_, _, let have, let need):
+      return "\(subject) cannot verify the client's MAC in the PRE-PREPARE, and has \(have - 1) of "
+        + "\(need - 1) PREPAREs (f) that would vouch for the request"
+    case .waitsForLower: return formatter.briefDescription(fact) + " (section 4.2)"
+    case .down(column.replica), .elsewhere(column.replica, _, _):
+      return formatter.briefDescription(fact)
+    case .message, .unusableMAC, .down, .misbehaves, .elsewhere, .notProposed, .apart:
+      return "\(subject) needs the view \(column.view.name) PRE-PREPARE"
         + missingVotesSuffix(table.proposals, columnIndex)
-    case .requests:
-      return "has only the digest of \(acceptedRequestLabel) and is fetching the request"
-    case .votes(let kind):
-      let tally = column.tally(kind)
-      let nextView: View = world.replicaState(of: column)?.view ?? column.view
-      if case .rolledBack(let previousView)? = progress?.detail, !column.isActive {
-        return "has rolled back \(n.label) and left view \(previousView.name). "
-          + "\(acceptedRequestLabel) must prepare again in view \(nextView.name)"
-      }
-      // During a view change, a replica accepts no PREPAREs or COMMITs (§4.4).
-      let viewChangeNote: String =
-        column.isActive
-        ? ""
-        : ". \(column.name) is changing to view \(nextView.name) and accepts no votes (section 4.4)"
-      let quorum: VoteRequirement = requirement(kind == .prepare ? .prepares : .quorum)
-      let quorumNote: String = quorum.isStandard ? "" : " (the quorum is \(quorum.thresholdText))"
-      let missingCount: Int = tally.need - tally.have
-      return tentativePrefix
-        + "needs \(missingCount) more \(kind.messageKind.rawValue)\(missingCount == 1 ? "" : "s") for \(acceptedRequestLabel)"
-        + "\(quorumNote)\(missingVotesSuffix(table.votes(ofKind: kind), columnIndex))\(viewChangeNote)"
-    case .newView(let view):
-      return
-        "has committed \(acceptedRequestLabel) and is waiting for the NEW-VIEW for view \(view.name)"
-    case .earlierExecution(let lowerSequence):
-      return "has committed \(n.label) but must execute \(lowerSequence.label) first (section 4.2)"
+    default: return formatter.briefDescription(fact)
     }
   }
 
@@ -94,25 +90,6 @@ extension QuorumFormatter {
   private func missingVotesSuffix(_ block: QuorumBlock, _ columnIndex: Int) -> String {
     let column = table.columns[columnIndex]
     var groups: [(reason: String, names: [String])] = []
-    // List the votes in flight together, with the time at which the first one arrives. Leave out
-    // votes for a later view or for another request.
-    let inFlight = block.rows.map { $0.statuses[columnIndex] }.filter {
-      $0.state.deliveryStatus?.arrivalTime != nil && !column.isInEarlierView(than: $0)
-        && !isForOtherRequest($0, column)
-    }
-    func sortKey(_ voteStatus: VoteStatus) -> (Int, Int) {
-      (voteStatus.state.deliveryStatus?.arrivalTime?.microseconds ?? 0, voteStatus.messageID ?? 0)
-    }
-    if let first = inFlight.min(by: { sortKey($0) < sortKey($1) }),
-      let arrival = first.state.deliveryStatus?.arrivalTime
-    {
-      let senderPrefix = inFlight.count > 1 ? "\(first.sender)'s " : ""
-      groups.append(
-        (
-          "in flight, \(senderPrefix)#\(first.messageID ?? 0) due at \(arrival.roundedSecondsText) s",
-          inFlight.map(\.sender.description)
-        ))
-    }
     for row in block.rows {
       guard let reason = reason(row.statuses[columnIndex], column) else { continue }
       if let index = groups.firstIndex(where: { $0.reason == reason }) {
@@ -150,16 +127,14 @@ extension QuorumFormatter {
     case .copy(.onItsWay) where isForOtherRequest(voteStatus, column):
       return "voted for \(voteStatus.digest.map(formatter.phrase) ?? "another request")"
     case .copy(let deliveryStatus): return reason(deliveryStatus, voteStatus)
-    case .absent(let isSent):
-      return describe(
-        table.missingVoteCause(of: voteStatus, isSent: isSent, in: column, world), voteStatus,
-        column)
+    case .absent: return absenceLabel(of: voteStatus, in: column)
     }
   }
 
   private func reason(_ deliveryStatus: DeliveryStatus, _ voteStatus: VoteStatus) -> String? {
     switch deliveryStatus {
-    case .onItsWay, .own: nil
+    case .own: nil
+    case .onItsWay: "in flight"
     case .held: "#\(voteStatus.messageID ?? 0) held back"
     case .judged(let result):
       result.verdict == .refused
@@ -171,26 +146,16 @@ extension QuorumFormatter {
     }
   }
 
-  func describe(_ cause: MissingVoteCause, _ voteStatus: VoteStatus, _ column: QuorumColumn)
-    -> String
-  {
-    switch cause {
-    case .crashed: "crashed"
-    case .misbehaves: "faulty"
-    case .connectedToOtherReplicaCopy:
-      "connected to \(column.replica)\(column.isTwin ? "" : "'") only"
-    case .acceptedOtherDigest(let digest): "accepted \(requestLabel(digest))"
-    case .lost:
-      voteStatus.kind == .checkpoint
-        ? "past this checkpoint, but its CHECKPOINT is not here" : "sent, but no longer stored here"
-    case .notExecuted: "\(table.checkpoint.label) not executed yet"
-    case .changingView(let view): "changing to view \(view.name)"
-    case .inOtherView(let view): "in view \(view.name)"
-    case .proposedNothing: "nothing proposed yet"
-    case .lacksPrePrepare: "no PRE-PREPARE yet"
-    case .lacksRequests: "only the digest known"
-    case .notPrepared: "not prepared"
-    case .notSent: "not sent"
+  /// Says why a vote is missing of which the table has no record.
+  func absenceLabel(of vote: VoteStatus, in column: QuorumColumn) -> String {
+    let n: SequenceNumber = vote.kind == .checkpoint ? table.checkpoint : table.sequence
+    let reason: Reason = world.whyMissing(vote, for: n, in: column)
+    if case .votedOtherwise = reason.fact,
+      let digest = world.instance(of: vote.sender, connectedTo: .replica(column.replica)).log[n]?
+        .prePrepare?.digest
+    {
+      return "accepted \(requestLabel(digest))"
     }
+    return formatter.label(reason, ofVoteFrom: vote.sender)
   }
 }

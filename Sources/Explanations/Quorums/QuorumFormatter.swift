@@ -67,10 +67,8 @@ package struct QuorumFormatter: Sendable {
       return "\(id) has \(voteText) but knows only the digest, so it is fetching the request"
     case .copy(let deliveryStatus):
       return describeDelivery(deliveryStatus, of: voteText, voteStatus, to: id)
-    case .absent(let isSent):
-      let reason = describe(
-        table.missingVoteCause(of: voteStatus, isSent: isSent, in: column, world), voteStatus,
-        column)
+    case .absent:
+      let reason: String = absenceLabel(of: voteStatus, in: column)
       return
         "\(id) has no \(voteStatus.kind.rawValue) for \(n.label) from \(voteStatus.sender) (\(reason))"
     case .discarded:

@@ -44,7 +44,7 @@ extension ViewChangeCaptions {
         "The replicas went on to a later \(replicationProtocol.terms.view) before \(primary) could lead"
     }
     if world.isCrashed(primary) {
-      return "\(primary) has crashed, so the others will time out again"
+      return "\(primary) has crashed and cannot lead"
     }
     let voteCount: Int =
       world.summary(of: primary).view == table.view
@@ -61,6 +61,9 @@ extension ViewChangeCaptions {
     }
     if table.newViewRows[0].entries[n] == .proposed(Batch.null.digest) {
       return "a no-op fills the gap"
+    }
+    guard table.viewChangeRows.contains(where: { $0.entries[n] != nil }) else {
+      return "no PROMISE reports a value, so the leader is free to choose"
     }
     return
       "the value of the \(world.rulesOff.contains(.highestBallotValue) ? "lowest" : "highest") reported ballot is taken"

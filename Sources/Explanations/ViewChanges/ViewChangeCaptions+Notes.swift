@@ -30,7 +30,9 @@ extension ViewChangeCaptions {
   ///
   /// The note about the `selected` sequence number gets the highest `importance`.
   package func notes(selecting selected: SequenceNumber?) -> [ViewChangeNote] {
-    guard let pbftFormatter else { return vrOrPaxosNotes(selecting: selected) + timeoutNotes }
+    guard let pbftFormatter else {
+      return vrOrPaxosNotes(selecting: selected) + comingTimeoutNotes + timeoutNotes
+    }
     let waitingReplicaNotes: [ViewChangeNote] =
       table.hasBegun ? notesOnWaitingReplicas(pbftFormatter) : []
     var notes: [ViewChangeNote] = [
@@ -44,7 +46,7 @@ extension ViewChangeCaptions {
       ViewChangeNote(.rejection, ["NEW-VIEW: \($0)."])
     }
     notes += pbftFormatter.viewChangeRejections.map { ViewChangeNote(.rejection, [$0 + "."]) }
-    notes += waitingReplicaNotes + timeoutNotes
+    notes += waitingReplicaNotes + comingTimeoutNotes + timeoutNotes
     if let newViewDerivation = table.derivations.first {
       notes += proposalNotes(newViewDerivation, pbftFormatter, selected)
     }
@@ -80,20 +82,14 @@ extension ViewChangeCaptions {
       case .collectingViewChanges, .cannotBuildNewView, .verifyingViewChanges:
         notes.append(ViewChangeNote(.waiting, [progressSentence]))
       case .inLowerView(_, _, let voteCount, let requirement)
-      where id == pbftFormatter.primary && voteCount < requirement.effectiveCount:
-        let hasTimer: Bool = pbftFormatter.pendingTimers.contains {
-          $0.owner == .replica(id) && $0.name == .viewChange
-        }
-        let joinCondition: String =
-          pluralised(requirement.effectiveCount - voteCount, "more VIEW-CHANGE")
-          + (hasTimer ? " or its timeout" : "")
+      where id == pbftFormatter.primary && voteCount < requirement.effectiveCount
+        && !pbftFormatter.isOff(.join):
+        let neededText: String = pluralised(
+          requirement.effectiveCount - voteCount, "more VIEW-CHANGE")
         notes.append(
           ViewChangeNote(
             .waiting,
-            [
-              "The new primary \(id) joins after \(joinCondition).",
-              "\(id) joins after \(joinCondition).",
-            ]))
+            ["The new primary \(id)", "\(id)"].map { "\($0) needs \(neededText) to join." }))
       case .waitsForViewChanges(let voteCount, let requirement) where !isPrimaryCollecting:
         waitingBackups.append(
           (id, pluralised(requirement.effectiveCount - voteCount, "more VIEW-CHANGE")))
@@ -101,7 +97,7 @@ extension ViewChangeCaptions {
       // case.
       case .waitsForNewView(let newViewDelivery)
       where newViewDelivery.map({ $0.status.arrivalTime == nil }) ?? !isPrimaryCollecting:
-        waitingBackups.append((id, awaitedEventText(newViewDelivery, from: pbftFormatter.primary)))
+        waitingBackups.append((id, pbftFormatter.awaitedNewViewText(newViewDelivery)))
       default: break
       }
     }
@@ -131,19 +127,10 @@ extension ViewChangeCaptions {
     ]
   }
 
-  /// Describes what a backup without a valid NEW-VIEW is waiting for.
-  private func awaitedEventText(_ newViewDelivery: DeliveryRecord?, from primary: ReplicaID)
-    -> String
-  {
-    let timeoutText: String = "a timeout and view \(table.view.next.name)"
-    if world.isCrashed(primary), newViewDelivery?.status.isPending != true {
-      return "\(timeoutText), as \(primary) has crashed"
-    }
-    return switch newViewDelivery?.status.category {
-    case .held: "the NEW-VIEW, which is held back"
-    case .lost: "a resent NEW-VIEW, or else \(timeoutText)"
-    case .rejected: "a valid NEW-VIEW, or else \(timeoutText)"
-    default: "a NEW-VIEW, or else \(timeoutText)"
+  /// A note on the timeouts that the look-ahead has found.
+  private var comingTimeoutNotes: [ViewChangeNote] {
+    replicasTimingOut.prefix(1).map {
+      ViewChangeNote(.waiting, ["Left alone, \($0) times out and gives up \(viewName)."])
     }
   }
 

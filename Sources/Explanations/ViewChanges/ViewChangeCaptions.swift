@@ -11,15 +11,19 @@ package import Simulation
 package struct ViewChangeCaptions: Sendable {
   let table: ViewChangeTable
   let world: World
+  /// The replicas that, by the diagnosis, time out before they enter the table's view.
+  let replicasTimingOut: [ReplicaID]
   let formatter: EventFormatter
   /// The formatter for a PBFT view change; nil for Viewstamped Replication and Multi-Paxos.
   let pbftFormatter: ViewChangeFormatter?
 
   package init(
-    _ table: ViewChangeTable, in world: World, _ formatter: EventFormatter,
+    _ table: ViewChangeTable, in world: World, _ diagnosis: Diagnosis?, _ formatter: EventFormatter,
     _ symbols: ViewChangeFormatter.Symbols
   ) {
     (self.table, self.world, self.formatter) = (table, world, formatter)
+    replicasTimingOut =
+      diagnosis?.timeoutsInViewChanges.filter { $0.view == table.view }.map(\.replica) ?? []
     pbftFormatter =
       world.supports(.certificates)
       ? ViewChangeFormatter(table.record, in: world, hasBegun: table.hasBegun, formatter, symbols)

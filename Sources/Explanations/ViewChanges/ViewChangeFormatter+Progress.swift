@@ -53,86 +53,69 @@ extension ViewChangeFormatter {
     case .collectingViewChanges(let voteCount, let voteThreshold):
       guard voteCount < voteThreshold.effectiveCount else {
         return
-          "has \(voteCount) of \(voteThreshold.effectiveCount) VIEW-CHANGEs but sends no NEW-VIEW\(faultySuffix(id))"
+          "has \(voteCount) of \(voteThreshold.effectiveCount) VIEW-CHANGEs but sends no NEW-VIEW"
       }
       return
-        "has \(voteCount) of \(voteThreshold.effectiveCount) VIEW-CHANGEs and waits for \(missingSendersText(id, voteThreshold.effectiveCount - voteCount))"
+        "has \(voteCount) of \(voteThreshold.effectiveCount) VIEW-CHANGEs\(acknowledgedSuffix(id))\(missingSendersText(id))"
     case .cannotBuildNewView(let obstacle):
       let needsMoreViewChanges: Bool =
         switch obstacle {
-        case .checkpoint, .undecided: !viewChangeRecord.missingViewChanges(id, in: world).isEmpty
+        case .checkpoint, .undecided: !world.missingViewChanges(for: view, at: id).isEmpty
         case .acknowledgements, .missingBody: false
         }
       return formatter.describeObstacle(obstacle)
         + (needsMoreViewChanges
-          ? " and waits for the VIEW-CHANGE of \(missingSendersText(id, 1))" : "")
+          ? " and waits for another VIEW-CHANGE\(missingSendersText(id))" : "")
     case .verifyingViewChanges(let authors):
       return
         "cannot verify \(viewChangesPhrase(of: authors)) in the NEW-VIEW and waits for VIEW-CHANGE-ACKs"
     case .waitsForViewChanges(let voteCount, let voteThreshold):
       return
-        "has \(voteCount) of \(voteThreshold.effectiveCount) VIEW-CHANGEs and waits for \(missingSendersText(id, voteThreshold.effectiveCount - voteCount))"
-    case .waitsForNewView(let newViewDelivery): return newViewWaitPhrase(newViewDelivery, id)
+        "has \(voteCount) of \(voteThreshold.effectiveCount) VIEW-CHANGEs\(missingSendersText(id))"
+    case .waitsForNewView(let newViewDelivery): return newViewWaitPhrase(newViewDelivery)
     }
   }
 
-  private func faultySuffix(_ id: ReplicaID) -> String {
-    world.firstActiveFault(of: id) == nil ? "" : " because it is faulty"
+  private func acknowledgedSuffix(_ id: ReplicaID) -> String {
+    settings.usesMACs ? ", and can use \(world.viewChangeVotes(at: id)?.receivedCount ?? 0)" : ""
   }
 
   /// Lists the senders from which replica `id` still lacks a VIEW-CHANGE, as in `R2 (lost)`.
-  ///
-  /// Senders whose message is in flight come first, in order of arrival. `count` is the number of
-  /// additional VIEW-CHANGEs that the replica needs.
-  private func missingSendersText(_ id: ReplicaID, _ count: Int) -> String {
-    let entries = viewChangeRecord.missingViewChanges(id, in: world).map {
-      entry -> (due: Instant?, text: String) in
-      if let arrivalTime = entry.arrival?.status.arrivalTime {
-        return (arrivalTime, "\(entry.sender) (arrives at \(arrivalTime.roundedSecondsText) s)")
-      }
-      return (
-        nil, "\(entry.sender) (\(reasonNotCounted(for: entry.sender, entry.arrival?.status)))"
-      )
+  private func missingSendersText(_ id: ReplicaID) -> String {
+    let texts: [String] = world.missingViewChanges(for: view, at: id).map { sender, reason in
+      let label: String =
+        switch (reason.fact.topic, viewChangeRecord.deliveryStatus(from: sender, to: id)?.category)
+        {
+        case (.inFlight, _), (.elsewhere, _): formatter.label(reason, ofVoteFrom: sender)
+        case (_, .lost): "lost"
+        case (_, .rejected): "rejected"
+        default: formatter.label(reason, ofVoteFrom: sender)
+        }
+      return "\(sender) (\(label))"
     }
-    let inFlight = entries.filter { $0.due != nil }.sorted {
-      ($0.due ?? .start, $0.text) < ($1.due ?? .start, $1.text)
-    }
-    let texts = (inFlight + entries.filter { $0.due == nil }).map(\.text)
-    if count == 1 { return texts.joined(separator: " or ") }
-    return (texts.count > count ? "\(count) more, from " : "") + texts.joined(separator: ", ")
+    return "; missing: " + texts.joined(separator: ", ")
   }
 
-  /// Explains in a few words why a sender's VIEW-CHANGE has not been counted.
-  private func reasonNotCounted(for sender: ReplicaID, _ deliveryStatus: DeliveryStatus?) -> String
-  {
-    switch deliveryStatus?.category {
-    case .held: return "held back"
-    case .lost, .withheld: return "lost"
-    case .rejected: return "rejected"
-    default:
-      let replica = world.summary(of: sender)
-      if world.isCrashed(sender) { return "crashed" }
-      if replica.view > view { return "in a later view" }
-      return replica.view == view ? "not sent here" : "not sent yet"
+  private func newViewWaitPhrase(_ delivery: DeliveryRecord?) -> String {
+    guard let delivery, let rejection = delivery.status.rejection else {
+      return "waits for \(awaitedNewViewText(delivery))"
     }
+    return
+      "rejected the NEW-VIEW at \(delivery.time.roundedSecondsText) s: \(formatter.sentence(rejection))"
   }
 
-  private func newViewWaitPhrase(_ newViewDelivery: DeliveryRecord?, _ id: ReplicaID) -> String {
-    switch newViewDelivery?.status {
-    case .judged(let result) where result.verdict == .refused:
-      return "rejected the NEW-VIEW at \(newViewDelivery?.time.roundedSecondsText ?? "") s: "
-        + formatter.sentence(result)
-    case .onItsWay(let arrivalTime):
-      return "waits for the NEW-VIEW, which arrives at \(arrivalTime.roundedSecondsText) s"
-    case .held: return "waits for the NEW-VIEW, which is held back"
-    case .lost(.withheld): return "waits for the NEW-VIEW, which \(primary) withholds"
-    case .lost: return "waits for the NEW-VIEW, which was lost"
+  /// Names the NEW-VIEW that a backup lacks, with what has happened to it.
+  func awaitedNewViewText(_ delivery: DeliveryRecord?) -> String {
+    switch delivery?.status.category {
+    case .rejected: "a valid NEW-VIEW"
+    case .inFlight: "the NEW-VIEW, which is in flight"
+    case .held: "the NEW-VIEW, which is held back"
+    case _ where world.isCrashed(primary): "the NEW-VIEW from \(primary), which has crashed"
+    case .withheld: "the NEW-VIEW, which \(primary) withholds"
+    case .lost: "the NEW-VIEW, which was lost"
     default:
-      if world.isCrashed(primary) {
-        return "waits for the NEW-VIEW from \(primary), which has crashed"
-      }
-      return
-        "waits for the NEW-VIEW, which \(primary) has not sent\(viewChangeRecord.newViews.isEmpty ? "" : " to \(id)")"
+      viewChangeRecord.newViews.isEmpty
+        ? "the NEW-VIEW, which \(primary) has not sent" : "the NEW-VIEW"
     }
   }
 }

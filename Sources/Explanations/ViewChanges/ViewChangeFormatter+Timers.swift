@@ -22,7 +22,7 @@ extension ViewChangeFormatter {
       return stoppedTimerText(replica)
         + (hasOverriddenTimeout(replica) ? ", \(baseTimeoutText(replica))" : "")
     }
-    let expiryText = "expires at \(deadline.roundedSecondsText) s"
+    let expiryText = "is set for \(deadline.roundedSecondsText) s"
     let baseTimeout = replica.settings.viewChangeTimeout
     let doublingCount = (0..<64).first { baseTimeout.doubled($0) >= replica.timeout } ?? 0
     let timeoutText =
@@ -35,7 +35,7 @@ extension ViewChangeFormatter {
         "\(timerName(replica)) \(expiryText) (\(timeoutText)), with no effect because rule timeout is disabled"
     }
     return
-      "\(timerName(replica)) \(expiryText) (\(timeoutText)), then it requests view \(replica.view.next.name) "
+      "\(timerName(replica)) \(expiryText) (\(timeoutText)); if it expires, \(id) requests view \(replica.view.next.name) "
       + "with a timeout of \(secondsText(replica.nextTimeout))"
   }
 

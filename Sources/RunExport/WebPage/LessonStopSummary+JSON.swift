@@ -21,7 +21,7 @@ extension LessonStopSummary {
         ("text", .string(block.question.correctAnswerText(solution))),
         ("right", .array(solution.correctChoices.map(JSON.number))),
         ("remarks", Self.jsonArray(solution.choiceFeedback.map { $0 ?? "" })),
-        ("reasons", Self.jsonArray(solution.explanationTexts.withoutSuggestedCommands)),
+        ("reasons", Self.jsonArray(solution.explanationTexts)),
       ])
     }
     return .object([

@@ -202,9 +202,12 @@ extension Scene {
     let similarFaults: [LinkCondition] = conditions.filter { $0.kind == condition.kind }
     let namesDirection: Bool =
       similarFaults.areAlike || similarFaults.allSatisfy { $0.links == similarFaults[0].links }
-    let messageTexts: [String] = similarFaults.messageLabels.flatMap {
-      namesDirection ? ["\($0) \(directionText)", $0] : [$0]
-    }
+    let labels: [String] = similarFaults.messageLabels
+    let directedLabels: [String] = namesDirection ? labels.map { "\($0) \(directionText)" } : labels
+    // If space is short, several kinds are named where all links are affected, and counted elsewhere.
+    let messageTexts: [String] =
+      similarFaults.areAlike || affectsAllPeers
+      ? zip(directedLabels, labels).flatMap { [$0, $1] } : directedLabels + labels
     let linkTexts: [String] = [
       "\(conditionName) link \(directionText)", "\(conditionName) \(directionText)",
       "\(conditionName) links",

@@ -50,6 +50,7 @@ final class Scene: SharedState {
   private(set) lazy var highlights: LessonHighlights =
     teachingAids.checkedHighlight.map { LessonHighlights([$0], in: world) } ?? pointedItems
 
+  private(set) lazy var overview: Diagnosis = diagnosis(.overview)
   private(set) lazy var logGrid: LogGrid = LogGrid(world)
   private(set) lazy var forkedSequences: [SequenceNumber] = world.forkedSequences
   /// The sequence number whose progress every tab shows.
@@ -85,6 +86,7 @@ final class Scene: SharedState {
       comparedSimulation.messages, comparedSimulation.previousWorld
     )
     playback.animation = nil
+    historyCache.diagnoses.removeAll()
     // A compared simulation has its own step numbers, so it cannot look up the lesson stop.
     lessonDisplay = state.currentLessonDisplay
     if replica.index >= totalReplicaCount { cursor.replica = ReplicaID(0) }

@@ -57,9 +57,8 @@ extension CommentaryDrawing {
   }
 
   var waitReasonTexts: [String] {
-    let waitDescriptions: [String] = Narrator(world, suggestsCommands: !scene.hasUnsolvedExercise)
-      .waitingLineTexts
-    guard waitDescriptions.isEmpty else { return waitDescriptions.map { "Waiting for \($0)" } }
+    let texts: [String] = DiagnosisFormatter(scene.overview, in: world, formatter).waitingLineTexts
+    guard texts.isEmpty else { return texts }
     let idleText: String = "No client is waiting"
     return scene.lesson == nil && !isHintAlreadyShown
       ? [appendingHint(idleText + "; ", .request), idleText] : [idleText]
@@ -116,7 +115,7 @@ extension CommentaryDrawing {
     return lines + [
       "last event: \(lastEventTexts[0])",
       "next event: \(nextEventTexts(hasHint: !isHintAlreadyShown)[0])",
-      "waiting: \(Narrator(world, suggestsCommands: !scene.hasUnsolvedExercise).reasonsForWaiting)",
+      "waiting: \(DiagnosisFormatter(scene.overview.completed, in: world, formatter).report)",
     ]
   }
 

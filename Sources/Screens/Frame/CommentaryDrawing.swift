@@ -1,4 +1,5 @@
 internal import Cells
+internal import Evidence
 internal import Explanations
 internal import Language
 internal import Simulation
@@ -53,7 +54,7 @@ struct CommentaryDrawing: Drawing {
     // The wait reason says what the cluster is waiting for. Hide it if the View change tab already
     // shows it, or if it could give away the answer to a lesson's question.
     let tabShowsWaitReason: Bool =
-      scene.tab == .viewChange && world.highestViews.requested != world.highestViews.entered
+      scene.tab == .viewChange && world.clusterView.isChanging
     let showsWaitReason: Bool =
       scene.activeQuestion?.isRevealed != false && !tabShowsWaitReason
       && !scene.isJustBeforeQuestion
@@ -77,7 +78,14 @@ struct CommentaryDrawing: Drawing {
       : allocateRows(lastEventSentence + skippedEventsSuffix)
     return noticeLines + violationAndNoteLines + eventLines
       + (showsWaitReason && freeRows > 0
-        ? allocateRows([Span(firstFitting(size.columns, waitReasonTexts))]) : [])
+        ? allocateRows(waitingSpans(size.columns, rows: freeRows)) : [])
+  }
+
+  /// Returns the fullest waiting line that fits; only a wait with a cause gets a second row.
+  private func waitingSpans(_ columns: Int, rows: Int) -> [Span] {
+    let rows: Int = scene.overview.waits.first?.causes.isEmpty == false ? min(rows, 2) : 1
+    let texts: [[Span]] = waitReasonTexts.map { [Span($0)] }
+    return texts.first { $0.wrapped(width: columns).count <= rows } ?? texts.last ?? []
   }
 
   /// Returns the status message, which is the first of the following that applies.

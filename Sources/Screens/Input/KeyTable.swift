@@ -155,7 +155,7 @@ package enum KeyTable {
       in: .replica, command: "request admin members 0: +R0"),
     KeyBinding(
       "y", .explainProgress, "why",
-      "explain the last event, and what the selected replica is waiting for",
+      "explain what the selected replica is waiting for, and the last event",
       in: .replica, footerPriority: 3),
     KeyBinding(
       "k", .showReplicaState, "state",

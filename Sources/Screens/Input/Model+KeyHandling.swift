@@ -60,6 +60,7 @@ extension Model {
     advanceTourIfStepDone()
     refreshLesson()
     if var openWindow = window { window = openWindow.refresh(from: self) ? openWindow : nil }
+    refreshDiagnoses()
     let requiredHistoryData: [HistoryLookup] =
       [.watchedValues] + tabs[tab].requiredHistoryData(on: display)
       + (window?.requiredHistoryData(in: Scene(self)) ?? [])

@@ -119,8 +119,11 @@ extension Model {
   /// A question cannot start with a capital that switches tabs. `M`, as in `MAC`, is an exception,
   /// because a list of demos has no message to inspect.
   func typesCapital(_ key: Key) -> Bool {
-    guard let filter = activeFilter, filter.acceptsSentences else { return false }
+    guard let filter = activeFilter else { return false }
     return switch keys.action(for: key, on: tab) {
+    // These would change the run at the first letter of a word such as "Prepare".
+    case .runFromStart, .replayWithoutCommand: true
+    case _ where !filter.acceptsSentences: false
     case .showTab(let tab): !filter.isEmpty || tab == .message
     case .exercises: !filter.isEmpty
     default: true

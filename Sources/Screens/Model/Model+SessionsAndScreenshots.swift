@@ -66,6 +66,7 @@ extension Model {
       isInterruptRequested: workQueue.isInterruptRequested, reportStep: workQueue.reportStep,
       pastedLines: workQueue.pastedLines, completedStepCount: workQueue.completedStepCount)
     self = model
+    refreshDiagnoses()
   }
 
   /// The path of the open file; nil if the simulation was not started from a file.

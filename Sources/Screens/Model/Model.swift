@@ -63,8 +63,9 @@ package struct Model: SharedState, Sendable {
     return isScanningHistory ? .milliseconds(1) : nil
   }
 
-  /// Whether data for the screen is still being collected from the simulation history.
+  /// Whether data for the screen is still being collected from the history or from trial runs.
   package var isScanningHistory: Bool {
     historyCache.scannedUpToStep != nil || tabs[tab].isScanningHistory
+      || historyCache.diagnoses.isLookingAhead
   }
 }

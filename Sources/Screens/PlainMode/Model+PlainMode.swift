@@ -151,15 +151,15 @@ extension Model {
   /// certificate. VR and Multi-Paxos keep no certificates, so the answer then uses the run's
   /// history.
   func answer(_ query: Query) -> [String] {
-    let lines = exactTimeFormatter.answer(query, in: world)
+    let lines = exactTimeFormatter.answer(
+      query, in: world, from: Scene(self).diagnosis(query.subject(in: world)))
     guard !world.supports(.certificates),
       case .replicaPhase(let replica, let phase, let n) = query,
       replica.index < world.machines.count, world.hasReached(phase, n, at: replica)
     else { return lines }
     var model = plainModeModel
     model.cursor.replica = replica
-    let reasons = WhyWindowDrawing(scene: Scene(model)).explainProgress(PhaseGridCell(n, phase))
-      .lines
+    let reasons = WhyWindowDrawing(scene: Scene(model)).explainReachedPhase(PhaseGridCell(n, phase))
     return reasons == lines ? lines : lines + reasons.map { "  " + $0 }
   }
 

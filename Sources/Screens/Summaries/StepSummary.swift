@@ -113,10 +113,11 @@ package struct StepSummary: Sendable {
     let waitingForWordings: [String] =
       scenes[0].omits(.neededVotes)
       ? []
-      : Narrator(model.world, suggestsCommands: false)
-        .waitingLineTexts
-    waitingForText = (waitingForWordings.first { $0.count <= 100 } ?? waitingForWordings.last).map {
-      "Waiting for \($0)"
-    }
+      : DiagnosisFormatter(
+        Diagnosis(of: model.world, findsRemedies: false).completed, in: model.world,
+        scenes[0].formatter
+      )
+      .waitingLineTexts
+    waitingForText = waitingForWordings.first { $0.count <= 100 } ?? waitingForWordings.last
   }
 }

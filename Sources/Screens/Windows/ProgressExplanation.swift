@@ -4,38 +4,57 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The Why window's explanation of a replica's progress, with suggested commands that may unblock
-/// the replica.
-struct ProgressExplanation: Hashable {
-  var lines: [String]
-  var suggestedCommands: [Command] = []
-  /// Whether the first suggested command is enough by itself to unblock progress.
-  var isFirstSuggestionSufficient = true
-  /// A heading that replaces the window's default heading, if any.
-  var heading: String?
+/// The text of the Why window for one cell of its grid.
+struct ProgressExplanation {
+  let question: String
+  let answer: String
+  /// The chain of reasons, with each cause indented below its effect.
+  var details: [String] = []
+  var ruleLines: [String] = []
+  var wait: Wait?
 }
 
 /// Computes the explanations shown in the Why window.
 extension WhyWindowDrawing {
-  /// Explains why a sequence number has or has not reached a phase at the selected replica.
+  /// Returns the wait that a cell stands for; nil if the replica has reached its phase.
   ///
-  /// This can be slow, because it tests suggested commands on copies of the simulation.
+  /// The start of the next unused sequence number stands for whatever the cluster waits for.
+  func diagnosisSubject(of cell: PhaseGridCell) -> Diagnosis.Subject? {
+    let (id, n): (ReplicaID, SequenceNumber) = (scene.replica, cell.sequence)
+    guard n > world.lastExecuted(of: id), !world.hasReached(cell.milestone, n, at: id) else {
+      return nil
+    }
+    let isUpToDate: Bool =
+      n > world.lastSequence && n == world.lastExecuted(of: id).next && !world.isCrashed(id)
+      && cell.milestone == Milestone.all(in: settings.protocol)[0]
+    let clusterGoal: WaitGoal? = isUpToDate ? Diagnosis(of: world).waits.first?.goal : nil
+    return .goals([clusterGoal ?? .phase(cell.milestone, n, at: id)])
+  }
+
+  /// Explains why a sequence number has or has not reached a phase at the selected replica.
   func explainProgress(_ cell: PhaseGridCell) -> ProgressExplanation {
     if let explanation = explainCheckpointed(cell.sequence) { return explanation }
-    if world.hasReached(cell.milestone, cell.sequence, at: scene.replica) {
-      return explainReachedPhase(cell)
+    if let diagnosis = diagnosisSubject(of: cell).map(scene.diagnosis),
+      let wait = diagnosis.waits.first
+    {
+      let words: DiagnosisFormatter = DiagnosisFormatter(diagnosis, in: world, formatter)
+      return ProgressExplanation(
+        question: "Why \(words.subject(of: wait))", answer: words.answer(for: wait),
+        details: formatter.lines(wait.reason),
+        ruleLines: words.ruleLine(for: wait).map { [$0] } ?? [], wait: wait)
     }
-    guard let reason = world.whyNot(cell.milestone, cell.sequence, at: scene.replica) else {
-      return ProgressExplanation(lines: ["no explanation is available"])
+    guard world.hasReached(cell.milestone, cell.sequence, at: scene.replica) else {
+      return ProgressExplanation(
+        question: "Why \(scene.replica) has not \(cell.milestone.name) \(cell.sequence.label)",
+        answer: cell.sequence <= world.lastExecuted(of: scene.replica)
+          ? "\(scene.replica) has already executed \(cell.sequence.label)."
+          : "\(scene.replica) is fetching a state that includes \(cell.sequence.label).")
     }
-    if let clientExplanation = explainWaitingClients(insteadOf: reason, cell) {
-      return clientExplanation
-    }
-    let remedies = world.remedies(for: reason, cell.milestone, cell.sequence, at: scene.replica)
+    let lines: [String] = explainReachedPhase(cell)
     return ProgressExplanation(
-      lines: formatter.lines(reason, remedies),
-      suggestedCommands: Self.removingExtraRunCommands(remedies.commands),
-      isFirstSuggestionSufficient: remedies.firstCommandEndsStall)
+      question: "Why \(scene.replica) has \(cell.milestone.name) \(cell.sequence.label)",
+      answer: lines[0],
+      ruleLines: Array(lines.dropFirst()))
   }
 
   /// Explains a sequence number that has left the selected replica's log; nil for any other.
@@ -45,50 +64,16 @@ extension WhyWindowDrawing {
     guard progress.detail == .discarded, let low = world.summary(of: id).watermarks?.lowerBound
     else { return nil }
     return ProgressExplanation(
-      lines: [
-        progress.digest.map { "\(id) executed \(scene.requestLabel($0)) at \(n.label)." }
-          ?? "\(id) did not execute \(n.label), but fetched a state that includes it.",
-        "Checkpoint \(low.number) is stable, so \(id) keeps no messages up to \(low.label) (section 4.3).",
-      ], heading: "Why \(n.label) is not in the log of \(id)")
-  }
-
-  /// Explains why clients are still waiting although the selected replica is up to date.
-  ///
-  /// This can happen with the optimisations of §5: for example, a read-only request may lack
-  /// replies. The result is nil unless the user is asking why the next sequence number has not been
-  /// pre-prepared.
-  private func explainWaitingClients(insteadOf reason: Reason, _ cell: PhaseGridCell)
-    -> ProgressExplanation?
-  {
-    guard world.settings.hasOptimisations, cell.milestone == .prePrepared,
-      !world.isCrashed(scene.replica), cell.sequence == world.lastExecuted(of: scene.replica).next,
-      world.summaries.allSatisfy({ $0.lastLoggedSequence < cell.sequence })
-    else { return nil }
-    func isCausedByLackOfRequests(_ reason: Reason) -> Bool {
-      reason.fact == .nothingRequested || reason.causes.contains(where: isCausedByLackOfRequests)
-    }
-    // If a request is still waiting for a sequence number, `reason` is the better explanation.
-    // Read-only requests do not count, because they never get one.
-    guard
-      isCausedByLackOfRequests(reason)
-        || world.clients.allSatisfy({ $0.outstandingRequest == nil || $0.isReading })
-    else { return nil }
-    let waitingRequests: [WaitingRequest] = world.waitingRequests()
-    guard let first = waitingRequests.first else { return nil }
-    let remedies: Remedies = world.remedies(
-      for: first.reason, until: [.accepted(RequestName(first.request), result: nil)])
-    let otherClientLines: [String] = waitingRequests.dropFirst().flatMap {
-      formatter.answer(.client($0.request.client), in: world)
-    }
-    return ProgressExplanation(
-      lines: formatter.lines(first.reason, remedies) + otherClientLines,
-      suggestedCommands: Self.removingExtraRunCommands(remedies.commands),
-      isFirstSuggestionSufficient: remedies.firstCommandEndsStall,
-      heading: "\(scene.replica) is up to date. Why \(first.request) is waiting")
+      question: "Why \(n.label) is not in the log of \(id)",
+      answer: progress.digest.map { "\(id) executed \(scene.requestLabel($0)) at \(n.label)." }
+        ?? "\(id) did not execute \(n.label), but fetched a state that includes it.",
+      ruleLines: [
+        "Checkpoint \(low.number) is stable, so \(id) keeps no messages up to \(low.label) (section 4.3)."
+      ])
   }
 
   /// Explains how a sequence number reached a phase at the selected replica.
-  private func explainReachedPhase(_ cell: PhaseGridCell) -> ProgressExplanation {
+  func explainReachedPhase(_ cell: PhaseGridCell) -> [String] {
     let events = history.recentEvents.joined().filter {
       reachesPhase($0.kind, scene.replica, cell)
     }
@@ -99,12 +84,10 @@ extension WhyWindowDrawing {
     }
     if let traceEvent = latestPhaseEvent ?? events.first {
       let lines = ["\(traceEvent.time.roundedSecondsText) s  \(formatter.sentence(traceEvent))"]
-      return ProgressExplanation(lines: lines + formatter.ruleExplanationLines(behind: traceEvent))
+      return lines + formatter.ruleExplanationLines(behind: traceEvent)
     }
     // The event is no longer among the recent events, so explain from the current state.
-    return ProgressExplanation(
-      lines: formatter.answer(
-        .replicaPhase(scene.replica, cell.milestone, cell.sequence), in: world))
+    return formatter.answer(.replicaPhase(scene.replica, cell.milestone, cell.sequence), in: world)
   }
 
   private func reachesPhase(_ kind: TraceEvent.Kind, _ id: ReplicaID, _ cell: PhaseGridCell)
@@ -122,16 +105,6 @@ extension WhyWindowDrawing {
     case (.observed(.replica(id), .transferred(let n, _)), _): n >= cell.sequence
     default: false
     }
-  }
-
-  /// Keeps the first suggested `run` command and removes those with other durations, so that the
-  /// user is told to wait only once.
-  private static func removingExtraRunCommands(_ remedies: [Command]) -> [Command] {
-    func isRunCommand(_ command: Command) -> Bool {
-      if case .run = command { true } else { false }
-    }
-    let firstRunCommand = remedies.first(where: isRunCommand)
-    return remedies.filter { !isRunCommand($0) || $0 == firstRunCommand }
   }
 
   /// Descriptions of the rules that applied in the last step, without duplicates.

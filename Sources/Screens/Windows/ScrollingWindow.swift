@@ -1,4 +1,5 @@
 internal import Cells
+internal import Evidence
 internal import Explanations
 internal import Language
 
@@ -84,6 +85,10 @@ struct QueryWindow: ScrollingWindow {
   func title(in scene: Scene) -> String { query.text }
 
   func lines(for region: Region, _ scene: Scene) -> [[Span]] {
-    scene.formatter.answer(query, in: scene.world).map { [Span($0)] }
+    scene.formatter.answer(
+      query, in: scene.world, from: diagnosisSubject(in: scene).map(scene.diagnosis)
+    ).map { [Span($0)] }
   }
+
+  func diagnosisSubject(in scene: Scene) -> Diagnosis.Subject? { query.subject(in: scene.world) }
 }

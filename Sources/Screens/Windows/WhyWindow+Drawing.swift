@@ -6,21 +6,19 @@ internal import Simulation
 
 /// Draws the Why window, which explains one replica's progress.
 ///
-/// It shows the rules applied in the last event, a grid of sequence numbers and phases, and an
-/// explanation of the selected cell.
+/// It shows the answer for the selected cell, a grid of sequence numbers and phases, the chain of
+/// reasons, and the rules.
 struct WhyWindowDrawing: Drawing {
   let scene: Scene
-  var cachedExplanation: ProgressExplanation?
 
   func drawWindow(_ buffer: inout CellBuffer, _ region: Region, _ cell: PhaseGridCell) {
     let replica = scene.replica
     let layout = windowLayout(region, cell)
-    let runHint: String = cachedExplanation?.suggestedCommands.isEmpty == true ? "" : "  Enter: run"
     let keyHintText =
-      "arrows: select\(runHint)\(layout.isTruncated ? "  PgDn: more" : "")  Esc: close"
+      "arrows: select\(layout.enterHint)\(layout.isTruncated ? "  PgDn: more" : "")  Esc: close"
     _ = scene.drawFrame(
-      &buffer, layout.area, "Why: progress at \(scene.replica)", keys: keyHintText)
-    scene.drawLines(&buffer, layout.eventRegion, layout.eventLines)
+      &buffer, layout.area, layout.title, keys: keyHintText)
+    scene.drawLines(&buffer, layout.answerRegion, layout.answerLines)
     drawPhaseGrid(&buffer, layout, replica, cell)
     let (reasonsArea, reasons) = (layout.reasonsArea, layout.reasonLines)
     buffer.drawHorizontalLine(
@@ -38,25 +36,31 @@ struct WhyWindowDrawing: Drawing {
     let sequenceNumbers = Set(world.queryableSequences(at: scene.replica)).union([
       cell.sequence.number
     ]).sorted()
-    let eventLines = lastStepRuleDescriptions.enumerated().flatMap { index, line in
-      [Span(index == 0 ? "Last event: " : "", Style(.label, .bold)), Span(line, .muted)]
-        .wrapped(width: innerWidth)
-    }
-    let reasons = reasonLines(cell, width: innerWidth)
-    // When space is short, rows go first to the grid and next to the explanation. The description
-    // of the last event gets the rest, but at least one row.
-    let gridRows = min(sequenceNumbers.count, availableRows < 14 ? 3 : 6)
-    let reasonRows = min(reasons.count, max(availableRows - gridRows - 3, 0))
-    let eventRows = min(
-      eventLines.count, max(availableRows - gridRows - reasonRows - 2, availableRows < 14 ? 1 : 2))
-    let preferredRows = eventRows + gridRows + 2 + reasons.count
+    let explanation: ProgressExplanation = explainProgress(cell)
+    let reasons: [[Span]] = reasonLines(explanation, width: innerWidth)
+    let remedy: [Command] = explanation.wait?.remedy ?? []
+    let remedyLines: [[Span]] =
+      remedy.isEmpty
+      ? [] : [Span("Enter: \(remedy.summary)", Style(.key))].wrapped(width: innerWidth)
+    // When space is short, the grid and the reasons keep a row each, and the answer gets the rest.
+    let answerLines: [[Span]] =
+      scene.wrap(
+        [Span(explanation.answer, .plain.bold)],
+        Size(columns: innerWidth, rows: max(availableRows - remedyLines.count - 4, 1)))
+      + remedyLines
+    let answerRows: Int = answerLines.count
+    let gridRows: Int = min(sequenceNumbers.count, max((availableRows - answerRows - 2) / 3, 1), 6)
+    let enterHint: String =
+      if case .ends = explanation.wait?.forecast { "  Enter: skip the wait" } else { "" }
+    let preferredRows = answerRows + gridRows + 2 + reasons.count
     let area = region.centred(Size(columns: innerWidth + 4, rows: preferredRows + 2))
-    let (top, below) = area.inset(by: 1).inset(horizontally: 1).split(top: eventRows)
+    let (top, below) = area.inset(by: 1).inset(horizontally: 1).split(top: answerRows)
     let (grid, rest) = below.split(top: gridRows + 1)
     return WhyWindowLayout(
-      phases: Milestone.all(in: settings.protocol), area: area, eventRegion: top,
+      title: explanation.question, enterHint: enterHint,
+      phases: Milestone.all(in: settings.protocol), area: area, answerRegion: top,
       gridRegion: grid,
-      reasonsArea: rest, eventLines: eventLines, reasonLines: reasons,
+      reasonsArea: rest, answerLines: answerLines, reasonLines: reasons,
       sequenceNumbers: sequenceNumbers, selectedSequence: cell.sequence,
       isTruncated: preferredRows > availableRows)
   }
@@ -71,7 +75,7 @@ struct WhyWindowDrawing: Drawing {
     func columnStartX(_ column: Int) -> Int {
       region.x + WhyWindowLayout.labelWidth + column * width
     }
-    buffer.put(" seq req", at: region.origin, style: .label, maxWidth: region.columns)
+    buffer.put("\(replica) seq", at: region.origin, style: .label, maxWidth: region.columns)
     for (column, milestone) in phases.enumerated() {
       buffer.put(
         milestone.name, at: Position(x: columnStartX(column) + min(column, 1), y: region.y),
@@ -150,44 +154,33 @@ struct WhyWindowDrawing: Drawing {
     return tally.map { ($0.have, $0.need) }
   }
 
-  /// Returns the explanation of the selected cell, with its body wrapped to `width`.
-  private func reasonLines(_ cell: PhaseGridCell, width: Int) -> [[Span]] {
-    let isReached = world.hasReached(cell.milestone, cell.sequence, at: scene.replica)
-    let question =
-      "Why \(scene.replica) \(isReached ? "has" : "has not") "
-      + "\(cell.milestone.name) \(cell.sequence.label)"
-    let explanation = cachedExplanation ?? explainProgress(cell)
-    var lines: [[Span]] = [[Span(explanation.heading ?? question, Style(.label, .bold))]]
-    func remedySpans(_ remedy: Command, _ key: String) -> [Span] {
-      [Span(key.leftAligned(6), Style(.key)), Span(": ", .label), Span(remedy.text, Style(.key))]
-    }
-    // Put the suggested command first, so that it is visible however long the explanation is.
-    if let first = explanation.suggestedCommands.first {
-      let caveat =
-        explanation.isFirstSuggestionSufficient
-        ? [] : [Span("  (a first step, not enough by itself)", .muted)]
-      lines.append(remedySpans(first, "Enter") + caveat)
-    }
-    for line in explanation.lines {
+  /// Returns the chain of reasons, the rules behind the last event, and the rule behind the answer.
+  private func reasonLines(_ explanation: ProgressExplanation, width: Int) -> [[Span]] {
+    let detailLines: [[Span]] = explanation.details.flatMap { line in
       // Wrapped lines keep the original line's indentation.
       let indent = String(line.prefix { $0 == " " })
-      let wrappedLines = [Span(String(line.dropFirst(indent.count)))]
-        .wrapped(width: max(width - indent.columns, 1))
-      lines += wrappedLines.map { [Span(indent)] + $0 }
+      return [Span(String(line.dropFirst(indent.count)))].wrapped(
+        width: max(width - indent.columns, 1)
+      ).map { [Span(indent)] + $0 }
     }
-    lines += explanation.suggestedCommands.dropFirst().map { remedySpans($0, "") }
-    return lines
+    let eventLines: [[Span]] = lastStepRuleDescriptions.enumerated().flatMap { index, line in
+      [Span(index == 0 ? "Last event: " : "", Style(.label, .bold)), Span(line, .muted)].wrapped(
+        width: width)
+    }
+    return detailLines + eventLines
+      + explanation.ruleLines.flatMap { [Span($0.sentenceCased)].wrapped(width: width) }
   }
 }
 
 /// The contents and regions of the Why window.
 struct WhyWindowLayout {
+  let title, enterHint: String
   /// The protocol phases, one for each column of the grid.
   let phases: [Milestone]
-  let area, eventRegion, gridRegion: Region
+  let area, answerRegion, gridRegion: Region
   /// The region for the explanation, including the divider above it.
   let reasonsArea: Region
-  let eventLines: [[Span]]
+  let answerLines: [[Span]]
   let reasonLines: [[Span]]
   let sequenceNumbers: [Int]
   let selectedSequence: SequenceNumber

@@ -7,39 +7,23 @@ internal import Simulation
 /// phase at the selected replica.
 struct WhyWindow: Window {
   private(set) var cell: PhaseGridCell
-  /// The cached explanation, recomputed only when the branch, step, replica or selected cell
-  /// changes.
-  private var cache: (key: CacheKey, answer: ProgressExplanation)?
   let showsSelectedReplica: Bool = true
   let showsCurrentStep: Bool = true
 
-  private struct CacheKey: Hashable {
-    let branch, step: Int
-    let replica: ReplicaID
-    let cell: PhaseGridCell
-  }
-
   init(cell: PhaseGridCell) { self.cell = cell }
 
-  mutating func refresh(from model: Model) -> Bool {
-    let history: History = model.history
-    let cacheKey = CacheKey(
-      branch: history.branches[history.branch].id, step: history.step, replica: model.replica,
-      cell: PhaseGridCell(cell.sequence, cell.milestone))
-    if cache?.key != cacheKey {
-      cache = (cacheKey, WhyWindowDrawing(scene: Scene(model)).explainProgress(cell))
-    }
-    return true
+  func diagnosisSubject(in scene: Scene) -> Diagnosis.Subject? {
+    WhyWindowDrawing(scene: scene).diagnosisSubject(of: cell)
   }
 
   func draw(_ buffer: inout CellBuffer, _ region: Region, _ scene: Scene) {
-    WhyWindowDrawing(scene: scene, cachedExplanation: cache?.answer).drawWindow(
+    WhyWindowDrawing(scene: scene).drawWindow(
       &buffer, region, cell)
   }
 
   mutating func click(at position: Position, _ context: inout ActionContext) {
     let drawing: WhyWindowDrawing = WhyWindowDrawing(
-      scene: context.scene, cachedExplanation: cache?.answer)
+      scene: context.scene)
     guard
       let clickedCell = drawing.windowLayout(context.layout.tabArea, cell).cell(
         at: position, chosen: cell)
@@ -56,10 +40,24 @@ struct WhyWindow: Window {
     case .left: move(right: -1, in: context.scene)
     case .right: move(right: 1, in: context.scene)
     case .pageUp, .pageDown:
-      cell.scrollOffset = min(max(cell.scrollOffset + (key == .pageUp ? -3 : 3), 0), 200)
+      let layout: WhyWindowLayout = WhyWindowDrawing(scene: context.scene).windowLayout(
+        context.layout.tabArea, cell)
+      let pageRows: Int = max(layout.reasonsArea.rows - 1, 1)
+      cell.scrollOffset = max(
+        min(
+          cell.scrollOffset + (key == .pageUp ? -pageRows : pageRows),
+          layout.reasonLines.count - pageRows), 0)
     case .enter:
-      if let suggestedCommand = cache?.answer.suggestedCommands.first {
-        context.request(.command(suggestedCommand))
+      let wait: Wait? = diagnosisSubject(in: context.scene).flatMap {
+        context.scene.diagnosis($0).completed.waits.first
+      }
+      if case .ends(let ending) = wait?.forecast {
+        context.request(
+          .command(
+            .run(Duration(microseconds: ending.time.microseconds - context.world.now.microseconds)))
+        )
+      } else if let remedy = wait?.remedy, !remedy.isEmpty {
+        for command in remedy { context.request(.command(command)) }
       } else {
         context.showError("there is no suggested command to run")
       }
@@ -96,14 +94,8 @@ struct PhaseGridCell: Hashable, Sendable {
 
   /// Creates the cell for the next sequence number that the replica must execute, at the first
   /// phase not yet reached.
-  ///
-  /// The sequence number is capped at the last row of the grid.
   init(for replica: ReplicaID, in world: World) {
-    let nextSequence = world.lastExecuted(of: replica).number + 1
-    self.init(
-      SequenceNumber(min(nextSequence, world.queryableSequences(at: replica).upperBound)),
-      at: replica,
-      in: world)
+    self.init(world.lastExecuted(of: replica).next, at: replica, in: world)
   }
 
   /// Creates the cell for the first phase that `sequence` has not reached at the replica.

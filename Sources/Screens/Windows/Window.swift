@@ -1,4 +1,5 @@
 internal import Cells
+internal import Evidence
 
 /// A pop-up window over the current tab.
 ///
@@ -30,6 +31,9 @@ protocol Window: Sendable {
   /// list of invariant violations.
   func requiredHistoryData(in scene: Scene) -> [HistoryLookup]
 
+  /// Returns the waits that this window explains, if any.
+  func diagnosisSubject(in scene: Scene) -> Diagnosis.Subject?
+
   func draw(_ buffer: inout CellBuffer, _ region: Region, _ scene: Scene)
   /// Handles a key; returns false if the window does not use it.
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool
@@ -46,6 +50,7 @@ extension Window {
   var search: SearchFilter? { nil }
   mutating func setSearchFilter(_ filter: SearchFilter, after key: Key) -> Bool { false }
   func requiredHistoryData(in scene: Scene) -> [HistoryLookup] { [] }
+  func diagnosisSubject(in scene: Scene) -> Diagnosis.Subject? { nil }
   mutating func handleWheel(isUp: Bool, _ context: inout ActionContext) {
     _ = handle(isUp ? .up : .down, &context)
   }

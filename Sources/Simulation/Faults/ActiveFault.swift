@@ -40,7 +40,7 @@ public struct ActiveFault: Sendable {
   }
 
   /// The recipients, sequence numbers and views to which the fault is limited.
-  private let scope: FaultTarget
+  let scope: FaultTarget
 
   /// Returns the messages to send to the recipient in place of `message`; an empty array withholds
   /// it.

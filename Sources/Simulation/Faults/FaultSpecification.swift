@@ -58,11 +58,13 @@ public struct FaultTarget: Hashable, Sendable {
   /// A message without a view counts as belonging to the sender's current view. If the fault is
   /// limited to certain sequence numbers, it never applies to a message that has none.
   func covers(_ message: Message, to recipient: Principal, in view: View) -> Bool {
-    if let recipients, !recipients.contains(recipient) { return false }
-    if let views, !views.contains(message.view ?? view) { return false }
-    if let sequences {
-      guard let n = message.sequence, sequences.contains(n) else { return false }
-    }
+    covers(message.sequence, to: recipient, in: message.view ?? view)
+  }
+
+  func covers(_ n: SequenceNumber?, to recipient: Principal?, in view: View) -> Bool {
+    if let recipients, recipient.map(recipients.contains) != true { return false }
+    if let views, !views.contains(view) { return false }
+    if let sequences, n.map(sequences.contains) != true { return false }
     return true
   }
 }

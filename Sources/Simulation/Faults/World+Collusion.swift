@@ -11,6 +11,12 @@ extension World {
     return nil
   }
 
+  /// Returns the digest for which a colluding backup has voted at `n`, by the recipient's index.
+  package func conflictingVotes(of replica: ReplicaID, at n: SequenceNumber) -> [Digest?] {
+    activeFaults[replica.index].compactMap { ($0.adversary as? Accomplice)?.proposals }
+      .first { $0.sequence == n && $0.view == viewStatus(of: replica)?.view }?.digests ?? []
+  }
+
   /// Returns the running replicas that collude with `primary`.
   func accomplices(of primary: ReplicaID) -> [ReplicaID] {
     guard byzantineMask.nonzeroBitCount > 1 else { return [] }

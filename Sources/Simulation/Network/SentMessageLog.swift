@@ -58,6 +58,11 @@ struct SentMessageLog: Equatable, Sendable {
 
   mutating func add(_ message: Message, on link: Link) { rows.append(Row(message, on: link)) }
 
+  /// Returns false if no message matches, unless the log is too long to search in a frame.
+  func mayContain(_ pattern: LinkPattern) -> Bool {
+    rows.count > 20_000 || (0..<rows.count).reversed().contains { rows[$0].matches(pattern) }
+  }
+
   /// A running count of the sent messages that match a pattern.
   struct Counter: Sendable {
     let pattern: LinkPattern
@@ -98,6 +103,11 @@ extension World {
   ///
   /// The count includes duplicates made by the network, and messages that a faulty sender withheld.
   public var copiesSent: Int { lastMessageID }
+
+  /// Returns false if it is known that no message that matches the pattern has been sent.
+  package func mayHaveSent(_ pattern: LinkPattern) -> Bool {
+    !recordingOptions.contains(.fullHistory) || runRecord.sentMessages.mayContain(pattern)
+  }
 
   /// Returns the number of sent messages that match a pattern, including lost ones.
   ///

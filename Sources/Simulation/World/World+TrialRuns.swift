@@ -24,6 +24,13 @@ extension World {
     return copy
   }
 
+  /// A copy that behaves like this simulation, but records and checks nothing.
+  package var unobservedCopy: World {
+    var copy: World = self
+    copy.recordingOptions.formIntersection(.storage)
+    return copy.copyForTrialRun(for: .idle)
+  }
+
   /// Performs a command and numbers its steps as a `History` does, where a wait is a step too.
   package mutating func performCountingWaits(_ command: Command) throws(CommandError)
     -> [TraceEvent]

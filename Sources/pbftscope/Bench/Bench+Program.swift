@@ -64,6 +64,12 @@ extension Bench {
         "\(name)-running\(tabSuffix)", runningCPUSeconds / 5 * 100, "% of a core",
         extraFields: "\"seconds\":5")
     }
+    // A stalled cluster needs the longest trial runs, and those must end too.
+    terminal.type("C2c3c}y")
+    terminal.read(for: .seconds(2))
+    if let stalledCPUSeconds = measureCPUSeconds(of: terminal) {
+      Self.print("\(name)-stalled", stalledCPUSeconds * 1_000, "ms", extraFields: "\"seconds\":5")
+    }
   }
 
   /// The last word drawn on the screen.

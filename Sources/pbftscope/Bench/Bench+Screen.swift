@@ -47,6 +47,7 @@ extension Bench {
     _ name: String, _ model: Model, _ tab: Tab, size: Size = Size(columns: 200, rows: 60)
   ) {
     var model = model
+    model.workQueue.runsWorkInSlices = true
     model.show(tab, at: size)
     model.finishHistoryScans()
     var (drawTimes, updateTimes): ([Double], [Double]) = ([], [])

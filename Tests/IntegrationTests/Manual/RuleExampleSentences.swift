@@ -55,7 +55,7 @@ struct RuleExampleSentences: Hashable, Sendable {
       return
     }
     if sentencesByWaitReason[reasonKind] == nil {
-      sentencesByWaitReason[reasonKind] = formatter.topLevelDescription(Reason(reason.fact))
+      sentencesByWaitReason[reasonKind] = formatter.sentence(Reason(reason.fact))
     }
     for cause in reason.causes { record(cause, formatter) }
   }

@@ -53,7 +53,7 @@ import Testing
     #expect(replica(driver, 3).log[SequenceNumber(2)]?.prePrepare == nil)
     // The user can ask about seq 2 even before the PRE-PREPARE for seq 2 reaches R3.
     driver.press(.character("3"), .character("y"), .down, .right)
-    #expect(driver.shows("Why: progress at R3") && driver.shows("Why R3 has not prepared seq 2"))
+    #expect(driver.shows("Why R3") && driver.shows("Why R3 has not prepared seq 2"))
     let prePrepareToR3 = try #require(
       driver.model.world.inFlight.first {
         guard case .prePrepare(let proposal, _) = $0.message else { return false }

@@ -1,6 +1,7 @@
 import Simulation
 import Language
 import Cells
+import Scenarios
 import Testing
 
 @testable import Screens
@@ -13,11 +14,27 @@ extension ScreenDriver {
     let namedKeys: [Substring: Key] = [
       "up": .up, "down": .down, "left": .left, "right": .right, "enter": .enter, "esc": .escape,
       "tab": .tab, "del": .delete, "bksp": .backspace, "^x": .control("x"),
-      "space": .character(" "),
+      "space": .character(" "), "pgdn": .pageDown,
     ]
     let words = line.split(separator: " ")
     for word in words { press(namedKeys[word] ?? .character(Character(String(word)))) }
     return words.count
+  }
+
+  /// Plays a scenario, whose lines are separated by semicolons, and then presses keys.
+  init(playing script: String, keys: String = "") throws {
+    var player = ScenarioPlayer(try Scenario(parsing: script.replacing("; ", with: "\n")))
+    try player.play()
+    try self.init()
+    model = Model(history: player.history)
+    model.show(.cluster, at: size)
+    pressKeys(keys)
+  }
+
+  /// The words of a window that is as wide as the screen allows, and of the rows around it.
+  var windowWords: String {
+    lines(of: "window").flatMap { $0.prefix(size.columns - 3).dropFirst(3).split(separator: " ") }
+      .joined(separator: " ")
   }
 
   /// A copy of this test driver with the screen switched to ASCII glyphs.

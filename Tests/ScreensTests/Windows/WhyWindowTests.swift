@@ -10,7 +10,6 @@ import Testing
   {
     var driver = try ScreenshotState.request.driver()
     driver.press(.character("1"), .character("y"))
-    #expect(driver.shows("Why: progress at R1"))
     #expect(driver.shows("Why R1 has not committed seq 1"))
     driver.press(.character("y"))
     #expect(driver.model.overlay == nil)
@@ -42,7 +41,7 @@ import Testing
     driver.press(.character("l"))
     #expect(driver.model.history.step == step + 1)
     driver.press(.character("2"))
-    #expect(driver.shows("Why: progress at R2"))
+    #expect(driver.shows("Why R2"))
     driver.press(.escape)
     #expect(driver.model.overlay == nil)
   }
@@ -62,10 +61,10 @@ import Testing
     driver.press(.character("2"), .character("y"), .left, .left, .left, .down)
     #expect(driver.shows("Why R2 has not pre-prepared seq 2"))
     // The other replicas make progress without R0, so the suggestion is just to keep running.
-    #expect(driver.shows("R0 has crashed") && driver.shows("Enter : run until R2 pre-prepared 2"))
+    #expect(driver.shows("R0 has crashed") && driver.shows("Enter: skip the wait"))
     driver.press(.enter)
     #expect(driver.model.world.replicas[2].phase(of: SequenceNumber(2)) >= .prePrepared)
-    #expect(driver.shows("Why: progress at R2"))
+    #expect(driver.shows("Why R2"))
   }
 
   @Test
@@ -74,15 +73,15 @@ import Testing
   {
     var driver = try ScreenshotState.request.driver()
     driver.press(.character("0"), .character("c"), .character("y"))
-    #expect(driver.model.world.isCrashed(ReplicaID(0)) && driver.shows("Why: progress at R1"))
+    #expect(driver.model.world.isCrashed(ReplicaID(0)) && driver.shows("Why R1"))
     driver.press(.character("0"))
-    #expect(driver.shows("Why: progress at R0"))
+    #expect(driver.shows("Why R0"))
   }
 
   @Test func `typing a "why" question at the prompt shows the answer in the Why window`() throws {
     var driver = try ScreenshotState.request.driver()
     driver.command("why R3 committed 1")
-    #expect(driver.shows("Why: progress at R3") && driver.shows("R3 has not committed seq 1"))
+    #expect(driver.shows("Why R3") && driver.shows("R3 has not committed seq 1"))
     driver.press(.escape)
     driver.command("why alice")
     #expect(driver.shows("━ why alice ━") && driver.shows("alice/1 is waiting:"))
@@ -107,7 +106,7 @@ import Testing
           for (columns, rows) in ScreenRenderingTests.sizes {
             let text = driver.render(columns, rows).text
             let lines = text.split(separator: "\n").map(String.init)
-            let questionIndex = lines.firstIndex { $0.contains(#/┃ Why R\d has /#) }
+            let questionIndex = lines.firstIndex { $0.contains(#/┏━ Why /#) }
             let questionRow = try #require(questionIndex, "at \(columns)x\(rows)\n\(text)")
             let answer = lines[questionRow + 1]
             #expect(answer.contains(#/┃ \S.*┃/#), "at \(columns)x\(rows)\n\(text)")

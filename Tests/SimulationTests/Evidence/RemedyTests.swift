@@ -7,7 +7,7 @@ import SeedSupport
 import Simulation
 import Testing
 
-/// Tests the commands that are suggested to the user when a request or replica is blocked.
+/// Tests the untried commands of a `Reason`, among which a diagnosis looks for a remedy.
 ///
 /// Each command must either end the wait or change the reason that is reported for the wait.
 @Suite struct `Commands suggested for unblocking a request` {
@@ -53,9 +53,9 @@ import Testing
     for replica in world.summaries {
       let n = replica.lastExecuted.next
       guard let reason = world.whyNot(.executed, n, at: replica.id) else { continue }
-      let remedies = world.remedies(for: reason, .executed, n, at: replica.id).commands
-      remedyCount += checkRemedies(remedies, in: world, "\(replica.id) has not executed \(n)", seed)
-      {
+      remedyCount += checkRemedies(
+        reason.remedies, in: world, "\(replica.id) has not executed \(n)", seed
+      ) {
         $0.whyNot(.executed, n, at: replica.id)
       }
     }

@@ -23,6 +23,7 @@ package struct HistoryLookupCache: Sendable {
   /// The step that the slowest background scan of the history has reached; nil when all scans are
   /// complete.
   var scannedUpToStep: Int?
+  var diagnoses: DiagnosisCache = DiagnosisCache()
   var messages: MessageDiagramLog = MessageDiagramLog()
   private(set) var messageCosts: MessageCostTracker = MessageCostTracker()
   private(set) var violations: EventArchive = EventArchive(of: .violations)

@@ -93,6 +93,18 @@ extension ClusterDrawing {
         ]
       } + [[equivocatorLabel]]
     }
+    let votes: [Digest?] = world.conflictingVotes(of: id, at: n)
+    if !votes.isEmpty {
+      let recipients: [ReplicaID] = world.machines.filter { $0 != id }
+      return recipients.compactMap { votes[$0.index] }.uniqued().map { digest in
+        let prefix: [Span] = [sequenceLabel, scene.colouredLetter(digest)]
+        let names: [String] = recipients.filter { votes[$0.index] == digest }.map(\.description)
+        let texts: [String] = [
+          " votes to \(names.joined(separator: " "))", " votes to \(names.count)", " votes",
+        ]
+        return prefix + [Span(firstFitting(width - prefix.columns, texts))]
+      }
+    }
     let prefixes: [[Span]] = [true, false].map { padded in
       let requestLabel: Span = scene.colouredLetter(progress, padded: padded)
       return requestLabel.columns > 0 ? [sequenceLabel, requestLabel, " "] : [sequenceLabel]

@@ -296,6 +296,9 @@ struct ViewChangeGrid {
     }
   }
 
+  /// With MACs, the new primary may hold VIEW-CHANGEs that it cannot count yet.
+  var countLabel: String { scene.settings.usesMACs ? "counted" : "held" }
+
   /// Returns the horizontal line between the VIEW-CHANGE rows and the NEW-VIEW rows.
   ///
   /// The line includes `remark` and any counts of collected VIEW-CHANGEs, such as `2 of 3`.
@@ -328,7 +331,8 @@ struct ViewChangeGrid {
       voteCountSegments.isEmpty
       ? ""
       : firstFitting(
-        availableWidth - 1, [" \(table.deliveryColumns[0].kind.pluralName) held ", " held ", ""])
+        availableWidth - 1,
+        [" \(table.deliveryColumns[0].kind.pluralName) \(countLabel) ", " \(countLabel) ", ""])
     let horizontalLine: String = String(
       repeating: Screens.text(lineGlyphs.horizontal), count: max(availableWidth - label.columns, 0))
     let spans: [Span] = [

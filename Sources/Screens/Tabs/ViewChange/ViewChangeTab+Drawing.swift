@@ -13,7 +13,11 @@ struct ViewChangeDrawing: Drawing {
   func captions(of table: ViewChangeTable) -> ViewChangeCaptions {
     let symbols = ViewChangeFormatter.Symbols(
       done: text(glyphs.done), refused: text(glyphs.rejected), faulty: text(glyphs.faulty))
-    return ViewChangeCaptions(table, in: world, formatter, symbols)
+    // A forecast could give away the answer to a question.
+    let hidesForecast: Bool =
+      scene.activeQuestion?.isRevealed == false || scene.isJustBeforeQuestion
+    return ViewChangeCaptions(
+      table, in: world, hidesForecast ? nil : scene.overview, formatter, symbols)
   }
 
   func parts(_ region: Region) -> [ScreenPart] {

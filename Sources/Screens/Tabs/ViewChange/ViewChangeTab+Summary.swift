@@ -21,7 +21,7 @@ extension ViewChangeTab {
       table.newViewRows.indices.map(grid.newViewLine(at:)) + [grid.footer]
     var counts: ViewChangeLine = grid.separator(remark: "")
     counts.segments[0] = ViewChangeLine.TextSegment(
-      columns: columns.senderColumnRange, spans: [Span("held", .label)])
+      columns: columns.senderColumnRange, spans: [Span(grid.countLabel, .label)])
     func summaryGrid(_ lines: [ViewChangeLine], _ ranges: [Range<Int>]) -> TabSummary.Grid {
       let starts: [Int] = ([columns.senderColumnRange] + ranges).filter { !$0.isEmpty }.map(
         \.lowerBound
@@ -55,7 +55,7 @@ extension ViewChangeTab {
       notes: captions.notes(selecting: nil).filter { $0.importance <= .rejection }.map {
         $0.wordings[0]
       }
-      .withoutSuggestedCommands.map { [Span($0)] })
+      .map { [Span($0)] })
   }
 }
 

@@ -23,6 +23,8 @@ struct Equivocator: Adversary {
   /// silent.
   private var sendsVotes: Bool { plan.votes || !accomplices.isEmpty }
 
+  var hasFallenSilent: Bool { sentProposals != nil && !sendsVotes }
+
   /// The conflicting proposals that the primary has sent at one sequence number.
   struct SentProposals: Hashable, Sendable {
     let view: View

@@ -70,7 +70,7 @@ import Testing
           if isOnlyInSecondCopy, world.waitingRequests().first?.request == request {
             #expect(CommentaryDrawing(scene: scene).waitReasonTexts[0].contains("R0' has "))
           }
-          let reasons = Narrator(world).reasonsForWaiting
+          let reasons = DiagnosisFormatter(scene.overview, in: world, scene.formatter).report
           if isOnlyInSecondCopy {
             let reasonsPerRequest = reasons.split(separator: #/(^|; )(?=(alice|bob)\/\d+: )/#)
             for part in reasonsPerRequest where part.hasPrefix("\(request): ") {

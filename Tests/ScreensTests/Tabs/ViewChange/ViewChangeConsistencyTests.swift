@@ -246,14 +246,16 @@ import Testing
             #expect(
               replica.isPrimary && !replica.isActive && receivedCount <= requirement.effectiveCount,
               context)
-            let missingSenders = Set(record.missingViewChanges(replica.id, in: world).map(\.sender))
+            let missingSenders = Set(
+              world.missingViewChanges(for: record.view, at: replica.id).map(\.sender))
             let sendersForView = replica.viewChanges.filter { $0.view == view }.map(\.replica)
             #expect(missingSenders.union(sendersForView) == Set(world.cluster.replicas), context)
           case .cannotBuildNewView, .verifyingViewChanges: #expect(world.settings.usesMACs, context)
           case .waitsForViewChanges(let receivedCount, let requirement):
             #expect(
               receivedCount == senders.count && receivedCount < requirement.effectiveCount, context)
-            let missingSenders = Set(record.missingViewChanges(replica.id, in: world).map(\.sender))
+            let missingSenders = Set(
+              world.missingViewChanges(for: record.view, at: replica.id).map(\.sender))
             #expect(missingSenders == Set(world.cluster.replicas).subtracting(senders), context)
           case .waitsForNewView(let deliveryStatus):
             #expect(

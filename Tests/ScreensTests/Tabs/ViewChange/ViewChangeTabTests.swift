@@ -149,10 +149,11 @@ import Testing
     var driver = try ScreenDriver("")
     driver.pressKeys("+ 2 f")
     #expect(
-      driver.scene.displayedClusterView == View(0) && driver.words(of: "view").hasPrefix("view"))
+      driver.scene.world.clusterView.view == View(0) && driver.words(of: "view").hasPrefix("view"))
     driver.pressKeys("3 f")
     #expect(
-      driver.scene.displayedClusterView == View(1) && driver.words(of: "view").hasPrefix("to view"))
+      driver.scene.world.clusterView.view == View(1)
+        && driver.words(of: "view").hasPrefix("to view"))
     driver.expect("new view ●○○")
   }
 

@@ -1,0 +1,67 @@
+internal import PBFT
+internal import Simulation
+
+/// Finds commands that end a stalled wait, by trying them.
+extension LookAhead {
+  var restarts: [Command] { world.machines.filter(world.isCrashed).map(Command.restart) }
+
+  /// The commands that end every fault in force.
+  var allRepairs: [Command] {
+    let heldKinds: [Message.Kind] = world.inFlight.filter { $0.isHeld && !$0.isHeldByLinkFault }
+      .map(\.message.kind).uniqued()
+    var commands: [Command] = world.settings.rulesDisabledByUser.map { .rule($0, isOn: true) }
+    commands += world.machines.filter { world.firstActiveFault(of: $0) != nil || world.hasTwin($0) }
+      .map(Command.honest)
+    commands += world.clients.map(\.id).filter { world.fault(of: $0) != nil }.map(
+      Command.honestClient)
+    commands += world.networkFaults.isEmpty ? [] : [.heal(nil)]
+    commands += heldKinds.map {
+      .each(.release, LinkPattern(from: nil, to: nil, only: MessageFilter($0)))
+    }
+    return commands + restarts
+  }
+
+  /// Tries the repair of each cause, then all repairs, and then a request or a timer besides.
+  mutating func remedy(for wait: Wait) throws(Unfinished) -> [Command] {
+    var (repairs, prompts): ([Command], [Command]) = ([], [])
+    for command in (Reason(wait.reason.fact, wait.causes).remedies + wait.reason.remedies).uniqued()
+    {
+      switch command {
+      case .run, .runUntil: break
+      case .fire, .request: prompts.append(command)
+      case .heal where repairs.contains(.heal(nil)): break
+      case .heal(.some): repairs += [command, .heal(nil)]
+      default: repairs.append(command)
+      }
+    }
+    for command in repairs.prefix(4) {
+      if try ends(wait, after: [command]) { return [command] }
+    }
+    for prompt in [[]] + prompts.prefix(3).map({ [$0] }) {
+      var commands: [Command] = allRepairs + prompt
+      guard try ends(wait, after: commands) else { continue }
+      for command in commands.reversed() {
+        let fewer: [Command] = commands.filter { $0 != command }
+        if try ends(wait, after: fewer) { commands = fewer }
+      }
+      return commands
+    }
+    return []
+  }
+
+  private mutating func ends(_ wait: Wait, after commands: [Command]) throws(Unfinished) -> Bool {
+    try run(towards: .goal(wait.goal), after: commands).ending == .reachedTarget
+  }
+
+  /// Puts first the causes that the remedy removes, including a disabled rule.
+  func causes(of wait: Wait) -> [Reason] {
+    let disabledRules: [Reason] = wait.remedy.compactMap {
+      if case .rule(let rule, _) = $0 { Reason(.ruleOff(rule), remedy: $0) } else { nil }
+    }
+    let removed: [Reason] = wait.causes.filter {
+      $0.remedy.map(wait.remedy.contains) == true
+        || $0.hasLinkFault && wait.remedy.contains(.heal(nil))
+    }
+    return (disabledRules + removed + wait.causes).uniqued()
+  }
+}

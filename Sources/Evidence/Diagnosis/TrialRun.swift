@@ -1,0 +1,156 @@
+internal import PBFT
+internal import Simulation
+
+/// A copy of the simulation that runs towards a target, a few events at a time.
+struct TrialRun: Sendable {
+  enum Target: Hashable, Sendable {
+    case goal(WaitGoal)
+    /// Each of the missing votes arrives, or their recipient moves to a later view.
+    case votes(MissingVotes)
+    case time(Instant)
+  }
+
+  struct Result: Sendable {
+    enum Ending: Sendable {
+      case reachedTarget
+      /// No event is left.
+      case idle
+      /// The time that the timeouts and delays call for has passed.
+      case outOfTime
+      /// The event limit came first, or a command was rejected.
+      case undecided
+    }
+
+    var ending: Ending = .undecided
+    var time: Instant
+    var view: View = View(0)
+    var timeouts: [Forecast.Timeout] = []
+    var retryTime: Instant?
+    /// Whether a timer has expired or a delayed message has arrived.
+    var hasWaited: Bool = false
+    var voters: [ReplicaID] = []
+  }
+
+  private var world: World
+  private let target: Target
+  private var result: Result
+  private let longestDelay: Duration
+  /// The time before which the run decides nothing.
+  private let minimumEnd: Instant
+  private var end: Instant
+  private var eventsLeft: Int
+
+  init(from start: World, after commands: [Command], towards target: Target) {
+    var world: World = start.unobservedCopy
+    let areAccepted: Bool = commands.allSatisfy { (try? world.perform($0)) != nil }
+    let replicaCount: Int = world.cluster.replicaCount
+    (self.world, self.target, result) = (world, target, Result(time: world.now))
+    eventsLeft = areAccepted ? 20_000 + 250 * replicaCount * replicaCount : 0
+    longestDelay = world.longestLinkDelay
+    let longestWait: Duration = max(
+      longestDelay, world.settings.viewChangeTimeout, world.settings.clientTimeout)
+    let lastDue: Instant =
+      (world.inFlight.compactMap(\.due) + world.pendingTimers.map(\.due)).max() ?? world.now
+    minimumEnd =
+      switch target {
+      case .goal: lastDue + max(.seconds(60), longestWait.doubled(3))
+      case .votes: world.now + longestWait.doubled(2)
+      case .time(let time): time
+      }
+    end = minimumEnd
+  }
+
+  /// Runs at most `budget` events and subtracts them; returns nil if the run is unfinished.
+  mutating func advance(budget: inout Int) -> Result? {
+    if hasReachedTarget { return finish(.reachedTarget) }
+    let node: Principal? = if case .goal(let goal) = target { goal.node } else { nil }
+    while budget > 0 {
+      guard eventsLeft > 0 else {
+        return finish(result.time < minimumEnd ? .undecided : .outOfTime)
+      }
+      guard let event = world.nextEvent, let due = event.due else { return finish(.idle) }
+      guard due <= end else {
+        result.time = end
+        return finish(.outOfTime)
+      }
+      (budget, eventsLeft, result.time) = (budget - 1, eventsLeft - 1, max(due, result.time))
+      process(event, waitingAt: node)
+      if node == nil || node == event.node, hasReachedTarget { return finish(.reachedTarget) }
+    }
+    return nil
+  }
+
+  private var hasReachedTarget: Bool {
+    switch target {
+    case .goal(let goal): goal.isMet(in: world)
+    case .votes(let votes):
+      result.voters.count == votes.senders.count || votes.areObsolete(in: world)
+    case .time: false
+    }
+  }
+
+  private mutating func process(_ event: PendingEvent, waitingAt node: Principal?) {
+    switch event {
+    case .delivery(let envelope):
+      if !result.hasWaited { result.hasWaited = world.configuration.isDelayed(envelope) }
+      if case .votes(let votes) = target, let voter = votes.voter(of: envelope, in: world),
+        !result.voters.contains(voter)
+      {
+        result.voters.append(voter)
+      }
+    case .alarm(let timer):
+      result.hasWaited = true
+      if timer.name == .retry, timer.owner == node {
+        result.retryTime = result.retryTime ?? result.time
+      }
+      if timer.name == .viewChange, case .replica(let id) = timer.owner {
+        return processTimeout(of: id)
+      }
+    case .load: result.hasWaited = true
+    }
+    _ = world.processOneEvent()
+  }
+
+  private mutating func processTimeout(of id: ReplicaID) {
+    let view: View = world.summary(of: id).view
+    _ = world.processOneEvent()
+    guard world.summary(of: id).view > view else { return }
+    result.timeouts.append(Forecast.Timeout(replica: id, view: view, time: result.time))
+    // View changes can help until every replica has had its turn as primary, and the timeout has
+    // outgrown the delays (§4.5.2).
+    let timeout: Duration = world.currentTimeout(of: id)
+    if case .goal = target,
+      Set(result.timeouts.map(\.view)).count <= world.cluster.replicaCount
+        || timeout < longestDelay.doubled(3)
+    {
+      end = max(end, result.time + timeout.doubled(2))
+    }
+  }
+
+  private mutating func finish(_ ending: Result.Ending) -> Result {
+    (result.ending, result.view) = (ending, world.clusterView.view)
+    return result
+  }
+}
+
+extension PendingEvent {
+  fileprivate var node: Principal? {
+    switch self {
+    case .delivery(let envelope): envelope.to
+    case .alarm(let timer): timer.owner
+    case .load: nil
+    }
+  }
+}
+
+extension World {
+  fileprivate var longestLinkDelay: Duration {
+    networkFaults.reduce(configuration.mostLatency) { longest, fault in
+      switch fault.command {
+      case .delay(_, let duration), .jitter(_, let duration), .timeout(_, let duration):
+        max(longest, duration)
+      default: longest
+      }
+    }
+  }
+}

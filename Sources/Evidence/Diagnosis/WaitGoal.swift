@@ -1,0 +1,71 @@
+package import PBFT
+package import Simulation
+
+/// The event that ends a wait.
+package enum WaitGoal: Hashable, Sendable {
+  /// The client accepts a result.
+  case result(RequestName)
+  /// The sequence number reaches the phase, or the replica gets past it by state transfer.
+  case phase(Milestone, SequenceNumber, at: ReplicaID)
+  /// The replica, or any correct one if none is given, enters this view or a later one.
+  case view(View, at: ReplicaID?)
+  case stableCheckpoint(SequenceNumber, at: ReplicaID)
+
+  func isMet(in world: World) -> Bool {
+    switch self {
+    case .result(let name):
+      world.clients[name.client.index].outstandingRequest?.timestamp != name.timestamp
+    case .phase(let milestone, let n, let id):
+      world.lastExecuted(of: id) >= n
+        || milestone != .executed && world.hasReached(milestone, n, at: id)
+    case .view(let view, let id): world.holds(.view(view, id.map(Scope.replica) ?? .anyCorrect))
+    case .stableCheckpoint(let n, let id): world.holds(.stable(n, .replica(id)))
+    }
+  }
+
+  /// The node whose events can meet the goal; nil if there are several.
+  var node: Principal? {
+    switch self {
+    case .result(let name): .client(name.client)
+    case .phase(_, _, let id), .stableCheckpoint(_, let id): .replica(id)
+    case .view(_, let id): id.map(Principal.replica)
+    }
+  }
+}
+
+extension World {
+  /// The most important unfinished work of the correct replicas.
+  func replicaGoal(in clusterView: ClusterView) -> WaitGoal? {
+    let replicas: [ReplicaID] = correctReplicas
+    if clusterView.isChanging, !replicas.isEmpty { return .view(clusterView.view, at: nil) }
+    let changing: [ReplicaSummary] = replicas.map(summary).filter { !$0.isActive }
+    if let replica = changing.min(by: { $0.view < $1.view }) {
+      return .view(max(replica.view, clusterView.view), at: replica.id)
+    }
+    let highestExecuted: SequenceNumber = replicas.map(lastExecuted).max() ?? .zero
+    if let id = replicas.first(where: { lastExecuted(of: $0) < highestExecuted }) {
+      return .phase(.executed, lastExecuted(of: id).next, at: id)
+    }
+    for replica in replicas.compactMap(pbftReplica) {
+      if let n = replica.ownCheckpoints.last?.sequence, n > replica.lowWatermark {
+        return .stableCheckpoint(n, at: replica.id)
+      }
+    }
+    return nil
+  }
+
+  /// Explains why a goal is not met; nil if it is.
+  func whyNot(_ goal: WaitGoal) -> Reason? {
+    guard !goal.isMet(in: self) else { return nil }
+    var analyser: WaitAnalyser = WaitAnalyser(self)
+    switch goal {
+    case .result(let name): return analyser.waitingRequest(of: clients[name.client.index])?.reason
+    case .phase(let milestone, let n, let id): return whyNot(milestone, n, at: id)
+    case .stableCheckpoint(_, let id): return analyser.whyNotStable(analyser.pbftReplica(id)).first
+    case .view(let view, let id):
+      guard supports(.certificates) else { return analyser.whyNotFollowing(id) }
+      guard let id else { return analyser.whyNoActiveView() }
+      return analyser.whyInOtherView(analyser.pbftReplica(id), from: view)
+    }
+  }
+}

@@ -1,0 +1,31 @@
+package import PBFT
+package import Simulation
+
+extension World {
+  /// Returns the state of the replica in a column of the quorum table.
+  ///
+  /// If a Byzantine replica runs as two copies, the second copy (its twin) has its own column.
+  package func replicaState(of column: QuorumColumn) -> Replica? {
+    let original: Replica? = pbftReplica(column.replica)
+    return column.isTwin ? twin(of: column.replica) ?? original : original
+  }
+
+  /// Returns two views of the column's replica: its current view, and the last view that it
+  /// entered.
+  ///
+  /// The two differ during a view change. The result is empty if the column has no PBFT replica.
+  package func views(of column: QuorumColumn) -> [View] {
+    if column.isTwin, twin(of: column.replica) == nil { return [] }
+    return replicaState(of: column).map { [$0.view, $0.enteredView] } ?? []
+  }
+}
+
+extension QuorumColumn {
+  /// Returns whether the vote is for a view that this replica has not reached.
+  ///
+  /// The result is false if the replica has buffered the vote, or if the vote is a CHECKPOINT.
+  package func isInEarlierView(than voteStatus: VoteStatus) -> Bool {
+    guard let view = voteStatus.view, view > self.view else { return false }
+    return voteStatus.state != .later && voteStatus.kind != .checkpoint
+  }
+}

@@ -1,0 +1,141 @@
+internal import Evidence
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// Names the causes of a wait, with similar ones in one clause.
+extension DiagnosisFormatter {
+  private enum CauseGroup: Hashable {
+    case crashes, partition
+    case messages(fate: String, isCut: Bool = false)
+    case otherProposal(SequenceNumber)
+    case laterView(View, isActive: Bool)
+    case single(Reason.Fact)
+  }
+
+  /// Returns all causes in full, all in brief, and then ever fewer; empty if there is no cause.
+  func causeTexts(of wait: Wait) -> [String] {
+    let facts: [Reason.Fact] = wait.causes.map(\.fact)
+    guard !facts.isEmpty else { return [] }
+    let sides: [[Principal]] =
+      facts.contains { $0.topic == .cut }
+      ? NetworkSummary(world).partitionSides.map { $0.map(\.principal) } : []
+    let groups: [CauseGroup] = facts.map { group(of: $0, sides) }
+    let clauses: [(full: String, brief: String)] = groups.uniqued().map { group in
+      describe(group, zip(facts, groups).filter { $1 == group }.map(\.0), sides)
+    }
+    let briefs: [String] = clauses.map(\.brief).uniqued()
+    return [clauses.map(\.full).uniqued().joined(separator: "; ")]
+      + (1...briefs.count).reversed().map { briefs.prefix($0).joined(separator: "; ") }
+  }
+
+  private func group(of fact: Reason.Fact, _ sides: [[Principal]]) -> CauseGroup {
+    switch fact {
+    case .down, .primary(_, _, .crashed): .crashes
+    case .message(_, let from, let to, .cut)
+    where sides.count(where: { $0.contains(from) || $0.contains(to) }) > 1: .partition
+    case .message(_, _, _, .cut): .messages(fate: "lost", isCut: true)
+    case .message(_, _, _, .heldOnLink), .message(_, _, _, .copy(.held, _)):
+      .messages(fate: "held back")
+    case .message(_, _, _, .copy(.onItsWay, _)): .messages(fate: "delayed")
+    case .message(_, _, _, .copy(.judged, _)): .messages(fate: "rejected")
+    case .message: .messages(fate: "lost")
+    case .votedOtherwise(_, let n): .otherProposal(n)
+    case .elsewhere(_, let view, let isActive), .primary(_, _, .elsewhere(let view, let isActive)):
+      .laterView(view, isActive: isActive)
+    case .primary(let id, _, .misbehaves(let behaviour)): .single(.misbehaves(id, behaviour))
+    default: .single(fact)
+    }
+  }
+
+  private func describe(_ group: CauseGroup, _ facts: [Reason.Fact], _ sides: [[Principal]]) -> (
+    full: String, brief: String
+  ) {
+    let replicas: [ReplicaID] = facts.compactMap { fact in
+      switch fact {
+      case .down(let id), .primary(let id, _, _), .votedOtherwise(let id, _),
+        .elsewhere(let id, _, _):
+        id
+      default: nil
+      }
+    }.uniqued().sorted()
+    let title: String =
+      if replicas.count == 1, case .primary(_, let view, _) = facts[0] {
+        "the \(view > diagnosis.clusterView.enteredView ?? View(-1) ? "next " : "")\(formatter.terms.primary) "
+      } else {
+        ""
+      }
+    let verb: String = replicas.count == 1 ? "has" : "have"
+    let subject: String = "\(names(replicas)) \(verb)"
+    switch group {
+    case .crashes: return ("\(title)\(subject) crashed", "\(subject) crashed")
+    case .partition:
+      let ends: [Principal] = facts.flatMap { fact -> [Principal] in
+        if case .message(_, let from, let to, _) = fact { [from, to] } else { [] }
+      }
+      let groups: [String] = sides.map { side in
+        let clients: [ClientID] = world.clients.map(\.id).filter {
+          side.contains(.client($0)) && ends.contains(.client($0))
+        }
+        return
+          (clients.map(\.description) + [
+            names(world.machines.filter { side.contains(.replica($0)) })
+          ]).joinedAsList()
+      }
+      return (
+        groups.count == 2
+          ? "a partition separates \(groups[1]) from \(groups[0])" : "the network is partitioned",
+        "the network is partitioned"
+      )
+    case .messages(let fate, let isCut): return describeMessages(facts, fate, isCut: isCut)
+    case .otherProposal(let n):
+      return ("\(subject) another request at \(n.label)", "\(subject) another request")
+    case .laterView(let view, let isActive):
+      let isAlone: Bool =
+        world.summaries.filter { $0.view >= view }.map(\.id) == replicas
+        && replicas.count <= world.cluster.faultsTolerated
+      let predicate: String = "\(isActive ? "moved on to" : "asked for") \(formatter.label(view))"
+      return (
+        "\(title)\(isAlone ? "\(names(replicas)) alone \(verb)" : subject) \(predicate)",
+        "\(subject) \(predicate)"
+      )
+    case .single(.unusableMAC(let kind, let from, let to, _)):
+      return (
+        formatter.briefDescription(facts[0]), "\(to) cannot verify \(from)'s \(kind.rawValue)"
+      )
+    case .single(let fact):
+      let text: String = formatter.briefDescription(fact)
+      return (fact == facts[0] ? text : title + text, text)
+    }
+  }
+
+  private func names(_ replicas: [ReplicaID]) -> String {
+    replicas.count > 4 ? "\(replicas.count) replicas" : EventFormatter.list(replicas)
+  }
+
+  private func describeMessages(_ facts: [Reason.Fact], _ fate: String, isCut: Bool) -> (
+    full: String, brief: String
+  ) {
+    var (kinds, senders, recipients): ([Message.Kind], [Principal], [Principal]) = ([], [], [])
+    for case .message(let kind, let from, let to, _) in facts {
+      (kinds, senders, recipients) = (
+        (kinds + [kind]).uniqued(), (senders + [from]).uniqued(), (recipients + [to]).uniqued()
+      )
+    }
+    let isOneLink: Bool = senders.count == 1 && recipients.count == 1
+    let place: String = !isCut ? "" : isOneLink ? " on a cut link" : " on cut links"
+    if isOneLink, kinds.count == 1 {
+      let name: String = "\(senders[0])'s \(kinds[0].rawValue)"
+      return ("\(name) to \(recipients[0]) is \(fate)\(place)", "\(name) is \(fate)")
+    }
+    let noun: String =
+      kinds.count > 2
+      ? "messages" : kinds.map { $0 == .data ? "DATA messages" : $0.pluralName }.joinedAsList()
+    let route: String =
+      (senders.count == 1 ? " from \(senders[0])" : "")
+      + (recipients.count == 1 ? " to \(recipients[0])" : "")
+    return (
+      "\(noun)\(route) are \(fate)\(place)", "\(kinds.count > 1 ? "messages" : noun) are \(fate)"
+    )
+  }
+}

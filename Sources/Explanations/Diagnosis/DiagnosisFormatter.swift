@@ -1,0 +1,151 @@
+package import Evidence
+internal import Language
+internal import PBFT
+package import Simulation
+
+/// Puts a diagnosis into words, without drawing conclusions of its own.
+///
+/// This is a class so that unoptimised closures do not copy the simulation.
+package final class DiagnosisFormatter {
+  let diagnosis: Diagnosis
+  let world: World
+  let formatter: EventFormatter
+
+  package init(_ diagnosis: Diagnosis, in world: World, _ formatter: EventFormatter) {
+    (self.diagnosis, self.world, self.formatter) = (diagnosis, world, formatter)
+  }
+
+  /// Alternative texts for the waiting line, the fullest first; empty if nothing is awaited.
+  ///
+  /// Every text starts with the cause, if there is one.
+  package var waitingLineTexts: [String] {
+    guard let wait = diagnosis.waits.first else {
+      return world.clients.compactMap(\.outstandingRequest).prefix(1).map {
+        "Waiting for a reply to \($0.client)"
+      }
+    }
+    let causes: [String] = causeTexts(of: wait).map { String(world.asSentence($0).dropLast()) }
+    if case .view(let view, _) = wait.goal, view > diagnosis.clusterView.view,
+      let cause = causes.first
+    {
+      return ["\(cause); the cluster is in \(formatter.label(diagnosis.clusterView.view))"] + causes
+    }
+    let awaited: [String] = awaitedPhrases(of: wait).map { "Waiting for \($0)" }
+    let advice: String =
+      wait.remedy.isEmpty
+      ? "" : "; type " + wait.remedy.map { ":\($0.text)" }.joined(separator: ", then ")
+    guard !causes.isEmpty else {
+      let others: [String] = diagnosis.waits.dropFirst().map { awaitedPhrases(of: $0)[0] }
+        .filter { wait.isUnderWay && $0 != awaitedPhrases(of: wait)[0] }
+      return
+        (others.map { "\(awaited[0]). Also for \($0)" } + awaited.map { $0 + advice } + awaited)
+        .uniqued()
+    }
+    let wholeCauses: [String] = Array(causes.prefix(2))
+    let sentences: [String] = wholeCauses.flatMap { cause in awaited.map { "\(cause). \($0)" } }
+    return ((sentences + wholeCauses).map { $0 + advice } + sentences + causes).uniqued()
+  }
+
+  /// Answers in a few sentences why the wait is not over, and says what happens next.
+  package func answer(for wait: Wait) -> String {
+    answerClauses(of: wait).map(world.asSentence).joined(separator: " ")
+  }
+
+  private func answerClauses(of wait: Wait) -> [String] {
+    var clauses: [String] = Array(causeTexts(of: wait).prefix(1))
+    if !wait.causes.contains(where: { $0.fact == wait.missing.fact }) {
+      clauses.append(formatter.sentence(Reason(wait.missing.fact)))
+    }
+    if wait.missing.causes.contains(where: { $0.fact == .nothingRequested }) {
+      clauses.insert(formatter.sentence(Reason(.nothingRequested)), at: 0)
+    }
+    return clauses + twinClauses(of: wait) + supplierClauses(of: wait) + forecastClauses(of: wait)
+  }
+
+  /// Returns the chain of reasons, followed by what the look-ahead found.
+  package func lines(for wait: Wait) -> [String] {
+    let disabledRules: [Reason] = wait.causes.filter { $0.fact.topic == .ruleOff }
+    return formatter.lines(Reason(wait.reason.fact, wait.reason.causes + disabledRules))
+      + twinClauses(of: wait)
+      + supplierClauses(of: wait) + forecastClauses(of: wait) + adviceClauses(of: wait)
+  }
+
+  /// One paragraph with the answer and the remedy for each wait, and then the network's faults.
+  package var report: String {
+    let waitTexts: [String] = diagnosis.waits.map { wait in
+      let name: String =
+        if case .result(let name) = wait.goal { "\(name)" } else { subject(of: wait) }
+      return "\(name): "
+        + EventFormatter.joinedAsSentences(answerClauses(of: wait) + adviceClauses(of: wait))
+    }
+    let client: Client? = world.clients.first { $0.outstandingRequest != nil }
+    let idleText: String =
+      client.map { "a reply to \($0.id)" } ?? "no client is waiting for a result"
+    return EventFormatter.joinedAsSentences(
+      (waitTexts.isEmpty ? [idleText] : waitTexts) + NetworkSummary(world).faultDescriptions)
+  }
+
+  /// Returns a clause such as `R1 has not prepared seq 1`.
+  package func subject(of wait: Wait) -> String {
+    switch wait.goal {
+    case .result(let name): "\(name) is waiting"
+    case .phase(let phase, let n, let id): "\(id) has not \(phase.name) \(n.label)"
+    case .view(let view, let id?): "\(id) has not entered \(formatter.label(view))"
+    case .view(let view, nil): "no correct replica has entered \(formatter.label(view))"
+    case .stableCheckpoint(let n, let id): "checkpoint \(n.number) is not stable at \(id)"
+    }
+  }
+
+  /// Mentions the second copy of a Byzantine replica if it is further with the request than the first.
+  func twinClauses(of wait: Wait) -> [String] {
+    guard case .result(let name) = wait.goal,
+      let request = world.clients[name.client.index].outstandingRequest
+    else { return [] }
+    return world.twinProgress(with: request).map(formatter.sentence)
+  }
+
+  private func adviceClauses(of wait: Wait) -> [String] {
+    wait.remedy.isEmpty
+      ? []
+      : ["to end the wait, type " + wait.remedy.map { "`\($0.text)`" }.joined(separator: ", then ")]
+  }
+
+  private func supplierClauses(of wait: Wait) -> [String] {
+    Supplier.Precondition.allCases.compactMap { precondition in
+      let replicas: [ReplicaID] = wait.suppliers.filter { $0.precondition == precondition }.map(
+        \.replica)
+      let crashed: [ReplicaID] = world.machines.filter(world.isCrashed)
+      let suffix: String =
+        switch precondition {
+        case .none: ""
+        case .restarts:
+          " after a restart" + (crashed == replicas ? "" : " of \(EventFormatter.list(crashed))")
+        case .repairs: " once the faults are repaired"
+        }
+      return replicas.isEmpty
+        ? nil : "\(EventFormatter.list(replicas)) can still supply one\(suffix)"
+    }
+  }
+
+  private func forecastClauses(of wait: Wait) -> [String] {
+    switch wait.forecast {
+    case nil: return []
+    case .stalls(nil, _): return ["left alone, the wait does not end"]
+    case .stalls(let time?, _):
+      return ["left alone, the wait is not over by \((time.microseconds - 1) / 1_000_000) s"]
+    case .ends(let ending):
+      let end: String = "the wait ends at \(formatter.secondsText(ending.time))"
+      if let timeout = ending.timeout {
+        return [
+          "left alone, \(timeout.replica) times out at \(formatter.secondsText(timeout.time)), and \(end) in \(formatter.label(ending.view))"
+        ]
+      }
+      if case .result(let name) = wait.goal, let time = ending.retryTime, !wait.isUnderWay {
+        return [
+          "left alone, \(name.client) resends the request at \(formatter.secondsText(time)), and \(end)"
+        ]
+      }
+      return ["left alone, \(end)"]
+    }
+  }
+}
