@@ -29,9 +29,10 @@ struct CauseFinder {
     case .elsewhere(_, let otherView, _) where otherView > view: return itself
     case .primary(_, let awaitedView, .elsewhere(let otherView, _)) where otherView <= awaitedView:
       break
+    case .otherResult where !reason.causes.isEmpty: break
     case .primary, .recovering: found = itself
     case .message(let kind, let from, let to, .cut), .message(let kind, let from, let to, .lossy):
-      return world.mayHaveSent(LinkPattern(from: from, to: to, only: MessageFilter(kind)))
+      return world.mayHaveLost(LinkPattern(from: from, to: to, only: MessageFilter(kind)))
         ? itself : []
     case let fact where isObstacle(fact): return itself
     case .notYet:

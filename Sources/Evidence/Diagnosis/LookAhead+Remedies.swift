@@ -37,7 +37,13 @@ extension LookAhead {
     for command in repairs.prefix(4) {
       if try ends(wait, after: [command]) { return [command] }
     }
-    for prompt in [[]] + prompts.prefix(3).map({ [$0] }) {
+    prompts = Array(prompts.prefix(3))
+    if case .phase(_, let n, _) = wait.goal, n > world.lastSequence,
+      let request = WaitAnalyser(world).noClientRequestReason.remedy, case .request = request
+    {
+      prompts.append(request)
+    }
+    for prompt in [[]] + prompts.map({ [$0] }) {
       var commands: [Command] = allRepairs + prompt
       guard try ends(wait, after: commands) else { continue }
       for command in commands.reversed() {

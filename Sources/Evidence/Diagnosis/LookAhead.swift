@@ -49,7 +49,9 @@ struct LookAhead: Sendable {
       wait.forecast = .ends(
         Forecast.Ending(
           time: result.time, retryTime: result.retryTime,
-          timeout: result.timeouts.first { $0.view >= view && $0.view < result.view },
+          timeout: result.timeouts.first {
+            $0.nextView > view && $0.view < result.view && view < result.view
+          },
           view: result.view))
       if !result.hasWaited { (wait.isUnderWay, wait.causes) = (true, []) }
     case .idle, .outOfTime:
@@ -72,7 +74,9 @@ struct LookAhead: Sendable {
         case .repairs: allRepairs
         }
       for voter in try run(towards: .votes(votes), after: commands).voters.sorted()
-      where !suppliers.contains(where: { $0.replica == voter }) {
+      where !suppliers.contains(where: { $0.replica == voter })
+        && (precondition != .restarts || world.isCrashed(voter))
+      {
         suppliers.append(Supplier(replica: voter, precondition: precondition))
       }
       if precondition == .none, suppliers.count >= wait.missing.fact.missingCount ?? 1 { break }

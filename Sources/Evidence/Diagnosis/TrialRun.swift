@@ -100,7 +100,7 @@ struct TrialRun: Sendable {
       }
     case .alarm(let timer):
       result.hasWaited = true
-      if timer.name == .retry, timer.owner == node {
+      if timer.name == .retry || timer.name == .resend, timer.owner == node, !timer.isTwin {
         result.retryTime = result.retryTime ?? result.time
       }
       if timer.name == .viewChange, case .replica(let id) = timer.owner {
@@ -114,8 +114,10 @@ struct TrialRun: Sendable {
   private mutating func processTimeout(of id: ReplicaID) {
     let view: View = world.summary(of: id).view
     _ = world.processOneEvent()
-    guard world.summary(of: id).view > view else { return }
-    result.timeouts.append(Forecast.Timeout(replica: id, view: view, time: result.time))
+    let nextView: View = world.summary(of: id).view
+    guard nextView > view else { return }
+    result.timeouts.append(
+      Forecast.Timeout(replica: id, view: view, nextView: nextView, time: result.time))
     // View changes can help until every replica has had its turn as primary, and the timeout has
     // outgrown the delays (§4.5.2).
     let timeout: Duration = world.currentTimeout(of: id)

@@ -61,7 +61,7 @@ package enum Forecast: Hashable, Sendable {
 
   package struct Ending: Hashable, Sendable {
     package let time: Instant
-    /// The first time at which the waiting client sends its request again.
+    /// The first expiry of the waiting client's retry timer, or of the waiting replica's resend timer.
     package let retryTime: Instant?
     /// The timeout that ends the awaited view, if the wait ends only in a later one.
     package let timeout: Timeout?
@@ -69,10 +69,11 @@ package enum Forecast: Hashable, Sendable {
     package let view: View
   }
 
-  /// A view-change timer expires, and its replica leaves `view`.
+  /// A view-change timer expires, and its replica leaves `view` for `nextView`.
   package struct Timeout: Hashable, Sendable {
     package let replica: ReplicaID
     package let view: View
+    let nextView: View
     package let time: Instant
   }
 }

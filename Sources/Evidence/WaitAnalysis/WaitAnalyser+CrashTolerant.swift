@@ -58,7 +58,10 @@ extension WaitAnalyser {
       return whyNoLeader(for: world.clients.compactMap(\.outstandingRequest))
     }
     if let reason = whyRecovering(id) { return reason }
-    if n > world.lastExecuted(of: leader) { return whyUndecided(n, leader) }
+    let needsOnlyProposal: Bool =
+      (phase == .logged || phase == .accepted) && id != leader
+      && world.logRow(at: n, of: leader) != nil
+    if n > world.lastExecuted(of: leader), !needsOnlyProposal { return whyUndecided(n, leader) }
     return Reason(.notYet(id, phase, n), [whyDecisionNotLearned(id, of: n, by: leader)])
   }
 
@@ -102,7 +105,9 @@ extension WaitAnalyser {
       let proposalMessageKind = messageKind(for: .propose),
       let voteMessageKind = messageKind(for: .vote)
     else {
-      let requests = world.clients.compactMap(\.outstandingRequest)
+      let requests = world.clients.compactMap(\.outstandingRequest).filter {
+        world.state(of: leader).replies[$0.client]?.hasExecuted($0.timestamp) != true
+      }
       return withDefaultSuggestion(
         Reason(
           .notProposed(leader, view(of: leader), n),
@@ -171,7 +176,7 @@ extension WaitAnalyser {
           .notYet(follower, .logged, n), [whyDecisionNotLearned(follower, of: n, by: leader)])
       }
       return Reason(
-        .message(kind, from: .replica(sender), to: receiver, .copy(.gone, id: nil)),
+        absence(of: kind, for: n, from: .replica(sender), to: receiver),
         [whyNotResent(from, to)])
     }
     return withDefaultSuggestion(

@@ -250,6 +250,16 @@ extension WaitAnalyser {
       }
       causes.append(whyNoVote(kind, n, prePrepare.digest, of: pbftReplica(sender), at: replica))
     }
+    if causes.contains(where: { $0.fact.topic == .votedOtherwise }),
+      let plan = world.equivocation(of: replica.primary),
+      world.conflictingProposals(of: replica.primary)?.sequence == n
+    {
+      causes =
+        ([
+          Reason(
+            .misbehaves(replica.primary, .equivocation(plan)), remedy: .honest(replica.primary))
+        ] + causes).uniqued()
+    }
     return Reason(.votes(kind, n, at: replica.id, have: voteCount, need: requiredCount), causes)
   }
 

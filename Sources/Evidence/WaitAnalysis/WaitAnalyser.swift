@@ -95,7 +95,19 @@ struct WaitAnalyser {
         [whyNotResent(to, from)])
     }
     return Reason(
-      .message(kind, from: from, to: to, .copy(.gone, id: nil)), [whyNotResent(to, from)])
+      absence(of: kind, for: n ?? message?.sequence, from: from, to: to), [whyNotResent(to, from)])
+  }
+
+  /// Describes a message that is neither in flight nor stored, and calls it lost only if one was.
+  ///
+  /// The recipient may also have ignored it, or have forgotten it in a restart.
+  func absence(of kind: Message.Kind, for n: SequenceNumber? = nil, from: Principal, to: Principal)
+    -> Reason.Fact
+  {
+    let pattern: LinkPattern = LinkPattern(
+      from: from, to: to, only: MessageFilter(kind, numbers: n.map { $0...$0 }))
+    return .message(
+      kind, from: from, to: to, .copy(world.mayHaveLost(pattern) ? .gone : .unknown, id: nil))
   }
 
   func blockedByDisabledRule(_ rule: Rule) -> Reason {
@@ -169,7 +181,7 @@ struct WaitAnalyser {
   ///
   /// A Byzantine replica can run as two copies, each with its own peers. Only connections to the
   /// examined copy count here.
-  private func whyDisconnected(_ first: Principal, _ second: Principal) -> Reason? {
+  func whyDisconnected(_ first: Principal, _ second: Principal) -> Reason? {
     for (endpoint, peer) in [(first, second), (second, first)] {
       guard case .replica(let replica) = endpoint,
         !world.isConnected(peer, to: replica, isTwin: secondCopies.contains(replica))
@@ -299,7 +311,7 @@ struct WaitAnalyser {
       client.settings.primary(of: client.view) == id,
       world.nonPBFTWaitingRequests(at: id).allSatisfy({ $0 != request })
     else { return faults }
-    return [Reason(.message(.request, from: from, to: to, .copy(.gone, id: nil)))]
+    return [Reason(absence(of: .request, from: from, to: to))]
   }
 
   /// Returns `reason`, adding a suggested command if it has none.

@@ -17,6 +17,11 @@ extension World {
     let (sender, recipient): (Replica, Replica) = (
       analyser.pbftReplica(vote.sender), analyser.pbftReplica(column.replica)
     )
+    if !vote.isOwn,
+      let reason = analyser.whyDisconnected(.replica(sender.id), .replica(recipient.id))
+    {
+      return reason
+    }
     return switch vote.kind {
     case _ where isCrashed(sender.id): analyser.blockedByCrash(sender.id)
     case .checkpoint: analyser.whyNoCheckpoint(n, of: sender, at: recipient)

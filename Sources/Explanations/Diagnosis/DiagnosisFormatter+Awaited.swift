@@ -7,6 +7,9 @@ internal import Simulation
 extension DiagnosisFormatter {
   /// Returns phrases to follow "Waiting for", the fullest first.
   func awaitedPhrases(of wait: Wait) -> [String] {
+    if case .result(let name) = wait.goal, let twinClause = twinClauses(of: wait).first {
+      return ["a reply to \(name.client); \(twinClause)", "a reply to \(name.client)"]
+    }
     if case .ends(let ending) = wait.forecast, !wait.isUnderWay {
       if ending.timeout != nil {
         return [
@@ -14,7 +17,8 @@ extension DiagnosisFormatter {
           "a timeout",
         ]
       }
-      if case .requestMissing(let name, _, _) = wait.missing.fact, ending.retryTime != nil,
+      if case .result(let name) = wait.goal, case .requestMissing = wait.missing.fact,
+        ending.retryTime != nil,
         wait.missing.causes.contains(where: { $0.fact.topic == .timer })
       {
         return ["\(name.client) to resend the request", "a resent REQUEST"]
@@ -23,7 +27,6 @@ extension DiagnosisFormatter {
     switch wait.goal {
     case .result(let name):
       let reply: String = "a reply to \(name.client)"
-      if let twinClause = twinClauses(of: wait).first { return ["\(reply); \(twinClause)", reply] }
       return phrases(for: wait.missing.fact)
         ?? (wait.causes.isEmpty
           ? ["\(reply): \(formatter.briefDescription(wait.missing.fact))", reply] : [reply])

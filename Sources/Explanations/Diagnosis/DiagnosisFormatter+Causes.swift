@@ -6,8 +6,8 @@ internal import Simulation
 /// Names the causes of a wait, with similar ones in one clause.
 extension DiagnosisFormatter {
   private enum CauseGroup: Hashable {
-    case crashes, partition
-    case messages(fate: String, isCut: Bool = false)
+    case crashes, recoveries, partition
+    case messages(fate: String, isCut: Bool = false, isPast: Bool = false)
     case otherProposal(SequenceNumber)
     case laterView(View, isActive: Bool)
     case single(Reason.Fact)
@@ -32,6 +32,7 @@ extension DiagnosisFormatter {
   private func group(of fact: Reason.Fact, _ sides: [[Principal]]) -> CauseGroup {
     switch fact {
     case .down, .primary(_, _, .crashed): .crashes
+    case .recovering: .recoveries
     case .message(_, let from, let to, .cut)
     where sides.count(where: { $0.contains(from) || $0.contains(to) }) > 1: .partition
     case .message(_, _, _, .cut): .messages(fate: "lost", isCut: true)
@@ -39,7 +40,8 @@ extension DiagnosisFormatter {
       .messages(fate: "held back")
     case .message(_, _, _, .copy(.onItsWay, _)): .messages(fate: "delayed")
     case .message(_, _, _, .copy(.judged, _)): .messages(fate: "rejected")
-    case .message: .messages(fate: "lost")
+    case .message(_, _, _, .copy(.unknown, _)): .messages(fate: "missing")
+    case .message: .messages(fate: "lost", isPast: true)
     case .votedOtherwise(_, let n): .otherProposal(n)
     case .elsewhere(_, let view, let isActive), .primary(_, _, .elsewhere(let view, let isActive)):
       .laterView(view, isActive: isActive)
@@ -53,7 +55,7 @@ extension DiagnosisFormatter {
   ) {
     let replicas: [ReplicaID] = facts.compactMap { fact in
       switch fact {
-      case .down(let id), .primary(let id, _, _), .votedOtherwise(let id, _),
+      case .down(let id), .recovering(let id), .primary(let id, _, _), .votedOtherwise(let id, _),
         .elsewhere(let id, _, _):
         id
       default: nil
@@ -69,6 +71,8 @@ extension DiagnosisFormatter {
     let subject: String = "\(names(replicas)) \(verb)"
     switch group {
     case .crashes: return ("\(title)\(subject) crashed", "\(subject) crashed")
+    case .recoveries:
+      return ("\(subject) not recovered from a lost disk", "\(subject) not recovered")
     case .partition:
       let ends: [Principal] = facts.flatMap { fact -> [Principal] in
         if case .message(_, let from, let to, _) = fact { [from, to] } else { [] }
@@ -87,9 +91,12 @@ extension DiagnosisFormatter {
           ? "a partition separates \(groups[1]) from \(groups[0])" : "the network is partitioned",
         "the network is partitioned"
       )
-    case .messages(let fate, let isCut): return describeMessages(facts, fate, isCut: isCut)
+    case .messages(let fate, let isCut, let isPast):
+      return describeMessages(facts, fate, isCut: isCut, isPast: isPast)
     case .otherProposal(let n):
-      return ("\(subject) another request at \(n.label)", "\(subject) another request")
+      let action: String =
+        replicas.allSatisfy { world.lastExecuted(of: $0) >= n } ? " executed" : ""
+      return ("\(subject)\(action) another request at \(n.label)", "\(subject) another request")
     case .laterView(let view, let isActive):
       let isAlone: Bool =
         world.summaries.filter { $0.view >= view }.map(\.id) == replicas
@@ -113,20 +120,25 @@ extension DiagnosisFormatter {
     replicas.count > 4 ? "\(replicas.count) replicas" : EventFormatter.list(replicas)
   }
 
-  private func describeMessages(_ facts: [Reason.Fact], _ fate: String, isCut: Bool) -> (
-    full: String, brief: String
-  ) {
+  private func describeMessages(_ facts: [Reason.Fact], _ fate: String, isCut: Bool, isPast: Bool)
+    -> (
+      full: String, brief: String
+    )
+  {
     var (kinds, senders, recipients): ([Message.Kind], [Principal], [Principal]) = ([], [], [])
     for case .message(let kind, let from, let to, _) in facts {
       (kinds, senders, recipients) = (
         (kinds + [kind]).uniqued(), (senders + [from]).uniqued(), (recipients + [to]).uniqued()
       )
     }
+    let (singular, plural): (String, String) = isPast ? ("was", "were") : ("is", "are")
     let isOneLink: Bool = senders.count == 1 && recipients.count == 1
     let place: String = !isCut ? "" : isOneLink ? " on a cut link" : " on cut links"
     if isOneLink, kinds.count == 1 {
       let name: String = "\(senders[0])'s \(kinds[0].rawValue)"
-      return ("\(name) to \(recipients[0]) is \(fate)\(place)", "\(name) is \(fate)")
+      return (
+        "\(name) to \(recipients[0]) \(singular) \(fate)\(place)", "\(name) \(singular) \(fate)"
+      )
     }
     let noun: String =
       kinds.count > 2
@@ -135,7 +147,8 @@ extension DiagnosisFormatter {
       (senders.count == 1 ? " from \(senders[0])" : "")
       + (recipients.count == 1 ? " to \(recipients[0])" : "")
     return (
-      "\(noun)\(route) are \(fate)\(place)", "\(kinds.count > 1 ? "messages" : noun) are \(fate)"
+      "\(noun)\(route) \(plural) \(fate)\(place)",
+      "\(kinds.count > 1 ? "messages" : noun) \(plural) \(fate)"
     )
   }
 }

@@ -18,32 +18,42 @@ package final class DiagnosisFormatter {
   /// Alternative texts for the waiting line, the fullest first; empty if nothing is awaited.
   ///
   /// Every text starts with the cause, if there is one.
-  package var waitingLineTexts: [String] {
+  package var waitingLineTexts: [String] { waitingLineSentences.map { $0.joined(separator: " ") } }
+
+  /// The same texts as `waitingLineTexts`, each divided where a second row should start.
+  package var waitingLineSentences: [[String]] {
     guard let wait = diagnosis.waits.first else {
       return world.clients.compactMap(\.outstandingRequest).prefix(1).map {
-        "Waiting for a reply to \($0.client)"
+        ["Waiting for a reply to \($0.client)"]
       }
     }
     let causes: [String] = causeTexts(of: wait).map { String(world.asSentence($0).dropLast()) }
     if case .view(let view, _) = wait.goal, view > diagnosis.clusterView.view,
       let cause = causes.first
     {
-      return ["\(cause); the cluster is in \(formatter.label(diagnosis.clusterView.view))"] + causes
+      return [["\(cause);", "the cluster is in \(formatter.label(diagnosis.clusterView.view))"]]
+        + causes.map { [$0] }
     }
-    let awaited: [String] = awaitedPhrases(of: wait).map { "Waiting for \($0)" }
+    let awaited: [String] = awaitedPhrases(of: wait)
     let advice: String =
       wait.remedy.isEmpty
       ? "" : "; type " + wait.remedy.map { ":\($0.text)" }.joined(separator: ", then ")
     guard !causes.isEmpty else {
-      let others: [String] = diagnosis.waits.dropFirst().map { awaitedPhrases(of: $0)[0] }
-        .filter { wait.isUnderWay && $0 != awaitedPhrases(of: wait)[0] }
+      let others: [String] = diagnosis.waits.dropFirst().map { awaitedPhrases(of: $0)[0] }.filter {
+        wait.isUnderWay && $0 != awaited[0]
+      }
       return
-        (others.map { "\(awaited[0]). Also for \($0)" } + awaited.map { $0 + advice } + awaited)
-        .uniqued()
+        (others.map { "\(awaited[0]). Also for \($0)" } + awaited.map { $0 + advice } + awaited).map
+      { ["Waiting for \($0)"] }
     }
-    let wholeCauses: [String] = Array(causes.prefix(2))
-    let sentences: [String] = wholeCauses.flatMap { cause in awaited.map { "\(cause). \($0)" } }
-    return ((sentences + wholeCauses).map { $0 + advice } + sentences + causes).uniqued()
+    // The first two wordings name every cause.
+    func sentences(endingIn suffix: String) -> [[String]] {
+      causes.prefix(2).flatMap { cause in
+        awaited.map { ["\(cause).", "Waiting for \($0)\(suffix)"] }
+      }
+    }
+    return sentences(endingIn: advice) + causes.prefix(2).map { [$0 + advice] }
+      + sentences(endingIn: "") + causes.map { [$0] }
   }
 
   /// Answers in a few sentences why the wait is not over, and says what happens next.
@@ -130,22 +140,29 @@ package final class DiagnosisFormatter {
   private func forecastClauses(of wait: Wait) -> [String] {
     switch wait.forecast {
     case nil: return []
-    case .stalls(nil, _): return ["left alone, the wait does not end"]
+    case .stalls(nil, _): return ["if you do nothing, this wait does not end"]
     case .stalls(let time?, _):
-      return ["left alone, the wait is not over by \((time.microseconds - 1) / 1_000_000) s"]
+      return [
+        "if you do nothing, this wait is not over by \((time.microseconds - 1) / 1_000_000) s"
+      ]
     case .ends(let ending):
-      let end: String = "the wait ends at \(formatter.secondsText(ending.time))"
+      let end: String = "this wait ends at \(formatter.secondsText(ending.time))"
       if let timeout = ending.timeout {
         return [
-          "left alone, \(timeout.replica) times out at \(formatter.secondsText(timeout.time)), and \(end) in \(formatter.label(ending.view))"
+          "if you do nothing, \(timeout.replica) times out at \(formatter.secondsText(timeout.time)), and \(end) in \(formatter.label(ending.view))"
         ]
       }
       if case .result(let name) = wait.goal, let time = ending.retryTime, !wait.isUnderWay {
         return [
-          "left alone, \(name.client) resends the request at \(formatter.secondsText(time)), and \(end)"
+          "if you do nothing, \(name.client) resends the request at \(formatter.secondsText(time)), and \(end)"
         ]
       }
-      return ["left alone, \(end)"]
+      if case .phase(_, _, let id) = wait.goal, let time = ending.retryTime, !wait.isUnderWay {
+        return [
+          "if you do nothing, \(id)'s resend timer expires at \(formatter.secondsText(time)), and \(end)"
+        ]
+      }
+      return ["if you do nothing, \(end)"]
     }
   }
 }

@@ -172,7 +172,12 @@ extension EventFormatter {
     case .silence: "is silent"
     case .equivocation(let plan):
       plan.colludingPrimary.map { "colludes with \($0)" } ?? "equivocates"
-    case .misconduct(let misconduct): misconduct.kind.title(under: settings)
+    case .misconduct(let fault):
+      switch fault.parameter {
+      case .message(let kind): "withholds \(kind.pluralName)"
+      case .client(let client): "censors \(client)"
+      default: fault.kind.title(under: settings)
+      }
     }
   }
 

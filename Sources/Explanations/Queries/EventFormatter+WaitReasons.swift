@@ -28,10 +28,12 @@ extension EventFormatter {
     case .notAsked: "not sent yet"
     case .notProposed: "nothing proposed yet"
     case .notYet where reason.causes.first?.fact.topic == .requestsUnknown: "only the digest known"
-    case .notYet(_, .prePrepared, _): "no PRE-PREPARE yet"
+    case .notYet(_, .prePrepared, _)
+    where [.inFlight, .held, .heldOnLink, .cut, .notProposed].contains(
+      reason.causes.first?.fact.topic):
+      "no PRE-PREPARE yet"
     case .notYet(_, .executed, let n): "\(n.label) not executed yet"
     case .notYet(_, let phase, _): "not \(phase.name)"
-    case .apart(let replica, _): "connected to the other copy of \(replica)"
     case .unusableMAC: "unusable MAC"
     case .message(_, _, _, .copy(.onItsWay, _)): "in flight"
     case .message(_, _, _, .copy(.held, _)), .message(_, _, _, .heldOnLink): "held back"
@@ -270,6 +272,7 @@ extension EventFormatter {
       "\(message) (#\(id ?? 0)) arrives at \(secondsText(arrivalTime))"
     case .copy(.held, let id): "\(message) (#\(id ?? 0)) is held back"
     case .copy(.judged(let result), _): "\(message) is rejected: \(sentence(result))"
+    case .copy(.unknown, _): "\(message) is missing"
     case .copy: "\(message) is lost"
     case .heldOnLink: "\(message) is held back on link \(from)>\(to)"
     case .cut(let affectsOnlySomeMessages):

@@ -30,7 +30,7 @@ extension QuorumFormatter {
       }
       let signers: [String] = replica.stableProof.checkpoints.map(\.replica).sorted().map(
         \.description)
-      let isFetched: Bool = !column.isTwin && progress(of: n, in: column)?.digest == nil
+      let isFetched: Bool = !column.isTwin && world.executedDigest(at: n, by: column.replica) == nil
       return
         "\(isFetched ? "keeps no" : "has discarded its") messages for \(n.label), because checkpoint \(replica.lowWatermark.number) is stable, "
         + "with CHECKPOINTs from \(signers.joined(separator: ", ")) (section 4.3)"
@@ -150,6 +150,9 @@ extension QuorumFormatter {
   func absenceLabel(of vote: VoteStatus, in column: QuorumColumn) -> String {
     let n: SequenceNumber = vote.kind == .checkpoint ? table.checkpoint : table.sequence
     let reason: Reason = world.whyMissing(vote, for: n, in: column)
+    if case .apart = reason.fact {
+      return "connected to \(column.replica)\(column.isTwin ? "" : "'") only"
+    }
     if case .votedOtherwise = reason.fact,
       let digest = world.instance(of: vote.sender, connectedTo: .replica(column.replica)).log[n]?
         .prePrepare?.digest

@@ -1,3 +1,4 @@
+internal import CrashTolerant
 internal import Evidence
 internal import Language
 internal import PBFT
@@ -58,6 +59,12 @@ extension ViewChangeCaptions {
       return world.rulesOff.contains(.latestNormalView)
         ? "the longest log is taken, as latest-normal-view is disabled"
         : "the log with the latest normal view is taken, and the longest if several tie"
+    }
+    if let leader = table.primary.flatMap(world.paxosReplica), leader.promisedBallot == table.view,
+      leader.promises.flatMap(\.acceptedEntries).contains(where: { $0.sequence == n && $0.isChosen }
+      )
+    {
+      return "a PROMISE reports that it is already chosen"
     }
     if table.newViewRows[0].entries[n] == .proposed(Batch.null.digest) {
       return "a no-op fills the gap"

@@ -130,7 +130,7 @@ extension ViewChangeCaptions {
   /// A note on the timeouts that the look-ahead has found.
   private var comingTimeoutNotes: [ViewChangeNote] {
     replicasTimingOut.prefix(1).map {
-      ViewChangeNote(.waiting, ["Left alone, \($0) times out and gives up \(viewName)."])
+      ViewChangeNote(.waiting, ["If you do nothing, \($0) times out and gives up \(viewName)."])
     }
   }
 

@@ -146,7 +146,7 @@ package struct ViewChangeCaptions: Sendable {
   package func name(ofResult index: Int) -> String {
     let name: String =
       replicationProtocol.hasBallots
-      ? "re-proposed"
+      ? "new log"
       : replicationProtocol.viewChangeKinds[replicationProtocol.viewChangeKinds.count - 1].rawValue
     return table.newViewRows.count > 1
       ? "\(name) \(index + 1)" : pbftFormatter == nil ? name : "\(name) (O)"

@@ -123,7 +123,7 @@ extension ViewChangeFormatter {
     return switch arrival.status {
     case .unsent, .unknown: "was sent none"
     case .own: "is the sender"
-    case .onItsWay(let arrivalTime): "receives it at \(arrivalTime.roundedSecondsText) s"
+    case .onItsWay: "has not received it (in flight)"
     case .held: "is waiting for it (held back)"
     case .lost(let loss): "never received it (\(formatter.briefLossReason(loss)))"
     case .gone: "lost it in a crash"
@@ -132,7 +132,7 @@ extension ViewChangeFormatter {
       case .rejected: "rejected it at \(time) s"
       case .kept where result.rule == .ownWords: "cannot verify it yet"
       case .notNeeded: "received it but no longer needed it"
-      default: "counted it at \(time) s"
+      default: "accepted it at \(time) s"
       }
     }
   }

@@ -57,7 +57,7 @@ extension ViewChangeFormatter {
     guard case .runs(.request(let request)) = replica.timerState else { return "its timer" }
     // A replica normally stops the timer when the request executes (§4.4), so "already executed"
     // appears only if the rule `timer-stops` is disabled.
-    return replica.waitingRequests.contains { $0.request == request }
+    return replica.state.replies[request.client]?.hasExecuted(request.timestamp) != true
       ? "its timer for \(request)" : "its timer for \(request) (already executed)"
   }
 

@@ -78,14 +78,21 @@ struct CommentaryDrawing: Drawing {
       : allocateRows(lastEventSentence + skippedEventsSuffix)
     return noticeLines + violationAndNoteLines + eventLines
       + (showsWaitReason && freeRows > 0
-        ? allocateRows(waitingSpans(size.columns, rows: freeRows)) : [])
+        ? waitingRows(size.columns, atMost: freeRows).flatMap { allocateRows([Span($0)]) } : [])
   }
 
-  /// Returns the fullest waiting line that fits; only a wait with a cause gets a second row.
-  private func waitingSpans(_ columns: Int, rows: Int) -> [Span] {
-    let rows: Int = scene.overview.waits.first?.causes.isEmpty == false ? min(rows, 2) : 1
-    let texts: [[Span]] = waitReasonTexts.map { [Span($0)] }
-    return texts.first { $0.wrapped(width: columns).count <= rows } ?? texts.last ?? []
+  /// Returns the fullest waiting line that fits, with the cause on a row of its own if necessary.
+  private func waitingRows(_ columns: Int, atMost rows: Int) -> [String] {
+    let candidates: [[String]] = DiagnosisFormatter(scene.overview, in: world, formatter)
+      .waitingLineSentences
+    for sentences in candidates {
+      let text: String = sentences.joined(separator: " ")
+      if text.columns <= columns { return [text] }
+      guard rows > 1, sentences.count > 1 else { continue }
+      if sentences.allSatisfy({ $0.columns <= columns }) { return sentences }
+      if [Span(text)].wrapped(width: columns).count == 2 { return [text] }
+    }
+    return [firstFitting(columns, waitReasonTexts)]
   }
 
   /// Returns the status message, which is the first of the following that applies.

@@ -105,7 +105,9 @@ extension Model {
     if case .control = key, key != .control("u"), keys.isRebound(key) { return false }
     if window != nil { return window?.setSearchFilter(filter, after: key) == true }
     if case .character(let character) = key, character.isUppercase, !typesCapital(key) {
-      interruptedSearch = InterruptedSearch(tab: tab, filter: filter)
+      if activeFilter?.text.last?.isLetter != true {
+        interruptedSearch = InterruptedSearch(tab: tab, filter: filter)
+      }
       return false
     }
     withContext { $0.tabs[$0.tab].setSearchFilter(filter, in: $1.scene) }
@@ -121,8 +123,8 @@ extension Model {
   func typesCapital(_ key: Key) -> Bool {
     guard let filter = activeFilter else { return false }
     return switch keys.action(for: key, on: tab) {
-    // These would change the run at the first letter of a word such as "Prepare".
-    case .runFromStart, .replayWithoutCommand: true
+    // This would replay the run at the first letter of a word such as "Prepare".
+    case .runFromStart: true
     case _ where !filter.acceptsSentences: false
     case .showTab(let tab): !filter.isEmpty || tab == .message
     case .exercises: !filter.isEmpty

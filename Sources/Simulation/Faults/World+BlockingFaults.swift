@@ -6,7 +6,7 @@ extension World {
   package func fault(of id: ReplicaID, blocking message: Message, to recipient: Principal)
     -> ActiveFault.Behaviour?
   {
-    activeFaults(of: id).first { fault in
+    faultsWithholdingFirst(of: id).first { fault in
       // A logged message need not have the MACs with which it was sent.
       if fault.adversary is BadMAC {
         return fault.canBlock(message.kind, to: recipient, in: settings.protocol)
@@ -27,10 +27,18 @@ extension World {
     of id: ReplicaID, blocking kind: Message.Kind, for n: SequenceNumber? = nil,
     to recipient: Principal?
   ) -> ActiveFault.Behaviour? {
-    activeFaults(of: id).first {
+    faultsWithholdingFirst(of: id).first {
       $0.canBlock(kind, to: recipient, in: settings.protocol)
         && $0.scope.covers(n, to: recipient, in: summary(of: id).view)
     }?.behaviour
+  }
+
+  /// How a fault would alter a message does not matter if another one withholds it.
+  private func faultsWithholdingFirst(of id: ReplicaID) -> [ActiveFault] {
+    func withholds(_ fault: ActiveFault) -> Bool {
+      fault.adversary is MessageWithholder || fault.adversary is Equivocator
+    }
+    return activeFaults(of: id).filter(withholds) + activeFaults(of: id).filter { !withholds($0) }
   }
 }
 

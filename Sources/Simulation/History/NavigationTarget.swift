@@ -10,7 +10,7 @@ public enum NavigationTarget: Hashable, Sendable {
   /// Any notable event: a view change, refused message, invariant violation, stable checkpoint,
   /// completed state transfer, fault or view-change timeout.
   case event
-  /// The first replica enters a view, or a Multi-Paxos candidate becomes the leader.
+  /// The first replica enters a view.
   case view
   /// A message is refused because it fails a protocol check.
   case refusal
@@ -60,7 +60,7 @@ public struct StepMarks: OptionSet, Hashable, Sendable {
   @inlinable public init(rawValue: UInt32) { self.rawValue = rawValue }
 
   public static let phase = StepMarks(rawValue: 1)
-  /// The first replica enters a view, or a Multi-Paxos candidate becomes the leader.
+  /// The first replica enters a view.
   public static let view = StepMarks(rawValue: 2)
   /// A replica enters a view, or begins to change to one.
   public static let viewChange = StepMarks(rawValue: 4)
@@ -167,11 +167,9 @@ extension World {
     return !executions.contains { $0.digest == digest && $0.replicaMask & otherReplicasMask != 0 }
   }
 
-  /// Whether `view` starts now that `replica` has entered it.
+  /// Whether no other replica has entered `view` or a later one.
   fileprivate func isFirst(_ replica: ReplicaID, in view: View) -> Bool {
-    // An acceptor adopts a ballot before its owner is elected.
-    if settings.protocol.toleratesOnlyCrashes { return isRunningLeader(replica, of: view) }
-    return !machines.contains { other in
+    !machines.contains { other in
       let enteredView: View? =
         pbftReplica(other)?.enteredView
         ?? viewStatus(of: other).flatMap { $0.isActive ? $0.view : nil }

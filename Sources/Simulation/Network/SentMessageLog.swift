@@ -104,9 +104,18 @@ extension World {
   /// The count includes duplicates made by the network, and messages that a faulty sender withheld.
   public var copiesSent: Int { lastMessageID }
 
-  /// Returns false if it is known that no message that matches the pattern has been sent.
-  package func mayHaveSent(_ pattern: LinkPattern) -> Bool {
-    !recordingOptions.contains(.fullHistory) || runRecord.sentMessages.mayContain(pattern)
+  /// Returns false if it is known that no message that matches the pattern has been lost.
+  package func mayHaveLost(_ pattern: LinkPattern) -> Bool {
+    !recordingOptions.isSuperset(of: [.fullHistory, .traceEvents])
+      || runRecord.lostMessages.mayContain(pattern)
+  }
+
+  @inline(never)
+  mutating func recordLoss(in event: TraceEvent.Kind) {
+    guard case .drop(_, let message, let from, let to, let loss) = event, loss != .withheld,
+      recordingOptions.contains(.fullHistory)
+    else { return }
+    runRecord.lostMessages.add(message, on: Link(from, to))
   }
 
   /// Returns the number of sent messages that match a pattern, including lost ones.

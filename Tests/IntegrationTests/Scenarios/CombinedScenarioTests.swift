@@ -35,7 +35,7 @@ import TmuxSupport
       "why-pending-hand-over",
       [
         "epoch 0 ends with the checkpoint at seq 2",
-        "CHECKPOINT is lost on link R1>R0, which loses 100% of such messages",
+        "CHECKPOINT is lost; link R1>R0 loses 100% of such messages",
       ], "timer"
     ),
     (
@@ -59,9 +59,9 @@ import TmuxSupport
   }
 
   @Test(arguments: [
-    ("why-pending-hand-over", 1, 3, "(try `heal`):", "epoch 0 ends with the checkpoint at seq 2"),
+    ("why-pending-hand-over", 1, 3, "type `heal`", "epoch 0 ends with the checkpoint at seq 2"),
     (
-      "why-vr-recovering-primary", 0, 1, "(try `fire R1 view-change`):",
+      "why-vr-recovering-primary", 0, 1, "type `fire R1 view-change`",
       "R0, the primary of view 0, is recovering"
     ),
   ])
@@ -69,14 +69,15 @@ import TmuxSupport
     name: String, replica: Int, n: Int, remedy: String, cause: String
   ) throws {
     let world = try play(name).history.world
+    let query = Query.replicaPhase(ReplicaID(replica), .executed, SequenceNumber(n))
     let lines = world.formatter.answer(
-      .replicaPhase(ReplicaID(replica), .executed, SequenceNumber(n)), in: world)
-    #expect(lines[0].hasSuffix(remedy) && lines[1].contains(cause), "\(lines)")
+      query, in: world, from: Diagnosis(query.subject(in: world), of: world).completed)
+    #expect(lines.last?.hasSuffix(remedy) == true && lines[1].contains(cause), "\(lines)")
   }
 
   @Test(arguments: [
-    ("vr-wrong-wait", ["REPLY from R0 reaches alice", "R2 times out"], "alice retries"),
-    ("paxos-wrong-wait", ["PROMISE from R2 reaches R1"], "reaches R0"),
+    ("vr-wrong-wait", ["Waiting for a timeout", "R0 has crashed"], "resend"),
+    ("paxos-wrong-wait", ["Waiting for 1 more PROMISE at R1"], "R0 has crashed"),
   ])
   func `the screen shows what a client is waiting for`(
     name: String, expectedTexts: [String], unexpectedText: String

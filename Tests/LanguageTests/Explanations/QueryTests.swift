@@ -1,3 +1,4 @@
+import Evidence
 import Explanations
 import Language
 import PBFT
@@ -21,27 +22,31 @@ import Testing
     let formatter = EventFormatter(labelledDigests: world.requestLabels, cluster: world.cluster)
     let query = try Query(parsing: question, in: Vocabulary(Self.configuration))
     #expect(try Query(parsing: query.text, in: Vocabulary(Self.configuration)) == query)
-    return formatter.answer(query, in: world)
+    return formatter.answer(
+      query, in: world, from: Diagnosis(query.subject(in: world), of: world).completed)
   }
 
   @Test func `the "why" command explains why a replica has or has not reached a phase`() throws {
     let stuckWorld = try world(["crash R3", "cut R2>R1", "request alice put x 1", "run 170ms"])
     #expect(
       try answer("why R1 prepared 1", in: stuckWorld).dropFirst() == [
-        "  R1 has 1 of 2 required PREPAREs for seq 1; any one of R2 and R3 would be enough",
-        "    the link faults prevent any new request from committing (try `heal`)",
-        "    R2's PREPARE is lost, because link R2>R1 is cut (try `heal R2>R1`)",
-        "    R3 has crashed (try `restart R3`)",
+        "  R1 has 1 of 2 required PREPAREs for seq 1",
+        "    the link faults prevent any new request from committing",
+        "    R2's PREPARE is lost, because link R2>R1 is cut",
+        "    R3 has crashed", "  R3 can still supply one after a restart",
+        "  R2 can still supply one once the faults are repaired",
+        "  if you do nothing, this wait is not over by 62 s",
+        "  to end the wait, type `heal R2>R1`",
       ])
     #expect(
-      try answer("why R3 executed 1", in: stuckWorld) == [
-        "R3 has not executed seq 1 (try `restart R3`):", "  R3 has crashed (try `restart R3`)",
+      try answer("why R3 executed 1", in: stuckWorld).prefix(2) == [
+        "R3 has not executed seq 1:", "  R3 has crashed",
       ])
     #expect(
-      try answer("why R1 pre-prepared 2", in: stuckWorld) == [
-        "R1 has not pre-prepared seq 2 (try `request bob append x 1`):",
+      try answer("why R1 pre-prepared 2", in: stuckWorld).prefix(3) == [
+        "R1 has not pre-prepared seq 2:",
         "  R0, the primary of view 0, has not proposed seq 2",
-        "    no client has sent another request (try `request bob append x 1`)",
+        "    no client has sent another request",
       ])
     #expect(
       try answer("why R1 pre-prepared 99", in: stuckWorld).first?
@@ -66,15 +71,14 @@ import Testing
     throws
   {
     let cases = [
-      (["run 130ms"], "run until R2 committed 1"),
-      (["crash R1", "crash R3", "run 130ms"], "restart R1"),
-      (["partition R0 R1 alice bob | R2 R3", "run 5s"], "heal"),
+      (["run 130ms"], "this wait ends at 0.24 s"),
+      (["crash R1", "crash R3", "run 130ms"], "type `restart R1`"),
+      (["partition R0 R1 alice bob | R2 R3", "run 5s"], "type `heal`"),
     ]
-    for (lines, suggestedCommand) in cases {
+    for (lines, advice) in cases {
       let world = try world(["request alice put x 1"] + lines)
       #expect(
-        try answer("why R2 committed 1", in: world).first
-          == "R2 has not committed seq 1 (try `\(suggestedCommand)`):")
+        try answer("why R2 committed 1", in: world).last?.hasSuffix(advice) == true)
     }
   }
 
@@ -83,7 +87,7 @@ import Testing
     let lines = try answer("why", in: stuckWorld)
     #expect(
       lines.prefix(2) == [
-        "alice/1 is waiting:", "  R0, the primary of view 0, has crashed (try `restart R0`)",
+        "alice/1 is waiting:", "  R0, the primary of view 0, has crashed",
       ])
     #expect(try answer("why alice", in: stuckWorld) == lines)
     #expect(try answer("why bob", in: stuckWorld) == ["bob has no outstanding request"])

@@ -33,11 +33,11 @@ import Testing
     Situation(
       "a crashed primary, and nobody suspects it",
       ["crash R0", "request alice put x 1", "run 500ms"],
-      "alice/1 is waiting: R0, the primary of view 0, has crashed (try `restart R0`). No view-change timer is running, because R1, R2 and R3 have not received the request. alice's retry timer expires at 1.032574 s"
+      "alice/1 is waiting: R0, the primary of view 0, has crashed. No view-change timer is running, because R1, R2 and R3 have not received the request. alice's retry timer is set for 1.032574 s"
     ),
     Situation(
       "a crashed primary, and timers run", ["crash R0", "request alice put x 1", "run 1200ms"],
-      "alice/1 is waiting: R0, the primary of view 0, has crashed (try `restart R0`). R1's view-change timer expires at 3.159173 s"
+      "alice/1 is waiting: R0, the primary of view 0, has crashed. R1's view-change timer is set for 3.159173 s"
     ),
     Situation(
       "a VIEW-CHANGE is held, and R3 is crashed",
@@ -45,33 +45,33 @@ import Testing
         "request alice put x 1", "run 1s", "request alice put x 2", "run 1s", "crash R3",
         "hold R2>R1", "request alice put x 3", "run 2500ms",
       ],
-      "alice/3 is waiting: R1, the primary of view 1, has 2 of 3 required VIEW-CHANGEs; any one of R2 and R3 would be enough. The link faults prevent any new request from committing (try `heal`). R2's VIEW-CHANGE is held back on link R2>R1 (try `heal R2>R1`). R3 has crashed (try `restart R3`)"
+      "alice/3 is waiting: R1, the primary of view 1, has 2 of 3 required VIEW-CHANGEs. The link faults prevent any new request from committing. R2's VIEW-CHANGE is held back on link R2>R1. R3 has crashed"
     ),
     Situation(
       "a silent primary", ["silence R0", "request alice put x 1", "run 1200ms"],
-      "alice/1 is waiting: R0, the primary of view 0, is silent (try `honest R0`). R3's view-change timer expires at 3.115122 s"
+      "alice/1 is waiting: R0, the primary of view 0, is silent. R3's view-change timer is set for 3.115122 s"
     ),
     Situation(
       "the client is cut off", ["cut alice>*", "request alice put x 1", "run 500ms"],
-      "alice/1 is waiting: R0, the primary of view 0, has not received alice/1. REQUEST from alice to R0 is lost, because link alice>R0 is cut (try `heal alice>R0`). No view-change timer is running, because R1, R2 and R3 have not received the request. REQUEST from alice to R1 is lost, because link alice>R1 is cut (try `heal alice>R1`). REQUEST from alice to R2 is lost, because link alice>R2 is cut (try `heal alice>R2`). REQUEST from alice to R3 is lost, because link alice>R3 is cut (try `heal alice>R3`)"
+      "alice/1 is waiting: R0, the primary of view 0, has not received alice/1. REQUEST from alice to R0 is lost, because link alice>R0 is cut. No view-change timer is running, because R1, R2 and R3 have not received the request. REQUEST from alice to R1 is lost, because link alice>R1 is cut. REQUEST from alice to R2 is lost, because link alice>R2 is cut. REQUEST from alice to R3 is lost, because link alice>R3 is cut"
     ),
     Situation(
       "the client's replies are cut off", ["cut *>alice", "request alice put x 1", "run 500ms"],
-      "alice/1 is waiting: alice has 0 of 2 required replies. R0's REPLY is lost, because link R0>alice is cut (try `heal R0>alice`). R1's REPLY is lost, because link R1>alice is cut (try `heal R1>alice`). R2's REPLY is lost, because link R2>alice is cut (try `heal R2>alice`). R3's REPLY is lost, because link R3>alice is cut (try `heal R3>alice`)"
+      "alice/1 is waiting: alice has 0 of 2 required replies. R0's REPLY is lost, because link R0>alice is cut. R1's REPLY is lost, because link R1>alice is cut. R2's REPLY is lost, because link R2>alice is cut. R3's REPLY is lost, because link R3>alice is cut"
     ),
     Situation(
       "PREPAREs and COMMITs on a cut link",
       ["crash R3", "cut R2>R1", "cut R1>R2", "request alice put x 1", "run 500ms"],
-      "alice/1 is waiting: R0 has 1 of 3 required COMMITs for seq 1; any 2 of R1, R2 and R3 would be enough. The link faults prevent any new request from committing (try `heal`). R1 has 1 of 2 required PREPAREs for seq 1; any one of R2 and R3 would be enough. R2's PREPARE is lost, because link R2>R1 is cut (try `heal R2>R1`). R3 has crashed (try `restart R3`). R2 has 1 of 2 required PREPAREs for seq 1; any one of R1 and R3 would be enough. R1's PREPARE is lost, because link R1>R2 is cut (try `heal R1>R2`)"
+      "alice/1 is waiting: R0 has 1 of 3 required COMMITs for seq 1. The link faults prevent any new request from committing. R1 has 1 of 2 required PREPAREs for seq 1. R2's PREPARE is lost, because link R2>R1 is cut. R3 has crashed. R2 has 1 of 2 required PREPAREs for seq 1. R1's PREPARE is lost, because link R1>R2 is cut"
     ),
     Situation(
       "two of four are crashed", ["crash R2", "crash R3", "request alice put x 1", "run 500ms"],
-      "alice/1 is waiting: R0 has 1 of 2 required PREPAREs for seq 1; any one of R2 and R3 would be enough. R2 has crashed (try `restart R2`). R3 has crashed (try `restart R3`). R1's view-change timer expires at 2.186599 s"
+      "alice/1 is waiting: R0 has 1 of 2 required PREPAREs for seq 1. R2 has crashed. R3 has crashed. R1's view-change timer is set for 2.186599 s"
     ),
     Situation(
       "a partition into two halves",
       ["partition R0 R1 alice | R2 R3", "request alice put x 1", "run 10s"],
-      "alice/1 is waiting: R1, the primary of view 1, has 2 of 3 required VIEW-CHANGEs; any one of R2 and R3 would be enough. The link faults prevent any new request from committing (try `heal`). R2 has not started a view change to view 1. R2's view-change timer is not running: no request is waiting. REQUEST from alice to R2 is lost, because link alice>R2 is cut (try `heal alice>R2`). R3 has not started a view change to view 1. R3's view-change timer is not running: no request is waiting. REQUEST from alice to R3 is lost, because link alice>R3 is cut (try `heal alice>R3`)"
+      "alice/1 is waiting: R1, the primary of view 1, has 2 of 3 required VIEW-CHANGEs. The link faults prevent any new request from committing. R2 has not started a view change to view 1. R2's view-change timer is not running: no request is waiting. REQUEST from alice to R2 is lost, because link alice>R2 is cut. R3 has not started a view change to view 1. R3's view-change timer is not running: no request is waiting. REQUEST from alice to R3 is lost, because link alice>R3 is cut"
     ),
     Situation(
       "equivocation",
@@ -79,7 +79,7 @@ import Testing
         "equivocate R0 alice/1>R1,R2 bob/1>R3", "request alice append x a",
         "request bob append x b", "run 400ms",
       ],
-      "alice/1 is waiting: R1 has 2 of 3 required COMMITs for seq 1. R0 equivocates (try `honest R0`). R3 has accepted a different request for seq 1. R1's view-change timer expires at 2.125816 s"
+      "alice/1 is waiting: R1 has 2 of 3 required COMMITs for seq 1. R0 equivocates. R3 has accepted a different request for seq 1. R1's view-change timer is set for 2.125816 s"
     ),
     Situation(
       "a gap",
@@ -88,7 +88,7 @@ import Testing
         "forge R0>R1 PRE-PREPARE v0 n3 alice/1", "forge R0>R2 PRE-PREPARE v0 n3 alice/1",
         "forge R0>R3 PRE-PREPARE v0 n3 alice/1", "run 500ms",
       ],
-      "alice/1 is waiting: R1 has committed seq 3 but must execute seq 1 first. R0 is silent (try `honest R0`). R1's view-change timer expires at 2.326599 s"
+      "alice/1 is waiting: R1 has committed seq 3 but must execute seq 1 first. R0 is silent. R1's view-change timer is set for 2.326599 s"
     ),
     Situation(
       "the window is full, since CHECKPOINTs are lost", world: "K=2 L=2 W=2",
@@ -98,12 +98,12 @@ import Testing
         "drop CHECKPOINT R2>R0",
         "run 100ms", "request alice put x 3", "run 100ms",
       ],
-      "alice/3 is waiting: seq 3 is above R0's high watermark (H = 2). R0 has 1 of 3 required CHECKPOINTs for seq 2; any 2 of R1, R2 and R3 would be enough. R1's CHECKPOINT is lost. R0's resend timer expires at 2.248213 s. R2's CHECKPOINT is lost. R3 has crashed (try `restart R3`)"
+      "alice/3 is waiting: seq 3 is above R0's high watermark (H = 2). R0 has 1 of 3 required CHECKPOINTs for seq 2. R1's CHECKPOINT is lost. R0's resend timer is set for 2.248213 s. R2's CHECKPOINT is lost. R3 has crashed"
     ),
     Situation(
       "flow control", world: "W=1 clients=3",
       ["hold R1>*", "crash R3", "request alice put x 1", "request bob put x 2", "run 300ms"],
-      "alice/1 is waiting: R1 has 1 of 3 required COMMITs for seq 1; any 2 of R0, R2 and R3 would be enough. The link faults prevent any new request from committing (try `heal`). R0 has 1 of 2 required PREPAREs for seq 1; any one of R1 and R3 would be enough. R1's PREPARE is held back on link R1>R0 (try `heal R1>R0`). R3 has crashed (try `restart R3`). R2 has 1 of 2 required PREPAREs for seq 1; any one of R1 and R3 would be enough. R1's PREPARE is held back on link R1>R2 (try `heal R1>R2`)"
+      "alice/1 is waiting: R1 has 1 of 3 required COMMITs for seq 1. The link faults prevent any new request from committing. R0 has 1 of 2 required PREPAREs for seq 1. R1's PREPARE is held back on link R1>R0. R3 has crashed. R2 has 1 of 2 required PREPAREs for seq 1. R1's PREPARE is held back on link R1>R2"
     ),
     Situation(
       "a state transfer whose FETCH is held", world: "K=2 L=4 W=4",
@@ -113,16 +113,16 @@ import Testing
         "request alice put x 1", "run 1s", "request alice put x 1", "run 1s", "crash R2",
         "request bob put x 2", "run 1s",
       ],
-      "bob/8 is waiting: R0 has 1 of 2 required PREPAREs for seq 18; any one of R2 and R3 would be enough. The link faults prevent any new request from committing (try `heal`). R3 has not pre-prepared seq 18. Seq 18 is above R3's high watermark (H = 4). R3 has not executed seq 2. R3 is fetching the state at seq 16 from R1 or any other holder (attempt 3). FETCH from R3 to R0 is held back on link R3>R0 (try `heal R3>R0`). R2 has crashed (try `restart R2`)"
+      "bob/8 is waiting: R0 has 1 of 2 required PREPAREs for seq 18. The link faults prevent any new request from committing. R3 has not pre-prepared seq 18. Seq 18 is above R3's high watermark (H = 4). R3 has not executed seq 2. R3 is fetching the state at seq 16 (attempt 3). FETCH from R3 to R0 is held back on link R3>R0. R2 has crashed"
     ),
     Situation(
       "a lossy link",
       ["crash R3", "lose R1>R2 100%", "lose R2>R1 100%", "request alice put x 1", "run 500ms"],
-      "alice/1 is waiting: R0 has 1 of 3 required COMMITs for seq 1; any 2 of R1, R2 and R3 would be enough. The link faults prevent any new request from committing (try `heal`). R1 has 1 of 2 required PREPAREs for seq 1; any one of R2 and R3 would be enough. R2's PREPARE is lost on link R2>R1, which loses 100% of its messages (try `heal R2>R1`). R3 has crashed (try `restart R3`). R2 has 1 of 2 required PREPAREs for seq 1; any one of R1 and R3 would be enough. R1's PREPARE is lost on link R1>R2, which loses 100% of its messages (try `heal R1>R2`)"
+      "alice/1 is waiting: R0 has 1 of 3 required COMMITs for seq 1. The link faults prevent any new request from committing. R1 has 1 of 2 required PREPAREs for seq 1. R2's PREPARE is lost; link R2>R1 loses 100% of its messages. R3 has crashed. R2 has 1 of 2 required PREPAREs for seq 1. R1's PREPARE is lost; link R1>R2 loses 100% of its messages"
     ),
     Situation(
       "the NEW-VIEW is held", ["crash R0", "request alice put x 1", "hold R1>*", "run 5s"],
-      "alice/1 is waiting: 1 of 3 required replicas is active in view 1. The link faults prevent any new request from committing (try `heal`). R2 is waiting for R1's NEW-VIEW for view 1. R1's NEW-VIEW is held back on link R1>R2 (try `heal R1>R2`). R3 is waiting for R1's NEW-VIEW for view 1. R1's NEW-VIEW is held back on link R1>R3 (try `heal R1>R3`). R0 has crashed (try `restart R0`)"
+      "alice/1 is waiting: 1 of 3 required replicas is active in view 1. The link faults prevent any new request from committing. R2 is waiting for R1's NEW-VIEW for view 1. R1's NEW-VIEW is held back on link R1>R2. R3 is waiting for R1's NEW-VIEW for view 1. R1's NEW-VIEW is held back on link R1>R3. R0 has crashed"
     ),
   ]
 
@@ -149,7 +149,7 @@ import Testing
   @Test(
     arguments: ["n=4", "tentative=on"],
     [
-      (["corrupt R0", "request alice get x", "run 70ms"], "required PREPAREs for seq 2"),
+      (["corrupt R0", "request alice get x", "run 70ms"], "PRE-PREPARE from R0 to R1"),
       (
         [0, 1, 1, 2, 2, 2, 3, 3, 3, 3].map { "corrupt R\($0)" } + [
           "request alice get x", "run 500ms",

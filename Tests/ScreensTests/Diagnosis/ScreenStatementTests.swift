@@ -20,7 +20,7 @@ private let request = "request alice append x a"
       "V",
       [
         "counted ┤ 1 of 3 3 of 3", "R1 has 1 of 3 required acknowledged",
-        "Left alone, R3 times out",
+        "If you do nothing, R3 times out",
       ], "held"
     ),
     (
@@ -57,9 +57,37 @@ private let request = "request alice append x a"
       request, "3 c 2 c } }",
       ["R0 times out", "(a primary's timer: not in the paper's section 4)"], "resent"
     ),
+    (
+      "cut COMMIT *>R1 n1; load 300ms; run 1300ms", "V 1 enter enter", ["its timer for alice/1"],
+      "already executed"
+    ),
+    (
+      "world auth=macs; misbehave alice bad-mac to backups; \(request); run 500ms", "Q",
+      ["R1 R2 R3 (not pre-prepared)"], "no PRE-PREPARE"
+    ),
+    (
+      "world auth=macs; misbehave R1 bad-mac; crash R3; \(request); run 500ms", "",
+      ["R1 sends invalid MACs"], "lost"
+    ),
+    (
+      "world protocol=paxos; cut COMMIT *>R1; \(request); run 1s; crash R0; cut alice>R2; cut ACCEPT R1>R2; \(request); run 3700ms",
+      "V",
+      [
+        "seq 1 gets A: a PROMISE reports that it is already chosen",
+        "seq 2 gets B: no PROMISE reports a value",
+      ], "re-proposed"
+    ),
+    (
+      "world protocol=paxos n=5; crash R0; cut R1>*; timeout R1 300ms; \(request); run 1800ms", "",
+      ["Waiting for a timeout"], "more PROMISEs"
+    ),
+    (
+      "world n=7; fire R5 view-change; fire R6 view-change; run 3s", "",
+      ["R5 and R6 alone have asked for view 1"], "Waiting"
+    ),
     (request, "c }", ["times out"], "section 4"),
     (
-      request, "right down down down x ] ] ] right right",
+      request, "right down down down x ] ] ] right",
       ["resends PRE-PREPARE", "(retransmission: not in"], "resent"
     ),
     (

@@ -16,7 +16,7 @@ private let request = "request alice append x a"
     (request, "Waiting for alice's request at the primary R0"),
     (
       "\(request); drop #1",
-      "alice's REQUEST to R0 is lost. Waiting for alice to resend the request"
+      "alice's REQUEST to R0 was lost. Waiting for alice to resend the request"
     ),
     ("crash R3; \(request); run 100ms", "Waiting for 2 PREPAREs for seq 1 at R0"),
     ("crash R0; \(request)", "The primary R0 has crashed. Waiting for a timeout and a view change"),
@@ -27,7 +27,7 @@ private let request = "request alice append x a"
     ),
     (
       "\(request); run 1s; crash R0; restart R0 amnesia; request bob put y 1; run 500ms",
-      "R1, R2 and R3 have another request at seq 1. Waiting for a timeout and a view change"
+      "R1, R2 and R3 have executed another request at seq 1. Waiting for a timeout and a view change"
     ),
     (
       "partition R0 R1 R2 | R3; \(request); run 5s",

@@ -43,7 +43,7 @@ private let request = "request alice append x a"
     (
       "fire R1 view-change; fire R2 view-change; run until R1 view 1; drop each NEW-VIEW; crash R1; \(request); run 500ms",
       "y",
-      ["times out at 2.16 s, and the wait ends at 2.62 s in view 2"], "restart"
+      ["times out at 2.16 s, and this wait ends at 2.62 s in view 2"], "restart"
     ),
   ]
 

@@ -34,7 +34,7 @@ import Testing
   @Test(arguments: [
     (["lose COMMIT *>R3"], "COMMITs to R3 lost"),
     (["lose COMMIT *>R0", "lose COMMIT *>R1", "lose COMMIT *>R2"], "COMMITs to R0-R2 lost"),
-    (["cut COMMIT *>* v0", "hold every PREPARE *>* v1"], "COMMITs cut, PREPAREs held"),
+    (["cut COMMIT *>* v0", "hold every PREPARE *>* v1"], "v0 COMMITs cut, v1 PREPAREs held"),
     (["delay R0>* 1s", "delay R1>* 1s"], "links from R0 R1 slow"),
     (["cut R0>R1", "cut R0>R2", "cut R1>R3"], "some links cut"),
     (["cut R0>R1", "delay R2>* 1s", "hold R3>R1"], "link cut +2 more"),

@@ -75,7 +75,8 @@ import Testing
           header.contains(#/link|partition|COMMITs|PREPAREs/#) == !faultyLinks.isEmpty,
           "round \(round): \(header)")
         #expect(
-          header.contains(#/\bT\b/#) == !customTimeoutReplicas.isEmpty, "round \(round): \(header)")
+          header.contains(#/\b(T|timeout)\b/#) == !customTimeoutReplicas.isEmpty,
+          "round \(round): \(header)")
       }
       let scene = Scene(driver.model)
       for replica in driver.model.world.replicas {

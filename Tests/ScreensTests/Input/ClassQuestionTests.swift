@@ -67,7 +67,7 @@ import Testing
       "1 A executed ≠ 1 B executed ≠"),
     Question(
       "What does a 2–2 partition do?", within: 4, "b p enter }", "side 1: R0 R1", "side 2: R2 R3",
-      "blocked by the partition"),
+      "A partition separates R2 and R3 from R0 and R1"),
     Question(
       "And healing it?", within: 12, "b p enter } b h enter ] ] ]", "alice got the result \"a\"",
       "safe ✓"),
@@ -93,7 +93,7 @@ import Testing
       "view 1 primary R1", "O is empty"),
     Question(
       "What if the primary ignores alice?", "b c e n enter ] ] ]", "1 null prepared",
-      "1 not sent", "or a timeout; R2 times out"),
+      "1 not sent", "Waiting for a timeout"),
     Question(
       "What if the old primary comes back?", "c ) c ] ] ] ]", "R0 backup",
       "view 1 view 1 view 1 view 1"),

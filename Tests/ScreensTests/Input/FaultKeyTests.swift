@@ -99,7 +99,7 @@ import Testing
     driver.type(tab + "e")
     driver.press(.right, times: 14)
     let phase: String = tab == "D" ? "log: prepared" : "own log: prepared"
-    #expect(driver.shows(phase) && driver.shows("too few correct replicas agree"))
+    #expect(driver.shows(phase) && driver.shows("R3 has another request"))
   }
 
   @Test
@@ -133,12 +133,24 @@ import Testing
   }
 
   @Test(arguments: [
-    ("step 1;cut R0<>R1;step 3", "2 PREPAREs for seq 1 at R0; PREPARE from R2 reaches R0"),
-    ("partition R0 R1 | R2 R3;step 2", "2 PREPAREs for seq 1 at R0, blocked by the partition"),
-    ("equivocate R0;request bob append x 2;step 12", "2 more COMMITs for seq 1 at R1, but too few"),
-    ("crash R0;run 1500ms", "a timeout, as the primary R0 has crashed; R1 times out"),
-    ("crash R0;crash R1;run 6s", "1 more VIEW-CHANGE at R2; type :restart R1"),
-    ("delay R0>R3 500ms;run 500ms", "R3 to execute seq 1; PRE-PREPARE from R0 reaches R3"),
+    ("step 1;cut R0<>R1;step 3", "Waiting for 2 PREPAREs for seq 1 at R0"),
+    (
+      "partition R0 R1 | R2 R3;step 2",
+      "A partition separates R2 and R3 from R0 and R1. Waiting for 2 PREPAREs for seq 1 at R0; type :heal"
+    ),
+    (
+      "equivocate R0;request bob append x 2;step 12",
+      "R0 equivocates; R1 and R2 have another request at seq 1. Waiting for a timeout and a view change"
+    ),
+    ("crash R0;run 1500ms", "The primary R0 has crashed. Waiting for a timeout and a view change"),
+    (
+      "crash R0;crash R1;run 6s",
+      "R0 and R1 have crashed. Waiting for 1 more VIEW-CHANGE at R2; type :restart R1"
+    ),
+    (
+      "delay R0>R3 500ms;run 500ms",
+      "R0's PRE-PREPARE to R3 is delayed. Waiting for R3 to execute seq 1"
+    ),
   ])
   func `the status line names what the cluster is waiting for`(
     _ commands: String, _ expectedText: String
@@ -148,7 +160,7 @@ import Testing
     var driver = try ScreenDriver("")
     for line in commands.split(separator: ";") { driver.command(String(line)) }
     let waitingText = driver.model.commentary.waitReasonTexts[0]
-    #expect(waitingText.hasPrefix("Waiting for " + expectedText))
+    #expect(waitingText == expectedText)
   }
 
   @Test func `key bindings from older settings files still work, without a warning`() throws {
@@ -184,6 +196,8 @@ import Testing
     for _ in 0..<30 where !driver.words(of: "commentary").contains(expectedText) {
       driver.press(.right)
     }
-    #expect(driver.words(of: "commentary").contains(expectedText) && !driver.shows("proposes"))
+    #expect(
+      driver.words(of: "commentary").contains(expectedText)
+        && !driver.model.commentary.lastEventTexts[0].contains("proposes"))
   }
 }

@@ -87,14 +87,14 @@ import Testing
       var driverShowingDetails = driver
       driverShowingDetails.pressKeys("\(index) enter enter")
       driverShowingDetails.expect(
-        "R\(index) is a backup in view 0; its timer for alice/1 expires at \(formattedTime(timer.due))"
+        "R\(index) is a backup in view 0; its timer for alice/1 is set for \(formattedTime(timer.due))"
       )
     }
     #expect((1...3).contains { timer(driver, of: $0) != nil })
   }
 
   @Test
-  func `after a primary crash, the status line shows when the next view-change timeout is due`()
+  func `after a primary crash, "y" shows when the next view-change timeout is due`()
     throws
   {
     var driver = try ScreenDriver()
@@ -103,8 +103,8 @@ import Testing
     while !(1...3).allSatisfy({ timer(driver, of: $0) != nil }) { driver.press(.right) }
     let earliestTimer = try #require(
       (1...3).compactMap { timer(driver, of: $0) }.min { $0.due < $1.due })
-    let line = try #require(
-      driver.text.split(separator: "\n").first { $0.hasPrefix(" Waiting for ") })
+    driver.pressKeys("y")
+    let line = driver.windowWords
     #expect(line.contains("primary R0 has crashed"), "\(line)")
     #expect(
       line.contains("times out") && line.contains("\(formattedTime(earliestTimer.due)) s"),
@@ -226,7 +226,7 @@ import Testing
       let world = driver.model.world
       let runningReplicas = (1...3).map { world.replicas[$0] }
       let isViewEntered = runningReplicas.contains { $0.view == View(1) && $0.isActive }
-      let isViewRequested = runningReplicas.contains { $0.view == View(1) }
+      let isViewRequested = runningReplicas.count { $0.view == View(1) } >= 2
       let expectedHeader =
         isViewEntered
         ? "view 1  primary R1"

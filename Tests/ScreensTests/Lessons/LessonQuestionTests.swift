@@ -407,7 +407,7 @@ import Testing
     var driver = try ScreenDriver(lesson: Lesson(Scenario(parsing: source)))
     driver.press(.character(" "))
     #expect(
-      driver.showsOnWideScreen("blocked by the partition")
+      driver.showsOnWideScreen("A partition separates")
         && driver.showsOnWideScreen("type :heal") == expectsSuggestion)
   }
 

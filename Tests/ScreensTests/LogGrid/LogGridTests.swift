@@ -132,7 +132,7 @@ struct LogGridTests {
     try driver.click(on: "□")
     driver.expect("Why R3 has not pre-prepared seq 1")
     driver.pressKeys("esc 0 y")
-    driver.expect("R0 executed A at seq 1. Checkpoint 5 is stable")
+    driver.expect("R0 executed A at seq 1.", "Checkpoint 5 is stable")
   }
 
   @Test func aUsersBindingWinsOverTheNewKeys() {

@@ -95,7 +95,8 @@ import Testing
     #expect(output[1].hasPrefix("No view change yet."))
     #expect(output.contains { $0.hasPrefix("1. A backup's timer expires.") })
     #expect(
-      output.contains { $0.hasPrefix("R3 is a backup in view 0; its timer for alice/2 expires") })
+      output.contains { $0.hasPrefix("R3 is a backup in view 0; its timer for alice/2 is set for") }
+    )
   }
 
   @Test func `a request queued behind its client's previous request is reported as not yet sent`()

@@ -215,7 +215,7 @@ import Testing
     #expect(text.contains(cell) && !text.contains("A authentic"), "\(text)")
   }
 
-  @Test func `the Quorums tab says that a rolled-back request must prepare again in the next view`()
+  @Test func `the Quorums tab says that a replica has rolled back a request and left its view`()
     throws
   {
     let driver = try ScreenDriver(
@@ -224,7 +224,7 @@ import Testing
     let text = screenText(afterTyping: "Q", driver)
     #expect(
       text.containsWords(
-        "R0 has rolled back seq 1 and left view 0. A must prepare again in view 1."),
+        "R0 has rolled back seq 1 and is changing to view 1"),
       "\(text)")
   }
 

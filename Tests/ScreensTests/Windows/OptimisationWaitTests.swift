@@ -65,12 +65,15 @@ extension ScreenDriver {
     (
       "unverified-request",
       "only the primary vouches for it; 1 PREPARE from another backup is needed",
-      "invalid MAC for R1, R2 and R3 (try `honest alice`)"
+      "invalid MAC for R1, R2 and R3"
     ),
     ("invalid-at-primary", "alice/1 has an invalid MAC for R0", "alice's retry timer"),
     ("old-key", "its MAC uses a key that R1 has replaced", "NEW-KEY from R1 to R0"),
-    ("invalid-mac", "R3's PREPARE cannot count at R0, because its MAC is invalid", "`honest R3`"),
-    ("unacknowledged", "0 of 1 required VIEW-CHANGE-ACK for R3's VIEW-CHANGE", "`heal R3>R2`"),
+    (
+      "invalid-mac", "R3's PREPARE cannot count at R0, because its MAC is invalid",
+      "R3 sends invalid MACs"
+    ),
+    ("unacknowledged", "0 of 1 required VIEW-CHANGE-ACK for R3's VIEW-CHANGE", "link R3>R2 is cut"),
     ("no-checkpoint", "cannot choose a checkpoint yet", "R0 has not started a view change"),
     (
       "undecided", "2 of 3 required replicas have no conflict with A (view 0)",
@@ -112,7 +115,7 @@ extension ScreenDriver {
       "cut COMMIT *>* v0", "run until alice/1 accepted", "misbehave R3 \(fault)",
       "request bob get x", "run 200ms")
     #expect(text.containsWords("Why R0 has not committed seq 1"), "\(text)")
-    #expect(text.containsWords("honest R3") == isBlamed, "\(text)")
+    #expect(text.containsWords("R3 sends invalid MACs") == isBlamed, "\(text)")
     #expect(text.containsWords("R3's COMMIT is lost") != isBlamed, "\(text)")
   }
 
@@ -122,11 +125,11 @@ extension ScreenDriver {
   {
     let textForWrite = try waitExplanation("crash R1", "run 500ms")
     #expect(
-      textForWrite.containsWords("R0 is up to date. Why alice/1 is waiting"), "\(textForWrite)")
+      textForWrite.containsWords("Why alice/1 is waiting"), "\(textForWrite)")
     #expect(textForWrite.containsWords("but not the full result from R1"), "\(textForWrite)")
     let textForRead = try waitExplanation("run 500ms", "request bob get x")
-    #expect(textForRead.containsWords("R0 is up to date. Why bob/1 is waiting"), "\(textForRead)")
-    #expect(try waitExplanation("run 500ms").containsWords("no client has sent another request"))
+    #expect(textForRead.containsWords("Why bob/1 is waiting"), "\(textForRead)")
+    #expect(try waitExplanation("run 500ms").containsWords("No client has sent another request"))
   }
 
   @Test(arguments: [

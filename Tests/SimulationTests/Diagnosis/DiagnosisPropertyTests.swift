@@ -115,8 +115,12 @@ import Testing
         else { continue }
         let blames = [without, with].map { run in
           Set(
-            diagnoses(of: run.world, seed)[1].waits.flatMap(\.causes).map {
-              run.world.formatter.briefDescription($0.fact)
+            diagnoses(of: run.world, seed)[1].waits.flatMap(\.causes).map { cause -> Reason.Fact in
+              // A wider cut that loses just the same messages is the same cause.
+              guard case .message(let kind, let from, let to, .cut) = cause.fact else {
+                return cause.fact
+              }
+              return .message(kind, from: from, to: to, .cut(ofSome: false))
             })
         }
         if !blames[0].isEmpty { comparedCount += 1 }

@@ -42,7 +42,9 @@ import Testing
     driver.pressKeys("e right right right right")
     #expect(
       driver.model.commentary.waitReasonTexts[0].contains(
-        "at R1; PREPARE from R2 reaches R1"))
+        "1 more PREPARE for seq 1 at R1"))
+    driver.pressKeys("1 y")
+    #expect(driver.windowWords.contains(". R2 can still supply one."))
   }
 
   @Test func `if a partition heals during a view change, the status names the awaited VIEW-CHANGE`()
@@ -52,7 +54,7 @@ import Testing
     for line in ["partition R0 R1 | R2 R3", "run 20s", "heal"] { driver.command(line) }
     #expect(
       driver.model.commentary.waitReasonTexts[0].contains(
-        /VIEW-CHANGE from R. reaches R1 at 20\./))
+        "1 more VIEW-CHANGE at R1"))
     #expect(!driver.model.commentary.waitReasonTexts[0].contains("alice"))
   }
 
@@ -61,7 +63,7 @@ import Testing
     driver.pressKeys("3 c n n n n n n n n n n n n")
     driver.command("run 10s")
     driver.pressKeys("r right")
-    driver.expect("Waiting for R3 to fetch the state at seq 10; DATA")
+    driver.expect("Waiting for R3 to fetch the state at seq 10")
   }
 
   @Test func `the event description reports that a lost NEW-VIEW is resent`()
@@ -76,7 +78,7 @@ import Testing
       eventDescriptions.firstIndex { $0.contains("resends NEW-VIEW") }, "\(eventDescriptions)")
     #expect(
       eventDescriptions[resendIndex].contains(
-        /^R1 .*: R. reports that it has not entered view 1\.$/))
+        /^R1 .*: R. reports that it has not entered view 1 \(retransmission/))
     #expect(!eventDescriptions[..<resendIndex].contains { $0.contains("receives NEW-VIEW") })
   }
 

@@ -67,9 +67,9 @@ import Testing
     driver.press(.character("1"), .character("y"))
     for milestone in Milestone.all(in: .pbft).reversed() {
       let x =
-        try #require(driver.firstPosition(of: " \(milestone.name) ", below: " seq req ")).x + 2
+        try #require(driver.firstPosition(of: " \(milestone.name) ", below: " R1 seq ")).x + 2
       for n in [2, 1] {
-        let y = try #require(driver.firstPosition(of: "┃    \(n) ", below: " seq req ")).y
+        let y = try #require(driver.firstPosition(of: "┃    \(n) ", below: " R1 seq ")).y
         driver.click(Position(x: x, y: y))
         guard let cell = driver.model.shownWindow(WhyWindow.self)?.cell else {
           Issue.record("the window is gone")

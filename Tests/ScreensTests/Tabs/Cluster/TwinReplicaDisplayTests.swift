@@ -103,7 +103,7 @@ import Testing
       let explanation = driver.model.quorumsTabDrawing.missingVotesText(
         driver.model.quorumsTabDrawing.quorumsContent
       ).text
-      #expect(!explanation.contains("no longer stored here"), "step \(step): \(explanation)")
+      #expect(!explanation.contains("not stored here"), "step \(step): \(explanation)")
       for words in ["R0 (connected to R3' only)", "R1 (connected to R3 only)"]
       where explanation.contains(words) {
         reasonsSeen.insert(words)

@@ -205,13 +205,12 @@ import Testing
     while driver.model.world.replicas[1].phase(of: SequenceNumber(1)) == .empty {
       driver.press(.right)
     }
-    let prepareToR1 = try #require(
-      driver.model.world.inFlight.first {
+    try #require(
+      driver.model.world.inFlight.contains {
         $0.to == .replica(ReplicaID(1)) && $0.message.kind == .prepare
       }, "\(driver.text)")
     #expect(
-      driver.quorumStatusContains("in flight, #\(prepareToR1.id) due at")
-        || driver.quorumStatusContains("'s #\(prepareToR1.id) due at"))
+      driver.quorumStatusContains("(in flight)"))
     driver.command("crash R2")
     driver.command("run 300ms")
     #expect(

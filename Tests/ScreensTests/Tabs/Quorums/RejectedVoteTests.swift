@@ -15,7 +15,7 @@ import Testing
     driver.pressKeys("1 f")
     driver.press(.right, times: 14)
     driver.pressKeys("Q")
-    driver.expect("✗changing view", "R0 R3 (rejected: changing view)")
+    driver.expect("✗changing view", "R1 is changing to view 1, so it accepts no votes")
     #expect(!driver.shows("active"))
     driver.resize(120, 36)
     driver.expect("✗ A changing view")
@@ -26,7 +26,7 @@ import Testing
       "K=2 L=2 W=2", "cut CHECKPOINT *>R3", "run 1s", "request alice append x b", "run 1s",
       "request alice append x c", "run 400ms")
     driver.pressKeys("3 Q")
-    driver.expect("✗ out of range", "(rejected: outside the watermarks)")
+    driver.expect("✗ out of range", "seq 3 is above R3's high watermark")
     #expect(!driver.shows("within-"))
   }
 

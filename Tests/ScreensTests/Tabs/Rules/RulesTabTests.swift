@@ -71,7 +71,7 @@ import Testing
     driver.select(.oneVote)
     driver.press(.enter)
     #expect(driver.text.containsWords("on a new branch, keeping the old one; press T to list both"))
-    driver.press(.character("C"), .character("o"))
+    driver.press(.character("C"), .character("0"), .character("o"))
     #expect(driver.model.world.settings.rulesOff.isEmpty)
     driver.press(.character("o"))
     #expect(driver.model.world.settings.rulesOff.rules == [.oneVote])

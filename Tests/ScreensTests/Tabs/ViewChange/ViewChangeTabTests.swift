@@ -391,7 +391,7 @@ import Testing
     try expectGolden(screen, "viewchange-missing-100x28")
     let text = screen.text
     #expect(text.contains("needs 2f + 1 = 3 VIEW-CHANGEs"), "\(text)")
-    #expect(text.contains("R1 has 2 of 3 VIEW-CHANGEs and waits for "), "\(text)")
+    #expect(text.contains("R1 has 2 of 3 VIEW-CHANGEs; missing: "), "\(text)")
     #expect(text.contains("R3 (lost)") && text.contains("R0 (crashed)"), "\(text)")
     #expect(text.contains("lost ⊘"), "\(text)")
   }
