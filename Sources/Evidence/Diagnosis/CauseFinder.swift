@@ -31,9 +31,7 @@ struct CauseFinder {
       break
     case .otherResult where !reason.causes.isEmpty: break
     case .primary, .recovering: found = itself
-    case .message(let kind, let from, let to, .cut), .message(let kind, let from, let to, .lossy):
-      return world.mayHaveLost(LinkPattern(from: from, to: to, only: MessageFilter(kind)))
-        ? itself : []
+    case .message(_, _, _, .faultyLink): return []
     case let fact where isObstacle(fact): return itself
     case .notYet:
       guard searchedPhases.insert(reason.fact).inserted else { return [] }

@@ -65,6 +65,12 @@ struct TrialRun: Sendable {
     if hasReachedTarget { return finish(.reachedTarget) }
     let node: Principal? = if case .goal(let goal) = target { goal.node } else { nil }
     while budget > 0 {
+      // Most events need no inspection, and the simulator's own loop is much faster.
+      if result.hasWaited, let node {
+        let count: Int = world.processEvents(
+          notAt: node, dueBy: end, maxEvents: min(budget, eventsLeft))
+        (budget, eventsLeft, result.time) = (budget - count, eventsLeft - count, world.now)
+      }
       guard eventsLeft > 0 else {
         return finish(result.time < minimumEnd ? .undecided : .outOfTime)
       }
@@ -100,7 +106,7 @@ struct TrialRun: Sendable {
       }
     case .alarm(let timer):
       result.hasWaited = true
-      if timer.name == .retry || timer.name == .resend, timer.owner == node, !timer.isTwin {
+      if timer.name == .retry, timer.owner == node {
         result.retryTime = result.retryTime ?? result.time
       }
       if timer.name == .viewChange, case .replica(let id) = timer.owner {
@@ -108,12 +114,12 @@ struct TrialRun: Sendable {
       }
     case .load: result.hasWaited = true
     }
-    _ = world.processOneEvent()
+    world.processOneEvent()
   }
 
   private mutating func processTimeout(of id: ReplicaID) {
     let view: View = world.summary(of: id).view
-    _ = world.processOneEvent()
+    world.processOneEvent()
     let nextView: View = world.summary(of: id).view
     guard nextView > view else { return }
     result.timeouts.append(

@@ -61,7 +61,7 @@ package enum Forecast: Hashable, Sendable {
 
   package struct Ending: Hashable, Sendable {
     package let time: Instant
-    /// The first expiry of the waiting client's retry timer, or of the waiting replica's resend timer.
+    /// The first time at which the waiting client sends its request again.
     package let retryTime: Instant?
     /// The timeout that ends the awaited view, if the wait ends only in a later one.
     package let timeout: Timeout?

@@ -198,6 +198,7 @@ extension Reason.DeliveryProblem {
     case .heldOnLink: .heldOnLink
     case .cut: .cut
     case .lossy: .lossy
+    case .faultyLink(let isCut): isCut ? .cut : .lossy
     }
   }
 }

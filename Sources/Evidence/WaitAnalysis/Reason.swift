@@ -53,6 +53,14 @@ public struct Reason: Hashable, Sendable {
     return causes.contains(where: \.hasLinkFault)
   }
 
+  /// Whether this reason is a message that a faulty link has really lost.
+  var isLossOnLink: Bool {
+    switch fact {
+    case .message(_, _, _, .cut), .message(_, _, _, .lossy): true
+    default: false
+    }
+  }
+
   /// A fact about the cluster that helps to explain why progress is blocked.
   public enum Fact: Hashable, Sendable {
     // The progress of a request
@@ -221,6 +229,8 @@ public struct Reason: Hashable, Sendable {
     /// If `ofSome` is true, the link drops only certain messages, and this message is one of them.
     case cut(ofSome: Bool)
     case lossy(percent: Int, ofSome: Bool)
+    /// The link is cut or lossy, but has not lost such a message yet.
+    case faultyLink(isCut: Bool)
   }
 
   /// Why a timer is not running.

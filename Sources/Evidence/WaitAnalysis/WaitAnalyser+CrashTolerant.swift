@@ -55,6 +55,9 @@ extension WaitAnalyser {
     guard !world.hasReached(phase, n, at: id) else { return nil }
     if world.isCrashed(id) { return blockedByCrash(id) }
     guard let leader else {
+      if let envelope = inFlight.first(where: { brings($0, phase, n, to: id) }) {
+        return Reason(.notYet(id, phase, n), [waitingForDelivery(envelope)])
+      }
       return whyNoLeader(for: world.clients.compactMap(\.outstandingRequest))
     }
     if let reason = whyRecovering(id) { return reason }
@@ -63,6 +66,20 @@ extension WaitAnalyser {
       && world.logRow(at: n, of: leader) != nil
     if n > world.lastExecuted(of: leader), !needsOnlyProposal { return whyUndecided(n, leader) }
     return Reason(.notYet(id, phase, n), [whyDecisionNotLearned(id, of: n, by: leader)])
+  }
+
+  /// Whether a message takes `n` to a phase at a follower, whatever has since happened to its sender.
+  private func brings(
+    _ envelope: Envelope, _ phase: Milestone, _ n: SequenceNumber, to id: ReplicaID
+  ) -> Bool {
+    let message: Message = envelope.message
+    guard envelope.to == .replica(id), message.view ?? View(-1) >= view(of: id) else {
+      return false
+    }
+    return phase == .logged || phase == .accepted
+      ? message.kind == messageKind(for: .propose) && message.sequence == n
+      : message.kind == .commit && message.sequence ?? .zero >= n
+        && world.logRow(at: n, of: id) != nil
   }
 
   /// Explains why a follower has not learned the leader's decision for sequence number `n`.
@@ -81,7 +98,7 @@ extension WaitAnalyser {
     if let envelope { return waitingForDelivery(envelope) }
     if world.logRow(at: n, of: id) == nil, let kind = messageKind(for: .propose),
       let reason = blockedByFault(of: leader, kind, for: n, to: to)
-        ?? blockedByLinkFault(kind, from, to)
+        ?? blockedByLinkFault(kind, from, to, for: n)
     {
       return reason
     }
@@ -166,7 +183,7 @@ extension WaitAnalyser {
       let (kind, sender, receiver): (Message.Kind, ReplicaID, Principal) =
         hasProposal ? (voteMessageKind, follower, from) : (proposalMessageKind, leader, to)
       if let fault = blockedByFault(of: sender, kind, for: n, to: receiver)
-        ?? blockedByLinkFault(kind, .replica(sender), receiver)
+        ?? blockedByLinkFault(kind, .replica(sender), receiver, for: n)
       {
         return fault
       }

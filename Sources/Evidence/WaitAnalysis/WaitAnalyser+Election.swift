@@ -21,8 +21,11 @@ extension WaitAnalyser {
         .primary(primary.id, view, .crashed), remedy: .restart(primary.id), pendingTimerReasons)
     }
     let obstacles: [Reason] =
-      electionLinkFaultReasons(among: liveReplicas.map(\.id))
+      electionLinkFaultReasons(among: liveReplicas.map(\.id), for: primary.id)
       + world.machines.filter(world.isCrashed).map(blockedByCrash)
+      + liveReplicas.filter { $0.id != primary.id && isRecovering($0.id) }.map {
+        Reason(.recovering($0.id))
+      }
     let problem: Reason.PrimaryProblem? =
       isRecovering(primary.id)
       ? .recovering
@@ -49,12 +52,21 @@ extension WaitAnalyser {
       guard case .replica = envelope.from, case .replica(let to) = envelope.to else { return false }
       return envelope.message.view == view && !world.isCrashed(to)
     }
-    let nextMessage: Envelope? =
-      messagesToLiveReplicas.first { $0.to == .replica(primary.id) } ?? messagesToLiveReplicas.first
+    let votes: [Envelope] = liveReplicas.compactMap { voter in
+      messagesToLiveReplicas.first {
+        ($0.from, $0.to, $0.message.kind) == (
+          .replica(voter.id), .replica(primary.id), electionVoteKind
+        )
+      }
+    }
+    // Any other message leads to a vote only if the links let it.
+    let nextMessages: [Envelope] =
+      votes.isEmpty && !obstacles.contains(where: \.isLossOnLink)
+      ? Array(messagesToLiveReplicas.prefix(1)) : votes
     return withDefaultSuggestion(
       Reason(
         problem.map { .primary(primary.id, view, $0) } ?? electionProgress(of: primary),
-        (nextMessage.map { [waitingForDelivery($0)] } ?? []) + obstacles + pendingTimerReasons))
+        nextMessages.map(waitingForDelivery) + obstacles + pendingTimerReasons))
   }
 
   /// Explains why a replica that is changing views, or any such replica, has no leader to follow.
@@ -116,11 +128,17 @@ extension WaitAnalyser {
       need: world.settings.voteThresholds.newView)
   }
 
-  private func electionLinkFaultReasons(among replicas: [ReplicaID]) -> [Reason] {
+  /// Returns the faulty links of the candidate, and the others that have lost a message.
+  private func electionLinkFaultReasons(among replicas: [ReplicaID], for candidate: ReplicaID)
+    -> [Reason]
+  {
     replicas.flatMap { from in
       replicas.filter { $0 != from }.compactMap { to in
-        messageKind(for: .elect).flatMap { blockedByLinkFault($0, .replica(from), .replica(to)) }
-          ?? blockedByLinkFault(electionVoteKind, .replica(from), .replica(to))
+        let reasons: [Reason] = [messageKind(for: .elect), electionVoteKind].compactMap { kind in
+          kind.flatMap { blockedByLinkFault($0, .replica(from), .replica(to)) }
+        }
+        return reasons.first(where: \.isLossOnLink)
+          ?? (from == candidate ? reasons.first : to == candidate ? reasons.last : nil)
       }
     }
   }

@@ -67,7 +67,7 @@ extension WaitAnalyser {
     //   flight.
     let dependsOnLaggingReplicas: Bool =
       finalExecutors.count + tentativelyExecutedBy.count < requiredCount
-      || (requiredCount > quorumSizes.replies && pendingReply == nil)
+      || (requiredCount > quorumSizes.replies && pendingReply?.due == nil)
     // If tentative replies come from several views, only those from the latest view can still form
     // a quorum.
     let latestView: View? = client.replies.filter { $0.kind == .tentative }.map(\.view).max()

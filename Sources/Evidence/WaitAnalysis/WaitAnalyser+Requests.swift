@@ -156,7 +156,7 @@ extension WaitAnalyser {
     let primary = pbftReplica(world.settings(of: view).primary(of: view))
     let correctReplicas: [Replica] = runningMembers.filter { !world.isFaulty($0.id) }
     if let (n, id) = mostAdvancedSlot(of: request, in: view, among: correctReplicas),
-      let reason = whyNotReached(.executed, n, id)
+      let reason = whyGapRemains(below: n, at: pbftReplica(id)) ?? whyNotReached(.executed, n, id)
     {
       return reason
     }
@@ -237,7 +237,27 @@ extension WaitAnalyser {
     guard let (n, id) = mostAdvancedSlot(of: request, in: primary.view, among: [primary]) else {
       return nil
     }
+    // A primary that has lost its disk reuses sequence numbers.
+    let backupsAhead: [Replica] = runningMembers.filter {
+      !world.isFaulty($0.id) && $0.lastExecuted >= n
+    }
+    guard backupsAhead.isEmpty || primary.phase(of: n) >= .prepared else {
+      return Reason(
+        .notYet(id, .prepared, n), backupsAhead.map { Reason(.votedOtherwise($0.id, n)) })
+    }
     return whyNotReached(.executed, n, id)
+  }
+
+  /// Explains a gap below `n` that the primary has left on purpose, and that no vote for `n` fills.
+  private func whyGapRemains(below n: SequenceNumber, at replica: Replica) -> Reason? {
+    let gap: SequenceNumber = replica.lastExecuted.next
+    guard gap < n, replica.phase(of: gap) == .empty, replica.phase(of: n) < .committed else {
+      return nil
+    }
+    var analyser: WaitAnalyser = self
+    let reason: Reason = analyser.whyNoPrePrepare(gap, at: replica)
+    return reason.fact.topic == .misbehaves
+      ? Reason(.notYet(replica.id, .prePrepared, gap), [reason]) : nil
   }
 
   func primaryProblem(of primary: Replica, in view: View) -> Reason.PrimaryProblem? {

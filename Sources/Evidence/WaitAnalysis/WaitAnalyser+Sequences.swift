@@ -189,8 +189,10 @@ extension WaitAnalyser {
   /// Byzantine.
   func whyNotRetried(by replica: Replica) -> Reason {
     // A Byzantine replica may never send its STATUS or FETCH.
-    blockedByFault(of: replica.id, replica.transfer == nil ? .status : .fetch) ?? waitingForTimer(
-      .replica(replica.id), .resend)
+    if world.rulesOff.contains(.resend) { return blockedByDisabledRule(.resend) }
+    return blockedByFault(of: replica.id, replica.transfer == nil ? .status : .fetch)
+      ?? waitingForTimer(
+        .replica(replica.id), .resend)
       ?? Reason(
         .noTimer(.replica(replica.id), .resend, .unaware),
         remedy: .fire(.replica(replica.id), .resend))
@@ -366,7 +368,7 @@ extension WaitAnalyser {
       return Reason(.notYet(replica.id, .executed, replica.lowWatermark))
     }
     let requester: Principal = .replica(replica.id)
-    let inFlightData = inFlight.first {
+    let inFlightData = inFlight.filter {
       $0.to == requester && $0.message.kind == .data && $0.message.sequence == transfer.sequence
     }
     let causes: [Reason] = transfer.sourcesToAsk(under: replica.settings).compactMap { id in
@@ -383,7 +385,8 @@ extension WaitAnalyser {
     return Reason(
       .transfer(
         replica.id, transfer.sequence, source: transfer.source, attempt: transfer.attempt + 1),
-      inFlightData.map { [waitingForDelivery($0)] } ?? causes + retryReasons)
+      inFlightData.isEmpty
+        ? causes + retryReasons : inFlightData.prefix(members.count).map(waitingForDelivery))
   }
 }
 

@@ -112,7 +112,12 @@ extension WaitAnalyser {
         .elsewhere(sender.id, sender.view, isActive: sender.isActive),
         [whyNoViewChangeTimeout(of: replica.id)])
     }
-    return Reason(.notAsked(sender.id, view), [whyNoViewChangeTimeout(of: sender.id)])
+    let couldJoin: Bool =
+      sender.viewChanges.count { $0.view >= view } >= sender.settings.voteThresholds.joinViewChange
+    let disabledRules: [Reason] =
+      couldJoin && world.rulesOff.contains(.join) ? [blockedByDisabledRule(.join)] : []
+    return Reason(
+      .notAsked(sender.id, view), disabledRules + [whyNoViewChangeTimeout(of: sender.id)])
   }
 
   /// Explains why too few replicas are active in `view`, with a cause for each inactive member.

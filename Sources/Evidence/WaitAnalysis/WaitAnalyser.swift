@@ -87,7 +87,7 @@ struct WaitAnalyser {
     if case .replica(let sender) = from, world.isCrashed(sender) { return blockedByCrash(sender) }
     guard isSent else { return unsent(&self) }
     if let byzantineCause { return byzantineCause }
-    if let reason = blockedByLinkFault(kind, from, to, message) { return reason }
+    if let reason = blockedByLinkFault(kind, from, to, message, for: n) { return reason }
     if let message, let reason = whyMACRejected(message, from: from, to: to) { return reason }
     if let message, let result = rejection(of: message, from, to) {
       return Reason(
@@ -132,10 +132,13 @@ struct WaitAnalyser {
   /// it delivered.
   func waitingForDelivery(_ envelope: Envelope) -> Reason {
     let link = LinkPattern(from: envelope.from, to: envelope.to)
+    // A forwarded vote is still its author's, but a relayed request takes another way than the client's.
+    let sender: Principal =
+      envelope.message.kind == .request ? envelope.from : envelope.message.author
     func makeReason(_ status: DeliveryStatus, _ remedy: Command) -> Reason {
       Reason(
         .message(
-          envelope.message.kind, from: envelope.message.author, to: envelope.to,
+          envelope.message.kind, from: sender, to: envelope.to,
           .copy(status, id: envelope.id)),
         remedy: remedy)
     }
@@ -154,24 +157,32 @@ struct WaitAnalyser {
   /// or lossy.
   ///
   /// Returns nil if none of these applies. If `message` is nil, the link's faults are matched by
-  /// `kind` alone.
+  /// `kind`, `n` and the sender's view.
   func blockedByLinkFault(
-    _ kind: Message.Kind, _ from: Principal, _ to: Principal, _ message: Message? = nil
+    _ kind: Message.Kind, _ from: Principal, _ to: Principal, _ message: Message? = nil,
+    for n: SequenceNumber? = nil
   ) -> Reason? {
+    var view: View?
+    if case .replica(let id) = from, kind != .checkpoint,
+      [.propose, .vote, .elect, .tell].contains(kind.role(in: world.settings.protocol))
+    {
+      view = world.viewStatus(of: id)?.view
+    }
     let faultEffects =
       message.map { world.links.faultEffects(for: $0, on: Link(from, to)) }
-      ?? world.links.faultEffects(for: kind, on: Link(from, to))
+      ?? world.links.faultEffects(for: kind, view, n, on: Link(from, to))
     if let disconnectionReason = whyDisconnected(from, to) { return disconnectionReason }
     let linkState = world.links.state(of: Link(from, to))
+    guard faultEffects.isCut || faultEffects.lossPercent > 0 else { return nil }
     let problem: Reason.DeliveryProblem
-    if faultEffects.isCut {
+    if !world.mayHaveLost(LinkPattern(from: from, to: to, only: MessageFilter(kind))) {
+      problem = .faultyLink(isCut: faultEffects.isCut)
+    } else if faultEffects.isCut {
       problem = .cut(ofSome: !linkState.isCut)
-    } else if faultEffects.lossPercent > 0 {
+    } else {
       problem = .lossy(
         percent: faultEffects.lossPercent,
         ofSome: linkState.lossPercent != faultEffects.lossPercent)
-    } else {
-      return nil
     }
     return Reason(
       .message(kind, from: from, to: to, problem), remedy: .heal(LinkPattern(from: from, to: to)))
@@ -233,6 +244,9 @@ struct WaitAnalyser {
       $0.from == requester && $0.to == responder && $0.message.kind == kind
     }) {
       return waitingForDelivery(envelope)
+    }
+    if timerName == .resend, world.rulesOff.contains(.resend) {
+      return blockedByDisabledRule(.resend)
     }
     return waitingForTimer(requester, timerName)
       ?? Reason(.noTimer(requester, timerName, .unaware), remedy: .fire(requester, timerName))

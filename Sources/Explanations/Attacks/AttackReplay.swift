@@ -34,7 +34,7 @@ struct AttackReplay {
   /// Returns the state just after a step of the simulation.
   func world(after step: Int) -> World {
     guard var world = steps.first(where: { $0.endStep > step })?.before else { return end }
-    while world.step < step, world.processOneEvent() != nil {}
+    while world.step < step, world.processOneEvent() {}
     return world
   }
 

@@ -130,7 +130,9 @@ package final class DiagnosisFormatter {
         case .none: ""
         case .restarts:
           " after a restart" + (crashed == replicas ? "" : " of \(EventFormatter.list(crashed))")
-        case .repairs: " once the faults are repaired"
+        case .repairs:
+          " once the faults are repaired"
+            + (world.settings.rulesDisabledByUser.isEmpty ? "" : " and the rules enabled")
         }
       return replicas.isEmpty
         ? nil : "\(EventFormatter.list(replicas)) can still supply one\(suffix)"
@@ -152,14 +154,9 @@ package final class DiagnosisFormatter {
           "if you do nothing, \(timeout.replica) times out at \(formatter.secondsText(timeout.time)), and \(end) in \(formatter.label(ending.view))"
         ]
       }
-      if case .result(let name) = wait.goal, let time = ending.retryTime, !wait.isUnderWay {
+      if case .result(let name) = wait.goal, let time = ending.retryTime {
         return [
           "if you do nothing, \(name.client) resends the request at \(formatter.secondsText(time)), and \(end)"
-        ]
-      }
-      if case .phase(_, _, let id) = wait.goal, let time = ending.retryTime, !wait.isUnderWay {
-        return [
-          "if you do nothing, \(id)'s resend timer expires at \(formatter.secondsText(time)), and \(end)"
         ]
       }
       return ["if you do nothing, \(end)"]

@@ -274,6 +274,8 @@ extension EventFormatter {
     case .copy(.judged(let result), _): "\(message) is rejected: \(sentence(result))"
     case .copy(.unknown, _): "\(message) is missing"
     case .copy: "\(message) is lost"
+    case .faultyLink(let isCut):
+      "\(message) \(isCut ? "would" : "could") be lost on link \(from)>\(to)"
     case .heldOnLink: "\(message) is held back on link \(from)>\(to)"
     case .cut(let affectsOnlySomeMessages):
       "\(message) is lost, because link \(from)>\(to) is cut"

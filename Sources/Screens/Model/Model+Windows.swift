@@ -78,7 +78,14 @@ extension Model {
       notice = Notice("\(replica) has crashed, so the window shows \(runningReplica)")
       cursor.replica = runningReplica
     }
-    window = WhyWindow(cell: initialGridCell)
+    var cell: PhaseGridCell = initialGridCell
+    let ownWait: Wait? = Diagnosis(
+      .goals([.phase(cell.milestone, cell.sequence, at: replica)]), of: world
+    ).waits.first
+    cell.defersToCluster =
+      cursor.sequence == nil && ownWait?.isUnderWay == true
+      && Diagnosis(of: world).waits.first?.causes.isEmpty == false
+    window = WhyWindow(cell: cell)
   }
 
   /// The sequence number and phase that a newly opened `WhyWindow` explains.

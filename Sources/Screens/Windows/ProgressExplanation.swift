@@ -27,7 +27,8 @@ extension WhyWindowDrawing {
     let isUpToDate: Bool =
       n > world.lastSequence && n == world.lastExecuted(of: id).next && !world.isCrashed(id)
       && cell.milestone == Milestone.all(in: settings.protocol)[0]
-    let clusterGoal: WaitGoal? = isUpToDate ? Diagnosis(of: world).waits.first?.goal : nil
+    let clusterGoal: WaitGoal? =
+      isUpToDate || cell.defersToCluster ? Diagnosis(of: world).waits.first?.goal : nil
     return .goals([clusterGoal ?? .phase(cell.milestone, n, at: id)])
   }
 

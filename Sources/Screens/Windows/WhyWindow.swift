@@ -86,6 +86,8 @@ struct PhaseGridCell: Hashable, Sendable {
   var milestone: Milestone
   /// The scroll offset of the explanation, in rows.
   var scrollOffset = 0
+  /// Whether to explain what the cluster waits for, because the cell itself is not stuck.
+  var defersToCluster: Bool = false
 
   init(_ sequence: SequenceNumber, _ milestone: Milestone) {
     self.sequence = sequence

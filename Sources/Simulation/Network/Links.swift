@@ -153,9 +153,11 @@ package struct Links: Hashable, Sendable {
 
   /// Returns the combined effect of a link's faults on messages of the given kind.
   ///
-  /// Faults that are limited to certain views or sequence numbers are ignored.
-  package func faultEffects(for kind: Message.Kind, on link: Link) -> LinkState {
-    state(of: link) { $0.covers(MessageFilter(kind)) }
+  /// A fault that is limited to certain views or sequence numbers counts only if those are given.
+  package func faultEffects(
+    for kind: Message.Kind, _ view: View? = nil, _ n: SequenceNumber? = nil, on link: Link
+  ) -> LinkState {
+    state(of: link) { $0.matches(kind, view, n) }
   }
 
   /// Returns the combined effect of a link's faults.

@@ -70,13 +70,29 @@ extension World {
     return .noEventDue
   }
 
-  /// Processes the next event and returns it; nil if none is pending.
-  package mutating func processOneEvent() -> PendingEvent? {
-    guard let queueSlot = eventQueue.next()?.slot else { return nil }
-    let event: PendingEvent? = eventQueue.pendingEvent(at: queueSlot)
+  /// Processes the next event; returns false if none is pending.
+  @discardableResult
+  package mutating func processOneEvent() -> Bool {
     var traceEvents: [TraceEvent] = []
-    _ = processNextEvent(&traceEvents)
-    return event
+    return processNextEvent(&traceEvents)
+  }
+
+  /// Processes the events that cannot concern an observer of `node` and of view-change timers.
+  ///
+  /// - Returns: The number of events, which is at most `maxEvents`.
+  package mutating func processEvents(notAt node: Principal, dueBy end: Instant, maxEvents: Int)
+    -> Int
+  {
+    var count: Int = 0
+    while count < maxEvents, let (due, slot) = eventQueue.next(), due <= end {
+      switch eventQueue.pendingEvent(at: slot) {
+      case .delivery(let envelope) where envelope.to == node: return count
+      case .alarm(let timer) where timer.owner == node || timer.name == .viewChange: return count
+      default: processOneEvent()
+      }
+      count += 1
+    }
+    return count
   }
 
   /// Whether an in-flight message is due to arrive soon.

@@ -110,7 +110,8 @@ struct EventLoop {
       // Handle all pending input before drawing, so that a burst of key repeats costs only one
       // frame.
       let inputs: [Input] =
-        deferredInputs.isEmpty ? console.wait(milliseconds: waitMilliseconds) : deferredInputs
+        deferredInputs.isEmpty
+        ? waitForInput(on: &console, milliseconds: waitMilliseconds) : deferredInputs
       deferredInputs = []
       for input in inputs {
         // Ctrl-C cancels a running command; it quits the program only if no command is running.
@@ -130,6 +131,17 @@ struct EventLoop {
       if !continueWork(for: workSliceMilliseconds, on: &console) { return quitReason }
       writeJournal()
     }
+  }
+
+  /// Waits for input, or continues the trial runs of a diagnosis until they end or input arrives.
+  private mutating func waitForInput(on console: inout Console, milliseconds: Int?) -> [Input] {
+    guard model.isOnlyLookingAhead else { return console.wait(milliseconds: milliseconds) }
+    while model.isOnlyLookingAhead {
+      let inputs: [Input] = console.wait(milliseconds: 0)
+      guard inputs.allSatisfy({ $0 == .tick }) else { return inputs }
+      model.refreshDiagnoses()
+    }
+    return []
   }
 
   /// Ignores a Ctrl-C that arrives within a second after a long command finished, and returns

@@ -53,7 +53,7 @@ import Testing
     ),
     Situation(
       "the client is cut off", ["cut alice>*", "request alice put x 1", "run 500ms"],
-      "alice/1 is waiting: R0, the primary of view 0, has not received alice/1. REQUEST from alice to R0 is lost, because link alice>R0 is cut. No view-change timer is running, because R1, R2 and R3 have not received the request. REQUEST from alice to R1 is lost, because link alice>R1 is cut. REQUEST from alice to R2 is lost, because link alice>R2 is cut. REQUEST from alice to R3 is lost, because link alice>R3 is cut"
+      "alice/1 is waiting: R0, the primary of view 0, has not received alice/1. REQUEST from alice to R0 is lost, because link alice>R0 is cut. No view-change timer is running, because R1, R2 and R3 have not received the request. REQUEST from alice to R1 would be lost on link alice>R1. REQUEST from alice to R2 would be lost on link alice>R2. REQUEST from alice to R3 would be lost on link alice>R3"
     ),
     Situation(
       "the client's replies are cut off", ["cut *>alice", "request alice put x 1", "run 500ms"],
@@ -71,7 +71,7 @@ import Testing
     Situation(
       "a partition into two halves",
       ["partition R0 R1 alice | R2 R3", "request alice put x 1", "run 10s"],
-      "alice/1 is waiting: R1, the primary of view 1, has 2 of 3 required VIEW-CHANGEs. The link faults prevent any new request from committing. R2 has not started a view change to view 1. R2's view-change timer is not running: no request is waiting. REQUEST from alice to R2 is lost, because link alice>R2 is cut. R3 has not started a view change to view 1. R3's view-change timer is not running: no request is waiting. REQUEST from alice to R3 is lost, because link alice>R3 is cut"
+      "alice/1 is waiting: R1, the primary of view 1, has 2 of 3 required VIEW-CHANGEs. The link faults prevent any new request from committing. R2 has not started a view change to view 1. R2's view-change timer is not running: no request is waiting. REQUEST from alice to R2 would be lost on link alice>R2. R3 has not started a view change to view 1. R3's view-change timer is not running: no request is waiting. REQUEST from alice to R3 would be lost on link alice>R3"
     ),
     Situation(
       "equivocation",
@@ -113,7 +113,7 @@ import Testing
         "request alice put x 1", "run 1s", "request alice put x 1", "run 1s", "crash R2",
         "request bob put x 2", "run 1s",
       ],
-      "bob/8 is waiting: R0 has 1 of 2 required PREPAREs for seq 18. The link faults prevent any new request from committing. R3 has not pre-prepared seq 18. Seq 18 is above R3's high watermark (H = 4). R3 has not executed seq 2. R3 is fetching the state at seq 16 (attempt 3). FETCH from R3 to R0 is held back on link R3>R0. R2 has crashed"
+      "bob/8 is waiting: R0 has 1 of 2 required PREPAREs for seq 18. The link faults prevent any new request from committing. R3 has not pre-prepared seq 18. Seq 18 is above R3's high watermark (H = 4). R3 has not executed seq 2. R3 is fetching the state at seq 16 (attempt 3). FETCH from R3 to R1 is held back on link R3>R1. FETCH from R3 to R0 is held back on link R3>R0. R2 has crashed"
     ),
     Situation(
       "a lossy link",

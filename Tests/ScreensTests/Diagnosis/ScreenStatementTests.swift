@@ -85,6 +85,10 @@ private let request = "request alice append x a"
       "world n=7; fire R5 view-change; fire R6 view-change; run 3s", "",
       ["R5 and R6 alone have asked for view 1"], "Waiting"
     ),
+    (
+      "misbehave R0 skip-number; crash R3; \(request); run 1s", "", ["R0 skips a sequence number"],
+      "R3 has crashed"
+    ),
     (request, "c }", ["times out"], "section 4"),
     (
       request, "right down down down x ] ] ] right",

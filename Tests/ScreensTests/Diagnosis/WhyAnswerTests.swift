@@ -17,6 +17,31 @@ private let request = "request alice append x a"
       request, "y", ["(#1) arrives at 0.07 s", "Last event: the first send (section 4.1)"],
       "times out"
     ),
+    (
+      "world protocol=paxos; cut alice>R0; cut R1>alice; \(request); run 1s; step 2", "1 y",
+      ["REQUEST from R1 to R0"], "from alice to R0"
+    ),
+    (
+      "world protocol=paxos; cut ACCEPT *>* n1; \(request); step 3", "1 y",
+      ["R0's ACCEPT to R1 is lost on a cut link"], "was lost"
+    ),
+    (
+      "world protocol=vr; crash R0; cut START-VIEW-CHANGE R1>R2; \(request); run 3400ms; step", "y",
+      ["is lost on a cut link"], "ends at"
+    ),
+    (
+      "world idle=1s; cut REQUEST *>R0; crash R1; \(request); run 2s; step", "y",
+      ["Why alice/1 is waiting"], "required PREPAREs"
+    ),
+    (
+      "world protocol=vr; crash R0; \(request); run until R1 view 1; crash R1; restart R0; step 2",
+      "0 y", ["PREPARE from R1 to R0"], "has crashed"
+    ),
+    (
+      "world K=2 L=2 W=2; \(request); \(request); run 2s; crash R0; restart R0 amnesia; \(request); run 150ms",
+      "1 y",
+      ["R1, R2 and R3 have executed another request at seq 1."], "needs the state"
+    ),
     (request, "down x y", ["alice resends the request at 1.03 s"], "arrives"),
     (
       request, "3 c 2 c } } 0 y", ["Last event: an addition to the paper", "Enter: restart R2"],
@@ -60,7 +85,7 @@ private let request = "request alice append x a"
     throws
   {
     let words = try ScreenDriver(playing: script, keys: keys + " pgdn pgdn pgdn").windowWords
-    #expect(words.contains(#/Rule [a-z-]+ \(section [\d.]+\): [^:]*\. ━/#), "\(words)")
+    #expect(words.contains(#/Rule [a-z-]+ \(\w+ [\d.]+\): [^:]*\. ━/#), "\(words)")
   }
 
   @Test(arguments: ["lie-to-clients", "hide-proofs", "withhold COMMIT", "withhold PREPARE to R1"])

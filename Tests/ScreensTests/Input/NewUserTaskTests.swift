@@ -111,9 +111,10 @@ import Testing
       "\(line)")
     #expect(!line.contains("…") && !line.contains("restart"), "\(line)")
     // The status line also fits when two requests are pending.
-    driver.press(.character("n"), .right)
+    driver.press(.escape, .character("n"), .right)
     let lineWithTwoRequests = try #require(
-      driver.text.split(separator: "\n").first { $0.hasPrefix(" Waiting for ") })
+      driver.text.split(separator: "\n").first { $0.hasPrefix(" The primary R0 has crashed") },
+      "\(driver.text)")
     #expect(
       driver.words(of: "clients").contains("bob") && !lineWithTwoRequests.contains("…"),
       "\(lineWithTwoRequests)")

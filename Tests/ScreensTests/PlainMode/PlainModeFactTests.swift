@@ -69,7 +69,7 @@ import Testing
           $0.contains(": h = \(change.stableProof.sequence.number), C is empty")
         })
       #expect(
-        senderLines.contains { $0.contains("R1 counted it") || change.replica == ReplicaID(1) })
+        senderLines.contains { $0.contains("R1 accepted it") || change.replica == ReplicaID(1) })
     }
     let rows = output.filter { $0.hasPrefix("O has ") }
     #expect(rows.count == newView.prePrepares.count)

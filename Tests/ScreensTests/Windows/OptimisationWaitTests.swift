@@ -61,7 +61,7 @@ extension ScreenDriver {
       "read-in-view-change", "R1 holds back its answer until it has executed seq 1",
       "until it has entered view 1"
     ),
-    ("decided", "R3 has 0 of the 2 DECIDED messages", "R1's DECIDED is lost"),
+    ("decided", "R3 has 0 of the 2 DECIDED messages", "R1's DECIDED would be lost"),
     (
       "unverified-request",
       "only the primary vouches for it; 1 PREPARE from another backup is needed",
@@ -82,7 +82,7 @@ extension ScreenDriver {
     ("missing-body", "must fetch A before it can re-propose it", "FETCH from R1 to R2"),
     (
       "unconfirmed", "R2 cannot verify R3's VIEW-CHANGE in the NEW-VIEW",
-      "R0's VIEW-CHANGE-ACK is lost"
+      "R0's VIEW-CHANGE-ACK would be lost"
     ),
   ])
   func `the report on pending requests says what a stalled request is waiting for, and why`(
@@ -101,7 +101,7 @@ extension ScreenDriver {
       "n=\(replicas) auth=macs tentative=on reads=fast digest-replies=on")
     for line in commands { driver.command(line) }
     driver.press(.character("y"))
-    return driver.render(80, 24).text
+    return driver.windowWords
   }
 
   @Test(arguments: [

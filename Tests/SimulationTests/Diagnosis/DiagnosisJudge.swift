@@ -71,11 +71,6 @@ struct DiagnosisJudge {
       {
         problems.append("the client does not resend")
       }
-      if let time = ending.retryTime, case .phase(_, _, let id) = wait.goal,
-        !trace.contains(where: { $0.time == time && $0.kind == .timerFired(.replica(id), .resend) })
-      {
-        problems.append("the resend timer does not expire")
-      }
       return problems
     case .stalls(let time, let remedy):
       // Look further than the diagnosis did, unless a lossy link makes any length of wait possible.
@@ -133,9 +128,11 @@ struct DiagnosisJudge {
     }
   }
 
-  /// Returns the causes that claim a loss of which the trace so far has no record.
+  /// Returns the reasons that claim a loss of which the trace so far has no record.
   func inventedLosses(in trace: [TraceEvent]) -> [Reason.Fact] {
-    wait.causes.map(\.fact).filter { fact in
+    func facts(_ reason: Reason) -> [Reason.Fact] { [reason.fact] + reason.causes.flatMap(facts) }
+    return facts(wait.reason).filter { fact in
+      if case .message(_, _, _, .faultyLink) = fact { return false }
       if case .message(_, _, _, .copy(.unknown, _)) = fact { return false }
       guard [.cut, .lossy, .lost].contains(fact.topic),
         case .message(let kind, let from, let to, _) = fact

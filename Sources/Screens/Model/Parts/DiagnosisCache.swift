@@ -19,7 +19,7 @@ struct DiagnosisCache: Sendable {
 
   /// The events simulated before a state's first frame; enough for a view change of four replicas.
   static let eventsBeforeFrame: Int = 400
-  private static let eventsBetweenFrames: Int = 8_000
+  private static let eventsBetweenFrames: Int = 500
 
   private var key: Key?
   private var diagnoses: [Diagnosis] = []
@@ -39,9 +39,14 @@ struct DiagnosisCache: Sendable {
       let cached: Diagnosis? = diagnosis(subject, of: model)
       var diagnosis: Diagnosis =
         cached ?? Diagnosis(subject, of: model.world, findsRemedies: !model.hasUnsolvedExercise)
-      let isBusy: Bool = cached == nil || model.isRunning || model.isWorking
-      diagnosis.lookAhead(
-        events: !isInteractive ? .max : isBusy ? Self.eventsBeforeFrame : Self.eventsBetweenFrames)
+      if !isInteractive {
+        diagnosis.lookAhead(events: .max)
+      } else if cached == nil {
+        diagnosis.lookAhead(events: Self.eventsBeforeFrame)
+      } else if !model.isRunning, !model.isWorking {
+        // During playback, a late result would appear and vanish with every step.
+        diagnosis.lookAhead(events: Self.eventsBetweenFrames)
+      }
       return diagnosis
     }
     key = Key(model)
@@ -51,8 +56,15 @@ struct DiagnosisCache: Sendable {
 }
 
 extension Model {
+  /// Whether ticks do nothing but continue trial runs, which change the screen only when they end.
+  package var isOnlyLookingAhead: Bool {
+    historyCache.diagnoses.isLookingAhead && !isRunning && !isWorking
+      && playback.stepAnimation == nil
+      && historyCache.scannedUpToStep == nil && !tabs[tab].isScanningHistory
+  }
+
   /// Without a terminal, most states are never drawn, so the overview is left to the frame.
-  mutating func refreshDiagnoses() {
+  package mutating func refreshDiagnoses() {
     var cache: DiagnosisCache = historyCache.diagnoses
     let subjects: [Diagnosis.Subject?] = [
       workQueue.runsWorkInSlices ? .overview : nil, window?.diagnosisSubject(in: Scene(self)),
