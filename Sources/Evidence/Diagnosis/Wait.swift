@@ -30,7 +30,11 @@ package struct Wait: Hashable, Sendable {
         (askers + (world.supports(.certificates) ? [] : finder.causes(in: reason, awaiting: view)))
         .uniqued()
     } else {
-      causes = finder.causes(in: reason, awaiting: clusterView.view).uniqued()
+      causes = finder.causes(in: reason, awaiting: clusterView.view).uniqued().filter {
+        // The chain may pass through both sides of an equivocation. Only the other side is a cause.
+        guard case .votedOtherwise(let id, let n) = $0.fact else { return true }
+        return !goal.agrees(with: id, on: n, in: world)
+      }
     }
     isUnderWay = causes.isEmpty && finder.isUnderWay(reason)
   }

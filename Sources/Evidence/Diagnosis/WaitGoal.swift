@@ -11,6 +11,19 @@ package enum WaitGoal: Hashable, Sendable {
   case view(View, at: ReplicaID?)
   case stableCheckpoint(SequenceNumber, at: ReplicaID)
 
+  /// Returns whether a PBFT replica has accepted, for `n`, the proposal that this goal concerns.
+  func agrees(with id: ReplicaID, on n: SequenceNumber, in world: World) -> Bool {
+    guard let slot = world.pbftReplica(id)?.log[n], let proposal = slot.prePrepare else {
+      return false
+    }
+    return switch self {
+    case .result(let name): slot.batch?.requests.contains { RequestName($0) == name } == true
+    case .phase(_, _, let replica):
+      world.pbftReplica(replica)?.log[n]?.prePrepare?.digest == proposal.digest
+    case .view, .stableCheckpoint: false
+    }
+  }
+
   func isMet(in world: World) -> Bool {
     switch self {
     case .result(let name):

@@ -81,10 +81,10 @@ extension World {
 
   private func primaryStatusText(_ primary: ReplicaID, of view: View) -> String {
     if isCrashed(primary) { return "\(primaryTitle(primary)) crashed" }
-    if let currentViewOfPrimary = viewStatus(of: primary)?.view, currentViewOfPrimary > view {
-      return "former \(primaryTitle(primary))"
-    }
-    return isRunningLeader(primary, of: view)
-      ? primaryTitle(primary) : "next \(primaryTitle(primary))"
+    if isRunningLeader(primary, of: view) { return primaryTitle(primary) }
+    let state: ReplicaSummary = summary(of: primary)
+    let hasSteppedDown: Bool =
+      state.isRecovering || state.view > view || state.view == view && state.isActive
+    return "\(hasSteppedDown ? "former" : "next") \(primaryTitle(primary))"
   }
 }

@@ -15,6 +15,15 @@ private let request = "request alice append x a"
 @Suite struct `Statements about unusual states` {
   static let cases: [(script: String, keys: String, present: [String], absent: String)] = [
     ("fire R3 view-change; \(request); run 20s", "", ["view 0 primary R0"], "► 1"),
+    ("world protocol=paxos; crash R0; restart R0; step", "", ["former leader R0"], "next leader"),
+    (
+      "world protocol=vr; crash R0; restart R0 amnesia; step", "", ["former primary R0"],
+      "next primary"
+    ),
+    (
+      "twin R0 R1 alice | R2 R3 bob; delay COMMIT R3>* 700ms; \(request); request bob put y 1; run 400ms; step",
+      "", ["R1 has another request", "a reply to bob"], "R3 have another"
+    ),
     (
       "world auth=macs; cut VIEW-CHANGE-ACK *>*; fire R1 view-change; fire R2 view-change; run 500ms",
       "V",
