@@ -7,7 +7,8 @@ extension ProgramInTerminal {
   /// screen.
   @Suite struct `Reconfiguration in a terminal` {
     @Test(arguments: [
-      ("two-changes", "e0 +R4 after seq 4", 5), ("primary-leaves", "e0 +R4 -R0", 4),
+      ("two-changes", "e0 +R4 after seq 4", 5),
+      ("primary-leaves", "epoch 0, +R4 -R0  view 0  primary", 4),
       ("all-replaced", "e0 4►4 replicas", 4),
     ])
     func `the header shows the new epoch number after the user steps past a membership change`(

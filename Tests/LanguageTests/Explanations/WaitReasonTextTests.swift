@@ -71,7 +71,7 @@ import Testing
     Situation(
       "a partition into two halves",
       ["partition R0 R1 alice | R2 R3", "request alice put x 1", "run 10s"],
-      "alice/1 is waiting: R1, the primary of view 1, has 2 of 3 required VIEW-CHANGEs. The link faults prevent any new request from committing. R2 has not started a view change to view 1. R2's view-change timer is not running: no request is waiting. REQUEST from alice to R2 would be lost on link alice>R2. R3 has not started a view change to view 1. R3's view-change timer is not running: no request is waiting. REQUEST from alice to R3 would be lost on link alice>R3"
+      "alice/1 is waiting: R1, the primary of view 1, has 2 of 3 required VIEW-CHANGEs. The link faults prevent any new request from committing. R2 has not started a view change to view 1. R2's view-change timer is not running: no request is waiting. REQUEST from alice to R2 is lost, because link alice>R2 is cut. R3 has not started a view change to view 1. R3's view-change timer is not running: no request is waiting. REQUEST from alice to R3 is lost, because link alice>R3 is cut"
     ),
     Situation(
       "equivocation",

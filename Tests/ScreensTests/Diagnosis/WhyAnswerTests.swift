@@ -35,7 +35,7 @@ private let request = "request alice append x a"
     ),
     (
       "world protocol=vr; crash R0; \(request); run until R1 view 1; crash R1; restart R0; step 2",
-      "0 y", ["PREPARE from R1 to R0"], "has crashed"
+      "0 y right left", ["PREPARE from R1 to R0"], "has crashed"
     ),
     (
       "world K=2 L=2 W=2; \(request); \(request); run 2s; crash R0; restart R0 amnesia; \(request); run 150ms",
