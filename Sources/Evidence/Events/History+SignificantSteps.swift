@@ -67,8 +67,8 @@ extension History {
         resentMessages.remove(messageKey)
       }
     }
-    for traceEvent in earlierSteps.reversed().lazy.flatMap({ $0.reversed() })
-    where !resentMessages.isEmpty {
+    for traceEvent in earlierSteps.reversed().lazy.flatMap({ $0.reversed() }) {
+      if resentMessages.isEmpty { break }
       guard let messageKey = TransmissionKey(traceEvent.kind),
         resentMessages.remove(messageKey) != nil
       else {

@@ -51,6 +51,7 @@ final class Scene: SharedState {
     teachingAids.checkedHighlight.map { LessonHighlights([$0], in: world) } ?? pointedItems
 
   private(set) lazy var overview: Diagnosis = diagnosis(.overview)
+  private(set) lazy var statusResponseIDs: Set<Int> = history.statusResponseIDs
   private(set) lazy var logGrid: LogGrid = LogGrid(world)
   private(set) lazy var forkedSequences: [SequenceNumber] = world.forkedSequences
   /// The sequence number whose progress every tab shows.

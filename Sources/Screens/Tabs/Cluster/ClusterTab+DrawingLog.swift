@@ -183,7 +183,7 @@ extension ClusterDrawing {
         showsVerdicts: display.isZoomed)
     }
     var entryCountForNextMerge: Int = 0
-    let statusResponseMessageIDs = display.collapsesStatusMessages ? history.statusResponseIDs : []
+    let statusResponseMessageIDs = display.collapsesStatusMessages ? scene.statusResponseIDs : []
     var endIndex: Int = history.recentEvents.count
     while let index = history.lastRecentEventIndex(at: node, before: endIndex) {
       let traceEvents = history.recentEvents[index]
