@@ -32,7 +32,7 @@ package final class ReplicaLog: Sendable {
 
   init(_ id: ReplicaID, in world: World, executedByCluster: SequenceNumber) {
     let replica: Replica? = world.pbftReplica(id)
-    let stable: SequenceNumber = replica?.stableProof.sequence ?? .zero
+    let stable: SequenceNumber = replica?.lastStableCheckpoint ?? .zero
     let executed: SequenceNumber = world.lastExecuted(of: id)
     (self.id, lastExecuted, pbftLog) = (id, executed, replica?.log)
     watermarks = replica.map { $0.lowWatermark...$0.highWatermark }

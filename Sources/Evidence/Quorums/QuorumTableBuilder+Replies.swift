@@ -47,7 +47,12 @@ extension QuorumTableBuilder {
       }
       statuses.append(voteStatus)
     }
-    let countedReplyIndices = statuses.indices.filter { statuses[$0].state.isCounted }
+    // Correct replicas come first, so that in a tie no wrong result looks like the one that counts.
+    let countedReplyIndices: [Int] = [false, true].flatMap { isFaulty in
+      statuses.indices.filter {
+        statuses[$0].state.isCounted && world.isFaulty(statuses[$0].sender) == isFaulty
+      }
+    }
     let isAccepted = client.lastAcceptedReply.map { $0.timestamp >= name.timestamp } ?? false
     let fullReplies: [Reply] = sentReplies.compactMap { $0 }.filter { !$0.isDigest }
     let results: [String?] = sentReplies.map { reply in

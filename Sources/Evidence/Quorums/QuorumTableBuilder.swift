@@ -127,7 +127,8 @@ struct QuorumTableBuilder {
     let slot = recipient.log[sequence]
     let quorumSizes =
       recipient.log[sequence] == nil ? settings.voteThresholds : recipient.settings.voteThresholds
-    let isCheckpointStable = recipient.lowWatermark >= checkpoint
+    let isCheckpointStable =
+      max(recipient.lowWatermark, recipient.lastStableCheckpoint) >= checkpoint
     return QuorumColumn(
       replica: recipient.id, isMember: settings.members.contains(recipient.id),
       isTwin: clonedReplicaID != nil,

@@ -67,10 +67,13 @@ extension World {
   /// needs.
   package func viewChangeTally(with replica: Replica) -> QuorumTally {
     // With MACs, the new primary can use only acknowledged VIEW-CHANGEs (TOCS 2002, §4.5).
+    // A backup also counts those for later views (§4.5.2).
     QuorumTally(
       have: settings.usesMACs && replica.isPrimary
         ? replica.acknowledgedViewChanges.count
-        : replica.viewChanges.count { $0.view == replica.view },
+        : replica.viewChanges.count {
+          $0.view == replica.view || !replica.isPrimary && $0.view > replica.view
+        },
       need: settings(of: replica.view).voteThresholds.quorum
     )
   }

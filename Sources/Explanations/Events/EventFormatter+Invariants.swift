@@ -20,7 +20,7 @@ extension EventFormatter {
     switch violation.invariant {
     case .preparedUnique, .committedMeansPrepared, .committedSurvives, .heldOnce,
       .decidedMeansHeld, .decidedSurvives:
-      let onlyPrefix = violation.invariant == .decidedMeansHeld ? "only " : ""
+      let onlyPrefix = violation.invariant == .decidedMeansHeld ? "of these, only " : ""
       return
         "\(headline) at \(n.label) in \(label(violation.view)): \(problem) (\(onlyPrefix)\(replicaDigestsText))"
     case .restartConsistent:

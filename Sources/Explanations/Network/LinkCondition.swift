@@ -54,8 +54,11 @@ extension [LinkCondition] {
   /// The array must be sorted with the most severe fault first. The result is nil if the array is
   /// empty.
   package var mostSevere: LinkCondition? {
-    guard var merged = first else { return nil }
-    merged.links = filter { $0.kind == self[0].kind && $0.effect == self[0].effect }.flatMap(
+    let similar: [LinkCondition] = filter { $0.kind == self[0].kind }
+    // A fault for all messages must not seem to extend to links where only some are affected.
+    let total: [LinkCondition] = similar.filter { $0.messageFilter == .everything }
+    guard var merged = total.first ?? first else { return nil }
+    merged.links = (total.isEmpty ? similar : total).filter { $0.effect == merged.effect }.flatMap(
       \.links)
     return merged
   }

@@ -887,7 +887,8 @@ extension EventFormatter {
     case .oneVoiceCalls:
       return VerdictSentences(
         accepted: "another replica is changing to \(facts.viewText), so this replica joins",
-        refused: "one message is not enough to move the replica to \(facts.viewText)",
+        refused:
+          "with one-voice-calls disabled, one message is not enough to move the replica to \(facts.viewText)",
         ignored: "the replica has already entered \(facts.viewText)")
     case .twoExchanges:
       let tallyText = facts.voteCountText(.prepares, "other replicas in \(facts.viewText)")

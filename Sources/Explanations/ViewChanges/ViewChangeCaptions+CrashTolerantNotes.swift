@@ -50,8 +50,12 @@ extension ViewChangeCaptions {
     let voteCount: Int =
       world.summary(of: primary).view == table.view
       ? world.viewChangeVotes(at: primary)?.receivedCount ?? 0 : 0
+    // A VR primary votes only once it has enough START-VIEW-CHANGEs.
+    let lacksOwnVote: Bool =
+      world.viewstampedReplica(primary)?.doViewChanges.contains { $0.replica == primary } == false
     return
-      "\(primary) has \(voteCount) of the \(newViewQuorum.effectiveCount) \(replicationProtocol.viewChangeVoteKind.pluralName) it needs, counting its own"
+      "\(primary) has \(voteCount) of the \(newViewQuorum.effectiveCount) \(replicationProtocol.viewChangeVoteKind.pluralName) it needs"
+      + (voteCount > 0 && lacksOwnVote ? ", but not yet its own" : ", counting its own")
   }
 
   private func reasonForChosenValue(_ n: SequenceNumber) -> String {

@@ -218,8 +218,8 @@ extension ViewChangeFormatter {
       }
       let replicaList: String = list(conflictingReplicas.sorted())
       return [
-        "\(replicaList) prepared something else in that view, or something in a later view",
-        "\(replicaList) prepared something else",
+        "\(replicaList) reported something else in that view, or something in a later view",
+        "\(replicaList) reported something else",
         "conflicts with \(spaceSeparatedNames(conflictingReplicas.sorted()))",
         "conflict",
       ]

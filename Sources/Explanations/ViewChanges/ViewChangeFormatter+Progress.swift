@@ -111,7 +111,7 @@ extension ViewChangeFormatter {
     case .inFlight: "the NEW-VIEW, which is in flight"
     case .held: "the NEW-VIEW, which is held back"
     case _ where world.isCrashed(primary): "the NEW-VIEW from \(primary), which has crashed"
-    case .withheld: "the NEW-VIEW, which \(primary) withholds"
+    case .withheld: "the NEW-VIEW, which \(primary) withheld"
     case .lost: "the NEW-VIEW, which was lost"
     default:
       viewChangeRecord.newViews.isEmpty

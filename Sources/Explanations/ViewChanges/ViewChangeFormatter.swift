@@ -141,7 +141,7 @@ package struct ViewChangeFormatter: Sendable {
     _ newView: TrackedMessage<NewView>, _ replicasInView: [ReplicaID], _ byName: Bool
   ) -> String {
     let sentCount = viewChangeRecord.newViews.count { !$0.isWithheld }
-    guard sentCount > 0 else { return "\(primary) has built a NEW-VIEW but withholds it." }
+    guard sentCount > 0 else { return "\(primary) built a NEW-VIEW but withheld it." }
     let newViewsText: String = sentCount > 1 ? "\(sentCount) different NEW-VIEWs" : "NEW-VIEW"
     let replicasInViewText: String =
       replicasInView.isEmpty ? "No replica" : replicaNames(replicasInView, byName, list)

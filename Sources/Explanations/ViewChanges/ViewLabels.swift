@@ -29,6 +29,7 @@ extension World {
     // Multi-Paxos has no shared views, so its labels show the highest ballot that a correct replica
     // has promised.
     let wordForView = builtInProtocol.terms.view
+    let letter: String = builtInProtocol.hasBallots ? "b" : "v"
     let protocolPrefix: String =
       namesProtocol ? builtInProtocol.terms.protocolLabel.map { "\($0) " } ?? "" : ""
     if enteredView == requestedView {
@@ -36,14 +37,14 @@ extension World {
       return ViewLabels(
         viewLabel: "\(protocolPrefix)\(wordForView) \(requestedView.name)",
         primaryLabel: leaderText,
-        shortLabel: "v\(requestedView.name) \(primary)",
+        shortLabel: "\(letter)\(requestedView.name) \(primary)",
         spokenLabel: "\(protocolPrefix)\(wordForView) \(requestedView.name), \(leaderText)")
     }
     guard let enteredView else {
       return ViewLabels(
         viewLabel: "\(protocolPrefix)to \(wordForView) \(requestedView.name)",
         primaryLabel: "next \(primaryTitle(primary))",
-        shortLabel: "\(arrow)v\(requestedView.name) \(primary)",
+        shortLabel: "\(arrow)\(letter)\(requestedView.name) \(primary)",
         spokenLabel:
           "\(protocolPrefix)changing to \(wordForView) \(requestedView.name), next \(primaryTitle(primary))"
       )
@@ -56,7 +57,7 @@ extension World {
       primaryLabel: hasActivePrimary
         ? primaryTitle(currentPrimary) : "next \(primaryTitle(primary))",
       shortLabel:
-        "v\(enteredView.name)\(arrow)\(requestedView.name) \(hasActivePrimary ? currentPrimary : primary)",
+        "\(letter)\(enteredView.name)\(arrow)\(requestedView.name) \(hasActivePrimary ? currentPrimary : primary)",
       spokenLabel:
         "\(protocolPrefix)\(wordForView) \(enteredView.name), \(primaryStatusText(currentPrimary, of: enteredView)); "
         + "a change to \(wordForView) \(requestedView.name) has started, next \(primaryTitle(primary))"
@@ -80,7 +81,11 @@ extension World {
   }
 
   private func primaryStatusText(_ primary: ReplicaID, of view: View) -> String {
-    if isCrashed(primary) { return "\(primaryTitle(primary)) crashed" }
+    if isCrashed(primary) {
+      let isCandidate: Bool =
+        settings.protocol.hasBallots && viewStatus(of: primary) == ViewStatus(view, isActive: false)
+      return "\(isCandidate ? "next " : "")\(primaryTitle(primary)) crashed"
+    }
     if isRunningLeader(primary, of: view) { return primaryTitle(primary) }
     let state: ReplicaSummary = summary(of: primary)
     let hasSteppedDown: Bool =

@@ -188,6 +188,11 @@ public struct Replica: Hashable, Sendable {
   /// *H = h + L*, the high watermark.
   public var highWatermark: SequenceNumber { log.highWatermark }
 
+  /// The last stable checkpoint, which is above *h* only while garbage collection is disabled.
+  package var lastStableCheckpoint: SequenceNumber {
+    max(stableProof.sequence, proofAwaitingGarbageCollection?.sequence ?? .zero)
+  }
+
   /// Returns the phase of a sequence number at this replica in the current view.
   public func phase(of n: SequenceNumber) -> Phase { log[n]?.phase(in: settings) ?? .empty }
 

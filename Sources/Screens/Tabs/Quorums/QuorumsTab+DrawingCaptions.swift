@@ -13,6 +13,11 @@ extension QuorumsDrawing {
       + (settings.usesMACs ? "The stable checkpoint:" : "The checkpoint proof:")
   }
 
+  private var emptyNotice: String {
+    world.machines.contains { world.lastExecuted(of: $0) >= shownSequence }
+      ? "no messages stored" : "no messages yet"
+  }
+
   /// Returns the tab's title for the line-based `--plain` mode.
   func plainModeTitle(_ content: QuorumsContent) -> [String] {
     guard !content.prePrepareRows.isEmpty else {
@@ -23,7 +28,7 @@ extension QuorumsDrawing {
     return [
       shownSequence.label, ([viewDescription(table)] + digestDescriptions).joined(separator: " "),
     ]
-      + (digestDescriptions.isEmpty ? ["no messages yet"] : [])
+      + (digestDescriptions.isEmpty ? [emptyNotice] : [])
   }
 
   /// Returns the title lines, which show the sequence number, the view, and the requests for each
@@ -42,7 +47,7 @@ extension QuorumsDrawing {
         ([spans[0], Span("  \(garbageCollectedNotice)", .label)]).wrapped(width: width).prefix(rows)
       )
     }
-    if table.digests.isEmpty { spans.append(Span("   no messages yet", .muted)) }
+    if table.digests.isEmpty { spans.append(Span("   " + emptyNotice, .muted)) }
     // Prefer a title that includes each request's operation. If that does not fit, just name the
     // requests.
     let titleAlternatives = [true, false].map { isLong in

@@ -93,7 +93,7 @@ extension QuorumsDrawing {
     case .held: return ["\(idText) held", idText]
     case .rejected: return ["rejected"]
     case .notNeeded: return ["too late", "late"]
-    case .withheld: return ["withheld", "lost"]
+    case .withheld: return ["withheld", "unsent"]
     case .lost: return ["lost"]
     case .counted, .kept, .unsentOrGone, .unknown: return []
     }

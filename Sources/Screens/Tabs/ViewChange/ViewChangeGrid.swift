@@ -208,7 +208,9 @@ struct ViewChangeGrid {
       scene.formatter.terms, scene.world.viewStatus(of: row.sender)
     )
     let timerOffLabels: [String] =
-      if let status, !status.isActive {
+      if scene.world.summary(of: row.sender).isRecovering {
+        ["recovering"]
+      } else if let status, !status.isActive {
         ["changing to \(terms.view) \(status.view.name)", "to \(terms.view) \(status.view.name)"]
       } else {
         scene.world.isLeading(row.sender) ? ["\(terms.primary), timer off"] : []
@@ -233,13 +235,18 @@ struct ViewChangeGrid {
           if: isHighlighted(.sequence(n), in: row)),
         target: clickTarget(.sequence(n)))
     }
+    // A PROMISE leaves out what the candidate has already executed.
+    let emptyText: String =
+      scene.settings.protocol.hasBallots
+        && scene.world.lastExecuted(of: scene.settings.primary(of: table.view)) > .zero
+      ? "nothing new" : "nothing"
     let placeholder: [TextSegment] =
       table.sequences.isEmpty
       ? [
         TextSegment(
           columns: sequenceColumnsRange,
           spans: [
-            Span(firstFitting(sequenceColumnsRange.count, ["nothing", ""]), .muted).highlighted(
+            Span(firstFitting(sequenceColumnsRange.count, [emptyText, ""]), .muted).highlighted(
               if: isHighlighted(row))
           ])
       ] : []
