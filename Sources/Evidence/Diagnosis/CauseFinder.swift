@@ -26,12 +26,26 @@ struct CauseFinder {
     var (reason, found): (Reason, [Reason]) = (reason, [])
     let itself: [Reason] = [Reason(reason.fact, remedy: reason.remedy)]
     switch reason.fact {
-    case .elsewhere(_, let otherView, _) where otherView > view: return itself
+    case .elsewhere(_, let otherView, _) where otherView > view:
+      return reason.causes.filter {
+        if case .message(.prePrepare, _, _, _) = $0.fact { true } else { false }
+      } + itself
     case .primary(_, let awaitedView, .elsewhere(let otherView, _)) where otherView <= awaitedView:
       break
     case .otherResult where !reason.causes.isEmpty: break
     case .primary, .recovering: found = itself
     case .message(_, _, _, .faultyLink): return []
+    case .apart: return reason.causes + itself
+    case .message(_, .replica(let sender), _, _) where isObstacle(reason.fact):
+      // These keep the sender from resending the message.
+      return itself
+        + reason.causes.filter {
+          switch $0.fact {
+          case .down(sender), .misbehaves(sender, _), .elsewhere(sender, _, _): true
+          case .message(.newKey, _, _, _): $0.isLossOnLink
+          default: false
+          }
+        }
     case let fact where isObstacle(fact): return itself
     case .notYet:
       guard searchedPhases.insert(reason.fact).inserted else { return [] }
@@ -40,7 +54,23 @@ struct CauseFinder {
     }
     if isUnderWay(reason) { return found }
     let innerView: View = reason.fact.awaitedView(in: world) ?? view
-    return found + reason.causes.flatMap { causes(in: $0, awaiting: innerView) }
+    let groups: [[Reason]] = reason.causes.map { causes(in: $0, awaiting: innerView) }
+    let otherCauses: [Reason] = zip(reason.causes, groups).flatMap { vote, group in
+      vote.hasCrashedSender ? group.filter { $0.fact.topic != .down } : group
+    }
+    return found
+      + (otherCauses.isEmpty || crashesMatter(in: reason) ? Array(groups.joined()) : otherCauses)
+  }
+
+  /// Crashed voters matter if their votes would complete the quorum, or if it cannot form without them.
+  private mutating func crashesMatter(in reason: Reason) -> Bool {
+    guard [.votes, .viewChanges, .fewActive].contains(reason.fact.topic),
+      let missingCount = reason.fact.missingCount
+    else { return true }
+    let crashedCount: Int = reason.causes.count { $0.hasCrashedSender && !$0.isLossOnLink }
+    return crashedCount + reason.causes.count { isUnderWay($0) } >= missingCount
+      || world.members.replicas.count { !world.isCrashed($0) }
+        < world.settings.voteThresholds.quorum
   }
 
   /// Returns whether enough of the messages that `reason` lacks are in flight, or follow from those.
@@ -63,11 +93,19 @@ struct CauseFinder {
   private func isObstacle(_ fact: Reason.Fact) -> Bool {
     switch fact {
     case .message(_, _, _, .copy(.onItsWay, let id)): id.map(delayedMessageIDs.contains) == true
-    case .message, .down, .misbehaves, .ruleOff, .apart, .votedOtherwise, .otherResult, .readLost,
-      .unusableMAC, .invalidRequestMACs:
+    case .message, .down, .lostDisk, .misbehaves, .ruleOff, .apart, .votedOtherwise,
+      .otherCheckpoint, .laterViewChange, .otherResult, .readLost, .unusableMAC,
+      .invalidRequestMACs:
       true
     default: false
     }
+  }
+}
+
+extension Reason {
+  fileprivate var hasCrashedSender: Bool {
+    guard case .message(_, .replica(let sender), _, _) = fact else { return fact.topic == .down }
+    return causes.first?.fact == .down(sender)
   }
 }
 

@@ -5,13 +5,18 @@ internal import Simulation
 extension LookAhead {
   var restarts: [Command] { world.machines.filter(world.isCrashed).map(Command.restart) }
 
-  /// The commands that end every fault in force.
   var allRepairs: [Command] {
+    world.settings.rulesDisabledByUser.map { .rule($0, isOn: true) } + faultRepairs
+  }
+
+  /// The commands that end every fault in force.
+  var faultRepairs: [Command] {
     let heldKinds: [Message.Kind] = world.inFlight.filter { $0.isHeld && !$0.isHeldByLinkFault }
       .map(\.message.kind).uniqued()
-    var commands: [Command] = world.settings.rulesDisabledByUser.map { .rule($0, isOn: true) }
-    commands += world.machines.filter { world.firstActiveFault(of: $0) != nil || world.hasTwin($0) }
-      .map(Command.honest)
+    var commands: [Command] = world.machines.filter {
+      world.firstActiveFault(of: $0) != nil || world.hasTwin($0)
+    }
+    .map(Command.honest)
     commands += world.clients.map(\.id).filter { world.fault(of: $0) != nil }.map(
       Command.honestClient)
     commands += world.networkFaults.isEmpty ? [] : [.heal(nil)]
@@ -59,7 +64,7 @@ extension LookAhead {
     try run(towards: .goal(wait.goal), after: commands).ending == .reachedTarget
   }
 
-  /// Puts first the causes that the remedy removes, including a disabled rule.
+  /// Puts first the causes that the remedy removes, and adds any rule or crash that it needs.
   func causes(of wait: Wait) -> [Reason] {
     let disabledRules: [Reason] = wait.remedy.compactMap {
       if case .rule(let rule, _) = $0 { Reason(.ruleOff(rule), remedy: $0) } else { nil }
@@ -68,6 +73,10 @@ extension LookAhead {
       $0.remedy.map(wait.remedy.contains) == true
         || $0.hasLinkFault && wait.remedy.contains(.heal(nil))
     }
-    return (disabledRules + removed + wait.causes).uniqued()
+    let crashes: [Reason] = world.machines.map { Reason(.down($0), remedy: .restart($0)) }.filter {
+      crash in
+      wait.remedy.contains { $0 == crash.remedy } && !removed.contains { $0.remedy == crash.remedy }
+    }
+    return (disabledRules + removed + crashes + wait.causes).uniqued()
   }
 }

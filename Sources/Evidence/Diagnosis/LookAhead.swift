@@ -71,7 +71,8 @@ struct LookAhead: Sendable {
         switch precondition {
         case .none: []
         case .restarts: restarts
-        case .repairs: allRepairs
+        case .repairs: faultRepairs
+        case .repairsAndRules: allRepairs
         }
       for voter in try run(towards: .votes(votes), after: commands).voters.sorted()
       where !suppliers.contains(where: { $0.replica == voter })

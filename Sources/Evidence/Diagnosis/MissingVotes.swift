@@ -23,7 +23,8 @@ struct MissingVotes: Hashable, Sendable {
     view = kind == .checkpoint ? nil : fact.awaitedView(in: world)
     digest =
       kind == .checkpoint
-      ? world.pbftReplica(recipient)?.ownCheckpoints.last?.digest
+      ? world.pbftReplica(recipient)?.ownCheckpoints.last { [sequence] in $0.sequence == sequence }?
+        .digest
       : sequence.flatMap { [recipient] in world.digest(at: $0, of: recipient) }
     let voters: [ReplicaID] = world.voters(kind, sequence, in: view, at: recipient) + [recipient]
     senders = world.members.replicas.filter { !voters.contains($0) }
@@ -38,11 +39,27 @@ struct MissingVotes: Hashable, Sendable {
     let message: Message = envelope.message
     guard envelope.to == .replica(recipient), !envelope.toTwin, message.kind == kind,
       case .replica(let author) = message.author, senders.contains(author), message.view == view,
-      sequence == nil || message.sequence == sequence && message.digest ?? digest == digest,
+      sequence == nil || message.sequence == sequence && message.digest ?? digest == digest
+        // A PREPARE-OK also acknowledges all lower sequence numbers.
+        || kind == .prepareOk && message.sequence ?? .zero > sequence ?? .zero,
       message.isAuthentic(for: recipient),
       world.fault(of: author, blocking: kind, for: sequence, to: envelope.to) == nil
     else { return nil }
-    return author
+    return isRejected(envelope, in: world) ? nil : author
+  }
+
+  /// Delivers the vote to a copy of the recipient, which may have changed its key or stepped down.
+  private func isRejected(_ envelope: Envelope, in world: World) -> Bool {
+    var effects: [Effect] = []
+    var (pbft, vr, paxos): (Replica?, ViewstampedReplica?, PaxosReplica?) = (
+      world.pbftReplica(recipient), world.viewstampedReplica(recipient),
+      world.paxosReplica(recipient)
+    )
+    let result: RuleResult? =
+      pbft?.receive(envelope.message, over: envelope.from, into: &effects)
+      ?? vr?.receive(envelope.message, over: envelope.from, into: &effects)
+      ?? paxos?.receive(envelope.message, over: envelope.from, into: &effects)
+    return result?.verdict == .refused
   }
 }
 

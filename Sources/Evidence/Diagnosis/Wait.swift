@@ -90,6 +90,8 @@ package struct Supplier: Hashable, Sendable {
     case restarts
     /// Every fault is repaired.
     case repairs
+    /// Every fault is repaired, and every rule enabled.
+    case repairsAndRules
   }
 
   package let replica: ReplicaID

@@ -32,7 +32,7 @@ package enum WaitGoal: Hashable, Sendable {
       world.lastExecuted(of: id) >= n
         || milestone != .executed && world.hasReached(milestone, n, at: id)
     case .view(let view, let id): world.holds(.view(view, id.map(Scope.replica) ?? .anyCorrect))
-    case .stableCheckpoint(let n, let id): world.holds(.stable(n, .replica(id)))
+    case .stableCheckpoint(let n, let id): world.pbftReplica(id)?.lastStableCheckpoint ?? n >= n
     }
   }
 
@@ -60,7 +60,9 @@ extension World {
       return .phase(.executed, lastExecuted(of: id).next, at: id)
     }
     for replica in replicas.compactMap(pbftReplica) {
-      if let n = replica.ownCheckpoints.last?.sequence, n > replica.lowWatermark {
+      if let n = replica.ownCheckpoints.last?.sequence,
+        n > max(replica.lowWatermark, replica.lastStableCheckpoint)
+      {
         return .stableCheckpoint(n, at: replica.id)
       }
     }

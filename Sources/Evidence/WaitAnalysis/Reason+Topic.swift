@@ -36,7 +36,7 @@ extension Reason {
     public var sentence: String {
       switch self {
       case .replies: "A client has fewer matching replies than it needs."
-      case .requestMissing: "The primary has not received the request."
+      case .requestMissing: "The primary does not have the request."
       case .primaryCrashed: "The primary has crashed."
       case .primaryMisbehaves: "The primary is Byzantine."
       case .primaryElsewhere: "The primary has moved to another view or is changing views."
@@ -44,7 +44,8 @@ extension Reason {
         "No backup is waiting for the request, so no backup suspects the primary."
       case .votes: "A replica has fewer matching votes than it needs."
       case .notYet: "A sequence number has not reached this phase at a replica."
-      case .votedOtherwise: "A replica has accepted a different proposal for this sequence number."
+      case .votedOtherwise:
+        "A replica has a different proposal or checkpoint for this sequence number."
       case .notProposed: "The primary has not proposed this sequence number."
       case .requestsUnknown: "A replica has only the digest of the proposed requests."
       case .waitsForLower:
@@ -61,7 +62,7 @@ extension Reason {
       case .viewChanges: "A replica has fewer VIEW-CHANGEs than a NEW-VIEW needs."
       case .notAsked: "A replica has not started a view change to this view."
       case .elsewhere: "A replica is in another view or is changing views."
-      case .awaitsNewView: "A replica is waiting for the new primary's NEW-VIEW."
+      case .awaitsNewView: "A replica has not accepted the new primary's NEW-VIEW."
       case .fewActive: "Too few replicas are active in the view to form a quorum."
       case .epochUnknown: "A replica or client has no proof of the current epoch."
       case .epochEnds:
@@ -137,7 +138,7 @@ extension Reason.Fact {
     case .nobodySuspects: .nobodySuspects
     case .votes: .votes
     case .notYet: .notYet
-    case .votedOtherwise: .votedOtherwise
+    case .votedOtherwise, .otherCheckpoint: .votedOtherwise
     case .notProposed: .notProposed
     case .requestsUnknown: .requestsUnknown
     case .waitsForLower: .waitsForLower
@@ -148,7 +149,7 @@ extension Reason.Fact {
     case .outdated: .outdated
     case .viewChanges: .viewChanges
     case .notAsked: .notAsked
-    case .elsewhere: .elsewhere
+    case .elsewhere, .laterViewChange: .elsewhere
     case .awaitsNewView: .awaitsNewView
     case .fewActive: .fewActive
     case .election: .election
@@ -160,7 +161,7 @@ extension Reason.Fact {
     case .message(_, _, _, let problem): problem.topic
     case .down: .down
     case .recovering: .recovering
-    case .misbehaves: .misbehaves
+    case .misbehaves, .lostDisk: .misbehaves
     case .timer: .timer
     case .noTimer(_, _, let timerIdleReason): timerIdleReason.topic
     case .nothingRequested: .nothingRequested

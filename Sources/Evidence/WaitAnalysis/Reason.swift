@@ -61,17 +61,21 @@ public struct Reason: Hashable, Sendable {
     }
   }
 
+  /// Whether this reason is a faulty link that has not lost the message yet.
+  var isPossibleLoss: Bool {
+    if case .message(_, _, _, .faultyLink) = fact { true } else { false }
+  }
+
   /// A fact about the cluster that helps to explain why progress is blocked.
   public enum Fact: Hashable, Sendable {
     // The progress of a request
     /// The client has too few matching replies.
     case replies(ClientID, have: Int, need: Int)
-    /// The primary has not received the request.
+    /// The primary does not have the request.
     case requestMissing(RequestName, ReplicaID, View)
     /// The primary is not leading its view, for example because it has crashed or is Byzantine.
     case primary(ReplicaID, View, PrimaryProblem)
-    /// No backup's view-change timer is running, because the listed backups have not received the
-    /// request.
+    /// No backup's view-change timer is running, because the listed backups do not have the request.
     case nobodySuspects([ReplicaID])
 
     // Sequence numbers
@@ -82,6 +86,8 @@ public struct Reason: Hashable, Sendable {
     case notYet(ReplicaID, Milestone, SequenceNumber)
     /// The replica accepted a different proposal for this sequence number.
     case votedOtherwise(ReplicaID, SequenceNumber)
+    /// The replica's CHECKPOINT for this sequence number has a different digest.
+    case otherCheckpoint(ReplicaID, SequenceNumber)
     /// The primary of the view has proposed nothing for this sequence number.
     case notProposed(ReplicaID, View, SequenceNumber)
     /// The replica has the digest of a proposal, but not its requests.
@@ -115,6 +121,9 @@ public struct Reason: Hashable, Sendable {
     case notAsked(ReplicaID, View)
     /// The replica is in, or is changing to, the given view instead of the expected one.
     case elsewhere(ReplicaID, View, isActive: Bool)
+    /// A replica counts only the highest VIEW-CHANGE of each sender, and has one for a view that its
+    /// faulty sender has not reached.
+    case laterViewChange(from: ReplicaID, at: ReplicaID, View)
     case awaitsNewView(ReplicaID, View, of: ReplicaID)
     /// Too few replicas are active in the view.
     case fewActive(View, have: Int, need: Int)
@@ -182,6 +191,8 @@ public struct Reason: Hashable, Sendable {
     /// The replica has lost its state and is recovering it from the other replicas (VR Revisited
     /// §4.3).
     case recovering(ReplicaID)
+    /// A PBFT replica has restarted with an empty disk, so it can contradict its earlier messages.
+    case lostDisk(ReplicaID)
     case misbehaves(ReplicaID, ActiveFault.Behaviour)
     case timer(Principal, TimerName, due: Instant)
     case noTimer(Principal, TimerName, TimerIdleReason)

@@ -32,6 +32,8 @@ extension WaitAnalyser {
       of: leader,
       last: max(0, leaderSummary.lastLoggedSequence.number - leaderSummary.lastExecuted.number))
     guard let n = unexecutedLog?.logRows.last(where: { $0.digest == digest })?.sequence else {
+      // A leader may not know yet that the cluster has left its view.
+      if world.clusterView.view > view(of: leader) { return whyNoLeader(for: [request]) }
       if world.nonPBFTWaitingRequests(at: leader).contains(request),
         leaderSummary.lastExecuted < leaderSummary.lastLoggedSequence
       {
@@ -54,66 +56,27 @@ extension WaitAnalyser {
   {
     guard !world.hasReached(phase, n, at: id) else { return nil }
     if world.isCrashed(id) { return blockedByCrash(id) }
+    if let envelope = transferInFlight(of: n, to: id) {
+      return Reason(.notYet(id, phase, n), [waitingForDelivery(envelope)])
+    }
     guard let leader else {
       if let envelope = inFlight.first(where: { brings($0, phase, n, to: id) }) {
         return Reason(.notYet(id, phase, n), [waitingForDelivery(envelope)])
       }
-      return whyNoLeader(for: world.clients.compactMap(\.outstandingRequest))
+      let requests: [Request] = world.clients.compactMap(\.outstandingRequest)
+      let reason: Reason = whyNoLeader(for: requests)
+      return requests.isEmpty && n > world.lastSequence
+        ? Reason(
+          reason.fact, remedy: reason.remedy, (reason.causes + [noClientRequestReason]).uniqued())
+        : reason
     }
     if let reason = whyRecovering(id) { return reason }
+    if let reason = whySecondCopyHasNotDecided(phase, n, for: id, leader) { return reason }
     let needsOnlyProposal: Bool =
       (phase == .logged || phase == .accepted) && id != leader
       && world.logRow(at: n, of: leader) != nil
     if n > world.lastExecuted(of: leader), !needsOnlyProposal { return whyUndecided(n, leader) }
     return Reason(.notYet(id, phase, n), [whyDecisionNotLearned(id, of: n, by: leader)])
-  }
-
-  /// Whether a message takes `n` to a phase at a follower, whatever has since happened to its sender.
-  private func brings(
-    _ envelope: Envelope, _ phase: Milestone, _ n: SequenceNumber, to id: ReplicaID
-  ) -> Bool {
-    let message: Message = envelope.message
-    guard envelope.to == .replica(id), message.view ?? View(-1) >= view(of: id) else {
-      return false
-    }
-    return phase == .logged || phase == .accepted
-      ? message.kind == messageKind(for: .propose) && message.sequence == n
-      : message.kind == .commit && message.sequence ?? .zero >= n
-        && world.logRow(at: n, of: id) != nil
-  }
-
-  /// Explains why a follower has not learned the leader's decision for sequence number `n`.
-  private func whyDecisionNotLearned(_ id: ReplicaID, of n: SequenceNumber, by leader: ReplicaID)
-    -> Reason
-  {
-    let (from, to): (Principal, Principal) = (.replica(leader), .replica(id))
-    let (fetchKind, responseKind): (Message.Kind, Message.Kind) =
-      world.protocol?.stateTransferKinds ?? (.catchUp, .learn)
-    let envelope: Envelope? = inFlight.first {
-      ($0.to == to
-        && ($0.message.kind == responseKind
-          || ($0.from == from && $0.message.sequence ?? .zero >= n)))
-        || ($0.from == to && $0.to == from && $0.message.kind == fetchKind)
-    }
-    if let envelope { return waitingForDelivery(envelope) }
-    if world.logRow(at: n, of: id) == nil, let kind = messageKind(for: .propose),
-      let reason = blockedByFault(of: leader, kind, for: n, to: to)
-        ?? blockedByLinkFault(kind, from, to, for: n)
-    {
-      return reason
-    }
-    if let reason = blockedByFault(of: leader, .commit, for: n, to: to) { return reason }
-    // A follower that lacks the log entry must fetch it after the COMMIT arrives, so a link fault
-    // can also block that fetch.
-    let faultBlockingFetch: Reason? =
-      world.logRow(at: n, of: id) == nil
-      ? blockedByLinkFault(fetchKind, to, from) ?? blockedByLinkFault(responseKind, from, to) : nil
-    return blockedByLinkFault(.commit, from, to) ?? faultBlockingFetch ?? waitingForTimer(
-      from, .idle)
-      ?? waitingForTimer(
-        to, .resend)
-      ?? waitingForTimer(from, .resend)
-      ?? Reason(.noTimer(from, .idle, .unaware), remedy: .fire(from, .idle))
   }
 
   /// Explains why the leader has not executed sequence number `n`.
@@ -143,62 +106,62 @@ extension WaitAnalyser {
         : withDefaultSuggestion(Reason(.notYet(leader, .executed, n)))
     }
     let voters: [ReplicaID] = world.voters(voteMessageKind, n, in: nil, at: leader) + [leader]
-    let causes = world.cluster.replicas.filter { !voters.contains($0) }.map { follower -> Reason in
-      let (from, to) = (Principal.replica(leader), Principal.replica(follower))
-      let vote: Envelope? = inFlight.first {
-        ($0.from, $0.to, $0.message.kind, $0.message.view) == (
-          to, from, voteMessageKind, view(of: leader)
-        )
-          // A PREPARE-OK also acknowledges all lower sequence numbers.
-          && ($0.message.sequence == n
-            || voteMessageKind == .prepareOk && $0.message.sequence ?? .zero > n)
-      }
-      if let vote { return waitingForDelivery(vote) }
-      if world.isCrashed(follower) { return blockedByCrash(follower) }
-      if let reason = whyRecovering(follower) { return reason }
-      if let viewStatus = world.viewStatus(of: follower),
-        viewStatus != ViewStatus(view(of: leader), isActive: true),
-        let electionMessageKind = messageKind(for: .elect)
-      {
-        // The follower accepts no proposal, because it is not active in the leader's view. Look for
-        // a link fault that keeps it out of that view.
-        let linkFaultReasons = [
-          blockedByLinkFault(electionMessageKind, to, from),
-          blockedByLinkFault(proposalMessageKind, from, to),
-        ]
-        .compactMap(\.self)
-        let news: Envelope? = inFlight.first {
-          $0.from == from && $0.to == to && viewStatus.view <= view(of: leader)
-        }
-        return Reason(
-          .elsewhere(follower, viewStatus.view, isActive: viewStatus.isActive),
-          linkFaultReasons
-            + [news.map(waitingForDelivery) ?? waitingForTimer(to, .resend)].compactMap(\.self))
-      }
-      let proposal: Envelope? = inFlight.first {
-        ($0.from, $0.to, $0.message.kind, $0.message.sequence) == (from, to, proposalMessageKind, n)
-      }
-      if let proposal { return waitingForDelivery(proposal) }
-      let hasProposal: Bool = world.logRow(at: n, of: follower)?.digest == logRow.digest
-      let (kind, sender, receiver): (Message.Kind, ReplicaID, Principal) =
-        hasProposal ? (voteMessageKind, follower, from) : (proposalMessageKind, leader, to)
-      if let fault = blockedByFault(of: sender, kind, for: n, to: receiver)
-        ?? blockedByLinkFault(kind, .replica(sender), receiver, for: n)
-      {
-        return fault
-      }
-      // A VR backup that lacks earlier entries fetches them first (VR Revisited §4.1).
-      if voteMessageKind == .prepareOk, world.summary(of: follower).lastLoggedSequence.next < n {
-        return Reason(
-          .notYet(follower, .logged, n), [whyDecisionNotLearned(follower, of: n, by: leader)])
-      }
-      return Reason(
-        absence(of: kind, for: n, from: .replica(sender), to: receiver),
-        [whyNotResent(from, to)])
+    let causes: [Reason] = world.cluster.replicas.filter { !voters.contains($0) }.map {
+      whyNoVote(voteMessageKind, after: proposalMessageKind, n, of: $0, at: leader)
     }
-    return withDefaultSuggestion(
-      Reason(
-        .votes(voteMessageKind, n, at: leader, have: voteCount, need: requiredVoteCount), causes))
+    // A Byzantine backup can acknowledge `n` before it is proposed. The primary counts at the next vote.
+    let fact: Reason.Fact =
+      voteCount < requiredVoteCount
+      ? .votes(voteMessageKind, n, at: leader, have: voteCount, need: requiredVoteCount)
+      : .notYet(leader, .executed, n)
+    return withDefaultSuggestion(Reason(fact, causes))
+  }
+
+  private func whyNoVote(
+    _ voteKind: Message.Kind, after proposalKind: Message.Kind, _ n: SequenceNumber,
+    of follower: ReplicaID, at leader: ReplicaID
+  ) -> Reason {
+    let (from, to): (Principal, Principal) = (.replica(leader), .replica(follower))
+    let vote: Envelope? = inFlight.first {
+      ($0.from, $0.to, $0.message.kind, $0.message.view) == (to, from, voteKind, view(of: leader))
+        // A PREPARE-OK also acknowledges all lower sequence numbers.
+        && ($0.message.sequence == n || voteKind == .prepareOk && $0.message.sequence ?? .zero > n)
+    }
+    if let vote { return waitingForDelivery(vote) }
+    let isFollowing: Bool =
+      world.viewStatus(of: follower) == ViewStatus(view(of: leader), isActive: true)
+    let hasProposal: Bool =
+      isFollowing
+      && world.logRow(at: n, of: follower)?.digest == world.logRow(at: n, of: leader)?.digest
+    let lostVote: Reason? =
+      hasProposal ? whyUndelivered(voteKind, to, from, for: n) { whyNotResent(from, to) } : nil
+    if world.isCrashed(follower) { return lostVote ?? blockedByCrash(follower) }
+    if let reason = whyRecovering(follower) { return reason }
+    guard isFollowing else { return whyNotFollowing(follower, leader) }
+    let proposal: Envelope? = inFlight.first {
+      ($0.from, $0.to, $0.message.kind, $0.message.sequence) == (from, to, proposalKind, n)
+    }
+    // A resent proposal does not help while a fault stops the answer.
+    let voteFailure: DeliveryFailure? = world.lastFailure(
+      of: ExpectedMessage(voteKind, from: to, to: from, view: view(of: leader), sequence: n))
+    if let lostVote,
+      proposal == nil
+        || lostVote.remedy != nil && [.lost(.cut), .lost(.withheld)].contains(voteFailure)
+    {
+      return lostVote
+    }
+    if let proposal { return waitingForDelivery(proposal) }
+    let lostProposal: Reason = whyUndelivered(proposalKind, from, to, for: n) {
+      inFlight.first {
+        ($0.from, $0.message.kind) == (to, .getState) || ($0.to, $0.message.kind) == (to, .newState)
+      }.map(waitingForDelivery) ?? whyNotResent(from, to)
+    }
+    // A VR backup that lacks earlier entries fetches them first (VR Revisited §4.1).
+    guard lostProposal.remedy == nil, voteKind == .prepareOk,
+      world.summary(of: follower).lastLoggedSequence.next < n
+    else { return lostProposal }
+    return Reason(
+      .notYet(follower, .logged, n), [whyDecisionNotLearned(follower, of: n, by: leader)])
   }
 
   /// Returns the kind of message that the cluster's protocol uses for a purpose such as proposing
@@ -217,7 +180,7 @@ extension WaitAnalyser {
     world.machines.filter(world.isLeading).max { view(of: $0) < view(of: $1) }
   }
 
-  private func view(of replica: ReplicaID) -> View {
+  func view(of replica: ReplicaID) -> View {
     world.viewStatus(of: replica)?.view ?? View(0)
   }
 }

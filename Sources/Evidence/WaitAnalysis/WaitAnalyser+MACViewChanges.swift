@@ -11,6 +11,17 @@ extension WaitAnalyser {
       return Reason(pendingNewView, [whyBatchMissing(n, for: primary)])
     }
     // No batch is missing, so the primary must be waiting for more acknowledged VIEW-CHANGEs.
+    var causes: [Reason] = whyUnacknowledged(at: primary)
+    if case .undecided = obstacle {
+      causes += primary.acknowledgedViewChanges.compactMap(inventedClaim)
+    }
+    causes += whyNoViewChanges(primary.view, at: primary)
+    return Reason(
+      pendingNewView, causes.isEmpty ? [whyNoViewChangeTimeout(of: primary.id)] : causes)
+  }
+
+  /// Explains each VIEW-CHANGE that the new primary holds but cannot use yet.
+  mutating func whyUnacknowledged(at primary: Replica) -> [Reason] {
     let usableViewChanges: [ViewChange] = primary.acknowledgedViewChanges
     var causes: [Reason] = []
     for viewChange in primary.viewChanges
@@ -20,9 +31,22 @@ extension WaitAnalyser {
         need: primary.acknowledgementsNeeded)
       causes.append(Reason(missingAcknowledgements, whyNotAcknowledged(viewChange, at: primary)))
     }
-    causes += whyNoViewChanges(primary.view, at: primary)
-    return Reason(
-      pendingNewView, causes.isEmpty ? [whyNoViewChangeTimeout(of: primary.id)] : causes)
+    return causes
+  }
+
+  /// Names the fault that has put a request into a VIEW-CHANGE although its sender did not prepare it.
+  private func inventedClaim(in viewChange: ViewChange) -> Reason? {
+    let id: ReplicaID = viewChange.replica
+    guard
+      !pbftReplica(id).viewChanges.contains(where: {
+        $0.replica == id && $0.digest == viewChange.digest
+      })
+    else { return nil }
+    for case .misconduct(let fault) in world.activeFaults(of: id).map(\.behaviour)
+    where fault.kind == .inventPrepared {
+      return Reason(.misbehaves(id, .misconduct(fault)), remedy: .honest(id))
+    }
+    return nil
   }
 
   /// Explains each VIEW-CHANGE-ACK that the new primary is missing for `viewChange`.

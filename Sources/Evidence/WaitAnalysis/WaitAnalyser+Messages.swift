@@ -12,46 +12,110 @@ extension WaitAnalyser {
     isSent: Bool, _ message: Message? = nil,
     where matches: (Message) -> Bool, unsent: (inout Self) -> Reason
   ) -> Reason {
-    var byzantineCause: Reason?
-    if isSent, case .replica(let sender) = from {
-      byzantineCause = blockedByFault(of: sender, kind, for: n, message, to: to)
-    }
     var firstMACFailure: Reason?
     for envelope in inFlight
     where envelope.to == to && envelope.message.kind == kind && envelope.message.author == from
       && matches(envelope.message)
     {
       guard let reason = whyMACRejected(envelope.message, from: envelope.from, to: to) else {
-        let isAltered: Bool = message.map { $0 != envelope.message } ?? false
-        return (isAltered ? byzantineCause : nil) ?? waitingForDelivery(envelope)
+        guard isSent, let message, message != envelope.message, case .replica(let sender) = from
+        else { return waitingForDelivery(envelope) }
+        return blockedByFault(of: sender, kind, for: n, message, to: to)
+          ?? waitingForDelivery(envelope)
       }
       firstMACFailure = firstMACFailure ?? reason
     }
     if let firstMACFailure { return firstMACFailure }
-    if case .replica(let sender) = from, world.isCrashed(sender) { return blockedByCrash(sender) }
-    guard isSent else { return unsent(&self) }
-    if let byzantineCause { return byzantineCause }
-    if let reason = blockedByLinkFault(kind, from, to, message, for: n) { return reason }
-    if let message, let reason = whyMACRejected(message, from: from, to: to) { return reason }
-    if let message, let result = rejection(of: message, from, to) {
-      return Reason(
-        .message(kind, from: from, to: to, .copy(.judged(result), id: nil)),
-        [whyNotResent(to, from)])
-    }
-    return Reason(
-      absence(of: kind, for: n ?? message?.sequence, from: from, to: to), [whyNotResent(to, from)])
+    guard isSent else { return blockedByCrash(of: from) ?? unsent(&self) }
+    return whyUndelivered(kind, from, to, message, for: n, resend: { whyNotResent(to, from) })
   }
 
-  /// Describes a message that is neither in flight nor stored, and calls it lost only if one was.
+  /// Explains a message that was sent, but is neither in flight nor stored.
+  func whyUndelivered(
+    _ kind: Message.Kind, _ from: Principal, _ to: Principal, _ message: Message? = nil,
+    for n: SequenceNumber? = nil, resend: () -> Reason
+  ) -> Reason {
+    let fact: Reason.Fact = absence(of: expected(kind, from, to, message, for: n))
+    let linkFault: Reason? = blockedByLinkFault(kind, from, to, message, for: n)
+    if case .replica(let sender) = from,
+      let senderFault = blockedByCrash(of: from)
+        ?? blockedByFault(of: sender, kind, for: n, message, to: to)
+    {
+      // If something else has stopped the message, the sender's fault only prevents a resend.
+      if let linkFault, linkFault.isLossOnLink {
+        return Reason(linkFault.fact, remedy: linkFault.remedy, [senderFault])
+      }
+      return switch fact {
+      case .message(_, _, _, .copy(.unknown, _)): senderFault
+      case .message(_, _, _, .copy(.gone, _)): Reason(fact, [senderFault])
+      default: world.isCrashed(sender) ? Reason(fact, [senderFault]) : senderFault
+      }
+    }
+    if let linkFault, !linkFault.isPossibleLoss { return linkFault }
+    if case .message(_, _, _, .copy(.judged(let result), _)) = fact, result.rule == .keyCurrent,
+      let lostKey = blockedByLinkFault(.newKey, to, from), lostKey.isLossOnLink
+    {
+      return Reason(fact, [lostKey])
+    }
+    return message.flatMap { whyMACRejected($0, from: from, to: to) }
+      ?? Reason(fact, [linkFault ?? resend()])
+  }
+
+  /// Explains what has stopped, or would stop, a message that may not have been sent yet.
   ///
-  /// The recipient may also have ignored it, or have forgotten it in a restart.
-  func absence(of kind: Message.Kind, for n: SequenceNumber? = nil, from: Principal, to: Principal)
-    -> Reason.Fact
+  /// Give `view` only if the recipient is known to lack that view's message, because a single loss
+  /// then counts too.
+  func whyBlocked(_ kind: Message.Kind, _ from: ReplicaID, _ to: ReplicaID, in view: View? = nil)
+    -> Reason?
   {
-    let pattern: LinkPattern = LinkPattern(
-      from: from, to: to, only: MessageFilter(kind, numbers: n.map { $0...$0 }))
-    return .message(
-      kind, from: from, to: to, .copy(world.mayHaveLost(pattern) ? .gone : .unknown, id: nil))
+    let message: ExpectedMessage = ExpectedMessage(
+      kind, from: .replica(from), to: .replica(to), view: view)
+    let failure: DeliveryFailure = world.lastFailure(of: message) ?? .unknown
+    if failure == .lost(.withheld), let fault = blockedByFault(of: from, kind, to: message.to) {
+      return fault
+    }
+    let linkFault: Reason? = blockedByLinkFault(kind, message.from, message.to)
+    guard linkFault?.isPossibleLoss != false, view != nil, failure != .unknown,
+      !inFlight.contains(where: {
+        ($0.from, $0.to, $0.message.kind) == (message.from, message.to, kind)
+      })
+    else { return linkFault }
+    return Reason(absence(of: message), linkFault.map { [$0] } ?? [])
+  }
+
+  private func blockedByCrash(of node: Principal) -> Reason? {
+    if case .replica(let id) = node, world.isCrashed(id) { blockedByCrash(id) } else { nil }
+  }
+
+  /// Identifies a message as exactly as it is known.
+  func expected(
+    _ kind: Message.Kind, _ from: Principal, _ to: Principal, _ message: Message? = nil,
+    for n: SequenceNumber? = nil
+  ) -> ExpectedMessage {
+    message.map { ExpectedMessage($0, from: from, to: to) }
+      // A PREPARE-OK also acknowledges all lower sequence numbers.
+      ?? ExpectedMessage(
+        kind, from: from, to: to, sequence: kind == .prepareOk ? nil : n,
+        request: request.map(RequestName.init))
+  }
+
+  /// Returns whether a copy of the message is known to have been lost or rejected.
+  func hasFailed(_ message: ExpectedMessage) -> Bool {
+    world.lastFailure(of: message) ?? .unknown != .unknown
+  }
+
+  /// Describes a message that is neither in flight nor stored.
+  ///
+  /// If it was not lost or rejected, the recipient may have ignored it or forgotten it in a restart.
+  func absence(of message: ExpectedMessage) -> Reason.Fact {
+    let status: DeliveryStatus =
+      switch world.lastFailure(of: message) {
+      case .lost(.withheld): .lost(.withheld)
+      case .lost: .gone
+      case .rejected(let result): .judged(result)
+      case .unknown, nil: .unknown
+      }
+    return .message(message.kind, from: message.from, to: message.to, .copy(status, id: nil))
   }
 
   /// Returns an in-flight REQUEST that carries `request` to a replica, ignoring those with an
@@ -89,71 +153,6 @@ extension WaitAnalyser {
       : makeReason(.held, .release(.number(envelope.id)))
   }
 
-  /// Explains how the network blocks a message: the nodes are not connected, or their link is cut
-  /// or lossy.
-  ///
-  /// Returns nil if none of these applies. If `message` is nil, the link's faults are matched by
-  /// `kind`, `n` and the sender's view.
-  func blockedByLinkFault(
-    _ kind: Message.Kind, _ from: Principal, _ to: Principal, _ message: Message? = nil,
-    for n: SequenceNumber? = nil
-  ) -> Reason? {
-    var view: View?
-    if case .replica(let id) = from, kind != .checkpoint,
-      [.propose, .vote, .elect, .tell].contains(kind.role(in: world.settings.protocol))
-    {
-      view = world.viewStatus(of: id)?.view
-    }
-    let faultEffects =
-      message.map { world.links.faultEffects(for: $0, on: Link(from, to)) }
-      ?? world.links.faultEffects(for: kind, view, n, on: Link(from, to))
-    if let disconnectionReason = whyDisconnected(from, to) { return disconnectionReason }
-    let linkState = world.links.state(of: Link(from, to))
-    guard faultEffects.isCut || faultEffects.lossPercent > 0 else { return nil }
-    let problem: Reason.DeliveryProblem
-    if !world.mayHaveLost(LinkPattern(from: from, to: to, only: MessageFilter(kind))) {
-      problem = .faultyLink(isCut: faultEffects.isCut)
-    } else if faultEffects.isCut {
-      problem = .cut(ofSome: !linkState.isCut)
-    } else {
-      problem = .lossy(
-        percent: faultEffects.lossPercent,
-        ofSome: linkState.lossPercent != faultEffects.lossPercent)
-    }
-    return Reason(
-      .message(kind, from: from, to: to, problem), remedy: .heal(LinkPattern(from: from, to: to)))
-  }
-
-  /// Explains why two nodes are not connected; nil if they are.
-  ///
-  /// A Byzantine replica can run as two copies, each with its own peers. Only connections to the
-  /// examined copy count here.
-  func whyDisconnected(_ first: Principal, _ second: Principal) -> Reason? {
-    for (endpoint, peer) in [(first, second), (second, first)] {
-      guard case .replica(let replica) = endpoint,
-        !world.isConnected(peer, to: replica, isTwin: secondCopies.contains(replica))
-      else {
-        continue
-      }
-      return Reason(.apart(replica, peer), remedy: .twin(replica, []))
-    }
-    return nil
-  }
-
-  /// Returns the recipient's reason for rejecting `message`, found by delivering the message to a
-  /// scratch copy of the recipient.
-  ///
-  /// Returns nil if the message is not rejected or the recipient is not a PBFT replica.
-  private func rejection(of message: Message, _ from: Principal, _ to: Principal) -> RuleResult? {
-    guard case .replica(let recipient) = to, var scratchReplica = world.pbftReplica(recipient)
-    else {
-      return nil
-    }
-    var effects: [Effect] = []
-    let result = scratchReplica.receive(message, over: from, into: &effects)
-    return result.verdict == .refused ? result : nil
-  }
-
   /// Explains why a lost message has not been resent yet.
   ///
   /// `responder` resends only when `requester` asks. A replica asks by sending STATUS, and a client
@@ -161,9 +160,7 @@ extension WaitAnalyser {
   func whyNotResent(_ requester: Principal, _ responder: Principal) -> Reason {
     let timerName: TimerName = if case .client = requester { .retry } else { .resend }
     let kind: Message.Kind = if case .client = requester { .request } else { .status }
-    if case .replica(let replica) = requester, world.isCrashed(replica) {
-      return blockedByCrash(replica)
-    }
+    if let reason = blockedByCrash(of: requester) { return reason }
     if case .replica(let id) = requester, world.supports(.certificates),
       let reason = blockedByFault(of: id, .status, to: responder)
     {
@@ -184,8 +181,7 @@ extension WaitAnalyser {
     if timerName == .resend, world.rulesOff.contains(.resend) {
       return blockedByDisabledRule(.resend)
     }
-    return waitingForTimer(requester, timerName)
-      ?? Reason(.noTimer(requester, timerName, .unaware), remedy: .fire(requester, timerName))
+    return whyNotFired(requester, timerName)
   }
 
   /// Explains why a replica lacks a request: it is in flight, blocked by a fault, or not yet
@@ -205,14 +201,18 @@ extension WaitAnalyser {
     let client: Client = world.clients[request.client.index]
     let (from, to): (Principal, Principal) = (.client(client.id), .replica(id))
     let faults: [Reason] =
-      (blockedByLinkFault(.request, from, to).map { [$0] } ?? [])
+      (blockedByLinkFault(.request, from, to, .request(request)).map { [$0] } ?? [])
       + invalidMACCauses(of: request, at: [id])
-    // The first copy goes only to the replica that the client believes to be the primary (§4.1).
-    guard faults.isEmpty, client.retryCount == 0, !world.isFaulty(client.id),
-      client.view == world.summary(of: id).view,
-      client.settings.primary(of: client.view) == id,
-      world.nonPBFTWaitingRequests(at: id).allSatisfy({ $0 != request })
+    guard faults.allSatisfy(\.isPossibleLoss),
+      !world.nonPBFTWaitingRequests(at: id).contains(request)
     else { return faults }
-    return [Reason(absence(of: .request, from: from, to: to))]
+    let message: ExpectedMessage = ExpectedMessage(.request(request), from: from, to: to)
+    // The first copy goes only to the replica that the client believes to be the primary (§4.1).
+    let isFirstRecipient: Bool =
+      client.retryCount == 0 && !world.isFaulty(client.id)
+      && client.view == world.summary(of: id).view
+      && client.settings.primary(of: client.view) == id
+    return isFirstRecipient || hasFailed(message)
+      ? [Reason(absence(of: message), faults)] : faults
   }
 }

@@ -58,9 +58,11 @@ extension WaitAnalyser {
       ? quorumSizes.replies : quorumSizes.quorum
     let fact: Reason.Fact = .replies(
       client.id, have: leadingReplyGroup?.replies.count ?? 0, need: requiredCount)
-    if let reason = whyOutdatedClientWaits(client, request) { return Reason(fact, [reason]) }
-    var causes: [Reason] =
-      reasonsForLargerQuorum(quorumRule, need: requiredCount, of: client) + viewMismatchCauses
+    var causes: [Reason] = reasonsForLargerQuorum(quorumRule, need: requiredCount, of: client)
+    if let reason = whyOutdatedClientWaits(client, request) {
+      return Reason(fact, causes + [reason])
+    }
+    causes += viewMismatchCauses
     // The client depends on lagging replicas in two cases:
     // - Too few replicas have executed the request.
     // - The client needs more than f + 1 replies, and no reply from a non-faulty replica is in
@@ -213,11 +215,7 @@ extension WaitAnalyser {
   }
 
   private func retryReason(of client: Client, _ purpose: Reason.RetryPurpose) -> Reason {
-    let clientNode: Principal = .client(client.id)
-    let retryTimerReason: Reason =
-      waitingForTimer(clientNode, .retry)
-      ?? Reason(.noTimer(clientNode, .retry, .unaware), remedy: .fire(clientNode, .retry))
-    return Reason(.retries(client.id, purpose), [retryTimerReason])
+    Reason(.retries(client.id, purpose), [whyNotFired(.client(client.id), .retry)])
   }
 
   // MARK: Digest replies

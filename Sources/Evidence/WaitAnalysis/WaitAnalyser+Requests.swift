@@ -7,14 +7,14 @@ extension WaitAnalyser {
   func waitingRequest(of client: Client) -> WaitingRequest? {
     guard let request = client.outstandingRequest else { return nil }
     var analyser: WaitAnalyser = self
+    analyser.request = request
     return WaitingRequest(
       request: request,
       reason: world.supports(.certificates)
         ? analyser.whyRequestIsPending(request, client) : analyser.whyUnanswered(request))
   }
 
-  mutating func whyRequestIsPending(_ request: Request, _ client: Client) -> Reason {
-    self.request = request
+  private mutating func whyRequestIsPending(_ request: Request, _ client: Client) -> Reason {
     // A request sent with the read-only optimisation skips the agreement protocol, so it is
     // explained separately.
     if client.isReading { return whyReadWaits(request, client) }
@@ -156,7 +156,8 @@ extension WaitAnalyser {
     let primary = pbftReplica(world.settings(of: view).primary(of: view))
     let correctReplicas: [Replica] = runningMembers.filter { !world.isFaulty($0.id) }
     if let (n, id) = mostAdvancedSlot(of: request, in: view, among: correctReplicas),
-      let reason = whyGapRemains(below: n, at: pbftReplica(id)) ?? whyNotReached(.executed, n, id)
+      let reason = whyGapRemains(below: n, at: pbftReplica(id))
+        ?? whyNotReached(.executed, awaitedSequence(n, at: pbftReplica(id)), id)
     {
       return reason
     }
@@ -177,7 +178,8 @@ extension WaitAnalyser {
         }
       return Reason(
         .primary(primary.id, view, problem), remedy: remedy,
-        whyNoViewChangeStarts(in: view, request))
+        lostProposals(of: request, by: primary, to: correctReplicas)
+          + whyNoViewChangeStarts(in: view, request))
     }
     if let reason = whyPending(request, afterProposalBy: primary) { return reason }
     guard primary.waitingRequests.contains(where: { isSameRequest($0.request, request) }) else {
@@ -189,6 +191,21 @@ extension WaitAnalyser {
           ? missingRequestCauses : missingRequestCauses + whyNoViewChangeStarts(in: view, request))
     }
     return whyNotProposed(primary)
+  }
+
+  /// Returns the PRE-PREPAREs that failed before the primary crashed.
+  private mutating func lostProposals(
+    of request: Request, by primary: Replica, to backups: [Replica]
+  ) -> [Reason] {
+    guard world.isCrashed(primary.id),
+      let (n, _) = mostAdvancedSlot(of: request, in: primary.view, among: [primary])
+    else { return [] }
+    return backups.filter {
+      $0.view == primary.view && $0.phase(of: n) == .empty && $0.lastExecuted < n
+    }
+    .map { whyNoPrePrepare(n, at: $0) }.filter { $0.fact.topic != .down }.map {
+      Reason($0.fact, remedy: $0.remedy)
+    }
   }
 
   /// Returns the fault that keeps the primary's proposal of a request from a backup.
@@ -243,9 +260,17 @@ extension WaitAnalyser {
     }
     guard backupsAhead.isEmpty || primary.phase(of: n) >= .prepared else {
       return Reason(
-        .notYet(id, .prepared, n), backupsAhead.map { Reason(.votedOtherwise($0.id, n)) })
+        .notYet(id, .prepared, n),
+        (world.hasAmnesia(id) ? [Reason(.lostDisk(id))] : [])
+          + backupsAhead.map { Reason(.votedOtherwise($0.id, n)) })
     }
     return whyNotReached(.executed, n, id)
+  }
+
+  /// A prepared request executes tentatively once the lower sequence numbers have committed (§5.1).
+  private func awaitedSequence(_ n: SequenceNumber, at replica: Replica) -> SequenceNumber {
+    world.settings.executesTentatively && replica.phase(of: n) == .prepared
+      ? replica.lastExecuted.next : n
   }
 
   /// Explains a gap below `n` that the primary has left on purpose, and that no vote for `n` fills.
@@ -284,7 +309,9 @@ extension WaitAnalyser {
         && world.settings(at: slot.sequence).members.epoch == view.epoch
       {
         let phase = slot.phase(in: replica.settings)
-        if phase > mostAdvanced?.phase ?? .empty {
+        if phase > mostAdvanced?.phase ?? .empty
+          || phase == mostAdvanced?.phase && slot.sequence < mostAdvanced?.n ?? .zero
+        {
           mostAdvanced = (phase, slot.sequence, replica.id)
         }
       }
@@ -303,15 +330,15 @@ extension WaitAnalyser {
       guard replica.waitingRequests.contains(where: { isSameRequest($0.request, request) }) else {
         continue
       }
-      if let linkFaultCause = blockedByLinkFault(.request, .replica(replica.id), to) {
+      if let linkFaultCause = blockedByLinkFault(
+        .request, .replica(replica.id), to, .request(request))
+      {
         causes.append(linkFaultCause)
       }
     }
     let client = Principal.client(request.client)
     if canReachAnyMember(client) || causes.isEmpty {
-      causes.append(
-        waitingForTimer(client, .retry)
-          ?? Reason(.noTimer(client, .retry, .unaware), remedy: .fire(client, .retry)))
+      causes.append(whyNotFired(client, .retry))
     }
     return causes
   }
@@ -335,9 +362,7 @@ extension WaitAnalyser {
     }
     var causes: [Reason] = backupsWithoutRequest.flatMap { whyNotReceived(request, at: $0.id) }
       .uniqued()
-    if causes.isEmpty {
-      causes = [Reason(.noTimer(client, .retry, .unaware), remedy: .fire(client, .retry))]
-    }
+    if causes.isEmpty { causes = [whyNotFired(client, .retry)] }
     return [Reason(.nobodySuspects(backupsWithoutRequest.map(\.id)), causes)]
   }
 
@@ -353,9 +378,10 @@ extension WaitAnalyser {
     if let lastSequenceOfEpoch = primary.pendingMembers?.since, n > lastSequenceOfEpoch {
       return whyEpochHasNotEnded(at: lastSequenceOfEpoch, seenFrom: primary.id)
     }
-    if n > primary.highWatermark {
+    if n > primary.highWatermark, !world.settings.ignoresHighWatermark {
       return Reason(
-        .windowFull(primary.id, n, high: primary.highWatermark), whyNotStable(primary))
+        .windowFull(primary.id, n, high: primary.highWatermark), whyNotStable(primary, forRoomAt: n)
+      )
     }
     if n > primary.lastExecuted + world.settings.assignAhead,
       let reason = whyNotReached(.executed, primary.lastExecuted.next, primary.id)

@@ -90,14 +90,23 @@ extension WaitAnalyser {
   // MARK: The PRE-PREPARE
 
   private mutating func whyNotPrePrepared(_ n: SequenceNumber, _ replica: Replica) -> Reason {
-    if n > replica.highWatermark {
-      return Reason(.windowFull(replica.id, n, high: replica.highWatermark), whyNotStable(replica))
+    if n > replica.highWatermark, !world.settings.ignoresHighWatermark {
+      return Reason(
+        .windowFull(replica.id, n, high: replica.highWatermark), whyNotStable(replica, forRoomAt: n)
+      )
     }
     if let slot = replica.log[n], slot.prePrepare != nil {
       return whyOnlyDigestKnown(slot, at: replica)
     }
     if let reason = whyUnverified(n, replica) { return reason }
-    return whyNoPrePrepare(n, at: replica)
+    let (reason, view): (Reason, View) = (whyNoPrePrepare(n, at: replica), world.clusterView.view)
+    // No proposal is awaited from the primary of a view that the cluster has left.
+    guard reason.fact.topic == .notProposed, view > replica.view, view.epoch == replica.view.epoch,
+      hasRequestToOrder(at: n)
+    else { return reason }
+    return world.clusterView.isChanging
+      ? Reason(.notAsked(replica.id, view), whyNotJoined(replica, view))
+      : whyInOtherView(replica, from: view)
   }
 
   /// Explains why a replica has no PRE-PREPARE for `n` from its primary.
@@ -145,8 +154,8 @@ extension WaitAnalyser {
             ),
             [reason]))
       }
-    } else if n > primary.highWatermark {
-      causes = whyNotStable(primary)
+    } else if n > primary.highWatermark, !world.settings.ignoresHighWatermark {
+      causes = whyNotStable(primary, forRoomAt: n)
     }
     if causes.isEmpty, primary.transfer != nil { causes = [whyStateTransferIncomplete(primary)] }
     if causes.isEmpty, let missedRequest = request(missedBy: primary) {
@@ -188,14 +197,10 @@ extension WaitAnalyser {
   /// Either its resend timer has yet to expire, the timer is not running, or the replica is
   /// Byzantine.
   func whyNotRetried(by replica: Replica) -> Reason {
-    // A Byzantine replica may never send its STATUS or FETCH.
     if world.rulesOff.contains(.resend) { return blockedByDisabledRule(.resend) }
+    // A Byzantine replica may never send its STATUS or FETCH.
     return blockedByFault(of: replica.id, replica.transfer == nil ? .status : .fetch)
-      ?? waitingForTimer(
-        .replica(replica.id), .resend)
-      ?? Reason(
-        .noTimer(.replica(replica.id), .resend, .unaware),
-        remedy: .fire(.replica(replica.id), .resend))
+      ?? whyNotFired(.replica(replica.id), .resend)
   }
 
   /// Explains why a replica has a PRE-PREPARE but still lacks the requests that its digest refers

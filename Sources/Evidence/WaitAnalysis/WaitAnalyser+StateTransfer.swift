@@ -19,11 +19,13 @@ extension WaitAnalyser {
     let causes: [Reason] = transfer.sourcesToAsk(under: replica.settings).compactMap { id in
       let source: Principal = .replica(id)
       if world.isCrashed(id) { return blockedByCrash(id) }
+      let linkFaults: [Reason] = [
+        blockedByLinkFault(.fetch, requester, source), blockedByLinkFault(.data, source, requester),
+      ].compactMap(\.self)
       return inFlight.first { $0.from == requester && $0.to == source && $0.message.kind == .fetch }
         .map(waitingForDelivery)
-        ?? blockedByLinkFault(.fetch, requester, source) ?? blockedByFault(
-          of: id, .data, for: transfer.sequence, to: requester)
-        ?? blockedByLinkFault(.data, source, requester)
+        ?? linkFaults.first { !$0.isPossibleLoss } ?? blockedByFault(
+          of: id, .data, for: transfer.sequence, to: requester) ?? linkFaults.first
     }
     let retryReasons: [Reason] =
       causes.contains(where: hasMessageInFlight) ? [] : [whyNotRetried(by: replica)]

@@ -22,7 +22,8 @@ extension WaitAnalyser {
   }
 
   /// Explains why the change to `view` has not completed.
-  mutating func whyViewChangeIsIncomplete(to view: View) -> Reason {
+  mutating func whyViewChangeIsIncomplete(to view: View, seenFrom backup: Replica? = nil) -> Reason
+  {
     let primary = pbftReplica(world.settings(of: view).primary(of: view))
     let obstacle: NewViewObstacle? = primary.view == view ? primary.newViewObstacle : nil
     guard answeredQuestions.insert(.whyViewNotStarted(view)).inserted else {
@@ -36,13 +37,17 @@ extension WaitAnalyser {
       return Reason(
         .primary(primary.id, view, problem),
         remedy: problem == .crashed ? .restart(primary.id) : nil,
-        [whyBackupsHaveNotTimedOut(for: view)])
+        [whyBackupsHaveNotTimedOut(for: view, backup)])
     }
     if let reason = whyInEarlierEpoch(primary) {
-      return Reason(reason.fact, reason.causes + [whyBackupsHaveNotTimedOut(for: view)])
+      return Reason(reason.fact, reason.causes + [whyBackupsHaveNotTimedOut(for: view, backup)])
     }
     if let obstacle { return whyNoNewView(obstacle, at: primary) }
-    return tooFewViewChangesReason(at: primary, view, whyNoViewChanges(view, at: primary))
+    let unusable: [Reason] =
+      world.settings.usesMACs && primary.view == view ? whyUnacknowledged(at: primary) : []
+    return tooFewViewChangesReason(
+      at: primary, view,
+      whyNoViewChanges(view, at: primary) + unusable.filter { !hasMessageInFlight($0) })
   }
 
   private func tooFewViewChangesReason(at replica: Replica, _ view: View, _ causes: [Reason])
@@ -87,6 +92,14 @@ extension WaitAnalyser {
       let viewRequestedBySender =
         replica.viewChanges.first { $0.replica == sender.id }?.view ?? View(-1)
       if isPrimary ? viewRequestedBySender == view : viewRequestedBySender >= view { continue }
+      if viewRequestedBySender > max(view, sender.view) {
+        causes.append(
+          (
+            sender.id,
+            Reason(.laterViewChange(from: sender.id, at: replica.id, viewRequestedBySender))
+          ))
+        continue
+      }
       if sender.id == replica.id || viewRequestedBySender > view {
         causes.append((sender.id, whyViewChangeNotSent(sender, view, at: replica)))
         continue
@@ -112,12 +125,45 @@ extension WaitAnalyser {
         .elsewhere(sender.id, sender.view, isActive: sender.isActive),
         [whyNoViewChangeTimeout(of: replica.id)])
     }
-    let couldJoin: Bool =
-      sender.viewChanges.count { $0.view >= view } >= sender.settings.voteThresholds.joinViewChange
-    let disabledRules: [Reason] =
-      couldJoin && world.rulesOff.contains(.join) ? [blockedByDisabledRule(.join)] : []
+    // The VIEW-CHANGEs that `replica` itself lacks are explained beside this one.
     return Reason(
-      .notAsked(sender.id, view), disabledRules + [whyNoViewChangeTimeout(of: sender.id)])
+      .notAsked(sender.id, view), whyNotJoined(sender, view, namesFailures: sender.id != replica.id)
+    )
+  }
+
+  /// Explains why a replica has neither joined a view change (§4.5.2) nor timed out itself.
+  mutating func whyNotJoined(_ replica: Replica, _ view: View, namesFailures: Bool = true)
+    -> [Reason]
+  {
+    var supporters: Set<Principal> = Set(
+      replica.viewChanges.filter { $0.view >= view }.map { .replica($0.replica) })
+    let requiredCount: Int = replica.settings.voteThresholds.joinViewChange
+    if world.rulesOff.contains(.join) {
+      return (supporters.count >= requiredCount ? [blockedByDisabledRule(.join)] : []) + [
+        whyNoViewChangeTimeout(of: replica.id)
+      ]
+    }
+    var deliveries: [Reason] = []
+    for envelope in inFlight
+    where envelope.to == .replica(replica.id) && envelope.message.kind == .viewChange
+      && envelope.message.view ?? View(0) >= view && envelope.due != nil
+      && !world.configuration.isDelayed(envelope)
+      && supporters.insert(envelope.message.author).inserted
+    {
+      deliveries.append(waitingForDelivery(envelope))
+      if supporters.count >= requiredCount, !world.isCrashed(replica.id) {
+        return deliveries + [waitingForTimer(.replica(replica.id), .viewChange)].compactMap(\.self)
+      }
+    }
+    let failures: [Reason] = members.filter {
+      namesFailures && $0.view >= view && !supporters.contains(.replica($0.id))
+    }
+    .compactMap { whyBlocked(.viewChange, $0.id, replica.id, in: $0.view) }.filter {
+      !$0.isPossibleLoss
+    }
+    return (supporters.count + failures.count >= requiredCount ? failures : []) + [
+      whyNoViewChangeTimeout(of: replica.id)
+    ]
   }
 
   /// Explains why too few replicas are active in `view`, with a cause for each inactive member.
@@ -137,9 +183,10 @@ extension WaitAnalyser {
   /// Explains why the backups have not yet timed out waiting for the NEW-VIEW.
   ///
   /// The result names the timer that is still running, or says why there is none.
-  private mutating func whyBackupsHaveNotTimedOut(for view: View) -> Reason {
+  private mutating func whyBackupsHaveNotTimedOut(for view: View, _ backup: Replica?) -> Reason {
     if let timerReason = earliestViewChangeTimerReason { return timerReason }
-    guard let replica = runningMembers.first(where: { $0.view == view && !$0.isActive }) else {
+    guard let replica = backup ?? runningMembers.first(where: { $0.view == view && !$0.isActive })
+    else {
       guard let first = runningMembers.first else {
         return blockedByCrash(world.settings(of: view).primary(of: view))
       }
@@ -171,7 +218,8 @@ extension WaitAnalyser {
     }
     let cause =
       replica.isActive
-      ? whyNoViewChangeTimeout(of: replica.id) : whyViewChangeIsIncomplete(to: replica.view)
+      ? whyNoViewChangeTimeout(of: replica.id)
+      : whyViewChangeIsIncomplete(to: replica.view, seenFrom: replica)
     return Reason(.elsewhere(replica.id, replica.view, isActive: replica.isActive), [cause])
   }
 }

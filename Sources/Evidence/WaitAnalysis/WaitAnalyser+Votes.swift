@@ -31,17 +31,35 @@ extension WaitAnalyser {
       }
       causes.append(whyNoVote(kind, n, prePrepare.digest, of: pbftReplica(sender), at: replica))
     }
-    if causes.contains(where: { $0.fact.topic == .votedOtherwise }),
-      let plan = world.equivocation(of: replica.primary),
-      world.conflictingProposals(of: replica.primary)?.sequence == n
-    {
-      causes =
-        ([
-          Reason(
-            .misbehaves(replica.primary, .equivocation(plan)), remedy: .honest(replica.primary))
-        ] + causes).uniqued()
+    let origins: [Reason] = causes.compactMap {
+      if case .votedOtherwise(let id, _) = $0.fact {
+        whyProposalsDiffer(n, replica, id)
+      } else {
+        nil
+      }
     }
-    return Reason(.votes(kind, n, at: replica.id, have: voteCount, need: requiredCount), causes)
+    return Reason(
+      .votes(kind, n, at: replica.id, have: voteCount, need: requiredCount),
+      origins.uniqued().filter { !causes.contains($0) } + causes)
+  }
+
+  /// Names the fault of the primary that has given two replicas different proposals for `n`.
+  private func whyProposalsDiffer(_ n: SequenceNumber, _ replica: Replica, _ other: ReplicaID)
+    -> Reason?
+  {
+    let primary: Replica = pbftReplica(replica.primary)
+    if let plan = world.equivocation(of: primary.id),
+      world.conflictingProposals(of: primary.id)?.sequence == n
+    {
+      return Reason(.misbehaves(primary.id, .equivocation(plan)), remedy: .honest(primary.id))
+    }
+    if world.hasAmnesia(primary.id) { return Reason(.lostDisk(primary.id)) }
+    guard primary.id == replica.id, let slot = primary.log[n], let proposal = slot.prePrepare else {
+      return nil
+    }
+    return whyDisconnected(.replica(primary.id), .replica(other))
+      ?? blockedByFault(
+        of: primary.id, .prePrepare, .prePrepare(proposal, slot.batch), to: .replica(other))
   }
 
   private func vote(
@@ -72,7 +90,7 @@ extension WaitAnalyser {
       unsent: { analyser in
         // A replica never returns to a view that it has left.
         if sender.view > view {
-          return Reason(.elsewhere(sender.id, sender.view, isActive: sender.isActive))
+          return analyser.whyNoVote(kind, n, in: view, leftBy: sender, at: replica.id)
         }
         if !isInSameView { return analyser.whyInOtherView(sender, from: view) }
         if sender.isPrimary, let proposal = sender.log[n]?.prePrepare,
@@ -89,25 +107,59 @@ extension WaitAnalyser {
       })
   }
 
+  /// Says that the sender has left the view, and what stopped its vote or its PRE-PREPARE before that.
+  private func whyNoVote(
+    _ kind: Message.Kind, _ n: SequenceNumber, in view: View, leftBy sender: Replica,
+    at id: ReplicaID
+  ) -> Reason {
+    func failure(_ kind: Message.Kind, _ from: ReplicaID, _ to: ReplicaID) -> Reason.Fact? {
+      let message: ExpectedMessage = ExpectedMessage(
+        kind, from: .replica(from), to: .replica(to), view: view, sequence: n)
+      guard hasFailed(message) else { return nil }
+      let linkFault: Reason? = blockedByLinkFault(kind, message.from, message.to, for: n)
+      return linkFault?.isLossOnLink == true ? linkFault?.fact : absence(of: message)
+    }
+    let departure: Reason.Fact = .elsewhere(sender.id, sender.view, isActive: sender.isActive)
+    if let vote = failure(kind, sender.id, id) { return Reason(vote, [Reason(departure)]) }
+    guard sender.enteredView == view, n > sender.lowWatermark, sender.log[n]?.prePrepare == nil,
+      let proposal = failure(.prePrepare, world.settings(of: view).primary(of: view), sender.id)
+    else { return Reason(departure) }
+    return Reason(departure, [Reason(proposal)])
+  }
+
   /// Explains why the replica has no newer stable checkpoint, and so cannot advance its low
   /// watermark (§4.3).
   ///
-  /// The result is empty if this has already been explained.
-  mutating func whyNotStable(_ replica: Replica) -> [Reason] {
+  /// Any checkpoint will do that makes room for `sequence`; without it, the latest is explained. The
+  /// result is empty if this has already been explained.
+  mutating func whyNotStable(_ replica: Replica, forRoomAt sequence: SequenceNumber? = nil)
+    -> [Reason]
+  {
     guard answeredQuestions.insert(.whyCheckpointNotStable(replica.id)).inserted else { return [] }
     let interval = world.settings.checkpointInterval
-    guard
-      let ownCheckpoint = replica.ownCheckpoints.last(where: { $0.sequence > replica.lowWatermark })
+    let unstable: [Replica.OwnCheckpoint] = replica.ownCheckpoints.filter {
+      $0.sequence > replica.lowWatermark
+    }
+    let arriving: Replica.OwnCheckpoint? = sequence.flatMap { n in
+      unstable.first {
+        $0.sequence + world.settings.logWindow >= n && hasQuorumInFlight(for: $0, at: replica)
+      }
+    }
+    guard let ownCheckpoint = arriving ?? unstable.last
     else {
       let n = SequenceNumber((replica.lowWatermark.number / interval + 1) * interval)
       let reason = whyNotReached(.executed, replica.lastExecuted.next, replica.id)
       return [Reason(.notYet(replica.id, .executed, n), reason.map { [$0] } ?? [])]
     }
+    if ownCheckpoint.sequence <= replica.lastStableCheckpoint {
+      return [blockedByDisabledRule(.garbageCollection)]
+    }
     let receivedCheckpoints = replica.checkpoints.filter { $0.sequence == ownCheckpoint.sequence }
     let matchingCount = receivedCheckpoints.count { $0.digest == ownCheckpoint.digest }
     var causes: [Reason] = receivedCheckpoints.filter { $0.digest != ownCheckpoint.digest }
-      .compactMap {
+      .map {
         blockedByFault(of: $0.replica, .checkpoint, for: $0.sequence, to: .replica(replica.id))
+          ?? Reason(.otherCheckpoint($0.replica, $0.sequence))
       }
     for sender in replica.members(at: ownCheckpoint.sequence).replicas.map(pbftReplica)
     where sender.id != replica.id
@@ -122,6 +174,18 @@ extension WaitAnalyser {
           need: world.settings(at: ownCheckpoint.sequence).voteThresholds.stableCheckpoint),
         causes)
     ]
+  }
+
+  private func hasQuorumInFlight(for checkpoint: Replica.OwnCheckpoint, at replica: Replica) -> Bool
+  {
+    var votes: [Checkpoint] = replica.checkpoints
+    for envelope in inFlight where envelope.to == .replica(replica.id) && envelope.due != nil {
+      if case .checkpoint(let vote) = envelope.message { votes.append(vote) }
+    }
+    let voters: [ReplicaID] = votes.filter {
+      $0.sequence == checkpoint.sequence && $0.digest == checkpoint.digest
+    }.map(\.replica)
+    return Set(voters).count >= replica.settings.voteThresholds.stableCheckpoint
   }
 
   mutating func whyNoCheckpoint(_ n: SequenceNumber, of sender: Replica, at replica: Replica)

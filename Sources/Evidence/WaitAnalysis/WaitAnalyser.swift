@@ -80,6 +80,12 @@ struct WaitAnalyser {
       .timer(owner, name, due: pendingTimer.due), remedy: commandToRun(until: pendingTimer.due))
   }
 
+  /// Says when a resend or retry timer will fire, or that it is not running.
+  func whyNotFired(_ owner: Principal, _ name: TimerName) -> Reason {
+    waitingForTimer(owner, name)
+      ?? Reason(.noTimer(owner, name, .unaware), remedy: .fire(owner, name))
+  }
+
   func commandToRun(until instant: Instant) -> Command {
     .run(Duration(microseconds: max(0, instant.microseconds - world.now.microseconds)))
   }
@@ -98,11 +104,9 @@ struct WaitAnalyser {
     if case .fewViewChanges = inactiveReason {
       // Suggest resending the VIEW-CHANGE. Firing the view-change timer would only move this
       // replica to an even higher view, without the others.
-      let waitingForResend =
-        waitingForTimer(owner, .resend)
-        ?? Reason(.noTimer(owner, .resend, .unaware), remedy: .fire(owner, .resend))
       return Reason(
-        .noTimer(owner, .viewChange, idleReason), whyTooFewViewChanges(replica) + [waitingForResend]
+        .noTimer(owner, .viewChange, idleReason),
+        whyTooFewViewChanges(replica) + [whyNotFired(owner, .resend)]
       )
     }
     let causes =
@@ -129,9 +133,7 @@ struct WaitAnalyser {
       reason.causes + [
         world.isCrashed(suggestedReplica)
           ? blockedByCrash(suggestedReplica)
-          : Reason(
-            .noTimer(.replica(suggestedReplica), .resend, .unaware),
-            remedy: .fire(.replica(suggestedReplica), .resend))
+          : whyNotFired(.replica(suggestedReplica), .resend)
       ])
   }
 }

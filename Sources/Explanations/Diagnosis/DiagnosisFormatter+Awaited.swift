@@ -18,7 +18,7 @@ extension DiagnosisFormatter {
         ]
       }
       if case .result(let name) = wait.goal, case .requestMissing = wait.missing.fact,
-        ending.retryTime != nil,
+        ending.retryTime != nil, ending.view == diagnosis.clusterView.view,
         wait.missing.causes.contains(where: { $0.fact.topic == .timer })
       {
         return ["\(name.client) to resend the request", "a resent REQUEST"]
@@ -102,13 +102,26 @@ extension DiagnosisFormatter {
 
   /// States the rule that makes the wait necessary, with its section.
   package func ruleLine(for wait: Wait) -> String? {
-    (rules(requiring: wait.missing) + [.executeInOrder]).first {
+    let phase: Milestone = if case .phase(let phase, _, _) = wait.goal { phase } else { .executed }
+    return (rules(requiring: wait.missing) + rules(defining: phase)).first {
       $0.applies(to: formatter.protocol)
     }.map(formatter.statement)
   }
 
+  private func rules(defining phase: Milestone) -> [Rule] {
+    switch phase {
+    case .prePrepared: [.prePrepared]
+    case .prepared: [.prepared]
+    case .logged: [.logInOrder]
+    case .accepted: [.promiseKept]
+    case .committed, .chosen: [.committed, .commitTold]
+    case .executed: [.executeInOrder]
+    }
+  }
+
   /// Returns the rule of each protocol that requires what is missing.
   private func rules(requiring missing: Reason) -> [Rule] {
+    for case .epochUnknown(.client, _) in missing.causes.map(\.fact) { return [.repliesOfEpoch] }
     for case .replyQuorum(let cause) in missing.causes.map(\.fact) {
       return [cause == .tentative ? .tentativeQuorum : cause == .read ? .readQuorum : .writeQuorum]
     }
@@ -120,6 +133,7 @@ extension DiagnosisFormatter {
     case .fullResult: [.digestReply]
     case .requestMissing, .notProposed: [.requestAtPrimary]
     case .primary: [.timeout]
+    case .notAsked: [.join]
     case .windowFull: [.withinWatermarks]
     case .flowControl: [.flowControl]
     case .transfer, .outdated: [.stateTransfer]
@@ -136,7 +150,11 @@ extension DiagnosisFormatter {
     case .epochEnds: [.stableHandOver]
     case .epochUnknown: [.epochProof]
     case .decidedByOthers, .hasLeft: [.sameEpoch]
-    case .message, .misbehaves, .requestsUnknown, .notYet: [.prePrepared, .commitTold]
+    case .message(_, _, _, .copy(.judged(let result), _)): [result.rule]
+    case .unusableMAC(_, _, _, .oldKey): [.keyCurrent]
+    case .notYet(_, .executed, _): [.commitTold]
+    case .notYet(_, let phase, _): rules(defining: phase)
+    case .message, .misbehaves, .requestsUnknown, .unusableMAC: [.prePrepared]
     default: []
     }
   }

@@ -9,6 +9,8 @@ extension DiagnosisFormatter {
     case crashes, recoveries, partition
     case messages(fate: String, isCut: Bool = false, isPast: Bool = false)
     case otherProposal(SequenceNumber)
+    case secondCopy(of: ReplicaID)
+    case unusableMACs(Message.Kind, at: ReplicaID)
     case laterView(View, isActive: Bool)
     case single(Reason.Fact)
   }
@@ -39,10 +41,14 @@ extension DiagnosisFormatter {
     case .message(_, _, _, .heldOnLink), .message(_, _, _, .copy(.held, _)):
       .messages(fate: "held back")
     case .message(_, _, _, .copy(.onItsWay, _)): .messages(fate: "delayed")
-    case .message(_, _, _, .copy(.judged, _)): .messages(fate: "rejected")
+    case .message(_, _, _, .copy(.judged(let result), _)):
+      .messages(fate: result.verdict == .kept ? "too early" : "rejected", isPast: true)
+    case .message(_, _, _, .copy(.lost(.withheld), _)): .messages(fate: "withheld", isPast: true)
     case .message(_, _, _, .copy(.unknown, _)): .messages(fate: "missing")
     case .message: .messages(fate: "lost", isPast: true)
     case .votedOtherwise(_, let n): .otherProposal(n)
+    case .apart(let id, .replica): .secondCopy(of: id)
+    case .unusableMAC(let kind, _, let to, _): .unusableMACs(kind, at: to)
     case .elsewhere(_, let view, let isActive), .primary(_, _, .elsewhere(let view, let isActive)):
       .laterView(view, isActive: isActive)
     case .primary(let id, _, .misbehaves(let behaviour)): .single(.misbehaves(id, behaviour))
@@ -56,14 +62,14 @@ extension DiagnosisFormatter {
     let replicas: [ReplicaID] = facts.compactMap { fact in
       switch fact {
       case .down(let id), .recovering(let id), .primary(let id, _, _), .votedOtherwise(let id, _),
-        .elsewhere(let id, _, _):
+        .elsewhere(let id, _, _), .unusableMAC(_, let id, _, _), .apart(_, .replica(let id)):
         id
       default: nil
       }
     }.uniqued().sorted()
     let title: String =
-      if replicas.count == 1, case .primary(_, let view, _) = facts[0] {
-        "the \(view > diagnosis.clusterView.enteredView ?? View(-1) ? "next " : "")\(formatter.terms.primary) "
+      if replicas.count == 1, case .primary(let id, let view, _) = facts[0] {
+        "the \(hasYetToLead(id, view) ? "next " : "")\(formatter.terms.primary) "
       } else {
         ""
       }
@@ -81,10 +87,10 @@ extension DiagnosisFormatter {
         let clients: [ClientID] = world.clients.map(\.id).filter {
           side.contains(.client($0)) && ends.contains(.client($0))
         }
+        let members: [ReplicaID] = world.machines.filter { side.contains(.replica($0)) }
         return
-          (clients.map(\.description) + [
-            names(world.machines.filter { side.contains(.replica($0)) })
-          ]).joinedAsList()
+          (clients.map(\.description)
+          + (members.count > 4 ? [names(members)] : members.map(\.description))).joinedAsList()
       }
       return (
         groups.count == 2
@@ -106,14 +112,31 @@ extension DiagnosisFormatter {
         "\(title)\(isAlone ? "\(names(replicas)) alone \(verb)" : subject) \(predicate)",
         "\(subject) \(predicate)"
       )
-    case .single(.unusableMAC(let kind, let from, let to, _)):
+    case .unusableMACs(let kind, let to) where replicas.count > 1:
       return (
-        formatter.briefDescription(facts[0]), "\(to) cannot verify \(from)'s \(kind.rawValue)"
+        "\(to) cannot verify the \(kind.pluralName) from \(names(replicas))",
+        "\(to) cannot verify \(kind.pluralName)"
       )
+    case .unusableMACs(let kind, let to):
+      return (
+        formatter.briefDescription(facts[0]),
+        "\(to) cannot verify \(replicas[0])'s \(kind.rawValue)"
+      )
+    case .secondCopy(let id):
+      let text: String =
+        "\(names(replicas)) \(replicas.count == 1 ? "talks" : "talk") only to the second copy of \(id)"
+      return (text, text)
     case .single(let fact):
       let text: String = formatter.briefDescription(fact)
       return (fact == facts[0] ? text : title + text, text)
     }
+  }
+
+  /// A Paxos acceptor enters a ballot while its owner is still a candidate.
+  private func hasYetToLead(_ id: ReplicaID, _ view: View) -> Bool {
+    view > diagnosis.clusterView.enteredView ?? View(-1)
+      || world.viewStatus(of: id) == ViewStatus(view, isActive: false)
+        && formatter.protocol.hasBallots
   }
 
   private func names(_ replicas: [ReplicaID]) -> String {

@@ -121,7 +121,13 @@ package final class DiagnosisFormatter {
   }
 
   private func supplierClauses(of wait: Wait) -> [String] {
-    Supplier.Precondition.allCases.compactMap { precondition in
+    var scope: String = ""
+    if case .ends(let ending) = wait.forecast, ending.timeout != nil,
+      case .votes(let kind, _, _, _, _) = wait.missing.fact, kind != .checkpoint
+    {
+      scope = " in this \(formatter.terms.view)"
+    }
+    return Supplier.Precondition.allCases.compactMap { precondition in
       let replicas: [ReplicaID] = wait.suppliers.filter { $0.precondition == precondition }.map(
         \.replica)
       let crashed: [ReplicaID] = world.machines.filter(world.isCrashed)
@@ -131,32 +137,45 @@ package final class DiagnosisFormatter {
         case .restarts:
           " after a restart" + (crashed == replicas ? "" : " of \(EventFormatter.list(crashed))")
         case .repairs:
-          " once the faults are repaired"
-            + (world.settings.rulesDisabledByUser.isEmpty ? "" : " and the rules enabled")
+          " once all faults are repaired"
+        case .repairsAndRules: " once all faults are repaired and all rules enabled"
         }
       return replicas.isEmpty
-        ? nil : "\(EventFormatter.list(replicas)) can still supply one\(suffix)"
+        ? nil : "\(EventFormatter.list(replicas)) can still supply one\(scope)\(suffix)"
     }
   }
 
   private func forecastClauses(of wait: Wait) -> [String] {
+    // A client's wait goes on after the missing votes have arrived, so its end is named.
+    let phrases: (ends: String, neverEnds: String, lasts: String) =
+      if case .result(let name) = wait.goal {
+        (
+          "\(name.client) gets a result", "\(name.client) gets no result",
+          "\(name.client) has no result"
+        )
+      } else {
+        ("this wait ends", "this wait does not end", "this wait is not over")
+      }
     switch wait.forecast {
     case nil: return []
-    case .stalls(nil, _): return ["if you do nothing, this wait does not end"]
+    case .stalls(nil, _): return ["if you do nothing, \(phrases.neverEnds)"]
     case .stalls(let time?, _):
       return [
-        "if you do nothing, this wait is not over by \((time.microseconds - 1) / 1_000_000) s"
+        "if you do nothing, \(phrases.lasts) by \((time.microseconds - 1) / 1_000_000) s"
       ]
     case .ends(let ending):
-      let end: String = "this wait ends at \(formatter.secondsText(ending.time))"
+      let end: String = "\(phrases.ends) at \(formatter.secondsText(ending.time))"
       if let timeout = ending.timeout {
         return [
           "if you do nothing, \(timeout.replica) times out at \(formatter.secondsText(timeout.time)), and \(end) in \(formatter.label(ending.view))"
         ]
       }
+      if case .result = wait.goal, ending.view > diagnosis.clusterView.view {
+        return ["if you do nothing, \(end) in \(formatter.label(ending.view))"]
+      }
       if case .result(let name) = wait.goal, let time = ending.retryTime {
         return [
-          "if you do nothing, \(name.client) resends the request at \(formatter.secondsText(time)), and \(end)"
+          "if you do nothing, \(name.client) resends the request at \(formatter.secondsText(time)) and gets a result at \(formatter.secondsText(ending.time))"
         ]
       }
       return ["if you do nothing, \(end)"]

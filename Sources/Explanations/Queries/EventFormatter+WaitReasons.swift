@@ -26,6 +26,7 @@ extension EventFormatter {
     case .awaitsNewView(sender, let view, _), .unconfirmed(sender, let view, _, _, _):
       "not yet in \(label(view))"
     case .notAsked: "not sent yet"
+    case .laterViewChange(_, _, let view): "asks for \(label(view))"
     case .notProposed: "nothing proposed yet"
     case .notYet where reason.causes.first?.fact.topic == .requestsUnknown: "only the digest known"
     case .notYet(_, .prePrepared, _)
@@ -37,6 +38,7 @@ extension EventFormatter {
     case .unusableMAC: "unusable MAC"
     case .message(_, _, _, .copy(.onItsWay, _)): "in flight"
     case .message(_, _, _, .copy(.held, _)), .message(_, _, _, .heldOnLink): "held back"
+    case .message(_, _, _, .copy(.lost(.withheld), _)): "withheld"
     case .message(.checkpoint, _, _, _): "past this checkpoint, but its CHECKPOINT is not here"
     case .message: "sent, but not stored here"
     default: briefDescription(reason.fact)
@@ -48,7 +50,7 @@ extension EventFormatter {
   package func briefDescription(_ fact: Reason.Fact) -> String {
     switch fact {
     case .requestMissing(let request, let primary, _):
-      "\(terms.primary) \(primary) has not received \(request)"
+      "\(terms.primary) \(primary) does not have \(request)"
     case .primary(let primary, _, let problem):
       "the \(terms.primary) \(primary) \(self.describe(problem))"
     case .notProposed(let primary, _, let n):
@@ -124,15 +126,16 @@ extension EventFormatter {
     case .replies(let client, let receivedCount, let requiredCount):
       "\(client) has \(Self.tallyText(receivedCount, of: requiredCount, .reply))"
     case .requestMissing(let request, let primary, let view):
-      "\(primaryPhrase(primary, view)) has not received \(request)"
+      "\(primaryPhrase(primary, view)) does not have \(request)"
     case .primary(let primary, let view, let problem):
       "\(primaryPhrase(primary, view)) \(self.describe(problem))"
     case .nobodySuspects(let replicas):
       "no view-change timer is running, because \(Self.list(replicas)) "
-        + "\(replicas.count == 1 ? "has" : "have") not received the request"
+        + "\(replicas.count == 1 ? "does" : "do") not have the request"
     case .message(let kind, let from, let to, let problem):
       clause(kind, from, to, problem, under: parent)
     case .down(let replica): "\(replica) has crashed"
+    case .lostDisk(let replica): "\(replica) has lost its disk"
     case .recovering(let replica): "\(replica) is recovering its state"
     case .misbehaves(let replica, let fault): "\(replica) \(misbehaviourPhrase(fault))"
     case .timer(let owner, let name, let expiryTime):
@@ -153,7 +156,8 @@ extension EventFormatter {
       "\(primaryPhrase(replica, view)) has \(Self.tallyText(receivedCount, of: requiredCount, kind))"
     case .split: "the link faults prevent any new request from committing"
     case .next(let eventTime): "the next event is at \(secondsText(eventTime))"
-    case .viewChanges, .notAsked, .elsewhere, .awaitsNewView, .fewActive: viewChangeClause(fact)
+    case .viewChanges, .notAsked, .elsewhere, .laterViewChange, .awaitsNewView, .fewActive:
+      viewChangeClause(fact)
     default: describeOptimisationDelay(fact) ?? sequenceNumberClause(fact)
     }
   }
@@ -166,6 +170,8 @@ extension EventFormatter {
       "\(replica) has not \(phase.name) \(n.label)"
     case .votedOtherwise(let replica, let n):
       "\(replica) has accepted a different request for \(n.label)"
+    case .otherCheckpoint(let replica, let n):
+      "\(replica)'s CHECKPOINT for \(n.label) has a different digest"
     case .notProposed(let primary, let view, let n):
       "\(primaryPhrase(primary, view)) has not proposed \(n.label)"
     case .requestsUnknown(let replica, let n):
@@ -199,8 +205,10 @@ extension EventFormatter {
     case .notAsked(let replica, let view):
       "\(replica) has not started a view change to view \(view.name)"
     case .elsewhere(let replica, let view, let isActive): viewStatusClause(replica, view, isActive)
+    case .laterViewChange(let sender, let replica, let view):
+      "\(sender)'s VIEW-CHANGE to \(replica) asks for \(label(view))"
     case .awaitsNewView(let replica, let view, let primary):
-      "\(replica) is waiting for \(primary)'s NEW-VIEW for view \(view.name)"
+      "\(replica) has not accepted \(primary)'s NEW-VIEW for view \(view.name)"
     case .fewActive(let view, let activeCount, let requiredCount):
       "\(activeCount) of \(requiredCount) required replicas \(activeCount == 1 ? "is" : "are") active in \(terms.view) "
         + "\(view.name)"
@@ -235,6 +243,9 @@ extension EventFormatter {
     let notRunningText = "\(owner)'s \(name.keyword) timer is not running"
     return switch idleReason {
     case .rests(let reason): "\(notRunningText): \(self.inactiveTimerExplanation(reason))"
+    case .unaware where name != .resend: notRunningText
+    case .unaware where settings.rulesOff.contains(.resend):
+      "\(notRunningText): the rule resend is disabled"
     case .unaware: "\(notRunningText): \(owner) does not know that it is missing anything"
     }
   }
@@ -271,7 +282,9 @@ extension EventFormatter {
     case .copy(.onItsWay(let arrivalTime), let id):
       "\(message) (#\(id ?? 0)) arrives at \(secondsText(arrivalTime))"
     case .copy(.held, let id): "\(message) (#\(id ?? 0)) is held back"
-    case .copy(.judged(let result), _): "\(message) is rejected: \(sentence(result))"
+    case .copy(.judged(let result), _) where result.verdict == .kept: "\(message) arrived too early"
+    case .copy(.judged(let result), _): "\(message) was rejected: \(sentence(result))"
+    case .copy(.lost(.withheld), _): "\(message) was withheld"
     case .copy(.unknown, _): "\(message) is missing"
     case .copy: "\(message) is lost"
     case .faultyLink(let isCut):

@@ -83,7 +83,7 @@ extension Model {
       .goals([.phase(cell.milestone, cell.sequence, at: replica)]), of: world
     ).waits.first
     cell.defersToCluster =
-      cursor.sequence == nil && ownWait?.isUnderWay == true
+      cursor.sequence == nil && (ownWait?.isUnderWay == true || !world.members.contains(replica))
       && Diagnosis(of: world).waits.first?.causes.isEmpty == false
     window = WhyWindow(cell: cell)
   }

@@ -12,10 +12,7 @@ struct SentMessageLog: Equatable, Sendable {
     let from: UInt16
     let to: UInt16
     let kind: Message.Kind
-    /// The message's view, or −1 if it has none.
-    ///
-    /// The low 24 bits hold the view number. The high bits hold the epoch, which counts changes of
-    /// membership.
+    /// The message's packed view, or −1 if it has none.
     let view: Int32
     let sequence: Int32
 
@@ -23,12 +20,8 @@ struct SentMessageLog: Equatable, Sendable {
       from = Self.encode(link.from, link.fromTwin)
       to = Self.encode(link.to, link.toTwin)
       kind = message.kind
-      view = message.view.map(Self.encode) ?? -1
+      view = message.view?.packed ?? -1
       sequence = Int32(clamping: message.sequence?.number ?? -1)
-    }
-
-    private static func encode(_ view: View) -> Int32 {
-      Int32(min(view.epoch, 0x7F) << 24 | min(max(view.numberInEpoch, 0), 0xFF_FFFF))
     }
 
     private static func encode(_ principal: Principal, _ isTwin: Bool) -> UInt16 {
@@ -57,11 +50,6 @@ struct SentMessageLog: Equatable, Sendable {
   private var rows = ChunkedList<Row>()
 
   mutating func add(_ message: Message, on link: Link) { rows.append(Row(message, on: link)) }
-
-  /// Returns false if no message matches, unless the log is too long to search in a frame.
-  func mayContain(_ pattern: LinkPattern) -> Bool {
-    rows.count > 20_000 || (0..<rows.count).reversed().contains { rows[$0].matches(pattern) }
-  }
 
   /// A running count of the sent messages that match a pattern.
   struct Counter: Sendable {
@@ -104,20 +92,6 @@ extension World {
   /// The count includes duplicates made by the network, and messages that a faulty sender withheld.
   public var copiesSent: Int { lastMessageID }
 
-  /// Returns false if it is known that no message that matches the pattern has been lost.
-  package func mayHaveLost(_ pattern: LinkPattern) -> Bool {
-    !recordingOptions.isSuperset(of: [.fullHistory, .traceEvents])
-      || runRecord.lostMessages.mayContain(pattern)
-  }
-
-  @inline(never)
-  mutating func recordLoss(in event: TraceEvent.Kind) {
-    guard case .drop(_, let message, let from, let to, let loss) = event, loss != .withheld,
-      recordingOptions.contains(.fullHistory)
-    else { return }
-    runRecord.lostMessages.add(message, on: Link(from, to))
-  }
-
   /// Returns the number of sent messages that match a pattern, including lost ones.
   ///
   /// Messages are counted only while the simulation records its full history (`.fullHistory`).
@@ -125,4 +99,9 @@ extension World {
     var counts = SentMessageCounts()
     return counts.count(pattern, in: runRecord.sentMessages)
   }
+}
+
+extension View {
+  /// The view number in the low 24 bits, and the epoch in the high bits.
+  var packed: Int32 { Int32(min(epoch, 0x7F) << 24 | min(max(numberInEpoch, 0), 0xFF_FFFF)) }
 }

@@ -24,8 +24,8 @@ struct RunRecord: Equatable, Sendable {
   var ruleCoverageByNode: [Coverage]
   /// The log of sent messages, filled only if the recording option `.fullHistory` is on.
   var sentMessages = SentMessageLog()
-  /// Those of the sent messages that were lost; filled only if trace events are recorded too.
-  var lostMessages: SentMessageLog = SentMessageLog()
+  /// Filled only if the recording options `.fullHistory` and `.traceEvents` are on.
+  var deliveryFailures: DeliveryFailureLog = DeliveryFailureLog()
   /// The last VIEW-CHANGE that each replica produced, before any Byzantine fault altered it.
   var lastViewChanges: [ViewChange?]
   /// The tentative executions and rollbacks of each sequence number; filled only if the recording

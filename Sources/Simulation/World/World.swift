@@ -305,7 +305,7 @@ public struct World: Sendable {
     guard recordingOptions.contains(.traceEvents) else { return }
     let kind = kind()
     recordCoverage(kind)
-    recordLoss(in: kind)
+    recordDeliveryFailure(in: kind)
     let reportedKind =
       isApplyingTwinEffects && !kind.isSendDropOrHold ? TraceEvent.Kind.ofTwin(kind) : kind
     traceEvents.append(TraceEvent(step: step, time: now, kind: reportedKind))

@@ -34,7 +34,7 @@ import Testing
         "    the link faults prevent any new request from committing",
         "    R2's PREPARE is lost, because link R2>R1 is cut",
         "    R3 has crashed", "  R3 can still supply one after a restart",
-        "  R2 can still supply one once the faults are repaired",
+        "  R2 can still supply one once all faults are repaired",
         "  if you do nothing, this wait is not over by 62 s",
         "  to end the wait, type `heal R2>R1`",
       ])

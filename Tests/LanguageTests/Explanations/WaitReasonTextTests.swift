@@ -28,12 +28,12 @@ import Testing
   static let situations: [Situation] = [
     Situation(
       "on its way to the primary", ["request alice put x 1"],
-      "alice/1 is waiting: R0, the primary of view 0, has not received alice/1. REQUEST from alice to R0 (#1) arrives at 0.06 s"
+      "alice/1 is waiting: R0, the primary of view 0, does not have alice/1. REQUEST from alice to R0 (#1) arrives at 0.06 s"
     ),
     Situation(
       "a crashed primary, and nobody suspects it",
       ["crash R0", "request alice put x 1", "run 500ms"],
-      "alice/1 is waiting: R0, the primary of view 0, has crashed. No view-change timer is running, because R1, R2 and R3 have not received the request. alice's retry timer is set for 1.032574 s"
+      "alice/1 is waiting: R0, the primary of view 0, has crashed. No view-change timer is running, because R1, R2 and R3 do not have the request. alice's retry timer is set for 1.032574 s"
     ),
     Situation(
       "a crashed primary, and timers run", ["crash R0", "request alice put x 1", "run 1200ms"],
@@ -53,7 +53,7 @@ import Testing
     ),
     Situation(
       "the client is cut off", ["cut alice>*", "request alice put x 1", "run 500ms"],
-      "alice/1 is waiting: R0, the primary of view 0, has not received alice/1. REQUEST from alice to R0 is lost, because link alice>R0 is cut. No view-change timer is running, because R1, R2 and R3 have not received the request. REQUEST from alice to R1 would be lost on link alice>R1. REQUEST from alice to R2 would be lost on link alice>R2. REQUEST from alice to R3 would be lost on link alice>R3"
+      "alice/1 is waiting: R0, the primary of view 0, does not have alice/1. REQUEST from alice to R0 is lost, because link alice>R0 is cut. No view-change timer is running, because R1, R2 and R3 do not have the request. REQUEST from alice to R1 would be lost on link alice>R1. REQUEST from alice to R2 would be lost on link alice>R2. REQUEST from alice to R3 would be lost on link alice>R3"
     ),
     Situation(
       "the client's replies are cut off", ["cut *>alice", "request alice put x 1", "run 500ms"],
@@ -71,7 +71,7 @@ import Testing
     Situation(
       "a partition into two halves",
       ["partition R0 R1 alice | R2 R3", "request alice put x 1", "run 10s"],
-      "alice/1 is waiting: R1, the primary of view 1, has 2 of 3 required VIEW-CHANGEs. The link faults prevent any new request from committing. R2 has not started a view change to view 1. R2's view-change timer is not running: no request is waiting. REQUEST from alice to R2 is lost, because link alice>R2 is cut. R3 has not started a view change to view 1. R3's view-change timer is not running: no request is waiting. REQUEST from alice to R3 is lost, because link alice>R3 is cut"
+      "alice/1 is waiting: R1, the primary of view 1, has 2 of 3 required VIEW-CHANGEs. The link faults prevent any new request from committing. R2 has not started a view change to view 1. VIEW-CHANGE from R0 to R2 is lost, because link R0>R2 is cut. VIEW-CHANGE from R1 to R2 is lost, because link R1>R2 is cut. R2's view-change timer is not running: no request is waiting. REQUEST from alice to R2 is lost, because link alice>R2 is cut. R3 has not started a view change to view 1. VIEW-CHANGE from R0 to R3 is lost, because link R0>R3 is cut. VIEW-CHANGE from R1 to R3 is lost, because link R1>R3 is cut. R3's view-change timer is not running: no request is waiting. REQUEST from alice to R3 is lost, because link alice>R3 is cut"
     ),
     Situation(
       "equivocation",
@@ -122,7 +122,7 @@ import Testing
     ),
     Situation(
       "the NEW-VIEW is held", ["crash R0", "request alice put x 1", "hold R1>*", "run 5s"],
-      "alice/1 is waiting: 1 of 3 required replicas is active in view 1. The link faults prevent any new request from committing. R2 is waiting for R1's NEW-VIEW for view 1. R1's NEW-VIEW is held back on link R1>R2. R3 is waiting for R1's NEW-VIEW for view 1. R1's NEW-VIEW is held back on link R1>R3. R0 has crashed"
+      "alice/1 is waiting: 1 of 3 required replicas is active in view 1. The link faults prevent any new request from committing. R2 has not accepted R1's NEW-VIEW for view 1. R1's NEW-VIEW is held back on link R1>R2. R3 has not accepted R1's NEW-VIEW for view 1. R1's NEW-VIEW is held back on link R1>R3. R0 has crashed"
     ),
   ]
 

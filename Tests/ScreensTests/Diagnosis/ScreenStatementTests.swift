@@ -14,6 +14,54 @@ private let request = "request alice append x a"
 
 @Suite struct `Statements about unusual states` {
   static let cases: [(script: String, keys: String, present: [String], absent: String)] = [
+    (
+      "world T=300ms; delay NEW-VIEW *>* 2s; crash R0; request alice put x 1; run 2500ms", "",
+      ["view-changes ●●●"], "view-changes ●●○"
+    ),
+    (
+      "world seed=2; request alice put x 1; run 1s; corrupt R1; cut R0>bob; hold every REPLY R3>bob; request bob get x; run 800ms",
+      "Q", [#"✓ "1""#], #"✓ "1?""#
+    ),
+    (
+      "world auth=macs tentative=on; misbehave R2 lie-to-clients; cut COMMIT *>*; cut R3>alice; request alice put x 1; run 700ms",
+      "", ["cut to alice"], "link from all"
+    ),
+    (
+      "silence R1; crash R0; request alice put x 1; run 8s; honest R1; hold every VIEW-CHANGE R3>*; run 100ms",
+      "V", ["but withheld it"], "withholds"
+    ),
+    (
+      "world K=2 L=4; load 300ms; run 2s; load off; run 1s; crash R0; restart R0 amnesia; request alice put q 1; run 250ms",
+      "Q", ["no messages stored"], "messages yet"
+    ),
+    (
+      "misbehave R0 by-hand; request alice put x 1; run until R0 pre-prepared 1; alter PRE-PREPARE R0>R1 n 2; alter PRE-PREPARE R0>R2 corrupt; request bob put y 2; run 350ms",
+      "", ["for seq 1"], "for seq 2"
+    ),
+    (
+      "world protocol=vr n=5; crash R0; crash R4; restart R4 amnesia; cut R3>R1; request alice put x 1; run 3600ms",
+      "V", ["but not yet its own"], "counting"
+    ),
+    (
+      "world K=2 L=2 without=garbage-collection; misbehave R2 repeat-votes 3; cut R1>R3; request alice put x 1; request bob put y 1; run 1s; request alice put x 2; run 600ms",
+      "", ["stable checkpoint"], "not stable"
+    ),
+    (
+      "world protocol=vr; request alice put x 1; run 1s; crash R1; restart R1 amnesia; crash R0; request bob put y 1; run 4s",
+      "V", ["recovering"], "to view 0"
+    ),
+    (
+      "world protocol=paxos; crash R1; load 300ms; run 3s; load off; run 1s; restart R1; crash R0; hold every PROMISE *>*; request alice put q 1; run 7s",
+      "V", ["nothing new"], "nothing │"
+    ),
+    (
+      "world tentative=on; cut COMMIT *>*; request alice put x 1; run until alice/1 accepted; request bob put y 1; run 400ms; crash R1; heal; restart R1; crash R2; run 20ms",
+      "", ["COMMITs for seq 1"], "for seq 2"
+    ),
+    (
+      "world protocol=paxos; cut REPLY R0>alice; request alice put x 1; run 1500ms; crash R1; restart R1 amnesia; crash R2; request bob get x; run 250ms; run 10ms",
+      "", ["of these, only R0 has B"], "(only"
+    ),
     ("fire R3 view-change; \(request); run 20s", "", ["view 0 primary R0"], "► 1"),
     ("world protocol=paxos; crash R0; restart R0; step", "", ["former leader R0"], "next leader"),
     (

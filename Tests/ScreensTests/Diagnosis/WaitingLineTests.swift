@@ -27,7 +27,7 @@ private let request = "request alice append x a"
     ),
     (
       "\(request); run 1s; crash R0; restart R0 amnesia; request bob put y 1; run 500ms",
-      "R1, R2 and R3 have executed another request at seq 1. Waiting for a timeout and a view change"
+      "R0 has lost its disk; R1, R2 and R3 have executed another request at seq 1. Waiting for a timeout and a view change"
     ),
     (
       "partition R0 R1 R2 | R3; \(request); run 5s",
@@ -39,7 +39,7 @@ private let request = "request alice append x a"
     ),
     (
       "fire R1 view-change; fire R2 view-change; run until R1 view 1; drop each NEW-VIEW; crash R1; \(request); run 500ms",
-      "R1 has crashed. Waiting for a timeout and a view change"
+      "NEW-VIEWs from R1 were lost; R1 has crashed. Waiting for a timeout and a view change"
     ),
     (
       "crash R1; crash R2; crash R3; \(request); run 500ms",
@@ -58,7 +58,11 @@ private let request = "request alice append x a"
     let driver = try ScreenDriver(playing: script)
     driver.expect(line)
     #expect(driver.model.commentary.waitReasonTexts[0] == line)
-    #expect(StepSummary(driver.model).waitingForText == line.replacing(#/; type :.*/#, with: ""))
+    // The web page has no commands, and shortens a line of more than 100 characters.
+    let webLine = line.replacing(#/; type :.*/#, with: "")
+    #expect(
+      StepSummary(driver.model).waitingForText
+        == (webLine.count > 100 ? webLine.replacing(" and a view change", with: "") : webLine))
   }
 
   @Test(arguments: ["n=4", "n=7 auth=macs", "protocol=vr", "protocol=paxos"])

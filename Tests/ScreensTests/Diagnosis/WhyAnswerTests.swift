@@ -50,7 +50,7 @@ private let request = "request alice append x a"
     (
       "fire R3 view-change; crash R2; \(request); run 500ms", "1 y",
       [
-        "R1 has 1 of 2 required PREPAREs for seq 1. R2 can still supply one after a restart.",
+        "R1 has 1 of 2 required PREPAREs for seq 1. R2 can still supply one in this view after a restart.",
         "Rule prepared (section 4.2)",
       ], "R3 can"
     ),
@@ -68,7 +68,7 @@ private let request = "request alice append x a"
     (
       "fire R1 view-change; fire R2 view-change; run until R1 view 1; drop each NEW-VIEW; crash R1; \(request); run 500ms",
       "y",
-      ["times out at 2.16 s, and this wait ends at 2.62 s in view 2"], "restart"
+      ["times out at 2.16 s, and alice gets a result at 2.62 s in view 2"], "restart"
     ),
   ]
 

@@ -116,7 +116,7 @@ extension ScreenDriver {
       "request bob get x", "run 200ms")
     #expect(text.containsWords("Why R0 has not committed seq 1"), "\(text)")
     #expect(text.containsWords("R3 sends invalid MACs") == isBlamed, "\(text)")
-    #expect(text.containsWords("R3's COMMIT is lost") != isBlamed, "\(text)")
+    #expect(text.containsWords("R3's COMMIT is lost"), "\(text)")
   }
 
   @Test

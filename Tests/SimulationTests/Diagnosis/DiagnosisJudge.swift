@@ -108,8 +108,10 @@ struct DiagnosisJudge {
     }
     var world = world
     var commands: [Command] = []
-    if supplier.precondition == .repairs {
+    if supplier.precondition == .repairsAndRules {
       commands += world.settings.rulesDisabledByUser.map { .rule($0, isOn: true) }
+    }
+    if [.repairs, .repairsAndRules].contains(supplier.precondition) {
       commands +=
         world.machines.map(Command.honest) + world.clients.map { .honestClient($0.id) } + [
           .heal(nil)
@@ -120,26 +122,13 @@ struct DiagnosisJudge {
     for command in commands { _ = try? world.perform(command) }
     return try (0..<60).contains { _ in
       try world.perform(.run(.seconds(1))).contains {
-        guard case .receive(_, let message, _, .replica(vote.to), _) = $0.kind else { return false }
+        guard case .receive(_, let message, _, .replica(vote.to), let result) = $0.kind,
+          result.verdict != .refused
+        else { return false }
         return message.author == .replica(supplier.replica) && message.kind == vote.kind
           && message.view == vote.view
-          && (vote.n == nil || message.sequence == vote.n)
-      }
-    }
-  }
-
-  /// Returns the reasons that claim a loss of which the trace so far has no record.
-  func inventedLosses(in trace: [TraceEvent]) -> [Reason.Fact] {
-    func facts(_ reason: Reason) -> [Reason.Fact] { [reason.fact] + reason.causes.flatMap(facts) }
-    return facts(wait.reason).filter { fact in
-      if case .message(_, _, _, .faultyLink) = fact { return false }
-      if case .message(_, _, _, .copy(.unknown, _)) = fact { return false }
-      guard [.cut, .lossy, .lost].contains(fact.topic),
-        case .message(let kind, let from, let to, _) = fact
-      else { return false }
-      return !trace.contains {
-        guard case .drop(_, let message, from, to, _) = $0.kind else { return false }
-        return message.kind == kind
+          && (vote.n == nil || message.sequence == vote.n
+            || vote.kind == .prepareOk && message.sequence ?? .zero > vote.n ?? .zero)
       }
     }
   }

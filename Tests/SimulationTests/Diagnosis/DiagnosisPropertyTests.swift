@@ -27,7 +27,7 @@ import Testing
   }
 
   private func judge(
-    _ world: World, _ trace: [TraceEvent]?, _ context: String, _ seed: UInt64,
+    _ world: World, _ context: String, _ seed: UInt64,
     _ totals: inout [String: Int]
   ) throws {
     let diagnoses = diagnoses(of: world, seed).map(\.completed)
@@ -51,9 +51,7 @@ import Testing
       problems += try wait.suppliers.filter { try !judge.canVote($0) }.map {
         "\($0.replica) cannot vote"
       }
-      if let fact = trace.flatMap({ judge.inventedLosses(in: $0).first }) {
-        problems.append("not lost: \(world.formatter.briefDescription(fact))")
-      }
+
       if !problems.isEmpty {
         let words = DiagnosisFormatter(diagnoses[1], in: world, world.formatter)
         fail("\(problems) \(words.subject(of: wait)): \(words.answer(for: wait)) \(context)", seed)
@@ -82,8 +80,7 @@ import Testing
     var totals: [String: Int] = [:]
     for seed in Seeds.shard(0, of: 1, seedCount: Self.stateCount) {
       let scenario = try RandomScenario(seed: seed)
-      let (world, trace) = try #require(scenario.play())
-      try judge(world, trace, scenario.text, seed, &totals)
+      try judge(try #require(scenario.play()).world, scenario.text, seed, &totals)
     }
     checkCoverage(totals)
   }
@@ -92,9 +89,30 @@ import Testing
     var totals: [String: Int] = [:]
     for seed in Seeds.shard(0, of: 1, seedCount: Self.stateCount / 5) {
       let world = FaultyClusterKind.allCases[Int(seed % 3)].world(seed: seed)
-      try judge(world, nil, "", seed, &totals)
+      try judge(world, "", seed, &totals)
     }
     checkCoverage(totals)
+  }
+
+  @Test func `every present fact agrees with the trace`() throws {
+    var waitCount = 0
+    for seed in Seeds.shard(0, of: 1, seedCount: 2 * Self.stateCount) {
+      let scenario = try RandomScenario(seed: seed, disablesRule: seed.isMultiple(of: 2))
+      let (world, trace) = try #require(scenario.play())
+      let judge = PresentFactJudge(
+        trace: trace.map(\.kind), faulty: world.machines.filter(world.isFaulty))
+      let goals = world.machines.flatMap { id in
+        (1...2).map { WaitGoal.phase(.executed, world.lastExecuted(of: id) + $0, at: id) }
+      }
+      let waits = Diagnosis(of: world).waits + Diagnosis(.goals(goals), of: world).waits
+      waitCount += waits.count
+      if let wait = waits.first(where: { !judge.falseFacts(in: $0.reason).isEmpty }) {
+        let texts = judge.falseFacts(in: wait.reason).map(world.formatter.briefDescription)
+        fail("false: \(texts.uniqued()) for \(wait.goal): \(scenario.text)", seed)
+      }
+    }
+    if Self.requestedCount != nil { print("totals: \(waitCount) chains of present facts") }
+    #expect(waitCount > 0)
   }
 
   @Test func `a fault that changes no message changes no blame`() throws {

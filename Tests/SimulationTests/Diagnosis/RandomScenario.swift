@@ -16,12 +16,18 @@ struct RandomScenario {
     "auth=macs", "K=2 L=4 W=2", "tentative=on digest-replies=on", "n=7",
   ]
 
-  init(seed: UInt64) throws {
+  init(seed: UInt64, disablesRule: Bool = false) throws {
     random = RandomSource(seed)
     configuration = try Configuration(
       parsing: "scheme=ideal seed=\(seed) " + Self.settings[Int(seed) % Self.settings.count],
       base: Configuration())
     world = World(configuration)
+    if disablesRule {
+      attempt(
+        .rule(
+          random.randomElement(
+            of: Rule.allCases.filter { $0.applies(to: world.settings.protocol) }), isOn: false))
+    }
     for round in 0..<random.integer(in: 1...4) {
       for _ in 0..<random.integer(in: 1...2) {
         attempt(random.chance(percent: 50) ? try lastingFault() : try otherCommand())
@@ -62,9 +68,16 @@ struct RandomScenario {
     let id = random.chance(percent: 30) ? ReplicaID(0) : random.randomElement(of: world.machines)
     if !world.inFlight.isEmpty, random.chance(percent: 35) {
       let kind = random.randomElement(of: world.inFlight).message.kind.rawValue
-      return try command(from: ["drop each \(kind) *>*", "hold each \(kind) *>*"])
+      return try command(from: [
+        "drop each \(kind) *>*", "hold each \(kind) *>*", "alter \(kind) *>* corrupt",
+      ])
     }
-    if world.isCrashed(id) { return try command(from: ["restart \(id)", "restart \(id) amnesia"]) }
+    if let crashed = world.machines.last(where: world.isCrashed),
+      crashed == id || random.chance(percent: 40)
+    {
+      return try command(from: ["restart \(crashed)", "restart \(crashed) amnesia"])
+    }
+    if world.isFaulty(id) { return try command(from: ["honest \(id)", "crash \(id)"]) }
     return try command(from: [
       "crash \(id)", "crash \(id)", "crash \(id)", "fire \(id) view-change",
       "fire \(id) view-change", "silence \(id)",

@@ -145,7 +145,8 @@ import Testing
     for (columns, rows) in Self.sizes {
       let text = driver.render(columns, rows).text
       #expect(
-        text.contains("requests view 1") && text.contains("R0 has crashed"), "\(columns)x\(rows)")
+        text.contains("requests view 1") && text.contains("Waiting for 2 more VIEW-CHANGEs"),
+        "\(columns)x\(rows)")
     }
   }
 
