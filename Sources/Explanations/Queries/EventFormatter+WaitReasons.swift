@@ -134,7 +134,12 @@ extension EventFormatter {
         + "\(replicas.count == 1 ? "does" : "do") not have the request"
     case .message(let kind, let from, let to, let problem):
       clause(kind, from, to, problem, under: parent)
-    case .down(let replica): "\(replica) has crashed"
+    case .down(let replica):
+      if case .message(_, .replica(replica), _, _) = parent {
+        "\(replica) has crashed, so it cannot resend"
+      } else {
+        "\(replica) has crashed"
+      }
     case .lostDisk(let replica): "\(replica) has lost its disk"
     case .recovering(let replica): "\(replica) is recovering its state"
     case .misbehaves(let replica, let fault): "\(replica) \(misbehaviourPhrase(fault))"

@@ -205,6 +205,10 @@ import Testing
       "world protocol=paxos; timeout R2 100ms; cut R0>alice; delay R0>R1 2s; request alice put x 1; run 1300ms; crash R2",
       "y", "No client has sent another request.", "is lost"
     ),
+    (
+      "request alice put x 1; step; drop each PRE-PREPARE; crash R0", "1 y",
+      "is lost R0 has crashed, so it cannot resend", "is missing"
+    ),
   ]
 
   @Test(arguments: answers)
