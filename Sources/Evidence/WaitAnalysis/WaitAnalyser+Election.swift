@@ -6,8 +6,8 @@ internal import Simulation
 extension WaitAnalyser {
   /// Explains why the cluster has no working leader to order the pending `requests`.
   ///
-  /// The expected leader is the primary of the highest view that a replica has reached. Crashed
-  /// replicas are ignored unless all have crashed.
+  /// The expected leader is the primary of the view that the correct replicas are changing to, or else
+  /// of the highest view. Crashed replicas are ignored unless all have crashed.
   func whyNoLeader(for requests: [Request]) -> Reason {
     let summaries: [ReplicaSummary] = world.summaries
     let liveReplicas: [ReplicaSummary] = summaries.filter { !world.isCrashed($0.id) }
