@@ -61,7 +61,8 @@ import Testing
         "8. R1 starts view 1 from the VIEW-CHANGEs of R0, R1 and R2 (R1 joined without timing out). At seq 1, no request is reported, so R1 may propose any request there. The new view misses A: R3 prepared it, but its VIEW-CHANGE is still in flight.",
         "9. In view 1, R2 executes B at seq 1.",
         "10. Agreement is violated: seq 1 is B at R2, but A at R3.",
-        "The two quorums: R3 voted to commit A in view 0 (the protocol requires 3 replicas); R0, R1 and R2 formed view 1. The quorums share no replica. A correct replica in both would have prepared the request before voting, and reported it to the new primary.",
+        "Why R2 and R3 disagree at seq 1. COMMITs that let R3 execute A: R3 (the protocol requires 3). VIEW-CHANGEs that start view 1: R0, R1 and R2. The quorums share no replica. The rule `committed` is disabled.",
+        "A correct replica in both quorums would have reported the request to the new primary.",
         "With the rule, the same moves do not reach `violated agreement`: R0, R1, R2 and R3 execute B at seq 1, as proposed in view 1.",
       ])
     #expect(
@@ -91,10 +92,10 @@ import Testing
       "equivocate R0|equivocate R3 with R0|request alice put x 1|request bob put x 2")
     #expect(explanation.cause == nil && explanation.introduction.count == 1)
     for text in [
-      "R0, R1 and R3 voted for A", "R0, R2 and R3 voted for B",
+      "execute A: R0, R1 and R3", "execute B: R0, R2 and R3",
       "The quorums share only Byzantine R0 and R3",
     ] {
-      #expect(explanation.conclusion[0].contains(text))
+      #expect(explanation.lines.joined().contains(text))
     }
     #expect(
       explanation.conclusion[1] == "Enabling highest-view before these moves does not stop them.")

@@ -1,4 +1,4 @@
-internal import Evidence
+package import Evidence
 internal import Language
 package import PBFT
 package import Search
@@ -11,7 +11,11 @@ package struct AttackExplanation: Sendable {
   /// The numbered sentences, such as `2. R1 and R2 time out.`, each with the simulation step that
   /// it describes.
   package let sentences: [BranchBuilder.StepNote]
-  /// The quorums, the outcome with the rules enabled, and any warnings.
+  /// The two quorums that decided differently, if any did.
+  package let overlap: QuorumOverlap?
+  /// The same in words, for a reader who gets no picture.
+  private let overlapText: [String]
+  /// The outcome with the rules enabled, and any warnings.
   package let conclusion: [String]
   /// Where the disabled rules would have stopped the attack, if they would.
   package let cause: Cause?
@@ -68,13 +72,22 @@ package struct AttackExplanation: Sendable {
       rules.isEmpty || attack.attackerMoveCount == 0
       ? nil
       : "Enabling \(rules.map(\.name).joinedAsList()) before these moves does not stop them."
+    var overlap: QuorumOverlap? = writer.violation.flatMap {
+      writer.replay.failedOverlap(at: $0.sequence)
+    }
+    overlap?.disabledRules = neededRules
+    let words: OverlapFormatter? = overlap.map { OverlapFormatter($0, writer.formatter) }
+    (self.overlap, overlapText) = (overlap, words.map { [$0.paragraph] } ?? [])
     conclusion = [
-      writer.quorumOverlap, control.map(writer.outcome) ?? unneeded,
+      words?.missingSafeguard, control.map(writer.outcome) ?? unneeded,
       Self.timingWarning(for: attack), Self.caveat(in: writer.world),
     ].compactMap(\.self)
   }
 
-  package var lines: [String] { introduction + sentences.map(\.text) + conclusion }
+  package var lines: [String] { introduction + sentences.map(\.text) + overlapText + conclusion }
+
+  /// The lines to show with a picture of ``overlap``.
+  package var linesBelowPicture: [String] { introduction + sentences.map(\.text) + conclusion }
 
   private static func timingWarning(for attack: Attack) -> String? {
     guard attack.failedSeedCount > 0 else { return nil }

@@ -1,3 +1,4 @@
+internal import Evidence
 internal import PBFT
 internal import Simulation
 
@@ -51,6 +52,13 @@ struct AttackReplay {
       }
     }
     return (world, commands)
+  }
+
+  /// Returns the two quorums that decided differently about a sequence number.
+  func failedOverlap(at n: SequenceNumber) -> QuorumOverlap? {
+    var log: VoteLog = VoteLog(from: start)
+    for step in start.step...end.step { log.add(events(at: step), under: start.settings) }
+    return log.overlaps(at: n, in: end).first(where: \.isFailure)
   }
 
   /// Returns the events of one step of the simulation.

@@ -1,0 +1,123 @@
+package import Evidence
+internal import Language
+internal import PBFT
+
+/// Puts the overlap of two quorums into words, for a picture or in place of one.
+package struct OverlapFormatter {
+  private let overlap: QuorumOverlap
+  private let formatter: EventFormatter
+
+  package init(_ overlap: QuorumOverlap, _ formatter: EventFormatter) {
+    (self.overlap, self.formatter) = (overlap, formatter)
+  }
+
+  package var title: String {
+    let place: String = "at \(overlap.sequence.label)"
+    switch overlap.subject {
+    case .conflictingProposals:
+      let names: String = [overlap.first, overlap.second].map(requestName).joinedAsList()
+      return overlap.isGuaranteed
+        ? "Why \(names) cannot both prepare \(place)" : "The votes for \(names) \(place)"
+    case .disagreement(let first, let second):
+      return "Why \(list([first, second])) disagree \(place)"
+    case .viewChange(let keeps, let digest):
+      return
+        "Why \(formatter.label(overlap.second.view)) \(keeps ? "keeps" : "drops") \(formatter.name(of: digest)) \(place)"
+    }
+  }
+
+  package func label(of quorum: QuorumOverlap.Quorum) -> String {
+    let (name, view): (String, String) = (requestName(quorum), formatter.label(quorum.view))
+    return switch quorum.kind {
+    case .votes: "votes for \(name) in \(view)"
+    case .prepared: "prepared \(name) in \(view)"
+    case .certificate(_, let id): "votes that let \(id) prepare \(name)"
+    case .execution(_, let id) where formatter.protocol.hasCertificates:
+      "COMMITs that let \(id) execute \(name)"
+    case .execution(_, let id): "votes for \(name), which \(id) executed"
+    case .viewStart: "\(formatter.protocol.viewChangeVoteKind.pluralName) that start \(view)"
+    }
+  }
+
+  /// What follows from the picture.
+  package var conclusion: String {
+    if overlap.isFailure { return failure }
+    let (name, size): (String, Int) = (requestName(overlap.first), overlap.cluster.quorum)
+    let tolerated: Int = overlap.cluster.byzantineFaultsTolerated
+    switch overlap.subject {
+    case .viewChange(true, _) where overlap.shared.count > tolerated && overlap.isGuaranteed:
+      return tolerated == 0
+        ? "A replica in both reports \(name) to the new \(formatter.terms.primary)."
+        : "At most \(tolerated) of those in both can be Byzantine, so a correct one reports \(name)."
+    case .viewChange(true, _):
+      return "\(name) is reported, and may have been executed, so it is proposed again."
+    case .viewChange:
+      return "No correct replica had executed \(name) there, so dropping it is safe."
+    case .conflictingProposals, .disagreement:
+      return overlap.isGuaranteed
+        ? "Two quorums of \(size) would share a correct replica, and it votes only once."
+        : "Both can win only if no correct replica is needed in both quorums."
+    }
+  }
+
+  private var failure: String {
+    let quorums: [QuorumOverlap.Quorum] = [overlap.first, overlap.second]
+    let (forged, repeated): ([ReplicaID], [ReplicaID]) = (
+      quorums.flatMap(\.impersonated), quorums.flatMap(\.repeated)
+    )
+    var sentences: [String] = []
+    if !forged.isEmpty { sentences.append("Votes were forged in the name of \(list(forged)).") }
+    if !repeated.isEmpty { sentences.append("One quorum counts \(list(repeated)) more than once.") }
+    if overlap.sharesCorrectReplica {
+      let result: String =
+        overlap.second.kind == .viewStart
+        ? "but \(formatter.label(overlap.second.view)) still starts without \(requestName(overlap.first))"
+        : "so a correct replica has counted for both"
+      sentences.append("The quorums share \(list(overlap.shared)), \(result).")
+    } else {
+      sentences.append(
+        overlap.shared.isEmpty
+          ? "The quorums share no replica."
+          : "The quorums share only Byzantine \(list(overlap.shared)).")
+    }
+    if !overlap.disabledRules.isEmpty {
+      sentences.append(EventFormatter.disabledClause(overlap.disabledRules).sentenceCased + ".")
+    }
+    return sentences.joined(separator: " ")
+  }
+
+  /// The whole picture as one paragraph.
+  package var paragraph: String {
+    let rows: [String] = [overlap.first, overlap.second].map {
+      "\(label(of: $0).sentenceCased): \($0.members.isEmpty ? "none" : list($0.members))"
+        + (overlap.emptyPlaces(in: $0) > 0
+          ? " (the protocol requires \(overlap.cluster.quorum))." : ".")
+    }
+    let shared: [String] =
+      overlap.isFailure || overlap.shared.isEmpty ? [] : ["In both: \(list(overlap.shared))."]
+    return (["\(title)."] + rows + shared + [conclusion]).joined(separator: " ")
+  }
+
+  /// What a correct replica in both quorums would have done; nil if there is one.
+  var missingSafeguard: String? {
+    guard !overlap.sharesCorrectReplica else { return nil }
+    return overlap.second.kind == .viewStart
+      ? "A correct replica in both quorums would have reported the request to the new \(formatter.terms.primary)."
+      : "A correct replica in both quorums would have voted for only one request."
+  }
+
+  private func requestName(_ quorum: QuorumOverlap.Quorum) -> String {
+    quorum.digest.map(formatter.name) ?? ""
+  }
+
+  private func list(_ replicas: [ReplicaID]) -> String {
+    EventFormatter.list(replicas.uniqued().sorted())
+  }
+}
+
+extension EventFormatter {
+  static func disabledClause(_ rules: [Rule]) -> String {
+    let names: String = rules.map { "`\($0.name)`" }.joinedAsList()
+    return rules.count == 1 ? "the rule \(names) is disabled" : "the rules \(names) are disabled"
+  }
+}
