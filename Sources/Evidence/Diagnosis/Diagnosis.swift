@@ -11,6 +11,8 @@ package struct Diagnosis: Sendable {
     case overview
     /// The given waits, with forecasts and suppliers for the first few.
     case goals([WaitGoal])
+    /// One wait, with its forecast.
+    case goal(WaitGoal)
   }
 
   package let subject: Subject
@@ -31,6 +33,8 @@ package struct Diagnosis: Sendable {
     }
     if case .goals(let goals) = subject {
       waits = goals.compactMap { wait(for: $0, clusterView) }
+    } else if case .goal(let goal) = subject {
+      waits = [wait(for: goal, clusterView)].compactMap(\.self)
     } else {
       waits = world.firstWaitingRequests(2).map {
         Wait(.result(RequestName($0.request)), $0.reason, in: world, clusterView)
@@ -56,7 +60,7 @@ package struct Diagnosis: Sendable {
       for index in waits.indices.prefix(subject == .overview ? 1 : 3) {
         checkedWaits[index] = try lookAhead.addingForecast(
           to: waits[index], findsRemedy: findsRemedies)
-        if subject != .overview {
+        if case .goals = subject {
           checkedWaits[index].suppliers = try lookAhead.suppliers(for: waits[index])
         }
       }

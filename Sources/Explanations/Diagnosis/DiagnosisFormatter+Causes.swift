@@ -16,7 +16,7 @@ extension DiagnosisFormatter {
   }
 
   /// Returns all causes in full, all in brief, and then ever fewer; empty if there is no cause.
-  func causeTexts(of wait: Wait) -> [String] {
+  func causeTexts(of wait: Wait, separator: String = "; ") -> [String] {
     let facts: [Reason.Fact] = wait.causes.map(\.fact)
     guard !facts.isEmpty else { return [] }
     let sides: [[Principal]] =
@@ -27,8 +27,8 @@ extension DiagnosisFormatter {
       describe(group, zip(facts, groups).filter { $1 == group }.map(\.0), sides)
     }
     let briefs: [String] = clauses.map(\.brief).uniqued()
-    return [clauses.map(\.full).uniqued().joined(separator: "; ")]
-      + (1...briefs.count).reversed().map { briefs.prefix($0).joined(separator: "; ") }
+    return [clauses.map(\.full).uniqued().joined(separator: separator)]
+      + (1...briefs.count).reversed().map { briefs.prefix($0).joined(separator: separator) }
   }
 
   private func group(of fact: Reason.Fact, _ sides: [[Principal]]) -> CauseGroup {
@@ -165,7 +165,7 @@ extension DiagnosisFormatter {
     }
     let noun: String =
       kinds.count > 2
-      ? "messages" : kinds.map { $0 == .data ? "DATA messages" : $0.pluralName }.joinedAsList()
+      ? "messages" : kinds.map(\.pluralName).joinedAsList()
     let route: String =
       (senders.count == 1 ? " from \(senders[0])" : "")
       + (recipients.count == 1 ? " to \(recipients[0])" : "")

@@ -48,6 +48,11 @@ extension EventFormatter {
 
 extension Message.Kind {
   package var pluralName: String {
-    self == .reply ? "replies" : self == .decided ? rawValue : rawValue + "s"
+    switch self {
+    case .reply: "replies"
+    case .decided: rawValue
+    case .status, .data: rawValue + " messages"
+    default: rawValue + "s"
+    }
   }
 }

@@ -19,6 +19,8 @@ struct ForwardSearch: Sendable {
   private(set) var history: History
   /// The step at which the search gives up.
   private let stepLimit: Int
+  /// Whether the search has ended without a match.
+  private(set) var isExhausted: Bool = false
   /// Each correct replica that was behind when a search for an event began, with its next number.
   private var laggingReplicas: [(id: ReplicaID, next: SequenceNumber)] = []
 
@@ -61,16 +63,26 @@ struct ForwardSearch: Sendable {
         _ = history.replayNextStep()
       } else {
         guard history.world.nextDueTime != nil else {
+          isExhausted = true
           throw CommandError(
-            "no matching event occurs before the cluster goes idle at step \(history.step)",
+            "there is no \(noun) before the cluster goes idle at step \(history.step)",
             help: adviceWhenIdle)
         }
         _ = try history.performAndRecord(.step)
       }
       if currentStepMatches { return true }
     }
+    isExhausted = true
     throw CommandError(
-      "no matching event occurs within the next \(TimeCommand.forwardSearchLimit) events")
+      "there is no \(noun) within the next \(TimeCommand.forwardSearchLimit) events")
+  }
+
+  private var noun: String {
+    switch criterion {
+    case .event(let target): target.noun
+    case .condition: "match"
+    case .change: "change"
+    }
   }
 
   private var adviceWhenIdle: String {

@@ -59,6 +59,11 @@ extension History {
   /// The action recorded after the current step; nil at the end of the branch.
   public var nextRecordedAction: RecordedAction? { recordedAction(after: step) }
 
+  /// Takes one step in a copy of the simulation: the recorded one, or else the next event.
+  package func advance(_ copy: inout World) -> [TraceEvent] {
+    (try? Self.apply(copy.step < end ? action(after: copy.step) : .step, on: &copy)) ?? []
+  }
+
   /// Returns the command that was skipped at `step`, if any.
   ///
   /// Replaying a saved session skips the commands that are no longer valid.
@@ -76,6 +81,8 @@ extension History {
 }
 
 extension RecordedAction {
+  package var isCommand: Bool { if case .command = self { true } else { false } }
+
   fileprivate init(_ action: History.Action) {
     self =
       switch action {

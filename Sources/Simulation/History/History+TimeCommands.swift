@@ -112,7 +112,7 @@ extension History {
       let matchingStep = findStep(
         matching: target, in: firstStep..<max(step, firstStep), isLast: true)
     else {
-      throw CommandError("no matching event occurred before step \(step)")
+      throw CommandError("there is no \(target.noun) before step \(step)")
     }
     seek(matchingStep)
   }

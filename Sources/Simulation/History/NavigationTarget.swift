@@ -50,6 +50,19 @@ public enum NavigationTarget: Hashable, Sendable {
     case .change: "change"
     }
   }
+
+  /// The name of one such event, as in "no timeout occurs".
+  var noun: String {
+    switch self {
+    case .phase: "new phase"
+    case .event: "major event"
+    case .view: "new view"
+    case .refusal: "rejection"
+    case .checkpoint: "stable checkpoint"
+    case .at(let replica): "event at \(replica)"
+    case .violation, .fault, .timeout, .note, .change: keyword
+    }
+  }
 }
 
 /// Flags for the kinds of event that occurred at one step, used to search the history and to draw

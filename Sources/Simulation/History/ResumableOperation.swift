@@ -49,6 +49,8 @@ public struct ResumableOperation: Sendable {
   /// The breakpoints that do not stop this operation.
   private var ignoredBreakpoints: [Condition] = []
   private var ignoresRecordedCommands = false
+  /// Whether a forward search has failed because it found no match.
+  package private(set) var hasFoundNothing: Bool = false
 
   /// Creates an operation that performs a command.
   ///
@@ -158,6 +160,7 @@ public struct ResumableOperation: Sendable {
       guard var search = forwardSearch else { return true }
       // Drop the stored reference, so that mutating `search` does not copy its history.
       forwardSearch = nil
+      defer { hasFoundNothing = search.isExhausted }
       guard try search.advance(for: &steps) else {
         forwardSearch = search
         return false
@@ -306,7 +309,7 @@ extension History {
     // Only the user creates notes and faults, so simulating further cannot find one.
     if target == .note || target == .fault {
       throw CommandError(
-        "no matching event occurs between here and step \(end)",
+        "there is no \(target.noun) between here and step \(end)",
         help: target == .note
           ? "add a note with `note \"here\"`" : "inject a fault with a command such as `crash R2`")
     }

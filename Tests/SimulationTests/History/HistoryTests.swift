@@ -211,7 +211,7 @@ import Testing
     #expect(history.branches[0].notes.map(\.text) == ["here it really begins"])
     try history.perform(.note(""))
     #expect(history.note(at: 5) == nil)
-    #expect(throws: CommandError("no matching event occurred before step 5")) {
+    #expect(throws: CommandError("there is no note before step 5")) {
       try history.perform(.previous(.note))
     }
   }

@@ -68,7 +68,7 @@ import Testing
       var search = search
       #expect(
         throws: CommandError(
-          "no matching event occurs within the next \(TimeCommand.forwardSearchLimit) events")
+          "there is no violation within the next \(TimeCommand.forwardSearchLimit) events")
       ) {
         try search.finish(in: &history)
       }

@@ -105,7 +105,8 @@ import Testing
       #expect(history.step == expectedStep)
       history.seek(end)
       #expect(
-        throws: CommandError("no matching event occurs between here and step \(end)", help: help)
+        throws: CommandError(
+          "there is no \(target.keyword) between here and step \(end)", help: help)
       ) {
         try history.perform(.next(target))
       }

@@ -1,0 +1,48 @@
+package import PBFT
+package import Simulation
+
+/// Something that happened in a run, once or several times, and that bears on its outcome.
+package struct RunFinding: Hashable, Sendable {
+  package enum Fate: Hashable, Sendable, CaseIterable { case lost, held, delayed, duplicated }
+
+  package enum Kind: Hashable, Sendable {
+    /// The user gave a command other than a request.
+    case command(Command)
+    case network(Fate, Message.Kind)
+    /// Another copy of a lost message was accepted.
+    case lossRepaired(Message.Kind)
+    /// A damaged message, or one from a faulty node, was rejected.
+    case rejected(Message.Kind, Rule)
+    /// A vote arrived before its PRE-PREPARE, and was kept.
+    case earlyVote
+    case impersonation(by: ReplicaID, isAccepted: Bool)
+    case requestRelayed, readAnswered, executedTentatively
+    case requestResent, replyResent, repeatSkipped
+    /// A timeout made replicas ask for this view.
+    case timeout(View, isForced: Bool)
+    case viewStarted(View)
+    case executed, nullExecuted, rolledBack, stateFetched, checkpointStable, membersChanged
+    case answered
+    case violated(Invariant)
+  }
+
+  package let kind: Kind
+  /// The step and time of the first occurrence.
+  package let step: Int
+  package let time: Instant
+  /// Where it happened, in order; for a message, the recipients.
+  package internal(set) var nodes: [Principal] = []
+  /// The senders of the messages; for an impersonation, the claimed senders.
+  package internal(set) var senders: [Principal] = []
+  package internal(set) var count: Int = 0
+
+  package var isRejectedNewView: Bool {
+    if case .rejected(.newView, _) = kind { true } else { false }
+  }
+
+  package var firstOccurrence: RunFinding {
+    RunFinding(
+      kind: kind, step: step, time: time, nodes: Array(nodes.prefix(1)),
+      senders: Array(senders.prefix(1)), count: 1)
+  }
+}

@@ -1,0 +1,60 @@
+import Evidence
+import Explanations
+import Foundation
+import Language
+import PBFT
+import SeedSupport
+import Simulation
+import Testing
+
+@Suite struct `Outcomes of random runs` {
+  private static let runCount =
+    ProcessInfo.processInfo.environment["PBFT_OUTCOMES"].flatMap { Int($0) } ?? 132
+
+  /// Random faults seldom make quorums conflict, so every third run starts with an equivocation.
+  private static let attacks = [
+    "equivocate R0", "equivocate R0 votes", "equivocate R0; equivocate R1 with R0",
+    "rule quorum off; equivocate R0 votes",
+    "rule authentic off; equivocate R0 votes; misbehave R1 forge-sender R2",
+    "rule proofs-in-view-change off; cut COMMIT *>R1 v0; cut COMMIT *>R2 v0",
+    "load 700ms",
+  ]
+
+  @Test func `every fact and every member of a quorum agrees with the trace`() throws {
+    var counts: [String: Int] = [:]
+    for seed in Seeds.shard(0, of: 1, seedCount: Self.runCount) {
+      let scenario = try RandomScenario(seed: seed, disablesRule: seed % 5 == 0)
+      let attack =
+        seed % 3 == 0
+        ? Self.attacks[Int(seed / 3) % Self.attacks.count] + "; request bob put y 1" : ""
+      let prefix = attack.split(separator: "; ").compactMap {
+        try? Command(parsing: String($0), in: Vocabulary(scenario.configuration))
+      }
+      var history = History(scenario.configuration)
+      let commands = (prefix + scenario.commands).filter { (try? history.perform($0)) != nil }
+      var trial = OutcomeTrial(history)
+      var found: Outcome?
+      while found == nil { found = trial.advance(events: 1 + Int(seed) % 500) }
+      let outcome = try #require(found)
+      #expect(outcome.world.step >= history.step)
+      while history.step < outcome.world.step { try history.perform(.step) }
+      let text = ([scenario.configuration.text] + commands.map(\.text)).joined(separator: "; ")
+      let judge = OutcomeJudge(outcome: outcome, history: history, commands: commands) {
+        subject, holds in
+        counts[subject, default: 0] += 1
+        if !holds { fail("\(subject): \(text)\n\(OutcomeFormatter(outcome).sentences)", seed) }
+      }
+      try judge.checkAll()
+    }
+    if Seeds.fromEnvironment != nil { return }
+    if Self.runCount > 132 {
+      print(counts.sorted(by: <).map { "\($0.key) \($0.value)" }.joined(separator: ", "))
+    }
+    for subject in [
+      "settled", "stalled", "violated", "remedy", "without faults", "left behind", "vote", "COMMIT",
+      "view start",
+    ] {
+      #expect(counts[subject, default: 0] > 0, "no run has tested: \(subject)")
+    }
+  }
+}
