@@ -54,6 +54,7 @@ extension CommandGuide {
     .init(
       "search [CONDITION] [--byzantine N] [--moves N] [--seconds S] [--plans N] [--seed N]",
       "search view 3;search violated agreement --byzantine 2"),
+    .init("outcome", "outcome"),
     .init("needed [CONDITION]", "needed view 1"),
     .init("in PROTOCOLS COMMAND", "in pbft crash $replica"),
   ]

@@ -22,10 +22,10 @@ extension ProgramInTerminal {
       }
       try await terminal.waitForText("q quit")
       for keys in ["llll", "Lt", "Q", "V", "R", "T", "C", "b"] { try terminal.type(keys) }
-      try await terminal.waitForText("Faults for R0")
+      try await terminal.waitForText("What if")
       try terminal.press("Escape")
       try await terminal.eventually("it is closed", terminal.screen) {
-        !$0.contains("Faults for R0")
+        !$0.contains("What if")
       }
       try terminal.type("q")
       try await terminal.expectExit(status: 0)

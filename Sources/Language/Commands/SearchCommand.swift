@@ -15,6 +15,8 @@ package enum SearchCommand: Hashable, Sendable {
   /// If `step` is nil, the replay omits the command recorded directly after the current step. If
   /// there is none, the replay omits the most recent fault.
   case replayWithoutCommand(step: Int?)
+  /// Runs until the result is known, and states it.
+  case outcome
 
   /// A numeric option of `search`, such as `--moves 4`; `explanation` describes each one.
   package enum Option: String, Sendable, CaseIterable {
@@ -34,10 +36,12 @@ package enum SearchCommand: Hashable, Sendable {
   /// The goal used if none is given: a violation of agreement.
   package static let defaultGoal: Condition = .violated(.agreement)
 
-  /// Parses a `search`, `needed` or `retract` command; nil if the line begins with another word.
+  /// Parses one of these commands; nil if the line begins with another word.
   package init?(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
     let parser: Parser = try Parser(text, in: vocabulary)
-    guard ["search", "needed", "retract"].contains(where: { parser.nextIs($0) }) else { return nil }
+    guard ["search", "needed", "retract", "outcome"].contains(where: { parser.nextIs($0) }) else {
+      return nil
+    }
     self = try parser.parseLine { parser throws(LanguageError) in try parser.searchCommand() }
   }
 
@@ -48,6 +52,7 @@ package enum SearchCommand: Hashable, Sendable {
       "search \(goal.text)"
         + Option.allCases.compactMap { option in options[option].map { " --\(option) \($0)" } }
         .joined()
+    case .outcome: "outcome"
     case .findNecessaryFaults(let condition): "needed \(condition.text)"
     case .replayWithoutCommand(let step): "retract" + (step.map { " \($0)" } ?? "")
     }
@@ -56,6 +61,7 @@ package enum SearchCommand: Hashable, Sendable {
 
 extension Parser {
   fileprivate mutating func searchCommand() throws(LanguageError) -> SearchCommand {
+    if consume("outcome") { return .outcome }
     if consume("retract") {
       return .replayWithoutCommand(
         step: isAtEnd ? nil : try expectNumber(as: "a step", "the step of a command, such as 12"))

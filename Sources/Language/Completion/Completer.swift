@@ -93,6 +93,7 @@ struct Completer {
       + timelineKeywords.map { Completion($0, Self.explanation(ofTimeWord: $0)) }
       + [
         Completion("search", "search for faults that make a condition true"),
+        Completion("outcome", "run until the result is known, and state it"),
         Completion("needed", "find the faults on this branch that a condition needs"),
         Completion("retract", "take a fault back, and replay the other commands on a new branch"),
         Completion("save", "save the session to a file"),

@@ -55,6 +55,8 @@ package enum HighlightTarget: Hashable, Sendable {
   /// Something that the screen shows about the cluster as a whole.
   package enum ClusterPart: String, Hashable, Sendable, CaseIterable {
     case members, faults, safety, time, cost, branches
+    /// A picture of two quorums, which is drawn only when it is pointed at.
+    case overlap
   }
 }
 

@@ -9,7 +9,7 @@ function showPanel() {
   const frame = frames[position];
   panel.hidden = !hasPanel();
   document.body.classList.toggle("network-only", Boolean(frame.network?.[4]));
-  if (frame.network) return drawNetwork(frame);
+  if (frame.network && !data.tables[frame.stop]) return drawNetwork(frame);
   const [title, notes, grids] = data.tables[frame.stop] ?? [[], [], []];
   panel.replaceChildren(
     element("div", "lines", ...rows(title)),

@@ -42,12 +42,23 @@ struct UndoLog: Sendable {
     stepCount(in: history) { $0.startStep == history.step }
   }
 
+  /// Returns the step before the user's command, or group of commands, that added `step`.
+  func start(ofCommandAt step: Int, in history: History) -> Int? {
+    entry(in: history) {
+      $0.startStep < step && step <= $0.endStep
+        && history.recordedAction(after: $0.startStep)?.isCommand == true
+    }?.startStep
+  }
+
   private func stepCount(in history: History, where isMatch: (Entry) -> Bool) -> Int {
-    let entry: Entry? = entries.last {
+    entry(in: history, where: isMatch).map { $0.endStep - $0.startStep } ?? 1
+  }
+
+  private func entry(in history: History, where isMatch: (Entry) -> Bool) -> Entry? {
+    entries.last {
       isMatch($0) && $0.endStep <= history.end
         && $0.branchID == Self.branchID(at: $0.endStep, in: history)
     }
-    return entry.map { $0.endStep - $0.startStep } ?? 1
   }
 
   private static func branchID(at step: Int, in history: History) -> Int {

@@ -46,9 +46,12 @@ package enum SearchTerms {
     }, uniquingKeysWith: { first, _ in first })
 
   /// Returns the stems of the significant words in a text.
-  ///
-  /// A formula such as `3f + 1` is one word.
   static func stems(in text: String) -> [String] {
+    words(in: text).filter { !ignoredWords.contains($0) }.map(stem).map { synonyms[$0] ?? $0 }
+  }
+
+  /// Splits a text into lower-case words; a formula such as `3f + 1` is one word.
+  static func words(in text: String) -> [String] {
     var words: [String] = []
     var joinsNextWord: Bool = false
     for scalars in text.lowercased().unicodeScalars.split(whereSeparator: { !isPartOfWord($0) }) {
@@ -60,7 +63,7 @@ package enum SearchTerms {
       }
       joinsNextWord = word.hasSuffix("+") || prefixes.contains(word)
     }
-    return words.filter { !ignoredWords.contains($0) }.map(stem).map { synonyms[$0] ?? $0 }
+    return words
   }
 
   /// Returns each pair of neighbouring stems, so that phrases such as "view change" can match.
@@ -68,7 +71,7 @@ package enum SearchTerms {
     zip(stems, stems.dropFirst()).map { "\($0) \($1)" }
   }
 
-  private static func stem(_ word: String) -> String {
+  static func stem(_ word: String) -> String {
     let ending: String? = endingsByLastByte[word.utf8.last]?.first {
       word.hasSuffix($0) && word.count - $0.count >= 3
     }

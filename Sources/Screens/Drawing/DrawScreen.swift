@@ -49,6 +49,11 @@ package func parts(of model: Model, _ size: Size) -> [ScreenPart] {
     scene: displayedScene, notice: model.notice, progressNotice: model.workQueue.progress)
   let auxiliaryPanes: [ScreenPart] = [
     ScreenPart("lesson", body.lesson) { LessonDrawing(scene: scene).drawLesson(&$0, body.lesson) },
+    ScreenPart("overlap", body.overlap) {
+      $0.fill(body.overlap)
+      let region: Region = body.overlap.inset(horizontally: 1)
+      scene.putLines(&$0, scene.pointedOverlap?.lines(width: region.columns) ?? [], in: region)
+    },
     ScreenPart("watched", body.watchExpressions) {
       WatchDrawing(scene: scene).drawWatchExpressions(&$0, body.watchExpressions)
     },

@@ -11,6 +11,11 @@ extension Scene {
     replica == id && highlightsSelectedReplica && !omitsDetails
   }
 
+  /// Returns a client's name and a space, in reverse video if the client is selected.
+  func nameLabel(of id: ClientID) -> Span {
+    Span("\(id) ", Style(.client, cursor.client == id ? [.bold, .reverse] : .bold))
+  }
+
   private var omitsRoles: Bool { tab == .network && omits(.roles) }
 
   /// Returns a replica's title, such as `R0 ★ primary` or `R0 ✗ CRASHED`; a status that does not

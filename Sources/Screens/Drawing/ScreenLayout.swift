@@ -21,6 +21,7 @@ struct ScreenLayout {
 /// Something on the screen that can be clicked.
 enum ClickTarget: Hashable, Sendable {
   case replica(ReplicaID)
+  case client(ClientID)
   /// A message in flight, by its ID.
   case message(Int)
   case action(Action)
@@ -55,6 +56,8 @@ struct BodyLayout {
   let inFlightList: Region
   /// The part of `tabArea` above the list of messages in flight.
   let tabContent: Region
+  /// The picture of two quorums that a lesson points at, in the bottom rows of `tabArea`.
+  let overlap: Region
 
   /// Lays out the regions for the screen's current size, or for the minimum size if the current
   /// size is not known yet.
@@ -100,6 +103,7 @@ struct BodyLayout {
       min(
         scene.history.watchExpressions.count, isShort || isBigModeOrZoomed ? 1 : isTall ? .max : 2))
     tabArea = remainingRegion
+    overlap = takeBottomRows(scene.pointedOverlap?.lines(width: region.columns - 2).count ?? 0)
     let isListOpen: Bool =
       scene.cursor.focus == .messages || scene.cursor.hasOpenedMessageList && !scene.isInLesson
     let normallyShowsMessageList: Bool =

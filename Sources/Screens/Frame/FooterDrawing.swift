@@ -58,7 +58,7 @@ struct FooterDrawing: ClickableDrawing {
     }
     let help: [(Action, [Span])] = helpKey.map { [(.help, hint($0.label, "help"))] } ?? []
     if model.overlay != nil { return help + [(.close, hint("Esc", "close"))] }
-    // On the narrowest screens, drop the quit hint to make room for the keys that inject faults.
+    // On the narrowest screens, drop the quit hint to make room for the other keys.
     guard width >= minimumScreenSize.columns else { return help }
     return help + [
       (.quit, hint(model.activeFilter == nil ? firstKeyLabel(.quit) : "Ctrl-C", "quit"))
@@ -99,7 +99,7 @@ struct FooterDrawing: ClickableDrawing {
     let isInLessonOrTour: Bool =
       (scene.lesson != nil || scene.teachingAids.tour != nil) && !scene.isSolvingExercise
     var candidates: [(priority: Int, order: Int, action: Action, spans: [Span])] =
-      questionHint.isEmpty ? [] : [(-50, -1, .quiz, questionHint)]
+      questionHint.isEmpty ? [] : [(-50, -2, .quiz, questionHint)]
     let isReplicaSelected: Bool = selection == .replica(scene.replica)
     let actions: [Action] = offeredActions.map(\.action)
     let (keys, tab): (KeyMap, Tab) = (scene.keys, scene.tab)
@@ -125,11 +125,15 @@ struct FooterDrawing: ClickableDrawing {
       case _ where binding.action.needsSelection && !isReplicaSelected:
         (priority, order) = (binding.action == .dropAllCopies ? -25 : -60, 20)
       case .quiz where !questionHint.isEmpty: continue
-      case .crash, .delay, .equivocate: priority = -60
+      case .faultMenu: (priority, order) = (-28, -1)
+      case .outcome: (priority, order) = (-29, 12)
+      case .explainProgress: (priority, order) = (tab == .cluster ? -27 : -6, 13)
+      case .replayWithoutCommand: (priority, order) = (tab == .cluster ? -26 : -5, 14)
+      case .crash, .delay, .equivocate: priority = tab == .cluster ? -24 : -4
       case .continueOrPause where isInLessonOrTour: (priority, hintText) = (-40, "next")
       case .continueOrPause where scene.isRunning: (priority, hintText) = (-40, "pause")
       case .stepToSignificantEvent(1): (priority, hintText) = (-30, "step")
-      case .stepToSignificantEvent: hintText = "back"
+      case .stepToSignificantEvent: (order, hintText) = (1, "back")
       default:
         // Place the hints that are specific to this tab after the hints for the selected item.
         if binding.group.tab != nil || scene.cursor.focus == .messages && binding.action == .down {

@@ -39,6 +39,8 @@ package enum Action: Hashable, Sendable {
   case toggleJumpMenu
   /// Opens the list of invariants.
   case invariants
+  /// Runs until the result is known, and states it.
+  case outcome
   /// Searches for faults that would make correct replicas disagree.
   case searchForAttack
   /// Opens a list of the selected replica's variables, from which the user can choose one to watch.
@@ -65,7 +67,7 @@ package enum Action: Hashable, Sendable {
   /// phases.
   case explainProgress
   // Actions on the selected replica
-  /// Opens the menu of faults that can be injected.
+  /// Opens the What if menu.
   case faultMenu
   case crash, restart, equivocate, silence, delay, fireTimer
   /// Requests a reconfiguration that adds or removes the selected replica.
@@ -107,6 +109,16 @@ package enum Action: Hashable, Sendable {
 }
 
 extension Action {
+  /// Whether the action works in every window.
+  var isGlobal: Bool {
+    switch self {
+    case .close, .quit, .help, .legend, .openCommandPrompt, .nextTheme, .toggleASCII, .redraw,
+      .toggleMouse, .screenshot:
+      true
+    default: false
+    }
+  }
+
   /// Whether the action applies to the selected in-flight message.
   var actsOnMessage: Bool {
     switch self {
@@ -143,7 +155,9 @@ package enum UpdateEffect: Hashable, Sendable {
   case setMouseCapture(Bool)
   /// Replace the current session with the scenario of this name or path.
   case open(String)
-  /// Replace the current session with a new cluster of this configuration.
-  case startCluster(Configuration)
+  /// Open a scenario likewise, and play it to its last stop.
+  case openAtEnd(String)
+  /// Replace the current session with a new cluster of this configuration, and give it commands.
+  case startCluster(Configuration, then: [Command] = [])
   case quit
 }

@@ -56,6 +56,8 @@ enum DeferredAction {
   case command(Command)
   /// Performs all of the commands or none, and closes the window if they succeed.
   case applyAndClose([Command], explanation: String? = nil)
+  /// Does the same for a choice in the What if menu.
+  case ask([Command], explanation: String?)
   case historyCommand(TimeCommand)
   case beginLongRunningCommand(PendingWork)
   case search(SearchCommand), recordNearestMiss(Attack)
@@ -106,6 +108,7 @@ extension Model {
     case .command(let command): performCommand(command)
     case .applyAndClose(let commands, let explanation):
       if performCommands(commands, explaining: explanation) { overlay = nil }
+    case .ask(let commands, let explanation): ask(commands, explanation: explanation)
     case .historyCommand(let command): performHistoryCommand(command)
     case .beginLongRunningCommand(let pendingWork): begin(pendingWork)
     case .search(let command): beginSearch(command)

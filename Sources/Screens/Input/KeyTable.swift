@@ -120,10 +120,23 @@ package enum KeyTable {
     playbackBindings + replicaBindings + messageBindings + displayBindings
     + Tab.allCases.flatMap { $0.definition.keys } + generalBindings
 
+  /// The few actions that are enough to ask a question and to understand the answer, in that order.
+  static let essentials: [(action: Action, text: String)] = [
+    (.faultMenu, "Ask what if: type a few letters, then press Enter"),
+    (.stepToSignificantEvent(1), "Step forward"), (.stepToSignificantEvent(-1), "Step back"),
+    (.outcome, "See the outcome; Enter then lists its turning points"),
+    (.explainProgress, "Ask why"), (.replayWithoutCommand, "Take the question back"),
+    (.selectReplica(0), "Select a replica"), (.crash, "Crash it"), (.delay, "Delay its messages"),
+    (.equivocate, "Make it equivocate"),
+  ]
+
   private static let replicaBindings = [
     KeyBinding(
-      "b", .faultMenu, "faults", "open the menu of all faults", "type to search it", in: .replica,
-      footerPriority: 6),
+      "b", .faultMenu, "what if",
+      "ask what if: find a fault, a rule to disable, a cluster or a lesson", "type to search",
+      in: .replica,
+      footerPriority: 0
+    ).withNameInSettingsFile("faults"),
     KeyBinding(
       (0...9).map { .character(Character(String($0))) }, "0-9", .selectReplica(0), "focus",
       "select replica R0 to R9", "use Tab for higher numbers", in: .replica),
@@ -211,7 +224,7 @@ package enum KeyTable {
     } + [
       KeyBinding(
         [.tab], "Tab", .nextPane, "pane",
-        "select the next pane: each replica, then the messages in flight",
+        "select the next pane: each replica, the messages in flight, then each client",
         in: .display),
       KeyBinding(
         [.backTab], "S-Tab", .previousPane, "pane", "select the previous pane", in: .display),
@@ -320,6 +333,10 @@ extension KeyTable {
       "step back to the previous event that changed protocol state", in: .playback,
       footerPriority: 5),
     KeyBinding(
+      "O", .outcome, "outcome", "run until the result is known, and state it", in: .playback,
+      command: "outcome", footerPriority: 0
+    ).allowedToBeUnbound,
+    KeyBinding(
       "l", .forward, "step", "step forward exactly one event", in: .playback, command: "step 1"
     ).allowedToBeUnbound,
     KeyBinding("h", .back, "back", "step back exactly one event", in: .playback, command: "back")
@@ -391,8 +408,8 @@ extension KeyTable {
     KeyBinding("\"", .addNote, "note", "add a note to the current step", in: .playback),
     KeyBinding(
       [.character("U"), .delete], "U Del", .replayWithoutCommand, "take back",
-      "go on without the command that comes next, or choose an earlier fault to take back",
-      "the other commands are replayed on a new branch", in: .playback, command: "retract"
+      "take back the latest question, the command that comes next, or a fault that you choose",
+      "the run goes on in a new branch", in: .playback, command: "retract", footerPriority: 0
     ).allowedToBeUnbound,
     KeyBinding(
       "v", .compareBranches, "compare", "compare two branches of the history side by side",

@@ -11,6 +11,16 @@ extension Model {
     tabs[tab].clearSelection()
   }
 
+  /// Whether the current tab draws the clients, so that one can be selected.
+  var showsClients: Bool {
+    tab == .network || tab == .cluster && !display.isZoomed && !display.isBigMode
+  }
+
+  mutating func selectClient(_ id: ClientID) {
+    selectReplica(replica)
+    cursor.client = id
+  }
+
   mutating func focus(on replicaIndex: Int) {
     guard replicaIndex < totalReplicaCount else {
       let lastIndex = totalReplicaCount - 1
@@ -32,15 +42,21 @@ extension Model {
 
   /// Cycles the focus through the replicas.
   ///
-  /// The cycle includes the list of in-flight messages if that list is visible and not empty.
+  /// The cycle includes the list of in-flight messages if that list is visible and not empty,
+  /// and then the clients.
   mutating func moveFocus(by distance: Int) {
     let hasMessageList: Bool =
       overlay == nil && tab.definition.listsMessages && !world.inFlight.isEmpty
-    let paneCount: Int = totalReplicaCount + (hasMessageList ? 1 : 0)
+    let firstClientIndex: Int = totalReplicaCount + (hasMessageList ? 1 : 0)
+    let paneCount: Int =
+      firstClientIndex + (overlay == nil && showsClients ? world.configuration.clientCount : 0)
     let currentIndex: Int =
-      hasMessageList && cursor.focus == .messages ? totalReplicaCount : replica.index
+      cursor.client.map { firstClientIndex + $0.index }
+      ?? (hasMessageList && cursor.focus == .messages ? totalReplicaCount : replica.index)
     let newIndex: Int = (currentIndex + distance + paneCount) % paneCount
-    if newIndex == totalReplicaCount {
+    if newIndex >= firstClientIndex {
+      selectClient(world.clients[newIndex - firstClientIndex].id)
+    } else if newIndex == totalReplicaCount {
       cursor.select(messageID: cursor.selectedMessageID)
     } else {
       showReplica(ReplicaID(newIndex))

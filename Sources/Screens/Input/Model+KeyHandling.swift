@@ -1,5 +1,7 @@
 package import Cells
 internal import Language
+internal import PBFT
+internal import Scenarios
 internal import Simulation
 
 extension Model {
@@ -53,6 +55,7 @@ extension Model {
     updatePreviousWorld(beforeInput)
     historyCache.scannedUpToStep = nil
     if selectedInFlightMessage == nil { cursor.focus = .replicas }
+    if !showsClients { cursor.client = nil }
     refreshPlaybackAnimation()
     withContext { model, context in
       for tab in Tab.allCases { model.tabs[tab].refresh(&context) }
@@ -64,6 +67,7 @@ extension Model {
     let requiredHistoryData: [HistoryLookup] =
       [.watchedValues] + tabs[tab].requiredHistoryData(on: display)
       + (window?.requiredHistoryData(in: Scene(self)) ?? [])
+      + (currentLessonDisplay.highlights.contains(.cluster(.overlap)) ? [.votes] : [])
     for lookup in requiredHistoryData { historyCache.continueScan(lookup, in: history) }
   }
 
@@ -123,6 +127,12 @@ extension Model {
       showError(rejection)
       return .none
     }
+    let explainedSequence: SequenceNumber? = (window as? OutcomeWindow)?.explainedSequence
+    if window?.closesForOtherActions == true, !action.isGlobal, action != .enterBigMode,
+      action != .leaveBigMode
+    {
+      overlay = nil
+    }
     switch action {
     case .forward: stepForward()
     case .back: performHistoryCommand(.back(1))
@@ -154,6 +164,7 @@ extension Model {
     case .compareBranches: toggleBranchComparison()
     case .toggleJumpMenu: toggle(JumpWindow())
     case .invariants: window = InvariantsWindow()
+    case .outcome: beginSearch(.outcome)
     case .searchForAttack: beginSearch(.search(SearchCommand.defaultGoal, [:]))
     case .chooseVariableToWatch: openValuesWindow()
     case .toggleStatusCollapsing:
@@ -211,10 +222,8 @@ extension Model {
       toggle(StateWindow())
     case .explainProgress:
       selectRecipientOfSelectedMessage()
-      toggleWhyWindow()
-    case .faultMenu:
-      if overlay == nil { selectReplica(selection.replica ?? replica) }
-      toggle(FaultWindow())
+      toggleWhyWindow(about: explainedSequence)
+    case .faultMenu: toggleWhatIfMenu()
     case .crash, .restart, .equivocate, .silence, .delay, .fireTimer, .toggleMembership, .drop,
       .deliver, .hold,
       .dropAllCopies, .deliverAllCopies, .holdAllCopies, .dropIncludingResends:

@@ -27,6 +27,7 @@ extension Model {
     let clickedPart = parts(of: self, display.size).last { $0.region.contains(position) }
     switch clickedPart?.target(at: position) {
     case .replica(let id): selectOrOpenMenu { $0.selectReplica(id) }
+    case .client(let id): selectOrOpenMenu { $0.selectClient(id) }
     case .message(let id): selectOrOpenMenu { $0.cursor.select(messageID: id) }
     case .selectableItem(let action): selectOrOpenMenu { _ = $0.perform(action) }
     case .timelineStep(let step):

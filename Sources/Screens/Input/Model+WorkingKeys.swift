@@ -26,10 +26,17 @@ extension Model {
     return lesson.latestStopIndex(in: history) == lesson.reachedStops.count - 1
   }
 
+  var isBeforeLessonsFirstStep: Bool { history.end == 0 && lesson?.isOver == false }
+
   private func hasEffect(_ action: Action, _ scene: Scene) -> Bool {
     switch action {
     case .continueOrPause: !isPastLastStop
     case .stepToSignificantEvent(-1), .previous: history.step > 0
+    case .replayWithoutCommand:
+      lesson == nil
+        && history.eventFlags(in: 0...history.step, along: history.path(of: history.branch))
+          .contains(.fault)
+    case .outcome: !isBeforeLessonsFirstStep
     case .down: !scene.inFlight.isEmpty
     case .compareBranches where history.branches.count == 1: false
     case .onTab(QuorumsAction.selectNextVote): scene.world.supports(.certificates)

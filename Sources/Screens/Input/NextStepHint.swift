@@ -3,7 +3,7 @@
 /// Most hints have two wordings: a key to press in the full-screen interface, and a command to type
 /// in the line-based `--plain` mode.
 package enum NextStepHint {
-  case request, requestOrCommand, continueStepping, begin
+  case request, requestOrCommand, continueStepping, begin, outcome, question
   case nextLessonStop, continueToStop, retry, afterLesson
   case openDemo, otherBranches, restartLesson
   case conditionHolds, conditionFails
@@ -14,6 +14,8 @@ package enum NextStepHint {
     switch self {
     case .request: "press n to send a new request"
     case .requestOrCommand: "press n to send a new request, : to type a command"
+    case .outcome: "press O for the outcome"
+    case .question: "press b to ask another question"
     case .continueStepping: "press → to continue"
     case .begin: "press → to step, n to send a new request"
     case .nextLessonStop: "press space for the lesson's next stop"
@@ -37,6 +39,8 @@ package enum NextStepHint {
     switch self {
     case .request: "type `request alice append x b` to send a request"
     case .requestOrCommand: "type `request alice append x b` to send a request"
+    case .outcome: "type `outcome` for the result"
+    case .question: "type `what-if` to ask another question"
     case .continueStepping: "type `step` to continue"
     case .begin: "press Enter to step, or type `request alice append x b` to send a request"
     case .nextLessonStop: "press Enter for the lesson's next stop"
@@ -60,7 +64,11 @@ extension SharedState {
   /// Returns a hint's wording for the current interface: full-screen, or the line-based `--plain`
   /// mode.
   package func hint(_ hint: NextStepHint) -> String {
-    display.isPlainMode ? hint.plainModeText : hint.fullScreenText
+    // A settings file from an earlier release may use the key for something else.
+    if hint == .outcome, !display.isPlainMode, keys.binding(.outcome)?.keys.isEmpty == true {
+      return "type :outcome for the result"
+    }
+    return display.isPlainMode ? hint.plainModeText : hint.fullScreenText
   }
 }
 

@@ -26,7 +26,7 @@ package struct SearchFilter: Hashable, Sendable {
     }
     guard
       character.isLetter || character.isNumber
-        || !isEmpty && (acceptsSentences ? " -.,+=?'’()/" : " -.").contains(character)
+        || !isEmpty && (acceptsSentences ? " -.,+=?'’()/%" : " -.").contains(character)
     else { return nil }
     if text.count < maxLength { filter.editor.insert(character) }
     return filter
@@ -123,8 +123,8 @@ extension Model {
   func typesCapital(_ key: Key) -> Bool {
     guard let filter = activeFilter else { return false }
     return switch keys.action(for: key, on: tab) {
-    // This would replay the run at the first letter of a word such as "Prepare".
-    case .runFromStart: true
+    // These would move the run at the first letter of a word such as "Prepare" or "One".
+    case .runFromStart, .outcome: true
     case _ where !filter.acceptsSentences: false
     case .showTab(let tab): !filter.isEmpty || tab == .message
     case .exercises: !filter.isEmpty

@@ -9,28 +9,19 @@ internal import Simulation
 package struct Tour: Hashable, Sendable {
   /// The index in `instructionTexts` of the instruction being shown.
   package internal(set) var step = 0
-  /// The simulation's step number and request count when the current instruction first appeared.
-  var initialProgress = SimulationProgress()
+  /// The simulation's step number when the current instruction first appeared.
+  var initialStep: Int
   /// Whether the tour must not advance automatically, because the user went back to a tour step
   /// that is already complete.
   var requiresManualAdvance = false
 
-  /// How far the simulation has run.
-  ///
-  /// The tour watches these counts to detect that the user has followed an instruction.
-  struct SimulationProgress: Hashable, Sendable {
-    var step = 0
-
-    var requestCount = 0
-  }
-
   /// The instruction shown at each tour step.
   static let instructionTexts = [
+    "Press b to ask \"what if\". Typing searches the menu; for now, press Enter to crash the primary.",
     "Press → (the right arrow) to run the next event. The bold line describes it. Press ← to go back.",
-    "Capital letters switch tabs. Press N for the Network tab, then → to watch the messages travel.",
-    "Press D to see the run drawn as in the PBFT paper, then ] for the next phase.",
-    "Press c to crash the selected replica (R0, the primary), then n to send a new request.",
-    "Press V to see which timers will detect the crash, then ) to jump to the next view.",
+    "Press O to run to the outcome. Capital and small letters are different keys.",
+    "The outcome says what happens, and what the fault costs. Press y to ask why, here or at any step.",
+    "Press U to take the question back.",
   ]
 }
 
@@ -49,7 +40,7 @@ extension Model {
       )
     }
     (teachingAids.tour, cursor.tab, overlay) = (
-      Tour(initialProgress: simulationProgress), .cluster, nil
+      Tour(initialStep: history.step), .cluster, nil
     )
     notice = Notice("new to PBFT? press S, then Enter, for a five-minute introduction (lesson 0)")
   }
@@ -65,8 +56,8 @@ extension Model {
     let isExpected: Bool =
       switch command {
       case .step, .run, .runUntil: true
-      case .crash, .request: step >= 3
-      case .fire: step == 4
+      case .crash: step == 0
+      case .request: step == 2
       default: false
       }
     if !isExpected { teachingAids.tour = nil }
@@ -85,7 +76,7 @@ extension Model {
       endTour()
       return
     }
-    teachingAids.tour = Tour(step: step + distance, initialProgress: simulationProgress)
+    teachingAids.tour = Tour(step: step + distance, initialStep: history.step)
     let isDone = isTourStepDone
     teachingAids.tour?.requiresManualAdvance = distance < 0 && isDone
   }
@@ -93,26 +84,17 @@ extension Model {
   private mutating func endTour() {
     teachingAids.tour = nil
     notice = Notice(
-      "end of the tour; press S for demos, b for more faults, y for explanations, ? for help")
-  }
-
-  private var simulationProgress: Tour.SimulationProgress {
-    Tour.SimulationProgress(
-      step: history.step,
-      requestCount: world.clients.reduce(0) { $0 + $1.lastTimestamp.number + $1.queue.count })
+      "end of the tour; press b for your own question, S for lessons, ? for help")
   }
 
   private var isTourStepDone: Bool {
     guard let tour = teachingAids.tour else { return false }
     return switch tour.step {
-    case 0: history.step > tour.initialProgress.step
-    case 1: tab == .network && history.step > tour.initialProgress.step
-    case 2: tab == .diagram && history.step > tour.initialProgress.step
-    case 3:
-      simulationProgress.requestCount > tour.initialProgress.requestCount
-        && cluster.replicas.contains(where: world.isCrashed)
-
-    default: world.hasChangedView
+    case 0: cluster.replicas.contains(where: world.isCrashed)
+    case 1: history.step > tour.initialStep
+    case 2: window is OutcomeWindow
+    case 3: window is WhyWindow || window is QueryWindow
+    default: history.branches.count > 1 && !cluster.replicas.contains(where: world.isCrashed)
     }
   }
 

@@ -132,6 +132,14 @@ extension Model {
     return notice.flatMap { $0.isError ? $0.text : nil }
   }
 
+  /// Plays a short scenario to its end at once, also on a terminal.
+  package mutating func skipToLastStop() {
+    let runsInSlices: Bool = workQueue.runsWorkInSlices
+    workQueue.runsWorkInSlices = false
+    _ = playLesson()
+    workQueue.runsWorkInSlices = runsInSlices
+  }
+
   /// Moves to a step of the current branch.
   package mutating func goTo(step: Int) {
     let stateBeforeMove = stateSnapshot

@@ -51,7 +51,7 @@ extension Model {
 
   // MARK: Requests
 
-  /// Sends a new request from the least busy client.
+  /// Sends a new request from the selected client, or else from the least busy one.
   mutating func sendNewRequest() {
     let clients = world.clients
     guard let first = clients.first else { return }
@@ -60,7 +60,7 @@ extension Model {
         (lhs.queue.count, lhs.outstandingRequest == nil ? 0 : 1, lhs.lastTimestamp.number)
           < (rhs.queue.count, rhs.outstandingRequest == nil ? 0 : 1, rhs.lastTimestamp.number)
       } ?? first
-    performCommands(world.newRequests(of: [client.id]))
+    performCommands(world.newRequests(of: [cursor.client ?? client.id]))
   }
 
   /// Starts or stops sending client requests automatically every 300 ms.

@@ -55,10 +55,11 @@ extension Model {
 
   /// Lets the user replay the run without one of their earlier commands.
   ///
-  /// If `upcomingCommand` is set, that command is left out. Otherwise a window lists the faults
-  /// injected so far, if any, and the user picks the one to leave out.
+  /// If `upcomingCommand` is set, that command is left out, and else the current question.
+  /// Otherwise a window lists the faults injected so far, and the user picks the one to leave out.
   mutating func undoCommandOrListFaults() {
     guard upcomingCommand == nil else { return beginSearch(.replayWithoutCommand(step: nil)) }
+    if let currentQuestion { return takeBack(currentQuestion) }
     let faults: [InjectedFault] = history.faults.reversed()
     guard !faults.isEmpty else {
       return showError("there is no fault to take back on this branch")
@@ -70,8 +71,15 @@ extension Model {
   ///
   /// There is little to explain about a crashed replica, so a running one is selected instead, if
   /// there is one. The user can select the crashed replica again by pressing its number.
-  mutating func toggleWhyWindow() {
+  mutating func toggleWhyWindow(about sequence: SequenceNumber? = nil) {
     if window is WhyWindow { return overlay = nil }
+    if let client = cursor.client { return toggle(QueryWindow(query: .client(client))) }
+    if let sequence {
+      if !world.correctReplicas.contains(replica) {
+        cursor.replica = world.correctReplicas.first ?? replica
+      }
+      return window = WhyWindow(cell: PhaseGridCell(sequence, at: replica, in: world))
+    }
     if world.isCrashed(replica), cursor.sequence == nil,
       let runningReplica = world.machines.first(where: { !world.isCrashed($0) })
     {

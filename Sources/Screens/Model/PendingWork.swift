@@ -180,6 +180,12 @@ extension Model {
       continuePlayingLesson(lessonSegment)
       return true
     }
+    if work.resumableOperation.hasFoundNothing, workQueue.pastedLines == nil,
+      world.clients.contains(where: { $0.outstandingRequest != nil })
+    {
+      explain(failedJump: error)
+      return false
+    }
     showError(error.description)
     if work.wasTypedAtPrompt {
       overlay = .prompt

@@ -18,6 +18,7 @@ enum PlainModeCommand: String, CaseIterable {
   case event
   case start
   case end
+  case whatIf = "what-if"
   case whereAmI = "where"
   case tab = "tab"
   /// Saves a screenshot of the full-screen display as SVG and as text.
@@ -34,6 +35,7 @@ enum PlainModeCommand: String, CaseIterable {
   var usagePattern: String {
     switch self {
     case .tab: "tab ladder [100x28]"
+    case .whatIf: "what-if lose replies"
     case .open: "open FILE"
     case .help: "help [crash]"
     default: rawValue
@@ -53,6 +55,8 @@ enum PlainModeCommand: String, CaseIterable {
     case .event:
       "jump to the next view change, fault, timeout, rejected message, stable checkpoint, "
         + "state transfer or violation"
+    case .whatIf:
+      "apply the first line that `fault-menu` lists for these words; then type `outcome`"
     case .start: "go to step 0"
     case .end: "go to the last step simulated so far"
     case .whereAmI: "show the current step, branch, view, primary, faults, safety and next event"
@@ -120,6 +124,10 @@ extension Model {
     case .start: return navigateAndPrintPosition("goto 0", printLine)
     case .end: return navigateAndPrintPosition("goto end", printLine)
     case .whereAmI: plainModeModel.commentary.statusReportLines.forEach(printLine)
+    case .whatIf:
+      guard arguments.isEmpty else { return ask(arguments.joined(separator: " "), printLine) }
+      printLine(
+        "`what-if` needs a few words, as in `what-if lose replies`; `fault-menu` lists the choices")
     case .tab: printTab(arguments, printLine)
     case .picture: return .screenshot
     case .open:

@@ -27,7 +27,8 @@ struct AttackRecorder: Sendable {
     guard try builder.build(maxSteps: maxSteps) else { return nil }
     var history: History = builder.history
     var report: SearchCommandRunner.Report = SearchCommandRunner.Report(
-      summary: summary, lines: explanation.lines, describesAttack: true)
+      summary: summary, lines: explanation.linesBelowPicture, describesAttack: true,
+      overlap: explanation.overlap)
     var controlText: String = ""
     if let cause = explanation.cause {
       guard let attackEnd else {

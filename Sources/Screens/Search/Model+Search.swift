@@ -1,12 +1,14 @@
+internal import Evidence
+internal import Explanations
 internal import Search
 internal import Language
 package import PBFT
 internal import Simulation
 
-/// Runs the commands `search` (find an attack), `needed` (find which faults matter) and `retract`
-/// (remove a past command).
+/// Runs the commands `search` (find an attack), `needed` (find which faults matter), `retract`
+/// (remove a past command) and `outcome`.
 extension Model {
-  /// Starts a `search`, `needed` or `retract` command.
+  /// Starts one of these commands.
   ///
   /// To finish the command, the full-screen interface calls ``continueWork(until:clock:)``, and the
   /// `--plain` mode calls ``finishSearch(clock:showProgress:output:)``. Elsewhere, such as in a
@@ -17,12 +19,30 @@ extension Model {
         throw CommandError(
           "`search` is not available until the exercise is solved", help: "try `hint`")
       }
-      workQueue.search = try SearchCommandRunner(command, in: history)
+      if command == .outcome, isBeforeLessonsFirstStep {
+        throw CommandError("nothing has happened yet", help: hint(.nextLessonStop))
+      }
+      let remark: String? = command == .outcome ? prepareOutcome() : nil
+      workQueue.search = try SearchCommandRunner(
+        command, in: history, questionStep: currentQuestion.map { $0.steps.lowerBound - 1 },
+        findsRemedies: !isExerciseUnsolved && !hasUnsolvedExercise)
+      workQueue.search?.remark = remark
     } catch {
       if isPromptOpen { prompt.rejectionReason = error.description }
       return showError(error.description)
     }
     runSearch()
+  }
+
+  /// Reports that a jump has found nothing, and what happens instead.
+  mutating func explain(failedJump error: CommandError) {
+    workQueue.search = try? SearchCommandRunner(.outcome, in: history)
+    workQueue.search?.failedJump = error
+    runSearch()
+    while display.isPlainMode, workQueue.search != nil {
+      if workQueue.isInterruptRequested() { stopSearch() } else { continueSearch(at: .seconds(0)) }
+      workQueue.progress = nil
+    }
   }
 
   /// Adds the run that came closest to the goal of a search to the history.
@@ -69,6 +89,16 @@ extension Model {
   private mutating func show(
     _ report: SearchCommandRunner.Report, of command: SearchCommand, on newHistory: History?
   ) {
+    if let newHistory, let outcome = report.outcome {
+      let startStep: Int = history.step
+      (history, window) = (
+        newHistory, OutcomeWindow(outcome, askedAt: stepOfQuestion, shownAt: newHistory.step)
+      )
+      playback.undoLog.record(from: startStep, in: history)
+      let remark: String =
+        comparesProtocols ? "this is the outcome in \(world.protocolName)" : report.summary
+      return notice = remark.isEmpty ? nil : Notice(remark)
+    }
     if let newHistory, let forkStep = report.forkStep {
       return show(retraction: report.summary, after: forkStep, on: newHistory)
     }
@@ -91,7 +121,8 @@ extension Model {
       }
     }
     if !lines.isEmpty {
-      window = SearchResultWindow(title: command.text, lines: lines, offer: report.offer)
+      window = SearchResultWindow(
+        title: command.text, lines: lines, overlap: report.overlap, offer: report.offer)
     }
   }
 
@@ -126,7 +157,10 @@ extension Model {
     }
     printNotice(output)
     let result: SearchResultWindow? = window as? SearchResultWindow
-    for line in result?.lines ?? [] { output(line.escapingControlCharacters) }
+    let lines: [String]? =
+      result?.plainModeLines(exactTimeFormatter)
+      ?? (window as? OutcomeWindow)?.plainModeLines(exactTimeFormatter)
+    for line in lines ?? [] { output(line.escapingControlCharacters) }
     if case .nearestMiss(let miss)? = result?.offer {
       output(
         "To make it a branch, type `search \(miss.goal.text)` with the same options."

@@ -1,10 +1,11 @@
+internal import Evidence
 internal import Explanations
 internal import Language
 internal import PBFT
 internal import Search
 internal import Simulation
 
-/// Runs a `search`, `needed` or `retract` command in small increments.
+/// Runs a `search`, `needed`, `retract` or `outcome` command in small increments.
 ///
 /// `search` looks for an attack. `needed` finds which faults were necessary for an outcome.
 /// `retract` replays the run without an earlier command. The runner uses a copy of the history, so
@@ -21,6 +22,8 @@ struct SearchCommandRunner: Sendable {
     case minimisingFaults(NeededFaultsSearch)
     case replayingWithoutCommand(ReplayWithoutFault)
     case buildingBranch(BranchBuilder, Report)
+    case findingOutcome(OutcomeTrial)
+    case recordingOutcome(Outcome, History)
   }
 
   /// The result that is shown when the command finishes.
@@ -30,12 +33,18 @@ struct SearchCommandRunner: Sendable {
     /// Whether `lines` describe an attack that the search found.
     var describesAttack: Bool = false
     var offer: SearchResultWindow.Offer?
+    var overlap: QuorumOverlap?
+    var outcome: Outcome?
     /// For `retract`, the step at which the new history branch forks: just before the retracted
     /// command.
     var forkStep: Int?
   }
 
   let command: SearchCommand
+  /// A notice to show with an outcome.
+  var remark: String?
+  /// The error of a jump that found nothing; the outcome is then only stated, and not gone to.
+  var failedJump: CommandError?
   private var stage: Stage
   /// The clock's latest reading, used to accumulate `elapsed`.
   private var lastClockReading: Duration?
@@ -47,12 +56,20 @@ struct SearchCommandRunner: Sendable {
   /// These limits keep each call to a few milliseconds.
   private static let (replayStepsPerCall, recordedStepsPerCall): (Int, Int) = (1_000, 16)
 
-  init(_ command: SearchCommand, in history: History) throws(CommandError) {
+  init(
+    _ command: SearchCommand, in history: History, questionStep: Int? = nil,
+    findsRemedies: Bool = false
+  )
+    throws(CommandError)
+  {
     self.command = command
     switch command {
     case .search(let goal, let options):
       stage = .searching(
         try AttackSearch(for: goal, from: history.world, limits: SearchLimits(options)))
+    case .outcome:
+      stage = .findingOutcome(
+        OutcomeTrial(history, after: questionStep, findsRemedies: findsRemedies))
     case .findNecessaryFaults(let condition):
       stage = .minimisingFaults(try NeededFaultsSearch(for: condition, in: history))
     case .replayWithoutCommand(let step):
@@ -132,6 +149,22 @@ struct SearchCommandRunner: Sendable {
         Report(
           summary: "took back `\(replay.omittedCommands.summary)`" + skippedCommandsText,
           forkStep: replay.forkStep))
+    case .findingOutcome(var trial):
+      let outcome: Outcome? = trial.advance(events: Self.replayStepsPerCall / 4)
+      if let outcome, let failedJump {
+        throw CommandError(failedJump.reason, help: "instead: " + OutcomeFormatter(outcome).result)
+      }
+      stage = outcome.map { .recordingOutcome($0, history) } ?? .findingOutcome(trial)
+    case .recordingOutcome(let outcome, var copy):
+      let count: Int = min(outcome.world.step - copy.step, 8 * Self.recordedStepsPerCall)
+      guard count > 0 else {
+        if let wait = outcome.remainingTime { try copy.perform(.run(wait)) }
+        return (Report(summary: remark ?? "", outcome: outcome), copy)
+      }
+      var operation: ResumableOperation = ResumableOperation(
+        from: copy, forward: count, untilOneOf: [])
+      try operation.finish(in: &copy)
+      stage = .recordingOutcome(outcome, copy)
     case .buildingBranch(var builder, let report):
       do throws(CommandError) {
         if try builder.build(maxSteps: Self.recordedStepsPerCall) {
@@ -157,6 +190,10 @@ struct SearchCommandRunner: Sendable {
     case .searching(let search):
       "searching: \(search.planCount.withThousandsSeparators)\(search.limits.maxPlans.map { " of \($0.withThousandsSeparators)" } ?? "") "
         + "plans tried, \(elapsed.microseconds / 1_000_000)\(search.limits.maxSeconds.map { " of \($0)" } ?? "") s"
+    case .findingOutcome(let trial):
+      "looking for the outcome: \(trial.time.roundedSecondsText) s simulated"
+    case .recordingOutcome(let outcome, let copy):
+      "running to the outcome: step \(copy.step.withThousandsSeparators) of \(outcome.world.step.withThousandsSeparators)"
     case .analysingMiss: "found no attack; looking for the nearest miss"
     case .recordingAttack(let recorder):
       "recording the branch: step \(recorder.step.withThousandsSeparators)"

@@ -1,5 +1,7 @@
 internal import Language
 internal import Cells
+internal import Evidence
+internal import Explanations
 internal import PBFT
 internal import Search
 internal import Simulation
@@ -23,6 +25,7 @@ struct SearchResultWindow: ScrollingWindow {
 
   let title: String
   let lines: [String]
+  let overlap: QuorumOverlap?
   let offer: Offer?
   var scrollOffset: Int = 0
 
@@ -36,12 +39,21 @@ struct SearchResultWindow: ScrollingWindow {
 
   func title(in scene: Scene) -> String { title.escapingControlCharacters }
 
+  func plainModeLines(_ formatter: EventFormatter) -> [String] {
+    (overlap.map { [OverlapFormatter($0, formatter).paragraph] } ?? []) + lines
+  }
+
   func lines(for region: Region, _ scene: Scene) -> [[Span]] {
-    lines.enumerated().map { index, line in
-      let text: String = scene.asciiIfNeeded(line.escapingControlCharacters)
-      guard case .cause(let cause) = offer, cause.lineIndex == index else { return [Span(text)] }
-      return [Span(text, Style(.notice, .bold))]
-    }
+    let picture: [[Span]] =
+      overlap.map {
+        OverlapDrawing(scene: scene, overlap: $0).lines(width: region.columns - 6) + [[]]
+      } ?? []
+    return picture
+      + lines.enumerated().map { index, line in
+        let text: String = scene.asciiIfNeeded(line.escapingControlCharacters)
+        guard case .cause(let cause) = offer, cause.lineIndex == index else { return [Span(text)] }
+        return [Span(text, Style(.notice, .bold))]
+      }
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {

@@ -2,7 +2,7 @@ internal import Evidence
 internal import PBFT
 internal import Simulation
 
-/// The commands that make a replica equivocate, as requested by a key press or from the fault menu.
+/// The commands that make a replica equivocate, as requested by a key press or from the What if menu.
 ///
 /// An equivocating primary proposes two real client requests, so the commands may also make clients
 /// send requests. A backup colludes with an equivocating primary if possible, and otherwise sends
@@ -105,5 +105,30 @@ struct EquivocationPlan {
         requests, [backups[..<firstHalfCount] + accomplices, Array(backups[firstHalfCount...])]
       ).map(
         Equivocation.GroupProposal.init))
+  }
+}
+
+extension EquivocationPlan {
+  /// Returns proposals of one request to the last backup, and of another to the other backups.
+  ///
+  /// They are the outstanding or next requests of the first two clients, or of the only one.
+  static func sharesAgainstLastBackup(of primary: ReplicaID, in world: World) -> [Equivocation
+    .GroupProposal]
+  {
+    let backups: [ReplicaID] = world.members.replicas.filter { $0 != primary }
+    var requests: [RequestName] = world.clients.prefix(2).map {
+      RequestName($0.id, $0.outstandingRequest?.timestamp ?? $0.lastTimestamp.next)
+    }
+    requests.append(RequestName(requests[0].client, requests[0].timestamp.next))
+    return [.init(requests[0], backups.dropLast()), .init(requests[1], backups.suffix(1))]
+  }
+}
+
+extension World {
+  /// A request from each of the first two clients that has none outstanding.
+  var requestsForEquivocation: [Command] {
+    newRequests(
+      of: clients.prefix(2).filter { $0.outstandingRequest == nil && !$0.id.isAdministrator }.map(
+        \.id))
   }
 }

@@ -28,6 +28,7 @@ extension Model {
     let tabIndependentActions: [OfferedAction] =
       switch selection {
       case .replica(let id): actions(on: id)
+      case .client(let id): actions(on: id)
       case .link(let endpoints): actions(on: endpoints)
       case .messageCopy, .message:
         inspectionActions(for: selection) + actions(on: envelopes(of: selection))
@@ -53,7 +54,7 @@ extension Model {
         : OfferedAction(
           action: .crash, title: "Crash", hint: "crash", commands: [.crash(id)],
           explanation: "\(id) sends and receives nothing (press c to restart it)"),
-      restart, delayAction(for: id),
+      restart, delayAction(for: .replica(id)),
     ]
     actions += [equivocationAction(for: id), silenceAction(for: id)]
     actions.append(
@@ -68,7 +69,7 @@ extension Model {
           explanation: world.describeEffect(of: change)))
     }
     return actions + [
-      OfferedAction(action: .faultMenu, title: "Other faults"),
+      OfferedAction(action: .faultMenu, title: "Ask what if"),
       OfferedAction(action: .showReplicaState, title: "Show its state"),
     ]
   }
@@ -105,16 +106,42 @@ extension Model {
       ? .delay(links, by: .seconds(0)) : .heal(links)
   }
 
-  private func delayAction(for id: ReplicaID) -> OfferedAction {
-    let links: LinkPattern = LinkPattern(from: .replica(id), to: nil)
+  private func delayAction(for node: Principal) -> OfferedAction {
+    let links: LinkPattern = LinkPattern(from: node, to: nil)
     let isDelayed: Bool = world.linkFaults.contains {
-      $0.from == .replica(id) && $0.state.delay > .seconds(0)
+      $0.from == node && $0.state.delay > .seconds(0)
     }
     return OfferedAction(
       action: .delay,
       title: isDelayed ? "Stop delaying its messages" : "Delay its messages by 500 ms",
       hint: "delay",
       commands: [isDelayed ? commandToEndDelay(on: links) : .delay(links, by: .milliseconds(500))])
+  }
+
+  // MARK: Client actions
+
+  private func actions(on id: ClientID) -> [OfferedAction] {
+    func toggle(_ action: Action, _ fault: ClientFault, _ title: String, hint: String)
+      -> OfferedAction
+    {
+      world.fault(of: id) == fault
+        ? OfferedAction(
+          action: action, title: "Stop misbehaving", hint: hint, commands: [.honestClient(id)])
+        : OfferedAction(
+          action: action, title: title, hint: hint, commands: [.misbehaveClient(id, fault)])
+    }
+    return [
+      OfferedAction(action: .explainProgress, title: "Explain what it waits for"),
+      OfferedAction(
+        action: .sendRequest, title: "Send a request", commands: world.newRequests(of: [id])),
+      OfferedAction(
+        action: .fireTimer, title: "Resend its request now", hint: "resend",
+        commands: [.fire(.client(id), .retry)]),
+      delayAction(for: .client(id)),
+      toggle(.equivocate, .twoOperations, "Send conflicting requests", hint: "equivocate"),
+      toggle(.silence, .mute, "Send nothing", hint: "silence"),
+      OfferedAction(action: .faultMenu, title: "Ask what if"),
+    ]
   }
 
   // MARK: Link actions

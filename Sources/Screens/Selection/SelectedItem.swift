@@ -8,6 +8,7 @@ internal import Simulation
 /// Each tab decides which item is selected.
 enum SelectedItem: Hashable, Sendable {
   case replica(ReplicaID)
+  case client(ClientID)
   /// Both directions of a link.
   case link(NodePair)
   /// One recipient's copy of a message, such as the PREPARE from R1 to R3.
@@ -21,6 +22,7 @@ enum SelectedItem: Hashable, Sendable {
   var name: String {
     switch self {
     case .replica(let id): "\(id)"
+    case .client(let id): "\(id)"
     case .link(let pair): "the link between \(pair.first) and \(pair.second)"
     case .messageCopy(let copy): "the \(copy.kind.rawValue) from \(copy.from) to \(copy.to)"
     case .message(let copies): "the \(copies[0].kind.rawValue) from \(copies[0].from)"
@@ -38,7 +40,7 @@ enum SelectedItem: Hashable, Sendable {
       case .replica(let id): [.replica(id)]
       case .link(let pair): [pair.first, pair.second]
       case .messageCopy, .message: copies.flatMap { [$0.from, $0.to] }
-      case .other: []
+      case .client, .other: []
       }
     for case .replica(let id) in endpoints { return id }
     return nil
@@ -48,9 +50,12 @@ enum SelectedItem: Hashable, Sendable {
     switch self {
     case .messageCopy(let copy): [copy]
     case .message(let copies): copies
-    case .replica, .link, .other: []
+    case .replica, .client, .link, .other: []
     }
   }
+
+  /// Whether the item is a link or a message.
+  var isTraffic: Bool { if case .link = self { true } else { !copies.isEmpty } }
 }
 
 /// One recipient's copy of a message, whether or not it is still in flight.
@@ -69,9 +74,10 @@ extension MessageCopy {
 }
 
 extension SharedState {
-  /// The selected in-flight message if there is one, and otherwise the selected replica.
+  /// The selected in-flight message if there is one, and otherwise the selected client or replica.
   var selectedReplicaOrMessage: SelectedItem {
-    selectedInFlightMessage.map { .messageCopy(MessageCopy($0)) } ?? .replica(replica)
+    selectedInFlightMessage.map { .messageCopy(MessageCopy($0)) } ?? cursor.client.map(
+      SelectedItem.client) ?? .replica(replica)
   }
 
   /// The message selected in the in-flight list; nil if the list is empty or does not have the

@@ -78,7 +78,9 @@ extension Model {
 
   /// Returns the tables that a lesson stop shows; nil if its tab has none.
   package mutating func tabSummary(at moment: Moment, stopIndex: Int) -> TabSummary? {
-    switch lesson?.displaySettingsByStop[stopIndex].tabSelection {
+    let settings: LessonDisplaySettings? = lesson?.displaySettingsByStop[stopIndex]
+    switch settings?.tabSelection {
+    case _ where settings?.highlights.contains(.cluster(.overlap)) == true: seek(moment)
     case nil, .cluster, .network, .diagram, .ladder, .compare: return nil
     default: seek(moment)
     }
@@ -88,7 +90,8 @@ extension Model {
     applyLessonDisplaySettings()
     _ = update(.resize(minimumScreenSize))
     finishHistoryScans()
-    var summary: TabSummary? = tabs[tab].summary(in: Scene(self, highlightsSelectedReplica: false))
+    let scene: Scene = Scene(self, highlightsSelectedReplica: false)
+    var summary: TabSummary? = scene.pointedOverlap?.summary ?? tabs[tab].summary(in: scene)
     // The notes could give away the answer to an open question.
     if activeQuestion?.isRevealed == false {
       summary?.notes.removeAll { !$0.contains(where: \.style.isHighlighted) }

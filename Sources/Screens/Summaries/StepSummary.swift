@@ -80,7 +80,7 @@ extension ClusterDrawing {
     HighlightTarget.ClusterPart.allCases.filter { scene.highlights.includes(.cluster($0)) }
       .compactMap { part in
         switch part {
-        case .members, .faults, .safety: nil
+        case .members, .faults, .safety, .overlap: nil
         case .time: "\(world.now.roundedSecondsText) s"
         case .branches: "run \(history.branches[history.branch].name)"
         case .cost where scene.lessonDisplay.tabSelection == .diagram:

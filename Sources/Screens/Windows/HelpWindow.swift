@@ -42,7 +42,8 @@ struct HelpTextBuilder: Drawing {
   /// Returns the maximum width of a help line in a window over `region`.
   static func helpWidth(_ region: Region) -> Int { min(region.columns - 6, 92) }
 
-  /// Returns the help lines that match the filter, starting with the current tab's keys.
+  /// Returns the help lines that match the filter, starting with the essential keys and the
+  /// current tab's.
   func helpLines(width: Int, _ filter: SearchFilter = SearchFilter()) -> [[Span]] {
     let helpSections: [[[Span]]] = matchingHelpSections(width: width, filter)
     return helpSections.isEmpty
@@ -82,6 +83,7 @@ struct HelpTextBuilder: Drawing {
           Span("Equivalent command", .muted), to: [columnHeadings], width),
         at: 0)
     }
+    if filter.isEmpty { helpSections.insert(essentialsSection(width: width, keyWidth), at: 0) }
     let inputDeviceSections: [LegendSection] = [
       ("Mouse", mouseHelp), ("Presentation remote", presentationRemoteHelp),
     ].map {
@@ -96,6 +98,13 @@ struct HelpTextBuilder: Drawing {
       if !rows.isEmpty { helpSections.append([Self.heading(section.title)] + rows) }
     }
     return helpSections
+  }
+
+  private func essentialsSection(width: Int, _ keyWidth: Int) -> [[Span]] {
+    [Self.heading("Ten keys to start with")]
+      + KeyTable.essentials.flatMap {
+        entryRows(Span(scene.keyLabel($0.action), Style(.key)), [Span($0.text)], width, keyWidth)
+      }
   }
 
   private func keyBindingSection(

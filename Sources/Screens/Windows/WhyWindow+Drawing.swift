@@ -37,7 +37,7 @@ struct WhyWindowDrawing: Drawing {
       cell.sequence.number
     ]).sorted()
     let explanation: ProgressExplanation = explainProgress(cell)
-    let reasons: [[Span]] = reasonLines(explanation, width: innerWidth)
+    let reasons: [[Span]] = reasonLines(explanation, cell, width: innerWidth)
     let remedy: [Command] = explanation.wait?.remedy ?? []
     let remedyLines: [[Span]] =
       remedy.isEmpty
@@ -154,8 +154,18 @@ struct WhyWindowDrawing: Drawing {
     return tally.map { ($0.have, $0.need) }
   }
 
-  /// Returns the chain of reasons, the rules behind the last event, and the rule behind the answer.
-  private func reasonLines(_ explanation: ProgressExplanation, width: Int) -> [[Span]] {
+  /// Returns any pictures of quorums, the chain of reasons, and the rules behind the last event and the answer.
+  private func reasonLines(_ explanation: ProgressExplanation, _ cell: PhaseGridCell, width: Int)
+    -> [[Span]]
+  {
+    // An unused sequence number has no votes, so the one before it is drawn.
+    let n: SequenceNumber =
+      cell.sequence == world.lastSequence.next ? world.lastSequence : cell.sequence
+    let pictures: [[Span]] = scene.overlapDrawings(at: n).flatMap { $0.lines(width: width) }
+    // Votes explain little while messages are being lost, or about another sequence number.
+    let isStuckElsewhere: Bool = (explanation.wait?.causes ?? []).contains {
+      if case .message = $0.fact { true } else { n != cell.sequence }
+    }
     let detailLines: [[Span]] = explanation.details.flatMap { line in
       // Wrapped lines keep the original line's indentation.
       let indent = String(line.prefix { $0 == " " })
@@ -167,7 +177,7 @@ struct WhyWindowDrawing: Drawing {
       [Span(index == 0 ? "Last event: " : "", Style(.label, .bold)), Span(line, .muted)].wrapped(
         width: width)
     }
-    return detailLines + eventLines
+    return (isStuckElsewhere ? detailLines + pictures : pictures + detailLines) + eventLines
       + explanation.ruleLines.flatMap { [Span($0.sentenceCased)].wrapped(width: width) }
   }
 }

@@ -12,6 +12,8 @@ struct WhyWindow: Window {
 
   init(cell: PhaseGridCell) { self.cell = cell }
 
+  func requiredHistoryData(in scene: Scene) -> [HistoryLookup] { [.votes] }
+
   func diagnosisSubject(in scene: Scene) -> Diagnosis.Subject? {
     WhyWindowDrawing(scene: scene).diagnosisSubject(of: cell)
   }

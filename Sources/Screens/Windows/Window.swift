@@ -13,6 +13,8 @@ protocol Window: Sendable {
   ///
   /// If so, the shortcuts that move through the history work while the window is open.
   var showsCurrentStep: Bool { get }
+  /// Whether an action that the window does not use closes it, and then acts as usual.
+  var closesForOtherActions: Bool { get }
   /// Whether the window receives key presses unchanged.
   ///
   /// If false, a custom shortcut from the user's settings is first translated to the default key
@@ -46,6 +48,7 @@ protocol Window: Sendable {
 extension Window {
   var showsSelectedReplica: Bool { false }
   var showsCurrentStep: Bool { false }
+  var closesForOtherActions: Bool { false }
   var receivesRawKeys: Bool { false }
   var search: SearchFilter? { nil }
   mutating func setSearchFilter(_ filter: SearchFilter, after key: Key) -> Bool { false }
@@ -60,15 +63,13 @@ extension Window {
   /// Returns whether an action may run while the window is open.
   ///
   /// - Global actions, such as quitting, are always allowed.
-  /// - Opening a window such as the fault menu is allowed, unless the help window is open.
+  /// - Opening a window such as the What if menu is allowed, unless the help window is open.
   /// - Selecting another replica is allowed if the window shows the selected replica.
   /// - Moving to another step is allowed if the window shows the current step.
   func allows(_ action: Action) -> Bool {
     switch action {
-    case .close, .quit, .help, .legend, .openCommandPrompt, .nextTheme, .toggleASCII, .redraw,
-      .toggleMouse,
-      .screenshot:
-      true
+    case _ where action.isGlobal || closesForOtherActions: true
+    case .outcome, .replayWithoutCommand: showsCurrentStep
     case .faultMenu, .explainProgress, .showReplicaState, .toggleJumpMenu, .compareBranches,
       .addNote,
       .chooseVariableToWatch, .invariants:

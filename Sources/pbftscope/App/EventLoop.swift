@@ -187,7 +187,8 @@ struct EventLoop {
       }
     case .open(let path):
       loadWithProgress(path, on: &console) { eventLoop, read in eventLoop.open(path, by: read) }
-    case .startCluster(let configuration): startCluster(configuration)
+    case .openAtEnd(let path): open(path, playsToEnd: true)
+    case .startCluster(let configuration, let commands): startCluster(configuration, then: commands)
     case .screenshot: saveScreenshot(of: console.size)
     case .setMouseCapture(let isEnabled): console.setMouseEnabled(isEnabled)
     case .quit:
@@ -273,7 +274,9 @@ struct EventLoop {
   }
 
   /// Replaces the current session with a demo, scenario or saved session, given by name or path.
-  mutating func open(_ name: String, by read: SessionReadFunction = readWithoutScreen) {
+  mutating func open(
+    _ name: String, playsToEnd: Bool = false, by read: SessionReadFunction = readWithoutScreen
+  ) {
     let path = resolveScenarioPath(name)
     guard
       access(SessionFile.absolutePath(of: path), F_OK) == 0 || BuiltInScenario(named: path) != nil
@@ -283,19 +286,24 @@ struct EventLoop {
         "there is no demo or file \(name); try `open 2-primary-crash`, or `demos` for a list")
     }
     guard let (autosaveNote, report) = replaceSession(path, toLine: nil, by: read) else { return }
+    if playsToEnd {
+      model.skipToLastStop()
+      return model.showNotice("opened: \(path), at its end; \(model.hint(.goBack))\(autosaveNote)")
+    }
     let continueLessonHint = model.lesson == nil ? "" : "; \(model.hint(.nextLessonStop))"
     model.showNotice("opened: \(path)\(continueLessonHint)\(autosaveNote)")
     model.show(report: report.lines)
   }
 
   /// Replaces the current session with a new cluster of this configuration.
-  mutating func startCluster(_ configuration: Configuration) {
+  mutating func startCluster(_ configuration: Configuration, then commands: [Command]) {
     do {
       let loadedRun = try SessionFile.makeInitialRun(configuration, maxSteps)
       let autosaveNote = closeJournal()
       startSession(loadedRun, from: nil)
       overwritableFiles = OverwritableFiles()
       model.showNotice("new cluster: \(configuration.text)\(autosaveNote)")
+      if !commands.isEmpty { model.continueNewCluster(with: commands) }
     } catch {
       model.showFileError("cannot start this cluster: \(error.description)")
     }

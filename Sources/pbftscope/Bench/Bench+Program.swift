@@ -75,7 +75,7 @@ extension Bench {
   /// The last word drawn on the screen.
   ///
   /// Once it appears in the output, the frame is complete.
-  private static let endOfFrameText = "quit"
+  static let endOfFrameText = "quit"
 
   /// Waits five seconds, and returns the CPU time that the program used meanwhile, in seconds.
   private func measureCPUSeconds(of terminal: PseudoTerminal) -> Double? {
@@ -85,7 +85,7 @@ extension Bench {
     return (cpuTimeAfter - cpuTimeBefore) / .seconds(1)
   }
 
-  private func reportNotMeasured(_ name: String, _ reason: String) {
+  func reportNotMeasured(_ name: String, _ reason: String) {
     try? LineWriter.print(text: "{\"figure\":\"\(name)\",\"unit\":\"not measured: \(reason)\"}")
   }
 }

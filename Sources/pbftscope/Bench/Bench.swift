@@ -48,6 +48,7 @@ struct Bench: ParsableCommand {
     try measureLogFrames("logs")
     try measureStartUp("start-up", key: "c", until: "CRASHED")
     try measureStartUp("start-up-demos", key: "S", until: "Lesson")
+    try measureOutcomes("outcome")
     try measureCPUUse("idle-cpu")
     try measureStallDiagnostics("progress")
     try measureJournal("journal")

@@ -111,6 +111,8 @@ import Testing
     driver.press(.function(6), .right, .character("l"))
     #expect(driver.model.history.step == step + 3)
     driver.press(.character("?"))
+    #expect(driver.text.containsWords("F6 Step forward"))
+    driver.type("forward")
     #expect(driver.shows("F6 →"))
     driver.press(.escape)
     driver.type(":forward")
@@ -135,7 +137,7 @@ import Testing
     driver.press(.character("R"), .down, .down, .character("k"))
     #expect(driver.model.tabs[RulesTab.self].selectedIndex == 1)
     driver.press(.character("C"), .character("b"), .down, .down, .character("k"))
-    #expect(driver.model.shownWindow(FaultWindow.self)?.selectedItemIndex == 1)
+    #expect(driver.model.shownWindow(WhatIfWindow.self)?.selectedItemIndex == 1)
   }
 
   @Test func `letters with custom key bindings can still be typed at the prompt`() throws {
@@ -164,13 +166,11 @@ import Testing
   }
 
   @Test func `the guided tour and on-screen hints show the user's custom key bindings`() throws {
-    var driver = try driver("key n down\nkey N request\nkey ] step\nkey P phase")
+    var driver = try driver(
+      "key n down\nkey N request\nkey ] step\nkey P phase\nkey O step\nkey Z outcome")
     driver.model.toggleTour()
     driver.press(.character(" "), times: 2)
-    #expect(driver.text.replacing("▌", with: "").containsWords("then P for the next phase"))
-    driver.press(.character(" "))
-    #expect(
-      driver.text.containsWords("Press c to crash") && driver.text.containsWords("then N to send"))
+    #expect(driver.text.containsWords("Press Z to run to the outcome"))
     let keyMap = driver.model.keys
     #expect(
       keyMap.replacingKeyNames("at n = 1, n = 2; n sends a new request")
@@ -181,13 +181,12 @@ import Testing
     #expect(KeyMap.standard.replacingKeyNames("n sends") == "n sends")
   }
 
-  @Test func `custom key bindings work in the fault menu and appear in its hints`() throws {
+  @Test func `custom key bindings work in the What if menu`() throws {
     var driver = try driver("key : step\nkey F9 cmd\nkey n down\nkey N request")
     #expect(driver.model.keys.replacingKeyNames(driver.model.hint(.hints)) == "F9 hint for help")
     driver.press(.character("b"))
-    driver.selectFault("equivocate R0 alice/1>R1,R2 bob/1>R3")
-    #expect(
-      driver.shows("Tab: edit") && driver.text.containsWords("press N to send"), "\(driver.text)")
+    driver.type("n")
+    #expect(driver.menu?.selectedItemIndex == 1 && driver.shows("Tab: edit"))
     var driverAfterTabKey: ScreenDriver = driver
     driverAfterTabKey.press(.tab)
     #expect(driverAfterTabKey.model.isPromptOpen)

@@ -115,23 +115,11 @@ import Testing
   {
     var driver = try ScreenDriver()
     driver.model.toggleTour()
-    driver.command("step 1")
-    #expect(driver.model.teachingAids.tour?.step == 1)
-    driver.type("N")
-    driver.command("run until R1 prepared 1")
-    #expect(driver.model.teachingAids.tour?.step == 2)
-    driver.type("Dl")
-    driver.press(.character("b"), .enter)
-    #expect(driver.model.teachingAids.tour?.step == 3 && driver.model.world.isCrashed(ReplicaID(0)))
-    driver.command("request bob append x b")
-    #expect(driver.model.teachingAids.tour?.step == 4)
-    _ = driver.model.update(.resize(Size(columns: 80, rows: 24)))
-    let tabBar = driver.text.split(separator: "\n")[1]
-    let titleIndex = try #require(tabBar.firstRange(of: "View change")).lowerBound
-    let position = Position(x: tabBar.distance(from: tabBar.startIndex, to: titleIndex), y: 1)
-    _ = driver.model.update(.mouse(MouseEvent(.left, at: position)))
-    #expect(driver.model.tab == .viewChange && driver.model.teachingAids.tour?.step == 4)
-    driver.command("run until R2 view 1")
+    for (index, line) in ["crash R0", "step 1", "outcome", "why R1 executed 1"].enumerated() {
+      driver.command(line)
+      #expect(driver.model.teachingAids.tour?.step == index + 1)
+    }
+    driver.command("retract")
     #expect(driver.model.teachingAids.tour == nil)
   }
 }

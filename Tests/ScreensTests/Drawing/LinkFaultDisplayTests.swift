@@ -159,7 +159,7 @@ import Testing
       for word in ["partition", "partition 2"] {
         var driver = try ScreenDriver(replicas: replicaCount)
         driver.press(.character(Character("\(replicaIndex)")), .character("b"))
-        let index = try #require(driver.model.faultItems().firstIndex { $0.name == word })
+        let index = try #require(driver.model.faultItems().firstIndex { $0.tag == word })
         driver.press(.down, times: index)
         driver.press(.enter)
         let network = NetworkSummary(driver.model.world)
@@ -173,7 +173,7 @@ import Testing
         #expect(largestSideSize < driver.model.world.settings.voteThresholds.quorum)
         driver.press(.character("b"))
         #expect(driver.model.faultItems()[index].isActive)
-        let healIndex = try #require(driver.model.faultItems().lastIndex { $0.name == "heal" })
+        let healIndex = try #require(driver.model.faultItems().lastIndex { $0.tag == "heal" })
         driver.press(.down, times: healIndex)
         driver.press(.enter)
         #expect(driver.model.world.linkFaults.isEmpty)

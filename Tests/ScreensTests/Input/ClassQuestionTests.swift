@@ -48,14 +48,14 @@ import Testing
       "The timeout has doubled from 2s to 4s"),
     Question(
       "One replica executed, the others only prepared, and the primary dies",
-      "1 b c o m m enter enter } 0 c V )",
+      "1 b o n l y space e x enter } 0 c V )",
       "R1 ★ joined 0 A (0)", "R2 timed out 0 A (0)", "R3 timed out 0 A (0)", "NEW-VIEW (O) 0 A",
       "seq 1 gets A"),
     Question(
       "What if the primary is only slow?", within: 6, "b s l enter )", "view 1 primary R1",
       "faulty 0/1", "R0>* +5s"),
     Question(
-      "What if a backup lies to the client?", within: 12, "3 b l i enter ] ] ] ] Q", "○ \"LIE\"",
+      "What if a backup lies to the client?", within: 12, "3 b l i e enter ] ] ] ] Q", "○ \"LIE\"",
       "accepts the result \"a\""),
     Question(
       "How does a replica catch up after missing a checkpoint?", within: 15,
@@ -89,7 +89,7 @@ import Testing
       "What if the NEW-VIEW omits a prepared request?", "] ] 1 b o m enter 2 f 3 f V ) }",
       "seq 1: the NEW-VIEW omits this seq, but V requires A"),
     Question(
-      "What if the PRE-PREPARE reaches only one backup?", "1 b p r e enter enter ] ) V",
+      "What if the PRE-PREPARE reaches only one backup?", "1 b p a r t i a l enter ] ) V",
       "view 1 primary R1", "O is empty"),
     Question(
       "What if the primary ignores alice?", "b c e n enter ] ] ]", "1 null prepared",
@@ -118,7 +118,7 @@ import Testing
     throws
   {
     var driver = try ScreenDriver("")
-    driver.pressKeys("1 b c o m m enter enter } 0 c")
+    driver.pressKeys("1 b o n l y space e x enter } 0 c")
     #expect(driver.model.world.replicas.map(\.lastExecuted.number) == [0, 1, 0, 0])
     #expect(
       driver.words(of: "R1").contains("A executed") && driver.words(of: "R2").contains("A prepared")

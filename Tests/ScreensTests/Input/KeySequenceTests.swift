@@ -34,7 +34,7 @@ import Testing
       #expect(driver.textWithoutTimeline == screen)
     }
     driver.press(.character("["))
-    #expect(driver.shows("no matching event occurred before step"))
+    #expect(driver.shows("there is no new phase before step"))
   }
 
   @Test

@@ -27,7 +27,7 @@ import Testing
     throws
   {
     var driver = try ScreenDriver()
-    #expect(driver.render(120, 36).text.contains("] phase") && driver.shows("→ step"))
+    #expect(driver.shows("O outcome") && driver.shows("→ step"))
     var pressCount = 0
     // Each press of the `]` key jumps to the next phase. The last press stops where the client
     // accepts the result.
@@ -40,7 +40,7 @@ import Testing
     #expect(driver.text.split(separator: "executed ✓").count == 5, "\(driver.text)")
     driver.press(.character("]"))
     #expect(
-      driver.shows("no matching event occurs before the cluster goes idle")
+      driver.shows("there is no new phase before the cluster goes idle")
         && driver.words(of: "commentary").contains("send a request to continue"))
   }
 
@@ -140,21 +140,10 @@ import Testing
     throws
   {
     var driver = try ScreenDriver()
-    #expect(driver.render(120, 36).text.contains("b faults"))
-    driver.press(.character("b"))
-    var pressCount = 0
-    while !driver.shows(": equivocate R0 alice/1>R1,R2 bob/1>R3"), pressCount < 20 {
-      driver.press(.down)
-      pressCount += 1
-    }
-    #expect(
-      driver.shows("deceives one backup") && driver.text.containsWords("press n to send"),
-      "\(driver.text)")
+    #expect(driver.shows("b what if"))
+    try driver.ask("bdeceive")
+    #expect(driver.shows(": equivocate R0 alice/1>R1,R2 bob/1>R3; request bob"))
     driver.press(.enter)
-    #expect(
-      driver.model.overlay == nil
-        && driver.text.containsWords("R0 needs bob/1 first (press n to send"))
-    driver.press(.character("n"))
     driver.press(.character("]"), times: 4)
     let acceptedDigests = (1...3).map { index in
       replica(driver, index).log[SequenceNumber(1)]?.prePrepare?.digest
@@ -168,9 +157,8 @@ import Testing
         && row.split(separator: "1  B  pre").count == 2,
       "\(row)")
     #expect(driver.shows("R0 ★ EQUIVOCATES"))
-    driver.press(.character("b"))
-    for _ in 0..<pressCount { driver.press(.down) }
-    #expect(driver.shows("deceives one backup (active)"), "\(driver.text)")
+    try driver.ask("bdeceive")
+    #expect(driver.text.containsWords("deceives one backup active"), "\(driver.text)")
   }
 
   @Test(arguments: [4, 7, 13])
@@ -180,8 +168,7 @@ import Testing
     throws
   {
     var driver = try ScreenDriver(replicas: replicas)
-    driver.press(.character("b"))
-    for _ in 0..<20 where !driver.shows(": equivocate R0 alice/1>") { driver.press(.down) }
+    try driver.ask("bdeceive")
     driver.press(.enter)
     let latestBehaviour = driver.model.world.activeFaults(of: ReplicaID(0)).map(\.behaviour).last
     guard case .equivocation(let plan) = latestBehaviour else {

@@ -38,28 +38,6 @@ import Testing
     #expect(driver.model.overlay == nil && driver.model.activeFilter?.isEmpty != false)
   }
 
-  @Test
-  func `a search in the fault menu matches fault names and descriptions`()
-    throws
-  {
-    var driver = try ScreenDriver("")
-    driver.pressKeys("b l i e 2")
-    driver.expect("Faults for R2: lie", ": misbehave R2 lie-to-clients")
-    driver.pressKeys("bksp bksp bksp e m p t y space d i s k")
-    driver.expect("amnesia")
-    driver.pressKeys("esc b p a r t space 2")
-    driver.expect("Faults for R2: part 2")
-    #expect(
-      driver.model.faultItems(try #require(driver.model.activeFilter)).first?.name == "partition 2")
-  }
-
-  @Test func `the fault menu lists the common faults first`() throws {
-    #expect(
-      try ScreenDriver("").model.faultItems().prefix(6).map(\.name) == [
-        "crash", "restart", "slow-links", "equivocate", "silence", "lie-to-clients",
-      ])
-  }
-
   @Test func `a search in the help window finds keyboard shortcuts and protocol notation`()
     throws
   {
@@ -99,15 +77,15 @@ import Testing
     driver.type("latency")
     driver.expect("latency 50ms..100ms", "Start the new cluster")
     var output: [String] = []
-    for line in ["find-demo garbage", "fault-menu lie", "rules join"] {
+    for line in ["find-demo garbage", "fault-menu lie-to-clients", "rules join"] {
       _ = driver.model.handleLine(line) { output.append($0) }
     }
     #expect(
       output.prefix(2) == [
         "open 9-checkpoints  # Garbage collection",
-        "lie-to-clients, lies to clients: misbehave R0 lie-to-clients",
+        "lie-to-clients, the primary R0 lies to clients: misbehave R0 lie-to-clients",
       ])
-    #expect(output.dropFirst(2).first?.hasPrefix("join ") == true && output.count < 20, "\(output)")
+    #expect(output.dropFirst(8).first?.hasPrefix("join ") == true && output.count < 26, "\(output)")
   }
 
   @Test func `the user can block COMMITs to chosen replicas from the fault menu`()
@@ -115,12 +93,7 @@ import Testing
   {
     // Start with COMMITs already in flight, because they must be blocked too.
     var driver = try ScreenDriver("", "run until R2 prepared 1")
-    driver.pressKeys("1 b c o m m enter 3")
-    driver.expect(
-      "Which replicas get COMMITs?", "R0 ⊘ gets none", "R1 ✓ gets them", "R3 ✓ gets them")
-    // Move the selection off "Apply", to check that a single click still activates it.
-    driver.pressKeys("up")
-    try driver.click(on: "Apply")
+    try driver.ask("blose commit to r0\nblose commit to r2\n")
     driver.command("run 1500ms")
     let commitRecipients = driver.traceEvents.compactMap { event -> Principal? in
       if case .receive(_, .commit(let commit), _, let to, _) = event.kind, commit.view == View(0) {

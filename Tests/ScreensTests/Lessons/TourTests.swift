@@ -14,24 +14,15 @@ import Testing
 
   @Test func `each of the tour's five steps is completed by following its instruction`() throws {
     var driver = try startTour()
-    #expect(driver.shows("1/5 Press → (the right arrow)"))
-    driver.press(.right)
-    #expect(driver.shows("2/5") && driver.shows("Press N"))
-    driver.type("N")
-    #expect(driver.shows("2/5"), "the tour waits for the step")
-    driver.press(.right)
-    #expect(driver.shows("3/5") && driver.shows("Press D"))
-    driver.type("D]")
-    #expect(driver.shows("4/5") && driver.shows("Press c to crash"))
-    driver.type("c")
-    #expect(driver.shows("4/5") && driver.shows("then n"), "a crash alone is not yet the step")
-    driver.type("nV")
-    #expect(
-      driver.shows("5/5") && driver.shows("then )")
-        && driver.shows("times out in ■")
-    )
-    driver.press(.character(")"))
-    #expect(driver.shows("view 1  primary R1") && driver.shows("A is the only prepared request"))
+    for (keys, instruction) in [
+      ("", "1/5 Press b"), ("b", "1/5"), ("enter", "2/5 Press →"), ("right", "3/5 Press O"),
+      ("O", "4/5"), ("y", "5/5 Press U"),
+    ] {
+      driver.pressKeys(keys)
+      #expect(driver.shows(instruction), "\(driver.text)")
+    }
+    driver.type("U")
+    #expect(driver.model.world.faultCount == 0)
     #expect(driver.model.teachingAids.tour == nil)
     #expect(driver.shows("end of the tour"))
   }
@@ -48,7 +39,7 @@ import Testing
     #expect(driver.model.teachingAids.tour == nil)
   }
 
-  @Test(arguments: ["3 c", "e", "d", "n", "down x", "b enter", "space space space e"])
+  @Test(arguments: ["c 3 c", "e", "d", "n", "down x", "b q u o enter", "space space space e"])
   func `acting on the cluster leaves the tour, and Space then runs`(keys: String) throws {
     var driver = try startTour()
     driver.pressKeys(keys + " space")

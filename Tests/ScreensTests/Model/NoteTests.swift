@@ -136,7 +136,7 @@ import Testing
     throws
   {
     var driver = try ScreenDriver()
-    let shortNotice = "no matching event occurred before step 1"
+    let shortNotice = "there is no new phase before step 1"
     let noticeEnding = "lesson is open; press S to list the demos"
     driver.press(.character("["))
     #expect(driver.shows(shortNotice))

@@ -39,7 +39,7 @@ import Testing
   ) throws {
     var driver = try ScreenDriver("")
     driver.pressKeys(keys + " b")
-    driver.expect("Faults for R\(replica)")
+    #expect(driver.menu?.items.first?.effect == .commands([.crash(ReplicaID(replica))]))
     driver.pressKeys("esc")
     #expect(driver.model.selection == .replica(ReplicaID(replica)))
   }

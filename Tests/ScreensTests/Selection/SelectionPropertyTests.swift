@@ -115,7 +115,7 @@ import Testing
       #expect(
         screenTextIfReplicaFocused.contains("┏ \(id) ") || highlightedText.contains("\(id.index)")
           || screen.text.contains("Selected: \(id) "), context)
-    case .link, .messageCopy, .message:
+    case .client, .link, .messageCopy, .message:
       #expect(!screen.text.contains("┏ R"), context)
       let respondsToClick = highlightedPositions.contains { position in
         var driverCopy = driver
@@ -171,6 +171,7 @@ import Testing
       #expect(
         commandWords.filter { $0.wholeMatch(of: #/R\d+/#) != nil }.first == "\(id)",
         "\(firstCommand.text) \(context)")
+    case .client(let id): #expect(commandWords.contains("\(id)"), "\(firstCommand.text) \(context)")
     case .link(let pair):
       #expect(
         firstCommand.text.contains(" \(pair.first)<>\(pair.second)"),

@@ -44,7 +44,7 @@ func expectValidLayout(
     sourceLocation: sourceLocation)
   let expectedHints =
     switch model.selection {
-    case .replica where !isSearching: "c crash  d delay  e equivocate"
+    case .replica where !isSearching: "b what if"
     case .messageCopy, .message: model.selectedEnvelopes.isEmpty || isSearching ? " step" : "x drop"
     default: " step"
     }

@@ -28,9 +28,7 @@ extension Model {
       .shownDiagram
   }
 
-  func faultItems(_ filter: SearchFilter = SearchFilter()) -> [FaultMenuItem] {
-    FaultWindow(filter: filter).items(in: self)
-  }
+  func faultItems() -> [MenuItem] { WhatIfWindow(about: selection, in: self).items }
 
   func viewChangeLines(for words: [String]) -> [String]? {
     var tab = ViewChangeTab()

@@ -26,7 +26,7 @@ import Testing
       if driver.model.notice?.isError == true { break }
       backwardSteps.append(driver.model.history.step)
     }
-    #expect(driver.shows("no matching event occurred before step"))
+    #expect(driver.text.contains(#/there is no .* before step/#))
     #expect(
       backwardSteps.filter { $0 <= lastStep }.reversed()
         == forwardSteps.filter { $0 < driver.model.history.end })

@@ -4,7 +4,7 @@ package import Simulation
 /// A kind of data that a visible tab or window needs, and that is found by scanning the
 /// simulation's history.
 enum HistoryLookup: Sendable {
-  case messages, costs, violations, watchedValues
+  case messages, costs, violations, votes, watchedValues
   case expressionValues([WatchExpression])
 }
 
@@ -27,6 +27,7 @@ package struct HistoryLookupCache: Sendable {
   var messages: MessageDiagramLog = MessageDiagramLog()
   private(set) var messageCosts: MessageCostTracker = MessageCostTracker()
   private(set) var violations: EventArchive = EventArchive(of: .violations)
+  private(set) var votes: VoteLog = VoteLog()
   /// The past values of the expressions that the user is watching.
   private(set) var watchedExpressionHistory: WatchHistory = WatchHistory()
   /// The past values of the expressions listed in the Values window.
@@ -54,6 +55,7 @@ package struct HistoryLookupCache: Sendable {
     case .violations:
       violations.follow(history, atMost: chunkLimit)
       recordProgress(violations.lastVisitedStep(of: history), in: history)
+    case .votes: recordProgress(votes.follow(history, atMost: chunkLimit), in: history)
     case .watchedValues:
       recordProgress(scanValues(history.watchExpressions, &watchedExpressionHistory), in: history)
     case .expressionValues(let expressions):

@@ -20,6 +20,7 @@ package struct Playback: Sendable {
   /// Whether the mouse button is held on the timeline bar.
   var isScrubbing: Bool = false
   var undoLog: UndoLog = UndoLog()
+  var question: AskedQuestion?
 
   var skippedEventsText: String { "\(pluralised(skippedEventCount, "routine event")) skipped" }
 }

@@ -1,7 +1,11 @@
 /// The scenarios that can be opened, and the one that is open.
 package struct ScenarioLibrary: Sendable {
   /// The demo files; empty until the program has searched for them.
-  package var demos: [DemoFile] = []
+  package var demos: [DemoFile] = [] {
+    didSet { lessonSearch = Lazy { [demos] in CourseSearch(demos.filter { $0.kind == .lesson }) } }
+  }
+  /// The index of the lessons among `demos`.
+  private(set) var lessonSearch: Lazy<CourseSearch> = Lazy { CourseSearch([]) }
   package var solvedExercises: SolvedExercises = SolvedExercises()
   /// The path of the open file as it is shown to the user; nil for a new cluster.
   var openFilePath: String?

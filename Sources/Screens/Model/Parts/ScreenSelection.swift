@@ -5,6 +5,8 @@ package struct ScreenSelection: Sendable {
   package internal(set) var tab: Tab = .cluster
   package internal(set) var focus: Focus = .replicas
   package internal(set) var replica: ReplicaID = ReplicaID(0)
+  /// The client that is selected instead of the replica, if any.
+  var client: ClientID?
   /// The ID of the selected message.
   ///
   /// Once that message is no longer in flight, the selection moves to the next one to arrive.
@@ -16,10 +18,10 @@ package struct ScreenSelection: Sendable {
   private(set) var hasOpenedMessageList: Bool = false
 
   mutating func select(_ id: ReplicaID) {
-    (replica, focus, hasOpenedMessageList) = (id, .replicas, false)
+    (replica, client, focus, hasOpenedMessageList) = (id, nil, .replicas, false)
   }
   mutating func select(messageID id: Int?) {
-    (selectedMessageID, focus, hasOpenedMessageList) = (id, .messages, true)
+    (selectedMessageID, client, focus, hasOpenedMessageList) = (id, nil, .messages, true)
   }
 }
 

@@ -46,7 +46,10 @@ struct ClusterDrawing: Drawing {
         }
       }
     return logGridParts(layout) + replicaParts + [
-      ScreenPart("clients", layout.clientsRegion) { drawClients(&$0, layout.clientsRegion) }
+      ScreenPart(
+        "clients", layout.clientsRegion,
+        hitTest: { client(at: $0, layout.clientsRegion).map(ClickTarget.client) }
+      ) { drawClients(&$0, layout.clientsRegion) }
     ]
       + networkAndDiagramParts(layout.diagramsRegion)
       + InFlightListDrawing(scene: scene).parts(bodyLayout)
@@ -99,34 +102,7 @@ extension ClusterDrawing {
   func drawClients(_ buffer: inout CellBuffer, _ region: Region) {
     let row: Region = region.inset(horizontally: 1)
     guard row.rows > 0 else { return }
-    let activeClients: [Client] =
-      world.clients.filter { $0.outstandingRequest != nil }
-      + world.clients.filter {
-        $0.outstandingRequest == nil
-          && ($0.lastAcceptedReply != nil || scene.pointedItems.includes(node: .client($0.id)))
-      }
-    let pointedClients: [Client] = world.clients.filter {
-      scene.pointedItems.includes(node: .client($0.id))
-    }
-    func clientStatusLine(_ visibleClients: some Collection<Client>, isLong: Bool) -> [Span] {
-      let clientCount: Int = visibleClients.count
-      return visibleClients.sorted { $0.id < $1.id }.map { clientLine($0, isLong: isLong) }.joined(
-        separator: ["   "])
-        + (clientCount < activeClients.count
-          ? [Span("   +\(activeClients.count - clientCount) more", .muted)] : [])
-    }
-    let fullLine: [Span] = clientStatusLine(activeClients, isLong: true)
-    let clientSpans: [Span] =
-      pointedClients.isEmpty
-      ? firstFitting(
-        row.columns - 24,
-        [fullLine]
-          + (0...activeClients.count).reversed().map {
-            clientStatusLine(activeClients.prefix($0), isLong: false)
-          })
-      : firstFitting(
-        row.columns,
-        [fullLine] + [true, false].map { clientStatusLine(pointedClients, isLong: $0) })
+    let clientSpans: [Span] = clientItems(width: row.columns).flatMap(\.spans)
     scene.putLines(&buffer, [clientSpans], in: row)
     guard !scene.inFlight.isEmpty else { return }
     let inFlightKinds: [Message.Kind] = scene.inFlight.map(\.message.kind)
@@ -151,11 +127,49 @@ extension ClusterDrawing {
       endingAt: row.endX, y: row.y)
   }
 
+  private typealias ClientItem = (id: ClientID?, spans: [Span])
+
+  /// Returns as many of the active clients as fit, and in any case those that are selected or pointed at.
+  private func clientItems(width: Int) -> [ClientItem] {
+    let pointed: [Client] = world.clients.filter {
+      scene.pointedItems.includes(node: .client($0.id)) || scene.cursor.client == $0.id
+    }
+    let active: [Client] =
+      world.clients.filter { $0.outstandingRequest != nil }
+      + world.clients.filter {
+        $0.outstandingRequest == nil
+          && ($0.lastAcceptedReply != nil || pointed.map(\.id).contains($0.id))
+      }
+    let choices: [(clients: [Client], isLong: Bool)] =
+      pointed.isEmpty
+      ? (0...active.count).reversed().map { (Array(active.prefix($0)), false) }
+      : [(pointed, true), (pointed, false)]
+    var items: [ClientItem] = []
+    for (clients, isLong) in [(active, true)] + choices {
+      items = clients.sorted { $0.id < $1.id }.enumerated().map {
+        ($1.id, ($0 == 0 ? [] : ["   "]) + clientLine($1, isLong: isLong))
+      }
+      if clients.count < active.count {
+        items.append((nil, [Span("   +\(active.count - clients.count) more", .muted)]))
+      }
+      if items.flatMap(\.spans).columns <= width - (pointed.isEmpty ? 24 : 0) { break }
+    }
+    return items
+  }
+
+  private func client(at position: Position, _ region: Region) -> ClientID? {
+    var endX: Int = region.x + 1
+    return clientItems(width: region.columns - 2).first {
+      endX += $0.spans.columns
+      return position.x < endX
+    }?.id
+  }
+
   /// Returns a client's name and status, and its timer if the lesson points at that.
   func clientLine(_ client: Client, isLong: Bool) -> [Span] {
     let node: Principal = .client(client.id)
     var line: [Span] =
-      [Span("\(client.id) ", Style(.client, .bold))] + clientStatusSpans(client, isLong: isLong)
+      [scene.nameLabel(of: client.id)] + clientStatusSpans(client, isLong: isLong)
     if scene.pointedItems.includes(.timer(node, .retry)),
       let timer = scene.pendingTimers.first(where: { $0.owner == node })
     {

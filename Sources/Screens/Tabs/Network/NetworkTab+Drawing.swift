@@ -69,7 +69,7 @@ struct NetworkDrawing: Drawing {
     switch node.principal {
     case .client(let id):
       let client: Client = world.clients[id.index]
-      let name: Span = Span("\(id) ", Style(.client, .bold)).highlighted(
+      let name: Span = scene.nameLabel(of: id).highlighted(
         if: scene.highlights.includes(node: node.principal))
       let availableWidth: Int = region.columns - name.columns
       let waitingLabel: Span =
@@ -184,7 +184,10 @@ struct NetworkDrawing: Drawing {
         ?? .selectableItem(.onTab(NetworkAction.chooseLink(label.pair)))
     }
     if let node = picture.layout.nodes.first(where: { $0.region.contains(position) }) {
-      return if case .replica(let id) = node.principal { .replica(id) } else { nil }
+      return switch node.principal {
+      case .replica(let id): .replica(id)
+      case .client(let id): .client(id)
+      }
     }
     return shownLinks(picture).last { $0.segment.passesNear(position) }.map {
       .selectableItem(.onTab(NetworkAction.chooseLink($0.pair)))

@@ -82,12 +82,19 @@ struct RulesTab: TabDefinition {
     },
     query(
       "fault-menu", as: "fault-menu [lie]",
-      "list the fault menu of the selected replica, or the lines that match"
+      "list the What if menu, or the lines that match"
     ) { tab, context, words in
-      let items: [FaultMenuItem] = FaultWindow(filter: SearchFilter(words.joined(separator: " ")))
-        .items(in: context.scene)
-      let lines: [String] = items.filter { $0.unavailableReason == nil }.map {
-        "\($0.name), \($0.summary): " + $0.commands.map(\.text).joined(separator: "; ")
+      let scene: Scene = context.scene
+      let menu: WhatIfWindow = WhatIfWindow(
+        about: .replica(scene.replica), in: scene, searching: words.joined(separator: " "))
+      let lines: [String] = menu.items.compactMap { item in
+        var bare: MenuItem = item
+        bare.demoPath = nil
+        let plan: MenuItem.Plan = bare.plan(in: scene)
+        return plan.problem != nil
+          ? nil
+          : "\(item.tag.isEmpty ? "" : item.tag + ", ")\(item.text(in: scene.world)): "
+            + plan.lines.joined(separator: "; ")
       }
       return lines.isEmpty ? ["no available fault matches"] : lines
     },

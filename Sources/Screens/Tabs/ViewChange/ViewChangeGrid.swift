@@ -19,6 +19,7 @@ struct ViewChangeGrid {
   private let captions: ViewChangeCaptions
   private let selectedItem: ViewChangeItem?
   private let width: Int
+  private let hasExecutionMarks: Bool
   let columns: ViewChangeColumns
 
   init(
@@ -30,10 +31,16 @@ struct ViewChangeGrid {
       drawing, table, captions, selectedItem, width
     )
     let entries: [ViewChangeTable.Entry] = table.rows.flatMap(\.entries.values).uniqued()
+    hasExecutionMarks = table.viewChangeRows.contains { row in
+      table.sequences.contains { !drawing.executionMark($0, in: row).isEmpty }
+    }
+    let markWidth: Int = hasExecutionMarks ? 1 : 0
     func entryWidth(isWide: Bool) -> Int {
       let headingWidth: Int =
         table.sequences.last.map { isWide ? $0.label.columns : "\($0.number)".columns } ?? 0
-      return entries.reduce(headingWidth) { max($0, drawing.spans(of: $1, isWide: isWide).columns) }
+      return entries.reduce(headingWidth) {
+        max($0, drawing.spans(of: $1, isWide: isWide).columns + markWidth)
+      }
     }
     let labelWidths: [Int] = table.viewChangeRows.map {
       drawing.rowName($0, in: table).columns + 1 + captions.statusLabel(for: $0).columns
@@ -92,8 +99,12 @@ struct ViewChangeGrid {
     let hiddenCountSuffixes: [String] =
       columns.hiddenSequenceCount == 0
       ? [""] : [", \(columns.hiddenSequenceCount) more", " +\(columns.hiddenSequenceCount)"]
-    let titles: [String] = captions.sequenceColumnsHeading(namesSequences: !columns.usesLongLabels)
-      .flatMap { title in
+    let plainTitles: [String] = captions.sequenceColumnsHeading(
+      namesSequences: !columns.usesLongLabels)
+    let markKey: String = ", \(Screens.text(scene.glyphs.done)) executed"
+    let titles: [String] =
+      (plainTitles.prefix(hasExecutionMarks ? 1 : 0).map { $0 + markKey } + plainTitles).flatMap {
+        title in
         hiddenCountSuffixes.map { title + $0 }
       }
     lines[0].segments.append(
@@ -190,8 +201,25 @@ struct ViewChangeGrid {
     segments +=
       row.hasEntries
       ? messageContentCells(of: row)
-      : [TextSegment(columns: columns.contentColumnsRange, spans: timerSpans(row))]
+      : cellsWithoutMessage(row)
     return ViewChangeLine(segments + deliveryCells(of: row))
+  }
+
+  /// A replica that has sent nothing shows its running timer, or else what it has executed.
+  private func cellsWithoutMessage(_ row: Row) -> [TextSegment] {
+    let executed: [TextSegment] = columns.sequenceColumns.compactMap { n, span in
+      scene.world.executedDigest(at: n, by: row.sender).map {
+        TextSegment(
+          columns: span,
+          spans: [Span(scene.shortRequestLabel($0), .muted)] + drawing.executionMark(n, in: row),
+          target: clickTarget(.sequence(n)))
+      }
+    }
+    let showsTimer: Bool =
+      scene.viewChangeTimer(of: row.sender) != nil
+      || scene.pointedItems.includes(.timers, of: row.sender)
+    return executed.isEmpty || showsTimer
+      ? [TextSegment(columns: columns.contentColumnsRange, spans: timerSpans(row))] : executed
   }
 
   /// Returns the view-change timer of a replica that has yet to join the view change.
@@ -226,7 +254,9 @@ struct ViewChangeGrid {
       row.checkpoint.map { "\($0.number)" } ?? row.lastNormalView?.name ?? ""
     let segments: [TextSegment] = columns.sequenceColumns.map { n, span in
       let spans: [Span] =
-        row.entries[n].map { drawing.spans(of: $0, isWide: columns.usesLongLabels) } ?? [
+        row.entries[n].map {
+          drawing.spans(of: $0, isWide: columns.usesLongLabels) + drawing.executionMark(n, in: row)
+        } ?? [
           Span(Screens.text(scene.glyphs.empty), .muted)
         ]
       return TextSegment(
@@ -433,6 +463,7 @@ struct ViewChangeGrid {
     let hasPrePreparedEntry: Bool = table.viewChangeRows.flatMap(\.entries.values).contains {
       if case .prePrepared = $0 { true } else { false }
     }
+
     if hasPrePreparedEntry { legendEntries.append("(Q) only pre-prepared") }
     return legendEntries.isEmpty ? nil : [Span(legendEntries.joined(separator: "   "), .muted)]
   }

@@ -62,3 +62,15 @@ extension ViewChangeDrawing {
     }
   }
 }
+
+extension ViewChangeDrawing {
+  /// Returns a mark if the row's replica has executed the request that the row shows.
+  func executionMark(_ n: SequenceNumber, in row: ViewChangeTable.Row) -> [Span] {
+    guard case .viewChange = row.id, let digest = world.executedDigest(at: n, by: row.sender) else {
+      return []
+    }
+    let mark: [Span] = [Span(text(glyphs.done), .success)]
+    if case .preparedOrAccepted(digest, _)? = row.entries[n] { return mark }
+    return row.hasEntries ? [] : mark
+  }
+}

@@ -19,7 +19,7 @@ import Testing
     throws
   {
     try driver(atLessonStop: 4).expect(
-      "R0 ◆ (1) forged 0 made-up rejected rejected rejected", "R0 ◆ (2) not in V 0 A (0) own")
+      "R0 ◆ (1) forged 0 made-up rejected rejected rejected", "R0 ◆ (2) not in V 0 A (0)✓ own")
   }
 
   @Test func `a VIEW-CHANGE from which a certificate was removed is labelled "altered"`() throws {

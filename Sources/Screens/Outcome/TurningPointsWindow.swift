@@ -1,0 +1,56 @@
+internal import Cells
+internal import Evidence
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// Lists the steps that decided an outcome, any remedy, and the step at which it was asked for.
+struct TurningPointsWindow: ListWindow {
+  let points: [(finding: RunFinding, text: String)]
+  let remedy: [Command]
+  let questionStep: Int
+  var selectedItemIndex: Int = 0
+  let closesForOtherActions: Bool = true
+
+  private var remedyRowCount: Int { remedy.isEmpty ? 0 : 1 }
+
+  private var rows: [(label: String, text: String, command: String)] {
+    (remedy.isEmpty ? [] : [("remedy", "\(remedy.summary), and see the outcome", remedy.summary)])
+      + points.map {
+        ("\($0.finding.time.roundedSecondsText) s", $0.text, "goto \($0.finding.step)")
+      }
+      + [("", "back to the question", "goto \(questionStep)")]
+  }
+
+  var plainModeLines: [String] {
+    rows.dropFirst(remedyRowCount).map {
+      "\($0.command)  # \($0.label.isEmpty ? "" : $0.label + ": ")\($0.text)"
+    }
+  }
+
+  func listContent(in scene: Scene) -> ListContent {
+    ListContent(
+      title: "Turning points",
+      lines: rows.enumerated().map {
+        .init(spans: [Span($1.label.rightAligned(8) + "  ", .label), Span($1.text)], itemIndex: $0)
+      },
+      selectedIndex: selectedItemIndex,
+      detail: [[Span(": ", .label), Span(rows[selectedItemIndex].command, Style(.key))]],
+      keyHints: "Enter: \(selectedItemIndex < remedyRowCount ? "apply" : "go there")  Esc: close",
+      maxDetailRows: 1)
+  }
+
+  mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
+    guard key == .enter || key == .left else { return moveSelection(key, among: rows.count) }
+    let index: Int = key == .left ? points.count : selectedItemIndex - remedyRowCount
+    guard index >= 0 else {
+      context.request(.applyAndClose(remedy), .search(.outcome))
+      return true
+    }
+    let finding: RunFinding? = index < points.count ? points[index].finding : nil
+    if case .replica(let id)? = finding?.nodes.first { context.cursor.select(id) }
+    context.request(
+      .closeWindow, .historyCommand(.goTo(step: finding?.step ?? questionStep, branch: nil)))
+    return true
+  }
+}

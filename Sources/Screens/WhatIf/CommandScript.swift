@@ -1,0 +1,81 @@
+internal import Evidence
+internal import PBFT
+internal import Simulation
+
+/// Builds a list of commands, and tries each on a copy of the simulation.
+struct CommandScript {
+  private(set) var world: World
+  private(set) var commands: [Command] = []
+  /// Why the first rejected command was rejected.
+  private(set) var error: CommandError?
+
+  private static let maxRequests: Int = 1_000
+
+  init(_ world: World) {
+    self.world = world
+    self.world.useSignatureScheme(.ideal)
+  }
+
+  var primary: ReplicaID { world.currentPrimary ?? ReplicaID(0) }
+
+  /// Returns the events that the commands cause at once.
+  @discardableResult
+  mutating func add(_ newCommands: [Command]) -> [TraceEvent] {
+    commands += newCommands
+    return newCommands.flatMap { command in
+      do throws(CommandError) {
+        return try world.perform(command)
+      } catch {
+        self.error = self.error ?? error
+        return []
+      }
+    }
+  }
+
+  /// Returns how long it takes until a step passes the test; nil if none does in a short trial.
+  func time(until isReached: (World, [TraceEvent]) -> Bool) -> Duration? {
+    var copy: World = world
+    let count: Int = world.cluster.replicaCount
+    for _ in 0..<1_000 + 30 * count * count {
+      guard let events = try? copy.perform(.step) else { return nil }
+      if isReached(copy, events) {
+        return .milliseconds((copy.now.microseconds - world.now.microseconds) / 1_000 + 1)
+      }
+    }
+    return nil
+  }
+
+  /// Adds a `run` command that lasts until the state passes the test, if that happens.
+  @discardableResult
+  mutating func run(until isReached: (World) -> Bool) -> [TraceEvent] {
+    guard !isReached(world), let duration = time(until: { world, _ in isReached(world) }) else {
+      return []
+    }
+    return add([.run(duration)])
+  }
+
+  mutating func finishRequests() {
+    run { $0.clients.allSatisfy { $0.outstandingRequest == nil } }
+  }
+
+  /// Makes the first client send requests until this sequence number will be used.
+  mutating func request(upTo n: Int) {
+    let count: Int = min(max(n - plannedSequence, 0), Self.maxRequests)
+    add(world.newRequests(of: Array(repeating: world.clients[0].id, count: count)))
+  }
+
+  /// Sends a request, unless one is yet to be proposed.
+  mutating func ensureRequest() { request(upTo: world.lastSequence.number + 1) }
+
+  /// The first checkpoint that the present requests do not reach.
+  var nextCheckpoint: Int {
+    (plannedSequence / world.settings.checkpointInterval + 1) * world.settings.checkpointInterval
+  }
+
+  private var plannedSequence: Int {
+    world.clients.reduce(world.lastSequence.number) { n, client in
+      n + client.queue.count
+        + (client.outstandingRequest.map { world.proposedDigest(of: $0) == nil ? 1 : 0 } ?? 0)
+    }
+  }
+}

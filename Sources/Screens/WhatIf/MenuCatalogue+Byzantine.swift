@@ -1,0 +1,152 @@
+internal import Evidence
+internal import Explanations
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// The items that make a replica or a client break the protocol.
+extension MenuCatalogue {
+  var byzantineItems: [MenuItem] {
+    let others: [Principal] = world.machines.filter { $0 != id }.map(Principal.replica)
+    let (view, n): (View, SequenceNumber) = (
+      world.viewStatus(of: id)?.view ?? View(0), world.lastExecuted(of: id).next
+    )
+    let forged: Forgery.Content =
+      world.settings.protocol.usesCrashTolerantSyntax(for: .commit)
+      ? .told(.commit, Forgery.CrashTolerantFields(view, n)) : .commit(view, n, .bogus)
+    let shares: [Equivocation.GroupProposal] = EquivocationPlan.sharesAgainstLastBackup(
+      of: id, in: world)
+    return FaultKind.all(under: world.settings).map(item) + [
+      item(
+        "equivocate to one", "\(name(id)) deceives one \(terms.backup)",
+        [.equivocate(id, Equivocation(shares: shares))]
+          + (countsCommands ? [] : world.requestsForEquivocation),
+        isActive: world.equivocation(of: id)?.shares.isEmpty == false,
+        "One replica gets a different request for the same sequence number."),
+      item(
+        "twin", "\(name(id)) runs as two copies",
+        [
+          .twin(
+            id, [Array(others.prefix(others.count / 2)), Array(others.dropFirst(others.count / 2))])
+        ], isActive: world.hasTwin(id), words: "stolen steals leaked private key",
+        "Two correct copies share one key, and each talks to half of the other replicas."),
+      item(
+        "forge", "\(name(id)) makes up one message",
+        [.forge(Forgery(from: id, to: others[0], content: forged))],
+        "It sends the message in its own name, to one recipient."),
+      item(
+        "honest", "\(name(id)) stops misbehaving", [.honest(id)],
+        "It still counts as faulty, because its earlier messages remain."),
+    ]
+  }
+
+  private func item(for kind: FaultKind) -> MenuItem {
+    var (replica, situation): (ReplicaID, Situation) = (id, .request)
+    switch kind {
+    case _ where kind.role == .newPrimary:
+      (replica, situation) = (selectedBackup(or: nextPrimary), .viewChangeWithRequest)
+    case .hideProofs, .inventProofs, .inventCheckpoint, .twoFaced, .hideLog, .inventLog,
+      .inventPrepared, .inventPrePrepared, .privateViewChange:
+      (replica, situation) = (selectedBackup(or: world.lastBackup), .viewChangeWithRequest)
+    case .usurp, .wrongVotes, .repeatVotes, .falseVotes, .askForView:
+      replica = selectedBackup(or: world.lastBackup)
+    case .wrongCheckpoints: situation = .checkpoint
+    case .bogusState:
+      situation = .laggingReplica(world.correctReplicas.last { $0 != id && $0 != primary } ?? id)
+    default: break
+    }
+    let isNext: Bool = kind.role == .newPrimary && replica == nextPrimary
+    var entry: MenuItem = item(
+      kind.keyword,
+      "\(isNext ? "the new \(terms.primary) \(replica)" : name(replica)) \(kind.title(under: world.settings))",
+      [kind.suggestion(for: replica, in: world)], needs: situation,
+      isActive: world.activeFaults(of: replica).contains {
+        if case .misconduct(let fault) = $0.behaviour { fault.kind == kind } else { false }
+      },
+      words: "byzantine \(situation == .viewChangeWithRequest ? "lies view change " : "")"
+        + Self.keywords(of: kind),
+      "The replica \(kind.explanation(under: world.settings)).")
+    entry.lateStartReason = isNext ? nil : kind.deferralReason(for: replica, in: world)
+    entry.isSpecialised = entry.lateStartReason != nil
+    return entry
+  }
+
+  private static func keywords(of kind: FaultKind) -> String {
+    switch kind {
+    case .lieToClients: "wrong false reply result"
+    case .censor: "ignores starves request"
+    case .skipNumber: "gap hole null"
+    case .beyondWindow: "huge sequence number exhausts"
+    case .askForView: "spurious spam false accuses keeps demanding endless"
+    case .forgeSender: "spoofs pretends signature forge identity name"
+    case .wrongCheckpoints, .bogusState: "lies"
+    case .wrongVotes: "lies digest prepare commit"
+    case .usurp: "pretends primary"
+    case .repeatVotes: "twice double"
+    case .slow: "just under timeout"
+    case .secondProposal: "same"
+    case .omitInNewView: "drops leaves lie"
+    case .inventRequest, .wrongDigest: "tampers alters forge"
+    default: ""
+    }
+  }
+
+  /// Faulty clients do not count towards the limit of f faulty replicas.
+  var clientItems: [MenuItem] {
+    let client: ClientID =
+      subject.client
+      ?? (world.clients.first { world.fault(of: $0.id) != nil } ?? world.clients.first {
+        $0.outstandingRequest == nil && !$0.id.isAdministrator
+      } ?? world.clients[0]).id
+    let faults: [(fault: ClientFault, explanation: String)] = [
+      (
+        .onlyTo(world.lastBackup), "That \(terms.backup) must forward them to the \(terms.primary)."
+      ),
+      (.mute, "The client keeps its requests to itself."),
+      (.slow(.seconds(3)), "The client sends every message 3 s late."),
+      (.oldTimestamps, "The client replays the timestamp of its previous request."),
+      (
+        .twoOperations,
+        "Half of the replicas get one operation and the rest another, with the same timestamp."
+      ),
+      (
+        .hugeTimestamp,
+        "All of its requests have the same timestamp, so only the first is executed."
+      ),
+      (
+        .impatient, "The client sends each request to all replicas at once, and again every 100 ms."
+      ),
+      (.unsigned, "No replica can verify the client's requests."),
+      (.badMACToBackups, "Only the current primary can verify the client's requests."),
+      (.writeAsRead, "The client tries to have its writes executed without ordering."),
+    ]
+    // A fault affects only the requests that the client has yet to send.
+    let request: [Command] = countsCommands ? [] : world.newRequests(of: [client])
+    let senders: [ClientID] = world.clients.filter {
+      $0.outstandingRequest == nil && !$0.id.isAdministrator
+    }.map(\.id)
+    return faults.filter { $0.fault.validationError(under: world.settings) == nil }.map {
+      fault, explanation in
+      let isToBackup: Bool = fault == faults[0].fault
+      return item(
+        fault.keyword,
+        "client \(client) "
+          + (isToBackup
+            ? "sends its request to a \(terms.backup)" : fault.title(under: world.settings)),
+        [.misbehaveClient(client, fault)] + request,
+        isActive: world.fault(of: client)?.keyword == fault.keyword,
+        words: isToBackup ? "\(terms.backup) wrong replica" : "byzantine faulty",
+        explanation)
+    } + [
+      item(
+        "honest", "client \(client) stops misbehaving", [.honestClient(client)],
+        "The client follows the protocol again."),
+      item(
+        "request",
+        "\(world.configuration.clientCount == 2 ? "two" : "all") clients send a request at once",
+        world.newRequests(of: senders.isEmpty ? [client] : senders),
+        words: "two concurrent simultaneous same time race",
+        "The \(terms.primary) decides their order."),
+    ]
+  }
+}

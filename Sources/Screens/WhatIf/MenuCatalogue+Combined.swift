@@ -1,0 +1,167 @@
+internal import Evidence
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// The items for common questions that take several faults, or a fault at a certain moment.
+extension MenuCatalogue {
+  var combinedItems: [MenuItem] {
+    crashItems + networkItems + (world.supports(.certificates) ? pbftItems : [])
+  }
+
+  private var tooMany: Int { world.cluster.faultsTolerated + 1 }
+  private var backups: [ReplicaID] { world.correctReplicas.filter { $0 != primary } }
+  private var backup: ReplicaID { selectedBackup(or: world.lastBackup) }
+
+  /// Returns commands that let a kind of message reach only one backup in this view.
+  private func reachingOneBackup(_ kind: Message.Kind, from sender: ReplicaID?) -> [Command] {
+    let view: View = world.clusterView.view
+    return world.machines.filter { $0 != backup && $0 != sender }.map {
+      .cut(
+        LinkPattern(
+          from: sender.map(Principal.replica), to: .replica($0),
+          only: MessageFilter(kind, views: view...view)))
+    }
+  }
+
+  private var crashItems: [MenuItem] {
+    let proposal: Message.Kind = world.settings.protocol.proposalKind
+    return [
+      item(
+        "f + 1 faults", "\(tooMany) replicas crash, one more than f",
+        backups.suffix(tooMany).map(Command.crash), needs: .request,
+        words: "\(tooMany == 2 ? "two" : "") too many \(terms.backup)s",
+        "The protocol promises progress only with up to f faulty replicas."),
+      item(
+        "partial", "the \(terms.primary) sends its \(proposal.rawValue) to only one and crashes",
+        reachingOneBackup(proposal, from: primary),
+        needs: .crashAfterProposal,
+        words: "after some halfway partway midway broadcast \(terms.backup)",
+        "Only \(backup) gets the proposal from \(primary)."),
+      item(
+        "later", "\(name(primary)) crashes in the middle of a request", [.crash(primary)],
+        needs: .preparedRequest,
+        words: "after prepared midway during before commit",
+        "Messages that it has already sent still arrive."),
+      item(
+        "view change", "the \(terms.primary) is replaced in the middle of a request", [],
+        needs: .viewChangeWithRequest,
+        words: "prepared survives keeps election",
+        "The new \(terms.primary) must propose the request again."),
+      item(
+        "successor", "the \(terms.primary) and the next \(terms.primary) crash",
+        [.crash(primary), .crash(nextPrimary)], needs: .request,
+        words: "two new both consecutive row too during view change",
+        "The cluster recovers only if it tolerates two faults."),
+      item(
+        "power cut", "every replica crashes and restarts",
+        world.correctReplicas.map(Command.crash) + world.correctReplicas.map(Command.restart),
+        needs: .preparedRequest, words: "outage whole cluster",
+        "Each replica reloads what it has written to its disk."),
+    ]
+  }
+
+  private var networkItems: [MenuItem] {
+    let timeout: Duration = world.settings.viewChangeTimeout
+    var split: [Command] = []
+    if case .commands(let commands) = partition("", "", skipping: 0).effect { split = commands }
+    let client: ClientID = subject.client ?? world.clients[0].id
+    let toPrimary: LinkPattern = LinkPattern(from: .client(client), to: .replica(primary))
+    let peer: ReplicaID = backups.first { $0 != backup } ?? primary
+    return [
+      item(
+        "catch up", "\(name(backup)) falls behind and comes back", [],
+        needs: .laggingReplica(backup),
+        words: "lagging state transfer misses rejoins offline long disconnected returns",
+        "It must fetch what it has missed."),
+      item(
+        "partition", "the network splits, and heals later", split, needs: .repair,
+        words: "temporary", "No messages pass between the two halves for a while."),
+      item(
+        "old \(terms.primary)", "\(name(primary)) is cut off, and comes back later",
+        [.cut(LinkPattern(from: .replica(primary), to: nil, bothWays: true))], needs: .repair,
+        words: "stale deposed returns two primaries", "The others go on without it."),
+      item(
+        "link", "the link between \(peer) and \(backup) breaks",
+        [.cut(LinkPattern(from: .replica(peer), to: .replica(backup), bothWays: true))],
+        words: "cut one single two \(terms.backup)s", "Both can still reach everyone else."),
+      item(
+        "link", "client \(client) cannot reach the \(terms.primary)",
+        [.cut(toPrimary)]
+          + world.inFlightMessages(matching: toPrimary, for: .drop).map { .drop(.number($0.id)) },
+        words: "cut", "The client can still reach the other replicas."),
+      item(
+        "one-way", "\(name(id)) can send but not receive",
+        [.cut(LinkPattern(from: nil, to: .replica(id)))], words: "link asymmetric deaf hear",
+        "Every message to the replica is lost."),
+      item(
+        "asynchrony", "every message takes longer than the timeout",
+        [.delay(LinkPattern(from: nil, to: nil), by: timeout)], needs: .request,
+        words: "slow network asynchronous delay whole flp",
+        "Timeouts must grow until a request fits into one."),
+      item(
+        "replay", "an attacker replays old messages",
+        [.request, world.settings.protocol.proposalKind, world.settings.protocol.commitVoteKind].map
+        { .duplicate(.described(LinkPattern(from: nil, to: nil, only: MessageFilter($0)))) },
+        needs: .answeredRequest, words: "recorded stale request",
+        "A request, its proposal and a vote arrive again after the client has its result."),
+      item(
+        "damage", "a message is damaged on its way",
+        [
+          .alter(
+            .described(
+              LinkPattern(
+                from: nil, to: nil, only: MessageFilter(world.settings.protocol.proposalKind))),
+            .corrupt)
+        ], needs: .proposal,
+        words: "network transit bits attacker", "The network changes some bytes of one proposal."),
+      item(
+        "client", "client \(client) is cut off after sending a request",
+        [.cut(LinkPattern(from: .client(client), to: nil, bothWays: true))],
+        words: "crashes leaves", "To the replicas, this is the same as a crash of the client."),
+    ]
+  }
+
+  private var pbftItems: [MenuItem] {
+    [
+      item(
+        "f + 1 faults", "\(tooMany) Byzantine replicas collude, one more than f",
+        EquivocationPlan(for: primary, in: world, countsCommands: false, "").commands
+          + backups.prefix(tooMany - 1).map { .equivocate($0, Equivocation(with: primary)) },
+        words: "\(tooMany == 2 ? "two" : "") too many fork lie equivocate collusion",
+        "The primary proposes two requests, and they all vote for both."),
+      item(
+        "view change", "only \(backup) executes a request before the view changes",
+        reachingOneBackup(.commit, from: nil), needs: .request,
+        words: "one replica committed survives overlap",
+        "The others get no COMMITs, so they time out. The next view must keep the request."),
+      item(
+        "f + 1 faults", "\(tooMany) replicas send the same wrong reply",
+        backups.suffix(tooMany).map { FaultKind.lieToClients.suggestion(for: $0, in: world) }
+          + ([primary] + backups.dropLast(tooMany)).map {
+            .delay(
+              LinkPattern(from: .replica($0), to: nil, only: MessageFilter(.reply)),
+              by: .milliseconds(200))
+          },
+        words: "two lie client backups", "Their replies arrive first."),
+      item(
+        "two faults", "one backup crashes and another is Byzantine",
+        backups.suffix(1).map(Command.crash)
+          + backups.prefix(1).map { FaultKind.wrongVotes.suggestion(for: $0, in: world) },
+        words: "plus both mixed", "A crash counts against f too."),
+      item(
+        "reorder", "messages reach \(backup) out of order",
+        [
+          .delay(
+            LinkPattern(from: nil, to: .replica(backup), only: MessageFilter(.prePrepare)),
+            by: .milliseconds(300))
+        ],
+        needs: .request, words: "reordered overtake arrive before early commit prepare",
+        "The PREPAREs and COMMITs overtake the PRE-PREPARE."),
+      item(
+        "burst", "requests reach the next checkpoint", [], needs: .checkpoint,
+        words: "many garbage collection watermarks log grows",
+        "The replicas take a checkpoint, discard their logs up to it, and move their watermarks."),
+    ]
+  }
+}

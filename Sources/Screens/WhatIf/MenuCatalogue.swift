@@ -1,0 +1,232 @@
+internal import Evidence
+internal import Explanations
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// Lists everything that the What if menu offers in one state, except for lessons.
+///
+/// This is a class so that unoptimised closures do not copy the simulation.
+final class MenuCatalogue {
+  /// The nodes that the items are about.
+  struct Subject: Hashable, Sendable {
+    var replica: ReplicaID
+    /// Whether the user has named the replica in the menu, so that no better one may replace it.
+    var isNamed: Bool = false
+    var client: ClientID?
+  }
+
+  let world: World
+  let subject: Subject
+  let demos: [DemoFile]
+  let countsCommands: Bool
+  let terms: Terminology
+  let primary: ReplicaID
+  var id: ReplicaID { subject.replica }
+
+  init(_ subject: Subject, in state: some SharedState) {
+    (world, self.subject, demos) = (state.world, subject, state.scenarioLibrary.demos)
+    (countsCommands, terms) = (state.isInGradedExercise, world.settings.protocol.terms)
+    primary = world.currentPrimary ?? ReplicaID(0)
+  }
+
+  var items: [MenuItem] {
+    let clients: [MenuItem] = grouped(clientItems, "Clients")
+    return [
+      subject.client == nil ? [] : clients, grouped(commonItems, "Common faults"), messageItems,
+      countsCommands ? [] : grouped(combinedItems, "Several steps at once"),
+      grouped(otherItems, "More faults"), grouped(byzantineItems, "Byzantine behaviour"),
+      subject.client == nil ? clients : [], grouped(reconfigurationItems, "Reconfiguration"),
+      grouped(settingItems, "Another cluster"), grouped(ruleItems, "Rules"),
+    ].flatMap(\.self)
+  }
+
+  private func grouped(_ items: [MenuItem], _ group: String) -> [MenuItem] {
+    items.map {
+      var item: MenuItem = $0
+      item.group = group
+      return item
+    }
+  }
+
+  func name(_ id: ReplicaID) -> String {
+    "\(id == primary ? "the " + terms.primary : terms.backup) \(id)"
+  }
+
+  /// Returns the selected replica, or `other` if the fault needs a backup and the primary is selected.
+  func selectedBackup(or other: ReplicaID) -> ReplicaID {
+    subject.isNamed || id != primary ? id : other
+  }
+
+  func item(
+    _ tag: String, _ title: String, _ commands: [Command], needs situation: Situation? = nil,
+    isActive: Bool = false, words keywords: String = "", _ explanation: String
+  ) -> MenuItem {
+    MenuItem(
+      title: title, tag: tag, keywords: keywords, explanation: explanation,
+      effect: .commands(commands),
+      situation: situation, isActive: isActive)
+  }
+
+  private var commonItems: [MenuItem] {
+    let outgoing: LinkPattern = LinkPattern(from: .replica(id), to: nil)
+    let links: [LinkState] = world.linkFaults.filter { $0.from == .replica(id) }.map(\.state)
+    // If the primary is slow, the backups start their timers only when the client retransmits.
+    let longDelay: Duration = Duration(
+      microseconds: world.settings.clientTimeout.microseconds + 2
+        * (world.machines.map(world.currentTimeout).max()?.microseconds ?? 0))
+    return [
+      item(
+        "crash", "\(name(id)) crashes", [.crash(id)], isActive: world.isCrashed(id),
+        words: "fails down stops",
+        "The replica sends and receives nothing until it is restarted."),
+      item(
+        "restart", "\(name(id)) restarts from its disk", [.restart(id)], needs: .crash(id),
+        words: "recovers crashed comes back rejoins",
+        "The replica asks the others for the messages that it has missed."),
+      item(
+        "equivocate", "\(name(id)) sends conflicting messages",
+        EquivocationPlan(for: id, in: world, countsCommands: countsCommands, "").commands,
+        isActive: world.equivocation(of: id)?.shares.isEmpty == true,
+        words: "byzantine different two requests",
+        "A \(terms.primary) proposes different requests for one sequence number. Any other replica colludes with it, or splits its votes."
+      ),
+      item(
+        "silence", "\(name(id)) sends nothing", [.silence(id)],
+        isActive: world.firstActiveFault(of: id)?.behaviour == .silence, words: "silent mute",
+        "The replica still receives messages."),
+      item(
+        "delay", "the links of \(name(id)) are 500 ms slower",
+        [.delay(outgoing, by: .milliseconds(500))],
+        isActive: links.contains { $0.delay > .seconds(0) }, words: "slow late",
+        "Every message from the replica arrives later than usual."),
+      item(
+        "slow-links", "the links of \(name(id)) are slower than the timeout",
+        [.delay(outgoing, by: longDelay)], words: "delay very",
+        "The replica is correct, but its messages take longer than the others wait."),
+      MenuItem(title: "", tag: "", explanation: "", effect: .messages(MessageFault())),
+      item(
+        "cut", "\(name(id)) is cut off",
+        [.cut(LinkPattern(from: .replica(id), to: nil, bothWays: true))],
+        isActive: links.contains(where: \.isCut), words: "isolated disconnected partition minority",
+        "Every message to and from the replica is lost."),
+      partition("partition", "the network splits into two halves", skipping: 0),
+      item(
+        "heal", "every link works again", [.heal(nil)], words: "repair reconnect network partition",
+        "Messages that were held back are released."),
+    ]
+  }
+
+  /// The variants of the general entry that a search can name.
+  private var messageItems: [MenuItem] {
+    ([nil] + Message.Kind.all(under: world.settings)).flatMap { (kind: Message.Kind?) in
+      MessageFault.Verb.allCases.map { verb in
+        let words: String =
+          switch verb {
+          case .lose: "lost loss drop dropped missing never" + (kind == nil ? "" : " percent")
+          case .delay: "late slow"
+          case .hold: "held reordered"
+          case .duplicate: "twice same again"
+          }
+        let clientWords: String =
+          kind == .reply || kind == .request ? " client resends retransmits retry" : ""
+        return MenuItem(
+          title: "\(verb) \(kind?.pluralName ?? "messages")", tag: kind?.rawValue ?? "",
+          keywords: words + " network messages packets" + clientWords, explanation: "",
+          effect: .messages(MessageFault(verb: verb, kind: kind)))
+      }
+    } + [
+      MenuItem(
+        title: "lose some percent of the messages at random", tag: "",
+        keywords: "random lossy loss unreliable flaky percent some half network packets",
+        explanation: "",
+        effect: .messages(MessageFault(extent: .atRandom)))
+    ]
+  }
+
+  var nextPrimary: ReplicaID {
+    let view: ClusterView = world.clusterView
+    if world.settings.protocol.hasBallots {
+      return world.correctReplicas.first { $0 != primary } ?? primary
+    }
+    return world.settings.primary(of: view.isChanging ? view.view : view.view.next)
+  }
+
+  private var otherItems: [MenuItem] {
+    let corruption: MenuItem = item(
+      "corrupt", "\(name(id)) has a stored value corrupted", [.corruptState(id)],
+      needs: .checkpoint,
+      words: "state memory bug nondeterministic diverges random",
+      "Its state is wrong until a checkpoint reveals the difference. It counts as faulty from now on."
+    )
+    let backup: ReplicaID = selectedBackup(or: world.lastBackup)
+    let forgetful: ReplicaID = world.isCrashed(id) ? id : backup
+    return [
+      item(
+        "fire", "\(name(backup)) times out now", [.fire(.replica(backup), .viewChange)],
+        words: "timeout early alone suspects one lone only single clock fast",
+        "Its view-change timer expires, as if its clock ran fast."),
+      item(
+        "amnesia", "\(name(forgetful)) restarts with an empty disk", [.restartEmpty(forgetful)],
+        needs: .crashAfterRequest(forgetful), words: "loses forgets forgotten state memory log",
+        world.settings.protocol.hasRecovery
+          ? "It does not vote until it has recovered the state from the other replicas."
+          : "It forgets its earlier votes and may contradict them, so it counts as faulty from now on."
+      ),
+      item(
+        "reconnect", "the links of \(name(id)) work again",
+        [.heal(LinkPattern(from: .replica(id), to: nil, bothWays: true))],
+        "Messages that were held back are released."),
+      partition("partition 2", "the network splits into two other halves", skipping: 1),
+      item(
+        "jitter", "messages are delayed at random",
+        [.jitter(LinkPattern(from: nil, to: nil), upTo: .milliseconds(300))],
+        words: "reordered overtake order network",
+        "Each message takes up to 300 ms longer, at random."),
+      item(
+        "tie", "all running timers expire together", [.spreadTimers(by: .seconds(0))],
+        isActive: world.areTimersSpread(by: .seconds(0)),
+        "The view-change timers all expire when the last one is due."),
+      item(
+        "spread", "the running timers expire one after another",
+        [.spreadTimers(by: World.defaultTimerGap)],
+        isActive: world.areTimersSpread(by: World.defaultTimerGap),
+        "The view-change timers expire in replica order, 300 ms apart."),
+    ] + (world.settings.protocol.hasCheckpoints ? [corruption] : [])
+  }
+
+  /// Splits the replicas and the clients in two; the sides depend on the selected replica.
+  func partition(_ tag: String, _ title: String, skipping halves: Int) -> MenuItem {
+    let others: [ReplicaID] = Array(
+      world.machines.dropFirst(id.index + 1) + world.machines.prefix(id.index))
+    let half: Int = (others.count - 1) / 2
+    let side: [ReplicaID] = ([id] + others.dropFirst(halves * half).prefix(half)).sorted()
+    let clients: [Principal] = world.clients.map { .client($0.id) }
+    let groups: [[Principal]] = [
+      side.map(Principal.replica) + clients.prefix((clients.count + 1) / 2),
+      world.machines.filter { !side.contains($0) }.map(Principal.replica)
+        + clients.dropFirst((clients.count + 1) / 2),
+    ]
+    return item(
+      tag, title, [.partition(groups)],
+      isActive: Set(NetworkSummary(world).partitionSides.map { Set($0.map(\.principal)) })
+        == Set(groups.map { Set($0) }),
+      words: "brain", "No messages pass between the two sides until the links are healed.")
+  }
+
+  private var reconfigurationItems: [MenuItem] {
+    guard let administrator = world.administrator else { return [] }
+    let change: MembershipChange = world.membershipChange(toggling: id)
+    let swap: MembershipChange = world.membershipSwap(involving: id) ?? change
+    return [
+      ("members", "\(id) joins or leaves the cluster", change),
+      ("replace", "a spare replaces a member", swap),
+    ].map {
+      var entry: MenuItem = item(
+        $0, $1, [.request(administrator, .members($2))], words: "add remove replica",
+        "The administrator requests the change. It takes effect after the next checkpoint.")
+      entry.lateStartReason = world.describeEffect(of: $2)
+      return entry
+    }
+  }
+}

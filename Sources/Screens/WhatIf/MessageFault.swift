@@ -1,0 +1,234 @@
+internal import Evidence
+internal import Explanations
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// The menu's general entry: lose, delay, hold or duplicate some messages.
+struct MessageFault: Hashable, Sendable {
+  enum Verb: String, Sendable, CaseIterable { case lose, delay, hold, duplicate }
+
+  enum Recipients: Hashable, Sendable {
+    case anyone, only(Principal), allBut(ReplicaID)
+  }
+
+  enum Extent: Hashable, Sendable {
+    case always
+    /// The copies in flight, or else the next round of such messages, but none that is resent.
+    case once
+    /// Only in the current view or, for the messages of a view change, in the next.
+    case inOneView
+    case atRandom
+  }
+
+  var verb: Verb = .lose
+  var kind: Message.Kind?
+  var sender: Principal?
+  var recipients: Recipients = .anyone
+  var extent: Extent = .always
+  var delay: Duration = .milliseconds(500)
+  /// The share of the messages that are lost at random.
+  var percent: Int = 33
+
+  /// The words before each value that the user can change.
+  static let fieldLabels: [String] = ["", " ", " from ", " to ", " "]
+
+  func fieldValues(in world: World) -> [String] {
+    let recipientsText: String =
+      switch recipients {
+      case .anyone: "anyone"
+      case .only(let node): "\(node)"
+      case .allBut(let id): "all but \(id)"
+      }
+    let extentText: String =
+      switch extent {
+      case .always: "always"
+      case .once: "once"
+      case .inOneView: "in view \(view(in: world)?.name ?? "")"
+      case .atRandom: "\(percent)% at random"
+      }
+    return [
+      verb.rawValue, kind?.pluralName ?? "messages", sender?.description ?? "anyone",
+      recipientsText, extentText,
+    ]
+  }
+
+  mutating func change(field: Int, by distance: Int, in world: World) {
+    func cycle<Value: Equatable>(_ value: inout Value, _ values: [Value]) {
+      value = values[((values.firstIndex(of: value) ?? 0) + distance + values.count) % values.count]
+    }
+    let nodes: [Principal] =
+      world.machines.map(Principal.replica) + world.clients.map { .client($0.id) }
+    let possibleExtents: [Extent] = extents(in: world)
+    switch field {
+    case 0: cycle(&verb, Verb.allCases)
+    case 1: cycle(&kind, [nil] + Message.Kind.all(under: world.settings))
+    case 2: cycle(&sender, [nil] + nodes)
+    case 3:
+      cycle(
+        &recipients, [.anyone] + nodes.map(Recipients.only) + world.machines.map(Recipients.allBut))
+    default: cycle(&extent, possibleExtents)
+    }
+    if !extents(in: world).contains(extent) { extent = .always }
+  }
+
+  /// Returns false unless the field is the sender or the recipient.
+  mutating func set(field: Int, to id: ReplicaID) -> Bool {
+    if field == 2 { sender = .replica(id) } else if field == 3 { recipients = .only(.replica(id)) }
+    return field == 2 || field == 3
+  }
+
+  func extents(in world: World) -> [Extent] {
+    [.always, .once] + (view(in: world) == nil ? [] : [.inOneView])
+      + (verb == .lose ? [.atRandom] : [])
+  }
+
+  /// The extent that shows how the protocol recovers, where a lasting loss would only stop it.
+  func usualExtent(in world: World) -> Extent {
+    guard verb == .lose, let role = kind?.role(in: world.settings.protocol) else { return .always }
+    if kind == world.settings.protocol.viewChangeKinds.last, view(in: world) != nil {
+      return .inOneView
+    }
+    return role == .ask || role == .answer || role == .elect ? .once : .always
+  }
+
+  func situation(in world: World) -> Situation {
+    let transfer: (request: Message.Kind, response: Message.Kind) = world.settings.protocol
+      .stateTransferKinds
+    if kind == .checkpoint { return extent == .always ? .fullLog : .checkpoint }
+    if kind == transfer.request || kind == transfer.response {
+      return .laggingReplica(world.lastBackup)
+    }
+    return kind?.role(in: world.settings.protocol) == .elect ? .viewChange : .request
+  }
+
+  var explanation: String {
+    let effect: String =
+      switch verb {
+      case .lose: "are lost"
+      case .delay: "take \(delay.textInLargestUnit) longer"
+      case .hold: "are held back"
+      case .duplicate: "arrive twice"
+      }
+    return extent == .once
+      ? "All such messages of one round \(effect), but not those that are resent."
+      : "\(extent == .atRandom ? "Some such" : "Such") messages \(effect) until the links are healed."
+  }
+
+  /// Adds the fault's commands, and returns false if it is to happen once but no such message is sent.
+  ///
+  /// An exercise counts commands, so it gets no second command for the copies in flight.
+  func add(to script: inout CommandScript, with situation: Situation?, countsCommands: Bool) -> Bool
+  {
+    let patterns: [LinkPattern] = patterns(in: script.world)
+    let forCopies: [Command] = patterns.flatMap {
+      commandsForCopies($0, script.world, oneByOne: countsCommands)
+    }
+    if extent == .once, !forCopies.isEmpty {
+      script.add(forCopies)
+      return true
+    }
+    let fault: [Command] =
+      patterns.map(linkCommand) + (countsCommands || extent == .atRandom ? [] : forCopies)
+    let sentCount: Int = script.world.copiesSent
+    func sendsMatch(_ events: [TraceEvent]) -> Bool {
+      events.contains { event in
+        guard case .send(_, let message, let from, let to, _) = event.kind else { return false }
+        return patterns.contains { $0.matches(Link(from, to)) && $0.filter.matches(message) }
+      }
+    }
+    let arisesAnyway: Bool =
+      situation != .fullLog && (!forCopies.isEmpty || script.time { sendsMatch($1) } != nil)
+    if let situation, !arisesAnyway {
+      situation.setUp(fault, in: &script)
+    } else {
+      script.add(fault)
+    }
+    guard extent == .once else { return true }
+    // A new request is sent, and so affected, by the command itself.
+    var wasSent: Bool = script.world.copiesSent > sentCount && kind == .request
+    if !wasSent {
+      let duration: Duration? = script.time { world, events in
+        wasSent = wasSent || sendsMatch(events)
+        return wasSent && (!world.hasImminentMessage || world.loadInterval != nil)
+      }
+      guard let duration else { return false }
+      script.add([.run(duration)])
+    }
+    script.add(patterns.map(Command.heal))
+    return true
+  }
+
+  private func linkCommand(_ pattern: LinkPattern) -> Command {
+    switch verb {
+    case .lose: extent == .atRandom ? .lose(pattern, percent: percent) : .cut(pattern)
+    case .delay: .delay(pattern, by: delay)
+    case .hold: .holdLink(pattern)
+    case .duplicate: .duplicateLink(pattern, percent: 100)
+    }
+  }
+
+  /// A link's fault affects only later messages, so those in flight need commands of their own.
+  private func commandsForCopies(_ pattern: LinkPattern, _ world: World, oneByOne: Bool)
+    -> [Command]
+  {
+    let action: CopyAction = verb == .hold ? .hold : .drop
+    let copies: [MessageReference] = world.inFlightMessages(matching: pattern, for: action).map {
+      .number($0.id)
+    }
+    guard !copies.isEmpty, kind != nil || extent == .once else { return [] }
+    switch verb {
+    case .duplicate: return copies.map(Command.duplicate)
+    case .delay:
+      return copies.map(Command.hold) + [.run(delay)] + copies.map(Command.release)
+    case .lose, .hold:
+      return oneByOne || kind == nil ? copies.map(action.command) : [.each(action, pattern)]
+    }
+  }
+
+  private func patterns(in world: World) -> [LinkPattern] {
+    let filter: MessageFilter = MessageFilter(
+      kind, views: extent == .inOneView ? view(in: world).map { $0...$0 } : nil)
+    let ends: [Principal?] =
+      switch recipients {
+      case .anyone: [nil]
+      case .only(let node): [node]
+      case .allBut(let id):
+        world.machines.filter { $0 != id && .replica($0) != sender }.map(Principal.replica)
+      }
+    return ends.map { LinkPattern(from: sender, to: $0, only: filter) }
+  }
+
+  /// Nil if the messages carry no view, or if the next ballot of Multi-Paxos cannot be foreseen.
+  private func view(in world: World) -> View? {
+    let name: ReplicationProtocol = world.settings.protocol
+    guard let kind, kind != .checkpoint, !name.hasBallots,
+      [.propose, .vote, .elect].contains(kind.role(in: name))
+    else { return nil }
+    let (requested, entered): (View, View?) = world.highestViews
+    guard kind.role(in: name) == .elect, entered == requested else { return requested }
+    return world.inFlight.contains { $0.message.kind == kind && $0.message.view == requested }
+      ? requested : requested.next
+  }
+}
+
+extension Command {
+  /// The links and messages that a lasting fault of the menu affects.
+  var linkPattern: LinkPattern? {
+    switch self {
+    case .cut(let pattern), .lose(let pattern, _), .delay(let pattern, _), .holdLink(let pattern),
+      .duplicateLink(let pattern, _):
+      pattern
+    default: nil
+    }
+  }
+}
+
+extension World {
+  /// The correct backup that is the last to become the primary.
+  var lastBackup: ReplicaID {
+    let primary: ReplicaID = currentPrimary ?? ReplicaID(0)
+    return correctReplicas.last { $0 < primary } ?? correctReplicas.last { $0 != primary }
+      ?? primary
+  }
+}

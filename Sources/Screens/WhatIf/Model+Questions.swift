@@ -1,0 +1,114 @@
+internal import Evidence
+internal import Language
+internal import PBFT
+internal import Search
+package import Simulation
+
+/// The commands of one "what if", which are taken back together.
+struct AskedQuestion: Sendable {
+  let steps: ClosedRange<Int>
+  /// The ID of the branch that stores the last of the steps.
+  let branchID: Int
+  let selectedReplica: ReplicaID
+}
+
+/// Asks "what if", and takes the question back.
+extension Model {
+  mutating func toggleWhatIfMenu() {
+    guard !(window is WhatIfWindow) else { return overlay = nil }
+    let menu: WhatIfWindow = WhatIfWindow(about: selection, in: self)
+    if overlay == nil, let id = selection.replica { selectReplica(id) }
+    (window, isRunning) = (menu, false)
+  }
+
+  /// Performs all of a menu item's commands or none, and closes the menu if they succeed.
+  mutating func ask(_ commands: [Command], explanation: String?) {
+    let start: Int = history.step
+    guard performCommands(commands, explaining: explanation ?? hint(.outcome)) else { return }
+    overlay = nil
+    // A single fault can be taken back like any other.
+    if history.faults.last?.commands != commands, commands.count > 1 {
+      rememberQuestion(after: start)
+    }
+  }
+
+  /// Gives the commands that a menu item has for the cluster that it has just started.
+  package mutating func continueNewCluster(with commands: [Command]) {
+    let before: (moment: Moment, world: World) = stateSnapshot
+    performCommands(commands, explaining: "this is a new cluster; \(hint(.outcome))")
+    refreshDerivedState(before)
+  }
+
+  /// Applies the menu's best match for a text, as `what-if` does in plain mode.
+  mutating func ask(_ text: String, _ printLine: (String) -> Void) -> UpdateEffect {
+    let menu: WhatIfWindow = WhatIfWindow(about: selection, in: self, searching: text)
+    if let item = menu.selectedItem { printLine("what if: \(item.text(in: world))") }
+    let before: (moment: Moment, world: World) = stateSnapshot
+    defer { refreshDerivedState(before) }
+    return withContext { menu.apply(&$1) }
+  }
+
+  /// Sends a request if the latest command would otherwise show nothing, and notes the question.
+  ///
+  /// Returns a remark on any request that it has sent.
+  mutating func prepareOutcome() -> String? {
+    var remark: String?
+    let start: Int? =
+      currentQuestion.map { $0.steps.lowerBound - 1 }
+      ?? history.faults.last.flatMap { playback.undoLog.start(ofCommandAt: $0.step, in: history) }
+    let followsCommand: Bool = history.recordedAction(after: history.step - 1)?.isCommand == true
+    if followsCommand || history.step == 0, history.step == history.end, world.isAtRest,
+      world.loadInterval == nil,
+      lesson == nil || start != nil && lesson?.taskStopIndex == nil, world.violations.isEmpty
+    {
+      sendNewRequest()
+      remark = "no request was waiting, so a client has sent one"
+    }
+    if let start { rememberQuestion(after: start) }
+    return remark
+  }
+
+  private mutating func rememberQuestion(after start: Int) {
+    guard let last = history.recordedCommands(upTo: history.step).last?.step, last > start else {
+      return
+    }
+    playback.question = AskedQuestion(
+      steps: (start + 1)...last,
+      branchID: history.branches[history.indexOfBranch(storing: last)].id,
+      selectedReplica: currentQuestion?.selectedReplica ?? replica)
+  }
+
+  /// The latest question, unless the user has left its branch or injected another fault since.
+  var currentQuestion: AskedQuestion? {
+    guard let question = playback.question, case let last = question.steps.upperBound,
+      last <= history.step,
+      history.branches[history.indexOfBranch(storing: last)].id == question.branchID,
+      history.faults.last?.step ?? 0 <= last
+    else { return nil }
+    return question
+  }
+
+  /// The current step or, if a question's set-up has just let time pass, the step before that.
+  var stepOfQuestion: Int {
+    guard let steps = currentQuestion?.steps, steps.upperBound == history.step else {
+      return history.step
+    }
+    return steps.first { history.recordedAction(after: $0)?.isCommand != true } ?? history.step
+  }
+
+  /// Returns to the state before a question, on a branch that goes on without it.
+  mutating func takeBack(_ question: AskedQuestion) {
+    let commands: [Command] = history.recordedCommands(upTo: history.step).filter {
+      $0.step >= question.steps.lowerBound
+    }.map(\.command)
+    var builder: BranchBuilder = BranchBuilder(
+      [.run(Duration(microseconds: 1))], named: "no-\(commands[0].branchName)",
+      from: question.steps.lowerBound - 1, of: history)
+    do throws(CommandError) {
+      _ = try builder.build(maxSteps: .max)
+    } catch { return showError(error.description) }
+    (history, playback.question, overlay, isRunning) = (builder.history, nil, nil, false)
+    selectReplica(question.selectedReplica)
+    notice = Notice("took back `\(commands.summary)`; \(hint(.question))")
+  }
+}

@@ -1,0 +1,154 @@
+internal import Evidence
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// Something that must happen for a fault or a disabled rule to matter.
+enum Situation: Hashable, Sendable {
+  case request, proposal, preparedRequest, answeredRequest, crashAfterProposal
+  /// A fault of the network lasts for some timeouts, and then ends.
+  case repair
+  case viewChange
+  /// A view change that must carry a request over.
+  case viewChangeWithRequest
+  case checkpoint, fullLog
+  /// The replica is down while a request executes.
+  case crash(ReplicaID)
+  case crashAfterRequest(ReplicaID)
+  case laggingReplica(ReplicaID)
+  case equivocation, impersonation
+
+  func title(in world: World) -> String {
+    let primary: String = world.settings.protocol.terms.primary
+    return switch self {
+    case .request: "send a request"
+    case .preparedRequest: "let a request reach every replica first"
+
+    case .answeredRequest: "let a request finish first"
+    case .proposal: "let the \(primary) propose a request first"
+    case .crashAfterProposal: "crash the \(primary) once it has proposed a request"
+    case .repair: "let a request wait, and then heal the links"
+    case .crashAfterRequest(let id): "execute a request first, and crash \(id)"
+    case .viewChange: "crash the \(primary), so that it is replaced"
+    case .viewChangeWithRequest: "replace the \(primary) while a request is under way"
+    case .checkpoint: "send requests up to a checkpoint"
+    case .fullLog: "send more requests than the log holds"
+    case .crash(let id): "crash \(id) first, and execute a request"
+    case .laggingReplica(let id): "cut \(id) off while requests execute"
+    case .equivocation: "make the \(primary) equivocate"
+    case .impersonation: "make the \(primary) equivocate and forge votes"
+    }
+  }
+
+  /// Adds the commands of a fault, and those that bring the situation about unless it arises anyway.
+  func setUp(_ fault: [Command], in script: inout CommandScript) {
+    prepare(&script)
+    script.add(fault)
+    switch self {
+    case .proposal, .preparedRequest, .answeredRequest, .crash: break
+    case .request, .crashAfterRequest: script.ensureRequest()
+    case .crashAfterProposal: Situation.proposal.setUp([.crash(script.primary)], in: &script)
+    case .repair:
+      script.ensureRequest()
+      script.add([.run(script.world.settings.viewChangeTimeout.doubled(2)), .heal(nil)])
+    case .viewChange, .viewChangeWithRequest: replacePrimary(&script)
+    case .checkpoint: script.request(upTo: script.nextCheckpoint)
+    case .fullLog:
+      let watermarks: [SequenceNumber] = script.world.summaries.compactMap(\.watermarks?.upperBound)
+      script.request(upTo: (watermarks.max() ?? .zero).number + 1)
+    case .laggingReplica(let id):
+      let links: LinkPattern = LinkPattern(from: .replica(id), to: nil, bothWays: true)
+      script.add([.cut(links)])
+      if script.world.settings.protocol.hasCheckpoints {
+        script.request(upTo: script.nextCheckpoint)
+      }
+      script.ensureRequest()
+      script.finishRequests()
+      // Healing the links also removes a fault of single messages on them.
+      script.add([.heal(links)] + fault.filter { $0.linkPattern != nil })
+      script.ensureRequest()
+    case .equivocation, .impersonation: equivocate(&script)
+    }
+  }
+
+  private func prepare(_ script: inout CommandScript) {
+    switch self {
+    case .preparedRequest:
+      script.ensureRequest()
+      let n: SequenceNumber = script.world.lastSequence.next
+      let phases: [Milestone] = Milestone.all(in: script.world.settings.protocol)
+      let phase: Milestone = phases.contains(.prepared) ? .prepared : phases[0]
+      script.run { world in world.correctReplicas.allSatisfy { world.hasReached(phase, n, at: $0) }
+      }
+
+    case .answeredRequest:
+      script.ensureRequest()
+      script.finishRequests()
+    case .proposal:
+      script.ensureRequest()
+      let last: SequenceNumber = script.world.lastSequence
+      script.run { $0.lastSequence > last }
+    case .crashAfterRequest(let id) where !script.world.isCrashed(id):
+      script.ensureRequest()
+      script.finishRequests()
+      script.add([.crash(id)])
+    case .crash(let id) where !script.world.isCrashed(id):
+      script.add([.crash(id)])
+      script.ensureRequest()
+      script.finishRequests()
+    default: break
+    }
+  }
+
+  private func replacePrimary(_ script: inout CommandScript) {
+    guard !script.world.clusterView.isChanging else { return }
+    let view: View = script.world.clusterView.view
+    func isReplaced() -> Bool {
+      script.time { world, events in
+        events.contains { if case .observed(_, .view) = $0.kind { true } else { false } }
+          && world.clusterView.view > view
+      } != nil
+    }
+    guard !isReplaced() else { return }
+    if script.world.isCrashed(script.primary) {
+      script.ensureRequest()
+    } else if self == .viewChange {
+      Situation.request.setUp([.crash(script.primary)], in: &script)
+    } else if script.world.settings.protocol.hasCertificates {
+      // A crash would be a second fault, where only one may be tolerated.
+      let commits: LinkPattern = LinkPattern(
+        from: nil, to: nil, only: MessageFilter(.commit, views: view...view))
+      Situation.request.setUp([.cut(commits)], in: &script)
+    } else {
+      Situation.preparedRequest.setUp([.crash(script.primary)], in: &script)
+    }
+  }
+
+  private func equivocate(_ script: inout CommandScript) {
+    let (primary, start): (ReplicaID, World) = (script.primary, script.world)
+    if start.clients.contains(where: { $0.outstandingRequest.flatMap(start.proposedDigest) != nil })
+    {
+      script.finishRequests()
+    }
+    let world: World = script.world
+    let shares: [Equivocation.GroupProposal] =
+      self == .impersonation ? EquivocationPlan.sharesAgainstLastBackup(of: primary, in: world) : []
+    var events: [TraceEvent] = script.add(
+      [.equivocate(primary, Equivocation(shares: shares, votes: true))]
+        + world.requestsForEquivocation)
+    guard let deceived = shares.last else { return }
+    events += script.run { $0.conflictingProposals(of: primary) != nil }
+    let victim: Principal = .replica(deceived.replicas[0])
+    for case .send(_, .prePrepare(let proposal, _), _, victim, _) in events.map(\.kind) {
+      let (view, n, name): (View, SequenceNumber, DigestName) = (
+        proposal.view, proposal.sequence, .requests([deceived.request])
+      )
+      for claim in shares[0].replicas.prefix(world.cluster.quorum - 2) {
+        script.add(
+          [.prepare(view, n, name), .commit(view, n, name)].map {
+            .forge(Forgery(from: primary, to: victim, claim: claim, content: $0))
+          })
+      }
+    }
+  }
+}

@@ -1,0 +1,117 @@
+internal import Cells
+internal import Language
+internal import Simulation
+
+/// The contents of the What if menu, and the places in it that take a click.
+extension WhatIfWindow {
+  func listContent(in scene: Scene) -> ListContent {
+    let width: Int = min(max(scene.display.size.columns, minimumBigModeSize.columns) - 4, 88)
+    var lines: [ListContent.Line] = []
+    for (index, item) in items.enumerated() {
+      if filter.isEmpty, let group = item.group, index == 0 || items[index - 1].group != group {
+        lines.append(.init(spans: [Span(group, Style(.label, .bold))], itemIndex: nil))
+      }
+      let isNear: Bool =
+        abs(index - selectedItemIndex) <= max(scene.display.size.rows, minimumScreenSize.rows)
+      lines.append(.init(spans: isNear ? line(index, width, scene) : [], itemIndex: index))
+    }
+    let hints: [String] =
+      fieldCount > 1
+      ? ["Tab: next field  ← →: change it  ", "Tab ← →: change  "]
+      : fieldCount == 1
+        ? ["← →: set-up  Tab: edit  0-9: replica  ", "← →: set-up  "]
+        : ["Tab: edit  0-9: replica  "]
+    return ListContent(
+      title: "What if"
+        + (filter.isEmpty ? " (type a few letters to search)" : filter.titleSuffix(scene.glyphs)),
+      lines: lines, selectedIndex: selectedItemIndex, detail: detail(scene, width),
+      keyHints: firstFitting(
+        width - 2, (hints + [""]).map { scene.asciiIfNeeded("Enter: apply  \($0)Esc: close") }),
+      minimumWidth: width, fillsHeight: true)
+  }
+
+  private func line(_ index: Int, _ width: Int, _ scene: Scene) -> [Span] {
+    let item: MenuItem = items[index]
+    if case .messages(let fault) = item.effect {
+      let values: [String] = fault.fieldValues(in: scene.world)
+      return ["  "]
+        + values.indices.flatMap {
+          [
+            Span(MessageFault.fieldLabels[$0]),
+            fieldSpan(values[$0], isSelected: index == selectedItemIndex && $0 == field, scene),
+          ]
+        }
+    }
+    var isAvailable: Bool = true
+    if index == selectedItemIndex {
+      isAvailable = plan?.problem == nil
+    } else if case .commands(let commands) = item.effect, item.situation == nil {
+      isAvailable = commands.first.flatMap(scene.world.validationError) == nil
+    }
+    let (mark, style): (String, Style) =
+      item.isActive
+      ? (text(scene.glyphs.received), .fault)
+      : isAvailable ? (" ", .plain) : (text(scene.glyphs.rejected), .muted)
+    let tag: String =
+      width < 56 ? "" : " " + (item.isActive ? "active" : isAvailable ? item.tag : "unavailable")
+    let title: String = "\(mark) \(item.title.escapingControlCharacters)".truncated(
+      toColumns: width - tag.columns, ellipsis: text(scene.glyphs.ellipsis))
+    return [Span(title.leftAligned(width - tag.columns), style), Span(tag, .muted)]
+  }
+
+  private func fieldSpan(_ value: String, isSelected: Bool, _ scene: Scene) -> Span {
+    Span(
+      isSelected
+        ? text(scene.glyphs.arrowLeft) + value + text(scene.glyphs.arrowRight) : "[\(value)]",
+      Style(.key))
+  }
+
+  private func detail(_ scene: Scene, _ width: Int) -> [[Span]] {
+    guard let item = selectedItem, let plan else { return [[Span(filter.noMatchMessage)]] }
+    var lines: [[Span]] = []
+    if let setUp = plan.setUp {
+      lines.append([
+        Span("Set-up: ", .label),
+        fieldSpan(item.acceptsSetUp ? setUp : "none", isSelected: field == inlineFieldCount, scene),
+      ])
+    }
+    if let problem = plan.problem {
+      lines.append([Span(scene.keys.replacingKeyNames("unavailable: \(problem)"), .fault)])
+    } else {
+      lines.append([
+        Span(": ", .label),
+        Span(
+          plan.commands.isEmpty ? plan.lines.joined(separator: "; ") : plan.commands.summary,
+          Style(.key)),
+      ])
+      if let reason = item.lateStartReason {
+        lines.append([Span("starts later: \(reason)", .fault)])
+      }
+    }
+    guard case .messages(let fault) = item.effect else { return lines + [[Span(item.explanation)]] }
+    // A narrow screen cuts the line itself off.
+    return lines + [width < 66 ? line(selectedItemIndex, width, scene) : [Span(fault.explanation)]]
+  }
+
+  /// A click on a field of the selected line changes it, and one elsewhere in that line applies it.
+  mutating func click(at position: Position, _ context: inout ActionContext) {
+    let content: ListContent = listContent(in: context.scene)
+    let layout: ListWindowLayout = ListWindowLayout(content, in: context.layout.tabArea)
+    if layout.detailRegion.contains(position) {
+      let isOnSetUp: Bool = plan?.setUp != nil && position.y == layout.detailRegion.y
+      return isOnSetUp ? change(field: inlineFieldCount, by: 1, &context) : apply(&context)
+    }
+    guard let row = layout.list.index(at: position), let index = content.lines[row].itemIndex else {
+      return
+    }
+    var x: Int = layout.list.region.x
+    for (number, span) in content.lines[row].spans.enumerated()
+    where index == selectedItemIndex && inlineFieldCount > 0 {
+      if number > 0, number.isMultiple(of: 2), (x..<x + span.columns).contains(position.x) {
+        return change(field: number / 2 - 1, by: 1, &context)
+      }
+      x += span.columns
+    }
+    click(line: index, &context)
+  }
+}

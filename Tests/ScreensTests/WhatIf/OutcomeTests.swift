@@ -1,0 +1,184 @@
+import Cells
+import Language
+import PBFT
+import Scenarios
+import Simulation
+import Testing
+
+@testable import Screens
+
+@Suite struct `The outcome` {
+  @Test(arguments: [
+    (
+      "brepl\nO",
+      [
+        "alice resends the request", "the stored reply again, without a second execution",
+        "no view change",
+      ]
+    ),
+    ("blose new\nO", ["in view 2", "NEW-VIEWs from R1 are lost", "the timeout doubles to 4 s"]),
+    (
+      "bomi\nO",
+      [
+        "R0, R2 and R3 recompute the re-proposals (O) and reject the NEW-VIEW of R1",
+        "Why view 2 keeps A",
+      ]
+    ),
+    (
+      "bsig\nO",
+      [
+        "Agreement is violated", "R3 accepts what R0 sends in the name of R1",
+        "The rule `authentic` is disabled",
+      ]
+    ),
+    (
+      "bquo\nO",
+      ["two quorums of 2 need not share a correct replica", "The quorums share only Byzantine R0"]
+    ),
+    ("b5\nO", ["5 replicas still tolerate f = 1, with quorums of 4"]),
+    (
+      "blose che\nO",
+      ["CHECKPOINTs are lost", "the log is full at H = 10", "view changes do not help"]
+    ),
+    ("dO", ["after 0.87 s, with no view change", "Without faults it would take 0.37 s"]),
+  ])
+  func `a lecturer's question is answered within 15 keys`(keys: String, answer: [String]) throws {
+    var driver = try ScreenDriver("")
+    #expect(keys.count <= 15)
+    try driver.ask(keys)
+    driver.expectPhrases(answer)
+  }
+
+  @Test(arguments: [
+    (
+      "", "cO",
+      [
+        "after 3.59 s, in view 1",
+        "The primary R0 has crashed, so R1, R2 and R3 time out; R1 takes over.",
+      ]
+    ),
+    ("", "3cO", ["R3 has crashed, but R0, R1 and R2 are a quorum"]),
+    ("", "2c3cO", ["for 60 s", "Only R0 and R1 are running, and a quorum is 3", "`restart R2`"]),
+    ("", "3fO", ["R3 asks for a new view, but the others join only once 2", "R3 is left behind"]),
+    ("", "blose new once\nO", ["in view 1", "lost NEW-VIEWs are sent again"]),
+    ("", "bhides\nO", ["COMMITs are lost, so", "although R3 hides prepared certificates"]),
+    (
+      "", "OcO",
+      [
+        "no request was waiting, so a client has sent one", "bob gets a result",
+        "Why view 1 keeps A",
+      ]
+    ),
+    ("", "c)OO", ["in view 1", "The primary R0 has crashed"]),
+    ("", "a:run 3s\ncO", ["Both pending requests", "in view 1"]),
+    ("", ":delay R0>alice 90s\n:delay REPLY *>* 90s\nO", ["alice gets a result after 90"]),
+    ("", "eO", ["R0 proposes conflicting requests and then falls silent"]),
+    ("", "bsplit heal\nO", ["A partition separates", "the links are healed"]),
+    ("", "nO", ["chooses the order for all replicas"]),
+    ("", "breplay\nO", ["without a second execution", "a repeated vote counts only once"]),
+    ("", "3dO", ["the others are a quorum without R3"]),
+    ("", "bcli backup\nO", ["R3 forwards the request to the primary"]),
+    ("", "bread\nO", ["answer the read directly"]), ("", "bbatch\nO", ["at seq 2 and"]),
+    ("", "bjoins\nO", ["adopt the new membership"]),
+    ("T=100ms", "O", ["The request takes longer than the timeout"]),
+    ("n=7", "c1cO", ["in view 2", "the next primary R1 has crashed"]),
+    ("protocol=vr", "cO", ["in view 1", "R1 takes over"]),
+    ("protocol=vr", "eO", ["VR tolerates only crashes"]),
+    ("protocol=paxos", "cO", ["in ballot 1.1", "The leader R0 has crashed"]),
+    ("protocol=paxos heartbeat=500ms", "2cO", ["with no election"]),
+  ])
+  func `it states the result and its reasons`(settings: String, keys: String, answer: [String])
+    throws
+  {
+    var driver = try ScreenDriver(settings)
+    try driver.ask(keys)
+    driver.expectPhrases(answer)
+  }
+
+  @Test(arguments: ["cO", "brepl\nO"]) func `the left arrow returns to the question`(keys: String)
+    throws
+  {
+    var driver = try ScreenDriver("")
+    try driver.ask(keys)
+    driver.press(.left)
+    #expect(
+      driver.model.history.step == 2 && driver.model.overlay == nil && driver.model.history.end > 40
+    )
+  }
+
+  @Test func `the mouse reaches the outcome, a turning point and the question`() throws {
+    var driver = try ScreenDriver("", "crash R0")
+    for text in ["O outcome", "takes over", "view 1 starts", "view 1 starts"] {
+      try driver.click(on: text)
+    }
+    #expect(
+      driver.model.world.summaries.filter { $0.isActive && $0.view == View(1) }.map(\.id) == [
+        driver.model.replica
+      ])
+    let step = driver.model.history.step
+    for text in ["O outcome", "takes over", "back to the question", "back to the question"] {
+      try driver.click(on: text)
+    }
+    #expect(driver.model.history.step == step)
+  }
+
+  @Test func `the remedy leads to the next outcome`() throws {
+    var driver = try ScreenDriver("")
+    try driver.ask("2c3cO\n\n")
+    driver.expectPhrases(["alice gets a result", "R2 restarts and catches up"])
+  }
+
+  @Test(arguments: ["cOU", "cOyU", "bsig\nOU", "bsig\nU", "2cO\nU"])
+  func `U takes the whole question back`(keys: String) throws {
+    var driver = try ScreenDriver("")
+    try driver.ask(keys)
+    #expect(driver.model.world.faultCount == 0 && driver.model.history.branches.count == 2)
+    try driver.ask("O")
+    driver.expectPhrases(["alice gets a result after 0.37 s", "4 replicas tolerate f = 1"])
+  }
+
+  @Test func `a jump that finds nothing says what happens instead, and stays put`() throws {
+    var driver = try ScreenDriver("")
+    try driver.ask("d)")
+    driver.expectPhrases(["there is no new view", "instead: alice gets a result after 0.87 s"])
+    #expect(driver.model.history.end == 2)
+  }
+
+  @Test func `long work shows progress, and Esc leaves the run as it was`() throws {
+    var driver = try ScreenDriver("", "crash R2", "crash R3")
+    driver.model.workQueue.runsWorkInSlices = true
+    driver.type("O")
+    driver.runPendingWork(milliseconds: 1)
+    driver.expectPhrases(["looking for the outcome", "Esc stops"])
+    driver.press(.escape)
+    #expect(!driver.model.isWorking && driver.model.history.end == 3)
+  }
+
+  @Test func `an unsolved exercise gets no remedy, and no command is counted`() throws {
+    var driver = try ScreenDriver.exercise()
+    try driver.ask("O")
+    driver.expectPhrases(["alice is left waiting", "0 of 1 commands"])
+    #expect(!driver.shows("heal"))
+    try driver.ask("\n")
+    #expect(driver.shows("Turning points") && !driver.shows("heal"))
+    try driver.ask("bheal\nO")
+    #expect(driver.model.hasSolvedTask)
+  }
+
+  @Test func `a user's own binding of the key wins`() throws {
+    var driver = try ScreenDriver("")
+    driver.model.preferences.keys.bind(.character("O"), to: "step")
+    try driver.ask("b\n")
+    driver.expectPhrases(["type :outcome"])
+    try driver.ask("O")
+    #expect(driver.model.history.step == 3 && driver.model.overlay == nil)
+  }
+
+  @Test func `plain mode asks and answers in words`() throws {
+    var driver = try ScreenDriver("")
+    let answer = driver.plainAnswer("what-if quorum", "outcome")
+    #expect(answer.hasPrefix("Outcome: Agreement is violated"))
+    #expect(answer.contains("COMMITs that let R3 execute B: R0 and R3 (the protocol requires 3)."))
+    #expect(answer.hasSuffix("goto 4  # back to the question"))
+  }
+}

@@ -1,0 +1,59 @@
+import Cells
+import Language
+import PBFT
+import Scenarios
+import Simulation
+import Testing
+
+@testable import Screens
+
+extension ScreenDriver {
+  /// Types one key for each character, with a line feed for Enter, and starts any cluster that is asked for.
+  mutating func ask(_ keys: String) throws {
+    for character in keys {
+      guard
+        case .startCluster(let configuration, let commands) = press(
+          character == "\n" ? .enter : .character(character))
+      else { continue }
+      self = try ScreenDriver(configuration.text.replacing(" scheme=ideal", with: ""))
+      if !commands.isEmpty { model.continueNewCluster(with: commands) }
+    }
+  }
+
+  var menu: WhatIfWindow? { model.window as? WhatIfWindow }
+
+  /// Checks that the screen shows each phrase, wherever its lines break.
+  func expectPhrases(_ phrases: [String], sourceLocation: SourceLocation = #_sourceLocation) {
+    let screen = draw(model, size).text
+    for phrase in phrases {
+      #expect(screen.containsWords(phrase), "\(phrase)\n\(screen)", sourceLocation: sourceLocation)
+    }
+  }
+
+  /// Enters lines in plain mode, and returns what the last one prints.
+  mutating func plainAnswer(_ lines: String...) -> String {
+    var output: [String] = []
+    for line in lines {
+      output = []
+      _ = model.handleLine(line) { output.append($0) }
+      model.finishSearch(clock: { .seconds(0) }, output: { output.append($0) })
+    }
+    return output.joined(separator: "\n")
+  }
+
+  /// Opens an exercise in which `heal` ends a partition, at its task.
+  static func exercise() throws -> ScreenDriver {
+    let text = """
+      partition R0 R1 | R2 R3 alice
+      request alice append x a
+      task "Get alice a result."
+      goal alice/1 accepted
+      allow heal cut
+      limit 1 command
+      """
+    var driver = try ScreenDriver(lesson: Lesson(Scenario(parsing: text)))
+    driver.resize(80, 24)
+    driver.type(" ")
+    return driver
+  }
+}

@@ -1,0 +1,130 @@
+import Cells
+import Language
+import PBFT
+import Scenarios
+import Simulation
+import Testing
+
+@testable import Screens
+
+@Suite struct `The What if menu` {
+  @Test(arguments: [
+    ("2b", "crash R2"), ("b3", "crash R3"), ("bbackup dies", "crash R3"), ("bcrash r2", "crash R2"),
+    ("2bleader crash", "crash R0"),
+    ("blose commit to r3", "cut COMMIT *>R3"), ("b2delay prepare", "delay PREPARE R2>* 500ms"),
+    ("bhold commits from r1", "hold every COMMIT R1>*"),
+    ("blose commits to all but r3", "cut COMMIT *>R0 v0; cut COMMIT *>R1 v0; cut COMMIT *>R2 v0"),
+    ("blose replies to bob always", "cut REPLY *>bob"), ("blose req", "drop each REQUEST *>*"),
+    ("jb", "drop each REQUEST alice>R0"), ("bwrong reply", "misbehave R0 lie-to-clients"),
+    ("bWhat if there are seven nodes?", "set n=7"), ("bsingle reply", "rule reply-quorum off"),
+    ("bf+1 quorum", "rule quorum off; equivocate R0 votes; request bob append x 2"),
+    ("cblose new", "cut NEW-VIEW *>* v1"), ("b3 rep", "rule cluster-size off"), ("b10", "set n=10"),
+    ("b16", "set n=16"),
+    ("b20%", "lose *>* 20%"), ("blose commit 5%", "lose COMMIT *>* 5%"),
+    ("bdelay commit 2s", "delay COMMIT *>* 2s"),
+    ("cbreboo", "restart R0"),
+    ("blie3", "misbehave R3 lie-to-clients"), ("bdeman", "misbehave R3 ask-for-view v5"),
+    ("2blose commit", "cut COMMIT R2>*"), ("2blose pre-p", "cut PRE-PREPARE *>R2"),
+  ])
+  func `the search and the selection choose the commands`(keys: String, commands: String) throws {
+    var driver = try ScreenDriver("")
+    try driver.ask(keys)
+    #expect(driver.menu?.plan?.lines.joined(separator: "; ") == commands)
+    driver.expectPhrases([commands])
+  }
+
+  @Test func `the arrows and Tab change the fields of the general entry`() throws {
+    var driver = try ScreenDriver("")
+    try driver.ask("blose commit")
+    driver.press(.left, .backTab, .right, .backTab, .right, .right, .enter)
+    #expect(driver.commands == ["lose COMMIT R1>R0 33%"] && driver.model.overlay == nil)
+  }
+
+  @Test func `clicks change a field, decline the set-up and apply`() throws {
+    var driver = try ScreenDriver("")
+    try driver.ask("blose new")
+    for text in ["[anyone]", "Set-up", "cut NEW-VIEW"] { try driver.click(on: text) }
+    #expect(driver.commands == ["cut NEW-VIEW R0>* v1"])
+  }
+
+  @Test func `an unavailable item says why, and an active one is marked`() throws {
+    var driver = try ScreenDriver("")
+    try driver.ask("cb\n")
+    driver.expectPhrases(["● the primary R0 crashes", "unavailable:"])
+    #expect(driver.commands == ["crash R0"] && driver.model.notice?.isError == true)
+  }
+
+  @Test(arguments: [Key.character(":"), .tab]) func `a command can be edited at the prompt`(
+    _ key: Key
+  ) throws {
+    var driver = try ScreenDriver("")
+    driver.press(.character("1"), .character("b"), key)
+    #expect(driver.shows(": crash R1█"))
+  }
+
+  @Test func `it finds lessons and the demos of rules`() throws {
+    var driver = try ScreenDriver("")
+    driver.model.scenarioLibrary.demos = [
+      DemoFile(
+        name: "8-the-client", path: "8.pbft", title: "Pigeonholes", lessonStopCount: 1,
+        kind: .lesson),
+      DemoFile(name: "committed", path: "c.pbft", title: "", lessonStopCount: 1, kind: .rule),
+    ]
+    try driver.ask("bpigeon")
+    #expect(driver.shows("lesson 8"))
+    #expect(driver.press(.enter) == .open("8.pbft"))
+    driver.press(.escape)
+    try driver.ask("bno commit")
+    #expect(driver.press(.enter) == .openAtEnd("c.pbft"))
+    driver.press(.right, .enter)
+    #expect(driver.commands == ["rule committed off"])
+  }
+
+  @Test(arguments: [
+    ("", ""), ("", "c)"), ("protocol=vr", ""), ("protocol=paxos", "O"),
+    ("auth=macs clients=1", "2"), ("spare=1", "4"), ("", "c1c2c3c"),
+  ])
+  func `every item gives the commands that it shows, or says why it cannot`(
+    settings: String, keys: String
+  ) throws {
+    var driver = try ScreenDriver(settings)
+    try driver.ask(keys + "b")
+    let before = driver.model.history.step
+    for item in MenuCatalogue(.init(replica: driver.model.replica), in: driver.model).items
+    where !item.isSpecialised {
+      let plan = item.plan(in: driver.model)
+      guard plan.problem == nil, plan.effect == .none else { continue }
+      var model = driver.model
+      model.ask(plan.commands, explanation: nil)
+      #expect(model.overlay == nil && model.history.step > before, "\(item.title)")
+      #expect(
+        try plan.lines.map { try Command(parsing: $0, in: Vocabulary(model.world.configuration)) }
+          == plan.commands)
+    }
+  }
+
+  @Test func `an exercise gets no set-up, and no command that it forbids`() throws {
+    var driver = try ScreenDriver.exercise()
+    try driver.ask("b\n")
+    #expect(!driver.model.world.isCrashed(ReplicaID(0)) && driver.shows("unavailable"))
+    try driver.ask("lose che")
+    #expect(driver.menu?.plan?.lines == ["cut CHECKPOINT *>*"])
+  }
+
+  @Test(arguments: ["", "N"]) func `a client is selected like a replica`(tab: String) throws {
+    var driver = try ScreenDriver("")
+    try driver.ask(tab)
+    driver.press(.backTab)
+    try driver.ask("ndf")
+    #expect(driver.commands == ["request bob append x 2", "delay bob>* 500ms", "fire bob retry"])
+    try driver.ask("blose repl always")
+    #expect(driver.menu?.plan?.lines == ["cut REPLY *>bob"])
+    driver.press(.escape, .character("c"))
+    #expect(driver.shows("bob is selected, not a replica"))
+    driver = try ScreenDriver("")
+    try driver.ask("O" + tab)
+    if tab.isEmpty { driver.press(.escape) }
+    try driver.click(on: tab.isEmpty ? "alice got" : "alice")
+    #expect(driver.model.selection == .client(ClientID(0)))
+  }
+}
