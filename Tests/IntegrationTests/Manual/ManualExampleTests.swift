@@ -121,7 +121,7 @@ import Testing
     for line in try ManualPage("Tutorial").text.split(separator: "\n") {
       if line.hasPrefix("Press ") {
         keys += ManualPage.codeSpans(line.prefix { $0 != "." }).map {
-          ["→": "right", "↓": "down", "Home": "home"][$0] ?? $0
+          ["→": "right", "↓": "down", "Enter": "enter"][$0] ?? $0
         }
       } else if let name = line.firstMatch(of: #/pictures\/(.+)\.svg/#)?.output.1 {
         screenshotCount += 1
@@ -129,7 +129,7 @@ import Testing
         #expect(screenshotList.contains("\(name) demos/pictures/tutorial.session \(arguments)"))
       }
     }
-    #expect(screenshotCount == 8)
+    #expect(screenshotCount == 7)
   }
 
   @Test func `the tutorial's saved session produces the same output as a new session`()
