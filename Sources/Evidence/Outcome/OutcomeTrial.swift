@@ -30,6 +30,8 @@ package struct OutcomeTrial: Sendable {
   private var pending: Set<RequestName>?
   /// Whether the report is yet to start, with the first of those requests.
   private var awaitsRequest: Bool
+  /// The pending requests may be past the reach of a fault that has just been injected, so the next one is followed too.
+  private var awaitsNextRequest: Bool
   /// The run goes on at least until this time, at which a diagnosis expects a result.
   private var earliestEnd: Instant
   /// The last state that is worth showing if nothing of interest follows it.
@@ -47,6 +49,8 @@ package struct OutcomeTrial: Sendable {
     awaitsRequest = history.world.loadInterval != nil
     let requests: [RequestName] = awaitsRequest ? history.world.pendingRequests : []
     pending = requests.isEmpty ? nil : Set(requests)
+    awaitsNextRequest =
+      !requests.isEmpty && history.recordedAction(after: history.step - 1)?.isCommand == true
   }
 
   package var time: Instant { world.now }
@@ -90,7 +94,7 @@ package struct OutcomeTrial: Sendable {
       return ending
     }
     if isCommand, pending == nil, world.step <= latestStart, world.violations.isEmpty,
-      world.isAtRest
+      history.recordedAction(after: world.step - 1)?.isCommand != true, world.isAtRest
     {
       report = RunReport(from: world, following: nil)
     }
@@ -100,6 +104,7 @@ package struct OutcomeTrial: Sendable {
       history.advance(&world), report.findings.count
     )
     if awaitsRequest, let before { startReport(ifRequestIn: events, before) }
+    if awaitsNextRequest, world.step > history.step { followNextRequest(in: events) }
     if case .command(let command) = action {
       if command.isWorkload { workload.append((world.now, command)) } else { hasFaults = true }
     }
@@ -119,11 +124,23 @@ package struct OutcomeTrial: Sendable {
     }
   }
 
+  private mutating func followNextRequest(in events: [TraceEvent]) {
+    for case .observed(_, .requested(let request)) in events.map(\.kind) {
+      report.follow(RequestName(request))
+      awaitsNextRequest = false
+    }
+  }
+
+  private var isAnswered: Bool {
+    report.requests.isComplete
+      && (!awaitsRequest && !awaitsNextRequest || world.loadInterval == nil)
+  }
+
   /// The first violation is often a precursor of a fork, so the run looks further for that.
   private mutating func updateFallback(hasNewFinding: Bool) {
     if hasNewViolation {
       if fallback?.world.gravestViolation != world.gravestViolation { fallback = (world, report) }
-    } else if !report.requests.isComplete || awaitsRequest {
+    } else if !isAnswered {
       fallback = nil
     } else if fallback == nil || hasNewFinding || report.lastAdvance.step == world.step {
       fallback = (world, report)
@@ -136,7 +153,6 @@ package struct OutcomeTrial: Sendable {
   }
 
   private mutating func ending(beforeCommand: Bool, _ next: PendingEvent?) -> Outcome.Ending? {
-    let isAnswered: Bool = report.requests.isComplete && !awaitsRequest
     // A command that was recorded for this instant belongs to the question.
     if beforeCommand, world.now == history.world.now { return nil }
     if let fork = world.gravestViolation, fork.invariant == .agreement { return .violated(fork) }
@@ -149,7 +165,7 @@ package struct OutcomeTrial: Sendable {
         ? nil : isAnswered ? .settled : .stalled(for: nil)
     }
     let end: Instant = max(report.lastAdvance.time + Self.stallTime, earliestEnd)
-    guard due > end, !awaitsRequest || world.loadInterval == nil else { return nil }
+    guard due > end, isAnswered || !report.requests.isComplete else { return nil }
     return isAnswered
       ? .settled
       : .stalled(

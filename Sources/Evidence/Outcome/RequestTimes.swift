@@ -13,7 +13,7 @@ package struct RequestTimes: Sendable {
   private var starts: [RequestName: (time: Instant, messageCount: Int)] = [:]
   private var messageCount: Int = 0
   /// The requests to measure; nil for all.
-  let followed: Set<RequestName>?
+  var followed: Set<RequestName>?
 
   init(following followed: Set<RequestName>?) { self.followed = followed }
 

@@ -15,6 +15,8 @@ package struct RunFinding: Hashable, Sendable {
     case rejected(Message.Kind, Rule)
     /// A vote arrived before its PRE-PREPARE, and was kept.
     case earlyVote
+    /// A message arrived at a crashed replica.
+    case missedWhileDown
     case impersonation(by: ReplicaID, isAccepted: Bool)
     case requestRelayed, readAnswered, executedTentatively
     case requestResent, replyResent, repeatSkipped
@@ -35,6 +37,16 @@ package struct RunFinding: Hashable, Sendable {
   /// The senders of the messages; for an impersonation, the claimed senders.
   package internal(set) var senders: [Principal] = []
   package internal(set) var count: Int = 0
+  /// The links over which the messages were sent.
+  package internal(set) var links: [Link] = []
+
+  /// Returns the part of the finding on other links, with an upper bound for its count; nil if there is none.
+  package func without(_ excluded: [Link]) -> RunFinding? {
+    var rest: RunFinding = self
+    rest.links.removeAll(where: excluded.contains)
+    (rest.senders, rest.nodes) = (rest.links.map(\.from).uniqued(), rest.links.map(\.to).uniqued())
+    return rest.links.isEmpty ? nil : rest
+  }
 
   package var isRejectedNewView: Bool {
     if case .rejected(.newView, _) = kind { true } else { false }

@@ -41,7 +41,8 @@ package struct RunReport: Sendable {
   package private(set) var lastAdvance: (step: Int, time: Instant)
   private var findingIndices: [RunFinding.Kind: Int] = [:]
   private var lost: Set<Transmission> = []
-  private let longestLatency: Duration
+  /// The links of each finding, by its index.
+  private var knownLinks: [Int: Set<Link>] = [:]
 
   init(from world: World, following followed: Set<RequestName>?) {
     (startStep, requests, lastAdvance) = (
@@ -50,14 +51,13 @@ package struct RunReport: Sendable {
     lastSequence = world.correctReplicas.map(world.lastExecuted).max() ?? .zero
     view = world.clusterView.enteredView ?? View(0)
     viewOfLastResult = view
-    longestLatency = Duration(
-      microseconds: world.configuration.mostLatency.microseconds
-        + world.configuration.maxPrepareDelay.microseconds)
   }
 
   package subscript(kind: RunFinding.Kind) -> RunFinding? {
     findingIndices[kind].map { findings[$0] }
   }
+
+  mutating func follow(_ name: RequestName) { requests.followed?.insert(name) }
 
   /// Adds the events of the step that led to `world`; `before` is needed only for a timeout.
   mutating func add(_ events: [TraceEvent], in world: World, before: World?) {
@@ -152,9 +152,12 @@ package struct RunReport: Sendable {
       note(.network(.held, message.kind), event, at: to, from: from)
     case .duplicate(_, _, let message, let from, let to, _):
       note(.network(.duplicated, message.kind), event, at: to, from: from)
-    case .send(_, let message, let from, let to, let arrival?)
-    where arrival > event.time + longestLatency && !world.isFaulty(node: from):
-      note(.network(.delayed, message.kind), event, at: to, from: from)
+    case .drop(_, _, let from, let to, .crashed): note(.missedWhileDown, event, at: to, from: from)
+    case .send(_, let message, let from, let to, .some):
+      let link: LinkState = world.links.faultEffects(for: message, on: Link(from, to))
+      if max(link.delay, link.jitter) > .seconds(0) {
+        note(.network(.delayed, message.kind), event, at: to, from: from)
+      }
     case .receive(_, let message, let from, let to, let result) where !world.isFaulty(node: to):
       let isRejected: Bool = result.verdict == .refused
       let isCounted: Bool = !isRejected && result.verdict != .nothingNew
@@ -193,6 +196,9 @@ package struct RunReport: Sendable {
       findings.append(RunFinding(kind: kind, step: event.step, time: event.time))
     }
     findings[index].count += 1
+    if let node, let sender, knownLinks[index, default: []].insert(Link(sender, node)).inserted {
+      findings[index].links.append(Link(sender, node))
+    }
     if let node, !findings[index].nodes.contains(node) { findings[index].nodes.append(node) }
     if let sender, !findings[index].senders.contains(sender) {
       findings[index].senders.append(sender)

@@ -16,8 +16,11 @@ extension DiagnosisFormatter {
   }
 
   /// Returns all causes in full, all in brief, and then ever fewer; empty if there is no cause.
-  func causeTexts(of wait: Wait, separator: String = "; ") -> [String] {
-    let facts: [Reason.Fact] = wait.causes.map(\.fact)
+  func causeTexts(of wait: Wait) -> [String] {
+    causeTexts(wait.causes.map(\.fact), separator: "; ")
+  }
+
+  func causeTexts(_ facts: [Reason.Fact], separator: String) -> [String] {
     guard !facts.isEmpty else { return [] }
     let sides: [[Principal]] =
       facts.contains { $0.topic == .cut }

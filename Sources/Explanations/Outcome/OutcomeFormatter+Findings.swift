@@ -18,7 +18,7 @@ extension OutcomeFormatter {
         defer { fates.append(fate) }
         return fates.contains(fate) ? nil : (finding, 1)
       case .lossRepaired(.status): return nil
-      case .requestRelayed: return (finding, 3)
+      case .requestRelayed, .missedWhileDown: return (finding, 3)
       case .command, .lossRepaired, .checkpointStable, .requestResent, .earlyVote:
         return (finding, 2)
       default: return (finding, 1)
@@ -56,6 +56,7 @@ extension OutcomeFormatter {
     case .readAnswered: return "\(clause(nodes, "answer")) the read directly, without ordering it"
     case .executedTentatively:
       return "\(clause(nodes, "execute")) tentatively, without waiting for COMMITs"
+    case .missedWhileDown: return "\(clause(nodes, "are", "is")) down when a message arrives"
     case .requestResent: return "\(clause(nodes, "resend")) the request"
     case .replyResent:
       return "\(clause(nodes, "send")) the stored reply again, without a second execution"

@@ -6,7 +6,10 @@ internal import Simulation
 /// Says why requests succeed without a view change.
 extension OutcomeFormatter {
   var reasonsInOneView: [String] {
-    let faults: [String] = nodeFaults + networkFaults
+    let down: [Principal] = interruptedReplicas
+    let faults: [String] =
+      (down.isEmpty ? [] : ["\(clause(down, "miss", "misses")) messages while down"]) + nodeFaults
+      + networkFaults
 
     let defences: String = defences.prefix(2).joined(separator: ", and ")
     let main: String = [faults.joinedAsList(), defences].filter { !$0.isEmpty }.joined(
@@ -15,7 +18,7 @@ extension OutcomeFormatter {
     let clauses: [String] =
       rules
       + (faults.isEmpty ? loneTimeouts + [main] : [main] + loneTimeouts).filter { !$0.isEmpty }
-      + restarts
+      + restarts(in: 0...)
       + descriptions {
         $0 == .membersChanged
           || faults.isEmpty

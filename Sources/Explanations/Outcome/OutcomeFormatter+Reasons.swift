@@ -49,7 +49,9 @@ extension OutcomeFormatter {
       clauses.append(missing)
     }
     clauses += descriptions { $0 == .replyResent }
-    let count: Int = startedViews.count
+    let count: Int = startedViews.count {
+      report[.viewStarted($0)]?.step ?? 0 > report.lastAdvance.step
+    }
     if count > 0 {
       clauses.append("\(pluralised(count, viewChangeNoun)) \(count == 1 ? "does" : "do") not help")
     }
@@ -72,87 +74,6 @@ extension OutcomeFormatter {
       return text(wait).map { "before the timeout, " + $0 }
     }
     return outcome.diagnosis?.waits.first.flatMap(text)
-  }
-
-  var restarts: [String] {
-    let restarted: [ReplicaID] = report.findings.compactMap { finding -> ReplicaID? in
-      switch finding.kind {
-      case .command(.restart(let id)), .command(.restartEmpty(let id)):
-        world.isCrashed(id) ? nil : id
-      default: nil
-      }
-    }.uniqued()
-    if restarted.count > 2 { return [clause(restarted.map(Principal.replica), "restart")] }
-    return restarted.map {
-      "\($0) restarts" + (report[.command(.restartEmpty($0))] == nil ? "" : " with an empty disk")
-        + (world.lastExecuted(of: $0) >= report.lastSequence ? " and catches up" : "")
-    }
-  }
-
-  /// The messages of faulty nodes that were rejected or forged, a NEW-VIEW first.
-  var rejections: [RunFinding] {
-    let all: [RunFinding] = report.findings.filter {
-      switch $0.kind {
-      case .rejected, .impersonation: true
-      default: false
-      }
-    }
-    return all.filter(\.isRejectedNewView) + all.filter { !$0.isRejectedNewView }
-  }
-
-  var disabledRules: [String] {
-    let rules: [Rule] = world.settings.rulesDisabledByUser
-    guard !rules.isEmpty else { return [] }
-    let (size, cluster): (Int, Cluster) = (world.settings.voteThresholds.quorum, world.cluster)
-    let canMissEachOther: Bool = 2 * size - cluster.replicaCount <= cluster.byzantineFaultsTolerated
-    return [
-      EventFormatter.disabledClause(rules)
-        + (canMissEachOther ? ", so two quorums of \(size) need not share a correct replica" : "")
-    ]
-  }
-
-  var nodeFaults: [String] {
-    let faults: [Guarantee.Fault] = world.guarantee.faults
-    let crashed: [Principal] = faults.filter { $0.isCrashed && !$0.wasEverByzantine }.map {
-      .replica($0.replica)
-    }
-    let clients: [String] = world.clients.map(\.id).compactMap { id in
-      world.fault(of: id).map { "\(id) \($0.title(under: world.settings))" }
-    }
-    return (crashed.isEmpty ? [] : ["\(clause(crashed, "have", "has")) crashed"])
-      + faults.filter { !crashed.contains(.replica($0.replica)) }.map(misbehaviour) + clients
-  }
-
-  /// Names a single faulty act, which the replica's state does not show, or else its lasting fault.
-  func misbehaviour(_ fault: Guarantee.Fault) -> String {
-    for case .command(let command) in report.findings.map(\.kind)
-    where fault.behaviours.allSatisfy({ $0 == .silence }) {
-      if case .forge(let forgery) = command, forgery.from == fault.replica {
-        return "\(fault.replica) forges messages"
-      }
-      if command == .corruptState(fault.replica) {
-        return "the state of \(fault.replica) is corrupted"
-      }
-    }
-    return formatter.faultyReplicaClause(fault)
-  }
-
-  var networkFaults: [String] { networkFaults { _ in true } }
-
-  /// Says what the network has done to some kinds of message.
-  func networkFaults(affecting isIncluded: (Message.Kind) -> Bool) -> [String] {
-    let sides: [[Principal]] = NetworkSummary(world).partitionSides.map {
-      $0.filter(\.isReplica).map(\.principal)
-    }
-    return RunFinding.Fate.allCases.compactMap { fate in
-      let findings: [RunFinding] = report.findings.filter {
-        if case .network(fate, let kind) = $0.kind { isIncluded(kind) } else { false }
-      }
-      if findings.isEmpty { return nil }
-      return fate == .lost && sides.count == 2 && !sides.contains([])
-        ? "a partition separates \(names(sides[1])) from \(names(sides[0]))"
-        : description(of: findings, fate)
-    }
   }
 
   func descriptions(where isIncluded: (RunFinding.Kind) -> Bool) -> [String] {

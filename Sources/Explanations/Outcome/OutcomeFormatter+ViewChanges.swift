@@ -7,45 +7,64 @@ internal import Simulation
 extension OutcomeFormatter {
   private struct Cause {
     let text: String
-    /// The Byzantine replicas that the text names.
-    var culprits: [ReplicaID] = []
+    let facts: [Reason.Fact]
+
+    /// The replicas whose faults the text names.
+    var culprits: [ReplicaID] {
+      facts.compactMap {
+        switch $0 {
+        case .misbehaves(let id, _), .primary(let id, _, .misbehaves),
+          .primary(let id, _, .crashed), .down(let id), .apart(let id, _):
+          id
+        default: nil
+        }
+      }
+    }
+  }
+
+  /// The first timeout for each view that the cluster has reached or passed.
+  private var timeouts: [(view: View, finding: RunFinding)] {
+    report.findings.reduce(into: []) { timeouts, finding in
+      guard case .timeout(let view, _) = finding.kind, view <= report.view,
+        !timeouts.contains(where: { $0.view == view })
+      else { return }
+      timeouts.append((view, finding))
+    }
   }
 
   var reasonsForViewChange: [String] {
-    var timeouts: [(view: View, finding: RunFinding, cause: Cause?)] = []
-    for finding in report.findings {
-      guard case .timeout(let view, let isForced) = finding.kind, view <= report.view,
-        !timeouts.contains(where: { $0.view == view })
-      else { continue }
-      timeouts.append(
-        (view, finding, isForced ? nil : report.statesBeforeTimeouts[view].flatMap(cause)))
+    let (timeout, rejection): (RunFinding?, RunFinding?) = (
+      timeouts.first?.finding, rejections.first
+    )
+    let events: [String] = [timeout, rejection].compactMap(\.self).sorted { $0.step < $1.step }.map(
+      description)
+    guard let first = timeout.flatMap({ cause(of: $0, besides: nil) }) else {
+      return disabledRules + nodeFaults + networkFaults + events + recovery(despite: [])
     }
-    let (first, rejection): (Cause?, RunFinding?) = (timeouts.first?.cause, rejections.first)
     // Several candidates of Multi-Paxos time out for the same reason.
     let second: Cause? =
-      rejection?.isRejectedNewView == true || formatter.protocol.hasBallots || first == nil
-      ? nil : timeouts.compactMap(\.cause).first { $0.text != first?.text }
-    let events: [String] = [timeouts.first?.finding, rejection].compactMap(\.self).sorted {
-      $0.step < $1.step
-    }.map(description)
-    var clauses: [String] = nodeFaults + networkFaults + events
-    var unnamed: [String] = []
-    if let first {
-      clauses =
-        ["\(first.text), so \(events[0])"] + events.dropFirst()
-        + (second.map { [$0.text] } ?? [])
-      let named: [Principal] =
-        (first.culprits + (second?.culprits ?? [])).map(Principal.replica)
-        + (rejection?.senders ?? [])
-      unnamed = world.guarantee.faults.filter {
-        $0.wasEverByzantine && !$0.hasLostState && !named.contains(.replica($0.replica))
-      }.map(misbehaviour)
+      rejection?.isRejectedNewView == true || formatter.protocol.hasBallots
+      ? nil
+      : timeouts.dropFirst().compactMap { cause(of: $0.finding, besides: first) }.first {
+        !first.text.contains($0.text)
+      }
+    let named: [Principal] =
+      (first.culprits + (second?.culprits ?? [])).map(Principal.replica)
+      + (rejection?.senders ?? [])
+    let unnamed: [Guarantee.Fault] = world.guarantee.faults.filter {
+      $0.wasEverByzantine && !$0.hasLostState && !named.contains(.replica($0.replica))
     }
-    let healing: RunFinding? = report[.command(.heal(nil))]
-    let isHealedFirst: Bool = healing?.step ?? .max < report[.viewStarted(report.view)]?.step ?? 0
-    if isHealedFirst, healing?.step ?? 0 > timeouts.first?.finding.step ?? 0 {
-      clauses.append("the links are healed")
-    }
+    return disabledRules + ["\(first.text), so \(events[0])"] + events.dropFirst()
+      + (second.map { [$0.text] } ?? []) + recovery(despite: unnamed)
+  }
+
+  /// Describes the start of the last view, and the repairs before and after it.
+  private func recovery(despite faults: [Guarantee.Fault]) -> [String] {
+    let end: Int = startedViews.last.flatMap { report[.viewStarted($0)]?.step } ?? 0
+    let start: Int = min(timeouts.first?.finding.step ?? 0, end)
+    let healing: Int? = report[.command(.heal(nil))]?.step
+    var clauses: [String] = restarts(in: start..<end)
+    if let healing, (start..<end).contains(healing) { clauses.append("the links are healed") }
     for case .lossRepaired(let kind) in report.findings.map(\.kind)
     where healing == nil && kind.role(in: formatter.protocol) == .elect {
       clauses.append("lost \(kind.pluralName) are sent again")
@@ -54,22 +73,14 @@ extension OutcomeFormatter {
       (timeouts.count > 1 && !formatter.protocol.hasBallots ? backOff : "")
         + "\(world.settings(of: report.view).primary(of: report.view)) takes over"
         + (startedViews.count > 2 ? " after \(pluralised(startedViews.count, viewChangeNoun))" : "")
-        + (unnamed.isEmpty ? "" : ", although \(unnamed.joinedAsList())"))
-    if healing != nil, !isHealedFirst, outcome.laggingReplicas.isEmpty {
+        + (faults.isEmpty ? "" : ", although \(faults.map(misbehaviour).joinedAsList())"))
+    if let healing, healing > end, outcome.laggingReplicas.isEmpty {
       clauses.append("once the links are healed, the correct replicas are up to date")
     }
-    return disabledRules + clauses + restarts
-      + [.nullExecuted, .rolledBack, .stateFetched].compactMap { report[$0] }.filter {
-        $0.step >= timeouts.first?.finding.step ?? 0
-      }.prefix(1).map(description)
-  }
-
-  private func isPartOfEquivocation(_ cause: Reason) -> Bool {
-    switch cause.fact {
-    case .votedOtherwise, .misbehaves(_, .equivocation), .primary(_, _, .misbehaves(.equivocation)):
-      true
-    default: false
-    }
+    let effects: [RunFinding] = [.nullExecuted, .rolledBack, .stateFetched].compactMap {
+      report[$0]
+    }.filter { $0.step >= start }
+    return clauses + restarts(in: end...) + effects.prefix(1).map(description)
   }
 
   private var backOff: String {
@@ -78,37 +89,51 @@ extension OutcomeFormatter {
     return "the timeout \(verb) to \(timeout.textInLargestUnit), and "
   }
 
-  private func cause(ofTimeoutIn state: World) -> Cause? {
-    if (nodeFaults + networkFaults + restarts + disabledRules).isEmpty {
-      return Diagnosis(of: state).waits.first?.isUnderWay == true
-        ? Cause(text: "the request takes longer than the timeout") : nil
+  private func cause(of timeout: RunFinding, besides earlier: Cause?) -> Cause? {
+    guard case .timeout(let view, isForced: false) = timeout.kind,
+      let state = report.statesBeforeTimeouts[view],
+      case let diagnosis = Diagnosis(of: state), let wait = diagnosis.waits.first
+    else { return nil }
+    if wait.isUnderWay, earlier == nil, nodeFaults.isEmpty, interruptedReplicas.isEmpty {
+      return Cause(
+        text: (networkFaults(in: state) { _ in true } + [
+          "the request takes longer than the timeout"
+        ]).joinedAsList(), facts: [])
     }
-    let diagnosis: Diagnosis = Diagnosis(of: state)
-    guard let wait = diagnosis.waits.first else { return nil }
-    var (kinds, culprits): ([Message.Kind], [ReplicaID]) = ([], [])
-    for fact in wait.causes.map(\.fact) {
+    var (kinds, facts): ([Message.Kind], [Reason.Fact]) = ([], [])
+    for fact in wait.causes.map(\.fact) where earlier?.facts.contains(fact) != true {
       switch fact {
-      case .message(let kind, _, _, .cut), .message(let kind, _, _, .heldOnLink): kinds.append(kind)
-      case .misbehaves(let id, _), .primary(let id, _, .misbehaves), .apart(let id, _):
-        culprits.append(id)
-      default: break
+      // A diagnosis follows one replica's wait, but the report knows all the links that were affected.
+      case .message(let kind, _, _, .cut) where report[.network(.lost, kind)] != nil,
+        .message(let kind, _, _, .heldOnLink) where report[.network(.held, kind)] != nil,
+        .message(let kind, _, _, .copy(.onItsWay, _)) where report[.network(.delayed, kind)] != nil:
+        kinds.append(kind)
+      case .down(let id) where earlier?.culprits.contains(id) == true: break
+      case .elsewhere where earlier != nil: break
+      default: facts.append(fact)
       }
     }
-    if let id = culprits.first, state.hasFallenSilent(id),
-      wait.causes.allSatisfy(isPartOfEquivocation), Set(culprits).count == 1
-    {
-      return Cause(
-        text: "\(id) proposes conflicting requests and then falls silent", culprits: culprits)
-    }
-    // A diagnosis follows one replica's wait, but the report knows all the links that were affected.
-    let losses: [String] =
-      kinds.count == wait.causes.count && NetworkSummary(state).partitionSides.isEmpty
-      ? networkFaults(affecting: kinds.contains) : []
-    guard losses.isEmpty else { return Cause(text: losses.joinedAsList()) }
     let texts: [String] = DiagnosisFormatter(diagnosis, in: state, formatter).causeTexts(
-      of: wait, separator: " and ")
-    return (texts.first { $0.count <= 90 } ?? texts.last).map {
-      Cause(text: $0, culprits: culprits)
+      facts, separator: " and ")
+    let text: String? =
+      silentEquivocation(facts, in: state) ?? texts.first { $0.count <= 90 } ?? texts.last
+    let clauses: [String] =
+      [text].compactMap(\.self) + networkFaults(in: state, affecting: kinds.contains)
+    return clauses.isEmpty ? nil : Cause(text: clauses.joinedAsList(), facts: facts)
+  }
+
+  /// One of two conflicting requests may have enough votes to prepare, so the silence is what stops it.
+  private func silentEquivocation(_ facts: [Reason.Fact], in state: World) -> String? {
+    var equivocators: [ReplicaID] = []
+    for fact in facts {
+      switch fact {
+      case .misbehaves(let id, .equivocation), .primary(let id, _, .misbehaves(.equivocation)):
+        equivocators.append(id)
+      case .votedOtherwise: break
+      default: return nil
+      }
     }
+    guard Set(equivocators).count == 1, state.hasFallenSilent(equivocators[0]) else { return nil }
+    return "\(equivocators[0]) proposes conflicting requests and then falls silent"
   }
 }

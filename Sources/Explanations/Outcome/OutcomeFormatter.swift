@@ -48,7 +48,7 @@ package final class OutcomeFormatter {
       let several: String =
         Set(clients).count == clients.count && world.loadInterval == nil
         ? names(clients)
-        : "\(answered.count == 2 ? "both" : "all \(answered.count)") \(world.loadInterval == nil ? "" : "pending ")requests"
+        : "\(answered.count == 2 ? "both" : "all \(answered.count)") \(world.loadInterval == nil ? "" : "current ")requests"
       let subject: String =
         answered.count == 1
         ? "\(clients[0]) gets a result after" : "\(several) get their results, the slowest after"
@@ -79,7 +79,7 @@ package final class OutcomeFormatter {
   private var leftBehind: [String] {
     let lagging: [Principal] = outcome.laggingReplicas.map(Principal.replica)
     return lagging.isEmpty
-      ? [] : ["\(clause(lagging, "are", "is")) left behind, without \(report.lastSequence.label)"]
+      ? [] : ["\(clause(lagging, "are", "is")) left behind, short of \(report.lastSequence.label)"]
   }
 
   private var cost: [String] {

@@ -91,7 +91,8 @@ package struct OverlapFormatter {
     let rows: [String] = [overlap.first, overlap.second].map {
       "\(label(of: $0).sentenceCased): \($0.members.isEmpty ? "none" : list($0.members))"
         + (overlap.emptyPlaces(in: $0) > 0
-          ? " (the protocol requires \(overlap.cluster.quorum))." : ".")
+          ? " (\(overlap.isFailure ? "the protocol requires" : "a quorum is") \(overlap.cluster.quorum))."
+          : ".")
     }
     let shared: [String] =
       overlap.isFailure || overlap.shared.isEmpty ? [] : ["In both: \(list(overlap.shared))."]

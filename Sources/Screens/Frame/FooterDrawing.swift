@@ -100,7 +100,7 @@ struct FooterDrawing: ClickableDrawing {
       (scene.lesson != nil || scene.teachingAids.tour != nil) && !scene.isSolvingExercise
     var candidates: [(priority: Int, order: Int, action: Action, spans: [Span])] =
       questionHint.isEmpty ? [] : [(-50, -2, .quiz, questionHint)]
-    let isReplicaSelected: Bool = selection == .replica(scene.replica)
+    let isNodeSelected: Bool = selection == .replica(scene.replica) || scene.cursor.client != nil
     let actions: [Action] = offeredActions.map(\.action)
     let (keys, tab): (KeyMap, Tab) = (scene.keys, scene.tab)
     for binding in keys.footerBindings(on: tab, including: actions) {
@@ -121,8 +121,8 @@ struct FooterDrawing: ClickableDrawing {
       case .runOrPause where !model.isPastLastStop: continue
       case .onTab(ClusterAction.moveInLog(1)): break
       case .runOrPause: hintText = scene.isRunning ? "pause" : "run"
-      case .actionsMenu where !isReplicaSelected: (priority, order) = (-45, 22)
-      case _ where binding.action.needsSelection && !isReplicaSelected:
+      case .actionsMenu where !isNodeSelected: (priority, order) = (-45, 22)
+      case _ where binding.action.needsSelection && !isNodeSelected:
         (priority, order) = (binding.action == .dropAllCopies ? -25 : -60, 20)
       case .quiz where !questionHint.isEmpty: continue
       case .faultMenu: (priority, order) = (-28, -1)

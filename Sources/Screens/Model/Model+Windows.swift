@@ -73,7 +73,9 @@ extension Model {
   /// there is one. The user can select the crashed replica again by pressing its number.
   mutating func toggleWhyWindow(about sequence: SequenceNumber? = nil) {
     if window is WhyWindow { return overlay = nil }
-    if let client = cursor.client { return toggle(QueryWindow(query: .client(client))) }
+    if let client = cursor.client, sequence == nil {
+      return toggle(QueryWindow(query: .client(client)))
+    }
     if let sequence {
       if !world.correctReplicas.contains(replica) {
         cursor.replica = world.correctReplicas.first ?? replica

@@ -92,7 +92,9 @@ extension Model {
     if let newHistory, let outcome = report.outcome {
       let startStep: Int = history.step
       (history, window) = (
-        newHistory, OutcomeWindow(outcome, askedAt: stepOfQuestion, shownAt: newHistory.step)
+        newHistory,
+        OutcomeWindow(
+          outcome, askedAt: stepOfQuestion(answeredAt: newHistory.step), shownAt: newHistory.step)
       )
       playback.undoLog.record(from: startStep, in: history)
       let remark: String =

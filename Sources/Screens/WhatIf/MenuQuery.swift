@@ -58,7 +58,8 @@ struct MenuQuery {
       return world.currentPrimary
     }
     guard ["backup", "follower"].contains(where: { $0.hasPrefix(word) }) else { return nil }
-    return subject.replica == world.currentPrimary ? world.lastBackup : subject.replica
+    return subject.replica == world.currentPrimary
+      || world.isCrashed(subject.replica) && !subject.isNamed ? world.lastBackup : subject.replica
   }
 
   /// Fills in a general entry from the text, and what the text leaves open from the selection.

@@ -88,11 +88,11 @@ extension Model {
     return question
   }
 
-  /// The current step or, if a question's set-up has just let time pass, the step before that.
-  var stepOfQuestion: Int {
-    guard let steps = currentQuestion?.steps, steps.upperBound == history.step else {
-      return history.step
-    }
+  /// Returns the current step, unless a question's set-up or its outcome has just let time pass.
+  func stepOfQuestion(answeredAt step: Int) -> Int {
+    guard let steps = currentQuestion?.steps,
+      steps.upperBound == history.step || step == history.step
+    else { return history.step }
     return steps.first { history.recordedAction(after: $0)?.isCommand != true } ?? history.step
   }
 

@@ -77,7 +77,7 @@ import Testing
     driver.type("latency")
     driver.expect("latency 50ms..100ms", "Start the new cluster")
     var output: [String] = []
-    for line in ["find-demo garbage", "fault-menu lie-to-clients", "rules join"] {
+    for line in ["find-demo garbage", "fault-menu lie-to-clients"] {
       _ = driver.model.handleLine(line) { output.append($0) }
     }
     #expect(
@@ -85,7 +85,9 @@ import Testing
         "open 9-checkpoints  # Garbage collection",
         "lie-to-clients, the primary R0 lies to clients: misbehave R0 lie-to-clients",
       ])
-    #expect(output.dropFirst(8).first?.hasPrefix("join ") == true && output.count < 26, "\(output)")
+    output = []
+    _ = driver.model.handleLine("rules join") { output.append($0) }
+    #expect(output.first?.hasPrefix("join ") == true && output.count < 18, "\(output)")
   }
 
   @Test func `the user can block COMMITs to chosen replicas from the fault menu`()

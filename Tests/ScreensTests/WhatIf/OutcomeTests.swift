@@ -70,14 +70,19 @@ import Testing
       ]
     ),
     ("", "c)OO", ["in view 1", "The primary R0 has crashed"]),
-    ("", "a:run 3s\ncO", ["Both pending requests", "in view 1"]),
+    ("", "a:run 3s\ncO", ["current requests", "in view 1"]), ("", "a:run 2s\ncO", ["in view 1"]),
+    ("", "c:run 500ms\ncO", ["R0 misses messages while down"]),
+    ("", ":cut R3<>*\n:cut bob>*\nnO", ["REQUESTs from bob are lost"]),
+    ("", ":cut R3<>*\n:cut COMMIT *>* v0\nO", ["and COMMITs are lost, so"]),
+    ("T=50ms", ":delay R0>R3 10ms\nO", ["the request takes longer than the timeout"]),
+    ("", "O:corrupt R1\n:corrupt R2\nO", ["state of R1 is corrupted", "state of R2 is corrupted"]),
     ("", ":delay R0>alice 90s\n:delay REPLY *>* 90s\nO", ["alice gets a result after 90"]),
     ("", "eO", ["R0 proposes conflicting requests and then falls silent"]),
     ("", "bsplit heal\nO", ["A partition separates", "the links are healed"]),
     ("", "nO", ["chooses the order for all replicas"]),
     ("", "breplay\nO", ["without a second execution", "a repeated vote counts only once"]),
     ("", "3dO", ["the others are a quorum without R3"]),
-    ("", "bcli backup\nO", ["R3 forwards the request to the primary"]),
+    ("", "bclient sends backup\nO", ["R3 forwards the request to the primary"]),
     ("", "bread\nO", ["answer the read directly"]), ("", "bbatch\nO", ["at seq 2 and"]),
     ("", "bjoins\nO", ["adopt the new membership"]),
     ("T=100ms", "O", ["The request takes longer than the timeout"]),
@@ -95,7 +100,9 @@ import Testing
     driver.expectPhrases(answer)
   }
 
-  @Test(arguments: ["cO", "brepl\nO"]) func `the left arrow returns to the question`(keys: String)
+  @Test(arguments: ["cO", "brepl\nO", "cOyO"]) func `the left arrow returns to the question`(
+    keys: String
+  )
     throws
   {
     var driver = try ScreenDriver("")

@@ -15,7 +15,7 @@ import Testing
     ("bhold commits from r1", "hold every COMMIT R1>*"),
     ("blose commits to all but r3", "cut COMMIT *>R0 v0; cut COMMIT *>R1 v0; cut COMMIT *>R2 v0"),
     ("blose replies to bob always", "cut REPLY *>bob"), ("blose req", "drop each REQUEST *>*"),
-    ("jb", "drop each REQUEST alice>R0"), ("bwrong reply", "misbehave R0 lie-to-clients"),
+    ("jb", "drop each REQUEST alice>R0"), ("bfalse result", "misbehave R0 lie-to-clients"),
     ("bWhat if there are seven nodes?", "set n=7"), ("bsingle reply", "rule reply-quorum off"),
     ("bf+1 quorum", "rule quorum off; equivocate R0 votes; request bob append x 2"),
     ("cblose new", "cut NEW-VIEW *>* v1"), ("b3 rep", "rule cluster-size off"), ("b10", "set n=10"),

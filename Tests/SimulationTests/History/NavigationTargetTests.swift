@@ -60,15 +60,15 @@ import Testing
     var history = try lossyHistory(5)
     let historyBefore = history
     let unreachableCondition = Condition.time(Instant(microseconds: 900_000_000_000))
-    for search in [
-      ResumableOperation(.next(.violation)),
-      ResumableOperation(.next(.change(WatchExpression(r1, .value(key: "none"))))),
-      ResumableOperation(from: history, toOneOf: [unreachableCondition]),
+    for (noun, search) in [
+      ("violation", ResumableOperation(.next(.violation))),
+      ("change", ResumableOperation(.next(.change(WatchExpression(r1, .value(key: "none")))))),
+      ("match", ResumableOperation(from: history, toOneOf: [unreachableCondition])),
     ] {
       var search = search
       #expect(
         throws: CommandError(
-          "there is no violation within the next \(TimeCommand.forwardSearchLimit) events")
+          "there is no \(noun) within the next \(TimeCommand.forwardSearchLimit) events")
       ) {
         try search.finish(in: &history)
       }

@@ -181,7 +181,8 @@ struct OutcomeJudge {
       result.rule == .voteBeforeProposal && result.verdict == .kept
     case (.nullExecuted, .observed(_, .executedBatch(_, let digest))): digest == Batch.null.digest
     case (.violated(let invariant), .violation(let violation)): violation.invariant == invariant
-    case (.requestRelayed, .send(_, .request, .replica, _, _)),
+    case (.missedWhileDown, .drop(_, _, _, _, .crashed)),
+      (.requestRelayed, .send(_, .request, .replica, _, _)),
       (.readAnswered, .observed(_, .answeredRead)),
       (.executedTentatively, .observed(_, .executedTentatively)),
       (.requestResent, .timerFired(_, .retry)),
