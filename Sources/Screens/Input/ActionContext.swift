@@ -55,7 +55,7 @@ enum DeferredAction {
   case action(Action)
   case command(Command)
   /// Performs all of the commands or none, and closes the window if they succeed.
-  case applyAndClose([Command], explanation: String? = nil)
+  case applyAndClose([Command])
   /// Does the same for a choice in the What if menu.
   case ask([Command], explanation: String?)
   case historyCommand(TimeCommand)
@@ -106,8 +106,7 @@ extension Model {
     switch deferredAction {
     case .action(let action): return perform(action)
     case .command(let command): performCommand(command)
-    case .applyAndClose(let commands, let explanation):
-      if performCommands(commands, explaining: explanation) { overlay = nil }
+    case .applyAndClose(let commands): if performCommands(commands) { overlay = nil }
     case .ask(let commands, let explanation): ask(commands, explanation: explanation)
     case .historyCommand(let command): performHistoryCommand(command)
     case .beginLongRunningCommand(let pendingWork): begin(pendingWork)

@@ -463,7 +463,6 @@ struct ViewChangeGrid {
     let hasPrePreparedEntry: Bool = table.viewChangeRows.flatMap(\.entries.values).contains {
       if case .prePrepared = $0 { true } else { false }
     }
-
     if hasPrePreparedEntry { legendEntries.append("(Q) only pre-prepared") }
     return legendEntries.isEmpty ? nil : [Span(legendEntries.joined(separator: "   "), .muted)]
   }
