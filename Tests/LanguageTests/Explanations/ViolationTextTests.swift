@@ -62,7 +62,7 @@ private let formatter = EventFormatter(labelledDigests: [digestA, digestB])
     )
     #expect(
       violationSentence(.clientAgrees, [], accepted: "LIE").hasSuffix(
-        "but no correct replica has executed it"))
+        "but no correct replica had executed it"))
   }
 
   @Test func `the fault summary compares the fault count with f and names the faulty replicas`()

@@ -277,7 +277,9 @@ extension ClusterDrawing {
     case .restart(let replica) where .replica(replica) == node:
       return textEntry("restart", Style(.notice))
     case .alter(let id, _, node, _, let alteration):
-      return textEntry("alters #\(id): \(alteration.text)", .fault)
+      // The network can damage a correct replica's message.
+      return textEntry(
+        alteration == .corrupt ? "#\(id) damaged" : "alters #\(id): \(alteration.text)", .fault)
     case .fault(let command):
       guard case .replica(let id) = node, Self.involvesReplica(command, id) else { return nil }
       return textEntry(Self.shortLabel(command), .fault)
