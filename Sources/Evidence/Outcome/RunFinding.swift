@@ -37,15 +37,19 @@ package struct RunFinding: Hashable, Sendable {
   /// The senders of the messages; for an impersonation, the claimed senders.
   package internal(set) var senders: [Principal] = []
   package internal(set) var count: Int = 0
-  /// The links over which the messages were sent.
+  /// The links over which the messages were sent, in order.
   package internal(set) var links: [Link] = []
+  var countsByLink: [Link: Int] = [:]
 
-  /// Returns the part of the finding on other links, with an upper bound for its count; nil if there is none.
-  package func without(_ excluded: [Link]) -> RunFinding? {
-    var rest: RunFinding = self
-    rest.links.removeAll(where: excluded.contains)
-    (rest.senders, rest.nodes) = (rest.links.map(\.from).uniqued(), rest.links.map(\.to).uniqued())
-    return rest.links.isEmpty ? nil : rest
+  /// Returns the part of the finding on some links; nil if there is none.
+  package func part(on isIncluded: (Link) -> Bool) -> RunFinding? {
+    var part: RunFinding = self
+    (part.links, part.countsByLink) = (
+      links.filter(isIncluded), countsByLink.filter { isIncluded($0.key) }
+    )
+    (part.senders, part.nodes) = (part.links.map(\.from).uniqued(), part.links.map(\.to).uniqued())
+    part.count = part.countsByLink.values.reduce(0, +)
+    return part.links.isEmpty ? nil : part
   }
 
   package var isRejectedNewView: Bool {

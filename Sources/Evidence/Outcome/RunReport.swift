@@ -29,7 +29,9 @@ package struct RunReport: Sendable {
   package private(set) var executed: [RequestName: SequenceNumber] = [:]
   /// The highest view that a correct replica has entered.
   package private(set) var view: View
-  /// The highest such view when the last result was accepted.
+  /// The latest result that a client has accepted.
+  package private(set) var lastResult: RunFinding?
+  /// The value of `view` when that result was accepted.
   package private(set) var viewOfLastResult: View
   /// The longest view-change timeout that back-off has produced (§4.5.2).
   package private(set) var longestTimeout: Duration?
@@ -40,9 +42,8 @@ package struct RunReport: Sendable {
   /// The step of the latest command, result or execution of a followed request.
   package private(set) var lastAdvance: (step: Int, time: Instant)
   private var findingIndices: [RunFinding.Kind: Int] = [:]
-  private var lost: Set<Transmission> = []
-  /// The links of each finding, by its index.
-  private var knownLinks: [Int: Set<Link>] = [:]
+  /// The lost messages of which no copy has arrived since, each with the links that lost it.
+  private var lost: [Transmission: Set<Link>] = [:]
 
   init(from world: World, following followed: Set<RequestName>?) {
     (startStep, requests, lastAdvance) = (
@@ -55,6 +56,11 @@ package struct RunReport: Sendable {
 
   package subscript(kind: RunFinding.Kind) -> RunFinding? {
     findingIndices[kind].map { findings[$0] }
+  }
+
+  /// Returns the links that have lost such a message of which no copy has arrived since.
+  package func linksWithUnrepairedLoss(of kind: Message.Kind) -> Set<Link> {
+    Set(lost.filter { $0.key.kind == kind }.values.joined())
   }
 
   mutating func follow(_ name: RequestName) { requests.followed?.insert(name) }
@@ -75,6 +81,8 @@ package struct RunReport: Sendable {
       where requests.follows(RequestName(id, timestamp)):
         (lastAdvance, viewOfLastResult) = ((event.step, event.time), view)
         note(.answered, event, at: .client(id))
+        lastResult = RunFinding(
+          kind: .answered, step: event.step, time: event.time, nodes: [.client(id)], count: 1)
       case .observed(.replica(let id), .view(let next, false, _))
       where events.contains { $0.kind == .timerFired(.replica(id), .viewChange) }
         && !world.isFaulty(id):
@@ -146,7 +154,7 @@ package struct RunReport: Sendable {
     switch event.kind {
     case .drop(_, let message, let from, let to, let loss)
     where loss == .dropped || loss == .cut || loss == .lossy:
-      lost.insert(Transmission(message, to: to))
+      lost[Transmission(message, to: to), default: []].insert(Link(from, to))
       note(.network(.lost, message.kind), event, at: to, from: from)
     case .hold(_, let message, let from, let to):
       note(.network(.held, message.kind), event, at: to, from: from)
@@ -174,7 +182,9 @@ package struct RunReport: Sendable {
       if result.rule == .requestFresh, result.verdict == .accepted, from == message.author {
         note(.replyResent, event, at: to)
       }
-      if isCounted, !lost.isEmpty, lost.remove(Transmission(message, to: to)) != nil {
+      if !isRejected, !lost.isEmpty, lost.removeValue(forKey: Transmission(message, to: to)) != nil,
+        isCounted
+      {
         note(.lossRepaired(message.kind), event, at: to, from: from)
       }
     default: break
@@ -196,8 +206,9 @@ package struct RunReport: Sendable {
       findings.append(RunFinding(kind: kind, step: event.step, time: event.time))
     }
     findings[index].count += 1
-    if let node, let sender, knownLinks[index, default: []].insert(Link(sender, node)).inserted {
-      findings[index].links.append(Link(sender, node))
+    if let node, let sender, case let link = Link(sender, node) {
+      if findings[index].countsByLink[link] == nil { findings[index].links.append(link) }
+      findings[index].countsByLink[link, default: 0] += 1
     }
     if let node, !findings[index].nodes.contains(node) { findings[index].nodes.append(node) }
     if let sender, !findings[index].senders.contains(sender) {

@@ -49,10 +49,14 @@ private final class OverlapFinder {
 
   /// A conflict within one view comes first, because it is the root of any later one.
   var disagreement: QuorumOverlap? {
-    for decisions in [executions, certificates] {
+    // The replicas that the violation names come first, so that the picture is about the same ones.
+    let named: [ReplicaID] = world.gravestViolation?.witnesses.map(\.replica) ?? []
+    for decisions in [executions.filter { named.contains($0.id) }, executions, certificates] {
       for (id, first) in decisions {
         for (other, second) in decisions
-        where other != id && second.view == first.view && second.digest != first.digest {
+        where other != id && second.view == first.view
+          && (second.digest, second.mismatchedDigest) != (first.digest, first.mismatchedDigest)
+        {
           return overlap(.disagreement(id, other), first, second)
         }
       }
@@ -156,5 +160,6 @@ private final class OverlapFinder {
     return (quorum.members.count < overlap.cluster.quorum ? sizeRules + [.quorum, .majority] : [])
       + (quorum.repeated.isEmpty ? [] : [.oneVote, .notFromPrimary])
       + (quorum.impersonated.isEmpty ? [] : [.authentic])
+      + (quorum.mismatchedDigest == nil ? [] : [.digestMatches])
   }
 }

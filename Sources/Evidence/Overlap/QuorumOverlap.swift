@@ -36,6 +36,8 @@ package struct QuorumOverlap: Hashable, Sendable {
     package let members: [ReplicaID]
     /// The members whose vote another replica signed.
     package var impersonated: [ReplicaID] = []
+    /// The true digest of what was executed, if the votes named another.
+    var mismatchedDigest: Digest?
 
     package var digest: Digest? {
       switch kind {
@@ -73,6 +75,11 @@ package struct QuorumOverlap: Hashable, Sendable {
   }
 
   package var sharesCorrectReplica: Bool { !shared.allSatisfy(byzantine.contains) }
+
+  /// Whether both quorums voted for one digest, under which different requests were executed.
+  package var hasAmbiguousDigest: Bool {
+    first.digest == second.digest && first.mismatchedDigest != second.mismatchedDigest
+  }
 
   /// Whether the quorums show a loss of safety.
   package var isFailure: Bool {

@@ -135,11 +135,11 @@ package struct VoteLog: Sendable {
         Quorum(
           .certificate(proof.digest, at: id), proof.view, step,
           of: [.prePrepare(proof.prePrepare, nil)] + proof.prepares.map(Message.prepare)))
-    case .committed(let proposal, let commits, _):
-      quorums[proposal.sequence, default: []].append(
-        Quorum(
-          .execution(proposal.digest, at: id), proposal.view, step, of: commits.map(Message.commit))
-      )
+    case .committed(let proposal, let commits, let batch):
+      var quorum: Quorum = Quorum(
+        .execution(proposal.digest, at: id), proposal.view, step, of: commits.map(Message.commit))
+      if batch.digest != proposal.digest { quorum.mismatchedDigest = batch.digest }
+      quorums[proposal.sequence, default: []].append(quorum)
     default: break
     }
   }

@@ -34,6 +34,18 @@ extension DiagnosisFormatter {
       + (1...briefs.count).reversed().map { briefs.prefix($0).joined(separator: separator) }
   }
 
+  /// Returns whether naming one of two causes makes it needless to name the other.
+  func isSameCause(_ first: Reason.Fact, _ second: Reason.Fact) -> Bool {
+    let sides: [[Principal]] = NetworkSummary(world).partitionSides.map { $0.map(\.principal) }
+    let shared: CauseGroup = group(of: first, sides)
+    guard shared == group(of: second, sides) else { return false }
+    return switch (shared, first, second) {
+    case (.crashes, _, _), (.recoveries, _, _): first == second
+    case (.messages, .message(let kind, _, _, _), .message(let other, _, _, _)): kind == other
+    default: true
+    }
+  }
+
   private func group(of fact: Reason.Fact, _ sides: [[Principal]]) -> CauseGroup {
     switch fact {
     case .down, .primary(_, _, .crashed): .crashes

@@ -21,8 +21,9 @@ extension OutcomeFormatter {
     guard !rules.isEmpty else { return [] }
     let (size, cluster): (Int, Cluster) = (world.settings.voteThresholds.quorum, world.cluster)
     let canMissEachOther: Bool = 2 * size - cluster.replicaCount <= cluster.byzantineFaultsTolerated
+    let names: String = rules.map { "`\($0.name)`" }.joinedAsList()
     return [
-      EventFormatter.disabledClause(rules)
+      (rules.count == 1 ? "the rule \(names) is disabled" : "the rules \(names) are disabled")
         + (canMissEachOther ? ", so two quorums of \(size) need not share a correct replica" : "")
     ]
   }
@@ -32,11 +33,19 @@ extension OutcomeFormatter {
     let crashed: [Principal] = faults.filter { $0.isCrashed && !$0.wasEverByzantine }.map {
       .replica($0.replica)
     }
-    let clients: [String] = world.clients.map(\.id).compactMap { id in
+    let clients: [String] = involvedClients.compactMap { id in
       world.fault(of: id).map { "\(id) \($0.title(under: world.settings))" }
     }
     return (crashed.isEmpty ? [] : ["\(clause(crashed, "have", "has")) crashed"])
       + faults.filter { !crashed.contains(.replica($0.replica)) }.map(misbehaviour) + clients
+  }
+
+  /// All clients, or only those with a result if nothing has gone wrong that another could explain.
+  var involvedClients: [ClientID] {
+    let answered: [ClientID] = report.requests.answered.map(\.name.client)
+    let isSmooth: Bool =
+      outcome.ending == .settled && startedViews.isEmpty && !answered.isEmpty && rejections.isEmpty
+    return world.clients.map(\.id).filter { !isSmooth || answered.contains($0) }
   }
 
   /// Names a single faulty act, which the replica's state does not show, or else its lasting fault.
@@ -44,7 +53,7 @@ extension OutcomeFormatter {
     for case .command(let command) in report.findings.map(\.kind)
     where fault.behaviours.allSatisfy({ $0 == .silence }) {
       if case .forge(let forgery) = command, forgery.from == fault.replica {
-        return "\(fault.replica) forges messages"
+        return "\(fault.replica) makes up messages"
       }
       if command == .corruptState(fault.replica) {
         return "the state of \(fault.replica) is corrupted"
@@ -60,11 +69,18 @@ extension OutcomeFormatter {
   var networkFaults: [String] { networkFaults(in: world) { _ in true } }
 
   /// Says what the network has done, up to a state, to some kinds of message.
-  func networkFaults(in state: World, affecting isIncluded: (Message.Kind) -> Bool) -> [String] {
+  func networkFaults(
+    in state: World, namesPartition: Bool = true, affecting isIncluded: (Message.Kind) -> Bool
+  ) -> [String] {
     let sides: [[Principal]] = NetworkSummary(state).partitionSides.map { $0.map(\.principal) }
     func crossesPartition(_ link: Link) -> Bool {
       sides.count == 2 && sides.allSatisfy { $0.contains(link.from) != $0.contains(link.to) }
     }
+    let quorum: Int = state.settings.voteThresholds.quorum
+    let hasQuorum: Bool = sides.contains { side in
+      state.members.replicas.count { side.contains(.replica($0)) } >= quorum
+    }
+    let remark: String = hasQuorum ? "" : " (neither side has a quorum of \(quorum))"
     return RunFinding.Fate.allCases.flatMap { fate -> [String] in
       let findings: [RunFinding] = report.findings.filter {
         if case .network(fate, let kind) = $0.kind {
@@ -74,7 +90,16 @@ extension OutcomeFormatter {
         }
       }
       let crossing: [Link] = fate == .lost ? findings.flatMap(\.links).filter(crossesPartition) : []
-      let others: [RunFinding] = findings.compactMap { $0.without(crossing) }
+      let others: [RunFinding] = findings.compactMap { finding in
+        // A loss that has been repaired does not explain a stall.
+        var relevant: Set<Link> = Set(finding.links)
+        if case .stalled = outcome.ending, case .network(.lost, let kind) = finding.kind,
+          startedViews.isEmpty
+        {
+          relevant = report.linksWithUnrepairedLoss(of: kind)
+        }
+        return finding.part(on: relevant.subtracting(crossing).contains)
+      }
       // A client's side matters only if it has tried to reach the other.
       let groups: [String] = sides.map { side in
         names(
@@ -82,7 +107,9 @@ extension OutcomeFormatter {
             if case .client = node { crossing.contains { $0.from == node } } else { true }
           })
       }
-      return (crossing.isEmpty ? [] : ["a partition separates \(groups[1]) from \(groups[0])"])
+      return
+        (crossing.isEmpty || !namesPartition
+        ? [] : ["a partition separates \(groups[1]) from \(groups[0])" + remark])
         + (others.isEmpty ? [] : [description(of: others, fate)])
     }
   }
@@ -103,7 +130,13 @@ extension OutcomeFormatter {
       default: nil
       }
     }.uniqued()
-    if restarted.count > 2 { return [clause(restarted.map(Principal.replica), "restart")] }
+    if restarted.count > 2 {
+      let hasDisks: Bool = restarted.allSatisfy { report[.command(.restartEmpty($0))] == nil }
+      return [
+        clause(restarted.map(Principal.replica), "restart")
+          + (hasDisks ? " and reload their logs from disk" : "")
+      ]
+    }
     return restarted.map { id in
       let isEmpty: Bool = report[.command(.restartEmpty(id))] != nil
       let wasBehind: Bool =

@@ -10,7 +10,11 @@ extension OutcomeFormatter {
   /// The few steps that decide the outcome, each with the first occurrence of its finding.
   package var turningPoints: [(finding: RunFinding, text: String)] {
     var fates: [RunFinding.Fate] = []
-    let ranked: [(finding: RunFinding, rank: Int)] = report.findings.compactMap { finding in
+    var findings: [RunFinding] = report.findings
+    if let last = report.lastResult, last.step != report[.answered]?.step {
+      findings.insert(last, at: findings.count { $0.step <= last.step })
+    }
+    let ranked: [(finding: RunFinding, rank: Int)] = findings.compactMap { finding in
       switch finding.kind {
       case .violated, .answered, .viewStarted(report.view), .rejected(.newView, _), .impersonation:
         return (finding, 0)
@@ -27,7 +31,7 @@ extension OutcomeFormatter {
     let chosen: [RunFinding] = ranked.sorted { $0.rank < $1.rank }.prefix(Self.maxTurningPoints)
       .map(
         \.finding)
-    return report.findings.filter(chosen.contains).map { ($0, description(of: $0.firstOccurrence)) }
+    return findings.filter(chosen.contains).map { ($0, description(of: $0.firstOccurrence)) }
   }
 
   func description(of finding: RunFinding) -> String {
@@ -60,7 +64,7 @@ extension OutcomeFormatter {
     case .requestResent: return "\(clause(nodes, "resend")) the request"
     case .replyResent:
       return "\(clause(nodes, "send")) the stored reply again, without a second execution"
-    case .repeatSkipped: return "\(clause(nodes, "skip")) a request that was ordered twice"
+    case .repeatSkipped: return "\(clause(nodes, "skip")) the repeat, which has the same timestamp"
     case .timeout(_, isForced: true): return "\(clause(nodes, "are", "is")) made to time out"
     case .timeout: return "\(clause(nodes, "time")) out"
     case .viewStarted(let view):

@@ -10,7 +10,6 @@ extension OutcomeFormatter {
     let faults: [String] =
       (down.isEmpty ? [] : ["\(clause(down, "miss", "misses")) messages while down"]) + nodeFaults
       + networkFaults
-
     let defences: String = defences.prefix(2).joined(separator: ", and ")
     let main: String = [faults.joinedAsList(), defences].filter { !$0.isEmpty }.joined(
       separator: ", but ")
@@ -66,7 +65,7 @@ extension OutcomeFormatter {
         "the others are a quorum without \(id)"
       ] + clauses + (hasCaughtUp ? ["\(id) catches up from resent messages"] : [])
     }
-    if world.clients.contains(where: { world.fault(of: $0.id) == .twoOperations }),
+    if involvedClients.contains(where: { world.fault(of: $0) == .twoOperations }),
       disabledRules.isEmpty
     {
       return [
@@ -79,19 +78,14 @@ extension OutcomeFormatter {
     clauses += descriptions { $0 == .requestResent } + descriptions { $0 == .replyResent }
     if report[.requestRelayed]?.step ?? .max < report[.executed]?.step ?? 0
       && report[.network(.lost, .request)] != nil
-      || world.clients.contains(where: {
-        if case .onlyTo = world.fault(of: $0.id) { true } else { false }
+      || involvedClients.contains(where: {
+        if case .onlyTo = world.fault(of: $0) { true } else { false }
       })
     {
       clauses += descriptions { $0 == .requestRelayed }
     }
-    if report.findings.contains(where: {
-      if case .lossRepaired(let kind) = $0.kind {
-        kind != .request && kind != .status
-      } else {
-        false
-      }
-    }) {
+    // A copy that arrives after the last result has not brought it about.
+    if let repair, repair.step < report.lastResult?.step ?? .max {
       clauses.append("lost messages are sent again")
     }
     let kinds: [FaultKind] = world.guarantee.faults.flatMap(\.behaviours).compactMap {
@@ -116,6 +110,13 @@ extension OutcomeFormatter {
         "a client needs at least \(world.cluster.weakQuorum) matching replies (f + 1), so the result is correct"
       ]
     }
+    if formatter.protocol.hasCertificates, disabledRules.isEmpty {
+      clauses = kinds.uniqued().compactMap(safeguard) + clauses
+    }
+    // Such a primary may be part of the quorum itself.
+    if kinds.contains(.withhold), world.currentPrimary.map(world.isFaulty) == true {
+      return clauses + ["enough messages get through"]
+    }
     let current: [ReplicaID] = world.correctReplicas.filter {
       !outcome.laggingReplicas.contains($0)
     }
@@ -123,11 +124,38 @@ extension OutcomeFormatter {
       (world.cluster.quorum..<world.cluster.replicaCount).contains(current.count)
     {
       clauses.append("\(clause(current.map(Principal.replica), "are", "is")) a quorum")
+    } else if clauses.isEmpty, fates.first == .held, !world.inFlight.contains(where: \.isHeld),
+      Set(fates).count == 1
+    {
+      clauses.append("the hold ends in time")
     } else if clauses.isEmpty, let fate = fates.first {
       clauses.append(
         fate == .duplicated ? duplicateDefence : "enough messages get through")
+      if let repair { clauses.append("later " + description(of: repair)) }
     }
     return clauses
+  }
+
+  /// The first repair of a lost protocol message.
+  private var repair: RunFinding? {
+    report.findings.first {
+      if case .lossRepaired(let kind) = $0.kind {
+        kind != .request && kind != .status
+      } else {
+        false
+      }
+    }
+  }
+
+  /// Returns the rule that makes a fault harmless without a message being rejected.
+  private func safeguard(against kind: FaultKind) -> String? {
+    switch kind {
+    case .repeatVotes: "each sender's vote counts only once"
+    case .wrongVotes: "only votes that match the proposal count"
+    case .wrongCheckpoints: "a checkpoint needs \(world.cluster.quorum) matching CHECKPOINTs"
+    case .bogusState: "a fetched state must match the checkpoint's digest"
+    default: nil
+    }
   }
 
   /// The one backup whose messages the network has affected, if the others need none of them.
@@ -165,7 +193,7 @@ extension OutcomeFormatter {
   }
 
   private var joinThreshold: String {
-    "the others join only once \(world.settings.voteThresholds.joinViewChange) replicas have asked"
+    "the others join only after \(world.settings.voteThresholds.joinViewChange) replicas have asked"
   }
 
   private var noTimeout: String {

@@ -15,7 +15,7 @@ extension OutcomeFormatter {
 
   private var reasonsForViolation: [String] {
     let guarantee: Guarantee = world.guarantee
-    var clauses: [String] = disabledRules + nodeFaults
+    var clauses: [String] = disabledRules + (nodeFaults.isEmpty ? networkFaults : nodeFaults)
     if guarantee.byzantineCount > guarantee.byzantineFaultsTolerated {
       clauses.append(
         formatter.protocol.toleratesOnlyCrashes

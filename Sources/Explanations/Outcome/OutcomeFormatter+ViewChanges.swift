@@ -39,23 +39,56 @@ extension OutcomeFormatter {
     let events: [String] = [timeout, rejection].compactMap(\.self).sorted { $0.step < $1.step }.map(
       description)
     guard let first = timeout.flatMap({ cause(of: $0, besides: nil) }) else {
-      return disabledRules + nodeFaults + networkFaults + events + recovery(despite: [])
+      return disabledRules + nodeFaults + networkFaults + events + joining + recovery(despite: [])
     }
     // Several candidates of Multi-Paxos time out for the same reason.
     let second: Cause? =
       rejection?.isRejectedNewView == true || formatter.protocol.hasBallots
       ? nil
-      : timeouts.dropFirst().compactMap { cause(of: $0.finding, besides: first) }.first {
-        !first.text.contains($0.text)
-      }
+      : timeouts.dropFirst().compactMap { cause(of: $0.finding, besides: first) }.first
     let named: [Principal] =
       (first.culprits + (second?.culprits ?? [])).map(Principal.replica)
       + (rejection?.senders ?? [])
-    let unnamed: [Guarantee.Fault] = world.guarantee.faults.filter {
-      $0.wasEverByzantine && !$0.hasLostState && !named.contains(.replica($0.replica))
+    func wasDownAtTimeout(_ id: ReplicaID) -> Bool {
+      world.isCrashed(id)
+        && report.statesBeforeTimeouts.contains { $0.key <= report.view && $0.value.isCrashed(id) }
     }
-    return disabledRules + ["\(first.text), so \(events[0])"] + events.dropFirst()
-      + (second.map { [$0.text] } ?? []) + recovery(despite: unnamed)
+    let unnamed: [Guarantee.Fault] = world.guarantee.faults.filter {
+      ($0.wasEverByzantine && !$0.hasLostState || wasDownAtTimeout($0.replica))
+        && !named.contains(.replica($0.replica))
+    }
+    return disabledRules + ["\(first.text), so \(events[0])" + progressDuringCensorship]
+      + events.dropFirst()
+      + (second.map { [$0.text] } ?? skippedView) + recovery(despite: unnamed)
+  }
+
+  /// Names the first view that was asked for, if it failed for a cause that has been named already.
+  private var skippedView: [String] {
+    guard let view = timeouts.first?.view, !startedViews.contains(view),
+      !formatter.protocol.hasBallots, rejections.first?.isRejectedNewView != true
+    else { return [] }
+    return ["\(world.settings(of: view).primary(of: view)) fails to start \(formatter.label(view))"]
+  }
+
+  /// Says why forced timeouts of less than a quorum change the view (§4.5.2).
+  private var joining: [String] {
+    guard let (view, finding) = timeouts.first, formatter.protocol.hasCertificates,
+      world.guarantee.faults.isEmpty, disabledRules.isEmpty,
+      report[.timeout(view, isForced: false)] == nil,
+      finding.nodes.count == world.cluster.weakQuorum
+    else { return [] }
+    return ["they are f + 1, so others join them"]
+  }
+
+  /// Serving other clients does not save a primary that censors one.
+  private var progressDuringCensorship: String {
+    let isCensoring: Bool = world.guarantee.faults.flatMap(\.behaviours).contains {
+      if case .misconduct(let fault) = $0 { fault.kind == .censor } else { false }
+    }
+    guard isCensoring, let result = report[.answered], let timeout = timeouts.first?.finding,
+      result.step < timeout.step
+    else { return "" }
+    return ", although \(result.nodes[0]) has been served"
   }
 
   /// Describes the start of the last view, and the repairs before and after it.
@@ -75,12 +108,26 @@ extension OutcomeFormatter {
         + (startedViews.count > 2 ? " after \(pluralised(startedViews.count, viewChangeNoun))" : "")
         + (faults.isEmpty ? "" : ", although \(faults.map(misbehaviour).joinedAsList())"))
     if let healing, healing > end, outcome.laggingReplicas.isEmpty {
-      clauses.append("once the links are healed, the correct replicas are up to date")
+      clauses.append(
+        "once the links are healed, "
+          + (returnOfOldPrimary ?? "the correct replicas are up to date"))
     }
     let effects: [RunFinding] = [.nullExecuted, .rolledBack, .stateFetched].compactMap {
       report[$0]
     }.filter { $0.step >= start }
     return clauses + restarts(in: end...) + effects.prefix(1).map(description)
+  }
+
+  /// Says that a primary which was cut off is now a backup, if that is so.
+  private var returnOfOldPrimary: String? {
+    guard let state = report.statesBeforeTimeouts.min(by: { $0.key < $1.key })?.value,
+      let old = state.currentPrimary, old != world.currentPrimary,
+      NetworkSummary(state).partitionSides.contains(where: {
+        $0.map(\.principal) == [.replica(old)]
+      }),
+      world.correctReplicas.contains(old), world.summary(of: old).view == report.view
+    else { return nil }
+    return "\(old) learns of \(formatter.label(report.view)) and catches up"
   }
 
   private var backOff: String {
@@ -94,32 +141,40 @@ extension OutcomeFormatter {
       let state = report.statesBeforeTimeouts[view],
       case let diagnosis = Diagnosis(of: state), let wait = diagnosis.waits.first
     else { return nil }
+    let causes: [Reason.Fact] = wait.causes.map(\.fact)
     if wait.isUnderWay, earlier == nil, nodeFaults.isEmpty, interruptedReplicas.isEmpty {
       return Cause(
         text: (networkFaults(in: state) { _ in true } + [
           "the request takes longer than the timeout"
-        ]).joinedAsList(), facts: [])
+        ]).joinedAsList(), facts: causes)
     }
     var (kinds, facts): ([Message.Kind], [Reason.Fact]) = ([], [])
-    for fact in wait.causes.map(\.fact) where earlier?.facts.contains(fact) != true {
+    var hasNewCut: Bool = false
+    let words: DiagnosisFormatter = DiagnosisFormatter(diagnosis, in: state, formatter)
+    for fact in causes where earlier?.facts.contains(where: { words.isSameCause($0, fact) }) != true
+    {
       switch fact {
       // A diagnosis follows one replica's wait, but the report knows all the links that were affected.
       case .message(let kind, _, _, .cut) where report[.network(.lost, kind)] != nil,
+        .message(let kind, _, _, .lossy)
+      where report[.network(.lost, kind)] != nil,
         .message(let kind, _, _, .heldOnLink) where report[.network(.held, kind)] != nil,
         .message(let kind, _, _, .copy(.onItsWay, _)) where report[.network(.delayed, kind)] != nil:
         kinds.append(kind)
+        if case .message(_, _, _, .cut) = fact { hasNewCut = true }
       case .down(let id) where earlier?.culprits.contains(id) == true: break
       case .elsewhere where earlier != nil: break
       default: facts.append(fact)
       }
     }
-    let texts: [String] = DiagnosisFormatter(diagnosis, in: state, formatter).causeTexts(
-      facts, separator: " and ")
+    let texts: [String] = words.causeTexts(facts, separator: " and ")
     let text: String? =
       silentEquivocation(facts, in: state) ?? texts.first { $0.count <= 90 } ?? texts.last
     let clauses: [String] =
-      [text].compactMap(\.self) + networkFaults(in: state, affecting: kinds.contains)
-    return clauses.isEmpty ? nil : Cause(text: clauses.joinedAsList(), facts: facts)
+      [text].compactMap(\.self)
+      + networkFaults(
+        in: state, namesPartition: earlier == nil || hasNewCut, affecting: kinds.contains)
+    return clauses.isEmpty ? nil : Cause(text: clauses.joinedAsList(), facts: causes)
   }
 
   /// One of two conflicting requests may have enough votes to prepare, so the silence is what stops it.

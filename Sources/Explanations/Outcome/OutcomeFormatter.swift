@@ -57,7 +57,7 @@ package final class OutcomeFormatter {
         ? world.clusterView.isChanging
           ? "in \(formatter.label(report.view))" : "with no \(viewChangeNoun)"
         : report.viewOfLastResult < report.view
-          ? "and the cluster then moves to \(formatter.label(report.view))"
+          ? "in \(formatter.label(report.viewOfLastResult)), and the cluster then moves to \(formatter.label(report.view))"
           : "in \(formatter.label(report.view))"
       return "\(subject) \(seconds(cost.latency)), \(view)"
     }
@@ -84,21 +84,24 @@ package final class OutcomeFormatter {
 
   private var cost: [String] {
     guard let actual = report.requests.slowest else { return [] }
-    let messages: String = "\(actual.messageCount) messages are sent meanwhile"
+    let isOne: Bool = report.requests.answered.count == 1
+    let messages: String =
+      "\(actual.messageCount) messages are sent \(isOne ? "meanwhile" : "while the slowest waits")"
     guard let normal = outcome.withoutFaults else { return [messages] }
     // The two runs draw different latencies, so a difference within their spread says nothing.
     let spread: Int =
       world.configuration.mostLatency.microseconds - world.configuration.leastLatency.microseconds
-    guard abs(actual.latency.microseconds - normal.latency.microseconds) <= 3 * spread / 2 else {
-      return [
-        "without faults it would take \(seconds(normal.latency)), and \(normal.messageCount) messages instead of \(actual.messageCount)"
-      ]
-    }
+    let isSimilar: Bool =
+      abs(actual.latency.microseconds - normal.latency.microseconds) <= 3 * spread / 2
+    let subject: String = !isOne ? "the slowest" : leftBehind.isEmpty ? "it" : "the request"
+    // Otherwise the count could pass for the total of all requests, or for a saving.
+    let period: String =
+      !isOne || actual.messageCount < normal.messageCount ? " until its result" : ""
     return [
-      "without faults it would take about as long, and "
+      "without faults \(subject) would take \(isSimilar ? "about as long" : seconds(normal.latency)), and "
         + (normal.messageCount == actual.messageCount
           ? "as many messages (\(normal.messageCount))"
-          : "\(normal.messageCount) messages instead of \(actual.messageCount)")
+          : "\(normal.messageCount) messages instead of \(actual.messageCount)") + period
     ]
   }
 

@@ -19,6 +19,9 @@ package struct OverlapFormatter {
       return overlap.isGuaranteed
         ? "Why \(names) cannot both prepare \(place)" : "The votes for \(names) \(place)"
     case .disagreement(let first, let second):
+      if case .certificate = overlap.first.kind {
+        return "Why \(list([first, second])) prepare differently \(place)"
+      }
       return "Why \(list([first, second])) disagree \(place)"
     case .viewChange(let keeps, let digest):
       return
@@ -68,7 +71,9 @@ package struct OverlapFormatter {
     var sentences: [String] = []
     if !forged.isEmpty { sentences.append("Votes were forged in the name of \(list(forged)).") }
     if !repeated.isEmpty { sentences.append("One quorum counts \(list(repeated)) more than once.") }
-    if overlap.sharesCorrectReplica {
+    if overlap.hasAmbiguousDigest {
+      sentences.append("Both quorums voted for one digest, but it stood for different requests.")
+    } else if overlap.sharesCorrectReplica {
       let result: String =
         overlap.second.kind == .viewStart
         ? "but \(formatter.label(overlap.second.view)) still starts without \(requestName(overlap.first))"
@@ -81,7 +86,8 @@ package struct OverlapFormatter {
           : "The quorums share only Byzantine \(list(overlap.shared)).")
     }
     if !overlap.disabledRules.isEmpty {
-      sentences.append(EventFormatter.disabledClause(overlap.disabledRules).sentenceCased + ".")
+      let names: [String] = overlap.disabledRules.map(\.name)
+      sentences.append("Disabled \(names.count == 1 ? "rule" : "rules"): \(names.joinedAsList()).")
     }
     return sentences.joined(separator: " ")
   }
@@ -91,7 +97,7 @@ package struct OverlapFormatter {
     let rows: [String] = [overlap.first, overlap.second].map {
       "\(label(of: $0).sentenceCased): \($0.members.isEmpty ? "none" : list($0.members))"
         + (overlap.emptyPlaces(in: $0) > 0
-          ? " (\(overlap.isFailure ? "the protocol requires" : "a quorum is") \(overlap.cluster.quorum))."
+          ? " (\(overlap.isFailure || !overlap.isGuaranteed ? "the protocol requires" : "a quorum is") \(overlap.cluster.quorum))."
           : ".")
     }
     let shared: [String] =
@@ -101,7 +107,7 @@ package struct OverlapFormatter {
 
   /// What a correct replica in both quorums would have done; nil if there is one.
   var missingSafeguard: String? {
-    guard !overlap.sharesCorrectReplica else { return nil }
+    guard !overlap.sharesCorrectReplica, !overlap.hasAmbiguousDigest else { return nil }
     return overlap.second.kind == .viewStart
       ? "A correct replica in both quorums would have reported the request to the new \(formatter.terms.primary)."
       : "A correct replica in both quorums would have voted for only one request."
@@ -113,12 +119,5 @@ package struct OverlapFormatter {
 
   private func list(_ replicas: [ReplicaID]) -> String {
     EventFormatter.list(replicas.uniqued().sorted())
-  }
-}
-
-extension EventFormatter {
-  static func disabledClause(_ rules: [Rule]) -> String {
-    let names: String = rules.map { "`\($0.name)`" }.joinedAsList()
-    return rules.count == 1 ? "the rule \(names) is disabled" : "the rules \(names) are disabled"
   }
 }

@@ -12,11 +12,21 @@ struct LegendDrawing: Drawing {
 
   var legend: [LegendSection] {
     Tab.allCases.flatMap { $0.definition.legend(scene) } + [
+      LegendSection(title: "Symbols in the picture of two quorums", lines: overlapEntries),
       LegendSection(title: "Symbols in lists and bars", lines: listAndBarEntries),
       LegendSection(title: "Symbols on the timeline bar", lines: timelineEntries),
       LegendSection(title: "Letters for message types", lines: messageKindEntries),
       LegendSection(title: "Letters and numbers", lines: notationEntries),
       LegendSection(title: "Symbols in the branch comparison", lines: comparisonEntries),
+    ]
+  }
+
+  private var overlapEntries: [(mark: Span, meaning: String)] {
+    [
+      (Span.symbol(glyphs.barFilled), "a member; a digit says how often its vote was counted"),
+      (Span.symbol(glyphs.arrowUp, .success), "a replica in both quorums"),
+      (Span.symbol(glyphs.faulty, .fault), "a Byzantine replica, or a forged vote"),
+      (Span.symbol(glyphs.incomplete, Style(.notice)), "an empty place in a quorum"),
     ]
   }
 

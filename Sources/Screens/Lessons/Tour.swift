@@ -109,6 +109,8 @@ extension Model {
       teachingAids.tour?.requiresManualAdvance = false
       return
     }
-    if teachingAids.tour?.requiresManualAdvance == false { moveTour(by: 1) }
+    guard teachingAids.tour?.requiresManualAdvance == false else { return }
+    // Running to the outcome completes both the step about stepping and the next.
+    moveTour(by: teachingAids.tour?.step == 1 && window is OutcomeWindow ? 2 : 1)
   }
 }

@@ -24,7 +24,7 @@ extension Model {
       }
       let remark: String? = command == .outcome ? prepareOutcome() : nil
       workQueue.search = try SearchCommandRunner(
-        command, in: history, questionStep: currentQuestion.map { $0.steps.lowerBound - 1 },
+        command, in: history, questionStep: stepsToAnswer.map { $0.lowerBound - 1 },
         findsRemedies: !isExerciseUnsolved && !hasUnsolvedExercise)
       workQueue.search?.remark = remark
     } catch {

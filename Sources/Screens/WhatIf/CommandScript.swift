@@ -9,10 +9,12 @@ struct CommandScript {
   /// Why the first rejected command was rejected.
   private(set) var error: CommandError?
 
+  private let earlierFaults: [NetworkFault]
+
   private static let maxRequests: Int = 1_000
 
   init(_ world: World) {
-    self.world = world
+    (self.world, earlierFaults) = (world, world.networkFaults)
     self.world.useSignatureScheme(.ideal)
   }
 
@@ -30,6 +32,13 @@ struct CommandScript {
         return []
       }
     }
+  }
+
+  /// Heals links, and restores the faults that they had before the script.
+  mutating func heal(_ patterns: [LinkPattern?]) {
+    add(patterns.map(Command.heal))
+    let remaining: [NetworkFault] = world.networkFaults
+    add(earlierFaults.filter { !remaining.contains($0) }.map(\.command))
   }
 
   /// Returns how long it takes until a step passes the test; nil if none does in a short trial.

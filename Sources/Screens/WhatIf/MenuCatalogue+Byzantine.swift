@@ -29,10 +29,12 @@ extension MenuCatalogue {
           .twin(
             id, [Array(others.prefix(others.count / 2)), Array(others.dropFirst(others.count / 2))])
         ], isActive: world.hasTwin(id), words: "stolen steals leaked private key",
-        "Two correct copies share one key, and each talks to half of the other replicas."),
+        "Two copies share one key, and each talks to half of the others. That is one Byzantine replica."
+      ),
       item(
         "forge", "\(name(id)) makes up one message",
         [.forge(Forgery(from: id, to: others[0], content: forged))],
+        words: "early premature commit vote",
         "It sends the message in its own name, to one recipient."),
       item(
         "honest", "\(name(id)) stops misbehaving", [.honest(id)],
@@ -50,6 +52,7 @@ extension MenuCatalogue {
       (replica, situation) = (selectedBackup(or: world.lastBackup), .viewChangeWithRequest)
     case .usurp, .wrongVotes, .repeatVotes, .falseVotes, .askForView:
       replica = selectedBackup(or: world.lastBackup)
+    case .censor: situation = .twoRequests
     case .wrongCheckpoints: situation = .checkpoint
     case .bogusState:
       situation = .laggingReplica(world.correctReplicas.last { $0 != id && $0 != primary } ?? id)
@@ -82,9 +85,11 @@ extension MenuCatalogue {
     case .wrongCheckpoints, .bogusState: "lies"
     case .wrongVotes: "lies digest prepare commit"
     case .usurp: "pretends primary"
-    case .repeatVotes: "twice double"
+    case .repeatVotes: "twice double floods"
+    case .withhold: "selective some"
     case .slow: "just under timeout"
     case .secondProposal: "same"
+    case .repeatRequest: "same two sequence numbers"
     case .omitInNewView: "drops leaves lie"
     case .inventRequest, .wrongDigest: "tampers alters forge"
     default: ""

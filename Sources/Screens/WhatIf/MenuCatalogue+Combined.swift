@@ -6,7 +6,7 @@ internal import Simulation
 /// The items for common questions that take several faults, or a fault at a certain moment.
 extension MenuCatalogue {
   var combinedItems: [MenuItem] {
-    crashItems + networkItems + (world.supports(.certificates) ? pbftItems : [])
+    crashItems + networkItems + orderItems + (world.supports(.certificates) ? pbftItems : [])
   }
 
   private var tooMany: Int { world.cluster.faultsTolerated + 1 }
@@ -24,6 +24,12 @@ extension MenuCatalogue {
     }
   }
 
+  /// Returns commands that cut links, and drop what is in flight on them.
+  private func cutting(_ links: LinkPattern) -> [Command] {
+    [.cut(links)]
+      + world.inFlightMessages(matching: links, for: .drop).map { .drop(.number($0.id)) }
+  }
+
   private var crashItems: [MenuItem] {
     let proposal: Message.Kind = world.settings.protocol.proposalKind
     return [
@@ -33,10 +39,13 @@ extension MenuCatalogue {
         words: "\(tooMany == 2 ? "two" : "") too many \(terms.backup)s",
         "The protocol promises progress only with up to f faulty replicas."),
       item(
+        "proposal", "\(name(primary)) crashes after its \(proposal.rawValue)", [.crash(primary)],
+        needs: .proposal, words: "right sending", "Every \(terms.backup) still gets the proposal."),
+      item(
         "partial", "the \(terms.primary) sends its \(proposal.rawValue) to only one and crashes",
         reachingOneBackup(proposal, from: primary),
         needs: .crashAfterProposal,
-        words: "after some halfway partway midway broadcast \(terms.backup)",
+        words: "some halfway partway midway broadcast \(terms.backup)",
         "Only \(backup) gets the proposal from \(primary)."),
       item(
         "later", "\(name(primary)) crashes in the middle of a request", [.crash(primary)],
@@ -51,8 +60,22 @@ extension MenuCatalogue {
       item(
         "successor", "the \(terms.primary) and the next \(terms.primary) crash",
         [.crash(primary), .crash(nextPrimary)], needs: .request,
-        words: "two new both consecutive row too during view change",
+        words: "two both consecutive row too",
         "The cluster recovers only if it tolerates two faults."),
+      item(
+        "successor", "the new \(terms.primary) \(nextPrimary) is silent", [.silence(nextPrimary)],
+        needs: .viewChangeWithRequest,
+        words: "next faulty byzantine too also never",
+        "The others wait for it in vain, and then turn to the next one."),
+      item(
+        "f + 1 timeouts", "\(tooMany) replicas suspect a correct \(terms.primary)",
+        backups.suffix(tooMany).map { .fire(.replica($0), .viewChange) },
+        words: "\(tooMany == 2 ? "two" : "") time out wrongly honest \(terms.backup)s",
+        "Their timers expire early."),
+      item(
+        "view change", "the new \(terms.primary) \(nextPrimary) crashes before it takes over",
+        [.crash(nextPrimary)], needs: .startedViewChange,
+        words: "during election", "The others time out again."),
       item(
         "power cut", "every replica crashes and restarts",
         world.correctReplicas.map(Command.crash) + world.correctReplicas.map(Command.restart),
@@ -87,12 +110,17 @@ extension MenuCatalogue {
         words: "cut one single two \(terms.backup)s", "Both can still reach everyone else."),
       item(
         "link", "client \(client) cannot reach the \(terms.primary)",
-        [.cut(toPrimary)]
-          + world.inFlightMessages(matching: toPrimary, for: .drop).map { .drop(.number($0.id)) },
+        cutting(toPrimary),
         words: "cut", "The client can still reach the other replicas."),
       item(
+        "link", "client \(client) can reach only one replica",
+        world.machines.filter { $0 != primary }.map {
+          .cut(LinkPattern(from: .client(client), to: .replica($0), bothWays: true))
+        },
+        words: "single", "It is connected only to \(primary)."),
+      item(
         "one-way", "\(name(id)) can send but not receive",
-        [.cut(LinkPattern(from: nil, to: .replica(id)))], words: "link asymmetric deaf hear",
+        cutting(LinkPattern(from: nil, to: .replica(id))), words: "link asymmetric deaf hear",
         "Every message to the replica is lost."),
       item(
         "asynchrony", "every message takes longer than the timeout",
@@ -122,6 +150,19 @@ extension MenuCatalogue {
     ]
   }
 
+  private var orderItems: [MenuItem] {
+    guard world.configuration.clientCount > 1 else { return [] }
+    let later: LinkPattern = LinkPattern(
+      from: .client(world.clients[1].id), to: .replica(primary), only: MessageFilter(.request))
+    return [
+      item(
+        "order", "the \(terms.primary) puts a later request first",
+        world.requestsForEquivocation + [.deliver(.described(later))],
+        words: "reorders favours favors unfair fairness front-running",
+        "Nobody can tell this from a slow link, so the protocol promises no fair order.")
+    ]
+  }
+
   private var pbftItems: [MenuItem] {
     [
       item(
@@ -145,10 +186,10 @@ extension MenuCatalogue {
           },
         words: "two lie client backups", "Their replies arrive first."),
       item(
-        "two faults", "one backup crashes and another is Byzantine",
+        "mixed", "one backup crashes and another is Byzantine",
         backups.suffix(1).map(Command.crash)
           + backups.prefix(1).map { FaultKind.wrongVotes.suggestion(for: $0, in: world) },
-        words: "plus both mixed", "A crash counts against f too."),
+        words: "plus both", "A crash counts against f too."),
       item(
         "reorder", "messages reach \(backup) out of order",
         [
@@ -160,8 +201,8 @@ extension MenuCatalogue {
         "The PREPAREs and COMMITs overtake the PRE-PREPARE."),
       item(
         "burst", "requests reach the next checkpoint", [], needs: .checkpoint,
-        words: "many garbage collection watermarks log grows",
-        "The replicas take a checkpoint, discard their logs up to it, and move their watermarks."),
+        words: "garbage collection watermarks log grows",
+        "One client sends them in turn. The replicas then discard their logs up to the checkpoint."),
     ]
   }
 }

@@ -4,6 +4,8 @@ internal import Simulation
 
 /// The items that change the protocol itself: its rules, and the cluster's size and settings.
 extension MenuCatalogue {
+  private static let tooShortTimeout: String = "100ms"
+
   var ruleItems: [MenuItem] {
     let settings: Settings = world.settings
     let demosByName: [String: DemoFile] = Dictionary(
@@ -52,6 +54,12 @@ extension MenuCatalogue {
       (.clusterSize, "3 replicas try to tolerate one fault", "three only 2f+1 3f"),
       (.backOff, "the timeout does not double", "exponential backoff fixed"),
       (.timeout, "backups never time out", "view change"),
+      (.rebroadcast, "the client never resends its request", "retransmits retry"),
+      (.relayRequest, "backups do not forward requests", "never"),
+      (.exactlyOnce, "a request may be executed again", "timestamps"),
+      (.executeInOrder, "execution does not wait for earlier numbers", "execute"),
+      (.stateTransfer, "there is no state transfer", ""),
+      (.nullRequest, "there are no null requests", ""),
       (.withinWatermarks, "there are no watermarks", ""),
       (
         .primaryVotes, "a replica waits for one more PREPARE",
@@ -71,13 +79,15 @@ extension MenuCatalogue {
         let current: String = setting.text(in: world.configuration)
         return values(of: setting).filter { $0.text != current }.map { value in
           let title: String? = Self.title(setting, value.text)
+          let setUp: (situation: Situation, lines: [String])? = Self.setUp(setting, value.text)
           return MenuItem(
             title: title ?? "\(setting.keyword)=\(value.text): \(value.explanation)",
             tag: "a new cluster",
             keywords: title == nil ? "" : "\(setting.keyword) \(value.explanation)",
             explanation:
               "\(value.explanation.sentenceCased). This starts a new session, with one request.",
-            effect: .cluster("\(setting.keyword)=\(value.text)", then: []),
+            effect: .cluster("\(setting.keyword)=\(value.text)", then: setUp?.lines ?? []),
+            situation: setUp?.situation,
             isSpecialised: title == nil)
         }
       }
@@ -86,6 +96,7 @@ extension MenuCatalogue {
   /// Settings that show nothing without requests of a certain kind.
   private var featureItems: [MenuItem] {
     guard world.supports(.certificates) else { return [] }
+    let others: [String] = ["bob", "carol", "dave"].map { "request \($0) append x \($0.prefix(1))" }
     return [
       (
         "a read-only request is not ordered", "reads fast get", "reads=fast clients=2",
@@ -93,8 +104,9 @@ extension MenuCatalogue {
       ),
       (
         "the primary batches requests", "many throughput", "W=1 batch=4 clients=4",
-        ["bob", "carol", "dave"].map { "request \($0) append x \($0.prefix(1))" }
+        others
       ),
+      ("many requests run at once", "clients parallel pipeline", "clients=4", others),
       (
         "a new replica joins", "add membership reconfiguration", "n=4 spare=1",
         ["request admin members 0: +R4"]
@@ -122,9 +134,21 @@ extension MenuCatalogue {
             + ($0.key == 16 ? ", the largest here (not 100 or more)" : ""))
       }
     case .timeout:
-      return [Completion("100ms", "too short: a request takes longer")] + setting.suggestedValues
+      return [Completion(Self.tooShortTimeout, "too short: a request takes longer")]
+        + setting.suggestedValues
     default: return setting.suggestedValues
     }
+  }
+
+  /// Returns what must follow a new cluster's first request for a setting to matter.
+  private static func setUp(_ setting: Setting, _ value: String) -> (
+    situation: Situation, lines: [String]
+  )? {
+    if setting == .timeout, value != tooShortTimeout { return (.viewChange, ["crash R0"]) }
+    guard setting == .checkpointInterval, let interval = Int(value), interval > 1 else {
+      return nil
+    }
+    return (.checkpoint, (2...interval).map { "request alice append x \($0)" })
   }
 
   private static func title(_ setting: Setting, _ value: String) -> String? {
@@ -136,7 +160,6 @@ extension MenuCatalogue {
     case (.timeout, _): "the view-change timeout is \(value)"
     case (.auth, "macs"): "MACs replace signatures"
     case (.tentative, "on"): "replicas execute tentatively"
-
     default: nil
     }
   }

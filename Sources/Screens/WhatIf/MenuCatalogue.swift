@@ -62,10 +62,14 @@ final class MenuCatalogue {
     _ tag: String, _ title: String, _ commands: [Command], needs situation: Situation? = nil,
     isActive: Bool = false, words keywords: String = "", _ explanation: String
   ) -> MenuItem {
-    MenuItem(
+    let hasTiming: Bool =
+      switch commands.first {
+      case .crash, .silence, .cut, .partition, .delay: situation == nil && commands.count == 1
+      default: false
+      }
+    return MenuItem(
       title: title, tag: tag, keywords: keywords, explanation: explanation,
-      effect: .commands(commands),
-      situation: situation, isActive: isActive)
+      effect: .commands(commands), situation: situation, hasTiming: hasTiming, isActive: isActive)
   }
 
   private var commonItems: [MenuItem] {
@@ -99,7 +103,7 @@ final class MenuCatalogue {
         "delay", "the links of \(name(id)) are 500 ms slower",
         [.delay(outgoing, by: .milliseconds(500))],
         isActive: links.contains { $0.delay > .seconds(0) }, words: "slow late",
-        "Every message from the replica arrives later than usual."),
+        "Every new message from the replica arrives later than usual."),
       item(
         "slow-links", "the links of \(name(id)) are slower than the timeout",
         [.delay(outgoing, by: longDelay)], words: "delay very",
@@ -109,7 +113,7 @@ final class MenuCatalogue {
         "cut", "\(name(id)) is cut off",
         [.cut(LinkPattern(from: .replica(id), to: nil, bothWays: true))],
         isActive: links.contains(where: \.isCut), words: "isolated disconnected partition minority",
-        "Every message to and from the replica is lost."),
+        "Every new message to and from the replica is lost."),
       partition("partition", "the network splits into two halves", skipping: 0),
       item(
         "heal", "every link works again", [.heal(nil)], words: "repair reconnect network partition",
@@ -123,10 +127,11 @@ final class MenuCatalogue {
       MessageFault.Verb.allCases.map { verb in
         let words: String =
           switch verb {
-          case .lose: "lost loss drop dropped missing never" + (kind == nil ? "" : " percent")
+          case .lose:
+            "lost loss drop dropped missing never" + (kind == nil ? "" : " percent gets receives")
           case .delay: "late slow"
           case .hold: "held reordered"
-          case .duplicate: "twice same again"
+          case .duplicate: "twice same again" + (kind == nil ? "" : " percent")
           }
         let clientWords: String =
           kind == .reply || kind == .request ? " client resends retransmits retry" : ""
@@ -140,7 +145,11 @@ final class MenuCatalogue {
         title: "lose some percent of the messages at random", tag: "",
         keywords: "random lossy loss unreliable flaky percent some half network packets",
         explanation: "",
-        effect: .messages(MessageFault(extent: .atRandom)))
+        effect: .messages(MessageFault(extent: .atRandom))),
+      MenuItem(
+        title: "the whole network is down for a while", tag: "",
+        keywords: "outage blackout temporary recovers", explanation: "",
+        effect: .messages(MessageFault(extent: .temporary))),
     ]
   }
 

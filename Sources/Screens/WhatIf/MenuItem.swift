@@ -36,6 +36,8 @@ struct MenuItem: Hashable, Sendable {
   /// The scenario that shows why a rule is needed, if no situation does.
   var demoPath: String?
   var acceptsSetUp: Bool = true
+  /// Whether the user chooses the situation, among `Situation.timings`.
+  var hasTiming: Bool = false
   /// Whether a search ranks the item below others that match as well.
   var isSpecialised: Bool = false
   var isActive: Bool = false
@@ -43,14 +45,21 @@ struct MenuItem: Hashable, Sendable {
 
   func text(in world: World) -> String {
     guard case .messages(let fault) = effect else { return title }
-    return zip(MessageFault.fieldLabels, fault.fieldValues(in: world)).map(+).joined()
+    return MessageFault.Field.allCases.map { $0.label + fault.text(of: $0, in: world) }.joined()
+  }
+
+  mutating func changeSetUp(by distance: Int) {
+    guard hasTiming else { return acceptsSetUp.toggle() }
+    let all: [Situation?] = Situation.timings
+    situation = all[((all.firstIndex(of: situation) ?? 0) + distance + all.count) % all.count]
   }
 
   func plan(in state: some SharedState) -> Plan {
     let world: World = state.world
     switch effect {
     case .open(let path): return Plan(effect: .open(path), lines: [FileCommand.open(path).text])
-    case .cluster(let settings, let lines):
+    case .cluster(let settings, let allLines):
+      let lines: [String] = acceptsSetUp ? allLines : []
       do throws(LanguageError) {
         let configuration: Configuration = try Configuration(
           parsing: settings, base: world.configuration)
@@ -58,13 +67,19 @@ struct MenuItem: Hashable, Sendable {
           try Command(parsing: line, in: Vocabulary(configuration))
         }
         return Plan(
-          effect: .startCluster(configuration, then: commands), lines: ["set \(settings)"] + lines)
+          effect: .startCluster(configuration, then: commands), lines: ["set \(settings)"] + lines,
+          setUp: situation?.title(in: world))
       } catch { return Plan(problem: error.message) }
     case .commands, .messages: break
     }
     var bare: Plan = plan(with: nil, state)
     // Setting a situation up would solve part of an exercise.
     guard !state.isInGradedExercise else { return bare }
+    if hasTiming {
+      var timed: Plan = situation == nil ? bare : plan(with: situation, state)
+      timed.setUp = situation?.title(in: world) ?? "none; it happens now"
+      return timed
+    }
     var situation: Situation? = situation
     if case .messages(let fault) = effect { situation = fault.situation(in: world) }
     var full: Plan = bare

@@ -4,8 +4,11 @@ internal import Simulation
 /// The text typed into the What if menu, divided into words to search for and the nodes that it names.
 struct MenuQuery {
   private(set) var words: [String] = []
+  /// The roles named after "to" or "from", which only rank the matches.
+  private(set) var roles: [String] = []
   private(set) var subject: MenuCatalogue.Subject
   private var sender: Principal?
+  private var hasExplicitSender: Bool = false
   private var recipients: MessageFault.Recipients?
   private var extent: MessageFault.Extent?
   private var percent: Int?
@@ -19,6 +22,8 @@ struct MenuQuery {
       world.machines.map(Principal.replica) + world.clients.map { .client($0.id) }
     let extents: [String: MessageFault.Extent] = ["once": .once, "always": .always]
     let typed: [String] = SearchTerms.words(in: text).filter { $0 != "the" }
+    // In "the primary deceives a backup", the first role is the subject.
+    var hasSubject: Bool = false
     for (index, word) in typed.enumerated() {
       let before: String? = typed[..<index].last { $0 != "a" && $0 != "one" }
       var node: Principal? = nodes.first { $0.description.lowercased() == word }
@@ -35,15 +40,20 @@ struct MenuQuery {
         node =
           ["new", "next"].contains(before)
           ? nil : replica(inRole: word, world).map(Principal.replica)
-        if node == nil || !["to", "from"].contains(before) { words.append(word) }
+        if node == nil || !["to", "from"].contains(before) {
+          words.append(word)
+        } else {
+          roles.append(word)
+        }
       }
       guard let node else { continue }
       if case .replica(let id) = node, before == "but" {
         recipients = .allBut(id)
       } else if before == "to" {
         recipients = .only(node)
-      } else {
-        sender = node
+      } else if !hasSubject || words.last != word {
+        hasSubject = true
+        (sender, hasExplicitSender) = (node, before == "from")
         switch node {
         case .replica(let id): (subject.replica, subject.isNamed) = (id, words.last != word)
         case .client(let id): subject.client = id
@@ -62,6 +72,14 @@ struct MenuQuery {
       || world.isCrashed(subject.replica) && !subject.isNamed ? world.lastBackup : subject.replica
   }
 
+  /// Whether a replica that is named without "from" or "to" is meant to receive the messages.
+  private func isRecipient(_ id: ReplicaID, of kind: Message.Kind?, in world: World) -> Bool {
+    let fromPrimary: [Message.Kind?] = [world.settings.protocol.proposalKind, .newView, .startView]
+    return kind == .request || fromPrimary.contains(kind) && id != world.currentPrimary
+      || kind != .reply
+        && words.contains { word in ["miss", "get", "receiv"].contains(where: word.hasPrefix) }
+  }
+
   /// Fills in a general entry from the text, and what the text leaves open from the selection.
   ///
   /// The primary is selected from the start, so a search for a kind of message is not limited to it.
@@ -71,21 +89,15 @@ struct MenuQuery {
     var fault: MessageFault = template
     if fault.extent == .always {
       fault.extent =
-        percent != nil && fault.verb == .lose ? .atRandom : fault.usualExtent(in: world)
+        percent != nil && fault.extents(in: world).contains(.atRandom)
+        ? .atRandom : fault.usualExtent(in: world)
     }
     (fault.percent, fault.delay) = (percent ?? fault.percent, delay ?? fault.delay)
     switch selection {
     case .replica(let id) where words.isEmpty: fault.sender = .replica(id)
     case .replica(let id)
     where id != world.currentPrimary && !world.isCrashed(id) && sender == nil && recipients == nil:
-      let isOnlyReceived: Bool = [
-        .request, world.settings.protocol.proposalKind, .newView, .startView,
-      ].contains(fault.kind)
-      if isOnlyReceived {
-        fault.recipients = .only(.replica(id))
-      } else {
-        fault.sender = .replica(id)
-      }
+      fault.sender = .replica(id)
     case .client(let id): fault.sender = .client(id)
     case .link(let pair): (fault.sender, fault.recipients) = (pair.first, .only(pair.second))
     case .message, .messageCopy:
@@ -96,6 +108,11 @@ struct MenuQuery {
     case .replica, .other: break
     }
     (fault.sender, fault.recipients) = (sender ?? fault.sender, recipients ?? fault.recipients)
+    if case .replica(let id)? = fault.sender, fault.recipients == .anyone, !hasExplicitSender,
+      !selection.isTraffic, isRecipient(id, of: fault.kind, in: world)
+    {
+      (fault.sender, fault.recipients) = (nil, .only(.replica(id)))
+    }
     if case .client(let id)? = fault.sender, fault.kind == .reply {
       (fault.sender, fault.recipients) = (nil, .only(.client(id)))
     }

@@ -16,7 +16,7 @@ struct MenuSearch: Sendable {
       "needless demand ask trigger force call",
       "byzantine faulty compromised hacked attacker adversary rogue traitor",
       "wrong false incorrect garbage bogus invalid bad",
-      "censors ignore refuse starve unfair favour favor", "restarts recover return wake rejoin",
+      "censors ignore refuse starve ", "restarts recover return wake rejoin",
       "conflicting different contradictory inconsistent", "omits hide drop forget",
       "no without skip remove omit never",
       "damaged corrupt tamper modify garble alter flip", "duplicate replay repeat resend",
@@ -42,7 +42,7 @@ struct MenuSearch: Sendable {
   }
 
   /// Returns the indices of the items that match the most words, and a page of weaker matches if they are few.
-  func matches(_ words: [String]) -> [Int] {
+  func matches(_ words: [String], preferring roles: [String]) -> (indices: [Int], isPartial: Bool) {
     let significant: [String] = words.filter { !SearchTerms.ignoredWords.contains($0) }
     var scores: [Int: (wordCount: Int, points: Int)] = [:]
     for word in significant.isEmpty ? words : significant {
@@ -68,9 +68,11 @@ struct MenuSearch: Sendable {
         scores[item] = ((scores[item]?.wordCount ?? 0) + 1, (scores[item]?.points ?? 0) + points)
       }
     }
+    for item in Set(roles.flatMap { postings[$0] ?? [] }.map(\.item)) { scores[item]?.points += 3 }
     let mostWords: Int? = scores.values.map(\.wordCount).max()
-    return scores.sorted {
+    let indices: [Int] = scores.sorted {
       ($1.value.wordCount, $1.value.points, $0.key) < ($0.value.wordCount, $0.value.points, $1.key)
     }.prefix(max(scores.values.count { $0.wordCount == mostWords }, 7)).map(\.key)
+    return (indices, mostWords ?? .max < significant.count)
   }
 }

@@ -16,9 +16,26 @@ struct MessageFault: Hashable, Sendable {
     case always
     /// The copies in flight, or else the next round of such messages, but none that is resent.
     case once
+    /// Long enough for the timers to expire.
+    case temporary
     /// Only in the current view or, for the messages of a view change, in the next.
     case inOneView
     case atRandom
+  }
+
+  /// The values that the user can change, in the order of the line.
+  enum Field: Sendable, CaseIterable {
+    case verb, kind, sender, recipients, extent
+
+    /// The text before the value.
+    var label: String {
+      switch self {
+      case .verb: ""
+      case .kind, .extent: " "
+      case .sender: " from "
+      case .recipients: " to "
+      }
+    }
   }
 
   var verb: Verb = .lose
@@ -27,33 +44,32 @@ struct MessageFault: Hashable, Sendable {
   var recipients: Recipients = .anyone
   var extent: Extent = .always
   var delay: Duration = .milliseconds(500)
-  /// The share of the messages that are lost at random.
+  /// The share of the messages that are lost or duplicated at random.
   var percent: Int = 33
 
-  /// The words before each value that the user can change.
-  static let fieldLabels: [String] = ["", " ", " from ", " to ", " "]
-
-  func fieldValues(in world: World) -> [String] {
-    let recipientsText: String =
+  func text(of field: Field, in world: World) -> String {
+    switch field {
+    case .verb: verb.rawValue
+    case .kind: kind?.pluralName ?? "messages"
+    case .sender: sender?.description ?? "anyone"
+    case .recipients:
       switch recipients {
       case .anyone: "anyone"
       case .only(let node): "\(node)"
       case .allBut(let id): "all but \(id)"
       }
-    let extentText: String =
+    case .extent:
       switch extent {
       case .always: "always"
       case .once: "once"
+      case .temporary: "for \(world.outageTime.textInLargestUnit)"
       case .inOneView: "in view \(view(in: world)?.name ?? "")"
       case .atRandom: "\(percent)% at random"
       }
-    return [
-      verb.rawValue, kind?.pluralName ?? "messages", sender?.description ?? "anyone",
-      recipientsText, extentText,
-    ]
+    }
   }
 
-  mutating func change(field: Int, by distance: Int, in world: World) {
+  mutating func change(_ field: Field, by distance: Int, in world: World) {
     func cycle<Value: Equatable>(_ value: inout Value, _ values: [Value]) {
       value = values[((values.firstIndex(of: value) ?? 0) + distance + values.count) % values.count]
     }
@@ -61,26 +77,30 @@ struct MessageFault: Hashable, Sendable {
       world.machines.map(Principal.replica) + world.clients.map { .client($0.id) }
     let possibleExtents: [Extent] = extents(in: world)
     switch field {
-    case 0: cycle(&verb, Verb.allCases)
-    case 1: cycle(&kind, [nil] + Message.Kind.all(under: world.settings))
-    case 2: cycle(&sender, [nil] + nodes)
-    case 3:
+    case .verb: cycle(&verb, Verb.allCases)
+    case .kind: cycle(&kind, [nil] + Message.Kind.all(under: world.settings))
+    case .sender: cycle(&sender, [nil] + nodes)
+    case .recipients:
       cycle(
         &recipients, [.anyone] + nodes.map(Recipients.only) + world.machines.map(Recipients.allBut))
-    default: cycle(&extent, possibleExtents)
+    case .extent: cycle(&extent, possibleExtents)
     }
     if !extents(in: world).contains(extent) { extent = .always }
   }
 
   /// Returns false unless the field is the sender or the recipient.
-  mutating func set(field: Int, to id: ReplicaID) -> Bool {
-    if field == 2 { sender = .replica(id) } else if field == 3 { recipients = .only(.replica(id)) }
-    return field == 2 || field == 3
+  mutating func set(_ field: Field, to id: ReplicaID) -> Bool {
+    switch field {
+    case .sender: sender = .replica(id)
+    case .recipients: recipients = .only(.replica(id))
+    case .verb, .kind, .extent: return false
+    }
+    return true
   }
 
   func extents(in world: World) -> [Extent] {
-    [.always, .once] + (view(in: world) == nil ? [] : [.inOneView])
-      + (verb == .lose ? [.atRandom] : [])
+    [.always, .once, .temporary] + (view(in: world) == nil ? [] : [.inOneView])
+      + (verb == .lose || verb == .duplicate ? [.atRandom] : [])
   }
 
   /// The extent that shows how the protocol recovers, where a lasting loss would only stop it.
@@ -144,6 +164,10 @@ struct MessageFault: Hashable, Sendable {
     } else {
       script.add(fault)
     }
+    if extent == .temporary {
+      script.add([.run(script.world.outageTime)])
+      script.heal(patterns)
+    }
     guard extent == .once else { return true }
     // A new request is sent, and so affected, by the command itself.
     var wasSent: Bool = script.world.copiesSent > sentCount && kind == .request
@@ -155,7 +179,7 @@ struct MessageFault: Hashable, Sendable {
       guard let duration else { return false }
       script.add([.run(duration)])
     }
-    script.add(patterns.map(Command.heal))
+    script.heal(patterns)
     return true
   }
 
@@ -164,7 +188,7 @@ struct MessageFault: Hashable, Sendable {
     case .lose: extent == .atRandom ? .lose(pattern, percent: percent) : .cut(pattern)
     case .delay: .delay(pattern, by: delay)
     case .hold: .holdLink(pattern)
-    case .duplicate: .duplicateLink(pattern, percent: 100)
+    case .duplicate: .duplicateLink(pattern, percent: extent == .atRandom ? percent : 100)
     }
   }
 
@@ -176,7 +200,8 @@ struct MessageFault: Hashable, Sendable {
     let copies: [MessageReference] = world.inFlightMessages(matching: pattern, for: action).map {
       .number($0.id)
     }
-    guard !copies.isEmpty, kind != nil || extent == .once else { return [] }
+    guard !copies.isEmpty, kind != nil || extent == .once || extent == .temporary && verb == .lose
+    else { return [] }
     switch verb {
     case .duplicate: return copies.map(Command.duplicate)
     case .delay:
@@ -225,6 +250,9 @@ extension Command {
 }
 
 extension World {
+  /// How long a temporary fault of the network lasts.
+  var outageTime: Duration { settings.viewChangeTimeout.doubled(2) }
+
   /// The correct backup that is the last to become the primary.
   var lastBackup: ReplicaID {
     let primary: ReplicaID = currentPrimary ?? ReplicaID(0)

@@ -10,6 +10,8 @@ struct AskedQuestion: Sendable {
   /// The ID of the branch that stores the last of the steps.
   let branchID: Int
   let selectedReplica: ReplicaID
+  /// Once its outcome has been asked for, later requests are no part of the question.
+  let isClosed: Bool
 }
 
 /// Asks "what if", and takes the question back.
@@ -28,7 +30,7 @@ extension Model {
     overlay = nil
     // A single fault can be taken back like any other.
     if history.faults.last?.commands != commands, commands.count > 1 {
-      rememberQuestion(after: start)
+      rememberQuestion(after: start, isClosed: false)
     }
   }
 
@@ -64,34 +66,43 @@ extension Model {
       sendNewRequest()
       remark = "no request was waiting, so a client has sent one"
     }
-    if let start { rememberQuestion(after: start) }
+    if let start, currentQuestion?.isClosed != true {
+      rememberQuestion(after: start, isClosed: true)
+    }
     return remark
   }
 
-  private mutating func rememberQuestion(after start: Int) {
+  private mutating func rememberQuestion(after start: Int, isClosed: Bool) {
     guard let last = history.recordedCommands(upTo: history.step).last?.step, last > start else {
       return
     }
-    playback.question = AskedQuestion(
+    let question: AskedQuestion = AskedQuestion(
       steps: (start + 1)...last,
       branchID: history.branches[history.indexOfBranch(storing: last)].id,
-      selectedReplica: currentQuestion?.selectedReplica ?? replica)
+      selectedReplica: currentQuestion?.selectedReplica ?? replica, isClosed: isClosed)
+    playback.questions.append(question)
   }
 
-  /// The latest question, unless the user has left its branch or injected another fault since.
+  /// The latest question on this branch, unless the user has injected another fault since.
   var currentQuestion: AskedQuestion? {
-    guard let question = playback.question, case let last = question.steps.upperBound,
-      last <= history.step,
-      history.branches[history.indexOfBranch(storing: last)].id == question.branchID,
-      history.faults.last?.step ?? 0 <= last
+    let question: AskedQuestion? = playback.questions.last {
+      $0.steps.upperBound <= history.step
+        && history.branches[history.indexOfBranch(storing: $0.steps.upperBound)].id == $0.branchID
+    }
+    return question.flatMap { history.faults.last?.step ?? 0 <= $0.steps.upperBound ? $0 : nil }
+  }
+
+  /// The steps of the current question, unless a later request is what an outcome is now about.
+  var stepsToAnswer: ClosedRange<Int>? {
+    guard let steps = currentQuestion?.steps,
+      history.recordedCommands(upTo: history.step).last?.step == steps.upperBound
     else { return nil }
-    return question
+    return steps
   }
 
   /// Returns the current step, unless a question's set-up or its outcome has just let time pass.
   func stepOfQuestion(answeredAt step: Int) -> Int {
-    guard let steps = currentQuestion?.steps,
-      steps.upperBound == history.step || step == history.step
+    guard let steps = stepsToAnswer, steps.upperBound == history.step || step == history.step
     else { return history.step }
     return steps.first { history.recordedAction(after: $0)?.isCommand != true } ?? history.step
   }
@@ -107,7 +118,7 @@ extension Model {
     do throws(CommandError) {
       _ = try builder.build(maxSteps: .max)
     } catch { return showError(error.description) }
-    (history, playback.question, overlay, isRunning) = (builder.history, nil, nil, false)
+    (history, overlay, isRunning) = (builder.history, nil, false)
     selectReplica(question.selectedReplica)
     notice = Notice("took back `\(commands.summary)`; \(hint(.question))")
   }

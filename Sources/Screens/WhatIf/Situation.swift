@@ -9,21 +9,31 @@ enum Situation: Hashable, Sendable {
   /// A fault of the network lasts for some timeouts, and then ends.
   case repair
   case viewChange
+  /// Some replicas have asked for a new view, which has yet to start.
+  case startedViewChange
   /// A view change that must carry a request over.
   case viewChangeWithRequest
   case checkpoint, fullLog
+  /// Two clients wait for a result.
+  case twoRequests
   /// The replica is down while a request executes.
   case crash(ReplicaID)
   case crashAfterRequest(ReplicaID)
   case laggingReplica(ReplicaID)
   case equivocation, impersonation
 
+  /// The moments at which a fault that needs no situation can happen; nil is now.
+  static let timings: [Situation?] = [
+    nil, .proposal, .preparedRequest, .startedViewChange, .answeredRequest,
+  ]
+
   func title(in world: World) -> String {
     let primary: String = world.settings.protocol.terms.primary
     return switch self {
     case .request: "send a request"
-    case .preparedRequest: "let a request reach every replica first"
-
+    case .startedViewChange: "let the replacement of the \(primary) begin first"
+    case .twoRequests: "let two clients send a request"
+    case .preparedRequest: "let every replica vote for a request first"
     case .answeredRequest: "let a request finish first"
     case .proposal: "let the \(primary) propose a request first"
     case .crashAfterProposal: "crash the \(primary) once it has proposed a request"
@@ -45,12 +55,14 @@ enum Situation: Hashable, Sendable {
     prepare(&script)
     script.add(fault)
     switch self {
-    case .proposal, .preparedRequest, .answeredRequest, .crash: break
+    case .proposal, .preparedRequest, .answeredRequest, .startedViewChange, .crash: break
     case .request, .crashAfterRequest: script.ensureRequest()
+    case .twoRequests: script.add(script.world.requestsForEquivocation)
     case .crashAfterProposal: Situation.proposal.setUp([.crash(script.primary)], in: &script)
     case .repair:
       script.ensureRequest()
-      script.add([.run(script.world.settings.viewChangeTimeout.doubled(2)), .heal(nil)])
+      script.add([.run(script.world.outageTime)])
+      script.heal([nil])
     case .viewChange, .viewChangeWithRequest: replacePrimary(&script)
     case .checkpoint: script.request(upTo: script.nextCheckpoint)
     case .fullLog:
@@ -65,7 +77,8 @@ enum Situation: Hashable, Sendable {
       script.ensureRequest()
       script.finishRequests()
       // Healing the links also removes a fault of single messages on them.
-      script.add([.heal(links)] + fault.filter { $0.linkPattern != nil })
+      script.heal([links])
+      script.add(fault.filter { $0.linkPattern != nil })
       script.ensureRequest()
     case .equivocation, .impersonation: equivocate(&script)
     }
@@ -80,7 +93,11 @@ enum Situation: Hashable, Sendable {
       let phase: Milestone = phases.contains(.prepared) ? .prepared : phases[0]
       script.run { world in world.correctReplicas.allSatisfy { world.hasReached(phase, n, at: $0) }
       }
-
+    case .startedViewChange:
+      let view: View = script.world.clusterView.view
+      guard !script.world.clusterView.isChanging else { return }
+      replacePrimary(&script)
+      script.run { $0.highestViews.requested > view }
     case .answeredRequest:
       script.ensureRequest()
       script.finishRequests()
@@ -133,8 +150,13 @@ enum Situation: Hashable, Sendable {
     let world: World = script.world
     let shares: [Equivocation.GroupProposal] =
       self == .impersonation ? EquivocationPlan.sharesAgainstLastBackup(of: primary, in: world) : []
+    // Every replica that two quorums must share has to vote for both requests.
+    let sharedCount: Int = 2 * world.settings.voteThresholds.quorum - world.cluster.replicaCount
+    let colluders: [Command] = world.correctReplicas.filter { $0 != primary }.prefix(
+      self == .equivocation ? max(sharedCount - 1, 0) : 0
+    ).map { .equivocate($0, Equivocation(with: primary)) }
     var events: [TraceEvent] = script.add(
-      [.equivocate(primary, Equivocation(shares: shares, votes: true))]
+      [.equivocate(primary, Equivocation(shares: shares, votes: true))] + colluders
         + world.requestsForEquivocation)
     guard let deceived = shares.last else { return }
     events += script.run { $0.conflictingProposals(of: primary) != nil }

@@ -4,6 +4,8 @@ internal import Simulation
 
 /// The contents of the What if menu, and the places in it that take a click.
 extension WhatIfWindow {
+  private static let indent: Span = "  "
+
   func listContent(in scene: Scene) -> ListContent {
     let width: Int = min(max(scene.display.size.columns, minimumBigModeSize.columns) - 4, 88)
     var lines: [ListContent.Line] = []
@@ -16,14 +18,15 @@ extension WhatIfWindow {
       lines.append(.init(spans: isNear ? line(index, width, scene) : [], itemIndex: index))
     }
     let hints: [String] =
-      fieldCount > 1
+      fields.count > 1
       ? ["Tab: next field  ← →: change it  ", "Tab ← →: change  "]
-      : fieldCount == 1
+      : fields.count == 1
         ? ["← →: set-up  Tab: edit  0-9: replica  ", "← →: set-up  "]
         : ["Tab: edit  0-9: replica  "]
     return ListContent(
       title: "What if"
-        + (filter.isEmpty ? " (type a few letters to search)" : filter.titleSuffix(scene.glyphs)),
+        + (filter.isEmpty ? " (type a few letters to search)" : filter.titleSuffix(scene.glyphs))
+        + (isPartialMatch ? " (partial matches)" : ""),
       lines: lines, selectedIndex: selectedItemIndex, detail: detail(scene, width),
       keyHints: firstFitting(
         width - 2, (hints + [""]).map { scene.asciiIfNeeded("Enter: apply  \($0)Esc: close") }),
@@ -33,12 +36,13 @@ extension WhatIfWindow {
   private func line(_ index: Int, _ width: Int, _ scene: Scene) -> [Span] {
     let item: MenuItem = items[index]
     if case .messages(let fault) = item.effect {
-      let values: [String] = fault.fieldValues(in: scene.world)
-      return ["  "]
-        + values.indices.flatMap {
+      return [Self.indent]
+        + MessageFault.Field.allCases.flatMap {
           [
-            Span(MessageFault.fieldLabels[$0]),
-            fieldSpan(values[$0], isSelected: index == selectedItemIndex && $0 == field, scene),
+            Span($0.label),
+            fieldSpan(
+              fault.text(of: $0, in: scene.world),
+              isSelected: index == selectedItemIndex && field == .messages($0), scene),
           ]
         }
     }
@@ -72,7 +76,7 @@ extension WhatIfWindow {
     if let setUp = plan.setUp {
       lines.append([
         Span("Set-up: ", .label),
-        fieldSpan(item.acceptsSetUp ? setUp : "none", isSelected: field == inlineFieldCount, scene),
+        fieldSpan(item.acceptsSetUp ? setUp : "none", isSelected: field == .setUp, scene),
       ])
     }
     if let problem = plan.problem {
@@ -99,19 +103,28 @@ extension WhatIfWindow {
     let layout: ListWindowLayout = ListWindowLayout(content, in: context.layout.tabArea)
     if layout.detailRegion.contains(position) {
       let isOnSetUp: Bool = plan?.setUp != nil && position.y == layout.detailRegion.y
-      return isOnSetUp ? change(field: inlineFieldCount, by: 1, &context) : apply(&context)
+      return isOnSetUp ? change(.setUp, by: 1, &context) : apply(&context)
     }
     guard let row = layout.list.index(at: position), let index = content.lines[row].itemIndex else {
       return
     }
-    var x: Int = layout.list.region.x
-    for (number, span) in content.lines[row].spans.enumerated()
-    where index == selectedItemIndex && inlineFieldCount > 0 {
-      if number > 0, number.isMultiple(of: 2), (x..<x + span.columns).contains(position.x) {
-        return change(field: number / 2 - 1, by: 1, &context)
-      }
-      x += span.columns
+    if index == selectedItemIndex,
+      let clicked = field(atColumn: position.x - layout.list.region.x, context.scene)
+    {
+      return change(clicked, by: 1, &context)
     }
     click(line: index, &context)
+  }
+
+  private func field(atColumn column: Int, _ scene: Scene) -> Field? {
+    guard case .messages(let fault) = selectedItem?.effect else { return nil }
+    var end: Int = Self.indent.columns
+    for part in MessageFault.Field.allCases {
+      let start: Int = end + part.label.columns
+      end =
+        start + fieldSpan(fault.text(of: part, in: scene.world), isSelected: false, scene).columns
+      if (start..<end).contains(column) { return .messages(part) }
+    }
+    return nil
   }
 }

@@ -12,20 +12,26 @@ struct WhatIfWindow: ListWindow {
     let search: Lazy<MenuSearch>
   }
 
+  /// Something about the selected item that the arrows can change.
+  enum Field: Hashable, Sendable { case messages(MessageFault.Field), setUp }
+
   var selectedItemIndex: Int = 0 {
     didSet { if selectedItemIndex != oldValue { selectedField = nil } }
   }
   private(set) var filter: SearchFilter
   private(set) var items: [MenuItem] = []
+  /// Whether no item matches every word of the search.
+  private(set) var isPartialMatch: Bool = false
   /// What the selected item does.
   private(set) var plan: MenuItem.Plan?
-  private var selectedField: Int?
+  private var selectedField: Field?
   private let selection: SelectedItem
   private var subject: MenuCatalogue.Subject
   private var catalogue: Catalogue?
   /// The digits that have just selected replicas, which become search text if a space follows.
   private var leadingDigits: (text: String, earlierSubject: MenuCatalogue.Subject)?
   private var needsSearch: Bool = true
+  private var searchedText: String?
   private var plannedItem: MenuItem?
   let showsSelectedReplica: Bool = true
 
@@ -41,19 +47,20 @@ struct WhatIfWindow: ListWindow {
     items.indices.contains(selectedItemIndex) ? items[selectedItemIndex] : nil
   }
 
-  /// The number of values in the selected line that the arrows can change.
-  var inlineFieldCount: Int {
-    if case .messages = selectedItem?.effect { MessageFault.fieldLabels.count } else { 0 }
+  var fields: [Field] {
+    let setUp: [Field] = plan?.setUp == nil ? [] : [.setUp]
+    guard case .messages = selectedItem?.effect else { return setUp }
+    return MessageFault.Field.allCases.map(Field.messages) + setUp
   }
 
-  /// The set-up, if one is offered, is the last field.
-  var fieldCount: Int { inlineFieldCount + (plan?.setUp == nil ? 0 : 1) }
-
   /// A search has already chosen the verb and the kind of message, so the arrows start elsewhere.
-  var field: Int { min(selectedField ?? (filter.isEmpty ? 1 : 4), max(fieldCount - 1, 0)) }
+  var field: Field? {
+    let preferred: Field = selectedField ?? .messages(filter.isEmpty ? .kind : .extent)
+    return fields.contains(preferred) ? preferred : fields.last
+  }
 
   mutating func setSearchFilter(_ filter: SearchFilter, after key: Key) -> Bool {
-    if key == .left || key == .right, fieldCount > 0, self.filter.applying(.end) == self.filter {
+    if key == .left || key == .right, field != nil, self.filter.applying(.end) == self.filter {
       return false
     }
     // A digit at the start or directly after a word selects a replica, or else `handle` types it.
@@ -75,28 +82,37 @@ struct WhatIfWindow: ListWindow {
 
   /// Searches and tries the selected item here, and not for every frame.
   private mutating func update(_ state: some SharedState) {
-    if needsSearch { findItems(state) }
+    if needsSearch {
+      let (index, tag): (Int, String?) = (selectedItemIndex, selectedItem?.tag)
+      findItems(state)
+      // Choosing another replica keeps the chosen line.
+      if searchedText == filter.text, items.indices.contains(index), items[index].tag == tag {
+        selectedItemIndex = index
+      }
+      searchedText = filter.text
+    }
     if plannedItem != selectedItem {
       (plannedItem, plan) = (selectedItem, selectedItem?.plan(in: state))
     }
   }
 
-  private mutating func findItems(_ model: some SharedState) {
-    let (world, query): (World, MenuQuery) = (
-      model.world, MenuQuery(filter.text, about: subject, in: model.world)
-    )
+  private mutating func findItems(_ state: some SharedState) {
+    let world: World = state.world
+    let query: MenuQuery = MenuQuery(filter.text, about: subject, in: world)
     if catalogue?.subject != query.subject {
-      let all: [MenuItem] = MenuCatalogue(query.subject, in: model).items
+      let all: [MenuItem] = MenuCatalogue(query.subject, in: state).items
       catalogue = Catalogue(subject: query.subject, items: all, search: Lazy { MenuSearch(all) })
     }
     guard let catalogue else { return }
-    items =
+    let matches: (indices: [Int], isPartial: Bool)? =
       query.words.isEmpty
-      ? catalogue.items.filter { $0.group != nil }
-      : catalogue.search.value.matches(query.words).map { catalogue.items[$0] }
+      ? nil : catalogue.search.value.matches(query.words, preferring: query.roles)
+    items =
+      matches?.indices.map { catalogue.items[$0] } ?? catalogue.items.filter { $0.group != nil }
+    isPartialMatch = matches?.isPartial == true
     // Lessons follow the best matches, so that they are on the first page.
     items.insert(
-      contentsOf: lessonItems(model.scenarioLibrary),
+      contentsOf: lessonItems(state.scenarioLibrary),
       at: query.words.isEmpty ? items.count : min(items.count, 7))
     (selectedItemIndex, selectedField, needsSearch) = (0, nil, false)
     for index in items.indices {
@@ -127,9 +143,10 @@ struct WhatIfWindow: ListWindow {
     switch key {
     case .character(let character) where character.isNumber || " %".contains(character):
       type(character, &context)
-    case .left, .right: change(field: field, by: key == .left ? -1 : 1, &context)
-    case .tab where fieldCount > 1: selectedField = (field + 1) % fieldCount
-    case .backTab: selectedField = (field + fieldCount - 1) % max(fieldCount, 1)
+    case .left, .right: change(field, by: key == .left ? -1 : 1, &context)
+    case .tab where fields.count > 1:
+      selectedField = fields.drop { $0 != field }.dropFirst().first ?? fields.first
+    case .backTab: selectedField = fields.prefix { $0 != field }.last ?? fields.last
     case .tab, .character(":"):
       let ownLine: String? =
         if case .commands(let commands) = selectedItem?.effect { commands.first?.text } else { nil }
@@ -141,12 +158,13 @@ struct WhatIfWindow: ListWindow {
   }
 
   private mutating func type(_ character: Character, _ context: inout ActionContext) {
+    // The menu offers clusters of 10, 13 and 16 replicas.
     let isClusterSize: Bool = leadingDigits?.text == "1" && "036".contains(character)
     if let index = character.wholeNumberValue, index < context.scene.totalReplicaCount,
       !isClusterSize
     {
-      if case .messages(var fault) = selectedItem?.effect, let selectedField,
-        fault.set(field: selectedField, to: ReplicaID(index))
+      if case .messages(var fault) = selectedItem?.effect,
+        case .messages(let field) = selectedField, fault.set(field, to: ReplicaID(index))
       {
         return items[selectedItemIndex].effect = .messages(fault)
       }
@@ -165,13 +183,13 @@ struct WhatIfWindow: ListWindow {
     (context.cursor.client, needsSearch) = (subject.client, true)
   }
 
-  mutating func change(field: Int, by distance: Int, _ context: inout ActionContext) {
-    guard fieldCount > 0 else { return context.showError("this line has nothing to change") }
+  mutating func change(_ field: Field?, by distance: Int, _ context: inout ActionContext) {
+    guard let field else { return context.showError("this line has nothing to change") }
     selectedField = field
-    guard case .messages(var fault) = selectedItem?.effect, field < inlineFieldCount else {
-      return items[selectedItemIndex].acceptsSetUp.toggle()
+    guard case .messages(var fault) = selectedItem?.effect, case .messages(let part) = field else {
+      return items[selectedItemIndex].changeSetUp(by: distance)
     }
-    fault.change(field: field, by: distance, in: context.world)
+    fault.change(part, by: distance, in: context.world)
     items[selectedItemIndex].effect = .messages(fault)
   }
 

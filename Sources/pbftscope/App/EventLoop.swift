@@ -288,7 +288,9 @@ struct EventLoop {
     guard let (autosaveNote, report) = replaceSession(path, toLine: nil, by: read) else { return }
     if playsToEnd {
       model.skipToLastStop()
-      return model.showNotice("opened: \(path), at its end; \(model.hint(.goBack))\(autosaveNote)")
+      return model.showNotice(
+        "opened: \(path) (\(model.world.protocolName)), at its end; \(model.hint(.goBack))\(autosaveNote)"
+      )
     }
     let continueLessonHint = model.lesson == nil ? "" : "; \(model.hint(.nextLessonStop))"
     model.showNotice("opened: \(path)\(continueLessonHint)\(autosaveNote)")

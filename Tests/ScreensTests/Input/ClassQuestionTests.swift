@@ -92,7 +92,7 @@ import Testing
       "What if the PRE-PREPARE reaches only one backup?", "1 b p a r t i a l enter ] ) V",
       "view 1 primary R1", "O is empty"),
     Question(
-      "What if the primary ignores alice?", "b c e n enter ] ] ]", "1 null prepared",
+      "What if the primary ignores alice?", "b c e n right enter ] ] ]", "1 null prepared",
       "1 not sent", "Waiting for a timeout"),
     Question(
       "What if the old primary comes back?", "c ) c ] ] ] ]", "R0 backup",

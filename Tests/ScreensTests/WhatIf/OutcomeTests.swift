@@ -59,7 +59,7 @@ import Testing
     ),
     ("", "3cO", ["R3 has crashed, but R0, R1 and R2 are a quorum"]),
     ("", "2c3cO", ["for 60 s", "Only R0 and R1 are running, and a quorum is 3", "`restart R2`"]),
-    ("", "3fO", ["R3 asks for a new view, but the others join only once 2", "R3 is left behind"]),
+    ("", "3fO", ["R3 asks for a new view, but the others join only after 2", "R3 is left behind"]),
     ("", "blose new once\nO", ["in view 1", "lost NEW-VIEWs are sent again"]),
     ("", "bhides\nO", ["COMMITs are lost, so", "although R3 hides prepared certificates"]),
     (
@@ -79,6 +79,36 @@ import Testing
     ("", ":delay R0>alice 90s\n:delay REPLY *>* 90s\nO", ["alice gets a result after 90"]),
     ("", "eO", ["R0 proposes conflicting requests and then falls silent"]),
     ("", "bsplit heal\nO", ["A partition separates", "the links are healed"]),
+    ("", "cOnO", ["bob gets a result after 1", "with no view change"]),
+    ("", "btwi vo\nO", ["R3 repeats its votes, but each sender's vote counts only once"]),
+    (
+      "", "bfav\nO",
+      ["bob's at seq 1 and alice's at seq 2", "Without faults the slowest would take"]
+    ),
+    ("", "breach one\nO", ["is executed, but the client gets too few matching replies"]),
+    ("", "bold prim\nO", ["R0 learns of view 1 and catches up"]),
+    ("", "bnew silent\nO", ["in view 2", "R1 fails to start view 1"]),
+    ("", "bsuspect\nO", ["they are f + 1, so others join them"]),
+    ("n=7", "3c0cO", ["R1 takes over, although R3 has crashed"]),
+    ("", "bnew pr cr\nO", ["in view 2", "the next primary R1 has crashed"]),
+    ("", "bnetw down\nO", ["REQUESTs from alice are lost, but alice resends"]),
+    ("", "bdeaf\nO", ["in view 1", "R0 is left behind"]),
+    (
+      "", ":cut R0<>R1\nO",
+      ["but enough messages get through, and later", "instead of 22 until its result"]
+    ),
+    ("", "bselec\nO", ["R0 withholds PRE-PREPAREs, but enough messages get through"]),
+    ("", "cOnOO", ["bob gets a result after 1"]),
+    ("", "bignor\nO", ["censors alice", "although bob has been served"]),
+    ("", "bignor\nO\n", ["bob accepts a result", "alice accepts a result"]),
+    ("", "bsplit\nblose prepare once\nO", ["(neither side has a quorum of 3); R1 has 2 of 3"]),
+    ("", "bhold commit once\nO", ["the hold ends in time"]),
+    ("", "bdelay commit\nO", ["as many messages (29)"]),
+    ("", ":misbehave bob mute\n3cO", ["R3 has crashed, but"]),
+    (
+      "n=10", "bquo\nO",
+      ["(R5 has A, R8 has B)", "Why R5 and R8 disagree", "only Byzantine R0 and R1"]
+    ),
     ("", "nO", ["chooses the order for all replicas"]),
     ("", "breplay\nO", ["without a second execution", "a repeated vote counts only once"]),
     ("", "3dO", ["the others are a quorum without R3"]),
@@ -86,6 +116,10 @@ import Testing
     ("", "bread\nO", ["answer the read directly"]), ("", "bbatch\nO", ["at seq 2 and"]),
     ("", "bjoins\nO", ["adopt the new membership"]),
     ("T=100ms", "O", ["The request takes longer than the timeout"]),
+    (
+      "n=7", ":silence R0\n:cut R1<>*\nO",
+      ["is silent, so 5 replicas time out; a partition separates R1"]
+    ),
     ("n=7", "c1cO", ["in view 2", "the next primary R1 has crashed"]),
     ("protocol=vr", "cO", ["in view 1", "R1 takes over"]),
     ("protocol=vr", "eO", ["VR tolerates only crashes"]),
@@ -135,13 +169,28 @@ import Testing
     driver.expectPhrases(["alice gets a result", "R2 restarts and catches up"])
   }
 
-  @Test(arguments: ["cOU", "cOyU", "bsig\nOU", "bsig\nU", "2cO\nU"])
+  @Test(arguments: ["cOU", "cOyU", "bsig\nOU", "bsig\nU", "2cO\nU", "cOnOU"])
   func `U takes the whole question back`(keys: String) throws {
     var driver = try ScreenDriver("")
     try driver.ask(keys)
     #expect(driver.model.world.faultCount == 0 && driver.model.history.branches.count == 2)
     try driver.ask("O")
     driver.expectPhrases(["alice gets a result after 0.37 s", "4 replicas tolerate f = 1"])
+  }
+
+  @Test func `U takes one question back after another`() throws {
+    var driver = try ScreenDriver("")
+    try driver.ask("bonly exec\nO3cOU")
+    #expect(
+      !driver.model.world.isCrashed(ReplicaID(3)) && !driver.model.world.networkFaults.isEmpty)
+    try driver.ask("U")
+    #expect(driver.model.world.networkFaults.isEmpty && driver.model.overlay == nil)
+  }
+
+  @Test func `the tour does not ask for an outcome that is already shown`() throws {
+    var driver = try ScreenDriver("")
+    try driver.ask("Ib\nO")
+    driver.expectPhrases(["4/5 The outcome says"])
   }
 
   @Test func `a jump that finds nothing says what happens instead, and stays put`() throws {

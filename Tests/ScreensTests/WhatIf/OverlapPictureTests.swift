@@ -31,6 +31,11 @@ import Testing
         "so a correct one reports A",
       ]
     ),
+    (
+      "without=digest-matches",
+      ":misbehave R0 wrong-digest\n:equivocate R0 alice/1>R1,R2 bob/1>R3\nnO",
+      ["disagree at seq 1", "one digest, but it stood for different requests"]
+    ),
     ("protocol=vr", "bmiddle\nO", ["DO-VIEW-CHANGEs that start view 1 · ███ ███"]),
     ("protocol=paxos", "bmiddle\nO", ["keeps A at seq 1", "PROMISEs that start ballot"]),
     ("n=16", "eO", ["R14 R15", "(2) votes for B in view 0 ○○○ missing"]),
@@ -69,7 +74,7 @@ import Testing
   @Test func `it is on the first page of an attack's explanation`() throws {
     var driver = try ScreenDriver("", "rule committed off")
     try driver.ask("F")
-    driver.expectPhrases(["disagree at seq", "○○ missing", "The rule `committed` is disabled."])
+    driver.expectPhrases(["disagree at seq", "○○ missing", "Disabled rule: committed."])
   }
 
   @Test func `the View change table marks who has executed a request`() throws {

@@ -22,6 +22,11 @@ import Testing
     ("b16", "set n=16"),
     ("b20%", "lose *>* 20%"), ("blose commit 5%", "lose COMMIT *>* 5%"),
     ("bdelay commit 2s", "delay COMMIT *>* 2s"),
+    ("bnever pre3", "cut PRE-PREPARE *>R3"), ("br2 misses commit", "cut COMMIT *>R2"),
+    ("blose pre-p from r1", "cut PRE-PREPARE R1>*"),
+    ("bduplicate reply 50%", "duplicate REPLY *>* 50%"), ("btwo cr", "crash R2; crash R3"),
+    ("btimeout 5s", "set T=5s; crash R0"), ("binterval 2", "set K=2; request alice append x 2"),
+    ("bprimary deceives backup", "equivocate R0 alice/1>R1,R2 bob/1>R3; request bob append x 2"),
     ("cbreboo", "restart R0"),
     ("blie3", "misbehave R3 lie-to-clients"), ("bdeman", "misbehave R3 ask-for-view v5"),
     ("2blose commit", "cut COMMIT R2>*"), ("2blose pre-p", "cut PRE-PREPARE *>R2"),
@@ -31,6 +36,36 @@ import Testing
     try driver.ask(keys)
     #expect(driver.menu?.plan?.lines.joined(separator: "; ") == commands)
     driver.expectPhrases([commands])
+  }
+
+  @Test(arguments: ["lose messages from r1 once", "falls behind", "split heal"])
+  func `a temporary fault leaves an earlier one in force`(words: String) throws {
+    var driver = try ScreenDriver("", "cut R1>R3")
+    let faults = driver.model.world.networkFaults
+    try driver.ask("b\(words)\n")
+    #expect(driver.model.overlay == nil && driver.model.world.networkFaults == faults)
+  }
+
+  @Test func `the arrows choose the moment of a crash`() throws {
+    var driver = try ScreenDriver("")
+    try driver.ask("b1")
+    driver.press(.left, .left, .enter)
+    #expect(driver.model.world.highestViews == (View(1), View(0)))
+    #expect(driver.model.world.isCrashed(ReplicaID(1)))
+  }
+
+  @Test func `it says when no item matches every word`() throws {
+    var driver = try ScreenDriver("")
+    try driver.ask("bcrash")
+    #expect(!driver.shows("partial matches"))
+    try driver.ask(" zebra")
+    #expect(driver.shows("partial matches"))
+  }
+
+  @Test func `a digit changes the replica and keeps the line`() throws {
+    var driver = try ScreenDriver("")
+    driver.press(.character("b"), .down, .down, .down, .character("2"), .enter)
+    #expect(driver.commands == ["silence R2"])
   }
 
   @Test func `the arrows and Tab change the fields of the general entry`() throws {

@@ -20,7 +20,8 @@ package struct Playback: Sendable {
   /// Whether the mouse button is held on the timeline bar.
   var isScrubbing: Bool = false
   var undoLog: UndoLog = UndoLog()
-  var question: AskedQuestion?
+  /// The questions asked in this session, the latest last.
+  var questions: [AskedQuestion] = []
 
   var skippedEventsText: String { "\(pluralised(skippedEventCount, "routine event")) skipped" }
 }
