@@ -66,7 +66,7 @@ extension MenuCatalogue {
         "successor", "the new \(terms.primary) \(nextPrimary) is silent", [.silence(nextPrimary)],
         needs: .viewChangeWithRequest,
         words: "next faulty byzantine too also never",
-        "The others wait for it in vain, and then turn to the next one."),
+        "The others time out again, and ask for its successor."),
       item(
         "f + 1 timeouts", "\(tooMany) replicas suspect a correct \(terms.primary)",
         backups.suffix(tooMany).map { .fire(.replica($0), .viewChange) },

@@ -16,7 +16,7 @@ struct MenuSearch: Sendable {
       "needless demand ask trigger force call",
       "byzantine faulty compromised hacked attacker adversary rogue traitor",
       "wrong false incorrect garbage bogus invalid bad",
-      "censors ignore refuse starve ", "restarts recover return wake rejoin",
+      "censors ignore refuse starve", "restarts recover return wake rejoin",
       "conflicting different contradictory inconsistent", "omits hide drop forget",
       "no without skip remove omit never",
       "damaged corrupt tamper modify garble alter flip", "duplicate replay repeat resend",
