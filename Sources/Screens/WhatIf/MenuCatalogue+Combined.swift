@@ -66,7 +66,7 @@ extension MenuCatalogue {
         "successor", "the new \(terms.primary) \(nextPrimary) is silent", [.silence(nextPrimary)],
         needs: .viewChangeWithRequest,
         words: "next faulty byzantine too also never",
-        "The others time out again, and ask for its successor."),
+        "It cannot take over, because nobody receives its messages."),
       item(
         "f + 1 timeouts", "\(tooMany) replicas suspect a correct \(terms.primary)",
         backups.suffix(tooMany).map { .fire(.replica($0), .viewChange) },
