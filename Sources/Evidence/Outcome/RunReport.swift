@@ -193,7 +193,8 @@ package struct RunReport: Sendable {
 
   /// These rules also reject the messages of correct replicas, so they say nothing about a fault.
   private static let rulesForLateMessages: [Rule] = [
-    .active, .sameView, .replyCurrent, .viewChangingSilent, .newViewCurrent, .keyCurrent,
+    .active, .sameView, .replyCurrent, .viewChangingSilent, .viewChangeCurrent, .newViewCurrent,
+    .keyCurrent,
   ]
 
   private mutating func note(

@@ -6,8 +6,10 @@ internal import Simulation
 /// Says why the view changes, from the diagnosis of the state before each timeout.
 extension OutcomeFormatter {
   private struct Cause {
-    let text: String
+    let clauses: [String]
     let facts: [Reason.Fact]
+
+    var text: String { clauses.joinedAsList() }
 
     /// The replicas whose faults the text names.
     var culprits: [ReplicaID] {
@@ -86,9 +88,10 @@ extension OutcomeFormatter {
       if case .misconduct(let fault) = $0 { fault.kind == .censor } else { false }
     }
     guard isCensoring, let result = report[.answered], let timeout = timeouts.first?.finding,
-      result.step < timeout.step
+      result.step < timeout.step, let served = report.requests.answered.first?.name,
+      let n = report.executed[served]
     else { return "" }
-    return ", although \(result.nodes[0]) has been served"
+    return ", although \(served.client) has been served at \(n.label)"
   }
 
   /// Describes the start of the last view, and the repairs before and after it.
@@ -139,14 +142,14 @@ extension OutcomeFormatter {
   private func cause(of timeout: RunFinding, besides earlier: Cause?) -> Cause? {
     guard case .timeout(let view, isForced: false) = timeout.kind,
       let state = report.statesBeforeTimeouts[view],
-      case let diagnosis = Diagnosis(of: state), let wait = diagnosis.waits.first
+      case let diagnosis = Diagnosis(ofTimeoutIn: state), let wait = diagnosis.waits.first
     else { return nil }
     let causes: [Reason.Fact] = wait.causes.map(\.fact)
     if wait.isUnderWay, earlier == nil, nodeFaults.isEmpty, interruptedReplicas.isEmpty {
       return Cause(
-        text: (networkFaults(in: state) { _ in true } + [
+        clauses: networkFaults(in: state) { _ in true } + [
           "the request takes longer than the timeout"
-        ]).joinedAsList(), facts: causes)
+        ], facts: causes)
     }
     var (kinds, facts): ([Message.Kind], [Reason.Fact]) = ([], [])
     var hasNewCut: Bool = false
@@ -163,7 +166,9 @@ extension OutcomeFormatter {
         kinds.append(kind)
         if case .message(_, _, _, .cut) = fact { hasNewCut = true }
       case .down(let id) where earlier?.culprits.contains(id) == true: break
-      case .elsewhere where earlier != nil: break
+      // A replica's own timeout is the effect, and not a cause.
+      case .elsewhere(let id, _, _) where earlier != nil || timeout.nodes.contains(.replica(id)):
+        break
       default: facts.append(fact)
       }
     }
@@ -174,7 +179,8 @@ extension OutcomeFormatter {
       [text].compactMap(\.self)
       + networkFaults(
         in: state, namesPartition: earlier == nil || hasNewCut, affecting: kinds.contains)
-    return clauses.isEmpty ? nil : Cause(text: clauses.joinedAsList(), facts: causes)
+    let new: [String] = clauses.filter { earlier?.clauses.contains($0) != true }
+    return new.isEmpty ? nil : Cause(clauses: new, facts: causes)
   }
 
   /// One of two conflicting requests may have enough votes to prepare, so the silence is what stops it.

@@ -223,6 +223,9 @@ struct OutcomeJudge {
           }
         })
     }
+    for match in text.matches(of: #/[.;] ([^.;]*), so [^.;]* times? out/#) {
+      check("cause of a timeout", !match.1.contains(#/[Rr]eplies|REPLY/#))
+    }
     if text.contains("without a second execution") {
       check("one execution", world.violations(of: .exactlyOnce).isEmpty)
     }

@@ -17,7 +17,7 @@ import Testing
     "rule quorum off; equivocate R0 votes",
     "rule authentic off; equivocate R0 votes; misbehave R1 forge-sender R2",
     "rule proofs-in-view-change off; cut COMMIT *>R1 v0; cut COMMIT *>R2 v0",
-    "load 700ms",
+    "load 700ms", "delay REPLY *>* 9s; cut COMMIT *>R1 v0; cut COMMIT *>R2 v0",
   ]
 
   @Test func `every fact and every member of a quorum agrees with the trace`() throws {
@@ -52,7 +52,7 @@ import Testing
     }
     for subject in [
       "settled", "stalled", "violated", "remedy", "without faults", "left behind", "vote", "COMMIT",
-      "view start",
+      "view start", "cause of a timeout",
     ] {
       #expect(counts[subject, default: 0] > 0, "no run has tested: \(subject)")
     }
