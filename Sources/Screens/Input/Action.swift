@@ -155,9 +155,11 @@ package enum UpdateEffect: Hashable, Sendable {
   case setMouseCapture(Bool)
   /// Replace the current session with the scenario of this name or path.
   case open(String)
-  /// Open a scenario likewise, and play it to its last stop.
-  case openAtEnd(String)
-  /// Replace the current session with a new cluster of this configuration, and give it commands.
-  case startCluster(Configuration, then: [Command] = [])
+  /// Replace the current session with a new cluster of this configuration.
+  case startCluster(Configuration)
+  /// Answer a question in a new session, and keep the current one to return to.
+  case askInNewSession(NewSession)
+  /// Return to the session in which the current session's question was asked.
+  case returnToEarlierSession
   case quit
 }

@@ -205,7 +205,7 @@ extension Model {
     case .tabSpecific(let tabAction): return tabAction.action.perform(on: &self)
     case .actionsMenu: openActionsMenu()
     case .inspectMessage(let id): showMessage(id)
-    case .replayWithoutCommand: undoCommandOrListFaults()
+    case .replayWithoutCommand: return takeBack()
     case .togglePaneZoom: toggleZoom()
     case .enterBigMode: setBigMode(true)
     case .leaveBigMode: setBigMode(false)

@@ -34,8 +34,9 @@ extension Model {
     case .stepToSignificantEvent(-1), .previous: history.step > 0
     case .replayWithoutCommand:
       lesson == nil
-        && (history.eventFlags(in: 0...history.step, along: history.path(of: history.branch))
-          .contains(.fault) || currentQuestion != nil)
+        && history.eventFlags(in: 0...history.step, along: history.path(of: history.branch))
+          .contains(.fault)
+        || playback.sessionSetUp != nil || currentQuestion != nil
     case .outcome: !isBeforeLessonsFirstStep
     case .down: !scene.inFlight.isEmpty
     case .compareBranches where history.branches.count == 1: false

@@ -3,7 +3,7 @@
 /// Most hints have two wordings: a key to press in the full-screen interface, and a command to type
 /// in the line-based `--plain` mode.
 package enum NextStepHint {
-  case request, requestOrCommand, continueStepping, begin, outcome, question
+  case request, requestOrCommand, continueStepping, begin, outcome, question, earlierSession
   case nextLessonStop, continueToStop, retry, afterLesson
   case openDemo, otherBranches, restartLesson
   case conditionHolds, conditionFails
@@ -16,6 +16,7 @@ package enum NextStepHint {
     case .requestOrCommand: "press n to send a new request, : to type a command"
     case .outcome: "press O for the outcome"
     case .question: "press b to ask another question"
+    case .earlierSession: "press U to return"
     case .continueStepping: "press → to continue"
     case .begin: "press → to step, n to send a new request"
     case .nextLessonStop: "press space for the lesson's next stop"
@@ -41,6 +42,7 @@ package enum NextStepHint {
     case .requestOrCommand: "type `request alice append x b` to send a request"
     case .outcome: "type `outcome` for the result"
     case .question: "type `what-if` to ask another question"
+    case .earlierSession: "type `take-back` to return"
     case .continueStepping: "type `step` to continue"
     case .begin: "press Enter to step, or type `request alice append x b` to send a request"
     case .nextLessonStop: "press Enter for the lesson's next stop"

@@ -56,7 +56,12 @@ extension Model {
 
   /// Replaces the history and the lesson, and keeps the display preferences.
   package mutating func open(_ history: History, _ lesson: Lesson?) {
-    var model: Model = Model(history: history, lesson: lesson)
+    replace(with: Model(history: history, lesson: lesson))
+  }
+
+  /// Takes over another model's session, and keeps what belongs to the program as a whole.
+  mutating func replace(with other: Model) {
+    var model: Model = other
     (model.preferences, model.display, model.scenarioLibrary) = (
       preferences, display.copyForNewScenario, scenarioLibrary
     )
@@ -133,7 +138,7 @@ extension Model {
   }
 
   /// Plays a short scenario to its end at once, also on a terminal.
-  package mutating func skipToLastStop() {
+  mutating func skipToLastStop() {
     let runsInSlices: Bool = workQueue.runsWorkInSlices
     workQueue.runsWorkInSlices = false
     _ = playLesson()

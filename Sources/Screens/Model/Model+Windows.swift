@@ -56,10 +56,18 @@ extension Model {
   /// Lets the user replay the run without one of their earlier commands.
   ///
   /// If `upcomingCommand` is set, that command is left out, and else the current question.
-  /// Otherwise a window lists the faults injected so far, and the user picks the one to leave out.
-  mutating func undoCommandOrListFaults() {
+  /// Otherwise a window lists the faults injected so far, and the user picks the one to leave out;
+  /// plain mode takes the latest.
+  mutating func takeBack() -> UpdateEffect {
+    if upcomingCommand == nil, isAnsweringSessionsQuestion { return .returnToEarlierSession }
+    undoCommandOrListFaults()
+    return .none
+  }
+
+  private mutating func undoCommandOrListFaults() {
     guard upcomingCommand == nil else { return beginSearch(.replayWithoutCommand(step: nil)) }
     if let currentQuestion { return takeBack(currentQuestion) }
+    if display.isPlainMode { return beginSearch(.replayWithoutCommand(step: nil)) }
     let faults: [InjectedFault] = history.faults.reversed()
     guard !faults.isEmpty else {
       return showError("there is no fault to take back on this branch")

@@ -19,6 +19,7 @@ enum PlainModeCommand: String, CaseIterable {
   case start
   case end
   case whatIf = "what-if"
+  case takeBack = "take-back"
   case whereAmI = "where"
   case tab = "tab"
   /// Saves a screenshot of the full-screen display as SVG and as text.
@@ -57,6 +58,7 @@ enum PlainModeCommand: String, CaseIterable {
         + "state transfer or violation"
     case .whatIf:
       "apply the first line that `fault-menu` lists for these words; then type `outcome`"
+    case .takeBack: "take back the latest question or fault"
     case .start: "go to step 0"
     case .end: "go to the last step simulated so far"
     case .whereAmI: "show the current step, branch, view, primary, faults, safety and next event"
@@ -128,6 +130,7 @@ extension Model {
       guard arguments.isEmpty else { return ask(arguments.joined(separator: " "), printLine) }
       printLine(
         "`what-if` needs a few words, as in `what-if lose replies`; `fault-menu` lists the choices")
+    case .takeBack: return performAndRefresh(.replayWithoutCommand)
     case .tab: printTab(arguments, printLine)
     case .picture: return .screenshot
     case .open:

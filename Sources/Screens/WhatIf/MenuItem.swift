@@ -67,7 +67,8 @@ struct MenuItem: Hashable, Sendable {
           try Command(parsing: line, in: Vocabulary(configuration))
         }
         return Plan(
-          effect: .startCluster(configuration, then: commands), lines: ["set \(settings)"] + lines,
+          effect: .askInNewSession(.cluster(configuration, then: commands)),
+          lines: ["set \(settings)"] + lines,
           setUp: situation?.title(in: world))
       } catch { return Plan(problem: error.message) }
     case .commands, .messages: break
@@ -92,7 +93,7 @@ struct MenuItem: Hashable, Sendable {
       }
     } else if let demoPath {
       full = Plan(
-        effect: .openAtEnd(demoPath), lines: [FileCommand.open(demoPath).text],
+        effect: .askInNewSession(.endOfDemo(demoPath)), lines: [FileCommand.open(demoPath).text],
         setUp: "open the rule's demo, at its end")
     }
     bare.setUp = full.setUp

@@ -2,7 +2,7 @@ internal import Evidence
 internal import Language
 internal import PBFT
 internal import Search
-package import Simulation
+internal import Simulation
 
 /// The commands of one "what if", which are taken back together.
 struct AskedQuestion: Sendable {
@@ -32,13 +32,6 @@ extension Model {
     if history.faults.last?.commands != commands, commands.count > 1 {
       rememberQuestion(after: start, isClosed: false)
     }
-  }
-
-  /// Gives the commands that a menu item has for the cluster that it has just started.
-  package mutating func continueNewCluster(with commands: [Command]) {
-    let before: (moment: Moment, world: World) = stateSnapshot
-    performCommands(commands, explaining: "this is a new cluster; \(hint(.outcome))")
-    refreshDerivedState(before)
   }
 
   /// Applies the menu's best match for a text, as `what-if` does in plain mode.

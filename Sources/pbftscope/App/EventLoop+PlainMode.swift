@@ -93,8 +93,9 @@ extension EventLoop {
       export(to: path, options) { try $0.waitWithoutScreen(for: $1) }
     case .load(let path, let line): load(path, toLine: line, by: InterruptHandler.read)
     case .open(let path): open(path, by: InterruptHandler.read)
-    case .openAtEnd(let path): open(path, playsToEnd: true)
-    case .startCluster(let configuration, let commands): startCluster(configuration, then: commands)
+    case .startCluster(let configuration): startCluster(configuration)
+    case .askInNewSession(let session): ask(in: session)
+    case .returnToEarlierSession: returnToEarlierSession()
     case .screenshot: saveScreenshot(of: Self.defaultScreenSize)
     case .none, .redraw, .setMouseCapture, .quit: break
     }

@@ -12,9 +12,15 @@ internal import Terminal
 /// It reads input, updates the model, performs each `UpdateEffect`, autosaves the session and draws
 /// the next frame.
 struct EventLoop {
+  private typealias EarlierSession = (
+    model: Model, scenario: Scenario, overwritableFiles: OverwritableFiles
+  )
+
   var model: Model
   /// The scenario on which the current session is based.
   private var scenario: Scenario
+  /// The sessions that questions have replaced, the latest last.
+  private var earlierSessions: [EarlierSession] = []
   /// The file to which the session is autosaved, if any.
   private var journal: Journal?
   /// The file given on the command line.
@@ -187,8 +193,9 @@ struct EventLoop {
       }
     case .open(let path):
       loadWithProgress(path, on: &console) { eventLoop, read in eventLoop.open(path, by: read) }
-    case .openAtEnd(let path): open(path, playsToEnd: true)
-    case .startCluster(let configuration, let commands): startCluster(configuration, then: commands)
+    case .startCluster(let configuration): startCluster(configuration)
+    case .askInNewSession(let session): ask(in: session)
+    case .returnToEarlierSession: returnToEarlierSession()
     case .screenshot: saveScreenshot(of: console.size)
     case .setMouseCapture(let isEnabled): console.setMouseEnabled(isEnabled)
     case .quit:
@@ -274,9 +281,7 @@ struct EventLoop {
   }
 
   /// Replaces the current session with a demo, scenario or saved session, given by name or path.
-  mutating func open(
-    _ name: String, playsToEnd: Bool = false, by read: SessionReadFunction = readWithoutScreen
-  ) {
+  mutating func open(_ name: String, by read: SessionReadFunction = readWithoutScreen) {
     let path = resolveScenarioPath(name)
     guard
       access(SessionFile.absolutePath(of: path), F_OK) == 0 || BuiltInScenario(named: path) != nil
@@ -286,28 +291,50 @@ struct EventLoop {
         "there is no demo or file \(name); try `open 2-primary-crash`, or `demos` for a list")
     }
     guard let (autosaveNote, report) = replaceSession(path, toLine: nil, by: read) else { return }
-    if playsToEnd {
-      model.skipToLastStop()
-      return model.showNotice(
-        "opened: \(path) (\(model.world.protocolName)), at its end; \(model.hint(.goBack))\(autosaveNote)"
-      )
-    }
     let continueLessonHint = model.lesson == nil ? "" : "; \(model.hint(.nextLessonStop))"
     model.showNotice("opened: \(path)\(continueLessonHint)\(autosaveNote)")
     model.show(report: report.lines)
   }
 
   /// Replaces the current session with a new cluster of this configuration.
-  mutating func startCluster(_ configuration: Configuration, then commands: [Command]) {
+  mutating func startCluster(_ configuration: Configuration) {
+    guard let autosaveNote = replaceSession(with: configuration) else { return }
+    model.showNotice("new cluster: \(configuration.text)\(autosaveNote)")
+  }
+
+  /// Starts the session that a question needs, and keeps the current one to return to.
+  mutating func ask(in session: NewSession) {
+    let sessions: [EarlierSession] = earlierSessions + [(model, scenario, overwritableFiles)]
+    let autosaveNote: String? =
+      switch session {
+      case .cluster(let configuration, _): replaceSession(with: configuration)
+      case .endOfDemo(let path):
+        replaceSession(resolveScenarioPath(path), toLine: nil, by: readWithoutScreen)?.autosaveNote
+      }
+    guard let autosaveNote else { return }
+    earlierSessions = sessions
+    model.setUp(session, remark: model.scenarioLibrary.isAutosaved ? "" : autosaveNote)
+  }
+
+  mutating func returnToEarlierSession() {
+    guard let earlier = earlierSessions.popLast() else { return }
+    let autosaveNote: String = closeJournal()
+    model.returnToSession(earlier.model, remark: autosaveNote)
+    (scenario, overwritableFiles) = (earlier.scenario, earlier.overwritableFiles)
+    journal?.restart(with: model, on: scenario)
+  }
+
+  /// Returns a note on whether the previous session was autosaved; nil if the cluster cannot start.
+  private mutating func replaceSession(with configuration: Configuration) -> String? {
     do {
       let loadedRun = try SessionFile.makeInitialRun(configuration, maxSteps)
       let autosaveNote = closeJournal()
       startSession(loadedRun, from: nil)
       overwritableFiles = OverwritableFiles()
-      model.showNotice("new cluster: \(configuration.text)\(autosaveNote)")
-      if !commands.isEmpty { model.continueNewCluster(with: commands) }
+      return autosaveNote
     } catch {
       model.showFileError("cannot start this cluster: \(error.description)")
+      return nil
     }
   }
 
@@ -358,7 +385,7 @@ struct EventLoop {
   private mutating func startSession(_ loadedRun: SessionFile.LoadedRun, from file: String?) {
     model.open(loadedRun.history, loadedRun.lesson)
     model.openFilePath = file.map { demoPath(of: $0, among: model.scenarioLibrary.demos) }
-    scenario = loadedRun.scenario
-    journal?.restart(with: model, from: loadedRun)
+    (scenario, earlierSessions) = (loadedRun.scenario, [])
+    journal?.restart(with: model, on: scenario)
   }
 }

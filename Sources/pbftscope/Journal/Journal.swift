@@ -45,7 +45,7 @@ struct Journal {
     self.folder = folder
     scenario = loadedRun.scenario
     folder.prune()
-    restart(with: model, from: loadedRun)
+    restart(with: model, on: scenario)
   }
 
   /// Creates a journal that appends to the file from which the session was read.
@@ -63,8 +63,8 @@ struct Journal {
 
   /// Starts a new journal for a newly opened session, and leaves the previous session's file
   /// unchanged.
-  mutating func restart(with model: Model, from loadedRun: SessionFile.LoadedRun) {
-    scenario = loadedRun.scenario
+  mutating func restart(with model: Model, on scenario: Scenario) {
+    self.scenario = scenario
     startNewFile()
     let historyText: String = Self.text(takeNewLines(model))
     initialFileText?.append(historyText)

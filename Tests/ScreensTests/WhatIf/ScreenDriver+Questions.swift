@@ -12,11 +12,12 @@ extension ScreenDriver {
   mutating func ask(_ keys: String) throws {
     for character in keys {
       guard
-        case .startCluster(let configuration, let commands) = press(
-          character == "\n" ? .enter : .character(character))
+        case .askInNewSession(let session) = press(
+          character == "\n" ? .enter : .character(character)),
+        case .cluster(let configuration, _) = session
       else { continue }
       self = try ScreenDriver(configuration.text.replacing(" scheme=ideal", with: ""))
-      if !commands.isEmpty { model.continueNewCluster(with: commands) }
+      model.setUp(session, remark: "")
     }
   }
 

@@ -1,5 +1,6 @@
 internal import Language
 internal import PBFT
+internal import Search
 
 /// The state of playback, stepping and scrubbing through the history.
 package struct Playback: Sendable {
@@ -22,6 +23,8 @@ package struct Playback: Sendable {
   var undoLog: UndoLog = UndoLog()
   /// The questions asked in this session, the latest last.
   var questions: [AskedQuestion] = []
+  /// The set-up of the question for which this session was started; nil for any other session.
+  var sessionSetUp: (lastStep: Int, faults: [InjectedFault])?
 
   var skippedEventsText: String { "\(pluralised(skippedEventCount, "routine event")) skipped" }
 }
