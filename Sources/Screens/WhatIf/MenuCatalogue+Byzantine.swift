@@ -105,7 +105,8 @@ extension MenuCatalogue {
       } ?? world.clients[0]).id
     let faults: [(fault: ClientFault, explanation: String)] = [
       (
-        .onlyTo(world.lastBackup), "That \(terms.backup) must forward them to the \(terms.primary)."
+        .onlyTo(world.lastBackup),
+        "That \(terms.backup) must forward the request to the \(terms.primary)."
       ),
       (.mute, "The client keeps its requests to itself."),
       (.slow(.seconds(3)), "The client sends every message 3 s late."),

@@ -10,6 +10,10 @@ extension MenuCatalogue {
   }
 
   private var tooMany: Int { world.cluster.faultsTolerated + 1 }
+  /// A typed digit selects a replica, so a search finds this number only as a word.
+  private var tooManyInWords: String {
+    [2: "two", 3: "three", 4: "four", 5: "five", 6: "six"][tooMany] ?? "\(tooMany)"
+  }
   private var backups: [ReplicaID] { world.correctReplicas.filter { $0 != primary } }
   private var backup: ReplicaID { selectedBackup(or: world.lastBackup) }
 
@@ -34,9 +38,9 @@ extension MenuCatalogue {
     let proposal: Message.Kind = world.settings.protocol.proposalKind
     return [
       item(
-        "f + 1 faults", "\(tooMany) replicas crash, one more than f",
+        "f + 1 faults", "\(tooManyInWords) replicas crash, one more than f",
         backups.suffix(tooMany).map(Command.crash), needs: .request,
-        words: "\(tooMany == 2 ? "two" : "") too many \(terms.backup)s",
+        words: "\(tooMany) too many \(terms.backup)s",
         "The protocol promises progress only with up to f faulty replicas."),
       item(
         "proposal", "\(name(primary)) crashes after its \(proposal.rawValue)", [.crash(primary)],
@@ -64,18 +68,18 @@ extension MenuCatalogue {
         "The cluster recovers only if it tolerates two faults."),
       item(
         "successor", "the new \(terms.primary) \(nextPrimary) is silent", [.silence(nextPrimary)],
-        needs: .viewChangeWithRequest,
+        needs: .startedViewChange,
         words: "next faulty byzantine too also never",
         "It cannot take over, because nobody receives its messages."),
       item(
-        "f + 1 timeouts", "\(tooMany) replicas suspect a correct \(terms.primary)",
+        "f + 1 timeouts", "\(tooManyInWords) replicas suspect a correct \(terms.primary)",
         backups.suffix(tooMany).map { .fire(.replica($0), .viewChange) },
-        words: "\(tooMany == 2 ? "two" : "") time out wrongly honest \(terms.backup)s",
+        words: "\(tooMany) time out wrongly honest \(terms.backup)s",
         "Their timers expire early."),
       item(
         "view change", "the new \(terms.primary) \(nextPrimary) crashes before it takes over",
         [.crash(nextPrimary)], needs: .startedViewChange,
-        words: "during election", "The others time out again."),
+        words: "next during election", "The others time out again."),
       item(
         "power cut", "every replica crashes and restarts",
         world.correctReplicas.map(Command.crash) + world.correctReplicas.map(Command.restart),
@@ -166,10 +170,10 @@ extension MenuCatalogue {
   private var pbftItems: [MenuItem] {
     [
       item(
-        "f + 1 faults", "\(tooMany) Byzantine replicas collude, one more than f",
+        "f + 1 faults", "\(tooManyInWords) Byzantine replicas collude, one more than f",
         EquivocationPlan(for: primary, in: world, countsCommands: false, "").commands
           + backups.prefix(tooMany - 1).map { .equivocate($0, Equivocation(with: primary)) },
-        words: "\(tooMany == 2 ? "two" : "") too many fork lie equivocate collusion",
+        words: "\(tooMany) too many fork lie equivocate collusion",
         "The primary proposes two requests, and they all vote for both."),
       item(
         "view change", "only \(backup) executes a request before the view changes",
@@ -177,14 +181,14 @@ extension MenuCatalogue {
         words: "one replica committed survives overlap",
         "The others get no COMMITs, so they time out. The next view must keep the request."),
       item(
-        "f + 1 faults", "\(tooMany) replicas send the same wrong reply",
+        "f + 1 faults", "\(tooManyInWords) replicas send the same wrong reply",
         backups.suffix(tooMany).map { FaultKind.lieToClients.suggestion(for: $0, in: world) }
           + ([primary] + backups.dropLast(tooMany)).map {
             .delay(
               LinkPattern(from: .replica($0), to: nil, only: MessageFilter(.reply)),
               by: .milliseconds(200))
           },
-        words: "two lie client backups", "Their replies arrive first."),
+        words: "\(tooMany) lie client backups", "Their replies arrive first."),
       item(
         "mixed", "one backup crashes and another is Byzantine",
         backups.suffix(1).map(Command.crash)

@@ -35,7 +35,8 @@ extension MenuCatalogue {
         needs: isOff ? nil : [Rule.quorum: .equivocation, .authentic: .impersonation][rule],
         words:
           "\(rule.name) no disable \(question == nil ? "" : "without") \(question?.keywords ?? "")",
-        "Rule \(rule.name): \(rule.sentence(under: settings))")
+        "\(isOff ? "Enables" : "Disables") the rule \(rule.name): \(rule.sentence(under: settings))"
+      )
       (entry.demoPath, entry.isSpecialised) = (demo?.path, question == nil && !isOff)
       return entry
     }
@@ -134,7 +135,7 @@ extension MenuCatalogue {
             + ($0.key == 16 ? ", the largest here (not 100 or more)" : ""))
       }
     case .timeout:
-      return [Completion(Self.tooShortTimeout, "too short: a request takes longer")]
+      return [Completion(Self.tooShortTimeout, "a request takes longer than this")]
         + setting.suggestedValues
     default: return setting.suggestedValues
     }
@@ -157,6 +158,7 @@ extension MenuCatalogue {
     case (.protocol, _): "the protocol is \(ReplicationProtocol(rawValue: value)?.name ?? value)"
     case (.checkpointInterval, _): "the checkpoint interval is \(value)"
     case (.logSize, _): "the log size is \(value)"
+    case (.timeout, tooShortTimeout): "the view-change timeout is too short: \(value)"
     case (.timeout, _): "the view-change timeout is \(value)"
     case (.auth, "macs"): "MACs replace signatures"
     case (.tentative, "on"): "replicas execute tentatively"

@@ -21,7 +21,11 @@ struct MenuQuery {
     let nodes: [Principal] =
       world.machines.map(Principal.replica) + world.clients.map { .client($0.id) }
     let extents: [String: MessageFault.Extent] = ["once": .once, "always": .always]
-    let typed: [String] = SearchTerms.words(in: text).filter { $0 != "the" }
+    // Without its hyphen, "pre-p" cannot be told from the start of "prepare".
+    let typed: [String] = SearchTerms.words(in: text).filter { $0 != "the" }.map {
+      $0 == "prep" && text.lowercased().contains("prep") ? "prepa" : $0
+    }
+    let isRandom: Bool = typed.contains { $0.count >= 3 && "random".hasPrefix($0) }
     // In "the primary deceives a backup", the first role is the subject.
     var hasSubject: Bool = false
     for (index, word) in typed.enumerated() {
@@ -30,7 +34,9 @@ struct MenuQuery {
       let number: Int = Int(word.prefix(while: \.isNumber).prefix(6)) ?? 0
       if let named = extents[word] {
         extent = named
-      } else if (1...100).contains(number), text.contains("\(word)%") {
+      } else if (1...100).contains(number),
+        text.contains("\(word)%") || isRandom && word == "\(number)"
+      {
         percent = number
         words.append("percent")
       } else if number > 0, ["\(number)s", "\(number)ms"].contains(word) {

@@ -130,9 +130,12 @@ struct MessageFault: Hashable, Sendable {
       case .hold: "are held back"
       case .duplicate: "arrive twice"
       }
-    return extent == .once
+    let sentence: String =
+      extent == .once
       ? "All such messages of one round \(effect), but not those that are resent."
       : "\(extent == .atRandom ? "Some such" : "Such") messages \(effect) until the links are healed."
+    if extent == .atRandom { return sentence + " For another share, type it, as in 20%." }
+    return verb == .delay ? sentence + " For another delay, type it, as in 2s." : sentence
   }
 
   /// Adds the fault's commands, and returns false if it is to happen once but no such message is sent.

@@ -25,6 +25,7 @@ import Testing
     ("bnever pre3", "cut PRE-PREPARE *>R3"), ("br2 misses commit", "cut COMMIT *>R2"),
     ("blose pre-p from r1", "cut PRE-PREPARE R1>*"),
     ("bduplicate reply 50%", "duplicate REPLY *>* 50%"), ("btwo cr", "crash R2; crash R3"),
+    ("btoo short", "set T=100ms"), ("bran 20", "lose *>* 20%"), ("blose prep", "cut PREPARE *>*"),
     ("btimeout 5s", "set T=5s; crash R0"), ("binterval 2", "set K=2; request alice append x 2"),
     ("bprimary deceives backup", "equivocate R0 alice/1>R1,R2 bob/1>R3; request bob append x 2"),
     ("cbreboo", "restart R0"),
@@ -110,7 +111,7 @@ import Testing
     #expect(driver.press(.enter) == .open("8.pbft"))
     driver.press(.escape)
     try driver.ask("bno commit")
-    #expect(driver.press(.enter) == .openAtEnd("c.pbft"))
+    #expect(driver.press(.enter) == .askInNewSession(.endOfDemo("c.pbft")))
     driver.press(.right, .enter)
     #expect(driver.commands == ["rule committed off"])
   }
