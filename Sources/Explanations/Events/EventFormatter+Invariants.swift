@@ -148,6 +148,7 @@ extension EventFormatter {
 
   func phrase(_ status: Guarantee.Status) -> String {
     switch status {
+    case _ where !settings.rulesDisabledByUser.isEmpty: "no guarantee with a disabled rule"
     case .holds: "the guarantee holds"
     case .mayStall: "safe, but may stall"
     case .noProgress: "safe, but no progress"

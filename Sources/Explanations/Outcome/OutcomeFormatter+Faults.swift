@@ -37,7 +37,22 @@ extension OutcomeFormatter {
       world.fault(of: id).map { "\(id) \($0.title(under: world.settings))" }
     }
     return (crashed.isEmpty ? [] : ["\(clause(crashed, "have", "has")) crashed"])
-      + faults.filter { !crashed.contains(.replica($0.replica)) }.map(misbehaviour) + clients
+      + misbehaviours(faults.filter { !crashed.contains(.replica($0.replica)) }) + clients
+  }
+
+  /// Describes the faults, with one clause for three or more replicas that misbehave alike.
+  private func misbehaviours(_ faults: [Guarantee.Fault]) -> [String] {
+    faults.compactMap { fault in
+      let alike: [Principal] = faults.filter {
+        !$0.behaviours.isEmpty && !$0.hasTwin && !$0.isCrashed && $0.behaviours == fault.behaviours
+      }.map { .replica($0.replica) }
+      guard alike.count > 2, alike.contains(.replica(fault.replica)) else {
+        return misbehaviour(fault)
+      }
+      let others: String =
+        alike.count > 4 ? "\(alike.count - 1) others" : names(Array(alike.dropFirst()))
+      return alike[0] == .replica(fault.replica) ? "\(misbehaviour(fault)), like \(others)" : nil
+    }
   }
 
   /// All clients, or only those with a result if nothing has gone wrong that another could explain.

@@ -193,7 +193,9 @@ extension OutcomeFormatter {
   }
 
   private var joinThreshold: String {
-    "the others join only after \(world.settings.voteThresholds.joinViewChange) replicas have asked"
+    let count: Int = world.settings.voteThresholds.joinViewChange
+    return "the others join only after \(count) replicas have asked"
+      + (count == world.cluster.weakQuorum ? " (f + 1)" : "")
   }
 
   private var noTimeout: String {

@@ -71,7 +71,7 @@ extension OutcomeFormatter {
       let state = report.statesBeforeTimeouts.min(by: { $0.key < $1.key })?.value,
       report.lastAdvance.step <= state.step, let wait = Diagnosis(of: state).waits.first
     {
-      return text(wait).map { "before the timeout, " + $0 }
+      return text(wait).map { "before the first timeout, " + $0 }
     }
     return outcome.diagnosis?.waits.first.flatMap(text)
   }

@@ -84,25 +84,20 @@ package final class OutcomeFormatter {
 
   private var cost: [String] {
     guard let actual = report.requests.slowest else { return [] }
-    let isOne: Bool = report.requests.answered.count == 1
-    let messages: String =
-      "\(actual.messageCount) messages are sent \(isOne ? "meanwhile" : "while the slowest waits")"
+    let period: String =
+      report.requests.answered.count > 1
+      ? "while the slowest waits" : leftBehind.isEmpty ? "meanwhile" : "while the client waits"
+    let messages: String = "\(actual.messageCount) messages are sent \(period)"
     guard let normal = outcome.withoutFaults else { return [messages] }
     // The two runs draw different latencies, so a difference within their spread says nothing.
     let spread: Int =
       world.configuration.mostLatency.microseconds - world.configuration.leastLatency.microseconds
     let isSimilar: Bool =
       abs(actual.latency.microseconds - normal.latency.microseconds) <= 3 * spread / 2
-    let subject: String = !isOne ? "the slowest" : leftBehind.isEmpty ? "it" : "the request"
-    // Otherwise the count could pass for the total of all requests, or for a saving.
-    let period: String =
-      !isOne || actual.messageCount < normal.messageCount ? " until its result" : ""
-    return [
-      "without faults \(subject) would take \(isSimilar ? "about as long" : seconds(normal.latency)), and "
-        + (normal.messageCount == actual.messageCount
-          ? "as many messages (\(normal.messageCount))"
-          : "\(normal.messageCount) messages instead of \(actual.messageCount)") + period
-    ]
+    let count: String =
+      normal.messageCount == actual.messageCount ? "as many" : "\(normal.messageCount)"
+    let time: String = isSimilar ? "about the same time" : seconds(normal.latency)
+    return [messages, "without faults it would be \(count), in \(time)"]
   }
 
   var startedViews: [View] {

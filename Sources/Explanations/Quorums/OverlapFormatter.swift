@@ -51,15 +51,16 @@ package struct OverlapFormatter {
     case .viewChange(true, _) where overlap.shared.count > tolerated && overlap.isGuaranteed:
       return tolerated == 0
         ? "A replica in both reports \(name) to the new \(formatter.terms.primary)."
-        : "At most \(tolerated) of those in both can be Byzantine, so a correct one reports \(name)."
+        : "The overlap is larger than f = \(tolerated), so a correct replica in it reports \(name)."
     case .viewChange(true, _):
-      return "\(name) is reported, and may have been executed, so it is proposed again."
+      return
+        "The new \(formatter.terms.primary) cannot rule out that \(name) was executed, so it keeps \(name)."
     case .viewChange:
       return "No correct replica had executed \(name) there, so dropping it is safe."
     case .conflictingProposals, .disagreement:
       return overlap.isGuaranteed
         ? "Two quorums of \(size) would share a correct replica, and it votes only once."
-        : "Both can win only if no correct replica is needed in both quorums."
+        : "Safety needs a correct replica in both quorums, which votes only once."
     }
   }
 
@@ -85,9 +86,14 @@ package struct OverlapFormatter {
           ? "The quorums share no replica."
           : "The quorums share only Byzantine \(list(overlap.shared)).")
     }
+    let isIncomplete: Bool = quorums.contains { overlap.emptyPlaces(in: $0) > 0 }
     if !overlap.disabledRules.isEmpty {
       let names: [String] = overlap.disabledRules.map(\.name)
-      sentences.append("Disabled \(names.count == 1 ? "rule" : "rules"): \(names.joinedAsList()).")
+      sentences.append(
+        "Disabled \(names.count == 1 ? "rule" : "rules"): \(names.joinedAsList())"
+          + (isIncomplete ? " (quorums need \(overlap.cluster.quorum))." : "."))
+    } else if isIncomplete {
+      sentences.append("The protocol requires \(overlap.cluster.quorum) in each.")
     }
     return sentences.joined(separator: " ")
   }
@@ -96,8 +102,8 @@ package struct OverlapFormatter {
   package var paragraph: String {
     let rows: [String] = [overlap.first, overlap.second].map {
       "\(label(of: $0).sentenceCased): \($0.members.isEmpty ? "none" : list($0.members))"
-        + (overlap.emptyPlaces(in: $0) > 0
-          ? " (\(overlap.isFailure || !overlap.isGuaranteed ? "the protocol requires" : "a quorum is") \(overlap.cluster.quorum))."
+        + (overlap.emptyPlaces(in: $0) > 0 && !overlap.isFailure
+          ? " (\(overlap.isGuaranteed ? "a quorum is" : "the protocol requires") \(overlap.cluster.quorum))."
           : ".")
     }
     let shared: [String] =

@@ -177,8 +177,12 @@ struct WhyWindowDrawing: Drawing {
       [Span(index == 0 ? "Last event: " : "", Style(.label, .bold)), Span(line, .muted)].wrapped(
         width: width)
     }
-    return (isStuckElsewhere ? detailLines + pictures : pictures + detailLines) + eventLines
-      + explanation.ruleLines.flatMap { [Span($0.sentenceCased)].wrapped(width: width) }
+    let ruleLines: [[Span]] = explanation.ruleLines.flatMap {
+      [Span($0.sentenceCased)].wrapped(width: width)
+    }
+    // If nothing is awaited, the rule is the answer.
+    return (isStuckElsewhere ? detailLines + pictures : pictures + detailLines)
+      + (explanation.wait == nil ? ruleLines + eventLines : eventLines + ruleLines)
   }
 }
 

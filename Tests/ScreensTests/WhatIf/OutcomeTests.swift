@@ -40,7 +40,7 @@ import Testing
       "blose che\nO",
       ["CHECKPOINTs are lost", "the log is full at H = 10", "view changes do not help"]
     ),
-    ("dO", ["after 0.87 s, with no view change", "Without faults it would take 0.37 s"]),
+    ("dO", ["after 0.87 s, with no view change", "without faults it would be as many, in 0.37 s"]),
   ])
   func `a lecturer's question is answered within 15 keys`(keys: String, answer: [String]) throws {
     var driver = try ScreenDriver("")
@@ -83,11 +83,14 @@ import Testing
     ("", "btwi vo\nO", ["R3 repeats its votes, but each sender's vote counts only once"]),
     (
       "", "bfav\nO",
-      ["bob's at seq 1 and alice's at seq 2", "Without faults the slowest would take"]
+      ["bob's at seq 1 and alice's at seq 2", "while the slowest waits; without faults"]
     ),
     ("", "breach one\nO", ["is executed, but the client gets too few matching replies"]),
     ("", "bold prim\nO", ["R0 learns of view 1 and catches up"]),
-    ("", "bnew silent\nO", ["in view 2", "R1 fails to start view 1"]),
+    (
+      "", "bnew silent\nO",
+      ["COMMITs are lost, so R2 and R3 time out; R1 is silent"]
+    ),
     ("", "bsuspect\nO", ["they are f + 1, so others join them"]),
     ("n=7", "3c0cO", ["R1 takes over, although R3 has crashed"]),
     ("", "bnew pr cr\nO", ["in view 2", "the next primary R1 has crashed"]),
@@ -95,15 +98,20 @@ import Testing
     ("", "bdeaf\nO", ["in view 1", "R0 is left behind"]),
     (
       "", ":cut R0<>R1\nO",
-      ["but enough messages get through, and later", "instead of 22 until its result"]
+      ["but enough messages get through, and later", "22 messages are sent meanwhile"]
     ),
     ("", "bselec\nO", ["R0 withholds PRE-PREPAREs, but enough messages get through"]),
     ("", "cOnOO", ["bob gets a result after 1"]),
-    ("", "bignor\nO", ["censors alice", "although bob has been served"]),
+    (
+      "", "bignor\nO",
+      ["censors alice", "although bob has been served at seq 2", "keeps A at seq 2"]
+    ),
     ("", "bignor\nO\n", ["bob accepts a result", "alice accepts a result"]),
     ("", "bsplit\nblose prepare once\nO", ["(neither side has a quorum of 3); R1 has 2 of 3"]),
     ("", "bhold commit once\nO", ["the hold ends in time"]),
-    ("", "bdelay commit\nO", ["as many messages (29)"]),
+    (
+      "", "bdelay commit\nO", ["29 messages are sent meanwhile; without faults it would be as many"]
+    ),
     ("", ":misbehave bob mute\n3cO", ["R3 has crashed, but"]),
     (
       "n=10", "bquo\nO",
@@ -121,6 +129,24 @@ import Testing
       ["is silent, so 5 replicas time out; a partition separates R1"]
     ),
     ("n=7", "c1cO", ["in view 2", "the next primary R1 has crashed"]),
+    (
+      "", ":delay REPLY *>* 9s\n:cut COMMIT *>R2 v0\n:cut COMMIT *>R3 v0\nO",
+      ["COMMITs are lost, so R2 and R3 time out"]
+    ),
+    (
+      "", ":hold every COMMIT *>R3\n:cut COMMIT *>R0\nO",
+      ["view 4. COMMITs to R0 are lost and COMMITs to R3 are held back, so R0 and R3 time out; the"]
+    ),
+    (
+      "protocol=vr", ":delay REPLY *>* 9s\n:cut COMMIT *>* v0\nO",
+      ["COMMITs from R0 are lost, so R1 and R2 time out"]
+    ),
+    (
+      "", ":delay *>* 3s\n:misbehave R0 withhold COMMIT\nO",
+      ["time out; NEW-VIEWs are delayed"]
+    ),
+    ("", "blose prep\nO", ["before the first timeout, R0 has 0 of 2 required PREPAREs"]),
+    ("n=16", "e1e2e3e4e5eO", ["R1 colludes with R0, like 4 others; that makes 6"]),
     ("protocol=vr", "cO", ["in view 1", "R1 takes over"]),
     ("protocol=vr", "eO", ["VR tolerates only crashes"]),
     ("protocol=paxos", "cO", ["in ballot 1.1", "The leader R0 has crashed"]),
@@ -163,6 +189,19 @@ import Testing
     #expect(driver.model.history.step == step)
   }
 
+  @Test func `why answers with the rule of execution before that of the last event`() throws {
+    var driver = try ScreenDriver("")
+    try driver.ask("cOy")
+    #expect(driver.text.contains(#/(?s)Rule execute-in-order.*Last event:/#), "\(driver.text)")
+  }
+
+  @Test func `a wrong result is not ticked`() throws {
+    var driver = try ScreenDriver("")
+    try driver.ask("bsame wrong\nO")
+    driver.press(.escape)
+    driver.expectPhrases(["alice got the result \"LIE\" ✗"])
+  }
+
   @Test func `the remedy leads to the next outcome`() throws {
     var driver = try ScreenDriver("")
     try driver.ask("2c3cO\n\n")
@@ -185,6 +224,30 @@ import Testing
       !driver.model.world.isCrashed(ReplicaID(3)) && !driver.model.world.networkFaults.isEmpty)
     try driver.ask("U")
     #expect(driver.model.world.networkFaults.isEmpty && driver.model.overlay == nil)
+  }
+
+  @Test(arguments: ["b7\n", "b7\nO", "btimeout 5s\nO", "b7\ncOU", "b7\nbnext check\nOU"])
+  func `U leaves the cluster that a question has started, after any later question`(keys: String)
+    throws
+  {
+    var driver = try ScreenDriver("")
+    try driver.ask(keys)
+    #expect(driver.model.world.configuration != (try ScreenDriver("")).model.world.configuration)
+    #expect(driver.shows("U take back") && driver.press(.character("U")) == .returnToEarlierSession)
+  }
+
+  @Test(arguments: ["b7\nc", "b7\ncO", "b7\nbnext check\n", "btimeout 5s\nO3cO"])
+  func `U first takes back what was asked in a new cluster`(keys: String) throws {
+    var driver = try ScreenDriver("")
+    try driver.ask(keys)
+    #expect(driver.press(.character("U")) == .none)
+  }
+
+  @Test(arguments: ["what-if lose new", "crash R0"])
+  func `plain mode takes a question back`(question: String) throws {
+    var driver = try ScreenDriver("")
+    _ = driver.plainAnswer(question, "outcome", "take-back")
+    #expect(driver.plainAnswer("outcome").contains("4 replicas tolerate f = 1"))
   }
 
   @Test func `the tour does not ask for an outcome that is already shown`() throws {
@@ -234,7 +297,9 @@ import Testing
     var driver = try ScreenDriver("")
     let answer = driver.plainAnswer("what-if quorum", "outcome")
     #expect(answer.hasPrefix("Outcome: Agreement is violated"))
-    #expect(answer.contains("COMMITs that let R3 execute B: R0 and R3 (the protocol requires 3)."))
+    #expect(answer.contains("COMMITs that let R3 execute B: R0 and R3."))
+    #expect(answer.contains("The protocol requires 3 in each."))
     #expect(answer.hasSuffix("goto 4  # back to the question"))
+    #expect(driver.plainAnswer("where").contains("1 tolerated: no guarantee with a disabled rule"))
   }
 }

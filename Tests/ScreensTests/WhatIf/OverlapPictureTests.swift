@@ -23,12 +23,13 @@ import Testing
         "let R3 execute B ███ ███ · ███", "in both ▲ ▲",
       ]
     ),
+    ("", "bquo\nO", ["███ · · ███ ○ missing", "The protocol requires 3 in each."]),
     ("", "bsig\nO", ["let R3 execute B ███ █◆█ · ███"]),
     (
       "", "bonly exec\nO",
       [
         "Why view 1 keeps A at seq 1", "COMMITs that let R3 execute A",
-        "so a correct one reports A",
+        "so a correct replica in it reports A",
       ]
     ),
     (
@@ -74,7 +75,9 @@ import Testing
   @Test func `it is on the first page of an attack's explanation`() throws {
     var driver = try ScreenDriver("", "rule committed off")
     try driver.ask("F")
-    driver.expectPhrases(["disagree at seq", "○○ missing", "Disabled rule: committed."])
+    driver.expectPhrases([
+      "disagree at seq", "○○ missing", "Disabled rule: committed (quorums need 3).",
+    ])
   }
 
   @Test func `the View change table marks who has executed a request`() throws {

@@ -180,12 +180,13 @@ extension ClusterDrawing {
 
   private func clientStatusSpans(_ client: Client, isLong: Bool) -> [Span] {
     guard let request = client.outstandingRequest else {
-      guard client.lastAcceptedReply != nil else { return [Span("has sent nothing", .muted)] }
+      guard let reply = client.lastAcceptedReply else { return [Span("has sent nothing", .muted)] }
+      let isWrong: Bool = world.violations.contains {
+        $0.acceptedResult != nil && $0.request == RequestName(client.id, reply.timestamp)
+      }
       return [
-        Span(
-          isLong ? "got the result \"\(client.lastAcceptedReply?.result ?? "")\" " : "",
-          Style(.client)),
-        Span(text(glyphs.done), .success),
+        Span(isLong ? "got the result \"\(reply.result)\" " : "", Style(.client)),
+        isWrong ? Span(text(glyphs.rejected), .fault) : Span(text(glyphs.done), .success),
       ]
     }
     return (world.proposedDigest(of: request).map { [scene.colouredLetter($0), " "] } ?? [])
