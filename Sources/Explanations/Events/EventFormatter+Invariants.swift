@@ -1,4 +1,4 @@
-package import Evidence
+internal import Evidence
 internal import Language
 internal import PBFT
 package import Simulation
@@ -132,7 +132,8 @@ extension EventFormatter {
   /// Describes the current faults and, where known, their effect on safety and progress.
   ///
   /// An example is `2 faulty, 1 tolerated: no guarantee (R0 equivocates, R3 is silent)`.
-  package func sentence(_ guarantee: Guarantee) -> String {
+  package func guaranteeSentence(_ world: World) -> String {
+    let guarantee: Guarantee = world.guarantee
     let faultList = guarantee.faults.map(faultyReplicaClause).joined(separator: ", ")
     guard let toleratedCount = guarantee.faultsTolerated else {
       return "\(guarantee.faultyReplicaCount) faulty" + (faultList.isEmpty ? "" : " (\(faultList))")
@@ -142,13 +143,14 @@ extension EventFormatter {
       ? "\(guarantee.crashCount) crashed (\(toleratedCount) tolerated), \(guarantee.byzantineCount) "
         + "Byzantine (0 tolerated)"
       : "\(guarantee.faultyReplicaCount) faulty, \(toleratedCount) tolerated"
-    return guarantee.faults.isEmpty
-      ? countText : "\(countText): \(phrase(guarantee.status)) (\(faultList))"
+    let status: String =
+      world.settings.rulesDisabledByUser.isEmpty
+      ? phrase(guarantee.status) : "no guarantee with a disabled rule"
+    return guarantee.faults.isEmpty ? countText : "\(countText): \(status) (\(faultList))"
   }
 
   func phrase(_ status: Guarantee.Status) -> String {
     switch status {
-    case _ where !settings.rulesDisabledByUser.isEmpty: "no guarantee with a disabled rule"
     case .holds: "the guarantee holds"
     case .mayStall: "safe, but may stall"
     case .noProgress: "safe, but no progress"

@@ -50,7 +50,10 @@ extension OutcomeFormatter {
       if case .network(let fate, _) = $0.kind { fate } else { nil }
     }
     let hasTimeout: Bool = report.findings.contains {
-      if case .timeout = $0.kind { true } else { false }
+      switch $0.kind {
+      case .timeout, .command(.fire(_, .viewChange)): true
+      default: false
+      }
     }
     var clauses: [String] =
       rejections.prefix(1).map(description)

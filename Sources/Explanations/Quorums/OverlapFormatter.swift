@@ -91,7 +91,7 @@ package struct OverlapFormatter {
       let names: [String] = overlap.disabledRules.map(\.name)
       sentences.append(
         "Disabled \(names.count == 1 ? "rule" : "rules"): \(names.joinedAsList())"
-          + (isIncomplete ? " (quorums need \(overlap.cluster.quorum))." : "."))
+          + (isIncomplete ? " (\(overlap.cluster.quorum) votes required)." : "."))
     } else if isIncomplete {
       sentences.append("The protocol requires \(overlap.cluster.quorum) in each.")
     }

@@ -100,7 +100,7 @@ extension CommentaryDrawing {
       "step \(history.step) of \(history.end) on branch \(name), \(EventFormatter.secondsText(world.now))"
     ]
     lines.append("\(scene.cluster.replicaCount) replicas, \(scene.currentViewLabels.spokenLabel)")
-    lines.append(formatter.sentence(world.guarantee))
+    lines.append(formatter.guaranteeSentence(world))
     let disabledRules = settings.rulesDisabledByUser
     if !disabledRules.isEmpty {
       lines.append("disabled rules: \(disabledRules.map(\.name).joined(separator: ", "))")

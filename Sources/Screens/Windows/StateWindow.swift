@@ -76,7 +76,7 @@ struct StateDrawing: Drawing {
       line(
         "last executed",
         world.lastExecuted(of: id).label + (viewStatus.isEmpty ? "" : "; \(viewStatus)")),
-      line("guarantee", formatter.sentence(world.guarantee)),
+      line("guarantee", formatter.guaranteeSentence(world)),
     ]
     let diskContents: [[Span]] =
       disk.map {
@@ -120,7 +120,7 @@ struct StateDrawing: Drawing {
         "\(replica.lastExecuted.label); \(replica.isActive ? "now in" : "changing to") view \(replica.view.name)"
       ),
       line("checkpoint", "\(stable.label) stable; watermarks \(low.number)-\(high.number)"),
-      line("guarantee", formatter.sentence(world.guarantee)),
+      line("guarantee", formatter.guaranteeSentence(world)),
       line("state digest", String(replica.state.digest.description.prefix(16))),
     ]
     return [

@@ -69,19 +69,19 @@ private let formatter = EventFormatter(labelledDigests: [digestA, digestB])
     throws
   {
     var world = World(Configuration(scheme: .ideal))
-    #expect(formatter.sentence(world.guarantee) == "0 faulty, 1 tolerated")
+    #expect(formatter.guaranteeSentence(world) == "0 faulty, 1 tolerated")
     _ = try world.perform(.crash(ReplicaID(3)))
     #expect(
-      formatter.sentence(world.guarantee)
+      formatter.guaranteeSentence(world)
         == "1 faulty, 1 tolerated: the guarantee holds (R3 has crashed)")
     _ = try world.perform(.equivocate(ReplicaID(0), Equivocation()))
     #expect(
-      formatter.sentence(world.guarantee)
+      formatter.guaranteeSentence(world)
         == "2 faulty, 1 tolerated: safe, but may stall (R0 equivocates, R3 has crashed)")
     _ = try world.perform(.honest(ReplicaID(0)))
     _ = try world.perform(.restart(ReplicaID(3)))
     #expect(
-      formatter.sentence(world.guarantee)
+      formatter.guaranteeSentence(world)
         == "1 faulty, 1 tolerated: the guarantee holds (R0 misbehaved earlier)")
     _ = try world.perform(.silence(ReplicaID(3)))
     #expect(

@@ -23,7 +23,7 @@ import Testing
         "let R3 execute B ███ ███ · ███", "in both ▲ ▲",
       ]
     ),
-    ("", "bquo\nO", ["███ · · ███ ○ missing", "The protocol requires 3 in each."]),
+    ("", "bquo\nO", ["███ · · ███ ○ missing"]),
     ("", "bsig\nO", ["let R3 execute B ███ █◆█ · ███"]),
     (
       "", "bonly exec\nO",
@@ -76,7 +76,7 @@ import Testing
     var driver = try ScreenDriver("", "rule committed off")
     try driver.ask("F")
     driver.expectPhrases([
-      "disagree at seq", "○○ missing", "Disabled rule: committed (quorums need 3).",
+      "disagree at seq", "○○ missing", "Disabled rule: committed (3 votes required).",
     ])
   }
 

@@ -150,7 +150,7 @@ extension RulesDrawing {
   /// It lists the replica faults that count towards f, the disabled rules, the faulty links, and
   /// the commands that undo the faults.
   fileprivate var faultLines: [String] {
-    var lines = [formatter.sentence(world.guarantee)]
+    var lines = [formatter.guaranteeSentence(world)]
     let disabledRules = settings.rulesDisabledByUser
     if !disabledRules.isEmpty {
       lines.append("disabled rules: \(disabledRules.map(\.name).joined(separator: ", "))")
