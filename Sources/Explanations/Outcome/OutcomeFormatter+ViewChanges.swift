@@ -96,7 +96,9 @@ extension OutcomeFormatter {
 
   /// Describes the start of the last view, and the repairs before and after it.
   private func recovery(despite faults: [Guarantee.Fault]) -> [String] {
-    let end: Int = startedViews.last.flatMap { report[.viewStarted($0)]?.step } ?? 0
+    // A reconfiguration also leads to a new view, but without a view change.
+    let view: View = startedViews.last ?? report.view
+    let end: Int = report[.viewStarted(view)]?.step ?? 0
     let start: Int = min(timeouts.first?.finding.step ?? 0, end)
     let healing: Int? = report[.command(.heal(nil))]?.step
     var clauses: [String] = restarts(in: start..<end)
@@ -107,7 +109,7 @@ extension OutcomeFormatter {
     }
     clauses.append(
       (timeouts.count > 1 && !formatter.protocol.hasBallots ? backOff : "")
-        + "\(world.settings(of: report.view).primary(of: report.view)) takes over"
+        + "\(world.settings(of: view).primary(of: view)) takes over"
         + (startedViews.count > 2 ? " after \(pluralised(startedViews.count, viewChangeNoun))" : "")
         + (faults.isEmpty ? "" : ", although \(faults.map(misbehaviour).joinedAsList())"))
     if let healing, healing > end, outcome.laggingReplicas.isEmpty {
@@ -115,9 +117,10 @@ extension OutcomeFormatter {
         "once the links are healed, "
           + (returnOfOldPrimary ?? "the correct replicas are up to date"))
     }
-    let effects: [RunFinding] = [.nullExecuted, .rolledBack, .stateFetched].compactMap {
-      report[$0]
-    }.filter { $0.step >= start }
+    let effects: [RunFinding] = [.membersChanged, .nullExecuted, .rolledBack, .stateFetched]
+      .compactMap {
+        report[$0]
+      }.filter { $0.step >= start }
     return clauses + restarts(in: end...) + effects.prefix(1).map(description)
   }
 

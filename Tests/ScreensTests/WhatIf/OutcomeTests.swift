@@ -147,6 +147,10 @@ import Testing
     ),
     ("", "blose prep\nO", ["before the first timeout, R0 has 0 of 2 required PREPAREs"]),
     ("protocol=paxos", "dfO", ["are delayed, but alice resends the request"]),
+    (
+      "spare=1", ":request admin members 0: +R4\ncO",
+      ["R1 takes over; 4 replicas adopt the new membership"]
+    ),
     ("n=16", "e1e2e3e4e5eO", ["R1 colludes with R0, like 4 others; that makes 6"]),
     ("protocol=vr", "cO", ["in view 1", "R1 takes over"]),
     ("protocol=vr", "eO", ["VR tolerates only crashes"]),
