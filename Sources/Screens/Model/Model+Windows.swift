@@ -53,17 +53,18 @@ extension Model {
     (window, isRunning) = (menu, false)
   }
 
-  /// Lets the user replay the run without one of their earlier commands.
-  ///
-  /// If `upcomingCommand` is set, that command is left out, and else the current question.
-  /// Otherwise a window lists the faults injected so far, and the user picks the one to leave out;
-  /// plain mode takes the latest.
+  /// Leaves a session that was started for the latest question, or else takes a command back.
   mutating func takeBack() -> UpdateEffect {
     if upcomingCommand == nil, isAnsweringSessionsQuestion { return .returnToEarlierSession }
     undoCommandOrListFaults()
     return .none
   }
 
+  /// Lets the user replay the run without one of their earlier commands.
+  ///
+  /// If `upcomingCommand` is set, that command is left out, and else the current question.
+  /// Otherwise a window lists the faults injected so far, and the user picks the one to leave out;
+  /// plain mode takes the latest.
   private mutating func undoCommandOrListFaults() {
     guard upcomingCommand == nil else { return beginSearch(.replayWithoutCommand(step: nil)) }
     if let currentQuestion { return takeBack(currentQuestion) }
