@@ -104,7 +104,11 @@ let package = Package(
       swiftSettings: hotInTests),
     .target(
       name: "Explanations",
-      dependencies: ["PBFT", "CrashTolerant", "Simulation", "Evidence", "Language", "Search"],
+      dependencies: ["PBFT", "CrashTolerant", "Simulation", "Evidence", "Language"],
+      swiftSettings: cold),
+    .target(
+      name: "AttackExplanations",
+      dependencies: ["PBFT", "Simulation", "Evidence", "Language", "Explanations", "Search"],
       swiftSettings: cold),
     .target(
       name: "Scenarios",
@@ -130,7 +134,7 @@ let package = Package(
       name: "Screens",
       dependencies: [
         "PBFT", "Simulation", "Evidence", "Language", "PromptLanguage", "Explanations", "Scenarios",
-        "Search", "Teaching", "Cells",
+        "Search", "AttackExplanations", "Teaching", "Cells",
       ],
       swiftSettings: warm),
     .target(
@@ -162,7 +166,8 @@ let package = Package(
       name: "pbftscope",
       dependencies: [
         "PBFT", "Simulation", "Evidence", "Language", "PromptLanguage", "Explanations", "Scenarios",
-        "Search", "Teaching", "FileFormats", "Cells", "Screens", "RunExport", "Terminal",
+        "Search", "AttackExplanations", "Teaching", "FileFormats", "Cells", "Screens", "RunExport",
+        "Terminal",
         "Platform",
         argumentParser,
       ],
@@ -184,8 +189,8 @@ let package = Package(
     .testTarget(
       name: "SearchTests",
       dependencies: [
-        "PBFT", "Simulation", "Language", "Explanations", "Scenarios", "Search", "SeedSupport",
-        "pbftscope",
+        "PBFT", "Simulation", "Language", "Explanations", "Scenarios", "Search",
+        "AttackExplanations", "SeedSupport", "pbftscope",
       ],
       swiftSettings: tests),
     .testTarget(
@@ -200,8 +205,9 @@ let package = Package(
     .testTarget(
       name: "IntegrationTests",
       dependencies: [
-        "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "Search",
-        "Teaching", "FileFormats", "Cells", "Screens", "RunExport", "SeedSupport", "GoldenSupport",
+        "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios",
+        "Search", "Teaching", "FileFormats", "Cells", "Screens", "RunExport", "SeedSupport",
+        "GoldenSupport",
         "TmuxSupport", "pbftscope",
       ],
       exclude: [

@@ -94,14 +94,14 @@ package struct EventFormatter: Hashable, Sendable {
   package var terms: Terminology { `protocol`.terms }
 
   /// Returns a view's name for use in a sentence: `view 1`, or `ballot 1.1` in Multi-Paxos.
-  func label(_ view: View) -> String { "\(terms.view) \(view.name)" }
+  package func label(_ view: View) -> String { "\(terms.view) \(view.name)" }
 
   private static let clientNames: Set<String> = Set((0...255).map { ClientID($0).description })
 
   /// Joins clauses as separate sentences, without a final full stop.
   ///
   /// Client names stay in lower case.
-  static func joinedAsSentences(_ clauses: [String]) -> String {
+  package static func joinedAsSentences(_ clauses: [String]) -> String {
     let laterSentences: [String] = clauses.dropFirst().map { (clause: String) -> String in
       let word: String = String(clause.prefix { $0.isLetter || $0.isNumber })
       return clientNames.contains(word) ? clause : clause.sentenceCased
@@ -142,7 +142,7 @@ package struct EventFormatter: Hashable, Sendable {
   /// Joins names into a list, such as `R0, R1 and R2`.
   static func list(_ names: [String]) -> String { names.joinedAsList() }
 
-  static func list(_ replicas: [ReplicaID]) -> String { list(replicas.map(\.description)) }
+  package static func list(_ replicas: [ReplicaID]) -> String { list(replicas.map(\.description)) }
 }
 
 extension World {

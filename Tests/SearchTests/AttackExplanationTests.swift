@@ -1,3 +1,4 @@
+import AttackExplanations
 import Explanations
 import PBFT
 @testable import Search

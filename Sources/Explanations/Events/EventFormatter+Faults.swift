@@ -1,6 +1,6 @@
 internal import Language
 internal import PBFT
-internal import Simulation
+package import Simulation
 
 extension EventFormatter {
   /// Announces a new fault, as in `from now on R0 withholds every COMMIT (withhold), towards R1 and
@@ -11,7 +11,7 @@ extension EventFormatter {
 
   /// Describes a fault and the messages that it affects, without naming the faulty replica, as in
   /// `withholds every COMMIT (withhold)`.
-  func behaviourPhrase(_ fault: FaultSpecification) -> String {
+  package func behaviourPhrase(_ fault: FaultSpecification) -> String {
     var phrase: String = "\(faultDescription(fault)) (\(fault.kind.keyword))"
     let target = fault.target
     if let recipients = target.recipients {

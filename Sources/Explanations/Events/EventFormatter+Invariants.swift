@@ -91,7 +91,7 @@ extension EventFormatter {
 
   /// Describes the evidence that a client accepted a wrong result, as in `R1 executed it at seq 2
   /// with result ab`.
-  func wrongResultEvidence(for violation: Violation) -> String {
+  package func wrongResultEvidence(for violation: Violation) -> String {
     guard let first = violation.witnesses.first else { return "no correct replica had executed it" }
     guard first.isTentative, first.result == violation.acceptedResult else {
       return Self.list(violation.witnesses.map(executionClause))

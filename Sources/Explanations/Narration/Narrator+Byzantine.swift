@@ -1,7 +1,7 @@
 internal import Evidence
 internal import Language
 internal import PBFT
-internal import Simulation
+package import Simulation
 
 /// Describes the messages that a faulty node really sends, which may differ from those that the
 /// protocol prescribes.
@@ -37,7 +37,7 @@ extension Narrator {
   ///
   /// An example is `R0 equivocates: seq 1 is A for R1 and R2, B for R3`. Messages with a forged
   /// sender are ignored.
-  func equivocationDescriptions(in stepEvents: [TraceEvent]) -> [String]? {
+  package func equivocationDescriptions(in stepEvents: [TraceEvent]) -> [String]? {
     let unforgedMulticasts: [Multicast] = multicasts(in: stepEvents).filter {
       $0.message.author == $0.sender
     }

@@ -37,7 +37,7 @@ package final class Narrator {
       world.asSentence)
   }
 
-  func clauses(_ stepEvents: [TraceEvent]) -> [String] {
+  package func clauses(_ stepEvents: [TraceEvent]) -> [String] {
     guard var cause = stepEvents.first else { return ["time passes"] }
     if case .command = cause.kind,
       let descriptions = describeBulkMessageAction(Array(stepEvents.dropFirst()))
@@ -363,7 +363,7 @@ package final class Narrator {
 
 extension World {
   /// Capitalises a clause and adds a full stop; a leading client name stays in lower case.
-  func asSentence(_ clause: String) -> String {
+  package func asSentence(_ clause: String) -> String {
     let startsWithClientName: Bool = clients.contains { clause.hasPrefix($0.id.description) }
     return (startsWithClientName ? clause : clause.sentenceCased) + "."
   }

@@ -97,7 +97,7 @@ extension EventFormatter {
     }.joined(separator: "; ")
   }
 
-  func clientOutcomes(in world: World) -> String {
+  package func clientOutcomes(in world: World) -> String {
     let texts: [String] = world.clients.compactMap { client in
       client.outstandingRequest != nil
         ? "\(client.id) had no result"

@@ -112,7 +112,7 @@ package struct OverlapFormatter {
   }
 
   /// What a correct replica in both quorums would have done; nil if there is one.
-  var missingSafeguard: String? {
+  package var missingSafeguard: String? {
     guard !overlap.sharesCorrectReplica, !overlap.hasAmbiguousDigest else { return nil }
     return overlap.second.kind == .viewStart
       ? "A correct replica in both quorums would have reported the request to the new \(formatter.terms.primary)."

@@ -15,7 +15,8 @@ import Testing
     "Language": ["PBFT", "Simulation"],
     "PromptLanguage": ["PBFT", "Simulation", "Language"],
     "Search": ["PBFT", "Simulation", "Dispatch"],
-    "Explanations": ["PBFT", "CrashTolerant", "Simulation", "Evidence", "Language", "Search"],
+    "Explanations": ["PBFT", "CrashTolerant", "Simulation", "Evidence", "Language"],
+    "AttackExplanations": ["PBFT", "Simulation", "Evidence", "Language", "Explanations", "Search"],
     "Scenarios": [
       "PBFT", "CrashTolerant", "Simulation", "Evidence", "Language", "PromptLanguage",
       "Explanations",
@@ -28,8 +29,7 @@ import Testing
     "Cells": [],
     "Screens": [
       "PBFT", "Simulation", "Evidence", "Language", "PromptLanguage", "Explanations", "Scenarios",
-      "Search",
-      "Teaching", "Cells", "Dispatch",
+      "Search", "AttackExplanations", "Teaching", "Cells", "Dispatch",
     ],
     "RunExport": [
       "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "FileFormats",
@@ -39,8 +39,7 @@ import Testing
     "Platform": ["FoundationEssentials", "Foundation", "Glibc", "Musl"],
     "pbftscope": [
       "PBFT", "Simulation", "Evidence", "Language", "PromptLanguage", "Explanations", "Scenarios",
-      "Search",
-      "Teaching", "FileFormats", "Cells",
+      "Search", "AttackExplanations", "Teaching", "FileFormats", "Cells",
       "Screens", "RunExport", "Terminal", "Platform", "ArgumentParser", "Dispatch",
     ],
     // A build plugin.

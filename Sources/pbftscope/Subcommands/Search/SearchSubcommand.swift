@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import AttackExplanations
 internal import Explanations
 internal import FileFormats
 internal import Language

@@ -1,4 +1,5 @@
 internal import Evidence
+internal import Explanations
 internal import Language
 internal import PBFT
 internal import Simulation

@@ -1,4 +1,5 @@
 package import Evidence
+internal import Explanations
 internal import Language
 package import PBFT
 package import Search

@@ -1,3 +1,4 @@
+internal import Explanations
 internal import PBFT
 
 /// What a replica tells a new primary about one sequence number.

@@ -1,3 +1,4 @@
+internal import Explanations
 internal import Search
 internal import Language
 internal import PBFT

@@ -1,3 +1,4 @@
+internal import Explanations
 package import Language
 internal import PBFT
 package import Search
