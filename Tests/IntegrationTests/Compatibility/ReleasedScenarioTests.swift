@@ -44,16 +44,26 @@ import Testing
   }
 
   @Test(arguments: [
-    "macs-acknowledgement-kept", "macs-far-view-change-acknowledged-later", "macs-quick-catch-up",
-    "macs-slow-links", "macs-wrong-new-view", "held-request-not-fetched", "joiner-doubles",
-    "joiner-doubles-in-the-new-view", "transfer-asks-another-replica",
-    "transfer-past-silent-sources", "macs-new-key-voids-new-view",
+    ("macs-acknowledgement-kept", "expect view = 1 at all correct"),
+    ("macs-far-view-change-acknowledged-later", "expect not R3 sent VIEW-CHANGE-ACK"),
+    ("macs-quick-catch-up", "expect view = 0 at all correct"),
+    ("macs-slow-links", "run until alice/1 accepted within 1500s"),
+    ("macs-wrong-new-view", "expect R2 changing 2 or R2 view 2"),
+    ("held-request-not-fetched", "expect not R1 sent FETCH"),
+    ("joiner-doubles", "expect not R3 sent VIEW-CHANGE v3"),
+    ("joiner-doubles-in-the-new-view", "expect not R3 sent VIEW-CHANGE v3"),
+    ("transfer-asks-another-replica", "expect R6 executed 2"),
+    ("transfer-past-silent-sources", "expect alice/1 accepted and view = 0 at all correct"),
+    ("macs-new-key-voids-new-view", "expect R2 refused key-current and R2 view 1"),
   ])
   func `a scenario that needs a feature added after release 0.3 fails in 0.3 compatibility mode`(
-    name: String
+    name: String, failingLine: String
   ) throws {
     let text = try RepositoryFiles.text(of: "Tests/IntegrationTests/ScenarioFiles/\(name).pbft")
-    #expect(try run(text.replacing("\nworld ", with: "\nworld compat=93a83adb ")).status == 1)
+    let result = try run(text.replacing("\nworld ", with: "\nworld compat=93a83adb "))
+    let firstFailure = result.output.split(separator: "\n").first ?? ""
+    #expect(
+      result.status == 1 && firstFailure.contains("`\(failingLine)` failed"), "\(result.output)")
     #expect(try run(text.replacing("\nworld ", with: "\nworld compat=0.4 ")).status == 0)
   }
 
