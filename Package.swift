@@ -205,7 +205,7 @@ let package = Package(
     .testTarget(
       name: "IntegrationTests",
       dependencies: [
-        "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios",
+        "PBFT", "Simulation", "Evidence", "Language", "PromptLanguage", "Explanations", "Scenarios",
         "Search", "Teaching", "FileFormats", "Cells", "Screens", "RunExport", "SeedSupport",
         "GoldenSupport",
         "TmuxSupport", "pbftscope",

@@ -75,7 +75,10 @@ extension PatternMatcher {
   }
 
   private func replica(among replicas: [String], at start: Int) -> Match? {
-    matches(of: "REPLICA", at: start).first { $0.values.allSatisfy(replicas.contains) }
+    let named: [Match] = matches(of: "REPLICA", at: start)
+    return context.isStateUnknown
+      ? named.first.map { (replicas, $0.end) }
+      : named.first { $0.values.allSatisfy(replicas.contains) }
   }
 
   private func matchToken(at start: Int, _ convert: (Token) -> String?) -> Match? {

@@ -13,19 +13,37 @@ package enum PromptCommand: Hashable, Sendable {
 
   /// Parses a line in the canonical syntax, without accepting aliases or informal wordings.
   package init(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
-    if Query.isWhyQuery(text) {
-      self = .query(try Query(parsing: text, in: vocabulary))
-    } else if FileCommand.isFileCommand(text) {
-      self = .file(try FileCommand(parsing: text, in: vocabulary))
-    } else if ClassroomCommand.isClassroomCommand(text) {
-      self = .classroom(try ClassroomCommand(parsing: text), text)
-    } else if let command = try ScreenCommand(parsing: text, in: vocabulary) {
-      self = .screen(command)
-    } else if let command = try SearchCommand(parsing: text, in: vocabulary) {
-      self = .search(command)
-    } else {
-      self = .statement(try Scenario.Statement(parsing: text, in: vocabulary))
+    self = try Parser(text, in: vocabulary).parseLine { parser throws(LanguageError) in
+      try Self.read(&parser)
     }
+  }
+
+  /// Returns every completion for the last word of a partly typed line, in display order.
+  package static func completions(for line: String, in context: CompletionContext) -> [Completion] {
+    let command: Substring = parts(of: line).last ?? ""
+    // A completion replaces a whole word, which would include the `;` in `heal;cr`.
+    guard command.startIndex == line.startIndex || command.hasPrefix(" ") else { return [] }
+    return Parser.completions(for: String(command), in: context) { parser throws(LanguageError) in
+      _ = try read(&parser)
+    }
+  }
+
+  private static func read(_ parser: inout Parser) throws(LanguageError) -> PromptCommand {
+    parser.offer { context in CommandGuide.all.compactMap { $0.completion(in: context.world) } }
+    if let query = try parser.parseIfNext(Query.table) { return .query(query) }
+    // `load 300ms` is a simulation command.
+    if !parser.nextIs("load") || parser.secondToken?.kind == .quoted,
+      let command = try parser.parseIfNext(FileCommand.table)
+    {
+      return .file(command)
+    }
+    var start: Parser = parser
+    if let command = try parser.parseIfNext(ClassroomCommand.table) {
+      return .classroom(command, start.restOfLine())
+    }
+    if let command = try parser.parseIfNext(ScreenCommand.table) { return .screen(command) }
+    if let command = try parser.parseIfNext(SearchCommand.table) { return .search(command) }
+    return .statement(try parser.statement())
   }
 
   /// The command as text that parses back to the same command.
@@ -50,8 +68,18 @@ package enum PromptCommand: Hashable, Sendable {
   private static func shortCommandText(for configuration: Configuration) -> String {
     let worldCommand: FileCommand = .world(configuration)
     let shortText: String = (["world"] + configuration.nonDefaultSettings).joined(separator: " ")
-    return (try? FileCommand(parsing: shortText, in: Vocabulary())) == worldCommand
+    return (try? FileCommand.table.value(parsing: shortText, in: Vocabulary())) == worldCommand
       ? shortText : worldCommand.text
+  }
+
+  /// Whether this is a simulation command that takes no simulated time.
+  package var actsAtOnce: Bool {
+    switch self {
+    case .statement(.command(.step)), .statement(.command(.run)), .statement(.command(.runUntil)):
+      false
+    case .statement(.command): true
+    default: false
+    }
   }
 
   /// Whether a scenario file can contain the command.

@@ -1,11 +1,11 @@
-internal import Language
+package import Language
 internal import PBFT
 package import Simulation
 
 /// The current state needed to interpret a typed line, such as which replica `primary` means and
 /// how far `undo` goes back.
 package struct PromptContext: Sendable {
-  let vocabulary: Vocabulary
+  package let vocabulary: Vocabulary
   private let configuration: Configuration
   /// The running simulation; nil when parsing a file, because that happens before anything has run.
   private let world: World?
@@ -18,6 +18,12 @@ package struct PromptContext: Sendable {
 
   /// The name of the current tab, as written in the `show` command.
   package var currentTabName: String = "cluster"
+
+  /// Whether the line will run in a state that is not known yet, as in a file or after a `;`.
+  var isStateUnknown: Bool = false
+
+  /// The value of a variable that depends on an unknown state; no valid line can contain it.
+  static let unknownValue: String = "\u{1}"
 
   package init(_ world: World) { self.init(world.configuration, world) }
 
@@ -32,7 +38,7 @@ package struct PromptContext: Sendable {
   /// A variable yields one line for each of its values. For example, `crash $backups` yields one
   /// line per running backup, and no line if there are none. `$1`, `$2` and so on take their values
   /// from `arguments`.
-  func expand(_ template: String, _ arguments: [[String]] = []) -> [String] {
+  package func expand(_ template: String, _ arguments: [[String]] = []) -> [String] {
     template.split(separator: ";").flatMap { pattern -> [String] in
       let parts: [Substring] = pattern.split(separator: "$", omittingEmptySubsequences: false)
       return parts.dropFirst().reduce([String(parts[0])]) { lines, part in
@@ -48,7 +54,8 @@ package struct PromptContext: Sendable {
   /// Returns the values to substitute for a variable in a command template, such as the backups'
   /// names for `$backups`.
   func values(of variable: String) -> [String] {
-    switch variable {
+    if isStateUnknown, !hasFixedValue(variable) { return [Self.unknownValue] }
+    return switch variable {
     case "replicas": names(members)
     case "primary": names(members.filter { $0 == primary })
     case "backups": names(primary == nil ? [] : backups)
@@ -78,6 +85,12 @@ package struct PromptContext: Sendable {
     case "halves": [clusterHalvesText]
     default: preconditionFailure("there is no variable $\(variable)")
     }
+  }
+
+  /// Returns whether a variable depends only on the cluster's settings, or occurs only in examples.
+  private func hasFixedValue(_ variable: String) -> Bool {
+    ["client", "replica", "other", "down", "faulty", "message"].contains(variable)
+      || (["replicas", "halves", "epoch"].contains(variable) && !vocabulary.hasAdministrator)
   }
 
   /// Returns the text of a `world` command, which configures a new cluster.

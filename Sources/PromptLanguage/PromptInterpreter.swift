@@ -1,5 +1,5 @@
-package import Language
-package import Simulation
+internal import Language
+internal import Simulation
 
 /// Translates an informally typed line, such as `kill the primary`, into canonical commands.
 ///
@@ -51,6 +51,13 @@ struct PromptInterpreter {
   }
 
   private func parse(_ lines: [String]) -> Outcome {
+    guard !lines.contains(where: { $0.contains(PromptContext.unknownValue) }) else {
+      return .problem(
+        LanguageError(
+          line: 1, column: 1,
+          problem: "this wording depends on the cluster's state, so a file or `;` cannot use it"
+        ).withKind(.dependsOnState))
+    }
     var commands: [PromptCommand] = []
     for line in lines {
       do throws(LanguageError) {
@@ -107,88 +114,5 @@ struct PromptInterpreter {
       }
     }
     return nil
-  }
-}
-
-extension PromptCommand {
-  /// Interprets a line that the strict parser rejected with `error`, and returns the commands that
-  /// the line means.
-  ///
-  /// - Throws: An error, with any suggested corrections, if the line is ambiguous or not
-  ///   understood.
-  package static func interpretInformalLine(
-    _ line: String, rejectedWith error: LanguageError, in context: PromptContext
-  ) throws(LanguageError) -> [PromptCommand] {
-    guard let item = ListItem(line, in: context) else {
-      return try interpretWords(line, rejectedWith: error, in: context)
-    }
-    do throws(LanguageError) {
-      return try interpret(item.text, in: context)
-    } catch {
-      var error: LanguageError = error
-      error.column += item.marker.unicodeScalars.count
-      throw error
-    }
-  }
-
-  /// Returns the commands of a canonical or informal line that has no list marker.
-  static func interpret(_ line: String, in context: PromptContext) throws(LanguageError)
-    -> [PromptCommand]
-  {
-    do throws(LanguageError) {
-      return [try PromptCommand(parsing: line, in: context.vocabulary)]
-    } catch { return try interpretWords(line, rejectedWith: error, in: context) }
-  }
-
-  private static func interpretWords(
-    _ line: String, rejectedWith error: LanguageError, in context: PromptContext
-  ) throws(LanguageError) -> [PromptCommand] {
-    guard let interpreter = PromptInterpreter(line, in: context) else {
-      // The line may have an unclosed quotation mark. Append a closing one, so that corrections can
-      // still be suggested.
-      throw PromptInterpreter(line + "\"", in: context)?.addingSuggestions(to: error, at: error)
-        ?? error
-    }
-    switch interpreter.outcome {
-    case .commands(let commands): return commands
-    case .problem(let problem): throw interpreter.addingSuggestions(to: problem, at: error)
-    case .unknown: throw interpreter.addingSuggestions(to: error)
-    }
-  }
-}
-
-extension Scenario.Statement {
-  /// Parses one statement, also accepting the prompt's informal wordings.
-  ///
-  /// Words such as `primary` are resolved against the current state of `world`.
-  package init(typed text: String, in world: World) throws(LanguageError) {
-    do throws(LanguageError) {
-      try self.init(parsing: text, in: Vocabulary(world.configuration))
-    } catch {
-      self = try Self.interpretInformalLine(text, rejectedWith: error, in: PromptContext(world))
-    }
-  }
-
-  private static func interpretInformalLine(
-    _ text: String, rejectedWith rejection: LanguageError, in context: PromptContext
-  ) throws(LanguageError) -> Scenario.Statement {
-    let commands: [PromptCommand]
-    do throws(LanguageError) {
-      commands = try PromptCommand.interpretInformalLine(text, rejectedWith: rejection, in: context)
-    } catch {
-      var error: LanguageError = error
-      // Some suggestions work only at the interactive prompt. Keep only simulation commands, such
-      // as `crash R0`, and history commands, such as `back 12`.
-      error.suggestions.removeAll {
-        switch try? Self(parsing: $0, in: context.vocabulary) {
-        case .command, .historyCommand: false
-        default: true
-        }
-      }
-      throw error
-    }
-    guard case .statement(let statement)? = commands.first else { throw rejection }
-    guard commands.count == 1 else { throw rejection.multipleCommandsError(for: commands) }
-    return statement
   }
 }

@@ -1,5 +1,6 @@
-internal import Language
+package import Language
 package import PBFT
+internal import Simulation
 
 /// A command that controls the program or its display, rather than the cluster.
 ///
@@ -36,31 +37,77 @@ package enum ScreenCommand: Hashable, Sendable {
   package static let themes: [String] = ["dark", "light", "high-contrast", "mono"]
   package static let speedLabels: [String] = ["x1/5", "x1/2", "x1", "x2", "x6", "x75"]
 
-  /// Parses a line; returns nil if its first word is not the name of a `ScreenCommand`.
-  init?(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
-    var parser: Parser = try Parser(text, in: vocabulary)
-    if parser.consume("help") {
-      let topic: String = String(text.unicodeScalars.dropFirst(parser.column - 1))
-      self = .help(parser.isAtEnd ? "" : topic.trimmed)
-      return
-    } else if parser.consume("state") {
-      self = .state(try parser.replica())
-    } else if parser.consume("log") {
-      self = .log(try parser.replica())
-    } else if parser.consume("theme") {
-      self = .theme(try parser.parseName("theme", among: Self.themes))
-    } else if parser.consume("pace") {
-      self = .setSpeed(try parser.parseName("pace", among: Self.speedLabels))
-    } else if let option = DisplayOption.allCases.first(where: { parser.consume($0.rawValue) }) {
-      self = .setOption(option, isOn: try parser.onOrOff())
-    } else if let simpleCommand = SimpleCommand.allCases.first(where: {
-      parser.consume($0.rawValue)
-    }) {
-      self = .withoutArguments(simpleCommand)
-    } else {
-      return nil
+  package static let table: CommandTable<Self> = CommandTable(
+    isInteractive: true,
+    topics: [
+      .running: [
+        record(.play, "run until you pause", details: "In plain mode, it is `run 1s`."),
+        record(.pause, "stop running"),
+      ],
+      .timeTravel: [record(.replay, "run again from step 0")],
+      .display: inspectionRecords + appearanceRecords,
+      .teaching: [
+        record(.demos, "list the lessons"), record(.exercises, "list the exercises"),
+        record(.tour, "start the five-step tour", needs: .capability(.generatedLessons)),
+      ],
+      .program: programRecords,
+    ])
+
+  private typealias Record = CommandRecord<Self>
+
+  private static let inspectionRecords: [Record] = [
+    Record(
+      "state", .replica, help: "show a replica's store, disk and last replies",
+      example: "state $replica", as: Self.state),
+    Record("log", .replica, help: "show a replica's log", example: "log $replica", as: Self.log),
+    record(.whereAmI, "show the step, view, primary, faults and next event"),
+    record(.faults, "show the faults"), record(.invariants, "show whether each invariant holds"),
+  ]
+
+  private static let appearanceRecords: [Record] = [
+    Record(
+      "theme", .name("theme", among: themes), help: "change the colours", example: "theme light",
+      as: Self.theme),
+    Record(
+      "pace", .name("pace", among: speedLabels), help: "set the running speed", example: "pace x2",
+      as: Self.setSpeed),
+    record(.faster, "run faster"), record(.slower, "run slower"),
+    record(.zoom, "zoom in on the selected pane, or back out"),
+    record(.ascii, "draw with ASCII characters only", example: "on"),
+    record(.mouse, "use the mouse, or let the terminal select text", example: "off"),
+    record(.motion, "animate messages and timers", example: "off"),
+    record(.details, "show the messages in flight and the next event", example: "on"),
+    record(.legend, "explain the symbols"), record(.redraw, "redraw the screen"),
+  ]
+
+  private static let programRecords: [Record] = [
+    record(.picture, "save a screenshot as SVG and as text"),
+    Record(
+      syntax: "help [COMMAND];help commands", help: "explain a command, or list them all",
+      example: "help crash"
+    ) {
+      $0.offer { _ in
+        [Completion("commands", "list all commands")]
+          + CommandGuide.all.map { Completion($0.name, $0.summary) }
+      }
+      return .help($0.restOfLine())
+    },
+    record(.quit, "quit"), record(.saveAndQuit, "quit if the session is autosaved"),
+  ]
+
+  private static func record(
+    _ command: SimpleCommand, _ help: String, details: String? = nil,
+    needs requirement: Requirement? = nil
+  ) -> Record {
+    Record(command.rawValue, help: help, details: details, needs: requirement) {
+      .withoutArguments(command)
     }
-    try parser.expectEnd()
+  }
+
+  private static func record(_ option: DisplayOption, _ help: String, example: String) -> Record {
+    Record(option.rawValue, .onOrOff, help: help, example: "\(option.rawValue) \(example)") {
+      .setOption(option, isOn: $0)
+    }
   }
 
   /// The command in its canonical spelling.

@@ -30,7 +30,8 @@ struct Term {
     var terms: [Term] = []
     while let token = parser.next {
       parser.skip()
-      let pieces: [String] = token.kind == .quoted ? [""] : pieces(of: token.text.lowercased())
+      let pieces: [String] =
+        token.kind == .quoted ? [""] : pieces(of: plainSpelling(of: token.text))
       terms += pieces.enumerated().map { index, text in
         Term(
           text: text, token: token, startsToken: index == 0,
@@ -51,6 +52,12 @@ struct Term {
       }
     }
     return terms
+  }
+
+  /// Returns a word in lower case, with ASCII in place of typographic hyphens and arrows.
+  private static func plainSpelling(of word: String) -> String {
+    word.lowercased().unicodeScalars.map { TextNormalizer.asciiPunctuation($0) ?? String($0) }
+      .joined()
   }
 
   private static func pieces(of word: String) -> [String] {

@@ -1,3 +1,5 @@
+internal import Simulation
+
 /// A command that a teacher or student types at the prompt during a lesson, such as `answer` or
 /// `hint`.
 ///
@@ -18,55 +20,39 @@ package enum ClassroomCommand: Hashable, Sendable {
   /// `continue`: resumes the lesson after the user has left it to experiment.
   case continueLesson
 
-  /// The keyword of each classroom command, with its description.
-  package static let keywords = [
-    Completion("ask", "ask a quiz question about the current step"),
-    Completion("answer", "answer the question on the screen: answer R2"),
-    Completion("hands", "record a show of hands for each choice: hands 12 3 5"),
-    Completion("hint", "show the next hint for the current task"),
-    Completion("solution", "show the shortest known solution of a solved task"),
-    Completion("reset", "restart the exercise and mark it as unsolved"),
-    Completion("continue", "leave free play and continue the lesson"),
+  package static let table: CommandTable<Self> = CommandTable(
+    isInteractive: true, topics: [.teaching: records])
+
+  private typealias Record = CommandRecord<Self>
+
+  private static let records: [Record] = [
+    Record(
+      "ask", help: "ask a quiz question about the current step",
+      needs: .capability(.generatedLessons)
+    ) { .ask },
+    Record(syntax: "answer VALUE", help: "answer the question on the screen", example: "answer 1") {
+      guard !$0.isAtEnd else { throw $0.unexpectedTokenError("an answer, such as R2 or 3") }
+      return .answer($0.restOfLine())
+    },
+    Record(
+      syntax: "hands COUNTS", help: "record a show of hands for each choice", example: "hands 12 3"
+    ) { parser in
+      var counts: [Int] = []
+      repeat {
+        counts.append(
+          try parser.expectNumber(
+            as: "a valid number of hands", "a number for each choice, such as hands 12 3 5",
+            in: 0...maxRaisedHands))
+      } while !parser.isAtEnd
+      return .showOfHands(counts)
+    },
+    Record("hint", help: "show the next hint for the current task") { .hint },
+    Record(
+      "solution", help: "show the shortest known solution of a solved task", after: "heal;run 2s"
+    ) { .solution },
+    Record("reset", help: "start again; an exercise is also marked as unsolved") { .reset },
+    Record("continue", help: "leave free play and continue the lesson") { .continueLesson },
   ]
 
-  /// Returns whether a line starts with the keyword of a classroom command.
-  package static func isClassroomCommand(_ line: String) -> Bool {
-    let firstWord = line.split(separator: " ").first.map { $0.prefix(10).lowercased() }
-    return keywords.contains { $0.text == firstWord }
-  }
-
-  /// Parses a line that starts with the keyword of a classroom command.
-  package init(parsing text: String) throws(LanguageError) {
-    var parser = try Parser(text, in: Vocabulary())
-    if parser.consume("hint") {
-      self = .hint
-    } else if parser.consume("ask") {
-      self = .ask
-    } else if parser.consume("solution") {
-      self = .solution
-    } else if parser.consume("reset") {
-      self = .reset
-    } else if parser.consume("continue") {
-      self = .continueLesson
-    } else if parser.consume("hands") {
-      var handCounts: [Int] = []
-      repeat {
-        let usageHint = "a number for each choice, such as hands 12 3 5"
-        handCounts.append(
-          try parser.expectNumber(
-            as: "a valid number of hands", usageHint, in: 0...Self.maxRaisedHands)
-        )
-      } while !parser.isAtEnd
-      self = .showOfHands(handCounts)
-    } else {
-      parser.skip()
-      guard !parser.isAtEnd else { throw parser.unexpectedTokenError("an answer, such as R2 or 3") }
-      let words = text.split(separator: " ", maxSplits: 1)
-      self = .answer(words.count == 2 ? String(words[1]) : "")
-      return
-    }
-    try parser.expectEnd()
-  }
-
-  private static let maxRaisedHands = 100_000
+  private static let maxRaisedHands: Int = 100_000
 }

@@ -44,7 +44,7 @@ package struct ExportOptions: Hashable, Sendable {
       + (includesBackgroundTraffic ? ["--housekeeping"] : [])
   }
 
-  static let completions: [Completion] = [
+  fileprivate static let completions: [Completion] = [
     Completion("--seq", "only the messages about this sequence number"),
     Completion("--view", "only the messages of this view"),
     Completion("--from", "start at this step"), Completion("--to", "end at this step"),
@@ -60,15 +60,11 @@ extension Parser {
   /// Reads options up to the end of the line; their dashes may be left out.
   mutating func exportOptions() throws(LanguageError) -> ExportOptions {
     let names: [String] = ExportOptions.completions.map(\.text)
-    let formats: [String] = ExportFormat.allCases.map(\.rawValue)
     var options: ExportOptions = ExportOptions()
     while !isAtEnd {
+      offer { _ in ExportOptions.completions }
       if consume(option: "format") {
-        options.format = try expectWord(
-          as: "a format", formats.joined(separator: ", "), among: formats
-        ) {
-          ExportFormat(rawValue: $0.lowercased())
-        }
+        options.format = try expectName(of: ExportFormat.allCases, \.rawValue, as: "a format")
       } else if consume(option: "from") {
         options.firstStep = try expectNumber(as: "a step", "a step number, such as 10")
       } else if consume(option: "to") {
@@ -77,18 +73,17 @@ extension Parser {
         options.sequence = SequenceNumber(
           try expectNumber(as: "a sequence number", "a number from 1", in: 1...maxNumber))
       } else if consume(option: "view") {
+        offer("1", "a view")
         options.view = try expectWord(
           as: "a view", "a view, such as 1", convert: ExportOptions.view)
       } else if consume(option: "branch") {
+        offerStart { try $0.branchName() }
         options.branch = try expectWord("the name of a branch, such as main").text
       } else if consume(option: "size") {
+        offer(["80x24", "120x36"], "columns and rows")
         options.screenSize = try expectWord("columns and rows, such as 80x24").text
       } else if consume(option: "axis") {
-        options.axis = try expectWord(
-          as: "an axis", "phases or time", among: ExportOptions.Axis.allCases.map(\.rawValue)
-        ) {
-          ExportOptions.Axis(rawValue: $0.lowercased())
-        }
+        options.axis = try expectName(of: ExportOptions.Axis.allCases, \.rawValue, as: "an axis")
       } else if consume(option: "housekeeping") {
         options.includesBackgroundTraffic = true
       } else {

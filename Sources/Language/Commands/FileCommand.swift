@@ -24,27 +24,37 @@ package enum FileCommand: Hashable, Sendable {
   /// The maximum length of a file path, in bytes of UTF-8.
   package static let maxPathLength = 4_096
 
-  /// Returns whether a line starts like a file command.
-  ///
-  /// `load` counts only if a quoted file name follows, because `load 300ms` is a different command,
-  /// which generates client requests.
-  package static func isFileCommand(_ text: String) -> Bool {
-    let line = text.unicodeScalars.drop { $0 == " " }
-    let word = line.prefix { $0 != " " && $0 != "\"" }
-    let rest = line[word.endIndex...].drop { $0 == " " }
-    switch String(word.prefix(8)).lowercased() {
-    case "save", "export", "open", "world": return true
-    case "load": return rest.first == "\""
-    default: return false
-    }
-  }
+  package static let table: CommandTable<Self> = CommandTable(
+    isInteractive: true, topics: [.program: records])
 
-  /// Parses a file command.
-  package init(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
-    self = try Parser(text, in: vocabulary).parseLine { parser throws(LanguageError) in
-      try parser.parseFileCommand()
-    }
-  }
+  private static let records: [CommandRecord<Self>] = [
+    CommandRecord(
+      syntax: "world SETTING=VALUE ...", help: "start a new cluster with these settings",
+      example: "world n=7 seed=3"
+    ) {
+      $0.offerSettings()
+      guard !$0.isAtEnd else { throw $0.unexpectedTokenError("a setting such as n=7") }
+      return .world(try $0.settings(base: Configuration(), at: $0.previous))
+    },
+    CommandRecord(
+      syntax: "open DEMO;open \"FILE\";open again", help: "open another demo, scenario or session",
+      details: "A lesson's number is enough, and `again` restarts this one.",
+      example: "open 2-primary-crash;open again"
+    ) { try $0.parseOpenArgument() },
+    CommandRecord(
+      syntax: "save \"FILE\"", help: "save the session to a file", example: "save \"lecture.pbft\""
+    ) { .save(try $0.parseQuotedPath()) },
+    CommandRecord(
+      syntax: "load \"FILE\" [to line NUMBER]", help: "load a session",
+      example: "load \"lecture.pbft\""
+    ) { .load(try $0.parseQuotedPath(), toLine: try $0.parseLastLine()) },
+    CommandRecord(
+      syntax: "export \"FILE\" [--seq N] [--view V] [--from STEP] [--to STEP]",
+      help: "write the run as a figure, a web page or a recording",
+      details: "The extension selects the format.",
+      example: "export \"run.html\";export \"figure.svg\" --seq 1;export \"run.mmd\""
+    ) { .export(try $0.parseExportPath(), try $0.exportOptions()) },
+  ]
 
   /// The canonical text, which parses back to the same command.
   package var text: String {
@@ -63,29 +73,19 @@ package enum FileCommand: Hashable, Sendable {
 }
 
 extension Parser {
-  fileprivate mutating func parseFileCommand() throws(LanguageError) -> FileCommand {
-    if consume("save") { return .save(try parseQuotedPath()) }
-    if consume("export") { return .export(try parseExportPath(), try exportOptions()) }
-    if consume("open") { return try parseOpenArgument() }
-    if let keywordToken = next, consume("world") {
-      guard !isAtEnd else { throw unexpectedTokenError("a setting such as n=7") }
-      return .world(try settings(base: Configuration(), at: keywordToken))
-    }
-    guard consume("load") else {
-      throw unexpectedTokenError(
-        "save, load or open, followed by a file name", among: ["save", "load", "open"])
-    }
-    let path = try parseQuotedPath()
-    guard consume("to") else { return .load(path, toLine: nil) }
-    guard consume("line") else {
-      throw unexpectedTokenError("the word line and a line number", among: ["line"])
-    }
-    return .load(path, toLine: try parseLineNumber())
+  /// Parses the optional `to line 56` of `load`.
+  fileprivate mutating func parseLastLine() throws(LanguageError) -> Int? {
+    guard consume("to", "load part of the file: to line 56") else { return nil }
+    try expect(
+      "line", "load only the lines before this one", expected: "the word line and a line number")
+    return try expectNumber(as: "a line number", "a line number, such as 56", in: 1...maxNumber)
   }
 
   /// Parses the argument of `open`: a demo name such as `2-primary-crash`, a quoted file name, or
   /// `again`.
-  private mutating func parseOpenArgument() throws(LanguageError) -> FileCommand {
+  fileprivate mutating func parseOpenArgument() throws(LanguageError) -> FileCommand {
+    offer { $0.scenarios() }
+    offer("again", "restart the current scenario or session")
     guard let name = next, name.kind == .word else { return .open(try parseQuotedPath()) }
     skip()
     if name.text.lowercased() == "again" { return .openAgain }
@@ -94,7 +94,7 @@ extension Parser {
 
   /// Parses the file name of `export`, which needs no quotation marks if it is one word with an
   /// extension.
-  private mutating func parseExportPath() throws(LanguageError) -> String {
+  fileprivate mutating func parseExportPath() throws(LanguageError) -> String {
     guard let name = next, name.kind == .word, name.text.contains(".") else {
       return try parseQuotedPath()
     }
@@ -102,8 +102,9 @@ extension Parser {
     return name.text
   }
 
-  private mutating func parseQuotedPath() throws(LanguageError) -> String {
+  fileprivate mutating func parseQuotedPath() throws(LanguageError) -> String {
     let expectedInput = "a file name in quotation marks"
+    offer("\"", expectedInput)
     guard let token = next, token.kind == .quoted else { throw unexpectedTokenError(expectedInput) }
     // The path is not Unicode-normalised, because a file system may distinguish characters that
     // look the same.
@@ -116,35 +117,5 @@ extension Parser {
         "a file name cannot contain the character U+0000", at: token, expectedInput)
     }
     return path
-  }
-
-  private mutating func parseLineNumber() throws(LanguageError) -> Int {
-    try expectNumber(as: "a line number", "a line number, such as 56", in: 1...maxNumber)
-  }
-}
-
-extension Completer {
-  /// Returns the completions for the arguments of `open`, `save`, `export` or `load "FILE"`; nil
-  /// for any other command.
-  func fileCommandCompletions(_ keyword: String, _ arguments: [String]) -> [Completion]? {
-    let fileNameCompletion = Completion("\"", "a file name in quotation marks")
-    switch (keyword, arguments.last?.lowercased()) {
-    case ("open", nil):
-      let openAgainCompletion = Completion("again", "restart the current scenario or session")
-      return context.scenarios() + [openAgainCompletion, fileNameCompletion]
-    case ("open", _): return []
-    case ("save", nil), ("export", nil): return [fileNameCompletion]
-    case ("export", "--format"):
-      return ExportFormat.allCases.map { Completion($0.rawValue, "the format of the file") }
-    case ("export", let lastArgument?):
-      return lastArgument.hasPrefix("--") && lastArgument != "--housekeeping"
-        ? [] : ExportOptions.completions
-    case ("save", _): return []
-    case ("load", let lastArgument?) where arguments.first?.hasPrefix("\"") == true:
-      if lastArgument == "to" { return [Completion("line", "load only the lines before this one")] }
-      return lastArgument.hasSuffix("\"")
-        ? [Completion("to", "load part of the file: to line 56")] : []
-    default: return nil
-    }
   }
 }

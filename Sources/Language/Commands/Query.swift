@@ -13,18 +13,17 @@ package enum Query: Hashable, Sendable {
   /// `why R3 prepared 2`: why a replica has or has not reached a phase for a sequence number.
   case replicaPhase(ReplicaID, Milestone, SequenceNumber)
 
-  /// Returns whether the first word of a line is `why`.
-  package static func isWhyQuery(_ text: String) -> Bool {
-    let word = text.unicodeScalars.drop { $0 == " " }.prefix { $0 != " " }
-    return String(word.prefix(8)).lowercased() == "why"
-  }
-
-  /// Parses a `why` query.
-  package init(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
-    self = try Parser(text, in: vocabulary).parseLine { parser throws(LanguageError) in
-      try parser.query()
-    }
-  }
+  package static let table: CommandTable<Query> = CommandTable(
+    isInteractive: true,
+    topics: [
+      .questions: [
+        CommandRecord(
+          syntax: "why [CLIENT];why REPLICA PHASE SEQ",
+          help: "explain a waiting request, or a phase of a replica",
+          example: "why;why $replica prepared 1"
+        ) { try $0.query() }
+      ]
+    ])
 
   /// The canonical text, which parses back to the same query.
   package var text: String {
@@ -38,9 +37,7 @@ package enum Query: Hashable, Sendable {
 }
 
 extension Parser {
-  mutating func query() throws(LanguageError) -> Query {
-    let expected = "a question: why, why alice, why R3 prepared 2"
-    guard consume("why") else { throw unexpectedTokenError(expected, among: ["why"]) }
+  fileprivate mutating func query() throws(LanguageError) -> Query {
     guard !isAtEnd else { return .pendingRequests }
     switch try principal() {
     case .client(let client): return .client(client)
@@ -50,33 +47,14 @@ extension Parser {
   }
 
   mutating func milestone() throws(LanguageError) -> Milestone {
-    let phases: [Milestone] = Milestone.all(in: vocabulary.protocol)
-    let phaseNames = phases.map(\.name)
-    return try expectWord(as: "a phase", phaseNames.joined(separator: ", "), among: phaseNames) {
-      text in
-      phases.first { $0.name == text.lowercased() }
-    }
+    try expectName(of: Milestone.all(in: vocabulary.protocol), \.name, as: "a phase")
   }
 
   /// Parses a sequence number and rejects zero.
   mutating func positiveSequenceNumber() throws(LanguageError) -> SequenceNumber {
     let token = next
-    let n = try sequence()
+    let n = try read(.sequence)
     if n <= .zero, let token { throw parseError("sequence numbers start at 1", at: token) }
     return n
-  }
-}
-
-extension Completer {
-  /// Returns the completions for the arguments of `why`.
-  func whyCompletions(_ arguments: [String]) -> [Completion] {
-    switch arguments.count {
-    case 0: replicaAndClientCompletions
-    case 1 where context.vocabulary.replica(named: arguments[0]) != nil:
-      Milestone.all(in: context.vocabulary.protocol).map {
-        Completion($0.name, "explain why this phase has or has not been reached")
-      }
-    default: []
-    }
   }
 }

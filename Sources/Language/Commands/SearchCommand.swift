@@ -36,14 +36,32 @@ package enum SearchCommand: Hashable, Sendable {
   /// The goal used if none is given: a violation of agreement.
   package static let defaultGoal: Condition = .violated(.agreement)
 
-  /// Parses one of these commands; nil if the line begins with another word.
-  package init?(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
-    let parser: Parser = try Parser(text, in: vocabulary)
-    guard ["search", "needed", "retract", "outcome"].contains(where: { parser.nextIs($0) }) else {
-      return nil
-    }
-    self = try parser.parseLine { parser throws(LanguageError) in try parser.searchCommand() }
-  }
+  package static let table: CommandTable<Self> = CommandTable(
+    isInteractive: true, topics: [.questions: records, .timeTravel: [retractRecord]])
+
+  private static let records: [CommandRecord<Self>] = [
+    CommandRecord("outcome", help: "run until the result is known, and state it") { .outcome },
+    CommandRecord(
+      syntax: "search [CONDITION] [--byzantine N] [--moves N] [--seconds S] [--plans N] [--seed N]",
+      help: "search for faults that make a condition true",
+      details: "They are added as a branch.",
+      example: "search view 3;search violated agreement --byzantine 2"
+    ) { try $0.searchCommand() },
+    CommandRecord(
+      "needed", .optional(.condition),
+      help: "find the faults on this branch that a condition needs",
+      example: "needed R3 crashed;needed view 1", after: "crash R3"
+    ) { .findNecessaryFaults($0 ?? defaultGoal) },
+  ]
+
+  private static let retractRecord: CommandRecord<Self> = CommandRecord(
+    "retract",
+    .optional(
+      Operand("STEP") { try $0.expectNumber(as: "a step", "the step of a command, such as 12") }),
+    help: "take a fault back, and replay the other commands on a new branch",
+    details: "The default is the next command, or else the latest fault.",
+    example: "retract;retract 2", after: "crash R3"
+  ) { .replayWithoutCommand(step: $0) }
 
   /// The command in its canonical spelling.
   package var text: String {
@@ -61,26 +79,23 @@ package enum SearchCommand: Hashable, Sendable {
 
 extension Parser {
   fileprivate mutating func searchCommand() throws(LanguageError) -> SearchCommand {
-    if consume("outcome") { return .outcome }
-    if consume("retract") {
-      return .replayWithoutCommand(
-        step: isAtEnd ? nil : try expectNumber(as: "a step", "the step of a command, such as 12"))
-    }
-    if consume("needed") {
-      return .findNecessaryFaults(isAtEnd ? SearchCommand.defaultGoal : try condition())
-    }
-    skip()
     // Parse the condition from the tokens before the first option. Otherwise a condition with an
     // optional argument could consume the option as that argument.
     let allTokens: [Token] = tokens
     let firstOptionIndex: Int =
       allTokens.indices.first { Self.startsOption(allTokens[$0...]) } ?? allTokens.count
     tokens = Array(allTokens[..<firstOptionIndex])
-    let goal: Condition = isAtEnd ? SearchCommand.defaultGoal : try condition()
+    offerStart { try $0.condition() }
+    let goal: Condition = isAtEnd || isAtCursor ? SearchCommand.defaultGoal : try condition()
     tokens = allTokens
     let names: [String] = SearchCommand.Option.allCases.map { "--\($0)" }
     var options: [SearchCommand.Option: Int] = [:]
     while !isAtEnd {
+      offer { _ in
+        SearchCommand.Option.allCases.filter { options[$0] == nil }.map {
+          Completion("--\($0)", $0.explanation)
+        }
+      }
       guard
         let option = SearchCommand.Option.allCases.first(where: { consume(option: $0.rawValue) })
       else {
@@ -99,19 +114,5 @@ extension Parser {
     return first.text.hasPrefix("--")
       || SearchCommand.Option(rawValue: first.text.lowercased()) != nil
         && value.map { $0.text == "=" || naturalNumber($0.text) != nil } ?? false
-  }
-}
-
-extension Completer {
-  /// Returns the completions for the arguments of `search`.
-  func search(_ arguments: [String]) -> [Completion] {
-    let options: [Completion] = SearchCommand.Option.allCases.map {
-      Completion("--\($0)", $0.explanation)
-    }.filter { !arguments.contains($0.text) }
-    if arguments.last?.hasPrefix("--") == true { return [] }
-    if arguments.contains(where: { $0.hasPrefix("--") }) { return options }
-    let conditionCompletions: [Completion] = conditionCompletions(arguments, isRunUntil: false)
-    return arguments.isEmpty || conditionCompletions.contains { $0.text == "and" }
-      ? conditionCompletions + options : conditionCompletions
   }
 }

@@ -132,7 +132,7 @@ extension Parser {
         among: Self.replicaPartWords + HighlightTarget.ClusterPart.allCases.map(\.rawValue))
     }
     let owner: Principal = try principal()
-    if consume("timer") { return .timer(owner, try timer()) }
+    if consume("timer") { return .timer(owner, try timer(of: owner)) }
     switch owner {
     case .client(let client): return .client(client)
     case .replica(let first): return try target(startingWith: first)

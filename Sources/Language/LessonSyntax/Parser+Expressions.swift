@@ -89,11 +89,7 @@ extension Parser {
     let kinds: [Message.Kind] = [
       .prePrepare, .prepare, .commit, .checkpoint, .prepareOk, .accepted,
     ]
-    let kindNames = kinds.map(\.rawValue)
-    let expectedText = "a vote type: \(kindNames.joined(separator: ", "))"
-    return try expectWord(as: "a vote type", expectedText, among: kindNames) { text in
-      kinds.first { $0.rawValue == text.uppercased() }
-    }
+    return try expectName(of: kinds, \.rawValue, as: "a vote type")
   }
 }
 

@@ -16,13 +16,28 @@ package enum TabSelection: Hashable, Sendable {
 }
 
 extension TabSelection {
-  /// The tab names to suggest for a lesson's `show` line.
-  ///
-  /// The list omits `beside`, which is a synonym of `compare`.
-  package static let tabNames = [
-    "cluster", "network", "diagram", "ladder", "quorums", "view-change", "message", "rules",
-    "timeline", "compare",
-  ]
+  package static let tabNames: [String] = table.keywords
+
+  fileprivate static let table: CommandTable<TabSelection> = CommandTable([
+    CommandRecord("cluster", help: "the replicas and their logs") { .cluster },
+    CommandRecord("network", help: "the links and the messages in flight") { .network },
+    CommandRecord("diagram", help: "the phases of one request") { .diagram },
+    CommandRecord("ladder", help: "all messages in order of time") { .ladder },
+    CommandRecord("quorums", .optional(.sequence), help: "the votes for one sequence number") {
+      .quorums($0)
+    },
+    CommandRecord("view-change", .optional(.view), help: "the steps of one view change") {
+      .viewChange($0)
+    },
+    CommandRecord(syntax: "message [MESSAGE]", help: "the fields of one message") {
+      .message($0.isAtEnd ? nil : try $0.messageReference())
+    },
+    CommandRecord(syntax: "rules [RULE]", help: "the protocol's rules") {
+      .rules($0.isAtEnd ? nil : try $0.rule { $1.applies(to: $0.world.settings.protocol) })
+    },
+    CommandRecord("timeline", help: "the branches of the history") { .timeline },
+    CommandRecord("compare", help: "several protocols side by side") { .compare },
+  ])
 
   /// The selection in scenario syntax, without the keyword `show`.
   package var text: String {
@@ -47,23 +62,7 @@ extension TabSelection {
 extension Parser {
   /// Parses the arguments of `show`.
   mutating func tabSelection() throws(LanguageError) -> TabSelection {
-    let expectedSyntax = "a tab: \(TabSelection.tabNames.joined(separator: ", "))"
-    let token = try expectWord(expectedSyntax, among: TabSelection.tabNames)
-    switch token.text.lowercased() {
-    case "cluster": return .cluster
-    case "network": return .network
-    case "diagram": return .diagram
-    case "ladder": return .ladder
-    case "timeline": return .timeline
-    case "compare", "beside": return .compare
-    case "quorums": return .quorums(isAtEnd ? nil : try sequence())
-    case "view-change": return .viewChange(isAtEnd ? nil : try view())
-    case "message": return .message(isAtEnd ? nil : try messageReference())
-    case "rules": return .rules(isAtEnd ? nil : try rule())
-    default:
-      throw parseError(
-        "there is no tab \(token.quotedExcerpt)", at: token, expectedSyntax,
-        among: TabSelection.tabNames)
-    }
+    // Saved sessions spell the Compare tab `beside`.
+    consume("beside") ? .compare : try parse(TabSelection.table, as: "a tab")
   }
 }

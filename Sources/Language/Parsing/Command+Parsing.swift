@@ -17,12 +17,3 @@ extension Condition {
     }
   }
 }
-
-extension MessageReference {
-  /// Parses a reference to a message, such as `#31` or `PREPARE R2>R3 v0 n1`.
-  package init(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
-    self = try Parser(text, in: vocabulary).parseLine { parser throws(LanguageError) in
-      try parser.messageReference()
-    }
-  }
-}

@@ -15,7 +15,7 @@ package struct LanguageError: Error, Hashable, Sendable, CustomStringConvertible
   package private(set) var kind: Kind = .other
 
   /// The category of an error, which the command prompt uses to choose its advice.
-  package enum Kind: Sendable { case unknownCommand, unknownNode, other }
+  package enum Kind: Sendable { case unknownCommand, unknownNode, dependsOnState, other }
 
   package func withKind(_ kind: Kind) -> LanguageError {
     var error: LanguageError = self

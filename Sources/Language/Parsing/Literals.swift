@@ -100,6 +100,13 @@ package enum TimeLiteral {
     return nil
   }
 
+  /// Returns whether a word has the form of a duration, but exceeds `maxMicroseconds`.
+  static func isTooLong(_ word: String) -> Bool {
+    let rest: Substring = word.drop { ("0"..."9").contains($0) }
+    return rest.startIndex > word.startIndex && microseconds(word) == nil
+      && microseconds("0" + rest) != nil
+  }
+
   private static func integerValue(_ digits: Substring) -> Int? {
     guard digits.count <= 12, !digits.isEmpty,
       digits.unicodeScalars.allSatisfy({ ("0"..."9").contains($0) })

@@ -1,81 +1,47 @@
 internal import PBFT
 internal import Simulation
 
-/// The keywords that start a simulation command.
-package let commandWords = [
-  "step", "run", "deliver", "drop", "duplicate", "hold", "release", "alter", "request", "load",
-  "crash", "restart", "fire", "delay", "jitter", "cut", "lose", "heal", "partition", "rule",
-  "silence",
-  "equivocate", "misbehave", "honest", "twin", "forge", "corrupt", "timers", "timeout",
-  "in",
-]
-
+/// Parsing of the simulation commands whose arguments are not a fixed list.
 extension Parser {
-  mutating func command() throws(LanguageError) -> Command {
-    let expectedText = "a command: step, run, deliver, …"
-    let token = try expectWord(expectedText, among: commandWords)
-    switch token.text.lowercased() {
-    case "step": return .step
-    case "run": return try run()
-    case "deliver": return try parseMessageCommand(.deliver)
-    case "drop": return try parseMessageCommand(.drop)
-    case "duplicate": return try parseDuplicateCommand()
-    case "hold": return try hold()
-    case "release": return try parseMessageCommand(.release)
-    case "alter": return try parseIfAnyClause(after: try alterCommand())
-    case "request": return .request(try client(), try operation())
-    case "load": return .load(every: consume("off") ? nil : try positiveDuration())
-    case "crash": return .crash(try replica())
-    case "restart":
-      let replica = try replica()
-      return consume("amnesia") ? .restartEmpty(replica) : .restart(replica)
-    case "corrupt": return .corruptState(try replica())
-    case "fire": return .fire(try principal(), try timer())
-    case "timers": return .spreadTimers(by: try gapBetweenTimers())
-    case "delay": return .delay(try parseLinkPattern(), by: try duration())
-    case "jitter": return .jitter(try parseLinkPattern(), upTo: try duration())
-    case "cut": return .cut(try parseLinkPattern())
-    case "lose": return try parseLoseCommand()
-    case "heal": return .heal(isAtEnd ? nil : try parseLinkPattern())
-    case "timeout": return .timeout(try replica(), try duration())
-    case "partition": return try partition()
-    case "rule":
-      let ruleToken = next
-      let rule = try rule()
-      let isOn = try onOrOff()
-      if let ruleToken, !isOn {
-        try checkCanBeDisabled(rule, in: vocabulary.protocol, at: ruleToken)
-      }
-      return .rule(rule, isOn: isOn)
-    case "silence": return .silence(try replica())
-    case "equivocate": return .equivocate(try replica(), try equivocation())
-    case "misbehave":
-      if nextIsClient { return try clientFault() }
-      return .misbehave(try replica(), try faultSpecification())
-    case "honest": return nextIsClient ? .honestClient(try client()) : .honest(try replica())
-    case "twin": return .twin(try replica(), isAtEnd ? [] : try groups("the groups"))
-    case "forge": return .forge(try forgery())
-    case "in":
-      commandNestingDepth += 1
-      if commandNestingDepth > TextLimits.maxCommandNestingDepth {
-        throw parseError(
-          "`in` is nested too deeply", at: token,
-          "at most \(TextLimits.maxCommandNestingDepth) in one command")
-      }
-      let protocols = try protocols()
-      return .among(
-        protocols,
-        try withVocabulary(of: protocols) { parser throws(LanguageError) in try parser.command() })
-    default:
-      throw parseError(
-        "unknown command \(token.quotedExcerpt)", at: token, expectedText, among: commandWords
-      )
-      .withKind(.unknownCommand)
-    }
+  /// Parses a simulation command; `otherKeywords` can be suggested for a misspelt one.
+  mutating func command(suggesting otherKeywords: @autoclosure () -> [String] = [])
+    throws(LanguageError) -> Command
+  {
+    if let command = try parseIfNext(Command.table) { return command }
+    let expected: String = "a command: step, run, deliver, …"
+    let token: Token = try expectWord(expected, among: Command.table.keywords)
+    throw parseError(
+      "unknown command \(token.quotedExcerpt)", at: token, expected,
+      among: Command.table.keywords + otherKeywords()
+    ).withKind(.unknownCommand)
   }
 
-  private mutating func run() throws(LanguageError) -> Command {
-    guard consume("until") else {
+  /// Parses the arguments of `in`, such as `vr,paxos crash R0`.
+  mutating func commandInProtocols() throws(LanguageError) -> Command {
+    commandNestingDepth += 1
+    if commandNestingDepth > TextLimits.maxCommandNestingDepth {
+      throw parseError(
+        "`in` is nested too deeply", at: previous,
+        "at most \(TextLimits.maxCommandNestingDepth) in one command")
+    }
+    let protocols: [ReplicationProtocol] = try protocols()
+    // Time cannot advance for only some protocols.
+    excludedCompletions = ["step", "run", "in", "\""]
+    return .among(
+      protocols,
+      try withVocabulary(of: protocols) { parser throws(LanguageError) in try parser.command() })
+  }
+
+  mutating func ruleCommand() throws(LanguageError) -> Command {
+    let rule: Rule = try rule { $1.reasonCannotBeDisabled(in: $0.world.settings.protocol) == nil }
+    let ruleToken: Token = previous
+    let isOn: Bool = try onOrOff()
+    if !isOn { try checkCanBeDisabled(rule, in: vocabulary.protocol, at: ruleToken) }
+    return .rule(rule, isOn: isOn)
+  }
+
+  mutating func runCommand() throws(LanguageError) -> Command {
+    guard consume("until", "run until a condition becomes true") else {
       if let next, next.kind == .word, next.text.first?.isNumber != true {
         throw unexpectedTokenError(
           "a time such as 500ms, or until and a condition", among: ["until"])
@@ -83,22 +49,30 @@ extension Parser {
       return .run(try duration())
     }
     let condition = try condition()
-    return .runUntil(condition, within: consume("within") ? try duration() : nil)
+    return .runUntil(
+      condition, within: consume("within", "set a time limit: within 60s") ? try duration() : nil)
   }
 
   /// Parses the arguments of `hold`.
   ///
   /// `hold #31` and `hold COMMIT R1>R2` hold back one message. `hold R1>R2` and `hold every COMMIT
   /// R1>R2` hold back all future messages that match.
-  private mutating func hold() throws(LanguageError) -> Command {
-    if consume("every") { return .holdLink(try parseLinkPattern()) }
+  mutating func holdCommand() throws(LanguageError) -> Command {
+    offerStart { try $0.parseMessageCommand(.hold) }
+    offerStart { try $0.parseLinkPattern() }
+    if consume("every", "hold back all future messages: every COMMIT R1>R2") {
+      return .holdLink(try parseLinkPattern())
+    }
     if let next, next.kind == .word, secondToken?.kind != .punctuation || nextIsMessageKind {
       return try parseMessageCommand(.hold)
     }
     return .holdLink(try parseLinkPattern())
   }
 
-  private mutating func positiveDuration() throws(LanguageError) -> Duration {
+  /// Parses the interval of `load`.
+  mutating func requestInterval() throws(LanguageError) -> Duration {
+    offerStart { try $0.duration() }
+    offer("\"", "load a session from a file")
     guard let token = next else { throw unexpectedTokenError("a time such as 300ms, or off") }
     let interval = try duration()
     if interval.microseconds == 0 {
@@ -108,11 +82,13 @@ extension Parser {
     return interval
   }
 
-  mutating func timer() throws(LanguageError) -> TimerName {
-    let timerNames = TimerName.allCases.map(\.keyword)
-    let expectedText = "a timer: \(timerNames.joined(separator: ", "))"
-    return try expectWord(as: "a timer", expectedText, among: timerNames) { text in
-      TimerName.allCases.first { $0.keyword == text.lowercased() }
+  /// Parses the name of one of the owner's timers.
+  mutating func timer(of owner: Principal, toFire: Bool = false) throws(LanguageError) -> TimerName
+  {
+    try expectName(of: TimerName.allCases, \.keyword, as: "a timer") {
+      $0.allows(.timer(owner, $1))
+        || (toFire && $0.world.validationError(for: .fire(owner, $1)) == nil)
+        ? $1.summary : nil
     }
   }
 
@@ -121,41 +97,39 @@ extension Parser {
   ///
   /// `timers spread 250ms` gives 250 ms, `timers spread` gives the default gap, and `timers tie`
   /// gives zero.
-  private mutating func gapBetweenTimers() throws(LanguageError) -> Duration {
-    if consume("tie") { return .seconds(0) }
-    guard consume("spread") else {
-      throw unexpectedTokenError("tie or spread", among: ["tie", "spread"])
-    }
+  mutating func gapBetweenTimers() throws(LanguageError) -> Duration {
+    if consume("tie", "the timers all expire at the same instant") { return .seconds(0) }
+    try expect("spread", "the timers expire one after another", expected: "tie or spread")
     return isAtEnd ? World.defaultTimerGap : try duration()
   }
 
-  package mutating func onOrOff() throws(LanguageError) -> Bool {
-    if consume("on") { return true }
-    if consume("off") { return false }
-    throw unexpectedTokenError("off or on", among: ["off", "on"])
-  }
-
-  private mutating func partition() throws(LanguageError) -> Command {
-    .partition(try groups("the partition", sharingClients: true))
+  mutating func onOrOff() throws(LanguageError) -> Bool {
+    try expectName(of: [false, true], { $0 ? "on" : "off" }, as: "a valid choice") {
+      $1 ? "enable it" : "disable it"
+    }
   }
 
   /// Parses groups of nodes, as in `R0 R1 alice | R2 R3`.
   ///
-  /// If `allowsSharedClients` is true, a client may appear in several groups.
-  private mutating func groups(
-    _ name: String, sharingClients allowsSharedClients: Bool = false
-  ) throws(LanguageError) -> [[Principal]] {
+  /// In a partition, a client may appear in several groups. The groups around a `twin` must differ.
+  mutating func groups(around twin: ReplicaID? = nil) throws(LanguageError) -> [[Principal]] {
     var groups: [[Principal]] = []
-    var listedNodes: Set<Principal> = []
     repeat {
       var group: [Principal] = []
       repeat {
-        let token = next
-        let principal = try principal(after: listedNodes)
-        let isClient = if case .client = principal { true } else { false }
-        let mayRepeat = allowsSharedClients && isClient && !group.contains(principal)
-        if let token, !listedNodes.insert(principal).inserted, !mayRepeat {
-          throw parseError("\(principal) appears twice in \(name)", at: token)
+        let listed: [Principal] =
+          groups.joined().filter { twin != nil || $0.replicaID != nil } + group
+        let unavailable: [Principal] = listed + (twin.map { [.replica($0)] } ?? [])
+        let unlistedCount: Int =
+          vocabulary.replicaCount + vocabulary.clientCount - unavailable.count
+        if !group.isEmpty, unlistedCount > 0 { offer("|", "start the next group") }
+        // The last node is needed for a second group.
+        if isAtCursor, groups.isEmpty, unlistedCount == 1 { completions = nil }
+        let principal: Principal = try principal(after: unavailable)
+        if listed.contains(principal) {
+          throw parseError(
+            "\(principal) appears twice in \(twin == nil ? "the partition" : "the groups")",
+            at: previous)
         }
         group.append(principal)
       } while !isAtEnd && !nextIs(sign: "|")
@@ -171,20 +145,36 @@ extension Parser {
   ///   listed.
   /// - The keyword `votes` at the end makes the replica also vote for each proposal.
   /// - `with R0`, used alone, makes a backup collude with the primary R0.
-  private mutating func equivocation() throws(LanguageError) -> Equivocation {
-    if consume("with") { return Equivocation(with: try replica()) }
+  mutating func equivocation(of sender: ReplicaID) throws(LanguageError) -> Equivocation {
+    if consume("with", "collude with an equivocating primary", needs: .capability(.certificates)) {
+      return Equivocation(with: try replica(after: [sender]))
+    }
     var groupProposals: [Equivocation.GroupProposal] = []
     while let token = next, !nextIs("votes") {
+      offer { $0.requests.map { Completion("\($0)>", "propose \($0) to these replicas") } }
+      offer("votes", "also vote for the proposal that each group received")
       guard token.kind == .word, token.text.contains("/") else {
         throw unexpectedTokenError(
           "a request and its recipients, such as alice/1>R1,R2, or votes", among: ["votes"])
       }
       let request = try requestName()
       try expect(sign: ">", "> and replicas, as in alice/1>R1,R2")
-      var replicas = [try replica()]
-      while consume(sign: ",") { replicas.append(try replica()) }
+      var replicas = [try replica(after: [sender])]
+      while consume(sign: ",") { replicas.append(try replica(after: replicas + [sender])) }
       groupProposals.append(Equivocation.GroupProposal(request, replicas))
     }
     return Equivocation(shares: groupProposals, votes: consume("votes"))
+  }
+}
+
+extension TimerName {
+  fileprivate var summary: String {
+    switch self {
+    case .viewChange: "on expiry, the replica starts a view change"
+    case .resend: "on expiry, the replica asks again for missing messages"
+    case .retry: "on expiry, the client sends its request to all replicas"
+    case .idle: "on expiry, the primary proposes the null request"
+    case .keyRefresh: "on expiry, the replica sends a NEW-KEY"
+    }
   }
 }

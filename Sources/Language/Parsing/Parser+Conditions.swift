@@ -1,27 +1,6 @@
 internal import PBFT
 internal import Simulation
 
-/// The keywords of conditions about replicas.
-///
-/// Each keyword is valid with or without a replica name before it.
-private let replicaConditionKeywords =
-  [
-    "pre-prepared", "prepared", "committed", "logged", "chosen", "executed", "view", "changing",
-    "stable", "holds", "accepted", "refused", "nothing", "sent", "disk", "tentative", "rolled-back",
-  ] + ViewChangeSet.allCases.map(\.rawValue)
-
-/// The keywords to suggest if the word after a replica's name is not recognised.
-private let keywordsAfterReplica = replicaConditionKeywords + ["crashed", "faulty", "timer"]
-
-/// The keywords to suggest if the first word of a condition is not recognised.
-private let conditionStartKeywords =
-  replicaConditionKeywords + ["violated", "idle", "time", "not", "in"]
-
-/// The phases whose names have only one meaning in a condition.
-///
-/// `accepted` is left out, because that word also starts the unrelated condition `accepted RULE`.
-private let unambiguousPhases = Phase.allCases.filter { $0 != .accepted }
-
 private let ruleNames = Rule.allCases.map(\.name)
 
 private let expectedConditionHint = "a condition such as R2 prepared 1, view 1 or alice/1 accepted"
@@ -35,6 +14,8 @@ extension Parser {
   ///
   /// A prefix such as `in vr` limits the condition to the named protocols.
   mutating func condition() throws(LanguageError) -> Condition {
+    offerStart { try $0.conjunction() }
+    offer("in", "limit the condition to some protocols")
     if nextIs("in") {
       try consumeOperator()
       let protocols = try protocols()
@@ -44,7 +25,7 @@ extension Parser {
       )
     }
     var condition = try conjunction()
-    while nextIs("or") {
+    while nextIsOperator("or", "at least one condition holds") {
       try consumeOperator()
       condition = .or(condition, try conjunction())
     }
@@ -54,7 +35,7 @@ extension Parser {
   /// Parses `A and B`, which binds more tightly than `or`.
   private mutating func conjunction() throws(LanguageError) -> Condition {
     var condition = try unaryCondition()
-    while nextIs("and") {
+    while nextIsOperator("and", "both conditions hold") {
       try consumeOperator()
       condition = .and(condition, try unaryCondition())
     }
@@ -63,17 +44,25 @@ extension Parser {
 
   /// Parses `not A`, `(A)` or a condition without operators.
   private mutating func unaryCondition() throws(LanguageError) -> Condition {
-    if nextIs("not"), !startsNotYetCondition {
+    offerStart { try $0.simpleCondition() }
+    if nextIsOperator("not", "negate the condition"), !startsNotYetCondition {
       try consumeOperator()
+      offer("yet", "a rule has had to wait")
       return .not(try unaryCondition())
     }
     if nextIs(sign: "(") {
       try consumeOperator()
       let inner = try condition()
+      offer(")", "end the group")
       try expect(sign: ")", "`and`, `or` or a closing )")
       return inner
     }
     return try simpleCondition()
+  }
+
+  private func nextIsOperator(_ word: String, _ help: String) -> Bool {
+    offer(word, help)
+    return nextIs(word)
   }
 
   /// Consumes an operator, and throws if the condition has too many.
@@ -87,44 +76,48 @@ extension Parser {
   }
 
   private mutating func simpleCondition() throws(LanguageError) -> Condition {
-    guard let token = next, token.kind == .word else {
-      throw unexpectedTokenError(expectedConditionHint, among: conditionStartKeywords)
+    subject = nil
+    offerStart { try $0.predicate() }
+    offerStart { try $0.principal() }
+    offer { $0.requests.map { Completion($0, "a request") } }
+    guard let token = next, token.kind == .word else { return try predicate() }
+    if token.text.contains("/") {
+      let request: RequestName = try requestName()
+      guard let result = try parseIfNext(Condition.requestTable) else {
+        throw unexpectedTokenError("accepted", among: ["accepted"])
+      }
+      return .accepted(request, result: result)
     }
-    if token.text.contains("/") { return try resultAcceptedCondition() }
-    if let client = vocabulary.client(named: token.text) { return try simpleCondition(of: client) }
-    guard vocabulary.looksLikeReplica(token.text) else { return try predicate(of: nil) }
+    if let client = vocabulary.client(named: token.text) {
+      skip()
+      subject = .client(client)
+      if let condition = try parseIfNext(Condition.clientTable) { return condition }
+      throw unexpectedTokenError(
+        "sent REQUEST or timer retry; to name a request, write \(client)/1",
+        among: Condition.clientTable.keywords)
+    }
+    guard vocabulary.looksLikeReplica(token.text) else { return try predicate() }
     return try simpleCondition(of: try replica())
   }
 
   /// Parses the rest of a condition that starts with a replica's name.
   mutating func simpleCondition(of replica: ReplicaID) throws(LanguageError) -> Condition {
-    if consume("crashed") { return .crashed(replica) }
-    if consume("faulty") { return .faulty(replica) }
-    if consume("timer") { return .timer(.replica(replica), try timer()) }
+    subject = .replica(replica)
     if let word = next, !startsNotYetCondition, consume("not") {
+      offer("yet", "a rule has had to wait")
       throw parseError(
         "`not` must come before the replica", at: word,
         "a condition such as not \(replica) prepared 1")
     }
-    return try predicate(of: replica)
+    return try predicate()
   }
 
-  /// Parses a condition about a client's sent messages or its timer.
-  private mutating func simpleCondition(of client: ClientID) throws(LanguageError) -> Condition {
-    skip()
-    if consume("sent") { return try sentCondition(.client(client)) }
-    if consume("timer") { return .timer(.client(client), try timer()) }
-    throw unexpectedTokenError(
-      "sent REQUEST or timer retry; to name a request, write \(client)/1",
-      among: ["sent", "timer"])
-  }
+  var subjectReplica: ReplicaID? { subject?.replicaID }
 
-  private mutating func resultAcceptedCondition() throws(LanguageError) -> Condition {
-    let request = try requestName()
-    if !consume("accepted") { throw unexpectedTokenError("accepted", among: ["accepted"]) }
-    guard let token = next, token.kind != .punctuation,
-      token.kind == .quoted || !conditionTerminators.contains(token.text.lowercased())
-    else { return .accepted(request, result: nil) }
+  /// Parses the optional result after `alice/1 accepted`.
+  mutating func acceptedResult() throws(LanguageError) -> String? {
+    guard let token = next, token.kind == .quoted || isAtOptionalWord else { return nil }
+    let request: String = tokenBeforePrevious.text.lowercased()
     // Reject a condition such as `alice/1 accepted at R1`, because only clients accept results.
     if nextIs("at"), let scopeToken = secondToken, scopeToken.kind == .word,
       !conditionTerminators.contains(scopeToken.text.lowercased())
@@ -134,59 +127,44 @@ extension Parser {
         "a result, `and`, `or` or the end of the line; "
           + "for a replica, write \(scopeToken.excerpt) executed 1 \(request)")
     }
-    return .accepted(
-      request, result: try text("a result", maxBytes: KeyValueStore.maxValueLength))
+    return try text("a result", maxBytes: KeyValueStore.maxValueLength)
   }
 
-  mutating func predicate(of replica: ReplicaID?) throws(LanguageError) -> Condition {
-    let validKeywords = replica == nil ? conditionStartKeywords : keywordsAfterReplica
-    let token = try expectWord(expectedConditionHint, among: validKeywords)
-    let word = token.text.lowercased()
-    if let phase = unambiguousPhases.first(where: { $0.name == word }) {
-      return .phase(phase, try sequence(), try digestIfAny(), try scope(replica))
+  /// Parses a condition from its keyword on; `subject` is the name before it, if any.
+  mutating func predicate() throws(LanguageError) -> Condition {
+    let (named, cluster) = (Condition.namedReplicaTable, Condition.clusterTable)
+    // `rolled back` is another spelling of `rolled-back`.
+    if let token = next, nextIs("rolled"), secondToken?.text.lowercased() == "back" {
+      skip()
+      replaceNext(with: Token(kind: .word, text: "rolled-back", column: token.column))
     }
-    if let numericProperty = Measure(rawValue: word) {
-      return try condition(on: numericProperty, replica)
-    }
-    if let set = ViewChangeSet(rawValue: token.text.uppercased()) {
-      return try viewChangeSetCondition(of: set, replica)
-    }
-    switch word {
-    case "tentative": return .tentative(try sequence(), try digestIfAny(), try scope(replica))
-    case "rolled" where consume("back"), "rolled-back":
-      return .rolledBack(try sequence(), try digestIfAny(), try scope(replica))
-    case "refused": return .refused(try rule(), try scope(replica))
-    case "not" where consume("yet"): return .notYet(try rule(), try scope(replica))
-    case "nothing":
-      if !consume("new") {
-        throw unexpectedTokenError("new, as in nothing new one-vote", among: ["new"])
-      }
-      return .nothingNew(try rule(), try scope(replica))
-    case "accepted" where nextIsSequenceNumber:
-      return .phase(.accepted, try sequence(), try digestIfAny(), try scope(replica))
-    case "accepted": return .acceptedRule(try rule(), try scope(replica))
-    case "sent": return try sentCondition(replica.map { .replica($0) })
-    case "disk": return try diskCondition(replica)
-    case "holds":
-      let key = try text("a key, such as x", maxBytes: Operation.maxTextLength)
-      let value = try text("the value of \(key)", maxBytes: KeyValueStore.maxValueLength)
-      return .value(key: key, value, try scope(replica))
-    case "violated" where replica == nil: return .violated(try invariantIfAny())
-    case "idle" where replica == nil: return .idle
-    case "time" where replica == nil:
-      return .time(Instant(microseconds: try duration().microseconds))
-    case "crashed" where replica == nil, "faulty" where replica == nil,
-      "timer" where replica == nil:
+    // `empty 1` is never true, so it has no record, but files can contain it.
+    if consume("empty") { return .phase(.empty, try sequence(), try digestIfAny(), try scope()) }
+    if let condition = try parseIfNext(Condition.replicaTable) { return condition }
+    if let condition = try parseIfNext(subject == nil ? cluster : named) { return condition }
+    let keywords: [String] =
+      Condition.replicaTable.keywords.map { String($0.prefix { $0 != " " }) }
+      + (subject == nil ? cluster.keywords + ["in"] : named.keywords)
+    let token: Token = try expectWord(expectedConditionHint, among: keywords)
+    let word: String = token.text.lowercased()
+    if named[token] != nil {
       throw parseError(
         "\(token.quotedExcerpt) needs a replica", at: token, "a condition such as R0 \(word)")
-    case "violated", "idle", "time":
+    }
+    if cluster[token] != nil {
       throw parseError(
         "\(word) applies to the whole cluster", at: token, "\(word) without a replica before it")
-    default:
-      throw parseError(
-        "unknown condition \(token.quotedExcerpt)", at: token, expectedConditionHint,
-        among: validKeywords)
     }
+    throw parseError(
+      "unknown condition \(token.quotedExcerpt)", at: token, expectedConditionHint, among: keywords)
+  }
+
+  /// Parses the argument of `accepted`: a rule, or a sequence number in Multi-Paxos.
+  mutating func acceptedCondition() throws(LanguageError) -> Condition {
+    offer("1", "a sequence number", needs: .phase(.accepted))
+    return nextIsSequenceNumber
+      ? .phase(.accepted, try sequence(), try digestIfAny(), try scope())
+      : .acceptedRule(try ruleInCondition(), try scope())
   }
 
   /// Whether the next words are `not yet`.
@@ -209,51 +187,58 @@ extension Parser {
   /// Parses the rest of a numeric condition, such as the `>= 3` of `view >= 3`.
   ///
   /// A number without an operator means "at least".
-  private mutating func condition(
-    on measure: Measure, _ replica: ReplicaID?
-  ) throws(LanguageError) -> Condition {
+  mutating func condition(on measure: Measure) throws(LanguageError) -> Condition {
+    offer("1", "at least this number")
     let relation = try relation() ?? .atLeast
     let expectsViewNumber = measure == .view || measure == .changing
-    let number = expectsViewNumber ? try view().number : try sequence().number
-    if relation != .atLeast { return .measure(measure, relation, number, try scope(replica)) }
+    let number = expectsViewNumber ? try read(.view).number : try read(.sequence).number
+    if relation != .atLeast { return .measure(measure, relation, number, try scope()) }
     switch measure {
     case .executed:
-      return .executed(SequenceNumber(number), try digestIfAny(), try scope(replica))
-    case .view: return .view(View(number), try scope(replica))
-    case .changing: return .changing(View(number), try scope(replica))
-    case .stable: return .stable(SequenceNumber(number), try scope(replica))
+      return .executed(SequenceNumber(number), try digestIfAny(), try scope())
+    case .view: return .view(View(number), try scope())
+    case .changing: return .changing(View(number), try scope())
+    case .stable: return .stable(SequenceNumber(number), try scope())
     }
   }
 
   /// Parses an optional digest name, such as `A` for request A or `null` for the null request.
   mutating func digestIfAny() throws(LanguageError) -> DigestName? {
-    guard let token = next, token.kind == .word,
-      token.text.lowercased() != "at", !conditionTerminators.contains(token.text.lowercased())
-    else { return nil }
-    return try digestName()
+    offerStart { try $0.digestName() }
+    return isAtOptionalWord && !nextIs("at") ? try digestName() : nil
   }
 
   /// Returns the replicas that a condition applies to.
   ///
-  /// If `replica` is nil, parses an optional `at all correct`, `at any correct` or `at R1`.
-  mutating func scope(_ replica: ReplicaID?) throws(LanguageError) -> Scope {
-    if let replica { return .replica(replica) }
-    guard consume("at") else { return .allCorrect }
-    let expectedInputHint = "all correct, any correct or a replica"
-    if let token = next, token.kind == .word, vocabulary.looksLikeReplica(token.text) {
-      return .replica(try self.replica())
+  /// Without a subject, parses an optional `at all correct`, `at any correct` or `at R1`.
+  mutating func scope() throws(LanguageError) -> Scope {
+    if let subjectReplica { return .replica(subjectReplica) }
+    guard consume("at", "choose the replicas: at all correct, at any correct") else {
+      return .allCorrect
     }
-    let token = try expectWord(expectedInputHint, among: ["all", "any"])
-    let word = token.text.lowercased()
-    guard word == "all" || word == "any" else {
-      throw parseError(
-        "unexpected \(token.quotedExcerpt)", at: token, expectedInputHint, among: ["all", "any"])
+    offer(["all", "any"], "of the correct replicas")
+    if isAtCursor || next.map({ vocabulary.looksLikeReplica($0.text) }) == true {
+      return .replica(try replica())
     }
-    if !consume("correct") { throw unexpectedTokenError("correct", among: ["correct"]) }
-    return word == "all" ? .allCorrect : .anyCorrect
+    let scope: Scope = try expectName(
+      of: [.allCorrect, .anyCorrect], { $0 == .allCorrect ? "all" : "any" },
+      as: "a choice of replicas",
+      expected: "all correct, any correct or a replica")
+    try expect("correct", "replicas that are running and have never misbehaved")
+    return scope
   }
 
-  mutating func rule() throws(LanguageError) -> Rule {
+  mutating func ruleInCondition() throws(LanguageError) -> Rule {
+    try rule { $0.allows(.refused($1, .allCorrect)) }
+  }
+
+  /// Parses a rule's name, and completes it with the rules for which `isOffered` is true.
+  mutating func rule(offering isOffered: (CompletionContext, Rule) -> Bool = { _, _ in false })
+    throws(LanguageError) -> Rule
+  {
+    offer { context in
+      Rule.allCases.filter { isOffered(context, $0) }.map { Completion($0.name, $0.title) }
+    }
     let expectedInputHint = "a rule such as within-watermarks"
     let token = try expectWord(expectedInputHint, among: ruleNames)
     guard let rule = Rule(name: token.text.lowercased()) else {
@@ -263,18 +248,18 @@ extension Parser {
     return rule
   }
 
-  private mutating func invariantIfAny() throws(LanguageError) -> Invariant? {
-    guard let token = next, token.kind == .word,
-      !conditionTerminators.contains(token.text.lowercased())
-    else { return nil }
-    let names = Invariant.allCases.map(\.name)
-    guard let invariant = Invariant.allCases.first(where: { $0.name == token.text.lowercased() })
-    else {
-      throw parseError(
-        "unknown invariant \(token.quotedExcerpt)", at: token, names.joined(separator: ", "),
-        among: names)
+  mutating func invariantIfAny() throws(LanguageError) -> Invariant? {
+    func read(_ parser: inout Parser) throws(LanguageError) -> Invariant {
+      try parser.expectName(of: Invariant.allCases, \.name, as: "an invariant") {
+        $0.allows(.violated($1)) ? "an invariant" : nil
+      }
     }
-    skip()
-    return invariant
+    offerStart(of: read)
+    return isAtOptionalWord ? try read(&self) : nil
+  }
+
+  /// Whether a word is next that does not end the condition.
+  private var isAtOptionalWord: Bool {
+    next.map { $0.kind == .word && !conditionTerminators.contains($0.text.lowercased()) } == true
   }
 }

@@ -14,13 +14,16 @@ extension ReplicationProtocol {
 extension Parser {
   /// Parses the arguments of `forge`, such as `R0>R1 as R2 COMMIT v0 n1 A`.
   mutating func forgery() throws(LanguageError) -> Forgery {
+    offer(vocabulary.replicas.map { "\($0)>" }, "from a replica")
+    if isAtCursor { completions = nil }
     let sender = try replica()
+    offer(">", "to a replica or client")
     try expect(sign: ">", "> between sender and recipient, as in R0>R1")
-    let recipient = try principal()
-    let impersonatedReplica = consume("as") ? try claimedSender() : nil
-    let expectedSyntaxText = "a message such as COMMIT v0 n1 A"
-    let token = try expectWord(expectedSyntaxText, among: Message.Kind.allCases.map(\.rawValue))
-    let kind = try messageKind(token, expectedSyntaxText)
+    let recipient = try principal(after: [.replica(sender)])
+    let impersonatedReplica =
+      consume("as", "impersonate another replica") ? try claimedSender() : nil
+    excludedCompletions += [Message.Kind.read, .viewChangeAck, .newKey].map(\.rawValue)
+    let kind = try messageKind("a message such as COMMIT v0 n1 A")
     return Forgery(
       from: sender, to: recipient, claim: impersonatedReplica, content: try content(of: kind))
   }
@@ -51,14 +54,15 @@ extension Parser {
     case .reply:
       .reply(
         try view(), try requestName(),
-        result: try text("a result, such as LIE", maxBytes: KeyValueStore.maxValueLength))
+        result: try read(.result))
     case .viewChange:
       .viewChange(try view(), stable: try claimedCheckpoint(), prepared: try claimedProofs())
     case .newView: try newView()
     case .status: .status(try view())
     case .fetch: .fetch(try sequence(), try digestName())
     case .data:
-      consume("state") ? .dataState(try sequence()) : .data(try sequence(), try digestName())
+      consume("state", "the state at a checkpoint")
+        ? .dataState(try sequence()) : .data(try sequence(), try digestName())
     case .epoch: try epoch()
     case .decided: .decided(try sequence(), try digestName())
     default: try vrOrPaxosContent(kind)
@@ -77,14 +81,20 @@ extension Parser {
   {
     let view = try view()
     var sequence: SequenceNumber?
+    offerStart { try $0.sequence() }
     if let token = next, token.kind == .word, token.text.lowercased().hasPrefix("n"),
       naturalNumber(token.text.dropFirst()) != nil
     {
       sequence = try self.sequence()
     }
-    let logEntryView = consume("of") ? try self.view() : nil
+    let logEntryView =
+      consume("of", "the view or ballot that the entries come from") ? try self.view() : nil
     var digests: [DigestName] = []
-    while !isAtEnd { digests.append(try digestName()) }
+    while !isAtEnd {
+      digests.append(try digestName())
+      // A proposal has exactly one value.
+      if kind == .prepare || kind == .accept { completions = nil }
+    }
     return .told(kind, Forgery.CrashTolerantFields(view, sequence, of: logEntryView, digests))
   }
 
@@ -94,21 +104,32 @@ extension Parser {
   /// R2`.
   private mutating func epoch() throws(LanguageError) -> Forgery.Content {
     let number = try expectNumber(as: "an epoch number", "an epoch number, such as 1")
-    var (members, signers) = ([ReplicaID](), [ReplicaID]())
-    repeat { members.append(try replica()) } while !isAtEnd && !nextIs("from")
-    if consume("from") { repeat { signers.append(try replica()) } while !isAtEnd }
-    return .epoch(number, members: members, from: signers)
+    return .epoch(
+      number, members: try replicas(before: "from", "the replicas that sign it"),
+      from: consume("from") ? try replicas() : [])
+  }
+
+  /// Parses replicas up to the end of the line or the keyword.
+  private mutating func replicas(before keyword: String? = nil, _ help: String = "")
+    throws(LanguageError) -> [ReplicaID]
+  {
+    var replicas: [ReplicaID] = []
+    repeat {
+      replicas.append(try replica(after: replicas))
+      offerStart { try $0.replica(after: replicas) }
+      if let keyword { offer(keyword, help) }
+    } while !isAtEnd && keyword.map({ nextIs($0) }) != true
+    return replicas
   }
 
   /// Parses a forged VIEW-CHANGE's optional checkpoint, as in `stable n10 bogus from R0 R1 R2`.
   private mutating func claimedCheckpoint() throws(LanguageError) -> Forgery.ClaimedCheckpoint? {
-    guard consume("stable") else { return nil }
+    guard consume("stable", "claim a stable checkpoint in C: stable n10 bogus") else { return nil }
     let n = try sequence()
     let digest = try digestName()
-    var signers: [ReplicaID] = []
-    if consume("from") {
-      repeat { signers.append(try replica()) } while !isAtEnd && !nextIs("prepared")
-    }
+    let signers: [ReplicaID] =
+      consume("from", "the claimed senders of the CHECKPOINTs")
+      ? try replicas(before: "prepared", Self.preparedHelp) : []
     return Forgery.ClaimedCheckpoint(n, digest, from: signers)
   }
 
@@ -116,7 +137,7 @@ extension Parser {
   /// B`.
   private mutating func claimedProofs() throws(LanguageError) -> [Forgery.ClaimedProof] {
     var proofs: [Forgery.ClaimedProof] = []
-    while consume("prepared") {
+    while consume("prepared", Self.preparedHelp) {
       proofs.append(Forgery.ClaimedProof(try sequence(), try view(), try digestName()))
     }
     return proofs
@@ -128,10 +149,12 @@ extension Parser {
   /// O).
   private mutating func newView() throws(LanguageError) -> Forgery.Content {
     let view = try view()
-    var viewChangeSenders: [ReplicaID] = []
-    if consume("from") {
-      repeat { viewChangeSenders.append(try replica()) } while !isAtEnd && !nextIs("empty")
-    }
-    return .newView(view, from: viewChangeSenders, emptyO: consume("empty"))
+    let emptyHelp: String = "include no PRE-PREPAREs (an empty O)"
+    let senders: [ReplicaID] =
+      consume("from", "include only these replicas' VIEW-CHANGEs: from R1 R2 R3")
+      ? try replicas(before: "empty", emptyHelp) : []
+    return .newView(view, from: senders, emptyO: consume("empty", emptyHelp))
   }
+
+  private static let preparedHelp: String = "claim a prepared certificate in P: prepared n1 v0 A"
 }

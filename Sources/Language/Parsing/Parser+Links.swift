@@ -7,6 +7,8 @@ extension Parser {
   /// Parses a link pattern with optional message filters, such as `R1>R2` or `COMMIT *>R2 v0
   /// n1..3`.
   mutating func parseLinkPattern() throws(LanguageError) -> LinkPattern {
+    offerStart { try $0.link(nil, compactFiltersOnly: false) }
+    offerStart { try $0.messageKind("") }
     let kind = try optionalMessageKind()
     return try link(kind, compactFiltersOnly: false)
   }
@@ -22,8 +24,7 @@ extension Parser {
     let isEndpoint =
       vocabulary.looksLikeReplica(token.text) || vocabulary.looksLikeClient(token.text)
     guard nextIsMessageKind || (secondToken?.kind == .word && !isEndpoint) else { return nil }
-    skip()
-    return try messageKind(token, "a link such as R1>R2, optionally after a message type")
+    return try messageKind("a link such as R1>R2, optionally after a message type")
   }
 
   /// Parses a link and its filters, such as `R1>R2 v0 n1..3`, `R1<>R2` or `R1>*`.
@@ -33,10 +34,18 @@ extension Parser {
   mutating func link(
     _ kind: Message.Kind?, compactFiltersOnly: Bool
   ) throws(LanguageError) -> LinkPattern {
-    let (from, fromTwin) = try linkEnd()
+    offer { context in
+      let ends: [String] = context.nodes.map(\.description)
+      return (ends + ["*"]).map { Completion("\($0)>", "from \($0 == "*" ? "any node" : $0)") }
+        + ends.map { Completion("\($0)<>", "from and to \($0)") }
+    }
+    if isAtCursor { throw unexpectedTokenError("a link") }
+    let (from, fromTwin) = try linkEnd(after: nil)
+    offer(">", "in one direction")
+    offer("<>", "in both directions")
     let bothWays = consume(sign: "<>")
     if !bothWays { try expect(sign: ">", "> or <> between the ends of a link, as in R1>R2") }
-    let (to, toTwin) = try linkEnd()
+    let (to, toTwin) = try linkEnd(after: from)
     let messageFilter = try filter(of: kind, compactFiltersOnly: compactFiltersOnly)
     return LinkPattern(
       from: from, to: to, bothWays: bothWays, only: messageFilter, fromTwin: fromTwin,
@@ -47,7 +56,12 @@ extension Parser {
   ///
   /// A Byzantine replica can run as two instances. `R2'` names the second instance (the twin) of
   /// R2.
-  private mutating func linkEnd() throws(LanguageError) -> (Principal?, isTwin: Bool) {
+  private mutating func linkEnd(after sender: Principal?) throws(LanguageError) -> (
+    Principal?, isTwin: Bool
+  ) {
+    offerStart { try $0.principal(after: sender.map { [$0] } ?? []) }
+    offer("*", "any replica or client")
+    if isAtCursor { throw unexpectedTokenError("a replica or client") }
     if consume(sign: "*") { return (nil, false) }
     if let token = next, token.kind == .word, token.text.hasSuffix("'"),
       let replica = vocabulary.replica(named: String(token.text.dropLast()))
@@ -94,6 +108,8 @@ extension Parser {
         sequences = SequenceNumber(range.lowerBound)...SequenceNumber(range.upperBound)
       }
     }
+    if views == nil { offer("v0", "a view, or a range of views: v0..2") }
+    if sequences == nil { offer("n1", "a sequence number, or a range: n1..3") }
     return MessageFilter(kind, views: views, numbers: sequences)
   }
 
@@ -128,14 +144,15 @@ extension Parser {
     -> MessageReference
   {
     let expectedInput = "a message: #31, or a description such as PREPARE R2>R3 v0 n1"
-    let token = try expectWord(expectedInput, among: Message.Kind.allCases.map(\.rawValue))
-    if token.text.hasPrefix("#") {
+    offer { $0.messages }
+    if let token = next, token.kind == .word, token.text.hasPrefix("#") {
+      skip()
       guard let number = naturalNumber(token.text.dropFirst()) else {
         throw parseError("\(token.quotedExcerpt) is not a message number", at: token, expectedInput)
       }
       return .number(number)
     }
-    let kind = try messageKind(token, expectedInput)
+    let kind = try messageKind(expectedInput)
     return .described(try link(kind, compactFiltersOnly: compactFiltersOnly))
   }
 
@@ -144,12 +161,13 @@ extension Parser {
   /// The argument selects one message in flight, or every match of a pattern such as `each COMMIT
   /// *>R2 v0`.
   mutating func parseMessageCommand(_ action: CopyAction) throws(LanguageError) -> Command {
-    guard consume("each") else {
+    offerStart { try $0.messageReference() }
+    guard consume("each", "every matching copy in flight: each NEW-VIEW") else {
       return try parseIfAnyClause(after: action.command(on: try messageReference()))
     }
     let expectedInput: String = "a message type such as NEW-VIEW, optionally followed by a link"
-    let token: Token = try expectWord(expectedInput, among: Message.Kind.allCases.map(\.rawValue))
-    let kind: Message.Kind = try messageKind(token, expectedInput)
+    let kind: Message.Kind = try messageKind(expectedInput)
+    offerStart { try $0.link(kind, compactFiltersOnly: false) }
     let hasLink: Bool = nextIs(sign: "*") || secondToken?.kind == .punctuation
     let pattern: LinkPattern =
       hasLink
@@ -158,19 +176,17 @@ extension Parser {
     return try parseIfAnyClause(after: .each(action, pattern))
   }
 
-  func messageKind(_ token: Token, _ expected: String) throws(LanguageError) -> Message.Kind {
-    guard let kind = Message.Kind(rawValue: token.text.uppercased()) else {
-      throw parseError(
-        "\(token.quotedExcerpt) is not a message type", at: token, expected,
-        among: Message.Kind.allCases.map(\.rawValue))
-    }
-    return kind
+  mutating func messageKind(_ expected: String) throws(LanguageError) -> Message.Kind {
+    let terms: Terminology = vocabulary.protocol.terms
+    return try expectName(
+      of: Message.Kind.allCases, \.rawValue, as: "a message type", expected: expected
+    ) { Message.Kind.all(under: $0.world.settings).contains($1) ? $1.summary(in: terms) : nil }
   }
 
   /// Parses an optional `if any`, which lets the command do nothing if no message matches.
   mutating func parseIfAnyClause(after command: Command) throws(LanguageError) -> Command {
-    guard consume("if") else { return command }
-    guard consume("any") else { throw unexpectedTokenError("`any` after `if`", among: ["any"]) }
+    guard consume("if", "if any: do nothing if no message matches") else { return command }
+    try expect("any", "do nothing if no message matches", expected: "`any` after `if`")
     return .ifAny(command)
   }
 
@@ -196,6 +212,7 @@ extension Parser {
   /// `#31` or `COMMIT R1>R2` duplicates one message. `R1>R2 20%` duplicates that share of all
   /// future messages on the link.
   mutating func parseDuplicateCommand() throws(LanguageError) -> Command {
+    offerStart { try $0.messageReference() }
     if nextIsPercentage {
       let percent = try percent()
       return .duplicateLink(try parseLinkPattern(), percent: percent)
@@ -205,6 +222,7 @@ extension Parser {
     }
     let firstToken = next
     let linkPattern = try parseLinkPattern()
+    offerStart { try $0.percent() }
     if nextIsPercentage { return .duplicateLink(linkPattern, percent: try percent()) }
     guard linkPattern.filter.kind != nil else {
       if let firstToken, isAtEnd {
@@ -218,6 +236,8 @@ extension Parser {
   }
 
   private mutating func percent() throws(LanguageError) -> Int {
+    offer(["10%", "50%", "100%"], "a percentage of the messages")
+    if isAtCursor { throw unexpectedTokenError("a percentage") }
     let percentage = try expectNumber(
       as: "a valid percentage", "a percentage from 0% to 100%", in: 0...100)
     try expect(sign: "%", "% after the number, as in 10%")

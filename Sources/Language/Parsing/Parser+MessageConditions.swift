@@ -6,6 +6,8 @@ internal import Simulation
 extension Parser {
   /// Parses `=`, `<=` or `>=`; nil if none is next.
   mutating func relation() throws(LanguageError) -> Relation? {
+    offer("=", "exactly this number")
+    offer("<=", "at most this number")
     if consume(sign: "=") { return .equal }
     for (sign, relation) in [("<", Relation.atMost), (">", .atLeast)] where consume(sign: sign) {
       try expect(sign: "=", "= after \(sign); the comparisons are =, <= and >=")
@@ -20,11 +22,9 @@ extension Parser {
   mutating func sentCondition(_ sender: Principal?) throws(LanguageError) -> Condition {
     let expectedSyntax = "a message type, such as COMMIT"
     var kind: Message.Kind?
-    if let token = next, token.kind == .word, !nextIsLink {
-      skip()
-      kind = try messageKind(token, expectedSyntax)
-    }
-    var pattern = LinkPattern(from: sender, to: nil, only: MessageFilter(kind))
+    if isAtCursor || (next?.kind == .word && !nextIsLink) { kind = try messageKind(expectedSyntax) }
+    if sender == nil { offerStart { try $0.link(kind, compactFiltersOnly: false) } }
+    let pattern: LinkPattern
     if nextIsLink {
       if sender != nil {
         throw unexpectedTokenError(
@@ -38,6 +38,7 @@ extension Parser {
       throw unexpectedTokenError(expectedSyntax)
     }
     guard let relation = try relation() else { return .sent(pattern, .atLeast, 1) }
+    offer("9", "a number of messages")
     let token = try expectWord("a number of messages")
     guard let number = naturalNumber(token.text) else {
       throw parseError(
@@ -58,28 +59,30 @@ extension Parser {
   ///
   /// The condition is the word `empty`, or an entry that the set must contain. For example, `2 A`
   /// is request A at sequence number 2, and `R3` is the message from R3.
-  mutating func viewChangeSetCondition(
-    of set: ViewChangeSet, _ replica: ReplicaID?
-  ) throws(LanguageError) -> Condition {
-    if consume("empty") { return .contains(set, nil, nil, try scope(replica)) }
+  mutating func viewChangeSetCondition(of set: ViewChangeSet) throws(LanguageError) -> Condition {
+    offerStart { try $0.entry(of: set) }
+    if consume("empty", "the set is empty") { return .contains(set, nil, nil, try scope()) }
     let entry = try entry(of: set)
     return .contains(
-      set, entry, set.isKeyedBySequence ? try digestIfAny() : nil, try scope(replica))
+      set, entry, set.isKeyedBySequence ? try digestIfAny() : nil, try scope())
   }
 
   /// Parses the condition after `disk`, which applies to a replica's stored state instead of its
   /// memory.
-  mutating func diskCondition(_ replica: ReplicaID?) throws(LanguageError) -> Condition {
+  mutating func diskCondition() throws(LanguageError) -> Condition {
     let diskKeywords = ["pre-prepared", "prepared", "committed", "view", "changing", "stable"]
     let expectedSyntax = "a state that is stored on disk: \(diskKeywords.joined(separator: ", "))"
     guard let token = next else { throw unexpectedTokenError(expectedSyntax) }
+    offer(diskKeywords, "a state that is stored on disk")
     guard diskKeywords.contains(token.text.lowercased()) else {
       throw parseError(
         "\(token.quotedExcerpt) is not stored on disk", at: token, expectedSyntax,
         among: diskKeywords
       )
     }
-    let condition = try predicate(of: replica)
+    excludedCompletions = ["=", "<="]
+    let condition = try predicate()
+    excludedCompletions = []
     if case .measure = condition {
       throw parseError(
         "`disk` always means \"at least\"", at: token, "a number without = or <=")

@@ -2,8 +2,9 @@ package import PBFT
 internal import Simulation
 
 extension Parser {
-  /// Parses a replica's name, such as `R2`.
-  package mutating func replica() throws(LanguageError) -> ReplicaID {
+  /// Parses a replica's name, such as `R2`; those in `listed` are not offered as completions.
+  mutating func replica(after listed: [ReplicaID] = []) throws(LanguageError) -> ReplicaID {
+    offer(vocabulary.replicas.filter { !listed.contains($0) }.map(\.description), "a replica")
     let token = try expectWord("a replica: \(vocabulary.replicaList)")
     guard let replica = vocabulary.replica(named: token.text) else {
       throw unknownReplicaError(
@@ -16,6 +17,7 @@ extension Parser {
   /// Parses a client's name, such as `alice`.
   mutating func client() throws(LanguageError) -> ClientID {
     let expected = "a client: \(vocabulary.clientList)"
+    offer { $0.world.clients.map { Completion($0.id.description, "a client") } }
     let token = try expectWord(expected)
     guard let client = vocabulary.client(named: token.text) else {
       throw unknownClientError(token, expected)
@@ -25,9 +27,13 @@ extension Parser {
 
   /// Parses the name of a replica or client.
   ///
-  /// If the name is misspelt, the nodes in `listedNodes` are not offered as corrections.
-  mutating func principal(after listedNodes: Set<Principal> = []) throws(LanguageError) -> Principal
-  {
+  /// The nodes in `listedNodes` are not offered as completions or corrections.
+  mutating func principal(after listedNodes: [Principal] = []) throws(LanguageError) -> Principal {
+    offer { context in
+      context.nodes.filter { !listedNodes.contains($0) }.map {
+        Completion($0.description, $0.replicaID == nil ? "a client" : "a replica")
+      }
+    }
     let expected = "a replica or client: \(vocabulary.replicaList), \(vocabulary.clientList)"
     let token = try expectWord(expected)
     guard let principal = vocabulary.principal(named: token.text) else {
@@ -71,7 +77,8 @@ extension Parser {
 
   /// Parses a request's client and timestamp, as in `alice/3`.
   mutating func requestName() throws(LanguageError) -> RequestName {
-    try requestName(try expectWord("a request such as alice/1"))
+    offer { ($0.requests.isEmpty ? ["alice/1"] : $0.requests).map { Completion($0, "a request") } }
+    return try requestName(try expectWord("a request such as alice/1"))
   }
 
   func requestName(_ token: Token) throws(LanguageError) -> RequestName {
@@ -100,6 +107,13 @@ extension Parser {
   /// - `bogus`: a digest that matches no request.
   mutating func digestName() throws(LanguageError) -> DigestName {
     let expected = "a digest: A, B, …, alice/1, null or bogus"
+    offer { context in
+      (0..<min(context.world.requestLabels.count, 26)).map {
+        Completion(DigestShortNames.name(of: $0), "the digest with this letter")
+      } + context.requests.map { Completion($0, "the digest of this request alone") }
+    }
+    offer("null", "the digest of the null request")
+    offer("bogus", "a digest that matches no request")
     let token = try expectWord(expected)
     if token.text.contains("/") {
       var names = [try requestName(token)]
@@ -119,14 +133,16 @@ extension Parser {
   }
 
   /// Parses a sequence number, written as `1` or `n1`.
-  mutating func sequence() throws(LanguageError) -> SequenceNumber {
-    SequenceNumber(try number(optionalPrefix: "n", expected: "a sequence number such as n1"))
+  mutating func sequence(example: String = "n1") throws(LanguageError) -> SequenceNumber {
+    offer(example, "a sequence number")
+    return SequenceNumber(try number(optionalPrefix: "n", expected: "a sequence number such as n1"))
   }
 
   /// Parses a view, written as `1` or `v1`.
   ///
   /// `1.0` and `v1.0` mean view 0 of membership epoch 1, and `b1.0` is a Multi-Paxos ballot.
-  mutating func view() throws(LanguageError) -> View {
+  mutating func view(example: String = "v0") throws(LanguageError) -> View {
+    offer(example, "a view")
     if let token = next, token.kind == .word, let view = Self.epochQualifiedView(token.text) {
       skip()
       return view
@@ -167,8 +183,10 @@ extension Parser {
   /// Parses a time such as `500ms`.
   mutating func duration() throws(LanguageError) -> Duration {
     let expected = "a time such as 500ms, 1.5s or 800us"
+    offer(["100ms", "500ms", "1s", "2s"], "a time")
     let token = try expectWord(expected)
     guard let microseconds = TimeLiteral.microseconds(token.text) else {
+      try rejectIfTooLong(token)
       throw LanguageError(
         line: line, column: token.column, problem: "\(token.quotedExcerpt) is not a time",
         expected: expected, closestValidWord: naturalNumber(token.text).map { "\($0)ms" })
@@ -176,11 +194,22 @@ extension Parser {
     return Duration(microseconds: microseconds)
   }
 
+  /// Throws if the token is written like a time, but exceeds the longest one.
+  func rejectIfTooLong(_ token: Token) throws(LanguageError) {
+    for bound in token.text.split(separator: "..") where TimeLiteral.isTooLong(String(bound)) {
+      throw parseError(
+        "\(token.quotedExcerpt) is too long a time", at: token,
+        "at most \(TimeLiteral.text(microseconds: TimeLiteral.maxMicroseconds))")
+    }
+  }
+
   /// Parses a word or quoted string of at most `maxBytes` bytes of UTF-8.
   ///
   /// The result is in Unicode's composed form unless `skipsNormalisation` is set.
   mutating func text(_ expected: String, maxBytes: Int) throws(LanguageError) -> String {
-    guard let token = next, token.kind != .punctuation else { throw unexpectedTokenError(expected) }
+    guard let token = next, [.word, .quoted].contains(token.kind) else {
+      throw unexpectedTokenError(expected)
+    }
     // Skip normalisation for a string longer than `3 * maxBytes`, which would almost never shrink
     // enough to fit.
     let usesRawText = skipsNormalisation || token.text.utf8.count > 3 * maxBytes
@@ -205,4 +234,8 @@ extension Rule {
       try parser.rule()
     }
   }
+}
+
+extension Operand<ReplicaID> {
+  package static let replica: Self = Self("REPLICA") { try $0.replica() }
 }

@@ -16,10 +16,7 @@ extension Parser {
   }
 
   mutating func protocolName() throws(LanguageError) -> ReplicationProtocol {
-    let names = ReplicationProtocol.allCases.map(\.rawValue)
-    return try expectWord(as: "a protocol", "pbft, vr or paxos", among: names) {
-      ReplicationProtocol(rawValue: $0.lowercased())
-    }
+    try expectName(of: ReplicationProtocol.allCases, \.rawValue, as: "a protocol")
   }
 
   /// Runs `read`, accepting the replica and client names of a cluster that uses `protocols.first`.

@@ -1,89 +1,40 @@
 internal import PBFT
-package import Simulation
-
-/// The keywords of the commands that navigate or annotate the recorded timeline.
-///
-/// `step` is not listed, because it is a timeline command only when a count follows, as in `step
-/// 5`.
-package let timelineKeywords = ["back", "next", "goto", "name", "note", "break", "watch", "forget"]
-
-extension TimeCommand {
-  /// Parses a timeline command, such as `back until R2 prepared 1`.
-  package init(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
-    self = try Parser(text, in: vocabulary).parseLine { parser throws(LanguageError) in
-      try parser.timelineCommand()
-    }
-  }
-}
+internal import Simulation
 
 extension Parser {
-  /// Whether the remaining input starts with a timeline command, such as `back` or `goto`.
-  var nextIsTimelineCommand: Bool {
-    nextIs("step") ? secondToken != nil : timelineKeywords.contains { nextIs($0) }
-  }
-
-  mutating func timelineCommand() throws(LanguageError) -> TimeCommand {
-    let keywords = ["step"] + timelineKeywords
-    let token = try expectWord(keywords.joined(separator: ", "), among: keywords)
-    switch token.text.lowercased() {
-    case "step": return .forward(try stepCount())
-    case "back": return try backCommand()
-    case "next": return .next(try navigationTarget("the kind of event to jump to"))
-    case "goto": return try gotoCommand()
-    case "name": return .name(try branchName())
-    case "note": return .note(try parseQuotedText())
-    case "break":
-      if consume("off") { return .breakOff(isAtEnd ? nil : try condition()) }
-      return .breakAt(try condition())
-    case "watch":
-      if consume("off") { return .watchOff(isAtEnd ? nil : try watchExpression()) }
-      return .watch(try watchExpression())
-    case "forget": return .forget(try branchName())
-    default:
-      throw parseError(
-        "\(token.quotedExcerpt) is not a timeline command", at: token,
-        keywords.joined(separator: ", "),
-        among: keywords)
-    }
+  /// Parses a timeline command; nil if none is next.
+  ///
+  /// `step` is a timeline command only when a count follows, as in `step 5`.
+  mutating func timelineCommand() throws(LanguageError) -> TimeCommand? {
+    nextIs("step") && secondToken == nil ? nil : try parseIfNext(TimeCommand.table)
   }
 
   /// Parses the argument of `back`: a number of steps, a duration, `until` with a condition, or a
   /// kind of event.
-  private mutating func backCommand() throws(LanguageError) -> TimeCommand {
+  mutating func backCommand() throws(LanguageError) -> TimeCommand {
     guard let next else { return .back(1) }
-    if consume("until") { return .backUntil(try condition()) }
+    if consume("until", "go back to the last step where a condition became true") {
+      return .backUntil(try condition())
+    }
     if next.kind == .word, isDigits(next.text) { return .back(try stepCount()) }
     if next.kind == .word, next.text.first?.isNumber == true { return .backFor(try duration()) }
-    return .previous(
-      try navigationTarget(
-        "a number of steps, a time such as 500ms, until and a condition, or a kind of event",
-        ["until"]))
-  }
-
-  private mutating func navigationTarget(
-    _ expected: String, _ otherKeywords: [String] = []
-  ) throws(LanguageError) -> NavigationTarget {
-    let keywords = NavigationTarget.withoutArguments.map(\.keyword) + ["at", "change"]
-    let expectedSyntax =
-      "\(expected): \(keywords.dropLast(2).joined(separator: ", ")), at R2, change R1 view"
-    let token = try expectWord(expectedSyntax, among: keywords + otherKeywords)
-    if token.text.lowercased() == "at" { return .at(try replica()) }
-    if token.text.lowercased() == "change" { return .change(try watchExpression()) }
-    guard
-      let target = NavigationTarget.withoutArguments.first(where: {
-        $0.keyword == token.text.lowercased()
-      })
-    else {
-      throw parseError(
-        "\(token.quotedExcerpt) is not a kind of event", at: token, expectedSyntax,
-        among: keywords + otherKeywords)
-    }
-    return target
+    offerStart { try $0.stepCount() }
+    offerStart { try $0.duration() }
+    if let target = try parseIfNext(NavigationTarget.table) { return .previous(target) }
+    let keywords: [String] = NavigationTarget.table.keywords
+    throw parseError(
+      "\(next.quotedExcerpt) is not a kind of event", at: next,
+      "a number of steps, a time such as 500ms, until and a condition, or a kind of event: "
+        + keywords.joined(separator: ", "), among: keywords + ["until"])
   }
 
   /// Parses the argument of `goto`, such as `41`, `41 of crash-R2`, `start`, `end`, `crash-R2` or
   /// `3.2s`.
-  private mutating func gotoCommand() throws(LanguageError) -> TimeCommand {
+  mutating func gotoCommand() throws(LanguageError) -> TimeCommand {
+    offer("start", "the start of the run")
+    offer("end", "the end of this branch")
+    offer("41", "a step number")
+    offerStart { try $0.branchName() }
     guard let token = next, token.kind == .word else {
       throw unexpectedTokenError(
         "a step such as 41, a time such as 3.2s, a branch name, start or end")
@@ -99,13 +50,15 @@ extension Parser {
       skip()
       return .goToTime(Instant(microseconds: time))
     } else {
+      if token.text.contains(".") { try rejectIfTooLong(token) }
       return .goTo(step: nil, branch: try branchName())
     }
-    return .goTo(step: step, branch: consume("of") ? try branchName() : nil)
+    return .goTo(step: step, branch: consume("of", "on another branch") ? try branchName() : nil)
   }
 
   /// Parses the name of a timeline branch, such as `crash-R2`.
-  private mutating func branchName() throws(LanguageError) -> String {
+  mutating func branchName(isNew: Bool = false) throws(LanguageError) -> String {
+    if !isNew { offer { $0.branchNames.map { Completion($0, "a branch") } } }
     let expectedSyntax =
       "1 to \(Branch.maxNameLength) letters, digits, - or _, but not digits alone, as in crash-R2"
     return try expectWord(as: "a valid branch name", expectedSyntax) { text in
@@ -115,7 +68,8 @@ extension Parser {
   }
 
   /// Parses a positive number of steps.
-  private mutating func stepCount() throws(LanguageError) -> Int {
+  mutating func stepCount() throws(LanguageError) -> Int {
+    offer("12", "a number of steps")
     let token = next
     let count = try stepNumber("a number of steps, such as 12")
     if count == 0, let token {

@@ -1,7 +1,7 @@
 /// Parsing of a whole line, with retries that convert Unicode arrows and full-width characters to
 /// ASCII.
 extension Parser {
-  typealias ParseFunction<Value> = (inout Parser) throws(LanguageError) -> Value
+  package typealias ParseFunction<Value> = (inout Parser) throws(LanguageError) -> Value
 
   /// The maximum number of successful conversions to ASCII in one line.
   private static let maxASCIIConversions: Int = 200
@@ -13,7 +13,7 @@ extension Parser {
   /// If parsing fails, words near the error are converted to ASCII and the line is parsed again. A
   /// conversion is kept only if parsing then gets further. Very long lines are not converted, nor
   /// are valid lines such as `put x 你好，世界`.
-  func parseLine<Value>(_ read: ParseFunction<Value>) throws(LanguageError) -> Value {
+  package func parseLine<Value>(_ read: ParseFunction<Value>) throws(LanguageError) -> Value {
     var parser: Parser = self
     var result: Result<Value, LanguageError> = attempt(read)
     for _ in 0..<Self.maxASCIIConversions {

@@ -6,7 +6,8 @@ package struct Parser {
   /// The line number to report in errors.
   let line: Int
   var tokens: [Token]
-  private let endColumn: Int
+  private let source: String
+  let endColumn: Int
   /// Whether the line contains a comment.
   let hasComment: Bool
   private var index = 0
@@ -19,6 +20,12 @@ package struct Parser {
   /// How many `in <protocol>` clauses the parser has read, so that it can reject a command that
   /// nests too many.
   var commandNestingDepth: Int = 0
+  /// The replica or client that is named before the keyword of the current condition.
+  var subject: Principal?
+  /// Where completions are collected; nil unless the line ends in a cursor.
+  var completions: OfferedCompletions?
+  /// The words that the grammar accepts here, but that could not lead to a valid command.
+  var excludedCompletions: [String] = []
 
   package init(
     _ text: String, in vocabulary: Vocabulary, line: Int = 1, firstColumn: Int = 1,
@@ -28,6 +35,7 @@ package struct Parser {
       text, lineNumber: line, firstColumn: firstColumn, usesOnlyASCIIDelimiters: isLiteral)
     self.vocabulary = vocabulary
     self.line = line
+    source = text
     endColumn = lexer.endColumn
     tokens = try lexer.tokens()
     hasComment = lexer.hasComment
@@ -39,7 +47,7 @@ package struct Parser {
   package var next: Token? { isAtEnd ? nil : tokens[index] }
 
   /// The token after the next.
-  var secondToken: Token? { index + 1 < tokens.count ? tokens[index + 1] : nil }
+  package var secondToken: Token? { index + 1 < tokens.count ? tokens[index + 1] : nil }
 
   /// The third unread token, if there is one.
   var thirdToken: Token? { index + 2 < tokens.count ? tokens[index + 2] : nil }
@@ -47,10 +55,28 @@ package struct Parser {
   /// The column of the next token, or of the end of the line.
   package var column: Int { next?.column ?? endColumn }
 
+  /// The token that was consumed last.
+  var previous: Token { tokens[index - 1] }
+
+  var tokenBeforePrevious: Token { tokens[index - 2] }
+
+  mutating func replaceNext(with token: Token) { tokens[index] = token }
+
   package mutating func skip() { index += 1 }
 
+  /// Returns the line as it was typed, from the token on.
+  func text(from token: Token) -> String {
+    String(source.unicodeScalars.dropFirst(token.column - 1))
+  }
+
+  /// Consumes the rest of the line, and returns it as it was typed.
+  package mutating func restOfLine() -> String {
+    defer { index = tokens.count }
+    return next.map { text(from: $0).trimmed } ?? ""
+  }
+
   /// Returns whether the next token, converted to lower case, is the given keyword.
-  func nextIs(_ word: String) -> Bool {
+  package func nextIs(_ word: String) -> Bool {
     // Avoid lowercasing a token that is too long to match. The factor 3 is needed because
     // lowercasing can shrink a character from three bytes to one.
     guard let next, next.kind == .word, next.text.utf8.count <= 3 * word.utf8.count else {
@@ -100,13 +126,45 @@ package struct Parser {
     return value
   }
 
+  /// Consumes the name of one of `values`, in any case.
+  ///
+  /// `help` gives a value's completion, or nil to leave it out; by default, it is `noun`.
+  mutating func expectName<Value>(
+    of values: [Value], _ name: (Value) -> String, as noun: String, expected: String? = nil,
+    help: ((CompletionContext, Value) -> String?)? = nil
+  ) throws(LanguageError) -> Value {
+    offer { context in
+      values.compactMap { value in
+        (help.map { $0(context, value) } ?? noun).map { Completion(name(value), $0) }
+      }
+    }
+    if let word = next?.kind == .word ? next?.text.lowercased() : nil,
+      let value = values.first(where: { name($0).lowercased() == word })
+    {
+      skip()
+      return value
+    }
+    let names: [String] = values.map(name)
+    return try expectWord(as: noun, expected ?? names.joinedAsList(with: "or"), among: names) { _ in
+      nil
+    }
+  }
+
+  /// Consumes a keyword that must be next, and offers it with `help`.
+  mutating func expect(_ word: String, _ help: String, expected: String? = nil)
+    throws(LanguageError)
+  {
+    if !consume(word, help) { throw unexpectedTokenError(expected ?? word, among: [word]) }
+  }
+
   /// Consumes a natural number within `range`, or throws for any other word.
   ///
   /// `noun` completes the error message: "a step" gives `"x" is not a step`.
   mutating func expectNumber(
     as noun: String, _ expected: String, in range: ClosedRange<Int> = 0...maxNumber
   ) throws(LanguageError) -> Int {
-    try expectWord(as: noun, expected) {
+    offer([String(max(1, range.lowerBound))], expected)
+    return try expectWord(as: noun, expected) {
       naturalNumber($0).flatMap { range.contains($0) ? $0 : nil }
     }
   }

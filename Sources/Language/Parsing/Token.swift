@@ -6,6 +6,8 @@ package struct Token: Hashable, Sendable {
     case quoted
     /// A punctuation mark, such as `>` or `,`.
     case punctuation
+    /// The place at the end of a partly typed line for which completions are wanted.
+    case cursor
   }
 
   package let kind: Kind

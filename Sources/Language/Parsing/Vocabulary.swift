@@ -102,3 +102,8 @@ package func naturalNumber(_ text: some StringProtocol) -> Int? {
   guard let number = Int(text), number <= maxNumber else { return nil }
   return number
 }
+
+extension Principal {
+  /// The replica; nil for a client.
+  var replicaID: ReplicaID? { if case .replica(let replica) = self { replica } else { nil } }
+}

@@ -84,34 +84,21 @@ extension Parser {
     case "topic":
       repeat { metadata.topics.append(try parseTopic()) } while !isAtEnd
     default:
-      let token = try self.expectWord("a number of minutes")
-      guard let minutes = naturalNumber(token.text), (1...600).contains(minutes) else {
-        throw parseError(
-          "\(token.quotedExcerpt) is not a valid number of minutes", at: token, "1 to 600")
-      }
-      metadata.minutes = minutes
+      metadata.minutes = try expectNumber(as: "a valid number of minutes", "1 to 600", in: 1...600)
     }
     return true
   }
 
   private mutating func parseTopic() throws(LanguageError) -> CourseTopic {
-    let keywords = CourseTopic.allCases.map(\.keyword)
-    let expectedSyntax = "a course topic, such as vote-counts or new-view"
-    return try expectWord(as: "a topic", expectedSyntax, among: keywords) {
-      CourseTopic(keyword: $0.lowercased())
-    }
+    try expectWord(
+      as: "a topic", "a course topic, such as vote-counts or new-view",
+      among: CourseTopic.allCases.map(\.keyword)
+    ) { CourseTopic(keyword: $0.lowercased()) }
   }
 
   private mutating func parsePaperSection() throws(LanguageError) -> String {
-    let expectedSyntax = "a section of the paper, such as 4.2"
-    let token = try expectWord(expectedSyntax, among: sectionsOfPaper)
-    guard sectionsOfPaper.contains(token.text) else {
-      throw parseError(
-        "\(token.quotedExcerpt) is not one of the paper's sections on the protocol", at: token,
-        expectedSyntax,
-        among: sectionsOfPaper
-      )
-    }
-    return token.text
+    try expectName(
+      of: sectionsOfPaper, \.self, as: "one of the paper's sections on the protocol",
+      expected: "a section of the paper, such as 4.2")
   }
 }

@@ -9,10 +9,9 @@ extension Scenario {
   ///
   /// It throws the first error in the file, with that error's position.
   package init(
-    parsing text: String,
-    advice: @escaping ScenarioParser.SuggestionProvider = { error, _, _ in error }
+    parsing text: String, translating translator: ScenarioParser.Translator? = nil
   ) throws(LanguageError) {
-    var parser = ScenarioParser(suggestionProvider: advice)
+    var parser = ScenarioParser(translating: translator)
     var lines: TextLines = TextLines(text)
     while let line = lines.next() {
       try parser.read(line, number: lines.lineNumber, hasEnding: lines.hadLineEnding)
@@ -31,18 +30,13 @@ extension Scenario.Statement {
 }
 
 /// The keywords that a scenario may use but a recorded user session may not.
-let scenarioOnlyKeywords =
-  ["title", "world", "compare", "beside", "expect", "control", "say", "stop"] + metadataKeywords
-  + lessonKeywords
+let scenarioOnlyKeywords: [String] =
+  ["title", "world", "compare", "beside"] + metadataKeywords + Scenario.Statement.table.keywords
 
 extension Parser {
-  mutating func statement() throws(LanguageError) -> Scenario.Statement {
-    if consume("expect") { return .expect(try condition()) }
-    if consume("control") { return .expectWithAllRules(try condition()) }
-    if consume("say") { return .say(try parseQuotedText()) }
-    if consume("stop") { return .lessonStop(isAtEnd ? nil : try parseQuotedText()) }
-    if let line = try lessonLine() { return .lesson(line) }
-    if nextIsTimelineCommand { return .historyCommand(try timelineCommand()) }
+  package mutating func statement() throws(LanguageError) -> Scenario.Statement {
+    if let statement = try parseIfNext(Scenario.Statement.table) { return statement }
+    if let command = try timelineCommand() { return .historyCommand(command) }
     if let next, next.kind == .word {
       try rejectSessionKeyword(next)
       let word = next.text.lowercased()
@@ -58,25 +52,13 @@ extension Parser {
       if ["title", "world", "beside"].contains(word) || metadataKeywords.contains(word) {
         throw parseError("`\(word)` belongs at the top of a scenario file", at: next)
       }
-      try checkIsCommand(next, or: scenarioOnlyKeywords)
     }
-    return .command(try command())
-  }
-
-  /// Throws an "unknown command" error unless the token is a command keyword.
-  ///
-  /// `words` lists extra keywords that the error may suggest as the correct spelling.
-  func checkIsCommand(_ token: Token, or words: [String]) throws(LanguageError) {
-    if !commandWords.contains(token.text.lowercased()) {
-      throw parseError(
-        "unknown command \(token.quotedExcerpt)", at: token, "a command: step, run, deliver, …",
-        among: commandWords + timelineKeywords + words
-      ).withKind(.unknownCommand)
-    }
+    return .command(try command(suggesting: TimeCommand.table.keywords + scenarioOnlyKeywords))
   }
 
   /// Parses a quoted string of prose, such as a title or caption.
   mutating func parseQuotedText() throws(LanguageError) -> String {
+    offer("\"", "text in quotation marks")
     if let next, next.kind == .word { throw unexpectedTokenError("text in quotation marks") }
     return try text("text in quotation marks", maxBytes: Scenario.maxTextLength)
   }

@@ -13,7 +13,7 @@ package struct ScenarioHeading: Hashable, Sendable {
   ///
   /// A line with an error is skipped.
   package init(reading text: String) {
-    var parser: ScenarioParser = ScenarioParser { error, _, _ in error }
+    var parser: ScenarioParser = ScenarioParser()
     for line in TextLines(text) {
       let keyword: String = TextLines.keyword(of: line)
       if keyword == "title" || keyword == "topic" {

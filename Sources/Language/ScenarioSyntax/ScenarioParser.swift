@@ -10,15 +10,20 @@ package struct ScenarioParser: Sendable {
   private var commandCount: Int = 0
   private var checksum: TextChecksum = TextChecksum()
 
-  private let suggestionProvider: SuggestionProvider
+  private let translator: Translator?
 
-  /// A function that adds suggestions to a parse error, given the text of the invalid line and the
-  /// cluster's configuration.
-  package typealias SuggestionProvider =
-    @Sendable (LanguageError, String, Configuration) -> LanguageError
+  /// A function that turns a line which the grammar rejects into canonical lines or an error.
+  package typealias Translator =
+    @Sendable (String, LanguageError, Configuration) -> Result<[String], LanguageError>
 
-  package init(suggestionProvider: @escaping SuggestionProvider) {
-    self.suggestionProvider = suggestionProvider
+  /// Creates a parser; without a translator, it accepts only canonical lines.
+  package init(translating translator: Translator? = nil) { self.translator = translator }
+
+  /// Returns whether a word starts a kind of line that only a file can contain, such as `stop`.
+  package static func isFileOnlyKeyword(_ token: Token) -> Bool {
+    Scenario.Statement.table[token]?.guide.isFileOnly
+      ?? (ScenarioHeading.keywords.union(["session"]).subtracting(["world"]))
+      .contains(token.text.lowercased())
   }
 
   /// Returns whether the line is the `session` heading that starts a saved session.
@@ -33,10 +38,16 @@ package struct ScenarioParser: Sendable {
     guard !line.isEmpty else { return }
     guard let sessionHeading = scenario.session?.header else {
       do throws(LanguageError) {
-        return try readScenarioLine(line, number)
+        guard try readScenarioLine(line, number) else { return }
       } catch {
-        throw suggestionProvider(error, line, scenario.configuration)
+        guard let translator else { throw error }
+        for canonicalLine in try translator(line, error, scenario.configuration).get() {
+          try readScenarioLine(canonicalLine, number)
+        }
       }
+      checksum.add(line)
+      scenario.session?.checksum = checksum
+      return
     }
     let parsedLine: (entry: Session.Entry?, hasComment: Bool)
     do throws(LanguageError) {
@@ -72,10 +83,14 @@ package struct ScenarioParser: Sendable {
       expected: "at most \(TextLimits.maxCommandCount / 1_000_000) million")
   }
 
-  private mutating func readScenarioLine(_ line: String, _ number: Int) throws(LanguageError) {
+  /// Reads a line that comes before the saved session; returns false if it is blank or a comment.
+  @discardableResult
+  private mutating func readScenarioLine(_ line: String, _ number: Int) throws(LanguageError)
+    -> Bool
+  {
     let parser: Parser = try Parser(line, in: vocabulary, line: number)
     if parser.hasComment { hasComments = true }
-    guard let firstToken = parser.next else { return }
+    guard let firstToken = parser.next else { return false }
     // The closure must not change the scenario, because it may run more than once. After an error,
     // `parseLine` replaces characters such as Unicode arrows with ASCII and tries again.
     switch try parser.parseLine({ parser throws(LanguageError) in
@@ -95,8 +110,7 @@ package struct ScenarioParser: Sendable {
     case .heading(let heading):
       scenario.session = Session(header: heading, headerLineNumber: number)
     }
-    checksum.add(line)
-    scenario.session?.checksum = checksum
+    return true
   }
 
   /// The result of parsing one line of a scenario file.

@@ -2,13 +2,9 @@
 ///
 /// This is much faster than parsing the file, and does not check that it is valid.
 package struct ScenarioPreview: Sendable {
-  private static let stopKeywords: Set<String> = ["stop", "ask", "reveal", "free", "task"]
-  /// The keywords of the lines that belong to the previous stop.
-  private static let detailKeywords: Set<String> = [
-    "choice", "answer", "because", "when", "until", "goal", "keep", "allow", "limit", "hint",
-    "solution", "speaker",
-  ]
-  private static let proseKeywords: Set<String> = stopKeywords.union(["say", "because", "keywords"])
+  private static let proseKeywords: Set<String> = Scenario.Statement.stopKeywords.union([
+    "say", "because", "keywords",
+  ])
 
   /// The scenario's `lessonStopCount`; nil for a saved session.
   package private(set) var lessonStopCount: Int?
@@ -20,10 +16,10 @@ package struct ScenarioPreview: Sendable {
       let keyword: String = TextLines.keyword(of: line)
       if keyword == "session" { return }
       if Self.proseKeywords.contains(keyword) { proseLines.append(line) }
-      guard !keyword.isEmpty, !Self.detailKeywords.contains(keyword),
+      guard !keyword.isEmpty, !Scenario.Statement.detailKeywords.contains(keyword),
         !ScenarioHeading.keywords.contains(keyword)
       else { continue }
-      endsWithStop = Self.stopKeywords.contains(keyword)
+      endsWithStop = Scenario.Statement.stopKeywords.contains(keyword)
       if endsWithStop { stopCount += 1 }
     }
     lessonStopCount = stopCount + (endsWithStop ? 0 : 1)
@@ -31,7 +27,7 @@ package struct ScenarioPreview: Sendable {
 
   /// Returns a scenario with only the narration, the explanations of answers and the `keywords` line.
   package func parseProse() -> Scenario {
-    var parser: ScenarioParser = ScenarioParser { error, _, _ in error }
+    var parser: ScenarioParser = ScenarioParser()
     // A line such as `because why R6` fails without the `world` line, but it holds no prose.
     for line in proseLines { try? parser.read(line, number: 1, hasEnding: true) }
     return parser.scenario

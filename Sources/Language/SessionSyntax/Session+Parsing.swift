@@ -87,7 +87,7 @@ extension Parser {
       return .header(header)
     }
     if consume("reached") { return .reachedLessonStop(try stepNumber("a stop number, such as 3")) }
-    if nextIsTimelineCommand { return .historyCommand(try timelineCommand()) }
+    if let command = try timelineCommand() { return .historyCommand(command) }
     if let next, next.kind == .word {
       let word = next.text.lowercased()
       if scenarioOnlyKeywords.contains(word) {
@@ -95,9 +95,8 @@ extension Parser {
           "`\(word)` belongs in the scenario, not in the saved session", at: next,
           "this line before the `session` line")
       }
-      try checkIsCommand(next, or: sessionOnlyKeywords)
     }
-    return .command(try command())
+    return .command(try command(suggesting: TimeCommand.table.keywords + sessionOnlyKeywords))
   }
 
   /// Parses the arguments of a line such as `check 5 ~a41f09c21b7733d0 k3Jd9`.

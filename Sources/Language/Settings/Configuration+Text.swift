@@ -166,7 +166,9 @@ extension Parser {
       configuration.settings.usesDigestReplies = try consumeEither("on", or: "off")
     case .without:
       configuration.settings.rulesOff = try parseDisabledRules(in: configuration.settings.protocol)
-    case .scheme: configuration.scheme = try parseSignatureScheme()
+    case .scheme:
+      configuration.scheme = try expectName(
+        of: Scheme.allCases, \.rawValue, as: "a signature scheme")
     }
   }
 
@@ -293,14 +295,6 @@ extension Parser {
     try expectWord(as: "a valid seed", "a number from 0 to \(UInt64.max)") { UInt64($0) }
   }
 
-  private mutating func parseSignatureScheme() throws(LanguageError) -> Scheme {
-    let names = Scheme.allCases.map(\.rawValue)
-    let validNamesText = names.joined(separator: " or ")
-    return try expectWord(as: "a signature scheme", validNamesText, among: names) {
-      Scheme(rawValue: $0.lowercased())
-    }
-  }
-
   /// Parses a latency range such as `50ms..100ms`, or a fixed latency such as `50ms`.
   private mutating func parseLatencyRange() throws(LanguageError) -> (Duration, Duration) {
     let expectedInputText = "times such as 50ms..100ms"
@@ -309,6 +303,7 @@ extension Parser {
       let minimum = TimeLiteral.microseconds(minimum),
       let maximum = TimeLiteral.microseconds(maximum)
     else {
+      try rejectIfTooLong(token)
       throw parseError("\(token.quotedExcerpt) is not a time range", at: token, expectedInputText)
     }
     return (Duration(microseconds: minimum), Duration(microseconds: maximum))

@@ -106,10 +106,11 @@ extension Parser {
   /// Parses a word that must be one of `names`, ignoring case.
   ///
   /// `kind` is the noun to use in error messages, such as "theme".
-  package mutating func parseName(
+  mutating func parseName(
     _ kind: String, among names: [String]
   ) throws(LanguageError) -> String {
     let expectedInput = names.joinedAsList(with: "or")
+    offer(names, "a \(kind)")
     let token = try expectWord(expectedInput, among: names)
     let name = token.text.lowercased()
     guard names.contains(name) else {

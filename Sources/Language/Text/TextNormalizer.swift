@@ -22,7 +22,7 @@ package enum TextNormalizer {
 
   /// Returns the ASCII replacement for a symbol such as an arrow, a dash or a full-width comma; nil
   /// if there is none.
-  static func asciiPunctuation(_ scalar: Unicode.Scalar) -> String? {
+  package static func asciiPunctuation(_ scalar: Unicode.Scalar) -> String? {
     switch scalar {
     // Microsoft Word turns `-->` into U+F0E0, an arrow in the Wingdings font.
     case "→", "⟶", "⇒", "⇨", "➔", "➜", "➝", "➞", "➡", "￫", "›", "》", "\u{F0E0}": ">"

@@ -43,6 +43,12 @@ extension Phrasing {
         "PERCENTAGE": "lose *>* $1",
         "ARROW NUMBER": .error("a share is a percentage", "lose $1 $2%"),
       ]),
+    // As in its canonical form, `lose` acts on the link. `lose the COMMIT` names one message.
+    Phrasing(
+      "lose", leading: "",
+      [
+        "[please|now|just|first|next] lose KIND FLOW [please|now|again]": "lose $1 $2"
+      ]),
     Phrasing(
       "drop", verbs: "drop drops discard lose", ignoring: networkFillerWords,
       [

@@ -84,8 +84,8 @@ enum PlaceholderPatterns {
   private static let linkPhrases: Table = [
     "ARROW": [
       "[from] NODE [to|>|->] NODE both-ways|both-directions|bidirectional": "$1<>$2",
-      "[from] NODE|EVERYONE >|->|-->|=>|→|to NODE|OTHERS": "$1>$2",
-      "NODE|EVERYONE <>|<->|<-->|<=>|↔|-|-- NODE|OTHERS": "$1<>$2",
+      "[from] NODE|EVERYONE >|->|-->|=>|to NODE|OTHERS": "$1>$2",
+      "NODE|EVERYONE <>|<->|<-->|<=>|-|-- NODE|OTHERS": "$1<>$2",
       "NODE <|<-|← NODE|OTHERS": "$2>$1",
       "between NODE [and|,] NODE|OTHERS": "$1<>$2",
       "NODE and NODE": "$1<>$2",

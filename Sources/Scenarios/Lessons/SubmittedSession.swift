@@ -55,7 +55,7 @@ package struct SubmittedSession: Sendable {
     while lines.lineNumber < headerLineNumber, let line = lines.next() {
       scenarioText += line + "\n"
     }
-    scenario = try Scenario(parsing: scenarioText, advice: LanguageError.suggestionProvider)
+    scenario = try Scenario(reading: scenarioText)
     guard let sessionHeader = scenario.session?.header else { return nil }
     var tree: SessionTree = SessionTree(clientCount: configuration.clientCount)
     let vocabulary: Vocabulary = Vocabulary(configuration)

@@ -41,7 +41,7 @@ package struct SessionReader: Sendable {
   private let nodeType: (any Node.Type)?
   /// The line number at which to stop reading the session; that line is excluded.
   private let endLine: Int
-  private var parser = ScenarioParser(suggestionProvider: LanguageError.suggestionProvider)
+  private var parser = ScenarioParser(translating: ScenarioParser.promptWordings)
   /// Replays the session, once it has been parsed.
   private var loader: SessionLoader?
   /// An error found in the session.

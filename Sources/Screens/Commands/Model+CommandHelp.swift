@@ -1,3 +1,4 @@
+internal import Language
 internal import PromptLanguage
 
 /// Implements `help TOPIC`, where the topic is a command, a command alias or the name of a key
@@ -67,7 +68,9 @@ extension Model {
   }
 
   private static var commandList: [String] {
-    CommandGuide.chapters.map { "\($0.title): " + $0.guides.map(\.name).joined(separator: ", ") }
-      + ["Type `help crash` for the syntax and an example. Other wordings work too."]
+    CommandGuide.Topic.allCases.compactMap { topic in
+      let names: [String] = CommandGuide.all.filter { $0.topic == topic }.map(\.name)
+      return names.isEmpty ? nil : "\(topic.rawValue): \(names.joined(separator: ", "))"
+    } + ["Type `help crash` for the syntax and an example. Other wordings work too."]
   }
 }

@@ -48,6 +48,9 @@ extension Model {
     do throws(LanguageError) {
       let commands: [PromptCommand] = try PromptCommand.interpretInformalLine(
         line, rejectedWith: rejection, in: promptContext)
+      guard commands.count == 1 || commands.allSatisfy(\.actsAtOnce) else {
+        return runInOrder(commands.map(\.text))
+      }
       let effect: UpdateEffect = execute(commands)
       showInterpretation(commands)
       return effect
@@ -64,8 +67,7 @@ extension Model {
     }
   }
 
-  /// Executes the commands of one input line atomically: if any command is rejected, none takes
-  /// effect.
+  /// Executes one command, or several that act at once: if any is rejected, none takes effect.
   mutating func execute(_ commands: [PromptCommand]) -> UpdateEffect {
     guard commands.count > 1 else { return execute(commands[0]) }
     var updatedModel: Model = self

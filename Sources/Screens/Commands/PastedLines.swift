@@ -3,7 +3,9 @@ internal import Language
 
 /// Lines pasted at the `:` prompt; each runs as if it had been typed.
 struct PastedLines: Hashable, Sendable {
-  let totalLineCount: Int
+  fileprivate(set) var totalLineCount: Int
+  /// What the notices call one of the lines.
+  fileprivate var noun: String = "pasted line"
   /// The number of lines that have been submitted to the prompt so far.
   fileprivate(set) var submittedLineCount = 0
   fileprivate var remainingLines: ArraySlice<String>
@@ -40,6 +42,22 @@ extension Model {
     return workQueue.runsWorkInSlices ? .none : runPastedLines()
   }
 
+  /// Runs the commands of a line such as `heal; run 2s` as if they were pasted on separate lines.
+  mutating func runInOrder(_ commands: [String]) -> UpdateEffect {
+    prompt.replace(with: "")
+    guard var lines = workQueue.pastedLines else {
+      var lines: PastedLines = PastedLines(commands.joined(separator: "\n"))
+      lines.noun = "command"
+      (workQueue.pastedLines, workQueue.completedStepCount, notice) = (lines, 0, nil)
+      return workQueue.runsWorkInSlices ? .none : runPastedLines()
+    }
+    lines.remainingLines = commands[...] + lines.remainingLines
+    lines.totalLineCount += commands.count - 1
+    lines.submittedLineCount -= 1
+    workQueue.pastedLines = lines
+    return .none
+  }
+
   /// Runs the remaining pasted lines in order.
   ///
   /// Stops early if a line fails, starts a long operation, or returns an effect such as quitting.
@@ -54,7 +72,7 @@ extension Model {
         workQueue.pastedLines = nil
         let lastResult = notice.map { " (last result: \($0.text))" } ?? ""
         if overlay == nil || isPromptOpen { overlay = nil }
-        notice = Notice("ran \(pluralised(lines.totalLineCount, "pasted line"))\(lastResult)")
+        notice = Notice("ran \(pluralised(lines.totalLineCount, lines.noun))\(lastResult)")
         return .none
       }
       lines.submittedLineCount += 1
@@ -94,7 +112,7 @@ extension Model {
     let skippedCount = lines.remainingLines.count
     guard lines.totalLineCount > 1 else { return }
     prompt.pasteFailureNote =
-      "ran \(lines.submittedLineCount - 1) of \(lines.totalLineCount) pasted lines before this one failed"
+      "ran \(lines.submittedLineCount - 1) of \(lines.totalLineCount) \(lines.noun)s before this one failed"
       + (skippedCount == 0 ? "" : "; skipped the remaining \(skippedCount)")
   }
 
@@ -104,7 +122,7 @@ extension Model {
     workQueue.pastedLines = nil
     if !lines.remainingLines.isEmpty {
       notice = Notice(
-        "\(notice?.text ?? "stopped") (skipped \(lines.remainingLines.count) of \(lines.totalLineCount) pasted lines)"
+        "\(notice?.text ?? "stopped") (skipped \(lines.remainingLines.count) of \(lines.totalLineCount) \(lines.noun)s)"
       )
     }
   }

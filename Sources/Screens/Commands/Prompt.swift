@@ -2,6 +2,7 @@ internal import Cells
 internal import Explanations
 package import Language
 internal import PBFT
+internal import PromptLanguage
 internal import Simulation
 
 /// The state of the `:` prompt: the typed text, the selected suggestion and the last error.
@@ -62,7 +63,7 @@ package struct Prompt: Hashable, Sendable {
   mutating func complete(with completion: Completion) {
     // Add no space after a completion such as `seed=`, because a value must follow directly, as in
     // `seed=7`.
-    let expectsValue = completion.text.hasSuffix(">") || completion.text.hasSuffix("=")
+    let expectsValue = [">", "=", "\""].contains(where: completion.text.hasSuffix)
     editor.replaceWord(with: completion.text + (expectsValue ? "" : " "))
     clearSelectionAndErrors()
   }
@@ -92,16 +93,12 @@ extension Model {
     let formatter = EventFormatter(world)
     let demos: [DemoFile] = scenarioLibrary.demos
     let context = CompletionContext(
-      vocabulary: Vocabulary(world.configuration),
+      world,
       messages: world.inFlight.map {
-        .init($0.id, "\(formatter.shortLabel($0.message)) \($0.from)>\($0.to)")
-      },
-      requests: world.clients.compactMap { $0.outstandingRequest.map { RequestName($0) } },
-      requestLabelCount: world.requestLabels.count, branchNames: history.branches.map(\.name),
-      scenarios: demos.map { Completion($0.name, $0.title) },
-      optionalMessageKinds: Message.Kind.all(under: world.settings).filter(
-        Message.Kind.optionalPBFTKinds.contains))
-    return completions(for: prompt.editor.textBeforeCursor, in: context)
+        Completion("#\($0.id)", "\(formatter.shortLabel($0.message)) \($0.from)>\($0.to)")
+      }, branchNames: history.branches.map(\.name),
+      scenarios: demos.map { Completion($0.name, $0.title) })
+    return PromptCommand.completions(for: prompt.editor.textBeforeCursor, in: context)
   }
 
   /// The items in the command palette: the matching key bindings, followed by the completions.

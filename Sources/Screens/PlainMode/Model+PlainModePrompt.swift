@@ -44,10 +44,35 @@ extension Model {
   {
     printLine("read as: \(Self.canonicalText(of: commands))")
     guard commands.count > 1 else { return executeAndPrint(commands[0], printLine) }
+    guard commands.allSatisfy(\.actsAtOnce) else {
+      return executeAndPrintInOrder(commands, printLine)
+    }
     let effect: UpdateEffect = runAndPrintSteps(printLine) { $0.performAndRefresh(commands) }
     if let rejection = prompt.rejectionReason { showError(rejection) }
     prompt.replace(with: "")
     return effect
+  }
+
+  /// Executes commands until one fails, or needs the caller to act, as `save` does.
+  private mutating func executeAndPrintInOrder(
+    _ commands: [PromptCommand], _ printLine: (String) -> Void
+  ) -> UpdateEffect {
+    for (index, command) in commands.enumerated() {
+      if let notice, index > 0 { printLine(notice.text) }
+      notice = nil
+      let effect: UpdateEffect = executeAndPrint(command, printLine)
+      guard effect != .none || notice?.isError == true else { continue }
+      let skipped: [PromptCommand] = Array(commands[(index + 1)...])
+      guard !skipped.isEmpty else { return effect }
+      let note: String = "skipped: \(Self.canonicalText(of: skipped))"
+      if let notice, notice.isError {
+        showError("\(notice.text); \(note)")
+      } else {
+        printLine("\(note), because `\(command.text)` must be last on its line")
+      }
+      return effect
+    }
+    return .none
   }
 
   private mutating func performAndRefresh(_ commands: [PromptCommand]) -> UpdateEffect {

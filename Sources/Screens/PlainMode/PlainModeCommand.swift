@@ -1,6 +1,7 @@
 internal import Cells
 internal import Language
 internal import PBFT
+internal import PromptLanguage
 internal import Scenarios
 internal import Simulation
 
@@ -238,12 +239,7 @@ extension Model {
       return ["commands for navigation and display:"]
         + plainModeHelpEntries.map { "  \($0.pattern.leftAligned(width))  \($0.explanation)" }
         + ["scenario commands (type `help COMMAND` for the arguments):"]
-        + completionHelpLines("")
-        + [
-          "  show        print a tab, or a part of it: show quorums 1",
-          "  why         explain why each request is waiting, or explain one phase: why R3 prepared 2",
-          "  expect      check whether a condition is true",
-        ]
+        + completionHelpLines("", except: Self.displayKeywords)
         + ["type a condition such as `R2 prepared 1` to get yes or no; # starts a comment"]
         + [
           "other wordings work too, such as `kill primary`; type `help commands` for every command"
@@ -274,11 +270,15 @@ extension Model {
       ?? name
   }
 
+  /// The commands that control the display, which plain mode describes in its own words or lacks.
+  private static let displayKeywords: [String] =
+    ScreenCommand.table.keywords + ["focus", "big", "values"]
+
   /// Returns one help line for each completion of `line`.
-  private func completionHelpLines(_ line: String) -> [String] {
+  private func completionHelpLines(_ line: String, except excluded: [String] = []) -> [String] {
     var model = self
     model.prompt.replace(with: line)
-    let candidates = model.promptCompletions
+    let candidates = model.promptCompletions.filter { !excluded.contains($0.text) }
     let width = min(candidates.map(\.text.columns).max() ?? 0, 24)
     return candidates.map { "  \($0.text.leftAligned(width))  \($0.explanation)" }
   }

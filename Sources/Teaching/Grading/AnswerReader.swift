@@ -1,121 +1,155 @@
 internal import Language
+internal import PBFT
 internal import PromptLanguage
 internal import Simulation
 
-/// Reads the lines of a written answer in order, and skips the text around its commands.
+/// Finds the ways in which a line of a written answer can be read: as commands, or as other text.
 struct AnswerReader {
-  /// What was skipped so far, and why.
-  private(set) var warnings: [LineWarning] = []
-  private(set) var hasReadCommand: Bool = false
-  private var headingLineCount: Int = 0
+  /// One way to read a line; without actions or an error, the line is skipped.
+  struct Reading {
+    var actions: [Submission.Action] = []
+    /// Why the line is an invalid command, which ends the submission.
+    var error: String?
+    /// The text that is skipped, and why.
+    var warnings: [LineWarning] = []
+  }
 
-  /// The most lines of other text, such as a name and a date, before the first command.
-  private static let maxHeadingLines: Int = 10
+  /// The numbers of the lines that start like a command other than `step` and `run`.
+  private let linesLikeCommands: [Int]
+
   /// In a quoted reply, an invalid line with more words than this is taken for the question.
-  private static let maxWordsOfMistypedCommand: Int = 5
+  private static let maxWordsOfQuotedCommand: Int = 5
   private static let headingFields: Set<String> = ["id", "student", "group", "team", "date"]
-  private static let maxLabelLength: Int = 20
-  private static let enclosingMarks: Set<Character> = Set("\"'`*“”„‘’«»「」")
 
-  /// Returns the action of a line in the cluster's present state; nil if the line is skipped.
+  init(_ lines: [Submission.WrittenLine]) {
+    let keywords: Set<String> = Set(Command.table.keywords)
+    linesLikeCommands = lines.filter { line in
+      let word: Substring = (ListItem(line.text)?.text ?? line.text).drop { !$0.isLetter }
+        .prefix(while: \.isLetter)
+      return !["step", "run", "wait"].contains(word.lowercased())
+        && (word.first?.isLowercase == true || keywords.contains(word.lowercased())
+          || LineKind.namesReplica(line.text))
+    }.map(\.number)
+  }
+
+  /// Returns the readings of a line in the cluster's present state, the likeliest first.
   ///
-  /// - Throws: `LanguageError` for a mistyped command, or one that no submission may use.
-  mutating func read(_ line: String, number: Int, in world: World) throws(LanguageError)
-    -> Submission.Action?
+  /// A line whose meaning is certain has only one. Commands within a sentence are never the
+  /// likeliest reading, and are slow to find.
+  func readings(of written: Submission.WrittenLine, in world: World, searchesSentences: Bool = true)
+    -> [Reading]
   {
     let context: PromptContext = PromptContext(world)
-    let (marker, text, comment): (String, String, String) = Self.split(line, in: world)
-    guard text.contains(where: { $0.isLetter || $0.isNumber }), !TextLines.isBlankOrComment(text)
+    let line: AnswerLine = AnswerLine(written.text, in: context)
+    func skipping(_ text: String, because reason: String) -> [LineWarning] {
+      text.isEmpty
+        ? []
+        : [LineWarning(line: written.number, text: "skipped `\(text.excerpt)`, because \(reason)")]
+    }
+    func skipped(because reason: String) -> Reading {
+      Reading(warnings: skipping(written.text, because: reason))
+    }
+    guard line.text.contains(where: { $0.isLetter || $0.isNumber }),
+      !TextLines.isBlankOrComment(line.text)
     else {
-      skip(line, number, because: comment.isEmpty ? "it has no command" : "it is a comment")
-      return nil
+      return [skipped(because: line.remark.isEmpty ? "it has no command" : "it is a comment")]
+    }
+    if written.text.trimmed.hasPrefix("~~"), written.text.trimmed.hasSuffix("~~") {
+      return [skipped(because: "it is struck out")]
     }
     // At the prompt, `ID=1234` would be a request.
-    if !hasReadCommand, text.contains("="),
-      Self.headingFields.contains(text.prefix(while: \.isLetter).lowercased())
+    if line.text.contains("="),
+      Self.headingFields.contains(line.text.prefix(while: \.isLetter).lowercased())
     {
-      skip(line, number, because: "it is a heading")
-      return nil
+      return [skipped(because: "it is a heading")]
     }
+    let prose: Reading = skipped(because: "it looks like a name, a heading or a remark")
+    let commands: [PromptCommand] =
+      (line.text.contains(";")
+        ? try? PromptCommand.interpret(line.text[...], in: context)
+        : PromptCommand.commands(meantBy: line.text, in: context)) ?? []
+    if !commands.isEmpty, let actions = try? Submission.Action.actions(of: commands) {
+      let warnings: [LineWarning] =
+        skipping(line.marker, because: "it is not part of the command")
+        + skipping(line.remark, because: "it is a comment")
+      let others: [[Submission.Action]] = Submission.Action.alternatives(
+        to: actions, qualifiedBy: line.marker + " " + line.remark, in: context)
+      return ([actions] + others).map { Reading(actions: $0, warnings: warnings) }
+        + (couldBeProse(line.text, number: written.number, commands, in: context) ? [prose] : [])
+    }
+
+    let actions: [Submission.Action] =
+      searchesSentences ? Submission.Action.actions(within: line.text, in: context) : []
+    let note: LineWarning = LineWarning(
+      line: written.number, text: "ran only the commands in `\(line.text.excerpt)`")
+    let embedded: [Reading] = actions.isEmpty ? [] : [Reading(actions: actions, warnings: [note])]
+    let isQuoted: Bool = line.marker.contains(">")
+    let isLong: Bool = line.text.split(separator: " ").count > Self.maxWordsOfQuotedCommand
+    switch LineKind(of: line.text, meaning: commands.first, in: context) {
+    case .forbidden: return [Self.error(in: line.text, context)]
+    case .display where commands.count > 1: return [Self.error(in: line.text, context)] + embedded
+    case .display:
+      return [skipped(because: "it does not change the cluster")]
+        + (commands.isEmpty ? embedded : [])
+    case .playback:
+      return [skipped(because: "it has no duration; to wait, write for example `run 1s`")]
+        + embedded
+    case .prose where isQuoted, .doubtful where isQuoted && isLong:
+      return [skipped(because: "it is quoted text")] + embedded
+    case .doubtful where !line.text.hasSuffix(":"):
+      return [Self.error(in: line.text, context)] + embedded + [prose]
+    case .prose, .doubtful: return [prose] + embedded
+    }
+  }
+
+  /// Returns the reading of a line as a command that is invalid, or that no submission may use.
+  private static func error(in text: String, _ context: PromptContext) -> Reading {
     do throws(LanguageError) {
-      let action: Submission.Action = try Submission.Action(parsing: text, in: world)
-      if !marker.isEmpty { skip(marker, number, because: "it is not part of the command") }
-      if !comment.isEmpty { skip(comment, number, because: "it is a comment") }
-      hasReadCommand = true
-      return action
-    } catch {
-      guard let reason = reasonToSkip(text, isQuoted: marker.contains(">"), in: context) else {
-        throw error
-      }
-      skip(line, number, because: reason)
-      return nil
-    }
+      return Reading(
+        actions: try Submission.Action.actions(of: PromptCommand.interpret(text[...], in: context)))
+    } catch { return Reading(error: error.message) }
   }
 
-  private mutating func reasonToSkip(_ text: String, isQuoted: Bool, in context: PromptContext)
-    -> String?
+  /// Splits a line such as `crash R0; recover R0`, whose later commands depend on the earlier ones.
+  static func separatingDependentCommands(of written: Submission.WrittenLine, in world: World)
+    -> [Submission.WrittenLine]
   {
-    if text.hasSuffix(":") { return "it is a heading" }
-    switch LineKind(of: text, in: context) {
-    case .display: return "it does not change the cluster"
-    case .playback: return "it has no duration; to wait, write for example `run 1s`"
-    case .prose where isQuoted,
-      .command where isQuoted && text.split(separator: " ").count > Self.maxWordsOfMistypedCommand:
-      return "it is quoted text"
-    case .prose where !hasReadCommand && headingLineCount < Self.maxHeadingLines:
-      headingLineCount += 1
-      return "it looks like a name or a heading"
-    case .prose, .command: return nil
+    guard written.text.contains(";") else { return [written] }
+    let context: PromptContext = PromptContext(world)
+    let text: String = AnswerLine(written.text, in: context).text
+    do throws(LanguageError) {
+      _ = try PromptCommand.interpret(text[...], in: context)
+      return [written]
+    } catch {
+      guard error.kind == .dependsOnState else { return [written] }
+      return PromptCommand.parts(of: text).map { .init(number: written.number, text: String($0)) }
     }
   }
 
-  private mutating func skip(_ text: String, _ number: Int, because reason: String) {
-    let scalars: String.UnicodeScalarView = text.trimmed.unicodeScalars
-    let excerpt: String = String(scalars.prefix(60)) + (scalars.count > 60 ? "…" : "")
-    warnings.append(LineWarning(line: number, text: "skipped `\(excerpt)`, because \(reason)"))
-  }
-
-  /// Splits a line such as `1. "heal" // both sides` into its parts; a valid command stays whole.
-  private static func split(_ line: String, in world: World) -> (
-    marker: String, text: String, comment: String
-  ) {
-    func isCommand(_ text: String) -> Bool {
-      (try? Command(parsing: text, in: Vocabulary(world.configuration))) != nil
-    }
-    let line: String = TextNormalizer.normalized(line)
-    if isCommand(line) { return ("", line, "") }
-    let commentStart: String.Index =
-      ListItem(line).map { isCommand($0.text) } == true ? line.endIndex : startOfComment(in: line)
-    let item: ListItem? = ListItem(String(line[..<commentStart]), in: PromptContext(world))
-    var text: Substring = (item?.text ?? String(line[..<commentStart])).trimmed[...]
-    while let first = text.first, let last = text.dropFirst().last,
-      enclosingMarks.isSuperset(of: [first, last])
+  /// Returns whether a valid wording could be a name or a heading, like `Del Rio` or `Step 1`.
+  private func couldBeProse(
+    _ text: String, number: Int, _ commands: [PromptCommand], in context: PromptContext
+  ) -> Bool {
+    let isCapitalised: Bool = text.first?.isUppercase == true
+    let hasOtherCommands: Bool = linesLikeCommands.contains { $0 != number }
+    if case .statement(.historyCommand) = commands[0] { return isCapitalised && hasOtherCommands }
+    guard (try? Command(parsing: text, in: context.vocabulary)) == nil,
+      !text.contains(where: \.isNumber),
+      !text.split(separator: " ").contains(where: { ClientID.names.contains(String($0)) })
+    else { return false }
+    if case .statement(.command(.request)) = commands[0],
+      text.split(separator: " ").allSatisfy({ $0.count > 1 })
     {
-      text = text.dropFirst().dropLast()
+      return true
     }
-    let label: Substring = label(of: text, in: world)
-    return (
-      (item?.marker ?? "") + label, String(text[label.endIndex...]), String(line[commentStart...])
-    )
+    return isCapitalised && hasOtherCommands
   }
+}
 
-  /// Returns a label such as `Q2: ` or `pbft> ` before a canonical command; empty if there is none.
-  private static func label(of text: Substring, in world: World) -> Substring {
-    guard let mark = text.prefix(maxLabelLength).firstIndex(where: ":：)>".contains),
-      case let rest = text[mark...].dropFirst().drop(while: " *".contains),
-      (try? Command(parsing: String(rest), in: Vocabulary(world.configuration))) != nil,
-      (try? Submission.Action(parsing: String(text), in: world)) == nil
-    else { return text.prefix(0) }
-    return text[..<rest.startIndex]
-  }
-
-  /// Returns the position of a `//` that is not in a quoted value or a URL, or else the line's end.
-  private static func startOfComment(in line: String) -> String.Index {
-    var isQuoted: Bool = false
-    for index in line.indices {
-      if line[index] == "\"" { isQuoted.toggle() }
-      if !isQuoted, line[index...].hasPrefix("//"), line[..<index].last != ":" { return index }
-    }
-    return line.endIndex
+extension String {
+  /// The start of a student's line, for a report.
+  var excerpt: String {
+    let scalars: String.UnicodeScalarView = trimmed.unicodeScalars
+    return String(scalars.prefix(60)) + (scalars.count > 60 ? "…" : "")
   }
 }

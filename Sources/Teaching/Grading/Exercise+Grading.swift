@@ -16,23 +16,34 @@ extension Exercise {
     return result
   }
 
-  private func grade(_ lines: [Submission.Line], named name: String) -> Grade {
+  /// Grades a file that is not clearly an answer, and marks the result for review if one of the
+  /// student's `otherFiles`, such as an earlier attempt, would earn more.
+  package func grade(_ submission: Submission, comparedWith otherFiles: [Submission]) -> Grade {
+    var result: Grade = grade(submission)
+    for other in otherFiles.map({ grade($0) }) {
+      let points: Int = max(other.points, other.review?.otherPoints ?? 0)
+      guard points > max(result.points, result.review?.otherPoints ?? 0) else { continue }
+      result.review = Grade.Review(
+        line: result.submissionError?.line ?? 1,
+        reason:
+          "this is not a valid answer, but the student also handed in \(other.submissionName)",
+        points: result.points, otherPoints: points)
+    }
+    return result
+  }
+
+  private func grade(running lines: [Submission.Line], named name: String) -> Grade {
     var run: SubmissionRun = SubmissionRun(self)
     run.play(lines)
     run.runUntilScoreIsFinal()
-    var grade: Grade = run.grade(named: name)
-    if grade.submissionError == nil, !run.reader.hasReadCommand {
-      grade.submissionError = Grade.SubmissionError(
-        line: 1, text: "the file has no commands; expected one command on each line")
-    }
-    return grade
+    return run.grade(named: name)
   }
 
   /// Returns the grade for a submission that cannot be run.
   ///
   /// The score equals that of an empty submission, and `problem` is given as the reason.
   func gradeForInvalidSubmission(_ name: String, _ problem: Grade.SubmissionError) -> Grade {
-    var grade: Grade = grade([], named: name)
+    var grade: Grade = grade(running: [], named: name)
     grade.submissionError = problem
     return grade
   }
@@ -45,7 +56,7 @@ extension Exercise {
     case unreadable
     /// A readable file without commands, or a session saved from another exercise.
     case unrelated
-    /// A file with an error before its first valid command.
+    /// A file with an error or a long text before its first valid command.
     case invalidAnswer
     case answer
   }
@@ -58,17 +69,22 @@ extension Exercise {
     }
   }
 
-  private func submissionKind(of lines: [Submission.Line]) -> SubmissionKind {
-    var reader: AnswerReader = AnswerReader()
+  private func submissionKind(of lines: [Submission.WrittenLine]) -> SubmissionKind {
+    let reader: AnswerReader = AnswerReader(lines)
     var hasError: Bool = false
-    for line in lines.prefix(Self.maxLinesBeforeAnswer) where !reader.hasReadCommand {
-      guard case .unparsed(let text) = line.action else { continue }
-      do { _ = try reader.read(text, number: line.number, in: history.world) } catch {
-        hasError = true
+    for (index, line) in lines.prefix(Self.maxLinesBeforeAnswer).enumerated() {
+      let likeliest: AnswerReader.Reading = reader.readings(
+        of: line, in: history.world, searchesSentences: false)[0]
+      guard likeliest.actions.isEmpty else {
+        return hasError || index > Self.maxHeadingLines ? .invalidAnswer : .answer
       }
+      hasError = hasError || likeliest.error != nil
     }
-    return !reader.hasReadCommand ? .unrelated : hasError ? .invalidAnswer : .answer
+    return .unrelated
   }
+
+  /// A file with more lines before its first command is more probably a report than an answer.
+  private static let maxHeadingLines: Int = 10
 
   /// How many lines of a file are searched for a command, to tell an answer from an attachment.
   private static let maxLinesBeforeAnswer: Int = 100
@@ -88,7 +104,7 @@ extension Exercise {
       let waitDuration: Duration = Duration(microseconds: to.microseconds - from.microseconds)
       return Submission.Line(number: 1, action: .command(.run(waitDuration)))
     }
-    let results: [Grade.Goal] = grade(waitCommands, named: "").goals
+    let results: [Grade.Goal] = grade(running: waitCommands, named: "").goals
     let lineNumbers: [Int] = scenario.lines.dropFirst(scenario.exercise?.line ?? 0).compactMap {
       line in
       switch line.statement {

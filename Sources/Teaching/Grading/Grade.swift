@@ -15,7 +15,24 @@ package struct Grade: Hashable, Sendable {
   /// The number of commands that the submission used.
   package let commandCount: Int
   /// Remarks on text that was skipped, and on an encoding that was guessed.
-  package internal(set) var warnings: [LineWarning]
+  package internal(set) var warnings: [LineWarning] = []
+  /// Why a person should check the points; nil if they are certain.
+  package internal(set) var review: Review?
+
+  /// A doubt about what a student meant, which changes the points.
+  package struct Review: Hashable, Sendable, CustomStringConvertible {
+    package let line: Int
+    package let reason: String
+    /// The points that are recorded.
+    package let points: Int
+    /// The points under the other reading.
+    package let otherPoints: Int
+
+    package var description: String {
+      "marked for review: line \(line): \(reason); recorded \(pluralised(points, "point")), "
+        + "but it could be \(otherPoints)"
+    }
+  }
 
   package struct Goal: Hashable, Sendable {
     package let text: String

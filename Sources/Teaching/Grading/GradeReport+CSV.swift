@@ -2,7 +2,7 @@ internal import FileFormats
 
 /// The report in CSV format (RFC 4180), for import into a gradebook.
 extension GradeReport {
-  /// A header, then one row for each submission, with a column of points for each goal.
+  /// A header, then one row for each submission, with the points of each goal and the mark for review.
   var csv: String {
     let goalHeadings: [String] = (grades.first?.goals ?? []).enumerated().map {
       "goal \($0.offset + 1): \($0.element.text)".escapedForCSV
@@ -14,8 +14,11 @@ extension GradeReport {
         (grade.student ?? grade.submissionName).escapedForCSV, "\(grade.points)",
         "\(grade.maxPoints)",
         "\(grade.commandCount)", grade.submissionName.escapedForCSV, problem.escapedForCSV,
-      ] + grade.goals.map { "\($0.isReached ? $0.points : 0)" }
+      ] + grade.goals.map { "\($0.isReached ? $0.points : 0)" } + [
+        (grade.review?.description ?? "").escapedForCSV
+      ]
     }
-    return ([header + goalHeadings] + rows).map { $0.joined(separator: ",") + "\r\n" }.joined()
+    return ([header + goalHeadings + ["review"]] + rows).map { $0.joined(separator: ",") + "\r\n" }
+      .joined()
   }
 }

@@ -42,9 +42,11 @@ extension GradeReport {
                       .object([("line", .number($0.line)), ("text", .string($0.text))])
                     })
                 ),
+                ("review", grade.review?.json ?? .null),
               ])
           })
       ),
+      ("marked_for_review", .number(reviewCount)),
     ])
   }
 
@@ -52,7 +54,8 @@ extension GradeReport {
   /// gradescope-autograders.readthedocs.io/en/latest/specs.
   func gradescopeReport(for grade: Grade) -> JSON {
     let problemLines: [String] = grade.submissionError.map { ["line \($0.line): \($0.text)"] } ?? []
-    let output: String = (problemLines + grade.warnings.map(\.description)).joined(separator: "\n")
+    let output: String = (grade.reviewLines + problemLines + grade.warnings.map(\.description))
+      .joined(separator: "\n")
     // Request plain-text output. Gradescope renders HTML by default, and the output quotes the
     // student's submission.
     let plainTextFormat: JSON = .string("text")
@@ -108,7 +111,13 @@ extension GradeReport {
       return .object([
         ("version", .number(3)), ("status", .string("error")),
         // Escape control characters, because Exercism interprets terminal escape codes in messages.
-        ("message", .string("line \(problem.line): \(problem.text)".escapingControlCharacters)),
+        (
+          "message",
+          .string(
+            (grade.reviewLines + ["line \(problem.line): \(problem.text)"]).map(
+              \.escapingControlCharacters
+            ).joined(separator: "\n"))
+        ),
         ("tests", .array([])),
       ])
     }
@@ -121,7 +130,10 @@ extension GradeReport {
           grade.goals.map { goal in
             .object([
               ("name", .string(goal.text)), ("status", .string(goal.isReached ? "pass" : "fail")),
-              ("message", goal.isReached ? .null : .string(grade.explanation(goal))),
+              (
+                "message",
+                goal.isReached && grade.review == nil ? .null : .string(grade.explanation(goal))
+              ),
               ("test_code", .string(goal.text)),
             ])
           })
@@ -158,11 +170,21 @@ extension GradeReport {
                     ("status", .string(goal.isReached ? "passed" : "failed")),
                     ("duration", .number(0)), ("suite", .array([.string(grade.submissionName)])),
                   ]
-                    + (goal.isReached ? [] : [("message", .string(grade.explanation(goal)))]))
+                    + (goal.isReached && grade.review == nil
+                      ? [] : [("message", .string(grade.explanation(goal)))]))
               })
           ),
         ])
       ),
+    ])
+  }
+}
+
+extension Grade.Review {
+  fileprivate var json: JSON {
+    .object([
+      ("line", .number(line)), ("text", .string(description)), ("points", .number(points)),
+      ("other_points", .number(otherPoints)),
     ])
   }
 }

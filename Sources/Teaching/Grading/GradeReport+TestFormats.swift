@@ -1,4 +1,5 @@
 internal import FileFormats
+internal import Language
 
 /// Converts a grade report to test-result formats that CI servers can read.
 extension GradeReport {
@@ -23,6 +24,9 @@ extension GradeReport {
             : "\(openingTag)><failure message=\"\((goal.reasons.first ?? "not reached").escapedForXML)\">"
               + "\(grade.explanation(goal).escapedForXML)</failure></testcase>")
       }
+      lines += grade.reviewLines.map {
+        "    <system-out>\($0.escapingControlCharacters.escapedForXML)</system-out>"
+      }
       lines.append("  </testsuite>")
     }
     return (lines + ["</testsuites>", ""]).joined(separator: "\n")
@@ -36,10 +40,9 @@ extension GradeReport {
     for (index, (grade, goal)) in allGoals.enumerated() {
       let name = "\(grade.submissionName): \(goal.text)".escapedForTAP
       lines.append("\(goal.isReached ? "ok" : "not ok") \(index + 1) - \(name)")
-      if !goal.isReached {
-        lines += grade.explanation(goal).split(separator: "\n").map { "# \($0)" }
-      }
+      lines += grade.explanation(goal).split(separator: "\n").map { "# \($0)" }
     }
+    lines += reviewSummary.map { ["# \($0)"] } ?? []
     return (lines + [""]).joined(separator: "\n")
   }
 }

@@ -43,6 +43,15 @@ package struct GradeReport: Sendable {
     }
   }
 
+  var reviewCount: Int { grades.count { $0.review != nil } }
+
+  /// The number of results that are marked for review, as a sentence; nil if there are none.
+  package var reviewSummary: String? {
+    reviewCount == 0
+      ? nil
+      : "\(pluralised(reviewCount, "result")) \(reviewCount == 1 ? "is" : "are") marked for review"
+  }
+
   private var plainText: String {
     var lines: [String] = []
     for grade in grades {
@@ -50,6 +59,7 @@ package struct GradeReport: Sendable {
       if let problem = grade.submissionError {
         lines.append("  line \(problem.line): \(problem.text)")
       }
+      lines += grade.reviewLines.map { "  " + $0 }
       lines += grade.warnings.map { "  " + $0.description }
       for goal in grade.goals {
         let stepSuffix = goal.reachedOrViolatedStep.map { " (step \($0))" } ?? ""
@@ -61,15 +71,19 @@ package struct GradeReport: Sendable {
       lines.append(
         "\(grades.count(where: \.hasFullMarks)) of \(grades.count) submissions reached every goal")
     }
+    lines += [reviewSummary].compactMap(\.self)
     return lines.map { $0.escapingControlCharacters + "\n" }.joined()
   }
 }
 
 extension Grade {
-  /// Returns the reasons why a goal was missed, one per line, or an empty string if it was reached.
+  /// The sentence that marks the grade for review, if there is one.
+  var reviewLines: [String] { review.map { [$0.description] } ?? [] }
+
+  /// Returns the mark for review and the reasons why a goal was missed, one per line.
   func explanation(_ goal: Goal) -> String {
     let problemLines = submissionError.map { ["line \($0.line): \($0.text)"] } ?? []
-    return goal.isReached
-      ? "" : (problemLines + goal.reasons).map(\.escapingControlCharacters).joined(separator: "\n")
+    return (reviewLines + (goal.isReached ? [] : problemLines + goal.reasons))
+      .map(\.escapingControlCharacters).joined(separator: "\n")
   }
 }

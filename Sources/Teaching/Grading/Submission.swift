@@ -5,25 +5,29 @@ package import Simulation
 
 /// What a student hands in: commands, one on each line, or a saved session of the exercise.
 package struct Submission: Sendable {
-  /// One line of the submission, with the action that it performs.
+  /// An action, with the line of the submission that asks for it.
   struct Line: Sendable {
     let number: Int
     let action: Action
   }
 
+  /// A line of a written answer.
+  ///
+  /// It is read just before it runs, because a word such as `primary` depends on the cluster's
+  /// state at that time.
+  struct WrittenLine: Sendable {
+    let number: Int
+    let text: String
+  }
+
   enum Action: Sendable {
-    /// A line that has not been parsed yet.
-    ///
-    /// It is parsed just before it runs, because a word such as `primary` depends on the cluster's
-    /// state at that time.
-    case unparsed(String)
     case command(Command)
     /// Advances the simulation by this many events, as in `step 12`.
     case steps(Int)
   }
 
   enum Content: Sendable {
-    case lines([Line])
+    case lines([WrittenLine])
     case session(SubmittedSession)
     case unreadable(Grade.SubmissionError)
   }
@@ -43,18 +47,21 @@ package struct Submission: Sendable {
   package static let maxFileBytes: Int = 16_000_000
 
   /// Reads the bytes of a file, in any encoding that ``DecodedText`` knows.
-  package init(_ name: String, bytes: [UInt8], in world: World) {
+  package init(_ name: String, bytes: [UInt8], isHTML: Bool = false, in world: World) {
     do throws(TextProblem) {
       let file: DecodedText = try DecodedText(bytes)
-      self.init(name, parsing: file.text, in: world)
+      self.init(name, parsing: file.text, isHTML: isHTML, in: world)
       encodingWarning = file.encodingWarning
     } catch { self.init(name, unreadable: error.description) }
   }
 
   /// Parses a submitted text as a saved session or a list of commands; `world` is the exercise's
   /// cluster.
-  package init(_ name: String, parsing text: String, in world: World) {
+  ///
+  /// A text that starts with a tag is read as HTML even if `isHTML` is false.
+  package init(_ name: String, parsing source: String, isHTML: Bool = false, in world: World) {
     self.name = name
+    let text: String = isHTML || HTMLText.isMarkup(source) ? HTMLText(source).text : source
     do throws(LanguageError) {
       content =
         try SubmittedSession(text, in: world.configuration).map(Content.session)
@@ -82,20 +89,22 @@ package struct Submission: Sendable {
     }
     return .lines(
       TextLines(text).enumerated().filter { !TextLines.isBlankOrComment($0.element) }
-        .map { Line(number: $0.offset + 1, action: .unparsed($0.element)) })
+        .map { WrittenLine(number: $0.offset + 1, text: $0.element) })
   }
 }
 
 extension Submission.Action {
-  /// Parses a line; throws unless it is a simulation command or `step`.
-  init(parsing text: String, in world: World) throws(LanguageError) {
-    switch try Scenario.Statement(typed: text, in: world) {
-    case .command(let command): self = .command(command)
-    case .historyCommand(.forward(let count)): self = .steps(count)
-    case let statement:
-      throw LanguageError(
-        line: 1, column: 1, problem: "`\(statement.text)` is not allowed in a submission",
-        expected: "step, run or a command that the task allows")
+  /// Returns the actions of a line's commands; throws unless each is a simulation command or `step`.
+  static func actions(of commands: [PromptCommand]) throws(LanguageError) -> [Self] {
+    try commands.map { command throws(LanguageError) in
+      switch command {
+      case .statement(.command(let command)): return .command(command)
+      case .statement(.historyCommand(.forward(let count))): return .steps(count)
+      default:
+        throw LanguageError(
+          line: 1, column: 1, problem: "`\(command.text)` is not allowed in a submission",
+          expected: "step, run or a command that the task allows")
+      }
     }
   }
 }

@@ -12,7 +12,6 @@ struct SubmissionRun {
   private(set) var problem: Grade.SubmissionError?
   /// Whether the submission is a saved session.
   private let isSavedSession: Bool
-  private(set) var reader: AnswerReader = AnswerReader()
   private var stepsLeft: Int = Exercise.maxSteps
   private var commandsLeft: Int = Submission.maxCommands
 
@@ -30,10 +29,15 @@ struct SubmissionRun {
       if problem != nil || (isSavedSession && attempt.isSolved && !attempt.commands.isEmpty) {
         return
       }
-      problem = play(line.action, onLine: line.number).map {
+      problem = play(line.action).map {
         Grade.SubmissionError(line: line.number, text: $0)
       }
     }
+  }
+
+  /// Ends the submission at a line, unless it has already ended.
+  mutating func stop(at line: Int, because reason: String) {
+    problem = problem ?? Grade.SubmissionError(line: line, text: reason)
   }
 
   /// Runs the simulation until the score is final, or until time or steps run out.
@@ -42,17 +46,8 @@ struct SubmissionRun {
   }
 
   /// Performs the action, and returns an error message if it fails.
-  private mutating func play(_ action: Submission.Action, onLine number: Int) -> String? {
+  private mutating func play(_ action: Submission.Action) -> String? {
     switch action {
-    case .unparsed(let text):
-      guard commandsLeft > 0 else { return Self.tooLongMessage }
-      let commandsLeftAfterLine: Int = commandsLeft - 1
-      defer { commandsLeft = commandsLeftAfterLine }
-      do throws(LanguageError) {
-        return try reader.read(text, number: number, in: history.world).flatMap {
-          play($0, onLine: number)
-        }
-      } catch { return error.message }
     case .steps(let count):
       let failure: String? = runStepByStep(ResumableOperation(.forward(count)), "step \(count)")
       // A session saved with another random seed may have more steps than this run, so running out
@@ -96,7 +91,7 @@ struct SubmissionRun {
 
   private static let maxSequenceGap: Int = 250
 
-  private static let tooLongMessage: String =
+  static let tooLongMessage: String =
     "the submission is too long (expected at most \(Submission.maxCommands) commands)"
 
   /// Runs the operation one step at a time, so that the goals are checked after each step.
@@ -138,7 +133,7 @@ struct SubmissionRun {
     }
     return Grade(
       submissionName: name, goals: goals, submissionError: problem,
-      commandCount: attempt.commands.count, warnings: reader.warnings)
+      commandCount: attempt.commands.count)
   }
 
   private func failureReasons(for goal: LessonLine.Goal, at index: Int) -> [String] {

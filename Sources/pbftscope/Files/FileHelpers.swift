@@ -46,8 +46,7 @@ func readScenario(_ path: String, from file: InputFile? = nil) throws -> Scenari
     if let warning = contents.encodingWarning {
       StandardStreams.writeWarnings([warning], about: path)
     }
-    let scenario: Scenario = try Scenario(
-      parsing: contents.text, advice: LanguageError.suggestionProvider)
+    let scenario: Scenario = try Scenario(reading: contents.text)
     if let ignoredLine = scenario.session?.ignoredLastLine {
       StandardStreams.writeMessage("pbftscope: \(path): \(ignoredLine.warning)")
     }

@@ -1,6 +1,7 @@
 internal import FileFormats
 internal import Language
 internal import Platform
+internal import PromptLanguage
 
 /// Prevents an export from overwriting files such as the user's scenarios and sessions.
 extension OutputFile {
@@ -34,7 +35,7 @@ extension OutputFile {
     // command `step`.
     return !isExport(bytes)
       && TextLines(text).filter { !TextLines.isBlankOrComment($0) }.prefix(3).contains {
-        (try? Scenario(parsing: $0 + "\nstep")) != nil
+        (try? Scenario(reading: $0 + "\nstep")) != nil
       }
   }
 }

@@ -27,7 +27,7 @@ struct ExportedRun {
   /// `options` holds the flags of the `export` command, such as `--seq 1 --to 20`.
   func text(_ format: ExportFormat, _ options: String = "") throws -> String {
     guard
-      case .export(_, let options) = try FileCommand(
+      case .export(_, let options) = try FileCommand.table.value(
         parsing: "export \"x\" \(options)", in: Vocabulary())
     else { throw CancellationError() }
     return try RunExporter(model.history, lesson: model.lesson, name: "run", options: options)

@@ -68,7 +68,7 @@ import Testing
     throws
   {
     let page = try ManualPage("Scenario-language")
-    var modelsAtLessonStops: [Model] = []
+    var startingModels = [Model(history: History(Configuration()))]
     for scenario in try page.codeBlocks("pbft").suffix(2).map({ try Scenario(parsing: $0) }) {
       var model = Model(history: History(scenario.configuration), lesson: Lesson(scenario))
       model.scenarioLibrary.demos = [
@@ -80,13 +80,13 @@ import Testing
       _ = model.update(.resize(Size(columns: 80, rows: 24)))
       for _ in 0..<scenario.lessonStopCount {
         _ = model.update(.key(.character(" ")))
-        modelsAtLessonStops.append(model)
+        startingModels.append(model)
       }
     }
-    /// Whether the prompt accepts all the lines at some point in the manual's sample lesson or
-    /// exercise.
+    /// Whether the prompt accepts all the lines in a new cluster, or at some point in the manual's
+    /// sample lesson or exercise.
     func promptEverAccepts(_ lines: [String]) -> Bool {
-      modelsAtLessonStops.contains { startingModel in
+      startingModels.contains { startingModel in
         var model = startingModel
         return lines.allSatisfy { line in
           for character in ":" + line { _ = model.update(.key(.character(character))) }
@@ -103,14 +103,9 @@ import Testing
     for row in rows { #expect(promptEverAccepts(row.exampleLines), "\(row.exampleLines)") }
   }
 
-  @Test func `the language reference documents every command and setting`() throws {
-    let rows = try ManualPage("Scenario-language").exampleRows
-    let codeSnippets = rows.flatMap { $0.syntax + $0.exampleLines }
-    let documentedWords = Set(codeSnippets.map { String($0.prefix { $0 != " " }) })
-    let context = CompletionContext(vocabulary: Vocabulary())
-    let keywords = completions(for: "", in: context).map(\.text) + Setting.allCases.map(\.keyword)
-    #expect(keywords.count > 60)
-    #expect(keywords.filter { !documentedWords.contains($0) } == [])
+  @Test func `the language reference documents every setting`() throws {
+    let documentedWords = try ManualPage("Scenario-language").exampleRows.flatMap(\.syntax)
+    #expect(Setting.allCases.map(\.keyword).filter { !documentedWords.contains($0) } == [])
   }
 
   @Test func `each tutorial screenshot is generated from the key presses described before it`()

@@ -26,7 +26,7 @@ import TmuxSupport
   @Test func `a JUnit report stays well-formed XML if a zero-width joiner follows an ampersand`()
     throws
   {
-    let xml = try report("junit", of: "run 1s\na&\u{200d}\n", named: "b\"\u{301}.txt")
+    let xml = try report("junit", of: "run 1s\ncrash a&\u{200d}\n", named: "b\"\u{301}.txt")
     let document = try XMLDocument(data: Data(xml.utf8))
     let failure = try #require(try document.nodes(forXPath: "//failure").first?.stringValue)
     #expect(failure.unicodeScalars.contains("&"), "\(failure)")

@@ -20,8 +20,8 @@ import Testing
 
   private func answer(_ question: String, in world: World) throws -> [String] {
     let formatter = EventFormatter(labelledDigests: world.requestLabels, cluster: world.cluster)
-    let query = try Query(parsing: question, in: Vocabulary(Self.configuration))
-    #expect(try Query(parsing: query.text, in: Vocabulary(Self.configuration)) == query)
+    let query = try Query.table.value(parsing: question, in: Vocabulary(Self.configuration))
+    #expect(try Query.table.value(parsing: query.text, in: Vocabulary(Self.configuration)) == query)
     return formatter.answer(
       query, in: world, from: Diagnosis(query.subject(in: world), of: world).completed)
   }
@@ -103,7 +103,7 @@ import Testing
     question: String, expectedText: String
   ) {
     do {
-      _ = try Query(parsing: question, in: Vocabulary(Self.configuration))
+      _ = try Query.table.value(parsing: question, in: Vocabulary(Self.configuration))
       Issue.record("\(question) was understood")
     } catch {
       #expect("\(error)".contains(expectedText), "\(error)")

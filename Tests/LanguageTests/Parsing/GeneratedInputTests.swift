@@ -57,7 +57,7 @@ import Testing
       }
     }
     #expect(
-      Set(commandWords + timelineKeywords).subtracting(
+      Set(Command.table.keywords + TimeCommand.table.keywords).subtracting(
         lines.map { String($0.prefix { $0 != " " }) }) == []
     )
     _ = initialModel.update(.resize(size))
@@ -132,7 +132,9 @@ import Testing
       } catch { expectReadableMessage("\(error)", line) }
     }
     if Seeds.fromEnvironment == nil {
-      #expect(Set(lessonKeywords).subtracting(playedKeywords) == [])
+      let lessonLines = Scenario.Statement.table.guides.filter { $0.topic != .questions }
+      #expect(
+        Set(lessonLines.map(\.name)).subtracting(playedKeywords).subtracting(["say", "stop"]) == [])
     }
   }
 

@@ -14,11 +14,11 @@ import Testing
     ("crash R9", "line 1, column 7: there is no replica R9; the replicas are R0, R1, R2, R3"),
     (
       "alter #31",
-      "line 1, column 10: the line ends too early (expected an alteration: view, n, digest, sender, result, drop, repeat, stale, corrupt, C, P, V, O)"
+      "line 1, column 10: the line ends too early (expected an alteration: view, n, digest, sender, drop, result, repeat, stale, corrupt, C, P, V, O)"
     ),
     (
       "alter #31 vew 3",
-      "line 1, column 11: \"vew\" is not an alteration; did you mean \"view\"? (expected an alteration: view, n, digest, sender, result, drop, repeat, stale, corrupt, C, P, V, O)"
+      "line 1, column 11: \"vew\" is not an alteration; did you mean \"view\"? (expected an alteration: view, n, digest, sender, drop, result, repeat, stale, corrupt, C, P, V, O)"
     ),
     (
       "misbehave alice slw",
@@ -42,7 +42,7 @@ import Testing
     ),
     (
       "request alice appnd x 1",
-      "line 1, column 15: unknown operation \"appnd\"; did you mean \"append\"? (expected an operation: put, add, append, get, delete, members)"
+      "line 1, column 15: \"appnd\" is not an operation; did you mean \"append\"? (expected an operation: put, add, append, get, delete, members)"
     ),
     (
       "request alice add x many",
@@ -66,7 +66,7 @@ import Testing
     ),
     (
       "misbehave R0 wrong-votes luch",
-      "line 1, column 26: unexpected \"luch\" (expected digest, view, number)"
+      "line 1, column 26: \"luch\" is not a parameter of wrong-votes (expected digest, view or number)"
     ),
     (
       "misbehave R0 usurp n 3..1",
@@ -126,7 +126,7 @@ import Testing
     ),
     (
       "fire R1 viewchange",
-      "line 1, column 9: \"viewchange\" is not a timer; did you mean \"view-change\"? (expected a timer: view-change, resend, retry, idle, key-refresh)"
+      "line 1, column 9: \"viewchange\" is not a timer; did you mean \"view-change\"? (expected view-change, resend, retry, idle or key-refresh)"
     ),
     (
       "partition R0 R1", "line 1, column 16: the line ends too early (expected | and another group)"
@@ -209,13 +209,13 @@ import Testing
       _ = try? Scenario(parsing: text)
       _ = try? Scenario(parsing: "session 1 \"0.1\"\n" + text)
       _ = try? SessionReader.read("session 1 \"0.1\"\n" + text + "\n", limit: 50)
-      if let command = try? TimeCommand(parsing: text, in: Vocabulary()) {
+      if let command = try? TimeCommand.table.value(parsing: text, in: Vocabulary()) {
         parsedCount += 1
-        #expect((try? TimeCommand(parsing: command.text, in: Vocabulary())) == command)
+        #expect((try? TimeCommand.table.value(parsing: command.text, in: Vocabulary())) == command)
       }
-      if let command = try? FileCommand(parsing: text, in: Vocabulary()) {
+      if let command = try? FileCommand.table.value(parsing: text, in: Vocabulary()) {
         parsedCount += 1
-        #expect((try? FileCommand(parsing: command.text, in: Vocabulary())) == command)
+        #expect((try? FileCommand.table.value(parsing: command.text, in: Vocabulary())) == command)
       }
       _ = try? Configuration(parsing: text, base: Configuration())
     }

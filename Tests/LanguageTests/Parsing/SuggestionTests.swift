@@ -111,7 +111,7 @@ private let largeClusterVocabulary = Vocabulary(replicaCount: 13, clientCount: 1
         _ = try Scenario.Statement(parsing: text, in: largeClusterVocabulary)
       }
       let commandHasSuggestion = checkSuggestion(line) { (text) throws(LanguageError) in
-        _ = try TimeCommand(parsing: text, in: largeClusterVocabulary)
+        _ = try TimeCommand.table.value(parsing: text, in: largeClusterVocabulary)
       }
       suggestionCount += (statementHasSuggestion ? 1 : 0) + (commandHasSuggestion ? 1 : 0)
     }

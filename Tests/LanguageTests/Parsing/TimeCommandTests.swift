@@ -1,5 +1,6 @@
 import Language
 import PBFT
+import PromptLanguage
 import Scenarios
 import Simulation
 import Testing
@@ -15,7 +16,7 @@ private let largeClusterVocabulary = Vocabulary(replicaCount: 13, clientCount: 1
     for _ in 0..<200 {
       let command = generator.historyCommand(form: form)
       #expect(
-        try TimeCommand(parsing: command.text, in: largeClusterVocabulary) == command,
+        try TimeCommand.table.value(parsing: command.text, in: largeClusterVocabulary) == command,
         "\(command.text)")
       #expect(
         try Scenario.Statement(parsing: command.text, in: largeClusterVocabulary)
@@ -37,7 +38,7 @@ private let largeClusterVocabulary = Vocabulary(replicaCount: 13, clientCount: 1
   func `different spellings of a command are printed in one canonical form`(
     typedText: String, canonicalText: String
   ) throws {
-    #expect(try TimeCommand(parsing: typedText, in: Vocabulary()).text == canonicalText)
+    #expect(try TimeCommand.table.value(parsing: typedText, in: Vocabulary()).text == canonicalText)
   }
 
   @Test(arguments: [
@@ -52,11 +53,11 @@ private let largeClusterVocabulary = Vocabulary(replicaCount: 13, clientCount: 1
     ),
     (
       "back vieww",
-      "line 1, column 6: \"vieww\" is not a kind of event; did you mean \"view\"? (expected a number of steps, a time such as 500ms, until and a condition, or a kind of event: phase, event, view, refusal, violation, checkpoint, fault, timeout, note, at R2, change R1 view)"
+      "line 1, column 6: \"vieww\" is not a kind of event; did you mean \"view\"? (expected a number of steps, a time such as 500ms, until and a condition, or a kind of event: phase, event, view, refusal, violation, checkpoint, fault, timeout, note, at, change)"
     ),
     (
       "next",
-      "line 1, column 5: the line ends too early (expected the kind of event to jump to: phase, event, view, refusal, violation, checkpoint, fault, timeout, note, at R2, change R1 view)"
+      "line 1, column 5: the line ends too early (expected a kind of event: phase, event, view, refusal, violation, checkpoint, fault, timeout, note, at, change)"
     ),
     ("next at R9", "line 1, column 9: there is no replica R9; the replicas are R0, R1, R2, R3"),
     (
@@ -146,9 +147,9 @@ private let largeClusterVocabulary = Vocabulary(replicaCount: 13, clientCount: 1
   func `file commands parse correctly and survive printing and reparsing`(
     text: String, command: FileCommand
   ) throws {
-    #expect(FileCommand.isFileCommand(text))
-    #expect(try FileCommand(parsing: text, in: Vocabulary()) == command)
-    #expect(try FileCommand(parsing: command.text, in: Vocabulary()) == command)
+    #expect(try PromptCommand(parsing: text, in: Vocabulary()) == .file(command))
+    #expect(try FileCommand.table.value(parsing: text, in: Vocabulary()) == command)
+    #expect(try FileCommand.table.value(parsing: command.text, in: Vocabulary()) == command)
   }
 
   @Test(arguments: [
@@ -182,7 +183,7 @@ private let largeClusterVocabulary = Vocabulary(replicaCount: 13, clientCount: 1
     text: String, message: String
   ) {
     let error = #expect(throws: LanguageError.self) {
-      try FileCommand(parsing: text, in: Vocabulary())
+      try FileCommand.table.value(parsing: text, in: Vocabulary())
     }
     #expect(error?.description == message)
   }
@@ -191,8 +192,9 @@ private let largeClusterVocabulary = Vocabulary(replicaCount: 13, clientCount: 1
   func `"load 300ms" and "load off" control the client workload and are not file commands`()
     throws
   {
-    #expect(!FileCommand.isFileCommand("load 300ms"))
-    #expect(!FileCommand.isFileCommand("load off"))
+    #expect(
+      try PromptCommand(parsing: "load off", in: Vocabulary())
+        == .statement(.command(.load(every: nil))))
     #expect(
       try Command(parsing: "load 300ms", in: Vocabulary()) == .load(every: .milliseconds(300)))
   }

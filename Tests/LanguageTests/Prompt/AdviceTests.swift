@@ -50,18 +50,21 @@ import Testing
   }
 
   @Test(arguments: [
-    ("kill R0", "unknown command \"kill\"; try `crash R0`"),
-    ("delay R0 R1 500 ms", "; try `delay R0>R1 500ms`"),
-    ("slow R1", "did you mean \"delay\"? Try `delay R1>* 500ms`"),
-    ("crash R1 R2", "on its own line: `crash R1`, `crash R2`"),
+    ("slow R1", "say how long the delay is; try `delay R1>* 500ms`"),
     ("request admin members 0: +R4", "the setting spare=; try `world spare=2`"),
-    ("crash primary", "\"primary\" is not a replica (expected a replica: R0, R1, R2, R3)"),
+    ("crash primary", "so a file or `;` cannot use it; try `crash R0`"),
+    ("recover R2", "so a file or `;` cannot use it; try `restart R2`"),
+    ("crash R1; crsh R2", "did you mean \"crash\"? Try `crash R2`"),
+    ("inspect R1", "`state R1` works at the prompt, but not in a file"),
+    ("put x 1; stop", "`stop` needs a line of its own"),
+    ("stop R0", "(expected text in quotation marks)"),
+    ("titel \"a\"", "did you mean \"title\"? (expected a command: step, run, deliver, …)"),
   ])
-  func `informal wording such as "kill R0" in a scenario file gets an error with a correction`(
+  func `a wording that a file cannot accept gets an error with a correction`(
     line: String, ending: String
   ) {
     let error = #expect(throws: LanguageError.self) {
-      try Scenario(parsing: "step\n\(line)\n", advice: LanguageError.suggestionProvider)
+      try Scenario(reading: "step\n\(line)\n")
     }
     #expect(error?.line == 2 && error?.message.hasSuffix(ending) == true, "\(error as Any)")
   }
@@ -141,8 +144,7 @@ import Testing
 
   @Test func `every command has a help entry with a summary`() {
     let words =
-      completions(for: "", in: CompletionContext()).map(\.text)
-      + ScreenCommand.SimpleCommand.allCases.map(\.rawValue)
+      ScreenCommand.SimpleCommand.allCases.map(\.rawValue)
       + ScreenCommand.DisplayOption.allCases.map(\.rawValue)
     #expect(words.filter { CommandGuide(meaning: $0)?.name != $0 } == [])
     #expect(CommandGuide.all.filter(\.summary.isEmpty).map(\.name) == [])
@@ -152,13 +154,11 @@ import Testing
   func `the help gives a usable example of every command`(
     settings: String
   ) throws {
-    let setUpCommandsByName = [
-      "restart": ["crash R2"], "honest": ["silence R2"], "release": ["hold #1"],
-      "corrupt": ["run 1s"],
-      "timers": ["crash R0", "run 1.5s"],
-    ]
+    let context = PromptContext(try clusterHistory(settings).world)
     for guide in CommandGuide.all {
-      var history = try clusterHistory(settings, after: setUpCommandsByName[guide.name] ?? [])
+      let isForSimulation = Command.table.keywords.contains(guide.name)
+      var history = try clusterHistory(
+        settings, after: isForSimulation ? context.expand(guide.setUpTemplate) : [])
       let example = try #require(
         guide.examples(in: PromptContext(history.world)).first, "\(guide.name)")
       #expect(example.hasPrefix(guide.name))
@@ -173,10 +173,10 @@ import Testing
   func `the error for crashing a nonexistent replica advises a larger cluster`() {
     func parseErrorText(_ line: String) -> String? {
       #expect(throws: LanguageError.self) {
-        try Scenario(parsing: line, advice: LanguageError.suggestionProvider)
+        try Scenario(reading: line)
       }?.problem
     }
     #expect(parseErrorText("crash R5")?.hasSuffix("(the setting n=6 adds it)") == true)
-    #expect(parseErrorText("show R5") == "there is no tab \"R5\"")
+    #expect(parseErrorText("omit x R5")?.contains("adds it") == false)
   }
 }

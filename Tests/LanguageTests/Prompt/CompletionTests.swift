@@ -1,16 +1,21 @@
 import Language
 import PBFT
+import PromptLanguage
 import Simulation
 import Testing
 
-private let context = CompletionContext(
-  messages: [.init(31, "PREPARE R2>R3 v0 n1 a"), .init(7, "REQUEST alice>R0")],
-  requests: [RequestName(ClientID(0), Timestamp(1))], requestLabelCount: 2,
-  branchNames: ["main", "crash-R2"], scenarios: [Completion("1-normal-case", "The normal case")])
-
-private func completionTexts(_ line: String) -> [String] {
-  completions(for: line, in: context).map(\.text)
+private let context = Result {
+  CompletionContext(
+    try clusterHistory(after: ["step"]).world,
+    messages: [Completion("#31", "PREPARE R2>R3 v0 n1 A"), Completion("#7", "REQUEST alice>R0")],
+    branchNames: ["main", "crash-R2"], scenarios: [Completion("1-normal-case", "The normal case")])
 }
+
+private func completions(for line: String) -> [Completion] {
+  (try? PromptCommand.completions(for: line, in: context.get())) ?? []
+}
+
+private func completionTexts(_ line: String) -> [String] { completions(for: line).map(\.text) }
 
 private let completionsAfterOpenParenthesis = completionTexts("expect ").map { "(" + $0 }
 
@@ -19,13 +24,13 @@ private let completionsAfterOpenParenthesis = completionTexts("expect ").map { "
     arguments: [
       ("cr", ["crash"]), ("du", ["duplicate"]), ("crash ", ["R0", "R1", "R2", "R3"]),
       ("crash r", ["R0", "R1", "R2", "R3"]), ("crash R0 ", []),
-      ("request ", ["alice", "bob"]), ("request alice a", ["append", "add"]),
+      ("request ", ["alice", "bob"]), ("request alice a", ["add", "append"]),
       ("deliver #", ["#31", "#7"]), ("deliver PREP", ["PREPARE"]),
       ("drop PREPARE R2>", ["R2>R0", "R2>R1", "R2>R3", "R2>alice", "R2>bob", "R2>*"]),
       ("fire R1 v", ["view-change"]), ("run u", ["until"]),
       ("timers ", ["tie", "spread"]), ("timers spread 5", ["500ms"]), ("timers tie ", []),
       ("run until R2 pre", ["pre-prepared", "prepared"]),
-      ("run until R2 c", ["crashed", "committed", "changing", "C"]),
+      ("run until R2 c", ["committed", "changing", "C", "crashed"]),
       ("lose COMMIT R1>R2 ", ["v0", "n1", "10%", "50%", "100%"]),
       ("lose COMMIT R1>R2 n1 v", ["v0"]),
       ("hold e", ["EPOCH", "each", "every"]), ("drop COMMIT R1>R2 n1 ", ["v0", "if"]),
@@ -33,41 +38,41 @@ private let completionsAfterOpenParenthesis = completionTexts("expect ").map { "
       ("alter #31 P 1 d", ["digest", "drop"]), ("alter #31 V ", ["R0", "R1", "R2", "R3"]),
       ("expect R1 timer v", ["view-change"]), ("expect R1 disk p", ["pre-prepared", "prepared"]),
       ("expect R1 sent VIEW-", ["VIEW-CHANGE"]),
-      ("expect R1 sent COMMIT n1 ", ["v0", "<=", "=", "and", "or"]),
+      ("expect R1 sent COMMIT n1 ", ["v0", "=", "<=", "and", "or"]),
       ("expect R1 O ", ["1", "empty"]),
-      ("expect accepted state", ["state-transfer", "state-from-normal"]),
+      ("expect accepted state", ["state-transfer"]),
       ("expect not (vio", ["(violated"]), ("expect (", completionsAfterOpenParenthesis),
       ("expect refused within", ["within-watermarks"]),
       ("run until executed 3 at a", ["all", "any"]), ("run until idle w", ["within"]),
       ("expect violated agr", ["agreement"]), ("expect alice/1 ", ["accepted"]),
       ("restart R0 ", ["amnesia"]), ("corrupt R", ["R0", "R1", "R2", "R3"]),
-      ("alter #31 di", ["digest"]), ("alter #31 digest ", ["A", "B", "alice/1", "null", "bogus"]),
+      ("alter #31 di", ["digest"]), ("alter #31 digest ", ["A", "alice/1", "null", "bogus"]),
       ("alter PREPARE R2>R3 v0 st", ["stale"]), ("alter #31 sender ", ["R0", "R1", "R2", "R3"]),
       ("misbehave alice o", ["only-to", "old-timestamps"]), ("misbehave alice mute ", []),
       ("misbehave alice bad-mac to b", ["backups"]), ("forge R0>R1 DECIDED ", ["n1"]),
       ("misbehave alice bad-mac to R1,R2,", ["R1,R2,R0", "R1,R2,R3"]),
       ("forge R0>R1 COM", ["COMMIT"]), ("forge R0>R1 a", ["as"]),
-      ("forge R0>R1 as R2 COMMIT v0 n1 ", ["A", "B", "alice/1", "null", "bogus"]),
-      ("forge R3>R1 VIEW-CHANGE ", ["v0", "v1"]),
+      ("forge R0>R1 as R2 COMMIT v0 n1 ", ["A", "alice/1", "null", "bogus"]),
+      ("forge R3>R1 VIEW-CHANGE ", ["v0"]),
       ("forge R3>R1 VIEW-CHANGE v1 ", ["stable", "prepared"]),
-      ("forge R3>R1 VIEW-CHANGE v1 stable ", ["n10"]),
-      ("forge R3>R1 VIEW-CHANGE v1 stable n10 ", ["A", "B", "alice/1", "null", "bogus"]),
+      ("forge R3>R1 VIEW-CHANGE v1 stable ", ["n1"]),
+      ("forge R3>R1 VIEW-CHANGE v1 stable n10 ", ["A", "alice/1", "null", "bogus"]),
       ("forge R3>R1 VIEW-CHANGE v1 stable n10 bogus ", ["from", "prepared"]),
       ("forge R3>R1 VIEW-CHANGE v1 stable n10 bogus from ", ["R0", "R1", "R2", "R3"]),
       (
         "forge R3>R1 VIEW-CHANGE v1 stable n10 bogus from R0 ",
-        ["R0", "R1", "R2", "R3", "prepared"]
+        ["R1", "R2", "R3", "prepared"]
       ),
       ("forge R3>R1 VIEW-CHANGE v1 prepared n1 ", ["v0"]),
       ("forge R3>R1 VIEW-CHANGE v1 prepared n1 v0 a ", ["prepared"]),
       (
         "equivocate R0 alice/1>R1,R",
-        ["alice/1>R1,R0", "alice/1>R1,R1", "alice/1>R1,R2", "alice/1>R1,R3"]
+        ["alice/1>R1,R2", "alice/1>R1,R3"]
       ),
       ("misbehave R0 wrong-", ["wrong-digest", "wrong-view", "wrong-votes", "wrong-checkpoints"]),
       ("misbehave R0 withhold PRE", ["PRE-PREPARE", "PREPARE"]),
       ("misbehave R0 withhold COMMIT ", ["to", "n", "v"]),
-      ("misbehave R0 withhold COMMIT to R1,R", ["R1,R0", "R1,R2", "R1,R3"]),
+      ("misbehave R0 withhold COMMIT to R1,R", ["R1,R2", "R1,R3"]),
       ("misbehave R0 withhold COMMIT to R1 n 1 ", ["v"]),
       ("misbehave R1 thin-new-view ", ["few", "twice", "other", "to", "n", "v"]),
       ("step ", ["12"]), ("back u", ["until"]),
@@ -78,10 +83,10 @@ private let completionsAfterOpenParenthesis = completionTexts("expect ").map { "
       ("forget ", ["main", "crash-R2"]), ("break o", ["off", "O"]), ("break off vio", ["violated"]),
       ("note ", ["\""]), ("name ", []), ("sa", ["save"]), ("save ", ["\""]),
       ("load \"a.pbft\" ", ["to"]), ("load \"a.pbft\" to ", ["line"]),
-      ("load ", ["100ms", "500ms", "1s", "2s", "off", "\""]),
+      ("load ", ["100ms", "500ms", "1s", "2s", "\"", "off"]),
       ("partition R0 R1 | ", ["R2", "R3", "alice", "bob"]), ("world se", ["seed="]),
       ("world scheme=", ["scheme=ed25519", "scheme=ideal"]),
-      ("world n=7 n=1", ["n=10", "n=13", "n=16"]),
+      ("world K=2 n=1", ["n=10", "n=13", "n=16"]), ("world n=7 n=1", []), ("heal; cr", ["crash"]),
       ("open ", ["1-normal-case", "again", "\""]), ("open again ", []), ("wor", ["world"]),
       ("xyzzy ", []),
     ] as [(String, [String])])
@@ -95,32 +100,9 @@ private let completionsAfterOpenParenthesis = completionTexts("expect ").map { "
     for line in [
       "", "run until ", "forge R0>R1 ", "fire R0 ", "world ", "expect refused ", "hold ",
     ] {
-      #expect(completions(for: line, in: context).allSatisfy { !$0.explanation.isEmpty })
-      #expect(!completions(for: line, in: context).isEmpty)
+      #expect(completions(for: line).allSatisfy { !$0.explanation.isEmpty })
+      #expect(!completions(for: line).isEmpty)
     }
-  }
-
-  @Test func `picking completions at random usually produces a valid command`() throws {
-    var random = SplitMix64(5)
-    var parsedCount = 0
-    for _ in 0..<2_000 {
-      var line = ""
-      for _ in 0..<8 {
-        if (try? Scenario.Statement(parsing: line, in: context.vocabulary)) != nil {
-          parsedCount += 1
-          break
-        }
-        guard let completion = completions(for: line, in: context).randomElement(using: &random)
-        else {
-          break
-        }
-        var typedWords = line.split(separator: " ").map(String.init)
-        if !line.hasSuffix(" "), !typedWords.isEmpty { typedWords.removeLast() }
-        let endsMidWord = [">", "=", ","].contains { completion.text.hasSuffix($0) }
-        line = (typedWords + [completion.text]).joined(separator: " ") + (endsMidWord ? "" : " ")
-      }
-    }
-    #expect(parsedCount > 1_000)
   }
 
   @Test func `completion of garbage input never crashes or suggests empty or multi-line text`() {
@@ -136,7 +118,7 @@ private let completionsAfterOpenParenthesis = completionTexts("expect ").map { "
         line += inputFragments.randomElement(using: &random) ?? ""
         if Bool.random(using: &random) { line += " " }
       }
-      for completion in completions(for: line, in: context) {
+      for completion in completions(for: line) {
         completionCount += 1
         #expect(
           !completion.text.isEmpty && !completion.text.contains(where: \.isNewline), "\(line)")

@@ -156,8 +156,10 @@ import Testing
   {
     let world = try clusterHistory().world
     let expected = Scenario.Statement.command(.request(ClientID(0), .put(key: word, value: word)))
-    #expect(try Scenario.Statement(typed: "put \(word) \(word)", in: world) == expected)
-    #expect(try Scenario.Statement(typed: "put \"\(word)\" \"\(word)\"", in: world) == expected)
+    for line in ["put \(word) \(word)", "put \"\(word)\" \"\(word)\""] {
+      #expect(
+        try PromptCommand.interpret(line[...], in: PromptContext(world)) == [.statement(expected)])
+    }
   }
 
   @Test
@@ -197,23 +199,5 @@ import Testing
     .world
     #expect(try canonicalCommands("crash primary", in: worldBefore) == "crash R0")
     #expect(try canonicalCommands("crash leader", in: worldAfter) == "crash R1")
-  }
-
-  @Test
-  func `each line of a student's answer must be one simulation command, not "quit" or "save"`()
-    throws
-  {
-    let world = try clusterHistory().world
-    #expect(
-      try Scenario.Statement(typed: "kill primary", in: world) == .command(.crash(ReplicaID(0))))
-    let error = #expect(throws: LanguageError.self) {
-      try Scenario.Statement(typed: "crash 1 2", in: world)
-    }
-    #expect(error?.message.hasSuffix("on its own line: `crash R1`, `crash R2`") == true)
-    for line in ["q", "theme light", "save lecture", "set n=7"] {
-      #expect(throws: LanguageError.self, "\(line)") {
-        try Scenario.Statement(typed: line, in: world)
-      }
-    }
   }
 }

@@ -38,7 +38,7 @@ import Testing
     ("topic watermaks", "watermarks"),
     ("show quorms", "quorums"), ("answer sideways", "is not a query or an answer"),
     ("choice right", "expected text in quotation marks"), ("goal 0 idle", "1 to"),
-    ("allow fly", "unknown command"), ("limit 3", "commands or faults"),
+    ("allow fly", "is not a command"), ("limit 3", "commands or faults"),
     ("when R0 crashed \"x\"", "say"), ("point watermark", "something to point at"),
     ("point R1 R2 prepared 1", "a phase of one replica"), ("omit", "needed-votes"),
     ("minutes 3\nminutes 4", "more than one `minutes` line"),

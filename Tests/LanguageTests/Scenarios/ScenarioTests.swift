@@ -89,7 +89,7 @@ private let sampleScenario = """
     ("say hello", "line 1, column 5: unexpected \"hello\" (expected text in quotation marks)"),
     (
       "step\n\nexpct idle",
-      "line 3, column 1: unknown command \"expct\"; did you mean \"expect\"? (expected a command: step, run, deliver, …)"
+      "line 3, column 1: unknown command \"expct\"; did you mean \"expect\"? Try `expect idle`"
     ),
     (
       "world n=7\r\ncrash R7\r\n",
@@ -99,7 +99,7 @@ private let sampleScenario = """
   func `an invalid scenario gives an error with its line and column`(text: String, message: String)
   {
     let error = #expect(throws: LanguageError.self) {
-      try Scenario(parsing: text, advice: LanguageError.suggestionProvider)
+      try Scenario(reading: text)
     }
     #expect(error?.description == message)
   }

@@ -51,7 +51,7 @@ private let equivalentPairs = [
 
   @Test func `file names are not normalised`() throws {
     let name = "caf\("e\u{301}").pbft"
-    let command = try FileCommand(parsing: "load \"\(name)\"", in: Vocabulary())
+    let command = try FileCommand.table.value(parsing: "load \"\(name)\"", in: Vocabulary())
 
     #expect(command.text.utf8.elementsEqual("load \"\(name)\"".utf8))
   }
@@ -69,7 +69,8 @@ private let equivalentPairs = [
 
   @Test(arguments: ["主崩溃", "Ünïcode-1", "שלום", "हिन्दी", "एक_2", "Жук", "É"])
   func `a branch name may use any writing system`(name: String) throws {
-    #expect(try TimeCommand(parsing: "name \(name)", in: Vocabulary()).text == "name \(name)")
+    #expect(
+      try TimeCommand.table.value(parsing: "name \(name)", in: Vocabulary()).text == "name \(name)")
     var history = History(Configuration())
     try history.perform(.name(name))
     #expect(history.branches[0].name == name)
@@ -139,10 +140,12 @@ private let equivalentPairs = [
   @Test func `a character with more than 30 combining marks is rejected`() {
     let accents = String(repeating: "\u{301}", count: 30)
     for line in ["note \"e\u{301}\(accents)\"", "name e\u{301}\(accents)"] {
-      #expect(throws: LanguageError.self) { try TimeCommand(parsing: line, in: Vocabulary()) }
+      #expect(throws: LanguageError.self) {
+        try TimeCommand.table.value(parsing: line, in: Vocabulary())
+      }
     }
     #expect(throws: Never.self) {
-      try TimeCommand(parsing: "note \"e\(accents)\"", in: Vocabulary())
+      try TimeCommand.table.value(parsing: "note \"e\(accents)\"", in: Vocabulary())
     }
   }
 }

@@ -41,7 +41,7 @@ import Testing
     ("them light", 1, #"unknown setting "them"; did you mean "theme"?"#),
     ("theme", 6, "the line ends too early (expected dark, light"),
     ("theme = light", 7, #"unexpected "=" (expected dark"#),
-    ("ascii maybe", 7, #"unexpected "maybe" (expected off or on)"#),
+    ("ascii maybe", 7, #""maybe" is not a valid choice (expected off or on)"#),
     ("mouse off on", 11, "expected the end of the line"),
     ("pace 3", 6, #"there is no pace "3" (expected x1/5, x1/2, x1, x2, x6 or x75)"#),
     ("key x dorp", 7, #"unknown key action "dorp"; did you mean "drop"?"#),

@@ -201,11 +201,40 @@ import Testing
     #expect(driver.shows(text), "\(driver.text)")
   }
 
+  @Test(arguments: [
+    ("crash R1; crash R2", [1, 2]), ("crash R1; crash R1", []),
+    ("kill 1;mute R3; crash R2", [1, 2]),
+    ("crash R1; run 1s; crash R2", [1, 2]), ("crash R1; run 1s; crash R1; crash R2", [1]),
+    ("run 5s; crash primary", []),
+  ])
+  func `a semicolon separates commands`(line: String, crashed: [Int]) throws {
+    var driver = try ScreenDriver()
+    driver.command(line)
+    let world = driver.model.history.world
+    #expect((0..<4).filter { world.isCrashed(ReplicaID($0)) } == crashed, "\(driver.text)")
+    var plainModel = try ScreenDriver().model
+    _ = plainModel.handleLine(line) { _ in }
+    #expect((0..<4).filter { plainModel.history.world.isCrashed(ReplicaID($0)) } == crashed)
+  }
+
+  @Test func `a pasted line can hold several commands`() throws {
+    var driver = try ScreenDriver()
+    driver.press(.character(":"))
+    _ = driver.model.update(.paste("crash R1; run 1s\nrestart R1; step 2; crash R2\ncrash R3\n"))
+    let world = driver.model.history.world
+    #expect((0..<4).filter { world.isCrashed(ReplicaID($0)) } == [2, 3], "\(driver.text)")
+    #expect(driver.shows("ran 6 pasted lines"), "\(driver.text)")
+  }
+
   @Test func `the help for every command fits on a small screen without scrolling`() throws {
+    let scrollHint = "▼ more"
+    var keyList = try ScreenDriver()
+    keyList.command("help")
+    #expect(keyList.shows(scrollHint), "\(keyList.text)")
     for guide in CommandGuide.all {
       var driver = try ScreenDriver()
       driver.command("help \(guide.name)")
-      #expect(driver.shows("example: \(guide.name)") && !driver.shows("↓ more"), "\(driver.text)")
+      #expect(driver.shows("example: \(guide.name)") && !driver.shows(scrollHint), "\(driver.text)")
     }
   }
 }

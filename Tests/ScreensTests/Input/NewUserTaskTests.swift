@@ -265,6 +265,6 @@ import Testing
     #expect(driver.model.prompt.text == "equivocate R0 alice/1>")
     driver.type("R")
     driver.press(.down, .down, .tab)
-    #expect(driver.model.prompt.text == "equivocate R0 alice/1>R1 ")
+    #expect(driver.model.prompt.text == "equivocate R0 alice/1>R2 ")
   }
 }

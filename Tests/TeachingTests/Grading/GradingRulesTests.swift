@@ -162,7 +162,7 @@ extension Exercise {
     grade.student = name
     #expect(
       GradeReport(exerciseTitle: "e", grades: [grade]).text(.csv)
-        == "student,points,max_points,commands,file,problem,goal 1: =down\r\n\(expectedField),2,2,1,x,,2\r\n"
+        == "student,points,max_points,commands,file,problem,goal 1: =down,review\r\n\(expectedField),2,2,1,x,,2,\r\n"
     )
   }
 }

@@ -1,4 +1,5 @@
 import Language
+import PBFT
 import Scenarios
 import Simulation
 import Teaching
@@ -97,8 +98,10 @@ import Testing
       goal R2 executed 1
       """
     let world = try Exercise(scenarioText).history.world
-    let typedLines = try ["COMMIT R0>R2", "COMMIT R3>R2"].map {
-      "deliver #\(try world.envelope(MessageReference(parsing: $0, in: Vocabulary())).id)"
+    let typedLines = try [0, 3].map { sender in
+      let commit = LinkPattern(
+        from: .replica(ReplicaID(sender)), to: .replica(ReplicaID(2)), only: MessageFilter(.commit))
+      return "deliver #\(try world.envelope(.described(commit)).id)"
     }
     #expect(
       try Exercise(scenarioText, seed: seed).grade(sessionText(typedLines, of: scenarioText)).points

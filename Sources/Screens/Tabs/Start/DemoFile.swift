@@ -1,4 +1,5 @@
 package import Language
+internal import PromptLanguage
 package import Scenarios
 
 /// A scenario file that can be opened from within the program.
@@ -73,7 +74,7 @@ package struct DemoFile: Equatable, Sendable {
       name, path, kind, Lazy { ScenarioHeading(reading: text.value ?? "") },
       stopCount: Lazy { preview.value?.lessonStopCount },
       prose: Lazy { preview.value?.parseProse() },
-      exercise: Lazy { text.value.flatMap { try? ExerciseIdentity(Scenario(parsing: $0)) } })
+      exercise: Lazy { text.value.flatMap { try? ExerciseIdentity(Scenario(reading: $0)) } })
   }
 
   private init(

@@ -1,10 +1,13 @@
 internal import Language
+internal import PromptLanguage
 internal import Simulation
 
-/// What the author of a line probably meant, for a text that mixes commands with other lines.
-package enum LineKind: Sendable {
-  /// A command or an attempt at one, such as `heal`, `heel` or `crash R9`.
-  case command
+/// What a line of an answer is, if it is not a command that a submission can run.
+enum LineKind: Sendable {
+  /// A valid command that no submission may use, such as `back 3`.
+  case forbidden
+  /// A line that could be a mistyped command or prose, such as `heel`, `Neal` or `crash R9`.
+  case doubtful
   /// A command that leaves the cluster unchanged, such as `why` or `show network`.
   case display
   /// `run` or `play` without a duration, which runs until the user pauses.
@@ -17,24 +20,37 @@ package enum LineKind: Sendable {
     "brief", "cost", "diagram", "fault-menu", "find-demo", "full", "log", "message", "notes",
     "quorums", "rules", "tab", "why",
   ]
-  private static let actionWords: [String] = commandWords + ["back", "goto", "next"]
+  private static let actionWords: [String] =
+    Command.table.keywords.filter { $0 != "in" } + ["back", "goto", "next"]
   private static let clusterWords: [String] = ["primary", "leader", "backup", "replica", "network"]
 
-  /// Classifies a line that has no list marker.
-  package init(of line: String, in context: PromptContext) {
+  /// A longer line is not taken for a mistyped command just because it names a replica.
+  private static let maxWordsOfMistypedCommand: Int = 4
+
+  /// Classifies a line that has no list marker; `command` is its meaning at the prompt, if any.
+  init(of line: String, meaning command: PromptCommand?, in context: PromptContext) {
     let words: [String] = line.split(whereSeparator: \.isWhitespace).map(String.init)
-    switch (try? PromptCommand.interpret(line, in: context))?.first {
+    let isCanonical: Bool = (try? PromptCommand(parsing: line, in: context.vocabulary)) != nil
+    switch command {
     case .screen(.withoutArguments(.play)): self = .playback
-    case .screen(.withoutArguments(.replay)), .classroom(.reset, _), .statement(.command):
-      self = .command
+    case .screen(.withoutArguments(.replay)), .classroom(.reset, _):
+      self = isCanonical ? .forbidden : .doubtful
     case .query, .screen, .classroom: self = .display
     case .statement(let statement) where statement.onlyDisplays: self = .display
     case nil where Self.plainModeDisplayWords.contains(words.first?.lowercased() ?? ""),
       nil where words == ["view-change"]:
       self = .display
     default:
-      let isCanonical: Bool = (try? PromptCommand(parsing: line, in: context.vocabulary)) != nil
-      self = isCanonical || Self.resemblesCommand(words, in: context) ? .command : .prose
+      self =
+        isCanonical ? .forbidden : Self.resemblesCommand(words, in: context) ? .doubtful : .prose
+    }
+  }
+
+  /// Returns whether a text contains a replica's name, such as `R1`.
+  static func namesReplica(_ text: String) -> Bool {
+    // A longer word such as `r0123456` is a student number.
+    text.split { !$0.isLetter && !$0.isNumber }.contains {
+      $0.count <= 3 && Vocabulary().looksLikeReplica(String($0))
     }
   }
 
@@ -43,11 +59,10 @@ package enum LineKind: Sendable {
     guard let verb = words.first(where: { $0.contains(where: \.isLetter) }) else { return false }
     let pieces: [String] = words.flatMap { $0.split { !$0.isLetter && !$0.isNumber } }.map(
       String.init)
-    // A longer word such as `r0123456` is a student number.
-    let namesReplica: Bool = pieces.contains {
-      $0.count <= 3 && context.vocabulary.looksLikeReplica($0)
-    }
-    if namesReplica || actionWords.contains(verb.prefix(while: \.isLetter).lowercased()) {
+    let hasReplica: Bool = words.contains(where: namesReplica)
+    if (hasReplica && words.count <= maxWordsOfMistypedCommand)
+      || actionWords.contains(verb.prefix(while: \.isLetter).lowercased())
+    {
       return true
     }
     let isSynonym: Bool = CommandGuide(meaning: verb).map { actionWords.contains($0.name) } == true
@@ -55,7 +70,7 @@ package enum LineKind: Sendable {
       let namesCluster: Bool = pieces.contains {
         clusterWords.contains($0.lowercased()) || nearestWord(to: $0, among: clusterWords) != nil
       }
-      if verb.first?.isUppercase == false || namesCluster { return true }
+      if verb.first?.isUppercase == false || namesCluster || hasReplica { return true }
     }
     let corrections: [String?] = [
       nearestWord(to: verb, among: actionWords), CommandGuide.closestCommandName(to: verb),
@@ -64,8 +79,8 @@ package enum LineKind: Sendable {
     return corrections.compactMap(\.self).contains { correction in
       let line: String = ([correction] + words.dropFirst()).joined(separator: " ")
       guard
-        case .statement(.command(let command))? = (try? PromptCommand.interpret(line, in: context))?
-          .first
+        case .statement(.command(let command))? = PromptCommand.commands(
+          meantBy: line, in: context)?.first
       else { return false }
       return command != .step
     }
@@ -73,7 +88,7 @@ package enum LineKind: Sendable {
 }
 
 extension Scenario.Statement {
-  fileprivate var onlyDisplays: Bool {
+  var onlyDisplays: Bool {
     switch self {
     case .expect, .lessonStop(nil), .lesson(.show), .lesson(.focus), .lesson(.bigMode),
       .lesson(.storedValues),

@@ -1,0 +1,202 @@
+import Foundation
+import Language
+import Scenarios
+import SeedSupport
+import PBFT
+import Simulation
+import Teaching
+import Testing
+
+@Suite struct `A grade is certain or marked for review` {
+  private static func exercise(_ name: String) throws -> Exercise {
+    var root = URL(fileURLWithPath: #filePath)
+    for _ in 0..<4 { root.deleteLastPathComponent() }
+    let folder = root.appendingPathComponent("demos/exercises")
+    let file = try #require(
+      FileManager.default.contentsOfDirectory(atPath: folder.path).first { $0.hasPrefix(name) })
+    return try Exercise(String(contentsOf: folder.appendingPathComponent(file), encoding: .utf8))
+  }
+
+  private static let partition = Result { try exercise("02") }
+
+  @Test(arguments: [
+    "heal (a remark)", "heal; run 2s", "heal - reconnects both sides", "heal.", "Reconnect",
+    "<p>heal</p>", "<p><s>crash R0</s></p><ol><li>he<b>al</b>&nbsp;</li></ol>",
+    "Anna\nheal\nNow R0 and R1 can talk to the others again.",
+  ])
+  func `a clear answer with other text gets its points`(text: String) throws {
+    let grade = try Self.partition.get().grade(text)
+    #expect(grade.points == 5 && grade.review == nil && grade.submissionError == nil, "\(grade)")
+  }
+
+  @Test(arguments: [
+    ("Neal\nheal", 1), ("jose\nheal", 1), ("Del Rio\nheal", 1), ("del rio\nheal", 1),
+    ("Anna\n\nPartition exercise\nheal", 3), ("Heal the partition\ncrash R0", 1),
+    ("Anna\nI would heal the network", 2), ("heel\nheal", 1),
+    ("Just reconnect the two sides and alice gets her answer.", 1),
+    ("Anna\nPut the two halves back together.", 2),
+  ])
+  func `a line that could be a command or prose is marked with both scores`(
+    text: String, line: Int
+  ) throws {
+    let grade = try Self.partition.get().grade(text)
+    let review = try #require(grade.review, "\(grade)")
+    #expect(grade.points == 0 && (review.line, review.points, review.otherPoints) == (line, 0, 5))
+  }
+
+  @Test(arguments: [
+    ("lose PRE-PREPARE R0>R1\nThis keeps R1 from preparing.\ncut R3>*", false),
+    ("First, lose PRE-PREPARE R0>R1\ncut R3>*.", false),
+    ("First, lose PRE-PREPARE R0>R1\nthen cut R3>*", true),
+    ("lose PRE-PREPARE R0>R1, then cut R3>*", true),
+    ("lose PRE-PREPARE R0>R1\nR1 misses it.\ncut R3>*", true),
+  ])
+  func `commands between sentences get full marks or are marked`(text: String, isMarked: Bool)
+    throws
+  {
+    let grade = try Self.exercise("10").grade(text)
+    #expect(isMarked ? grade.review?.otherPoints == 5 : grade.points == 5 && grade.review == nil)
+  }
+
+  @Test(arguments: [
+    ("01", "After 1s: crash R3"), ("01", "crash R3 (after 1 second)"),
+    ("01", "First I let it run for 1 second.\ncrash R3"),
+    ("01", "Take down R3 before the pre-prepare arrives."),
+    ("07", "request alice put x 1 (4 times)"),
+  ])
+  func `words that could change a command are not dropped silently`(name: String, text: String)
+    throws
+  {
+    let grade = try Self.exercise(name).grade(text)
+    #expect(!grade.hasFullMarks && grade.review?.otherPoints == grade.maxPoints, "\(grade)")
+  }
+
+  @Test(arguments: [
+    "~~heal~~\ncrash R0", "<p><del>heal</del></p><p>crash R0</p>",
+    "<p><span style=\"text-decoration: line-through;\">heal</span></p><p>crash R0</p>",
+  ])
+  func `a command that is struck out earns nothing`(text: String) throws {
+    let grade = try Self.partition.get().grade(text)
+    #expect(grade.points == 0 && grade.review == nil && grade.commandCount == 1)
+  }
+
+  @Test func `a command after a semicolon sees the effect of the one before`() throws {
+    let grade = try Self.exercise("23").grade(
+      "crash R0; recover R0\ncrash R2; recover R2\ncut R3>*")
+    #expect(grade.hasFullMarks && grade.review == nil, "\(grade)")
+  }
+
+  @Test func `an answer with too many readings is marked`() throws {
+    let exercise = try Exercise("task \"t\"\ngoal alice/1 accepted\nlimit 1s")
+    let grade = exercise.grade(
+      String(repeating: "Maybe I will cut R1>R2 at some point\n", count: 30))
+    #expect(grade.review?.reason.hasPrefix("too many lines") == true)
+    let essay = try Self.partition.get().grade(
+      String(repeating: "Some text\n", count: 300) + "heal")
+    #expect(essay.points == 0 && essay.review?.otherPoints == 5)
+  }
+
+  @Test(arguments: GradeReport.Format.allCases)
+  func `every format has the line and both scores`(format: GradeReport.Format) throws {
+    for text in ["Anna\nNeal\nheal", "heal R1<>*\nSo I heal, too"] {
+      let exercise = try Exercise(
+        Exercise.partitionExerciseText.replacing("limit 1", with: "limit 2"))
+      let grade = exercise.grade(text)
+      let report = GradeReport(exerciseTitle: "e", grades: [grade]).text(format)
+      #expect(report.contains("marked for review: line 2: "), "\(report)")
+      #expect(report.contains("recorded \(grade.points) points, but it could be 5"))
+    }
+    let certain = GradeReport(exerciseTitle: "e", grades: [try Self.partition.get().grade("heel")])
+    #expect(!certain.text(format).contains("marked for review") && certain.reviewSummary == nil)
+  }
+
+  @Test func `the mark is the last column, and the count ends the report`() throws {
+    let grades = try ["heal", "Neal\nheal", "jose\nheal"].map(Self.partition.get().grade)
+    let report = GradeReport(exerciseTitle: "e", grades: grades)
+    let header = report.text(.csv).prefix { !$0.isNewline }
+    #expect(header.hasPrefix("student,points,max_points,commands,file,problem,goal 1"))
+    #expect(header.hasSuffix(",review"))
+    #expect(report.text(.text).hasSuffix("\n2 results are marked for review\n"))
+    #expect(report.text(.json).contains(#/"marked_for_review": ?2/#))
+  }
+
+  // MARK: Generated answers
+
+  private static let firstNames = [
+    "Neal", "Jose", "Del", "Max", "Mark", "Will", "Ron", "Cut", "Dell", "Rose", "Holden", "Si",
+    "Ni",
+    "Bob", "Alice", "Hal", "Drew", "Ravi", "Cas", "Ex", "Deal", "Heath", "Lou", "Rune", "Get",
+    "Vic",
+  ]
+  private static let lastNames = [
+    "", "", "Rio", "Smith", "Power", "Good", "Down", "Little", "Back", "Fine", "Wait", "Link", "Li",
+  ]
+  private static let headings = [
+    "Partition exercise", "Exercise 2", "Step 1", "Solution", "Answer", "Crash test", "Fix",
+    "Repair", "Heal the partition", "Drop-off week 3", "Run 1", "Part B", "First try", "My plan:",
+    "Delay and loss", "View change", "Timers", "Homework 3 (late)", "Next", "Kill the primary",
+  ]
+  private static let remarks = [
+    "This keeps R1 from preparing.", "I could not heal the partition", "Then we wait.",
+    "R3 is alone",
+    "No need to crash R0 here.", "Thanks!", "Hold on, that is all", "Done", "cheers", "It works",
+    "Lose nothing else.", "the primary is R0", "(see the lecture)", "Restart if it fails",
+  ]
+
+  /// Surrounds the commands with a name, a heading and remarks, and varies how they are written.
+  private func decorate(_ commands: [String], _ random: inout SplitMix64) -> String {
+    func pick(_ words: [String]) -> String { words[Int.random(in: words.indices, using: &random)] }
+    func sometimes(_ text: String) -> [String] { pick(["", text]).isEmpty ? [] : [text] }
+    let name = "\(pick(Self.firstNames)) \(pick(Self.lastNames))".trimmed
+    var lines = sometimes(pick([name, name, name.lowercased()])) + sometimes(pick(Self.headings))
+    for command in commands {
+      lines.append(
+        pick(["", "", "1. ", "- ", "First, ", "then ", "I use ", "Answer: "]) + command
+          + pick(["", "", ".", " (as in class)", " - it helps", " // why not", ", I think"]))
+      lines += sometimes(pick(Self.remarks))
+    }
+    return (lines + sometimes(name)).joined(separator: "\n")
+  }
+
+  @Test(arguments: [
+    ("01", "crash R0"), ("02", "crash R0"), ("03", "drop REQUEST bob>R0"),
+    ("06", "fire R1 view-change"), ("09", "restart R2"), ("10", "cut R3>*"), ("14", "crash R0"),
+  ])
+  func `generated text never changes a grade silently`(name: String, wrongAnswer: String) throws {
+    let exercise = try Self.exercise(name)
+    let solution = exercise.assignment.solution.map(\.text)
+    let wrongPoints = exercise.grade(wrongAnswer).points
+    #expect(wrongPoints < exercise.grade(solution.joined(separator: "\n")).points)
+    var certainCount = 0
+    for seed in Seeds.shard(0, of: 1, seedCount: 25) {
+      var random = SplitMix64(seed)
+      let (right, wrong) = (decorate(solution, &random), decorate([wrongAnswer], &random))
+      let (rightGrade, wrongGrade) = (exercise.grade(right), exercise.grade(wrong))
+      if !rightGrade.hasFullMarks, rightGrade.review?.otherPoints != rightGrade.maxPoints {
+        fail("a right answer gets \(rightGrade.points) points:\n\(right)", seed)
+      }
+      if wrongGrade.points > wrongPoints, wrongGrade.review == nil {
+        fail("a wrong answer gets \(wrongGrade.points) points:\n\(wrong)", seed)
+      }
+      if rightGrade.review == nil { certainCount += 1 }
+    }
+    #expect(certainCount > 0 || Seeds.fromEnvironment != nil)
+  }
+
+  @Test func `commands in whole sentences are not taken for headings`() throws {
+    let grade = try Self.exercise("26").grade(
+      "Cut the link from R2 to R1\nSend a request from alice")
+    #expect(grade.hasFullMarks && grade.review == nil, "\(grade)")
+  }
+
+  @Test(arguments: 1...26)
+  func `a clean answer is never marked, right or wrong`(number: Int) throws {
+    let exercise = try Self.exercise(String(format: "%02d", number))
+    let solution = exercise.assignment.solution.map(\.text)
+    let others = ["kill primary", "reconnect", "Crash R1", "put x 1", "wait 1s", "rule join off"]
+    let answers = [solution, solution.reversed(), [others[number % others.count]] + solution]
+    for answer in answers {
+      #expect(exercise.grade(answer.joined(separator: "\n")).review == nil, "\(answer)")
+    }
+  }
+}
