@@ -15,7 +15,7 @@ struct Download {
     let uploads: [Upload?] = layout.uploads(entries)
     let isCertain: Bool = chosenLayout != nil || uploads.contains { $0?.isDistinctive == true }
     group(entries, uploads, isCertain: isCertain, for: exercise)
-    checkOrderOfAttempts(for: exercise)
+    checkOrderOfAttempts()
     if !isCertain { checkForMergedStudents(uploads, for: exercise) }
     if chosenLayout == nil {
       checkForOtherLayout(among: zip(entries, uploads).filter { $1 == nil }.map(\.0))
@@ -63,7 +63,7 @@ struct Download {
     let hasOnePrefix: Bool = Set(uploads.compactMap { $0?.student.prefix { $0 != "_" } }).count == 1
     for student in students where student.files.count > 1 {
       let files: [Student.File] =
-        hasOnePrefix ? student.files : student.filesWithCommands(for: exercise)
+        hasOnePrefix ? student.files : Self.possibleAnswers(of: student, for: exercise)
       guard files.count > 1 else { continue }
       let ifSeveral: String =
         student.submittedFileOrFolder.kind == .folder
@@ -72,6 +72,23 @@ struct Download {
         "\(files[0].entry.path) and \(files[1].entry.path) could be from one student or two; "
           + "if one, add --layout \(layout.rawValue); if two, \(ifSeveral)")
     }
+  }
+
+  /// Returns the files that have commands, and those that could be another student's unreadable
+  /// answer, such as `ravi.pdf` beside `kim.txt`.
+  private static func possibleAnswers(of student: Student, for exercise: Exercise) -> [Student.File]
+  {
+    var files: [Student.File] = student.filesWithCommands(for: exercise)
+    for file in student.files {
+      guard let stem = file.upload?.originalStem,
+        !files.contains(where: { $0.upload?.originalStem == stem }),
+        SubmittedFile.attachmentWords.isDisjoint(
+          with: stem.split { !$0.isLetter }.map(String.init)),
+        stem != "readme"
+      else { continue }
+      files.append(file)
+    }
+    return files
   }
 
   private mutating func checkForOtherLayout(among entries: [SubmittedFile]) {
@@ -85,11 +102,10 @@ struct Download {
     }
   }
 
-  private mutating func checkOrderOfAttempts(for exercise: Exercise) {
+  private mutating func checkOrderOfAttempts() {
     for student in students where student.files.contains(where: { $0.upload?.attempt?.time == [] })
     {
-      let dates: Set<String> = Set(
-        student.filesWithCommands(for: exercise).compactMap { $0.upload?.attempt?.text })
+      let dates: Set<String> = Set(student.files.compactMap { $0.upload?.attempt?.text })
       guard dates.count > 1 else { continue }
       ambiguities.append(
         "\(student.name): cannot tell which attempt is the latest (\(dates.sorted().joined(separator: "; "))); "

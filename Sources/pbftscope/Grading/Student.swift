@@ -23,6 +23,8 @@ struct Student: Sendable {
     let submission: Submission
     let submissionKind: Exercise.SubmissionKind
     let resultName: String
+    /// The student's other readable files, if the chosen one is not clearly an answer.
+    var alternatives: [Submission] = []
     /// Notes that say which files are not graded, and why.
     let notes: [String]
   }
@@ -37,6 +39,7 @@ struct Student: Sendable {
   private var hasUnreadableFolder: Bool = false
 
   private static let maxEntries: Int = 100
+  private static let maxAlternatives: Int = 10
 
   init(_ name: String, at submittedFileOrFolder: SubmittedFile, _ upload: Upload? = nil) {
     (self.name, self.submittedFileOrFolder) = (name, submittedFileOrFolder)
@@ -93,17 +96,21 @@ struct Student: Sendable {
     }
   }
 
-  /// The files from the latest attempt to the earliest; in each, a README or a receipt comes last.
-  private var filesByPreference: [File] {
-    (files.filter { !$0.isAuxiliary } + files.filter(\.isAuxiliary)).sorted {
-      ($1.upload?.attempt?.time ?? []).lexicographicallyPrecedes($0.upload?.attempt?.time ?? [])
+  /// The files of the latest attempt; a README or a receipt comes last.
+  private var latestFiles: [File] {
+    let latest: [Int]? = files.compactMap { $0.upload?.attempt?.time }.max {
+      $0.lexicographicallyPrecedes($1)
+    }
+    return (files.filter { !$0.isAuxiliary } + files.filter(\.isAuxiliary)).filter {
+      [nil, latest].contains($0.upload?.attempt?.time)
     }
   }
 
-  /// Chooses the one file to grade: the first that looks like an answer, whatever its points.
+  /// Chooses the one file to grade: the first of the latest attempt that looks like an answer,
+  /// whatever its points.
   func chooseSubmission(for exercise: Exercise) -> ChosenSubmission {
     var bestCandidate: (file: File, submission: Submission, kind: Exercise.SubmissionKind)?
-    for file in filesByPreference {
+    for file in latestFiles {
       let submission: Submission = Self.read(file, for: exercise)
       var submissionKind: Exercise.SubmissionKind = exercise.submissionKind(of: submission)
       // A README or a receipt that contains no answer must not be chosen over an unreadable attempt such as
@@ -123,14 +130,21 @@ struct Student: Sendable {
         submissionKind: .unreadable,
         resultName: name, notes: notes)
     }
-    let skippedFileNotes: [String] = files.filter {
-      $0.entry.pathBytes != bestCandidate.file.entry.pathBytes && $0.upload?.isReceipt != true
-    }.map {
+    let otherFiles: [File] = files.filter {
+      $0.entry.pathBytes != bestCandidate.file.entry.pathBytes
+    }
+    let alternatives: [Submission] =
+      bestCandidate.kind == .answer
+      ? []
+      : otherFiles.filter { !$0.entry.isAuxiliaryFile }.map { Self.read($0, for: exercise) }
+        .filter { exercise.submissionKind(of: $0) != .unreadable }
+    let skippedFileNotes: [String] = otherFiles.filter { $0.upload?.isReceipt != true }.map {
       "\($0.entry.path): not graded, because \(bestCandidate.file.entry.path) is graded for this student"
     }
     return ChosenSubmission(
       submission: bestCandidate.submission, submissionKind: bestCandidate.kind,
       resultName: bestCandidate.file.flattenedPath,
+      alternatives: Array(alternatives.suffix(Self.maxAlternatives)),
       notes: notes + skippedFileNotes)
   }
 
@@ -140,6 +154,7 @@ struct Student: Sendable {
       let answer: Submission = Submission(
         file.path, parsing: BlackboardName.typedAnswer(inReceipt: file), in: exercise.history.world)
       return exercise.submissionKind(of: answer) >= .invalidAnswer
+        || BlackboardName.hasTypedAnswer(inReceipt: file)
         ? answer
         : Submission(
           file.path, unreadable: "this is a receipt without commands; hand in a plain text file")
@@ -149,7 +164,8 @@ struct Student: Sendable {
     }
     do throws(FileError) {
       return Submission(
-        file.path, bytes: try file.read(atMost: Submission.maxFileBytes), in: exercise.history.world
+        file.path, bytes: try file.read(atMost: Submission.maxFileBytes),
+        isHTML: file.isTypedAnswer, in: exercise.history.world
       )
     } catch { return Submission(file.path, unreadable: error.message) }
   }

@@ -169,7 +169,14 @@ extension SubmittedFile {
           .contains(name.lowercased()))
   }
 
-  var isWebPage: Bool { ["html", "htm"].contains(fileExtension) }
+  /// Whether this is the web page in which Canvas or Moodle stores an answer typed into its editor.
+  var isTypedAnswer: Bool {
+    fileExtension == "html"
+      && (stem.hasSuffix("_text") || stem.hasSuffix("onlinetext")
+        || path.contains("_assignsubmission_onlinetext"))
+  }
+
+  var isWebPage: Bool { ["html", "htm"].contains(fileExtension) && !isTypedAnswer }
 
   /// Whether the extension is that of a web page or of a common archive, document or image format.
   var isNonPlainText: Bool {

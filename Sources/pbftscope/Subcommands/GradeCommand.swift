@@ -17,6 +17,9 @@ struct GradeCommand: ParsableCommand {
       recognised by its names; otherwise each file or subfolder is one student. The layout, the number of students \
       and the files that are not graded are listed on stderr. If it is unclear who submitted what, nothing is graded.
 
+      If a line could be a command or other text, and that changes the points, the result gets the lower score and \
+      is marked for review.
+
       The exit code is 0 if every submission reached every goal, 1 if not (0 with --format exercism), and 2 for \
       an error in the exercise or the arguments, or an ambiguous layout.
 
@@ -73,6 +76,7 @@ struct GradeCommand: ParsableCommand {
       exerciseTitle: baseExercise.title, grades: results.map(\.grade), startTime: startMilliseconds,
       endTime: Self.unixTimeMilliseconds)
     try write(report, fileStems: results.map(\.resultFileStem))
+    if format != .text || output != nil { printNotes([report.reviewSummary].compactMap(\.self)) }
     if format != .exercism, !report.grades.allSatisfy(\.hasFullMarks) { throw ExitCode(1) }
   }
 
@@ -146,7 +150,8 @@ struct GradeCommand: ParsableCommand {
       if let scenario {
         exercise = try Exercise(scenario, seed: Seed.derivedFromName(chosenSubmission.resultName))
       }
-      grade = exercise.grade(chosenSubmission.submission)
+      grade = exercise.grade(
+        chosenSubmission.submission, comparedWith: chosenSubmission.alternatives)
     } catch {
       let problem: String = "the exercise does not run with this submission's seed: \(error)"
       grade = baseExercise.grade(Submission(chosenSubmission.submission.name, unreadable: problem))

@@ -88,6 +88,54 @@ import Testing
     #expect(results == download.results, "\(notes)")
   }
 
+  @Test func `answers typed into Canvas or Moodle are read`() throws {
+    let title = "Heal the partition: Neal"
+    func canvasPage(_ answer: String) -> String {
+      "<!DOCTYPE html>\n<html><head><title>\(title)</title></head>\n<body>\n<h1>\(title)</h1>\n"
+        + "<div style=\"a>b\">\n  \(answer)\n</div></body></html>"
+    }
+    let canvas = [
+      "all/neal_123_text.html": canvasPage("<p>heal</p>"), "all/ann_124_text.html": "<p>heal</p>",
+      "all/bo_125_text.html": canvasPage("<p>heal R1&lt;&gt;*<br>run\n1s</p>"),
+      "all/eva_126_text.html": canvasPage("<p>crash R0</p>"),
+    ]
+    let (results, _, notes) = try grade(canvas)
+    #expect(results == ["ann_124=5", "bo_125=4", "eva_126=0", "neal_123=5"], "\(notes)")
+    #expect(!notes.contains("review"))
+    let moodle = [
+      "all/Ann_1_assignsubmission_onlinetext/onlinetext.html": "<p>heal</p>",
+      "all/Bo_2_assignsubmission_onlinetext_onlinetext.html": "<pre>run 1s\nheal</pre>",
+      "all/Eva_3_assignsubmission_onlinetext/onlinetext.html": "<p>See the file.</p>",
+      "all/Eva_3_assignsubmission_file/a.txt": "heal",
+    ]
+    #expect(try grade(moodle).results == ["Ann_1=5", "Bo_2=5", "Eva_3=5"])
+  }
+
+  @Test(arguments: [
+    ("_a.txt", "heel", true), ("_a.pdf", "%PDF-1.7", true), ("_a.txt", "crash R0", false),
+    (".txt", "Name: A (ann)\nSubmission Field:\nheel\nComments:", true),
+  ])
+  func `the latest attempt is graded, and marked if it is no answer`(
+    suffix: String, text: String, isMarked: Bool
+  ) throws {
+    let (results, status, notes) = try grade([
+      "all/HW_ann_attempt_2026-04-20-23-00-00_a.txt": "heal",
+      "all/HW_ann_\(Self.attempt)\(suffix)": text,
+    ])
+    #expect(results == ["ann=0"] && status == 1, "\(notes)")
+    #expect(notes.hasSuffix("1 result is marked for review\n") == isMarked, "\(notes)")
+  }
+
+  @Test func `an unreadable file that could be another student's stops the grading`() throws {
+    let files = [
+      "all/mon_101_5001_kim.txt": "heal", "all/mon_101_5002_ravi.pdf": "%PDF-1.7",
+      "all/tue_102_5003_lee.txt": "heal",
+    ]
+    let (results, status, notes) = try grade(files)
+    #expect(results.isEmpty && status == 2 && notes.contains("ravi.pdf could be from one student"))
+    #expect(try grade(files, "all --layout plain").results.contains("mon_101_5002_ravi=0"))
+  }
+
   @Test func `students' folders can be named one by one`() throws {
     let files = ["all/anna/a.txt": "heal", "all/anna/b.pdf": "%PDF-1.7", "all/bob/a.txt": "heel"]
     #expect(try grade(files, "all/*").results == ["anna=5", "bob=0"])

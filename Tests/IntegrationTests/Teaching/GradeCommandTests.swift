@@ -58,7 +58,7 @@ import TmuxSupport
     ])
     #expect(
       try pointsPerStudent("all") == [
-        "libo_103,0", "libo_102,0", "meieranna_101,5", "roeeva_104,0", "week_10_2024_anna,5",
+        "libo_103,0", "libo_102,0", "meieranna_101,5", "roeeva_104,5", "week_10_2024_anna,5",
         "week_10_2024_bob,5",
       ])
     let standardError = try scratch.text(of: "notes")

@@ -68,6 +68,13 @@ struct BlackboardName {
       + lines[start...].prefix { $0.trimmed != "Comments:" }.joined(separator: "\n")
   }
 
+  /// Returns whether the student typed anything into the English field for the submission.
+  static func hasTypedAnswer(inReceipt file: SubmittedFile) -> Bool {
+    let text: String = typedAnswer(inReceipt: file)
+    return text.hasPrefix("\n") && text.contains(where: \.isLetter)
+      && !text.contains("There is no student submission text data")
+  }
+
   private static func lines(ofReceipt file: SubmittedFile) -> [String] {
     Array(TextLines((try? DecodedText(file.read(atMost: 1_000_000)).text) ?? ""))
   }

@@ -29,9 +29,13 @@ struct CanvasName: Hashable {
       grouping: chosen.compactMap(\.self), by: \.userID
     )
     .mapValues { Set($0.map(\.name)) }
-    return chosen.map { reading in
+    return zip(chosen, entries).map { reading, entry in
       guard let reading, namesByUser[reading.userID]?.count == 1 else { return nil }
-      return Upload(student: reading.student, isDistinctive: reading.isDistinctive)
+      return Upload(
+        student: reading.student, isDistinctive: reading.isDistinctive,
+        originalStem: entry.stem.firstRange(of: "_\(reading.userID)_\(reading.uploadID)_").map {
+          entry.stem[$0.upperBound...].lowercased()
+        })
     }
   }
 

@@ -46,6 +46,8 @@ struct Upload {
   var isReceipt: Bool = false
   /// Whether the name has a part that a person would be unlikely to choose.
   var isDistinctive: Bool = true
+  /// The file's name before the upload, in lower case and without its extension, if it is known.
+  var originalStem: String?
 }
 
 extension StringProtocol {
