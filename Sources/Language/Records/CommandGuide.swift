@@ -6,7 +6,7 @@ package struct CommandGuide: Sendable {
   package enum Topic: String, Sendable, CaseIterable {
     case running = "Running"
     case replicas = "Replicas"
-    case byzantine = "Byzantine faults"
+    case byzantine = "Byzantine"
     case network = "Network"
     case messages = "Single messages"
     case timeTravel = "Time travel"

@@ -15,7 +15,7 @@ package enum Requirement: Sendable {
     }
   }
 
-  /// The requirement as a sentence, such as "Only in PBFT."
+  /// The requirement as a sentence for help and the manual.
   package var sentence: String {
     if case .feature(let feature) = self { return "Needs `\(feature.settingsText)`." }
     let protocols: [ReplicationProtocol] = ReplicationProtocol.allCases.filter {

@@ -71,6 +71,6 @@ extension Model {
     CommandGuide.Topic.allCases.compactMap { topic in
       let names: [String] = CommandGuide.all.filter { $0.topic == topic }.map(\.name)
       return names.isEmpty ? nil : "\(topic.rawValue): \(names.joined(separator: ", "))"
-    } + ["Type `help crash` for the syntax and an example. Other wordings work too."]
+    } + ["Type `help crash` for syntax and examples. Other wordings work too."]
   }
 }

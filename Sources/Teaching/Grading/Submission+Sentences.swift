@@ -10,7 +10,7 @@ extension Submission.Action {
   private static let maxWordsOfCommand: Int = 16
   private static let maxWordsOfWording: Int = 6
 
-  /// Returns the commands that occur in a sentence, such as `cut R3>*` in `Then cut R3>*.`
+  /// Returns the commands that occur in a sentence, such as `cut R3>*` in `then cut R3>*`.
   static func actions(within sentence: String, in context: PromptContext)
     -> [Self]
   {
