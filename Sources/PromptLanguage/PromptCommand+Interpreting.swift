@@ -75,6 +75,8 @@ extension PromptCommand {
       try? PromptCommand(parsing: String($0), in: context.vocabulary)
     }
     if canonical.count == parts.count { return canonical }
+    // The limit on the length of other wordings applies to the whole line.
+    guard Term.split(line: line) != nil else { throw error }
     // A `;` can also be part of one wording, as in `partition R0 R1; R2 R3`.
     if let commands = commands(meantBy: line, in: context) { return commands }
     var (commands, context): ([PromptCommand], PromptContext) = ([], context)

@@ -22,9 +22,9 @@ extension ScenarioParser {
     let keyword: Token? = parts.compactMap { try? Parser(String($0), in: context.vocabulary).next }
       .first(where: isFileOnlyKeyword)
     if let keyword {
-      if line.lowercased().hasPrefix("solution "),
-        case .success(let lines) = translate(
-          String(line.dropFirst("solution ".count)), rejectedWith: rejection, in: configuration)
+      let command: String = String(line.dropFirst("solution ".count))
+      if line.lowercased().hasPrefix("solution "), !command.lowercased().contains("solution"),
+        case .success(let lines) = translate(command, rejectedWith: rejection, in: configuration)
       {
         return .success(lines.map { "solution " + $0 })
       }

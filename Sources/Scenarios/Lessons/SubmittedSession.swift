@@ -1,5 +1,4 @@
 package import Language
-internal import PromptLanguage
 package import Simulation
 
 /// A saved session that a student submits as the solution to an exercise.
@@ -55,7 +54,7 @@ package struct SubmittedSession: Sendable {
     while lines.lineNumber < headerLineNumber, let line = lines.next() {
       scenarioText += line + "\n"
     }
-    scenario = try Scenario(reading: scenarioText)
+    scenario = try Scenario(parsing: scenarioText)
     guard let sessionHeader = scenario.session?.header else { return nil }
     var tree: SessionTree = SessionTree(clientCount: configuration.clientCount)
     let vocabulary: Vocabulary = Vocabulary(configuration)

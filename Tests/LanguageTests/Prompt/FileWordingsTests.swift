@@ -45,6 +45,13 @@ import Testing
     #expect(try commands(inFile: "world n=7; kill R6") == "crash R6")
   }
 
+  @Test(arguments: ["solution ", "kill R1; "])
+  func `a very long line in other words is an error`(piece: String) {
+    #expect(throws: LanguageError.self) {
+      try Scenario(reading: String(repeating: piece, count: 20_000) + "heal\n")
+    }
+  }
+
   @Test func `a file is saved in canonical form`() throws {
     let scenario = try Scenario(reading: "set n=7\nkill R6 and R5\n2. wait 2 seconds\n")
     #expect(scenario.lines.map(\.number) == [2, 2, 3] && scenario.text.contains(" n=7 "))
