@@ -39,7 +39,7 @@ extension CommandGuide {
   ]
 
   /// The meaning of the capitalised words in a command's syntax.
-  package static let placeholders: KeyValuePairs<String, String> = [
+  private static let placeholders: KeyValuePairs<String, String> = [
     "LINK": "R0>R1, R0<>R1 (both ways) or R0>* (to all), optionally after a message type",
     "MESSAGE": "a number such as #31, or a description such as PREPARE R2>R3",
     "TIME": "a number with a unit, such as 500ms or 2s",

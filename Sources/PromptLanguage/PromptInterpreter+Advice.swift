@@ -14,7 +14,7 @@ extension PromptInterpreter {
     (error.line, error.column) = (strictError.line, strictError.column)
     // The error may be about a rewritten form of the user's line. In that case, do not offer to
     // correct a word that the user may never have typed.
-    if problem.problem != strictError.problem { error.closestValidWord = nil }
+    if problem.closestValidWord != strictError.closestValidWord { error.closestValidWord = nil }
     error.suggestions = error.suggestions.compactMap(validatedLine)
     if error.suggestions.isEmpty {
       error.suggestions = correction(strictError) ?? examples(firstHelpEntry)

@@ -44,7 +44,7 @@ struct PromptInterpreter {
       case .error(let problem, let template):
         var error: LanguageError = LanguageError(line: 1, column: 1, problem: problem)
         error.suggestions = context.expand(template, slots)
-        return .problem(error)
+        return .problem(error.withKind(.unclearWording))
       }
     }
     return (try? parseLeniently(line)).map { .commands([$0]) } ?? .unknown
@@ -66,7 +66,8 @@ struct PromptInterpreter {
         return .problem(error.addingSettingHint(in: line, context))
       }
     }
-    return ambiguity(of: commands).map(Outcome.problem) ?? .commands(commands)
+    return ambiguity(of: commands).map { .problem($0.withKind(.unclearWording)) }
+      ?? .commands(commands)
   }
 
   /// The maximum number of rewrites, such as `primary` to `R0`, in one line.

@@ -67,7 +67,7 @@ extension LanguageError {
   fileprivate func addsInformation(to rejection: LanguageError) -> Bool {
     guard kind != .dependsOnState, column == rejection.column else { return true }
     guard rejection.kind == .unknownCommand else {
-      return !suggestions.isEmpty && !problem.hasPrefix(rejection.problem) && kind != .unknownNode
+      return kind == .unclearWording && !suggestions.isEmpty
     }
     // The parser of a file knows keywords that the prompt lacks, such as `title`.
     let isMisspeltFileKeyword: Bool =

@@ -15,7 +15,11 @@ package struct LanguageError: Error, Hashable, Sendable, CustomStringConvertible
   package private(set) var kind: Kind = .other
 
   /// The category of an error, which the command prompt uses to choose its advice.
-  package enum Kind: Sendable { case unknownCommand, unknownNode, dependsOnState, other }
+  package enum Kind: Sendable {
+    case unknownCommand, unknownNode, dependsOnState, other
+    /// The line is a known wording, but it has several meanings or needs more words.
+    case unclearWording
+  }
 
   package func withKind(_ kind: Kind) -> LanguageError {
     var error: LanguageError = self
